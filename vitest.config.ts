@@ -17,7 +17,7 @@ const shared = {
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const isLongest = ({ moduleId }: TestSpecification) =>
-      /\/(lessons|fifty-seeds\.long|three-servers\.long)\.test\.ts$/.test(moduleId);
+      /\/(lessons|fifty-seeds\.long|three-servers\.live\.long)\.test\.ts$/.test(moduleId);
     const sorted = await super.sort(files);
     return [...sorted.filter(isLongest), ...sorted.filter((file) => !isLongest(file))];
   }
@@ -29,45 +29,46 @@ export default defineConfig({
     // Unless told, Vitest leaves one processor idle.
     maxWorkers: '100%',
     projects: [
-      {
-        extends: true,
-        test: {
-          ...shared,
-          name: 'unit',
-          include: ['*.test.ts', '{core,lessons,web,e2e}/**/*.test.ts'],
-          exclude: [...shared.exclude, '**/*.{live,long}.test.ts', 'e2e/references/**'],
-          sequence: { groupOrder: 0 },
-        },
-      },
-      {
-        // Beside the libraries that our breakers and retries are compared with.
-        extends: true,
-        test: {
-          ...shared,
-          name: 'references',
-          include: ['e2e/references/*.test.ts'],
-          globalSetup: ['e2e/install.js'],
-          sequence: { groupOrder: 0 },
-        },
-      },
-      onServers('live', 1),
-      // What takes longer than somebody who waits for `npm test` should have to wait: `npm run test:all`.
-      onServers('long', 2, 'e2e/install.js'),
+      computing('unit', {
+        include: ['*.test.ts', '{core,lessons,web,e2e}/**/*.test.ts'],
+        exclude: [...shared.exclude, '**/*.{live,long}.test.ts', 'e2e/references/**'],
+      }),
+      // Compares our breakers and retries with other libraries.
+      computing('references', { include: ['e2e/references/*.test.ts'], globalSetup: ['e2e/install.js'] }),
+      // The long projects take too long for `npm test`: `npm run test:all` runs them.
+      computing('long', {
+        include: ['{core,lessons,web,e2e}/**/*.long.test.ts'],
+        exclude: [...shared.exclude, '**/*.live.long.test.ts'],
+        globalSetup: ['e2e/install.js'],
+      }),
+      waiting('live', { groupOrder: 1, workers: 4 }),
+      waiting('live-long', { groupOrder: 2, workers: 4, setups: ['e2e/install.js'] }),
     ],
   },
 });
 
-/** On a real ensemble and the wall clock. They mostly wait, so two files run at a time, each with a server of its own. */
-function onServers(name: string, groupOrder: number, ...setups: string[]): TestProjectInlineConfiguration {
+/** Tests that keep a processor busy: one file runs on each. */
+function computing(name: string, files: TestProjectInlineConfiguration['test']): TestProjectInlineConfiguration {
+  return { extends: true, test: { ...shared, name, ...files, sequence: { groupOrder: 0 } } };
+}
+
+interface Waiting {
+  groupOrder: number;
+  workers: number;
+  setups?: string[];
+}
+
+/** Tests on real servers and the wall clock. They mostly wait, so there are more workers than processors, each with its own ZooKeeper. */
+function waiting(name: string, { groupOrder, workers, setups = [] }: Waiting): TestProjectInlineConfiguration {
   return {
     extends: true,
     test: {
       ...shared,
       name,
-      include: [`{core,lessons,web,e2e}/**/*.${name}.test.ts`],
+      include: [`{core,lessons,web,e2e}/**/*.${name.replace('-', '.')}.test.ts`],
       // Finds or obtains Apache ZooKeeper, and tells the tests where it is.
       globalSetup: [...setups, 'e2e/servers/zookeeper.setup.ts'],
-      maxWorkers: process.env['ZK_CONNECT'] ? 1 : 4,
+      maxWorkers: process.env['ZK_CONNECT'] ? 1 : workers,
       maxConcurrency: 10,
       sequence: { groupOrder },
     },

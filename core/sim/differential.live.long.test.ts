@@ -1,7 +1,7 @@
 /**
  * The simulated server against Apache ZooKeeper: put the same to both, and they say the same.
  *
- * `CONVERSATIONS=500 npx vitest run core/sim/differential.long.test.ts` takes longer; `FIRST_SEED` begins elsewhere. A
+ * `CONVERSATIONS=500 npx vitest run core/sim/differential.live.long.test.ts` takes longer; `FIRST_SEED` begins elsewhere. A
  * failure names its seed.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
