@@ -14,7 +14,7 @@ import { grouped, withUnit } from '../../core/frame/figure/counted.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { eventOf } from './events.ts';
 import type { StoryLesson } from '../lesson.ts';
-import { draw } from '../play.ts';
+import { drawOnce } from './draw-once.ts';
 import { beatsIn, settingOf } from './markdown.ts';
 
 /** @returns another run by its name. @throws {RangeError} when there is none. */
@@ -71,7 +71,7 @@ export function amountOf(amount: number, unit: string): string {
 
 /** `bo-takes-the-lock`, `1 s before bo-takes-the-lock`, `3 s after bo-takes-the-lock`, `the end`. */
 export function momentIn(text: string, lesson: StoryLesson, trace: Trace): number {
-  if (text === 'the end') return draw(lesson, trace).endMs;
+  if (text === 'the end') return drawOnce(lesson, trace).endMs;
   const [, seconds = '0', side, event = text] = /^([\d.]+) s (before|after) (.+)$/.exec(text) ?? [];
   return momentOf(event, lesson, trace) + (side === 'before' ? -1000 : 1000) * Number(seconds);
 }
@@ -87,5 +87,5 @@ export function restOf(lesson: StoryLesson, markdown: string, trace: Trace, beat
   if (!found)
     throw new RangeError(`"${lesson.id}" has no beat ${beat}; it has ${beats.map(({ number }) => number).join(', ')}`);
   const until = settingOf(found, 'until');
-  return until ? momentIn(until.text, lesson, trace) : draw(lesson, trace).endMs;
+  return until ? momentIn(until.text, lesson, trace) : drawOnce(lesson, trace).endMs;
 }

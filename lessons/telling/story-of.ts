@@ -4,7 +4,7 @@ import { isTerm } from '../glossary.ts';
 import { defaultKnobs } from '../knobs.ts';
 import { type Lesson, type StoryLesson, told, variantOf } from '../lesson.ts';
 import type { Answer, Beat, Choice, Offer, Story, Turn } from './story.ts';
-import { draw } from '../play.ts';
+import { drawOnce } from './draw-once.ts';
 import {
   beatsIn,
   type BeatText,
@@ -69,7 +69,6 @@ export function storyOf(lesson: StoryLesson, markdown: string, means: Means): St
 
 function writerOf(lesson: StoryLesson, means: Means, report: Report) {
   const traces = new Map<string, Trace>();
-  const figures = new Map<string, Figure>();
 
   /** @param name a variant, `recorded`, or `recorded/VARIANT`. */
   function runOf(name: string): Trace {
@@ -108,12 +107,7 @@ function writerOf(lesson: StoryLesson, means: Means, report: Report) {
     filled(text)
       .replace(/\[([^\]]*)\]\([^)]*\)|[*`]/g, '$1')
       .replace(/\s+/g, ' ');
-  function figure(run: string): Figure {
-    const drawn = figures.get(run) ?? draw(lesson, runOf(run));
-    figures.set(run, drawn);
-    return drawn;
-  }
-
+  const figure = (run: string): Figure => drawOnce(lesson, runOf(run));
   const lanesOf = (run: string) => figure(run).lanes.map(({ id }) => id);
 
   /** `run: crowd` shows this variant instead of the story's run. */

@@ -29,7 +29,7 @@ import {
 import type { StoryLesson } from '../lesson.ts';
 import type { Attempt, Setting } from './markdown.ts';
 import { amountOf, claimOf, fillIn, momentOf } from './numbers.ts';
-import { draw } from '../play.ts';
+import { drawOnce } from './draw-once.ts';
 import { choose } from '../choose.ts';
 import { timeIn } from '../../core/trace/time-in.ts';
 import { eventOf } from './events.ts';
@@ -122,7 +122,7 @@ export function stepsOf(
       name,
       html: answerTo(lesson, answers, trace, () => trace).html,
       isHarmed: lesson.story.goal(trace).verdict === 'broken',
-      figure: draw(lesson, trace),
+      figure: drawOnce(lesson, trace),
     };
   });
   return { label, steps: runs };
