@@ -9,12 +9,6 @@ declare module 'zootrope:lessons' {
   export const sets: () => Promise<{ listed: readonly SetData[]; retired: readonly SetData[] }>;
 }
 
-/** A lesson as its page shows it; made by web/build/stories.ts. */
-declare module 'zootrope:story/*' {
-  const story: import('../lessons/telling/story.ts').Story;
-  export default story;
-}
-
 /** All that can be searched for on the site; made by web/build/search-index.ts. */
 declare module 'zootrope:search' {
   export const entries: readonly import('./build/search-index.ts').Entry[];
@@ -31,7 +25,7 @@ declare module 'zootrope:statecharts' {
   export const charts: Readonly<Record<string, () => Promise<{ default: Chart }>>>;
 }
 
-/** How the element gets at the files of the lessons, which are built by themselves (`web/build/figures.ts`). */
+/** How the element gets at the files of the lessons, which are built by themselves (`web/build/plugins/figures.ts`). */
 declare module 'zootrope:figures' {
   const files: Readonly<Record<string, () => Promise<import('./embed/live.ts').LessonFile>>>;
   export default files;

@@ -1,11 +1,14 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import { chosenBy, withLanes, type Excerpt } from '../../lessons/excerpt.ts';
 import { draw, play } from '../../lessons/play.ts';
+import { cached } from './generator/cache.ts';
 import { runOf } from './run-of.ts';
 
 /** @returns the part of a run's figure that an excerpt names. */
 export function excerptOf(excerpt: Excerpt): Figure {
-  const [lesson, choices] = chosenBy(excerpt);
-  const trace = choices.decisions.length > 0 ? play(lesson, choices) : runOf(lesson, choices.variant, choices.knobs);
-  return withLanes(draw(lesson, trace, excerpt.toMs), excerpt.lanes);
+  return cached(['excerpt', excerpt], excerpt.lesson, () => {
+    const [lesson, choices] = chosenBy(excerpt);
+    const trace = choices.decisions.length > 0 ? play(lesson, choices) : runOf(lesson, choices.variant, choices.knobs);
+    return withLanes(draw(lesson, trace, excerpt.toMs), excerpt.lanes);
+  });
 }

@@ -7,9 +7,15 @@ import { lessons } from '../../lessons/index.ts';
 import { linkTo } from '../../lessons/run-link.ts';
 import { fillIn } from '../../lessons/telling/numbers.ts';
 import { excerptOf } from './excerpt-of.ts';
+import { cached } from './generator/cache.ts';
 import { runOf } from './run-of.ts';
+import { type Targets, targetsFor } from './target.ts';
 
 const room = { width: 264, height: 120, isCard: true };
+
+export const fallacySteps: Targets = targetsFor(fallacies, (fallacy) => ({
+  [`fallacy/${fallacy.believed}`]: { kind: 'step', lesson: fallacy.lesson, make: () => shownBy(fallacy) },
+}));
 
 /** The eight fallacies, each with a small run that shows otherwise. */
 export function fallaciesHtml(): string {
@@ -37,7 +43,9 @@ export function shownBy(fallacy: Fallacy): { figure: Figure; words: string; href
     return { figure: { ...figure, lanes }, words: says, href, opens: beside.opens };
   }
   const lesson = findLesson(lessons, chosen.id);
-  const trace = runOf(lesson, choices.variant, choices.knobs);
-  const words = fillIn(says, lesson, trace, () => trace);
+  const words = cached(['fallacy', fallacy], lesson.id, () => {
+    const trace = runOf(lesson, choices.variant, choices.knobs);
+    return fillIn(says, lesson, trace, () => trace);
+  });
   return { figure, words, href: `./${lesson.id}.html`, opens: lesson.question };
 }

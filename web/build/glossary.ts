@@ -1,12 +1,10 @@
-import type { Plugin } from 'vite';
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import { drawingOf } from '../../core/frame/figure/svg.ts';
 import { chosenBy } from '../../lessons/excerpt.ts';
 import { examples, type Example } from '../../lessons/glossary-runs.ts';
 import { linkTo } from '../../lessons/run-link.ts';
 import { excerptOf } from './excerpt-of.ts';
-
-const name = 'zootrope:glossary';
+import { type Targets, targetsFor } from './target.ts';
 
 /** What stands beside a word of the glossary. */
 export interface Drawn {
@@ -21,16 +19,16 @@ export interface Drawn {
 }
 
 /** Makes `import { drawn } from 'zootrope:glossary'` give each word's figure, so that the page runs nothing. */
-export function glossaryFigures(): Plugin {
-  return {
-    name,
-    resolveId: (id) => (id === name ? `\0${name}` : null),
-    load(id) {
-      if (id !== `\0${name}`) return null;
-      const drawn = Object.entries(examples).map(([term, example]) => [term, drawnOf(example)]);
-      return `export const drawn = ${JSON.stringify(Object.fromEntries(drawn))};`;
-    },
+export function glossaryTargets(): Targets {
+  const all = Object.entries<Example>(examples);
+  const steps = targetsFor(all, ([term, example]) => ({
+    [`glossary/${term}`]: { kind: 'step', lesson: example.lesson, make: () => drawnOf(example) },
+  }));
+  const make = (): string => {
+    const drawn = all.map(([term, example]) => [term, drawnOf(example)]);
+    return `export const drawn = ${JSON.stringify(Object.fromEntries(drawn))};`;
   };
+  return { ...steps, 'zootrope:glossary': { kind: 'module', needs: Object.keys(steps), make } };
 }
 
 /** Fits a phone of 360 px without being scaled. */

@@ -1,25 +1,35 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
+import { lessons } from '../../lessons/index.ts';
 import type { Lesson, Variant } from '../../lessons/lesson.ts';
-import { choicesOf, draw, play } from '../../lessons/play.ts';
+import { choicesOf, play } from '../../lessons/play.ts';
+import { drawOnce } from '../../lessons/telling/draw-once.ts';
+import { cached } from './generator/cache.ts';
+import { type Targets, targetsFor } from './target.ts';
 
-const runs = new Map<string, Trace>();
-const posters = new Map<string, Figure>();
+/** Only one lesson's traces are kept: all of them would take gigabytes. */
+let recent = { lesson: '', runs: new Map<string, Trace>() };
 
 /** @returns a run as readers meet it, made once: pages, texts and pictures show the same ones. @param changed other than its own knobs. */
 export function runOf(lesson: Lesson, variant: Variant, changed: Knobs = {}): Trace {
+  if (recent.lesson !== lesson.id) recent = { lesson: lesson.id, runs: new Map() };
   const choices = choicesOf(lesson, variant, changed);
-  const key = JSON.stringify([lesson.id, variant.id, choices.knobs]);
-  const trace = runs.get(key) ?? play(lesson, choices);
-  runs.set(key, trace);
+  const key = JSON.stringify([variant.id, choices.knobs]);
+  const trace = recent.runs.get(key) ?? play(lesson, choices);
+  recent.runs.set(key, trace);
   return trace;
 }
 
 /** @returns a variant of a lesson as a figure, all of it: the first one is what stands for the lesson. */
 export function posterOf(lesson: Lesson, variant: Variant | undefined = lesson.variants[0]): Figure {
   if (!variant) throw new Error(`"${lesson.id}" has nothing to draw`);
-  const key = `${lesson.id}/${variant.id}`;
-  const figure = posters.get(key) ?? draw(lesson, runOf(lesson, variant));
-  posters.set(key, figure);
-  return figure;
+  return cached(['poster', lesson.id, variant.id], lesson.id, () => drawOnce(lesson, runOf(lesson, variant)));
+}
+
+export const posterStep = ({ id }: Lesson): string => `poster/${id}`;
+
+export function posterTargets(): Targets {
+  return targetsFor(lessons, (lesson) => ({
+    [posterStep(lesson)]: { kind: 'step', lesson: lesson.id, make: () => posterOf(lesson) },
+  }));
 }

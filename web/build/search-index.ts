@@ -1,5 +1,4 @@
 import { existsSync, readFileSync } from 'node:fs';
-import type { Plugin } from 'vite';
 import { fallacies } from '../../lessons/fallacies.ts';
 import { game } from '../../lessons/gateway/incidents.ts';
 import { glossary, type Term } from '../../lessons/glossary.ts';
@@ -7,9 +6,9 @@ import { lessons } from '../../lessons/index.ts';
 import { sets } from '../../lessons/playground/sets.ts';
 import { clientNotes } from '../../lessons/services/client-notes.ts';
 import { manualEntries } from './manual/manual-pages.ts';
+import { storyStep } from './stories.ts';
+import type { Targets } from './target.ts';
 import { lessonText } from './texts/text-files.ts';
-
-const name = 'zootrope:search';
 
 /** Something that can be found: a lesson, a page, a glossary term, a playground set. */
 export interface Entry {
@@ -24,16 +23,13 @@ export interface Entry {
 }
 
 /** Makes `import { entries } from 'zootrope:search'` give all that can be searched for. @param root the repository. */
-export function searchIndex(root: string): Plugin {
-  return {
-    name: 'zootrope:search-index',
-    resolveId: (id) => (id === name ? `\0${name}` : null),
-    load: (id) => (id === `\0${name}` ? `export const entries = ${JSON.stringify(entriesOf(root))};` : null),
-  };
+export function searchTargets(root: string): Targets {
+  const make = (): string => `export const entries = ${JSON.stringify(entriesOf(root))};`;
+  return { 'zootrope:search': { kind: 'module', needs: lessons.map(storyStep), make } };
 }
 
 /** @param root the repository. */
-export function entriesOf(root: string): Entry[] {
+function entriesOf(root: string): Entry[] {
   const told = lessons.map((lesson): Entry => {
     const { id, title, question, path } = lesson;
     const file = `${root}/lessons/${id}/keywords.txt`;

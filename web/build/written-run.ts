@@ -2,10 +2,12 @@ import type { Figure } from '../../core/frame/figure/figure.ts';
 import { simulate } from '../../core/sim/simulate.ts';
 import { beginnings } from '../../lessons/beginnings.ts';
 import { play } from '../../lessons/sentences/play.ts';
+import { cached } from './generator/cache.ts';
 
 /** @returns the figure of an example on `write.html`. @param name as on its button. */
 export function writtenRun(name: string): Figure {
-  const { figure } = play(beginnings.find((one) => one.name === name)?.text ?? '', simulate);
+  const text = beginnings.find((one) => one.name === name)?.text ?? '';
+  const figure = cached(['text', text], undefined, () => play(text, simulate).figure);
   if (!figure) throw new Error(`there is no run of the text "${name}"`);
   return figure;
 }

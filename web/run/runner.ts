@@ -1,6 +1,6 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { RunAddress } from '../address/address.ts';
-import { recordingOf } from './recordings.ts';
+import { fetchRecording, recordingOf } from './recordings.ts';
 import type { Answer, ClaimFinding, Job, Run } from './job.ts';
 import { startWorker } from './standing-worker.ts';
 
@@ -12,9 +12,8 @@ export async function runOnce(run: RunAddress, signal: AbortSignal): Promise<Run
 
 /** Reads the recording of a run on a real ensemble. @throws with the reason when it cannot be had. */
 export async function readRecorded(run: RunAddress, signal: AbortSignal): Promise<Run> {
-  const file = await fetch(recordingOf(run) ?? '', { signal });
-  if (!file.ok) throw new Error(`its file is not there (${file.status})`);
-  const answer = await answerTo(run, { kind: 'read', ndjson: await file.text() }, 'run', signal);
+  const ndjson = await fetchRecording(recordingOf(run) ?? '', signal);
+  const answer = await answerTo(run, { kind: 'read', ndjson }, 'run', signal);
   return answer.run;
 }
 

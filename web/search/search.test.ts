@@ -1,12 +1,23 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { beginnings } from '../../lessons/beginnings.ts';
-import { entriesOf } from '../build/search-index.ts';
+import { createGenerator } from '../build/generator/generator.ts';
+import type { Entry } from '../build/search-index.ts';
 import queries from './fixtures/queries.json' with { type: 'json' };
 import { kindOf } from './kind-of.ts';
 import { createSearch } from './search.ts';
 
-const search = createSearch(entriesOf(join(import.meta.dirname, '../..')));
+/** As the site has them: the build has made all stories already, and they are in its cache. */
+async function siteEntries() {
+  const generator = createGenerator(join(import.meta.dirname, '../..'));
+  const code = await generator.make<string>('zootrope:search').finally(generator.close);
+  const module = (await import(`data:text/javascript;base64,${Buffer.from(code).toString('base64')}`)) as {
+    entries: Entry[];
+  };
+  return module.entries;
+}
+
+const search = createSearch(await siteEntries());
 const found = (query: string) => search(query).map(({ href }) => href.replace(/^\.\/|\.html$/g, ''));
 
 // A model wrote these queries, knowing only the lessons' questions. The keywords were written without seeing them.

@@ -1,6 +1,7 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
 import { element, elementsOf, escaped, markupOf, toldIn, type Element } from '../../../core/frame/figure/svg.ts';
-import twoHolders from '../../../lessons/two-holders/lesson.ts';
+import { findLesson } from '../../../lessons/choose.ts';
+import { lessons } from '../../../lessons/index.ts';
 import { posterOf } from '../run-of.ts';
 
 /** The figure's size in a window of 1280 × 800, and on a phone. */
@@ -8,7 +9,7 @@ const rooms = { wide: { width: 720, height: 326 }, narrow: { width: 328, height:
 
 /** The run that stands for the site. */
 export function heroFigure(): Figure {
-  return posterOf(twoHolders);
+  return posterOf(findLesson(lessons, 'two-holders'));
 }
 
 /** @returns that run until just before anybody writes, with the question in place of the answer. */

@@ -1,42 +1,50 @@
-import { type Plugin, runnerImport } from 'vite';
 import type { Atlas } from '../../../lessons/map/atlas.ts';
 import { fiveMaps } from '../../../lessons/services/five-maps.ts';
 import { type Simulated, simulateTrials } from '../../../lessons/services/outcomes.ts';
-import { keptRuns } from '../kept-file.ts';
-import { rasterize } from '../previews/link-previews.ts';
-import { dataIn, filled } from '../template.ts';
+import { pictureOf } from '../../pages/map/picture.ts';
+import { cached } from '../generator/cache.ts';
+import { headTags } from '../previews/link-previews.ts';
+import { rasterize } from '../previews/rasterize.ts';
+import type { Placeholders, Targets } from '../target.ts';
+import { dataIn } from '../template.ts';
 import { readMeasured } from './measured.ts';
 import { methodHtml, pickerHtml, servicesHtml, summariesHtml } from './prose.ts';
 import { tablesHtml } from './tables.ts';
 
-/** Fills in `locks.html`, and draws the picture of its link. @param root the repository. */
-export function locksPage(root: string): Plugin {
+const head = {
+  name: 'locks',
+  title: 'Which lock? Redis, etcd, Kubernetes, PostgreSQL and ZooKeeper · Zootrope',
+  heading: 'A lock watches a clock, a thread or a connection. Never the work.',
+  description:
+    'Look up your client: when the next one gets the lock, when the old holder finds out, and what a restart or a failover does. Every time opens its run.',
+};
+
+/** `locks.html`, and the picture of its link. @param root the repository. */
+export function locksTargets(root: string): Targets {
+  const needs = ['lock-trials'];
   return {
-    name: 'zootrope:locks',
-    applyToEnvironment: ({ name }) => name === 'client',
-    async transformIndexHtml(html, { path }) {
-      if (path !== '/locks.html') return html;
-      const { simulated, atlas } = await outcomes(root);
-      const measured = readMeasured(root);
-      return filled(html, {
-        atlas: dataIn(atlas),
-        picker: pickerHtml(),
-        summaries: summariesHtml(simulated),
-        tables: tablesHtml(simulated, measured.runs),
-        services: servicesHtml(),
-        method: methodHtml(measured),
-      });
-    },
-    async generateBundle() {
-      const { module } = await runnerImport<{ pictureOf(atlas: Atlas): string }>(`${root}/web/pages/map/picture.ts`);
-      const source = await rasterize(root, module.pictureOf((await outcomes(root)).atlas));
-      this.emitFile({ type: 'asset', fileName: 'locks.png', source });
-    },
+    'lock-trials': { kind: 'step', make: outcomes },
+    'locks.html': { kind: 'page', template: 'locks.html', needs, make: () => locksPage(root) },
+    'locks.png': { kind: 'file', needs, make: () => rasterize(root, pictureOf(outcomes().atlas)) },
   };
 }
 
-function outcomes(root: string): Promise<{ simulated: Simulated[]; atlas: Atlas }> {
-  return keptRuns(root, 'locks', () => {
+function locksPage(root: string): Placeholders {
+  const { simulated, atlas } = outcomes();
+  const measured = readMeasured(root);
+  return {
+    head: headTags(head),
+    atlas: dataIn(atlas),
+    picker: pickerHtml(),
+    summaries: summariesHtml(simulated),
+    tables: tablesHtml(simulated, measured.runs),
+    services: servicesHtml(),
+    method: methodHtml(measured),
+  };
+}
+
+function outcomes(): { simulated: Simulated[]; atlas: Atlas } {
+  return cached(['lock trials'], undefined, () => {
     const simulated = simulateTrials();
     return { simulated, atlas: fiveMaps(simulated) };
   });

@@ -5,6 +5,7 @@ import { escaped, markupOf } from '../../../core/frame/figure/svg.ts';
 import { simulate } from '../../../core/sim/simulate.ts';
 import { play } from '../../../lessons/sentences/play.ts';
 import { verdictOf } from '../../../lessons/sentences/verdict.ts';
+import { cached } from '../generator/cache.ts';
 
 export interface Surroundings {
   /** The Markdown file, from the root of the repository. */
@@ -85,8 +86,10 @@ function codeHtml({ text, lang = '' }: Tokens.Code): string {
 }
 
 function figureHtml(text: string): string {
-  const played = play(text, simulate);
-  if (!played.figure) return '';
-  const title = played.told.title ?? verdictOf(played)!.says;
-  return `<figure>${inPage(played.figure, title).map(markupOf).join('')}</figure>\n`;
+  return cached(['figure of the manual', text], undefined, () => {
+    const played = play(text, simulate);
+    if (!played.figure) return '';
+    const title = played.told.title ?? verdictOf(played)!.says;
+    return `<figure>${inPage(played.figure, title).map(markupOf).join('')}</figure>\n`;
+  });
 }

@@ -1,14 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { Lexer, type MarkedToken, type Token } from 'marked';
-import type { Plugin } from 'vite';
 import { escaped } from '../../../core/frame/figure/svg.ts';
+import { lessons } from '../../../lessons/index.ts';
 import { headTags } from '../previews/link-previews.ts';
-import { filled, servePages } from '../template.ts';
+import { storyStep } from '../stories.ts';
+import { type Placeholders, type Targets, targetsFor } from '../target.ts';
 import { beatsAndKnobs } from './beats-and-knobs.ts';
 import { manualHtml, type Section } from './manual-html.ts';
-
-const template = 'manual.html';
 
 interface Page {
   /** The Markdown file, from the root of the repository. */
@@ -24,31 +23,18 @@ interface Page {
 }
 
 /** Puts the README on the site as `manual.html`, and every `docs/NAME.md` as `manual-NAME.html`. @param root the repository. */
-export function manualPages(root: string): Plugin {
-  return {
-    name: 'zootrope:manual',
-    configureServer(server) {
-      servePages(server, template, (name, html) => {
-        const pages = name.startsWith('manual') ? pagesIn(root) : [];
-        const page = pages.find((one) => one.name === name);
-        return page && pageHtml(root, html, page, pages);
-      });
+export function manualTargets(root: string): Targets {
+  return targetsFor(pagesIn(root), ({ name, markdown }) => ({
+    [`${name}.html`]: {
+      kind: 'page',
+      template: 'manual.html',
+      needs: markdown.includes(`on the site: ${listOfBeats}`) ? lessons.map(storyStep) : [],
+      make: () => manualPage(root, name),
     },
-    generateBundle: {
-      order: 'post',
-      handler(_, bundle) {
-        const built = bundle[template];
-        if (built?.type !== 'asset') return;
-        const [html, pages] = [String(built.source), pagesIn(root)];
-        for (const page of pages) {
-          const [fileName, source] = [`${page.name}.html`, pageHtml(root, html, page, pages)];
-          if (fileName === template) built.source = source;
-          else this.emitFile({ type: 'asset', fileName, source });
-        }
-      },
-    },
-  };
+  }));
 }
+
+const listOfBeats = 'beats and knobs';
 
 /** @returns each page of the manual for a search: `text` has its headings and its first paragraph. @param root the repository. */
 export function manualEntries(root: string): { title: string; href: string; text: string }[] {
@@ -82,16 +68,19 @@ function plain(token: Token): string {
   return 'text' in known ? known.text.replace(/\s+/g, ' ') : ' ';
 }
 
-function pageHtml(root: string, html: string, page: Page, pages: readonly Page[]): string {
-  const { file, name, title, lead, markdown } = page;
+/** Reads the files again: an author may have changed them since the dev server started. */
+function manualPage(root: string, name: string): Placeholders {
+  const pages = pagesIn(root);
+  const page = pages.find((one) => one.name === name)!;
+  const { file, title, lead, markdown } = page;
   const { article, sections } = manualHtml(markdown, {
     file,
     pages: new Map(pages.map((one) => [one.file, one.href])),
     source: process.env['SOURCE_URL'],
-    inserts: { 'the figure': () => liveFigure, 'beats and knobs': () => beatsAndKnobs(root) },
+    inserts: { 'the figure': () => liveFigure, [listOfBeats]: () => beatsAndKnobs(root) },
   });
   const head = headTags({ name, title: `${title} · Zootrope`, heading: title, description: lead, picture: 'index' });
-  return filled(html, { head, article, contents: contentsHtml(pages, page, sections) });
+  return { head, article, contents: contentsHtml(pages, page, sections) };
 }
 
 const liveFigure =

@@ -1,36 +1,25 @@
-import type { Plugin } from 'vite';
 import { writtenRun } from '../written-run.ts';
-import { readdirSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { join } from 'node:path';
 import { game } from '../../../lessons/gateway/incidents.ts';
 import { lessons } from '../../../lessons/index.ts';
-import { idleDay } from '../home/gallery.ts';
+import { idleDay, idleDayStep } from '../home/gallery.ts';
 import { heroFigure } from '../home/hero.ts';
-import { posterOf } from '../run-of.ts';
-import { keptFile } from '../kept-file.ts';
+import { posterOf, posterStep } from '../run-of.ts';
+import { type Target, type Targets, targetsFor } from '../target.ts';
 import { type Preview, previewSize, previewSvg } from './preview-svg.ts';
+import { rasterize } from './rasterize.ts';
 import { escaped } from '../../../core/frame/figure/svg.ts';
 
-/** Draws what chats show of a link: `index.png` for the home page, and `ID.png` for each lesson. @param root the repository. */
-export function linkPreviews(root: string): Plugin {
+/** What chats show of a link: `index.png` for the home page, and `ID.png` for each lesson. @param root the repository. */
+export function previewTargets(root: string): Targets {
+  const picture = (preview: () => Preview, ...needs: string[]): Target => {
+    return { kind: 'file', needs, make: () => rasterize(root, previewSvg(preview())) };
+  };
   return {
-    name: 'zootrope:link-previews',
-    apply: 'build',
-    applyToEnvironment: ({ name }) => name === 'client',
-    async generateBundle() {
-      const previews = {
-        index: ofHome(),
-        gateway: ofGame(),
-        write: ofText(),
-        incident: ofIncident(),
-        ...Object.fromEntries(lessons.map((lesson) => [lesson.id, ofLesson(lesson)])),
-      };
-      for (const [name, preview] of Object.entries(previews)) {
-        const source = await rasterize(root, previewSvg(preview));
-        this.emitFile({ type: 'asset', fileName: `${name}.png`, source });
-      }
-    },
+    'index.png': picture(ofHome),
+    'gateway.png': picture(ofGame, idleDayStep),
+    'write.png': picture(ofText),
+    'incident.png': picture(ofIncident),
+    ...targetsFor(lessons, (lesson) => ({ [`${lesson.id}.png`]: picture(() => ofLesson(lesson), posterStep(lesson)) })),
   };
 }
 
@@ -55,30 +44,6 @@ function ofIncident(): Preview {
 
 function ofHome(): Preview {
   return { heading: 'See why it broke.', foot: 'ZooKeeper locks, retries and circuit breakers', figure: heroFigure() };
-}
-
-/** @returns an SVG as PNG, in the site's own type. @param root the repository. */
-export function rasterize(root: string, svg: string): Promise<Uint8Array> {
-  return keptFile(root, svg, 'png', async () => (await renderer(root))(svg));
-}
-
-let starting: Promise<(svg: string) => Uint8Array> | undefined;
-
-/** Started once, and only when there is something new to draw. */
-function renderer(root: string): Promise<(svg: string) => Uint8Array> {
-  return (starting ??= start(root));
-}
-
-async function start(root: string): Promise<(svg: string) => Uint8Array> {
-  const { initWasm, Resvg } = await import('@resvg/resvg-wasm');
-  const from = createRequire(join(root, 'package.json'));
-  await initWasm(readFileSync(from.resolve('@resvg/resvg-wasm/index_bg.wasm')));
-  // The renderer reads neither variable nor compressed fonts: these are the site’s own, each at one weight.
-  const fonts = join(root, 'web/style/fonts');
-  const fontBuffers = readdirSync(fonts)
-    .filter((name) => name.endsWith('.ttf'))
-    .map((name) => readFileSync(join(fonts, name)));
-  return (svg) => new Resvg(svg, { font: { fontBuffers } }).render().asPng();
 }
 
 export interface Head {

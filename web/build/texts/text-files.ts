@@ -1,25 +1,26 @@
-import type { Plugin } from 'vite';
 import { glossary } from '../../../lessons/glossary.ts';
 import { lessons } from '../../../lessons/index.ts';
 import type { StoryLesson } from '../../../lessons/lesson.ts';
-import { makeStory } from '../stories.ts';
+import { makeStory, storyStep } from '../stories.ts';
+import { type Targets, targetsFor } from '../target.ts';
 import type { Beat, Snippet, Story } from '../../../lessons/telling/story.ts';
 
-/** Adds `ID.md` for every lesson, and `llms.txt` with what there is (https://llmstxt.org). @param root the repository. */
-export function textFiles(root: string): Plugin {
+/** `ID.md` for every lesson, and `llms.txt` with what there is (https://llmstxt.org). @param root the repository. */
+export function textTargets(root: string): Targets {
   return {
-    name: 'zootrope:text-files',
-    apply: 'build',
-    applyToEnvironment: ({ name }) => name === 'client',
-    generateBundle() {
-      const texts = lessons.map((lesson) => ({ ...lesson, ...lessonText(root, lesson) }));
-      for (const { id, markdown } of texts) this.emitFile({ type: 'asset', fileName: `${id}.md`, source: markdown });
-      const list = texts.map(({ id, question, description }) => `- [${question}](${id}.md): ${description}`);
-      const terms = Object.values(glossary).map(({ term, says }) => `- **${term}**: ${says}`);
-      const source = [about, '## Lessons', list.join('\n'), '## Glossary', terms.join('\n')].join('\n\n') + '\n';
-      this.emitFile({ type: 'asset', fileName: 'llms.txt', source });
-    },
+    ...targetsFor(lessons, (lesson) => ({
+      [`${lesson.id}.md`]: { kind: 'file', needs: [storyStep(lesson)], make: () => lessonText(root, lesson).markdown },
+    })),
+    'llms.txt': { kind: 'file', needs: lessons.map(storyStep), make: () => contentsText(root) },
   };
+}
+
+function contentsText(root: string): string {
+  const list = lessons.map(
+    (lesson) => `- [${lesson.question}](${lesson.id}.md): ${lessonText(root, lesson).description}`,
+  );
+  const terms = Object.values(glossary).map(({ term, says }) => `- **${term}**: ${says}`);
+  return [about, '## Lessons', list.join('\n'), '## Glossary', terms.join('\n')].join('\n\n') + '\n';
 }
 
 const about = `# Zootrope
@@ -32,21 +33,10 @@ export interface LessonText {
   markdown: string;
 }
 
-const texts = new Map<string, LessonText>();
-
 /** @returns the words of a lesson with the numbers of its runs. @param root the repository. */
 export function lessonText(root: string, lesson: StoryLesson): LessonText {
-  const known = texts.get(lesson.id);
-  if (known) return known;
-  const story = makeStory(root, lesson, withoutLinks);
-  const text = { description: story.description, markdown: storyText(story) };
-  texts.set(lesson.id, text);
-  return text;
-}
-
-/** Links within the site lead nowhere from a text. */
-function withoutLinks(markdown: string): string {
-  return markdown.replace(/\[([^\]]*)\]\(#[^)]*\)/g, '$1').trim();
+  const story = makeStory(root, lesson, 'markdown');
+  return { description: story.description, markdown: storyText(story) };
 }
 
 /** @returns a story in Markdown. @param story made with Markdown where its page has HTML. */

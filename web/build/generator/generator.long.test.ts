@@ -1,0 +1,61 @@
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { copyCheckout } from '../../../e2e/copy-checkout.ts';
+import type { Placeholders } from '../target.ts';
+import { createGenerator } from './generator.ts';
+
+const root = copyCheckout();
+const cache = join(root, 'cache');
+const entries = () =>
+  readdirSync(cache, { recursive: true, encoding: 'utf8' }).filter((file) => /[\\/]\w+$/.test(file));
+
+/** Makes two lessons' pages as a new build would. @returns their stories, and how many results weren't in the cache. */
+async function build() {
+  const generator = createGenerator(root, cache);
+  try {
+    await generator.list();
+    const before = entries().length;
+    const [lease, clocks] = await Promise.all(
+      ['lease.html', 'clocks.html'].map((name) => generator.make<Placeholders>(name)),
+    );
+    return { lease: lease!['story']!, clocks: clocks!['story']!, made: entries().length - before };
+  } finally {
+    await generator.close();
+  }
+}
+
+function edit(file: string, from: string | RegExp, to: string) {
+  const text = readFileSync(join(root, file), 'utf8');
+  expect(text).toMatch(from);
+  writeFileSync(join(root, file), text.replace(from, to));
+}
+
+beforeAll(async () => expect((await build()).made).toBe(2));
+afterAll(() => rmSync(root, { recursive: true }));
+
+test('an edited story is made again, and no other', async () => {
+  edit('lessons/lease/story.md', /^## end: /m, '## end: Edited. ');
+  const { lease, made } = await build();
+  expect(lease).toContain('Edited. ');
+  expect(made).toBe(1);
+});
+
+test('an edited module of one lesson is run again, and no other lesson is', async () => {
+  edit('lessons/clocks/lesson.ts', /^ {2}title: '/m, "  title: 'Edited ");
+  const { clocks, made } = await build();
+  expect(clocks).toContain('"title":"Edited ');
+  expect(made).toBe(1);
+});
+
+test('after an edit to what all lessons share, all are run again', async () => {
+  edit('lessons/telling/remedies.ts', 'runs: 50', 'runs: 49');
+  const { lease, clocks, made } = await build();
+  for (const story of [lease, clocks]) expect(story).toContain('"runs":49');
+  expect(made).toBe(2);
+});
+
+test('a mistake in a story is reported with its file and line', async () => {
+  edit('lessons/lease/story.md', /^until: .*/m, 'until: pigs-fly');
+  await expect(build()).rejects.toThrow(/^lessons\/lease\/story\.md:\d+: .*pigs-fly/);
+});

@@ -1,0 +1,61 @@
+import { join } from 'node:path';
+import type { Listing } from '../target.ts';
+import { bundleForNode } from './bundle.ts';
+import { hashOf, pruneBeside, writeWhole } from './cache.ts';
+import { codeHashes } from './code-hashes.ts';
+import { type Pool, startPool } from './pool.ts';
+
+/** Makes the site's targets on worker threads. The dev server and the build both get them from here. */
+export interface Generator {
+  list(): Promise<ReadonlyMap<string, Listing>>;
+  /** Makes a target after those that it needs, once. `T` is what `target.ts` gives for its kind. */
+  make<T>(name: string): Promise<T>;
+  /** Makes every target again when it is next asked for. Results whose inputs are the same come from the cache. */
+  reset(): void;
+  close(): Promise<void>;
+}
+
+/** Starts its workers at the first call. @param root the repository. */
+export function createGenerator(
+  root: string,
+  cacheFolder = join(root, 'node_modules/.cache/zootrope/site'),
+): Generator {
+  let pool: Promise<Pool> | undefined;
+  let listings: Promise<ReadonlyMap<string, Listing>> | undefined;
+  const made = new Map<string, Promise<unknown>>();
+  const started = (): Promise<Pool> => (pool ??= start(root, cacheFolder));
+
+  function list(): Promise<ReadonlyMap<string, Listing>> {
+    return (listings ??= started().then((workers) => workers.run({ type: 'list' }) as Promise<Map<string, Listing>>));
+  }
+
+  async function makeAfterNeeds(name: string): Promise<unknown> {
+    const listing = (await list()).get(name);
+    if (!listing) throw new RangeError(`the site has no target "${name}"`);
+    await Promise.all(listing.needs.map((need) => make(need)));
+    return (await started()).run({ type: 'make', name, lesson: listing.lesson });
+  }
+
+  function make<T>(name: string): Promise<T> {
+    if (!made.has(name)) made.set(name, makeAfterNeeds(name));
+    return made.get(name) as Promise<T>;
+  }
+
+  return {
+    list,
+    make,
+    reset: () => made.clear(),
+    close: async () => (await pool?.catch(() => undefined))?.close(),
+  };
+}
+
+async function start(root: string, cacheFolder: string): Promise<Pool> {
+  const { code, graph } = await bundleForNode(root, 'web/build/generator/worker.ts');
+  const { shared, lessons } = codeHashes(graph);
+  // Node's version decides the format of the cache's files.
+  const folder = join(cacheFolder, hashOf(shared + process.version));
+  pruneBeside(folder);
+  const file = join(folder, 'worker.mjs');
+  writeWhole(file, code);
+  return startPool(file, { root, cache: { folder, lessons } });
+}

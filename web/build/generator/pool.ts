@@ -1,0 +1,87 @@
+import { availableParallelism } from 'node:os';
+import { Worker } from 'node:worker_threads';
+import type { CacheSettings } from './cache.ts';
+
+export interface WorkerSettings {
+  /** The repository. */
+  root: string;
+  cache: CacheSettings;
+}
+
+export type Request = { type: 'list' } | { type: 'make'; name: string; lesson?: string };
+export type Reply = { value: unknown; error?: undefined } | { error: Error };
+
+export interface Pool {
+  /** Rejects with what the worker threw. */
+  run(request: Request): Promise<unknown>;
+  /** Ends the workers, and rejects what they haven't finished. */
+  close(): Promise<void>;
+}
+
+interface Job {
+  request: Request;
+  lesson: string | undefined;
+  settle(reply: Reply): void;
+}
+
+interface Slot {
+  worker: Worker;
+  job?: Job;
+  /** The lesson that it ran last. It still has its traces. */
+  lesson?: string;
+}
+
+/** Two at least, so that the dev server can answer a request beside its background work. Each more costs a warm-up. */
+const size = Math.max(2, Math.min(4, availableParallelism()));
+/** Simulating allocates many short-lived objects. */
+const resourceLimits = { maxYoungGenerationSizeMb: 192 };
+
+/** Runs requests on worker threads in the order of their arrival, except that a worker finishes its lesson first. */
+export function startPool(file: string, workerData: WorkerSettings): Pool {
+  const queue: Job[] = [];
+  const slots: Slot[] = Array.from({ length: size }, () => ({
+    worker: new Worker(file, { workerData, resourceLimits }),
+  }));
+  let failure: Error | undefined;
+
+  function take(slot: Slot, fits: (job: Job) => boolean): void {
+    const at = slot.job ? -1 : queue.findIndex(fits);
+    if (at < 0) return;
+    const job = (slot.job = queue.splice(at, 1)[0]!);
+    slot.lesson = job.lesson ?? slot.lesson;
+    slot.worker.postMessage(job.request);
+  }
+
+  function dispatch(): void {
+    const isRunning = (lesson: string): boolean => slots.some(({ job }) => job?.lesson === lesson);
+    for (const slot of slots)
+      take(slot, ({ lesson }) => lesson !== undefined && lesson === slot.lesson && !isRunning(lesson));
+    for (const slot of slots) take(slot, ({ lesson }) => lesson === undefined || !isRunning(lesson));
+  }
+
+  function fail(error: Error): void {
+    failure ??= error;
+    for (const job of [...queue.splice(0), ...slots.flatMap((slot) => slot.job ?? [])]) job.settle({ error });
+  }
+
+  for (const slot of slots)
+    slot.worker.on('error', fail).on('message', (reply: Reply) => {
+      slot.job?.settle(reply);
+      slot.job = undefined;
+      dispatch();
+    });
+
+  return {
+    run: (request) =>
+      new Promise((resolve, reject) => {
+        if (failure) return reject(failure);
+        const settle = (reply: Reply): void => (reply.error ? reject(reply.error) : resolve(reply.value));
+        queue.push({ request, lesson: request.type === 'make' ? request.lesson : undefined, settle });
+        dispatch();
+      }),
+    async close() {
+      fail(new Error('the site’s generator was stopped'));
+      await Promise.all(slots.map(({ worker }) => worker.terminate()));
+    },
+  };
+}

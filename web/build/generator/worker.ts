@@ -1,0 +1,31 @@
+/** A thread that lists the site's targets and makes them, one at a time. */
+import { parentPort, workerData } from 'node:worker_threads';
+import type { Listing, Target } from '../target.ts';
+import { targetsOf } from '../targets.ts';
+import { useDiskCache } from './cache.ts';
+import type { Reply, Request, WorkerSettings } from './pool.ts';
+
+const { root, cache } = workerData as WorkerSettings;
+useDiskCache(cache);
+const targets = targetsOf(root);
+
+function listingOf(target: Target): Listing {
+  const { kind, lesson, needs = [] } = target;
+  return { kind, lesson, needs, template: target.kind === 'page' ? target.template : undefined };
+}
+
+async function answer(request: Request): Promise<unknown> {
+  if (request.type === 'list')
+    return new Map(Object.entries(targets).map(([name, target]) => [name, listingOf(target)]));
+  const target = targets[request.name]!;
+  const made = await target.make();
+  return target.kind === 'step' ? undefined : made;
+}
+
+parentPort!.on('message', (request: Request) => {
+  const reply = (message: Reply): void => parentPort!.postMessage(message);
+  answer(request).then(
+    (value) => reply({ value }),
+    (error: unknown) => reply({ error: error instanceof Error ? error : new Error(String(error)) }),
+  );
+});

@@ -1,0 +1,39 @@
+import { rmSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { ViteBuilder } from 'vite';
+import type { Generator } from '../generator/generator.ts';
+import { figureEnvironments } from './figures.ts';
+
+/** Runs the lessons on the generator's threads while Vite bundles the site and the embedded figures. */
+export async function buildSite(builder: ViteBuilder, generator: Generator): Promise<void> {
+  const { root, build, logger } = builder.config;
+  rmSync(resolve(root, build.outDir), { recursive: true, force: true });
+  async function bundle(...environments: string[]): Promise<void> {
+    for (const name of environments) await builder.build(builder.environments[name]!);
+  }
+  try {
+    await Promise.all([
+      makeAll(generator, (line) => logger.info(line)),
+      bundle('client'),
+      bundle(figureEnvironments.element, figureEnvironments.lessons),
+    ]);
+  } finally {
+    await generator.close();
+  }
+}
+
+const reportEveryMs = 2000;
+
+async function makeAll(generator: Generator, report: (line: string) => void): Promise<void> {
+  const names = [...(await generator.list()).keys()];
+  let made = 0;
+  const timer = setInterval(
+    () => report(`running the lessons: ${made} of ${names.length} targets made`),
+    reportEveryMs,
+  );
+  try {
+    await Promise.all(names.map((name) => generator.make(name).then(() => made++)));
+  } finally {
+    clearInterval(timer);
+  }
+}

@@ -1,0 +1,46 @@
+import { relative } from 'node:path';
+import { normalizePath, type Plugin, type ViteDevServer } from 'vite';
+import type { Generator } from '../generator/generator.ts';
+
+/** What the generator is bundled from. */
+const code =
+  /^(core\/(?!node\/)|lessons\/|web\/build\/|web\/pages\/map\/(picture|areas|caption)\.).*(?<!\.test\.)(ts|json)$/;
+/** What it reads while it runs. */
+const words = /^(lessons\/.*\.(md|txt|ndjson)|e2e\/snippets\/.*|docs\/.*\.md|README\.md|CONTRIBUTING\.md)$/;
+
+/** Starts on the pages that a newcomer opens first, and makes pages again when their sources change. @param root the repository. */
+export function devServer(root: string, generator: Generator): Plugin {
+  return {
+    name: 'zootrope:dev-server',
+    apply: 'serve',
+    configureServer(server) {
+      // A page reports its own failure when somebody opens it.
+      makeAhead(generator).catch(() => undefined);
+      server.watcher.add(
+        ['core', 'lessons', 'docs', 'e2e/snippets', 'README.md', 'CONTRIBUTING.md'].map((path) => `${root}/${path}`),
+      );
+      server.watcher.on('all', (_, path) => {
+        const file = normalizePath(relative(root, path));
+        if (code.test(file)) void server.restart();
+        else if (words.test(file)) reload(server, generator);
+      });
+    },
+    transformIndexHtml: () => [
+      { tag: 'script', attrs: { type: 'module', src: '/site/waiting-notice.ts' }, injectTo: 'head-prepend' },
+    ],
+    closeBundle: () => generator.close(),
+  };
+}
+
+/** The stories go one at a time, which leaves a worker free for whatever the reader opens. */
+async function makeAhead(generator: Generator): Promise<void> {
+  await generator.make('index.html');
+  for (const name of (await generator.list()).keys()) if (name.startsWith('story/')) await generator.make(name);
+}
+
+function reload({ environments: { client } }: ViteDevServer, generator: Generator): void {
+  generator.reset();
+  for (const [id, module] of client.moduleGraph.idToModuleMap)
+    if (/^\0zootrope:|\/embed\/[\w-]+\.js$/.test(id)) client.moduleGraph.invalidateModule(module);
+  client.hot.send({ type: 'full-reload' });
+}
