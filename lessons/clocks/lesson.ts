@@ -9,7 +9,7 @@ import { warehouseMachine } from '../../core/machines/clock/warehouse.ts';
 import type { Cue } from '../../core/scenario/scenario.ts';
 import { choice, count, ms } from '../knobs.ts';
 import { lesson, type StoryLesson } from '../lesson.ts';
-import { enters, type Event } from '../telling/events.ts';
+import { enters, type Match, withKnobs } from '../telling/events.ts';
 import { parcel, saved, stampedValue } from './lanes.ts';
 import { lastWriteKept, replacedBy, ships } from './checks.ts';
 import { earlierOf } from './earlier/edition.ts';
@@ -77,7 +77,7 @@ const earlier = (to: string, writes: number): Cue[] =>
   Array.from({ length: writes }, (_, i) => ({ atMs: 1000 + i * 10, to, event: { type: 'write', id: `${to}-${i}` } }));
 
 const writes =
-  (who: string): Event =>
+  (who: string): Match =>
   (record) =>
     record.kind === 'step' && record.actor === who && record.event.type === 'say';
 
@@ -104,7 +104,7 @@ const today = lesson({
     'ana-writes': writes('ana'),
     'bo-writes': writes('bo'),
     'parcel-leaves': enters(warehouse, 'shipped'),
-    'bo-is-ahead': (record, trace) => writes('bo')(record, trace) && trace.header.knobs['stampedMs']! > record.atMs,
+    'bo-is-ahead': withKnobs((record, knobs) => writes('bo')(record) && knobs['stampedMs']! > record.atMs),
   },
   lanes: [saved('ana', store), saved('bo', store), stampedValue(store, 'The address'), parcel(warehouse, 'correction')],
   remedies: {

@@ -15,7 +15,7 @@ export function boGetsHisTurn(trace: Trace): Finding {
   const found = getsTheLock('bo')(trace);
   if (found.verdict !== 'holds') return found;
   if (found.measured! > patienceMs) return { ...found, verdict: 'broken', why: 'bo waits more than a minute' };
-  if (trace.records.some((record) => boFinishes(record, trace))) return found;
+  if (trace.records.some(boFinishes)) return found;
   return { ...found, verdict: isComplete(trace) ? 'broken' : 'unknown', why: 'bo doesn’t finish his work' };
 }
 

@@ -7,7 +7,7 @@ import { asker } from '../cast-of-calls.ts';
 import { ms } from '../knobs.ts';
 import { network } from '../lanes/network.ts';
 import { lesson } from '../lesson.ts';
-import { enters, hears, says, type Event } from '../telling/events.ts';
+import { enters, hears, type Match, says, withKnobs } from '../telling/events.ts';
 import { boGetsThePage, callsInTime } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 import { call, customer, kazoo, shop } from './lanes.ts';
@@ -36,16 +36,16 @@ const shopping =
     return { ...asker('bo', shop, { patienceMs: knobs.patienceMs }), ...stack('ana', top, { callers: ['bo/asker'] }) };
   };
 
-const secondTry: Event = (record) =>
+const secondTry: Match = (record) =>
   record.kind === 'step' && record.actor === 'ana/call' && record.event['attempt'] === 2;
 
 const returns = hears(shop, 'settled');
 
 /** The call returns in a run with another deadline, and the same session timeout. */
-const returnsAsBefore: Event = (record, trace) => {
-  const isTurned = (id: keyof Knobs) => trace.header.knobs[id] !== knobs[id].value;
-  return returns(record, trace) && isTurned('deadlineMs') && !isTurned('sessionTimeoutMs');
-};
+const returnsAsBefore = withKnobs((record, settings) => {
+  const isTurned = (id: keyof Knobs) => settings[id] !== knobs[id].value;
+  return returns(record) && isTurned('deadlineMs') && !isTurned('sessionTimeoutMs');
+});
 
 const inTime = callsInTime(shop, 'deadlineMs');
 

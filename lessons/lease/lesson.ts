@@ -69,9 +69,12 @@ export default lesson({
   events: {
     'ana-asks': says('ana/caller', 'acquire'),
     'ana-has-the-lease': says('ana/lock', 'held'),
-    'renewal-lost': (record, { records }) => {
-      const sent = record.kind === 'lost' ? records[record.cause ?? -1] : undefined;
-      return sent?.kind === 'send' && sent.message.type === 'renew';
+    'renewal-lost': {
+      find: ({ records }) =>
+        records.find((record) => {
+          const sent = record.kind === 'lost' ? records[record.cause ?? -1] : undefined;
+          return sent?.kind === 'send' && sent.message.type === 'renew';
+        }),
     },
     'lease-ends': says('grantor', 'ended'),
     'late-write': writtenLate('ana', 'bo'),

@@ -10,9 +10,9 @@ import { resource } from '../cast.ts';
 import { choice, count, ms } from '../knobs.ts';
 import { waitingLine } from '../lanes/line.ts';
 import { lesson } from '../lesson.ts';
-import { hears } from '../telling/events.ts';
+import { citedBy, hears } from '../telling/events.ts';
 import { crowding, homemadeLock, type How, namesOf } from './cast.ts';
-import { everyoneWakes, lostUpdatesIn, noLostUpdate, requestsATurn, wokenAtOnce } from './checks.ts';
+import { everyoneWakes, noLostUpdate, requestsATurn, wokenAtOnce } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 import { bothWork, contender, stock } from './lanes.ts';
 
@@ -90,7 +90,7 @@ export default lesson({
   faults: isKilled,
   events: {
     'bo-leaves': hears('bo/lock', 'cancel'),
-    'lost-update': ({ seq }, trace) => lostUpdatesIn(trace)[0]?.seq === seq,
+    'lost-update': citedBy(noLostUpdate),
   },
   axisMs: 15_000,
   lanes: [

@@ -4,7 +4,7 @@ import { stockMachine, type StockInput } from '../../core/machines/stock/stock.t
 import type { Fault } from '../../core/scenario/faults.ts';
 import { choice, ms } from '../knobs.ts';
 import { lesson } from '../lesson.ts';
-import { enters, type Event, hears, last } from '../telling/events.ts';
+import { enters, type Event, hears, last, withKnobs } from '../telling/events.ts';
 import { bookLost, booksAddUp, delivered, oversold } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 import { order, stock } from './lanes.ts';
@@ -53,10 +53,7 @@ function faults({ lost }: Knobs): Fault[] {
   return [{ type: 'cut', between, fromMs: loss.startsWith('undo') ? anaOrdersAtMs + payMs : 0, toMs: 60_000 }];
 }
 
-const loses =
-  (loss: Loss): Event =>
-  ({ kind }, { header }) =>
-    kind === 'lost' && losses[header.knobs['lost']!] === loss;
+const loses = (loss: Loss): Event => withKnobs(({ kind }, knobs) => kind === 'lost' && losses[knobs['lost']!] === loss);
 
 export default lesson({
   id: 'partial-failure',

@@ -1,9 +1,18 @@
 import type { Fault } from '../../core/scenario/faults.ts';
-import type { RecordOf, Trace, TraceRecord } from '../../core/trace/record.ts';
-import { entered } from '../../core/check/steps.ts';
+import type { Knobs, RecordOf, Trace, TraceRecord } from '../../core/trace/record.ts';
+import { entered, stepsOf } from '../../core/check/steps.ts';
+import type { Check } from '../../core/check/verdict.ts';
 
-/** Whether something has happened at this record: `ana-freezes`, `late-write`. */
-export type Event = (record: TraceRecord, trace: Trace) => boolean;
+/** Something that a story can wait for: `ana-freezes`, `late-write`. */
+export type Event = Match | Lookup;
+
+/** Happens at the first record that matches. Called for every record, so it doesn't get the trace: reading that would be quadratic. */
+export type Match = (record: TraceRecord) => boolean;
+
+/** An event that depends on more than one record. Called once for a trace. */
+interface Lookup {
+  find: (trace: Trace) => TraceRecord | undefined;
+}
 
 /** Events available in every lesson: `ana-freezes`, `bo-takes-the-lock`. */
 const common: Readonly<Record<string, (name: string) => Event>> = {
@@ -22,8 +31,16 @@ const common: Readonly<Record<string, (name: string) => Event>> = {
   'is-last-heard': isLastHeard,
 };
 
-/** @returns an event by its name: one of the lesson's own, or one that may happen in any. @throws {RangeError} */
-export function eventOf(name: string, own: Readonly<Record<string, Event>>): Event {
+/**
+ * @param name one of the lesson's own events, or one that may happen in any.
+ * @returns the record at which it first happens, if it does. @throws {RangeError} when there is no such event.
+ */
+export function recordOf(name: string, own: Readonly<Record<string, Event>>, trace: Trace): TraceRecord | undefined {
+  const event = eventOf(name, own);
+  return typeof event === 'function' ? trace.records.find(event) : event.find(trace);
+}
+
+function eventOf(name: string, own: Readonly<Record<string, Event>>): Event {
   if (Object.hasOwn(own, name)) return own[name]!;
   const what = Object.keys(common).find((one) => name.endsWith(`-${one}`));
   if (what !== undefined) return common[what]!(name.slice(0, -what.length - 1));
@@ -32,28 +49,22 @@ export function eventOf(name: string, own: Readonly<Record<string, Event>>): Eve
 }
 
 /** ZooKeeper ends the session, which its client may only learn much later. */
-function expires(name: string): Event {
-  return (record, trace) => record.kind === 'session' && record.change === 'expired' && isOwn(name, record, trace);
+function expires(name: string): Lookup {
+  return { find: (trace) => sessionChanges(name, 'expired', trace)[0] };
 }
 
 /** The last time that ZooKeeper hears from a client: it counts the silence from here. */
-function isLastHeard(name: string): Event {
-  const isHeard: Event = (record, trace) =>
-    record.kind === 'session' && record.change === 'touched' && isOwn(name, record, trace);
-  return (record, trace) =>
-    isHeard(record, trace) && !trace.records.slice(record.seq + 1).some((later) => isHeard(later, trace));
+function isLastHeard(name: string): Lookup {
+  return { find: (trace) => sessionChanges(name, 'touched', trace).at(-1) };
 }
 
-function isOwn(name: string, { session }: RecordOf<'session'>, { records }: Trace): boolean {
-  return records.some(
-    (step) =>
-      step.kind === 'step' &&
-      step.actor === `${name}/session` &&
-      step.effects.some(({ type, sessionId }) => type === 'connected' && sessionId === session),
-  );
+function sessionChanges(name: string, change: RecordOf<'session'>['change'], trace: Trace): TraceRecord[] {
+  const effects = stepsOf(trace, `${name}/session`).flatMap((step) => step.effects);
+  const own = new Set(effects.filter(({ type }) => type === 'connected').map(({ sessionId }) => sessionId));
+  return trace.records.filter((one) => one.kind === 'session' && one.change === change && own.has(one.session));
 }
 
-function fault(type: Fault['type'], name: string, change: 'begins' | 'ends'): Event {
+function fault(type: Fault['type'], name: string, change: 'begins' | 'ends'): Match {
   return (record) => {
     if (record.kind !== 'fault' || record.change !== change || record.fault.type !== type) return false;
     const { process, between = [process] } = record.fault as { process?: unknown; between?: unknown[] };
@@ -62,32 +73,50 @@ function fault(type: Fault['type'], name: string, change: 'begins' | 'ends'): Ev
 }
 
 /** A machine, given by its address, enters a state or one of its substates. */
-export function enters(actor: string, state: string): Event {
+export function enters(actor: string, state: string): Match {
   return (record) => record.actor === actor && entered(record, actor, state);
 }
 
-export function hears(actor: string, event: string): Event {
+export function hears(actor: string, event: string): Match {
   return (record) => record.kind === 'step' && record.actor === actor && record.event.type === event;
 }
 
-export function says(actor: string, effect: string): Event {
+export function says(actor: string, effect: string): Match {
   return (record) =>
     record.kind === 'step' && record.actor === actor && record.effects.some(({ type }) => type === effect);
 }
 
-export function last(event: Event): Event {
-  return (record, trace) => record === trace.records.findLast((one) => event(one, trace));
+export function last(matches: Match): Lookup {
+  return { find: ({ records }) => records.findLast(matches) };
+}
+
+/** The first record that matches, where that depends on the run's knobs. */
+export function withKnobs(matches: (record: TraceRecord, knobs: Knobs) => boolean): Lookup {
+  return { find: ({ records, header }) => records.find((record) => matches(record, header.knobs)) };
+}
+
+/** The first record that a check gives as evidence. */
+export function citedBy(check: Check): Lookup {
+  return {
+    find(trace) {
+      const cited = check(trace).records?.[0];
+      return trace.records.find(({ seq }) => seq === cited);
+    },
+  };
 }
 
 /** The resource takes a write from `who` after one from `other`, who took the lock later. */
-export function writtenLate(who: string, other: string): Event {
-  return (record, { records }) =>
-    answered(record, who, 'written') &&
-    records.slice(0, record.seq).some((earlier) => answered(earlier, other, 'written'));
+export function writtenLate(who: string, other: string): Lookup {
+  return {
+    find({ records }) {
+      const earlier = records.find((record) => answered(record, other, 'written'));
+      return earlier && records.find((record) => record.seq > earlier.seq && answered(record, who, 'written'));
+    },
+  };
 }
 
 /** The resource refuses a write from `who`: its fencing token is too old. */
-export function refused(who: string): Event {
+export function refused(who: string): Match {
   return (record) => answered(record, who, 'refused');
 }
 

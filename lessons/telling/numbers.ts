@@ -12,7 +12,7 @@
 import { grouped, withUnit } from '../../core/frame/figure/counted.ts';
 
 import type { Trace } from '../../core/trace/record.ts';
-import { eventOf } from './events.ts';
+import { recordOf } from './events.ts';
 import type { StoryLesson } from '../lesson.ts';
 import { drawOnce } from './draw-once.ts';
 import { beatsIn, settingOf } from './markdown.ts';
@@ -56,8 +56,7 @@ export function claimOf(id: string, { variants }: StoryLesson) {
 
 /** @returns when an event happens for the first time. @throws {RangeError} when there is no such event, or it never does. */
 export function momentOf(event: string, { story, id }: StoryLesson, trace: Trace): number {
-  const happens = eventOf(event, story.events);
-  const record = trace.records.find((one) => happens(one, trace));
+  const record = recordOf(event, story.events, trace);
   if (!record) throw new RangeError(`"${event}" never happens in ${id}/${trace.header.variant}`);
   return record.atMs;
 }

@@ -32,7 +32,7 @@ import { amountOf, claimOf, fillIn, momentOf } from './numbers.ts';
 import { drawOnce } from './draw-once.ts';
 import { choose } from '../choose.ts';
 import { timeIn } from '../../core/trace/time-in.ts';
-import { eventOf } from './events.ts';
+import { recordOf } from './events.ts';
 
 /** @param trace the run that is told. */
 export function turnIn(
@@ -165,6 +165,5 @@ export function isCalledFor({ when, knobs }: Answer, lesson: StoryLesson, trace:
   if (what === 'else') return true;
   const claim = claimOf(what, lesson);
   if (claim) return claim.check(trace.header.knobs)(trace).verdict === 'holds';
-  const happens = eventOf(what, lesson.story.events);
-  return trace.records.some((record) => happens(record, trace));
+  return recordOf(what, lesson.story.events, trace) !== undefined;
 }

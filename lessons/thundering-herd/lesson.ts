@@ -2,6 +2,7 @@ import { entered } from '../../core/check/steps.ts';
 import { reached } from '../../core/check/verdict.ts';
 import { count, ms } from '../knobs.ts';
 import { lesson } from '../lesson.ts';
+import { citedBy } from '../telling/events.ts';
 import { allBusyMs, endMs, type Idling, pool, starts, tasks } from './cast.ts';
 import { fewClaimsFail, newTaskTaken, shopIsServed } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
@@ -31,7 +32,7 @@ export default lesson({
   endMs,
   events: {
     'a-task-ends': (record) => entered(record, 'worker', 'working.finishing'),
-    'the-shop-fails': ({ seq }, trace) => shopIsServed(trace).records?.[0] === seq,
+    'the-shop-fails': citedBy(shopIsServed),
   },
   axisMs: [allBusyMs, endMs],
   lanes: [workers, load, shopFront],

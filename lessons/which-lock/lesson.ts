@@ -1,10 +1,9 @@
 import { lesson } from '../lesson.ts';
-import { type Event, hears, says } from '../telling/events.ts';
+import { citedBy, hears, says } from '../telling/events.ts';
 import { knobs, locks, only, otherStarts, starts, trouble, troubleOf, workers } from './cast.ts';
 import { exactly, isStuck, isWrittenLate, nobodyStuck, noLateWrite } from './checks.ts';
 import { ana, bo, lockLane } from './lanes.ts';
 
-const lateWrite: Event = ({ seq }, trace) => noLateWrite(trace).records?.[0] === seq;
 const holdWithinMs = 10_000;
 
 export default lesson({
@@ -25,7 +24,7 @@ export default lesson({
     'ana-hangs': hears('ana/redis/caller', 'hang'),
     'ana-leaves-etcd': says('ana/etcd/lock', 'lost'),
     'ana-stops-leading': says('ana/kubernetes/lock', 'lost'),
-    'late-write': lateWrite,
+    'late-write': citedBy(noLateWrite),
   },
   axisMs: 44_000,
   lanes: [ana, ...locks.map(lockLane), bo],
