@@ -54,6 +54,12 @@ test.each([
   expect(drawn(variant).bands.map(({ label }) => label)).toEqual(labels);
 });
 
+test.each(lesson.variants.map(({ id }) => id))('%s: the run ends by itself within a minute', (variant) => {
+  const end = simulate(variant).records.at(-1)!;
+  expect(end).toMatchObject({ kind: 'end', why: 'quiet' });
+  expect(end.atMs).toBeLessThan(60_000);
+});
+
 function run(variant: string, knobs: readonly (readonly [string, string])[] = []): Trace {
   return play(lesson, choose(lesson, { variant, knobs }));
 }
