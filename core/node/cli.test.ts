@@ -4,6 +4,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test, vi } from 'vitest';
+import { callZootrope } from './fixtures/call-zootrope.ts';
 import { zootrope } from './fixtures/zootrope.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
@@ -33,7 +34,7 @@ test('a claim that fails is a 1', async () => {
 });
 
 test('lessons --json lists what there is to run', async () => {
-  const { lessons } = JSON.parse((await zootrope('lessons', '--json')).stdout) as { lessons: { id: string }[] };
+  const { lessons } = JSON.parse((await callZootrope('lessons', '--json')).stdout) as { lessons: { id: string }[] };
   const lesson = lessons.find(({ id }) => id === 'timing-not-load');
   expect(lesson).toMatchObject({
     path: 'Overload',
@@ -47,8 +48,8 @@ test('lessons --json lists what there is to run', async () => {
 });
 
 test('a trace that was kept is checked again, to the same verdicts', async () => {
-  const run = await zootrope('run', lock, '--set', 'callers=4', '--out', path('kept.ndjson'), '--json');
-  const check = await zootrope('check', path('kept.ndjson'), '--json');
+  const run = await callZootrope('run', lock, '--set', 'callers=4', '--out', path('kept.ndjson'), '--json');
+  const check = await callZootrope('check', path('kept.ndjson'), '--json');
   expect(JSON.parse(check.stdout)).toEqual(JSON.parse(run.stdout));
   expect(check.exit).toBe(0);
 });
@@ -87,14 +88,14 @@ describe('bad usage is a 2 and one line that says what would be right', () => {
     [['check', 'missing.ndjson'], 'cannot read missing.ndjson: there is no such file'],
     [['run', lock, '--out', 'no/such/folder/x'], 'cannot write no/such/folder/x: there is no such folder'],
   ])('%j', async (args, message) => {
-    const { exit, stdout, stderr } = await zootrope(...args);
+    const { exit, stdout, stderr } = await callZootrope(...args);
     expect(stderr).toContain(message);
     expect([exit, stdout, stderr.trimEnd().split('\n')]).toEqual([2, '', [expect.any(String)]]);
   });
 });
 
 describe('a trace that cannot be believed is a 2 and one line', async () => {
-  await zootrope('run', lock, '--set', 'callers=3', '--out', path('whole.ndjson'));
+  await callZootrope('run', lock, '--set', 'callers=3', '--out', path('whole.ndjson'));
   const whole = readFileSync(path('whole.ndjson'), 'utf8');
   const lines = whole.trimEnd().split('\n');
   const held = lines.findIndex((line) => line.includes('"type":"held"'));
@@ -112,7 +113,7 @@ describe('a trace that cannot be believed is a 2 and one line', async () => {
   ])('%s', async (name, text, message) => {
     const file = path(`${name.replaceAll(' ', '-')}.ndjson`);
     writeFileSync(file, text);
-    const { exit, stdout, stderr } = await zootrope('check', file);
+    const { exit, stdout, stderr } = await callZootrope('check', file);
     expect(stderr).toContain(message);
     expect([exit, stdout, stderr.trimEnd().split('\n')]).toEqual([2, '', [expect.any(String)]]);
     expect(readFileSync(file, 'utf8')).toBe(text);
@@ -120,10 +121,10 @@ describe('a trace that cannot be believed is a 2 and one line', async () => {
 });
 
 test('a trace of an earlier version, whose machines did something else, is checked as it stands', async () => {
-  await zootrope('run', lock, '--set', 'callers=3', '--out', path('earlier.ndjson'));
+  await callZootrope('run', lock, '--set', 'callers=3', '--out', path('earlier.ndjson'));
   const text = readFileSync(path('earlier.ndjson'), 'utf8').replace('"version":"1.1"', '"version":"1.0"');
   writeFileSync(path('earlier.ndjson'), text.replace(/"type":"queued"/, '"type":"lined-up"'));
-  const { exit, stdout, stderr } = await zootrope('check', path('earlier.ndjson'), '--json');
+  const { exit, stdout, stderr } = await callZootrope('check', path('earlier.ndjson'), '--json');
   expect([exit, stderr]).toEqual([
     0,
     expect.stringMatching(/line \d+: .*; it is of an earlier version, and is checked/),
@@ -134,7 +135,7 @@ test('a trace of an earlier version, whose machines did something else, is check
 });
 
 test('a run that names the knobs of an earlier edition is one of it', async () => {
-  const { exit, stdout } = await zootrope('run', 'circuit-breaker/window', '--set', 'calls=60', '--json');
+  const { exit, stdout } = await callZootrope('run', 'circuit-breaker/window', '--set', 'calls=60', '--json');
   expect(exit).toBe(0);
   expect(JSON.parse(stdout)).toMatchObject({ variant: 'window', knobs: { calls: 60, burst: 100 } });
 });

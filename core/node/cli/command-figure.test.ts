@@ -2,6 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileS
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { callZootrope } from '../fixtures/call-zootrope.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
 
 let folder = '';
@@ -18,7 +19,7 @@ test('an SVG for light and dark comes on standard output, and tells what it show
 });
 
 test.each(['3', '16s', '16000 ms'])('at %s nobody has written late yet', async (at) => {
-  const { exit, stdout } = await zootrope('figure', 'two-holders', '--at', at);
+  const { exit, stdout } = await callZootrope('figure', 'two-holders', '--at', at);
   expect(exit).toBe(0);
   expect(stdout).toContain('Bo: holds the lock');
   expect(stdout).not.toContain('Ana’s old numbers');
@@ -26,7 +27,11 @@ test.each(['3', '16s', '16000 ms'])('at %s nobody has written late yet', async (
 
 test('a page has the figure and its events, and asks for no other file', async () => {
   const file = join(folder, 'figure.html');
-  expect(await zootrope('figure', 'two-holders/corrected', '--out', file)).toEqual({ exit: 0, stdout: '', stderr: '' });
+  expect(await callZootrope('figure', 'two-holders/corrected', '--out', file)).toEqual({
+    exit: 0,
+    stdout: '',
+    stderr: '',
+  });
   const page = readFileSync(file, 'utf8');
   expect(page).toContain('<title>Two holders: Number the holders</title>');
   expect(page).toMatch(/<li><time>0\.3 s<\/time> Ana: holds the lock\.<\/li>/);
@@ -44,7 +49,7 @@ test.each([
   [['two-holders', '--out', 'a.png'], '--out takes a name that ends in .svg or .html, not "a.png"\n'],
   [[], '"figure" takes one lesson: zootrope figure LESSON[/VARIANT]\n'],
 ])('%j is answered in one line', async (args, problem) => {
-  const { exit, stdout, stderr } = await zootrope('figure', ...args);
+  const { exit, stdout, stderr } = await callZootrope('figure', ...args);
   expect({ exit, stdout }).toEqual({ exit: 2, stdout: '' });
   expect(stderr).toContain(`zootrope: ${problem}`);
   expect(stderr.split('\n')).toHaveLength(2);

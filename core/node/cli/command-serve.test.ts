@@ -9,6 +9,7 @@ import { afterEach, expect, test } from 'vitest';
 import { converse } from '../../../e2e/servers/converse.ts';
 import { fourLetterWord } from '../../../e2e/servers/four-letter-word.ts';
 import { connect } from '../client.ts';
+import { callZootrope } from '../fixtures/call-zootrope.ts';
 
 const running: ChildProcess[] = [];
 afterEach(() => running.splice(0).forEach((child) => child.kill('SIGKILL')));
@@ -110,5 +111,5 @@ test.each([
   [['--control', 'x'], '--control takes a whole number from 0 to 65535, not "x"'],
   [['2181'], '"serve" takes no operand, and was given "2181"'],
 ])('%s is refused', async (args, why) => {
-  expect(await zootrope(...args).exit()).toEqual([2, `zootrope: ${why}\n`]);
+  expect(await callZootrope('serve', ...args)).toEqual({ exit: 2, stdout: '', stderr: `zootrope: ${why}\n` });
 });

@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { callZootrope } from '../fixtures/call-zootrope.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
 
 const fixture = join(import.meta.dirname, '../fixtures/traces');
@@ -19,7 +20,7 @@ async function read(files: Record<string, readonly string[]>) {
     writeFileSync(path, lines.join(''));
     return path;
   });
-  const { exit, stdout, stderr } = await zootrope('open', ...paths, '--json');
+  const { exit, stdout, stderr } = await callZootrope('open', ...paths, '--json');
   expect({ exit, stderr }).toEqual({ exit: 0, stderr: '' });
   const { log, incidents } = JSON.parse(stdout) as {
     log: { notes: string[] };
@@ -71,11 +72,17 @@ test('two clients that wrote to one file are noticed', async () => {
 
 test('with the servers’ log, a trace adds what its client believed', async () => {
   const traces = ['ana', 'ben'].map((name) => join(fixture, `${name}.ndjson`));
-  const { stdout } = await zootrope('open', join(fixture, 'server'), ...traces, '--out', join(folder, 'picture.html'));
+  const { stdout } = await callZootrope(
+    'open',
+    join(fixture, 'server'),
+    ...traces,
+    '--out',
+    join(folder, 'picture.html'),
+  );
   expect(stdout).toMatch(
     /^Two clients believed they held \/jobs\/report for 3\.1 s\. .*\nWhen: 2026-12-22 04:34:58 UTC\n/,
   );
-  const alone = await zootrope('open', join(fixture, 'server'), '--out', join(folder, 'picture.html'));
+  const alone = await callZootrope('open', join(fixture, 'server'), '--out', join(folder, 'picture.html'));
   expect(alone.stdout).toMatch(/^Client 0000 lost \/jobs\/report while holding it: .* for 4 s /);
 });
 
@@ -83,7 +90,7 @@ test('the worst is drawn, and other locks are listed with their times', async ()
   const other = join(folder, 'cy.ndjson');
   writeFileSync(other, linesOf('cy').join('').replaceAll('/jobs/report', '/jobs/other'));
   const traces = ['ana', 'ben'].map((name) => join(fixture, `${name}.ndjson`));
-  const { stdout } = await zootrope('open', ...traces, other, '--out', join(folder, 'picture.html'));
+  const { stdout } = await callZootrope('open', ...traces, other, '--out', join(folder, 'picture.html'));
   expect(stdout).toMatch(/^Two clients believed they held \/jobs\/report/);
   expect(stdout).toContain('\n  2026-12-22 04:35:01 UTC  /jobs/other  nobody lost it\n');
 });

@@ -4,6 +4,7 @@ import { lstatSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync,
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { callZootrope } from '../fixtures/call-zootrope.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
 
 // Starting a process can take seconds on a busy machine.
@@ -32,7 +33,7 @@ test('what a link points to is not replaced, nor is the link', async () => {
   writeFileSync(path('precious'), 'what was there before');
   symlinkSync('precious', path('link'));
   const stderr = `zootrope: ${path('link')} is a link to precious; give the name of the file itself\n`;
-  expect(await zootrope(...run, '--out', path('link'))).toEqual({ exit: 2, stdout: '', stderr });
+  expect(await callZootrope(...run, '--out', path('link'))).toEqual({ exit: 2, stdout: '', stderr });
   expect(readFileSync(path('link'), 'utf8')).toBe('what was there before');
   expect(readdirSync(folder).sort()).toEqual(['link', 'precious']);
 });
@@ -44,7 +45,7 @@ test.each([
 ])('%s is one line, and leaves nothing', async (_what, name, why) => {
   symlinkSync('/dev/full', path('full'));
   const stderr = `zootrope: cannot write ${folder}/${name}: ${why}\n`;
-  expect(await zootrope(...run, '--out', `${folder}/${name}`)).toEqual({ exit: 2, stdout: '', stderr });
+  expect(await callZootrope(...run, '--out', `${folder}/${name}`)).toEqual({ exit: 2, stdout: '', stderr });
   expect(readdirSync(folder)).toEqual(['full']);
 });
 
