@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { isEvidence } from '../core/check/steps.ts';
 import { replay } from '../core/kernel/replay.ts';
 import { writeTrace } from '../core/trace/ndjson.ts';
@@ -11,28 +11,32 @@ test('another seed is another run', () => {
   expect(smallRun(lesson, variant, 1).records).not.toEqual(smallRun(lesson, variant, 2).records);
 });
 
-describe.each(everyVariant)('%s', (_id, lesson, variant) => {
-  let made: Trace | undefined;
-  /** The run that the reader sees, made once for all that is tested here. */
-  const seen = () => (made ??= smallRun(lesson, variant));
+/** The variant under test. One at a time: all traces together would fill the heap. */
+let trace: Trace;
+let bytes: string;
 
+describe.each(everyVariant)('%s', (_id, lesson, variant) => {
+  beforeAll(() => {
+    trace = smallRun(lesson, variant);
+    bytes = writeTrace(trace);
+  });
+
+  // Under other seeds in fifty-seeds.long.test.ts.
   test('every claim holds', () => {
-    expect(brokenIn(variant, seen())).toEqual([]);
-    expect(brokenIn(variant, smallRun(lesson, variant, lesson.seed + 1))).toEqual([]);
+    expect(brokenIn(variant, trace)).toEqual([]);
   });
 
   test('the same seed gives the same bytes', () => {
-    expect(writeTrace(smallRun(lesson, variant))).toBe(writeTrace(seen()));
+    expect(writeTrace(smallRun(lesson, variant))).toBe(bytes);
   });
 
   test('its trace replays to the byte', () => {
-    const { header } = seen();
-    const { actors } = scenarioOf(lesson, { variant, seed: lesson.seed, knobs: header.knobs, decisions: [] });
-    expect(writeTrace(replay(seen(), actors))).toBe(writeTrace(seen()));
+    const { actors } = scenarioOf(lesson, { variant, seed: lesson.seed, knobs: trace.header.knobs, decisions: [] });
+    expect(writeTrace(replay(trace, actors))).toBe(bytes);
   });
 
   test('its claims need no more than the evidence', () => {
-    const { header, records } = seen();
-    expect(verdicts(variant, { header, records: records.filter(isEvidence) })).toEqual(verdicts(variant, seen()));
+    const evidence = { ...trace, records: trace.records.filter(isEvidence) };
+    expect(verdicts(variant, evidence)).toEqual(verdicts(variant, trace));
   });
 });

@@ -4,8 +4,12 @@ import { isoOf } from './time-text.ts';
 
 test('dates are those of the Gregorian calendar', () => {
   const hourMs = 3_600_000;
-  for (let atMs = Date.UTC(1999, 11, 1); atMs < Date.UTC(2101, 3, 1); atMs += 23 * hourMs + 1)
-    expect(isoOf(atMs)).toBe(new Date(atMs).toISOString());
+  const wrong: string[] = [];
+  for (let atMs = Date.UTC(1999, 11, 1); atMs < Date.UTC(2101, 3, 1); atMs += 23 * hourMs + 1) {
+    const [ours, right] = [isoOf(atMs), new Date(atMs).toISOString()];
+    if (ours !== right) wrong.push(`${ours} for ${right}`);
+  }
+  expect(wrong).toEqual([]);
 });
 
 test.each([

@@ -4,12 +4,12 @@ import { lessons as all } from '../../lessons/index.ts';
 import { dataOf } from '../../lessons/lesson-data.ts';
 import { asVariant, formatAddress, parseAddress, runKey, usualRun } from './address.ts';
 
-/** What the page has of them. */
-const lessons = all.map(dataOf);
+/** What the page has of the lessons that it has loaded. */
+const lessons = all.filter(({ id }) => ['two-holders', 'timing-not-load'].includes(id)).map(dataOf);
 const lesson = lessons.find(({ id }) => id === 'timing-not-load')!;
 
 function sentenceOf(hash: string): string {
-  const address = parseAddress(hash, lessons);
+  const address = parseAddress(hash, lessons, all);
   return address.page === 'problem' ? address.sentence : `(opens ${address.page})`;
 }
 
@@ -20,9 +20,9 @@ test('no path is the front page; a lesson without more is its usual run', () => 
 
 test('a lesson that is not loaded yet is coming; one that there is not is a problem', () => {
   const others = lessons.filter((one) => one !== lesson);
-  expect(parseAddress('#/timing-not-load/lock?at=5', others, lessons)).toEqual({ page: 'coming', lesson: lesson.id });
-  expect(parseAddress('#/timing-not-lode', others, lessons)).toMatchObject({
-    sentence: `There is no lesson “timing-not-lode”; there is: ${lessons.map(({ id }) => id).join(', ')}.`,
+  expect(parseAddress('#/timing-not-load/lock?at=5', others, all)).toEqual({ page: 'coming', lesson: lesson.id });
+  expect(parseAddress('#/timing-not-lode', others, all)).toMatchObject({
+    sentence: `There is no lesson “timing-not-lode”; there is: ${all.map(({ id }) => id).join(', ')}.`,
   });
 });
 

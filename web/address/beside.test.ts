@@ -4,8 +4,8 @@ import { lessons as all } from '../../lessons/index.ts';
 import { dataOf } from '../../lessons/lesson-data.ts';
 import { besideOf, formatAddress, parseAddress, type RunAddress, usualRun } from './address.ts';
 
-/** What the page has of them. */
-const lessons = all.map(dataOf);
+/** What the page has of the lessons that it has loaded. */
+const lessons = all.filter(({ id }) => ['two-holders', 'timing-not-load'].includes(id)).map(dataOf);
 const lesson = lessons.find(({ id }) => id === 'timing-not-load')!;
 const variant = (id: string) => lesson.variants.find((each) => each.id === id)!;
 const decisions = ['drop:120', 'pause:server-1@2000-8000', 'serviceMs=50@9000'].map(parseDecision);

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { lessons as all } from '../../lessons/index.ts';
 import { dataOf } from '../../lessons/lesson-data.ts';
 import { sets as allSets } from '../../lessons/playground/sets.ts';
+import twoHolders from '../../lessons/two-holders/lesson.ts';
 import { carryOut } from '../run/carry-out.ts';
 import { formatAddress, parseAddress, usualRun } from './address.ts';
 
 /** What the page has of them. */
-const [lessons, sets] = [all.map(dataOf), allSets.map(dataOf)];
+const [lessons, sets] = [[dataOf(twoHolders)], allSets.map(dataOf)];
 const known = [...lessons, ...sets];
 
 test('the playground is a page, and so is a set that is not known yet', () => {

@@ -111,8 +111,8 @@ test('no text is small, cut off, or written over another', () => {
       for (const [i, one] of texts.entries()) {
         expect(one.size).toBeGreaterThanOrEqual(smallest);
         expect(isInside(inkOf(one), { x: 0, y: 0, ...space }), `"${one.text}" is inside`).toBe(true);
-        for (const other of texts.slice(i + 1))
-          expect(touch(inkOf(one), inkOf(other)), `"${one.text}" on "${other.text}"`).toBe(false);
+        const covered = texts.slice(i + 1).filter((other) => touch(inkOf(one), inkOf(other)));
+        expect(covered, `under "${one.text}"`).toHaveLength(0);
       }
     }),
     { numRuns: 200 },
