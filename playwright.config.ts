@@ -1,5 +1,5 @@
 import { defineConfig, type Project } from 'playwright/test';
-import { findChromium, findFirefox } from './e2e/servers/find-browsers.ts';
+import { findFirefox, findHeadlessChromium } from './e2e/servers/find-browsers.ts';
 import { quietChromium } from './e2e/servers/quiet-chromium.ts';
 
 const port = process.env['E2E_PORT'] ?? '4319';
@@ -7,7 +7,8 @@ const inCi = process.env['CI'] !== undefined;
 /** Set for the workers, each of which reads this file again: what was not found need not be looked for again. */
 const noFirefox = 'E2E_NO_FIREFOX';
 /** `npm test` visits the home page and plays lessons. The other journeys, and what is tagged @long, wait for `npm run test:all`. */
-const long = /@long|(?<![\w-])(?!(home|story|same-bytes)\.)[\w-]+\.spec\.ts/;
+const quick = ['home', 'story', 'same-bytes'];
+const long = new RegExp(String.raw`@long|(?<![\w-])(?!(${quick.join('|')})\.)[\w-]+\.spec\.ts`);
 
 export default defineConfig({
   testDir: 'e2e',
@@ -23,25 +24,32 @@ export default defineConfig({
   // Only a hang takes this long, however busy the machine is.
   timeout: 180_000,
   expect: { timeout: 60_000 },
-  use: { baseURL: `http://127.0.0.1:${port}/`, screenshot: 'only-on-failure' },
+  use: {
+    baseURL: `http://127.0.0.1:${port}/`,
+    screenshot: 'only-on-failure',
+    // The service worker downloads the whole site into every new context. The offline journeys allow it.
+    serviceWorkers: 'block',
+  },
   projects: [...chromium(), ...firefox()],
   webServer: {
-    command: `npm run build:site && npx vite preview --host 127.0.0.1 --port ${port} --strictPort`,
+    // Serves dist/site as it is, and says so when it has not been built.
+    command: `node dist/core/node/cli.js site --port ${port}`,
     url: `http://127.0.0.1:${port}/`,
     reuseExistingServer: false,
-    // The build runs every lesson: a minute or two on a quiet machine, many times that on a crowded one.
-    timeout: 3_600_000,
   },
 });
 
 /** @throws when there is no Chromium: without it nothing here can be said about the site. */
 function chromium(): Project[] {
-  const { found, missing } = findChromium();
+  const { found, missing } = findHeadlessChromium();
   if (missing !== undefined) throw new Error(missing);
+  // Saves each worker the search.
+  process.env['CHROMIUM_BIN'] = found.executablePath;
   const launchOptions = { executablePath: found.executablePath, args: quietChromium };
   const use = { browserName: 'chromium', launchOptions } as const;
   return [
-    { name: 'chromium', grepInvert: long, use },
+    // Chosen by file, so that the other specs, which import every lesson, are not even loaded.
+    { name: 'chromium', testMatch: quick.map((name) => `${name}.spec.ts`), grepInvert: long, use },
     { name: 'long', grep: long, use },
   ];
 }
@@ -59,8 +67,8 @@ function firefox(): Project[] {
   return [
     {
       name: 'firefox',
-      // What is read from the document, made by Node, or met in what-if.spec.ts as well.
-      testIgnore: /\/(access|snapshots|explore|playground|packed|lesson-files|vitepress)\.spec\.ts$/,
+      // Only where engines differ: arithmetic, dragging, editing, storage, workers, embeds and layout.
+      grep: /@engines/,
       // Firefox ESR speaks WebDriver BiDi. It takes no notice of colorScheme and reducedMotion: use firefoxUserPrefs.
       use: {
         browserName: 'firefox',

@@ -67,8 +67,7 @@ test('a course has the game, a runbook and notes, and leads through all of them'
   await expect(runbook).toBeVisible();
 });
 
-test('the handout has the address of the course and of each step', async ({ page, browserName }) => {
-  test.skip(browserName !== 'chromium', 'only Chromium can be told to print');
+test('the handout has the address of the course and of each step', async ({ page }) => {
   await page.goto('course.html#name=On+call&go=session&note=First&go=gateway.html');
   const whole = page.getByText(`The whole course: ${page.url()}`);
   await expect(whole).toBeHidden();

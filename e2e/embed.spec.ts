@@ -32,7 +32,7 @@ const dark = ':root { color-scheme: dark; font-family: Inter, sans-serif; color:
 const slides = `document.addEventListener('keydown', ({ key }) => (document.title += ' ' + key));`;
 
 // What docs/embedding.md shows to those who test their own pages.
-test('a figure is driven and read by its roles, names and events', async ({ page }) => {
+test('a figure is driven and read by its roles, names and events', { tag: '@engines' }, async ({ page }) => {
   const site = await open(page, `${module}<zootrope-figure lesson="two-holders" beat="3"></zootrope-figure>`);
   const figure = page.getByRole('figure', { name: 'Two holders' });
   await expect(figure.getByText('Both think they hold it.')).toBeVisible();
@@ -55,26 +55,27 @@ test('a figure is driven and read by its roles, names and events', async ({ page
   site.close();
 });
 
-test('the code that the site gives works under the strictest policy, beside a second copy of the script', async ({
-  page,
-  context,
-}) => {
-  const { snippet } = await shareFigure(page);
-  const host = await context.newPage();
-  const twice = `${module}<script src="/embed/zootrope-figure.js?2"></script>`;
-  const head = '<link rel="stylesheet" href="/dark.css">';
-  const site = await open(host, twice + pictured(snippet), { policy: "default-src 'self'", head });
-  const said = host.getByRole('figure', { name: 'Two holders' }).getByText('Bo: holds the lock');
-  await expect(said).toBeVisible();
-  const { fontFamily, color } = await said.evaluate((element) => {
-    const { fontFamily, color } = getComputedStyle(element);
-    return { fontFamily, color };
-  });
-  expect(fontFamily).toContain('Inter');
-  expect(color).toBe('rgb(233, 230, 223)');
-  expect(site.trouble).toEqual([]);
-  site.close();
-});
+test(
+  'the code that the site gives works under the strictest policy, beside a second copy of the script',
+  { tag: '@engines' },
+  async ({ page, context }) => {
+    const { snippet } = await shareFigure(page);
+    const host = await context.newPage();
+    const twice = `${module}<script src="/embed/zootrope-figure.js?2"></script>`;
+    const head = '<link rel="stylesheet" href="/dark.css">';
+    const site = await open(host, twice + pictured(snippet), { policy: "default-src 'self'", head });
+    const said = host.getByRole('figure', { name: 'Two holders' }).getByText('Bo: holds the lock');
+    await expect(said).toBeVisible();
+    const { fontFamily, color } = await said.evaluate((element) => {
+      const { fontFamily, color } = getComputedStyle(element);
+      return { fontFamily, color };
+    });
+    expect(fontFamily).toContain('Inter');
+    expect(color).toBe('rgb(233, 230, 223)');
+    expect(site.trouble).toEqual([]);
+    site.close();
+  },
+);
 
 test('nothing moves when the figure takes the place of its picture, which stays where there is none', async ({
   page,
@@ -109,19 +110,23 @@ test('a snippet from before still shows its run', async ({ page }) => {
   site.close();
 });
 
-test('a classic script does as well, and the simulator comes when the reader takes part', async ({ page }) => {
-  const classic = '<script src="/embed/zootrope-figure.js"></script>';
-  const site = await open(page, `${classic}<zootrope-figure lesson="two-holders" beat="5"></zootrope-figure>`);
-  const slider = page.getByRole('slider', { name: 'Ana is frozen for' });
-  await expect(slider).toHaveValue('20000');
-  const embedded = () => site.loaded.filter((path) => path.startsWith('/embed/'));
-  expect(embedded()).toEqual(['/embed/zootrope-figure.js', '/embed/two-holders.js']);
-  await slider.fill('5000');
-  await expect(page.getByRole('figure').getByText(/5\ss: Bo waits longer/)).toBeVisible();
-  expect(embedded()).toContain('/embed/two-holders-live.js');
-  expect(site.trouble).toEqual([]);
-  site.close();
-});
+test(
+  'a classic script does as well, and the simulator comes when the reader takes part',
+  { tag: '@engines' },
+  async ({ page }) => {
+    const classic = '<script src="/embed/zootrope-figure.js"></script>';
+    const site = await open(page, `${classic}<zootrope-figure lesson="two-holders" beat="5"></zootrope-figure>`);
+    const slider = page.getByRole('slider', { name: 'Ana is frozen for' });
+    await expect(slider).toHaveValue('20000');
+    const embedded = () => site.loaded.filter((path) => path.startsWith('/embed/'));
+    expect(embedded()).toEqual(['/embed/zootrope-figure.js', '/embed/two-holders.js']);
+    await slider.fill('5000');
+    await expect(page.getByRole('figure').getByText(/5\ss: Bo waits longer/)).toBeVisible();
+    expect(embedded()).toContain('/embed/two-holders-live.js');
+    expect(site.trouble).toEqual([]);
+    site.close();
+  },
+);
 
 test('keys pressed in a figure turn the figure, not the slides around it', async ({ page }) => {
   const body = `<script src="/slides.js"></script>${module}<zootrope-figure lesson="two-holders" beat="3"></zootrope-figure>`;
@@ -134,7 +139,7 @@ test('keys pressed in a figure turn the figure, not the slides around it', async
   site.close();
 });
 
-test('a figure fits whatever room it gets', async ({ page }) => {
+test('a figure fits whatever room it gets', { tag: '@engines' }, async ({ page }) => {
   const site = await open(page, `${module}<zootrope-figure lesson="two-holders" beat="5"></zootrope-figure>`);
   const picture = page.getByRole('figure').getByRole('img');
   for (const width of [280, 320, 326, 520, 560, 646, 655, 661, 662, 1200]) {
@@ -155,8 +160,7 @@ test('a figure fits whatever room it gets', async ({ page }) => {
   site.close();
 });
 
-test('a figure that was never scrolled to is there in print', async ({ page, browserName }) => {
-  test.skip(browserName === 'firefox', 'Firefox takes no notice of an emulated medium');
+test('a figure that was never scrolled to is there in print', async ({ page }) => {
   const far = '<div style="height: 9000px"></div><zootrope-figure lesson="two-holders" beat="4"></zootrope-figure>';
   const site = await open(page, module + far);
   await page.emulateMedia({ media: 'print' });
@@ -217,7 +221,7 @@ test('the script can be imported where there are no elements', async () => {
   expect(Object.keys(globalThis).length).toBe(before);
 });
 
-test('a frame has a title, one figure, and tells how high it is', async ({ page, baseURL }) => {
+test('a frame has a title, one figure, and tells how high it is', { tag: '@engines' }, async ({ page, baseURL }) => {
   const run = '?embed#/two-holders/as-written?v=1&seed=7&at=16000';
   const frame = `<iframe title="Two holders" src="${baseURL}${run}"></iframe>`;
   const told = `<script>addEventListener('message', ({ data }) => {
@@ -255,8 +259,7 @@ test('the words of the page stand above the figure where it begins', async ({ pa
   site.close();
 });
 
-test('a page that is opened as a file says that it needs a web server', async ({ page, browserName }, info) => {
-  test.skip(browserName === 'firefox', 'Under automation, Firefox lets files load modules');
+test('a page that is opened as a file says that it needs a web server', async ({ page }, info) => {
   const file = info.outputPath('page.html');
   const script = pathToFileURL(join(embed, 'zootrope-figure.js')).href;
   mkdirSync(dirname(file), { recursive: true });

@@ -53,18 +53,22 @@ test('a knob makes another run, and the back button brings the first one back', 
   await expect(heading(page).locator('em')).toHaveText('Ana writes over Bo,');
 });
 
-test('the heading answers while a slider is dragged, and the whole drag is one step back', async ({ page }) => {
-  await openRun(page, asWritten, 0);
-  const slider = page.getByRole('listitem').filter({ hasText: 'Ana is frozen for' }).locator('[type="range"]');
-  const { x, y, width } = (await slider.boundingBox())!;
-  await page.mouse.move(x + width / 2, y + 12);
-  await page.mouse.down();
-  await page.mouse.move(x + 20, y + 12, { steps: 8 });
-  await expect(heading(page)).toContainText('No harm done');
-  await page.mouse.up();
-  await page.goBack();
-  await expect(page.getByRole('spinbutton', { name: 'Ana is frozen for' })).toHaveValue('20');
-});
+test(
+  'the heading answers while a slider is dragged, and the whole drag is one step back',
+  { tag: '@engines' },
+  async ({ page }) => {
+    await openRun(page, asWritten, 0);
+    const slider = page.getByRole('listitem').filter({ hasText: 'Ana is frozen for' }).locator('[type="range"]');
+    const { x, y, width } = (await slider.boundingBox())!;
+    await page.mouse.move(x + width / 2, y + 12);
+    await page.mouse.down();
+    await page.mouse.move(x + 20, y + 12, { steps: 8 });
+    await expect(heading(page)).toContainText('No harm done');
+    await page.mouse.up();
+    await page.goBack();
+    await expect(page.getByRole('spinbutton', { name: 'Ana is frozen for' })).toHaveValue('20');
+  },
+);
 
 test('an impossible number does not stay in its field', async ({ page }) => {
   await openRun(page, asWritten, 0);
@@ -121,45 +125,47 @@ test('details open in the place of the three columns, and the one that was chose
   expect(trouble).toEqual([]);
 });
 
-test('a long run is moved through by wheel and drag, and a key that moves the cursor brings the view back', async ({
-  page,
-}) => {
-  await openRun(page, asWritten, 12_000);
-  await detail(page, 'Messages').click();
-  await messages(page).scrollIntoViewIfNeeded();
-  const begin = await onView(page);
-  const { x, y, width } = (await messages(page).boundingBox())!;
-  await page.mouse.move(x + width / 2, y + 60);
-  await expect(page.getByText('Drag to move')).toHaveCSS('opacity', '1');
+test(
+  'a long run is moved through by wheel and drag, and a key that moves the cursor brings the view back',
+  { tag: '@engines' },
+  async ({ page }) => {
+    await openRun(page, asWritten, 12_000);
+    await detail(page, 'Messages').click();
+    await messages(page).scrollIntoViewIfNeeded();
+    const begin = await onView(page);
+    const { x, y, width } = (await messages(page).boundingBox())!;
+    await page.mouse.move(x + width / 2, y + 60);
+    await expect(page.getByText('Drag to move')).toHaveCSS('opacity', '1');
 
-  await page.mouse.down();
-  await page.mouse.move(x + width / 2 - 200, y + 60, { steps: 5 });
-  await page.mouse.up();
-  const dragged = await onView(page);
-  expect(dragged.fromMs).toBeGreaterThan(begin.fromMs + 100);
-  expect(dragged.lengthMs).toBeCloseTo(begin.lengthMs, -2);
-  // A drag is no click.
-  expect(await nowMs(page)).toBe(12_000);
+    await page.mouse.down();
+    await page.mouse.move(x + width / 2 - 200, y + 60, { steps: 5 });
+    await page.mouse.up();
+    const dragged = await onView(page);
+    expect(dragged.fromMs).toBeGreaterThan(begin.fromMs + 100);
+    expect(dragged.lengthMs).toBeCloseTo(begin.lengthMs, -2);
+    // A drag is no click.
+    expect(await nowMs(page)).toBe(12_000);
 
-  await page.mouse.wheel(-200, 0);
-  await expect.poll(async () => (await onView(page)).fromMs).toBeCloseTo(begin.fromMs, -2);
-  await page.keyboard.down('Control');
-  await page.mouse.wheel(0, -100);
-  await page.keyboard.up('Control');
-  await expect.poll(async () => (await onView(page)).lengthMs).toBeLessThan(0.8 * begin.lengthMs);
+    await page.mouse.wheel(-200, 0);
+    await expect.poll(async () => (await onView(page)).fromMs).toBeCloseTo(begin.fromMs, -2);
+    await page.keyboard.down('Control');
+    await page.mouse.wheel(0, -100);
+    await page.keyboard.up('Control');
+    await expect.poll(async () => (await onView(page)).lengthMs).toBeLessThan(0.8 * begin.lengthMs);
 
-  await page.keyboard.press('n');
-  expect(await nowMs(page)).toBeGreaterThan(12_000);
-  // The cursor is in the middle again, as soon as the wheel has come to rest.
-  const offCentre = async () => {
-    const { fromMs, lengthMs } = await onView(page);
-    return Math.abs(fromMs + lengthMs / 2 - (await nowMs(page))) / lengthMs;
-  };
-  await expect.poll(offCentre).toBeLessThan(0.02);
-  const { lengthMs } = await onView(page);
-  await page.getByRole('button', { name: 'Show a longer stretch' }).press('Enter');
-  expect((await onView(page)).lengthMs / lengthMs).toBeCloseTo(4, 0);
-});
+    await page.keyboard.press('n');
+    expect(await nowMs(page)).toBeGreaterThan(12_000);
+    // The cursor is in the middle again, as soon as the wheel has come to rest.
+    const offCentre = async () => {
+      const { fromMs, lengthMs } = await onView(page);
+      return Math.abs(fromMs + lengthMs / 2 - (await nowMs(page))) / lengthMs;
+    };
+    await expect.poll(offCentre).toBeLessThan(0.02);
+    const { lengthMs } = await onView(page);
+    await page.getByRole('button', { name: 'Show a longer stretch' }).press('Enter');
+    expect((await onView(page)).lengthMs / lengthMs).toBeCloseTo(4, 0);
+  },
+);
 
 test('a wheel or a finger that goes up or down over the messages scrolls the page', async ({ browser }) => {
   const page = await browser.newPage({ viewport: { width: 360, height: 780 }, hasTouch: true });
@@ -278,7 +284,7 @@ test('on a small screen a machine’s rows and a znode’s owner can be hit with
   }
 });
 
-test('on a small screen the figure stays on view while a knob is turned', async ({ page }) => {
+test('on a small screen the figure stays on view while a knob is turned', { tag: '@engines' }, async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await openRun(page, asWritten, 1003);
   await page.getByRole('radio', { name: 'Change' }).check();

@@ -1,6 +1,6 @@
 import { expect, test } from 'playwright/test';
 
-test('what has bitten a reader is crossed out, kept, and can be shared', async ({ page }) => {
+test('what has bitten a reader is crossed out, kept, and can be shared', { tag: '@engines' }, async ({ page }) => {
   await page.goto('fallacies.html');
   await expect(page.getByRole('listitem')).toHaveCount(8);
   await page.getByRole('button', { name: 'Latency is zero.' }).click();

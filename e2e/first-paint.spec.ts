@@ -31,8 +31,7 @@ const sizes = [
   { width: 1280, height: 800 },
 ];
 
-test('nothing on the home page moves under its reader', async ({ page, browserName }) => {
-  test.skip(browserName !== 'chromium', 'only Chromium tells of layout shifts');
+test('nothing on the home page moves under its reader', async ({ page }) => {
   for (const viewport of sizes) {
     await page.setViewportSize(viewport);
     await page.addInitScript(() => localStorage.setItem('zootrope:seen:two-holders/story', '4'));
@@ -43,8 +42,7 @@ test('nothing on the home page moves under its reader', async ({ page, browserNa
 });
 
 for (const name of ['two-holders', 'write', 'incident'])
-  test(`nothing in ${name} moves when its script takes over`, async ({ page, browserName }) => {
-    test.skip(browserName !== 'chromium', 'only Chromium tells of layout shifts');
+  test(`nothing in ${name} moves when its script takes over`, async ({ page }) => {
     for (const viewport of sizes) {
       await page.setViewportSize(viewport);
       // The scripts come once the words have been painted.

@@ -21,14 +21,13 @@ test('the run plays once, for less than five seconds, and stops before the answe
   await expect(run).not.toContainText('numbers');
 });
 
-test('with reduced motion, the run is there at once', async ({ page, browserName }) => {
-  test.skip(browserName !== 'chromium', 'Firefox ESR is not told that somebody wants no motion');
+test('with reduced motion, the run is there at once', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('');
   await expect(page.getByRole('figure').getByRole('img').locator('.bars')).toHaveCSS('animation-name', 'none');
 });
 
-test('on a small phone, every reader’s way in is on the first screen', async ({ page }) => {
+test('on a small phone, every reader’s way in is on the first screen', { tag: '@engines' }, async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 660 });
   await page.goto('');
   for (const name of ['Who writes the report?', 'For docs', 'For teams', 'For incidents'])
@@ -39,10 +38,8 @@ test('on a small phone, every reader’s way in is on the first screen', async (
 test('every link of the home page leads somewhere', async ({ page, request }) => {
   await page.goto('');
   const links = await page.locator('a').evaluateAll((all: HTMLAnchorElement[]) => all.map((one) => one.pathname));
-  const home = await (await request.get('')).text();
-  // The preview server answers with the home page for a file that it doesn't have.
-  for (const path of new Set(links.filter((one) => one !== '/')))
-    expect((await (await request.get(path)).text()) !== home, path).toBe(true);
+  expect(links).toContain('/two-holders.html');
+  for (const path of new Set(links)) expect((await request.get(path)).status(), path).toBe(200);
 });
 
 test('a few words find lessons, by keyboard', async ({ page }) => {
@@ -87,8 +84,7 @@ test('sentences are run, and lead to the page for writing them', async ({ page }
   await expect(page.getByRole('textbox', { name: 'Your text' })).toContainText('the report checks tokens');
 });
 
-test('dropped files are read, and Back leads home again', async ({ page, browserName }) => {
-  test.skip(browserName !== 'chromium', 'only Chromium lets a test drop files');
+test('dropped files are read, and Back leads home again', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto('');
   const client = await page.context().newCDPSession(page);

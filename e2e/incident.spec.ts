@@ -26,8 +26,7 @@ async function choose(page: Page, button: string, files: string | string[]): Pro
   await (await chooser).setFiles(files);
 }
 
-test('a folder says who lost the lock; the clients’ logs, who wrote too late', async ({ page, browserName }) => {
-  test.skip(browserName === 'firefox', 'Firefox takes no folder from a test');
+test('a folder says who lost the lock; the clients’ logs, who wrote too late', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto('incident.html');
   await choose(page, 'Choose a folder', join(folder, 'version-2'));
@@ -53,8 +52,7 @@ test('a folder says who lost the lock; the clients’ logs, who wrote too late',
   expect(trouble).toEqual([]);
 });
 
-test('a folder and logs can be dropped together', async ({ page, browserName }) => {
-  test.skip(browserName !== 'chromium', 'only Chromium lets a test drop files');
+test('a folder and logs can be dropped together', async ({ page }) => {
   await page.goto('incident.html');
   const { x, y } = (await page.getByText('Drop a server’s').boundingBox())!;
   const client = await page.context().newCDPSession(page);
@@ -64,7 +62,7 @@ test('a folder and logs can be dropped together', async ({ page, browserName }) 
   await expect(answer(page)).toContainText('ana wrote 25 times');
 });
 
-test('where a log names no session, its reader says which it had', async ({ page }) => {
+test('where a log names no session, its reader says which it had', { tag: '@engines' }, async ({ page }) => {
   // As kazoo logs at its usual level.
   const usual = readFileSync(join(fixture, 'ana.log'), 'utf8').replace(/^.* DEBUG .*\n/gm, '');
   writeFileSync(join(folder, 'app.log'), usual);
@@ -75,8 +73,7 @@ test('where a log names no session, its reader says which it had', async ({ page
   await expect(answer(page)).toContainText('app wrote 25 times');
 });
 
-test('the report can be pasted where people talk about it', async ({ page, context, browserName }) => {
-  test.skip(browserName !== 'chromium', 'only Chromium lets a test read the clipboard');
+test('the report can be pasted where people talk about it', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('incident.html');
   await page.getByRole('button', { name: 'Open this example' }).click();
@@ -87,8 +84,7 @@ test('the report can be pasted where people talk about it', async ({ page, conte
   expect(text).toMatch(/\nWhy this happens: http.*\/two-holders\.html\n$/);
 });
 
-test('the example is there without any script', async ({ browser, browserName }) => {
-  test.skip(browserName === 'firefox', 'there, Playwright looks for elements with scripts of the page');
+test('the example is there without any script', async ({ browser }) => {
   const page = await browser.newPage({ javaScriptEnabled: false });
   await page.goto('incident.html');
   await expect(page.getByRole('img', { name: /ana still writes/ })).toBeVisible();
@@ -103,8 +99,7 @@ test('a link opens the example, which gives way to one’s own files', async ({ 
   await expect(answer(page)).toHaveText('What happened to our lock last night?');
 });
 
-test('Back leads from the lesson to the answer, and from there to the question', async ({ page, browserName }) => {
-  test.skip(browserName === 'firefox', 'Playwright waits for a load that never comes when Firefox has kept a page');
+test('Back leads from the lesson to the answer, and from there to the question', async ({ page }) => {
   await page.goto('incident.html');
   await choose(page, 'Choose files', [join(fixture, 'log.1'), ...logs]);
   await page.getByRole('link', { name: /Who writes the report/ }).click();

@@ -44,8 +44,7 @@ test('a spot on a map opens its run', async ({ page }) => {
   expect(await violations(page)).toEqual([]);
 });
 
-test('the picture can be saved', async ({ page, browserName }) => {
-  test.skip(browserName !== 'chromium', 'Playwright is not told of downloads by Firefox ESR');
+test('the picture can be saved', async ({ page }) => {
   await page.goto('locks.html');
   const saved = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save the picture' }).click();
@@ -54,7 +53,6 @@ test('the picture can be saved', async ({ page, browserName }) => {
 
 test.describe('on a phone, without JavaScript', () => {
   test.use({ javaScriptEnabled: false, viewport: { width: 360, height: 660 } });
-  test.skip(({ browserName }) => browserName === 'firefox', 'over WebDriver BiDi, Firefox runs scripts all the same');
 
   test('the picture, all clients and the chosen one’s summary are there', async ({ page }) => {
     await page.goto('locks.html#client-go');

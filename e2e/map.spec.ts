@@ -7,7 +7,7 @@ const map = (page: Page, name: string) => page.getByRole('application', { name }
 /** What happens in the run at the chosen spot. */
 const said = (page: Page) => page.getByRole('region', { name: 'The run at this spot' }).getByRole('paragraph');
 
-test('from the fifty runs to every freeze, to one of them, and back', async ({ page, browserName }) => {
+test('from the fifty runs to every freeze, to one of them, and back', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto('two-holders.html#6');
   await page.getByRole('button', { name: 'Number the holders' }).click();
@@ -33,18 +33,15 @@ test('from the fifty runs to every freeze, to one of them, and back', async ({ p
   const place = page.url();
   await page.getByRole('link', { name: 'Explore this run' }).click();
   await expect(page).toHaveURL(/explore\.html#\/two-holders\/careful\?.*silenceMs=33000/);
-  // Firefox keeps a page as it was, and Playwright waits for it to load.
-  if (browserName !== 'firefox') {
-    await page.goBack();
-    await expect(page).toHaveURL(place);
-    await expect(said(page)).toContainText('Stop when the connection drops. Ana freezes at 2 s for 33 s');
-    await page.goBack();
-    await expect(page).toHaveURL(/two-holders\.html#6$/);
-  }
+  await page.goBack();
+  await expect(page).toHaveURL(place);
+  await expect(said(page)).toContainText('Stop when the connection drops. Ana freezes at 2 s for 33 s');
+  await page.goBack();
+  await expect(page).toHaveURL(/two-holders\.html#6$/);
   expect(trouble).toEqual([]);
 });
 
-test('from a text to every freeze, and back with one of them', async ({ page }) => {
+test('from a text to every freeze, and back with one of them', { tag: '@engines' }, async ({ page }) => {
   const trouble = watchForTrouble(page);
   const lines = ['ana and bo take /lock, work 5 s, write the report', '2 s: pause ana for 4 s', 'expect no late write'];
   await page.goto(`write.html#${new URLSearchParams({ text: lines.join('\n') }).toString()}`);
@@ -63,8 +60,7 @@ test('from a text to every freeze, and back with one of them', async ({ page }) 
   expect(trouble).toEqual([]);
 });
 
-test('the maps can be saved as a picture', async ({ page, browserName }) => {
-  test.skip(browserName === 'firefox', 'Playwright is not told of downloads by Firefox ESR');
+test('the maps can be saved as a picture', async ({ page }) => {
   for (const [name, heading] of [
     ['registration-map', 'The quick restart is the dangerous one.'],
     ['write-map', 'Which freezes do harm?'],

@@ -20,16 +20,25 @@ import { startServe } from './servers/start-serve.ts';
 const repository = join(import.meta.dirname, '..');
 const element = 'zootrope/embed/zootrope-figure.js';
 
+// One worker runs all of these, so the package is packed once.
+test.describe.configure({ mode: 'default' });
+
+let packed = '';
+test.beforeAll(() => {
+  packed = mkdtempSync(join(tmpdir(), 'zootrope-tarball-'));
+  // Packs what is built. npm 10 runs `prepare` despite --ignore-scripts, unless it has no shell to run it in.
+  const pack = ['pack', '--ignore-scripts', '--script-shell', 'true', '--silent', '--pack-destination', packed];
+  execFileSync('npm', pack, { cwd: repository, stdio: ['ignore', 'ignore', 'inherit'] });
+});
+test.afterAll(() => rmSync(packed, { recursive: true }));
+
 /** A folder of somebody else's, into which the package has been installed as npm would publish it. */
 function installed(): string {
   const folder = mkdtempSync(join(tmpdir(), 'zootrope-packed-'));
   const place = join(folder, 'node_modules', 'zootrope');
   mkdirSync(place, { recursive: true });
-  // The site is built already: the server of these tests has done that.
-  const pack = ['pack', '--ignore-scripts', '--silent', '--pack-destination', folder];
-  execFileSync('npm', pack, { cwd: repository, stdio: ['ignore', 'ignore', 'inherit'] });
-  const [tarball = ''] = readdirSync(folder).filter((name) => name.endsWith('.tgz'));
-  execFileSync('tar', ['-xzf', join(folder, tarball), '-C', place, '--strip-components', '1']);
+  const [tarball = ''] = readdirSync(packed);
+  execFileSync('tar', ['-xzf', join(packed, tarball), '-C', place, '--strip-components', '1']);
   return folder;
 }
 
@@ -99,7 +108,6 @@ await zk.close();`;
 });
 
 test('the package brings the types of its client, complete even when libraries are checked', { tag: '@long' }, () => {
-  test.setTimeout(180_000);
   const folder = installed();
   const program = `import { clientPresets, connect, ZooKeeperError } from 'zootrope/client';
 import type { ClientOptions, SessionState, Stat, WatchedEvent, ZooKeeper } from 'zootrope/client';

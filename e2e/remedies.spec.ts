@@ -40,18 +40,13 @@ test('“Go on” is never locked', async ({ page }) => {
   await expect(page).toHaveURL(/#7$/);
 });
 
-test('a stroke opens its run, and both ways back lead to the same beat with its results', async ({
-  page,
-  browserName,
-}) => {
+test('a stroke opens its run, and both ways back lead to the same beat with its results', async ({ page }) => {
   await page.goto('two-holders.html#6');
   await expect(page.getByText('Press a bar to see that run')).toBeVisible();
   await button(page, 'A longer timeout').click();
   await expect(verdict(page)).toContainText('24 of 50.');
   const story = page.getByRole('link', { name: 'Back to the story' });
-  // Firefox keeps a page as it was, and Playwright waits for it to load.
-  const byHistory = browserName === 'firefox' ? [] : [() => page.goBack()];
-  for (const back of [() => story.click(), ...byHistory]) {
+  for (const back of [() => story.click(), () => page.goBack()]) {
     await strokes(page).last().click();
     await expect(page).toHaveURL(/explore\.html#\/two-holders\/long-session\?/);
     await expect(story).toBeVisible();
@@ -62,15 +57,19 @@ test('a stroke opens its run, and both ways back lead to the same beat with its 
   }
 });
 
-test('five remedies and their verdicts fit a small phone, and are accessible', async ({ page }) => {
-  await page.setViewportSize({ width: 360, height: 660 });
-  await page.goto('timing-not-load.html#5');
-  const below = () => page.evaluate(() => document.documentElement.scrollHeight - innerHeight);
-  await expect(strokes(page)).toHaveCount(50);
-  expect([await below(), await violations(page)]).toEqual([0, []]);
-  await page.keyboard.press('1');
-  await button(page, 'Run the others').click();
-  await expect(verdict(page)).toContainText('Best');
-  await expect(strokes(page)).toHaveCount(300);
-  expect([await below(), await violations(page)]).toEqual([0, []]);
-});
+test(
+  'five remedies and their verdicts fit a small phone, and are accessible',
+  { tag: '@engines' },
+  async ({ page }) => {
+    await page.setViewportSize({ width: 360, height: 660 });
+    await page.goto('timing-not-load.html#5');
+    const below = () => page.evaluate(() => document.documentElement.scrollHeight - innerHeight);
+    await expect(strokes(page)).toHaveCount(50);
+    expect([await below(), await violations(page)]).toEqual([0, []]);
+    await page.keyboard.press('1');
+    await button(page, 'Run the others').click();
+    await expect(verdict(page)).toContainText('Best');
+    await expect(strokes(page)).toHaveCount(300);
+    expect([await below(), await violations(page)]).toEqual([0, []]);
+  },
+);

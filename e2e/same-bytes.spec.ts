@@ -26,7 +26,7 @@ async function keepDownloads(page: Page): Promise<void> {
 for (const [at, variant] of ['burst', 'rate-limited', 'lock', 'semaphore'].entries())
   test(
     `the same seed gives the same bytes in Node and in this browser: ${variant}`,
-    { tag: at === 0 ? [] : '@long' },
+    { tag: at === 0 ? '@engines' : ['@engines', '@long'] },
     async ({ page }) => {
       const folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
       const file = join(folder, 'node.ndjson');

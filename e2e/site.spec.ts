@@ -7,7 +7,7 @@ import { violations } from './violations.ts';
 
 const run = '#/two-holders/as-written?v=1&seed=7&at=26000';
 
-test('the share menu is worked by keyboard, and each way says what it did', async ({ page }) => {
+test('the share menu is worked by keyboard, and each way says what it did', { tag: '@engines' }, async ({ page }) => {
   await page.addInitScript(() => {
     Object.defineProperty(navigator, 'clipboard', {
       value: { writeText: (text: string) => Promise.resolve(void (document.documentElement.dataset['copied'] = text)) },
@@ -15,6 +15,7 @@ test('the share menu is worked by keyboard, and each way says what it did', asyn
   });
   const trouble = watchForTrouble(page);
   const copied = () => page.evaluate(() => document.documentElement.dataset['copied'] ?? '');
+  await page.clock.install();
   await page.goto(run);
   await expect(caption(page)).not.toBeEmpty();
   const share = page.getByRole('button', { name: 'Share' });
@@ -33,7 +34,9 @@ test('the share menu is worked by keyboard, and each way says what it did', asyn
   await page.keyboard.press('Enter');
   await expect(page.getByRole('button', { name: 'Link copied' })).toBeVisible();
   expect(await copied()).toContain('/two-holders/as-written?v=1&seed=7');
-  await page.getByRole('button', { name: 'Link copied' }).click();
+  // The timer that clears this message would clear the next one too.
+  await page.clock.fastForward(3000);
+  await share.click();
   await page.getByRole('menuitem', { name: 'Copy the figure as SVG' }).click();
   await expect(page.getByRole('button', { name: 'SVG copied' })).toBeVisible();
   const svg = await copied();
@@ -48,8 +51,7 @@ for (const [way, ending, begins] of [
   ['Save the figure as PNG', /\.png$/, '\x89PNG'],
   ['Save the trace (NDJSON)', /\.ndjson$/, '{"schema":"zootrope-trace"'],
 ] as const)
-  test(`${way} gives a file`, async ({ page, browserName }) => {
-    test.skip(browserName !== 'chromium', 'Playwright is not told of downloads by Firefox ESR');
+  test(`${way} gives a file`, async ({ page }) => {
     await page.goto(run);
     await expect(caption(page)).not.toBeEmpty();
     await page.getByRole('button', { name: 'Share' }).click();
@@ -81,26 +83,28 @@ test('every page has a title, a description, and a picture of 1200 by 630 for th
   }
 });
 
-test('after the first visit it opens without a network', async ({ page, context, browserName }) => {
-  test.skip(browserName !== 'chromium', 'Playwright cannot take the network from Firefox ESR');
-  await page.goto('');
-  await page.evaluate(() => navigator.serviceWorker.ready);
-  await context.setOffline(true);
-  await page.goto(run);
-  await expect(caption(page)).not.toBeEmpty();
-  await page.goto('two-holders.html#2');
-  await expect(page.getByRole('heading', { name: 'Ana is frozen' })).toBeVisible();
-});
+test.describe('with its service worker', () => {
+  test.use({ serviceWorkers: 'allow' });
 
-test('it does so too where the host drops .html from addresses', async ({ page, context, browserName }) => {
-  test.skip(browserName !== 'chromium', 'Playwright cannot take the network from Firefox ESR');
-  const site = await serveFolder(join(import.meta.dirname, '../dist/site'), { dropsHtml: true });
-  await page.goto(site.origin);
-  await page.evaluate(() => navigator.serviceWorker.ready);
-  await context.setOffline(true);
-  for (const name of ['two-holders.html', 'two-holders']) {
-    await page.goto(`${site.origin}/${name}#2`);
+  test('after the first visit it opens without a network', async ({ page, context }) => {
+    await page.goto('');
+    await page.evaluate(() => navigator.serviceWorker.ready);
+    await context.setOffline(true);
+    await page.goto(run);
+    await expect(caption(page)).not.toBeEmpty();
+    await page.goto('two-holders.html#2');
     await expect(page.getByRole('heading', { name: 'Ana is frozen' })).toBeVisible();
-  }
-  site.close();
+  });
+
+  test('it does so too where the host drops .html from addresses', async ({ page, context }) => {
+    const site = await serveFolder(join(import.meta.dirname, '../dist/site'), { dropsHtml: true });
+    await page.goto(site.origin);
+    await page.evaluate(() => navigator.serviceWorker.ready);
+    await context.setOffline(true);
+    for (const name of ['two-holders.html', 'two-holders']) {
+      await page.goto(`${site.origin}/${name}#2`);
+      await expect(page.getByRole('heading', { name: 'Ana is frozen' })).toBeVisible();
+    }
+    site.close();
+  });
 });

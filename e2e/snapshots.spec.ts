@@ -2,7 +2,7 @@
  * Every lesson at its decisive event, as a picture that could stand in an article; some also in dark and on a phone. The
  * pictures in e2e/snapshots have been looked at; `npm run snapshots` takes them again.
  */
-import { expect, test } from 'playwright/test';
+import { expect, test, type Page } from 'playwright/test';
 import type { Moment } from '../core/frame/telling/moments.ts';
 import { choose } from '../lessons/choose.ts';
 import { lessons } from '../lessons/index.ts';
@@ -28,6 +28,15 @@ function decisiveOf(lesson: Lesson): Moment {
   return moments.findLast(({ decisive }) => decisive) ?? moments.at(-1)!;
 }
 
+/** The site leaves out a font that misses the first paint, as one does on a busy machine. Declared again, it is used. */
+function useOurFonts(page: Page): Promise<void> {
+  return page.evaluate(() => {
+    for (const sheet of document.styleSheets)
+      for (const rule of [...sheet.cssRules].filter((one) => one instanceof CSSFontFaceRule))
+        sheet.insertRule(rule.cssText.replace('optional', 'swap'), sheet.cssRules.length);
+  });
+}
+
 const looks = {
   light: { viewport: { width: 1280, height: 800 }, colorScheme: 'light' },
   dark: { viewport: { width: 1280, height: 800 }, colorScheme: 'dark' },
@@ -50,6 +59,7 @@ for (const [look, use] of Object.entries(looks))
         const { atMs, caption: says } = decisiveOf(lesson);
         await page.goto(`explore.html#/${lesson.id}/${lesson.variants[0]!.id}?v=1&at=${atMs}`);
         await page.addStyleTag({ content: inDejaVu });
+        await useOurFonts(page);
         await expect(caption(page)).toHaveText(says);
         await expect(page.getByRole('region', { name: 'Figure' }).locator('svg text').first()).toBeVisible();
         await expect(page).toHaveScreenshot(`${lesson.id}-${look}.png`, {

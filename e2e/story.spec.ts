@@ -2,6 +2,7 @@ import { expect, test, type Page } from 'playwright/test';
 import { watchForTrouble } from './page.ts';
 
 const beats = 9;
+const longestBeatMs = 3000;
 const heading = (page: Page) => page.getByRole('heading', { level: 2 });
 const goOn = (page: Page) => page.getByRole('button', { name: 'Go on' });
 const beat = (page: Page) => page.getByRole('link', { name: /^Beat/ }).and(page.locator('[aria-current]'));
@@ -14,13 +15,16 @@ async function expectBeat(page: Page, number: number): Promise<void> {
   await expect(page).toHaveURL(new RegExp(`two-holders\\.html#${number}$`));
 }
 
-test('the whole lesson, by mouse, begun with a wrong answer', async ({ page }) => {
+test('the whole lesson, by mouse, begun with a wrong answer', { tag: '@engines' }, async ({ page }) => {
   const trouble = watchForTrouble(page);
+  // With the clock paused, a beat cannot end before a busy machine has seen it play.
+  await page.clock.pauseAt(0);
   await page.goto('two-holders.html');
   await page.getByRole('button', { name: 'Only Bo' }).click();
   // The figure plays first, the words come when it rests.
   await expect(page.getByRole('button', { name: 'Skip' })).toBeVisible();
   await expect(heading(page)).toBeHidden();
+  await page.clock.fastForward(longestBeatMs);
   await expect(goOn(page)).toBeVisible();
   await expect(heading(page)).toBeVisible();
   await expect(page.getByText('You said: Only Bo')).toBeVisible();
@@ -29,7 +33,9 @@ test('the whole lesson, by mouse, begun with a wrong answer', async ({ page }) =
   await expect(heading(page)).toBeVisible();
   await expect(page.getByRole('main').getByText('Nothing made Ana’s write fail')).toBeHidden();
   await goOn(page).click();
+  await page.clock.fastForward(longestBeatMs);
   await expect(page.getByRole('main').getByText('No. Nothing made Ana’s write fail')).toBeVisible();
+  await page.clock.resume();
   await goOn(page).click();
   await expectBeat(page, 5);
   await expect(page.getByText('You said')).toBeHidden();
@@ -70,7 +76,7 @@ test('the whole lesson, by mouse, begun with a wrong answer', async ({ page }) =
   expect(trouble).toEqual([]);
 });
 
-test('the whole lesson, by keyboard, with the shortest pause found', async ({ page }) => {
+test('the whole lesson, by keyboard, with the shortest pause found', { tag: '@engines' }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('two-holders.html');
   await page.keyboard.press('3');
@@ -148,7 +154,7 @@ test('a link into the middle offers the question, until it is answered', async (
   await expect(start).toBeHidden();
 });
 
-test('back, reload and a link show a beat at rest', async ({ page }) => {
+test('back, reload and a link show a beat at rest', { tag: '@engines' }, async ({ page }) => {
   await page.goto('two-holders.html#4');
   await expect(heading(page)).toBeVisible();
   await expect(page.getByText('You said')).toBeHidden();
@@ -169,8 +175,7 @@ test('back, reload and a link show a beat at rest', async ({ page }) => {
   await expect(page.getByRole('main').getByText('The answer: Bo, then Ana')).toBeVisible();
 });
 
-test('fonts that came too late for the first paint are used from the next beat on', async ({ page, browserName }) => {
-  test.skip(browserName !== 'chromium', 'How long a browser waits for a font is its own matter.');
+test('fonts that came too late for the first paint are used from the next beat on', async ({ page }) => {
   let draw: (() => void) | undefined;
   const isDrawn = new Promise<void>((resolve) => (draw = resolve));
   await page.route('**/*.woff2', (route) => isDrawn.then(() => route.continue()));

@@ -4,29 +4,33 @@ import { caption, compareWith, detail, heading, nowMs, openRun, runs, time, watc
 const menu = (page: Page) => page.getByRole('dialog');
 const option = (page: Page, text: string | RegExp) => menu(page).getByRole('button', { name: text });
 
-test('a bar is pressed to freeze somebody, the end of the freeze is dragged, and it is undone', async ({ page }) => {
-  const trouble = watchForTrouble(page);
-  await openRun(page, 'two-holders/as-written', 0);
-  await expect(heading(page)).toContainText('Ana writes over Bo');
-  await page.getByRole('button', { name: /^Bo: freeze/ }).click({ position: { x: 320, y: 20 } });
-  await page.getByRole('menuitem', { name: 'Freeze' }).click();
-  await expect(heading(page)).toContainText('No harm done');
+test(
+  'a bar is pressed to freeze somebody, the end of the freeze is dragged, and it is undone',
+  { tag: '@engines' },
+  async ({ page }) => {
+    const trouble = watchForTrouble(page);
+    await openRun(page, 'two-holders/as-written', 0);
+    await expect(heading(page)).toContainText('Ana writes over Bo');
+    await page.getByRole('button', { name: /^Bo: freeze/ }).click({ position: { x: 320, y: 20 } });
+    await page.getByRole('menuitem', { name: 'Freeze' }).click();
+    await expect(heading(page)).toContainText('No harm done');
 
-  const handle = page.getByRole('slider', { name: 'How long it lasts for Bo' });
-  await expect(handle).toHaveAttribute('aria-valuetext', '20 s');
-  const { x, y, width, height } = (await handle.boundingBox())!;
-  await page.mouse.move(x + width / 2, y + height / 2);
-  await page.mouse.down();
-  await page.mouse.move(400, y + height / 2, { steps: 8 });
-  await expect(heading(page)).toContainText('Ana writes over Bo');
-  await page.mouse.up();
-  await expect(runs(page).getByRole('button')).toHaveText(['the run', /^freeze Bo for [\d.]+ m?s at/]);
+    const handle = page.getByRole('slider', { name: 'How long it lasts for Bo' });
+    await expect(handle).toHaveAttribute('aria-valuetext', '20 s');
+    const { x, y, width, height } = (await handle.boundingBox())!;
+    await page.mouse.move(x + width / 2, y + height / 2);
+    await page.mouse.down();
+    await page.mouse.move(400, y + height / 2, { steps: 8 });
+    await expect(heading(page)).toContainText('Ana writes over Bo');
+    await page.mouse.up();
+    await expect(runs(page).getByRole('button')).toHaveText(['the run', /^freeze Bo for [\d.]+ m?s at/]);
 
-  await page.getByRole('button', { name: 'undo' }).click();
-  await expect(page).not.toHaveURL(/do=/);
-  await expect(runs(page)).toBeHidden();
-  expect(trouble).toEqual([]);
-});
+    await page.getByRole('button', { name: 'undo' }).click();
+    await expect(page).not.toHaveURL(/do=/);
+    await expect(runs(page)).toBeHidden();
+    expect(trouble).toEqual([]);
+  },
+);
 
 test('the same by keyboard: a name opens its menu, a digit chooses, and arrows move the handle', async ({ page }) => {
   await openRun(page, 'two-holders/as-written', 5000);
@@ -133,32 +137,36 @@ test('a knob is turned while the run goes on, by asking an affected actor', asyn
   await expect(caption(page)).toHaveText('A call to the model now takes 4 s.');
 });
 
-test('a branch is named, kept, laid beside the run that it left, and removed', async ({ page }) => {
-  await openRun(page, 'two-holders/as-written', 1003);
-  await page.keyboard.press('w');
-  await page.keyboard.press('Enter');
-  await option(page, 'Drop it').click();
-  await page.getByRole('button', { name: 'Name this run' }).click();
-  await page.getByRole('textbox', { name: 'Name of this run' }).fill('Bo is not heard');
-  await page.keyboard.press('Enter');
-  await expect(runs(page).locator('[aria-current]')).toHaveText('Bo is not heard');
-  await page.reload();
-  await expect(runs(page).locator('[aria-current]')).toHaveText('Bo is not heard');
+test(
+  'a branch is named, kept, laid beside the run that it left, and removed',
+  { tag: '@engines' },
+  async ({ page }) => {
+    await openRun(page, 'two-holders/as-written', 1003);
+    await page.keyboard.press('w');
+    await page.keyboard.press('Enter');
+    await option(page, 'Drop it').click();
+    await page.getByRole('button', { name: 'Name this run' }).click();
+    await page.getByRole('textbox', { name: 'Name of this run' }).fill('Bo is not heard');
+    await page.keyboard.press('Enter');
+    await expect(runs(page).locator('[aria-current]')).toHaveText('Bo is not heard');
+    await page.reload();
+    await expect(runs(page).locator('[aria-current]')).toHaveText('Bo is not heard');
 
-  await compareWith(page).selectOption('the run');
-  await expect(page).toHaveURL(/beside=as-written&kept=0/);
-  await expect(page.getByText('They part at 1.00 s.')).toBeVisible();
-  await expect(page.getByText(/Bo’s “exists” request is lost here, and takes .* ms there\./)).toBeVisible();
-  await detail(page, 'Messages').click();
-  await time(page).press('End');
-  await page.getByRole('button', { name: 'Go there' }).click();
-  expect(await nowMs(page)).toBe(1000);
+    await compareWith(page).selectOption('the run');
+    await expect(page).toHaveURL(/beside=as-written&kept=0/);
+    await expect(page.getByText('They part at 1.00 s.')).toBeVisible();
+    await expect(page.getByText(/Bo’s “exists” request is lost here, and takes .* ms there\./)).toBeVisible();
+    await detail(page, 'Messages').click();
+    await time(page).press('End');
+    await page.getByRole('button', { name: 'Go there' }).click();
+    expect(await nowMs(page)).toBe(1000);
 
-  await page.getByRole('button', { name: 'Stop comparing' }).click();
-  await page.getByRole('button', { name: 'undo' }).click();
-  await expect(runs(page)).toBeHidden();
-  await expect(page).not.toHaveURL(/do=|beside=/);
-});
+    await page.getByRole('button', { name: 'Stop comparing' }).click();
+    await page.getByRole('button', { name: 'undo' }).click();
+    await expect(runs(page)).toBeHidden();
+    await expect(page).not.toHaveURL(/do=|beside=/);
+  },
+);
 
 test('a link opens a branch for a reader who was never here', async ({ page }) => {
   await openRun(page, 'two-holders/as-written', 3000);

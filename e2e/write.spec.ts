@@ -37,31 +37,27 @@ test('the first text, its figure and its verdict are there before any script', a
   await expect(figure(page)).toBeHidden();
 });
 
-test.describe('with nothing kept from an earlier visit', () => {
-  test.use({ serviceWorkers: 'block' });
-
-  for (const text of [
-    late,
-    'ana takes /a, takes /b\nbo takes /b, takes /a',
-    'web calls payments 10 times a second\nkill payments for 5 s',
-  ])
-    test(`130 kB of scripts are enough for the figure of a link: ${text.split('\n')[0]}`, async ({ page }) => {
-      let bytes = 0;
-      await page.route('**/*.js', async (route) => {
-        const response = await route.fetch();
-        const body = await response.body();
-        bytes += brotliCompressSync(body).length;
-        // Whatever is above that never comes.
-        if (bytes <= 130_000) await route.fulfill({ response });
-      });
-      await open(page, text);
-      await expect(figure(page).locator('svg text').first()).toBeVisible();
-      // What comes after the figure may still be on its way.
-      await page.unrouteAll({ behavior: 'ignoreErrors' });
+for (const text of [
+  late,
+  'ana takes /a, takes /b\nbo takes /b, takes /a',
+  'web calls payments 10 times a second\nkill payments for 5 s',
+])
+  test(`130 kB of scripts are enough for the figure of a link: ${text.split('\n')[0]}`, async ({ page }) => {
+    let bytes = 0;
+    await page.route('**/*.js', async (route) => {
+      const response = await route.fetch();
+      const body = await response.body();
+      bytes += brotliCompressSync(body).length;
+      // Whatever is above that never comes.
+      if (bytes <= 130_000) await route.fulfill({ response });
     });
-});
+    await open(page, text);
+    await expect(figure(page).locator('svg text').first()).toBeVisible();
+    // What comes after the figure may still be on its way.
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
+  });
 
-test('a mistake is corrected with one press, undone, and kept in the link', async ({ page }) => {
+test('a mistake is corrected with one press, undone, and kept in the link', { tag: '@engines' }, async ({ page }) => {
   const trouble = watchForTrouble(page);
   await open(page, late);
   await expect(verdict(page)).toContainText('True.');
@@ -113,7 +109,7 @@ test('nothing that was written is lost by pressing something', async ({ page }) 
   await expect(field(page)).toHaveText(story);
 });
 
-test('it is written by keyboard, with sentences that complete themselves', async ({ page }) => {
+test('it is written by keyboard, with sentences that complete themselves', { tag: '@engines' }, async ({ page }) => {
   await open(page, '');
   await expect(verdict(page)).toHaveText('Write who does what, or start with an example.');
   expect(await violations(page)).toEqual([]);
@@ -132,7 +128,7 @@ test('it is written by keyboard, with sentences that complete themselves', async
   await expect(field(page)).not.toBeFocused();
 });
 
-test('lines that an input method inserts at once stay lines', async ({ page }) => {
+test('lines that an input method inserts at once stay lines', { tag: '@engines' }, async ({ page }) => {
   await open(page, 'ana takes /jobs, works 5 s');
   await expect(verdict(page)).toHaveText('Nothing goes wrong.');
   await field(page).click();
@@ -185,10 +181,7 @@ test('a claim that isn’t understood is said at its line, beside the run', asyn
   expect(await violations(page)).toEqual([]);
 });
 
-test('a link, a block for docs and the picture can be taken along, and each says that it was', async ({
-  page,
-  browserName,
-}) => {
+test('a link, a block for docs and the picture can be taken along, and each says that it was', async ({ page }) => {
   await page.addInitScript(() => {
     Object.defineProperty(navigator, 'clipboard', {
       value: { writeText: (text: string) => Promise.resolve(void (document.documentElement.dataset['copied'] = text)) },
@@ -202,7 +195,6 @@ test('a link, a block for docs and the picture can be taken along, and each says
   await page.getByRole('button', { name: 'Copy for docs' }).click();
   await expect(page.getByRole('status')).toHaveText('Copied for docs');
   expect(await copied()).toBe(`\`\`\`zootrope\n${late}\n\`\`\`\n`);
-  test.skip(browserName !== 'chromium', 'Playwright is not told of downloads by Firefox ESR');
   const downloading = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save picture' }).click();
   const download = await downloading;
@@ -213,32 +205,36 @@ test('a link, a block for docs and the picture can be taken along, and each says
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 360, height: 740 } });
 
-  test('the text comes first, what can be pressed is big enough, and the verdict stays in sight', async ({ page }) => {
-    await open(page, late.replace('pause', 'freeze'));
-    const correction = page.getByRole('button', { name: /^pause instead/ });
-    await expect(correction).toBeVisible();
-    const size = await correction.evaluate((button) => {
-      const { height, top } = getComputedStyle(button, '::after');
-      return { height: parseFloat(height), top: parseFloat(top) };
-    });
-    expect(size.height).toBeGreaterThanOrEqual(40);
-    await correction.click();
-    await expect(verdict(page)).toContainText('True.');
-    const tops = [field(page), verdict(page), figure(page)].map(async (part) => (await part.boundingBox())!.y);
-    const [text, says, picture] = await Promise.all(tops);
-    expect(text).toBeLessThan(says!);
-    expect(says).toBeLessThan(picture!);
-    expect(await violations(page)).toEqual([]);
-    await open(page, `${'# a note\n'.repeat(25)}${late}`);
-    await page.reload();
-    await expect(verdict(page)).toContainText('True.');
-    await expect(verdict(page)).toBeInViewport({ ratio: 1 });
-    // With a keyboard on the screen there is little room, and the line that is written isn’t behind the verdict.
-    await page.setViewportSize({ width: 360, height: 440 });
-    await write(page, '\nexpect bo holds the lock');
-    const last = page.locator('.line').last();
-    const isAbove = async () => (await last.boundingBox())!.y + 30 < (await verdict(page).boundingBox())!.y;
-    await expect.poll(isAbove).toBe(true);
-    await expect(verdict(page)).toBeInViewport({ ratio: 1 });
-  });
+  test(
+    'the text comes first, what can be pressed is big enough, and the verdict stays in sight',
+    { tag: '@engines' },
+    async ({ page }) => {
+      await open(page, late.replace('pause', 'freeze'));
+      const correction = page.getByRole('button', { name: /^pause instead/ });
+      await expect(correction).toBeVisible();
+      const size = await correction.evaluate((button) => {
+        const { height, top } = getComputedStyle(button, '::after');
+        return { height: parseFloat(height), top: parseFloat(top) };
+      });
+      expect(size.height).toBeGreaterThanOrEqual(40);
+      await correction.click();
+      await expect(verdict(page)).toContainText('True.');
+      const tops = [field(page), verdict(page), figure(page)].map(async (part) => (await part.boundingBox())!.y);
+      const [text, says, picture] = await Promise.all(tops);
+      expect(text).toBeLessThan(says!);
+      expect(says).toBeLessThan(picture!);
+      expect(await violations(page)).toEqual([]);
+      await open(page, `${'# a note\n'.repeat(25)}${late}`);
+      await page.reload();
+      await expect(verdict(page)).toContainText('True.');
+      await expect(verdict(page)).toBeInViewport({ ratio: 1 });
+      // With a keyboard on the screen there is little room, and the line that is written isn’t behind the verdict.
+      await page.setViewportSize({ width: 360, height: 440 });
+      await write(page, '\nexpect bo holds the lock');
+      const last = page.locator('.line').last();
+      const isAbove = async () => (await last.boundingBox())!.y + 30 < (await verdict(page).boundingBox())!.y;
+      await expect.poll(isAbove).toBe(true);
+      await expect(verdict(page)).toBeInViewport({ ratio: 1 });
+    },
+  );
 });

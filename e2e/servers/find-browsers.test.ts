@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
-import { findChromium, findFirefox } from './find-browsers.ts';
+import { findChromium, findFirefox, findHeadlessChromium } from './find-browsers.ts';
 
 const chosen = process.execPath;
 
 test.each([
   ['Chromium', findChromium, { CHROMIUM_BIN: chosen }, '$CHROMIUM_BIN'],
+  ['Headless Chromium', findHeadlessChromium, { CHROMIUM_BIN: chosen }, '$CHROMIUM_BIN'],
   ['Firefox', findFirefox, { FIREFOX_BIN: chosen }, '$FIREFOX_BIN'],
 ])('%s is the one that was chosen', (_name, find, env, from) => {
   expect(find(env)).toEqual({ found: { executablePath: chosen, from } });

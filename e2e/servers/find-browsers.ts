@@ -29,6 +29,16 @@ export function findChromium(env: Env = process.env): Finding<Browser> {
   return { missing: `${finding.missing}. What would help: ${aptCommand(['chromium'])}, or ${playwrightInstall}` };
 }
 
+/**
+ * @returns Chromium's headless shell, or else what `findChromium` finds. The shell has the same engine but builds no window
+ *   and toolbar for each new context, which halves the cost of a short journey.
+ */
+export function findHeadlessChromium(env: Env = process.env): Finding<Browser> {
+  if (env['CHROMIUM_BIN']) return findChromium(env);
+  const shell = firstFound(debianShell, () => installed('chromium-headless-shell', debianShell));
+  return shell.missing === undefined ? shell : findChromium(env);
+}
+
 /** @returns Firefox ESR, or why there is none. Playwright's own Firefox is another browser, and not looked for. */
 export function findFirefox(env: Env = process.env): Finding<Browser> {
   if (env['FIREFOX_BIN']) return at(env['FIREFOX_BIN'], '$FIREFOX_BIN');
@@ -38,6 +48,7 @@ export function findFirefox(env: Env = process.env): Finding<Browser> {
 }
 
 const debianChromium = () => at('/usr/bin/chromium', 'Debian’s package');
+const debianShell = () => at('/usr/bin/chromium-headless-shell', 'Debian’s package');
 const debianFirefox = () => at('/usr/bin/firefox-esr', 'Debian’s package');
 const playwrightChromium = () => at(chromium.executablePath(), 'Playwright’s download');
 const playwrightInstall = 'npx playwright install chromium';

@@ -6,4 +6,6 @@ export const quietChromium: readonly string[] = [
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
+  // The headless shell would otherwise draw letters differently from the full browser.
+  '--font-render-hinting=slight',
 ];
