@@ -27,7 +27,7 @@ export async function benchLocks(rounds: number, progress: (line: string) => voi
   const python = findPython();
   if (python === undefined)
     announce('KAZOO IS NOT MEASURED: no python3 here has it. What would help: apt-get install python3-kazoo');
-  const server = await startZooKeeper({ tickTimeMs: 2000 });
+  const server = await startZooKeeper({ tickTimeMs: 2000, settings: { optimized: true } });
   const results: Record<string, unknown> = { unit: 'a second', server: server.version };
   let runs = 0;
   const path = () => `/bench-${++runs}`;

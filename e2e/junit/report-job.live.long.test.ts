@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { announce } from '../servers/finding.ts';
+import { briefJvm } from '../servers/java.ts';
 import { findJUnit } from './find-junit.ts';
 
 const jUnit = findJUnit();
@@ -18,10 +19,16 @@ test.skipIf(!jUnit.found && (ci === '' || ci === 'false'))(
     const folder = mkdtempSync(join(tmpdir(), 'zootrope-example-'));
     const run = (command: string, ...args: string[]) =>
       spawnSync(command, ['-cp', `${folder}:${jUnit.found!}`, ...args], { cwd: folder, encoding: 'utf8' });
-    const compiled = run('javac', '-d', folder, resolve('e2e/junit/ReportJobTest.java'));
+    const compiled = run(
+      'javac',
+      ...briefJvm.map((option) => `-J${option}`),
+      '-d',
+      folder,
+      resolve('e2e/junit/ReportJobTest.java'),
+    );
     expect(compiled).toMatchObject({ status: 0, stderr: '' });
     const zootrope = `-Dzootrope=${process.execPath} ${resolve('dist/core/node/cli.js')}`;
-    const { stdout } = run('java', zootrope, 'org.junit.runner.JUnitCore', 'ReportJobTest');
+    const { stdout } = run('java', ...briefJvm, zootrope, 'org.junit.runner.JUnitCore', 'ReportJobTest');
     expect(stdout).toContain('OK (2 tests)');
     const picture = readFileSync(join(folder, 'findsTheJobThatWritesWithoutTheLock.html'), 'utf8');
     expect(picture).toMatch(/Two clients believed they held \/lock for .* ana wrote \d+ times/);

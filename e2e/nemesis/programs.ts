@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { findKazooPython } from '../contenders/find-contender.ts';
 import type { Finding } from '../servers/finding.ts';
+import { briefJvm } from '../servers/java.ts';
 
 /** How to run a client: the connect string and its name follow. */
 export interface Program {
@@ -41,7 +42,7 @@ function curator(): Finding<Program[]> {
   if (absent !== undefined) return { missing: `no Curator: there is no ${absent}` };
   if (spawnSync('javac', ['-version']).status !== 0) return { missing: 'no Curator: there is no javac' };
   const args = [
-    '-Xmx256m',
+    ...briefJvm,
     '-Dorg.slf4j.simpleLogger.defaultLogLevel=off',
     '-cp',
     jars.join(':'),

@@ -4,9 +4,19 @@ import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ZooKeeper } from './find-zookeeper.ts';
+import { lightJvm } from './java.ts';
 import { leash } from './leash.ts';
 
 export type JavaRecipe = Extract<ZooKeeper, { kind: 'java' }>;
+
+export interface JvmOptions {
+  /** Java's system properties, by their full name. */
+  properties?: Readonly<Record<string, string | number>> | undefined;
+  /** Where `javaThreads` can reach it. */
+  debugPort?: number | undefined;
+  /** Keeps the JVM's default compiler and collector, as a benchmark must. They cost several times the CPU of a test's few requests. */
+  optimized?: boolean | undefined;
+}
 
 /** A server's process. */
 export interface Jvm {
@@ -24,21 +34,19 @@ export interface Jvm {
  * Runs a server in a folder, where its configuration and its log are too. The folder goes with us if we are killed.
  *
  * @param zooCfg text of its configuration.
- * @param properties of Java's, by their whole name.
- * @param debugPort where `javaThreads` can reach it.
  */
 export function runJvm(
   recipe: JavaRecipe,
   dir: string,
   zooCfg: string,
-  properties: Readonly<Record<string, string | number>> = {},
-  debugPort?: number,
+  { properties = {}, debugPort, optimized = false }: JvmOptions = {},
 ): Jvm {
   const configFile = join(dir, 'zoo.cfg');
   const logFile = join(dir, 'log');
   writeFileSync(configFile, zooCfg);
   const log = openSync(logFile, 'a');
   const flags = Object.entries(properties).map(([key, value]) => `-D${key}=${value}`);
+  if (!optimized) flags.push(...lightJvm);
   if (debugPort !== undefined)
     flags.push(`-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:${debugPort}`);
   const options = ['-Xmx512m', '-Dorg.slf4j.simpleLogger.defaultLogLevel=warn', ...flags, '-cp', recipe.classPath];

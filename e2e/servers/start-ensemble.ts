@@ -77,7 +77,7 @@ export async function startEnsemble(start: EnsembleStart = {}, attempts = 3): Pr
     mkdirSync(join(dir, 'data'), { recursive: true });
     writeFileSync(join(dir, 'data', 'myid'), `${id}\n`);
     const cfg = zooCfg(join(dir, 'data'), port, tickTimeMs) + quorum;
-    const run = () => jvms.set(id, runJvm(recipe, dir, cfg, properties, debugPort));
+    const run = () => jvms.set(id, runJvm(recipe, dir, cfg, { properties, debugPort }));
     run();
     return {
       id,

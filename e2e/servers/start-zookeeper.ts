@@ -4,6 +4,7 @@
 import { findZooKeeper } from './find-zookeeper.ts';
 import type { ZooKeeper } from './find-zookeeper.ts';
 import { freePort } from './free-port.ts';
+import type { JvmOptions } from './run-jvm.ts';
 import { untilServing } from './until-serving.ts';
 import { startContainer } from './zookeeper-container.ts';
 import { startJvm } from './zookeeper-jvm.ts';
@@ -30,11 +31,9 @@ export interface Start {
   settings?: Settings;
 }
 
-export interface Settings {
+export interface Settings extends Pick<JvmOptions, 'properties' | 'optimized'> {
   /** Lines of its zoo.cfg, such as `reconfigEnabled`; those that it does not know become properties `zookeeper.…`. */
   config?: Readonly<Record<string, string | number | boolean>>;
-  /** Properties of Java's, by their whole name. */
-  properties?: Readonly<Record<string, string | number>>;
 }
 
 /** @throws when there is no ZooKeeper to be had, or it does not serve: with the end of its log. */

@@ -14,10 +14,10 @@ export async function startJvm(
   recipe: JavaRecipe,
   port: number,
   tickTimeMs: number,
-  { config = {}, properties = {} }: Settings = {},
+  { config = {}, ...options }: Settings = {},
 ): Promise<RunningZooKeeper> {
   const dir = mkdtempSync(join(tmpdir(), 'zootrope-zookeeper-'));
-  const jvm = runJvm(recipe, dir, zooCfg(join(dir, 'data'), port, tickTimeMs) + linesOf(config), properties);
+  const jvm = runJvm(recipe, dir, zooCfg(join(dir, 'data'), port, tickTimeMs) + linesOf(config), options);
   const hostPort = `127.0.0.1:${port}`;
   async function stop(): Promise<void> {
     await jvm.stop();

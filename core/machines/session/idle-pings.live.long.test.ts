@@ -4,6 +4,7 @@ import { expect, test, vi } from 'vitest';
 import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { findZooKeeper } from '../../../e2e/servers/find-zookeeper.ts';
 import { inTime } from '../../../e2e/servers/in-time.ts';
+import { briefJvm } from '../../../e2e/servers/java.ts';
 import { relay } from '../../../e2e/servers/relay.ts';
 import { startZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
 import { simulate } from '../../sim/simulate.ts';
@@ -30,7 +31,9 @@ async function java(): Promise<number[]> {
   const server = await startZooKeeper({ server: found, tickTimeMs: 1000 });
   const tap = await relay(server.hostPort);
   const main = ['org.apache.zookeeper.ZooKeeperMain', '-server', tap.hostPort, '-timeout', String(timeoutMs)];
-  const client = spawn(found.java, ['-cp', found.classPath, ...main], { stdio: ['pipe', 'ignore', 'ignore'] });
+  const client = spawn(found.java, [...briefJvm, '-cp', found.classPath, ...main], {
+    stdio: ['pipe', 'ignore', 'ignore'],
+  });
   const pinged = () =>
     (tap.connections[0] ?? [])
       .slice(1)

@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { kazooFor } from '../../../e2e/contenders/find-contender.ts';
 import { findJUnit } from '../../../e2e/junit/find-junit.ts';
 import { announce } from '../../../e2e/servers/finding.ts';
+import { briefJvm } from '../../../e2e/servers/java.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
 
 const kazoo = kazooFor('NO FAULTS ARE TRIED ON A KAZOO JOB');
@@ -40,9 +41,16 @@ describe.concurrent(
     test.skipIf(!jars.found && (ci === '' || ci === 'false'))('with Curator', { timeout }, async () => {
       expect(jars.missing).toBeUndefined();
       const folder = mkdtempSync(join(tmpdir(), 'zootrope-job-'));
-      const compile = ['-cp', jars.found!, '-d', folder, 'e2e/junit/ReportJob.java'];
+      const compile = [
+        ...briefJvm.map((option) => `-J${option}`),
+        '-cp',
+        jars.found!,
+        '-d',
+        folder,
+        'e2e/junit/ReportJob.java',
+      ];
       expect(spawnSync('javac', compile, { encoding: 'utf8' })).toMatchObject({ status: 0, stderr: '' });
-      await isToldApart(['java', '-cp', `${jars.found!}:${folder}`, 'ReportJob', '{hosts}']);
+      await isToldApart(['java', ...briefJvm, '-cp', `${jars.found!}:${folder}`, 'ReportJob', '{hosts}']);
       rmSync(folder, { recursive: true });
     });
   },

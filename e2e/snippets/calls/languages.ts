@@ -4,7 +4,8 @@ import { basename, join } from 'node:path';
 import manifest from '../../package.json' with { type: 'json' };
 import { findOrInstall } from '../../servers/apt.ts';
 import type { Finding } from '../../servers/finding.ts';
-import { briefJvm, compileJava, compileTypeScript } from '../compile.ts';
+import { briefJvm, compileJava } from '../../servers/java.ts';
+import { compileTypeScript } from '../compile.ts';
 
 /** An installed language with its libraries. `folder` is for what the compiler writes. */
 export interface Language {

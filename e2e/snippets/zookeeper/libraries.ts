@@ -5,7 +5,8 @@ import manifest from '../../../package.json' with { type: 'json' };
 import { findKazooPython } from '../../contenders/find-contender.ts';
 import { findOrInstall } from '../../servers/apt.ts';
 import type { Finding } from '../../servers/finding.ts';
-import { briefJvm, compileJava, compileTypeScript } from '../compile.ts';
+import { briefJvm, compileJava } from '../../servers/java.ts';
+import { compileTypeScript } from '../compile.ts';
 
 /** An installed ZooKeeper client. `folder` is for what the compiler writes. */
 export interface Library {
