@@ -17,6 +17,11 @@ export function announce(text: string): void {
   process.stderr.write(`zootrope: ${text}\n`);
 }
 
+export function isCi(): boolean {
+  const { CI: ci = '' } = process.env;
+  return ci !== '' && ci !== 'false';
+}
+
 /**
  * @param what is not run without it, in capitals.
  * @returns what was found, or undefined, having said so loudly.
@@ -25,8 +30,7 @@ export function announce(text: string): void {
 export function neededFor<T>(what: string, finding: Finding<T>): T | undefined {
   if (finding.missing === undefined) return finding.found;
   const why = `${what}: ${finding.missing}`;
-  const { CI: ci = '' } = process.env;
-  if (ci !== '' && ci !== 'false') throw new Error(why);
+  if (isCi()) throw new Error(why);
   announce(why);
   return undefined;
 }

@@ -1,6 +1,6 @@
 /** Runs before the tests: starts an Apache ZooKeeper for each worker, which they get from own-zookeeper.ts. */
 import type { TestProject } from 'vitest/node';
-import { announce } from './finding.ts';
+import { announce, isCi } from './finding.ts';
 import { startZooKeeper } from './start-zookeeper.ts';
 
 declare module 'vitest' {
@@ -21,14 +21,12 @@ export default async function setup(project: TestProject): Promise<(() => Promis
   const failed = started.find((one) => one.status === 'rejected');
   if (failed) {
     await stop();
-    const { CI: ci = '' } = process.env;
-    if (ci !== '' && ci !== 'false') throw failed.reason;
+    if (isCi()) throw failed.reason;
     announce(`THE TESTS AGAINST A REAL ZOOKEEPER ARE SKIPPED: ${(failed.reason as Error).message}`);
     project.provide('zookeepers', []);
     return undefined;
   }
-  for (const { version, hostPort, from } of servers)
-    announce(`Apache ZooKeeper ${version} at ${hostPort}, from ${from}`);
+  announce(`Apache ZooKeeper ${servers[0]!.version}, from ${servers[0]!.from}`);
   project.provide(
     'zookeepers',
     servers.map(({ hostPort }) => hostPort),

@@ -1,0 +1,41 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { inTime } from './in-time.ts';
+
+afterEach(() => {
+  vi.unstubAllEnvs();
+  vi.restoreAllMocks();
+});
+
+/** Makes this process seem to get no processor time at the first look, and plenty later. @returns what is announced. */
+function onBusyMachine(ci: string): () => string {
+  vi.stubEnv('CI', ci);
+  const [none, plenty] = [
+    { user: 0, system: 0 },
+    { user: 1e9, system: 0 },
+  ];
+  vi.spyOn(process, 'cpuUsage').mockReturnValue(plenty).mockReturnValueOnce(none).mockReturnValueOnce(none);
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  return () => write.mock.calls.map(([text]) => String(text)).join('');
+}
+
+/** Resolves to the number of the run that was accepted. */
+function inTimeFrom(firstInTime: number): Promise<number> {
+  let runs = 0;
+  return inTime(
+    () => Promise.resolve(++runs),
+    (run) => expect(run).toBeGreaterThanOrEqual(firstInTime),
+  );
+}
+
+test('a busy machine leaves a late run open, and says so', async () => {
+  const announced = onBusyMachine('');
+  expect(await inTimeFrom(2)).toBe(1);
+  expect(announced()).toContain('left open');
+});
+
+test('CI leaves nothing open: one of five runs has to be in time', async () => {
+  const announced = onBusyMachine('true');
+  expect(await inTimeFrom(5)).toBe(5);
+  expect(announced()).toContain('run 4 of at most 5 was late');
+  await expect(inTimeFrom(6)).rejects.toThrow('expected 5 to be greater');
+});
