@@ -1,5 +1,6 @@
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { nativeSources } from './e2e/native/native-sources.ts';
 
 const shared = {
   exclude: ['**/node_modules/**', 'dist/**'],
@@ -42,14 +43,14 @@ export default defineConfig({
         globalSetup: ['e2e/install.js'],
       }),
       waiting('live', { groupOrder: 1, workers: 4 }),
-      waiting('live-long', { groupOrder: 2, workers: 4, setups: ['e2e/install.js'] }),
+      waiting('live-long', { groupOrder: 2, workers: 5, setups: ['e2e/install.js'] }),
     ],
   },
 });
 
 /** Tests that keep a processor busy: one file runs on each. */
 function computing(name: string, files: TestProjectInlineConfiguration['test']): TestProjectInlineConfiguration {
-  return { extends: true, test: { ...shared, name, ...files, sequence: { groupOrder: 0 } } };
+  return { extends: true, test: { ...shared, ...nativeSources, name, ...files, sequence: { groupOrder: 0 } } };
 }
 
 interface Waiting {
@@ -70,6 +71,8 @@ function waiting(name: string, { groupOrder, workers, setups = [] }: Waiting): T
       globalSetup: [...setups, 'e2e/servers/zookeeper.setup.ts'],
       maxWorkers: process.env['ZK_CONNECT'] ? 1 : workers,
       maxConcurrency: 10,
+      // Long enough for `inTime` to repeat a late run.
+      testTimeout: 420_000,
       sequence: { groupOrder },
     },
   };
