@@ -1,57 +1,78 @@
 /**
  * kazoo's own tests against `zootrope serve`:
  *
- *   npm run test:kazoo [-- HOST:PORT[,HOST:PORT]]
+ *   npm run test:kazoo [-- [HOST:PORT[,HOST:PORT]] [--report FILE]]
  *
  * Given an address, against whatever serves there. What is needed is found or installed; when it cannot be had, that is
- * said, and under CI it is a failure.
+ * said, and under CI it is a failure. --report writes each file's time and outcomes as JSON.
  */
-import { announce } from '../servers/finding.ts';
+import { writeFileSync } from 'node:fs';
+import { parseArgs } from 'node:util';
+import { announce, isCi } from '../servers/finding.ts';
 import { startServe } from '../servers/start-serve.ts';
+import type { FileResult } from '../suite/reports.ts';
 import { findKazoo, type Kazoo } from './find-kazoo.ts';
 import { runTests, testFiles, type Outcome } from './run-tests.ts';
 
 /** How many pass against Apache ZooKeeper 3.8.0, by kazoo's version: fewer means that some were not run. */
 const passAgainstApache: Record<string, number> = { '2.8.0': 459 };
 
-async function main([hosts]: string[]): Promise<number> {
+interface FileRun {
+  file: string;
+  durationMs: number;
+  outcomes: Outcome[];
+}
+
+async function main(args: string[]): Promise<number> {
+  const { values, positionals } = parseArgs({ args, options: { report: { type: 'string' } }, allowPositionals: true });
+  const [hosts] = positionals;
   const kazoo = findKazoo();
   if (kazoo.missing !== undefined) {
     announce(`KAZOO'S TESTS ARE NOT RUN: ${kazoo.missing}`);
-    const { CI: ci = '' } = process.env;
-    return ci !== '' && ci !== 'false' ? 1 : 0;
+    return isCi() ? 1 : 0;
   }
   const server = hosts === undefined ? await startServe() : { hosts, stop: () => Promise.resolve() };
   try {
-    return await report(kazoo.found, server.hosts, await runAll(kazoo.found, server.hosts));
+    const runs = await runAll(kazoo.found, server.hosts);
+    await secondTry(kazoo.found, server.hosts, runs);
+    if (values.report !== undefined) writeFileSync(values.report, JSON.stringify(runs.map(resultOf)));
+    return report(kazoo.found, server.hosts, runs);
   } finally {
     await server.stop();
   }
 }
 
-async function runAll(kazoo: Kazoo, hosts: string): Promise<Outcome[]> {
-  const all: Outcome[] = [];
+async function runAll(kazoo: Kazoo, hosts: string): Promise<FileRun[]> {
+  const runs: FileRun[] = [];
   for (const file of testFiles(kazoo)) {
     const began = performance.now();
     const outcomes = await runTests(kazoo, file, hosts);
-    all.push(...outcomes);
-    const seconds = ((performance.now() - began) / 1000).toFixed(1);
-    console.log(`${file.padEnd(28)} ${counts(outcomes)}  ${seconds} s`);
+    const durationMs = performance.now() - began;
+    runs.push({ file, durationMs, outcomes });
+    console.log(`${file.padEnd(28)} ${counts(outcomes)}  ${(durationMs / 1000).toFixed(1)} s`);
   }
-  return all;
+  return runs;
 }
 
-/** The tests of the locking queue race against their own clock: one that fails alone, on a busy machine, has a second try. */
-async function secondTry(kazoo: Kazoo, hosts: string, failed: Outcome[]): Promise<Outcome[]> {
-  const [lone, ...others] = failed;
-  if (!lone || others.length > 0 || !lone.test.includes('LockingQueue')) return failed;
-  console.log(`${lone.test} failed alone and is run once more: ${lone.why}`);
-  return (await runTests(kazoo, lone.test, hosts)).filter(isFailure);
+/**
+ * The tests of the locking queue race against their own clock: one that fails alone, on a busy machine, has a second try, whose
+ * outcome replaces the first.
+ */
+async function secondTry(kazoo: Kazoo, hosts: string, runs: FileRun[]): Promise<void> {
+  const [lone, ...others] = runs.flatMap(({ outcomes }) => outcomes).filter(isFailure);
+  if (!lone || others.length > 0 || !lone.test.includes('LockingQueue')) return;
+  announce(`${lone.test} failed alone and is run once more: ${lone.why}`);
+  const [second] = await runTests(kazoo, lone.test, hosts);
+  Object.assign(lone, second);
 }
 
-async function report(kazoo: Kazoo, hosts: string, outcomes: Outcome[]): Promise<number> {
-  const first = outcomes.filter(isFailure);
-  const failed = await secondTry(kazoo, hosts, first);
+function resultOf({ file, durationMs, outcomes }: FileRun): FileResult {
+  return { file: `kazoo/tests/${file}`, durationMs, outcomes: outcomes.map(({ outcome }) => outcome) };
+}
+
+function report(kazoo: Kazoo, hosts: string, runs: FileRun[]): number {
+  const outcomes = runs.flatMap((run) => run.outcomes);
+  const failed = outcomes.filter(isFailure);
   for (const { test, why } of failed) console.log(`FAILED ${test}\n  ${why.replaceAll('\n', '\n  ')}`);
   const passed = outcomes.length - failed.length - outcomes.filter(({ outcome }) => outcome === 'skipped').length;
   const expected = passAgainstApache[kazoo.version] ?? 1;

@@ -4,6 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { announce, type Finding } from './finding.ts';
 
+/** Whether this process has fetched the package lists. */
+let isUpdated = false;
+
 /** How to get packages by hand, for users who may not or cannot have them installed. */
 export function aptCommand(packages: readonly string[]): string {
   return `sudo apt-get install --no-install-recommends ${packages.join(' ')}`;
@@ -18,7 +21,9 @@ export function aptInstall(packages: readonly string[]): string | undefined {
   if (!isDebianLike(osRelease())) return 'this is not Debian or Ubuntu, so there is no apt-get';
   if (process.getuid?.() !== 0) return 'not root, so nothing is installed with apt-get';
   announce(`installing ${packages.join(' and ')} with apt-get`);
-  return aptGet('update') ?? aptGet('install', '-y', '--no-install-recommends', ...packages);
+  const failure = isUpdated ? undefined : aptGet('update');
+  isUpdated = failure === undefined;
+  return failure ?? aptGet('install', '-y', '--no-install-recommends', ...packages);
 }
 
 /** Looks for something, and again when the packages that have it are installed. */

@@ -1,0 +1,54 @@
+/** Reads the test runners' JSON reports into one form. */
+import { relative } from 'node:path';
+import type { JSONReport, JSONReportSuite } from 'playwright/types/testReporter';
+import type { JsonTestResults } from 'vitest/node';
+import type { Step } from './steps.ts';
+
+export interface FileResult {
+  file: string;
+  durationMs: number;
+  /** One for each test. */
+  outcomes: ('passed' | 'failed' | 'skipped')[];
+}
+
+const readers = {
+  vitest: (json: unknown) => fromVitest(json as JsonTestResults),
+  playwright: (json: unknown) => fromPlaywright(json as JSONReport),
+  kazoo: (json: unknown) => json as FileResult[],
+};
+
+export function readReport(format: NonNullable<Step['report']>, text: string): FileResult[] {
+  return readers[format](JSON.parse(text));
+}
+
+function fromVitest({ testResults }: JsonTestResults): FileResult[] {
+  return testResults.map(({ name, status, startTime, endTime, assertionResults }) => {
+    const outcomes = assertionResults.map(({ status }) =>
+      status === 'passed' || status === 'failed' ? status : 'skipped',
+    );
+    // A file can fail outside its tests: on import, or in a hook.
+    if (status === 'failed' && !outcomes.includes('failed')) outcomes.push('failed');
+    return { file: relative('.', name), durationMs: endTime - startTime, outcomes };
+  });
+}
+
+const playwrightOutcomes = { expected: 'passed', flaky: 'passed', unexpected: 'failed', skipped: 'skipped' } as const;
+
+/** A file's tests are spread over the workers, so its duration is their sum. Each project counts as a file of its own. */
+function fromPlaywright({ suites }: JSONReport): FileResult[] {
+  return suites.flatMap((suite) => {
+    const tests = testsIn(suite);
+    return [...new Set(tests.map(({ projectName }) => projectName))].map((project) => {
+      const own = tests.filter(({ projectName }) => projectName === project);
+      return {
+        file: `e2e/${suite.file} (${project})`,
+        durationMs: own.flatMap(({ results }) => results).reduce((sum, { duration }) => sum + duration, 0),
+        outcomes: own.map(({ status }) => playwrightOutcomes[status]),
+      };
+    });
+  });
+}
+
+function testsIn({ specs, suites = [] }: JSONReportSuite): JSONReportSuite['specs'][number]['tests'] {
+  return [...specs.flatMap(({ tests }) => tests), ...suites.flatMap(testsIn)];
+}

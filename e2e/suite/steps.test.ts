@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import config from '../../vitest.config.ts';
+import { stepsNamed, stepsOf, suites } from './steps.ts';
+
+test.each(suites)('the suite %s includes every step that its steps need', (suite) => {
+  const steps = stepsOf(suite);
+  expect(stepsNamed(steps.map(({ name }) => name))).toEqual(steps);
+});
+
+test('`npm run test:all` runs every Vitest project once', () => {
+  const projects = (config.test?.projects as { test: { name: string } }[]).map(({ test }) => test.name);
+  const run = stepsOf('all')
+    .filter(({ report }) => report === 'vitest')
+    .flatMap(({ command }) => command.match(/(?<=--project )\S+/g) ?? []);
+  expect(run.toSorted()).toEqual(projects.toSorted());
+});
+
+test('an unknown step is refused with the names of the known ones', () => {
+  expect(() => stepsNamed(['unti'])).toThrow(/^Unknown step "unti"\. The steps are: .*\bunit\b/);
+});

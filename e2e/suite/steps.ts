@@ -1,0 +1,119 @@
+/** Everything that `npm test`, `npm run test:all` and CI run. */
+
+/** Each suite includes the ones before it. */
+export const suites = ['quick', 'all', 'ci'] as const;
+export type Suite = (typeof suites)[number];
+
+export interface Step {
+  name: string;
+  /** The smallest suite that includes it. */
+  suite: Suite;
+  /** A shell command, run in the repository's root. */
+  command: string;
+  /** How many processors it keeps busy. With none it belongs to the waiting lane, otherwise to the computing lane. */
+  processors: 'none' | 'one' | 'all';
+  /** Steps that must pass first. */
+  needs?: readonly string[];
+  /** Steps that must end first, if they run at all. */
+  after?: readonly string[];
+  /** The format of the file in which it lists its tests; `$REPORT` in the command is the file's path. */
+  report?: 'vitest' | 'playwright' | 'kazoo';
+}
+
+function vitest(...projects: string[]): Pick<Step, 'command' | 'report'> {
+  const chosen = projects.map((project) => `--project ${project}`).join(' ');
+  return {
+    command: `npx vitest run ${chosen} --reporter=verbose --reporter=json --outputFile=$REPORT`,
+    report: 'vitest',
+  };
+}
+
+/** Playwright empties its output folder when it starts, so each step has its own. */
+function playwright(...projects: [string, ...string[]]): Pick<Step, 'command' | 'report'> {
+  const chosen = projects.map((project) => `--project "${project}"`).join(' ');
+  return {
+    command: `npx playwright test ${chosen} --reporter=list,json --output test-results/playwright-${projects[0]}`,
+    report: 'playwright',
+  };
+}
+
+/**
+ * Ready steps start in this order. Browsers come last: by then the waiting lane, which they disturb most, is usually done.
+ *
+ * System packages are installed by one step at a time, and never beside a test that uses them: apt may replace a running JVM's files.
+ */
+export const steps: readonly Step[] = [
+  { name: 'tools', suite: 'quick', processors: 'none', command: 'node e2e/install.js' },
+  {
+    name: 'packages',
+    suite: 'quick',
+    processors: 'none',
+    command: 'node e2e/run.js suite/install.ts',
+    after: ['more-packages'],
+  },
+  {
+    name: 'more-packages',
+    suite: 'all',
+    processors: 'none',
+    command: 'node e2e/run.js suite/install.ts --all',
+    needs: ['tools'],
+  },
+  { name: 'core', suite: 'quick', processors: 'one', command: 'npm run build:core' },
+  { name: 'site', suite: 'quick', processors: 'one', command: 'npm run build:site', needs: ['core'] },
+
+  { name: 'live', suite: 'quick', processors: 'none', ...vitest('live'), needs: ['core', 'packages'] },
+  {
+    name: 'live-long',
+    suite: 'all',
+    processors: 'none',
+    ...vitest('live-long'),
+    needs: ['core', 'packages', 'more-packages'],
+    after: ['live'],
+  },
+  {
+    name: 'kazoo',
+    suite: 'all',
+    processors: 'none',
+    command: 'node e2e/run.js kazoo/run.ts --report $REPORT',
+    report: 'kazoo',
+    needs: ['core', 'packages', 'more-packages'],
+  },
+
+  {
+    name: 'unit',
+    suite: 'quick',
+    processors: 'all',
+    ...vitest('unit', 'references'),
+    needs: ['core', 'tools', 'packages'],
+  },
+  { name: 'types', suite: 'ci', processors: 'one', command: 'npm run check', needs: ['core', 'tools'] },
+  { name: 'lint', suite: 'ci', processors: 'one', command: 'npm run lint', needs: ['core', 'tools'] },
+  { name: 'format', suite: 'ci', processors: 'one', command: 'npm run format:check' },
+  { name: 'publint', suite: 'ci', processors: 'one', command: 'npx publint --strict', needs: ['site'] },
+  { name: 'long', suite: 'all', processors: 'all', ...vitest('long'), needs: ['site', 'tools', 'packages'] },
+  { name: 'journeys', suite: 'quick', processors: 'all', ...playwright('chromium'), needs: ['site', 'packages'] },
+  // The pattern matches nothing on a machine without Firefox, where a plain name would be an error.
+  {
+    name: 'journeys-long',
+    suite: 'all',
+    processors: 'all',
+    ...playwright('long', 'firefox*'),
+    needs: ['site', 'tools', 'packages', 'more-packages'],
+    after: ['journeys'],
+  },
+];
+
+/** @returns the named steps and all that they need, in the table's order. @throws for an unknown name. */
+export function stepsNamed(names: readonly string[]): Step[] {
+  const chosen = new Set(names);
+  for (const name of chosen) {
+    const step = steps.find((known) => known.name === name);
+    if (!step) throw new Error(`Unknown step "${name}". The steps are: ${steps.map((known) => known.name).join(', ')}`);
+    for (const needed of step.needs ?? []) chosen.add(needed);
+  }
+  return steps.filter(({ name }) => chosen.has(name));
+}
+
+export function stepsOf(suite: Suite): Step[] {
+  return steps.filter((step) => suites.indexOf(step.suite) <= suites.indexOf(suite));
+}

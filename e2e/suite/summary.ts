@@ -1,0 +1,50 @@
+import type { FileResult } from './reports.ts';
+import type { Status } from './schedule.ts';
+
+export interface StepResult {
+  name: string;
+  status: Status;
+  /** Since the start of the whole run. */
+  startMs: number;
+  durationMs: number;
+  files: readonly FileResult[];
+}
+
+const slowestFiles = 20;
+
+export function seconds(ms: number): string {
+  return `${Math.round(ms / 1000)} s`;
+}
+
+/** A step that failed without a failed test, such as a build, counts as one failure: a red run never says `0 failed`. */
+export function countsOf(results: readonly StepResult[]): string {
+  const outcomes = results.flatMap(({ status, files }) => {
+    const own = files.flatMap((file) => file.outcomes);
+    return status === 'failed' && !own.includes('failed') ? [...own, status] : own;
+  });
+  const count = (outcome: string) => `${outcomes.filter((other) => other === outcome).length} ${outcome}`;
+  return ['passed', 'failed', 'skipped'].map(count).join(', ');
+}
+
+/** The slowest files, the time of each step, and the counts of all tests on the last line. */
+export function summaryOf(results: readonly StepResult[], totalMs: number): string {
+  const column = (ms: number) => seconds(ms).padStart(8);
+  const slowest = results
+    .flatMap(({ files }) => files)
+    .toSorted((a, b) => b.durationMs - a.durationMs)
+    .slice(0, slowestFiles)
+    .map(({ file, durationMs }) => `${column(durationMs)}  ${file}`);
+  const steps = results.map((result) => {
+    const { name, status, startMs, durationMs, files } = result;
+    if (status === 'blocked') return `${name.padEnd(30)}  not run`;
+    return `${name.padEnd(14)}${column(startMs)}${column(durationMs)}  ${files.length > 0 ? countsOf([result]) : status}`;
+  });
+  return [
+    ...(slowest.length > 0 ? ['Slowest files', ...slowest, ''] : []),
+    `${'Step'.padEnd(14)}${'start'.padStart(8)}${'time'.padStart(8)}`,
+    ...steps,
+    `${'Total'.padEnd(22)}${column(totalMs)}`,
+    '',
+    countsOf(results),
+  ].join('\n');
+}
