@@ -1,10 +1,11 @@
 /** What npm runs after it has installed this checkout, or fetched it from git for somebody else's program. */
 import { execSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { buildCore } from './build-core.js';
 
 const { npm_command: command, _PACOTE_NO_PREPARE_: fetched } = process.env;
 
-// `npx zootrope` in a checkout installs it once more: what has been built can stay.
-if (command !== 'exec' || !existsSync('dist/core/node/cli.js'))
-  // Only who fetches it from git needs the figures at once: `npm start` and the tests build them.
-  execSync(fetched === undefined ? 'npm run build:core' : 'npm run build', { stdio: 'inherit' });
+// Only an install from git needs the site right away. npm then runs this script a second time, which finds core up to date.
+if (fetched !== undefined) execSync('npm run build', { stdio: 'inherit' });
+// `npx zootrope` in a checkout installs it once more, and should answer with what has been built.
+else if (command !== 'exec' || !existsSync('dist/core/node/cli.js')) await buildCore();

@@ -2,12 +2,15 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { subset } from 'semver';
 import { describe, expect, test } from 'vitest';
 
 const root = join(import.meta.dirname, '..');
 const read = (file: string): unknown => JSON.parse(readFileSync(join(root, file), 'utf8'));
 
 interface Manifest {
+  engines?: { node?: string };
+  deprecated?: string;
   hasInstallScript?: boolean;
   optional?: boolean;
   dependencies?: Record<string, string>;
@@ -49,6 +52,16 @@ test('npm ci runs no install script', () => {
     ([, { hasInstallScript, optional }]) => hasInstallScript && !optional,
   );
   expect(scripts.map(([path]) => path)).toEqual([]);
+});
+
+test('npm ci has nothing to warn of on any Node that package.json allows', () => {
+  const { packages } = read('package-lock.json') as { packages: Record<string, Manifest> };
+  const ours = (read('package.json') as { engines: { node: string } }).engines.node;
+  const warnings = Object.entries(packages).flatMap(([path, { engines: { node = '*' } = {}, deprecated }]) => [
+    ...(subset(ours, node) ? [] : [`${path} needs Node ${node}`]),
+    ...(deprecated === undefined ? [] : [`${path} is deprecated`]),
+  ]);
+  expect(warnings).toEqual([]);
 });
 
 test('npx zootrope answers with what npm ci has built, and does not build it again', () => {

@@ -1,0 +1,131 @@
+/**
+ * Builds what Node runs into dist/core and dist/lessons, unless that is up to date.
+ *
+ *   node build-core.js
+ *
+ * TypeScript emits every module, for scripts in a checkout. The package's entry points are then replaced by bundles, which are
+ * all the code that is published: Node loads a few large files in half the time of five hundred small ones.
+ */
+import { spawn } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { chmodSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+
+const repository = import.meta.dirname;
+const sources = ['core', 'lessons'];
+const outputs = sources.map((folder) => `dist/${folder}`);
+const settings = ['package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json', 'build-core.js'];
+/** What the last complete build read and wrote. */
+const receipt = 'dist/core/build.json';
+
+/**
+ * @param {string} root the checkout.
+ * @returns {Promise<boolean>} whether there was anything to build.
+ * @throws when a source has a syntax error or imports a file that doesn't exist. Types are checked by `npm run check`.
+ */
+export async function buildCore(root = repository) {
+  const inputs = hashOfInputs(root);
+  if (isUpToDate(root, inputs)) return false;
+  for (const folder of outputs) rmSync(join(root, folder), { recursive: true, force: true });
+
+  const { bin, exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  /** @type {{ types: string, default: string }[]} */
+  const libraries = Object.values(exports).filter((target) => typeof target === 'object');
+  await compile(root);
+  await bundle(
+    root,
+    bin.zootrope,
+    libraries.map((library) => library.default),
+  );
+  chmodSync(join(root, bin.zootrope), 0o755);
+  pruneDeclarations(
+    root,
+    libraries.map((library) => library.types),
+  );
+  writeFileSync(join(root, receipt), JSON.stringify({ inputs, files: filesIn(root, outputs) }));
+  return true;
+}
+
+/** @type {(root: string, folders: string[]) => string[]} */
+function filesIn(root, folders) {
+  return folders.flatMap((folder) =>
+    readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
+      const path = `${folder}/${entry.name}`;
+      return entry.isDirectory() ? filesIn(root, [path]) : [path];
+    }),
+  );
+}
+
+/** @type {(root: string) => string} */
+function hashOfInputs(root) {
+  const code = filesIn(root, sources).filter(
+    (file) => /\.(ts|json)$/.test(file) && !/\.test\.ts$|\/fixtures\//.test(file),
+  );
+  const hash = createHash('sha256');
+  for (const file of [...settings, ...code.sort()]) hash.update(`\0${file}\0`).update(readFileSync(join(root, file)));
+  return hash.digest('hex');
+}
+
+/** @type {(root: string, inputs: string) => boolean} */
+function isUpToDate(root, inputs) {
+  try {
+    /** @type {{ inputs: string, files: string[] }} */
+    const built = JSON.parse(readFileSync(join(root, receipt), 'utf8'));
+    return built.inputs === inputs && built.files.every((file) => existsSync(join(root, file)));
+  } catch {
+    // No receipt, or half of one: the last build did not finish.
+    return false;
+  }
+}
+
+/** @type {(root: string) => Promise<void>} */
+async function compile(root) {
+  // By its path: TypeScript 6, which other tools need as a library, also installs a `tsc`.
+  const tsc = join(repository, 'node_modules/@typescript/native/bin/tsc');
+  const child = spawn(process.execPath, [tsc, '-p', 'tsconfig.build.json'], { cwd: root, stdio: ['ignore', 2, 2] });
+  const [status] = await once(child, 'close');
+  if (status !== 0) throw new Error('TypeScript could not compile core; its message is above');
+}
+
+/**
+ * All entry points share their chunks, so a class such as `Unreachable` exists once.
+ * @type {(root: string, command: string, libraries: string[]) => Promise<void>}
+ */
+async function bundle(root, command, libraries) {
+  const { build } = await import('rolldown');
+  const dir = posix.dirname(command);
+  await build({
+    cwd: root,
+    input: Object.fromEntries(
+      [command, ...libraries].map((file) => [posix.relative(dir, file).replace(/\.js$/, ''), join(root, file)]),
+    ),
+    platform: 'node',
+    external: ['valibot', 'xstate'],
+    // A chunk that imported from the command's entry point would wait forever for its top-level await.
+    preserveEntrySignatures: 'strict',
+    output: {
+      dir,
+      // As deep as wire/version.js, which finds the package's files relative to itself.
+      chunkFileNames: 'chunks/[name]-[hash].js',
+      comments: false,
+      // Names that collide get a suffix, which would show in stack traces and in `connect.name`.
+      keepNames: true,
+    },
+  });
+}
+
+/**
+ * Deletes the declarations that no entry point's types import, so that they aren't published.
+ * @type {(root: string, entries: string[]) => void}
+ */
+function pruneDeclarations(root, entries) {
+  const reached = new Set(entries.map((file) => posix.normalize(file)));
+  for (const file of reached) {
+    const imports = readFileSync(join(root, file), 'utf8').matchAll(/(?:from |import ?\(?)['"](\.[^'"]*)\.[jt]s['"]/g);
+    for (const [, path] of imports) reached.add(posix.join(posix.dirname(file), `${path}.d.ts`));
+  }
+  for (const file of filesIn(root, outputs)) if (file.endsWith('.d.ts') && !reached.has(file)) rmSync(join(root, file));
+}
+
+if (process.argv[1] === import.meta.filename) await buildCore();
