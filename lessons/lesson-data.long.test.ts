@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import type { Scenario } from '../core/scenario/scenario.ts';
 import type { Knobs } from '../core/trace/record.ts';
 import { castOf } from './choose.ts';
 import { lessons } from './index.ts';
@@ -8,6 +9,13 @@ import type { Lesson, StoryLesson } from './lesson.ts';
 import { allSets } from './playground/sets.ts';
 
 const editions = [...lessons, ...allSets].flatMap((one: Lesson) => (one.earlier ? [one, one.earlier] : [one]));
+
+/** Names each machine by its id. It is replaced in the object that holds it, or its `toJSON` would write out all of it first. */
+function textOf(scenario: Scenario): string {
+  return JSON.stringify(scenario, (_key, value: unknown) =>
+    value instanceof Object && 'machine' in value ? { ...value, machine: (value.machine as { id: string }).id } : value,
+  );
+}
 
 describe.each(editions.map((lesson) => ({ id: lesson.id, lesson, data: dataOf(lesson) })))(
   '$id',
@@ -23,19 +31,16 @@ describe.each(editions.map((lesson) => ({ id: lesson.id, lesson, data: dataOf(le
         const own = { ...defaultKnobs(lesson, variant), ...(lesson as Partial<StoryLesson>).story?.small };
         const knobs = Object.entries(lesson.knobs);
         const next = (id: string, { min, max }: Knob) => (own[id]! < max ? Math.min(max, own[id]! + 1) : min);
-        const written = (settings: Knobs) =>
-          JSON.stringify(variant.scenario(settings, { servers: 1 }), (key, value: unknown) =>
-            key === 'machine' ? (value as { id: string }).id : value,
-          );
+        const written = (settings: Knobs) => textOf(variant.scenario(settings, { servers: 1 }));
         // Some knobs matter only once another is turned.
         const turned = knobs.flatMap(([id, knob]) =>
           (knob.choices?.map((_, at) => at) ?? [next(id, knob)]).map((value) => ({ ...own, [id]: value })),
         );
-        const bases = [own, ...turned];
+        const bases = [own, ...turned].map((settings) => ({ settings, text: written(settings) }));
         const offered = knobs.filter(([id]) => !data.variants[place]!.idleKnobs.includes(id));
         const useless = offered.filter(([id, knob]) =>
-          bases.every((base) =>
-            [next(id, knob), knob.min, knob.max].every((value) => written({ ...base, [id]: value }) === written(base)),
+          bases.every(({ settings, text }) =>
+            [next(id, knob), knob.min, knob.max].every((value) => written({ ...settings, [id]: value }) === text),
           ),
         );
         expect([variant.id, useless]).toEqual([variant.id, []]);
