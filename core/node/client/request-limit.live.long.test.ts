@@ -4,11 +4,12 @@ import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { startZooKeeper, type RunningZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
 import { connect, type ClientOptions, type ZooKeeper } from '../client.ts';
 
-const server = zookeeper?.split(',')[0] ?? '';
+/** Long sessions: on a busy machine, handling a megabyte can keep the client from sending pings for seconds. */
+const [timeoutMs, tickTimeMs] = [40_000, 2000];
 const clients: ZooKeeper[] = [];
 
 async function client(where: string, options: ClientOptions = {}): Promise<ZooKeeper> {
-  const zk = await connect(where, { timeoutMs: 4000, ...options });
+  const zk = await connect(where, { timeoutMs, ...options });
   clients.push(zk);
   return zk;
 }
@@ -17,7 +18,14 @@ afterEach(async () => {
   for (const zk of clients.splice(0)) await zk.close();
 });
 
-describe.skipIf(server === '')('a request that is too large', () => {
+describe.skipIf(zookeeper === null)('a request that is too large', () => {
+  let server = '';
+  beforeAll(async () => {
+    const { hostPort, stop } = await startZooKeeper({ tickTimeMs });
+    server = hostPort.split(',')[0]!;
+    return stop;
+  });
+
   const large = Buffer.alloc(1_200_000);
   const long = `/${'n'.repeat(1_200_000)}`;
 
@@ -52,34 +60,37 @@ describe.skipIf(server === '')('a request that is too large', () => {
   });
 });
 
-describe.skipIf(server === '' || process.env['ZK_CONNECT'] !== undefined)('on a server with a limit of its own', () => {
-  const started: RunningZooKeeper[] = [];
-  const withLimit = async (bytes: number) => {
-    started.push(await startZooKeeper({ settings: { properties: { 'jute.maxbuffer': bytes } } }));
-    return started.at(-1)!.hostPort;
-  };
-  let [small, big] = ['', ''];
-  beforeAll(async () => {
-    [small, big] = await Promise.all([withLimit(100_000), withLimit(4_000_000)]);
-  });
-  afterAll(() => Promise.all(started.map((one) => one.stop())));
-
-  test('more is taken when the client is told so', async () => {
-    const zk = await client(big, { maxRequestBytes: 4_000_000 });
-    await zk.create('/large', Buffer.alloc(3_000_000, 1));
-    expect((await zk.getData('/large')).data).toHaveLength(3_000_000);
-  });
-
-  test.each<[string, (zk: ZooKeeper) => Promise<unknown>]>([
-    ['a registration', (zk) => zk.register('/large/web', Buffer.alloc(200_000))],
-    ['a lock', (zk) => zk.lock(`/${'n'.repeat(200_000)}`)],
-  ])('%s that can never be taken ends, and says why', async (_name, call) => {
-    const zk = await client(small);
-    await expect(call(zk)).rejects.toMatchObject({
-      name: 'MarshallingError',
-      definite: false,
-      message: expect.stringMatching(/3 connections in a row broke.*jute\.maxbuffer may be smaller/) as string,
+describe.skipIf(zookeeper === null || process.env['ZK_CONNECT'] !== undefined)(
+  'on a server with a limit of its own',
+  () => {
+    const started: RunningZooKeeper[] = [];
+    const withLimit = async (bytes: number) => {
+      started.push(await startZooKeeper({ tickTimeMs, settings: { properties: { 'jute.maxbuffer': bytes } } }));
+      return started.at(-1)!.hostPort;
+    };
+    let [small, big] = ['', ''];
+    beforeAll(async () => {
+      [small, big] = await Promise.all([withLimit(100_000), withLimit(4_000_000)]);
     });
-    expect(await zk.register('/large/web', 'small enough')).toBeDefined();
-  });
-});
+    afterAll(() => Promise.all(started.map((one) => one.stop())));
+
+    test('more is taken when the client is told so', async () => {
+      const zk = await client(big, { maxRequestBytes: 4_000_000 });
+      await zk.create('/large', Buffer.alloc(3_000_000, 1));
+      expect((await zk.getData('/large')).data).toHaveLength(3_000_000);
+    });
+
+    test.each<[string, (zk: ZooKeeper) => Promise<unknown>]>([
+      ['a registration', (zk) => zk.register('/large/web', Buffer.alloc(200_000))],
+      ['a lock', (zk) => zk.lock(`/${'n'.repeat(200_000)}`)],
+    ])('%s that can never be taken ends, and says why', async (_name, call) => {
+      const zk = await client(small);
+      await expect(call(zk)).rejects.toMatchObject({
+        name: 'MarshallingError',
+        definite: false,
+        message: expect.stringMatching(/3 connections in a row broke.*jute\.maxbuffer may be smaller/) as string,
+      });
+      expect(await zk.register('/large/web', 'small enough')).toBeDefined();
+    });
+  },
+);

@@ -12,17 +12,16 @@ import type { Trace } from '../../trace/record.ts';
 
 const java = (await findZooKeeper()).found?.kind === 'java';
 
-/** @returns how much later Bo follows Ana by the log than by the trace. */
-async function apartMs(): Promise<number> {
+/** @returns the run's exit code and, if that is 0, how much later Bo follows Ana by the log than by the trace. */
+async function compare(): Promise<{ exit: number | null; apartMs: number }> {
   const folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
   const ensemble = await startEnsemble();
   try {
     const file = join(folder, 'run.ndjson');
     const knobs = ['sessionTimeoutMs=4000', 'silentFromMs=4000', 'silenceMs=14000'].flatMap((knob) => ['--set', knob]);
     const hosts = ensemble.members.map(({ hostPort }) => hostPort).join(',');
-    expect(await zootrope('run', 'two-holders/corrected', ...knobs, '--on', hosts, '--out', file)).toMatchObject({
-      exit: 0,
-    });
+    const { exit } = await zootrope('run', 'two-holders/corrected', ...knobs, '--on', hosts, '--out', file);
+    if (exit !== 0) return { exit, apartMs: NaN };
     const [, ...lines] = readFileSync(file, 'utf8').trim().split('\n');
     const records = lines.map((line) => JSON.parse(line) as Trace['records'][number]);
     const gotItMs = ['ana', 'bo'].map((name) => {
@@ -37,7 +36,7 @@ async function apartMs(): Promise<number> {
     expect(purpose).toBe('lock');
     expect(holdings.slice(0, 2)).toMatchObject([{ name: 'ana', end: 'expired' }, { name: 'bo' }]);
     const [ana = 0, bo = 0] = holdings.map(({ from }) => Date.parse(from));
-    return bo - ana - (gotItMs[1]! - gotItMs[0]!);
+    return { exit, apartMs: bo - ana - (gotItMs[1]! - gotItMs[0]!) };
   } finally {
     await ensemble.stop();
     rmSync(folder, { recursive: true });
@@ -45,6 +44,11 @@ async function apartMs(): Promise<number> {
 }
 
 test.skipIf(!java)('the log of three servers tells who held the lock as their clients’ trace does', async () => {
-  // A client hears of it somewhat later than the leader.
-  await inTime(apartMs, (ms) => expect(Math.abs(ms)).toBeLessThan(1000));
+  const { exit } = await inTime(compare, ({ exit, apartMs }) => {
+    // The lesson's claims depend on timing, too.
+    expect(exit).toBe(0);
+    // A client hears of it somewhat later than the leader.
+    expect(Math.abs(apartMs)).toBeLessThan(1000);
+  });
+  expect(exit).toBe(0);
 });
