@@ -14,13 +14,31 @@ const shared = {
   retry: 0,
 };
 
-/** Starts with the files that take longest: if they came last, one processor would be idle meanwhile. */
+/**
+ * The files that take longest, which start first and in this order: if they came last, the other workers would be idle meanwhile.
+ * Among the waiting ones, those that start many processes alternate with those that start few.
+ */
+const longest = [
+  'lessons/lessons.test.ts',
+  'lessons/fifty-seeds.long.test.ts',
+  'core/node/client/faults.live.test.ts',
+  'core/node/client/recipes.live.test.ts',
+  'core/node/live/three-servers.live.long.test.ts',
+  'core/sim/differential.live.long.test.ts',
+  'core/sim/stalls.live.long.test.ts',
+  'core/node/cli/command-try.live.long.test.ts',
+  'e2e/services/presets.live.long.test.ts',
+  'core/sim/request-table.ensemble.live.long.test.ts',
+  'e2e/nemesis/nemesis.live.long.test.ts',
+];
+
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const isLongest = ({ moduleId }: TestSpecification) =>
-      /\/(lessons|fifty-seeds\.long|three-servers\.live\.long)\.test\.ts$/.test(moduleId);
-    const sorted = await super.sort(files);
-    return [...sorted.filter(isLongest), ...sorted.filter((file) => !isLongest(file))];
+    const rankOf = ({ moduleId }: TestSpecification) => {
+      const rank = longest.findIndex((file) => moduleId.endsWith(`/${file}`));
+      return rank < 0 ? longest.length : rank;
+    };
+    return (await super.sort(files)).toSorted((a, b) => rankOf(a) - rankOf(b));
   }
 }
 
@@ -42,8 +60,8 @@ export default defineConfig({
         exclude: [...shared.exclude, '**/*.live.long.test.ts'],
         globalSetup: ['e2e/install.js'],
       }),
-      waiting('live', { groupOrder: 1, workers: 4 }),
-      waiting('live-long', { groupOrder: 2, workers: 5, setups: ['e2e/install.js'] }),
+      waiting('live', 1),
+      waiting('live-long', 2, 'e2e/install.js'),
     ],
   },
 });
@@ -53,14 +71,8 @@ function computing(name: string, files: TestProjectInlineConfiguration['test']):
   return { extends: true, test: { ...shared, ...nativeSources, name, ...files, sequence: { groupOrder: 0 } } };
 }
 
-interface Waiting {
-  groupOrder: number;
-  workers: number;
-  setups?: string[];
-}
-
 /** Tests on real servers and the wall clock. They mostly wait, so there are more workers than processors, each with its own ZooKeeper. */
-function waiting(name: string, { groupOrder, workers, setups = [] }: Waiting): TestProjectInlineConfiguration {
+function waiting(name: string, groupOrder: number, ...setups: string[]): TestProjectInlineConfiguration {
   return {
     extends: true,
     test: {
@@ -69,8 +81,9 @@ function waiting(name: string, { groupOrder, workers, setups = [] }: Waiting): T
       include: [`{core,lessons,web,e2e}/**/*.${name.replace('-', '.')}.test.ts`],
       // Finds or obtains Apache ZooKeeper, and tells the tests where it is.
       globalSetup: [...setups, 'e2e/servers/zookeeper.setup.ts'],
-      maxWorkers: process.env['ZK_CONNECT'] ? 1 : workers,
-      maxConcurrency: 10,
+      maxWorkers: process.env['ZK_CONNECT'] ? 1 : 4,
+      // A concurrent test may start several JVMs. Too many at once make the sessions of other files expire.
+      maxConcurrency: 4,
       // Long enough for `inTime` to repeat a late run.
       testTimeout: 420_000,
       sequence: { groupOrder },

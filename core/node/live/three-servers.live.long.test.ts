@@ -4,8 +4,7 @@ import { findZooKeeper } from '../../../e2e/servers/find-zookeeper.ts';
 import { inTime } from '../../../e2e/servers/in-time.ts';
 import { startEnsemble, type RunningEnsemble } from '../../../e2e/servers/start-ensemble.ts';
 import { lessons } from '../../../lessons/index.ts';
-import type { Lesson, Variant } from '../../../lessons/lesson.ts';
-import { defaultKnobs } from '../../../lessons/knobs.ts';
+import type { Lesson } from '../../../lessons/lesson.ts';
 import type { verdicts } from '../../../lessons/play.ts';
 import { connect } from '../client.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
@@ -42,13 +41,24 @@ const runs = lessons
     lesson.variants.map((variant) => ({ id: `${lesson.id}/${variant.id}`, lesson, variant })),
   )
   .filter(({ id }) => !tooLong.includes(id));
-const [contending, alone] = [runs.filter(needsEnsemble), runs.filter((one) => !needsEnsemble(one))];
+
+/** The runs mostly wait. Many more at a time would delay each other whenever they start together. */
+const atOnce = 16;
 
 /** However late anything comes. When a failure occurs, and how long something takes, is up to the machine and to timing. */
 const always = ['catches-up', 'billed-once', 'own-entry', 'tokens-grow', 'no-late-write', 'no-old-order', 'one-wakes'];
 
-function needsEnsemble({ lesson, variant }: { lesson: Lesson; variant: Variant }): boolean {
-  return variant.scenario(defaultKnobs(lesson), { servers: 3 }).ensemble !== undefined;
+/** @returns a function that starts the jobs given to it in order, at most `limit` at a time. */
+function queue(limit: number): <T>(job: () => Promise<T>) => Promise<T> {
+  const waiting: (() => void)[] = [];
+  let free = limit;
+  return async (job) => {
+    if (free-- <= 0) await new Promise<void>((resolve) => waiting.push(resolve));
+    return job().finally(() => {
+      free++;
+      waiting.shift()?.();
+    });
+  };
 }
 
 describe.skipIf(!java)('on three servers', () => {
@@ -76,13 +86,18 @@ describe.skipIf(!java)('on three servers', () => {
   beforeAll(async () => {
     ensemble = await startEnsemble();
     hosts = ensemble.members.map(({ hostPort }) => hostPort).join(',');
-    // These ask nothing of the ensemble and mostly wait: they run beside the others.
-    for (const one of alone) begun.set(one.id, run(one));
+    const inTurn = queue(atOnce);
+    for (const one of runs)
+      begun.set(
+        one.id,
+        inTurn(() => run(one)),
+      );
+    // Each failure is reported by the test that awaits it, which may start later.
+    void Promise.allSettled(begun.values());
   });
   afterAll(() => ensemble.stop());
 
-  // Many at a time: they mostly wait.
-  test.concurrent.each([...contending, ...alone])(
+  test.concurrent.each(runs)(
     '$id: every claim holds',
     async (one) => {
       const next = () => {
