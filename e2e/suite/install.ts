@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util';
 import { findKazooPython } from '../contenders/find-contender.ts';
 import { findJUnit } from '../junit/find-junit.ts';
 import { findKazoo } from '../kazoo/find-kazoo.ts';
-import { findChromium, findFirefox } from '../servers/find-browsers.ts';
+import { findChromium, findFirefox, findHeadlessChromium } from '../servers/find-browsers.ts';
 import { findFont } from '../servers/find-font.ts';
 import { findZooKeeper } from '../servers/find-zookeeper.ts';
 
@@ -18,7 +18,7 @@ const { values } = parseArgs({ options: { all: { type: 'boolean' } } });
 
 await findZooKeeper();
 findKazooPython();
-findChromium();
+findHeadlessChromium();
 // Playwright's configuration looks for it, whichever project runs.
 findFirefox();
 
@@ -27,5 +27,5 @@ if (values.all) {
   const { findTools } = await import('../services/find-tools.ts');
   const { findLanguages } = await import('../snippets/calls/languages.ts');
   const { findLibraries } = await import('../snippets/zookeeper/libraries.ts');
-  for (const find of [findFont, findKazoo, findJUnit, findLibraries, findLanguages, findTools]) find();
+  for (const find of [findChromium, findFont, findKazoo, findJUnit, findLibraries, findLanguages, findTools]) find();
 }
