@@ -14,7 +14,7 @@ concurrency:
 jobs:
   check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 60
     # The tests install Debian's browsers, fonts and ZooKeeper, which they do only as root.
     container:
       image: node:20.20.2-bookworm
