@@ -8,7 +8,7 @@ test.each(suites)('the suite %s includes every step that its steps need', (suite
 });
 
 test('`npm run test:all` runs every Vitest project once', () => {
-  const projects = (config.test?.projects as { test: { name: string } }[]).map(({ test }) => test.name);
+  const projects = (config.test!.projects as { test: { name: string } }[]).map(({ test }) => test.name);
   const run = stepsOf('all')
     .filter(({ report }) => report === 'vitest')
     .flatMap(({ command }) => command.match(/(?<=--project )\S+/g) ?? []);
