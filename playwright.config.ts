@@ -73,7 +73,15 @@ function firefox(): Project[] {
       use: {
         browserName: 'firefox',
         channel: 'moz-firefox',
-        launchOptions: { executablePath: found.executablePath },
+        launchOptions: {
+          executablePath: found.executablePath,
+          firefoxUserPrefs: {
+            // Every frame is drawn in software, and every context starts processes and pages that no journey uses.
+            'layout.frame_rate': 20,
+            'dom.ipc.processPrelaunch.enabled': false,
+            'browser.newtab.preload': false,
+          },
+        },
       },
     },
   ];

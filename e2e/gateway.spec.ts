@@ -48,7 +48,7 @@ test('a day is played by keyboard, and its link shows somebody else the same day
   await expect(page).toHaveURL(/gateway\.html$/);
 });
 
-test('the best day is told by the rules of today, or else as it was kept', { tag: '@engines' }, async ({ page }) => {
+test('the best day is told by the rules of today, or else as it was kept', async ({ page }) => {
   const before = page.getByText('Your best day before:');
   await page.goto('gateway.html#played');
   await page.evaluate(() => localStorage.setItem('zootrope:gateway', '4999'));

@@ -76,12 +76,11 @@ test('the whole lesson, by mouse, begun with a wrong answer', { tag: '@engines' 
   expect(trouble).toEqual([]);
 });
 
-test('the whole lesson, by keyboard, with the shortest pause found', { tag: '@engines' }, async ({ page }) => {
+test('the whole lesson, by keyboard, with the shortest pause found', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('two-holders.html');
   await page.keyboard.press('3');
   await expectBeat(page, 2);
-  // Firefox plays each beat anyway: a key pressed meanwhile would only end that.
   for (const [key, number] of [
     ['Enter', 3],
     ['ArrowRight', 4],
