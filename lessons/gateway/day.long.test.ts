@@ -2,15 +2,22 @@ import { describe, expect, test } from 'vitest';
 import type { Turn } from '../../core/scenario/decision.ts';
 import { simulate, simulateInto } from '../../core/sim/simulate.ts';
 import { writeTrace } from '../../core/trace/ndjson.ts';
-import { traceVersion } from '../../core/trace/record.ts';
+import { type Trace, traceVersion } from '../../core/trace/record.ts';
 import { dayWith } from './day.ts';
 import { formatMoves, movesOf, parseMoves, type Setting, type Settings } from './moves.ts';
 import { scoreOf, type Tally, tallying, worstOf } from './tally.ts';
 
+const tallies = new Map<string, Tally>();
+
+/** Several claims look at the same day, which is simulated once. */
 function played(moves: readonly Turn[]): Tally {
-  const counting = tallying();
-  simulateInto(counting.sink, dayWith(moves));
-  return counting.tally;
+  const key = JSON.stringify(moves);
+  if (!tallies.has(key)) {
+    const counting = tallying();
+    simulateInto(counting.sink, dayWith(moves));
+    tallies.set(key, counting.tally);
+  }
+  return tallies.get(key)!;
 }
 
 const scored = (moves: readonly Turn[]) => scoreOf(played(moves));
@@ -85,9 +92,10 @@ test('a link makes the same day, to the byte; up to the first move it is the day
       scenario: { ...scenario, endMs: 60_000 },
     });
   };
-  expect(writeTrace(trace(parseMoves(formatMoves(moves))!))).toBe(writeTrace(trace(moves)));
-  const until = (made: readonly Turn[]) => trace(made).records.filter(({ atMs }) => atMs < 30_000);
-  expect(until(moves)).toEqual(until([]));
+  const moved = trace(moves);
+  expect(writeTrace(trace(parseMoves(formatMoves(moves))!))).toBe(writeTrace(moved));
+  const beforeMoves = ({ records }: Trace) => records.filter(({ atMs }) => atMs < 30_000);
+  expect(beforeMoves(moved)).toEqual(beforeMoves(trace([])));
 });
 
 test.each([

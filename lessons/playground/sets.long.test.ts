@@ -36,8 +36,9 @@ describe.each(everyVariant)('%s, %s', (_set, variant, set) => {
     expect(trace.records.at(-1)).toMatchObject({ kind: 'end' });
     expect(trace.records.length).toBeLessThan(5000);
     const { actors } = scenarioOf(set, choices);
-    expect(writeTrace(replay(trace, actors))).toBe(writeTrace(trace));
-    expect(readTrace(writeTrace(trace)).records).toHaveLength(trace.records.length);
+    const bytes = writeTrace(trace);
+    expect(writeTrace(replay(trace, actors))).toBe(bytes);
+    expect(readTrace(bytes).records).toHaveLength(trace.records.length);
   });
 
   test('is drawn at every fifth of it, and everybody has a machine to be looked at', () => {

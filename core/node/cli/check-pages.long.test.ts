@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { callZootrope } from '../fixtures/call-zootrope.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
@@ -31,7 +32,7 @@ ${verdicts[1]}
   writeFileSync(page, written('', '', '').replaceAll('\n', '\r\n'));
   const plain = written(`\n\n> ${says}\n`, '\n  > True. Ana has the lock at 259 ms.\n', '').replaceAll('\n', '\r\n');
   const isWritten = async () => {
-    expect(await zootrope('check', page, '--write', '--seeds', '1')).toMatchObject({ exit: 0, stderr: '' });
+    expect(await callZootrope('check', page, '--write', '--seeds', '1')).toMatchObject({ exit: 0, stderr: '' });
     expect(readFileSync(page, 'utf8')).toBe(plain);
   };
   await isWritten();
@@ -40,7 +41,7 @@ ${verdicts[1]}
   // As links, also where nothing is expected; and then they stay links.
   const site = ['--site', 'https://docs.example/zootrope/'];
   for (const more of [site, []]) {
-    expect(await zootrope('check', page, '--write', '--seeds', '1', ...more)).toMatchObject({ exit: 0 });
+    expect(await callZootrope('check', page, '--write', '--seeds', '1', ...more)).toMatchObject({ exit: 0 });
     const links = readFileSync(page, 'utf8').match(
       /> \[.*\]\(https:\/\/docs\.example\/zootrope\/write\.html#text=.*\)/g,
     );
@@ -56,12 +57,12 @@ ${verdicts[1]}
 test('a verdict that is out of date is a 1, with its line, until it is written again', async () => {
   const page = join(folder, 'old.md');
   writeFileSync(page, `${fence(`${late.replace('20', '21')}\nexpect a late write`)}\n\n> ${says}\n`);
-  const { exit, stdout } = await zootrope('check', page, '--seeds', '1');
+  const { exit, stdout } = await callZootrope('check', page, '--seeds', '1');
   expect([exit, stdout]).toEqual([1, expect.stringContaining(`${page}:7: ✗ this verdict is out of date`)]);
-  const { texts } = JSON.parse((await zootrope('check', page, '--json')).stdout) as { texts: object[] };
+  const { texts } = JSON.parse((await callZootrope('check', page, '--json')).stdout) as { texts: object[] };
   expect(texts).toMatchObject([{ expect: [true], outdated: 7 }]);
-  await zootrope('check', page, '--write');
-  expect(await zootrope('check', page)).toMatchObject({ exit: 0 });
+  await callZootrope('check', page, '--write');
+  expect(await callZootrope('check', page)).toMatchObject({ exit: 0 });
   expect(readFileSync(page, 'utf8')).toContain('at 23 s.');
 });
 

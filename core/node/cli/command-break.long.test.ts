@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { callZootrope } from '../fixtures/call-zootrope.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
 
 test('names the smallest fault, and the command that brings it back', async () => {
@@ -59,7 +60,7 @@ test.each([
   [['break', 'two-holders', '--set', 'workMs=fast'], 'knob "workMs" takes a whole number'],
   [['break', 'two-holders', '--decide', 'drop:1'], '"break" takes no --decide'],
 ])('%j is answered in one line', async (args, says) => {
-  const { exit, stderr } = await zootrope(...args);
+  const { exit, stderr } = await callZootrope(...args);
   expect(exit).toBe(2);
   expect(stderr).toContain(says);
   expect(stderr.trim().split('\n')).toHaveLength(1);

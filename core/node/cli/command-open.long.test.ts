@@ -3,6 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { callZootrope } from '../fixtures/call-zootrope.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
 
 /** A lock of kazoo's on Apache ZooKeeper 3.8.0. The process of ana was stopped for 7 s, and ben was next in line. */
@@ -21,7 +22,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 async function read(...args: string[]) {
-  const { exit, stdout, stderr } = await zootrope('open', ...args, '--json');
+  const { exit, stdout, stderr } = await callZootrope('open', ...args, '--json');
   expect({ exit, stderr }).toEqual({ exit: 0, stderr: '' });
   return JSON.parse(stdout) as {
     log: { notes: string[]; gaps: unknown[] };
@@ -140,7 +141,7 @@ test.each([
   [[fixture, '--path', '/other'], 'these logs have no lock, election, semaphore or registration '],
   [[fixture, '--client', 'ana.log'], '--client takes NAME=FILE, not "ana.log"'],
 ])('%j is answered in one line', async (args, problem) => {
-  const { exit, stdout, stderr } = await zootrope('open', ...args);
+  const { exit, stdout, stderr } = await callZootrope('open', ...args);
   expect({ exit, stdout }).toEqual({ exit: 2, stdout: '' });
   expect(stderr).toContain(`zootrope: ${problem}`);
   expect(stderr.split('\n')).toHaveLength(2);

@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
+import { callZootrope } from '../fixtures/call-zootrope.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
@@ -93,23 +94,26 @@ describe('pages are checked', () => {
       file('good.md', fence(late)),
       file('bad.md', `Said once:\n\n${fence(`${late}\nexpect 1 write`)}`),
     ];
-    expect(await zootrope('check', good)).toMatchObject({ exit: 0, stdout: expect.stringContaining(`${good}:5: ✓`) });
-    const { exit, stdout } = await zootrope('check', good, bad);
+    expect(await callZootrope('check', good)).toMatchObject({
+      exit: 0,
+      stdout: expect.stringContaining(`${good}:5: ✓`),
+    });
+    const { exit, stdout } = await callZootrope('check', good, bad);
     expect(exit).toBe(1);
     expect(stdout).toContain(`${bad}:8: ✗ expect 1 write: There are 2 writes`);
   });
 
   test('under many seeds: what holds by luck does not count', async () => {
     const lucky = file('lucky.md', fence('ana and bo take /lock, work 1 s\nexpect ana lets go after 1310 ms'));
-    expect(await zootrope('check', lucky, '--seeds', '1')).toMatchObject({ exit: 0 });
-    const { exit, stdout } = await zootrope('check', lucky);
+    expect(await callZootrope('check', lucky, '--seeds', '1')).toMatchObject({ exit: 0 });
+    const { exit, stdout } = await callZootrope('check', lucky);
     expect(exit).toBe(1);
     expect(stdout).toMatch(/✗ .* \(fails in \d+ of 20 runs, one of them with seed 1\d\d\): /);
   });
 
   test('and a line that is not understood is a 2', async () => {
     const wrong = file('wrong.md', `\n${fence('ana takes /lock\nana sleeps')}`);
-    const { exit, stderr } = await zootrope('check', wrong);
+    const { exit, stderr } = await callZootrope('check', wrong);
     expect([exit, stderr]).toEqual([2, expect.stringContaining(`${wrong}:4: `)]);
   });
 });
@@ -124,13 +128,13 @@ describe('what is no text is answered in one line', () => {
     [['check', 'README.md', 'run.ndjson'], 'or pages: zootrope check docs/*.md; run.ndjson is no page'],
     [['check', 'run.ndjson', '--seeds', '3'], '--seeds goes with pages, such as docs/*.md'],
   ])('%j', async (args, problem) => {
-    const { exit, stdout, stderr } = await zootrope(...args);
+    const { exit, stdout, stderr } = await callZootrope(...args);
     expect([exit, stdout, stderr]).toEqual([2, '', expect.stringMatching(/^zootrope: .*\n$/)]);
     expect(stderr).toContain(problem);
   });
 
   test('a lesson’s name is the lesson, whatever files there are', async () => {
-    const { stdout } = await zootrope('run', 'two-holders');
+    const { stdout } = await callZootrope('run', 'two-holders');
     expect(stdout).toMatch(/^two-holders\/as-written/m);
   });
 });
