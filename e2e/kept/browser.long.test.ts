@@ -1,0 +1,3 @@
+import { describeKept } from './suite.ts';
+
+describeKept('browser');

@@ -1,0 +1,3 @@
+import { describeKept } from './suite.ts';
+
+describeKept('surface', 'commandLine', 'texts');

@@ -1,0 +1,95 @@
+/** Stored traces, logs and command lines, given to `zootrope run`, `check`, `open` and `break`. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
+import { fieldsOf } from './compare.ts';
+import type { Probe } from './probe.ts';
+import { jsonOf, type Ended, type Project } from './project.ts';
+import type { Observation, Release } from './release.ts';
+
+interface Opened {
+  incidents: {
+    path: string;
+    purpose: string;
+    holdings: Record<string, unknown>[];
+    losses?: { at: string; name: string; end: string; next: { name: string } }[];
+  }[];
+  clients: { judgement: { whose: string; expired: boolean } }[];
+}
+
+export function commandLine(release: Release, project: Project): Probe[] {
+  const traces = release.filesIn('traces').map((file): Probe => {
+    const name = file.replace(/\.gz$/, '');
+    return [`trace ${name}`, () => checkTrace(project, file, name)];
+  });
+  const runs = ((release.json('runs.json') ?? []) as string[][]).map((args): Probe => {
+    const observe = args[0] === 'break' ? searchOf : verdictsOf;
+    return [`zootrope ${args.join(' ')}`, async () => observe(await project.zootrope([...args, '--json']))];
+  });
+  return [...traces, ...runs, ...clientTraces(release, project), ...incident(release, project)];
+}
+
+async function checkTrace(project: Project, file: string, name: string): Promise<Observation> {
+  const bytes = readFileSync(project.path(`traces/${file}`));
+  writeFileSync(project.path(name), file.endsWith('.gz') ? gunzipSync(bytes) : bytes);
+  const { fields: _fields, ...verdicts } = verdictsOf(await project.zootrope(['check', name, '--json']));
+  return verdicts;
+}
+
+/** A claim's id and verdict are promised; its words may change. */
+function verdictsOf(ended: Ended): Observation {
+  const { exit, stdout, said } = ended;
+  if ((exit !== 0 && exit !== 1) || stdout === '') return { opens: false, said };
+  const report = jsonOf(ended) as { claims: { id: string; statement: string; verdict: string }[] };
+  const claims = report.claims.map(({ id, statement, verdict }) => ({ id, statement, verdict }));
+  return {
+    opens: true,
+    exit,
+    claims: Object.fromEntries(claims.map(({ id, verdict }) => [id, verdict])),
+    fields: fieldsOf({ ...report, claims }),
+  };
+}
+
+function searchOf(ended: Ended): Observation {
+  const report = jsonOf(ended) as { goal: { id: string } };
+  return { exit: ended.exit, goal: report.goal.id, fields: fieldsOf({ ...report, knobs: null, tried: null }) };
+}
+
+async function open(project: Project, ...args: string[]) {
+  const ended = await project.zootrope(['open', ...args, '--json']);
+  const report = jsonOf(ended) as Opened;
+  return { report, exit: ended.exit, fields: fieldsOf(report) };
+}
+
+function clientTraces(release: Release, project: Project): Probe[] {
+  const files = release.filesIn('client-traces').map((file) => `client-traces/${file}`);
+  async function observe(): Promise<Observation> {
+    const { report, exit, fields } = await open(project, ...files, '--out', 'incident.html');
+    const told = report.incidents.map(({ path, purpose, holdings }) => ({
+      path,
+      purpose,
+      holdings: holdings.map(({ name, token, end, from, to }) => ({ name, token, end, from, to })),
+    }));
+    return { exit, told, fields };
+  }
+  return files.length > 0 ? [['traces of clients', observe]] : [];
+}
+
+/** `incident/` has a server's transaction log and its clients' logs. */
+function incident(release: Release, project: Project): Probe[] {
+  const log = release.filesIn('incident').find((file) => file.endsWith('.log'));
+  async function together(): Promise<Observation> {
+    const { report, exit, fields } = await open(project, 'incident');
+    const losses = report.incidents[0]?.losses?.map(({ at, name, end, next }) => ({ at, name, end, next: next.name }));
+    return { exit, losses, fields };
+  }
+  async function alone(): Promise<Observation> {
+    const { report, exit, fields } = await open(project, `incident/${log}`);
+    const { whose, expired } = report.clients[0]!.judgement;
+    return { exit, whose, expired, fields };
+  }
+  if (log === undefined) return [];
+  return [
+    ['open --json: servers and logs', together],
+    ['open --json: a log alone', alone],
+  ];
+}

@@ -1,0 +1,21 @@
+import { commandLine } from './command-line.ts';
+import { embeds } from './embeds.ts';
+import { links } from './links.ts';
+import { pages } from './pages.ts';
+import type { Part, Probe } from './probe.ts';
+import { programs, tries } from './programs.ts';
+import type { Project } from './project.ts';
+import type { Release } from './release.ts';
+import { storage } from './storage.ts';
+import { stories } from './stories.ts';
+import { surface } from './surface.ts';
+import { openTab } from './tab.ts';
+import { texts } from './texts.ts';
+
+async function browser(release: Release, project: Project): Promise<Probe[]> {
+  const tab = await openTab(project);
+  return [links, embeds, storage, pages, stories].flatMap((probesOf) => probesOf(release, tab, project));
+}
+
+/** By the name that entries of `seen.json` have in `part`. */
+export const parts = { surface, commandLine, texts, programs, tries, browser } satisfies Record<string, Part>;
