@@ -59,7 +59,7 @@ export const steps: readonly Step[] = [
     needs: ['tools'],
   },
   { name: 'core', suite: 'quick', processors: 'one', command: 'npm run build:core' },
-  { name: 'site', suite: 'quick', processors: 'one', command: 'npm run build:site', needs: ['core'] },
+  { name: 'site', suite: 'quick', processors: 'all', command: 'npm run build:site', needs: ['core'] },
 
   { name: 'live', suite: 'quick', processors: 'none', ...vitest('live'), needs: ['core', 'packages'] },
   {
