@@ -1,7 +1,7 @@
 /** One tab in Chromium, in which all of a release's links and stored data are opened in turn. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { chromium, type Page } from 'playwright';
-import { findChromium } from '../servers/find-browsers.ts';
+import { findHeadlessChromium } from '../servers/find-browsers.ts';
 import { quietChromium } from '../servers/quiet-chromium.ts';
 import { hangMs, trackActivity } from './activity.ts';
 import { breaksIn } from './compare.ts';
@@ -30,7 +30,7 @@ const patience = { withExpectation: 300, without: 5 };
 
 /** @throws if there is no Chromium. */
 export async function openTab(project: Project): Promise<Tab> {
-  const { found, missing } = findChromium();
+  const { found, missing } = findHeadlessChromium();
   if (!found) throw new Error(missing);
   const host = await startHost(project);
   const browser = await chromium.launch({ executablePath: found.executablePath, args: [...quietChromium] });
