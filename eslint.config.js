@@ -1,9 +1,8 @@
+/** What oxlint (.oxlintrc.json) doesn't cover: Svelte components, and the purity of core and the lessons. Neither needs types. */
 import js from '@eslint/js';
 import svelte from 'eslint-plugin-svelte';
 import { defineConfig, globalIgnores } from 'eslint/config';
 import ts from 'typescript-eslint';
-
-const tests = ['**/*.test.ts', 'e2e/**/*.ts'];
 
 /** Core and the lessons get time and chance as arguments. Each name is banned with what to do instead. */
 const ambient = {
@@ -41,47 +40,26 @@ const pure = {
 };
 
 export default defineConfig(
-  globalIgnores(['dist/', 'test-results/', 'playwright-report/', '.cache/', '**/fixtures/']),
+  globalIgnores(['dist/', 'test-results/', 'playwright-report/', '.cache/', '.svelte-check/', '**/fixtures/']),
+  globalIgnores(['core/node/', 'e2e/', '**/*.test.ts', '**/*.js']),
   { linterOptions: { reportUnusedDisableDirectives: 'error' } },
-  js.configs.recommended,
-  ts.configs.strictTypeChecked,
-  svelte.configs.recommended,
+  { files: ['core/**/*.ts', 'lessons/**/*.ts'], languageOptions: { parser: ts.parser }, rules: pure },
   {
-    languageOptions: {
-      parserOptions: {
-        projectService: { allowDefaultProject: ['*.js', 'e2e/*.js', 'e2e/nemesis/*.js'] },
-        tsconfigRootDir: import.meta.dirname,
-      },
-    },
+    files: ['**/*.svelte'],
+    extends: [js.configs.recommended, ts.configs.strict],
     rules: {
       // TypeScript knows every name already.
       'no-undef': 'off',
+      // As in .oxlintrc.json.
       eqeqeq: 'error',
       '@typescript-eslint/consistent-type-imports': ['error', { disallowTypeAnnotations: false }],
-      '@typescript-eslint/switch-exhaustiveness-check': ['error', { considerDefaultExhaustiveForUnions: true }],
       '@typescript-eslint/no-unused-vars': ['error', { argsIgnorePattern: '^_', ignoreRestSiblings: true }],
-      '@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true, allowBoolean: true }],
-      // `return close();` ends a case in one line, and what has methods here is a closure that needs no `this`.
-      '@typescript-eslint/no-confusing-void-expression': 'off',
-      '@typescript-eslint/unbound-method': 'off',
-      // `!` says that an index is known to be there; writing a branch for what cannot happen would say less.
       '@typescript-eslint/no-non-null-assertion': 'off',
-      '@typescript-eslint/no-unnecessary-condition': ['error', { allowConstantLoopConditions: true }],
     },
   },
   {
     files: ['**/*.svelte', '**/*.svelte.ts'],
+    extends: [svelte.configs.recommended],
     languageOptions: { parserOptions: { parser: ts.parser, extraFileExtensions: ['.svelte'] } },
   },
-  // Every block below must keep the same extraFileExtensions, or the type service starts over for each file.
-  { files: ['**/*.ts'], languageOptions: { parserOptions: { extraFileExtensions: ['.svelte'] } } },
-  { files: ['core/**/*.ts', 'lessons/**/*.ts'], ignores: ['core/node/**', ...tests], rules: pure },
-  {
-    files: tests,
-    rules: {
-      // `expect.any(…)` and its like are any by design.
-      '@typescript-eslint/no-unsafe-assignment': 'off',
-    },
-  },
-  { files: ['**/*.js'], extends: [ts.configs.disableTypeChecked] },
 );
