@@ -6,7 +6,7 @@ export interface Unwrapped {
   text: string;
 }
 
-// eslint-disable-next-line no-control-regex -- terminals are told their colours with control characters
+// oxlint-disable-next-line no-control-regex -- terminals are told their colours with control characters
 const colours = /\u001b\[[\d;]*[A-Za-z]/g;
 const levels = /^(?:trace|debug|info|notice|warn|warning|error|fatal|severe|critical|main)$/i;
 /** The names that `kubectl logs --prefix`, `docker compose logs`, `docker service logs`, stern and grep put before each line. */

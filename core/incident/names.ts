@@ -78,7 +78,7 @@ export function namesFromData(
 }
 
 /** Escape sequences of terminals, and all else that is no text. */
-// eslint-disable-next-line no-control-regex
+// oxlint-disable-next-line no-control-regex
 const noText = /\u001b\[[0-9;?]*[ -/]*[@-~]|[\u0000-\u001f\u007f-\u009f\u200e\u200f\u202a-\u202e\u2066-\u2069]/g;
 
 /** @returns undefined for what cannot be a name, such as numbers in binary. */

@@ -2,7 +2,7 @@
  * Loads what was built, as a program would that has the package installed: without Vite in between, which makes every use of an
  * import a little dearer.
  */
-// eslint-disable-next-line @typescript-eslint/no-implied-eval -- the one import() that Vite does not rewrite
+// oxlint-disable-next-line typescript/no-implied-eval -- the one import() that Vite does not rewrite
 const native = new Function('specifier', 'return import(specifier)') as (specifier: string) => Promise<unknown>;
 
 /** @param path below dist, such as `core/kernel/kernel.js`. */

@@ -115,6 +115,7 @@ function scenarioOf({ settings, expects }: Told, stage: Stage, struck: readonly 
   return {
     actors: stage.actors,
     ...(asksZooKeeper && { ensemble: { tickTimeMs: 2000, servers: servers as 1 | 3 | 5 } }),
+    // oxlint-disable-next-line typescript/no-useless-default-assignment -- false alarm: `cues` is optional
     script: [...(stage.cues ?? []), ...startCues(stage), ...done.flatMap(({ cues = [] }) => cues)].sort(
       (one, other) => one.atMs - other.atMs,
     ),

@@ -11,7 +11,7 @@ export function keepInTab(key: string, source: unknown, value: unknown): void {
   }
 }
 
-// eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- the caller knows what it kept
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the caller knows what it kept
 export function keptInTab<T>(key: string, source: unknown): T | undefined {
   try {
     const found = JSON.parse(sessionStorage.getItem(prefix + key) ?? '{}') as { source?: string; value?: T };

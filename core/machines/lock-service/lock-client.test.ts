@@ -124,6 +124,7 @@ describe('a waiter of client-go', () => {
     const [asked] = after('client-go', [...asking, ...inputs])
       .wait('nextLook', { nowMs })
       .effects();
+    // oxlint-disable-next-line no-unsafe-optional-chaining -- without a request, the test should fail
     return (asked?.['message'] as { over?: number }).over;
   };
 

@@ -33,7 +33,7 @@ describe('what the function answers comes out as it is', () => {
     expect(await retry((a: number, b: number) => a + b)(2, 3)).toBe(5);
     const throws = retry(
       () => {
-        // eslint-disable-next-line @typescript-eslint/only-throw-error
+        // oxlint-disable-next-line typescript/only-throw-error
         throw 'a word';
       },
       { totalCalls: 1 },

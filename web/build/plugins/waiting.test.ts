@@ -2,6 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import { expect, test } from 'vitest';
 import { isWorthAWaitingPage } from './waiting.ts';
 
+// oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- only the headers are read
 const request = (accept: string) => ({ headers: { accept } }) as IncomingMessage;
 const never = new Promise(() => undefined);
 

@@ -59,7 +59,7 @@ function command(field: Field, name: string, prepare?: () => void, put?: string)
   field.focus({ preventScroll: true });
   prepare?.();
   // Deprecated, but nothing else enters the browser’s undo history.
-  // eslint-disable-next-line @typescript-eslint/no-deprecated
+  // oxlint-disable-next-line typescript/no-deprecated
   document.execCommand(name, false, put);
   if (left !== document.body && left instanceof HTMLElement) left.focus({ preventScroll: true });
 }
