@@ -13,6 +13,7 @@ const editions = [...lessons, ...allSets].flatMap((one: Lesson) => (one.earlier 
 /** Names each machine by its id. It is replaced in the object that holds it, or its `toJSON` would write out all of it first. */
 function textOf(scenario: Scenario): string {
   return JSON.stringify(scenario, (_key, value: unknown) =>
+    // oxlint-disable-next-line typescript/no-misused-spread -- the copy is only serialized
     value instanceof Object && 'machine' in value ? { ...value, machine: (value.machine as { id: string }).id } : value,
   );
 }
