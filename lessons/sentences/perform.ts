@@ -39,7 +39,7 @@ interface Struck {
 }
 
 /** Runs what a text tells, with its faults when they are due, and judges what it expects. */
-export function perform(told: Told, stage: Stage, simulate: Simulate, seed = 7): Played {
+export function perform(told: Told, stage: Stage, simulate: Simulate, { seed = 7, draws = true } = {}): Played {
   const struck: Struck[] = told.strikes.flatMap((planned) =>
     'atMs' in planned.when ? [{ planned, fromMs: planned.when.atMs }] : [],
   );
@@ -70,7 +70,7 @@ export function perform(told: Told, stage: Stage, simulate: Simulate, seed = 7):
     run,
     judged,
     idle: waiting,
-    figure: named(drawn(told, stage, run, struck)),
+    ...(draws && { figure: named(drawn(told, stage, run, struck)) }),
   };
 }
 

@@ -14,15 +14,16 @@ export { runIn, type Played, type Simulate } from './perform.ts';
  * From a text to its run: nothing but the text and the seed decides it.
  *
  * @param without the line of a fault that is left out.
+ * @param draws false to leave out the figure, which takes longer than the run.
  */
-export function play(text: string, simulate: Simulate, { seed = 7, without = 0 } = {}): Played {
+export function play(text: string, simulate: Simulate, { seed = 7, without = 0, draws = true } = {}): Played {
   const { told: whole, mistakes } = understand(text);
   if (mistakes.length > 0) return { told: whole, mistakes };
   const told = { ...whole, strikes: whole.strikes.filter(({ line }) => line !== without) };
   const settled = settle(told, stageOf);
   const { stage } = settled;
   if (!stage || settled.mistakes.length > 0) return { told, mistakes: settled.mistakes };
-  return perform(told, stage, simulate, seed);
+  return perform(told, stage, simulate, { seed, draws });
 }
 
 /** @returns the lines of faults that make no difference to the run: their author meant something else. */
@@ -33,7 +34,7 @@ export function vainFaults(text: string, simulate: Simulate, { run, told }: Play
     );
   const all = stepsIn(run);
   const lines = told.strikes.map(({ line }) => line);
-  return lines.filter((line) => stepsIn(play(text, simulate, { without: line }).run) === all);
+  return lines.filter((line) => stepsIn(play(text, simulate, { without: line, draws: false }).run) === all);
 }
 
 /** @returns when something was first so that can stand after `expect`: `bo holds the lock`, `a late write`. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { read } from './read.ts';
+import { read, readQuickly } from './read.ts';
 import { limits } from './sentences-in.ts';
 
 const clean = `# Nightly report
@@ -16,6 +16,11 @@ function said(text: string): unknown {
     JSON.stringify(told, (key, value: unknown) => (['line', 'lines', 'text'].includes(key) ? 0 : value)),
   );
 }
+
+test('a text without mistakes is read quickly, with the same result; any other is left to `read`', () => {
+  expect(readQuickly(clean)).toEqual(read(clean).told);
+  expect(readQuickly(`${clean}\nwait 10 s`)).toBeUndefined();
+});
 
 const lines = clean.split('\n');
 

@@ -27,6 +27,11 @@ interface Fault {
   strike: Strike;
 }
 
+/** False if `stepByStep` can find nothing. Needs no scene. */
+export function mayHaveSteps(lines: readonly string[]): boolean {
+  return lines.some((text) => waits.test(text) || ends.test(text.replace(isBack, 'start $1')) || returns.test(text));
+}
+
 /**
  * Somebody has written what to do one after the other: `kill ana`, `wait 10 s`, `start ana again`.
  *

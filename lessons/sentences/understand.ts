@@ -2,7 +2,7 @@ import { whyAbsent } from './absent.ts';
 import { kept } from './kept.ts';
 import { inOurWords } from './other-words/in-our-words.ts';
 import type { Scene } from './other-words/scene.ts';
-import { read } from './read.ts';
+import { read, readQuickly } from './read.ts';
 import { linesOf } from './sentences-in.ts';
 import { example, settle } from './settle.ts';
 import type { Stage } from './stage.ts';
@@ -19,6 +19,9 @@ export interface Understood {
 
 /** Reads a text. What is offered for its mistakes has been read as well: with all of it, the text runs. */
 export function understand(text: string): Understood {
+  const told = readQuickly(text);
+  const settled = told && { told, ...settle(told, stageOf) };
+  if (settled?.mistakes.length === 0) return settled;
   const first = once(text);
   return first.mistakes.length === 0 ? first : { ...first, mistakes: withOffersThatRun(text, first).map(withNote) };
 }

@@ -95,7 +95,7 @@ export function trialText(client: ClientId, trouble: TroubleId): string | undefi
 
 /** @throws for a trial that has no text. */
 export function runTrial(client: ClientId, trouble: TroubleId, seed: number): Trial {
-  const { run, stage } = play(trialText(client, trouble) ?? '', simulate, { seed });
+  const { run, stage } = play(trialText(client, trouble) ?? '', simulate, { seed, draws: false });
   if (!run || !stage) throw new Error(`${client} has no trial "${trouble}"`);
   const fromMs = timesOf({ who: 'ana', does: 'hold' }, run, stage)[0]!.fromMs + heldMs;
   const untilMs = fromMs + watchedMs;
