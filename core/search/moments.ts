@@ -79,6 +79,11 @@ export function momentsIn(records: readonly TraceRecord[], { sinceMs = 0, each, 
   return [...found.values()].flatMap((list) => thinned(list, each));
 }
 
+/** @returns when an actor's process does or hears something: the moments that its freeze can come just before. */
+export function instantsOf(process: string, records: readonly TraceRecord[]): number[] {
+  return records.filter((one) => acts(one, []) && participantOf(one.actor) === process).map(({ atMs }) => atMs);
+}
+
 function acts({ kind, actor }: TraceRecord, servers: readonly string[]): boolean {
   return kind === 'step' || (kind === 'arrive' && servers.includes(actor));
 }

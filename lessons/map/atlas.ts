@@ -1,7 +1,9 @@
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { runKeys } from '../../core/search/run-keys.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import { defaultKnobs } from '../knobs.ts';
 import { type StoryLesson, type Variant, variantOf } from '../lesson.ts';
-import { choicesOf, play } from '../play.ts';
+import { choicesOf, play, scenarioOf } from '../play.ts';
 import { type Outcome, strokesOf } from '../telling/fifty-runs.ts';
 import { type DangerMap, knobsAt, type Spot, toldSpot } from './danger-map.ts';
 import type { Survey } from './survey.ts';
@@ -100,8 +102,20 @@ function dotsOf(lesson: StoryLesson, map: DangerMap, variant: Variant, runs: num
 
 /** @returns how a variant is run at a spot of its map. */
 export function runsOf(lesson: StoryLesson, map: DangerMap, variant: Variant): RunAt {
-  return (spot, seed) => {
-    const trace = play(lesson, choicesOf(lesson, variant, knobsAt(map, spot, variant), seed));
+  const choicesAt = (spot: Spot, seed: number) => choicesOf(lesson, variant, knobsAt(map, spot, variant), seed);
+  // A spot's key and its run need the same scenario.
+  const scenarios = new WeakMap<Spot, Scenario>();
+  function scenarioAt(spot: Spot): Scenario {
+    if (!scenarios.has(spot)) scenarios.set(spot, scenarioOf(lesson, choicesAt(spot, lesson.seed)));
+    return scenarios.get(spot)!;
+  }
+  const runAt: RunAt = (spot, seed) => {
+    const trace = play(lesson, choicesAt(spot, seed), scenarioAt(spot));
     return { isHarmed: lesson.story.goal(trace).verdict === 'broken', records: trace.records };
   };
+  const origin = { beginsMs: 0, lastsMs: 0 };
+  const calm = { ...scenarioAt(origin), faults: [] };
+  const keyOf = runKeys(calm, (scenario, seed) => play(lesson, choicesAt(origin, seed), scenario).records);
+  runAt.keyOf = (spot, seed) => keyOf(scenarioAt(spot), seed);
+  return runAt;
 }

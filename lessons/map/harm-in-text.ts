@@ -11,6 +11,8 @@ import { emptyHanded } from '../sentences/verdict.ts';
 interface Harm {
   says: string;
   isIn: (run: Run, stage: Stage) => boolean;
+  /** Whether it may depend on when a fault began, and not only on what the actors did. */
+  readsFaults: boolean;
 }
 
 /** What a text expects says what it's afraid of, whether it expects that or the opposite. */
@@ -22,11 +24,14 @@ export function harmOf({ expects }: Told): Harm {
         ' or ',
       ),
       isIn: (run, stage) => feared.some(({ id }) => happens(id, run, stage)),
+      // These are read from lanes, whose spans a freeze splits.
+      readsFaults: feared.some(({ id }) => id === 'falseHolder' || id === 'falseLeader'),
     };
   if (expects.length > 0)
     return {
       says: expects.map(saying).join(' or '),
       isIn: (run, stage) => expects.some((one) => judge(one, run, stage).holds === isUnwanted(one)),
+      readsFaults: true,
     };
   return {
     says: 'something goes wrong',
@@ -35,6 +40,7 @@ export function harmOf({ expects }: Told): Harm {
       (stage.isGuarded !== false && happens('lateWrite', run, stage)) ||
       others.some((id) => happens(id, run, stage)) ||
       (stage.holds === 'registrar' && emptyHanded(run, stage) !== undefined),
+    readsFaults: false,
   };
 }
 

@@ -42,9 +42,7 @@ export function refine(map: Lattice, step: number, run: (column: number, row: nu
     sure.add(at);
   };
   const rows = rowsOf(map, step);
-  // The lines of coarser lattices first: the others lie between them.
-  const coarseness = (at: number) => Math.max(lowestBit(at % columns), lowestBit(Math.floor(at / columns)));
-  const level = rows.flat().sort((one, other) => coarseness(other) - coarseness(one));
+  const level = coarsestFirst(rows, columns);
   for (const at of level) {
     if (spots[at]) continue;
     if (step < alwaysRun) spots[at] = agreedAround(map, at, 2 * step);
@@ -54,7 +52,7 @@ export function refine(map: Lattice, step: number, run: (column: number, row: nu
   for (let before = -1; before < sure.size + ran.size;) {
     before = sure.size + ran.size;
     for (const at of level) {
-      if (ran.has(at) || beside(map, at, step).every((next) => spots[next]!.harm === spots[at]!.harm)) continue;
+      if (ran.has(at) || !isAtBorder(map, at, step)) continue;
       const agreed = agreedInLine(map, at, step);
       if (!agreed || !sure.has(at)) settle(at, agreed);
     }
@@ -66,6 +64,18 @@ export function refine(map: Lattice, step: number, run: (column: number, row: nu
 function rowsOf({ columns, rows }: Lattice, step: number): number[][] {
   const every = (count: number) => Array.from({ length: (count - 1) / step + 1 }, (_, at) => at * step);
   return every(rows).map((row) => every(columns).map((column) => row * columns + column));
+}
+
+/** The lines of coarser lattices come first: the others lie between them. */
+function coarsestFirst(rows: readonly (readonly number[])[], columns: number): number[] {
+  const byStep = new Map<number, number[]>();
+  for (const row of rows)
+    for (const at of row) {
+      const step = Math.max(lowestBit(at % columns), lowestBit(Math.floor(at / columns)));
+      if (!byStep.has(step)) byStep.set(step, []);
+      byStep.get(step)!.push(at);
+    }
+  return [...byStep].sort(([one], [other]) => other - one).flatMap(([, spots]) => spots);
 }
 
 function changesIn({ spots }: Lattice, row: readonly number[]): number {
@@ -104,24 +114,26 @@ function agreedInLine({ columns, spots, ran, sure }: Lattice, at: number, step: 
 
 /** @returns how the runs around a spot ended, on the coarser lattice, if all of them agree. */
 function agreedAround({ columns, rows, spots }: Lattice, at: number, wide: number): Ending | undefined {
-  const ends = (place: number, most: number) => {
-    const low = place - (place % wide);
-    return low === place || low + wide >= most ? [low] : [low, low + wide];
-  };
-  const around = ends(Math.floor(at / columns), rows).flatMap((row) =>
-    ends(at % columns, columns).map((column) => spots[row * columns + column]!),
-  );
-  const [first] = around;
-  const isLike = (one: Ending) => one.harm === first!.harm && (wide <= besideEachOther || one.story === first!.story);
-  return around.every(isLike) ? first : undefined;
+  const [column, row] = [at % columns, Math.floor(at / columns)];
+  const corner = at - (column % wide) - (row % wide) * columns;
+  const reachOf = (place: number, most: number) =>
+    place % wide === 0 || place - (place % wide) + wide >= most ? 0 : wide;
+  const [right, up] = [reachOf(column, columns), reachOf(row, rows) * columns];
+  const first = spots[corner]!;
+  const isLike = (one: Ending) => one.harm === first.harm && (wide <= besideEachOther || one.story === first.story);
+  return isLike(spots[corner + right]!) && isLike(spots[corner + up]!) && isLike(spots[corner + up + right]!)
+    ? first
+    : undefined;
 }
 
-function beside({ columns, rows }: Lattice, at: number, step: number): number[] {
+/** Whether one of a spot's four neighbours has another harm. */
+function isAtBorder({ columns, rows, spots }: Lattice, at: number, step: number): boolean {
   const [column, row] = [at % columns, Math.floor(at / columns)];
-  return [
-    ...(column >= step ? [at - step] : []),
-    ...(column + step < columns ? [at + step] : []),
-    ...(row >= step ? [at - step * columns] : []),
-    ...(row + step < rows ? [at + step * columns] : []),
-  ];
+  const { harm } = spots[at]!;
+  return (
+    (column >= step && spots[at - step]!.harm !== harm) ||
+    (column + step < columns && spots[at + step]!.harm !== harm) ||
+    (row >= step && spots[at - step * columns]!.harm !== harm) ||
+    (row + step < rows && spots[at + step * columns]!.harm !== harm)
+  );
 }

@@ -4,8 +4,12 @@ import type { Sides, Spot } from './danger-map.ts';
 import { emptyLattice, type Ending, type Lattice, refine } from './lattice.ts';
 import { type Border, size, spotAt, type Survey } from './survey.ts';
 
-/** Has a run with the fault of a spot. */
-export type RunAt = (spot: Spot, seed: number) => { isHarmed: boolean; records: readonly TraceRecord[] };
+/** Makes the run with the fault of a spot. */
+export interface RunAt {
+  (spot: Spot, seed: number): { isHarmed: boolean; records: readonly TraceRecord[] };
+  /** Spots with equal keys have the same run, which a survey makes only once. */
+  keyOf?: (spot: Spot, seed: number) => string;
+}
 
 const coarsest = 16;
 /** Tried to see whether chance decides. */
@@ -17,14 +21,14 @@ const otherSeeds = [1, 2, 3];
  * @param finest how far apart runs may be along a border: 1, 2, 4 …
  */
 export function* surveyMap(map: Sides, runAt: RunAt, seed: number, finest = 1): Generator<Survey, void> {
-  const known = new Map<string, ReturnType<typeof endingOf>>();
+  const known = new Map<string, Judged>();
+  const judged = judging(runAt);
   let seeds = [seed];
   let runs = 0;
 
-  function endingOf(spot: Spot, under: number) {
+  function endingOf(spot: Spot, under: number): Judged {
     runs++;
-    const { isHarmed, records } = runAt(spot, under);
-    return { isHarmed, shape: shapeOf(records) };
+    return judged(spot, under);
   }
   /** Who has to know about another seed asks again for spots that had a run. */
   function once(column: number, row: number, under: number) {
@@ -61,6 +65,24 @@ export function* surveyMap(map: Sides, runAt: RunAt, seed: number, finest = 1): 
     if (step > finest) yield seen(step, outermost(map, lattice, step)?.border);
   }
   yield seen(finest, borderOf(map, lattice, finest, isHarm));
+}
+
+interface Judged {
+  isHarmed: boolean;
+  shape: number;
+}
+
+function judging(runAt: RunAt): (spot: Spot, seed: number) => Judged {
+  const made = new Map<string, Judged>();
+  return (spot, seed) => {
+    const key = runAt.keyOf?.(spot, seed);
+    const found = key === undefined ? undefined : made.get(key);
+    if (found) return found;
+    const { isHarmed, records } = runAt(spot, seed);
+    const judged = { isHarmed, shape: shapeOf(records) };
+    if (key !== undefined) made.set(key, judged);
+    return judged;
+  };
 }
 
 export function wholeSurvey(map: Sides, runAt: RunAt, seed: number): Survey {

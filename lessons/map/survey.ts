@@ -9,6 +9,7 @@ export interface Survey {
    * matters who comes first when a process wakes up; 2: harm.
    */
   spots: string;
+  /** How many spots were tried. Those with the same run count separately. */
   runs: number;
   /** The shortest fault that does harm; or the longest, where it is short ones that do. Absent without harm. */
   border?: Border;

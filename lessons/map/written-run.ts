@@ -1,7 +1,10 @@
 import { indexRun } from '../../core/frame/run-index.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { runKeys } from '../../core/search/run-keys.ts';
 import { faultsOf, type Simulate } from '../sentences/perform.ts';
 import { play } from '../sentences/play.ts';
+import type { Stage } from '../sentences/stage.ts';
 import type { Planned, Told } from '../sentences/told.ts';
 import { understand } from '../sentences/understand.ts';
 import { wordsOf } from '../words.ts';
@@ -24,30 +27,39 @@ export function writtenRuns(text: string, sides: Sides, simulate: Simulate): Run
   const { told } = understand(text);
   const fault = lastingIn(told)!;
   const harm = harmOf(told);
-  const calm = play(text, simulate, { without: fault.line });
+  const calm = play(text, simulate, { without: fault.line, draws: false });
+  const last = { beginsMs: sides.begins[2], lastsMs: sides.lasts[2] };
   // Those who call do so until the last fault is over: here, until the last on the map.
-  const stage = understand(textWith(text, fault, { beginsMs: sides.begins[2], lastsMs: sides.lasts[2] })).stage!;
-  const scenario = { ...calm.scenario!, actors: stage.actors };
+  const stage = understand(textWith(text, fault, last)).stage!;
   const words = wordsOf(stage.actors);
-  return (spot, seed) => {
-    const { beginsMs, lastsMs } = onMap(sides, spot);
-    const strike = { ...fault.strike, forMs: lastsMs };
-    const { faults = [], cues = [] } =
-      lastsMs === 0
-        ? {}
-        : (stage.strike?.(strike, beginsMs) ?? { faults: faultsOf(strike, beginsMs, told.settings.servers ?? 1) });
-    const trace = simulate({
-      header: { ...calm.run!.trace.header, seed },
-      scenario: {
-        ...scenario,
-        faults: [...scenario.faults, ...faults],
-        script: [...scenario.script, ...cues].sort((one, other) => one.atMs - other.atMs),
-        endMs: Math.max(scenario.endMs, beginsMs + lastsMs + (stage.restMs ?? 0) + afterwardsMs),
-      },
-    });
-    const index = indexRun(trace);
-    const run = { trace, index, words, endMs: index.cast.endMs };
+  const scenarioAt = (spot: Spot) =>
+    struck({ ...calm.scenario!, actors: stage.actors }, told, stage, onMap(sides, spot));
+  const traceOf = (scenario: Scenario, seed: number) =>
+    simulate({ header: { ...calm.run!.trace.header, seed }, scenario });
+  const runAt: RunAt = (spot, seed) => {
+    const trace = traceOf(scenarioAt(spot), seed);
+    const run = { trace, index: indexRun(trace), words, endMs: trace.records.at(-1)!.atMs };
     return { isHarmed: harm.isIn(run, stage), records: trace.records };
+  };
+  if (harm.readsFaults) return runAt;
+  const longestCalm = { ...scenarioAt({ beginsMs: 0, lastsMs: 0 }), endMs: scenarioAt(last).endMs };
+  const keyOf = runKeys(longestCalm, (scenario, seed) => traceOf(scenario, seed).records);
+  runAt.keyOf = (spot, seed) => keyOf(scenarioAt(spot), seed);
+  return runAt;
+}
+
+/** @returns the scenario with the text's lasting fault at a spot. */
+function struck(calm: Scenario, told: Told, stage: Stage, { beginsMs, lastsMs }: Spot): Scenario {
+  const strike = { ...lastingIn(told)!.strike, forMs: lastsMs };
+  const { faults = [], cues = [] } =
+    lastsMs === 0
+      ? {}
+      : (stage.strike?.(strike, beginsMs) ?? { faults: faultsOf(strike, beginsMs, told.settings.servers ?? 1) });
+  return {
+    ...calm,
+    faults: [...calm.faults, ...faults],
+    script: [...calm.script, ...cues].sort((one, other) => one.atMs - other.atMs),
+    endMs: Math.max(calm.endMs, beginsMs + lastsMs + (stage.restMs ?? 0) + afterwardsMs),
   };
 }
 
