@@ -1,3 +1,4 @@
+import type { Scenario } from '../core/scenario/scenario.ts';
 import type { Knobs } from '../core/trace/record.ts';
 import { defaultKnobs } from './knobs.ts';
 import type { Lesson, Variant } from './lesson.ts';
@@ -14,9 +15,13 @@ export function idleKnobsOf(lesson: Lesson, variant: Variant): string[] {
     return values.map((value) => ({ ...own, [id]: value }));
   });
   const scenario = (settings: Knobs) => variant.scenario(settings, { servers: 1 });
-  const bases = [own, ...turned].map((settings) => ({ settings, made: scenario(settings) }));
+  const bases = [own, ...turned];
+  const made: Scenario[] = [];
   const matters = (id: string, value: number) =>
-    bases.some(({ settings, made }) => settings[id] !== value && !isSame(made, scenario({ ...settings, [id]: value })));
+    bases.some(
+      (settings, at) =>
+        settings[id] !== value && !isSame((made[at] ??= scenario(settings)), scenario({ ...settings, [id]: value })),
+    );
   return knobs
     .filter(([id, { min, max, isIdle }]) => isIdle || !(matters(id, min) || matters(id, max)))
     .map(([id]) => id);

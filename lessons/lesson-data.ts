@@ -1,3 +1,4 @@
+import type { Scenario } from '../core/scenario/scenario.ts';
 import type { Knobs } from '../core/trace/record.ts';
 import { castOf } from './choose.ts';
 import type { Claim, Lesson, Variant } from './lesson.ts';
@@ -46,16 +47,34 @@ export function dataOf(lesson: Lesson): LessonData {
     ...(fullSize !== undefined && { fullSize }),
     isStory: 'story' in lesson,
     turns: Object.fromEntries(heardBy) as LessonData['turns'],
-    variants: variants.map((variant) => ({
-      id: variant.id,
-      title: variant.title,
-      summary: variant.summary,
-      knobs: variant.knobs,
-      claims: variant.claims.map(({ id, statement }) => ({ id, statement })),
-      cast: [...new Set(settingsOf(lesson, variant).flatMap((settings) => castOf(variant, settings)))],
-      idleKnobs: idleKnobsOf(lesson, variant),
-    })),
+    variants: variants.map((variant) => variantDataOf(lesson, variant)),
     ...(earlier && { earlier: dataOf(earlier) }),
+  };
+}
+
+function variantDataOf(lesson: Lesson, variant: Variant): VariantData {
+  const { id, title, summary, knobs, claims } = variant;
+  const shared = { ...variant, scenario: onceEach(variant.scenario) };
+  const cast = new Set<string>();
+  for (const settings of settingsOf(lesson, variant)) for (const name of castOf(shared, settings)) cast.add(name);
+  return {
+    id,
+    title,
+    summary,
+    knobs,
+    claims: claims.map(({ id, statement }) => ({ id, statement })),
+    cast: [...cast],
+    idleKnobs: idleKnobsOf(lesson, shared),
+  };
+}
+
+/** A scenario may have thousands of actors, and the cast and the idle knobs are read from many of the same ones. */
+function onceEach(scenario: Variant['scenario']): Variant['scenario'] {
+  const made = new Map<string, Scenario>();
+  return (knobs, place) => {
+    const key = JSON.stringify([knobs, place]);
+    if (!made.has(key)) made.set(key, scenario(knobs, place));
+    return made.get(key)!;
   };
 }
 

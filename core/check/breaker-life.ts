@@ -19,9 +19,12 @@ export interface BreakerStep {
 
 /** @returns the steps of the trace's only breaker; empty if there is none. */
 export const breakerLife = oncePerTrace(({ records }): readonly BreakerStep[] =>
-  records.flatMap((record) =>
-    record.kind === 'step' && /(^|\/)breaker$/.test(record.actor) ? [breakerStep(record)] : [],
-  ),
+  records
+    .filter(
+      (one): one is RecordOf<'step'> =>
+        one.kind === 'step' && (one.actor === 'breaker' || one.actor.endsWith('/breaker')),
+    )
+    .map(breakerStep),
 );
 
 function breakerStep({ seq, atMs, event, from, to, effects }: RecordOf<'step'>): BreakerStep {

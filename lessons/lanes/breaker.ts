@@ -84,7 +84,8 @@ export function breakerOf({ trace, words }: Run): Breaker | null {
     if (call?.endedMs === null) Object.assign(call, { endedMs: atMs, ok: ended?.ok });
     for (const id of passed) calls.set(id, { atMs, endedMs: null, ok: false });
   }
-  const switchAt = (state: string) => switches[wordsFor(words, actor, state).mark] ?? 'by-hand';
+  const known: Record<string, Switch> = {};
+  const switchAt = (state: string) => (known[state] ??= switches[wordsFor(words, actor, state).mark] ?? 'by-hand');
   const states = life.map(({ atMs, from, to }) => ({ atMs, from: switchAt(from), to: switchAt(to) }));
   return {
     moves: states.filter(({ from, to }) => from !== to),

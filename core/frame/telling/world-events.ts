@@ -1,4 +1,4 @@
-import type { RecordOf, Trace } from '../../trace/record.ts';
+import type { RecordOf, Trace, TraceRecord } from '../../trace/record.ts';
 import type { Figure } from '../figure/figure.ts';
 import { durationOf } from '../reading/duration.ts';
 import { numberOf } from '../reading/fields.ts';
@@ -8,7 +8,7 @@ import type { Sessions } from '../stage/sessions.ts';
 
 /** What happens to those who aren’t in the picture, and what ZooKeeper decides. @param shown ids of the lanes. */
 export function worldEvents({ records }: Trace, { owners }: Sessions, shown: readonly string[]): Figure['told'] {
-  return records.flatMap((record): Figure['told'] => {
+  return records.filter(mayBeNews).flatMap((record): Figure['told'] => {
     const { atMs } = record;
     if (record.kind === 'session' && record.change === 'expired') {
       const whose = nameOf(owners.get(record.session) ?? 'a client');
@@ -23,6 +23,10 @@ export function worldEvents({ records }: Trace, { owners }: Sessions, shown: rea
     const isShown = between.some((who) => shown.includes(who!));
     return isShown ? [] : [{ atMs, text: faultWords(record), decisive: true }];
   });
+}
+
+function mayBeNews(record: TraceRecord): boolean {
+  return record.kind === 'step' ? record.event.type === 'slow' : record.kind === 'session' || record.kind === 'fault';
 }
 
 /** @returns what a fault does and to which actor, or that it has ended: a sentence without its capital and full stop. */

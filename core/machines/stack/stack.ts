@@ -79,6 +79,7 @@ export function stacks(tops: Record<string, Layer>, options: StackOptions = {}):
   const actors: StackActors = {};
   const layerOf = new Map<string, Layer>();
   const waiting = new Map<Layer, Above[]>();
+  const unused = numbering(actors);
 
   function wait(layer: Layer, above: Above): void {
     const known = waiting.get(layer);
@@ -89,7 +90,7 @@ export function stacks(tops: Record<string, Layer>, options: StackOptions = {}):
   function place(layer: Layer, above: readonly Above[]): void {
     const owners = new Set(above.map(({ owner }) => owner));
     const owner = owners.size === 1 ? [...owners][0]! : '';
-    const address = unused(actors, owner === '' ? layer.name : `${owner}/${layer.name}`);
+    const address = unused(owner === '' ? layer.name : `${owner}/${layer.name}`);
     const callsAtOnce = above.reduce((sum, one) => sum + one.callsAtOnce, 0);
     const hears = [...new Set(above.flatMap((one) => one.hears))];
     for (const one of above) connect(actors, one, address);
@@ -154,11 +155,17 @@ function both(one: StackActor | undefined, other: StackActor): StackActor {
 }
 
 /** `ana/retry`, and for a second one in the same stack `ana/retry-2`. */
-function unused(actors: StackActors, address: string): string {
-  for (let count = 1; ; count++) {
-    const numbered = count === 1 ? address : `${address}-${count}`;
-    if (!Object.hasOwn(actors, numbered)) return numbered;
-  }
+function numbering(actors: StackActors): (address: string) => string {
+  // A stack may have thousands of one name, so counting resumes where it stopped.
+  const counts = new Map<string, number>();
+  return (address) => {
+    for (let count = counts.get(address) ?? 1; ; count++) {
+      const numbered = count === 1 ? address : `${address}-${count}`;
+      if (Object.hasOwn(actors, numbered)) continue;
+      counts.set(address, count);
+      return numbered;
+    }
+  };
 }
 
 /**
