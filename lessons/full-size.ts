@@ -12,12 +12,11 @@ export interface FullSize {
   claims: readonly Claim[];
   /** The effects that its claims need. */
   keeps: readonly string[];
+  /** Its progress: one of those effects, how often it comes in the whole run, and what it counts. */
+  work: { effect: string; count: number; unit: string };
 }
 
 const nothing = { type: '' };
-
-/** The number of records between two progress reports. */
-const part = 400_000;
 
 /** @returns the edition of a lesson that has a run at full size, if any has. */
 export function withFullSize(today: Lesson): (Lesson & { fullSize: FullSize }) | undefined {
@@ -26,8 +25,15 @@ export function withFullSize(today: Lesson): (Lesson & { fullSize: FullSize }) |
 
 /**
  * Yields the run so far after each part; the last is the whole run. It has only its end, and the steps with one of the effects in `keeps`.
+ *
+ * @param part the number of records between two yields.
  */
-export function* playKeeping(lesson: Lesson, choices: Choices, keeps: FullSize['keeps']): Generator<Trace> {
+export function* playKeeping(
+  lesson: Lesson,
+  choices: Choices,
+  keeps: FullSize['keeps'],
+  part = 400_000,
+): Generator<Trace> {
   const trace: Trace = { header: headerOf(lesson, choices, { world: 'sim' }), records: [] };
   const run = { seed: choices.seed, scenario: scenarioOf(lesson, choices) };
   const parts = simulateInParts(keeping(keeps, trace.records), run, part);

@@ -52,6 +52,13 @@ test('finds a planted fault, at its border to a tenth of a second', () => {
   expect(report.isDone).toBe(true);
 });
 
+test('has a planted fault when its first pass ends, long before the search does', () => {
+  const reports = [...search(harmedBy((pauses) => pauses.some(({ lastsMs }) => lastsMs >= 8260)))];
+  const early = reports.find(({ isFirstPassDone }) => isFirstPassDone)!;
+  expect(smallestOf(early)).toEqual([['frozen', 1000, 8300]]);
+  expect(early.runs).toBeLessThan(reports.at(-1)!.runs / 2);
+});
+
 test('finds harm that a longer fault doesn’t do', () => {
   const report = whole(
     harmedBy((pauses) => pauses.some(({ fromMs, lastsMs }) => fromMs === 5000 && lastsMs > 900 && lastsMs < 2400)),

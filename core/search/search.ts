@@ -19,6 +19,8 @@ export interface Report {
   tried: readonly { kind: Kind; moments: number }[];
   /** How far the search is, from 0 to 1. */
   part: number;
+  /** Every moment has had one fault of each kind. What was found by then is usually the final answer. */
+  isFirstPassDone: boolean;
   /** Everything was tried that there is to try. */
   isDone: boolean;
 }
@@ -60,6 +62,7 @@ export function* search(run: Run, asked: Partial<Limits> = {}): Generator<Report
   const moments = momentsIn(attempts.calm.records, limits).filter(limits.allows);
   const tried = kinds.map((kind) => ({ kind, moments: moments.filter((one) => one.kind === kind).length }));
   const best = new Map<Kind | 'pair', Found>();
+  let isFirstPassDone = false;
 
   function report(isDone = false): Report {
     const { runs, pairs, unknown, records } = attempts.count;
@@ -72,6 +75,7 @@ export function* search(run: Run, asked: Partial<Limits> = {}): Generator<Report
       unknown,
       tried,
       part: Math.min(1, records / limits.records),
+      isFirstPassDone,
       isDone,
     };
   }
@@ -87,8 +91,15 @@ export function* search(run: Run, asked: Partial<Limits> = {}): Generator<Report
   }
 
   if (attempts.calm.verdict === 'broken') return report(true);
-  const areAll = yield* noted(singles(moments, attempts, limits));
-  for (const [kind, found] of best) best.set(kind, plain(found, attempts));
+  const [first, second] = singles(moments, attempts, limits);
+  const isFirstWhole = yield* noted(first);
+  isFirstPassDone = true;
+  const areAll = (yield* noted(second)) && isFirstWhole;
+  for (const [kind, found] of best)
+    best.set(
+      kind,
+      plain(found, (troubles) => attempts.of(troubles).harm),
+    );
   if (best.size > 0) return report(areAll);
   const arePairs = yield* noted(pairs(run, attempts, limits));
   return report(areAll && arePairs);

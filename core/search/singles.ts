@@ -1,7 +1,7 @@
 import type { Attempts } from './attempts.ts';
 import type { Moment } from './moments.ts';
 import { type Found, lost, shortest } from './shortest.ts';
-import { type Kind, kinds } from './trouble.ts';
+import { type Kind, kinds, type Trouble } from './trouble.ts';
 
 interface Limits {
   longestMs: number;
@@ -9,31 +9,34 @@ interface Limits {
   records: number;
 }
 
+/** Rests after every run. Returns whether there was time for all of them. */
+type Pass = Generator<Found | undefined, boolean>;
+
 /**
- * Tries one fault at a time, and finds the smallest of each kind. Rests after every run.
- *
- * @returns whether there was time for all of them.
+ * Tries one fault at a time, and finds the smallest of each kind. The first pass usually finds it; the second, which takes most of
+ * the runs, looks for exceptions.
  */
-export function* singles(
-  moments: readonly Moment[],
-  attempts: Attempts,
-  limits: Limits,
-): Generator<Found | undefined, boolean> {
+export function singles(moments: readonly Moment[], attempts: Attempts, limits: Limits): [first: Pass, second: Pass] {
   const { count } = attempts;
   const searches = kinds.map((kind) => searchFor(kind, moments, attempts, limits));
-  const parts = [...searches.map((one) => one.first()), ...searches.map((one) => one.then())];
-  let isAll = true;
-  for (const [at, looking] of parts.entries()) {
-    // What one leaves of its share is for the others.
-    const most = count.records + (limits.records - count.records) / (parts.length - at);
-    for (const found of looking) {
-      yield found;
-      if (count.records < most) continue;
-      isAll = false;
-      break;
+  let partsLeft = 2 * searches.length;
+
+  function* pass(which: 'first' | 'then'): Pass {
+    let isAll = true;
+    for (const search of searches) {
+      // What one leaves of its share is for the others.
+      const most = count.records + (limits.records - count.records) / partsLeft--;
+      for (const found of search[which]()) {
+        yield found;
+        if (count.records < most) continue;
+        isAll = false;
+        break;
+      }
     }
+    return isAll;
   }
-  return isAll;
+
+  return [pass('first'), pass('then')];
 }
 
 function searchFor(kind: Kind, all: readonly Moment[], attempts: Attempts, { restartMs, longestMs }: Limits) {
@@ -43,9 +46,7 @@ function searchFor(kind: Kind, all: readonly Moment[], attempts: Attempts, { res
 }
 
 /** Whatever somebody looks at first when they wake up: if harm comes of it by itself, that needn't be said. */
-export function plain({ troubles, harm }: Found, attempts: Attempts): Found {
+export function plain({ troubles, harm }: Found, harmOf: (troubles: readonly Trouble[]) => string | undefined): Found {
   const simple = troubles.map(({ first: _, ...one }) => one);
-  return troubles.some((one) => one.first) && attempts.of(simple).harm === harm
-    ? { troubles: simple, harm }
-    : { troubles, harm };
+  return troubles.some((one) => one.first) && harmOf(simple) === harm ? { troubles: simple, harm } : { troubles, harm };
 }

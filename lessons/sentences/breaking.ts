@@ -15,6 +15,7 @@ export interface Broken {
   runs: number;
   /** How far the search is, from 0 to 1. */
   part: number;
+  isFirstPassDone: boolean;
   isDone: boolean;
   /** The text with the fault, if there is one that breaks it; and what then happens. */
   text?: string;
@@ -37,7 +38,7 @@ export function* breaking(
   simulate: Simulate,
   known: readonly string[] = [],
 ): Generator<Broken, Broken | undefined> {
-  const played = play(text, simulate);
+  const played = play(text, simulate, { draws: false });
   if (!played.run || wrongIn(played.told, played.run, played.stage!) !== undefined) return undefined;
   const run = besides(known, subjectOf(played, simulate));
   const looking = search(run, { allows: canBeSaid(played.stage!), records: 1_000_000 });
@@ -45,9 +46,9 @@ export function* breaking(
   let said: Said | undefined;
   for (;;) {
     const { value, done } = looking.next();
-    const { runs, part, isDone, found } = value;
+    const { runs, part, isFirstPassDone, isDone, found } = value;
     if (found[0] && found[0] !== best) said = written(text, (best = found[0]), simulate, known) ?? said;
-    const broken = { runs, part, isDone, ...said };
+    const broken = { runs, part, isFirstPassDone, isDone, ...said };
     if (done) return broken;
     yield broken;
   }
@@ -87,7 +88,7 @@ function written(text: string, best: Found, simulate: Simulate, known: readonly 
   for (const stepMs of [1000, 100, 10, 1]) {
     const lines = best.troubles.map((one) => sentenceOf(one, stepMs));
     const withFaults = [text.trimEnd(), ...lines].join('\n');
-    const { run, stage, told } = play(withFaults, simulate);
+    const { run, stage, told } = play(withFaults, simulate, { draws: false });
     const harm = run && wrongIn(told, run, stage!);
     if (harm !== undefined && !isAmong(known, harm)) return { text: withFaults, harm, lines };
   }

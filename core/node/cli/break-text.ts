@@ -7,7 +7,10 @@ import { simulate } from '../../sim/simulate.ts';
 import { mistakeLines } from '../sentences/report.ts';
 import { nameOfText, readText } from '../sentences/text-file.ts';
 import { UsageError } from '../wire/usage-error.ts';
+import { earlyAnswer } from './early-answer.ts';
 import type { Options } from './options.ts';
+import { withProgress } from './progress.ts';
+import { simulateShowing } from './simulate-showing.ts';
 import { untilStopped } from './until-stopped.ts';
 
 /** `zootrope break TEXT.txt`, or `-` for standard input */
@@ -15,15 +18,19 @@ export async function breakText(file: string, { json, another = [], ...others }:
   const [stray] = Object.keys(others);
   if (stray !== undefined) throw new UsageError(`--${stray} goes with a lesson; in a text, write a line for it`);
   const text = await readText(file);
-  const played = play(text, simulate);
+  const played = withProgress((bar) => play(text, simulateShowing(bar)));
   const place = { file: nameOfText(file), firstLine: 1 };
   if (played.mistakes.length > 0) {
     process.stderr.write(`${mistakeLines({ played, expected: [], idle: [] }, place).join('\n')}\n`);
     return 2;
   }
   const known: string[] = [];
+  const early = earlyAnswer();
   const look = () =>
-    untilStopped(breaking(text, simulate, known), ({ lines }) => (lines ? `: ${lines.join(', ')}` : ''));
+    untilStopped(breaking(text, simulate, known), {
+      best: ({ lines }) => lines?.join(', '),
+      answer: json || known.length < another.length ? undefined : (found) => early.show(faultLines(found)),
+    });
   let broken = await look();
   while (known.length < another.length && broken?.harm !== undefined) {
     known.push(broken.harm);
@@ -33,24 +40,25 @@ export async function breakText(file: string, { json, another = [], ...others }:
   const link = broken?.text === undefined ? undefined : linkTo(broken.text);
   if (json) process.stdout.write(`${JSON.stringify({ harm: harm ?? null, add: lines, link, runs, isDone })}\n`);
   else
-    process.stdout.write(
+    early.finish(
       broken ? pageOf(broken, known, serviceOf(played.told.settings)) : `It goes wrong as it stands: ${harm}\n`,
     );
   return harm === undefined ? 0 : 1;
 }
 
-function pageOf({ runs, isDone, text, harm, lines = [] }: Broken, known: readonly string[], service?: string): string {
+function pageOf(broken: Broken, known: readonly string[], service?: string): string {
+  const { runs, isDone, text } = broken;
   const cutOff = service ? `${service}, or its server is down,` : 'ZooKeeper';
   const tried = `${grouped(runs)} runs in which somebody is frozen, restarted or cut off from ${cutOff} for up to a minute.`;
   const rest = isDone ? '' : ' There is more to try.';
   if (text === undefined)
     return `Nothing ${known.length > 0 ? 'else ' : ''}broke it in ${tried} That’s no proof.${rest}\n`;
-  return [
-    `${harm} To see it, add:`,
-    ...lines.map((line) => `  ${line}`),
-    `Or open ${linkTo(text)}`,
-    `Tried ${tried}${rest}\n`,
-  ].join('\n');
+  return `${faultLines(broken)}Tried ${tried}${rest}\n`;
+}
+
+/** The harm, the lines that cause it, and a link to the text with them. */
+function faultLines({ text = '', harm, lines = [] }: Broken): string {
+  return [`${harm} To see it, add:`, ...lines.map((line) => `  ${line}`), `Or open ${linkTo(text)}\n`].join('\n');
 }
 
 const linkTo = (text: string) => `write.html#${new URLSearchParams({ text }).toString()}`;

@@ -8,6 +8,7 @@ import { reading } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';
+import { withProgress } from './progress.ts';
 
 /** `zootrope check docs/*.md`: a claim that holds by luck would fail somebody's build next year, so each is tried many times. */
 export function checkPages(files: string[], options: Options): number {
@@ -15,21 +16,32 @@ export function checkPages(files: string[], options: Options): number {
   if (!/^\d+$/.test(seeds) || Number(seeds) < 1 || Number(seeds) > 1000)
     throw new UsageError(`--seeds takes how many runs must agree, from 1 to 1000, not "${seeds}"`);
   if (site !== undefined && !write) throw new UsageError('--site goes with --write');
-  const results = files.flatMap((file) => checkPage(file, options));
+  const results = files.flatMap((file, at) => {
+    const checked = withProgress((bar) =>
+      checkPage(file, options, (label, part) => bar.update(label, (at + part) / files.length)),
+    );
+    return checked.map((one) => report(one, Number(seeds), { json, write }));
+  });
   if (json) process.stdout.write(`${JSON.stringify({ texts: results.map(({ said }) => said) })}\n`);
   else if (results.length === 0)
     process.stdout.write('no fence is named zootrope here, so there is nothing to check\n');
   return Math.max(0, ...results.map(({ status }) => status));
 }
 
-function checkPage(file: string, { seeds = '20', json, write, site }: Options) {
+function checkPage(
+  file: string,
+  { seeds = '20', write, site }: Options,
+  show: (label: string, part: number) => void,
+): Checked[] {
   const bytes = reading(file, () => readFileSync(file));
   const page = decoded(bytes);
   const lines = page.split('\n');
   const isPage = !file.toLowerCase().endsWith('.txt');
   const texts = isPage ? fencesIn(page) : [{ line: 1, text: page }];
-  const checked = texts.map((one): Checked => {
-    const proof = prove(one.text, { seeds: Number(seeds) });
+  const checked = texts.map((one, at): Checked => {
+    const onSeed = (done: number) =>
+      show(`${file}:${one.line} · seed ${done + 1} of ${seeds}`, (at + done / Number(seeds)) / texts.length);
+    const proof = prove(one.text, { seeds: Number(seeds), onSeed });
     const verdict = 'before' in one && statusOf(proof) === 0 ? verdictLine(lines, one, proof, site) : undefined;
     return { ...one, file, proof, verdict };
   });
@@ -41,7 +53,7 @@ function checkPage(file: string, { seeds = '20', json, write, site }: Options) {
     const lineEnd = bytes.includes('\r\n') ? '\r\n' : '\n';
     if (written.join('\n') !== page) saveText(file, written.map((one) => one + lineEnd).join(''));
   }
-  return checked.map((one) => report(one, Number(seeds), { json, write }));
+  return checked;
 }
 
 interface Checked {

@@ -6,8 +6,10 @@ import { callZootrope } from '../fixtures/call-zootrope.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
 
 test('names the smallest fault, and the command that brings it back', async () => {
-  const { exit, stdout } = await zootrope('break', 'two-holders');
+  const { exit, stdout, stderr } = await zootrope('break', 'two-holders');
   expect(exit).toBe(1);
+  const answer = stdout.split('\n').slice(0, 3).join('\n');
+  expect(stderr).toBe(`${answer}\nzootrope: still looking for a smaller fault; Ctrl-C stops\n`);
   expect(stdout).toMatch(
     /^Freeze Ana for 11.8 s at 290 ms \(asks for the lock\): the report takes a write of Ana after one of Bo/,
   );
@@ -20,8 +22,8 @@ test('names the smallest fault, and the command that brings it back', async () =
 });
 
 test('with --json, says all that was found, and how much was tried', async () => {
-  const { exit, stdout } = await zootrope('break', 'two-holders/intruder', '--json');
-  expect(exit).toBe(1);
+  const { exit, stdout, stderr } = await zootrope('break', 'two-holders/intruder', '--json');
+  expect([exit, stderr]).toEqual([1, '']);
   const { found, runs, isDone } = JSON.parse(stdout) as {
     found: { lastsMs: number; command: string }[];
     runs: number;

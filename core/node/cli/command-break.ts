@@ -12,9 +12,11 @@ import type { Run } from '../../search/attempts.ts';
 import { besides } from '../../search/besides.ts';
 import { search, usual, type Report } from '../../search/search.ts';
 import type { Found } from '../../search/shortest.ts';
+import { plain } from '../../search/singles.ts';
 import { decisionsOf } from '../../search/trouble.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { readSetting } from './command-run.ts';
+import { earlyAnswer } from './early-answer.ts';
 import type { Options } from './options.ts';
 import { isText } from './is-text.ts';
 import { untilStopped } from './until-stopped.ts';
@@ -29,20 +31,24 @@ export async function breakRun([what, ...more]: string[], options: Options): Pro
   const choices = calmRun(lesson, { variant, seed: options.seed, knobs: (options.set ?? []).map(readSetting) });
   const words = wordsFor(lesson, choices);
   const known: string[] = [];
-  const found = (run: Run) =>
-    untilStopped(search(run, { spares: lesson.story.onlookers }), ({ found: [best] }) =>
-      best ? `: ${best.troubles.map(words.happens).join(', ')}` : '',
-    );
-  let report = await found(subjectOf(lesson, choices));
-  for (let more = options.another?.length ?? 0; more > 0; more--) {
-    const [best] = report.found;
-    if (!best) break;
-    known.push(best.harm);
-    report = await found(besides(known, subjectOf(lesson, choices)));
+  const early = earlyAnswer();
+  const another = options.another?.length ?? 0;
+  const look = () => {
+    const run = besides(known, subjectOf(lesson, choices));
+    const answer = ({ found }: Report) => early.show(faultLines({ lesson, choices, words }, plainIn(run, found[0]!)));
+    return untilStopped(search(run, { spares: lesson.story.onlookers }), {
+      best: ({ found: [best] }) => best?.troubles.map(words.happens).join(', '),
+      answer: options.json || known.length < another ? undefined : answer,
+    });
+  };
+  let report = await look();
+  while (known.length < another && report.found[0]) {
+    known.push(report.found[0].harm);
+    report = await look();
   }
   const answer = { lesson, choices, report, known, words };
-  const page = () => `${pageOf(answer)}The goal: ${lesson.story.goalClaim.statement}\n`;
-  process.stdout.write(options.json ? `${JSON.stringify(valueOf(answer))}\n` : page());
+  if (options.json) process.stdout.write(`${JSON.stringify(valueOf(answer))}\n`);
+  else early.finish(`${pageOf(answer)}The goal: ${lesson.story.goalClaim.statement}\n`);
   return report.found.length > 0 || report.calm.verdict === 'broken' ? 1 : 0;
 }
 
@@ -65,16 +71,28 @@ function pageOf({ lesson, choices, report, known, words }: Answer): string {
   const rest = isDone ? '' : ' There is more to try.';
   const [best, ...others] = found;
   if (!best) return `Nothing ${known.length > 0 ? 'else ' : ''}broke it in ${tried} That’s no proof.${rest}\n`;
-  const fault = best.troubles.map(words.happensWhen).join(', then ');
+  const faults = others.map((one) => one.troubles.map(words.happens).join(', '));
+  const alternatives = faults.length > 0 ? `Or ${faults.join('; or ')}.\n` : '';
+  return `${faultLines({ lesson, choices, words }, best)}${alternatives}Tried ${tried}${rest}\n`;
+}
+
+/** The fault and its harm, then a command and a link that reproduce it. */
+function faultLines({ lesson, choices, words }: Omit<Answer, 'report' | 'known'>, found: Found): string {
+  const fault = found.troubles.map(words.happensWhen).join(', then ');
   return [
-    `${fault.charAt(0).toUpperCase()}${fault.slice(1)}: ${words.harm(best.harm)}.`,
-    `  ${commandFor(lesson, choices, best)}`,
-    `  ${linkTo(lesson, withFault(choices, best))}`,
-    ...(others.length > 0
-      ? [`Or ${others.map((one) => one.troubles.map(words.happens).join(', ')).join('; or ')}.`]
-      : []),
-    `Tried ${tried}${rest}\n`,
+    `${fault.charAt(0).toUpperCase()}${fault.slice(1)}: ${words.harm(found.harm)}.`,
+    `  ${commandFor(lesson, choices, found)}`,
+    `  ${linkTo(lesson, withFault(choices, found))}\n`,
   ].join('\n');
+}
+
+/** A single fault as the search will word it when it ends. */
+function plainIn(run: Run, found: Found): Found {
+  if (found.troubles.length > 1) return found;
+  return plain(found, (troubles) => {
+    const { verdict, why } = run(troubles.flatMap(decisionsOf));
+    return verdict === 'broken' ? why : undefined;
+  });
 }
 
 function valueOf({ lesson, choices, report }: Answer) {

@@ -8,7 +8,6 @@ import { restOf } from '../../../lessons/telling/numbers.ts';
 import { timeIn } from '../../trace/time-in.ts';
 import type { Figure } from '../../frame/figure/figure.ts';
 import { svgOf } from '../../frame/figure/svg.ts';
-import { simulate } from '../../sim/simulate.ts';
 import type { Trace } from '../../trace/record.ts';
 import { packageFile } from '../wire/version.ts';
 import { UsageError } from '../wire/usage-error.ts';
@@ -16,6 +15,8 @@ import { figurePage } from './figure-page.ts';
 import { isText } from './is-text.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';
+import { type Progress, withProgress } from './progress.ts';
+import { simulateShowing } from './simulate-showing.ts';
 
 const size = { width: 800, height: 380 };
 
@@ -33,7 +34,9 @@ export async function figure([what, ...more]: string[], { at, out, page }: Optio
   if (page !== undefined || /\.(md|markdown)$/i.test(what))
     return (await import('./figures-in-page.ts')).figuresInPage(what, { at, out, page });
   const form = out === undefined ? 'svg' : formOf(out);
-  const picture = isText(what) ? await (await import('./picture-of-text.ts')).pictureOfText(what, at) : told(what, at);
+  const picture = isText(what)
+    ? await (await import('./picture-of-text.ts')).pictureOfText(what, at)
+    : withProgress((bar) => told(what, at, bar));
   if (!picture) return 2;
   const text =
     form === 'html'
@@ -44,12 +47,13 @@ export async function figure([what, ...more]: string[], { at, out, page }: Optio
   return 0;
 }
 
-function told(what: string, at: string | undefined): Picture {
+function told(what: string, at: string | undefined, bar: Progress): Picture {
   const [id, asked] = namedBy(what);
   const lesson = findLesson(lessons, id);
   const choices = choose(lesson, { variant: asked });
   const header = headerOf(lesson, choices, { world: 'sim' });
-  const trace = simulate({ header, scenario: scenarioOf(lesson, choices, header) });
+  const trace = simulateShowing(bar)({ header, scenario: scenarioOf(lesson, choices, header) });
+  bar.update('drawing');
   const figure = draw(lesson, trace);
   const nowMs = at === undefined ? figure.endMs : (timeUpTo(figure.endMs, at) ?? restAt(at, lesson, trace));
   return { title: `${lesson.title}: ${choices.variant.title}`, lead: lesson.question, figure, nowMs };

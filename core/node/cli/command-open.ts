@@ -8,6 +8,7 @@ import { clientOf, judgeClients, lastPart } from '../../incident/read-clients.ts
 import type { Asked, Read } from '../../incident/read-history.ts';
 import { isTrace, readClientTrace } from '../../incident/read-trace.ts';
 import { outcomeOf, reportLines, reportOf, timeOf } from '../../incident/report.ts';
+import { type NamedFile, serverFilesIn } from '../../incident/server-files.ts';
 import type { Told } from '../../incident/told.ts';
 import { Unreadable } from '../../incident/unreadable.ts';
 import { filesAt } from '../incident/find-files.ts';
@@ -17,7 +18,7 @@ import { incidentJson } from './incident-json.ts';
 import { incidentPage, incidentPicture, whyLine } from './incident-page.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';
-import { progress } from './report.ts';
+import { progress, withProgress } from './progress.ts';
 
 /** What the paths have in them. */
 interface Opened extends Found {
@@ -32,14 +33,14 @@ export function open(paths: string[], options: Options): number {
   const found = filesIn(paths, options);
   if (!hasHistory(found)) return alone(found, paths, options);
   const asked = askedBy(options, found.clients.length > 0);
-  const read = readAll(found, asked, options);
+  const read = readAll(found, asked);
   const { told } = tellFound(found, read, {
     sinceMs: asked.fromMs,
     data: options.data ?? false,
     howToTell: (session) => `give the right one in place of the name, as in --client ${session}=FILE`,
   });
   const [first] = told;
-  if (!first) throw new UsageError(whyNothing(read, readAll(found, { ...asked, path: () => true }, options)));
+  if (!first) throw new UsageError(whyNothing(read, readAll(found, { ...asked, path: () => true })));
   if (options.json) {
     if (options.out !== undefined) savePicture(options.out, first, read);
     process.stdout.write(`${JSON.stringify(incidentJson(told, read))}\n`);
@@ -60,13 +61,35 @@ function filesIn(paths: readonly string[], { client = [] }: Options): Opened {
   const files = new Set(given.map(({ file }) => resolve(file)));
   const others = filesAt(paths, note).filter(({ name }) => !files.has(resolve(name)));
   return orUsage(() => {
-    const found = foundIn(others, (name) => paths.includes(name));
+    const notOfServers = new Set(serverFilesIn(others).others);
+    const shown = others.map((file) => (notOfServers.has(file) ? showing(file) : file));
+    const found = foundIn(shown, (name) => paths.includes(name));
     for (const { file, ...named } of given)
-      for (const one of filesAt([file], note).filter(({ name }) => name === file))
+      for (const one of filesAt([file], note)
+        .filter(({ name }) => name === file)
+        .map(showing))
         if (isTrace(one)) found.traces.push(readClientTrace(one, named.name));
         else found.clients.push({ ...named, file: lastPart(file), pieces: one.pieces });
     return { ...found, notes };
   });
+}
+
+/** Shows progress whenever a client's log or trace is read. The servers' files have one bar for all: see `readAll`. */
+function showing(file: NamedFile): NamedFile {
+  function* pieces(): Generator<Uint8Array> {
+    const bar = progress();
+    let bytes = 0;
+    try {
+      for (const piece of file.pieces()) {
+        bar.update(`reading ${lastPart(file.name)}`, bytes / file.bytes);
+        bytes += piece.length;
+        yield piece;
+      }
+    } finally {
+      bar.clear();
+    }
+  }
+  return { ...file, pieces };
 }
 
 /** @throws {UsageError} for files that are not as they should be. */
@@ -130,16 +153,13 @@ function instantOf(option: string, text: string): number {
   return atMs;
 }
 
-function readAll(found: Opened, asked: Asked, { json = false }: Options): Read {
-  const bar = progress(1);
-  try {
+function readAll(found: Opened, asked: Asked): Read {
+  return withProgress((bar) => {
     const onProgress = (part: number, atMs: number) =>
-      json || bar.update(part, `${Math.round(100 * part)} %, ${new Date(atMs).toISOString()}`);
+      bar.update(`${Math.round(100 * part)} %, ${new Date(atMs).toISOString()}`, part);
     const read = orUsage(() => readFound(found, { ...asked, decodeText: fastText(), onProgress }));
     return { ...read, notes: [...found.notes, ...read.notes] };
-  } finally {
-    bar.clear();
-  }
+  });
 }
 
 function savePicture(out: string, told: Told, read: Read): void {

@@ -6,7 +6,7 @@ import { firstRun } from '../try/first-run.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';
-import { progress } from './report.ts';
+import { waitingFor } from './progress.ts';
 import { trialPage } from './report-trial.ts';
 import { linesOf, summaryOf, type Tried, triedOf } from './report-tries.ts';
 
@@ -53,20 +53,18 @@ async function tryFaults(subject: Subject, limitMs: number, { json, out }: Optio
   const output = json ? process.stderr : process.stdout;
   const say = (...lines: string[]) => void output.write(lines.map((line) => `${line}\n`).join(''));
   note('running it without faults');
-  const { calm, action, faults } = await firstRun(subject, limitMs);
+  const { calm, action, faults } = await waitingFor('the first run', firstRun(subject, limitMs));
   const { tookMs } = calm.ended;
   if (action !== undefined) note(`it took ${durationOf(tookMs)}, and ${action}`);
   if (faults.length > 0) note(`running it with ${faults.length} faults, ${times} times each`);
 
   const tried: Tried[] = [];
-  const bar = progress(faults.length * times);
   const withoutFault = brokenIn(calm);
   let page = out !== undefined && withoutFault !== undefined ? trialPage(calm.trial) : undefined;
   for (const fault of faults) {
-    const runs = await repeated(subject, fault, tookMs + limitMs, (done) =>
-      bar.update(tried.length * times + done, `fault ${tried.length + 1} of ${faults.length}`),
+    const runs = await repeated(subject, fault, tookMs + limitMs, (run, done) =>
+      waitingFor(`fault ${tried.length + 1} of ${faults.length}`, run, (tried.length + done / times) / faults.length),
     );
-    bar.clear();
     if (runs.length === 0) break;
     tried.push(triedOf(fault, runs));
     if (tried[0]!.runs === 0)
@@ -94,13 +92,12 @@ async function repeated(
   subject: Subject,
   fault: string,
   limitMs: number,
-  show: (done: number) => void,
+  showing: (run: Promise<Run>, done: number) => Promise<Run>,
 ): Promise<Run[]> {
   const isStopped = () => subject.stop.aborted;
   const runs: Run[] = [];
   while (runs.length < times && !isStopped()) {
-    show(runs.length);
-    const run = await attempt(subject, limitMs, { fault });
+    const run = await showing(attempt(subject, limitMs, { fault }), runs.length);
     if (!isStopped()) runs.push(run);
   }
   return runs;

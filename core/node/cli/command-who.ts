@@ -5,6 +5,7 @@ import { type Connection, connectionsOf, look } from '../incident/look.ts';
 import { type ConnectString, hostPort, readConnectString, type ServerAddress } from '../wire/servers.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { type Options, readAuth } from './options.ts';
+import { waitingFor } from './progress.ts';
 import { whoReport } from './who-report.ts';
 
 /** How long a server that is down keeps the others' answer waiting. */
@@ -26,7 +27,7 @@ export async function who([place, path, ...more]: string[], options: Options): P
   const auth = readAuth(options.auth);
   const stopped = options.watch ? untilStopped() : undefined;
   for (;;) {
-    const observers = await observe(where, auth);
+    const observers = await waitingFor('connecting', observe(where, auth));
     try {
       if (await follow(observers, path, options, stopped)) return 0;
     } finally {

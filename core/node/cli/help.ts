@@ -66,7 +66,8 @@ zootrope break FILE.txt [--another] [--json]
 Looks for the smallest fault that breaks a run: a lost or late message, somebody who is cut off, frozen or restarted. The run is
 the lesson's without its own trouble, and what breaks is its goal. One fault is smaller than two, and a shorter one than a longer one;
 every fault heals. Exits with 1 if something was found, and 0 if not, which is no proof: it says how much was tried.
-Ctrl-C ends the search with the best so far.
+It prints a fault as soon as it has one (on standard error, if standard output is not a terminal), then keeps looking for a smaller
+one. Ctrl-C ends the search with the best so far.
 For what a file describes in sentences, it gives the lines to add. "-" reads them from standard input. With a line such as
 "on Redis", it searches on that service, and tries a crash of its server as well.
 

@@ -14,6 +14,7 @@ import {
 import { UsageError } from '../wire/usage-error.ts';
 import { writeHeader, writeRecord } from '../../trace/ndjson.ts';
 import type { TraceHeader, TraceRecord } from '../../trace/record.ts';
+import { withProgress } from './progress.ts';
 
 const standardOutput = 1;
 
@@ -107,6 +108,8 @@ function writing<T>(file: string, act: () => T): T {
 /** A trace on its way to a file. Each method throws a UsageError when the file cannot be written. */
 interface TraceFile extends Pick<OutFile, 'keep' | 'discard'> {
   add(record: TraceRecord): void;
+  /** Shows progress, unless the records themselves go to the screen. */
+  addAll(records: readonly TraceRecord[]): void;
 }
 
 /** Writes records as they come: a recorder that is killed leaves what it saw. @throws {UsageError} as `outFile` does. */
@@ -118,5 +121,14 @@ export function traceFile(file: string, header: TraceHeader): TraceFile {
     discard();
     throw error;
   }
-  return { add: (record) => write(writeRecord(record)), keep, discard };
+  const add = (record: TraceRecord) => write(writeRecord(record));
+  const isOnScreen = statSync(file, { throwIfNoEntry: false })?.isCharacterDevice();
+  const addAll = (records: readonly TraceRecord[]) =>
+    withProgress((bar) => {
+      for (const [at, record] of records.entries()) {
+        add(record);
+        if (!isOnScreen) bar.update(`writing ${file}`, at / records.length);
+      }
+    });
+  return { add, addAll, keep, discard };
 }

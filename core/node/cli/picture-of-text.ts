@@ -3,11 +3,14 @@ import { prove } from '../sentences/prove.ts';
 import { nameOfText, readText } from '../sentences/text-file.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { timeUpTo, type Picture } from './command-figure.ts';
+import { withProgress } from './progress.ts';
+import { simulateShowing } from './simulate-showing.ts';
 import { mistakeLines } from '../sentences/report.ts';
 
 /** @returns nothing for a text with mistakes, once they are said. */
 export async function pictureOfText(file: string, at: string | undefined): Promise<Picture | undefined> {
-  const proof = prove(await readText(file));
+  const text = await readText(file);
+  const proof = withProgress((bar) => prove(text, { simulate: simulateShowing(bar) }));
   const { figure, told } = proof.played;
   if (!figure) {
     process.stderr.write(`${mistakeLines(proof, { file: nameOfText(file), firstLine: 1 }).join('\n')}\n`);

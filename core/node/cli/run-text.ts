@@ -1,12 +1,13 @@
 import { readSeed } from '../../../lessons/choose.ts';
 import { vainFaults } from '../../../lessons/sentences/play.ts';
 import { verdictOf } from '../../../lessons/sentences/verdict.ts';
-import { simulate } from '../../sim/simulate.ts';
 import { prove } from '../sentences/prove.ts';
 import { nameOfText, readText } from '../sentences/text-file.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import type { Options } from './options.ts';
 import { isStandardOutput, traceFile } from './out-file.ts';
+import { withProgress } from './progress.ts';
+import { simulateShowing } from './simulate-showing.ts';
 import { findingLines, mistakeLines, statusOf, valueOf } from '../sentences/report.ts';
 
 /** `zootrope run TEXT.txt`, or `-` for standard input */
@@ -15,12 +16,13 @@ export async function runText(file: string, { seed, out, json, ...others }: Opti
   if (stray !== undefined) throw new UsageError(`--${stray} goes with a lesson; in a text, write a line for it`);
   const text = await readText(file);
   const place = { file: nameOfText(file), firstLine: 1 };
-  const proof = prove(text, seed === undefined ? {} : { seed: readSeed(seed) });
+  const chosen = seed === undefined ? {} : { seed: readSeed(seed) };
+  const proof = withProgress((bar) => prove(text, { ...chosen, simulate: simulateShowing(bar) }));
   const { played } = proof;
   if (out !== undefined && played.run) {
     const { header, records } = played.run.trace;
     const trace = traceFile(out, { ...header, text });
-    for (const record of records) trace.add(record);
+    trace.addAll(records);
     trace.keep();
   }
   const output = process[out !== undefined && isStandardOutput(out) ? 'stderr' : 'stdout'];
@@ -29,7 +31,9 @@ export async function runText(file: string, { seed, out, json, ...others }: Opti
   else if (played.mistakes.length > 0) process.stderr.write(`${mistakeLines(proof, place).join('\n')}\n`);
   else {
     const { says, offer } = verdictOf(played)!;
-    const vain = vainFaults(text, simulate, played).filter((line) => !proof.idle.some((one) => one.line === line));
+    const vain = withProgress((bar) => vainFaults(text, simulateShowing(bar), played)).filter(
+      (line) => !proof.idle.some((one) => one.line === line),
+    );
     say([
       says,
       ...findingLines(proof, place, 1, output.isTTY),

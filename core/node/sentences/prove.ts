@@ -1,5 +1,5 @@
-import { play, type Played } from '../../../lessons/sentences/play.ts';
-import { simulate } from '../../sim/simulate.ts';
+import { play, type Played, type Simulate } from '../../../lessons/sentences/play.ts';
+import { simulate as simulateQuietly } from '../../sim/simulate.ts';
 
 /** Whether a line of a text is true, and why. */
 export interface Finding {
@@ -24,13 +24,23 @@ export interface Proof {
 /** What chance decides in a run is when messages arrive, and whose news is read first. */
 const seedsOf = (first: number, count: number) => [first, ...Array.from({ length: count - 1 }, (_, at) => 100 + at)];
 
-/** Runs a text. @param seeds how many runs have to agree with what is expected. */
-export function prove(text: string, { seed = 7, seeds = 1 } = {}): Proof {
+interface Proving {
+  seed?: number;
+  /** How many runs have to agree with what is expected. */
+  seeds?: number;
+  simulate?: Simulate;
+  /** Called before each seed's run, with the number of seeds that are done. */
+  onSeed?: (done: number) => void;
+}
+
+/** Runs a text. */
+export function prove(text: string, { seed = 7, seeds = 1, simulate = simulateQuietly, onSeed }: Proving = {}): Proof {
   const played = play(text, simulate, { seed });
   if (played.mistakes.length > 0) return { played, expected: [], idle: [] };
   const isOpen = played.told.expects.length + played.told.strikes.length === 0;
-  const runs = seedsOf(seed, isOpen ? 1 : seeds).map((one) => {
-    return { seed: one, ...(one === seed ? played : play(text, simulate, { seed: one })) };
+  const runs = seedsOf(seed, isOpen ? 1 : seeds).map((one, done) => {
+    onSeed?.(done);
+    return { seed: one, ...(one === seed ? played : play(text, simulate, { seed: one, draws: false })) };
   });
   const expected = played.told.expects.map(({ line, text: claim }, at) => {
     const failed = runs.filter(({ judged }) => !judged![at]!.holds);

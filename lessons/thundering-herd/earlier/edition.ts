@@ -113,18 +113,21 @@ const released = lesson({
   sources: [],
 });
 
+const fullTasks = 100_000;
+
 export const earlier: Edition = {
   knobs: released.knobs,
   variants: released.variants,
   figure: released.figure,
   fullSize: {
     says: 'A reported case at its real size: 1,000 workers claim 100,000 tasks. It takes a minute or two.',
-    knobs: { tasks: 100_000, sessionTimeoutMs: 900_000 },
+    knobs: { tasks: fullTasks, sessionTimeoutMs: 900_000 },
     // Claims fail only near the end of the list, so on average few do.
     claims: [
       ...variantOf(released, 'as-written').claims.filter(({ id }) => id === 'get-nothing'),
       ...variantOf(released, 'home').claims,
     ],
     keeps: ['claimed', 'missed', 'finished', 'connected'],
+    work: { effect: 'finished', count: fullTasks, unit: 'tasks' },
   },
 };

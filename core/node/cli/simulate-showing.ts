@@ -1,0 +1,18 @@
+import type { Simulate } from '../../../lessons/sentences/play.ts';
+import { grouped } from '../../frame/figure/counted.ts';
+import { simulateInParts } from '../../sim/simulate-in-parts.ts';
+import type { Trace } from '../../trace/record.ts';
+import type { Progress } from './progress.ts';
+
+/** About a twentieth of a second's worth. */
+export const recordsPerUpdate = 5000;
+
+/** @returns `simulate`, showing how far each run is. There is no bar: most runs end long before their limit. */
+export function simulateShowing(bar: Progress): Simulate {
+  return ({ header, scenario }) => {
+    const trace: Trace = { header, records: [] };
+    for (const atMs of simulateInParts(trace.records, { seed: header.seed, scenario }, recordsPerUpdate))
+      bar.update(`${(atMs / 1000).toFixed(1)} s simulated · ${grouped(trace.records.length)} records`);
+    return trace;
+  };
+}
