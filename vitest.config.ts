@@ -21,6 +21,9 @@ const shared = {
 const longest = [
   'lessons/lessons.test.ts',
   'lessons/fifty-seeds.long.test.ts',
+  'lessons/fifty-runs.long.test.ts',
+  'lessons/search.long.test.ts',
+  'lessons/search-locks.long.test.ts',
   'core/node/client/faults.live.test.ts',
   'core/node/client/recipes.live.test.ts',
   'core/node/live/three-servers.live.long.test.ts',
