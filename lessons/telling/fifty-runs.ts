@@ -13,7 +13,7 @@ export type Danger<K extends string> = Partial<Record<K, readonly [least: number
  * @param draw gives numbers in [0, 1): the randomness of one run.
  * @returns the knobs that make this run dangerous in its own way.
  */
-export function drawDanger(danger: Danger<string>, draw: () => number): Knobs {
+function drawDanger(danger: Danger<string>, draw: () => number): Knobs {
   return Object.fromEntries(
     Object.entries(danger).map(([knob, range = [0, 0]]) => {
       const [least, most, mostly] = range;
