@@ -23,11 +23,21 @@ function usageOf(source) {
   return (/^\/\*\*\n(.*?) \*\/$/ms.exec(source)?.[1] ?? '').replace(/^ \* ?/gm, '');
 }
 
+/**
+ * Vite sets NODE_ENV to development where it is unset. A script's children would inherit that, and a build among them would
+ * make a development site.
+ * @returns {import('vite').Plugin}
+ */
+function keepNodeEnv() {
+  const wasUnset = process.env['NODE_ENV'] === undefined;
+  return { name: 'keep-node-env', configResolved: () => void (wasUnset && delete process.env['NODE_ENV']) };
+}
+
 if (args.includes('--help') || args.includes('-h')) process.stdout.write(usageOf(readFileSync(script, 'utf8')));
 else {
   process.argv = [node, script, ...args];
   try {
-    await runnerImport(script);
+    await runnerImport(script, { plugins: [keepNodeEnv()] });
   } catch (error) {
     console.error(error instanceof Error ? error.message : error);
     process.exitCode = 1;

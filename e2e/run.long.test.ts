@@ -23,6 +23,12 @@ describe.each(runs)('npm run $name', ({ name, script }) => {
   });
 });
 
+test('a script’s children don’t inherit Vite’s NODE_ENV', () => {
+  const env = { ...process.env, NODE_ENV: undefined };
+  const { stdout } = spawnSync(process.execPath, ['e2e/run.js', 'fixtures/node-env.ts'], { cwd: root, env });
+  expect(String(stdout)).toBe('undefined\n');
+});
+
 test.each([
   ['bench/run.ts', '--json', 'nothing', 2, 'there is no bench "nothing"; there are kernel, locks, trace, scrub\n'],
   ['lighthouse/run.ts', '--json', 'nothing', 2, /^there is no page "nothing"; there are home, .*\n$/],
