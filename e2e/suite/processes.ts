@@ -2,7 +2,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { constants, getPriority, setPriority } from 'node:os';
 import { createInterface } from 'node:readline';
 
 /**
@@ -23,12 +22,17 @@ export interface Launch {
 
 /** @returns whether the shell command exited with 0. */
 export async function runCommand(command: string, { env, yields, signal, onLine }: Launch): Promise<boolean> {
+  const stdio: ['ignore', 'pipe', 'pipe'] = ['ignore', 'pipe', 'pipe'];
+  const options = { env: { ...process.env, ...env }, stdio };
   // Not detached: in a session of its own, its priority would mean nothing to the other lane (see `lowerSessions`).
-  const child = spawn(command, { shell: true, env: { ...process.env, ...env }, stdio: ['ignore', 'pipe', 'pipe'] });
+  // Through `nice`, since a shell may start its first child before `setPriority` reaches it.
+  const child =
+    yields && process.platform !== 'win32'
+      ? spawn('nice', ['-n', String(niceness), 'sh', '-c', command], options)
+      : spawn(command, { ...options, shell: true });
   await once(child, 'spawn');
   const pid = child.pid!;
   for (const stream of [child.stdout, child.stderr]) createInterface(stream).on('line', onLine);
-  if (yields) unlessGone(() => setPriority(pid, Math.min(constants.priority.PRIORITY_LOW, getPriority() + niceness)));
   const lowering =
     yields && process.platform === 'linux' ? setInterval(lowerSessions, lookForSessionsMs, pid) : undefined;
   const stop = () => interrupt(pid);
