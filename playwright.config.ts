@@ -18,7 +18,8 @@ export default defineConfig({
   reporter: [['list']],
   forbidOnly: inCi,
   fullyParallel: true,
-  workers: 2,
+  // One more than there are processors on a small machine: a journey also waits for frames and timers.
+  workers: 3,
   // A browser on a crowded machine may miss a beat: CI asks once more, and lists as flaky what needed it.
   retries: inCi ? 1 : 0,
   // Only a hang takes this long, however busy the machine is.

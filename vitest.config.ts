@@ -20,10 +20,13 @@ const shared = {
  */
 const longest = [
   'lessons/lessons.test.ts',
+  'e2e/kept/browser.long.test.ts',
   'lessons/fifty-seeds.long.test.ts',
   'lessons/fifty-runs.long.test.ts',
   'lessons/search.long.test.ts',
   'lessons/search-locks.long.test.ts',
+  'e2e/kept/command-line.long.test.ts',
+  'core/node/cli/command-run.long.test.ts',
   'core/node/client/faults.live.test.ts',
   'core/node/client/recipes.live.test.ts',
   'core/node/live/three-servers.live.long.test.ts',
