@@ -8,11 +8,12 @@ interface Bitmap {
 }
 
 const paletteSize = 256;
+/** A colour on this many pixels is a fill. The others are shades at anti-aliased edges, or small marks. */
+const fillPixels = 2000;
+/** Shades closer than this, as a distance in RGB, share an entry. Fewer of them compress better. */
+const tolerance = 24;
 
-/**
- * Encodes an opaque picture with a palette, which takes a third of the bytes. A figure has a few flat colours, and they
- * stay exact: only rare shades at anti-aliased edges move to the nearest entry.
- */
+/** Encodes an opaque picture with a palette, which takes a third of the bytes. Its fills stay exact. */
 export function indexedPng({ width, height, pixels }: Bitmap): Uint8Array {
   const colours = new Uint32Array(width * height);
   const counts = new Map<number, number>();
@@ -21,11 +22,10 @@ export function indexedPng({ width, height, pixels }: Bitmap): Uint8Array {
     colours[at] = colour;
     counts.set(colour, (counts.get(colour) ?? 0) + 1);
   }
-  const commonest = [...counts.keys()].sort((a, b) => counts.get(b)! - counts.get(a)!);
-  const palette = commonest.slice(0, paletteSize).map(channelsOf);
-  const indexes = new Map(commonest.map((colour) => [colour, nearestIn(palette, channelsOf(colour))]));
+  const palette = paletteOf(counts);
+  const indexes = new Map([...counts.keys()].map((colour) => [colour, nearestIn(palette, channelsOf(colour))]));
   const data = new Uint8Array(colours.length).map((_, at) => indexes.get(colours[at]!)!);
-  return encode({ width, height, data, depth: 8, channels: 1, palette }, { zlib: { level: 6 } });
+  return encode({ width, height, data, depth: 8, channels: 1, palette }, { zlib: { level: 9 } });
 }
 
 type Channels = [red: number, green: number, blue: number];
@@ -34,7 +34,21 @@ function channelsOf(colour: number): Channels {
   return [colour >> 16, (colour >> 8) & 255, colour & 255];
 }
 
-function nearestIn(palette: readonly Channels[], [red, green, blue]: Channels): number {
-  const distances = palette.map((entry) => (entry[0] - red) ** 2 + (entry[1] - green) ** 2 + (entry[2] - blue) ** 2);
+/** @param counts how many pixels have each colour. */
+function paletteOf(counts: ReadonlyMap<number, number>): Channels[] {
+  const palette: Channels[] = [];
+  for (const [colour, count] of [...counts].sort(([, a], [, b]) => b - a)) {
+    const channels = channelsOf(colour);
+    if (count >= fillPixels || palette.every((entry) => distance(entry, channels) > tolerance)) palette.push(channels);
+  }
+  return palette.slice(0, paletteSize);
+}
+
+function nearestIn(palette: readonly Channels[], channels: Channels): number {
+  const distances = palette.map((entry) => distance(entry, channels));
   return distances.indexOf(Math.min(...distances));
+}
+
+function distance(a: Channels, b: Channels): number {
+  return Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2]);
 }
