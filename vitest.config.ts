@@ -58,7 +58,7 @@ export default defineConfig({
         include: ['*.test.ts', '{core,lessons,web,e2e}/**/*.test.ts'],
         exclude: [...shared.exclude, '**/*.{live,long}.test.ts', 'e2e/references/**'],
       }),
-      // Compares our breakers and retries with other libraries.
+      // Compares our breakers and retries with other libraries. They are a large download, so `npm test` leaves them out.
       computing('references', { include: ['e2e/references/*.test.ts'], globalSetup: ['e2e/install.js'] }),
       // The long projects take too long for `npm test`: `npm run test:all` runs them.
       computing('long', {

@@ -10,7 +10,7 @@ export interface Step {
   suite: Suite;
   /** A shell command, run in the repository's root. */
   command: string;
-  /** How many processors it keeps busy. With none it belongs to the waiting lane, otherwise to the computing lane. */
+  /** How many processors it reserves. With none it belongs to the waiting lane, otherwise to the computing lane. */
   processors: 'none' | 'one' | 'all';
   /** Steps that must pass first. */
   needs?: readonly string[];
@@ -43,7 +43,7 @@ function playwright(...projects: [string, ...string[]]): Pick<Step, 'command' | 
  * System packages are installed by one step at a time, and never beside a test that uses them: apt may replace a running JVM's files.
  */
 export const steps: readonly Step[] = [
-  { name: 'tools', suite: 'quick', processors: 'none', command: 'node e2e/install.js' },
+  { name: 'tools', suite: 'all', processors: 'none', command: 'node e2e/install.js' },
   {
     name: 'packages',
     suite: 'quick',
@@ -79,19 +79,27 @@ export const steps: readonly Step[] = [
     needs: ['core', 'packages', 'more-packages'],
   },
 
-  {
-    name: 'unit',
-    suite: 'quick',
-    processors: 'all',
-    ...vitest('unit', 'references'),
-    needs: ['core', 'tools', 'packages'],
-  },
+  // Some unit tests wait for sockets and child processes, so they leave room for another step. The search's tests read the site's cache.
+  { name: 'unit', suite: 'quick', processors: 'one', ...vitest('unit'), needs: ['core', 'packages'], after: ['site'] },
   { name: 'types', suite: 'ci', processors: 'one', command: 'npm run check', needs: ['core', 'tools'] },
   { name: 'lint', suite: 'ci', processors: 'one', command: 'npm run lint', needs: ['core', 'tools'] },
   { name: 'format', suite: 'ci', processors: 'one', command: 'npm run format:check' },
   { name: 'publint', suite: 'ci', processors: 'one', command: 'npx publint --strict', needs: ['site'] },
-  { name: 'long', suite: 'all', processors: 'all', ...vitest('long'), needs: ['site', 'tools', 'packages'] },
-  { name: 'journeys', suite: 'quick', processors: 'all', ...playwright('chromium'), needs: ['site', 'packages'] },
+  {
+    name: 'long',
+    suite: 'all',
+    processors: 'all',
+    ...vitest('long', 'references'),
+    needs: ['site', 'tools', 'packages'],
+  },
+  {
+    name: 'journeys',
+    suite: 'quick',
+    processors: 'all',
+    ...playwright('chromium'),
+    needs: ['site', 'packages'],
+    after: ['live-long'],
+  },
   // The pattern matches nothing on a machine without Firefox, where a plain name would be an error.
   {
     name: 'journeys-long',
