@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { nativeSources } from './e2e/native/native-sources.ts';
@@ -20,6 +21,9 @@ const shared = {
  */
 const longest = [
   'lessons/lessons.test.ts',
+  'core/node/cli.test.ts',
+  'core/node/cli/command-try.test.ts',
+  'core/node/serve/serve.test.ts',
   'e2e/kept/browser.long.test.ts',
   'lessons/fifty-seeds.long.test.ts',
   'lessons/fifty-runs.long.test.ts',
@@ -51,8 +55,8 @@ class LongestFirst extends BaseSequencer {
 export default defineConfig({
   test: {
     sequence: { sequencer: LongestFirst },
-    // Unless told, Vitest leaves one processor idle.
-    maxWorkers: '100%',
+    // One more than there are processors, since some tests wait for a socket or a child process.
+    maxWorkers: availableParallelism() + 1,
     projects: [
       computing('unit', {
         include: ['*.test.ts', '{core,lessons,web,e2e}/**/*.test.ts'],
@@ -72,7 +76,7 @@ export default defineConfig({
   },
 });
 
-/** Tests that keep a processor busy: one file runs on each. */
+/** Tests that mostly keep a processor busy. */
 function computing(name: string, files: TestProjectInlineConfiguration['test']): TestProjectInlineConfiguration {
   return { extends: true, test: { ...shared, ...nativeSources, name, ...files, sequence: { groupOrder: 0 } } };
 }
