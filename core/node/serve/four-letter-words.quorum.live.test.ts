@@ -1,5 +1,5 @@
 /** What servers say of themselves that are three: Apache ZooKeeper's, and the embedded ones. */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { findZooKeeper } from '../../../e2e/servers/find-zookeeper.ts';
 import { fourLetterWord } from '../../../e2e/servers/four-letter-word.ts';
@@ -87,11 +87,17 @@ describe.skipIf(found?.kind !== 'java')('as three servers of Apache ZooKeeper an
     const asked = (word: string) => Promise.all([fourLetterWord(theirs[role], word), fourLetterWord(ours[role], word)]);
 
     test.each(['srvr', 'stat', 'conf', 'dump', 'isro', 'wchs', 'cons'])('%s', async (word) => {
-      const [expected, said] = await asked(word);
       const forgetSessions = (answer: string) => answer.replaceAll(/^\tip: .*$/gm, '\tip');
       // How many expire together is a matter of time.
       const lines = (answer: string) => new Set(shape(forgetSessions(answer)));
-      expect(lines(said)).toEqual(lines(expected));
+      // ZooKeeper's dump isn't atomic: it misses a session that is touched while it prints.
+      await vi.waitFor(
+        async () => {
+          const [expected, said] = await asked(word);
+          expect(lines(said)).toEqual(lines(expected));
+        },
+        { timeout: 30_000, interval: 200 },
+      );
     });
 
     test('mntr: keys in their order, though not all of them, and what kind of thing they say', async () => {
