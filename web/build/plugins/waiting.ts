@@ -37,7 +37,7 @@ export const waitingPage = `<!doctype html>
   </style>
   <main>
     <h1>Running the lessons for this page…</h1>
-    <p role="status">Its figures come from real runs. The first visit takes a few seconds, and the page opens by itself.</p>
+    <p role="status">Every figure is drawn from a run. The first visit takes a few seconds, and the page opens by itself.</p>
     <progress aria-label="Running"></progress>
   </main>
   <script>
