@@ -30,7 +30,12 @@ function usageOf(source) {
  */
 function keepNodeEnv() {
   const wasUnset = process.env['NODE_ENV'] === undefined;
-  return { name: 'keep-node-env', configResolved: () => void (wasUnset && delete process.env['NODE_ENV']) };
+  return {
+    name: 'keep-node-env',
+    configResolved() {
+      if (wasUnset) delete process.env['NODE_ENV'];
+    },
+  };
 }
 
 if (args.includes('--help') || args.includes('-h')) process.stdout.write(usageOf(readFileSync(script, 'utf8')));
