@@ -23,6 +23,8 @@ const shorter: Record<string, readonly string[]> = {
   'two-holders/long-session': ['silenceMs=8000', 'workMs=2200'],
   // Ana must give orders for a while after Bo has been elected.
   'leader-election': ['sessionTimeoutMs=4000', 'silenceMs=10000', 'everyMs=1500'],
+  // Both shops must have heard from Bo before Ana's next order. If she is only cut off, the ensemble's tick decides that by chance.
+  'leader-election/numbered': ['trouble=1', 'sessionTimeoutMs=4000', 'silenceMs=12000', 'everyMs=1500'],
   // Ana must wake up between Bo's first order and his second, however late in a tick her session expires.
   'leader-election/unheard': ['sessionTimeoutMs=4000', 'silentFromMs=3000', 'silenceMs=7000', 'everyMs=6000'],
   'circuit-breaker': ['perSecond=20', 'failing=50', 'openMs=3000', 'forMs=20000'],
