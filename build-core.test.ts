@@ -39,7 +39,7 @@ test('every module is emitted, with declarations only for what an entry point’
 test('a story, a test, a fixture or a file saved unchanged builds nothing', async () => {
   write('lessons/story.md', 'Words.');
   write('lessons/title.test.ts', '');
-  write('lessons/fixtures/run.json', '{}');
+  write('lessons/kit/fixtures/run.json', '{}');
   write('core/node/refused.ts', 'export class Refused extends Error {}');
   expect(await buildCore(root)).toBe(false);
 });

@@ -20,15 +20,15 @@ const shared = {
  * Among the waiting ones, those that start many processes alternate with those that start few.
  */
 const longest = [
-  'lessons/lessons.test.ts',
+  'lessons/kit/tests/lessons.test.ts',
   'core/node/cli.test.ts',
   'core/node/cli/command-try.test.ts',
   'core/node/serve/serve.test.ts',
   'e2e/kept/browser.long.test.ts',
-  'lessons/fifty-seeds.long.test.ts',
-  'lessons/fifty-runs.long.test.ts',
-  'lessons/search.long.test.ts',
-  'lessons/search-locks.long.test.ts',
+  'lessons/kit/tests/fifty-seeds.long.test.ts',
+  'lessons/kit/tests/fifty-runs.long.test.ts',
+  'lessons/kit/tests/search.long.test.ts',
+  'lessons/kit/tests/search-locks.long.test.ts',
   'e2e/kept/command-line.long.test.ts',
   'core/node/cli/command-run.long.test.ts',
   'core/node/client/faults.live.test.ts',

@@ -1,5 +1,5 @@
 import { expect, test } from 'playwright/test';
-import { glossary } from '../lessons/glossary.ts';
+import { glossary } from '../lessons/kit/story/glossary.ts';
 import { violations } from './violations.ts';
 
 test('every word has a figure, also on a phone, and leads to its beat', async ({ page }) => {

@@ -9,7 +9,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { format, resolveConfig } from 'prettier';
 import { lessons } from '../lessons/index.ts';
-import { begun, listed, newLesson } from '../lessons/new-lesson.ts';
+import { begun, listed, newLesson } from '../lessons/kit/new-lesson.ts';
 
 const folder = join(import.meta.dirname, '..', 'lessons');
 
@@ -25,7 +25,7 @@ async function main(asked: readonly string[]): Promise<number> {
     for (const [name, text] of Object.entries(newLesson(lesson))) await write(join(folder, lesson.id, name), text);
     await write(index, list);
     process.stdout.write(
-      `lessons/${lesson.id} is ready. To test it: npx vitest run --project unit lessons/lessons.test.ts -t ${lesson.id}\n`,
+      `lessons/${lesson.id} is ready. To test it: npx vitest run --project unit lessons/kit/tests/lessons.test.ts -t ${lesson.id}\n`,
     );
     return 0;
   } catch (error) {

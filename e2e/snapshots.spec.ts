@@ -3,11 +3,11 @@
  * pictures in e2e/snapshots have been looked at; `npm run snapshots` takes them again.
  */
 import { expect, test, type Page } from 'playwright/test';
-import type { Moment } from '../core/frame/telling/moments.ts';
-import { choose } from '../lessons/choose.ts';
+import type { Moment } from '../core/frame/narration/moments.ts';
+import { choose } from '../lessons/kit/choose.ts';
 import { lessons } from '../lessons/index.ts';
-import type { Lesson } from '../lessons/lesson.ts';
-import { headerOf } from '../lessons/play.ts';
+import type { Lesson } from '../lessons/kit/lesson.ts';
+import { headerOf } from '../lessons/kit/run.ts';
 import { carryOut } from '../web/run/carry-out.ts';
 import { caption } from './page.ts';
 import { findFont, inDejaVu } from './servers/find-font.ts';

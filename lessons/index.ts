@@ -16,7 +16,7 @@ import retryStorm from './retry-storm/lesson.ts';
 import runsTwice from './runs-twice/lesson.ts';
 import session from './session/lesson.ts';
 import staleRead from './stale-read/lesson.ts';
-import type { StoryLesson } from './lesson.ts';
+import type { StoryLesson } from './kit/lesson.ts';
 import thunderingHerd from './thundering-herd/lesson.ts';
 import timingNotLoad from './timing-not-load/lesson.ts';
 import twoHolders from './two-holders/lesson.ts';

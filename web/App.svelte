@@ -1,6 +1,6 @@
 <!-- The frame round every page: the name, where one is, the theme. -->
 <script lang="ts">
-  import { isSet } from '../lessons/playground/set.ts';
+  import { isSet } from '../lessons/extras/playground/set.ts';
   import type { Location } from './address/location.svelte.ts';
   import Problem from './pages/problem/Problem.svelte';
   import Share from './views/share/Share.svelte';

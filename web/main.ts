@@ -2,7 +2,7 @@ import { mount } from 'svelte';
 import { cards, files } from 'zootrope:lessons';
 import { createLocation } from './address/location.svelte.ts';
 import App from './App.svelte';
-import type { LessonData } from '../lessons/lesson-data.ts';
+import type { LessonData } from '../lessons/kit/lesson-data.ts';
 
 async function start(): Promise<void> {
   const target = document.getElementById('app');

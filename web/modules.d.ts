@@ -1,9 +1,9 @@
 /** The lessons of the site, each to be loaded when it is wanted; made by web/build/lesson-files.ts. */
 declare module 'zootrope:lessons' {
-  type LessonData = import('../lessons/lesson-data.ts').LessonData;
+  type LessonData = import('../lessons/kit/lesson-data.ts').LessonData;
   type SetData = LessonData & { summary: string };
 
-  export const cards: readonly import('../lessons/lesson-data.ts').Card[];
+  export const cards: readonly import('../lessons/kit/lesson-data.ts').Card[];
   export const files: Readonly<Record<string, () => Promise<{ lesson: LessonData }>>>;
   /** The playground: what it lists, and what only older links still name. */
   export const sets: () => Promise<{ listed: readonly SetData[]; retired: readonly SetData[] }>;

@@ -1,5 +1,5 @@
 /** What happened, a sentence each, in order. */
-import type { Entry } from '../client-log/client-log.ts';
+import type { Entry } from './client-log/client-log.ts';
 import type { Figure } from '../frame/figure/figure.ts';
 import type { Ephemeral } from './ephemeral.ts';
 import { gapsIn, type View } from './figure.ts';

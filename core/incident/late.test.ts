@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Ephemeral } from './ephemeral.ts';
-import { readClientLogs } from '../client-log/read-client-logs.ts';
+import { readClientLogs } from './client-log/read-client-logs.ts';
 import { lateByLog } from './late.ts';
 
 const timeoutMs = 6000;

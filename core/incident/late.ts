@@ -1,8 +1,8 @@
 /**
  * What a client's own log adds. The servers know when a lock was gone; only the client knows what it did after that.
  */
-import type { ClientLog, Entry, Judgement, Span } from '../client-log/client-log.ts';
-import { judge } from '../client-log/judge.ts';
+import type { ClientLog, Entry, Judgement, Span } from './client-log/client-log.ts';
+import { judge } from './client-log/judge.ts';
 import { nameOf } from '../zk/paths.ts';
 import type { Holding } from './incident.ts';
 

@@ -1,5 +1,5 @@
-import type { ClientLog } from '../client-log/client-log.ts';
-import { zoneBy, zoneByEnd } from '../client-log/clock.ts';
+import type { ClientLog } from './client-log/client-log.ts';
+import { zoneBy, zoneByEnd } from './client-log/clock.ts';
 import { nameOf } from '../zk/paths.ts';
 import type { Ephemeral } from './ephemeral.ts';
 import { grouped } from './grouped.ts';

@@ -1,6 +1,6 @@
-import type { Judgement, LogFile } from '../client-log/client-log.ts';
-import { judge } from '../client-log/judge.ts';
-import { readClientLogs } from '../client-log/read-client-logs.ts';
+import type { Judgement, LogFile } from './client-log/client-log.ts';
+import { judge } from './client-log/judge.ts';
+import { readClientLogs } from './client-log/read-client-logs.ts';
 import type { Ephemeral } from './ephemeral.ts';
 import { grouped } from './grouped.ts';
 import { linesIn } from './lines-in.ts';

@@ -1,4 +1,4 @@
-import { stampReader } from '../client-log/stamps.ts';
+import { stampReader } from './client-log/stamps.ts';
 import { isCutShort, readHeader, readRecord, TraceError } from '../trace/ndjson.ts';
 import { type ClientTrace, clientTraceReader, linesOfTraces } from './client-trace.ts';
 import { linesIn } from './lines-in.ts';

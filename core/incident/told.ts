@@ -1,5 +1,5 @@
 /** Puts together what the servers recorded and what clients logged, and says it. */
-import type { ClientLog } from '../client-log/client-log.ts';
+import type { ClientLog } from './client-log/client-log.ts';
 import { type Holding, type Incident, incidentsIn, type Loss } from './incident.ts';
 import { type Elsewhere, type Late, lateByLog, lateByTrace, type Sureness } from './late.ts';
 import { type NameOf, namesIn } from './names.ts';

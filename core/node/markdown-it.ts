@@ -1,4 +1,4 @@
-import { fenceMarkup, type FenceOptions } from './sentences/fence-figure.ts';
+import { fenceMarkup, type FenceOptions } from './docs/fence-figure.ts';
 
 export type { FenceOptions };
 

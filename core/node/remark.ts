@@ -1,4 +1,4 @@
-import { fenceFigure, type FenceOptions } from './sentences/fence-figure.ts';
+import { fenceFigure, type FenceOptions } from './docs/fence-figure.ts';
 
 export type { FenceOptions };
 

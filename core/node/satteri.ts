@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { fenceMarkup, type FenceOptions } from './sentences/fence-figure.ts';
+import { fenceMarkup, type FenceOptions } from './docs/fence-figure.ts';
 
 export type { FenceOptions };
 

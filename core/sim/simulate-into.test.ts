@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { arrivalsMachine } from '../machines/cast/arrivals.ts';
-import { exponential } from '../machines/cast/service-time.ts';
+import { arrivalsMachine } from '../machines/workload/arrivals.ts';
+import { exponential } from '../machines/workload/service-time.ts';
 import { workerQueueMachine } from '../machines/tasks/worker-queue.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { traceVersion, type TraceRecord } from '../trace/record.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { assign, emit, setup } from 'xstate';
-import { lockedCaller, model } from '../../lessons/cast.ts';
+import { lockedCaller, model } from '../cast/zookeeper.ts';
 import { mutualExclusion } from '../check/mutual-exclusion.ts';
 import { stepsInto, stepsOf } from '../check/steps.ts';
 import { replay } from '../kernel/replay.ts';

@@ -2,8 +2,8 @@ import type { Actors } from '../../core/kernel/actor.ts';
 import type * as KernelModule from '../../core/kernel/kernel.ts';
 import type * as SteppersModule from '../../core/kernel/compile.ts';
 import type * as StepperModule from '../../core/kernel/xstate.ts';
-import type * as CallerModule from '../../core/machines/cast/caller.ts';
-import type * as ModelModule from '../../core/machines/cast/model.ts';
+import type * as CallerModule from '../../core/machines/workload/caller.ts';
+import type * as ModelModule from '../../core/machines/workload/model.ts';
 import type * as SessionModule from '../../core/machines/session/session.ts';
 import { built } from './built.ts';
 import { interleaved, ratio } from './rounds.ts';
@@ -13,8 +13,8 @@ export async function benchKernel(rounds: number, progress: (line: string) => vo
   const { Kernel } = await built<typeof KernelModule>('core/kernel/kernel.js');
   const { stepperOf } = await built<typeof SteppersModule>('core/kernel/compile.js');
   const { load, reference } = await built<typeof StepperModule>('core/kernel/xstate.js');
-  const { modelMachine } = await built<typeof ModelModule>('core/machines/cast/model.js');
-  const { callerMachine } = await built<typeof CallerModule>('core/machines/cast/caller.js');
+  const { modelMachine } = await built<typeof ModelModule>('core/machines/workload/model.js');
+  const { callerMachine } = await built<typeof CallerModule>('core/machines/workload/caller.js');
   const { sessionMachine } = await built<typeof SessionModule>('core/machines/session/session.js');
 
   /** A burst of callers at a model, their answers, and a session that hears pings beside them. */

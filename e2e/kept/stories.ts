@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beatsIn } from '../../lessons/telling/markdown.ts';
+import { beatsIn } from '../../lessons/kit/story/markdown.ts';
 import type { Probe } from './probe.ts';
 import type { Project } from './project.ts';
 import type { Observation, Release } from './release.ts';

@@ -1,6 +1,6 @@
 /** Which trials can be run on real servers. */
 import { presets, type PresetId } from '../../core/machines/lock-service/presets.ts';
-import { trialText, troubles, type TroubleId } from '../../lessons/services/trials.ts';
+import { trialText, troubles, type TroubleId } from '../../lessons/extras/services/trials.ts';
 
 /** `etcd-command` is `etcdctl lock NAME COMMAND`: the preset `etcd`, with a program that doesn't listen. */
 export type RealClient = PresetId | 'etcd-command';

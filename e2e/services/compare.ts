@@ -1,5 +1,5 @@
 /** How a real run differs from the machine's runs of the same trial. */
-import { runTrial, type ClientId, type Trial, type TroubleId } from '../../lessons/services/trials.ts';
+import { runTrial, type ClientId, type Trial, type TroubleId } from '../../lessons/extras/services/trials.ts';
 import { presetOf } from './cases.ts';
 import type { RealRun } from './real-trials.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import measured from '../../lessons/services/measured.json';
-import type { ClientId, TroubleId } from '../../lessons/services/trials.ts';
+import measured from '../../lessons/extras/services/measured.json';
+import type { ClientId, TroubleId } from '../../lessons/extras/services/trials.ts';
 import { cases } from './cases.ts';
 import { agreement, machineRuns } from './compare.ts';
 

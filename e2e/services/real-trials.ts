@@ -1,6 +1,6 @@
-/** The trials of `lessons/services/trials.ts` on real servers, all side by side. */
+/** The trials of `lessons/extras/services/trials.ts` on real servers, all side by side. */
 import { setTimeout as delay } from 'node:timers/promises';
-import type { TroubleId } from '../../lessons/services/trials.ts';
+import type { TroubleId } from '../../lessons/extras/services/trials.ts';
 import { kindOf, type Case } from './cases.ts';
 import type { Tools } from './find-tools.ts';
 import { openLine, type Line } from './line.ts';

@@ -1,11 +1,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { format, resolveConfig } from 'prettier';
-import type measured from '../../lessons/services/measured.json';
-import { troubles, type TroubleId } from '../../lessons/services/trials.ts';
+import type measured from '../../lessons/extras/services/measured.json';
+import { troubles, type TroubleId } from '../../lessons/extras/services/trials.ts';
 import type { RealRun } from './real-trials.ts';
 
-const file = join(import.meta.dirname, '../../lessons/services/measured.json');
+const file = join(import.meta.dirname, '../../lessons/extras/services/measured.json');
 
 interface Entry {
   client: string;

@@ -5,7 +5,7 @@
  *
  *   CLIENT, TROUBLE   only these, such as `etcd` or `stale-failover`; all unless given
  *   --runs N          how often; once unless given. Each time takes about two minutes
- *   --record          rewrites the entries of lessons/services/measured.json that it ran. Those of `cut-off` stay: they were
+ *   --record          rewrites the entries of lessons/extras/services/measured.json that it ran. Those of `cut-off` stay: they were
  *                     measured with dropped packets, which is closer to a real cut than a relay
  *
  * Exit status: 0 they agree, 1 they differ or the servers can't be had, 2 bad usage.

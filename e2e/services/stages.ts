@@ -3,7 +3,7 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { TroubleId } from '../../lessons/services/trials.ts';
+import type { TroubleId } from '../../lessons/extras/services/trials.ts';
 import { runProgram } from '../servers/find-program.ts';
 import { leash } from '../servers/leash.ts';
 import type { Env, Server } from '../servers/run-server.ts';

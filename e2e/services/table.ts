@@ -1,4 +1,4 @@
-import type { Trial } from '../../lessons/services/trials.ts';
+import type { Trial } from '../../lessons/extras/services/trials.ts';
 import { presetOf } from './cases.ts';
 import { agreementOf, machineRuns } from './compare.ts';
 import type { RealRun } from './real-trials.ts';

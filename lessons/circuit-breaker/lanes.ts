@@ -1,6 +1,6 @@
 import type { BandOf, LaneOf } from '../../core/frame/figure/run.ts';
-import { harms } from '../lanes/bands.ts';
-import { service } from '../lanes/calls.ts';
+import { harms } from '../../core/lanes/bands.ts';
+import { service } from '../../core/lanes/calls.ts';
 
 /** How the service really is. The first of its ticks says what they are. */
 export function failingService(name: string): LaneOf {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { runOf } from '../fixtures/means.ts';
-import { variantOf } from '../lesson.ts';
-import { draw, verdicts } from '../play.ts';
+import { runOf } from '../kit/fixtures/means.ts';
+import { variantOf } from '../kit/lesson.ts';
+import { draw, verdicts } from '../kit/run.ts';
 import lesson from './lesson.ts';
 import { type Act, breakerStory, served } from '../../core/check/fixtures/breaker-story.ts';
 import { claimed, played } from '../../core/check/fixtures/played.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { meansFor, runOf } from '../fixtures/means.ts';
-import { draw } from '../play.ts';
+import { meansFor, runOf } from '../kit/fixtures/means.ts';
+import { draw } from '../kit/run.ts';
 import lesson from './lesson.ts';
 import { type Line, story } from '../../core/check/fixtures/story.ts';
 import { claimed } from '../../core/check/fixtures/played.ts';

@@ -3,7 +3,7 @@ import { endOf, hadTheLock, isRobbed, placesOf, seesZnodes } from '../../core/ch
 import { isComplete, killed, stepsOf } from '../../core/check/steps.ts';
 import { didNotHappen, type Finding } from '../../core/check/verdict.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { hears } from '../telling/events.ts';
+import { hears } from '../kit/story/events.ts';
 
 /** Waiting longer than this for the lock is harm. */
 export const patienceMs = 60_000;

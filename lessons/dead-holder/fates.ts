@@ -2,7 +2,7 @@
 
 import type { Fault } from '../../core/scenario/faults.ts';
 import type { Cue } from '../../core/scenario/scenario.ts';
-import { choice, ms } from '../knobs.ts';
+import { choice, ms } from '../kit/knobs.ts';
 
 export const [crashes, isToldToStop, hangs, isLeftAlone] = [0, 1, 3, 4];
 const freezes = 2;

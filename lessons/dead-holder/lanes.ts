@@ -2,9 +2,9 @@ import type { Band, Mark } from '../../core/frame/figure/figure.ts';
 import { type BandOf, effectsIn, faultsOf, type LaneOf, stepsOf } from '../../core/frame/figure/run.ts';
 import { cutAt, during, inTurn, nothing } from '../../core/frame/figure/spans.ts';
 import { fieldOf, textOf } from '../../core/frame/reading/fields.ts';
-import { nobodyGetsIt } from '../lanes/bands.ts';
-import { beliefs } from '../lanes/beliefs.ts';
-import { markOf, stopAt } from '../lanes/states.ts';
+import { nobodyGetsIt } from '../../core/lanes/bands.ts';
+import { beliefs } from '../../core/lanes/beliefs.ts';
+import { markOf, stopAt } from '../../core/lanes/states.ts';
 import { patienceMs } from './checks.ts';
 
 /** A tick for each ping of Ana's client, which knows nothing of her work. */

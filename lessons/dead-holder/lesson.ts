@@ -1,10 +1,10 @@
 import { handedOn } from '../../core/check/handed-on.ts';
 import { all, reached } from '../../core/check/verdict.ts';
-import { type HolderGate, lockHolder, resource } from '../cast.ts';
-import { ms } from '../knobs.ts';
-import { lock } from '../lanes/lock.ts';
-import { lesson } from '../lesson.ts';
-import { hears } from '../telling/events.ts';
+import { type HolderGate, lockHolder, resource } from '../../core/cast/zookeeper.ts';
+import { ms } from '../kit/knobs.ts';
+import { lock } from '../../core/lanes/lock.ts';
+import { lesson } from '../kit/lesson.ts';
+import { hears } from '../kit/story/events.ts';
 import { boFinishes, boGetsHisTurn, keptWhileAlive } from './checks.ts';
 import { claimsOf } from './claims.ts';
 import { earlier } from './earlier/edition.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { runOf } from '../fixtures/means.ts';
-import { draw } from '../play.ts';
+import { runOf } from '../kit/fixtures/means.ts';
+import { draw } from '../kit/run.ts';
 import lesson from './lesson.ts';
 
 test('the figure shows what the shop asks the bank, and what it hears', () => {

@@ -9,12 +9,12 @@ import { statementMachine } from '../../core/machines/idempotency/statement.ts';
 import { corrected, type RetryPolicy } from '../../core/machines/retry/policy.ts';
 import { call, retry } from '../../core/machines/stack/layers.ts';
 import { type Layer, stack } from '../../core/machines/stack/stack.ts';
-import { asker, bank } from '../cast-of-calls.ts';
-import { choice, count, ms } from '../knobs.ts';
-import { lesson } from '../lesson.ts';
-import { enters, last, says } from '../telling/events.ts';
-import type { Message } from '../lanes/messages.ts';
-import { attempts, charges } from '../lanes/payments.ts';
+import { asker, bank } from '../../core/cast/calls.ts';
+import { choice, count, ms } from '../kit/knobs.ts';
+import { lesson } from '../kit/lesson.ts';
+import { enters, last, says } from '../kit/story/events.ts';
+import type { Message } from '../../core/lanes/messages.ts';
+import { attempts, charges } from '../../core/lanes/payments.ts';
 
 const knobs = {
   network: choice('On the network', ['nothing lost', 'request lost', 'answer lost']),

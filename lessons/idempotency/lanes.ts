@@ -2,10 +2,10 @@ import { fieldOf, numberOf, textOf } from '../../core/frame/reading/fields.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Typed } from '../../core/trace/record.ts';
 import type { Mark } from '../../core/frame/figure/figure.ts';
-import { arrowOf, asksIn } from '../lanes/messages.ts';
+import { arrowOf, asksIn } from '../../core/lanes/messages.ts';
 import { faultsOf, type LaneOf, type Run, type Step, stepsOf } from '../../core/frame/figure/run.ts';
 import { during, ground, inTurn, isIn, type Look } from '../../core/frame/figure/spans.ts';
-import { crossAt } from '../lanes/states.ts';
+import { crossAt } from '../../core/lanes/states.ts';
 import { shipmentsIn } from './checks.ts';
 
 /**

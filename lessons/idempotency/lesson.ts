@@ -7,10 +7,10 @@ import { type Layer, stacks } from '../../core/machines/stack/stack.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
 import type { Cue } from '../../core/scenario/scenario.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { bank } from '../cast-of-calls.ts';
-import { choice, ms } from '../knobs.ts';
-import { lesson } from '../lesson.ts';
-import { hears, last, says } from '../telling/events.ts';
+import { bank } from '../../core/cast/calls.ts';
+import { choice, ms } from '../kit/knobs.ts';
+import { lesson } from '../kit/lesson.ts';
+import { hears, last, says } from '../kit/story/events.ts';
 import { shipsOnce } from './checks.ts';
 import { oneRequest, storedKey } from './lanes.ts';
 

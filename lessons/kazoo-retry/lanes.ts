@@ -2,10 +2,10 @@ import type { Span } from '../../core/frame/figure/figure.ts';
 import { faultsOf, type LaneOf, stepsOf } from '../../core/frame/figure/run.ts';
 import { during, nothing } from '../../core/frame/figure/spans.ts';
 import { durationOf } from '../../core/frame/reading/duration.ts';
-import { asker } from '../lanes/calls.ts';
-import { asksIn, isAnswered } from '../lanes/messages.ts';
-import { connection } from '../lanes/session.ts';
-import { markOf } from '../lanes/states.ts';
+import { asker } from '../../core/lanes/calls.ts';
+import { asksIn, isAnswered } from '../../core/lanes/messages.ts';
+import { connection } from '../../core/lanes/session.ts';
+import { markOf } from '../../core/lanes/states.ts';
 
 /** The outermost machine of Ana's shop: it makes the call, and answers Bo. */
 export const shop = 'ana/fallback';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { runOf } from '../fixtures/means.ts';
-import { variantOf } from '../lesson.ts';
-import { draw, verdicts } from '../play.ts';
+import { runOf } from '../kit/fixtures/means.ts';
+import { variantOf } from '../kit/lesson.ts';
+import { draw, verdicts } from '../kit/run.ts';
 import { callsInTime } from './checks.ts';
 import lesson from './lesson.ts';
 import type { Trace } from '../../core/trace/record.ts';

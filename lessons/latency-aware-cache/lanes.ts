@@ -1,8 +1,8 @@
 import type { Mark } from '../../core/frame/figure/figure.ts';
 import { type LaneOf, stepsOf } from '../../core/frame/figure/run.ts';
 import { isIn } from '../../core/frame/figure/spans.ts';
-import { service } from '../lanes/calls.ts';
-import { asksIn, isAnswered } from '../lanes/messages.ts';
+import { service } from '../../core/lanes/calls.ts';
+import { asksIn, isAnswered } from '../../core/lanes/messages.ts';
 
 /** A tick for each call that gets an error. A run without any has no such lane. @param address of their caller. */
 export function refusals(id: string, name: string, address: string): LaneOf {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { callsOf } from '../../core/check/calls-of.ts';
-import { runOf } from '../fixtures/means.ts';
-import { variantOf } from '../lesson.ts';
-import { draw, verdicts } from '../play.ts';
+import { runOf } from '../kit/fixtures/means.ts';
+import { variantOf } from '../kit/lesson.ts';
+import { draw, verdicts } from '../kit/run.ts';
 import lesson from './lesson.ts';
 import { type Line, story } from '../../core/check/fixtures/story.ts';
 import { claimed } from '../../core/check/fixtures/played.ts';

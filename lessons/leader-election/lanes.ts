@@ -1,9 +1,9 @@
 import type { Band, Span } from '../../core/frame/figure/figure.ts';
 import { type BandOf, effectsIn, type LaneOf, stepsOf } from '../../core/frame/figure/run.ts';
 import { nameOf } from '../../core/frame/reading/participant.ts';
-import { bothHold, worthNamingMs } from '../lanes/bands.ts';
-import { beliefs, leading } from '../lanes/beliefs.ts';
-import { stopAt } from '../lanes/states.ts';
+import { bothHold, worthNamingMs } from '../../core/lanes/bands.ts';
+import { beliefs, leading } from '../../core/lanes/beliefs.ts';
+import { stopAt } from '../../core/lanes/states.ts';
 
 const between: [string, string] = ['ana', 'bo'];
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { meansFor } from '../fixtures/means.ts';
-import { draw, play } from '../play.ts';
+import { meansFor } from '../kit/fixtures/means.ts';
+import { draw, play } from '../kit/run.ts';
 import lesson, { ordersInTurn } from './lesson.ts';
-import { choose } from '../choose.ts';
+import { choose } from '../kit/choose.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { story } from '../../core/check/fixtures/story.ts';
 import { claimed } from '../../core/check/fixtures/played.ts';

@@ -1,18 +1,18 @@
 import { beliefsApart } from '../../core/check/mutual-exclusion.ts';
 import { reached } from '../../core/check/verdict.ts';
 import { writesInOrder } from '../../core/check/writes-in-order.ts';
-import { bothHold } from '../lanes/bands.ts';
-import { beliefs } from '../lanes/beliefs.ts';
-import { lease, leased } from '../lanes/lease.ts';
-import { stored } from '../lanes/stored.ts';
+import { bothHold } from '../../core/lanes/bands.ts';
+import { beliefs } from '../../core/lanes/beliefs.ts';
+import { lease, leased } from '../../core/lanes/lease.ts';
+import { stored } from '../../core/lanes/stored.ts';
 import type { LeaseInput } from '../../core/machines/agreement/lease.ts';
 import { leaseGrantorDisk } from '../../core/machines/agreement/lease-grantor.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
-import { grantor, leaseHolder } from '../cast-of-leases.ts';
-import { resource } from '../cast.ts';
-import { count, ms } from '../knobs.ts';
-import { lesson } from '../lesson.ts';
-import { refused, says, writtenLate } from '../telling/events.ts';
+import { grantor, leaseHolder } from '../../core/cast/leases.ts';
+import { resource } from '../../core/cast/zookeeper.ts';
+import { count, ms } from '../kit/knobs.ts';
+import { lesson } from '../kit/lesson.ts';
+import { refused, says, writtenLate } from '../kit/story/events.ts';
 
 const knobs = {
   termMs: ms('The lease lasts', 10_000, { min: 4000, max: 30_000, step: 1000 }),

@@ -1,6 +1,6 @@
 import type { Actors } from '../../core/kernel/actor.ts';
 import { type HomemadeLockInput, homemadeLockMachine } from '../../core/machines/lock/homemade-lock.ts';
-import { type Gate, session } from '../cast.ts';
+import { type Gate, session } from '../../core/cast/zookeeper.ts';
 
 export type How = Omit<HomemadeLockInput, 'path' | 'contender'>;
 

@@ -4,10 +4,10 @@ import { type Change, during, ground, inTurn } from '../../core/frame/figure/spa
 import { textOf } from '../../core/frame/reading/fields.ts';
 import { nameOf } from '../../core/frame/reading/participant.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
-import { bothHold } from '../lanes/bands.ts';
-import { beliefs } from '../lanes/beliefs.ts';
-import { type Holding, holdingsOf } from '../lanes/holdings.ts';
-import { stored } from '../lanes/stored.ts';
+import { bothHold } from '../../core/lanes/bands.ts';
+import { beliefs } from '../../core/lanes/beliefs.ts';
+import { type Holding, holdingsOf } from '../../core/lanes/holdings.ts';
+import { stored } from '../../core/lanes/stored.ts';
 
 const intrudes = {
   tone: 'harm',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { runOf } from '../fixtures/means.ts';
-import { draw } from '../play.ts';
+import { runOf } from '../kit/fixtures/means.ts';
+import { draw } from '../kit/run.ts';
 import { lostUpdatesIn, noLostUpdate, requestsATurn } from './checks.ts';
 import lesson from './lesson.ts';
 

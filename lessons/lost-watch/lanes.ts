@@ -1,10 +1,10 @@
 import type { Arrow, Band, Mark, Span } from '../../core/frame/figure/figure.ts';
 import { effectsIn, faultsOf, stepsOf, type BandOf, type LaneOf, type Run } from '../../core/frame/figure/run.ts';
 import { during, ground, inTurn, isIn, nothing, type Change, type Stretch } from '../../core/frame/figure/spans.ts';
-import { worthNamingMs } from '../lanes/bands.ts';
-import { asksIn, type Ask } from '../lanes/messages.ts';
-import { silencesOf } from '../lanes/silences.ts';
-import { crossAt } from '../lanes/states.ts';
+import { worthNamingMs } from '../../core/lanes/bands.ts';
+import { asksIn, type Ask } from '../../core/lanes/messages.ts';
+import { silencesOf } from '../../core/lanes/silences.ts';
+import { crossAt } from '../../core/lanes/states.ts';
 import { follower, pricesOf, writer, type Price } from './checks.ts';
 
 /** The price in ZooKeeper. Each change goes to Ana, or gets no further than a session without a watch. */

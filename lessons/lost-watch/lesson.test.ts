@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { stepsInto } from '../../core/check/steps.ts';
-import { runOf } from '../fixtures/means.ts';
-import { outcomeOf } from '../telling/fifty-runs.ts';
+import { runOf } from '../kit/fixtures/means.ts';
+import { outcomeOf } from '../kit/story/fifty-runs.ts';
 import lesson from './lesson.ts';
 
 /** Long enough to cost the connection, and too short to cost the session. */

@@ -5,11 +5,11 @@ import { writerMachine } from '../../core/machines/znode/writer.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { cutOff } from '../../core/scenario/faults.ts';
 import type { Cue } from '../../core/scenario/scenario.ts';
-import { session } from '../cast.ts';
-import { ms } from '../knobs.ts';
-import { outage } from '../lanes/bands.ts';
-import { lesson } from '../lesson.ts';
-import { last, says } from '../telling/events.ts';
+import { session } from '../../core/cast/zookeeper.ts';
+import { ms } from '../kit/knobs.ts';
+import { outage } from '../../core/lanes/bands.ts';
+import { lesson } from '../kit/lesson.ts';
+import { last, says } from '../kit/story/events.ts';
 import { catchesUp, follower, hearsPromptly, writer } from './checks.ts';
 import * as lanes from './lanes.ts';
 

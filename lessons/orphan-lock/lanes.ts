@@ -3,9 +3,9 @@ import { type BandOf, effectsIn, faultsOf, type LaneOf, type Run, stepsOf } from
 import { during, ground, type Look } from '../../core/frame/figure/spans.ts';
 import { textOf } from '../../core/frame/reading/fields.ts';
 import { nameOf } from '../../core/frame/reading/participant.ts';
-import { nobodyGetsIt } from '../lanes/bands.ts';
-import { beliefs } from '../lanes/beliefs.ts';
-import { statesOf } from '../lanes/states.ts';
+import { nobodyGetsIt } from '../../core/lanes/bands.ts';
+import { beliefs } from '../../core/lanes/beliefs.ts';
+import { statesOf } from '../../core/lanes/states.ts';
 
 /** A place that is cleared within this time was never left empty. */
 const soonMs = 500;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { getsTheLock } from '../../core/check/handed-on.ts';
-import { runOf } from '../fixtures/means.ts';
-import { variantOf } from '../lesson.ts';
-import { draw, verdicts } from '../play.ts';
+import { runOf } from '../kit/fixtures/means.ts';
+import { variantOf } from '../kit/lesson.ts';
+import { draw, verdicts } from '../kit/run.ts';
 import lesson from './lesson.ts';
 
 test('claims that can fail do', () => {

@@ -2,11 +2,11 @@ import { handedOn, passedOn } from '../../core/check/handed-on.ts';
 import { reached } from '../../core/check/verdict.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
-import { lockHolder, resource, stayingConnected } from '../cast.ts';
-import { kazooLockHolder } from '../cast-of-kazoo.ts';
-import { choice, ms } from '../knobs.ts';
-import { lesson } from '../lesson.ts';
-import { beliefs } from '../lanes/beliefs.ts';
+import { lockHolder, resource, stayingConnected } from '../../core/cast/zookeeper.ts';
+import { kazooLockHolder } from '../../core/cast/kazoo.ts';
+import { choice, ms } from '../kit/knobs.ts';
+import { lesson } from '../kit/lesson.ts';
+import { beliefs } from '../../core/lanes/beliefs.ts';
 import { place, stuckBehind, waiter, withRestart } from './lanes.ts';
 
 const knobs = {

@@ -2,7 +2,7 @@ import type { Arrow, Mark } from '../../core/frame/figure/figure.ts';
 import { effectsIn, type LaneOf, type Run, type Step, stepsOf } from '../../core/frame/figure/run.ts';
 import { type Change, ground, inTurn, type Look, nothing } from '../../core/frame/figure/spans.ts';
 import { nameOf } from '../../core/frame/reading/participant.ts';
-import { arrowsOf, type Message } from '../lanes/messages.ts';
+import { arrowsOf, type Message } from '../../core/lanes/messages.ts';
 import { bookLost, delivered } from './checks.ts';
 
 /** What becomes of somebody's order. It does harm to pay for a book that isn't there, or to be refused one that is. */

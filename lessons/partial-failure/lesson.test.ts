@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { claimed, played } from '../../core/check/fixtures/played.ts';
-import { runOf } from '../fixtures/means.ts';
-import { whatHappened } from '../outcome/what-happened.ts';
-import { draw } from '../play.ts';
+import { runOf } from '../kit/fixtures/means.ts';
+import { whatHappened } from '../kit/outcome/what-happened.ts';
+import { draw } from '../kit/run.ts';
 import { booksAddUp } from './checks.ts';
 import lesson from './lesson.ts';
 

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { entry, registration } from '../lanes/entry.ts';
+import { entry, registration } from '../../core/lanes/entry.ts';
 import { registersOwnEntry } from './lesson.ts';
 import { type Line, story } from '../../core/check/fixtures/story.ts';
 import { foundInTheEnd } from '../../core/check/found-in-the-end.ts';
 import { stepsInto } from '../../core/check/steps.ts';
 import { claimed, played } from '../../core/check/fixtures/played.ts';
-import { harms } from '../lanes/bands.ts';
+import { harms } from '../../core/lanes/bands.ts';
 import type { RegistrarInput } from '../../core/machines/registry/registrar.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
 import { figureOf } from '../../core/frame/figure/figure-of.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
-import { serviceRun } from '../fixtures/service-run.ts';
+import { serviceRun } from '../kit/fixtures/service-run.ts';
 
 const looks: Line = ['client/lookup', 'notified', 'looking'];
 const finds: Line = ['client/lookup', 'replied', 'found'];

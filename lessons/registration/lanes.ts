@@ -1,8 +1,8 @@
 import type { Band } from '../../core/frame/figure/figure.ts';
 import { type BandOf, effectsIn, type LaneOf, stepsOf } from '../../core/frame/figure/run.ts';
-import { worthNamingMs } from '../lanes/bands.ts';
-import { registration } from '../lanes/entry.ts';
-import { listingsOf } from '../lanes/session.ts';
+import { worthNamingMs } from '../../core/lanes/bands.ts';
+import { registration } from '../../core/lanes/entry.ts';
+import { listingsOf } from '../../core/lanes/session.ts';
 
 /** What Ana believes, and when her client replaces an expired session. A false belief has no label: the band needs the room. */
 export const ana: LaneOf = (run) => {

@@ -4,12 +4,12 @@ import { reached, type Finding } from '../../core/check/verdict.ts';
 import { entered, isComplete, askedPath, changesOf } from '../../core/check/steps.ts';
 import type { RegistrarInput } from '../../core/machines/registry/registrar.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
-import { lookup, registered } from '../cast-of-registries.ts';
-import { choice, ms } from '../knobs.ts';
-import { lesson } from '../lesson.ts';
+import { lookup, registered } from '../../core/cast/registries.ts';
+import { choice, ms } from '../kit/knobs.ts';
+import { lesson } from '../kit/lesson.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 import { seesZnodes } from '../../core/check/places.ts';
-import { entry } from '../lanes/entry.ts';
+import { entry } from '../../core/lanes/entry.ts';
 import { ana, notFound } from './lanes.ts';
 
 const path = '/services/ana';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { runOf } from '../fixtures/means.ts';
-import { variantOf } from '../lesson.ts';
-import { verdicts } from '../play.ts';
+import { runOf } from '../kit/fixtures/means.ts';
+import { variantOf } from '../kit/lesson.ts';
+import { verdicts } from '../kit/run.ts';
 import { callsFor } from './calls-for.ts';
 import lesson from './lesson.ts';
 

@@ -1,12 +1,12 @@
 import { reached } from '../../core/check/verdict.ts';
-import { asker, calls } from '../lanes/calls.ts';
+import { asker, calls } from '../../core/lanes/calls.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Backoff } from '../../core/machines/retry/backoff.ts';
-import { behindRetries, type Retries } from '../behind-retries.ts';
-import { count, ms } from '../knobs.ts';
-import { lesson } from '../lesson.ts';
-import { enters, hears, last, says } from '../telling/events.ts';
-import { tries } from '../lanes/tries.ts';
+import { behindRetries, type Retries } from '../../core/cast/retries.ts';
+import { count, ms } from '../kit/knobs.ts';
+import { lesson } from '../kit/lesson.ts';
+import { enters, hears, last, says } from '../kit/story/events.ts';
+import { tries } from '../../core/lanes/tries.ts';
 import { load, slowness } from './lanes.ts';
 import { answersAgain, callsForOne, noneForNobody, repeatsAtMost } from './checks.ts';
 

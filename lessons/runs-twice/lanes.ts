@@ -2,8 +2,8 @@ import { isComplete } from '../../core/check/steps.ts';
 import type { Arrow } from '../../core/frame/figure/figure.ts';
 import { effectsIn, faultsOf, stepsOf, type LaneOf } from '../../core/frame/figure/run.ts';
 import { ground, inTurn, type Change } from '../../core/frame/figure/spans.ts';
-import { beliefs } from '../lanes/beliefs.ts';
-import { stopAt } from '../lanes/states.ts';
+import { beliefs } from '../../core/lanes/beliefs.ts';
+import { stopAt } from '../../core/lanes/states.ts';
 import { billsIn, customers } from './checks.ts';
 
 /** A replica and the lock: when its job is due, and why it skips it. */

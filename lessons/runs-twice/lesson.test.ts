@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runOf } from '../fixtures/means.ts';
+import { runOf } from '../kit/fixtures/means.ts';
 import { billsIn } from './checks.ts';
 import lesson from './lesson.ts';
 

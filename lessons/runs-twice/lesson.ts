@@ -5,12 +5,12 @@ import { latch } from '../../core/machines/lock/election.ts';
 import { lockMachine } from '../../core/machines/lock/lock.ts';
 import { scheduledJobMachine, type ScheduledJobInput } from '../../core/machines/lock/scheduled-job.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
-import { elector } from '../cast-of-elections.ts';
-import { session } from '../cast.ts';
-import { choice, ms } from '../knobs.ts';
-import { lock } from '../lanes/lock.ts';
-import { lesson } from '../lesson.ts';
-import { hears } from '../telling/events.ts';
+import { elector } from '../../core/cast/elections.ts';
+import { session } from '../../core/cast/zookeeper.ts';
+import { choice, ms } from '../kit/knobs.ts';
+import { lock } from '../../core/lanes/lock.ts';
+import { lesson } from '../kit/lesson.ts';
+import { hears } from '../kit/story/events.ts';
 import { customers, nobodyLeftOut, nobodyTwice } from './checks.ts';
 import { billed, note, replica } from './lanes.ts';
 

@@ -2,8 +2,8 @@ import type { Span } from '../../core/frame/figure/figure.ts';
 import { effectsIn, stepsOf, type LaneOf, type Run } from '../../core/frame/figure/run.ts';
 import { during, inTurn, isIn, type Stretch } from '../../core/frame/figure/spans.ts';
 import type { RecordOf } from '../../core/trace/record.ts';
-import { connection, session } from '../lanes/session.ts';
-import { statesOf } from '../lanes/states.ts';
+import { connection, session } from '../../core/lanes/session.ts';
+import { statesOf } from '../../core/lanes/states.ts';
 
 const aNewOne = { look: 'ground', tone: 'holds', label: 'a new one', says: 'alive' } as const;
 const isDisconnected = ({ tone }: Span) => tone === 'doubtful';

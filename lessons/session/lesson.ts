@@ -1,13 +1,13 @@
 import { foundInTheEnd, registeredInVain } from '../../core/check/found-in-the-end.ts';
 import { reached, didNotHappen, type Check } from '../../core/check/verdict.ts';
 import { entered, isComplete, stepsOf } from '../../core/check/steps.ts';
-import { network } from '../lanes/network.ts';
+import { network } from '../../core/lanes/network.ts';
 import type { RegistrarInput } from '../../core/machines/registry/registrar.ts';
 import { clientPresets } from '../../core/machines/session/behaviour.ts';
 import { cutOff } from '../../core/scenario/faults.ts';
-import { lookup, registered } from '../cast-of-registries.ts';
-import { choice, ms } from '../knobs.ts';
-import { lesson } from '../lesson.ts';
+import { lookup, registered } from '../../core/cast/registries.ts';
+import { choice, ms } from '../kit/knobs.ts';
+import { lesson } from '../kit/lesson.ts';
 import { ana, anasSession } from './lanes.ts';
 import { listing } from './listing.ts';
 import { readLog } from './read-log.ts';

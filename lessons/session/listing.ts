@@ -1,7 +1,7 @@
 import type { Span } from '../../core/frame/figure/figure.ts';
 import type { LaneOf } from '../../core/frame/figure/run.ts';
-import { owned } from '../lanes/lock.ts';
-import { listingsOf } from '../lanes/session.ts';
+import { owned } from '../../core/lanes/lock.ts';
+import { listingsOf } from '../../core/lanes/session.ts';
 
 const listed = { label: 'clients find her', short: 'found', says: 'on the list' };
 const missing = { look: 'ground', label: 'clients can’t find her', short: 'not found' } as const;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { variantOf } from '../lesson.ts';
-import { choicesOf, play } from '../play.ts';
+import { variantOf } from '../kit/lesson.ts';
+import { choicesOf, play } from '../kit/run.ts';
 import lesson, { loggedInTime, logsSilence } from './lesson.ts';
 import { readLog } from './read-log.ts';
 import { clientPresets } from '../../core/machines/session/behaviour.ts';

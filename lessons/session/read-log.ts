@@ -1,6 +1,6 @@
-import { judge, judgeWords } from '../../core/client-log/judge.ts';
-import { readClientLogs } from '../../core/client-log/read-client-logs.ts';
-import type { LogReading } from '../lesson.ts';
+import { judge, judgeWords } from '../../core/incident/client-log/judge.ts';
+import { readClientLogs } from '../../core/incident/client-log/read-client-logs.ts';
+import type { LogReading } from '../kit/lesson.ts';
 
 /**
  * Reads lines that a ZooKeeper client or server wrote, and finds the run that shows the same.

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { meansFor } from '../fixtures/means.ts';
-import { choose } from '../choose.ts';
-import { draw, play } from '../play.ts';
+import { meansFor } from '../kit/fixtures/means.ts';
+import { choose } from '../kit/choose.ts';
+import { draw, play } from '../kit/run.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import lesson from './lesson.ts';
 import { type Line, story } from '../../core/check/fixtures/story.ts';

@@ -5,7 +5,7 @@ import { machineOf, participantOf } from '../../core/trace/participant-of.ts';
 import { wordsFor } from '../../core/frame/reading/words.ts';
 import { fieldOf, numberOf, textOf } from '../../core/frame/reading/fields.ts';
 import type { Arrow } from '../../core/frame/figure/figure.ts';
-import { arrowOf, arrowsOf, type Ask, asksIn } from '../lanes/messages.ts';
+import { arrowOf, arrowsOf, type Ask, asksIn } from '../../core/lanes/messages.ts';
 import { type Known, knownIn } from './checks.ts';
 
 /**

@@ -1,12 +1,12 @@
 import type { Actors } from '../../core/kernel/actor.ts';
 import { abandoning } from '../../core/machines/calls/call-timeout.ts';
-import { pollerMachine } from '../../core/machines/cast/poller.ts';
+import { pollerMachine } from '../../core/machines/workload/poller.ts';
 import { timeout, zooKeeperCall } from '../../core/machines/stack/layers.ts';
 import { stack } from '../../core/machines/stack/stack.ts';
 import { type TaskSeekerInput, taskSeekerMachine } from '../../core/machines/tasks/task-seeker.ts';
 import type { Cue } from '../../core/scenario/scenario.ts';
-import { lock, session } from '../cast.ts';
-import { poolFiller } from '../task-pool.ts';
+import { lock, session } from '../../core/cast/zookeeper.ts';
+import { poolFiller } from '../../core/cast/task-pool.ts';
 import { newTask, shop } from './checks.ts';
 
 export type Idling = Pick<TaskSeekerInput, 'whenIdle' | 'jitters'>;

@@ -2,8 +2,8 @@ import type { Mark, Span } from '../../core/frame/figure/figure.ts';
 import { effectsIn, type LaneOf, type Run, stepsOf } from '../../core/frame/figure/run.ts';
 import { during, ground, inTurn } from '../../core/frame/figure/spans.ts';
 import { textOf } from '../../core/frame/reading/fields.ts';
-import { asksIn, isAnswered } from '../lanes/messages.ts';
-import { statesOf } from '../lanes/states.ts';
+import { asksIn, isAnswered } from '../../core/lanes/messages.ts';
+import { statesOf } from '../../core/lanes/states.ts';
 import { shop } from './checks.ts';
 
 /** A thin row for each worker: green while it works, blue while it asks ZooKeeper, and amber while it sleeps or waits. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { callsOf } from '../../core/check/calls-of.ts';
-import { runOf } from '../fixtures/means.ts';
-import { draw } from '../play.ts';
+import { runOf } from '../kit/fixtures/means.ts';
+import { draw } from '../kit/run.ts';
 import { fewClaimsFail, newTaskTaken, shop, shopIsServed } from './checks.ts';
 import lesson from './lesson.ts';
 

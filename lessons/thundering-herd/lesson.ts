@@ -1,8 +1,8 @@
 import { entered } from '../../core/check/steps.ts';
 import { reached } from '../../core/check/verdict.ts';
-import { count, ms } from '../knobs.ts';
-import { lesson } from '../lesson.ts';
-import { citedBy } from '../telling/events.ts';
+import { count, ms } from '../kit/knobs.ts';
+import { lesson } from '../kit/lesson.ts';
+import { citedBy } from '../kit/story/events.ts';
 import { allBusyMs, endMs, type Idling, pool, starts, tasks } from './cast.ts';
 import { fewClaimsFail, newTaskTaken, shopIsServed } from './checks.ts';
 import { earlier } from './earlier/edition.ts';

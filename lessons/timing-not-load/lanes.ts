@@ -1,7 +1,7 @@
 import type { Span } from '../../core/frame/figure/figure.ts';
 import { type LaneOf, stepsOf } from '../../core/frame/figure/run.ts';
 import { type Change, ground, inTurn } from '../../core/frame/figure/spans.ts';
-import { callers } from '../lanes/callers.ts';
+import { callers } from '../../core/lanes/callers.ts';
 
 /** What share of the run a refused call takes in the figure: it's over too soon to be seen. */
 const refusalShare = 1 / 70;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Trace } from '../../core/trace/record.ts';
-import { choose } from '../choose.ts';
-import { draw, play, verdicts } from '../play.ts';
+import { choose } from '../kit/choose.ts';
+import { draw, play, verdicts } from '../kit/run.ts';
 import lesson from './lesson.ts';
 import { type Line, story } from '../../core/check/fixtures/story.ts';
 import { allServedIn } from './checks.ts';

@@ -6,8 +6,8 @@ import { guardedStoreMachine } from '../../core/machines/lock-service/guarded-st
 import { presets, services, usualPreset, type Service } from '../../core/machines/lock-service/presets.ts';
 import { withTerm, type LockRules } from '../../core/machines/lock-service/rules.ts';
 import type { Cue } from '../../core/scenario/scenario.ts';
-import { lockService, outageOf, serviceHolder, type Trouble } from '../cast-of-services.ts';
-import { choice, ms } from '../knobs.ts';
+import { lockService, outageOf, serviceHolder, type Trouble } from '../../core/cast/services.ts';
+import { choice, ms } from '../kit/knobs.ts';
 
 export interface Lock {
   /** The address of its server. */

@@ -2,8 +2,8 @@ import type { Arrow, Span } from '../../core/frame/figure/figure.ts';
 import { faultsOf, stepsOf, type LaneOf, type Run } from '../../core/frame/figure/run.ts';
 import { ground, inTurn, isIn, nothing, type Look, type Stretch } from '../../core/frame/figure/spans.ts';
 import { nameOf } from '../../core/frame/reading/participant.ts';
-import { crossAt, statesOf } from '../lanes/states.ts';
-import { inWords } from '../outcome/note.ts';
+import { crossAt, statesOf } from '../../core/lanes/states.ts';
+import { inWords } from '../kit/outcome/note.ts';
 import type { Lock } from './cast.ts';
 import { historiesOf, type History } from './history.ts';
 

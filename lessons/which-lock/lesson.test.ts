@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { runOf } from '../fixtures/means.ts';
-import { variantOf } from '../lesson.ts';
-import { whatHappened } from '../outcome/what-happened.ts';
-import { draw, verdicts } from '../play.ts';
-import { momentOf } from '../telling/numbers.ts';
+import { runOf } from '../kit/fixtures/means.ts';
+import { variantOf } from '../kit/lesson.ts';
+import { whatHappened } from '../kit/outcome/what-happened.ts';
+import { draw, verdicts } from '../kit/run.ts';
+import { momentOf } from '../kit/story/numbers.ts';
 import { locks, trouble } from './cast.ts';
 import { isWrittenLate } from './checks.ts';
 import { boGotMs, historiesOf } from './history.ts';

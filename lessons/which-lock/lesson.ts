@@ -1,5 +1,5 @@
-import { lesson } from '../lesson.ts';
-import { citedBy, hears, says } from '../telling/events.ts';
+import { lesson } from '../kit/lesson.ts';
+import { citedBy, hears, says } from '../kit/story/events.ts';
 import { knobs, locks, only, otherStarts, starts, trouble, troubleOf, workers } from './cast.ts';
 import { exactly, isStuck, isWrittenLate, nobodyStuck, noLateWrite } from './checks.ts';
 import { ana, bo, lockLane } from './lanes.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseDecision } from '../../core/scenario/decision.ts';
 import { lessons as all } from '../../lessons/index.ts';
-import { dataOf } from '../../lessons/lesson-data.ts';
+import { dataOf } from '../../lessons/kit/lesson-data.ts';
 import { asVariant, formatAddress, parseAddress, runKey, usualRun } from './address.ts';
 
 /** What the page has of the lessons that it has loaded. */

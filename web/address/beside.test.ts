@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { formatDecision, parseDecision } from '../../core/scenario/decision.ts';
 import { lessons as all } from '../../lessons/index.ts';
-import { dataOf } from '../../lessons/lesson-data.ts';
+import { dataOf } from '../../lessons/kit/lesson-data.ts';
 import { besideOf, formatAddress, parseAddress, type RunAddress, usualRun } from './address.ts';
 
 /** What the page has of the lessons that it has loaded. */

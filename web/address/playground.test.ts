@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { dataOf } from '../../lessons/lesson-data.ts';
-import { sets as allSets } from '../../lessons/playground/sets.ts';
+import { dataOf } from '../../lessons/kit/lesson-data.ts';
+import { sets as allSets } from '../../lessons/extras/playground/sets.ts';
 import twoHolders from '../../lessons/two-holders/lesson.ts';
 import { carryOut } from '../run/carry-out.ts';
 import { formatAddress, parseAddress, usualRun } from './address.ts';

@@ -1,6 +1,6 @@
 <!-- Which run is laid below this one: a branch, a variant, or a run on a real ZooKeeper. -->
 <script lang="ts">
-  import { askingFor } from '../../lessons/choose.ts';
+  import { askingFor } from '../../lessons/kit/choose.ts';
   import { besideOf, familyKey, type RunAddress, runKey } from '../address/address.ts';
   import { recordingOf } from '../run/recordings.ts';
   import { apart } from './branches.svelte.ts';

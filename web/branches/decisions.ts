@@ -2,7 +2,7 @@ import { durationOf } from '../../core/frame/reading/duration.ts';
 import { flightNamed, type Flight, type Flights } from '../../core/frame/stage/messages.ts';
 import { whoIs } from '../../core/frame/reading/participant.ts';
 import type { Decision, MessageName, Strike } from '../../core/scenario/decision.ts';
-import type { LessonData } from '../../lessons/lesson-data.ts';
+import type { LessonData } from '../../lessons/kit/lesson-data.ts';
 
 /** @returns a message in words: `call of caller 3`, `reply to Ana`. */
 export function wordsOfMessage({ label, from, to, kind }: Pick<Flight, 'label' | 'from' | 'to' | 'kind'>): string {

@@ -1,7 +1,7 @@
 import { untrack } from 'svelte';
 import { durationOf } from '../../core/frame/reading/duration.ts';
-import { askingFor, choose } from '../../lessons/choose.ts';
-import { defaultKnobs, type Knob } from '../../lessons/knobs.ts';
+import { askingFor, choose } from '../../lessons/kit/choose.ts';
+import { defaultKnobs, type Knob } from '../../lessons/kit/knobs.ts';
 import { familyKey, type RunAddress, usualRun } from '../address/address.ts';
 import type { Visit } from '../pages/explore/visit.svelte.ts';
 import { valueText } from '../views/knobs/amounts.ts';

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { divergenceOf } from '../../core/frame/branches/divergence.ts';
 import type { Flight } from '../../core/frame/stage/messages.ts';
-import { toldIndexOf, type ToldIndex } from '../../core/frame/telling/moments.ts';
-import { choose } from '../../lessons/choose.ts';
+import { toldIndexOf, type ToldIndex } from '../../core/frame/narration/moments.ts';
+import { choose } from '../../lessons/kit/choose.ts';
 import { lessons } from '../../lessons/index.ts';
-import { draw, play, scenarioOf } from '../../lessons/play.ts';
-import type { StoryLesson } from '../../lessons/lesson.ts';
-import { wordsOf } from '../../lessons/words.ts';
+import { draw, play, scenarioOf } from '../../lessons/kit/run.ts';
+import type { StoryLesson } from '../../lessons/kit/lesson.ts';
+import { wordsOf } from '../../core/cast/words.ts';
 
 /** A run of a few actors: every variant is run some ten times, and each run is kept to be compared. */
 function smallKnobs(lesson: StoryLesson): [id: string, value: string][] {

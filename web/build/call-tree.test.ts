@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runOf } from '../../lessons/fixtures/means.ts';
+import { runOf } from '../../lessons/kit/fixtures/means.ts';
 import { callsFor } from '../../lessons/retry-storm/calls-for.ts';
 import lesson from '../../lessons/retry-storm/lesson.ts';
 import { callTree, placed } from './call-tree.ts';

@@ -1,10 +1,10 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
-import { findLesson } from '../../lessons/choose.ts';
-import { game } from '../../lessons/gateway/incidents.ts';
+import { findLesson } from '../../lessons/kit/choose.ts';
+import { game } from '../../lessons/extras/gateway/incidents.ts';
 import { lessons } from '../../lessons/index.ts';
-import type { CourseCard } from '../../lessons/lesson-data.ts';
-import { variantOf } from '../../lessons/lesson.ts';
-import { locks } from '../../lessons/playground/locks.ts';
+import type { CourseCard } from '../../lessons/kit/lesson-data.ts';
+import { variantOf } from '../../lessons/kit/lesson.ts';
+import { locks } from '../../lessons/extras/playground/locks.ts';
 import { beatsOf, idleDay, svgHtml } from './home/gallery.ts';
 import { posterOf } from './run-of.ts';
 import { writtenRun } from './written-run.ts';

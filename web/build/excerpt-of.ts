@@ -1,6 +1,6 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
-import { chosenBy, withLanes, type Excerpt } from '../../lessons/excerpt.ts';
-import { draw, play } from '../../lessons/play.ts';
+import { chosenBy, withLanes, type Excerpt } from '../../lessons/extras/excerpt.ts';
+import { draw, play } from '../../lessons/kit/run.ts';
 import { cached } from './generator/cache.ts';
 import { runOf } from './run-of.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fallacies } from '../../lessons/fallacies.ts';
+import { fallacies } from '../../lessons/extras/fallacies.ts';
 import { shownBy } from './fallacies.ts';
 
 const shown = (word: string) => shownBy(fallacies.find(({ believed }) => believed.includes(word))!);

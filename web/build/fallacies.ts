@@ -1,11 +1,11 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import { drawingOf, escaped } from '../../core/frame/figure/svg.ts';
-import { findLesson } from '../../lessons/choose.ts';
-import { chosenBy } from '../../lessons/excerpt.ts';
-import { fallacies, type Fallacy } from '../../lessons/fallacies.ts';
+import { findLesson } from '../../lessons/kit/choose.ts';
+import { chosenBy } from '../../lessons/extras/excerpt.ts';
+import { fallacies, type Fallacy } from '../../lessons/extras/fallacies.ts';
 import { lessons } from '../../lessons/index.ts';
-import { linkTo } from '../../lessons/run-link.ts';
-import { fillIn } from '../../lessons/telling/numbers.ts';
+import { linkTo } from '../../lessons/kit/run-link.ts';
+import { fillIn } from '../../lessons/kit/story/numbers.ts';
 import { excerptOf } from './excerpt-of.ts';
 import { cached } from './generator/cache.ts';
 import { runOf } from './run-of.ts';

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { choose } from '../../lessons/choose.ts';
-import { chosenBy } from '../../lessons/excerpt.ts';
-import { examples } from '../../lessons/glossary-runs.ts';
-import { glossary, type TermId } from '../../lessons/glossary.ts';
+import { choose } from '../../lessons/kit/choose.ts';
+import { chosenBy } from '../../lessons/extras/excerpt.ts';
+import { examples } from '../../lessons/extras/glossary-runs.ts';
+import { glossary, type TermId } from '../../lessons/kit/story/glossary.ts';
 import { excerptOf } from './excerpt-of.ts';
 import { drawnOf } from './glossary.ts';
 

@@ -1,8 +1,8 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import { drawingOf } from '../../core/frame/figure/svg.ts';
-import { chosenBy } from '../../lessons/excerpt.ts';
-import { examples, type Example } from '../../lessons/glossary-runs.ts';
-import { linkTo } from '../../lessons/run-link.ts';
+import { chosenBy } from '../../lessons/extras/excerpt.ts';
+import { examples, type Example } from '../../lessons/extras/glossary-runs.ts';
+import { linkTo } from '../../lessons/kit/run-link.ts';
 import { excerptOf } from './excerpt-of.ts';
 import { type Targets, targetsFor } from './target.ts';
 

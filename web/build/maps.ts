@@ -1,11 +1,11 @@
 import { simulate } from '../../core/sim/simulate.ts';
-import { beginnings } from '../../lessons/beginnings.ts';
+import { beginnings } from '../../lessons/extras/example-texts.ts';
 import { lessons } from '../../lessons/index.ts';
-import type { StoryLesson } from '../../lessons/lesson.ts';
-import { type Atlas, atlasOf, runsOf } from '../../lessons/map/atlas.ts';
-import { wholeSurvey } from '../../lessons/map/survey-map.ts';
-import { writtenAtlas } from '../../lessons/map/written-map.ts';
-import { writtenRuns } from '../../lessons/map/written-run.ts';
+import type { StoryLesson } from '../../lessons/kit/lesson.ts';
+import { type Atlas, atlasOf, runsOf } from '../../lessons/kit/map/atlas.ts';
+import { wholeSurvey } from '../../lessons/kit/map/survey-map.ts';
+import { writtenAtlas } from '../../lessons/kit/map/written-map.ts';
+import { writtenRuns } from '../../lessons/kit/map/written-run.ts';
 import { pictureOf } from '../pages/map/picture.ts';
 import { cached } from './generator/cache.ts';
 import { headTags } from './previews/link-previews.ts';

@@ -1,5 +1,5 @@
 import { looks } from '../../core/frame/figure/looks.ts';
-import { game } from '../../lessons/gateway/incidents.ts';
+import { game } from '../../lessons/extras/gateway/incidents.ts';
 import { lessons } from '../../lessons/index.ts';
 import { courseCards } from './course-cards.ts';
 import { fallaciesHtml, fallacySteps } from './fallacies.ts';

@@ -1,7 +1,7 @@
 /** Renders the pages' own components to HTML, so that there is something to read before any script has loaded. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Story } from '../../lessons/telling/story.ts';
+import type { Story } from '../../lessons/kit/story/story.ts';
 import { firstParts as incidentParts } from '../pages/incident/first-parts.ts';
 import { firstBeat } from '../pages/story/first-beat.ts';
 import { firstParts as writeParts } from '../pages/write/first-parts.ts';

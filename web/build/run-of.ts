@@ -1,9 +1,9 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
 import { lessons } from '../../lessons/index.ts';
-import type { Lesson, Variant } from '../../lessons/lesson.ts';
-import { choicesOf, play } from '../../lessons/play.ts';
-import { drawOnce } from '../../lessons/telling/draw-once.ts';
+import type { Lesson, Variant } from '../../lessons/kit/lesson.ts';
+import { choicesOf, play } from '../../lessons/kit/run.ts';
+import { drawOnce } from '../../lessons/kit/story/draw-once.ts';
 import { cached } from './generator/cache.ts';
 import { type Targets, targetsFor } from './target.ts';
 

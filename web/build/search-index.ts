@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { fallacies } from '../../lessons/fallacies.ts';
-import { game } from '../../lessons/gateway/incidents.ts';
-import { glossary, type Term } from '../../lessons/glossary.ts';
+import { fallacies } from '../../lessons/extras/fallacies.ts';
+import { game } from '../../lessons/extras/gateway/incidents.ts';
+import { glossary, type Term } from '../../lessons/kit/story/glossary.ts';
 import { lessons } from '../../lessons/index.ts';
-import { sets } from '../../lessons/playground/sets.ts';
-import { clientNotes } from '../../lessons/services/client-notes.ts';
+import { sets } from '../../lessons/extras/playground/sets.ts';
+import { clientNotes } from '../../lessons/extras/services/client-notes.ts';
 import { manualEntries } from './manual/manual-pages.ts';
 import { storyStep } from './stories.ts';
 import type { Targets } from './target.ts';

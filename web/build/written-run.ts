@@ -1,7 +1,7 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import { simulate } from '../../core/sim/simulate.ts';
-import { beginnings } from '../../lessons/beginnings.ts';
-import { play } from '../../lessons/sentences/play.ts';
+import { beginnings } from '../../lessons/extras/example-texts.ts';
+import { play } from '../../core/language/index.ts';
 import { cached } from './generator/cache.ts';
 
 /** @returns the figure of an example on `write.html`. @param name as on its button. */

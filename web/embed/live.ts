@@ -1,8 +1,8 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Knobs } from '../../core/trace/record.ts';
-import { choose, editionOf } from '../../lessons/choose.ts';
-import { type Lesson, type StoryLesson, variantOf } from '../../lessons/lesson.ts';
-import { draw, play } from '../../lessons/play.ts';
+import { choose, editionOf } from '../../lessons/kit/choose.ts';
+import { type Lesson, type StoryLesson, variantOf } from '../../lessons/kit/lesson.ts';
+import { draw, play } from '../../lessons/kit/run.ts';
 import { tried } from '../run/by-hand.ts';
 import type { FigureRun, LessonFigures, Turn } from '../build/figures.ts';
 import { wordsIn } from './asked.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { choose, findLesson } from '../../lessons/choose.ts';
+import { choose, findLesson } from '../../lessons/kit/choose.ts';
 import { lessons } from '../../lessons/index.ts';
-import { dataOf } from '../../lessons/lesson-data.ts';
-import { draw, play } from '../../lessons/play.ts';
+import { dataOf } from '../../lessons/kit/lesson-data.ts';
+import { draw, play } from '../../lessons/kit/run.ts';
 import { snippetOf } from './snippet.ts';
 
 const lesson = findLesson(lessons, 'two-holders');

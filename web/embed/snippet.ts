@@ -1,6 +1,6 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import { escaped } from '../../core/frame/figure/svg.ts';
-import { askingFor } from '../../lessons/choose.ts';
+import { askingFor } from '../../lessons/kit/choose.ts';
 import { formatAddress, type RunAddress } from '../address/address.ts';
 import { shapesOf } from '../../core/frame/figure/layout.ts';
 import type { Shape } from '../../core/frame/figure/shape.ts';

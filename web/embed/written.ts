@@ -1,6 +1,6 @@
 import { simulate } from '../../core/sim/simulate.ts';
-import { play } from '../../lessons/sentences/play.ts';
-import { verdictOf } from '../../lessons/sentences/verdict.ts';
+import { play } from '../../core/language/index.ts';
+import { verdictOf } from '../../core/language/judge/verdict.ts';
 import { courseOf, type Read } from './asked.ts';
 import type { Shown } from './figure.ts';
 

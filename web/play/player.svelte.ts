@@ -1,6 +1,6 @@
 import { prefersReducedMotion } from 'svelte/motion';
 import { countUntil } from '../../core/frame/reading/timeline.ts';
-import type { ToldIndex } from '../../core/frame/telling/moments.ts';
+import type { ToldIndex } from '../../core/frame/narration/moments.ts';
 import { idleOf, paceOf, type Idle, type Pace, speedAt } from '../../core/frame/time/pace.ts';
 
 /** Longest time on screen that one tick may account for: a tab that slept does not wake up at the end. */

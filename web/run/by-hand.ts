@@ -1,9 +1,9 @@
 import type { Knobs, Trace } from '../../core/trace/record.ts';
-import type { Lesson, StoryLesson, Variant } from '../../lessons/lesson.ts';
-import { answerTo, isCalledFor } from '../../lessons/telling/turn.ts';
-import { choicesOf, draw, play } from '../../lessons/play.ts';
+import type { Lesson, StoryLesson, Variant } from '../../lessons/kit/lesson.ts';
+import { answerTo, isCalledFor } from '../../lessons/kit/story/turn.ts';
+import { choicesOf, draw, play } from '../../lessons/kit/run.ts';
 import type { Answer, Job } from './job.ts';
-import { isWanted } from '../../lessons/telling/story.ts';
+import { isWanted } from '../../lessons/kit/story/story.ts';
 
 type Task<Kind> = Job['task'] & { kind: Kind };
 

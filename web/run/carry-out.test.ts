@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { parseDecision } from '../../core/scenario/decision.ts';
 import { readTrace } from '../../core/trace/ndjson.ts';
 import { lessons } from '../../lessons/index.ts';
-import { defaultKnobs } from '../../lessons/knobs.ts';
-import { sets } from '../../lessons/playground/sets.ts';
+import { defaultKnobs } from '../../lessons/kit/knobs.ts';
+import { sets } from '../../lessons/extras/playground/sets.ts';
 import { carryOut } from './carry-out.ts';
 import type { Job } from './job.ts';
 

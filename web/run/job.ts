@@ -1,11 +1,11 @@
 import type { Finding } from '../../core/check/verdict.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
-import type { ToldIndex } from '../../core/frame/telling/moments.ts';
+import type { ToldIndex } from '../../core/frame/narration/moments.ts';
 import type { Decision } from '../../core/scenario/decision.ts';
 import type { Knobs } from '../../core/trace/record.ts';
-import type { Outcome } from '../../lessons/outcome/outcome.ts';
-import type { Grip, Turn } from '../../lessons/telling/story.ts';
-import type { Stroke } from '../../lessons/telling/fifty-runs.ts';
+import type { Outcome } from '../../lessons/kit/outcome/outcome.ts';
+import type { Grip, Turn } from '../../lessons/kit/story/story.ts';
+import type { Stroke } from '../../lessons/kit/story/fifty-runs.ts';
 
 /** What the page asks of its worker. Lessons hold functions, so both sides look them up by id. */
 export interface Job {

@@ -1,5 +1,5 @@
 import { lessons } from '../../lessons/index.ts';
-import { isSet } from '../../lessons/playground/set.ts';
+import { isSet } from '../../lessons/extras/playground/set.ts';
 import { carryOut } from './carry-out.ts';
 import type { Job } from './job.ts';
 
@@ -9,6 +9,6 @@ addEventListener('message', ({ data }: MessageEvent<Job>) => void answer(data));
 /** What only the playground needs is loaded for it. */
 async function answer(job: Job): Promise<void> {
   const isGround = isSet({ id: job.lesson });
-  const known = isGround ? (await import('../../lessons/playground/sets.ts')).allSets : lessons;
+  const known = isGround ? (await import('../../lessons/extras/playground/sets.ts')).allSets : lessons;
   for (const answer of carryOut(job, known)) postMessage(answer);
 }

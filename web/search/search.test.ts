@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { beginnings } from '../../lessons/beginnings.ts';
+import { beginnings } from '../../lessons/extras/example-texts.ts';
 import { createGenerator } from '../build/generator/generator.ts';
 import type { Entry } from '../build/search-index.ts';
 import queries from './fixtures/queries.json' with { type: 'json' };

@@ -1,5 +1,5 @@
 /** What every page does. Presses are caught at the document, since some pages replace their header. */
-import { keep } from '../kept/kept.ts';
+import { keep } from '../storage/kept.ts';
 
 document.addEventListener('click', ({ target }) => {
   if (!(target instanceof Element)) return;

@@ -1,5 +1,5 @@
 import type { Component } from 'svelte';
-import type { ToldIndex } from '../../core/frame/telling/moments.ts';
+import type { ToldIndex } from '../../core/frame/narration/moments.ts';
 
 /** What a view of a run is given; it takes what it draws from. */
 export interface ViewProps {

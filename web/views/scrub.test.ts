@@ -5,7 +5,7 @@ import { chartAt } from '../../core/frame/views/statechart.ts';
 import { lifeAt } from '../../core/frame/views/statechart-life.ts';
 import { treeAt } from '../../core/frame/views/znode-tree.ts';
 import { lessons } from '../../lessons/index.ts';
-import { defaultKnobs } from '../../lessons/knobs.ts';
+import { defaultKnobs } from '../../lessons/kit/knobs.ts';
 import { carryOut } from '../run/carry-out.ts';
 import { charts } from '../build/all-charts.ts';
 

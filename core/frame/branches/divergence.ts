@@ -1,8 +1,8 @@
 import { durationOf } from '../reading/duration.ts';
 import type { Flight } from '../stage/messages.ts';
-import type { Moment } from '../telling/moments.ts';
+import type { Moment } from '../narration/moments.ts';
 import { whoIs } from '../reading/participant.ts';
-import type { ToldIndex } from '../telling/moments.ts';
+import type { ToldIndex } from '../narration/moments.ts';
 
 export interface Divergence {
   atMs: number;

@@ -1,4 +1,4 @@
-import type { ToldIndex } from '../telling/moments.ts';
+import type { ToldIndex } from '../narration/moments.ts';
 
 /**
  * How fast to play so that a run is worth watching: the stretch between two decisive moments takes a few seconds on

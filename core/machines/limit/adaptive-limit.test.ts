@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { adaptiveLimitMachine, type AdaptiveLimitInput } from './adaptive-limit.ts';
 import { aimd, gradient2, permitsOf, vegas, type Limit, type LimitRule } from './adaptive-limit-rules.ts';
-import { arrivalsMachine } from '../cast/arrivals.ts';
+import { arrivalsMachine } from '../workload/arrivals.ts';
 import { drive, type Driven } from '../fixtures/drive.ts';
 import { run, stepsAt, successesMs } from '../fixtures/run.ts';
-import { exponential } from '../cast/service-time.ts';
+import { exponential } from '../workload/service-time.ts';
 import { workerQueueMachine } from '../tasks/worker-queue.ts';
 
 const call = (id: string, nowMs = 0, more = {}) => ({ type: 'call', call: id, from: 'ana', nowMs, ...more });

@@ -3,7 +3,7 @@
  * free only while λS < k. Source: "When LLM Failures Weren't About Load, But Timing"; Little (1961).
  */
 import { describe, expect, test } from 'vitest';
-import { arrivalsMachine } from '../cast/arrivals.ts';
+import { arrivalsMachine } from '../workload/arrivals.ts';
 import { bulkheadMachine } from './bulkhead.ts';
 import { peakAtWork, run, stepsAt, successesMs } from '../fixtures/run.ts';
 import { workerQueueMachine } from '../tasks/worker-queue.ts';

@@ -6,7 +6,7 @@
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { arrivalsMachine } from '../cast/arrivals.ts';
+import { arrivalsMachine } from '../workload/arrivals.ts';
 import { peakAtWork, run, stepsAt } from '../fixtures/run.ts';
 import { limiterPolicyMachine, type LimiterPolicyInput } from './limiter-policy.ts';
 import type { Quota } from './limiter-quota.ts';

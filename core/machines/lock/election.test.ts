@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { elector, kazooElector } from '../../../lessons/cast-of-elections.ts';
-import type { KazooGate } from '../../../lessons/cast-of-kazoo.ts';
+import { elector, kazooElector } from '../../cast/elections.ts';
+import type { KazooGate } from '../../cast/kazoo.ts';
 import { oneLeader } from '../../check/fixtures/one-leader.ts';
 import { stepsInto, stepsOf } from '../../check/steps.ts';
 import type { Actors } from '../../kernel/actor.ts';

@@ -4,7 +4,7 @@
  * Source: "When LLM Failures Weren't About Load, But Timing".
  */
 import { describe, expect, test } from 'vitest';
-import { lockedCaller, model } from '../../../lessons/cast.ts';
+import { lockedCaller, model } from '../../cast/zookeeper.ts';
 import { stepsOf } from '../../check/steps.ts';
 import type { Fault } from '../../scenario/faults.ts';
 import { simulate } from '../../sim/simulate.ts';

@@ -4,7 +4,7 @@
  * Source: "When LLM Failures Weren't About Load, But Timing"; Brooker, Exponential Backoff and Jitter (AWS, 2015).
  */
 import { describe, expect, test, vi } from 'vitest';
-import { arrivalsMachine } from '../cast/arrivals.ts';
+import { arrivalsMachine } from '../workload/arrivals.ts';
 import type { Backoff } from './backoff.ts';
 import { run, stepsAt, successesMs } from '../fixtures/run.ts';
 import { retryMachine } from './retry.ts';

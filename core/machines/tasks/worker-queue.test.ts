@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { listed, type Fifo } from '../fifo.ts';
 import { drive, type Driven } from '../fixtures/drive.ts';
-import { exponential } from '../cast/service-time.ts';
+import { exponential } from '../workload/service-time.ts';
 import { workerQueueMachine, type WorkerQueueInput } from './worker-queue.ts';
 
 const call = (id: string, nowMs = 0, leftMs?: number) => ({

@@ -4,10 +4,10 @@
  * three standard errors.
  */
 import { describe, expect, test } from 'vitest';
-import { arrivalsMachine } from '../cast/arrivals.ts';
+import { arrivalsMachine } from '../workload/arrivals.ts';
 import { study, type Studied } from '../fixtures/queue-study.ts';
 import { erlangB, erlangC, meanWait, meanWaitOf, waitError } from '../fixtures/queue-theory.ts';
-import { exponential, fixed, type Spread } from '../cast/service-time.ts';
+import { exponential, fixed, type Spread } from '../workload/service-time.ts';
 import { workerQueueMachine, type WorkerQueueInput } from './worker-queue.ts';
 
 const inFull = process.env['QUEUE_CALLS'] !== undefined;

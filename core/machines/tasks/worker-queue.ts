@@ -21,7 +21,7 @@ import { setup } from 'xstate';
 import { at, emptyFifo, enqueued, fifoOf, lengthOf, listed, without, type Fifo } from '../fifo.ts';
 import { settled, type Call, type Cancel, type Settled } from '../calls/layer.ts';
 import { doing, knows, nothing, says, types, type Plan } from '../plan.ts';
-import { fixed, needsDraw, serviceTimeMs, type Spread } from '../cast/service-time.ts';
+import { fixed, needsDraw, serviceTimeMs, type Spread } from '../workload/service-time.ts';
 
 export interface WorkerQueueInput {
   /** How many calls are served at the same time. */

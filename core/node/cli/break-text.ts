@@ -1,11 +1,11 @@
-import { breaking, type Broken } from '../../../lessons/sentences/breaking.ts';
-import { serviceOf } from '../../../lessons/sentences/places.ts';
-import { play } from '../../../lessons/sentences/play.ts';
-import { verdictOf } from '../../../lessons/sentences/verdict.ts';
+import { breaking, type Broken } from '../../language/judge/breaking.ts';
+import { serviceOf } from '../../language/parse/services.ts';
+import { play } from '../../language/index.ts';
+import { verdictOf } from '../../language/judge/verdict.ts';
 import { grouped } from '../../frame/figure/counted.ts';
 import { simulate } from '../../sim/simulate.ts';
-import { mistakeLines } from '../sentences/report.ts';
-import { nameOfText, readText } from '../sentences/text-file.ts';
+import { mistakeLines } from '../docs/report.ts';
+import { nameOfText, readText } from '../docs/text-file.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { earlyAnswer } from './early-answer.ts';
 import type { Options } from './options.ts';

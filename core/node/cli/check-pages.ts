@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
-import { fencesIn } from '../sentences/fences.ts';
-import { prove, type Proof } from '../sentences/prove.ts';
-import { findingLines, mistakeLines, statusOf, valueOf } from '../sentences/report.ts';
-import { decoded } from '../sentences/text-file.ts';
-import { verdictLine, withVerdicts, type VerdictLine } from '../sentences/verdict-line.ts';
+import { fencesIn } from '../docs/fences.ts';
+import { prove, type Proof } from '../docs/prove.ts';
+import { findingLines, mistakeLines, statusOf, valueOf } from '../docs/report.ts';
+import { decoded } from '../docs/text-file.ts';
+import { verdictLine, withVerdicts, type VerdictLine } from '../docs/verdict-line.ts';
 import { reading } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import type { Options } from './options.ts';

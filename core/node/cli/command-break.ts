@@ -1,11 +1,11 @@
-import { findLesson } from '../../../lessons/choose.ts';
+import { findLesson } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
-import { defaultKnobs } from '../../../lessons/knobs.ts';
-import type { StoryLesson } from '../../../lessons/lesson.ts';
-import type { Choices } from '../../../lessons/play.ts';
-import { linkTo } from '../../../lessons/run-link.ts';
-import { calmRun, subjectOf } from '../../../lessons/subject.ts';
-import { wordsFor } from '../../../lessons/trouble-words.ts';
+import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
+import type { StoryLesson } from '../../../lessons/kit/lesson.ts';
+import type { Choices } from '../../../lessons/kit/run.ts';
+import { linkTo } from '../../../lessons/kit/run-link.ts';
+import { calmRun, subjectOf } from '../../../lessons/kit/subject.ts';
+import { wordsFor } from '../../../lessons/kit/trouble-words.ts';
 import { grouped } from '../../frame/figure/counted.ts';
 import { formatDecision } from '../../scenario/decision.ts';
 import type { Run } from '../../search/attempts.ts';

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { choose, findLesson } from '../../../lessons/choose.ts';
+import { choose, findLesson } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
-import { draw, headerOf, scenarioOf } from '../../../lessons/play.ts';
-import { namedBy } from '../../../lessons/playground/set.ts';
-import type { StoryLesson } from '../../../lessons/lesson.ts';
-import { restOf } from '../../../lessons/telling/numbers.ts';
+import { draw, headerOf, scenarioOf } from '../../../lessons/kit/run.ts';
+import { namedBy } from '../../../lessons/extras/playground/set.ts';
+import type { StoryLesson } from '../../../lessons/kit/lesson.ts';
+import { restOf } from '../../../lessons/kit/story/numbers.ts';
 import { timeIn } from '../../trace/time-in.ts';
 import type { Figure } from '../../frame/figure/figure.ts';
 import { svgOf } from '../../frame/figure/svg.ts';

@@ -1,5 +1,5 @@
 import { lessons } from '../../../lessons/index.ts';
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import type { Options } from './options.ts';
 import { UsageError } from '../wire/usage-error.ts';
 

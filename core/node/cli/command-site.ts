@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { isIPv6, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { serveSite } from '../site/serve-site.ts';
+import { serveSite } from './serve-site.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { packageFile } from '../wire/version.ts';
 import type { Options } from './options.ts';

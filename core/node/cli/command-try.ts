@@ -1,8 +1,8 @@
 import { durationOf } from '../../frame/reading/duration.ts';
 import { timeIn } from '../../trace/time-in.ts';
-import { readClaim } from '../trial/guard.ts';
-import { attempt, brokenIn, harmIn, type Run, type Subject } from '../try/attempt.ts';
-import { firstRun } from '../try/first-run.ts';
+import { readClaim } from '../serve/trial/guard.ts';
+import { attempt, brokenIn, harmIn, type Run, type Subject } from '../serve/try/attempt.ts';
+import { firstRun } from '../serve/try/first-run.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';

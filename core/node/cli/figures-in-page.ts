@@ -1,6 +1,6 @@
-import { drawnPage } from '../sentences/drawn-page.ts';
-import { FenceError } from '../sentences/fence-figure.ts';
-import { readContent } from '../sentences/text-file.ts';
+import { drawnPage } from '../docs/drawn-page.ts';
+import { FenceError } from '../docs/fence-figure.ts';
+import { readContent } from '../docs/text-file.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';

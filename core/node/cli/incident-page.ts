@@ -1,4 +1,4 @@
-import { findLesson } from '../../../lessons/choose.ts';
+import { findLesson } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { escaped } from '../../frame/figure/svg.ts';
 import { doubtsOf } from '../../incident/doubts.ts';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { lessons } from '../../../lessons/index.ts';
-import { namedBy } from '../../../lessons/playground/set.ts';
-import { allSets } from '../../../lessons/playground/sets.ts';
+import { namedBy } from '../../../lessons/extras/playground/set.ts';
+import { allSets } from '../../../lessons/extras/playground/sets.ts';
 
 /** Whether an operand is a file of sentences, or standard input. A lesson's name is the lesson, whatever files there are. */
 export function isText(operand: string): boolean {

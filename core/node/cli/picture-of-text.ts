@@ -1,11 +1,11 @@
-import { verdictOf } from '../../../lessons/sentences/verdict.ts';
-import { prove } from '../sentences/prove.ts';
-import { nameOfText, readText } from '../sentences/text-file.ts';
+import { verdictOf } from '../../language/judge/verdict.ts';
+import { prove } from '../docs/prove.ts';
+import { nameOfText, readText } from '../docs/text-file.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { timeUpTo, type Picture } from './command-figure.ts';
 import { withProgress } from './progress.ts';
 import { simulateShowing } from './simulate-showing.ts';
-import { mistakeLines } from '../sentences/report.ts';
+import { mistakeLines } from '../docs/report.ts';
 
 /** @returns nothing for a text with mistakes, once they are said. */
 export async function pictureOfText(file: string, at: string | undefined): Promise<Picture | undefined> {

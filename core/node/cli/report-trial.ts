@@ -1,5 +1,5 @@
-import { outcomeOf } from '../trial/outcome.ts';
-import type { Trial } from '../trial/trial.ts';
+import { outcomeOf } from '../serve/trial/outcome.ts';
+import type { Trial } from '../serve/trial/trial.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { type Incident, incidentsIn } from '../../incident/incident.ts';
 import type { Late } from '../../incident/late.ts';

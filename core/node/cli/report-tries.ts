@@ -1,8 +1,8 @@
 import { styleText } from 'node:util';
 import { counted } from '../../frame/figure/counted.ts';
 import { durationOf } from '../../frame/reading/duration.ts';
-import { readFault } from '../trial/served-fault.ts';
-import { harmIn, type Run } from '../try/attempt.ts';
+import { readFault } from '../serve/trial/served-fault.ts';
+import { harmIn, type Run } from '../serve/try/attempt.ts';
 
 /** What several runs with the same fault came to. */
 export interface Tried {

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import type { Claim, Lesson, Variant } from '../../../lessons/lesson.ts';
-import { choicesOf, play } from '../../../lessons/play.ts';
+import type { Claim, Lesson, Variant } from '../../../lessons/kit/lesson.ts';
+import { choicesOf, play } from '../../../lessons/kit/run.ts';
 import twoHolders from '../../../lessons/two-holders/lesson.ts';
 import { beliefsApart } from '../../check/mutual-exclusion.ts';
 import { story } from '../../check/fixtures/story.ts';

@@ -1,14 +1,14 @@
-import { readSeed } from '../../../lessons/choose.ts';
-import { vainFaults } from '../../../lessons/sentences/play.ts';
-import { verdictOf } from '../../../lessons/sentences/verdict.ts';
-import { prove } from '../sentences/prove.ts';
-import { nameOfText, readText } from '../sentences/text-file.ts';
+import { readSeed } from '../../../lessons/kit/choose.ts';
+import { vainFaults } from '../../language/index.ts';
+import { verdictOf } from '../../language/judge/verdict.ts';
+import { prove } from '../docs/prove.ts';
+import { nameOfText, readText } from '../docs/text-file.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import type { Options } from './options.ts';
 import { isStandardOutput, traceFile } from './out-file.ts';
 import { withProgress } from './progress.ts';
 import { simulateShowing } from './simulate-showing.ts';
-import { findingLines, mistakeLines, statusOf, valueOf } from '../sentences/report.ts';
+import { findingLines, mistakeLines, statusOf, valueOf } from '../docs/report.ts';
 
 /** `zootrope run TEXT.txt`, or `-` for standard input */
 export async function runText(file: string, { seed, out, json, ...others }: Options): Promise<number> {

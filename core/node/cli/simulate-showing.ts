@@ -1,4 +1,4 @@
-import type { Simulate } from '../../../lessons/sentences/play.ts';
+import type { Simulate } from '../../language/index.ts';
 import { grouped } from '../../frame/figure/counted.ts';
 import { simulateInParts } from '../../sim/simulate-in-parts.ts';
 import type { Trace } from '../../trace/record.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { connect } from '../client.ts';
-import { readFault } from '../trial/served-fault.ts';
-import { startTrial } from '../trial/trial.ts';
+import { readFault } from '../serve/trial/served-fault.ts';
+import { startTrial } from '../serve/trial/trial.ts';
 import { trialPage } from './report-trial.ts';
 
 test('a lock that nobody lost is drawn too, with the faults that happened', async () => {

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { inTime } from '../../../e2e/servers/in-time.ts';
 import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
-import { choose, findLesson } from '../../../lessons/choose.ts';
+import { choose, findLesson } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
-import type { Lesson } from '../../../lessons/lesson.ts';
-import { headerOf, scenarioOf, verdicts, type Choices } from '../../../lessons/play.ts';
+import type { Lesson } from '../../../lessons/kit/lesson.ts';
+import { headerOf, scenarioOf, verdicts, type Choices } from '../../../lessons/kit/run.ts';
 import { replay } from '../../kernel/replay.ts';
 import { simulate } from '../../sim/simulate.ts';
 import { readTrace, writeTrace } from '../../trace/ndjson.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { inTime } from '../../../e2e/servers/in-time.ts';
 import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
-import { choose } from '../../../lessons/choose.ts';
+import { choose } from '../../../lessons/kit/choose.ts';
 import lesson from '../../../lessons/dead-holder/lesson.ts';
-import { headerOf, scenarioOf } from '../../../lessons/play.ts';
+import { headerOf, scenarioOf } from '../../../lessons/kit/run.ts';
 import { handedOn } from '../../check/handed-on.ts';
 import { stepsOf } from '../../check/steps.ts';
 import { readConnectString } from '../wire/servers.ts';

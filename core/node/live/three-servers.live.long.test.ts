@@ -4,8 +4,8 @@ import { findZooKeeper } from '../../../e2e/servers/find-zookeeper.ts';
 import { inTime } from '../../../e2e/servers/in-time.ts';
 import { startEnsemble, type RunningEnsemble } from '../../../e2e/servers/start-ensemble.ts';
 import { lessons } from '../../../lessons/index.ts';
-import type { Lesson } from '../../../lessons/lesson.ts';
-import type { verdicts } from '../../../lessons/play.ts';
+import type { Lesson } from '../../../lessons/kit/lesson.ts';
+import type { verdicts } from '../../../lessons/kit/run.ts';
 import { connect } from '../client.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
 

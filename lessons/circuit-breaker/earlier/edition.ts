@@ -10,16 +10,16 @@ import {
   type BreakerRules,
 } from '../../../core/machines/breaker/rules.ts';
 import { endpointCallMachine } from '../../../core/machines/calls/endpoint-call.ts';
-import { arrivalsMachine } from '../../../core/machines/cast/arrivals.ts';
-import { flakyServiceMachine } from '../../../core/machines/cast/flaky-service.ts';
+import { arrivalsMachine } from '../../../core/machines/workload/arrivals.ts';
+import { flakyServiceMachine } from '../../../core/machines/workload/flaky-service.ts';
 import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
-import type { Edition } from '../../choose.ts';
-import { harms } from '../../lanes/bands.ts';
-import { breaker, countsOfBreaker } from '../../lanes/breaker.ts';
-import { service } from '../../lanes/calls.ts';
-import type { Variant } from '../../lesson.ts';
-import { count, ms } from '../../knobs.ts';
+import type { Edition } from '../../kit/choose.ts';
+import { harms } from '../../../core/lanes/bands.ts';
+import { breaker, countsOfBreaker } from '../../../core/lanes/breaker.ts';
+import { service } from '../../../core/lanes/calls.ts';
+import type { Variant } from '../../kit/lesson.ts';
+import { count, ms } from '../../kit/knobs.ts';
 import { claims, trials } from './claims.ts';
 
 const knobs = {

@@ -1,4 +1,4 @@
-import type { Lesson, StoryLesson, Variant } from '../../lesson.ts';
+import type { Lesson, StoryLesson, Variant } from '../../kit/lesson.ts';
 
 const released = [
   'as-written',

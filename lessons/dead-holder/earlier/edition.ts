@@ -1,11 +1,11 @@
 /** The lesson when its story was a crash: Ana has a minute of work, and Bo ten seconds. */
 
-import { lockHolder, resource } from '../../cast.ts';
-import type { Edition } from '../../choose.ts';
-import { nobodyGetsIt } from '../../lanes/bands.ts';
-import { beliefs } from '../../lanes/beliefs.ts';
-import { lock } from '../../lanes/lock.ts';
-import { lesson } from '../../lesson.ts';
+import { lockHolder, resource } from '../../../core/cast/zookeeper.ts';
+import type { Edition } from '../../kit/choose.ts';
+import { nobodyGetsIt } from '../../../core/lanes/bands.ts';
+import { beliefs } from '../../../core/lanes/beliefs.ts';
+import { lock } from '../../../core/lanes/lock.ts';
+import { lesson } from '../../kit/lesson.ts';
 import { claimsOf } from '../claims.ts';
 import { closesSession, fates, faults, hangs, isToldToStop, script } from '../fates.ts';
 

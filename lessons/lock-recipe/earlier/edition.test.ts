@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { variantOf } from '../../lesson.ts';
-import { choicesOf, play, draw, verdicts } from '../../play.ts';
+import { variantOf } from '../../kit/lesson.ts';
+import { choicesOf, play, draw, verdicts } from '../../kit/run.ts';
 import today from '../lesson.ts';
 import { type Line, story } from '../../../core/check/fixtures/story.ts';
 import { everyoneWakes, requestsATurn, wokenAtOnce } from '../checks.ts';

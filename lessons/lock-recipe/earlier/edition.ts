@@ -1,16 +1,16 @@
 /** The lesson as it was released: a line of workers who all watch the holder. Stored links and traces open it. */
 
 import { reached } from '../../../core/check/verdict.ts';
-import { total } from '../../lanes/counts.ts';
+import { total } from '../../../core/lanes/counts.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import type { LockHolderInput } from '../../../core/machines/lock/holder.ts';
-import { type Gate, holding, lockHolder, resource } from '../../cast.ts';
-import type { Edition } from '../../choose.ts';
+import { type Gate, holding, lockHolder, resource } from '../../../core/cast/zookeeper.ts';
+import type { Edition } from '../../kit/choose.ts';
 import { crowding, homemadeLock, namesOf } from '../cast.ts';
-import { count, ms } from '../../knobs.ts';
-import { lesson } from '../../lesson.ts';
+import { count, ms } from '../../kit/knobs.ts';
+import { lesson } from '../../kit/lesson.ts';
 import { everyoneWakes, requestsATurn, wokenAtOnce } from '../checks.ts';
-import { waitingLine } from '../../lanes/line.ts';
+import { waitingLine } from '../../../core/lanes/line.ts';
 
 const knobs = {
   workers: count('Workers', 20, { min: 2, max: 60 }, 'workers'),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { meansFor, runOf } from '../../fixtures/means.ts';
-import { variantOf } from '../../lesson.ts';
-import { draw, verdicts } from '../../play.ts';
+import { meansFor, runOf } from '../../kit/fixtures/means.ts';
+import { variantOf } from '../../kit/lesson.ts';
+import { draw, verdicts } from '../../kit/run.ts';
 import { released as lesson } from './edition.ts';
 import { type Line, story } from '../../../core/check/fixtures/story.ts';
 import { claimed } from '../../../core/check/fixtures/played.ts';

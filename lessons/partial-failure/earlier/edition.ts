@@ -1,16 +1,16 @@
 import { reached } from '../../../core/check/verdict.ts';
-import { asker as askerLane } from '../../lanes/calls.ts';
+import { asker as askerLane } from '../../../core/lanes/calls.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { type QuorumForm, quorumOf } from '../../../core/machines/quorum/quorum-of.ts';
 import type { Fault } from '../../../core/scenario/faults.ts';
-import { asker } from '../../cast-of-calls.ts';
-import type { Edition } from '../../choose.ts';
-import { choice, ms } from '../../knobs.ts';
-import { lesson } from '../../lesson.ts';
+import { asker } from '../../../core/cast/calls.ts';
+import type { Edition } from '../../kit/choose.ts';
+import { choice, ms } from '../../kit/knobs.ts';
+import { lesson } from '../../kit/lesson.ts';
 import { asTold } from './checks.ts';
 import { fieldOf, textOf } from '../../../core/frame/reading/fields.ts';
 import type { Arrow, Span } from '../../../core/frame/figure/figure.ts';
-import { arrowsOf, type Message } from '../../lanes/messages.ts';
+import { arrowsOf, type Message } from '../../../core/lanes/messages.ts';
 import { effectsIn, type LaneOf, stepsOf } from '../../../core/frame/figure/run.ts';
 import { during, ground, inTurn, type Look } from '../../../core/frame/figure/spans.ts';
 

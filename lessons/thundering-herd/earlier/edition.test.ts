@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { failedClaimsATask, firstTriesLost, firstTriesOf, longestSession, tasksDone } from './checks.ts';
-import { variantOf } from '../../lesson.ts';
-import { playKeeping } from '../../full-size.ts';
+import { variantOf } from '../../kit/lesson.ts';
+import { playKeeping } from '../../kit/full-size.ts';
 import today from '../lesson.ts';
 import { type Line, story } from '../../../core/check/fixtures/story.ts';
-import { choicesOf, play, draw, verdicts } from '../../play.ts';
+import { choicesOf, play, draw, verdicts } from '../../kit/run.ts';
 
 const lesson = today.earlier!;
 const runOf = (id: string, seed: number, knobs = {}) =>

@@ -1,13 +1,13 @@
 /** The lesson as it was released: a thousand workers race for the last hundred tasks. Stored links and traces open it. */
 
 import { type Check, reached } from '../../../core/check/verdict.ts';
-import { total } from '../../lanes/counts.ts';
+import { total } from '../../../core/lanes/counts.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { asWritten, expectedWins, type TaskRules } from '../../../core/machines/tasks/task-rules.ts';
-import type { Edition } from '../../choose.ts';
-import { count, ms } from '../../knobs.ts';
-import { lesson, variantOf } from '../../lesson.ts';
-import { filled, poolFiller, taskWorker } from '../../task-pool.ts';
+import type { Edition } from '../../kit/choose.ts';
+import { count, ms } from '../../kit/knobs.ts';
+import { lesson, variantOf } from '../../kit/lesson.ts';
+import { filled, poolFiller, taskWorker } from '../../../core/cast/task-pool.ts';
 import { failedClaimsATask, firstTries, firstTriesLost, longestSession, tasksDone } from './checks.ts';
 
 const knobs = {

@@ -9,11 +9,11 @@ import type { LockHolderInput } from '../../../core/machines/lock/holder.ts';
 import type { Fault } from '../../../core/scenario/faults.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
-import { lockHolder, resource } from '../../cast.ts';
-import { kazooLockHolder } from '../../cast-of-kazoo.ts';
-import type { Edition } from '../../choose.ts';
-import type { Claim, Variant } from '../../lesson.ts';
-import { ms } from '../../knobs.ts';
+import { lockHolder, resource } from '../../../core/cast/zookeeper.ts';
+import { kazooLockHolder } from '../../../core/cast/kazoo.ts';
+import type { Edition } from '../../kit/choose.ts';
+import type { Claim, Variant } from '../../kit/lesson.ts';
+import { ms } from '../../kit/knobs.ts';
 
 const knobs = {
   sessionTimeoutMs: ms('Session timeout', 10_000, { min: 4000, max: 40_000, step: 1000 }),

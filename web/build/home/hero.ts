@@ -1,6 +1,6 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
 import { element, elementsOf, escaped, markupOf, toldIn, type Element } from '../../../core/frame/figure/svg.ts';
-import { findLesson } from '../../../lessons/choose.ts';
+import { findLesson } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { posterOf } from '../run-of.ts';
 

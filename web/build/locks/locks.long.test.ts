@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { textIn } from '../../address/written.ts';
-import { understand } from '../../../lessons/sentences/understand.ts';
-import { fateCell } from '../../../lessons/services/cells.ts';
-import { runsIn, simulateTrials } from '../../../lessons/services/outcomes.ts';
-import { clients, runTrial } from '../../../lessons/services/trials.ts';
+import { understand } from '../../../core/language/diagnose.ts';
+import { fateCell } from '../../../lessons/extras/services/cells.ts';
+import { runsIn, simulateTrials } from '../../../lessons/extras/services/outcomes.ts';
+import { clients, runTrial } from '../../../lessons/extras/services/trials.ts';
 import { readMeasured } from './measured.ts';
 import { pickerHtml, servicesHtml, summariesHtml } from './prose.ts';
 import { tablesHtml } from './tables.ts';

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { Runs } from '../../../lessons/services/outcomes.ts';
+import type { Runs } from '../../../lessons/extras/services/outcomes.ts';
 
 /** The trials on real servers. */
 export interface Measured {
@@ -9,5 +9,5 @@ export interface Measured {
 
 /** @param root the repository. */
 export function readMeasured(root: string): Measured {
-  return JSON.parse(readFileSync(`${root}/lessons/services/measured.json`, 'utf8')) as Measured;
+  return JSON.parse(readFileSync(`${root}/lessons/extras/services/measured.json`, 'utf8')) as Measured;
 }

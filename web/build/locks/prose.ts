@@ -1,12 +1,12 @@
 import { escaped } from '../../../core/frame/figure/svg.ts';
 import { presets } from '../../../core/machines/lock-service/presets.ts';
 import type { LockRules } from '../../../core/machines/lock-service/rules.ts';
-import { awayMs, fateCell, nextCell, withTermAfter } from '../../../lessons/services/cells.ts';
-import { type ClientNote, clientNotes, rulesOf } from '../../../lessons/services/client-notes.ts';
-import { type Runs, runsIn } from '../../../lessons/services/outcomes.ts';
-import { serviceNotes } from '../../../lessons/services/service-notes.ts';
-import { type Fact, sources } from '../../../lessons/services/sources.ts';
-import { type ClientId, trialText, type TroubleId } from '../../../lessons/services/trials.ts';
+import { awayMs, fateCell, nextCell, withTermAfter } from '../../../lessons/extras/services/cells.ts';
+import { type ClientNote, clientNotes, rulesOf } from '../../../lessons/extras/services/client-notes.ts';
+import { type Runs, runsIn } from '../../../lessons/extras/services/outcomes.ts';
+import { serviceNotes } from '../../../lessons/extras/services/service-notes.ts';
+import { type Fact, sources } from '../../../lessons/extras/services/sources.ts';
+import { type ClientId, trialText, type TroubleId } from '../../../lessons/extras/services/trials.ts';
 import type { Measured } from './measured.ts';
 
 export const offered = Object.entries(clientNotes) as [ClientId, ClientNote][];

@@ -8,12 +8,12 @@ import {
   toldCell,
   withHow,
   withTermAfter,
-} from '../../../lessons/services/cells.ts';
-import { type ClientNote, timeoutOf } from '../../../lessons/services/client-notes.ts';
-import { type Runs, runsIn, type Simulated } from '../../../lessons/services/outcomes.ts';
-import { serviceNotes } from '../../../lessons/services/service-notes.ts';
-import type { Fact } from '../../../lessons/services/sources.ts';
-import type { ClientId, TroubleId } from '../../../lessons/services/trials.ts';
+} from '../../../lessons/extras/services/cells.ts';
+import { type ClientNote, timeoutOf } from '../../../lessons/extras/services/client-notes.ts';
+import { type Runs, runsIn, type Simulated } from '../../../lessons/extras/services/outcomes.ts';
+import { serviceNotes } from '../../../lessons/extras/services/service-notes.ts';
+import type { Fact } from '../../../lessons/extras/services/sources.ts';
+import type { ClientId, TroubleId } from '../../../lessons/extras/services/trials.ts';
 import { afterOf, factHtml, offered, runHref } from './prose.ts';
 
 interface Table {

@@ -1,7 +1,7 @@
 import { escaped } from '../../../core/frame/figure/svg.ts';
 import { lessons } from '../../../lessons/index.ts';
-import type { Knob } from '../../../lessons/knobs.ts';
-import type { StoryLesson } from '../../../lessons/lesson.ts';
+import type { Knob } from '../../../lessons/kit/knobs.ts';
+import type { StoryLesson } from '../../../lessons/kit/lesson.ts';
 import { lessonFigures } from '../figures.ts';
 import { makeStory } from '../stories.ts';
 import { scrolling } from './manual-html.ts';

@@ -3,8 +3,8 @@ import { Marked, Renderer, type Tokens } from 'marked';
 import { inPage } from '../../../core/frame/figure/in-page.ts';
 import { escaped, markupOf } from '../../../core/frame/figure/svg.ts';
 import { simulate } from '../../../core/sim/simulate.ts';
-import { play } from '../../../lessons/sentences/play.ts';
-import { verdictOf } from '../../../lessons/sentences/verdict.ts';
+import { play } from '../../../core/language/index.ts';
+import { verdictOf } from '../../../core/language/judge/verdict.ts';
 import { cached } from '../generator/cache.ts';
 
 export interface Surroundings {

@@ -1,5 +1,5 @@
 import { writtenRun } from '../written-run.ts';
-import { game } from '../../../lessons/gateway/incidents.ts';
+import { game } from '../../../lessons/extras/gateway/incidents.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { idleDay, idleDayStep } from '../home/gallery.ts';
 import { heroFigure } from '../home/hero.ts';

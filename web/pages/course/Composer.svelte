@@ -1,7 +1,7 @@
 <!-- Puts a course together: which lessons, pages and links, in which order, with which notes, under which name. -->
 <script lang="ts">
-  import { copyLink } from '../../kept/copy-link.ts';
-  import type { CourseCard } from '../../../lessons/lesson-data.ts';
+  import { copyLink } from '../../storage/copy-link.ts';
+  import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
   import { hostOf, lengthOf, stepFrom, titleOf } from './entries.ts';
   import type { Course, Step } from './course.ts';
   import Picker from './Picker.svelte';

@@ -1,6 +1,6 @@
 <!-- A course as its link has it: to be followed, or to be put together. -->
 <script lang="ts">
-  import type { CourseCard } from '../../../lessons/lesson-data.ts';
+  import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
   import { formatCourse, lessonOf, parseCourse, type Course } from './course.ts';
   import { isKnown } from './entries.ts';
   import Composer from './Composer.svelte';

@@ -1,6 +1,6 @@
 <!-- The lessons and pages to pick from, and how long each takes. -->
 <script lang="ts">
-  import type { CourseCard } from '../../../lessons/lesson-data.ts';
+  import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
 
   interface Props {
     cards: readonly CourseCard[];

@@ -1,7 +1,7 @@
 <!-- The steps of a course in their order, and how far the reader has come. On paper it's a handout, with every address. -->
 <script lang="ts">
-  import { keep, kept, seenOf } from '../../kept/kept.ts';
-  import type { CourseCard } from '../../../lessons/lesson-data.ts';
+  import { keep, kept, seenOf } from '../../storage/kept.ts';
+  import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
   import { formatCourse, linkOf, type Course } from './course.ts';
   import { cardOf, hostOf, lengthOf, titleOf } from './entries.ts';
 

@@ -1,5 +1,5 @@
 /** The steps of a course as its page lists them, and the step that a pasted link stands for. */
-import type { CourseCard } from '../../../lessons/lesson-data.ts';
+import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
 import { kindOf, lessonOf, type Step } from './course.ts';
 
 type Card = Pick<CourseCard, 'id' | 'question' | 'minutes'>;

@@ -1,5 +1,5 @@
 import { mount } from 'svelte';
-import type { CourseCard } from '../../../lessons/lesson-data.ts';
+import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
 import CoursePage from './CoursePage.svelte';
 
 const [target, data] = ['app', 'cards'].map((id) => document.getElementById(id));

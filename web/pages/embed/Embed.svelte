@@ -1,7 +1,7 @@
 <!-- One figure for a frame on another page, which is told how high it is. -->
 <script lang="ts">
   import { sets } from 'zootrope:lessons';
-  import { isSet } from '../../../lessons/playground/set.ts';
+  import { isSet } from '../../../lessons/extras/playground/set.ts';
   import { formatAddress } from '../../address/address.ts';
   import type { Location } from '../../address/location.svelte.ts';
   import { attributesOf } from '../../embed/snippet.ts';

@@ -1,10 +1,10 @@
 <!-- What is behind the figure, one view at a time. It opens in the place of the three columns. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { defaultKnobs } from '../../../lessons/knobs.ts';
-  import { type LogReading, variantOf } from '../../../lessons/lesson.ts';
+  import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
+  import { type LogReading, variantOf } from '../../../lessons/kit/lesson.ts';
   import { type RunAddress, runKey } from '../../address/address.ts';
-  import { keep, kept } from '../../kept/kept.ts';
+  import { keep, kept } from '../../storage/kept.ts';
   import Claims from '../../views/claims/Claims.svelte';
   import FullSize from '../../views/claims/FullSize.svelte';
   import LogField from '../../views/log/LogField.svelte';

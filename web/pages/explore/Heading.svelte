@@ -1,7 +1,7 @@
 <!-- What came of the run, and in a line below it what the reader did or can do. -->
 <script lang="ts">
   import { durationOf } from '../../../core/frame/reading/duration.ts';
-  import { isSet } from '../../../lessons/playground/set.ts';
+  import { isSet } from '../../../lessons/extras/playground/set.ts';
   import type { RunAddress } from '../../address/address.ts';
   import { actionText, lastChange, lastingOf } from '../../branches/decisions.ts';
   import { changesOf } from '../../branches/runs.svelte.ts';

@@ -1,6 +1,6 @@
 <!-- Runs that the reader kept when there was a button for it. Branches are kept by themselves. -->
 <script lang="ts">
-  import { kept } from '../../kept/kept.ts';
+  import { kept } from '../../storage/kept.ts';
 
   const { lesson }: { lesson: string } = $props();
 

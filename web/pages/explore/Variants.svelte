@@ -1,7 +1,7 @@
 <!-- What if it were done another way, or ran on a real ZooKeeper; and, while all goes well, what would break it. -->
 <script lang="ts">
-  import { askingFor } from '../../../lessons/choose.ts';
-  import type { VariantData } from '../../../lessons/lesson-data.ts';
+  import { askingFor } from '../../../lessons/kit/choose.ts';
+  import type { VariantData } from '../../../lessons/kit/lesson-data.ts';
   import { asVariant, formatAddress, type RunAddress } from '../../address/address.ts';
   import { recordingOf } from '../../run/recordings.ts';
   import WhatBreaks from '../write/WhatBreaks.svelte';

@@ -1,9 +1,9 @@
 import { search } from '../../../core/search/search.ts';
 import { decisionsOf } from '../../../core/search/trouble.ts';
-import { type Asked, choose, findLesson } from '../../../lessons/choose.ts';
+import { type Asked, choose, findLesson } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
-import { linkTo } from '../../../lessons/run-link.ts';
-import { subjectOf } from '../../../lessons/subject.ts';
+import { linkTo } from '../../../lessons/kit/run-link.ts';
+import { subjectOf } from '../../../lessons/kit/subject.ts';
 import { type Found, lookThrough } from '../write/look-through.ts';
 
 addEventListener('message', ({ data }: MessageEvent<string>) => lookThrough(breaking(data)));

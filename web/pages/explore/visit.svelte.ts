@@ -1,5 +1,5 @@
 import { untrack } from 'svelte';
-import { chainOf } from '../../../core/frame/telling/why.ts';
+import { chainOf } from '../../../core/frame/narration/why.ts';
 import { formatAddress, runKey, type RunAddress } from '../../address/address.ts';
 import type { Location } from '../../address/location.svelte.ts';
 import { createPlayer } from '../../play/player.svelte.ts';

@@ -1,5 +1,5 @@
-import { copyLink } from '../../kept/copy-link.ts';
-import { keep, kept } from '../../kept/kept.ts';
+import { copyLink } from '../../storage/copy-link.ts';
+import { keep, kept } from '../../storage/kept.ts';
 
 /** Each can be crossed out; which ones are is kept on the reader's machine. */
 const buttons = [...document.querySelectorAll<HTMLButtonElement>('li button')];

@@ -1,6 +1,6 @@
 <!-- What became of all who came so far: the colours of the figure, in words. -->
 <script lang="ts">
-  import { chargedAgainCosts, type Tally } from '../../../lessons/gateway/tally.ts';
+  import { chargedAgainCosts, type Tally } from '../../../lessons/extras/gateway/tally.ts';
 
   const { tally, nowMs }: { tally: Tally; nowMs: number } = $props();
   const came = $derived(tally.orders.filter(({ cameMs }) => cameMs <= nowMs));

@@ -1,6 +1,6 @@
 <!-- What the player can change: a slider each, or all choices side by side. A drag is one move: the day is run again when it is let go. -->
 <script lang="ts">
-  import { settings, valueText, type Setting, type Settings } from '../../../lessons/gateway/moves.ts';
+  import { settings, valueText, type Setting, type Settings } from '../../../lessons/extras/gateway/moves.ts';
 
   interface Props {
     values: Settings;

@@ -3,13 +3,19 @@
   import { prefersReducedMotion } from 'svelte/motion';
   import { MediaQuery } from 'svelte/reactivity';
   import type { Turn } from '../../../core/scenario/decision.ts';
-  import { game as card, incidents } from '../../../lessons/gateway/incidents.ts';
-  import { formatMoves, movesAt, offeredAt, type Setting, settingsAfter } from '../../../lessons/gateway/moves.ts';
-  import { posterOf } from '../../../lessons/gateway/poster.ts';
-  import { endMs } from '../../../lessons/gateway/tally.ts';
+  import { game as card, incidents } from '../../../lessons/extras/gateway/incidents.ts';
+  import {
+    formatMoves,
+    movesAt,
+    offeredAt,
+    type Setting,
+    settingsAfter,
+  } from '../../../lessons/extras/gateway/moves.ts';
+  import { posterOf } from '../../../lessons/extras/gateway/poster.ts';
+  import { endMs } from '../../../lessons/extras/gateway/tally.ts';
   import Figure from '../../figure/Figure.svelte';
-  import { copyLink } from '../../kept/copy-link.ts';
-  import { kept } from '../../kept/kept.ts';
+  import { copyLink } from '../../storage/copy-link.ts';
+  import { kept } from '../../storage/kept.ts';
   import { keepTime } from '../../play/player.svelte.ts';
   import Counts from './Counts.svelte';
   import Dials from './Dials.svelte';

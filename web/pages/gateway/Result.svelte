@@ -2,9 +2,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Turn } from '../../../core/scenario/decision.ts';
-  import { movesOf } from '../../../lessons/gateway/moves.ts';
-  import { posterOf } from '../../../lessons/gateway/poster.ts';
-  import { scoreOf, type Tally, worstOf } from '../../../lessons/gateway/tally.ts';
+  import { movesOf } from '../../../lessons/extras/gateway/moves.ts';
+  import { posterOf } from '../../../lessons/extras/gateway/poster.ts';
+  import { scoreOf, type Tally, worstOf } from '../../../lessons/extras/gateway/tally.ts';
   import Figure from '../../figure/Figure.svelte';
   import { bestScore, keepBetter } from './game.svelte.ts';
   import type { RunDay } from './run-day.ts';

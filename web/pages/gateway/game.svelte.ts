@@ -1,8 +1,8 @@
-import { incidents } from '../../../lessons/gateway/incidents.ts';
-import { formatMoves, parseMoves, type Setting } from '../../../lessons/gateway/moves.ts';
-import { endMs, scoreOf, type Tally } from '../../../lessons/gateway/tally.ts';
+import { incidents } from '../../../lessons/extras/gateway/incidents.ts';
+import { formatMoves, parseMoves, type Setting } from '../../../lessons/extras/gateway/moves.ts';
+import { endMs, scoreOf, type Tally } from '../../../lessons/extras/gateway/tally.ts';
 import type { Turn } from '../../../core/scenario/decision.ts';
-import { keep, kept } from '../../kept/kept.ts';
+import { keep, kept } from '../../storage/kept.ts';
 import type { RunDay } from './run-day.ts';
 
 /** How many seconds of the day pass in one of the player's. */

@@ -1,5 +1,5 @@
 import type { Turn } from '../../../core/scenario/decision.ts';
-import type { Tally } from '../../../lessons/gateway/tally.ts';
+import type { Tally } from '../../../lessons/extras/gateway/tally.ts';
 
 /** @returns what the day comes to with these moves. */
 export type RunDay = (moves: readonly Turn[]) => Promise<Tally>;

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { drawn } from 'zootrope:glossary';
   import { looks } from '../../../core/frame/figure/looks.ts';
-  import { glossary } from '../../../lessons/glossary.ts';
+  import { glossary } from '../../../lessons/kit/story/glossary.ts';
 
   interface Props {
     /** The one that was asked for, if any. */

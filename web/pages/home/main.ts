@@ -1,5 +1,5 @@
 // The page is complete without this script, which adds the field's answers, dropped files, and the reader's progress.
-import { seenOf } from '../../kept/kept.ts';
+import { seenOf } from '../../storage/kept.ts';
 import { answerIn } from '../../search/field.ts';
 import { droppedIn } from '../incident/dropped.ts';
 
@@ -12,7 +12,7 @@ acceptFiles();
 showProgress();
 
 async function typeExample(): Promise<void> {
-  const { beginnings } = await import('../../../lessons/beginnings.ts');
+  const { beginnings } = await import('../../../lessons/extras/example-texts.ts');
   field.value = beginnings[0]!.text.replace(/^#.*\n/, '');
   field.dispatchEvent(new Event('input'));
   field.focus();

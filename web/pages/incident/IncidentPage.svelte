@@ -1,7 +1,7 @@
 <!-- Somebody’s own incident: files are dropped, and the answer takes the place of the question. -->
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
-  import type { Card } from '../../../lessons/lesson-data.ts';
+  import type { Card } from '../../../lessons/kit/lesson-data.ts';
   import { pasted } from './answer.ts';
   import { type Chosen, droppedIn } from './dropped.ts';
   import { type Example, exampleFiles } from './example.ts';

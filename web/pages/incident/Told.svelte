@@ -3,9 +3,9 @@
   import type { Unmatched } from '../../../core/incident/match.ts';
   import { pictureOf } from '../../../core/incident/picture.ts';
   import { reportLines } from '../../../core/incident/report.ts';
-  import type { Card } from '../../../lessons/lesson-data.ts';
+  import type { Card } from '../../../lessons/kit/lesson-data.ts';
   import Figure from '../../figure/Figure.svelte';
-  import { copyText } from '../../kept/copy-link.ts';
+  import { copyText } from '../../storage/copy-link.ts';
   import { download } from '../../views/share/download.ts';
   import { pngOf } from '../../views/share/png-of.ts';
   import type { Incident, Place } from './answer.ts';

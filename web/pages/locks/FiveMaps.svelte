@@ -1,9 +1,9 @@
 <!-- One freeze on five services, each with what other faults do there. A spot opens its run below. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import type { Atlas, Sheet as Mapped } from '../../../lessons/map/atlas.ts';
-  import { onMap, type Spot } from '../../../lessons/map/danger-map.ts';
-  import { harmsIn } from '../../../lessons/map/survey.ts';
+  import type { Atlas, Sheet as Mapped } from '../../../lessons/kit/map/atlas.ts';
+  import { onMap, type Spot } from '../../../lessons/kit/map/danger-map.ts';
+  import { harmsIn } from '../../../lessons/kit/map/survey.ts';
   import { download } from '../../views/share/download.ts';
   import { createRun } from '../map/run.svelte.ts';
   import RunBelow from '../map/RunBelow.svelte';

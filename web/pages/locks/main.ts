@@ -1,5 +1,5 @@
 import { mount } from 'svelte';
-import type { Atlas } from '../../../lessons/map/atlas.ts';
+import type { Atlas } from '../../../lessons/kit/map/atlas.ts';
 import FiveMaps from './FiveMaps.svelte';
 import { followPicks } from './pick.ts';
 

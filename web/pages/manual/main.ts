@@ -1,4 +1,4 @@
-import { copyText } from '../../kept/copy-link.ts';
+import { copyText } from '../../storage/copy-link.ts';
 
 const here = new URL('.', location.href).href;
 

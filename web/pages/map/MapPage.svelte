@@ -2,11 +2,11 @@
 <script lang="ts">
   import { sum } from 'd3-array';
   import { untrack } from 'svelte';
-  import type { Atlas } from '../../../lessons/map/atlas.ts';
-  import { onMap, type Spot } from '../../../lessons/map/danger-map.ts';
-  import { harmsIn } from '../../../lessons/map/survey.ts';
+  import type { Atlas } from '../../../lessons/kit/map/atlas.ts';
+  import { onMap, type Spot } from '../../../lessons/kit/map/danger-map.ts';
+  import { harmsIn } from '../../../lessons/kit/map/survey.ts';
   import { hashOf, textIn } from '../../address/written.ts';
-  import { copyLink } from '../../kept/copy-link.ts';
+  import { copyLink } from '../../storage/copy-link.ts';
   import { download } from '../../views/share/download.ts';
   import { formatPlace, parsePlace, type Place } from './place.ts';
   import { createRun } from './run.svelte.ts';

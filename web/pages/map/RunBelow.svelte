@@ -1,9 +1,9 @@
 <!-- What happens in the run at the chosen spot, in a sentence and as its figure. -->
 <script lang="ts">
   import { durationOf } from '../../../core/frame/reading/duration.ts';
-  import type { Atlas } from '../../../lessons/map/atlas.ts';
-  import { knobsAt } from '../../../lessons/map/danger-map.ts';
-  import { harmAt, type Survey } from '../../../lessons/map/survey.ts';
+  import type { Atlas } from '../../../lessons/kit/map/atlas.ts';
+  import { knobsAt } from '../../../lessons/kit/map/danger-map.ts';
+  import { harmAt, type Survey } from '../../../lessons/kit/map/survey.ts';
   import Figure from '../../figure/Figure.svelte';
   import type { Shown } from './run.svelte.ts';
 

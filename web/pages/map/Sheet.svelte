@@ -2,9 +2,9 @@
 <script lang="ts">
   import { scaleLinear } from 'd3-scale';
   import type { Snippet } from 'svelte';
-  import type { Dot, Wording } from '../../../lessons/map/atlas.ts';
-  import type { DangerMap, Spot } from '../../../lessons/map/danger-map.ts';
-  import { size, spotAt, type Survey } from '../../../lessons/map/survey.ts';
+  import type { Dot, Wording } from '../../../lessons/kit/map/atlas.ts';
+  import type { DangerMap, Spot } from '../../../lessons/kit/map/danger-map.ts';
+  import { size, spotAt, type Survey } from '../../../lessons/kit/map/survey.ts';
   import { areasOf } from './areas.ts';
   import { captionOf, ticksOf } from './caption.ts';
 

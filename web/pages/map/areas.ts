@@ -1,7 +1,7 @@
 import { contours } from 'd3-contour';
 import { scaleLinear } from 'd3-scale';
 import { px } from '../../../core/frame/figure/shape.ts';
-import { harmsIn, sizeOf, type Survey } from '../../../lessons/map/survey.ts';
+import { harmsIn, sizeOf, type Survey } from '../../../lessons/kit/map/survey.ts';
 
 /** How runs end that do harm: with bad luck, or always. In the order of the numbers that a survey has for them, from 1. */
 const endings = ['luck', 'harm'] as const;

@@ -1,7 +1,7 @@
 import { ticks } from 'd3-array';
-import type { Wording } from '../../../lessons/map/atlas.ts';
-import type { DangerMap } from '../../../lessons/map/danger-map.ts';
-import type { Survey } from '../../../lessons/map/survey.ts';
+import type { Wording } from '../../../lessons/kit/map/atlas.ts';
+import type { DangerMap } from '../../../lessons/kit/map/danger-map.ts';
+import type { Survey } from '../../../lessons/kit/map/survey.ts';
 
 /** What stands below a map. Nobody can say that a remedy is safe, only how often harm was looked for. */
 export function captionOf(

@@ -1,5 +1,5 @@
 import { mount } from 'svelte';
-import type { Atlas } from '../../../lessons/map/atlas.ts';
+import type { Atlas } from '../../../lessons/kit/map/atlas.ts';
 import { textIn } from '../../address/written.ts';
 import MapPage from './MapPage.svelte';
 import NoMap from './NoMap.svelte';

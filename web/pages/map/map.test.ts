@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { atlasOf } from '../../../lessons/map/atlas.ts';
-import { size, type Survey } from '../../../lessons/map/survey.ts';
+import { atlasOf } from '../../../lessons/kit/map/atlas.ts';
+import { size, type Survey } from '../../../lessons/kit/map/survey.ts';
 import twoHolders from '../../../lessons/two-holders/lesson.ts';
 import { hashOf, textIn } from '../../address/written.ts';
 import { areasOf } from './areas.ts';

@@ -2,8 +2,8 @@ import { scaleLinear } from 'd3-scale';
 import { colours } from '../../../core/frame/figure/paint.ts';
 import { linesOf } from '../../../core/frame/figure/lines.ts';
 import { escaped } from '../../../core/frame/figure/svg.ts';
-import type { Atlas, Note, Sheet } from '../../../lessons/map/atlas.ts';
-import { harmsIn } from '../../../lessons/map/survey.ts';
+import type { Atlas, Note, Sheet } from '../../../lessons/kit/map/atlas.ts';
+import { harmsIn } from '../../../lessons/kit/map/survey.ts';
 import { areasOf, type Ending } from './areas.ts';
 import { captionOf, ticksOf } from './caption.ts';
 

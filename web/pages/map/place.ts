@@ -1,5 +1,5 @@
-import type { Atlas } from '../../../lessons/map/atlas.ts';
-import { onMap, type Spot } from '../../../lessons/map/danger-map.ts';
+import type { Atlas } from '../../../lessons/kit/map/atlas.ts';
+import { onMap, type Spot } from '../../../lessons/kit/map/danger-map.ts';
 
 /** Which run of which remedy. */
 export interface Place extends Spot {

@@ -1,6 +1,6 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
-import type { Atlas, Sheet } from '../../../lessons/map/atlas.ts';
-import { knobsAt, type Spot } from '../../../lessons/map/danger-map.ts';
+import type { Atlas, Sheet } from '../../../lessons/kit/map/atlas.ts';
+import { knobsAt, type Spot } from '../../../lessons/kit/map/danger-map.ts';
 import { hashOf } from '../../address/written.ts';
 import type { Job } from '../../run/job.ts';
 import { createStandingWorker } from '../../run/standing-worker.ts';

@@ -1,5 +1,5 @@
-import type { Atlas } from '../../../lessons/map/atlas.ts';
-import type { Survey } from '../../../lessons/map/survey.ts';
+import type { Atlas } from '../../../lessons/kit/map/atlas.ts';
+import type { Survey } from '../../../lessons/kit/map/survey.ts';
 import type { TextWorker } from './text-workers.ts';
 
 /** The maps of a page. Those of a lesson come with it; those of a reader's text are made here, from coarse to fine. */

@@ -1,10 +1,10 @@
 import { simulate } from '../../../core/sim/simulate.ts';
-import type { Atlas, Sheet } from '../../../lessons/map/atlas.ts';
-import type { Sides, Spot } from '../../../lessons/map/danger-map.ts';
-import type { Survey } from '../../../lessons/map/survey.ts';
-import { surveyMap } from '../../../lessons/map/survey-map.ts';
-import { writtenAtlas } from '../../../lessons/map/written-map.ts';
-import { type WrittenRun, writtenRunAt, writtenRuns } from '../../../lessons/map/written-run.ts';
+import type { Atlas, Sheet } from '../../../lessons/kit/map/atlas.ts';
+import type { Sides, Spot } from '../../../lessons/kit/map/danger-map.ts';
+import type { Survey } from '../../../lessons/kit/map/survey.ts';
+import { surveyMap } from '../../../lessons/kit/map/survey-map.ts';
+import { writtenAtlas } from '../../../lessons/kit/map/written-map.ts';
+import { type WrittenRun, writtenRunAt, writtenRuns } from '../../../lessons/kit/map/written-run.ts';
 
 /** What the page asks for: the maps of a reader's text, of which this worker surveys its share, or one run. */
 export type TextJob =

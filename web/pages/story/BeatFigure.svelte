@@ -2,7 +2,7 @@
 <script lang="ts">
   import { prefersReducedMotion } from 'svelte/motion';
   import { innerWidth } from 'svelte/reactivity/window';
-  import type { Remedy, Steps, Story } from '../../../lessons/telling/story.ts';
+  import type { Remedy, Steps, Story } from '../../../lessons/kit/story/story.ts';
   import Figure from '../../figure/Figure.svelte';
   import { aheadOf } from './answer.svelte.ts';
   import type { Fifty } from './fifty.svelte.ts';

@@ -1,6 +1,6 @@
 <!-- The answers to the question. One press answers it and sets the figure going. -->
 <script lang="ts">
-  import type { Choice } from '../../../lessons/telling/story.ts';
+  import type { Choice } from '../../../lessons/kit/story/story.ts';
   import { notSure } from './answer.svelte.ts';
 
   interface Props {

@@ -1,7 +1,7 @@
 <!-- A few lines to copy, what the library does by itself, and the versions that the lines were run with. -->
 <script lang="ts">
-  import type { Snippet } from '../../../lessons/telling/story.ts';
-  import { copyText } from '../../kept/copy-link.ts';
+  import type { Snippet } from '../../../lessons/kit/story/story.ts';
+  import { copyText } from '../../storage/copy-link.ts';
   import Prose from './Prose.svelte';
 
   const { snippet }: { snippet: Snippet } = $props();

@@ -1,8 +1,8 @@
 <!-- Above the strokes: what their colours mean, what differs from left to right, and that they can be pressed. -->
 <script lang="ts">
   import { durationOf } from '../../../core/frame/reading/duration.ts';
-  import type { Stroke } from '../../../lessons/telling/fifty-runs.ts';
-  import type { RemediesBeat } from '../../../lessons/telling/story.ts';
+  import type { Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
+  import type { RemediesBeat } from '../../../lessons/kit/story/story.ts';
 
   /** `strokes`: all runs of one remedy, or none yet. */
   const { beat, strokes }: { beat: RemediesBeat; strokes: readonly Stroke[] } = $props();

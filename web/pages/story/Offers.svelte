@@ -1,7 +1,7 @@
 <!-- What can be done to one participant: a single offer is there at once, several come when the participant is pressed. -->
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { Offer } from '../../../lessons/telling/story.ts';
+  import type { Offer } from '../../../lessons/kit/story/story.ts';
 
   interface Props {
     name: string;

@@ -1,9 +1,9 @@
 <!-- Where to go from the end: the next lesson, this run in all its detail, to somebody else, or once more. -->
 <script lang="ts">
   import type { Knobs } from '../../../core/trace/record.ts';
-  import type { Story } from '../../../lessons/telling/story.ts';
+  import type { Story } from '../../../lessons/kit/story/story.ts';
   import { hashOf } from '../../address/written.ts';
-  import { copyLink } from '../../kept/copy-link.ts';
+  import { copyLink } from '../../storage/copy-link.ts';
   import { ownSentences } from './own-sentences.ts';
   import { linkOf, parseCourse, stepAfter, exploreLink } from '../course/course.ts';
 

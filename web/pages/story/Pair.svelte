@@ -1,6 +1,6 @@
 <!-- Two runs, one above the other, on one axis. -->
 <script lang="ts">
-  import type { Beat } from '../../../lessons/telling/story.ts';
+  import type { Beat } from '../../../lessons/kit/story/story.ts';
   import Figure from '../../figure/Figure.svelte';
   import Prose from './Prose.svelte';
 

@@ -1,7 +1,7 @@
 <!-- What there is to beat, and under it the remedies to pick from. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { RemediesBeat, Remedy } from '../../../lessons/telling/story.ts';
+  import type { RemediesBeat, Remedy } from '../../../lessons/kit/story/story.ts';
   import type { Fifty } from './fifty.svelte.ts';
   import Legend from './Legend.svelte';
   import RemedyRow from './RemedyRow.svelte';

@@ -1,8 +1,8 @@
 <!-- One remedy: an answer to press, and then its runs and its score. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Stroke } from '../../../lessons/telling/fifty-runs.ts';
-  import type { Remedy } from '../../../lessons/telling/story.ts';
+  import type { Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
+  import type { Remedy } from '../../../lessons/kit/story/story.ts';
   import Prose from './Prose.svelte';
   import { lateIn, medianOf, wellIn } from './scores.ts';
 

@@ -1,7 +1,7 @@
 <!-- The runs of one remedy, the least dangerous first. Each opens where it can be explored, at the instant that decided it; ← and → go from one to the next. -->
 <script lang="ts">
-  import type { Stroke } from '../../../lessons/telling/fifty-runs.ts';
-  import type { RemediesBeat, Remedy } from '../../../lessons/telling/story.ts';
+  import type { Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
+  import type { RemediesBeat, Remedy } from '../../../lessons/kit/story/story.ts';
   import { exploreLink } from '../course/course.ts';
   import { waitMsOf } from './scores.ts';
 

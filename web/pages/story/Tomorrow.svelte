@@ -1,7 +1,7 @@
 <!-- The run, and beside it the winning remedy in the reader's library. Where there is room for only one, the reader switches. -->
 <script lang="ts">
   import type { Snippet as Children } from 'svelte';
-  import type { Snippet } from '../../../lessons/telling/story.ts';
+  import type { Snippet } from '../../../lessons/kit/story/story.ts';
   import Code from './Code.svelte';
   import { keepLibrary, ownSnippet } from './own-library.ts';
 

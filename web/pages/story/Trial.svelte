@@ -3,7 +3,7 @@
   import { tick } from 'svelte';
   import { planOf } from '../../../core/frame/figure/plan.ts';
   import { durationOf } from '../../../core/frame/reading/duration.ts';
-  import type { Offer } from '../../../lessons/telling/story.ts';
+  import type { Offer } from '../../../lessons/kit/story/story.ts';
   import Figure from '../../figure/Figure.svelte';
   import { settingText } from '../../views/knobs/setting-text.ts';
   import Offers from './Offers.svelte';

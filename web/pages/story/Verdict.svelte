@@ -1,6 +1,6 @@
 <!-- How the reader's remedy did, and once all have run, why the winner won. -->
 <script lang="ts">
-  import type { Remedy } from '../../../lessons/telling/story.ts';
+  import type { Remedy } from '../../../lessons/kit/story/story.ts';
   import type { Fifty } from './fifty.svelte.ts';
   import Prose from './Prose.svelte';
   import { lateIn, wellIn } from './scores.ts';

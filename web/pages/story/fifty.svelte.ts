@@ -1,6 +1,6 @@
-import type { Stroke } from '../../../lessons/telling/fifty-runs.ts';
-import type { RemediesBeat, Remedy } from '../../../lessons/telling/story.ts';
-import { keepInTab, keptInTab } from '../../kept/in-tab.ts';
+import type { Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
+import type { RemediesBeat, Remedy } from '../../../lessons/kit/story/story.ts';
+import { keepInTab, keptInTab } from '../../storage/in-tab.ts';
 import { createStandingWorker } from '../../run/standing-worker.ts';
 
 export type Fifty = ReturnType<typeof createFifty>;

@@ -1,5 +1,5 @@
 import { render } from 'svelte/server';
-import type { Story } from '../../../lessons/telling/story.ts';
+import type { Story } from '../../../lessons/kit/story/story.ts';
 import StoryPage from './StoryPage.svelte';
 
 /** @returns the page as it begins, as HTML: all but the figure, which is laid out for the reader's window. */

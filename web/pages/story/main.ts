@@ -1,5 +1,5 @@
 import { mount } from 'svelte';
-import type { Story } from '../../../lessons/telling/story.ts';
+import type { Story } from '../../../lessons/kit/story/story.ts';
 import StoryPage from './StoryPage.svelte';
 
 const [data, first] = ['story', 'first'].map((id) => document.getElementById(id));

@@ -1,5 +1,5 @@
-import type { Snippet } from '../../../lessons/telling/story.ts';
-import { keep, kept } from '../../kept/kept.ts';
+import type { Snippet } from '../../../lessons/kit/story/story.ts';
+import { keep, kept } from '../../storage/kept.ts';
 
 const languages: Readonly<Record<string, string>> = {
   kazoo: 'Python',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { findLesson } from '../../../lessons/choose.ts';
+import { findLesson } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
-import { defaultKnobs } from '../../../lessons/knobs.ts';
+import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
 import { ownSentences } from './own-sentences.ts';
 
 const storyOf = (id: string) => ({ id, knobs: defaultKnobs(findLesson(lessons, id)) });

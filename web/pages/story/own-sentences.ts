@@ -1,6 +1,6 @@
 import type { Knobs } from '../../../core/trace/record.ts';
-import { sentencesOf } from '../../../lessons/sentences/of-lessons.ts';
-import type { Story } from '../../../lessons/telling/story.ts';
+import { sentencesOf } from '../../../lessons/kit/of-lessons.ts';
+import type { Story } from '../../../lessons/kit/story/story.ts';
 
 /**
  * @param changed what the reader has set under “your turn”.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Offer } from '../../../lessons/telling/story.ts';
+import type { Offer } from '../../../lessons/kit/story/story.ts';
 import { pressed, type Hand } from './trial.svelte.ts';
 
 const offer = (words: string, knobs: Offer['knobs']): Offer => ({ lane: 'ana', words, knobs, grips: [] });

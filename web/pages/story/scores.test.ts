@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Outcome, Stroke } from '../../../lessons/telling/fifty-runs.ts';
+import type { Outcome, Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
 import { lateIn, medianOf, waitMsOf, wellIn } from './scores.ts';
 
 function stroke(outcome: Outcome, amount?: number, unit = 'ms'): Stroke {

@@ -1,5 +1,5 @@
 import { roughly } from '../../../core/frame/reading/duration.ts';
-import type { Stroke } from '../../../lessons/telling/fifty-runs.ts';
+import type { Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
 
 export function wellIn(strokes: readonly Stroke[]): number {
   return strokes.filter(({ outcome }) => outcome === 'well').length;

@@ -1,6 +1,6 @@
 import { prefersReducedMotion } from 'svelte/motion';
-import type { Beat, Story } from '../../../lessons/telling/story.ts';
-import { type BeatNumbers, see } from '../../kept/kept.ts';
+import type { Beat, Story } from '../../../lessons/kit/story/story.ts';
+import { type BeatNumbers, see } from '../../storage/kept.ts';
 
 /**
  * Where the reader is in a story. The address names the beat, so that back, reload and a link show it at rest.

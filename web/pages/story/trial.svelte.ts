@@ -1,6 +1,6 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
 import { durationOf } from '../../../core/frame/reading/duration.ts';
-import { isWanted, type Grip, type Offer, type Story, type Turn } from '../../../lessons/telling/story.ts';
+import { isWanted, type Grip, type Offer, type Story, type Turn } from '../../../lessons/kit/story/story.ts';
 import type { Job } from '../../run/job.ts';
 import { createStandingWorker } from '../../run/standing-worker.ts';
 import type { Knobs } from '../../../core/trace/record.ts';

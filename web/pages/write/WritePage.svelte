@@ -1,10 +1,10 @@
 <!-- The reader’s own run: sentences on the left, the figure on the right, the verdict under the text. -->
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
-  import { beginnings } from '../../../lessons/beginnings.ts';
+  import { beginnings } from '../../../lessons/extras/example-texts.ts';
   import { hashOf, textIn } from '../../address/written.ts';
   import Figure from '../../figure/Figure.svelte';
-  import { keep, kept } from '../../kept/kept.ts';
+  import { keep, kept } from '../../storage/kept.ts';
   import type { Answer } from './answer.ts';
   import Field from './Field.svelte';
   import { rewrite, undoIn } from './field-text.ts';

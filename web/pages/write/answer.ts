@@ -1,7 +1,7 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
-import { play, vainFaults, type Played, type Simulate } from '../../../lessons/sentences/play.ts';
-import type { Mistake } from '../../../lessons/sentences/told.ts';
-import type { Verdict } from '../../../lessons/sentences/verdict.ts';
+import { play, vainFaults, type Played, type Simulate } from '../../../core/language/index.ts';
+import type { Mistake } from '../../../core/language/parse/script.ts';
+import type { Verdict } from '../../../core/language/judge/verdict.ts';
 import { cureFor, type Cure } from './cure.ts';
 import { answerOf } from './first-answer.ts';
 

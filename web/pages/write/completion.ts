@@ -1,9 +1,9 @@
-import { actionForms } from '../../../lessons/sentences/actions.ts';
-import { happeningForms, things } from '../../../lessons/sentences/happenings.ts';
-import { third } from '../../../lessons/sentences/read-line.ts';
-import { read } from '../../../lessons/sentences/read.ts';
-import { settingForms } from '../../../lessons/sentences/settings.ts';
-import { strikeForms } from '../../../lessons/sentences/strikes.ts';
+import { actionForms } from '../../../core/language/parse/actions.ts';
+import { happeningForms, things } from '../../../core/language/parse/events.ts';
+import { third } from '../../../core/language/parse/parse-line.ts';
+import { read } from '../../../core/language/suggest/parse-with-suggestions.ts';
+import { settingForms } from '../../../core/language/parse/settings.ts';
+import { strikeForms } from '../../../core/language/parse/faults.ts';
 
 /** One way to finish the sentence at the caret. */
 export interface Completion {

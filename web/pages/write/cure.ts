@@ -1,9 +1,9 @@
-import { play, type Played, type Simulate } from '../../../lessons/sentences/play.ts';
-import type { Thing } from '../../../lessons/sentences/happenings.ts';
-import { inWords } from '../../../lessons/sentences/other-words/scene.ts';
-import { isHarm, remediesFor, withSentence } from '../../../lessons/sentences/remedies.ts';
-import type { Told } from '../../../lessons/sentences/told.ts';
-import { tokensOf } from '../../../lessons/sentences/tokens.ts';
+import { play, type Played, type Simulate } from '../../../core/language/index.ts';
+import type { Thing } from '../../../core/language/parse/events.ts';
+import { inWords } from '../../../core/language/suggest/rewrite/scene.ts';
+import { isHarm, remediesFor, withSentence } from '../../../core/language/judge/remedies.ts';
+import type { Told } from '../../../core/language/parse/script.ts';
+import { tokensOf } from '../../../core/language/parse/tokens.ts';
 
 /** Another text, in which what was wrong is right. */
 export interface Cure {

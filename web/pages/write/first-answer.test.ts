@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { simulate } from '../../../core/sim/simulate.ts';
-import { beginnings } from '../../../lessons/beginnings.ts';
+import { beginnings } from '../../../lessons/extras/example-texts.ts';
 import { answerTo } from './answer.ts';
 import { firstAnswer } from './first-answer.ts';
 

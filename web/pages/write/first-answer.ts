@@ -1,20 +1,20 @@
 import { simulate } from '../../../core/sim/simulate.ts';
-import { companyOf, kindOf, type Kind, type StageOf } from '../../../lessons/sentences/company.ts';
-import { perform, type Played } from '../../../lessons/sentences/perform.ts';
-import { readPlain } from '../../../lessons/sentences/read-plain.ts';
-import { settle } from '../../../lessons/sentences/settle.ts';
-import { verdictOf } from '../../../lessons/sentences/verdict.ts';
+import { companyOf, kindOf, type Kind, type StageOf } from '../../../core/language/build/participants.ts';
+import { perform, type Played } from '../../../core/language/run.ts';
+import { readPlain } from '../../../core/language/parse/parse-text.ts';
+import { settle } from '../../../core/language/build/validate.ts';
+import { verdictOf } from '../../../core/language/judge/verdict.ts';
 import type { Answer } from './answer.ts';
 
 const stages: Readonly<Record<Kind, () => Promise<StageOf>>> = {
-  services: async () => (await import('../../../lessons/sentences/services.ts')).serviceStage,
-  leases: async () => (await import('../../../lessons/sentences/leases.ts')).leaseStage,
-  errands: async () => (await import('../../../lessons/sentences/errands.ts')).errandStage,
-  locks: async () => (await import('../../../lessons/sentences/locks.ts')).lockStage,
-  elections: async () => (await import('../../../lessons/sentences/elections.ts')).electionStage,
-  registries: async () => (await import('../../../lessons/sentences/registries.ts')).registryStage,
-  payments: async () => (await import('../../../lessons/sentences/payments.ts')).paymentStage,
-  calls: async () => (await import('../../../lessons/sentences/calls.ts')).callStage,
+  services: async () => (await import('../../../core/language/build/services.ts')).serviceStage,
+  leases: async () => (await import('../../../core/language/build/leases.ts')).leaseStage,
+  errands: async () => (await import('../../../core/language/build/step-lists.ts')).errandStage,
+  locks: async () => (await import('../../../core/language/build/locks.ts')).lockStage,
+  elections: async () => (await import('../../../core/language/build/elections.ts')).electionStage,
+  registries: async () => (await import('../../../core/language/build/registries.ts')).registryStage,
+  payments: async () => (await import('../../../core/language/build/payments.ts')).paymentStage,
+  calls: async () => (await import('../../../core/language/build/calls.ts')).callStage,
 };
 
 /**

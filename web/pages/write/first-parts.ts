@@ -1,7 +1,7 @@
 import { render } from 'svelte/server';
 import { drawingOf, escaped } from '../../../core/frame/figure/svg.ts';
 import { simulate } from '../../../core/sim/simulate.ts';
-import { beginnings } from '../../../lessons/beginnings.ts';
+import { beginnings } from '../../../lessons/extras/example-texts.ts';
 import { type Answer, answerTo } from './answer.ts';
 import WritePage from './WritePage.svelte';
 

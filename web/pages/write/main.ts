@@ -1,7 +1,7 @@
 import { mount } from 'svelte';
-import { beginnings } from '../../../lessons/beginnings.ts';
+import { beginnings } from '../../../lessons/extras/example-texts.ts';
 import { textIn } from '../../address/written.ts';
-import { kept } from '../../kept/kept.ts';
+import { kept } from '../../storage/kept.ts';
 import type { Answer } from './answer.ts';
 import { caretIn, select, textOf } from './field-text.ts';
 import WritePage from './WritePage.svelte';

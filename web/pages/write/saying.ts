@@ -1,4 +1,4 @@
-import { mapLink } from '../../../lessons/map/lasting-faults.ts';
+import { mapLink } from '../../../lessons/kit/map/lasting-faults.ts';
 import type { Answer } from './answer.ts';
 
 /** The sentence under the text, and its button. */

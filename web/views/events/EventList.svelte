@@ -1,8 +1,8 @@
 <!-- The run in sentences: the source of truth, of which the figure is the picture. -->
 <script lang="ts">
   import { clockText } from '../../../core/frame/reading/duration.ts';
-  import type { Moment } from '../../../core/frame/telling/moments.ts';
-  import type { Chain } from '../../../core/frame/telling/why.ts';
+  import type { Moment } from '../../../core/frame/narration/moments.ts';
+  import type { Chain } from '../../../core/frame/narration/why.ts';
   import Why from '../why/Why.svelte';
   import { chiefOf } from './chief.ts';
 

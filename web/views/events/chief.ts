@@ -1,4 +1,4 @@
-import type { Moment } from '../../../core/frame/telling/moments.ts';
+import type { Moment } from '../../../core/frame/narration/moments.ts';
 
 const most = 5;
 

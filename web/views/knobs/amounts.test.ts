@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { choice, ms } from '../../../lessons/knobs.ts';
+import { choice, ms } from '../../../lessons/kit/knobs.ts';
 import { valueText, valueTyped } from './amounts.ts';
 
 const freeze = ms('Frozen for', 20_000, { min: 0, max: 90_000, step: 500 });

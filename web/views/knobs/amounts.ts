@@ -1,5 +1,5 @@
 import { withUnit } from '../../../core/frame/figure/counted.ts';
-import type { Knob } from '../../../lessons/knobs.ts';
+import type { Knob } from '../../../lessons/kit/knobs.ts';
 
 /** @returns the unit in which a knob is shown, and how many of its own make one: long times are in seconds. */
 export function scaleOf({ unit, step = 1, value }: Knob): { unit: string; per: number } {

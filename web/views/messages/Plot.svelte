@@ -2,8 +2,8 @@
 <!-- Everything is keyed by its place: at another instant what is drawn already is moved, nothing made again. -->
 <script lang="ts">
   import type { Bar, Window } from '../../../core/frame/views/lanes.ts';
-  import type { ToldIndex } from '../../../core/frame/telling/moments.ts';
-  import { knotsOf } from '../../../core/frame/telling/why.ts';
+  import type { ToldIndex } from '../../../core/frame/narration/moments.ts';
+  import { knotsOf } from '../../../core/frame/narration/why.ts';
   import Messages from './Messages.svelte';
   import type { Placing } from './placing.ts';
 

@@ -1,7 +1,7 @@
 import { svgOf } from '../../../core/frame/figure/svg.ts';
 import { formatAddress, type RunAddress } from '../../address/address.ts';
 import { frameOf, snippetOf } from '../../embed/snippet.ts';
-import { copyText } from '../../kept/copy-link.ts';
+import { copyText } from '../../storage/copy-link.ts';
 import { drawOnce, saveOnce } from '../../run/runner.ts';
 import { download } from './download.ts';
 import { pngOf } from './png-of.ts';

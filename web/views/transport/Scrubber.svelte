@@ -1,7 +1,7 @@
 <!-- The run as a bar to be scrubbed, with its decisive moments. -->
 <script lang="ts">
   import { clockText } from '../../../core/frame/reading/duration.ts';
-  import type { Moment } from '../../../core/frame/telling/moments.ts';
+  import type { Moment } from '../../../core/frame/narration/moments.ts';
   import type { Player } from '../../play/player.svelte.ts';
 
   const { player, moments }: { player: Player; moments: readonly Moment[] } = $props();

@@ -1,6 +1,6 @@
 <!-- Where the reader is in the run, and the ways to move: by moment, by decisive moment, by hand. -->
 <script lang="ts">
-  import type { Moment } from '../../../core/frame/telling/moments.ts';
+  import type { Moment } from '../../../core/frame/narration/moments.ts';
   import type { Player } from '../../play/player.svelte.ts';
   import { clockText } from '../../../core/frame/reading/duration.ts';
   import Scrubber from './Scrubber.svelte';

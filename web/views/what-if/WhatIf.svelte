@@ -6,9 +6,9 @@
   import { tick } from 'svelte';
   import { flightsBetween } from '../../../core/frame/stage/messages.ts';
   import { timersDueAt } from '../../../core/frame/views/statechart-life.ts';
-  import type { ToldIndex } from '../../../core/frame/telling/moments.ts';
+  import type { ToldIndex } from '../../../core/frame/narration/moments.ts';
   import type { Decision } from '../../../core/scenario/decision.ts';
-  import { lastOf } from '../../../core/frame/telling/why.ts';
+  import { lastOf } from '../../../core/frame/narration/why.ts';
   import type { RunAddress } from '../../address/address.ts';
   import { fork, justAfter } from '../../branches/decisions.ts';
   import AnythingNext from './AnythingNext.svelte';

@@ -3,7 +3,7 @@ import { indexTrace } from '../../../core/frame/trace-index.ts';
 import { burstRun, lockRun } from '../../../core/frame/fixtures/lock-run.ts';
 import { formatDecision } from '../../../core/scenario/decision.ts';
 import { lessons } from '../../../lessons/index.ts';
-import { dataOf } from '../../../lessons/lesson-data.ts';
+import { dataOf } from '../../../lessons/kit/lesson-data.ts';
 import { messageOptions, nodeOptions, peersOf, turnsOf } from './options.ts';
 import { byHand } from '../../../core/frame/fixtures/by-hand.ts';
 

@@ -7,7 +7,7 @@ import type { Due } from '../../../core/frame/views/statechart-life.ts';
 import type { TraceIndex } from '../../../core/frame/trace-index.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
-import type { LessonData } from '../../../lessons/lesson-data.ts';
+import type { LessonData } from '../../../lessons/kit/lesson-data.ts';
 
 /** What a reader may decide about a message or a node, or why not. */
 export interface Option<T> {

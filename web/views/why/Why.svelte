@@ -1,7 +1,7 @@
 <!-- What brought a record about, from its first cause on, and what it brought about next. Each line goes to its instant. -->
 <script lang="ts">
   import { durationOf } from '../../../core/frame/reading/duration.ts';
-  import type { Chain, Link } from '../../../core/frame/telling/why.ts';
+  import type { Chain, Link } from '../../../core/frame/narration/why.ts';
 
   interface Props {
     chain: Chain;

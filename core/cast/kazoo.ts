@@ -1,0 +1,43 @@
+/** Actors that use kazoo's lock and client. */
+
+import type { Actors } from '../kernel/actor.ts';
+import type { LockHolderInput } from '../machines/lock/holder.ts';
+import { kazooLockMachine } from '../machines/lock/kazoo-lock.ts';
+import { clientPresets } from '../machines/session/behaviour.ts';
+import { holding, session, type Gate } from './zookeeper.ts';
+
+/** The input of kazoo's lock: it has no permits, and its GUID is derived from its owner's name. */
+export type KazooGate = Omit<Gate, 'permits'> & { acquireTimeoutMs?: number };
+
+/** kazoo's lock and client, as written. The lock reports no doubt or loss, so the asker gets the client's session events. */
+export function kazooLockOf(name: string, asker: string, gate: KazooGate): Actors {
+  const address = `${name}/lock`;
+  const { sessionTimeoutMs: timeoutMs, servers, ...input } = gate;
+  const both = [address, asker];
+  const told = { connected: both, suspended: both, expired: both, closed: [address] };
+  return {
+    [address]: {
+      machine: kazooLockMachine,
+      input: { ...input, guid: guidOf(name) },
+      clocked: true,
+      wires: { submit: [`${name}/session`], held: [asker], failed: [asker], released: [asker], queued: [] },
+    },
+    ...session(name, { timeoutMs, servers, behaviour: clientPresets.kazoo28 }, [address], told),
+  };
+}
+
+/** @returns the path of the first znode in the line of kazoo's lock, for the contender that came first. */
+export function kazooPlace(name: string, path: string): string {
+  return `${path}/${guidOf(name)}__lock__0000000000`;
+}
+
+/** A lock holder under kazoo's lock and on kazoo's client, as written. */
+export function kazooLockHolder(input: LockHolderInput, gate: KazooGate): Actors {
+  return { ...holding(input), ...kazooLockOf(input.name, `${input.name}/caller`, gate) };
+}
+
+/** 32 hexadecimal digits unique to a name: its character codes, padded with zeros. */
+function guidOf(name: string): string {
+  const digits = Array.from(name, (letter) => letter.charCodeAt(0).toString(16)).join('');
+  return digits.padEnd(32, '0').slice(0, 32);
+}

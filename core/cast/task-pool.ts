@@ -1,0 +1,52 @@
+import type { Actors } from '../kernel/actor.ts';
+import { taskWorkerMachine, type TaskWorkerInput } from '../machines/tasks/task-worker.ts';
+import type { Cue } from '../scenario/scenario.ts';
+import { lock, session } from './zookeeper.ts';
+
+/** Worker effects that need no recipient. */
+const announced = [
+  'listed',
+  'claimed',
+  'missed',
+  'begun',
+  'finished',
+  'forfeited',
+  'recovered',
+  'shortLease',
+  'stopped',
+];
+
+/** A worker of a task pool, with its own session and, if workers take turns, a lock that decides whose turn it is. */
+export function taskWorker(input: TaskWorkerInput, timeoutMs: number, servers: number): Actors {
+  const { name, path, turns } = input;
+  const [worker, client] = [`${name}/worker`, `${name}/session`];
+  const turn = turns === 'led' ? [`${name}/lock`] : [];
+  const hears = [worker, ...turn];
+  const toNobody = Object.fromEntries(announced.map((type) => [type, []]));
+  return {
+    [worker]: {
+      machine: taskWorkerMachine,
+      input,
+      wires: { submit: [client], close: [client], acquire: turn, release: turn, ...toNobody },
+    },
+    ...(turns === 'led' && lock(name, worker, { path: `${path}/leader`, permits: 1 })),
+    ...session(name, { timeoutMs, servers }, hears, { suspended: turn }),
+  };
+}
+
+/** Fills the pool before any worker starts: a client at `pool/session`. */
+export function poolFiller(servers: number): Actors {
+  return session('pool', { timeoutMs: 10_000, servers }, []);
+}
+
+/** @param byMs when the filler leaves. @returns what it is told to create. */
+export function filled(path: string, tasks: number, byMs: number): Cue[] {
+  const made = ['', '/available', '/pending', '/workers', '/done'].map((below) => path + below);
+  const ids = Array.from({ length: tasks }, (_, task) => `${path}/available/task-${task + 1}`);
+  const to = 'pool/session';
+  const cues = [...made, ...ids].map((znode): Cue => {
+    const request = { op: 'create', path: znode, data: '', mode: 'persistent' };
+    return { atMs: 1, to, event: { type: 'submit', id: 'fill', request } };
+  });
+  return [...cues, { atMs: byMs, to, event: { type: 'close' } }];
+}

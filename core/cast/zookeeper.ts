@@ -1,0 +1,110 @@
+/** Actors for lessons, with or without a ZooKeeper client: machines at their addresses, wired to each other. */
+
+import type { Actors } from '../kernel/actor.ts';
+import { callerMachine, type CallerInput } from '../machines/workload/caller.ts';
+import { limiterMachine, type LimiterInput } from '../machines/limit/limiter.ts';
+import type { ClientBehaviour } from '../machines/session/behaviour.ts';
+import { lockMachine } from '../machines/lock/lock.ts';
+import type { LockInput } from '../machines/lock/lock.ts';
+import { lockHolderMachine, type LockHolderInput } from '../machines/lock/holder.ts';
+import { modelMachine, type ModelInput } from '../machines/workload/model.ts';
+import { resourceMachine, type ResourceInput } from '../machines/lock/resource.ts';
+import { sessionMachine } from '../machines/session/session.ts';
+import type { SessionInput } from '../machines/session/events.ts';
+
+/** A caller that goes straight to the model, or asks the limiter first. */
+export function plainCaller(input: CallerInput): Actors {
+  return { [`${input.name}/caller`]: { machine: callerMachine, input, wires: { close: [] } } };
+}
+
+/** What a caller must know of its lock and its ensemble. */
+export interface Gate {
+  path: string;
+  permits: number;
+  sessionTimeoutMs: number;
+  servers: number;
+}
+
+/** A client's session at `name/session`. Its effects go to `hearers`, except those that are wired elsewhere. */
+export function session(
+  name: string,
+  input: SessionInput,
+  hearers: string[],
+  others: Record<string, string[]> = {},
+): Actors {
+  const news = { connected: hearers, suspended: hearers, expired: hearers, replied: hearers, notified: hearers };
+  const wires = { ...news, closed: [], authFailed: [], ...others };
+  return { [`${name}/session`]: { machine: sessionMachine, input, wires } };
+}
+
+/** A lock at `name/lock`, which doesn't tell `asker` about doubt or loss. */
+export function lock(name: string, asker: string, input: Omit<LockInput, 'contender'>): Actors {
+  const told = { held: [asker], failed: [asker], released: [asker] };
+  const wires = { submit: [`${name}/session`], ...told, queued: [], doubted: [], lost: [] };
+  return { [`${name}/lock`]: { machine: lockMachine, input: { ...input, contender: name }, wires } };
+}
+
+/** A caller that calls only while it holds a permit of the lock at `path`; with a session of its own. */
+export function lockedCaller(input: CallerInput, { path, permits, sessionTimeoutMs, servers }: Gate): Actors {
+  const { name } = input;
+  const [caller, gate] = [`${name}/caller`, `${name}/lock`];
+  const wires = { acquire: [gate], release: [gate], close: [`${name}/session`] };
+  return {
+    [caller]: { machine: callerMachine, input, wires },
+    ...lock(name, caller, { path, permits }),
+    ...session(name, { timeoutMs: sessionTimeoutMs, servers }, [gate]),
+  };
+}
+
+export function model(input: ModelInput): Actors {
+  return { model: { machine: modelMachine, input } };
+}
+
+export function limiter(input: LimiterInput): Actors {
+  return { limiter: { machine: limiterMachine, input } };
+}
+
+/** A gate, plus further options for the lock and its client. */
+export type HolderGate = Gate &
+  Pick<LockInput, 'kind' | 'waitsFor' | 'acquireWithinMs' | 'reentrant' | 'revocable'> & {
+    behaviour?: ClientBehaviour;
+  };
+
+/** A lock and a session for an actor of `name` that asks for the lock, and is told when it is in doubt or lost. */
+export function lockOf(name: string, asker: string, gate: HolderGate): Actors {
+  const { sessionTimeoutMs: timeoutMs, servers, behaviour, ...input } = gate;
+  const address = `${name}/lock`;
+  const { machine, wires, ...known } = lock(name, asker, input)[address]!;
+  const badNews = { doubted: [asker], lost: [asker], unwelcome: [asker] };
+  return {
+    [address]: { machine, ...known, clocked: true, wires: { ...wires, ...badNews } },
+    ...session(name, { timeoutMs, servers, ...(behaviour && { behaviour }) }, [address], { closed: [address] }),
+  };
+}
+
+/** A worker that holds a lock and writes to a resource; its caller is told to `start`, and to `hang`. */
+export function lockHolder(input: LockHolderInput, gate: HolderGate): Actors {
+  return { ...holding(input), ...lockOf(input.name, `${input.name}/caller`, gate) };
+}
+
+/** Lock holders whose processes have other work afterwards, so their sessions stay open. */
+export function stayingConnected(holders: Actors): Actors {
+  return Object.fromEntries(
+    Object.entries(holders).map(([address, actor]) => {
+      const stays = address.endsWith('/caller') ? { ...actor, wires: { ...actor.wires, close: [] } } : actor;
+      return [address, stays];
+    }),
+  );
+}
+
+/** The worker itself, wired to the lock and the session of its name. */
+export function holding(input: LockHolderInput): Actors {
+  const { name } = input;
+  const wires = { acquire: [`${name}/lock`], release: [`${name}/lock`], close: [`${name}/session`] };
+  return { [`${name}/caller`]: { machine: lockHolderMachine, input, wires } };
+}
+
+/** What a lock protects, at the address `resource`. */
+export function resource(input: ResourceInput): Actors {
+  return { resource: { machine: resourceMachine, input } };
+}

@@ -1,0 +1,99 @@
+import type { Span } from '../frame/figure/figure.ts';
+import { asksIn, isAnswered } from './messages.ts';
+import { stepsOf, type LaneOf } from '../frame/figure/run.ts';
+import { during, ground, inTurn, type Look } from '../frame/figure/spans.ts';
+import { stopAt, markOf, statesOf } from './states.ts';
+import { durationOf } from '../frame/reading/duration.ts';
+import { numberOf, textOf } from '../frame/reading/fields.ts';
+import { type Mark as StateMark, wordsFor } from '../frame/reading/words.ts';
+
+const late = { look: 'bar', tone: 'harm', label: 'waiting too long', says: 'waits too long' } as const;
+const unanswered = { look: 'thin', tone: 'harm', label: 'no answer', says: 'gets no answer' } as const;
+/** What share of the run a row takes at least: most answers come too soon to be seen. */
+const leastShare = 1 / 80;
+const answered = { look: 'thin', tone: 'holds', says: 'is answered' } as const;
+const turnedAway = { look: 'thin', tone: 'done', label: 'turned away', says: 'is turned away' } as const;
+
+/** More rows can't be told apart: of many calls every second has one, or every third, and so on. */
+const mostRows = 150;
+
+/**
+ * A thin row for each call, in the order in which they are made: how long it waits, and whether it is answered or turned away.
+ *
+ * @param address of their caller; a run without has no such lane.
+ * @param patienceMs to wait for longer is harm. Unless it is given, a call does harm that isn’t answered.
+ */
+export function calls(id: string, name: string, address: string, patienceMs?: number): LaneOf {
+  return (run) => {
+    const made = asksIn(stepsOf(run, address), 'call', 'settled').filter(({ fromMs }) => fromMs < run.endMs);
+    if (made.length === 0) return undefined;
+    const every = Math.ceil(made.length / mostRows);
+    const shown = made.filter((_, at) => at % every === 0);
+    const seenMs = run.endMs * leastShare;
+    const spans = shown.flatMap((call, row): Span[] => {
+      const { fromMs, toMs } = call;
+      const waits: Span = { row, fromMs, toMs, look: 'thin', tone: 'waits', says: 'waits' };
+      if (patienceMs === undefined) {
+        if (!isAnswered(call)) return [{ row, fromMs, toMs: Math.max(toMs, fromMs + seenMs), ...unanswered }];
+        return [waits, { row, fromMs: toMs, toMs: toMs + seenMs, ...answered }];
+      }
+      return [
+        ...during([waits], [{ fromMs: fromMs + patienceMs, toMs: Infinity }], late),
+        { row, fromMs: toMs, toMs: toMs + seenMs, ...(isAnswered(call) ? answered : turnedAway) },
+      ];
+    });
+    return { id, name, rows: shown.length, spans };
+  };
+}
+
+/** Somebody who waits for an answer: until it comes, or until they leave. @param address of the asker: `ana/asker`. */
+export function asker(id: string, name: string, address: string): LaneOf {
+  return (run) => {
+    const steps = stepsOf(run, address).filter(({ from, to }) => from !== to);
+    if (steps.length === 0) return undefined;
+    const answered = steps.filter((step) => markOf(run, step) === 'done');
+    const left = steps.filter((step) => markOf(run, step) === 'lost');
+    const dots = answered.map(({ atMs }) => ({ atMs, look: 'dot', tone: 'holds' }) as const);
+    return { id, name, spans: statesOf(run, address), marks: [...dots, ...left.map(stopAt)] };
+  };
+}
+
+/**
+ * How a service really is, whatever a breaker in front of it makes of that; with a cross for each call that fails by chance. A run
+ * without it has no such lane.
+ *
+ * @param limitMs after which callers give up: a service that takes longer is as good as none.
+ */
+export function service(name: string, address = 'service', limitMs = 0): LaneOf {
+  return (run) => {
+    const steps = stepsOf(run, address);
+    if (steps.length === 0) return undefined;
+    let [serviceMs, failing] = [0, 0];
+    const looks = steps.map(({ atMs, to, event }) => {
+      if (event.type === 'slow') serviceMs = numberOf(event, 'serviceMs') ?? 0;
+      if (event.type === 'fails') failing = numberOf(event, 'failing') ?? 0;
+      return { atMs, ...(unwell[wordsFor(run.words, address, to).mark] ?? atWork(serviceMs, failing, limitMs)) };
+    });
+    const failures = steps.filter(({ effects }, at) => {
+      return looks[at]!.tone === well.tone && effects.some(({ message }) => textOf(message, 'type') === 'refused');
+    });
+    return { id: address, name, spans: inTurn(looks), marks: failures.map(stopAt) };
+  };
+}
+
+const well: Look = { look: 'ground', tone: 'holds', says: 'healthy' };
+/** How a service is that answers: too slow for its callers, or failing at half of the calls, it isn’t healthy. */
+function atWork(serviceMs: number, failing: number, limitMs: number): Look {
+  const takes = `takes ${durationOf(serviceMs)}`;
+  const fails = `fails ${Math.round(1000 * failing) / 10}% of calls`;
+  if (limitMs > 0 && serviceMs >= limitMs) return { ...ground('done', takes), look: 'silent' };
+  if (failing >= 0.5) return { ...ground('done', fails), look: 'ghost' };
+  const says = [...(serviceMs > 0 ? [takes] : []), ...(failing > 0 ? [fails] : [])].join(', ');
+  return says === '' ? well : ground('holds', says);
+}
+
+const unwell: Partial<Record<StateMark, Look>> = {
+  still: { ...ground('done', 'hangs'), look: 'silent' },
+  doubtful: { ...ground('done', 'half down'), look: 'ghost' },
+  lost: { ...ground('done', 'down'), look: 'gap' },
+};

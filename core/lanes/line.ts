@@ -1,0 +1,60 @@
+import { nameOf } from '../frame/reading/participant.ts';
+import { effectsIn, type LaneOf, stepsOf, type Step } from '../frame/figure/run.ts';
+import { during } from '../frame/figure/spans.ts';
+import { beliefs } from './beliefs.ts';
+import { stopAt, markOf } from './states.ts';
+import { textOf } from '../frame/reading/fields.ts';
+import { type Turn, turns } from './callers.ts';
+
+/** A place that is cleared within this time is not worth showing. */
+const soonMs = 500;
+
+/**
+ * Somebody in line for the lock: what they believe and, once they have given up, the place that stays behind in the line.
+ *
+ * @param who a participant: `bo`.
+ */
+export function inLine(who: string): LaneOf {
+  return (run) => {
+    const lane = beliefs(who)(run);
+    const [gaveUp] = effectsIn(stepsOf(run, `${who}/lock`), 'failed');
+    if (!lane || !gaveUp) return lane;
+    const { spans = [], marks = [] } = lane;
+    const { atMs: fromMs } = gaveUp;
+    const left = run.index.queue.contenders
+      .filter((one) => one.participant === who && one.createdMs < fromMs && one.deletedMs > fromMs + soonMs)
+      .map(({ deletedMs }) => ({ fromMs, toMs: deletedMs }));
+    const label = `${nameOf(who)}’s place, empty`;
+    return {
+      ...lane,
+      spans: during(spans, left, { look: 'ghost', tone: 'waits', label, short: 'empty', says: 'gave up' }),
+      marks: [...marks, stopAt(gaveUp)],
+    };
+  };
+}
+
+/**
+ * A thin row for each who wants the lock, in the order in which they get it. The first look tells somebody their place and the last
+ * that it's their turn: those between are wasted, and marked.
+ */
+export function waitingLine(id: string, name: string): LaneOf {
+  return (run) => {
+    const locks = new Set(stepsOf(run, 'lock').map(({ actor }) => actor));
+    const all = [...locks].flatMap((lock): Turn[] => {
+      const steps = stepsOf(run, lock);
+      const asked = steps.find(({ event }) => event.type === 'acquire');
+      if (!asked) return [];
+      const isHeld = (step: Step) => markOf(run, step) === 'holds';
+      const fromMs = steps.find(isHeld)?.atMs ?? Infinity;
+      const toMs = steps.find((step) => step.atMs > fromMs && !isHeld(step))?.atMs ?? Infinity;
+      const looks = steps.filter(({ effects }) =>
+        effects.some((one) => textOf(one['request'], 'op') === 'getChildren'),
+      );
+      const wasted = looks.slice(1, fromMs < run.endMs ? -1 : undefined);
+      const waits = { tone: 'waits', says: 'waits for the lock' } as const;
+      return [{ askedMs: asked.atMs, fromMs, toMs, wastedMs: wasted.map(({ atMs }) => atMs), waits }];
+    });
+    all.sort((one, other) => (one.fromMs === other.fromMs ? 0 : one.fromMs - other.fromMs));
+    return { id, name, ...turns(all, 'holds the lock'), counts: 'wasted looks' };
+  };
+}

@@ -1,0 +1,12 @@
+import { faultsOf, type LaneOf } from '../frame/figure/run.ts';
+import { during } from '../frame/figure/spans.ts';
+
+const up = { fromMs: 0, toMs: Infinity, look: 'ground', tone: 'holds', says: 'up' } as const;
+const down = { look: 'silent', tone: 'done', label: 'down', says: 'down' } as const;
+
+/** Whether anything gets through between somebody and ZooKeeper. */
+export function network(who: string): LaneOf {
+  return (run) => {
+    return { id: 'network', name: 'The network', spans: during([up], faultsOf(run, 'partition', who), down) };
+  };
+}

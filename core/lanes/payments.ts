@@ -1,0 +1,68 @@
+import { textOf } from '../frame/reading/fields.ts';
+import { effectsIn, type LaneOf, stepsOf } from '../frame/figure/run.ts';
+import { type Change, ground, inTurn, nothing } from '../frame/figure/spans.ts';
+import { stopAt, markOf } from './states.ts';
+import { participantOf } from '../trace/participant-of.ts';
+import type { Arrow, Mark, Span } from '../frame/figure/figure.ts';
+import { arrowsOf, asksIn, type Message } from './messages.ts';
+
+/**
+ * Somebody who waits for an answer, with a cross where they give up and try again, and what they make of it in the end.
+ *
+ * @param address of the retry.
+ * @param concludes what is said of a success and of a failure: `Thank you`; where there is little room, its last word.
+ */
+export function attempts(
+  id: string,
+  name: string,
+  address: string,
+  concludes: Record<'succeeded' | 'failed', string>,
+): LaneOf {
+  return (run) => {
+    const steps = stepsOf(run, address).filter(({ from, to }) => from !== to);
+    const gaveUp = steps.filter(
+      (step, i) => i > 0 && markOf(run, steps[i - 1]!) === 'calls' && step.event.type !== 'settled',
+    );
+    const spans = steps.map((step): Change => {
+      const { atMs, effects } = step;
+      const outcome = textOf(effects.find(({ type }) => type === 'settled')?.['outcome'], 'type');
+      if (outcome === 'succeeded' || outcome === 'failed') {
+        const says = `“${concludes[outcome]}”`;
+        const tone = outcome === 'failed' ? 'done' : 'holds';
+        return { atMs, ...ground(tone, says, `“${concludes[outcome].split(' ').at(-1)}”`) };
+      }
+      const mark = markOf(run, step);
+      if (mark === 'calls') return { atMs, look: 'thin', tone: 'waits', says: 'waits for an answer' };
+      return { ...nothing, atMs, says: mark === 'backs-off' ? 'will try again' : '' };
+    });
+    return { id, name, spans: inTurn(spans), marks: gaveUp.map(stopAt) };
+  };
+}
+
+/**
+ * A bank at work on charges for one purchase: a dot for each that it has made, and each but the first is harm. With the messages
+ * between it and the customer, of which those that nobody waits for any more come too late.
+ *
+ * @param address of the service that charges: `bank/charges`.
+ * @param lookOf labels the messages that aren't about a charge.
+ */
+export function charges(name: string, address: string, lookOf?: (message: Message) => Partial<Arrow>): LaneOf {
+  return (run) => {
+    const id = participantOf(address);
+    const steps = stepsOf(run, address);
+    const works = asksIn(steps, 'work', 'worked').map(({ fromMs, toMs }): Span => {
+      return { fromMs, toMs, look: 'bar', tone: 'calls', says: 'charges' };
+    });
+    const made = effectsIn(steps, 'charged');
+    return {
+      id,
+      name,
+      spans: [{ ...nothing, fromMs: 0, toMs: Infinity }, ...works],
+      marks: made.map(({ atMs }, i): Mark => ({ atMs, look: 'dot', tone: i === 0 ? 'holds' : 'harm' })),
+      counts: 'charges',
+      arrows: arrowsOf(run, id, (message) =>
+        message.heard?.effects.length === 0 ? { tone: 'done', label: 'too late' } : (lookOf?.(message) ?? {}),
+      ),
+    };
+  };
+}

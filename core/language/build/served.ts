@@ -1,0 +1,30 @@
+import type { Actors } from '../../kernel/actor.ts';
+import { flakyServiceMachine } from '../../machines/workload/flaky-service.ts';
+import { outage } from '../../cast/breaker.ts';
+import { changesOf, type Part, type Stage } from './setup.ts';
+
+/** The called service, at the address `service` for every caller: its health, and the faults it can suffer. */
+export function served(target: string, things: readonly Part[]) {
+  const actors: Actors = { service: { machine: flakyServiceMachine, input: { failing: 0 } } };
+  const its = things.filter(({ name }) => name === target);
+  const stage: Pick<Stage, 'permits' | 'holds' | 'served' | 'cues' | 'strikes' | 'strike' | 'cutOff'> = {
+    permits: 1,
+    holds: undefined,
+    served: 'service',
+    cues: [
+      ...changesOf(its, 'last', (action) => ({ to: 'service', event: { type: 'slow', serviceMs: action?.ms ?? 0 } })),
+      ...changesOf(its, 'fail', (action) => ({
+        to: 'service',
+        event: { type: 'fails', failing: action ? action.calls / action.of : 0 },
+      })),
+    ],
+    strikes: ['pause', 'kill', 'partition'],
+    cutOff: target,
+    strike({ type, targets: struck, forMs }, fromMs) {
+      if (!struck.includes(target)) return undefined;
+      // Its callers hear nothing either way.
+      return { cues: outage(type === 'kill' ? 'broke' : 'hung', fromMs, fromMs + (forMs ?? Infinity)) };
+    },
+  };
+  return { target, actors, stage };
+}

@@ -1,0 +1,34 @@
+import type { Span } from '../../frame/figure/figure.ts';
+import { faultsOf, type LaneOf } from '../../frame/figure/run.ts';
+import { during, ground, nothing } from '../../frame/figure/spans.ts';
+import { nameOf } from '../../frame/reading/participant.ts';
+import { fencingNumbersOf, leasesOf } from '../../lanes/holdings.ts';
+import { serviceAddress } from './setup.ts';
+
+/** Whose the lock is, and when its server is down or frozen. */
+export function serviceLane(name: string): LaneOf {
+  return (run) => {
+    const numbers = fencingNumbersOf(run);
+    const grants = leasesOf(run);
+    const free = (fromMs: number, toMs = Infinity): Span[] =>
+      fromMs < toMs ? [{ ...nothing, says: 'free', fromMs, toMs }] : [];
+    let spans = [
+      ...free(0, grants[0]?.fromMs),
+      ...grants.flatMap((one, at): Span[] => {
+        const { participant, fromMs, toMs } = one;
+        const held = { ...ground('holds', `${nameOf(participant)}’s`), fromMs, toMs, number: numbers.during(one) };
+        return [held, ...free(toMs, grants[at + 1]?.fromMs)];
+      }),
+    ];
+    for (const [type, says] of [
+      ['pause', 'frozen'],
+      ['kill', 'down'],
+    ] as const) {
+      const away = { look: 'hatched', tone: 'done', label: says, short: says, says, number: undefined } as const;
+      spans = during(spans, faultsOf(run, type, serviceAddress), away);
+    }
+    const jumps = run.trace.records.filter((one) => one.kind === 'fault' && one.fault.type === 'skew');
+    const notes = jumps.map(({ atMs }) => ({ atMs, text: 'clock jumps', short: 'clock' }));
+    return { id: serviceAddress, name, spans, notes };
+  };
+}

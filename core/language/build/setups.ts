@@ -1,0 +1,26 @@
+import { callStage } from './calls.ts';
+import { kindOf, type Company, type Kind, type StageOf } from './participants.ts';
+import { electionStage } from './elections.ts';
+import { errandStage } from './step-lists.ts';
+import { leaseStage } from './leases.ts';
+import { lockStage } from './locks.ts';
+import { paymentStage } from './payments.ts';
+import { registryStage } from './registries.ts';
+import { serviceStage } from './services.ts';
+import type { Stage } from './setup.ts';
+
+const stages: Readonly<Record<Kind, StageOf>> = {
+  services: serviceStage,
+  leases: leaseStage,
+  errands: errandStage,
+  locks: lockStage,
+  elections: electionStage,
+  registries: registryStage,
+  payments: paymentStage,
+  calls: callStage,
+};
+
+/** The stage of any text. A page that can wait loads the machines of one kind instead. */
+export function stageOf(company: Company): Stage {
+  return stages[kindOf(company)](company);
+}

@@ -1,0 +1,113 @@
+import type { Run, LaneOf } from '../../frame/figure/run.ts';
+import { nameOf } from '../../frame/reading/participant.ts';
+import type { Actors } from '../../kernel/actor.ts';
+import { errandMachine } from '../../machines/lock/errand.ts';
+import { lockMachine } from '../../machines/lock/lock.ts';
+import { resource, session } from '../../cast/zookeeper.ts';
+import { beliefs } from '../../lanes/beliefs.ts';
+import type { Holding } from '../../lanes/holdings.ts';
+import { owned } from '../../lanes/lock.ts';
+import { stored } from '../../lanes/stored.ts';
+import { pathsIn, type Company } from './participants.ts';
+import { crossingMs, deadlocksIn, whyNoDeadlock } from './deadlocks.ts';
+import { errandsDone, stepsOfActions } from './steps.ts';
+import { holdingsAt, lockOf, takes, type Locks } from './locks-by-path.ts';
+import { behaviours, clientStrikes, actionOf, startsOf, titled, type Stage } from './setup.ts';
+
+/** Some who go through steps of their own, with one lock or several. */
+export function errandStage({ parts, things, settings }: Company): Stage {
+  const { sessionTimeoutMs: timeoutMs = 10_000, servers = 1, client } = settings;
+  const own = { timeoutMs, servers, ...(client && { behaviour: behaviours[client]! }) };
+  const paths = pathsIn(parts);
+  const writers = parts.filter(({ actions }) => actionOf(actions, 'write'));
+  const guard = paths.find((path) => writers.every(({ actions }) => takes(actions, path)));
+  const locks: Locks = { paths, guard };
+  const names = parts.map(({ name }) => name);
+  const what = parts.map(({ actions }) => actionOf(actions, 'write')?.what).find((one) => one !== undefined);
+  const actors = parts.map(({ name, actions }): Actors => {
+    const taken = paths.filter((path) => takes(actions, path));
+    const [errand, its] = [`${name}/errand`, taken.map((path) => lockOf(name, path, locks))];
+    const told = { held: [errand], failed: [errand], released: [errand], queued: [], doubted: [], lost: [] };
+    const wires = { submit: [`${name}/session`], ...told };
+    return {
+      [errand]: {
+        machine: errandMachine,
+        input: { name, steps: stepsOfActions(name, actions, locks) },
+        wires: { acquire: its, release: its, close: [`${name}/session`] },
+      },
+      ...Object.fromEntries(
+        taken.map((path, at) => {
+          const withinMs = actionOf(actions, 'giveUp')?.ms;
+          const input = {
+            path,
+            contender: name,
+            permits: 1,
+            as: String(at + 1),
+            ...(withinMs && { acquireWithinMs: withinMs }),
+          };
+          return [lockOf(name, path, locks), { machine: lockMachine, input, wires, clocked: true }];
+        }),
+      ),
+      ...session(name, own, its),
+    };
+  });
+  const steps = parts.flatMap(({ name, actions }) => stepsOfActions(name, actions, locks));
+  const lastingMs = steps.map((step) => (step.does === 'work' ? step.ms : 0));
+  const starts = startsOf(parts, Math.min(...lastingMs.filter((ms) => ms > 0), 1600, ...crossingMs(parts)));
+  return {
+    names,
+    paths,
+    isGuarded: guard !== undefined,
+    isRead: parts.some(({ actions }) => actionOf(actions, 'read')),
+    permits: 1,
+    holds: 'lock',
+    holdings: (run, path) => (path === undefined ? paths : [path]).flatMap((one) => holdingsAt(run, one)),
+    jobs: (run) => errandsDone(run, parts),
+    deadlocks: (run) => deadlocksIn(run, names, locks),
+    noDeadlock: (run) => whyNoDeadlock(run, parts, starts),
+    strikes: clientStrikes,
+    restMs: lastingMs.reduce((sum, ms) => sum + ms, 0) + timeoutMs,
+    actors: {
+      ...(Object.assign({}, ...actors) as Actors),
+      ...resource({ checks: things.some(({ actions }) => actionOf(actions, 'check')) }),
+    },
+    starts,
+    lanes: [
+      ...paths.map(lockLane),
+      ...names.map((name) => beliefs(name, { machine: 'errand', holdings: (run) => merged(run, name, paths), says })),
+      ...(what === undefined ? [] : [stored('resource', titled(what), what)]),
+    ],
+    bands: [],
+    ...(what !== undefined && { written: { address: 'resource', name: what } }),
+  };
+}
+
+const says = 'still thinks it has a lock';
+
+/** When somebody had any lock: what touches is one. */
+function merged(run: Run, who: string, paths: readonly string[]): Holding[] {
+  const all: Holding[] = [];
+  const own = paths.flatMap((path) => holdingsAt(run, path)).filter(({ participant }) => participant === who);
+  for (const one of own.sort((a, b) => a.fromMs - b.fromMs)) {
+    const last = all.at(-1);
+    if (last && one.fromMs <= last.toMs) last.toMs = Math.max(last.toMs, one.toMs);
+    else all.push({ ...one });
+  }
+  return all;
+}
+
+/** Whose a lock is, by its path. */
+function lockLane(path: string): LaneOf {
+  return (run) => {
+    const look = ({ participant }: Holding) => ({
+      label: `${nameOf(participant)}’s`,
+      says: `${nameOf(participant)}’s`,
+    });
+    const left = (owner: string) => ({
+      label: `${owner}’s, who is dead`,
+      short: `${owner}’s`,
+      says: `still ${owner}’s`,
+    });
+    return { id: path, name: path, spans: owned(run, holdingsAt(run, path), look, 'nobody’s', left) };
+  };
+}

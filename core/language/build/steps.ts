@@ -1,0 +1,52 @@
+import { stepsOf, type Run } from '../../frame/figure/run.ts';
+import type { Step } from '../../machines/lock/errand.ts';
+import { lockOf, type Locks } from './locks-by-path.ts';
+import { actionOf, type Part } from './setup.ts';
+
+/** An actor's steps, in order. If it repeats them, it releases everything between rounds. */
+export function stepsOfActions(name: string, actions: Part['actions'], locks: Locks): Step[] {
+  let held: string[] = [];
+  let work: Step[] = [];
+  const letGo = (path: string): Step => ({ does: 'letGo', lock: lockOf(name, path, locks) });
+  const steps = actions.flatMap((action): Step[] => {
+    switch (action.does) {
+      case 'take':
+        held.push(action.path);
+        return [{ does: 'take', lock: lockOf(name, action.path, locks) }];
+      case 'letGo': {
+        const path = action.path ?? held.at(-1)!;
+        held = held.filter((one) => one !== path);
+        return [letGo(path)];
+      }
+      case 'work':
+        work = [{ does: 'work', ms: action.ms }];
+        return work;
+      case 'read':
+        return [{ does: 'read', to: 'resource' }];
+      case 'write': {
+        const write: Step = { does: 'write', to: 'resource' };
+        const more = Array.from({ length: (action.times ?? 1) - 1 }, () => [...work, write]);
+        return [write, ...more.flat()];
+      }
+      default:
+        return [];
+    }
+  });
+  const rounds = actionOf(actions, 'repeat')?.times ?? 1;
+  const round = [...steps, ...held.toReversed().map(letGo)];
+  return rounds === 1 ? steps : Array.from({ length: rounds }, () => round).flat();
+}
+
+/** Who has gone through all of their steps, once for each time that they do so. */
+export function errandsDone(run: Run, parts: readonly Part[]): { who: string; atMs: number }[] {
+  return parts.flatMap(({ name: who, actions }) => {
+    const times = actionOf(actions, 'repeat')?.times ?? 1;
+    const works = actions.filter(({ does }) => does === 'work').length * (actionOf(actions, 'write')?.times ?? 1);
+    const steps = stepsOf(run, `${who}/errand`);
+    const ends = steps.filter(({ to }) => to === 'done');
+    if (times === 1 || works === 0)
+      return ends.flatMap(({ atMs }) => Array.from({ length: times }, () => ({ who, atMs })));
+    const worked = steps.filter(({ from, to }) => from?.startsWith('working') && !to.startsWith('working'));
+    return worked.filter((_, at) => at % works === works - 1).map(({ atMs }) => ({ who, atMs }));
+  });
+}

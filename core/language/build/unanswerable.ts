@@ -1,0 +1,87 @@
+import type { Family } from './participants.ts';
+import type { Happening, Thing } from '../parse/events.ts';
+import { serviceOf } from '../parse/services.ts';
+import type { Stage } from './setup.ts';
+import type { Mistake, Told } from '../parse/script.ts';
+
+/** Who can do or have it; whatever is not here can happen anywhere. */
+const of: Partial<Record<Happening['does'] | Thing['id'], readonly Family[]>> = {
+  hold: ['take'],
+  deadlock: ['take'],
+  holder: ['take'],
+  leader: ['stand'],
+  job: ['take'],
+  worker: ['take'],
+  failedCall: ['call'],
+  letGo: ['take'],
+  done: ['take'],
+  refuse: ['take', 'stand'],
+  falseHolder: ['take'],
+  strayWrite: ['take'],
+  lead: ['stand'],
+  lose: ['take', 'stand'],
+  falseLeader: ['stand'],
+  write: ['take', 'stand'],
+  lateWrite: ['take', 'stand'],
+  lostUpdate: ['take'],
+  refusedWrite: ['take', 'stand'],
+  findable: ['register'],
+  missing: ['register'],
+  expire: ['take', 'stand', 'register'],
+  open: ['call'],
+  close: ['call'],
+  refusedCall: ['call'],
+  call: ['call', 'pay'],
+  charge: ['pay'],
+  succeed: ['pay', 'call'],
+  giveUp: ['take', 'pay', 'call'],
+};
+
+const beginnings: Readonly<Record<Family, string>> = {
+  take: 'ana takes /lock',
+  stand: 'ana and bo stand for leader',
+  register: 'ana registers /services/ana',
+  call: 'web calls payments',
+  pay: 'shop pays the bank',
+};
+
+/** Says what kind of text has room for something that this one hasn't. */
+export const needs = (family: Family) => `That needs a text that begins like “${beginnings[family]}”`;
+
+/** What can't happen without a lock. */
+const ofLocks = ['hold', 'letGo', 'lose', 'falseHolder'];
+
+/** What is expected, waited for or set where it can't be: a claim that nothing could break says nothing. */
+export function unanswerable({ strikes, expects, settings, lines }: Told, stage: Stage, family: Family): Mistake[] {
+  const why = (what: Happening['does'] | Thing['id']): string | undefined => {
+    if (/write|refuse$/i.test(what) && of[what]!.includes(family) && !stage.written)
+      return 'Nobody writes anything here: add “write the report” to what they do';
+    if ((what === 'lateWrite' || what === 'strayWrite') && stage.isGuarded === false)
+      return 'Nobody writes late or without the lock here: there is no lock that all take who write';
+    if (what === 'lostUpdate' && !stage.isRead)
+      return `An update is lost by somebody who read before: add “read the ${stage.written?.name ?? 'report'}” to what they do, or expect a late write`;
+    if (stage.paths?.length === 0 && [...ofLocks, 'deadlock'].includes(what)) return 'There is no lock here';
+    return of[what]!.includes(family) ? undefined : needs(of[what]![0]!);
+  };
+  const wrong = (line: number, what: Happening['does'] | Thing['id']): Mistake[] => {
+    const says = why(what);
+    return says === undefined ? [] : [{ line, says }];
+  };
+  const hasSessions = Object.keys(stage.actors).some((address) => address.endsWith('/session'));
+  return [
+    ...strikes.flatMap(({ line, when }) => ('after' in when ? wrong(line, when.after.does) : [])),
+    ...expects.flatMap(({ line, claim }) => [
+      ...wrong(line, 'thing' in claim ? claim.thing.id : claim.happening.does),
+      ...(claim.bound && 'after' in claim.bound.than ? wrong(line, claim.bound.than.after.does) : []),
+    ]),
+    ...(hasSessions || settings.sessionTimeoutMs === undefined
+      ? []
+      : [{ line: lines.sessionTimeoutMs!, says: 'Nobody has a session here' }]),
+    ...(hasSessions || settings.servers === undefined
+      ? []
+      : [{ line: lines.servers!, says: 'Nobody asks ZooKeeper here' }]),
+    ...(hasSessions || settings.client === undefined || serviceOf(settings)
+      ? []
+      : [{ line: lines.client!, says: 'Nobody is a client of ZooKeeper here' }]),
+  ];
+}

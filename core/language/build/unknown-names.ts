@@ -1,0 +1,95 @@
+import type { Happening } from '../parse/events.ts';
+import { meant } from '../parse/nearest.ts';
+import { placeCalled, serviceOf } from '../parse/services.ts';
+import { serverStrikes, type Stage } from './setup.ts';
+import type { Strike } from '../parse/faults.ts';
+import type { Mistake, Told } from '../parse/script.ts';
+
+/** Names that nobody has, and what can't be done to those who have one. */
+export function strangers(
+  { strikes, expects, settings }: Told,
+  { names, actors, strikes: able, cutOff, paths = [], holds }: Stage,
+): Mistake[] {
+  const asks = Object.keys(actors).some((address) => address.endsWith('/session'));
+  const servers = asks ? Array.from({ length: settings.servers ?? 1 }, (_, at) => `server-${at + 1}`) : [];
+  const service = serviceOf(settings);
+  const all = [...names, ...servers];
+  const isWhole = (who: string) =>
+    !names.includes(who) && (who === 'server' || placeCalled(who) === (service ?? 'ZooKeeper'));
+
+  function check(line: number, text: string, who: string): Mistake[] {
+    if (all.includes(who)) return [];
+    // `pauseana` is a space too few.
+    const near = meant(who, all) ?? all.find((one) => one.length > 2 && who.endsWith(one));
+    const there =
+      names.length > 6
+        ? `${names.slice(0, 3).join(', ')} … ${names.at(-1)}`
+        : [...all, ...(service ? ['the server'] : [])].join(', ');
+    const says = `Nobody is called ${who}; there is ${there}`;
+    if (near === undefined) return [{ line, says }];
+    return [{ line, says, instead: text.replace(new RegExp(`(?<![\\w-])${who}(?![\\w-])`, 'iu'), near) }];
+  }
+  function inEvent(line: number, text: string, event: Happening | undefined): Mistake[] {
+    if (!event) return [];
+    const isGroup = event.count !== undefined || event.who === 'somebody';
+    // Among those who call are some who are called.
+    if (isGroup && holds === undefined) return [{ line, says: `Who? There is ${names.join(', ')}` }];
+    const unknown = isGroup || event.who === 'nobody' ? [] : check(line, text, event.who);
+    if (unknown.length > 0 || event.does !== 'hold') return unknown;
+    if (event.path === undefined && paths.length > 1)
+      return [{ line, says: `Which lock? There is ${paths.join(', ')}` }];
+    if (event.path === undefined || paths.includes(event.path)) return [];
+    const near = meant(event.path, paths);
+    const instead = near && text.replace(event.path, near);
+    return [
+      { line, says: `There is no ${event.path} here; there is ${paths.join(', ')}`, ...(instead && { instead }) },
+    ];
+  }
+
+  return [
+    ...strikes.flatMap(({ line, text, when, strike }): Mistake[] => {
+      const { type, targets } = strike;
+      const isOfServer = serverStrikes.includes(type);
+      const whole = service || isOfServer ? targets.find(isWhole) : undefined;
+      const unknown = [
+        ...targets.flatMap((who) => (who === whole ? [] : check(line, text, who))),
+        ...inEvent(line, text, 'after' in when ? when.after : undefined),
+      ];
+      if (unknown.length > 0) return unknown;
+      if (type === 'partition' && cutOff !== undefined && targets.some((who) => who !== cutOff))
+        return [{ line, says: `Here only ${cutOff} can be partitioned, which cuts off all who call it` }];
+      const server = targets.find((who) => servers.includes(who)) ?? whole;
+      if (!able.includes(type))
+        return [{ line, says: `Here one can ${able.flatMap((one) => words[one] ?? []).join(', ')}` }];
+      if (isOfServer && !whole) return [{ line, says: `${targets[0]} is no server here` }];
+      if (/failover/i.test(type) && servers.length === 1) return [{ line, says: 'A failover needs “3 servers”' }];
+      if (server && !isOfServer && !['pause', 'kill', 'cut', 'partition'].includes(type))
+        return [
+          {
+            line,
+            says: `${server === whole ? 'A server' : `${server} is a server: it`} can be paused, killed, cut or partitioned`,
+          },
+        ];
+      const isTold = type === 'loseReply' || type === 'loseRequest';
+      if (isTold && servers.length > 1)
+        return [{ line, says: 'With several servers, a single message can’t be lost yet' }];
+      return [];
+    }),
+    ...expects.flatMap(({ line, text, claim }) => {
+      const than = claim.bound && 'after' in claim.bound.than ? claim.bound.than.after : undefined;
+      return [...inEvent(line, text, 'thing' in claim ? undefined : claim.happening), ...inEvent(line, text, than)];
+    }),
+  ];
+}
+
+const words: Partial<Record<Strike['type'], string>> = {
+  pause: 'pause',
+  kill: 'kill',
+  terminate: 'terminate',
+  cut: 'cut',
+  partition: 'partition',
+  expire: 'expire',
+  loseReply: 'lose a reply',
+  loseRequest: 'lose a request',
+  restart: 'restart the server',
+};

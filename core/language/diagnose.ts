@@ -1,0 +1,189 @@
+import { whyAbsent } from './suggest/unsupported.ts';
+import { kept } from './suggest/check-suggestion.ts';
+import { inOurWords } from './suggest/rewrite/in-our-words.ts';
+import type { Scene } from './suggest/rewrite/scene.ts';
+import { read, readQuickly } from './suggest/parse-with-suggestions.ts';
+import { linesOf } from './parse/sentences.ts';
+import { example, settle } from './build/validate.ts';
+import type { Stage } from './build/setup.ts';
+import { stageOf } from './build/setups.ts';
+import type { Mistake, Told } from './parse/script.ts';
+import { needs } from './build/unanswerable.ts';
+
+/** A text with its sentences taken together: who takes part, or what is wrong. */
+export interface Understood {
+  told: Told;
+  stage?: Stage;
+  mistakes: readonly Mistake[];
+}
+
+/** Reads a text. What is offered for its mistakes has been read as well: with all of it, the text runs. */
+export function understand(text: string): Understood {
+  const told = readQuickly(text);
+  const settled = told && { told, ...settle(told, stageOf) };
+  if (settled?.mistakes.length === 0) return settled;
+  const first = once(text);
+  return first.mistakes.length === 0 ? first : { ...first, mistakes: withOffersThatRun(text, first).map(withNote) };
+}
+
+/** What has to be said with an offer is part of what is said. */
+function withNote(mistake: Mistake): Mistake {
+  const { says, note } = mistake;
+  return note === undefined
+    ? mistake
+    : { ...mistake, says: note.startsWith(says) ? note : `${says}${/[?.]$/.test(says) ? '' : '.'} ${note}` };
+}
+
+function once(text: string): Understood {
+  const { told, mistakes, scene } = read(text);
+  const lines = linesOf(text);
+  const understood = mistakes.length > 0 ? { told, mistakes } : { told, ...settle(told, stageOf) };
+  if (understood.mistakes.length === 0) return understood;
+  if (mistakes.length === 0) understood.mistakes = understood.mistakes.map((one) => inOtherWords(one, lines, scene));
+  const gated = understood.mistakes.map((one) => kept(one, one.isAll ? lines.join('\n') : lines[one.line - 1]!, scene));
+  return { ...understood, mistakes: gated.map((one) => asPayment(withCaveat(withExamples(one, scene), scene), lines)) };
+}
+
+/** To its author, a frozen leader is none: without a word on that, “True” would mislead. */
+function withCaveat(mistake: Mistake, { planned = [], names }: Scene): Mistake {
+  const isSilent = planned.some(({ strike }) => strike.type === 'pause' || strike.type === 'partition');
+  if (!isSilent || !/^expect somebody always leads\b/.test(mistake.instead ?? '')) return mistake;
+  const note = `A leader that is frozen or cut off counts until its session ends. To see when the next takes over, write “expect ${names[1] ?? 'bo'} leads”`;
+  return { ...mistake, note: mistake.note === undefined ? note : `${mistake.note}. ${note}` };
+}
+
+/** Keys and charges belong to payments: a single call that has them was meant as one. */
+function asPayment(mistake: Mistake, lines: readonly string[]): Mistake {
+  const calls = lines.filter((line) => /^(?!#|expect)(?:the )?[\w-]+ calls /i.test(line));
+  const isSingle = calls.length === 1 && / calls (?:the )?[\w-]+(?:,|$)/.test(calls[0]!);
+  if (mistake.says !== needs('pay') || !isSingle) return mistake;
+  const note = 'Only a payment has charges and keys';
+  return { line: lines.indexOf(calls[0]!) + 1, says: note, note, instead: calls[0]!.replace(' calls ', ' pays ') };
+}
+
+/** What else could be expected, where nothing is offered. */
+function withExamples(mistake: Mistake, { names, services, about = 'take', written, paths }: Scene): Mistake {
+  if (mistake.instead !== undefined || !/ nothing that happens$| can’t be checked$/.test(mistake.says)) return mistake;
+  const [who = 'ana', next = who] = names.filter((name) => !services.includes(name) && name !== 'breaker');
+  const examples: Partial<Record<typeof about, string[]>> = {
+    take:
+      paths.length === 0 && written !== undefined
+        ? ['no lost update', `${next} writes`]
+        : [written === undefined ? 'the job runs twice' : 'no late write', `${next} holds the lock before 15 s`],
+    stand: ['no false leader', `${next} leads before 20 s`],
+    register: [`${who} is listed at the end`, `${who} is missing before 20 s`],
+    call: ['no failed call', names.includes('breaker') ? 'the breaker stays open' : 'at most 9 calls'],
+    pay: ['1 charge', `${who} gives up`],
+  };
+  const [one, other] = examples[about] ?? examples.take!;
+  return {
+    ...mistake,
+    says: `${mistake.says}. What can be expected is, for example, “expect ${one}” or “expect ${other}”`,
+  };
+}
+
+/** `kill zookeeper` is a sentence, but it isn't about somebody who takes part. */
+function inOtherWords(mistake: Mistake, lines: readonly string[], scene: Scene): Mistake {
+  if (mistake.instead !== undefined || mistake.isAbsent) return mistake;
+  const line = lines[mistake.line - 1]!;
+  const said = inOurWords(line, scene);
+  if (said) return { ...mistake, instead: said.text, also: said.tells };
+  const absent = whyAbsent(line, scene);
+  if (!absent) return mistake;
+  return { line: mistake.line, says: absent.says, ...(absent.isDispensable ? { instead: '' } : { isAbsent: true }) };
+}
+
+function withOffersThatRun(text: string, { told, mistakes }: Understood): Mistake[] {
+  const [first] = mistakes;
+  if (first?.isAll && first.instead !== undefined) return [wholeThatRuns(first, first.instead)];
+  const lines = linesOf(text);
+  const all = corrected(lines, mistakes);
+  // What was wrong only because of another line is right as it stands.
+  if (all.left.length === 0) return all.found.filter(({ line, instead }) => instead !== lines[line - 1]);
+  // Something in it can't be put right. What else is offered still is, and that line's removal, if the rest runs without it.
+  const { gone, runs } = withoutThose(lines, all.left);
+  const isClaim = (line: number) => /^expect\b/i.test(lines[line - 1]!);
+  const hasClaims = lines.some((_, at) => isClaim(at + 1) && !gone.has(at + 1));
+  const isApart = all.left.some((one) => one.isApart);
+  const offered = all.found.filter(({ line }) => !gone.has(line));
+  const others = [...gone.values()].map((last) => {
+    const one = all.found.find(({ line }) => line === last.line);
+    // What is wrong in the end says more than what was corrected on the way.
+    const said = without(one?.isAbsent ? one : last);
+    const isSpare = runs && hasClaims && (isApart || isClaim(last.line));
+    return isSpare ? { ...said, instead: '', note: 'Without this line, the rest runs' } : said;
+  });
+  const found = [...offered, ...others].sort((one, other) => one.line - other.line);
+  return runs || told.casts.length > 0 || first?.isAbsent ? found : begun(found);
+}
+
+/** Leaves out what can't be put right. Where that is about another thing, all that belongs to it goes as well. */
+function withoutThose(
+  lines: readonly string[],
+  left: readonly Mistake[],
+): { gone: ReadonlyMap<number, Mistake>; runs: boolean } {
+  const gone = new Map(left.map((one) => [one.line, one]));
+  const others = lines.map((line, at) => (gone.has(at + 1) ? '' : line));
+  const rest = corrected(others, once(others.join('\n')).mistakes);
+  const more = rest.left.filter(({ line }) => !gone.has(line));
+  if (more.length > 0 && left.some(({ isApart }) => isApart)) {
+    const all = withoutThose(lines, [...left, ...more]);
+    if (all.runs) return all;
+  }
+  return { gone, runs: rest.left.length === 0 && !rest.found.some(({ line }) => gone.has(line)) };
+}
+
+/** Of a pasted program or configuration, other lines stay as they were, and may have mistakes of their own. */
+function wholeThatRuns(mistake: Mistake, instead: string): Mistake {
+  const lines = linesOf(instead);
+  const { found, left } = corrected(lines, once(instead).mistakes);
+  if (left.length > 0) return without(mistake);
+  for (const one of found) lines[one.line - 1] = one.instead!;
+  const notes = [mistake, ...found].flatMap(({ note }) => note ?? []);
+  return { ...mistake, instead: lines.join('\n'), ...(notes.length > 0 && { note: notes.join('. ') }) };
+}
+
+/** Of a text in which nobody takes part yet, the first mistake says how to begin. */
+function begun([first, ...more]: readonly Mistake[]): Mistake[] {
+  if (!first || more.some(({ instead }) => instead !== undefined)) return first ? [first, ...more] : [];
+  const hint = `A text begins with who does what, as in “${example}”`;
+  return [
+    first.says.includes(example)
+      ? first
+      : { ...first, says: `${first.says}${/[?.]$/.test(first.says) ? '' : '.'} ${hint}` },
+    ...more,
+  ];
+}
+
+/** What can be said instead, where only what was written is known to be wrong. */
+function without({ line, says }: Mistake): Mistake {
+  return { line, says };
+}
+
+/** More than so many mistakes in a row, each of which shows only once the last is corrected, are no text. */
+const mostRounds = 6;
+
+/** Takes all that is offered, and what is offered then. @returns what was found on the way, and what is left at the end. */
+function corrected(
+  lines: readonly string[],
+  mistakes: readonly Mistake[],
+): { found: Mistake[]; left: readonly Mistake[] } {
+  const now = [...lines];
+  const found = new Map<number, Mistake>();
+  let left = mistakes;
+  for (let round = 0; left.length > 0; round++) {
+    for (const one of left) found.set(one.line, together(found.get(one.line), one));
+    const offered = left.filter(({ instead, isAll }) => instead !== undefined && !isAll);
+    if (offered.length === 0 || round === mostRounds) break;
+    for (const { line, instead } of offered) now[line - 1] = instead!;
+    left = once(now.join('\n')).mistakes;
+  }
+  const all = [...found.values()].map((one) => ({ ...one, instead: now[one.line - 1]! }));
+  return { found: all.sort((one, other) => one.line - other.line), left };
+}
+
+/** What is said of a line on the way to what it should be: how it began, and all that has to be said with the offer. */
+function together(first: Mistake | undefined, next: Mistake): Mistake {
+  if (!first || next.note === undefined) return first ?? next;
+  return { ...first, note: first.note === undefined ? next.note : `${first.note}. ${next.note}` };
+}

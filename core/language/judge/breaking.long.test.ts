@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import { simulate } from '../../sim/simulate.ts';
+import { breaking, type Broken } from './breaking.ts';
+import { play } from '../index.ts';
+
+function broken(...lines: string[]): Broken | undefined {
+  const looking = breaking(lines.join('\n'), simulate);
+  for (;;) {
+    const { value, done } = looking.next();
+    if (done) return value;
+  }
+}
+
+test('a text without faults gets the sentence that breaks it', () => {
+  const { text = '', harm, lines } = broken('ana and bo take /report-lock, work 4.5 s, write the report')!;
+  expect([lines, harm]).toEqual([['3 s: pause ana for 14 s'], 'Ana writes the report over Bo’s.']);
+  expect(play(`${text}\nexpect a late write`, simulate).judged).toMatchObject([{ holds: true }]);
+});
+
+test('whoever stops early has the best so far', () => {
+  const all = [...breaking('shop pays stripe, gives up after 2 s, tries 3 times\nexpect 1 charge', simulate)];
+  expect(all[Math.floor(all.length / 2)]).toMatchObject({ isDone: false, lines: [expect.any(String)] });
+});
+
+test('what is expected decides, in the writer’s names', () => {
+  expect(broken('shop pays stripe, gives up after 2 s, tries 3 times', 'expect 1 charge')).toMatchObject({
+    lines: ['0 s: pause stripe for 3 s'],
+    harm: 'There are 2 charges, the first at 3.1 s.',
+  });
+});
+
+test('a fault that is there already can be made longer', () => {
+  const lines = [
+    'ana and bo take /lock, work 4.5 s, write the report',
+    'session timeout 30 s',
+    '2 s: pause ana for 20 s',
+  ];
+  expect(broken(...lines, 'expect no late write')).toMatchObject({
+    lines: [expect.stringMatching(/^2 s: pause ana for 3\d s$/)],
+    harm: expect.stringContaining('over Bo’s'),
+  });
+});
+
+test('a text that is broken already, or not understood, has nothing to look for', () => {
+  expect(broken('ana takes /lock, works 20 s', 'expect ana writes')).toBeUndefined();
+  expect(broken('ana dances')).toBeUndefined();
+});
+
+test.each(['Redis', 'etcd', 'Kubernetes'])(
+  'on %s, a freeze breaks it, and tokens leave nothing to find at that spot',
+  (on) => {
+    const { text = '', harm, lines } = broken(`ana and bo take the lock on ${on}, work 4.5 s, write the report`)!;
+    expect([lines, harm]).toEqual([[expect.stringContaining('pause ana')], 'Ana writes the report over Bo’s.']);
+    const fenced = play(`${text}\nthe report checks tokens\nexpect no late write`, simulate);
+    expect(fenced.judged).toMatchObject([{ holds: true }]);
+  },
+);
+
+test('on Postgres, it takes a crash of the server', () => {
+  expect(broken('ana and bo take the lock on Postgres, work 4.5 s', 'expect no false holder')).toMatchObject({
+    lines: [expect.stringContaining('crash the server')],
+  });
+});

@@ -1,0 +1,113 @@
+import type { Run } from '../../search/attempts.ts';
+import { besides, isAmong } from '../../search/besides.ts';
+import type { Moment } from '../../search/moments.ts';
+import { search } from '../../search/search.ts';
+import type { Found } from '../../search/shortest.ts';
+import type { Trouble } from '../../search/trouble.ts';
+import { decided } from '../../../lessons/kit/run.ts';
+import { serviceAddress, type Stage } from '../build/setup.ts';
+import { judge } from './judge.ts';
+import { play, runIn, type Played, type Simulate } from '../index.ts';
+import { emptyHanded, harmIn } from './verdict.ts';
+
+/** What a search for trouble has come to. */
+export interface Broken {
+  runs: number;
+  /** How far the search is, from 0 to 1. */
+  part: number;
+  isFirstPassDone: boolean;
+  isDone: boolean;
+  /** The text with the fault, if there is one that breaks it; and what then happens. */
+  text?: string;
+  harm?: string;
+  /** The faults as sentences. */
+  lines?: readonly string[];
+}
+
+type Said = Pick<Broken, 'text' | 'harm' | 'lines'>;
+
+/**
+ * Looks for the smallest fault, among those that a sentence can say, that breaks a text: one of its `expect` is no longer true, or there is
+ * harm. Rests after every run, with the best so far.
+ *
+ * @param known harm that doesn't count.
+ * @returns undefined for a text that has mistakes, or is broken already.
+ */
+export function* breaking(
+  text: string,
+  simulate: Simulate,
+  known: readonly string[] = [],
+): Generator<Broken, Broken | undefined> {
+  const played = play(text, simulate, { draws: false });
+  if (!played.run || wrongIn(played.told, played.run, played.stage!) !== undefined) return undefined;
+  const run = besides(known, subjectOf(played, simulate));
+  const looking = search(run, { allows: canBeSaid(played.stage!), records: 1_000_000 });
+  let best: Found | undefined;
+  let said: Said | undefined;
+  for (;;) {
+    const { value, done } = looking.next();
+    const { runs, part, isFirstPassDone, isDone, found } = value;
+    if (found[0] && found[0] !== best) said = written(text, (best = found[0]), simulate, known) ?? said;
+    const broken = { runs, part, isFirstPassDone, isDone, ...said };
+    if (done) return broken;
+    yield broken;
+  }
+}
+
+/** Faults of those who are named in the text, and a crash of its service; a sentence can't say what somebody looks at first when they wake up. */
+const canBeSaid =
+  ({ names }: Stage) =>
+  ({ kind, targets, first }: Moment): boolean => {
+    const [who = '', other = ''] = clientFirst(targets);
+    if (who === serviceAddress) return kind === 'restarted';
+    const isCutOff = kind === 'cut' && (other.startsWith('server-') || other === serviceAddress);
+    return names.includes(who) && (isCutOff || kind === 'restarted' || (kind === 'frozen' && first !== 'news'));
+  };
+
+const clientFirst = (targets: readonly string[]) => (targets[0] === serviceAddress ? targets.toReversed() : targets);
+
+function subjectOf({ told, scenario, stage, run }: Played, simulate: Simulate): Run {
+  return (decisions) => {
+    const faults = decisions.map((one) => {
+      if (one.type !== 'strike' || one.fault.type !== 'pause') return one;
+      const { first: _, ...fault } = one.fault;
+      return { ...one, fault };
+    });
+    const trace = simulate({ header: run!.trace.header, scenario: decided({}, scenario!, faults) });
+    const why = wrongIn(told, runIn(trace, stage!), stage!);
+    return {
+      verdict: why === undefined ? 'holds' : 'broken',
+      ...(why !== undefined && { why }),
+      records: trace.records,
+    };
+  };
+}
+
+/** Puts the faults into the text, with times as round as they can be. */
+function written(text: string, best: Found, simulate: Simulate, known: readonly string[]): Said | undefined {
+  for (const stepMs of [1000, 100, 10, 1]) {
+    const lines = best.troubles.map((one) => sentenceOf(one, stepMs));
+    const withFaults = [text.trimEnd(), ...lines].join('\n');
+    const { run, stage, told } = play(withFaults, simulate, { draws: false });
+    const harm = run && wrongIn(told, run, stage!);
+    if (harm !== undefined && !isAmong(known, harm)) return { text: withFaults, harm, lines };
+  }
+  return undefined;
+}
+
+function sentenceOf({ kind, targets, fromMs, lastsMs }: Trouble, stepMs: number): string {
+  const atMs = Math.floor(fromMs / stepMs) * stepMs;
+  const forMs = Math.ceil((lastsMs + fromMs - atMs) / stepMs) * stepMs;
+  const [who] = clientFirst(targets);
+  const what = who === serviceAddress ? 'crash the server' : `${verbs[kind]} ${who!}`;
+  return `${atMs / 1000} s: ${what} for ${forMs / 1000} s`;
+}
+
+const verbs = { lost: '', late: '', cut: 'partition', frozen: 'pause', restarted: 'kill' };
+
+/** @returns an expectation that isn't met; of a text that has none, harm. To believe something wrong does none by itself. */
+function wrongIn({ expects }: Played['told'], run: Played['run'] & object, stage: Stage): string | undefined {
+  if (expects.length > 0) return expects.map((one) => judge(one, run, stage)).find(({ holds }) => !holds)?.says;
+  const harm = harmIn(run, stage, ['lateWrite', 'lostUpdate', 'deadlock']);
+  return (harm ?? (stage.holds === 'registrar' ? emptyHanded(run, stage) : undefined))?.says;
+}

@@ -1,0 +1,146 @@
+import { nameOf } from '../../frame/reading/participant.ts';
+import { durationOf } from '../../frame/reading/duration.ts';
+import { stepsOf, type Run } from '../../frame/figure/run.ts';
+import type { Stretch } from '../../frame/figure/spans.ts';
+import { breakerOf } from '../../lanes/breaker.ts';
+import type { Holding } from '../../lanes/holdings.ts';
+import { asksIn, isAnswered } from '../../lanes/messages.ts';
+import { holdersOf, strayWrites, wrongOf } from './happened.ts';
+import type { Thing } from '../parse/events.ts';
+import { atWork, jobsDone } from './jobs.ts';
+import { listed } from '../suggest/rewrite/scene.ts';
+import type { Stage } from '../build/setup.ts';
+
+/** How many there are of something, and who and when: a number alone would say too little of it. */
+export interface Tally {
+  count: number;
+  /** A sentence without its end. */
+  says: string;
+  atMs?: number;
+  /** There are as many if one believes them. */
+  isClose?: boolean;
+}
+
+const tallies = {
+  holder: holdersAtOnce,
+  leader: holdersAtOnce,
+  worker: workersAtOnce,
+  job: jobs,
+  failedCall: failedCalls,
+} as const;
+
+/** @returns undefined for what is counted one by one. @param part of the run that counts: all of it, unless said. */
+export function tallyOf(
+  id: Thing['id'],
+  run: Run,
+  stage: Stage,
+  part: Stretch = { fromMs: 0, toMs: Infinity },
+): Tally | undefined {
+  return id in tallies ? tallies[id as keyof typeof tallies](run, stage, part) : undefined;
+}
+
+/** The most holders of one lock at the same time, according to the grantor. */
+function holdersAtOnce(run: Run, stage: Stage, part: Stretch): Tally {
+  const { paths = [], permits, holds } = stage;
+  const has = holds === 'election' ? 'leads' : permits > 1 ? 'has a permit' : 'has the lock';
+  const most = (paths.length > 1 ? paths : [undefined])
+    .map((path) => mostAtOnce(holdersOf(run, stage, path), part))
+    .reduce((one, other) => (other.length > one.length ? other : one));
+  const last = most.at(-1);
+  if (!last) return { count: 0, says: `nobody ever ${has}` };
+  const atMs = last.fromMs;
+  if (most.length > 1) {
+    const all = most.map(({ participant }) => nameOf(participant));
+    const have = holds === 'election' ? 'lead' : permits > 1 ? 'have a permit' : 'have the lock';
+    const who = all.length > 3 ? `${all.length}, from ${all[0]} to ${all.at(-1)},` : listed(all);
+    return { count: most.length, says: `${who} ${have} at ${durationOf(atMs)}`, atMs };
+  }
+  const [wrong] = wrongOf(run, stage);
+  if (wrong) {
+    const next = holdersOf(run, stage).find(
+      (one) => one.fromMs >= wrong.fromMs - 1000 && one.participant !== wrong.who,
+    );
+    const real = next
+      ? `only ${nameOf(next.participant)} ${has} from ${durationOf(next.fromMs)} on`
+      : `nobody else ${has}`;
+    const says = `${real}: ${nameOf(wrong.who)} has lost it and doesn’t know that`;
+    return { count: 1, says, atMs: wrong.fromMs, isClose: true };
+  }
+  const all = holdersOf(run, stage).filter(
+    ({ participant }, at, { [at - 1]: before }) => participant !== before?.participant,
+  );
+  const turns = all.slice(0, 3).map((one) => `${nameOf(one.participant)} from ${durationOf(one.fromMs)}`);
+  const [stray] = holds === 'lock' && stage.isGuarded !== false ? strayWrites(run, stage) : [];
+  const but = stray ? `. But ${nameOf(stray.who)} writes without it at ${durationOf(stray.atMs)}` : '';
+  return {
+    count: 1,
+    says: `only one at a time ${has}: ${turns.join(', ')}${but}`,
+    atMs,
+    ...(stray && { isClose: true }),
+  };
+}
+
+/** The most who are in the middle of their work at the same time. */
+function workersAtOnce(run: Run, { names }: Stage, part: Stretch): Tally {
+  const all = names.flatMap((who) => atWork(run, who).map((one) => ({ ...one, participant: who, session: '' })));
+  const most = mostAtOnce(all, part);
+  const last = most.at(-1);
+  if (!last) return { count: 0, says: 'nobody is at work' };
+  const at = durationOf(last.fromMs);
+  const who = most.length > 3 ? `${most.length} of them` : listed(most.map(({ participant }) => nameOf(participant)));
+  return most.length === 1
+    ? { count: 1, says: 'only one at a time is at work' }
+    : { count: most.length, says: `${who} are at work at ${at}`, atMs: last.fromMs };
+}
+
+function mostAtOnce(all: readonly Holding[], { fromMs, toMs }: Stretch): readonly Holding[] {
+  const holdings = all
+    .map((one) => ({ ...one, fromMs: Math.max(one.fromMs, fromMs), toMs: Math.min(one.toMs, toMs) }))
+    .filter((one) => one.fromMs < one.toMs);
+  return holdings
+    .map(({ fromMs }) => holdings.filter((one) => one.fromMs <= fromMs && fromMs < one.toMs))
+    .reduce((one, other) => (other.length > one.length ? other : one), []);
+}
+
+function jobs(run: Run, stage: Stage, { fromMs, toMs }: Stretch): Tally {
+  const all = jobsDone(run, stage).filter(({ atMs }) => fromMs <= atMs && atMs < toMs);
+  const [first] = all;
+  if (!first) return { count: 0, says: 'nobody comes to the end of the work' };
+  const shown = all.slice(0, 3).map(({ who, atMs }, at) => {
+    return `${nameOf(who)} ${at === 0 ? 'has done the work ' : ''}at ${durationOf(atMs)}`;
+  });
+  const more = all.length > 3 ? [`and ${all.length - 3} more`] : [];
+  return { count: all.length, says: [...shown, ...more].join(', '), atMs: first.atMs };
+}
+
+/** Calls that end badly for their caller, or never end. Each counts when it ends. */
+function failedCalls(run: Run, { names }: Stage, { fromMs, toMs }: Stretch): Tally {
+  const breaker = breakerOf(run);
+  const isIn = ({ atMs }: Asked) => fromMs <= atMs && atMs < toMs;
+  const refused = (breaker?.rejectedMs ?? []).map((atMs) => ({ atMs, failed: true })).filter(isIn);
+  const ended = breaker?.calls.map(({ atMs, endedMs, ok }) => ({ atMs: endedMs ?? atMs, failed: !ok }));
+  const made = [...(ended ?? names.flatMap((who) => callsOf(run, who))).filter(isIn), ...refused];
+  const failed = made.filter((one) => one.failed);
+  if (failed.length === 0)
+    return { count: 0, says: made.length === 1 ? 'the call is answered' : `all ${made.length} calls are answered` };
+  const atMs = Math.min(...failed.map((one) => one.atMs));
+  const but = refused.length > 0 ? `; the breaker refuses ${refused.length} of them` : '';
+  const of = made.length === 1 ? 'the call fails' : `${failed.length} of ${made.length} calls fail, the first`;
+  return { count: failed.length, says: `${of} at ${durationOf(atMs)}${but}`, atMs };
+}
+
+interface Asked {
+  atMs: number;
+  failed: boolean;
+}
+
+/** What somebody asks, and when they have to do without an answer. */
+function callsOf(run: Run, who: string): Asked[] {
+  const asker = stepsOf(run, `${who}/asker`);
+  const leftMs = asker.find(({ to }) => to === 'gone')?.atMs;
+  const made = [asker, stepsOf(run, `${who}/calls`)].flatMap((steps) => asksIn(steps, 'call', 'settled'));
+  return made.map((call) => {
+    const endMs = call.toMs < Infinity ? call.toMs : call.fromMs;
+    return { atMs: leftMs ?? endMs, failed: leftMs !== undefined || !isAnswered(call) };
+  });
+}

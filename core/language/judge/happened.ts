@@ -1,0 +1,214 @@
+import { participantOf } from '../../trace/participant-of.ts';
+import { effectsIn, faultsOf, stepsOf, type Run, type Step } from '../../frame/figure/run.ts';
+import type { Stretch } from '../../frame/figure/spans.ts';
+import { breakerOf } from '../../lanes/breaker.ts';
+import { byZnodes, type Holding, resourceOf } from '../../lanes/holdings.ts';
+import { listingsOf } from '../../lanes/session.ts';
+import type { Happening } from '../parse/events.ts';
+import { jobsDone } from './jobs.ts';
+import type { Stage } from '../build/setup.ts';
+
+/** Of `somebody`, it says who. */
+interface Time extends Stretch {
+  who?: string;
+}
+
+/** @returns when this happened or was true, according to the authority on it, not to what an actor believes. */
+export function timesOf(happening: Happening, run: Run, stage: Stage): Time[] {
+  const { who, count, isAgain, does, isState } = happening;
+  if (count) return timesTogether(happening, count, run, stage);
+  if (who === 'somebody')
+    return stage.names
+      .flatMap((name) => timesOf({ ...happening, who: name }, run, stage).map((one) => ({ ...one, who: name })))
+      .sort((one, other) => one.fromMs - other.fromMs);
+  const all = allTimesOf(happening, run, stage);
+  // A breaker is closed before it ever opens: the first time that it closes, it is closed again.
+  return isAgain && (does !== 'close' || isState) ? all.slice(1) : all;
+}
+
+/** When so many are in a state at the same time; or, of what isn't one, when so many have done it. */
+function timesTogether(
+  { count: _, ...happening }: Happening,
+  { least, most }: { least: number; most: number },
+  run: Run,
+  stage: Stage,
+): Stretch[] {
+  const [all, isState] = [stage.names, happening.isState];
+  const times = all.map((who) => {
+    const own = timesOf({ ...happening, who }, run, stage);
+    return isState ? own : own.slice(0, 1).map(({ fromMs }) => ({ fromMs, toMs: Infinity }));
+  });
+  const edges = times.flat().flatMap(({ fromMs, toMs }) => [fromMs, toMs]);
+  const moments = [...new Set([0, ...edges])].filter((atMs) => atMs <= run.endMs).sort((one, other) => one - other);
+  const together: Stretch[] = [];
+  for (const [at, fromMs] of moments.entries()) {
+    const there = times.filter((own) => own.some((one) => one.fromMs <= fromMs && fromMs < one.toMs)).length;
+    if (there < Math.min(least, all.length) || there > most) continue;
+    const last = together.at(-1);
+    const toMs = moments[at + 1] ?? Infinity;
+    if (last?.toMs === fromMs) last.toMs = toMs;
+    else together.push({ fromMs, toMs });
+  }
+  return together;
+}
+
+function allTimesOf({ who, does, path, isState, lasts }: Happening, run: Run, stage: Stage): Stretch[] {
+  const at = (...instants: number[]) => instants.map((atMs) => ({ fromMs: atMs, toMs: atMs }));
+  const own = ({ participant }: { participant: string }) => participant === who;
+  switch (does) {
+    case 'hold':
+    case 'lead': {
+      const holders = holdersOf(run, stage, path).map((one) => (does === 'lead' ? whileAlive(one, run) : one));
+      return who === 'nobody' ? freeTimes(holders, run) : holders.filter(own);
+    }
+    case 'write':
+      return at(...writesOf(run, stage).flatMap((write) => (write.who === who && write.taken ? [write.atMs] : [])));
+    case 'expire':
+      return at(
+        ...run.trace.records.flatMap((one) => {
+          const isOwn = one.kind === 'session' && run.index.sessions.owners.get(one.session) === who;
+          return isOwn && one.change === 'expired' ? [one.atMs] : [];
+        }),
+      );
+    case 'giveUp':
+      return at(...effectsIn(locksOf(run, who), 'failed').map(({ atMs }) => atMs), ...settledOf(run, who, 'failed'));
+    case 'succeed':
+      return at(...settledOf(run, who, 'succeeded'));
+    case 'letGo':
+      return at(...lettingGo(run, who, holdersOf(run, stage).filter(own)));
+    case 'done': {
+      const done = jobsDone(run, stage).filter((one) => one.who === who);
+      const ends = done.slice((stage.rounds?.[who] ?? 1) - 1);
+      // Who is done stays so.
+      return ends.map(({ atMs }) => ({ fromMs: atMs, toMs: isState ? Infinity : atMs }));
+    }
+    case 'refuse':
+      return at(...writesOf(run, stage).flatMap((write) => (write.who === who && !write.taken ? [write.atMs] : [])));
+    case 'lose': {
+      const own = holdersOf(run, stage).filter(({ participant }) => participant === who);
+      const letGo = lettingGo(run, who, own);
+      return at(...own.flatMap(({ toMs }) => (toMs >= run.endMs || letGo.includes(toMs) ? [] : [toMs])));
+    }
+    case 'findable':
+      return listingsOf(run).filter(own);
+    case 'missing':
+      return gapsIn(listingsOf(run).filter(own));
+    case 'open':
+    case 'close':
+      return switchedTo(run, does === 'open' ? 'open' : 'closed', isState, lasts);
+    case 'charge':
+      return at(...effectsIn(stepsOf(run, `${who}/charges`), 'charged').map(({ atMs }) => atMs));
+  }
+}
+
+/** A dead leader leads nobody, although its znode stays until its session ends. */
+function whileAlive(office: Holding, run: Run): Holding {
+  const death = faultsOf(run, 'kill', office.participant).find(({ toMs }) => toMs > office.fromMs);
+  return { ...office, toMs: Math.max(office.fromMs, Math.min(office.toMs, death?.fromMs ?? Infinity)) };
+}
+
+/** Of several locks, each has a machine. */
+function locksOf(run: Run, who: string): Step[] {
+  return stepsOf(run).filter(({ actor }) => actor === `${who}/lock` || actor.startsWith(`${who}/lock-`));
+}
+
+/** The holdings that an actor ended on purpose. Releasing a lock that is already gone counts as losing it. */
+function lettingGo(run: Run, who: string, holdings: readonly Stretch[]): number[] {
+  const asked = locksOf(run, who).flatMap(({ atMs, event, to }) =>
+    event.type === 'release' || (event.type === 'terminate' && to === 'releasing') ? [atMs] : [],
+  );
+  return holdings.flatMap(({ fromMs, toMs }) => (asked.some((atMs) => fromMs <= atMs && atMs <= toMs) ? [toMs] : []));
+}
+
+/** Who holds the lock or a permit, according to the grantor. */
+export function holdersOf(run: Run, { permits, holdings }: Stage, path?: string): Holding[] {
+  const all = holdings?.(run, path) ?? byZnodes({ ...run.index.queue, permits }, run.endMs);
+  return [...all].sort((one, other) => one.fromMs - other.fromMs);
+}
+
+export function writesOf(run: Run, { written }: Stage) {
+  return written ? (resourceOf(run, written.address)?.writes ?? []) : [];
+}
+
+/** By those who don't have the lock any more. */
+export function strayWrites(run: Run, stage: Stage) {
+  const holders = holdersOf(run, stage);
+  const isHis = (who: string, atMs: number) =>
+    holders.some((one) => one.participant === who && one.fromMs <= atMs && atMs <= one.toMs);
+  return writesOf(run, stage).filter(({ who, atMs, taken }) => taken && !isHis(who, atMs));
+}
+
+/** When the caller learned the outcome, or left. */
+function settledOf(run: Run, who: string, type: string): number[] {
+  const breaker = stepsOf(run, `${who}/client`).length > 0 ? breakerOf(run) : null;
+  // All who call through one are told alike.
+  if (breaker) {
+    const ended = breaker.calls.flatMap(({ endedMs, ok }) =>
+      endedMs !== null && ok === (type === 'succeeded') ? [endedMs] : [],
+    );
+    return [...ended, ...(type === 'failed' ? breaker.rejectedMs : [])].sort((one, other) => one - other);
+  }
+  const heard = ['asker', 'calls', 'client'].flatMap((machine) => stepsOf(run, `${who}/${machine}`));
+  if (heard.length === 0)
+    return effectsIn(stepsOf(run, `${who}/retry`), 'settled').flatMap(({ atMs, effect }) =>
+      typeOf(effect) === type ? [atMs] : [],
+    );
+  const isTold = ({ event }: Step) => event.type === 'settled' && typeOf(event) === type;
+  return heard.flatMap((step) => (isTold(step) || (type === 'failed' && step.to === 'gone') ? [step.atMs] : []));
+}
+
+const typeOf = ({ outcome }: Record<string, unknown>) => (outcome as { type: string }).type;
+
+function gapsIn(stretches: readonly Stretch[]): Stretch[] {
+  return stretches.flatMap(({ toMs }, at) => {
+    const next = stretches[at + 1]?.fromMs ?? Infinity;
+    return toMs < next ? [{ fromMs: toMs, toMs: next }] : [];
+  });
+}
+
+/** When nobody had it. @param holdings in order; with permits they overlap. */
+function freeTimes(holdings: readonly Stretch[], { trace, endMs }: Run): Stretch[] {
+  const last = trace.records.at(-1);
+  // A run that nothing stops ends when the last session has.
+  const untilMs = last?.kind === 'end' && last.why === 'quiet' ? Infinity : endMs;
+  const free: Stretch[] = [];
+  let fromMs = 0;
+  for (const one of [...holdings, { fromMs: untilMs, toMs: untilMs }]) {
+    if (one.fromMs - fromMs > worthSayingMs) free.push({ fromMs, toMs: one.fromMs });
+    fromMs = Math.max(fromMs, one.toMs);
+  }
+  return free;
+}
+
+/**
+ * @param isState to count how it begins, too.
+ * @param lasts until it is closed: one that is half-open tries whether it can be.
+ */
+function switchedTo(run: Run, to: string, isState = false, lasts = false): Stretch[] {
+  const all = breakerOf(run)?.moves ?? [];
+  const turned = lasts ? all.filter((one) => one.to === 'closed' || (one.to === 'open' && one.from === 'closed')) : all;
+  const moves = isState ? [{ atMs: 0, to: turned[0]?.from ?? 'closed' }, ...turned] : turned;
+  return moves.flatMap((move, at) =>
+    move.to === to ? [{ fromMs: move.atMs, toMs: moves[at + 1]?.atMs ?? Infinity }] : [],
+  );
+}
+
+/** How long something has to last before that is worth a word: news always takes a moment. */
+const worthSayingMs = 100;
+
+/** @returns from when to when somebody thinks that they hold what they no longer have. @param part of the run that counts. */
+export function wrongOf(
+  run: Run,
+  { lanes, unseen = [], names }: Stage,
+  part: Stretch = { fromMs: 0, toMs: Infinity },
+): { who: string; fromMs: number; toMs: number }[] {
+  return [...lanes, ...unseen].flatMap((lane) => {
+    const read = lane(run);
+    if (!read || !names.includes(participantOf(read.id))) return [];
+    const wrong = (read.spans ?? []).filter((one) => {
+      const isLong = Math.min(one.toMs, run.endMs) - one.fromMs > worthSayingMs;
+      return one.wrong && isLong && one.fromMs < part.toMs && one.toMs > part.fromMs;
+    });
+    return wrong.slice(0, 1).map(({ fromMs, toMs }) => ({ who: read.id, fromMs, toMs }));
+  });
+}

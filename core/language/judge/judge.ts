@@ -1,0 +1,249 @@
+import type { Run } from '../../frame/figure/run.ts';
+import type { Stretch } from '../../frame/figure/spans.ts';
+import { holdersOf, timesOf, writesOf } from './happened.ts';
+import type { Happening, Thing } from '../parse/events.ts';
+import { insteadOf, nearly, occurrences, whole, whoWrote } from './occurrences.ts';
+import { listed } from '../suggest/rewrite/scene.ts';
+import { clock, lateStart, clockBeside, saying, stretch, upToTheEnd } from './wording.ts';
+import { called, type Stage } from '../build/setup.ts';
+import { tallyOf } from './counters.ts';
+import type { Bound, Claim, Expected } from '../parse/script.ts';
+
+/** Whether what was expected is so, and one sentence that says why. */
+export interface Judgement {
+  holds: boolean;
+  says: string;
+  atMs?: number;
+  /** It is so by luck alone, or all but happened. */
+  isClose?: boolean;
+}
+
+export function judge({ claim }: Pick<Expected, 'claim'>, run: Run, stage: Stage): Judgement {
+  const { says, ...judgement } = judgementOf(claim, run, stage);
+  return { ...judgement, says: says.charAt(0).toUpperCase() + says.slice(1) };
+}
+
+function judgementOf(claim: Claim, run: Run, stage: Stage): Judgement {
+  const { bound } = claim;
+  if ('how' in claim && (claim.how === 'ever' || bound?.is === 'at')) {
+    const judged = bound ? inTime(claim.happening, bound, run, stage) : ever(claim.happening, run, stage);
+    return claim.how === 'never' ? { ...judged, holds: !judged.holds } : judged;
+  }
+  const part = partOf(bound, run, stage);
+  if (!part) return { holds: false, says: neverSaid((bound!.than as { after: Happening }).after, run, stage) };
+  if ('thing' in claim) return counted(claim, part, run, stage);
+  if ('least' in claim) return often(claim, part, run, stage);
+  return claim.how === 'never' ? never(claim.happening, part, run, stage) : always(claim, part, run, stage);
+}
+
+/** @returns undefined if what it is measured by never happens. */
+function partOf(bound: Bound | undefined, run: Run, stage: Stage): Stretch | undefined {
+  if (!bound) return whole;
+  const limitMs = limitOf(bound, run, stage);
+  if (limitMs === undefined) return undefined;
+  // An author who was told “at 22 s” may write just that.
+  if (bound.is === 'at') return { fromMs: limitMs - 500, toMs: limitMs + 500 };
+  return { fromMs: bound.is === 'before' ? 0 : limitMs, toMs: bound.is === 'after' ? Infinity : limitMs };
+}
+
+function limitOf({ than }: Bound, run: Run, stage: Stage): number | undefined {
+  return 'atMs' in than ? Math.min(than.atMs, run.endMs) : timesOf(than.after, run, stage)[0]?.fromMs;
+}
+
+const isIn = (part: Stretch) => (one: Stretch) =>
+  one.fromMs < part.toMs && (one.toMs > part.fromMs || one.fromMs >= part.fromMs);
+
+function neverSaid(happening: Happening, run: Run, stage: Stage): string {
+  // Of several, one who doesn't says more.
+  const one = happening.count
+    ? stage.names.find((who) => timesOf(alone(happening, who), run, stage).length === 0)
+    : undefined;
+  return `${saying(one === undefined ? happening : alone(happening, one), stage).never}${upToTheEnd(run)}.`;
+}
+
+const alone = ({ count: _, ...happening }: Happening, who: string): Happening => ({ ...happening, who });
+
+function ever(happening: Happening, run: Run, stage: Stage): Judgement {
+  const [first] = timesOf(happening, run, stage);
+  if (!first) return { holds: false, says: neverSaid(happening, run, stage) };
+  const { does } = saying(whose(happening, first), stage);
+  // How long something is missing says more than when that begins.
+  const isLong = happening.isState && ['missing', 'findable', 'open'].includes(happening.does);
+  return {
+    holds: true,
+    says: `${does} ${isLong ? stretch(first, run) : `at ${clock(first.fromMs)}`}.`,
+    atMs: first.fromMs,
+  };
+}
+
+/** Of somebody, who it was. */
+const whose = (happening: Happening, { who }: { who?: string }): Happening =>
+  happening.who === 'somebody' && who !== undefined ? { ...happening, who } : happening;
+
+function never(happening: Happening, part: Stretch, run: Run, stage: Stage): Judgement {
+  const times = timesOf(happening, run, stage);
+  const had = happening.does === 'close' ? 'open' : happening.does === 'lose' ? 'hold' : undefined;
+  // Who never opens has nothing to close, and who never has the lock can't lose it.
+  if (had && times.length === 0 && timesOf({ who: happening.who, does: had }, run, stage).length === 0)
+    return { holds: false, says: neverSaid({ who: happening.who, does: had }, run, stage) };
+  const found = times.find(isIn(part));
+  const told = found ?? times.at(part.fromMs > 0 ? -1 : 0);
+  if (!told) return { holds: true, says: neverSaid(happening, run, stage) };
+  const { does } = saying(whose(happening, told), stage);
+  const isLong = part.fromMs > 0 && happening.isState;
+  return {
+    holds: !found,
+    says: `${does} ${isLong ? stretch(told, run) : `at ${clock(told.fromMs)}`}.`,
+    atMs: told.fromMs,
+  };
+}
+
+/** From the first time on, unless said. */
+function always(
+  { happening, bound }: Extract<Claim, { happening: Happening }>,
+  part: Stretch,
+  run: Run,
+  stage: Stage,
+): Judgement {
+  const times = joined(timesOf(happening, run, stage));
+  const [first] = times;
+  if (!first) return { holds: false, says: neverSaid(happening, run, stage) };
+  const fromMs = bound?.is === 'after' ? part.fromMs : first.fromMs;
+  const toMs = Math.min(part.toMs, run.endMs);
+  const holds = times.some((one) => one.fromMs <= fromMs && one.toMs >= toMs);
+  const { does } = saying(happening, stage);
+  return { holds, says: `${does} ${listed(times.map((one) => stretch(one, run)))}.`, atMs: fromMs };
+}
+
+/** One takes over from another, which takes a moment. */
+function joined(times: readonly Stretch[]): Stretch[] {
+  const all: Stretch[] = [];
+  for (const one of times) {
+    const last = all.at(-1);
+    if (last && one.fromMs - last.toMs <= momentMs) last.toMs = Math.max(last.toMs, one.toMs);
+    else all.push({ ...one });
+  }
+  return all;
+}
+
+const momentMs = 100;
+
+function often(
+  { happening, least, most }: { happening: Happening; least: number; most: number },
+  part: Stretch,
+  run: Run,
+  stage: Stage,
+): Judgement {
+  const times = timesOf(happening, run, stage).filter(isIn(part));
+  const [first] = times;
+  const holds = times.length >= least && times.length <= most;
+  if (!first) return { holds, says: neverSaid(happening, run, stage) };
+  const all = times.slice(0, 3).map(({ fromMs }) => clock(fromMs));
+  const more = times.length > 3 ? ` and ${times.length - 3} times more` : '';
+  return { holds, says: `${saying(happening, stage).does} at ${listed(all)}${more}.`, atMs: first.fromMs };
+}
+
+/** Before or after a time or something else, or at a time. */
+function inTime(happening: Happening, bound: Bound, run: Run, stage: Stage): Judgement {
+  const { is, than } = bound;
+  const times = timesOf(happening, run, stage);
+  const words = saying(whose(happening, times[0] ?? {}), stage);
+  const limitMs = limitOf(bound, run, stage);
+  if (is === 'at' && limitMs !== undefined) return atTime(happening, limitMs, run, stage);
+  // A breaker that starts closed only “closes” after it has been open.
+  const isShut = is === 'before' && happening.does === 'close' && times.length > 1 && times[0]!.fromMs === 0;
+  const first = times[isShut ? 1 : 0]?.fromMs;
+  if (first === undefined) return { holds: false, says: neverSaid(happening, run, stage) };
+  const other = 'after' in than ? than.after : undefined;
+  if (limitMs === undefined) return { holds: false, says: neverSaid(other!, run, stage) };
+  // What has begun before is still so after that.
+  const lasting = happening.isState && is === 'after' ? times.find(({ toMs }) => toMs > limitMs) : undefined;
+  if (lasting && first < limitMs)
+    return { holds: true, says: `${words.does} ${stretch(lasting, run)}.`, atMs: lasting.fromMs };
+  const holds = is === 'before' ? first < limitMs : lasting !== undefined || first >= limitMs;
+  const apartMs = Math.round(Math.abs(first - limitMs));
+  // Nobody can tell two writes apart that come so soon after each other.
+  const isClose = !holds && apartMs < 500 && happening.does === 'write' && other?.does === 'write';
+  const by = isClose ? `, ${clock(apartMs)} ${first < limitMs ? 'before' : 'after'}` : '';
+  const beside = other ? saying(other, stage).does.replace(/^The /, 'the ') : '';
+  const next = isClose
+    ? `${by} ${called(other.who)}`
+    : other
+      ? `, ${beside} at ${clock(limitMs)}`
+      : holds
+        ? ''
+        : lateStart(happening, first, limitMs, stage);
+  return {
+    holds,
+    says: `${words.does} at ${clockBeside(first, 'atMs' in than ? than.atMs : limitMs)}${next}.`,
+    atMs: first,
+    ...(isClose && { isClose }),
+  };
+}
+
+function atTime(happening: Happening, atMs: number, run: Run, stage: Stage): Judgement {
+  const times = timesOf(happening, run, stage);
+  // An author who was told “at 22 s” may write just that.
+  const now = times.find(({ fromMs, toMs }) => {
+    return (fromMs <= atMs && atMs <= toMs) || clock(fromMs) === clock(atMs);
+  });
+  if (happening.who === 'nobody' && !now) {
+    const has = holdersOf(run, stage, happening.path).find(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs);
+    if (has) {
+      const { does } = saying({ ...happening, who: has.participant }, stage);
+      return { holds: false, says: `${does} at ${clock(atMs)}.`, atMs };
+    }
+  }
+  if (now && happening.who === 'somebody') {
+    const { does } = saying(whose({ ...happening, isState: true }, now), stage);
+    return { holds: true, says: `${does} ${stretch(now, run)}.`, atMs };
+  }
+  const [end] = happening.lasts && !now && times.length > 0 ? [times.at(-1)!.toMs] : [];
+  if (end !== undefined) return { holds: false, says: `${called(happening.who)} closes at ${clock(end)}.`, atMs: end };
+  const lasting = saying({ ...happening, isState: true }, stage);
+  const says =
+    times.length === 0
+      ? neverSaid({ ...happening, isState: true }, run, stage)
+      : `${lasting.does} ${times.map((one) => stretch(one, run)).join(' and ')}.`;
+  return { holds: now !== undefined, says, atMs };
+}
+
+function counted(
+  { thing, least, most, bound }: Extract<Claim, { thing: Thing }>,
+  part: Stretch,
+  run: Run,
+  stage: Stage,
+): Judgement {
+  const isSo = (count: number) => count >= least && count <= most;
+  const when = bound ? `${bound.is} ${measure(bound, part, stage)}, ` : '';
+  const tally = tallyOf(thing.id, run, stage, part);
+  if (tally) {
+    const { count, says, isClose = false, atMs } = tally;
+    const holds = isSo(count);
+    return {
+      holds,
+      says: `${when}${says}.`,
+      ...(atMs !== undefined && { atMs }),
+      ...(isClose && !holds && { isClose }),
+    };
+  }
+  const all = occurrences(thing, run, stage, part).filter(({ atMs, toMs = atMs }) =>
+    isIn(part)({ fromMs: atMs, toMs }),
+  );
+  const holds = isSo(all.length);
+  const [first] = all;
+  const close = first || bound ? undefined : nearly(thing, run, stage);
+  if (close) return { holds, isClose: true, ...close };
+  if (!first) return { holds, says: `${when}there is no ${thing.one}${bound ? '' : insteadOf(thing, run, stage)}.` };
+  if (all.length === 1) return { holds, says: `${first.says}, at ${clock(first.atMs)}.`, atMs: first.atMs };
+  // Each writes in turn: that there are two says nothing of what went wrong, but who wrote last may.
+  const isTold = thing.id === 'write' && all.length < 4;
+  const each = isTold ? `: ${whoWrote(writesOf(run, stage), all)}` : `, the first at ${clock(first.atMs)}`;
+  return { holds, says: `${when}there are ${all.length} ${thing.many}${each}.`, atMs: first.atMs };
+}
+
+/** `30 s`, or what happens then. */
+function measure({ is, than }: Bound, part: Stretch, stage: Stage): string {
+  const atMs = is === 'before' ? part.toMs : is === 'at' ? part.fromMs + 500 : part.fromMs;
+  return 'after' in than ? `${saying(than.after, stage).does} at ${clock(atMs)}` : clock(atMs);
+}

@@ -1,0 +1,54 @@
+import { presets, type Preset } from '../../machines/lock-service/presets.ts';
+import type { Action } from '../parse/actions.ts';
+import type { Thing } from '../parse/events.ts';
+import { presetOf } from '../build/preset-of.ts';
+import type { Expected, Told } from '../parse/script.ts';
+
+/** @returns sentences that may help, and aren't there yet. */
+export function remediesFor({ casts, settings }: Told): string[] {
+  const has = (does: Action['does']) => casts.some(({ actions }) => actions.some((one) => one.does === does));
+  const who = (...does: Action['does'][]) =>
+    casts.filter(({ actions }) => actions.some((one) => does.includes(one.does)));
+  const written = casts.flatMap(({ actions }) => actions).find((one) => one.does === 'write');
+  const working = [...new Set(who('take', 'stand').flatMap(({ names }) => names))];
+  const paying = who('pay').flatMap(({ names }) => names);
+  const id = presetOf(settings);
+  const preset: Preset | undefined = id && presets[id];
+  // To listen helps only where a client has news and its usual program ignores that.
+  const news = preset ? preset.insistsMs !== undefined && 'expired' : 'disconnected';
+  return [
+    ...(written && !has('check') ? [`the ${written.what} checks tokens`] : []),
+    ...(paying.length > 0 && !has('useKey')
+      ? [`${paying.join(' and ')} ${paying.length > 1 ? 'use' : 'uses'} a key`]
+      : []),
+    ...(news && working.length > 0 && !has('stopWhen') && !has('goOn')
+      ? [`${working.join(' and ')} ${working.length > 1 ? 'stop' : 'stops'} when ${news}`]
+      : []),
+  ];
+}
+
+/** @returns a text with one more sentence about those who take part. */
+export function withSentence(text: string, { casts }: Told, sentence: string): string {
+  return text
+    .split('\n')
+    .toSpliced(Math.max(...casts.map(({ line }) => line)), 0, sentence)
+    .join('\n');
+}
+
+/** Whether something went wrong, be it expected or not. @param holds whether it is as expected. */
+export function isHarm(claim: Expected['claim'], holds: boolean): boolean {
+  if (!isAboutHarm(claim)) return false;
+  const { thing, least, most } = claim;
+  if (thing.id === 'charge') return holds ? least > 1 : most === 1;
+  return holds ? least > 0 : most === 0;
+}
+
+/** Whether something is counted that nobody wants to have. */
+export function isAboutHarm(claim: Expected['claim']): claim is Extract<Expected['claim'], { thing: Thing }> {
+  return (
+    'thing' in claim &&
+    ['lateWrite', 'lostUpdate', 'strayWrite', 'falseHolder', 'falseLeader', 'deadlock', 'charge'].includes(
+      claim.thing.id,
+    )
+  );
+}

@@ -1,0 +1,181 @@
+import { nameOf } from '../../frame/reading/participant.ts';
+import { asWritten } from './as-written.ts';
+import { holdersOf, timesOf } from './happened.ts';
+import { things, type Thing } from '../parse/events.ts';
+import { jobsDone } from './jobs.ts';
+import { occurrences } from './occurrences.ts';
+import { clock, stretch } from './wording.ts';
+import type { Played } from '../index.ts';
+import type { Run } from '../../frame/figure/run.ts';
+import type { Stretch } from '../../frame/figure/spans.ts';
+import { called, type Stage } from '../build/setup.ts';
+import { tallyOf } from './counters.ts';
+
+/** What a page says of a run: one sentence. */
+export interface Verdict {
+  /** `open`: nothing was expected. */
+  is: 'true' | 'untrue' | 'open';
+  says: string;
+  /** A claim that would be true, for a text without any. */
+  offer?: string;
+  /** All is as expected, and no harm is done: one may ask what would break it. */
+  isWell?: boolean;
+}
+
+/** @returns nothing for a text with mistakes, which speak for themselves. Names are as they were written. */
+export function verdictOf(played: Played): Verdict | undefined {
+  return played.stage && asWritten(played.stage.names)(plainVerdictOf(played));
+}
+
+function plainVerdictOf(played: Played): Verdict | undefined {
+  const { judged, idle = [], run, stage } = played;
+  if (!judged || !run || !stage) return undefined;
+  const [late] = idle;
+  if (late) return { is: 'untrue', says: `Line ${late.line} never happens: there is no such moment in this run.` };
+  const wrong = judged.find(({ holds }) => !holds);
+  if (wrong) return { is: 'untrue', says: `${wrong.isClose ? 'Not quite' : 'Not true'}. ${wrong.says}` };
+  const lucky = judged.find(({ isClose }) => isClose);
+  if (lucky) return { is: 'true', says: `Only by luck. ${lucky.says}` };
+  // Of several that are true, the one with something to see says most.
+  const told = judged.find(({ atMs }) => atMs !== undefined) ?? judged[0];
+  if (!told) return openOf(played);
+  return {
+    is: 'true',
+    says: `True. ${told.says}`,
+    isWell: !harmIn(run, stage) && !emptyHanded(run, stage) && !failures(run, stage),
+  };
+}
+
+const harms: readonly Thing['id'][] = [
+  'lateWrite',
+  'lostUpdate',
+  'strayWrite',
+  'falseHolder',
+  'falseLeader',
+  'deadlock',
+  'refusedCall',
+];
+
+function openOf(played: Played): Verdict {
+  const { run, stage } = played;
+  const isWritten = stage!.written !== undefined;
+  const well = { isWell: true, says: 'Nothing goes wrong.', ...(isWritten && { offer: 'expect no late write' }) };
+  return { is: 'open', ...(troubleIn(run!, stage!) ?? doneBefore(played) ?? well) };
+}
+
+/** That nothing comes of a fault says little if all are done before it. */
+function doneBefore({ told, run, stage }: Played): Omit<Verdict, 'is'> | undefined {
+  const firstMs = Math.min(...told.strikes.map(({ when }) => ('atMs' in when ? when.atMs : 0)));
+  if (stage!.holds !== 'lock' || told.strikes.length === 0) return undefined;
+  const lastMs = Math.max(...jobsDone(run!, stage!).map(({ atMs }) => atMs));
+  return lastMs < firstMs ? { says: `Everybody is done at ${clock(lastMs)}, before anything breaks.` } : undefined;
+}
+
+/** @returns what didn't go well, in a sentence, and a claim that would not be true without it. */
+function troubleIn(run: Run, stage: Stage): Omit<Verdict, 'is'> | undefined {
+  return (
+    failures(run, stage) ??
+    harmIn(run, stage) ??
+    emptyHanded(run, stage) ??
+    lossIn(run, stage) ??
+    unfinished(run, stage)
+  );
+}
+
+/** Calls and payments of which somebody hears that they failed. */
+function failures(run: Run, stage: Stage): Omit<Verdict, 'is'> | undefined {
+  const { names, holds, served } = stage;
+  if (holds !== undefined || served === undefined) return undefined;
+  const calls = tallyOf('failedCall', run, stage)!;
+  if (calls.count > 0) {
+    const isRefused = occurrences({ id: 'refusedCall' }, run, stage).length > 0;
+    return { says: sentence(calls.says), offer: `expect a ${isRefused ? 'refused' : 'failed'} call` };
+  }
+  const [who = ''] = names;
+  const [failed] = timesOf({ who, does: 'giveUp' }, run, stage);
+  const charges = occurrences({ id: 'charge' }, run, stage);
+  if (!failed || charges.length > 1) return undefined;
+  const charged = charges[0] ? `, and is charged at ${clock(charges[0].atMs)}` : ', and isn’t charged';
+  const though = served === 'service' ? '' : charged;
+  return { says: `${called(who)} gives up at ${clock(failed.fromMs)}${though}.`, offer: `expect ${who} gives up` };
+}
+
+/** Somebody lost what they had before they let go of it: who has it then? */
+function lossIn(run: Run, stage: Stage): Omit<Verdict, 'is'> | undefined {
+  const { names, holds, permits } = stage;
+  if (holds === 'registrar') return absence(run, stage);
+  if (holds === undefined || permits > 1) return undefined;
+  const losses = names.flatMap((who) =>
+    timesOf({ who, does: 'lose' }, run, stage).map(({ fromMs }) => ({ who, fromMs })),
+  );
+  const [first] = losses.sort((one, other) => one.fromMs - other.fromMs);
+  if (!first) return undefined;
+  const next = holdersOf(run, stage).find(({ fromMs }) => fromMs >= first.fromMs);
+  const [what, has] = holds === 'election' ? ['the lead', 'leads'] : ['the lock', 'has it'];
+  const then = next ? `${nameOf(next.participant)} ${has} ${stretch(next, run)}` : `nobody ${has} after that`;
+  const offer = next && holds === 'election' ? `${next.participant} leads` : `${first.who} loses the lock`;
+  return {
+    says: `${nameOf(first.who)} loses ${what} at ${clock(first.fromMs)}, and ${then}.`,
+    offer: `expect ${offer}`,
+  };
+}
+
+/** Somebody who had the lock, and didn't come to the end of the work. */
+function unfinished(run: Run, stage: Stage): Omit<Verdict, 'is'> | undefined {
+  if (stage.holds !== 'lock') return undefined;
+  const jobs = jobsDone(run, stage);
+  const who = stage.names.find((name) => !jobs.some((one) => one.who === name));
+  const count = jobs.length === 1 ? 'once' : `${jobs.length} times`;
+  return who === undefined
+    ? undefined
+    : {
+        says: `${nameOf(who)} doesn’t come to the end of the work.`,
+        ...(jobs.length > 0 && { offer: `expect the job runs ${count}` }),
+      };
+}
+
+const sentence = (says: string) => `${says.charAt(0).toUpperCase()}${says.slice(1)}.`;
+
+/** @returns what went wrong, in a sentence, and the claim that it does. */
+export function harmIn(run: Run, stage: Stage, ids: readonly Thing['id'][] = harms): Omit<Verdict, 'is'> | undefined {
+  for (const thing of things) {
+    const all = occurrences(thing, run, stage);
+    const [first, second] = all;
+    if (thing.id === 'charge' && second)
+      return { says: `The same is paid ${all.length} times.`, offer: `expect ${all.length} ${thing.many}` };
+    if (!first || !ids.includes(thing.id) || !canBe(thing.id, stage)) continue;
+    return { says: sentence(first.says), offer: `expect a ${thing.one}` };
+  }
+  return undefined;
+}
+
+/** @returns who never gets the lock, or is on no list in the end. */
+export function emptyHanded(run: Run, stage: Stage): Omit<Verdict, 'is'> | undefined {
+  const { names, holds } = stage;
+  const without =
+    names.length > 6 || holds !== 'lock'
+      ? undefined
+      : names.find((who) => timesOf({ who, does: 'hold' }, run, stage).length === 0);
+  if (without)
+    return { says: `${nameOf(without)} never gets the lock.`, offer: `expect ${without} never holds the lock` };
+  return holds === 'registrar' ? absence(run, stage, ({ toMs }) => toMs === Infinity) : undefined;
+}
+
+/** Who was on the list, and isn't any more. */
+function absence(run: Run, stage: Stage, counts: (gap: Stretch) => boolean = () => true) {
+  const gaps = stage.names.flatMap((who) =>
+    timesOf({ who, does: 'missing' }, run, stage).map((gap) => ({ who, ...gap })),
+  );
+  const missing = gaps.find(counts);
+  if (!missing) return undefined;
+  const { who, fromMs, toMs } = missing;
+  const [until, end] = toMs === Infinity ? ['on', ' at the end'] : [`to ${clock(toMs)}`, ''];
+  return { says: `${nameOf(who)} is missing from ${clock(fromMs)} ${until}.`, offer: `expect ${who} is missing${end}` };
+}
+
+/** Whether a harm is one of this kind of run: who is listed for too long has lost no lock. */
+function canBe(id: Thing['id'], { isGuarded, holds }: Stage): boolean {
+  if (id === 'falseHolder') return holds === 'lock';
+  if (id === 'falseLeader') return holds === 'election';
+  return isGuarded !== false || !id.endsWith('Write');
+}

@@ -1,0 +1,65 @@
+import { durationOf } from '../../frame/reading/duration.ts';
+import type { Run } from '../../frame/figure/run.ts';
+import type { Stretch } from '../../frame/figure/spans.ts';
+import { inPlural, isPlural } from '../parse/form.ts';
+import type { Happening } from '../parse/events.ts';
+import { called, type Stage } from '../build/setup.ts';
+
+/** Of a run that was stopped, nobody knows what would have come after it. */
+export function upToTheEnd({ trace, endMs }: Run): string {
+  const last = trace.records.at(-1);
+  return last?.kind === 'end' && last.why === 'time' ? ` up to ${clock(endMs)}, where this run ends` : '';
+}
+
+/** A happening as a sentence without its end, and the one that says it never was. */
+export function saying(
+  { who, does, path, isAgain, isState, count }: Happening,
+  stage: Stage,
+): { does: string; never: string } {
+  const name = count || who === 'somebody' ? who.charAt(0).toUpperCase() + who.slice(1) : called(who);
+  const what = stage.written ? ` the ${stage.written.name}`.replace('the /', '/') : '';
+  const words = {
+    hold: stage.permits > 1 ? 'has a permit' : `has ${path ?? 'the lock'}`,
+    write: `writes${what}`,
+    lead: 'leads',
+    lose: 'loses the lock',
+    expire: 'loses the session',
+    giveUp: 'gives up',
+    letGo: 'lets go of the lock',
+    done: 'is done',
+    refuse: 'is refused',
+    findable: 'is listed',
+    missing: 'is missing',
+    open: isState ? 'is open' : 'opens',
+    close: isState ? 'is closed' : 'closes',
+    charge: 'charges',
+    succeed: 'succeeds',
+  }[does];
+  const again = isAgain ? ' again' : '';
+  const never = words.startsWith('is ') ? words.replace('is', 'is never') : `never ${words}`;
+  if (count && isPlural(who)) return { does: `${name} ${inPlural(words)}${again}`, never: `${name} ${never}${again}` };
+  return { does: `${name} ${words}${again}`, never: `${name} ${never}${again}` };
+}
+
+export function stretch({ fromMs, toMs }: Stretch, { endMs }: Run): string {
+  if (fromMs === toMs) return `at ${clock(fromMs)}`;
+  return toMs >= endMs ? `from ${clock(fromMs)} on` : `from ${clock(fromMs)} to ${clock(toMs)}`;
+}
+
+/** An instant of the run: `22 s`, `850 ms`. */
+export function clock(atMs: number): string {
+  return durationOf(atMs);
+}
+
+/** An instant that is compared with a limit. Rounded, it might read like the limit, or like one on its other side. */
+export function clockBeside(atMs: number, limitMs: number): string {
+  return clock(atMs) === clock(limitMs) && atMs !== limitMs ? `${Math.round(atMs) / 1000} s` : clock(atMs);
+}
+
+/** Somebody may be late only because they start late, which the text needn't have said: `, since Bo starts only at 1 s`. */
+export function lateStart({ who }: Happening, atMs: number, limitMs: number, { names, starts }: Stage): string {
+  const [last] = (names.includes(who) ? [who] : names).toSorted((one, other) => starts[other]! - starts[one]!);
+  const startMs = starts[last!] ?? 0;
+  const isWhy = atMs >= limitMs && startMs > 500 && startMs <= atMs && atMs - startMs < 300;
+  return isWhy ? `, since ${called(last!)} starts only at ${clock(startMs)}` : '';
+}

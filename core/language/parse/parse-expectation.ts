@@ -1,0 +1,204 @@
+import { isVerb, matched, plain } from './form.ts';
+import { happeningForms, things, type Happening, type Thing } from './events.ts';
+import { meant } from './nearest.ts';
+import { cut, happeningOf, put } from './parse-line.ts';
+import { Slip, type Bound, type Claim, type Expected } from './script.ts';
+import { tokensOf, type Token } from './tokens.ts';
+
+/** `expect a late write`, `expect at most 3 calls`, `expect bo never holds the lock`, `expect no failed call after 30 s`. */
+export function readExpected(
+  line: string,
+  [, ...tokens]: readonly Token[],
+  names: readonly string[],
+  faultMs?: number,
+): Omit<Expected, 'line'> {
+  const text = line.trim();
+  const by = tokens.findIndex(({ text }, at) => isLimit(text) && tokens[at + 1]?.kind === 'time');
+  if (by !== -1) throw otherLimit(line, tokens[by]!, tokens[by + 1]!, faultMs);
+  const at = tokens.findIndex((token, i) => isBound(token, tokens[i + 1]));
+  const own = at === -1 ? tokens : tokens.slice(0, at);
+  const is = tokens[at]?.text as Bound['is'] | undefined;
+  if (plain(own).length === 0) throw new Slip('Expect what?', 'expect no late write');
+  const counted = jobIn(own, names) ?? amountOf(own);
+  const thing = thingOf(counted);
+  const claim: Claim = thing
+    ? { thing, least: counted.least, most: counted.most }
+    : (ofSeveral(line, own, names, is) ?? ofOne(line, own, names, is));
+  return { text, claim: within(claim, is && boundOf(line, tokens.slice(at), names, claim)) };
+}
+
+/** How many have done something by some time shows only then. */
+function within(claim: Claim, bound: Bound | undefined): Claim {
+  const most = 'happening' in claim ? claim.happening.count?.most : undefined;
+  const isTally = most !== undefined && most < Infinity && 'how' in claim && claim.how === 'ever';
+  if (isTally && bound?.is !== 'after')
+    return { ...claim, bound: { is: 'at', than: bound?.than ?? { atMs: Infinity } } };
+  return bound ? { ...claim, bound } : claim;
+}
+
+/** `bo never holds the lock`, `the breaker opens 3 times`. */
+function ofOne(line: string, tokens: readonly Token[], names: readonly string[], is: Bound['is'] | undefined): Claim {
+  const [who] = plain(tokens);
+  if (!names.includes(who!.text) && !isAnybody(who!.text)) throw notCounted(line, tokens, names);
+  const often = timesIn(tokens);
+  if (often) return { happening: happeningOf(line, often.rest, names), least: often.least, most: often.most };
+  const how = howIn(tokens);
+  const does = tokens.filter(({ text }, at) => at === 0 || (text !== how && !(is === 'at' && text === 'still')));
+  const happening = happeningOf(line, does, names);
+  // At a time, a lock may be nobody's.
+  const isFree = is === 'at' && (happening.does === 'hold' || happening.does === 'lead');
+  if (who!.text === 'nobody' && !isFree) return { happening: { ...happening, who: 'somebody' }, how: 'never' };
+  return how === 'ever' && is === undefined ? ofAll(happening) : { happening, how };
+}
+
+/** `everybody is done`, `at least 2 are always listed`: of several, a state is one that they are in at the same time. */
+function ofSeveral(
+  line: string,
+  tokens: readonly Token[],
+  names: readonly string[],
+  is: Bound['is'] | undefined,
+): Claim | undefined {
+  const isAll = isEverybody(tokens[0]?.text);
+  const { least, most, rest } = isAll ? { least: Infinity, most: Infinity, rest: tokens.slice(1) } : amountOf(tokens);
+  const how = howIn(rest);
+  const does = rest
+    .filter(({ text }) => text !== how)
+    .map((token) => (token.text === 'are' ? { ...token, text: 'is' } : token));
+  if (rest.length === tokens.length || !happeningForms.some((one) => matched(one, does))) return undefined;
+  const who = isAll ? 'everybody' : cut(line, tokens.slice(0, -rest.length));
+  const { isState, ...found } = happeningOf(line, [{ ...tokens[0]!, kind: 'word' }, ...does], names);
+  const happening: Happening = { ...found, who, count: { least, most } };
+  // By some time, each has been in it.
+  if (how === 'ever' && (!isState || is === 'before' || (is === undefined && isAll))) return { happening, how };
+  return { happening: { ...happening, isState: true }, how: is === 'at' ? 'ever' : how === 'never' ? how : 'always' };
+}
+
+const isEverybody = (word?: string) => word === 'everybody' || word === 'everyone';
+const isAnybody = (word: string) => word === 'nobody' || word === 'somebody';
+
+const howIn = (tokens: readonly Token[]) =>
+  (tokens.find(({ text }) => text === 'never' || text === 'always')?.text as 'never' | 'always' | undefined) ?? 'ever';
+
+/** `at 5 s` is one, and `at most` isn't. */
+const isBound = ({ text }: Token, next?: Token) =>
+  text === 'before' || text === 'after' || (text === 'at' && !['most', 'least', 'once'].includes(next?.text ?? ''));
+
+function boundOf(line: string, tokens: readonly Token[], names: readonly string[], claim: Claim): Bound {
+  const [first, ...than] = tokens;
+  const is = first!.text as Bound['is'];
+  if (than.length === 1 && than[0]!.kind === 'time') return { is, than: { atMs: than[0]!.value } };
+  const [only, ...more] = plain(than);
+  if (is === 'at' && more.length === 0 && only?.text === 'end') return { is, than: { atMs: Infinity } };
+  // `bo holds the lock before cy`
+  if (is !== 'at' && more.length === 0 && only && names.includes(only.text) && 'happening' in claim)
+    return { is, than: { after: { ...claim.happening, who: only.text } } };
+  if (is === 'at' || than.length === 0 || than[0]!.kind === 'number') {
+    const time = than[0]?.kind === 'number' ? `${than[0].text} s` : '15 s';
+    throw new Slip(
+      `${is === 'at' ? 'At' : is === 'before' ? 'Before' : 'After'} what time?`,
+      put(line, tokens, `${is} ${time}`),
+    );
+  }
+  return { is, than: { after: happeningOf(line, than, names) } };
+}
+
+/** Without a time. What stays as it is, is so at the end. */
+function ofAll(happening: Happening): Claim {
+  if (!happening.lasts) return { happening, how: 'ever' };
+  return happening.does === 'close'
+    ? { happening: { who: happening.who, does: 'open' }, how: 'never' }
+    : { happening, how: 'ever', bound: { is: 'at', than: { atMs: Infinity } } };
+}
+
+const isLimit = (word: string) => ['by', 'within', 'until', 'till', 'in'].includes(word);
+
+/** `within 20 s` counts from what breaks, and `before 30 s` from the beginning of the run. */
+function otherLimit(line: string, word: Token, time: Token, faultMs = 0): Slip {
+  if (word.text !== 'within' || faultMs === 0)
+    return new Slip(`“${word.text}” isn’t understood`, put(line, [word], 'before'));
+  const atS = (faultMs + time.value) / 1000;
+  const says = `Times count from the beginning of the run, and something breaks at ${faultMs / 1000} s`;
+  return new Slip(says, put(line, [word, time], `before ${atS} s`));
+}
+
+interface Amount {
+  least: number;
+  most: number;
+  /** What there is so many of. */
+  rest: readonly Token[];
+}
+
+/** `the job runs twice`, whatever they call it. */
+function jobIn(tokens: readonly Token[], names: readonly string[]): Amount | undefined {
+  const often = timesIn(tokens);
+  const [job, runs, ...more] = often ? plain(often.rest) : [];
+  const isJob =
+    job?.kind === 'word' && !names.includes(job.text) && isVerb(runs?.text ?? '', 'run') && more.length === 0;
+  return often && isJob ? { ...often, rest: tokensOf('run of the job') } : undefined;
+}
+
+/** `… at most twice`, `… exactly 3 times`. */
+function timesIn(tokens: readonly Token[]): Amount | undefined {
+  const number = tokens.length - 2;
+  if (tokens[number]?.kind !== 'number' || !/^times?$/.test(tokens[number + 1]!.text)) return undefined;
+  const isBound = tokens[number - 2]?.text === 'at' && ['most', 'least'].includes(tokens[number - 1]!.text);
+  const isExact = ['exactly', 'only', 'just'].includes(tokens[number - 1]?.text ?? '');
+  const at = number - (isBound ? 2 : isExact ? 1 : 0);
+  const { least, most } = amountOf(tokens.slice(isBound ? at : number));
+  return { least, most, rest: tokens.slice(0, at) };
+}
+
+function amountOf(tokens: readonly Token[]): Amount {
+  const [first, second, third] = tokens;
+  const of = (least: number, most: number, words: number) => ({ least, most, rest: tokens.slice(words) });
+  if (first?.text === 'no') return of(0, 0, 1);
+  if (first?.text === 'a' || first?.text === 'an') return of(1, Infinity, 1);
+  if (first?.kind === 'number') return of(first.value, first.value, 1);
+  if (first?.text === 'at' && third?.kind === 'number') {
+    if (second?.text === 'most') return of(0, third.value, 3);
+    if (second?.text === 'least') return of(third.value, Infinity, 3);
+  }
+  return of(1, Infinity, 0);
+}
+
+function thingOf({ rest, least, most }: Amount): Thing | undefined {
+  const said = rest.map(({ text }) => text).join(' ');
+  const thing = things.find(({ one, many }) => said === one || said === many);
+  // According to ZooKeeper there is never more than one, so an author who expects one means those that believe they are.
+  const isRival = (thing?.id === 'holder' || thing?.id === 'leader') && least < 2 && (most < 2 || most === Infinity);
+  return isRival ? undefined : thing;
+}
+
+function notCounted(line: string, all: readonly Token[], names: readonly string[]): Slip {
+  const tokens = (jobIn(all, names) ?? amountOf(all)).rest;
+  const whole = `“${line.trim().replace(/^\S+ /, '')}” can’t be checked`;
+  const words = tokens.map(({ text }) => text);
+  const scored = things
+    .filter(({ id }) => !['holder', 'leader', 'job', 'worker'].includes(id))
+    .map((thing) => {
+      const own = thing.one.split(' ').filter((word) => word !== 'the' && word !== 'lock');
+      const hits = words.filter((word) => own.includes(word) || meant(word, own) !== undefined).length;
+      return { thing, score: 2 * hits + words.filter((word) => thing.like.includes(word)).length - own.length / 10 };
+    });
+  const { thing, score } = scored.reduce((one, other) => (other.score > one.score ? other : one));
+  const number = all.find(({ kind }, at) => kind === 'number' && at > 0);
+  // One leader is no false leader.
+  if (number && scored.some((one) => one.score > 1) && !thing.id.startsWith('false')) {
+    const said = `${number.text} ${number.value === 1 ? thing.one : thing.many}`;
+    return new Slip(whole, put(line, all, said));
+  }
+  const isCount = all.length > tokens.length;
+  const name = isCount ? undefined : meant(plain(all)[0]?.text ?? '', names);
+  if (name !== undefined)
+    return new Slip(`Nobody is called ${plain(all)[0]!.text}`, put(line, plain(all).slice(0, 1), name));
+  const isNo = words.some((word) => ['no', 'not', 'never', 'without', 'one', 'only', '1'].includes(word));
+  const amount = all.length > tokens.length ? cut(line, all.slice(0, all.length - tokens.length)) : isNo ? 'no' : 'a';
+  const count = /^\d|^a$|^an$|^no$|^at /.test(amount) ? amount : 'a';
+  const noun = /\d/.test(count) && !/ 1$|^1$/.test(count) ? thing.many : thing.one;
+  if (thing.id === 'charge' && words.some((word) => /^(double|twice|duplicate)/.test(word)))
+    return new Slip(whole, put(line, all, 'at least 2 charges'));
+  // A write, a charge or a call there is in nearly every run: to expect one would check nothing.
+  const saysNothing = count === 'a' && ['write', 'charge', 'call'].includes(thing.id);
+  if (score <= 0 || saysNothing) return new Slip(whole);
+  return new Slip(whole, put(line, all, `${count} ${noun}`));
+}

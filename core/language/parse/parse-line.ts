@@ -1,0 +1,181 @@
+import { actionForms, type Action } from './actions.ts';
+import { isVerb, matched, plain, type Form } from './form.ts';
+import { happeningForms, type Happening } from './events.ts';
+import { meant, nearest } from './nearest.ts';
+import { settingForms, type Settings } from './settings.ts';
+import { placeIn, type Place } from './services.ts';
+import { strikeForms } from './faults.ts';
+import { readExpected } from './parse-expectation.ts';
+import { checkSetting } from './limits.ts';
+import { namedOtherwise } from './named-otherwise.ts';
+import { Slip, type Cast, type Expected, type Moment, type Planned } from './script.ts';
+import { tokensOf, type Token } from './tokens.ts';
+
+export type Sentence =
+  | { cast: Omit<Cast, 'line'>; on?: Place }
+  | { setting: Settings }
+  | { planned: Omit<Planned, 'line'> }
+  | { expected: Omit<Expected, 'line'> };
+
+/** A sentence, or one clause of it, that fits no form. `explained` finds what was meant; a page loads that only for a text with mistakes. */
+export class Unread extends Slip {
+  readonly sentence: { line: string; all: readonly Token[]; when: Moment | undefined; names: readonly string[] };
+  readonly clause: readonly Token[] | undefined;
+  constructor(sentence: Unread['sentence'], clause?: readonly Token[]) {
+    super(`“${sentence.line}” isn’t understood`);
+    this.sentence = sentence;
+    this.clause = clause;
+  }
+}
+
+export const verbs = [...new Set(actionForms.map(({ says }) => says.split(' ')[0]!))];
+
+/**
+ * Reads one sentence.
+ *
+ * @param names of those who take part, for what is said of an error.
+ * @param faultMs when the last fault of the text begins, if it has a time.
+ * @throws {Slip} with the sentence that would be right.
+ */
+export function readLine(line: string, names: readonly string[], faultMs?: number): Sentence {
+  const all = tokensOf(line);
+  const { on, rest } = placeIn(all);
+  if (!on) return sentenceOf(line, all, names, faultMs);
+  if (rest.length === 0) return { setting: { on } };
+  const said = sentenceOf(line, rest, names, faultMs);
+  if ('cast' in said) return { ...said, on };
+  const own = all.filter((one) => !rest.includes(one));
+  throw ownSentence(line, own, `on ${on}`);
+}
+
+function sentenceOf(line: string, tokens: readonly Token[], names: readonly string[], faultMs?: number): Sentence {
+  const colon = tokens.findIndex(({ text }) => text === ':');
+  if (colon === -1 && isVerb(tokens[0]?.text ?? '', 'expect'))
+    return { expected: readExpected(line, tokens, names, faultMs) };
+  const other = namedOtherwise(line, tokens);
+  if (other) throw other;
+  const when = colon === -1 ? undefined : momentOf(line, tokens.slice(0, colon), names);
+  const what = tokens.slice(colon + 1);
+  if (what.length === 0) throw new Slip('What happens then?', `${line.trim()} pause ${names[0] ?? 'ana'} for 20 s`);
+  const strike = firstOf(strikeForms, what);
+  if (strike) return { planned: { text: line.trim(), when: when ?? { atMs: 200 }, strike } };
+  const setting = when ? undefined : firstOf(settingForms, what);
+  if (setting) {
+    checkSetting(setting);
+    return { setting };
+  }
+  return castOf(line, what, when, names);
+}
+
+function firstOf<Said>(forms: readonly Form<Said>[], tokens: readonly Token[]): Said | undefined {
+  for (const one of forms) {
+    const found = matched(one, tokens);
+    if (found) return found.said;
+  }
+  return undefined;
+}
+
+/** `2 s`, `when ana holds the lock`, `1 s after ana holds the lock`. */
+function momentOf(line: string, tokens: readonly Token[], names: readonly string[]): Moment {
+  const [first, second, ...rest] = plain(tokens);
+  if (first?.kind === 'time' && !second) return { atMs: first.value };
+  if (first?.text === 'when' && second) return { after: happeningOf(line, [second, ...rest], names), byMs: 0 };
+  if (first?.kind === 'time' && second?.text === 'after')
+    return { after: happeningOf(line, rest, names), byMs: first.value };
+  const time = tokens.find(({ kind }) => kind === 'time');
+  const number = tokens.find(({ kind }) => kind === 'number');
+  const said = time?.text ?? (number ? `${number.text} s` : `when ${names[0] ?? 'ana'} holds the lock`);
+  const why = number && !time ? `${number.text} what? A time has a unit` : `“${cut(line, tokens)}” is no time`;
+  throw new Slip(why, put(line, tokens, said));
+}
+
+/** Somebody, and what happens to them. */
+export function happeningOf(line: string, tokens: readonly Token[], names: readonly string[]): Happening {
+  const [who, ...words] = plain(tokens);
+  const isAgain = words.at(-1)?.text === 'again';
+  const does = isAgain ? words.slice(0, -1) : words;
+  const found = who?.kind === 'word' ? firstOf(happeningForms, does) : undefined;
+  if (found) return { who: who!.text, ...found, ...(isAgain && { isAgain }) };
+  if (tokens.length === 0) throw new Slip('After what?', undefined);
+  const name = names.includes(who?.text ?? '') ? who!.text : (meant(who?.text ?? '', names) ?? names[0] ?? 'ana');
+  const { text, score } = nearest(happeningForms, does, names);
+  const why = `“${cut(line, tokens)}” is nothing that happens`;
+  throw new Slip(why, text === undefined || score <= 0 ? undefined : put(line, tokens, `${name} ${text}`));
+}
+
+/** `ana and bo take /lock, work 5 s and write the report`. */
+function castOf(line: string, all: readonly Token[], when: Moment | undefined, names: readonly string[]): Sentence {
+  const tokens = plain(all);
+  const { subjects, isCrowd, at } = subjectsOf(tokens);
+  const verb = tokens[at];
+  if (subjects.length === 0 || subjects[0] === 'nobody' || !verb || !verbs.some((one) => isVerb(verb.text, one)))
+    throw new Unread({ line, all, when, names });
+  if (when && !('atMs' in when)) throw new Slip('Somebody begins at a time, not at an event', undefined);
+  const clauses = clausesOf(tokens.slice(at));
+  const actions = clauses.map((clause): Action => {
+    const action = firstOf(actionForms, clause);
+    if (action) return action;
+    throw new Unread({ line, all, when, names }, clause);
+  });
+  return { cast: { names: subjects, isCrowd, ...(when && { atMs: when.atMs }), actions } };
+}
+
+/** Something was said within another sentence. */
+export function ownSentence(line: string, clause: readonly Token[], text: string): Slip {
+  const rest = put(line, clause, '')
+    .replace(/(,|\band\b)\s*(?=,|$)/g, '')
+    .trim();
+  return new Slip(`“${cut(line, clause)}” is a sentence of its own`, `${rest}. ${text}`);
+}
+
+/** Names, `20 workers` or a path, and where the verb is. */
+export function subjectsOf(tokens: readonly Token[]): { subjects: string[]; isCrowd: boolean; at: number } {
+  const [first, second] = tokens;
+  if (first?.kind === 'path') return { subjects: [first.text], isCrowd: false, at: 1 };
+  if (first?.kind === 'number' && second?.kind === 'word' && (first.value === 1 || second.text.endsWith('s'))) {
+    const one = second.text.replace(/s$/, '');
+    const subjects = Array.from({ length: Math.min(first.value, 1000) }, (_, at) => `${one}-${at + 1}`);
+    return { subjects, isCrowd: true, at: 2 };
+  }
+  const subjects: string[] = [];
+  let at = 0;
+  while (tokens[at]?.kind === 'word') {
+    subjects.push(tokens[at]!.text);
+    at++;
+    const between = at;
+    while (tokens[at] && [',', 'and'].includes(tokens[at]!.text)) at++;
+    if (at === between) break;
+  }
+  return { subjects, isCrowd: false, at };
+}
+
+export function clausesOf(tokens: readonly Token[]): Token[][] {
+  const clauses: Token[][] = [[]];
+  for (const token of tokens)
+    if (![',', 'and', 'then'].includes(token.text)) clauses.at(-1)!.push(token);
+    else if (clauses.at(-1)!.length > 0) clauses.push([]);
+  // `takes /customers and then /orders`
+  for (const [at, clause] of clauses.entries()) {
+    const before = clauses[at - 1];
+    if (before?.at(-1)?.kind === 'path' && clause.length === 1 && clause[0]!.kind === 'path')
+      clauses[at] = [...before.slice(0, -1), ...clause];
+  }
+  return clauses.at(-1)!.length === 0 ? clauses.slice(0, -1) : clauses;
+}
+
+/** `take /lock` → `takes /lock`. */
+export function third(text: string): string {
+  const [verb = '', ...rest] = text.split(' ');
+  const one = verb === 'try' ? 'tries' : /s$/.test(verb) ? verb : `${verb}s`;
+  return [one, ...rest].join(' ');
+}
+
+/** @returns what stands in the line from the first of these tokens to the last. */
+export function cut(line: string, tokens: readonly Token[]): string {
+  return line.slice(tokens[0]?.from, tokens.at(-1)?.to);
+}
+
+/** @returns the line with something else in their place. */
+export function put(line: string, tokens: readonly Token[], text: string): string {
+  return (line.slice(0, tokens[0]?.from) + text + line.slice(tokens.at(-1)?.to)).trim();
+}

@@ -1,0 +1,103 @@
+import { actionForms } from './actions.ts';
+import { isVerb, matched, plain } from './form.ts';
+import { placeIn } from './services.ts';
+import { readLine, subjectsOf } from './parse-line.ts';
+import { limits, linesOf, sentencesIn, type Written } from './sentences.ts';
+import { settingForms, type Settings } from './settings.ts';
+import { commonStrikeForms, strikeForms } from './faults.ts';
+import { Slip, type Cast, type Expected, type Planned, type Told } from './script.ts';
+import { tokensOf } from './tokens.ts';
+
+/** @returns what a text tells that has no mistakes; undefined for any other, which `read` puts right. Most texts are opened, not written. */
+export function readPlain(text: string): Told | undefined {
+  const lines = linesOf(text.slice(0, 2 * limits.characters));
+  if (text.length > limits.characters || lines.length > limits.lines) return undefined;
+  const sentences = sentencesIn(lines);
+  const [told, names] = [nothingTold(), namesIn(sentences)];
+  try {
+    for (const one of sentences) add(told, one, names);
+    return told;
+  } catch (error) {
+    if (error instanceof Slip) return undefined;
+    throw error;
+  }
+}
+
+/** A text as far as it has been read. */
+interface Telling extends Told {
+  casts: Cast[];
+  strikes: Planned[];
+  expects: Expected[];
+}
+
+export const nothingTold = (): Telling => ({ casts: [], settings: {}, lines: {}, strikes: [], expects: [] });
+
+/** Adds what a sentence says. @throws {Slip} with the sentence that would be right. */
+export function add(
+  told: Telling,
+  { line, text, before, after }: Written,
+  names: readonly string[],
+  faultMs?: number,
+): void {
+  const { casts, settings, lines, strikes, expects } = told;
+  if (text.startsWith('#')) {
+    if (told.title === undefined && casts.length + strikes.length + expects.length === 0)
+      told.title = text.replace(/^[\s#]+/, '').trim();
+    return;
+  }
+  const said = readLine(text, names, faultMs);
+  const on = 'cast' in said ? said.on : 'setting' in said ? said.setting.on : undefined;
+  if (on) {
+    if ((settings.on ??= on) !== on) throw new Slip(`A text runs on one service, and this one is on ${settings.on}`);
+    lines.on ??= line;
+  }
+  if ('cast' in said) casts.push({ line, text: `${before}${text}${after && `.${after}`}`, ...said.cast });
+  else if ('planned' in said) strikes.push({ line, ...said.planned });
+  else if ('expected' in said) expects.push({ line, ...said.expected });
+  else if (!on) {
+    const [key] = Object.keys(said.setting) as (keyof Settings)[];
+    if (settings[key!] !== undefined) throw new Slip('That was said before');
+    Object.assign(settings, said.setting);
+    lines[key!] = line;
+  }
+}
+
+/** Words that begin other sentences than those about who takes part. */
+const otherWords = [...commonStrikeForms, ...settingForms]
+  .flatMap(({ says, like }) => [says.split(' ')[0]!, ...like])
+  // Many are called that.
+  .filter((word) => word !== 'client');
+
+/** What somebody does, in the words of the language and in those of others. */
+const verbs = actionForms.flatMap(({ says, like }) => [says.split(' ')[0]!, ...like]);
+
+/** Who takes part, as far as can be told before every line is understood. */
+export function namesIn(sentences: readonly Written[]): string[] {
+  const found = sentences.flatMap(({ text }) => {
+    const tokens = plain(placeIn(tokensOf(text)).rest);
+    const colon = tokens.findIndex(({ text }) => text === ':');
+    const own = tokens.slice(colon + 1);
+    const isFault = strikeForms.some((form) => matched(form, own));
+    const isOther =
+      isFault || isWork.test(text) || settingForms.some((form) => matched(form, own)) || /^(#|expect)/i.test(text);
+    const { subjects, at } = subjectsOf(own);
+    if (isOther || !verbs.some((one) => isVerb(own[at]?.text ?? '', one)) || otherWords.includes(subjects[0] ?? ''))
+      return [];
+    // Those who are called or paid take part as well. In `100 calls for 30 s`, nobody is called.
+    const called = own.flatMap(({ text }, i) =>
+      /^(call|pay)s?$/.test(text) && own[i - 1]?.text !== 'of' && own[i - 1]?.kind !== 'number' && own[i + 1]
+        ? [own[i + 1]!.text]
+        : [],
+    );
+    return [...subjects, ...called];
+  });
+  return [...new Set(found)].filter((name) => !name.startsWith('/') && !isPronoun.test(name));
+}
+
+/** `the job runs for 2 min` is about all who do it. */
+export const isWork =
+  /^(?:the|each|every|its|their|one) (?:jobs?|work|tasks?|runs?|exports?|imports?|backups?) (?:run|take|last|need)s?(?: for)? (\d\S* ?[a-z]*)$/i;
+
+/** Words that stand for somebody, and things that nobody is called. */
+const isPronoun =
+  /^(and|but|so|then|both|all|they|each|everyone|everybody|it|he|she|we|one|another|nobody|somebody|redis|zookeeper|etcd|kubernetes|heartbeats?|set|what|who|how|when|which|why|can|if)$/;

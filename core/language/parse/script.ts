@@ -1,0 +1,86 @@
+import type { Action } from './actions.ts';
+import type { Happening, Thing } from './events.ts';
+import type { Settings } from './settings.ts';
+import type { Strike } from './faults.ts';
+
+/** What a text says, once every line of it is understood. */
+export interface Told {
+  title?: string;
+  casts: readonly Cast[];
+  settings: Settings;
+  /** In which line each setting stands. */
+  lines: Partial<Record<keyof Settings, number>>;
+  strikes: readonly Planned[];
+  expects: readonly Expected[];
+}
+
+/** Who does what, or what a thing is like. */
+export interface Cast {
+  line: number;
+  /** The whole line. */
+  text?: string;
+  names: readonly string[];
+  /** Of `20 workers`, who are called `worker-1` and so on. */
+  isCrowd: boolean;
+  /** When they begin, where that is said. */
+  atMs?: number;
+  actions: readonly Action[];
+}
+
+export type Moment = { atMs: number } | { after: Happening; byMs: number };
+
+export interface Planned {
+  line: number;
+  text: string;
+  when: Moment;
+  strike: Strike;
+}
+
+export interface Expected {
+  line: number;
+  text: string;
+  claim: Claim;
+}
+
+/** So many of a thing; so many times; or that something happens, never does, or is so all the time. */
+export type Claim = (
+  | { thing: Thing; least: number; most: number }
+  | { happening: Happening; least: number; most: number }
+  | { happening: Happening; how: 'ever' | 'never' | 'always' }
+) & { bound?: Bound };
+
+/** What part of the run a claim is about. */
+export interface Bound {
+  is: 'before' | 'after' | 'at';
+  than: { atMs: number } | { after: Happening };
+}
+
+/** What is wrong with a line, and what it would be if it were right. */
+export interface Mistake {
+  /** From 1. */
+  line: number;
+  says: string;
+  /** The whole line, as it would be understood. */
+  instead?: string;
+  /** That is to take the place of the whole text. */
+  isAll?: boolean;
+  /** It asks for something that a text can't have. */
+  isAbsent?: boolean;
+  /** Somebody does something else than the others, and has nothing to do with them. */
+  isApart?: boolean;
+  /** It is about something else altogether. Of several such, the lowest says most of the text. */
+  rank?: number;
+  /** What was found wrong on the way to the offer. */
+  also?: readonly string[];
+  /** What has to be said with the offer, for it leaves something out, adds an example or had to reckon. `says` has it as well. */
+  note?: string;
+}
+
+/** Thrown while a line is read. */
+export class Slip extends Error {
+  readonly instead?: string;
+  constructor(says: string, instead?: string) {
+    super(says);
+    if (instead !== undefined) this.instead = instead;
+  }
+}

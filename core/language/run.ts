@@ -1,0 +1,207 @@
+import { figureOf } from '../frame/figure/figure-of.ts';
+import type { Figure } from '../frame/figure/figure.ts';
+import type { Run } from '../frame/figure/run.ts';
+import { indexRun } from '../frame/run-index.ts';
+import type { Fault } from '../scenario/faults.ts';
+import type { Cue, Scenario } from '../scenario/scenario.ts';
+import { traceVersion, type Trace, type TraceHeader } from '../trace/record.ts';
+import { firstOfEach } from '../cast/starts.ts';
+import { wordsOf } from '../cast/words.ts';
+import { asWritten } from './judge/as-written.ts';
+import { expectedMs } from './build/covered.ts';
+import { timesOf } from './judge/happened.ts';
+import { atWork } from './judge/jobs.ts';
+import { judge, type Judgement } from './judge/judge.ts';
+import { serviceAddress, type Stage } from './build/setup.ts';
+import type { Expected, Mistake, Planned, Told } from './parse/script.ts';
+
+/** Whatever runs a scenario: lessons have no simulator of their own. */
+export type Simulate = (run: { header: TraceHeader; scenario: Scenario }) => Trace;
+
+export interface Played {
+  mistakes: readonly Mistake[];
+  told: Told;
+  figure?: Figure;
+  stage?: Stage;
+  /** With its faults, each at its time. */
+  scenario?: Scenario;
+  run?: Run;
+  /** For each `expect`, in order. */
+  judged?: readonly (Judgement & Pick<Expected, 'line' | 'text'>)[];
+  /** Faults that wait for something that never happens. */
+  idle?: readonly Planned[];
+}
+
+/** A fault with its time. */
+interface Struck {
+  planned: Planned;
+  fromMs: number;
+}
+
+/** Runs what a text tells, with its faults when they are due, and judges what it expects. */
+export function perform(told: Told, stage: Stage, simulate: Simulate, { seed = 7, draws = true } = {}): Played {
+  const struck: Struck[] = told.strikes.flatMap((planned) =>
+    'atMs' in planned.when ? [{ planned, fromMs: planned.when.atMs }] : [],
+  );
+  let waiting = told.strikes.filter(({ when }) => 'after' in when);
+  let run = runOf(told, stage, struck, simulate, seed);
+  while (waiting.length > 0) {
+    const due = waiting.flatMap((planned) => {
+      const first = 'after' in planned.when ? timesOf(planned.when.after, run, stage)[0] : undefined;
+      if (!first) return [];
+      const atMs = first.fromMs + ('byMs' in planned.when ? planned.when.byMs : 0);
+      return [{ planned, fromMs: planned.strike.type === 'hang' ? workingFrom(atMs, planned, run) : atMs }];
+    });
+    // What comes first may keep the others from happening. Until then the run is the same as without it.
+    const [next] = due.sort((one, other) => one.fromMs - other.fromMs);
+    if (!next) break;
+    struck.push(next);
+    waiting = waiting.filter((one) => one !== next.planned);
+    run = runOf(told, stage, struck, simulate, seed);
+  }
+  const named = asWritten(stage.names);
+  const judged = told.expects.map((one) => ({ line: one.line, text: one.text, ...named(judge(one, run, stage)) }));
+  const scenario = scenarioOf(told, stage, struck);
+  return {
+    told,
+    mistakes: [],
+    stage,
+    scenario,
+    run,
+    judged,
+    idle: waiting,
+    ...(draws && { figure: named(drawn(told, stage, run, struck)) }),
+  };
+}
+
+/** Work can only hang once it has begun, and that is a moment after the lock was granted. */
+function workingFrom(atMs: number, { strike }: Planned, run: Run): number {
+  return Math.max(atMs, atWork(run, strike.targets[0]!).find(({ toMs }) => toMs > atMs)?.fromMs ?? 0);
+}
+
+/** @returns what a trace of this text is read with. */
+export function runIn(trace: Trace, { actors }: Stage): Run {
+  const words = wordsOf(actors);
+  const index = indexRun(trace);
+  return { trace, index, words, endMs: index.cast.endMs };
+}
+
+function runOf(told: Told, stage: Stage, struck: readonly Struck[], simulate: Simulate, seed: number): Run {
+  const scenario = scenarioOf(told, stage, struck);
+  const header: TraceHeader = {
+    schema: 'zootrope-trace',
+    version: traceVersion,
+    lesson: 'text',
+    variant: 'as-written',
+    seed,
+    knobs: {},
+    world: 'sim',
+    vantage: 'omniscient',
+  };
+  return runIn(simulate({ header, scenario }), stage);
+}
+
+function scenarioOf({ settings, expects }: Told, stage: Stage, struck: readonly Struck[]): Scenario {
+  const { latencyMs = 10, servers = 1, showMs } = settings;
+  const asksZooKeeper = Object.keys(stage.actors).some((address) => address.endsWith('/session'));
+  const done = struck.map(({ planned: { strike }, fromMs }) => {
+    const hangs = strike.type === 'hang' ? strike.targets : [];
+    const cues = hangs.map((who) => ({ atMs: fromMs + 0.001, to: `${who}/caller`, event: { type: 'hang' } }));
+    return { cues, ...(stage.strike?.(strike, fromMs) ?? { faults: faultsOf(strike, fromMs, servers) }) };
+  });
+  const lastMs = Math.max(0, ...struck.map(({ planned, fromMs }) => fromMs + (planned.strike.forMs ?? 0)));
+  const endMs =
+    stage.restMs === undefined ? 600_000 : Math.max(20_000, lastMs + stage.restMs + expiryMs, expectedMs({ expects }));
+  return {
+    actors: stage.actors,
+    ...(asksZooKeeper && { ensemble: { tickTimeMs: 2000, servers: servers as 1 | 3 | 5 } }),
+    // oxlint-disable-next-line typescript/no-useless-default-assignment -- false alarm: `cues` is optional
+    script: [...(stage.cues ?? []), ...startCues(stage), ...done.flatMap(({ cues = [] }) => cues)].sort(
+      (one, other) => one.atMs - other.atMs,
+    ),
+    faults: done.flatMap(({ faults = [] }) => faults),
+    network: { latencyMs: [latencyMs / 2, (latencyMs * 3) / 2], loss: 0 },
+    endMs: showMs === undefined ? endMs : Math.max(showMs, stage.restMs === undefined ? 600_000 : 0),
+  };
+}
+
+/** Sessions end up to two ticks late, and then there is news to be heard. */
+const expiryMs = 5000;
+
+/** The first machine of each participant is told to start, as in a lesson. */
+function startCues({ actors, starts }: Stage): Cue[] {
+  return [...firstOfEach(actors)].map(([name, to]) => ({ atMs: starts[name] ?? 200, to, event: { type: 'start' } }));
+}
+
+/** What a strike is among clients of ZooKeeper. */
+export function faultsOf(
+  { type, targets, forMs, byMs = 0 }: Planned['strike'],
+  atMs: number,
+  servers: number,
+): Fault[] {
+  // What is done to a process comes after whatever it was that called for it.
+  const fromMs = type === 'loseReply' || type === 'loseRequest' ? atMs : atMs + 0.001;
+  const lasts = forMs === undefined ? {} : { toMs: fromMs + forMs };
+  const toMs = fromMs + (forMs ?? 600_000);
+  const all = Array.from({ length: servers }, (_, at) => `server-${at + 1}`);
+  return targets.flatMap((process): Fault[] => {
+    const others = all.filter((one) => one !== process);
+    switch (type) {
+      case 'pause':
+        return [{ type, process, fromMs, toMs }];
+      // Neither kazoo nor Curator closes its session on SIGTERM by itself.
+      case 'terminate':
+      case 'kill':
+        return [{ type: 'kill', process, fromMs, ...lasts }];
+      // A server has every write on its disk, however it goes down.
+      case 'restart':
+      case 'crash':
+        return all.map((server) => ({ type: 'kill', process: server, fromMs, toMs }));
+      // The last server wins the first election, and none that lacks a committed write can win the next.
+      case 'failover':
+      case 'staleFailover':
+        return [{ type: 'kill', process: all.at(-1)!, fromMs, toMs }];
+      case 'jump':
+        return all.map((server) => ({ type: 'skew', process: server, offsetMs: byMs, fromMs }));
+      case 'hang':
+        return [];
+      case 'expire':
+        return [{ type, process, fromMs }];
+      case 'cut':
+        return [{ type: 'disconnect', process, fromMs, ...lasts }];
+      case 'partition':
+        return others.map((server) => ({ type, between: [process, server], fromMs, toMs }));
+      case 'loseReply':
+        return [{ type: 'cut', between: [process, 'server-1'], fromMs, toMs }];
+      case 'loseRequest':
+        return [{ type: 'cut', between: ['server-1', process], fromMs, toMs }];
+    }
+  });
+}
+
+/** The time axis ends a little after the last change that it shows, or the last fault: that nothing comes of one is worth seeing. */
+function drawn({ settings }: Told, stage: Stage, run: Run, struck: readonly Struck[]): Figure {
+  const whole = figureOf(run.trace, { lanes: stage.lanes, bands: stage.bands, words: run.words });
+  const edges = whole.lanes.flatMap(({ spans, marks }) => [
+    ...spans.flatMap(({ look, fromMs, toMs }) => (look === 'none' ? [] : [fromMs, toMs])),
+    ...marks.map(({ atMs }) => atMs),
+  ]);
+  const faults = struck.map(({ planned, fromMs }) => fromMs + (planned.strike.forMs ?? 0));
+  const lastMs = Math.max(1000, ...[...edges, ...faults].filter((atMs) => atMs < whole.endMs - 1));
+  const mayBeStuck = serviceAddress in stage.actors || struck.some(({ planned }) => planned.strike.type === 'hang');
+  const isStuck =
+    mayBeStuck &&
+    whole.lanes.some(({ spans }) => spans.some(({ tone, toMs }) => tone === 'waits' && toMs >= whole.endMs));
+  const endMs = settings.showMs ?? roundedUp(Math.max(lastMs * 1.08, isStuck ? Math.max(0, ...faults) + stuckMs : 0));
+  return figureOf(run.trace, { lanes: stage.lanes, bands: stage.bands, words: run.words, endMs });
+}
+
+/** Long enough to see that a wait outlasts any usual timeout. */
+const stuckMs = 25_000;
+
+const steps = [100, 500, 1000, 5000, 10_000, 30_000, 60_000];
+
+function roundedUp(ms: number): number {
+  const step = steps.find((one) => ms / one <= 8) ?? 60_000;
+  return Math.ceil(ms / step) * step;
+}

@@ -1,0 +1,62 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { kept } from './check-suggestion.ts';
+import { nowhere } from './rewrite/scene.ts';
+import { linesOf } from '../parse/sentences.ts';
+import { understand } from '../diagnose.ts';
+
+const scene = { ...nowhere, names: ['ana', 'bo'], services: ['search'], paths: ['/lock'], about: 'take' } as const;
+const offer = (written: string, instead: string, says = 'That isn’t understood') =>
+  kept({ line: 1, says, instead }, written, scene);
+
+test.each([
+  ['another name', '5 s: kill zookeeper for 8 s', '5 s: kill ana for 8 s'],
+  ['another number', 'search takes 1.5 s', '0 s: pause search for 30 s'],
+  ['another unit', '2 s: pause ana for 20 min', '2 s: pause ana for 20 s'],
+  ['one number less', '2 s: pause ana for 5 to 20 s', '2 s: pause ana for 20 s'],
+  ['one who isn’t named any more', '2 s: pause ana and bo for 20 s', '2 s: pause ana for 20 s'],
+  ['a claim with a word less', 'expect ana holds the lock again', 'expect ana holds the lock'],
+  ['the opposite', 'ana and bo never take /lock', 'ana and bo take /lock'],
+  ['something that nobody spoke of', 'ana and bo hum', 'ana and bo take /lock'],
+])('%s is never offered', (_how, written, instead) => {
+  expect(offer(written, instead)).not.toHaveProperty('instead');
+});
+
+test.each([
+  ['ana and bo take /lock, wrok 5 s', 'ana and bo take /lock, work 5 s', undefined],
+  ['2 s: pause ana for 20', '2 s: pause ana for 20 s', undefined],
+  ['kill ana at 2', '2 s: kill ana', 'A number without a unit is in seconds'],
+  ['ana and bo take /lock fairly', 'ana and bo take /lock', 'This leaves out “fairly”'],
+  ['2 s: pause ana', '2 s: pause ana for 20 s', '20 s is an example'],
+])('%j may become %j', (written, instead, note) => {
+  expect(offer(written, instead)).toMatchObject({ instead, ...(note !== undefined && { note }) });
+  expect(offer(written, instead).note).toBe(note);
+});
+
+test('a number may change where the reason says so, and not where it only quotes the line', () => {
+  const [written, instead] = ['session timeout 45 s', 'session timeout 40 s'];
+  expect(offer(written, instead, '“session timeout 45 s” isn’t understood')).not.toHaveProperty('instead');
+  const reason = 'ZooKeeper gives sessions of 4 s to 40 s, and not 45 s';
+  expect(offer(written, instead, reason)).toMatchObject({ instead, note: reason });
+});
+
+const texts = ['texts', 'guesses'].flatMap(
+  (name) =>
+    JSON.parse(readFileSync(new URL(`../fixtures/${name}.json`, import.meta.url), 'utf8')) as readonly {
+      text: string;
+    }[],
+);
+
+/** `45000` and `45 s` begin alike. */
+const digitsIn = (text: string) => (text.match(/\d+(?:[.,]\d+)?/g) ?? []).map((one) => one.replace(/0+$/, ''));
+
+test('whatever is offered for a line has all of its numbers, or speaks of them', () => {
+  for (const { text } of texts)
+    for (const { line, says, instead, isAll } of understand(text).mistakes) {
+      // Where a whole line is left out, that is what is said.
+      if (instead === undefined || instead === '' || isAll) continue;
+      const there = digitsIn(`${instead} ${says.replace(/“[^”]*”/g, '')}`);
+      const written = linesOf(text)[line - 1]!.replace(/\b\d:\d\d\b/g, '');
+      for (const digits of digitsIn(written)) expect(there, `${text}\n→ ${instead}`).toContain(digits);
+    }
+});

@@ -1,0 +1,182 @@
+import { plain } from '../parse/form.ts';
+import type { Mistake } from '../parse/script.ts';
+import { tokensOf, type Token } from '../parse/tokens.ts';
+
+const freezes =
+  /^(gc|pauses?|paused|fr[eo]e?zes?|frozen|froze|stalls?|stalled|hangs?|hung|migrated|migration|suspended|sleep|slept|softlockup|heartbeats?)$/;
+const isCutOff = /^(partition|partitioned|network|switch|connection|disconnected|unreachable|connectivity)$/;
+const dies = /^(kills?|killed|kill|crash(es|ed)?|died|dies|oom|oomkilled|evicted|sigkill)$/;
+const lasts = /^(session|sessions|timeout|ttl|expires|expired|expiry)$/;
+
+/**
+ * Somebody has pasted what happened to them.
+ *
+ * @returns that as sentences, as far as its names, its lock and its times tell: to begin with, and to be corrected.
+ */
+export function outlineOf(text: readonly string[]): string {
+  const lines = text.map((line) => plain(tokensOf(line)));
+  const has = (word: RegExp) => lines.some((tokens) => tokens.some((one) => word.test(one.text)));
+  const servers = serversStory(text.join(' '), lines);
+  if (servers) return servers.join('\n');
+  const story = has(/^breakers?$/)
+    ? breakerStory
+    : has(/^(charge[sd]?|payments?|paid|psp)$/) && !has(/^locks?$/)
+      ? paymentStory
+      : has(/^(registry|registered|registration|discovery)$/) && !has(/^locks?$/)
+        ? registryStory
+        : has(/^(primary|primaries|leaders?|elect(ed|ion)?|failover|master|standby)$/) && !has(/^locks?$/)
+          ? electionStory
+          : lockStory;
+  return story(lines).join('\n');
+}
+
+/** ZooKeeper itself was gone, and not somebody who asks it. */
+function serversStory(text: string, lines: readonly Token[][]): string[] | undefined {
+  const ensemble = String.raw`(?:zookeeper|zk) (?:nodes?|servers?|cluster|ensemble|quorum)`;
+  const isGone = new RegExp(
+    `\\b(?:restart|upgrad|kill|reboot|los|took|shut|stopp)\\w* (?:down )?(?:[\\w']+ ){0,4}${ensemble}|${ensemble} (?:\\w+ ){0,3}(?:down|restart|crash|gone|unavailable|unreachable|dead|died)`,
+    'i',
+  );
+  if (!isGone.test(text)) return undefined;
+  const times = lines.flat().filter(({ kind, value }) => kind === 'time' && value >= 1000 && value <= 300_000);
+  const longest = times.sort((one, other) => other.value - one.value)[0]?.text ?? '20 s';
+  return [
+    '3 servers',
+    'ana and bo take /lock, work 10 s',
+    `5 s: kill server-1, server-2 and server-3 for ${longest}`,
+    'expect ana loses the lock',
+  ];
+}
+
+function lockStory(lines: readonly Token[][]): string[] {
+  const tokens = lines.flat();
+  const path = tokens.find(({ kind, text }) => kind === 'path' && /^\/[a-z]/i.test(text))?.text ?? '/lock';
+  const placeOf = (word: RegExp) => tokens.findIndex(({ text }) => word.test(text));
+  const [freeze, cut, death] = [placeOf(freezes), placeOf(isCutOff), placeOf(dies)];
+  const fault = [freeze, death, cut].find((at) => at !== -1) ?? -1;
+  const names = [...new Set(tokens.filter(isName).map((one) => one.text))].sort((a, b) => (a < b ? -1 : 1));
+  // The fault's target held the lock.
+  const who = tokens.slice(0, fault + 1).findLast(isName)?.text ?? names[0] ?? 'ana';
+  const other = names.find((name) => name !== who) ?? (who === 'ana' ? 'bo' : 'another');
+  const timeout = timeNear(lines, lasts, 4000, 40_000);
+  const all = (more = '') => `${who} and ${other} take ${path}, work 5 s, write the report${more}`;
+  const settings = timeout === undefined ? [] : [`session timeout ${timeout}`];
+  const forMs = (word: RegExp) => timeNear(lines, word, 1000, 500_000) ?? '20 s';
+  if (freeze !== -1) return [all(), ...settings, `2 s: pause ${who} for ${forMs(freezes)}`, 'expect a late write'];
+  if (death !== -1) return [all(), ...settings, `2 s: kill ${who}`, `expect ${other} holds the lock`];
+  if (cut === -1) return [all(), ...settings];
+  return [
+    all(' 5 times'),
+    ...settings,
+    `2 s: partition ${who} for ${forMs(isCutOff)}`,
+    'expect a write without the lock',
+  ];
+}
+
+function electionStory(lines: readonly Token[][]): string[] {
+  const names = [
+    ...new Set(
+      lines
+        .flat()
+        .filter(isName)
+        .map((one) => one.text),
+    ),
+  ].sort((a, b) => (a < b ? -1 : 1));
+  const [who = 'db-1', other = who === 'db-1' ? 'db-2' : 'another'] = names;
+  const has = (word: RegExp) => lines.some((tokens) => tokens.some((one) => word.test(one.text)));
+  const forMs = (word: RegExp) => timeNear(lines, word, 1000, 500_000) ?? onlyTime(lines) ?? '20 s';
+  const what = has(freezes)
+    ? `pause ${who} for ${forMs(freezes)}`
+    : has(dies)
+      ? `kill ${who}`
+      : `partition ${who} for ${forMs(isCutOff)}`;
+  const timeout = timeNear(lines, lasts, 4000, 40_000);
+  const claim = has(dies) && !has(freezes) ? `expect ${other} leads` : 'expect a false leader';
+  return [
+    `${who} and ${other} stand for leader, write the orders every 2 s`,
+    ...(timeout === undefined ? [] : [`session timeout ${timeout}`]),
+    `5 s: ${what}`,
+    claim,
+  ];
+}
+
+/** In a story with one length of time, that is how long it took. */
+function onlyTime(lines: readonly Token[][]): string | undefined {
+  const times = lines.flat().filter(({ kind, value }) => kind === 'time' && value >= 1000 && value <= 500_000);
+  return times.length === 1 ? times[0]!.text : undefined;
+}
+
+function paymentStory(lines: readonly Token[][]): string[] {
+  const takes = timeNear(lines, /^(took|takes|answers?|slow|latency)$/, 1, 60_000) ?? '3 s';
+  const limit = timeNear(lines, /^(gives?|gave|timeout|timed|times)$/, 1, 60_000) ?? '2 s';
+  const wordIn = (words: RegExp) => lines.flat().find(({ text }) => words.test(text))?.text;
+  const payer = wordIn(/^(shop|client|checkout|app|website|customer)$/) ?? 'shop';
+  const bank = wordIn(/^(provider|psp|bank|processor|stripe|adyen|paypal)$/) ?? 'bank';
+  const tokens = lines.flat();
+  // `twice` is read as two times.
+  const isTwice = tokens.some(
+    ({ text, value }, at) => text === 'double' || (value === 2 && tokens[at + 1]?.text === 'times'),
+  );
+  return [
+    `${payer} pays the ${bank}, gives up after ${limit}, tries ${isTwice ? 2 : 3} times`,
+    `the ${bank} takes ${takes}`,
+    `expect ${isTwice ? 2 : 1} charge${isTwice ? 's' : ''}`,
+  ];
+}
+
+function registryStory(lines: readonly Token[][]): string[] {
+  const who = serviceIn(lines) ?? 'checkout';
+  return [`${who} registers /services/${who}`, `6 s: kill ${who} for 3 s`, `expect ${who} is missing at the end`];
+}
+
+function breakerStory(lines: readonly Token[][]): string[] {
+  const service = serviceIn(lines) ?? 'payments';
+  const openFor = timeNear(lines, /^(open|opened|opens|stayed)$/, 1000, 300_000) ?? '30 s';
+  return [
+    `app calls ${service} 10 times a second, gives up after 1 s`,
+    `${service} fails 10 of 1000 calls`,
+    `the breaker opens after 5 failures for ${openFor}`,
+    'show 180 s',
+    'expect a refused call',
+  ];
+}
+
+/** `the checkout service` */
+function serviceIn(lines: readonly Token[][]): string | undefined {
+  const tokens = lines.flat();
+  return tokens.find(({ kind }, at) => kind === 'word' && tokens[at + 1]?.text === 'service')?.text;
+}
+
+/** `billing-b`, `cron-1`: what machines are called. */
+function isName({ kind, text }: Token): boolean {
+  return kind === 'word' && /^[a-z]+(-[a-z]+)*-(\d+|[a-z])$/.test(text);
+}
+
+/** @returns the time that stands closest to such a word in its line, if it is one that would do. */
+function timeNear(lines: readonly Token[][], word: RegExp, leastMs: number, mostMs: number): string | undefined {
+  const times = lines.flatMap((tokens) => {
+    const places = tokens.flatMap(({ text }, at) => (word.test(text) ? [at] : []));
+    return tokens.flatMap(({ kind, text, value }, at) => {
+      const far = Math.min(...places.map((place) => Math.abs(place - at)));
+      return kind === 'time' && value >= leastMs && value <= mostMs && far <= 5 ? [{ text, far }] : [];
+    });
+  });
+  return times.sort((a, b) => a.far - b.far)[0]?.text;
+}
+
+/** Somebody has pasted a client's log. It gives a server up after two thirds of its session timeout. */
+export function log(lines: readonly string[]): Mistake | undefined {
+  const [, silent] = /not heard from server in (\d+) ?ms/.exec(lines.join('\n')) ?? [];
+  if (silent === undefined) return undefined;
+  const timeoutS = Math.min(40, Math.max(4, Math.round((Number(silent) * 3) / 2000)));
+  const [workS, cutS] = [(3 * timeoutS) / 2, 2 * timeoutS];
+  return {
+    line: 1,
+    says: `That’s the log of a client. It gives its server up after two thirds of its session timeout, and ${silent} ms are two thirds of ${timeoutS} s`,
+    instead: `app-1 and app-2 take /lock, work ${workS} s, write the report
+session timeout ${timeoutS} s
+5 s: partition app-1 for ${cutS} s
+expect a write without the lock`,
+    isAll: true,
+  };
+}

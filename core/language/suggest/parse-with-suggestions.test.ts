@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest';
+import { read, readQuickly } from './parse-with-suggestions.ts';
+import { limits } from '../parse/sentences.ts';
+
+const clean = `# Nightly report
+ana and bo take /lock, work 4.5 s, write the report
+session timeout 30 s
+2 s: pause ana for 20 s
+expect a late write`;
+
+/** Without the places and words of the text itself. */
+function said(text: string): unknown {
+  const { told, mistakes } = read(text);
+  expect(mistakes).toEqual([]);
+  return JSON.parse(
+    JSON.stringify(told, (key, value: unknown) => (['line', 'lines', 'text'].includes(key) ? 0 : value)),
+  );
+}
+
+test('a text without mistakes is read quickly, with the same result; any other is left to `read`', () => {
+  expect(readQuickly(clean)).toEqual(read(clean).told);
+  expect(readQuickly(`${clean}\nwait 10 s`)).toBeUndefined();
+});
+
+const lines = clean.split('\n');
+
+test.each([
+  ['Windows line ends and a byte order mark', `\uFEFF${clean.replaceAll('\n', '\r\n')}\r\n`],
+  ['old Mac line ends', clean.replaceAll('\n', '\r')],
+  ['bullets', lines.map((line) => (line.startsWith('#') ? line : `- ${line}`)).join('\n')],
+  ['other bullets, indented', lines.map((line) => (line.startsWith('#') ? line : `   •\t${line}`)).join('\n')],
+  ['numbers', lines.map((line, at) => (at === 0 ? line : `${at}. ${line}`)).join('\n')],
+  ['full stops', lines.map((line) => (line.startsWith('#') ? line : `${line}.`)).join('\n')],
+  ['one paragraph', `${lines[0]}\n${lines.slice(1).join('. ')}.`],
+  ['non-breaking spaces and tabs', clean.replaceAll('4.5 s', '4.5\u00A0s').replaceAll(', ', ',\t')],
+  ['units in words', clean.replaceAll('30 s', '30 seconds').replaceAll('20 s', '20 sec')],
+  ['a decimal comma', clean.replaceAll('4.5 s', '4,5 s')],
+  [
+    'quotes',
+    clean
+      .replaceAll('/lock', '“/lock”')
+      .replaceAll('report\n', '`report`\n')
+      .replace('Nightly `report`', 'Nightly report'),
+  ],
+  ['blank lines and capitals', clean.replaceAll('\n', '\n\n').replace('expect', 'Expect')],
+])('%s mean the same as clean text', (_how, text) => {
+  expect(said(text)).toEqual(said(clean));
+});
+
+test.each([
+  [
+    'YAML',
+    'failureRateThreshold: 40\nslidingWindowType: TIME_BASED\nslidingWindowSize: 60\nminimumNumberOfCalls: 20\nwaitDurationInOpenState: 10s',
+  ],
+  [
+    'properties',
+    'r4j.failure-rate-threshold=40\nr4j.sliding-window-type=TIME_BASED\nr4j.sliding-window-size=60\nr4j.minimum-number-of-calls=20\nr4j.wait-duration-in-open-state=10000',
+  ],
+])('a breaker’s configuration as %s is offered as a sentence', (_form, text) => {
+  const [mistake] = read(`web calls payments 10 times a second\n${text}`).mistakes;
+  expect(mistake?.instead).toBe(
+    'web calls payments 10 times a second\nthe breaker opens at 40 % of at least 20 calls in 60 s for 10 s',
+  );
+});
+
+test('a text that is too long gets one line, at once', () => {
+  const long = 'ana takes /lock\n'.repeat(100_000);
+  expect(read(long).mistakes).toEqual([{ line: limits.lines + 1, says: expect.stringContaining('40 lines') }]);
+  const wide = `${'ana and '.repeat(100_000)}bo take /lock`;
+  expect(read(wide).mistakes).toEqual([{ line: 1, says: expect.stringContaining('4000 characters') }]);
+});

@@ -1,0 +1,160 @@
+import { whyAbsent } from './unsupported.ts';
+import { explained } from './nearest-sentence.ts';
+import { log, outlineOf } from './outline.ts';
+import { inOurWords } from './rewrite/in-our-words.ts';
+import { nowhere, type Scene } from './rewrite/scene.ts';
+import { chat } from './pasted-chat.ts';
+import { code } from './pasted-code.ts';
+import { configuration, otherConfiguration, serverConfiguration } from './pasted-configuration.ts';
+import { readLine } from '../parse/parse-line.ts';
+import { add, nothingTold, readPlain } from '../parse/parse-text.ts';
+import { longestMs } from '../parse/limits.ts';
+import { sceneIn } from './scene-in.ts';
+import { limits, linesOf, sentencesIn, type Written } from '../parse/sentences.ts';
+import { mayHaveSteps, stepByStep } from './step-by-step.ts';
+import { Slip, type Mistake, type Told } from '../parse/script.ts';
+import { tokensOf } from '../parse/tokens.ts';
+
+/** Reads a text, a sentence at a time. Nothing in it is passed over: what isn't understood is a mistake. */
+export function read(text: string): { told: Told; mistakes: Mistake[]; scene: Scene } {
+  const told = nothingTold();
+  const lines = linesOf(text.slice(0, 2 * limits.characters));
+  if (text.length > limits.characters || lines.length > limits.lines) {
+    const says = `That’s too long: a text has at most ${limits.lines} lines and ${limits.characters} characters`;
+    return { told, mistakes: [{ line: Math.min(lines.length, limits.lines + 1), says }], scene: nowhere };
+  }
+  const pasted = pastedIn(lines);
+  if (pasted) return { told, mistakes: [pasted], scene: nowhere };
+
+  const sentences = sentencesIn(lines);
+  const scene = sceneIn(sentences);
+  const steps = stepByStep(lines, scene);
+  if (steps) return { told, mistakes: [steps], scene };
+  const mistakes: Mistake[] = [];
+  for (const written of sentences) {
+    try {
+      add(told, written, scene.names, scene.faultMs);
+    } catch (error) {
+      if (!(error instanceof Slip)) throw error;
+      mistakes.push(mistakeOf(written, explained(error), scene));
+    }
+  }
+  // Where nobody takes part, the whole text is about something else: one sentence says so.
+  const [foreign] = mistakes.filter((one) => one.rank !== undefined).sort((one, other) => one.rank! - other.rank!);
+  if (foreign && told.casts.length === 0) return { told, mistakes: [foreign], scene };
+  // Of several sentences in a line, what can't be had at all says most.
+  mistakes.sort((one, other) => one.line - other.line || Number(other.isAbsent ?? 0) - Number(one.isAbsent ?? 0));
+  const isStory = !mistakes.some(({ rank }) => rank !== undefined) && tellsMore(mistakes, lines, told.casts.length > 0);
+  if (isStory) return { told, mistakes: [storyOf(lines, mistakes[0]!)], scene };
+  const tooLong = mistakes.length > 0 ? longerThanRuns(sentences, mistakes) : [];
+  return { told, mistakes: tooLong.length > 0 ? tooLong : mistakes, scene };
+}
+
+/** @returns what `read` does, for a text that needs no help; otherwise undefined. Many times faster, since it works out no scene. */
+export function readQuickly(text: string): Told | undefined {
+  const told = readPlain(text);
+  if (!told) return undefined;
+  const lines = linesOf(text);
+  return pastedIn(lines) || mayHaveSteps(lines) ? undefined : told;
+}
+
+function pastedIn(lines: readonly string[]): Mistake | undefined {
+  return [chat, configuration, serverConfiguration, otherConfiguration, log, code]
+    .map((find) => find(lines))
+    .find(Boolean);
+}
+
+function mistakeOf({ line, text, before, after }: Written, slip: Slip, scene: Scene): Mistake {
+  const offer = ({ text: right, also }: Repaired): Mistake => {
+    const instead = `${before}${right}${after === '' ? '' : `.${after}`}`;
+    // What is wrong with a line shows from what is right: a slip that leads elsewhere speaks of something else.
+    const isPlain = / isn’t understood$| nothing that happens$|be checked$/.test(slip.message);
+    const isIt = isPlain || slip.instead === undefined || (slip.instead === right && also.length === 0);
+    return {
+      line,
+      says: isIt ? slip.message : `“${text}” isn’t understood`,
+      instead,
+      ...(also.length > 0 && { also }),
+    };
+  };
+  if (/^(?:\/\/|--)/.test(text)) return { line, says: 'A comment begins with #' };
+  const said = inOurWords(text, scene);
+  const ours = said && repaired(said.text, scene.names);
+  if (ours?.text === said?.text && ours) return offer({ ...ours, also: said.tells });
+  const absent = whyAbsent(text, scene);
+  if (absent?.isDispensable) return { line, says: absent.says, instead: `${before}${after}`.trim() };
+  if (absent)
+    return { line, says: absent.says, isAbsent: true, ...(absent.rank !== undefined && { rank: absent.rank }) };
+  const found = ours ? { ...ours, also: [...said.tells, ...ours.also] } : repaired(slip.instead, scene.names);
+  return found ? offer(found) : { line, says: slip.message };
+}
+
+/** No correction helps a run that would take too long. */
+function longerThanRuns(sentences: readonly Written[], mistakes: readonly Mistake[]): Mistake[] {
+  const others = sentences.filter(
+    ({ line }) => !mistakes.some((one) => one.line === line && (one.isAbsent ?? one.instead === '')),
+  );
+  return others.flatMap(({ line, text }) => {
+    const long = text.startsWith('#')
+      ? undefined
+      : tokensOf(text).find(
+          (one) => one.kind === 'time' && one.value > longestMs && /[a-z]$/i.test(text.slice(one.from, one.to)),
+        );
+    return long
+      ? [{ line, says: `A run lasts 10 min at most, and ${long.text} is longer. Try it with shorter times` }]
+      : [];
+  });
+}
+
+/** Somebody has pasted what happened to them: to correct every line of that would help nobody. */
+function tellsMore(mistakes: readonly Mistake[], lines: readonly string[], hasBegun: boolean): boolean {
+  const claims = [...lines, ...mistakes.map(({ instead = '' }) => instead)];
+  if (mistakes.length === 0 || claims.some((line) => isClaim.test(line))) return false;
+  // What says nothing new can go, and tells no story.
+  const kept = mistakes.flatMap(({ line, instead }) => {
+    if (instead === '') return [];
+    const words = lines[line - 1]!.toLowerCase().split(/\W+/).filter(Boolean);
+    const now = (instead ?? '').toLowerCase().split(/\W+/);
+    return words.filter((word) => now.includes(word)).length / words.length;
+  });
+  if (!hasBegun && lines.some((line) => line.split(' ').length > 7 && line.endsWith('?'))) return true;
+  const longest = Math.max(...mistakes.map(({ line }) => lines[line - 1]!.split(/\s+/).length));
+  if (longest > 24) return true;
+  return (
+    kept.length > 0 &&
+    (mistakes.length >= 3 || (!hasBegun && longest > 12)) &&
+    kept.reduce((sum, one) => sum + one, 0) / kept.length < 0.45
+  );
+}
+
+/** A line that starts like this asks whether something is true; it doesn't tell a story. */
+const isClaim = /^(expect|assert|verify)\b/i;
+
+function storyOf(lines: readonly string[], { line }: Mistake): Mistake {
+  const says = 'This tells a story, and a sentence says one thing';
+  return { line, says, instead: outlineOf(lines), isAll: true };
+}
+
+interface Repaired {
+  text: string;
+  /** What else was wrong with it. */
+  also: readonly string[];
+}
+
+/** A sentence may have more than one mistake. @returns it without any, or nothing: what is offered is always understood. */
+function repaired(sentence: string | undefined, names: readonly string[]): Repaired | undefined {
+  const also: string[] = [];
+  let text = sentence;
+  for (let tries = 0; text !== undefined && tries < 8; tries++)
+    try {
+      // What is offered may be two sentences.
+      for (const one of sentencesIn([text])) readLine(one.text, names);
+      return { text, also };
+    } catch (error) {
+      if (!(error instanceof Slip)) throw error;
+      const slip = explained(error);
+      also.push(slip.message);
+      text = slip.instead;
+    }
+  return undefined;
+}

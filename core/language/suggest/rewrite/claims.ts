@@ -1,0 +1,250 @@
+import { inWords, time, type Said, type Scene } from './scene.ts';
+import { countInOurWords } from './claimed-counts.ts';
+import { eventFor } from './events.ts';
+import { questionInOurWords } from './questions.ts';
+import { subjectIn } from './subjects.ts';
+import { waitInOurWords } from './waits.ts';
+import { inPlural, isPlural } from '../../parse/form.ts';
+import { tokensOf } from '../../parse/tokens.ts';
+
+const leads =
+  /^(?:and |then |so )*(?:i |we |you )?(?:expect(?:s|ed|ing)?|assert|assume|ensure|verify|claim|check|test|prove|make sure)\b:?(?: that| to see| there(?:'s| is| are| will be| should be))?\s+/i;
+/** `both get the lock before 3 s` is a claim, even without `expect`. */
+const unled = /^(?=[\w-]+ (?:gets?|holds?|has|have) (?:the lock|a permit) (?:before|by|within) \d[^,]*$)/i;
+
+/** `at 15 s bo has the lock` */
+const firstTime = new RegExp(`^(at|after|before|by|within) (${time}),? (.+)$`, 'i');
+
+/** `assert worker-2 acquires /jobs within 15s`, `bo should be the leader by 20 s`, `so when does bo take over??` */
+export function claimInOurWords(sentence: string, scene: Scene): Said | undefined {
+  const said = anyClaimInOurWords(sentence, scene);
+  // Calls are counted where they end, so their number says nothing of a layer on the way.
+  const isOfLayer = tokensOf(sentence).some(({ text }) => scene.layers?.includes(text));
+  return isOfLayer && /\bcalls?\b/.test(said?.text ?? '') ? undefined : said;
+}
+
+function anyClaimInOurWords(sentence: string, scene: Scene): Said | undefined {
+  const [lead] = leads.exec(sentence) ?? unled.exec(sentence) ?? [];
+  const should = /^(.+?) (?:should|must|has to|will|ought to) (.+)$/i.exec(sentence);
+  const asked = lead === undefined ? questionInOurWords(sentence, scene) : undefined;
+  if (asked?.isOurs) return { text: `expect ${asked.claim}`, tells: [] };
+  if (lead === undefined && !should && asked === undefined) return undefined;
+  const rest = (asked?.claim ?? (lead === undefined ? `${should![1]} ${should![2]}` : sentence.slice(lead.length)))
+    .replace(/ (?:should|must|will|to) (?=\w)/i, ' ')
+    .replace(/\?+$/, '')
+    .replace(firstTime, '$3 $1 $2')
+    .replace(/^never (?:more than|over) /i, 'at most ')
+    .replace(/^never (?:fewer|less) than /i, 'at least ')
+    .replace(/(?<=\b(?:\d+|one|two|three|five|ten) )(calls?|requests?) (?:fails?|times? out)\b/i, 'failed $1')
+    // Any of them may do it.
+    .replace(/^the (?:job|task) is (?:done|finished|over)\b/i, 'somebody is done')
+    .replace(/^(?:everything|it all|the (?:whole )?(?:work|thing)) is (?:done|finished|over)\b/i, 'all are done')
+    .trim();
+  const said =
+    countInOurWords(rest, scene) ??
+    waitInOurWords(rest, scene) ??
+    orderInOurWords(rest, scene) ??
+    eventInOurWords(rest, scene);
+  // A question that nothing answers isn't a claim.
+  if (!said && asked !== undefined) return undefined;
+  return { text: `expect ${said?.text ?? rest}`, tells: said?.tells ?? [] };
+}
+
+/** `ana overwrites bo's report`, `bo waits until ana's session expires`, `ana loses the lock before she writes`. */
+function orderInOurWords(claim: string, scene: Scene): Said | undefined {
+  const name = String.raw`(?:the )?([\w-]+)(?:'s(?: (?!session)[\w-]+)?)?`;
+  const known = (...names: (string | undefined)[]) =>
+    names.every((one) => one && scene.names.includes(one.toLowerCase()));
+  const [, last, first] =
+    new RegExp(`^${name} (?:overwrites|writes over|clobbers|replaces) ${name}$`, 'i').exec(claim) ?? [];
+  if (known(last, first)) return { text: `${last} writes after ${first} writes`, tells: [] };
+  const rivalOf = (one: string) =>
+    scene.names.length === 2 ? scene.names.find((name) => name !== one.toLowerCase()) : undefined;
+  const [, winner = '', wins = ''] = /^(?:the )?([\w-]+) (.+) first$/i.exec(claim) ?? [];
+  const won = known(winner, rivalOf(winner)) ? eventFor(wins.toLowerCase(), winner, scene) : undefined;
+  if (won) return { text: `${winner} ${won} before ${rivalOf(winner)} ${won}`, tells: [] };
+  const [, waiting = '', whose] =
+    /^(?:the )?([\w-]+) (?:has (?:to )?wait|must wait|waits?|is blocked)(?: (?:for|by) (?:the )?([\w-]+))?$/i.exec(
+      claim,
+    ) ?? [];
+  const rival = whose ?? rivalOf(waiting);
+  if (scene.about === 'take' && known(waiting, rival))
+    return { text: `${waiting} holds the lock after ${rival} lets go`, tells: [] };
+  const [, who = '', verb = '', is = '', other = '', does = ''] =
+    /^(?:the )?([\w-]+) (.+?) (before|after|until|only after|only when|only once) (?:the )?([\w-]+)(?:'s)? (.+)$/i.exec(
+      claim,
+    ) ?? [];
+  const target = /^(?:it|he|she|they)$/i.test(other) ? who : other;
+  if (!known(who, target)) return undefined;
+  const waits = is.toLowerCase() === 'until' && /^(?:waits?|has to wait|must wait|is blocked|blocks)$/i.test(verb);
+  if (is.toLowerCase() === 'until' && !waits) return undefined;
+  const [one, next] = [
+    waits ? eventFor('gets the lock', who, scene) : eventFor(verb.toLowerCase(), who, scene),
+    eventFor(does.toLowerCase(), target, scene),
+  ];
+  if (one && next && /^only/i.test(is))
+    return { text: `${sentenceOf(who, one, 'never')} before ${target} ${next}`, tells: [] };
+  return one && next
+    ? { text: `${who} ${one} ${waits ? 'after' : is.toLowerCase()} ${target} ${next}`, tells: [] }
+    : undefined;
+}
+
+const limits = new RegExp(
+  `^(.+?),? (no later than|not later than|at the latest by|earlier than|later than|not before|not until|before|by|within|in under|in less than|in|until|till|after|at|from)(?: t ?= ?| about | around | roughly )? ?(${time}|\\d+|(?:the )?(?:very )?end(?: of (?:the run|it|all))?)(?: (?:of|after|from) (?:the |its |his |her |that |\\w+'s |a )*(?:crash|kill|death|pause|freeze|partition|cut|failure|fault|outage|that|start|beginning)| later| on)?$`,
+  'i',
+);
+
+/** How something is said to be so, which a sentence may say anywhere. */
+const qualifiers = {
+  isStill: /\b(?:still|keeps?|stays?|remains?)\b/i,
+  isAgain: /\bagain\b|\ba second time\b|\b(?:is|are|comes?|gets?|has) (?:\w+ ){0,2}back\b/i,
+  isNot: /\b(?:not|never|doesn't|don't|won't|isn't|aren't|cannot|can't|no longer)\b/i,
+  isAlways: /\b(?:always|at (?:any|all|every) (?:times?|moments?)|all the time|the whole time|throughout)\b/i,
+};
+
+function eventInOurWords(claim: string, scene: Scene): Said | undefined {
+  const soon = soonInOurWords(claim, scene);
+  const said = timedInOurWords(soon.text, scene);
+  return said && { ...said, tells: [...soon.tells, ...said.tells] };
+}
+
+function timedInOurWords(claim: string, scene: Scene): Said | undefined {
+  const rest = claim
+    .replace(/ only (?:after|from) (?=\d)/i, ' not before ')
+    .replace(/ (?:is |are )?still (?:works?|working|busy|running|at work) at (?=\d)/i, " isn't done before ")
+    // `ana keeps the lock until she is done`
+    .replace(
+      / (?:until|till|as long as) (?:s?he|it|they) (?:is|are|has|have|works?)(?: (?:done|finished|ready))?$/i,
+      '',
+    )
+    .replace(
+      / (?:is |are )?(?:still )?(?:waits?|waiting|blocked)(?: for (?:the lock|it))? (?:at|until|till) (?=\d)/i,
+      " doesn't get the lock before ",
+    )
+    // `failover takes at most 15 s`
+    .replace(
+      /^(?:a |the )?(?:fail-?over|take-?over|switch-?over)(?: (?:takes|happens|is done|completes|finishes))?(?= )/i,
+      'someone else takes over',
+    )
+    .replace(/ (?:at most|less than|no more than|up to) (?=\d+(?:[.,]\d+)? ?[a-z]+$)/i, ' within ')
+    .replace(
+      / (?:anymore|any more|eventually|finally|then|already|successfully|in the end|at last|at some point)\b/gi,
+      '',
+    );
+  const [, before = rest, word = '', limit = ''] = limits.exec(rest) ?? [];
+  const how = Object.fromEntries(
+    Object.entries(qualifiers).map(([name, words]) => [name, words.test(before)]),
+  ) as Record<keyof typeof qualifiers, boolean>;
+  const found = subjectIn(plainly(before), scene);
+  if (!found) return undefined;
+  const { who, does, tells } = found;
+  const isEnd = /end/i.test(limit);
+  const at = isEnd ? 'the end' : /^\d+$/.test(limit) ? `${limit} s` : limit;
+  const is = word.toLowerCase();
+  // A breaker is closed before it ever opens: the first time that it closes, it is closed again.
+  const again = how.isAgain && does !== 'closes' ? ' again' : '';
+  // All of them are, also those who were all along.
+  if (how.isAgain && who === 'everybody')
+    return { text: sentenceOf(who, `${does} at ${is === '' || isEnd ? 'the end' : at}`), tells };
+  const said = (text: string, always = ''): Said => ({ text: sentenceOf(who, text, always), tells });
+  const until = /^(?:before|until|till|not before|not until|by)$/.test(is);
+  if (how.isAlways && !how.isNot) {
+    const when = is === '' || isEnd ? '' : ` ${/^(?:after|from)$/.test(is) ? 'after' : until ? 'before' : ''} ${at}`;
+    return when.startsWith('  ') ? undefined : said(`${does}${when}`, 'always');
+  }
+  if (how.isStill && !how.isNot) {
+    const isKept = /^(?:leads|is listed)$/.test(does) && !/\bstill\b/i.test(before);
+    if (isKept && (is === '' || (isEnd && is !== 'at'))) return said(does, 'always');
+    // A client that is done releases the lock; it hasn't lost it.
+    if (is === '' && does.startsWith('holds')) return said('never loses the lock');
+    if (is === '' && /^is (?:open|closed)$/.test(does)) return said(does.replace('is', 'stays'));
+    if (is === '' || isEnd) return said(`${does} at the end`);
+    return /^(?:at|after|until|till)$/.test(is) ? said(`${does} at ${at}`) : undefined;
+  }
+  if (how.isNot || is.startsWith('not ')) {
+    if (is === '' || (isEnd && is !== 'at')) return said(`${does}${again}`, 'never');
+    const when = until ? 'before' : /^(?:after|from|later than)$/.test(is) ? 'after' : is === 'at' ? 'at' : undefined;
+    return when && said(`${does}${again} ${when} ${at}`, 'never');
+  }
+  if (is === '') return said(`${does}${again}`);
+  if (/^(?:within|in|in under|in less than)$/.test(is) && !isEnd) {
+    const within = withinOf(who, `${does}${again}`, at, scene);
+    return within && { ...within, tells: [...tells, ...within.tells] };
+  }
+  const isLasting = /^(?:leads|is (?:listed|missing|open|closed))$/.test(does);
+  if (isLasting && is === 'from' && / on$/i.test(rest)) return said(`${does} after ${at}`, 'always');
+  const isHeld = isLasting || /\b(?:has|have|holds?)\b/i.test(before);
+  if (isHeld && /^(?:until|till)$/.test(is)) return said(`${does} at ${at}`);
+  if (/^(?:after|later than|from)$/.test(is)) return said(`${does}${again} after ${at}`);
+  // `breaker open at 15 s`
+  const isState = /breaker$/i.test(who) && is === 'at';
+  if (is === 'at')
+    return said(`${isState ? does.replace('opens', 'is open').replace('closes', 'is closed') : does}${again} at ${at}`);
+  return isEnd ? said(`${does}${again}`) : said(`${does}${again} before ${at}`);
+}
+
+/** An event without what is said of how it is so. */
+function plainly(event: string): string {
+  return event
+    .replace(/\bkeeps? (?:on )?/gi, 'holds ')
+    .replace(/\b(?:stays|remains|remain|stay|isn't)\b/gi, 'is')
+    .replace(/\baren't\b/gi, 'are')
+    .replace(/(?<=\b(?:lock|lead|leadership|permit|it)) back\b/i, '')
+    .replace(qualifiers.isAlways, '')
+    .replace(
+      /\b(?:still|again|a second time|does|do|did|not|never|doesn't|don't|won't|cannot|can't|no longer|ever|really)(?![\w-]) ?/gi,
+      '',
+    )
+    .replace(/ +/g, ' ')
+    .trim();
+}
+
+/** `ana never holds the lock`, `ana is never listed`, `at least 2 are always listed`. */
+function sentenceOf(who: string, text: string, how = ''): string {
+  // `the lock is never free`
+  if (who === 'nobody' && how === 'never') return sentenceOf('somebody', text, 'always');
+  const does = isPlural(who) ? inPlural(text) : text;
+  if (how === '') return `${who} ${does}`;
+  return `${who} ${/^(?:is|are) /.test(does) ? does.replace(' ', ` ${how} `) : `${how} ${does}`}`;
+}
+
+/** `as soon as search is back`, `right after the kill`: within a second of it. */
+function soonInOurWords(claim: string, { faultMs, overMs }: Scene): Said {
+  const tells: string[] = [];
+  const woken = /,? (?:when|once|after) (?:s?he|it|they) (?:wakes?(?: up)?|is back|comes? back|recovers?|returns?)$/i;
+  if (overMs !== undefined && woken.test(claim))
+    return { text: claim.replace(woken, ` at ${inWords(overMs)}`), tells: [`That is at ${inWords(overMs)}`] };
+  const text = claim.replace(
+    /,? (?:as soon as|right after|directly after|immediately after|straight after|just after) (.+)$/i,
+    (all, what: string) => {
+      const isOver = /\b(?:back|recovers?|returns?|again|up|over|restarts?|restarted|ends?|healthy|well)\b/i.test(what);
+      const isFault = /\b(?:kill|crash|death|fault|failure|pause|freeze|partition|outage|dies|killed|crashes)\b/i.test(
+        what,
+      );
+      const atMs = isOver ? overMs : isFault ? faultMs : undefined;
+      if (atMs === undefined) return all;
+      tells.push(`That is at ${inWords(atMs)}, and ${inWords(atMs + 1000)} is a second later`);
+      return ` before ${inWords(atMs + 1000)}`;
+    },
+  );
+  return { text, tells };
+}
+
+/** `within 15 s` counts from what breaks, and `before 17 s` from the beginning of the run. */
+function withinOf(who: string, does: string, limit: string, scene: Scene): Said | undefined {
+  const { faultMs, faults, struck, names, about } = scene;
+  if (!faultMs) return { text: `${sentenceOf(who, does)} before ${limit}`, tells: [] };
+  // `before` is about the first time, which mustn't be one before the fault.
+  const wasSo =
+    does === 'succeeds'
+      ? about === 'call'
+      : who.toLowerCase() === struck &&
+        (does === 'is listed' || (struck === names[0] && /^(?:leads|holds(?!.* again).*)$/.test(does)));
+  if (wasSo || (faults > 1 && /^somebody$|breaker$/i.test(who))) return undefined;
+  const next = who === 'somebody' && struck === names[0] && /^(?:leads|holds)/.test(does) ? names[1] : undefined;
+  const endMs = faultMs + tokensOf(limit)[0]!.value;
+  const tells = [
+    `Times count from the beginning of the run: ${limit} after what happens at ${inWords(faultMs)} is ${inWords(endMs)}`,
+  ];
+  return { text: `${sentenceOf(next ?? who, does)} before ${inWords(endMs)}`, tells };
+}

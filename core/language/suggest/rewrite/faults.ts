@@ -1,0 +1,241 @@
+import type { Strike } from '../../parse/faults.ts';
+import { tokensOf, type Token } from '../../parse/tokens.ts';
+import { eventFor } from './events.ts';
+import { inWords, listed, type Said, type Scene } from './scene.ts';
+import { leaderAt } from './leaders.ts';
+import { lossInOurWords } from './losses.ts';
+import { placedIn } from './places.ts';
+import { serversOf, withServers } from './server-names.ts';
+
+/** What others call a fault, as a word of its own. */
+const phrases: readonly [RegExp, string][] = [
+  [/\b(?:cuts?|breaks?|drops?) (?:the )?network (?:of|for|to)\b/g, 'partition'],
+  [/\bcuts? (?!off\b)(\S+) (?:off\b|(?=from\b))/g, 'partition $1 '],
+  [
+    /\b(?:an? |the )?(?:new|fresh|replacement|other) (?:one|pod|instance|process|node|copy) (?:is |comes? |gets? )?(?:up|there|ready|running|started|starts)\b/g,
+    'back',
+  ],
+  // `kubectl delete pod ana --force`
+  [/ --?[a-z][\w-]*(?:=\S+)?/g, ''],
+  [
+    /\b(?:and |but )?(?:(?:is |does |has )?(?:never|not)|(?:is|does|has|wo)n't) (?:restarted|restarts?|back|comes? (?:back|up)(?: again)?|returns?|recovers?|starts? again)\b/g,
+    '',
+  ],
+  [/\bdisconnect(?:s|ed)?\b(?=.*\b(?:from (?:the )?(?:network|zookeeper|zk)|for )\b)/g, 'partition'],
+  [
+    /\b(?:returns?|answers? with|responds? with|throws?|gives?) (?:only )?(?:http )?(?:5\d\ds?|errors?|exceptions?)(?: errors?)?\b/g,
+    'kill',
+  ],
+  [/\b(?:from|to|with) (?:the )?(?:zookeeper|zk|ensemble|cluster|network|others|rest|servers?)\b(?! *for \d+ *$)/g, ''],
+  [
+    /\b(?:session|lease)s? (?:is |gets? |has )?(?:expires?|expired|ends?|ended|times? out|timed out|lost|killed)\b/g,
+    'expire',
+  ],
+  [/\b(?:loses?|lost|expire|end|ends|kill) (?:its |his |her |the |their )?session\b(?: of)?/g, 'expire'],
+  [
+    /\b(?:is |gets? |was |are )?cut off\b|\bcan(?:'t|not) (?:reach|see|talk)\b(?: to)?(?: (?:the )?(?:zookeeper|zk|ensemble|cluster|network|others|servers?))?|\bnet-?split\b/g,
+    'partition',
+  ],
+  [
+    /\b(?:loses?|lost|(?:has )?no|without|drops?) (?:its |his |her |the |all |their )*(?:network|connectivity|contact|connection|link|wi-?fi)\b/g,
+    'partition',
+  ],
+  [
+    /\bnetwork (?:of|at|for|on) (\S+) (?:is |goes |was |gets )?(?:down|gone|out|cut|dead|lost|unavailable)\b/g,
+    '$1 partition',
+  ],
+  [
+    /\b(?:network|connection|wi-?fi|internet) (?:is |goes |gets |was )?(?:fails?|failed|breaks?|broken|dies|down|gone|out|lost|dead|drops?|unavailable)\b/g,
+    'partition',
+  ],
+  [/\bnetwork (?:partition|split|outage|failure|problem|issue|cut|drop)s?\b/g, 'partition'],
+  [/\bout of memory\b|\bloses? power\b|\bpower (?:cut|failure|outage)\b|\bshuts? down\b|\bkill -9\b/g, 'kill'],
+  [
+    /\bstop(?:s|ped)?[- ]the[- ]world\b|\bstops? responding\b|\bdoes(?:n't| not) (?:respond|answer)\b|\bgarbage[- ]collect\w+\b/g,
+    'pause',
+  ],
+  // `restart api (takes 2 s)`
+  [/[()]/g, ' '],
+  [/\b(?:takes?|taking|needs?) (?=\d)/g, 'for '],
+  [
+    /\bcomes? back\b|\bis back\b|\bback up\b|\bback online\b|\b(?:re)?start(?:s|ed)? (?:it |him |her |them )?again\b|\bis up again\b/g,
+    'back',
+  ],
+];
+
+const kinds: readonly [Strike['type'], RegExp][] = [
+  ['expire', /^expires?d?$/],
+  ['partition', /^(partition(s|ed)?|isolated?|isolates|unreachable|offline|unplug(s|ged)?|disconnected)$/],
+  [
+    'pause',
+    /^(paus(e|es|ed|ing)|fr[eo]+ez?(e|es|ing)|frozen?|asleep|hangs?|hung|hanging|stall(s|ed)?|stuck|gc|suspend(s|ed)?|sleeps?|sleeping|unresponsive|sigstop)$/,
+  ],
+  [
+    'kill',
+    /^(kill(s|ed)?|deleted?|crash(es|ed)?|dies?|died|dead|down|terminate[sd]?|sigkill|oom|oomkilled|oom-killed|evict(s|ed)?|exits?|shutdown|reboot(s|ed)?|outage|fails|unavailable|lost|gone)$/,
+  ],
+];
+
+const isFault = ({ text }: Token) => kinds.some(([, words]) => words.test(text));
+
+/** After one of these, a time says when it is over. */
+const isEnd = /^(back|returns?|recovers?|restart(s|ed)?|resumes?|heals?|wakes?|continues?|reconnects?)$/;
+
+/** Words that say nothing about a fault. */
+const isSmall =
+  /^(the|an?|its?|his|her|their|is|are|was|falls?|gets?|has|have|goes|go|suffers?|hits?|experiences?|enters?|does|been|being|then|and|but|of|on|in|for|with|from|to|at|after|until|till|between|lasting|lasts?|during|because|due|by|it|he|she|got|runs?|cable|which|that|any|more|anymore|kubernetes|k8s|systemd|docker|supervisor|with|process|node|host|machine|vm|pod|container|jvm|service|laptop|computer|server|box|instance|app|program|job|kubectl|pod|network|long|full|big|short|major|sudden|suddenly|unexpectedly|completely|abruptly|just|also|again|up|later|whole|complete|once|simulate|inject|we|i|lets?|please|hard|starting|beginning|only|temporarily|briefly)$/;
+
+/** `at 10 s ana crashes`, `payments is down from 10 s to 20 s`, `ana has a 10 s GC pause`. */
+export function faultInOurWords(sentence: string, scene: Scene): Said | undefined {
+  const loss = lossInOurWords(sentence, scene);
+  if (loss) return loss;
+  const placed = placedIn(
+    sentence.replace(/^(?:(?:and|but|so|now|then|what if|what happens if|suppose|imagine),? )+(.*?)\?*$/i, '$1'),
+    scene,
+  );
+  const { moment, rest } = momentIn(placed.text, scene);
+  const known = [...scene.names, ...scene.services];
+  const whole = divided(rest, scene);
+  const told = [...placed.tells, ...whole.tells];
+  let text = withServers(timed(whole.text.toLowerCase()), scene, told);
+  for (const [phrase, word] of phrases) text = text.replace(phrase, word);
+  const tokens = tokensOf(text).filter((one) => one.text !== ':' && one.text !== ',');
+  const found = new Set<Strike['type']>();
+  const targets: string[] = [];
+  for (const { kind, text: word } of tokens) {
+    if (kind === 'time' || word === '-' || word === '–') continue;
+    if (known.includes(word) || /^server-\d$/.test(word)) targets.push(word);
+    else if (/^(zookeeper|zk|ensemble|zookeepers)$/.test(word)) targets.push(...serversOf(scene));
+    else if (/^(both|everyone|everybody|all)$/.test(word)) targets.push(...scene.names);
+    else if (/^(leader|master|primary)$/.test(word) && scene.about === 'stand' && scene.names[0] !== undefined) {
+      const leader = leaderAt(moment === '' ? timesIn(tokens)?.atMs : undefined, scene);
+      if (leader === undefined) return undefined;
+      targets.push(leader);
+      told.push(
+        `${leader === scene.names[0] ? 'Whoever is named first leads first' : 'By then the next in line leads'}: ${leader}`,
+      );
+    } else {
+      const [type] = kinds.find(([, words]) => words.test(word)) ?? [];
+      if (type) found.add(type);
+      else if (!isEnd.test(word) && !isSmall.test(word)) return undefined;
+    }
+  }
+  const type = found.size === 1 ? [...found][0]! : mixed(found, tokens);
+  if (!type || targets.length === 0) return undefined;
+  const when = timesIn(tokens);
+  if (!when) return undefined;
+  const { atMs, forMs } = when;
+  if (when.untilMs !== undefined) told.push(`From ${inWords(atMs!)} to ${inWords(when.untilMs)} is ${inWords(forMs!)}`);
+  const lasts = forMs !== undefined && type !== 'expire' ? ` for ${inWords(forMs)}` : '';
+  const does = `${type} ${listed([...new Set(targets)])}${lasts}`;
+  const returns = tokens.some((one) => isEnd.test(one.text));
+  const example =
+    lasts !== ''
+      ? ''
+      : type === 'pause' || type === 'partition'
+        ? ' for 20 s'
+        : type === 'kill' && returns
+          ? ' for 3 s'
+          : '';
+  const [code] = /\b5\d\d\b/.exec(rest) ?? [];
+  if (code !== undefined) told.push(`${code} means that it fails`);
+  const start = moment !== '' ? `${moment}: ` : `${inWords(atMs ?? (isState.test(rest) ? 0 : 2000))}: `;
+  if (atMs === undefined && isState.test(rest)) told.push('What is so from the beginning is so from 0 s on');
+  return { text: `${start}${does}${example}`, tells: told };
+}
+
+const event =
+  /^(when|once|as soon as|\S+ ?\S* after) (?:the )?([\p{L}\d_-]+) (.+?)(?:: ?|, ?(?:then )?| (?=(?:she|he|it|they) ))(.+)$/iu;
+
+/** `ana crashes after writing the report`, `kill ana while she holds the lock` */
+const after =
+  /^((?!when|once|as soon).+?) (?:right |just |immediately |shortly )?(after|when|while|once|as soon as) (?:(?:she|he|it|they|(\p{L}[\p{L}\d_-]*)) (?=\p{L}+s\b))?(\p{L}+(?:s|ing)\b[^,:]*)$/iu;
+
+/** `5 s after ana gets the lock, she crashes` is about ana. */
+function momentIn(sentence: string, scene: Scene): { moment: string; rest: string } {
+  const [, head, , whose, doing] = after.exec(sentence) ?? [];
+  if (head !== undefined)
+    return momentIn(
+      `when ${whose ?? head.split(' ').find((one) => scene.names.includes(one.toLowerCase()))} ${doing}, ${head}`,
+      scene,
+    );
+  const [, when = '', who = '', verb = '', rest = ''] = event.exec(sentence) ?? [];
+  const does = scene.names.includes(who.toLowerCase()) ? eventFor(verb.toLowerCase(), who, scene) : undefined;
+  if (does === undefined) return { moment: '', rest: sentence };
+  const start = / after$/i.test(when) ? when : 'when';
+  return { moment: `${start} ${who} ${does}`, rest: rest.replace(/^(?:she|he|it|they)\b/i, who) };
+}
+
+/** `the bank is down`, and not `the bank goes down`. */
+const isState = /\b(?:is|are) (?:down|dead|offline|unreachable|gone|unavailable|broken|frozen|stuck)\b/i;
+
+/** A process that is paused is often called dead as well, and one that restarts was killed. */
+function mixed(found: ReadonlySet<Strike['type']>, tokens: readonly Token[]): Strike['type'] | undefined {
+  if (found.size > 1)
+    return found.has('partition') &&
+      found.size === 2 &&
+      found.has('kill') &&
+      tokens.some(({ text }) => text === 'network')
+      ? 'partition'
+      : undefined;
+  return tokens.some(({ text }) => /^(restart|bounce|reboot)/.test(text)) ? 'kill' : undefined;
+}
+
+/** `kill bo at 2`: a number without a unit is in seconds. */
+function timed(text: string): string {
+  const plain = /\b(at|for|after|from|to|until|till|in) (\d+(?:\.\d+)?)(?=$|,| (?:and|for|at|to|until|till)\b)/g;
+  return text.replace(plain, '$1 $2 s');
+}
+
+/** @returns when it begins and how long it lasts, from the words before each time; nothing if that isn't clear. */
+function timesIn(tokens: readonly Token[]): { atMs?: number; forMs?: number; untilMs?: number } | undefined {
+  let [atMs, forMs, untilMs] = [undefined, undefined, undefined] as (number | undefined)[];
+  let isOver = false;
+  for (const [at, { kind, text, value }] of tokens.entries()) {
+    // `restarted at 10 s` is when it begins, and after a crash when it is over.
+    if (isEnd.test(text) && tokens.slice(0, at).some(isFault)) isOver = true;
+    if (kind !== 'time') continue;
+    const before = tokens[at - 1]?.text ?? '';
+    const after = tokens[at + 1]?.text ?? '';
+    const isUntil =
+      /^(to|until|till|-|–)$/.test(before) || (before === 'and' && tokens.some((one) => one.text === 'between'));
+    const isStart =
+      at === 0 ||
+      /^(at|from|between)$/.test(before) ||
+      (at === 1 && /^(after|in)$/.test(before)) ||
+      /^(to|until|till|-|–)$/.test(after);
+    if (isOver && before === 'at') untilMs = value;
+    else if (isUntil) untilMs = value;
+    else if (isOver && (before === 'after' || before === 'in' || after === 'later')) forMs = value;
+    else if (isStart && atMs === undefined) atMs = value;
+    else if (before === 'after' && atMs === undefined) atMs = value;
+    else if (forMs === undefined) forMs = value;
+    else return undefined;
+  }
+  if (untilMs !== undefined) {
+    // `payments is down until 6 s`
+    atMs ??= 0;
+    if (untilMs <= atMs || forMs !== undefined) return undefined;
+    return { atMs, forMs: untilMs - atMs, untilMs };
+  }
+  return { ...(atMs !== undefined && { atMs }), ...(forMs !== undefined && { forMs }) };
+}
+
+/** `partition n1 and n2 from n3, n4 and n5`: clients talk to ZooKeeper alone, which is with the larger group. */
+function divided(told: string, scene: Scene): Said {
+  const sentence = told.replace(
+    /\b(?:network|connection|link|connectivity)s? between (.+?) and (.+?)(?: (?:is|goes|gets|was) (?:down|cut|lost|broken|gone|interrupted|dead|partitioned)| (?:breaks?|fails?|drops?|dies))(?= for \d|$)/i,
+    'partition $1 from $2',
+  );
+  const [all, first = '', second = ''] =
+    /\bpartitions? (?:between )?(.+?) (?:from|and|vs\.?|\|) (.+?)(?= for \d|$)/i.exec(sentence) ?? [];
+  const named = (text: string) => tokensOf(text).flatMap((one) => (scene.names.includes(one.text) ? [one.text] : []));
+  const isSplit = /\bfrom\b|\|/.test(all ?? '');
+  const [one, other] = isSplit ? [named(first), named(second)] : [[], []];
+  if (!all || one.length === 0 || other.length === 0) return { text: sentence, tells: [] };
+  const cut = one.length <= other.length ? one : other;
+  const tells = [
+    `Clients talk to ${scene.service ?? 'ZooKeeper'} alone, and not to each other: this cuts off ${listed(cut)}, and ${listed(cut === one ? other : one)} can reach it`,
+  ];
+  return { text: sentence.replace(all, `partition ${listed(cut)}`), tells };
+}

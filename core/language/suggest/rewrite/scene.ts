@@ -1,0 +1,98 @@
+import { pathsIn } from '../../build/participants.ts';
+import type { Action } from '../../parse/actions.ts';
+import { actionOf, partsOf, startsOf } from '../../build/setup.ts';
+import type { Cast, Planned } from '../../parse/script.ts';
+
+/** What a text is about, as far as its other lines tell: what a word means depends on that. */
+export interface Scene {
+  /** Those who take part, in order. */
+  names: readonly string[];
+  /** The same, in the order in which they start. */
+  inLine?: readonly string[];
+  /** Those who are called or paid. */
+  services: readonly string[];
+  /** Those of them who call another in turn. */
+  layers?: readonly string[];
+  /** Whether a lock lets several in. */
+  hasPermits?: boolean;
+  /** What somebody does first. */
+  about?: Action['does'];
+  paths: readonly string[];
+  /** The actor that takes time to answer. */
+  slow?: string;
+  /** Whether a lock is free again by itself. */
+  isLeased?: boolean;
+  /** Where the lock lives, unless that is ZooKeeper. */
+  service?: string;
+  /** What they write. */
+  written?: string;
+  /** What number that is in the end, if they count and no update is lost. */
+  counted?: number;
+  servers: number;
+  /** How many of them have been struck by name, or by number. */
+  serversStruck?: number;
+  /** When the last fault begins, if that has a time. */
+  faultMs?: number;
+  /** When the last fault is over, if that has a time. */
+  overMs?: number;
+  /** The target of the only fault. */
+  struck?: string;
+  faults: number;
+  /** The faults, as far as they are understood. */
+  planned?: readonly Pick<Planned, 'when' | 'strike'>[];
+  sessionMs?: number;
+  /** When the first leader steps down, at the earliest. */
+  stepDownMs?: number;
+  /** When each asks for which lock, where that is known without a run. */
+  asking?: Readonly<Record<string, { atMs: number; path: string }>>;
+}
+
+/** A sentence in the words of the language, and what has to be said with it: how a number was reckoned, for example. */
+export interface Said {
+  text: string;
+  tells: readonly string[];
+}
+
+export const nowhere: Scene = { names: [], services: [], paths: [], servers: 1, faults: 0 };
+
+export function sceneOf(casts: readonly Omit<Cast, 'line'>[], names: readonly string[], servers = 1): Scene {
+  const parts = partsOf(casts.map((cast) => ({ line: 0, ...cast })));
+  const actions = parts.flatMap((one) => one.actions);
+  const about = actions.find(({ does }) => firsts.includes(does))?.does;
+  const isLeased = actions.some((one) => 'leaseMs' in one);
+  const written = actions.find((one) => one.does === 'write')?.what;
+  const slow = parts.find((one) => one.actions.some(({ does }) => does === 'last'))?.name;
+  const services = [...new Set(actions.flatMap((one) => ('target' in one ? [one.target] : [])))];
+  const starts = startsOf(parts, 1600);
+  return {
+    names,
+    inLine: names.toSorted((one, other) => (starts[one] ?? 0) - (starts[other] ?? 0)),
+    services,
+    layers: services.filter((name) => parts.some((one) => one.name === name && actionOf(one.actions, 'call'))),
+    hasPermits: actions.some(({ does }) => does === 'permit'),
+    paths: pathsIn(parts),
+    servers,
+    faults: 0,
+    isLeased,
+    ...(about && { about }),
+    ...(slow !== undefined && { slow }),
+    ...(written !== undefined && { written }),
+  };
+}
+
+const firsts: readonly Action['does'][] = ['take', 'stand', 'register', 'call', 'pay'];
+
+/** `ana`, `ana and bo`, `ana, bo and cy`. */
+export function listed(names: readonly string[]): string {
+  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+}
+
+/** `20 s`, `500 ms`, `2 min`. */
+export function inWords(ms: number): string {
+  if (ms >= 60_000 && ms % 60_000 === 0) return `${ms / 60_000} min`;
+  return ms >= 1000 || ms === 0 ? `${ms / 1000} s` : `${ms} ms`;
+}
+
+/** Pieces of patterns. */
+export const time = String.raw`(?:\d+(?:[.,]\d+)?|an?|one|two|three|five|ten) ?-?(?:ms|msecs?|millis|milliseconds?|s|secs?|seconds?|m|mins?|minutes?|h|hrs?|hours?)\b(?!-)`;
+export const path = String.raw`(?:/[^\s,:]+|[a-z][\w-]*(?::[\w-]+)+)`;

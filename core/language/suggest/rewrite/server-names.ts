@@ -1,0 +1,45 @@
+import { tokensOf } from '../../parse/tokens.ts';
+import { listed, type Scene } from './scene.ts';
+
+/** `zookeeper node 2` is server-2, and `2 zookeeper nodes` are server-1 and server-2. */
+export function withServers(
+  text: string,
+  { names: known, about, servers, serversStruck: struck = 0 }: Scene,
+  told: string[],
+): string {
+  const [others, more = ''] =
+    /\b(?:(\d|one|two) (?:more|other|further)|another) (?:zookeeper |zk )?(?:servers?|nodes?)\b/.exec(text) ?? [];
+  if (others !== undefined && struck > 0) {
+    const count = more === '' ? 1 : tokensOf(more)[0]!.value;
+    if (struck + count > servers) return text;
+    const names = Array.from({ length: count }, (_, at) => `server-${struck + at + 1}`);
+    told.push(`Servers have names: ${count} more ${count === 1 ? 'is' : 'are'} ${listed(names)}`);
+    return text.replace(others, listed(names));
+  }
+  // Those who stand for leader may be nodes, too.
+  const own = about === 'stand' || known.some((one) => one.startsWith('node')) ? 'servers?' : 'servers?|nodes?';
+  const some = new RegExp(
+    `\\b(\\d|one|two|three|four|five)(?: of the)?(?: \\d)? (?:(?:zookeeper|zk) (?:nodes?|servers?)|${own})\\b`,
+  );
+  const [several, number] = /\b(?:all|whole)\b/.test(text) ? [] : (some.exec(text) ?? []);
+  if (several !== undefined) {
+    const count = tokensOf(number!)[0]!.value;
+    const names = Array.from({ length: Math.min(5, count) }, (_, at) => `server-${at + 1}`);
+    told.push(`Servers have names: ${count} of them are ${listed(names)}`);
+    return text.replace(several, listed(names));
+  }
+  const node =
+    servers > 1
+      ? /\b(?:zookeeper|zk|server|node|the|ensemble)(?: server| node)?[ #-]*(\d)\b(?! ?m?s\b)/g
+      : /\b(?:zookeeper|zk)(?: server| node)?[ #-]*(\d)\b(?! ?m?s\b)/g;
+  return text
+    .replace(node, 'server-$1')
+    .replace(
+      /\b(?:all |the |every )*(?:\d |three |five )?(?:zookeeper|zk) (?:nodes?|servers?|cluster|ensemble|quorum)\b/g,
+      'zookeeper',
+    );
+}
+
+export function serversOf({ servers }: Scene): string[] {
+  return Array.from({ length: servers }, (_, at) => `server-${at + 1}`);
+}

@@ -1,0 +1,104 @@
+import { matched } from '../parse/form.ts';
+import { actionsInOurWords } from './rewrite/actions.ts';
+import { countedIn } from './rewrite/counted.ts';
+import { faultInOurWords } from './rewrite/faults.ts';
+import { inNumbers } from './rewrite/in-our-words.ts';
+import { nowhere, sceneOf, type Scene } from './rewrite/scene.ts';
+import { askingIn } from './rewrite/waits.ts';
+import { serviceOf } from '../parse/services.ts';
+import { readLine, type Sentence } from '../parse/parse-line.ts';
+import { namesIn } from '../parse/parse-text.ts';
+import { sentencesIn, type Written } from '../parse/sentences.ts';
+import { actionOf } from '../build/setup.ts';
+import { strikeForms } from '../parse/faults.ts';
+import { Slip, type Cast } from '../parse/script.ts';
+import { tokensOf } from '../parse/tokens.ts';
+
+/** What the text is about, as far as can be told before every line is understood. */
+export function sceneIn(sentences: readonly Written[]): Scene {
+  const ours = sentences.map((one) => ({ ...one, text: actionsInOurWords(one.text, nowhere)?.text ?? one.text }));
+  const said = [...sentences, ...ours].flatMap(({ text }, at) => {
+    if (/^(#|expect)/i.test(text) || (at >= sentences.length && text === sentences[at - sentences.length]!.text))
+      return [];
+    return sentencesIn([text]).flatMap((one) => readOrNothing(one.text));
+  });
+  const casts = said.flatMap((one) => ('cast' in one ? [one.cast] : []));
+  const isLeased = said.some((one) => 'setting' in one && one.setting.ttlMs !== undefined);
+  const servers = said.find((one) => 'setting' in one && one.setting.servers !== undefined);
+  const names = [...new Set([...namesIn(sentences), ...namesIn(ours)])];
+  const settings = said.flatMap((one) => ('setting' in one ? [one.setting] : []));
+  const sessionMs = settings.find((one) => one.sessionTimeoutMs !== undefined)?.sessionTimeoutMs;
+  const places = said.flatMap((one) => ('on' in one ? [{ on: one.on }] : []));
+  const service = [...places, ...settings].map(serviceOf).find(Boolean);
+  const scene: Scene = {
+    ...(service && { service }),
+    ...sceneOf(
+      casts.length > 0 ? casts : begunIn(ours),
+      names,
+      servers && 'setting' in servers ? servers.setting.servers : 1,
+    ),
+    stepDownMs: Math.min(...casts.flatMap(({ actions }) => actionOf(actions, 'stepDown')?.ms ?? [])),
+    ...(sessionMs !== undefined && { sessionMs }),
+    // Any other setting may change how long it takes to get a free lock.
+    ...(!service && settings.every((one) => one.sessionTimeoutMs !== undefined) && { asking: askingIn(casts) }),
+  };
+  const { faults, planned } = faultsIn(sentences, scene);
+  const faultMs = lastFaultMs(sentences) ?? lastFaultMs(faults);
+  const strikes = planned.map(({ strike }) => strike);
+  const overMs = planned.flatMap(({ when, strike }) =>
+    'atMs' in when && strike.forMs !== undefined ? [when.atMs + strike.forMs] : [],
+  );
+  const serversStruck = new Set(strikes.flatMap(({ targets }) => targets.filter((one) => /^server-\d$/.test(one))))
+    .size;
+  const [struck] = strikes.length === 1 ? strikes[0]!.targets : [];
+  const known = struck !== undefined && names.includes(struck) ? { struck } : {};
+  const counted = countedIn(sentences.map(({ text }) => text));
+  return {
+    ...scene,
+    ...known,
+    ...(counted !== undefined && { counted }),
+    isLeased: isLeased || scene.isLeased === true,
+    faults: strikes.length,
+    planned,
+    serversStruck,
+    ...(faultMs !== undefined && { faultMs }),
+    ...(overMs.length > 0 && { overMs: Math.max(...overMs) }),
+  };
+}
+
+/** How the lines begin says what a text is about, even if none of them is understood to its end. */
+function begunIn(sentences: readonly Written[]): Omit<Cast, 'line'>[] {
+  return sentences
+    .flatMap(({ text }) => readOrNothing(text.split(',')[0]!))
+    .flatMap((one) => ('cast' in one ? [one.cast] : []));
+}
+
+/** In the order of the text: who “the leader” is depends on the faults before. */
+function faultsIn(sentences: readonly Written[], scene: Scene) {
+  const planned: NonNullable<Scene['planned']>[number][] = [];
+  const faults = sentences.map((one) => {
+    const text = faultInOurWords(inNumbers(one.text).text, { ...scene, planned })?.text ?? one.text;
+    planned.push(...readOrNothing(text).flatMap((said) => ('planned' in said ? [said.planned] : [])));
+    return { ...one, text };
+  });
+  return { faults, planned };
+}
+
+function readOrNothing(sentence: string): Sentence[] {
+  try {
+    return [readLine(sentence, [])];
+  } catch (error) {
+    if (error instanceof Slip) return [];
+    throw error;
+  }
+}
+
+/** `10 s: kill ana` */
+function lastFaultMs(sentences: readonly Written[]): number | undefined {
+  const times = sentences.flatMap(({ text }) => {
+    const [time, colon, ...what] = tokensOf(text);
+    const isFault = time?.kind === 'time' && colon?.text === ':' && strikeForms.some((form) => matched(form, what));
+    return isFault ? [time.value] : [];
+  });
+  return times.length === 0 ? undefined : Math.max(...times);
+}

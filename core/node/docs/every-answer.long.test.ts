@@ -1,0 +1,19 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { beginnings } from '../../../lessons/extras/example-texts.ts';
+import { fencesIn } from './fences.ts';
+import { prove } from './prove.ts';
+
+const docs = new URL('../../../docs/', import.meta.url);
+const inDocs = readdirSync(docs)
+  .filter((name) => name.endsWith('.md'))
+  .flatMap((name) => fencesIn(readFileSync(new URL(name, docs), 'utf8')).map(({ text }) => ({ name, text })));
+
+/** What is true in one run and not in another teaches nobody anything. */
+test.each([...beginnings, ...inDocs])('$name: $text', ({ text }) => {
+  const seeds = 20;
+  const { played, expected, idle } = prove(text, { seeds });
+  expect([played.mistakes, idle]).toEqual([[], []]);
+  for (const { text: claim, failed } of expected)
+    expect([0, seeds], `${claim}: seeds ${failed.join()}`).toContain(failed.length);
+});

@@ -1,0 +1,57 @@
+import { play, type Played, type Simulate } from '../../language/index.ts';
+import { simulate as simulateQuietly } from '../../sim/simulate.ts';
+
+/** Whether a line of a text is true, and why. */
+export interface Finding {
+  line: number;
+  text: string;
+  /** In every run that was tried. */
+  holds: boolean;
+  says: string;
+  /** The seeds of the runs in which it is not. */
+  failed: readonly number[];
+}
+
+export interface Proof {
+  /** The first run, which is the one to be shown. */
+  played: Played;
+  /** For each `expect`, in order; none for a text with mistakes. */
+  expected: readonly Finding[];
+  /** Faults that wait for something that never happens. */
+  idle: readonly Finding[];
+}
+
+/** What chance decides in a run is when messages arrive, and whose news is read first. */
+const seedsOf = (first: number, count: number) => [first, ...Array.from({ length: count - 1 }, (_, at) => 100 + at)];
+
+interface Proving {
+  seed?: number;
+  /** How many runs have to agree with what is expected. */
+  seeds?: number;
+  simulate?: Simulate;
+  /** Called before each seed's run, with the number of seeds that are done. */
+  onSeed?: (done: number) => void;
+}
+
+/** Runs a text. */
+export function prove(text: string, { seed = 7, seeds = 1, simulate = simulateQuietly, onSeed }: Proving = {}): Proof {
+  const played = play(text, simulate, { seed });
+  if (played.mistakes.length > 0) return { played, expected: [], idle: [] };
+  const isOpen = played.told.expects.length + played.told.strikes.length === 0;
+  const runs = seedsOf(seed, isOpen ? 1 : seeds).map((one, done) => {
+    onSeed?.(done);
+    return { seed: one, ...(one === seed ? played : play(text, simulate, { seed: one, draws: false })) };
+  });
+  const expected = played.told.expects.map(({ line, text: claim }, at) => {
+    const failed = runs.filter(({ judged }) => !judged![at]!.holds);
+    // What went wrong says more than what was right in the first run.
+    const { says } = (failed[0] ?? played).judged![at]!;
+    return { line, text: claim, holds: failed.length === 0, says, failed: failed.map((one) => one.seed) };
+  });
+  const idle = played.told.strikes.flatMap(({ line, text: fault }) => {
+    const failed = runs.filter((one) => one.idle!.some((planned) => planned.line === line)).map((one) => one.seed);
+    const says = 'What it waits for never happens.';
+    return failed.length === 0 ? [] : [{ line, text: fault, holds: false, says, failed }];
+  });
+  return { played, expected, idle };
+}

@@ -1,0 +1,106 @@
+import { type ChildProcessByStdio, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import type { Readable } from 'node:stream';
+import { UsageError } from '../../wire/usage-error.ts';
+
+/** How a program ended. */
+export interface Ended {
+  /** Null if a signal ended it. */
+  exit: number | null;
+  signal: NodeJS.Signals | null;
+  /** It was still running when its time was up. */
+  isLate: boolean;
+  tookMs: number;
+  /** Of what it printed, the line that says most about its end; empty if it printed nothing. */
+  lastWords: string;
+}
+
+interface Bounds {
+  env: NodeJS.ProcessEnv;
+  limitMs: number;
+  /** Ends it early. */
+  stop: AbortSignal;
+}
+
+/** How long a program may take to end when it is asked to. */
+const graceMs = 2000;
+
+/**
+ * Runs a program in a process group of its own. All that is left of the group ends when the program does, or when we do.
+ *
+ * @throws {UsageError} when it cannot be started.
+ */
+export async function runProgram(command: readonly string[], { env, limitMs, stop }: Bounds): Promise<Ended> {
+  const beganMs = performance.now();
+  const child = await start(command, env);
+  const exited = once(child, 'exit') as Promise<[number | null, NodeJS.Signals | null]>;
+  const output = outputOf(child);
+  const kill = () => signalGroup(child.pid!, 'SIGKILL');
+  process.once('exit', kill);
+  const over = AbortSignal.any([AbortSignal.timeout(Math.ceil(limitMs)), stop]);
+  let patience: NodeJS.Timeout | undefined;
+  const end = () => {
+    signalGroup(child.pid!, 'SIGTERM');
+    patience = setTimeout(kill, graceMs);
+  };
+  over.addEventListener('abort', end);
+  if (over.aborted) end();
+  const [exit, signal] = await exited;
+  const tookMs = performance.now() - beganMs;
+  over.removeEventListener('abort', end);
+  clearTimeout(patience);
+  kill();
+  process.off('exit', kill);
+  return { exit, signal, isLate: patience !== undefined && !stop.aborted, tookMs, lastWords: await output };
+}
+
+type Child = ChildProcessByStdio<null, Readable, Readable>;
+
+async function start([file = '', ...args]: readonly string[], env: NodeJS.ProcessEnv): Promise<Child> {
+  try {
+    const child = spawn(file, args, { env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] });
+    await once(child, 'spawn');
+    return child;
+  } catch (error) {
+    const { code = '', message } = error as NodeJS.ErrnoException;
+    throw new UsageError(`cannot run "${file}": ${reasons[code] ?? message}`);
+  }
+}
+
+const reasons: Record<string, string> = {
+  ENOENT: 'there is no such program',
+  EACCES: 'it is not a program, or not yours to run',
+  E2BIG: 'its arguments are too long',
+};
+
+function signalGroup(leader: number, signal: NodeJS.Signals): void {
+  try {
+    process.kill(-leader, signal);
+  } catch {
+    // Nobody is left.
+  }
+}
+
+const keptOutput = 8000;
+
+/** @returns its last words, once it has ended. */
+async function outputOf(child: Child): Promise<string> {
+  let text = '';
+  const streams = [child.stdout, child.stderr];
+  for (const stream of streams)
+    stream.setEncoding('utf8').on('data', (chunk: string) => (text = (text + chunk).slice(-keptOutput)));
+  const closed = Promise.all(streams.map((stream) => once(stream, 'close')));
+  await once(child, 'exit');
+  // A process that has left the group may keep them open.
+  const patience = setTimeout(() => streams.forEach((stream) => stream.destroy()), graceMs);
+  await closed;
+  clearTimeout(patience);
+  return lastWordsIn(text);
+}
+
+/** Java and Node print the stack after the error. */
+function lastWordsIn(output: string): string {
+  const lines = output.split('\n').filter((line) => /\w/.test(line));
+  const telling = lines.filter((line) => !/^(\s|Node\.js v)/.test(line));
+  return ((telling.length > 0 ? telling : lines).at(-1) ?? '').trim().slice(0, 200);
+}

@@ -1,0 +1,60 @@
+import type { Excerpt } from './excerpt.ts';
+
+/** Something that everybody believes about networks until it bites them, and the run that shows otherwise. */
+export interface Fallacy extends Excerpt {
+  believed: string;
+  /** Another variant, drawn below with the same faults. The link then opens both runs, and has these words. */
+  beside?: { variant: string; opens: string };
+  /** Numbers are taken from the run: see `kit/story/numbers.ts`. */
+  says: string;
+}
+
+/** In the order of L. Peter Deutsch and others at Sun Microsystems (1994); the last one is James Gosling's. A reader's crosses are stored by place. */
+export const fallacies: readonly Fallacy[] = [
+  {
+    believed: 'The network is reliable.',
+    lesson: 'did-it-happen',
+    says: 'The shop tells Ana that her payment failed. Her bank has made {paid-again}.',
+  },
+  {
+    believed: 'Latency is zero.',
+    lesson: 'latency-aware-cache',
+    says: 'Redis hangs for {hangMs}. One customer waits {slowest}.',
+  },
+  {
+    believed: 'Bandwidth is infinite.',
+    lesson: 'thundering-herd',
+    says: 'Idle workers keep asking for tasks that are taken, until there is no room for anybody else.',
+  },
+  {
+    believed: 'The network is secure.',
+    lesson: 'two-holders',
+    variant: 'intruder',
+    says: 'Unless you forbid it, any client may delete Ana’s place in line. Bo gets the lock, and Ana keeps working.',
+  },
+  {
+    believed: 'Topology doesn’t change.',
+    lesson: 'leader-election',
+    says: 'You know who leads. That was a minute ago.',
+  },
+  {
+    believed: 'There is one administrator.',
+    lesson: 'session',
+    variant: 'quarter-hour',
+    says: 'Ana asked for a session of 15 minutes. Whoever runs the servers allows 40 s.',
+  },
+  {
+    believed: 'Transport cost is zero.',
+    lesson: 'retry-storm',
+    says: 'Ana asks one question. Retries turn it into {multiply}, and somebody pays to send each of them.',
+  },
+  {
+    believed: 'The network is homogeneous.',
+    lesson: 'playground/sessions',
+    variant: 'three-servers',
+    beside: { variant: 'zookeeper-3.9.3', opens: 'Compare the two clients.' },
+    knobs: { clients: 1 },
+    decisions: [1, 2, 3].map((server) => `partition:ana,server-${server}@4000-20000`),
+    says: 'One outage, two ZooKeeper clients. Version 3.8 waits to be told that its session is gone. Version 3.9.3 gives up by itself.',
+  },
+];

@@ -1,0 +1,62 @@
+/**
+ * Black Friday: ten minutes of a shop whose orders need a model. Everybody has the same day; what a player changes is a
+ * decision, as in any run.
+ *
+ *     people ──▶ retry ──▶ bulkhead ──▶ timeout ──▶ model
+ */
+
+import { arrivalsMachine } from '../../../core/machines/workload/arrivals.ts';
+import { exponential } from '../../../core/machines/workload/service-time.ts';
+import { corrected, type RetryPolicy } from '../../../core/machines/retry/policy.ts';
+import { bulkhead, retry, timeout, workerQueue } from '../../../core/machines/stack/layers.ts';
+import { stack, type StackActors } from '../../../core/machines/stack/stack.ts';
+import type { Turn } from '../../../core/scenario/decision.ts';
+import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
+import { incidents } from './incidents.ts';
+import { patienceMs, settings, type Setting } from './moves.ts';
+import { endMs, model, people } from './tally.ts';
+
+/** More people than this are never waiting at once: they leave after ten seconds. */
+const callsAtOnce = 260;
+
+/** @returns all that makes the day with these moves, byte for byte. */
+export function dayWith(moves: readonly Turn[]): { seed: number; scenario: Scenario } {
+  const actors = shop();
+  const happens: Cue[] = incidents
+    .flatMap(({ cues }) => cues)
+    .map(([at, to, event]) => ({ atMs: 1000 * at, to: to === 'model' ? model : people, event }));
+  const changes = moves.flatMap((move) => changesOf(actors, move));
+  const script = [{ atMs: 0, to: people, event: { type: 'start' } }, ...happens, ...changes];
+  script.sort((one, other) => one.atMs - other.atMs);
+  return { seed: 7, scenario: { actors, script, faults: [], network: { latencyMs: [0, 0], loss: 0 }, endMs } };
+}
+
+function shop(): StackActors {
+  const { atOnce, line, hangUpMs } = settings;
+  const bottom = workerQueue('model', { servers: 10, serviceMs: 1000 });
+  const limits = { maxConcurrent: atOnce.value, queueLength: line.value };
+  const gated = bulkhead(timeout(bottom, { totalMs: hangUpMs.value }), limits);
+  const policy: RetryPolicy = { ...corrected, totalCalls: 1, retryOn: 'anything', whenUnsure: 'always' };
+  const arrivals = { name: people, gapMs: 1000 / 6, spread: exponential, leftMs: patienceMs, keyed: true };
+  return {
+    [people]: { machine: arrivalsMachine, input: arrivals, wires: { call: ['shop/retry'], settled: [] } },
+    ...stack('shop', retry(gated, policy), { callsAtOnce, callers: [people] }),
+  };
+}
+
+/** Which layers a setting belongs to, and what they are told. Only retries without a key leave it out: nothing else is sent twice. */
+const told: Record<Setting, (value: number) => Readonly<Record<string, object>>> = {
+  line: (queueLength) => ({ bulkhead: { queueLength } }),
+  atOnce: (maxConcurrent) => ({ bulkhead: { maxConcurrent } }),
+  hangUpMs: (totalMs) => ({ timeout: { totalMs } }),
+  retries: (which) => ({ retry: { totalCalls: which === 0 ? 1 : 3 }, people: { keyed: which !== 1 } }),
+};
+
+/** A layer that handles one call at a time is there once for each, and each hears of the change: `shop/retry-17`. */
+function changesOf(actors: StackActors, { knob, value, atMs }: Turn): Cue[] {
+  const changes = told[knob as Setting](value);
+  return Object.keys(actors).flatMap((to) => {
+    const change = changes[/(\w+)(-\d+)?$/.exec(to)![1]!];
+    return change ? { atMs, to, event: { type: 'reconfigured', ...change } } : [];
+  });
+}

@@ -1,0 +1,125 @@
+import type { Typed } from '../../../core/trace/record.ts';
+import type { Settings } from './moves.ts';
+
+/** What happens on Black Friday, what a colleague who has read three articles says to it, and what helps. */
+export interface Incident {
+  /** When it begins and ends, in seconds of the day. */
+  from: number;
+  to: number;
+  title: string;
+  what: string;
+  /** What the figure shows of the model meanwhile; if absent, nothing unusual. */
+  model?: { tone: 'waits' | 'doubtful' | 'holds'; says: string; label: string };
+  advice: Remedy;
+  /** Said at the end, to a player who lost most here. */
+  remedy: Remedy;
+  /** The lesson about it. A page that imports the lessons loads all their machines, so its question is repeated here. */
+  lesson: { id: string; question: string };
+  /** At which second who is told what. */
+  cues: readonly (readonly [at: number, to: 'people' | 'model', event: Typed])[];
+}
+
+interface Remedy {
+  says: string;
+  settings: Partial<Settings>;
+}
+
+const orders = (aSecond: number): Typed => ({ type: 'pace', gapMs: 1000 / aSecond });
+const servers = (count: number): Typed => ({ type: 'scale', servers: count });
+const takesMs = (serviceMs: number): Typed => ({ type: 'slow', serviceMs });
+const mute = (isMute: boolean): Typed => ({ type: 'mute', isMute });
+const everyThird = Array.from({ length: 24 }, (_, i) => 250 + 3 * i);
+
+export const incidents: readonly Incident[] = [
+  {
+    from: 30,
+    to: 80,
+    title: 'The newsletter is out.',
+    what: '15 orders come in a second, and the model answers 10. How long may the line get?',
+    advice: { says: 'Put a lock around each call.', settings: { atOnce: 1 } },
+    remedy: {
+      says: 'At 10 answers a second, 80 people in line are served within 10 s. Turn the others away at once.',
+      settings: { line: 80 },
+    },
+    lesson: { id: 'latency-aware-cache', question: 'Redis hangs. What does your fallback cost?' },
+    cues: [
+      [30, 'people', orders(15)],
+      [80, 'people', orders(7)],
+    ],
+  },
+  {
+    from: 130,
+    to: 180,
+    title: 'The model is slow.',
+    what: 'A call takes 4 s, not 1 s. That makes 2.5 answers a second.',
+    model: { tone: 'waits', says: 'slow: 2.5 a second', label: '2.5/s' },
+    advice: { says: 'Always set a timeout.', settings: { hangUpMs: 3000 } },
+    remedy: {
+      says: 'At 2.5 answers a second, 10 people in line are served in time. The longer the line beyond that, the more give up.',
+      settings: { line: 10 },
+    },
+    lesson: { id: 'latency-aware-cache', question: 'Redis hangs. What does your fallback cost?' },
+    cues: [
+      [130, 'model', takesMs(4000)],
+      [180, 'model', takesMs(1000)],
+    ],
+  },
+  {
+    from: 250,
+    to: 320,
+    title: 'Answers get lost.',
+    what: 'The model does the work, but one answer in three never arrives. Every double charge costs you 5 orders.',
+    model: { tone: 'doubtful', says: 'loses answers', label: 'lossy' },
+    advice: { says: 'Always retry.', settings: { retries: 1 } },
+    remedy: {
+      says: 'Hang up after 2 s and try again, with an idempotency key, so that nobody is charged twice.',
+      settings: { line: 30, hangUpMs: 2000, retries: 2 },
+    },
+    lesson: { id: 'did-it-happen', question: 'The payment call timed out. Did it happen?' },
+    cues: everyThird.flatMap((at) => [
+      [at, 'model', mute(true)],
+      [at + 1, 'model', mute(false)],
+    ]),
+  },
+  {
+    from: 380,
+    to: 440,
+    title: 'Flash sale.',
+    what: 'Every 15 s, 90 people order at once. In between, it’s quiet.',
+    advice: { says: 'Fail fast.', settings: { line: 0 } },
+    remedy: {
+      says: 'Between two rushes the model has time for 80 people in line.',
+      settings: { line: 80 },
+    },
+    lesson: { id: 'timing-not-load', question: 'Volume was within quota. Why did the model throttle?' },
+    cues: [
+      [380, 'people', orders(3)],
+      ...[380, 395, 410, 425].map((at) => [at, 'people', { type: 'burst', calls: 90 }] as const),
+      [440, 'people', orders(7)],
+    ],
+  },
+  {
+    from: 490,
+    to: 540,
+    title: 'You’re on television.',
+    what: '18 orders come in a second. You rent a second model: together they take 20 calls at once.',
+    model: { tone: 'holds', says: 'two: 20 a second', label: '20/s' },
+    advice: { says: 'If it isn’t broken, don’t touch it.', settings: {} },
+    remedy: {
+      says: 'Two models take 20 calls at once, if you let them in.',
+      settings: { atOnce: 20 },
+    },
+    lesson: { id: 'timing-not-load', question: 'Volume was within quota. Why did the model throttle?' },
+    cues: [
+      [490, 'people', orders(18)],
+      [490, 'model', servers(20)],
+      [540, 'people', orders(6)],
+      [540, 'model', servers(10)],
+      // The shop closes, and those in line are still served.
+      [590, 'people', orders(0.001)],
+    ],
+  },
+];
+
+/** What the last lesson leads on to, with a page of its own: `gateway.html`. */
+export const game = { id: 'gateway', title: 'A game', question: 'Black Friday. How many can you serve?' };

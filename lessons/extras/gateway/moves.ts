@@ -1,0 +1,84 @@
+import { formatDecision, parseDecision, type Turn } from '../../../core/scenario/decision.ts';
+import { incidents, type Incident } from './incidents.ts';
+import { endMs } from './tally.ts';
+import type { Knob } from '../../kit/knobs.ts';
+
+/** So that the link of a day without moves is one, too. */
+const sign = 'played';
+
+/** @returns what a player did, as it appears in a link: `played&line=80@30000&tries=3@250000`. */
+export function formatMoves(moves: readonly Turn[]): string {
+  return [sign, ...moves.map(formatDecision)].join('&');
+}
+
+/** @returns the moves in a link; undefined if this shop can't follow them. */
+export function parseMoves(text: string): readonly Turn[] | undefined {
+  try {
+    const [first, ...rest] = text.split('&');
+    const moves = rest.map(parseDecision);
+    return first === sign && moves.every(isMove) ? moves : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function isMove(decision: ReturnType<typeof parseDecision>): decision is Turn {
+  if (decision.type !== 'turn' || !Object.hasOwn(settings, decision.knob)) return false;
+  const { min, max } = settings[decision.knob as Setting];
+  const { value, atMs } = decision;
+  return Number.isInteger(value) && value >= min && value <= max && atMs >= 0 && atMs <= endMs;
+}
+
+/** @returns how the shop is set after these moves. */
+export function settingsAfter(moves: readonly Turn[]): Settings {
+  const opening = Object.entries(settings).map(([id, { value }]) => [id, value] as const);
+  return Object.fromEntries([...opening, ...moves.map(({ knob, value }) => [knob, value] as const)]) as Settings;
+}
+
+/** All that the colleague says, or else all that helps, done when it is called for. */
+export function movesOf(which: 'advice' | 'remedy'): readonly Turn[] {
+  return incidents.flatMap((incident) => movesAt(incident, which));
+}
+
+export function movesAt({ from, ...incident }: Incident, which: 'advice' | 'remedy'): Turn[] {
+  const changed = Object.entries(incident[which].settings);
+  return changed.map(([knob, value]) => ({ type: 'turn', knob, value, atMs: 1000 * from }));
+}
+
+/** @returns what can be changed by this time: the line, and whatever has been talked about. */
+export function offeredAt(nowMs: number): Setting[] {
+  const begun = incidents.filter(({ from }) => 1000 * from <= nowMs);
+  const named = begun.flatMap(({ advice, remedy }) => Object.keys({ ...advice.settings, ...remedy.settings }));
+  return (Object.keys(settings) as Setting[]).filter((id) => id === 'line' || named.includes(id));
+}
+
+/** What the player can change while the shop is open, in the order in which it is offered. */
+export type Settings = Readonly<Record<Setting, number>>;
+export type Setting = keyof typeof settings;
+
+/** How long people wait for their order before they leave. */
+export const patienceMs = 10_000;
+
+/** They begin as most shops do: everybody may wait, nobody tries again. */
+export const settings = {
+  line: { label: 'People in line, at most', unit: '', value: 200, min: 0, max: 200, step: 10 },
+  atOnce: { label: 'Calls at once, at most', unit: '', value: 10, min: 1, max: 20 },
+  hangUpMs: { label: 'Timeout of a call', unit: 'ms', value: patienceMs, min: 1000, max: patienceMs, step: 1000 },
+  retries: { label: 'Retries', unit: '', value: 0, min: 0, max: 2, choices: ['none', 'two', 'two + key'] },
+} satisfies Record<string, Knob>;
+
+/** @returns a value as it stands beside its name: `40`, `2 s`, `yes`. */
+export function valueText(setting: Setting, value: number): string {
+  const { unit, choices }: Knob = settings[setting];
+  return choices?.[value] ?? (unit === 'ms' ? `${value / 1000} s` : String(value));
+}
+
+export function changeText(setting: Setting, value: number): string {
+  const text = valueText(setting, value);
+  return {
+    line: `line ${text}`,
+    atOnce: `${text} at once`,
+    hangUpMs: `timeout ${text}`,
+    retries: `retries: ${text}`,
+  }[setting];
+}

@@ -1,0 +1,80 @@
+import type { Figure, Lane, Span } from '../../../core/frame/figure/figure.ts';
+import type { Turn } from '../../../core/scenario/decision.ts';
+import { incidents } from './incidents.ts';
+import { changeText, patienceMs, type Setting } from './moves.ts';
+import { endMs, type Tally } from './tally.ts';
+
+const columnMs = 10_000;
+const stepMs = 5_000;
+
+/** @returns the day as far as it has come: who came and what became of them, how long they waited, and why. */
+export function posterOf({ orders }: Tally, moves: readonly Turn[], nowMs = endMs): Figure {
+  const columns = Array.from({ length: endMs / columnMs }, () => ({ came: 0, served: 0, waiting: 0, lost: 0 }));
+  const waits = Array.from({ length: endMs / stepMs }, () => 0);
+  for (const { cameMs, endedMs, fate } of orders) {
+    const column = columns[Math.floor(cameMs / columnMs)]!;
+    column.came++;
+    if (cameMs > nowMs) continue;
+    if (endedMs > nowMs) column.waiting++;
+    else if (fate !== 'turned away') column[fate]++;
+    for (let at = Math.ceil(cameMs / stepMs); at * stepMs < Math.min(endedMs, nowMs); at++)
+      waits[at] = Math.max(waits[at]!, (at * stepMs - cameMs) / 1000);
+  }
+  // A stack from the beginning, so that no lane moves when the first run is there.
+  const highest = Math.max(2, ...columns.map(({ came }) => came));
+  const spans = columns.flatMap(({ came, served, waiting, lost }, at): Span[] => {
+    const stretch = { fromMs: at * columnMs, toMs: (at + 0.9) * columnMs };
+    const part = (tone: Span['tone'], below: number, rows: number): Span[] =>
+      rows === 0 ? [] : [{ ...stretch, look: 'bar', tone, says: '', row: highest - below - rows, rows }];
+    const isOver = nowMs >= (at + 1) * columnMs;
+    const turnedAway = isOver ? came - served - waiting - lost : 0;
+    return [
+      ...part('holds', 0, served),
+      ...part('waits', served, waiting),
+      ...part('harm', served + waiting, lost),
+      ...part('done', served + waiting + lost, turnedAway),
+    ];
+  });
+  const stairs = waits.map((wait, at) => ({ atMs: at * stepMs, count: Math.floor(10 * wait) / 10 }));
+  const limit = { count: patienceMs / 1000, label: 'people leave after 10 s' };
+  return {
+    endMs,
+    bands: [],
+    arrows: [],
+    lanes: [
+      { ...empty, id: 'orders', name: 'Orders', rows: highest, spans },
+      { ...empty, id: 'wait', name: 'Longest wait', stairs, limit, counts: 's' },
+      { ...empty, id: 'model', name: 'The model', spans: modelSpans },
+      { ...empty, id: 'you', name: 'You', spans: moveSpans(moves) },
+    ],
+    told: [
+      ...incidents.map(({ from, title, what }) => ({ atMs: 1000 * from, text: `${title} ${what}` })),
+      ...moves.map((move) => ({ atMs: move.atMs, text: `You: ${textOf(move)}.` })),
+    ].sort((one, other) => one.atMs - other.atMs),
+  };
+}
+
+const empty = { rows: 1, spans: [], marks: [], wedges: [], stairs: [] } satisfies Partial<Lane>;
+
+const ground = { look: 'ground', tone: 'holds' } as const;
+/** The model as it always is, and on top of that what is different. */
+const modelSpans: Span[] = [
+  { ...ground, fromMs: 0, toMs: endMs, label: '10/s', says: '10 a second' },
+  ...incidents.flatMap(({ from, to, model }): Span[] =>
+    model ? [{ ...ground, fromMs: 1000 * from, toMs: 1000 * to, ...model }] : [],
+  ),
+];
+
+/** From each change to the next; what is changed at the same instant is one. */
+function moveSpans(moves: readonly Turn[]): Span[] {
+  const instants = [...new Set(moves.map(({ atMs }) => atMs))];
+  return instants.map((fromMs, at) => {
+    const texts = moves.filter(({ atMs }) => atMs === fromMs).map(textOf);
+    const stretch = { fromMs, toMs: instants[at + 1] ?? endMs, label: texts.join(', '), short: texts[0]! };
+    return { ...stretch, look: 'ground', tone: 'calls', says: '' };
+  });
+}
+
+function textOf({ knob, value }: Turn): string {
+  return changeText(knob as Setting, value);
+}

@@ -1,0 +1,89 @@
+import type { Sink } from '../../../core/trace/append.ts';
+import type { StepRecord } from '../../../core/trace/record.ts';
+import { type Incident, incidents } from './incidents.ts';
+
+/** Who orders, and what answers, in the run. */
+export const [people, model] = ['people', 'shop/model'];
+
+/** The shop opens at 0 and is empty by then. */
+export const endMs = 600_000;
+
+/** A day's totals, as they are drawn and scored. */
+export interface Tally {
+  /** In the order in which they came. */
+  orders: readonly Order[];
+  chargedAgainMs: readonly number[];
+}
+
+export interface Order {
+  cameMs: number;
+  endedMs: number;
+  /** Turned away: there was no room in line, and they knew at once. Lost: they waited for nothing. */
+  fate: 'served' | 'turned away' | 'lost';
+}
+
+/** What an order that is charged twice costs, in orders. */
+export const chargedAgainCosts = 5;
+
+/** @returns the score at an instant of the day: orders served in time, less five for each double charge. */
+export function scoreOf({ orders, chargedAgainMs }: Tally, nowMs = Infinity): number {
+  const served = orders.filter(({ fate, endedMs }) => fate === 'served' && endedMs <= nowMs).length;
+  return served - chargedAgainCosts * chargedAgainMs.filter((atMs) => atMs <= nowMs).length;
+}
+
+/** Counts while the run is made, so that its tens of thousands of records need not be kept. */
+export function tallying(): { sink: Sink; tally: Tally } {
+  const orders = new Map<string, Order>();
+  const [charged, keyed] = [new Set<string>(), new Set<string>()];
+  const chargedAgainMs: number[] = [];
+  let length = 0;
+
+  function atPeople({ atMs, event, effects }: StepRecord): void {
+    for (const { type, call } of effects)
+      if (type === 'call') orders.set(call as string, { cameMs: atMs, endedMs: Infinity, fate: 'lost' });
+    if (event.type !== 'settled') return;
+    const { type, error } = event['outcome'] as { type: string; error?: string };
+    const fate = type === 'succeeded' ? 'served' : error === 'full' ? 'turned away' : 'lost';
+    Object.assign(orders.get(event['call'] as string)!, { endedMs: atMs, fate });
+  }
+
+  /** The model charges for what it has worked on, unless it knows the key. */
+  function atModel({ atMs, event }: StepRecord): void {
+    if (event.type === 'call' && event['key'] !== undefined) keyed.add(event['call'] as string);
+    if (event.type !== 'worked') return;
+    const call = event['id'] as string;
+    // `people#3.2` is the second try for `people#3`.
+    const order = call.split('.')[0]!;
+    if (charged.has(order) && !keyed.has(call)) chargedAgainMs.push(atMs);
+    charged.add(order);
+  }
+
+  const sink: Sink = {
+    get length() {
+      return length;
+    },
+    push(record) {
+      if (record.kind === 'step' && record.actor === people) atPeople(record);
+      else if (record.kind === 'step' && record.actor === model) atModel(record);
+      return ++length;
+    },
+  };
+  return {
+    sink,
+    get tally() {
+      return { orders: [...orders.values()], chargedAgainMs };
+    },
+  };
+}
+
+/** @returns in which part of the day it fell furthest behind a better one, and by how many orders; undefined when it never did. */
+export function worstOf(day: Tally, better: Tally): { incident: Incident; missed: number } | undefined {
+  const parts = incidents.map((incident, at) => {
+    const [fromMs, toMs] = [1000 * incident.from, 1000 * (incidents[at + 1]?.from ?? endMs)];
+    const servedIn = ({ orders }: Tally) =>
+      orders.filter(({ cameMs, fate }) => fate === 'served' && cameMs >= fromMs && cameMs < toMs).length;
+    return { incident, missed: servedIn(better) - servedIn(day) };
+  });
+  const worst = parts.reduce((one, other) => (other.missed > one.missed ? other : one));
+  return worst.missed > 0 ? worst : undefined;
+}

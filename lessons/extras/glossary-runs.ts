@@ -1,0 +1,216 @@
+/** For each word of the glossary, a run that shows it. Only the build reads this: pages get the finished drawings. */
+import type { Excerpt } from './excerpt.ts';
+import type { TermId } from '../kit/story/glossary.ts';
+
+export interface Example extends Excerpt {
+  /** What to see in the figure, in a sentence. */
+  caption: string;
+  /** The number of the story's beat that tells this run. Without one, the link opens the run itself. */
+  beat?: number;
+}
+
+const frozenHolder = { lesson: 'two-holders', lanes: ['lock', 'ana', 'bo'] };
+const fenced = { lesson: 'two-holders', variant: 'corrected', lanes: ['ana', 'bo', 'resource'] };
+const fivePermits = { lesson: 'timing-not-load', variant: 'semaphore' };
+const serverBehind = { lesson: 'stale-read', lanes: ['server-3', 'server-1'] };
+
+export const examples: Readonly<Record<TermId, Example>> = {
+  availability: {
+    lesson: 'retry-storm',
+    variant: 'crowd',
+    beat: 7,
+    caption: 'Every question is answered until the model slows down. Soon none is, even after it recovers.',
+  },
+  backoff: {
+    lesson: 'retry-storm',
+    variant: 'agent-mended',
+    lanes: ['library'],
+    toMs: 3500,
+    beat: 8,
+    caption: 'Five tries. Each wait is twice as long as the one before.',
+  },
+  believes: { ...frozenHolder, beat: 3, caption: 'The lock is Bo’s now, and Ana still believes it’s hers.' },
+  breaker: {
+    lesson: 'circuit-breaker',
+    variant: 'limit',
+    beat: 6,
+    caption: 'The service hangs, calls time out, and the breaker opens.',
+  },
+  'client-library': {
+    lesson: 'registration',
+    variant: 'frozen',
+    beat: 5,
+    caption: 'Ana’s session ends. kazoo opens a new one by itself, without her entry.',
+  },
+  czxid: { ...fenced, beat: 7, caption: 'Each holder’s token is the czxid of their znode, drawn here as 1 and 2.' },
+  deadline: {
+    lesson: 'kazoo-retry',
+    variant: 'each',
+    toMs: 5000,
+    beat: 7,
+    caption: 'The shop stops waiting at its deadline, whatever the network does.',
+  },
+  ensemble: {
+    ...serverBehind,
+    beat: 2,
+    caption: 'An ensemble of three. Two servers go on while the third is cut off.',
+  },
+  ephemeral: {
+    lesson: 'registration',
+    beat: 3,
+    caption: 'Ana’s entry outlives her process, and goes with its session.',
+  },
+  fallback: {
+    lesson: 'latency-aware-cache',
+    toMs: 25_000,
+    beat: 3,
+    caption: 'Redis hangs, so every query goes to the database, which can’t keep up.',
+  },
+  'fencing-token': { ...fenced, beat: 7, caption: 'The report has seen Bo’s 2, so it refuses Ana’s 1.' },
+  generation: {
+    lesson: 'playground/breakers',
+    variant: 'corrected',
+    toMs: 30_000,
+    caption: 'The breaker opens, tests, opens again and closes: a new generation each time.',
+  },
+  'half-open': {
+    lesson: 'circuit-breaker',
+    variant: 'stuck',
+    beat: 7,
+    caption: 'The test call is never answered, so this breaker stays half-open.',
+  },
+  heartbeat: {
+    lesson: 'dead-holder',
+    lanes: ['lock', 'heartbeats', 'ana'],
+    beat: 2,
+    caption: 'Ana’s heartbeats go on while her work hangs, and stop when she is killed.',
+  },
+  holds: {
+    ...frozenHolder,
+    beat: 3,
+    caption: 'The top bar is what ZooKeeper says: first Ana holds the lock, then Bo.',
+  },
+  'hybrid-clock': {
+    lesson: 'clocks',
+    variant: 'hybrid',
+    caption: 'Bo’s clock is slow, but he has seen Ana’s write. His correction wins.',
+  },
+  idempotent: {
+    lesson: 'did-it-happen',
+    variant: 'corrected',
+    beat: 8,
+    caption: 'The shop asks again with the same key. The bank charges once.',
+  },
+  invariant: {
+    ...frozenHolder,
+    beat: 3,
+    caption: '“At most one believes they hold the lock” is false during the band.',
+  },
+  jitter: {
+    lesson: 'retry-storm',
+    variant: 'random',
+    knobs: { perSecond: 0, stumbleFromMs: 0, stumbleMs: 70_000 },
+    lanes: ['library'],
+    toMs: 20_000,
+    caption: 'The waits between these tries are random.',
+  },
+  'lamport-clock': {
+    lesson: 'clocks',
+    variant: 'counter',
+    caption: 'Bo’s server has heard of Ana’s write, so his gets a higher number.',
+  },
+  'last-write-wins': { lesson: 'clocks', beat: 2, caption: 'Bo writes last, but his clock is slow. The typo stays.' },
+  leader: {
+    lesson: 'leader-election',
+    lanes: ['ana', 'bo'],
+    beat: 3,
+    caption: 'Ana is cut off and Bo is elected. For a while, both lead.',
+  },
+  lease: {
+    lesson: 'lease',
+    lanes: ['lease', 'ana'],
+    beat: 2,
+    caption: 'Ana’s renewal is lost. Her lease expires, and Bo gets it.',
+  },
+  partition: {
+    lesson: 'session',
+    beat: 2,
+    caption: 'Ana and ZooKeeper are both running. The network between them is down.',
+  },
+  permit: { ...fivePermits, beat: 8, caption: 'Fifty callers, a row each. Each calls only while it holds a permit.' },
+  quorum: {
+    ...serverBehind,
+    beat: 2,
+    caption: 'Two servers of three have the new address. That’s enough to confirm it.',
+  },
+  'retry-budget': {
+    lesson: 'retry-storm',
+    variant: 'both',
+    beat: 9,
+    caption: 'Few calls are retried while the model is slow, so answers come back when it recovers.',
+  },
+  saga: {
+    lesson: 'partial-failure',
+    variant: 'corrected',
+    beat: 5,
+    caption: 'Ana’s card is declined, so her order puts the book back. A second undo changes nothing.',
+  },
+  seed: {
+    lesson: 'playground/queues',
+    variant: 'exponential',
+    lanes: ['caller-1'],
+    caption: 'These calls come at random, and at the same moments each time you open this run.',
+  },
+  semaphore: { ...fivePermits, beat: 8, caption: 'Five permits: fifty callers are served five at a time.' },
+  sequential: {
+    lesson: 'lock-recipe',
+    variant: 'crowd',
+    lanes: ['workers'],
+    caption: 'Twenty workers get the lock in the order of their znodes’ numbers.',
+  },
+  session: { lesson: 'session', beat: 3, caption: 'Ana’s session outlives her connection, until the timeout is up.' },
+  stale: {
+    lesson: 'stale-read',
+    lanes: ['server-3', 'server-1', 'bo'],
+    beat: 3,
+    caption: 'Bo’s server is behind, and answers with the old address.',
+  },
+  suspended: {
+    lesson: 'session',
+    beat: 3,
+    caption: 'Ana is disconnected. Her session ends meanwhile, and she can’t know.',
+  },
+  sync: {
+    lesson: 'stale-read',
+    variant: 'sync',
+    lanes: ['server-3', 'server-1', 'bo'],
+    caption: 'Bo calls sync, and reads only after his server has caught up.',
+  },
+  throttle: {
+    lesson: 'timing-not-load',
+    beat: 2,
+    caption: 'Fifty call at once. The model takes five and refuses the rest.',
+  },
+  'vector-clock': {
+    lesson: 'clocks',
+    variant: 'vector-phone',
+    caption: 'Neither write knew of the other, so both are kept.',
+  },
+  watch: {
+    lesson: 'lost-watch',
+    lanes: ['price', 'session', 'ana'],
+    beat: 3,
+    caption: 'Ana’s watch fires for the first change. It ends with her session, so nobody tells her of the second.',
+  },
+  znode: {
+    lesson: 'stale-read',
+    lanes: ['ana', 'server-3'],
+    beat: 2,
+    caption: 'Ana creates a znode with an address in it, then changes it: version 0, then 1.',
+  },
+  zxid: {
+    ...serverBehind,
+    beat: 2,
+    caption: 'Every server applies changes in zxid order. Bo’s gets to the second one later.',
+  },
+};

@@ -1,0 +1,170 @@
+/** Callers before a model that serves a few at once: through nothing, a limiter, a lock or a semaphore. */
+
+import { callers, limit } from '../../../core/lanes/callers.ts';
+import type { Actor, Actors } from '../../../core/kernel/actor.ts';
+import type { CallerInput } from '../../../core/machines/workload/caller.ts';
+import { limiterPolicyMachine } from '../../../core/machines/limit/limiter-policy.ts';
+import type { Quota } from '../../../core/machines/limit/limiter-quota.ts';
+import { readLock, writeLock } from '../../../core/machines/lock/read-write-lock.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { Knobs } from '../../../core/trace/record.ts';
+import { limiter, lockedCaller, model, plainCaller, type Gate } from '../../../core/cast/zookeeper.ts';
+import { named, networkKnobs, setOf, staged, starts, valueOf } from './set.ts';
+import { lineOf, semaphoreMachine } from '../../../core/machines/lock/semaphore.ts';
+
+type Make = (input: CallerInput) => Actors;
+
+function callersBefore(knobs: Knobs, gate: CallerInput['gate'], make: Make, more: Partial<Scenario> = {}): Scenario {
+  const [serviceMs, retryMs] = [valueOf(knobs, 'serviceMs'), valueOf(knobs, 'retryMs')];
+  const names = named('caller', valueOf(knobs, 'callers'));
+  const inputs = names.map((name) => make({ name, gate, retryMs, callTimeoutMs: 20 * serviceMs + 1000 }));
+  return staged(knobs, {
+    ...more,
+    actors: {
+      ...(Object.assign({}, ...inputs) as Actors),
+      ...more.actors,
+      ...model({ limit: valueOf(knobs, 'limit'), serviceMs }),
+    },
+    script: names.map((name, index) =>
+      starts(Math.round(200 + (index * valueOf(knobs, 'spreadMs')) / names.length), `${name}/caller`),
+    ),
+    endMs: 900_000,
+  });
+}
+
+function limited(knobs: Knobs, quota: (knobs: Knobs) => Quota): Scenario {
+  const gate: Actors = {
+    limiter: { machine: limiterPolicyMachine, input: { name: 'limiter', quota: quota(knobs) }, clocked: true },
+  };
+  return callersBefore(knobs, 'limiter', plainCaller, { actors: gate });
+}
+
+function locked(knobs: Knobs, permits: number, servers: number, make = lockedCaller): Scenario {
+  const lock = { path: '/model-gate', permits, sessionTimeoutMs: valueOf(knobs, 'sessionTimeoutMs'), servers };
+  return callersBefore(knobs, 'lock', (input) => make(input, lock), { ensemble: { tickTimeMs: 2000 } });
+}
+
+/** Every other caller writes; the others read, and pass together. */
+function readingOrWriting(input: CallerInput, gate: Gate): Actors {
+  const of = { path: gate.path, contender: input.name };
+  const actors = lockedCaller(input, gate);
+  const lock = actors[`${input.name}/lock`] as Actors[string];
+  const side = Number(input.name.replace(/.*-/, '')) % 2 === 0 ? readLock(of) : writeLock(of);
+  // One side a session: its requests need no name of their own.
+  const { as: _, ...own } = side;
+  return { ...actors, [`${input.name}/lock`]: { ...lock, input: own } };
+}
+
+const intervalOf = (knobs: Knobs) => 60_000 / valueOf(knobs, 'quotaPerMinute');
+
+export const gates = setOf({
+  id: 'gates',
+  title: 'Gates before a model',
+  question: 'Slow the model down while they wait. Which gate still keeps it from throttling?',
+  summary: 'Callers, a rate limiter, a lock or a semaphore in ZooKeeper, and a model with a concurrency limit.',
+  path: 'Overload',
+  figure: { lanes: [limit('The limit'), callers('callers', 'The callers')] },
+  knobs: {
+    callers: { label: 'Callers', unit: 'callers', value: 20, min: 1, max: 200 },
+    spreadMs: { label: 'Callers arrive within', unit: 'ms', value: 0, min: 0, max: 120_000, step: 500 },
+    limit: { label: 'The model serves at once', unit: 'calls', value: 5, min: 1, max: 50 },
+    serviceMs: { label: 'One call takes', unit: 'ms', value: 1000, min: 10, max: 20_000, step: 10 },
+    retryMs: { label: 'A throttled caller waits', unit: 'ms', value: 1000, min: 10, max: 60_000, step: 10 },
+    permits: { label: 'Semaphore permits', unit: 'permits', value: 5, min: 1, max: 50 },
+    quotaPerMinute: { label: 'Rate limit', unit: '1/min', value: 120, min: 1, max: 6000 },
+    burst: { label: 'Burst or window size', unit: 'calls', value: 5, min: 1, max: 100 },
+    sessionTimeoutMs: { label: 'Session timeout', unit: 'ms', value: 10_000, min: 4000, max: 40_000, step: 1000 },
+    ...networkKnobs,
+  },
+  turns: { serviceMs: (serviceMs) => [{ to: 'model', event: { type: 'slow', serviceMs } }] },
+  variants: {
+    none: {
+      title: 'None',
+      summary: 'They go straight to the model, and come again when throttled.',
+      scenario: (knobs) => callersBefore(knobs, 'none', plainCaller),
+    },
+    limiter: {
+      title: 'Limiter',
+      summary: 'As written: one at a time, at the quota.',
+      scenario: (knobs) =>
+        callersBefore(knobs, 'limiter', plainCaller, {
+          actors: limiter({ capacity: 1, intervalMs: intervalOf(knobs) }),
+        }),
+    },
+    'fixed-window': {
+      title: 'Fixed window',
+      summary: 'A fixed number of calls per window of time.',
+      scenario: (knobs) =>
+        limited(knobs, () => {
+          const quota = valueOf(knobs, 'burst');
+          return { kind: 'fixedWindow', quota, windowMs: quota * intervalOf(knobs) };
+        }),
+    },
+    'token-bucket': {
+      title: 'Token bucket',
+      summary: 'A token in each interval; what is not used is saved.',
+      scenario: (knobs) =>
+        limited(knobs, () => {
+          return { kind: 'tokenBucket', capacity: valueOf(knobs, 'burst'), intervalMs: intervalOf(knobs) };
+        }),
+    },
+    paced: {
+      title: 'Paced',
+      summary: 'Calls are evenly spaced (GCRA with no burst).',
+      scenario: (knobs) => limited(knobs, () => ({ kind: 'paced', intervalMs: intervalOf(knobs), toleranceMs: 0 })),
+    },
+    lock: {
+      title: 'Lock',
+      summary: 'One at a time, in a line of znodes.',
+      scenario: (knobs, { servers }) => locked(knobs, 1, servers),
+    },
+    'read-write': {
+      title: 'Read/write',
+      summary: 'Every second one writes; readers pass together.',
+      scenario: (knobs, { servers }) => locked(knobs, 1, servers, readingOrWriting),
+    },
+    semaphore: {
+      title: 'Semaphore',
+      summary: 'The first few in the line hold a permit.',
+      scenario: (knobs, { servers }) => locked(knobs, valueOf(knobs, 'permits'), servers),
+    },
+    leases: {
+      title: 'Leases',
+      summary: 'kazoo’s and Curator’s semaphore: a lock keeps the line for a few leases.',
+      scenario: (knobs, { servers }) => locked(knobs, valueOf(knobs, 'permits'), servers, leasingCaller),
+    },
+  },
+});
+
+/** A caller that takes a lease of several: beside it stands the lock that keeps the line for them. */
+function leasingCaller(input: CallerInput, gate: Gate): Actors {
+  const { name } = input;
+  const [lock, line, session] = [`${name}/lock`, `${name}/line`, `${name}/session`];
+  const both = [lock, line];
+  const actors = lockedCaller(input, { ...gate, path: lineOf(gate.path), permits: 1 });
+  const [below, client] = [actors[lock] as Actor, actors[session] as Actor];
+  return {
+    ...actors,
+    [lock]: {
+      machine: semaphoreMachine,
+      input: { path: gate.path, lease: name, permits: gate.permits },
+      wires: { ...below.wires, acquire: [line], release: [line] },
+    },
+    [line]: {
+      ...below,
+      wires: {
+        submit: [session],
+        held: [lock],
+        failed: [lock],
+        doubted: [lock],
+        lost: [lock],
+        released: [lock],
+        queued: [],
+      },
+    },
+    [session]: {
+      ...client,
+      wires: { connected: both, suspended: both, expired: both, replied: both, notified: both, closed: both },
+    },
+  };
+}

@@ -1,0 +1,169 @@
+/** Two who ask for one lease again and again, and write while they believe in it, by who grants it. */
+
+import { bothHold } from '../../../core/lanes/bands.ts';
+import { beliefs } from '../../../core/lanes/beliefs.ts';
+import { lease, leased } from '../../../core/lanes/lease.ts';
+import { stored } from '../../../core/lanes/stored.ts';
+import type { Actors } from '../../../core/kernel/actor.ts';
+import { leaseAsWrittenMachine } from '../../../core/machines/agreement/lease-as-written.ts';
+import { leaseGrantorMachine } from '../../../core/machines/agreement/lease-grantor.ts';
+import { leaseWriterMachine } from '../../../core/machines/agreement/lease-writer.ts';
+import { leaseZnodeMachine } from '../../../core/machines/agreement/lease-znode.ts';
+import { leaseMachine } from '../../../core/machines/agreement/lease.ts';
+import { naiveConsensusMachine } from '../../../core/machines/agreement/naive-consensus.ts';
+import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
+import type { Knobs } from '../../../core/trace/record.ts';
+import { resource, session } from '../../../core/cast/zookeeper.ts';
+import { logNodes, tablesOf } from './logs.ts';
+import { choice } from '../../kit/knobs.ts';
+import { networkKnobs, setOf, staged, valueOf } from './set.ts';
+
+const names = ['ana', 'bo', 'cleo', 'dan'];
+const quiet = (...types: string[]) => Object.fromEntries(types.map((type) => [type, []]));
+
+type Holder = (name: string, knobs: Knobs) => Actors[string];
+
+/** What a holder is told it tells who writes; the first clock is slow by what the knob says. */
+const rateOf = (name: string, knobs: Knobs) => (name === 'ana' ? 1 - valueOf(knobs, 'slow') / 1000 : 1);
+
+const published: Holder = (name, knobs) => ({
+  machine: leaseAsWrittenMachine,
+  clocked: true,
+  input: { name, grantor: 'grantor', termMs: valueOf(knobs, 'termMs'), rate: rateOf(name, knobs) },
+  wires: { acquired: [`${name}/writer`], ...quiet('threw', 'renewerEnded') },
+});
+
+const corrected =
+  (grantors: readonly string[]): Holder =>
+  (name, knobs) => ({
+    machine: leaseMachine,
+    clocked: true,
+    input: {
+      name,
+      grantors,
+      termMs: valueOf(knobs, 'termMs'),
+      drift: valueOf(knobs, 'drift') / 1000,
+      rate: rateOf(name, knobs),
+    },
+    wires: { held: [`${name}/writer`], lost: [`${name}/writer`], ...quiet('released', 'refused', 'failed', 'looked') },
+  });
+
+const naive: Holder = (name) => ({
+  machine: naiveConsensusMachine,
+  input: { name: `${name}/lock`, nodes: tablesOf(3), answerMs: 1000 },
+  wires: { acquired: [`${name}/writer`], released: [] },
+});
+
+const znode: Holder = (name) => ({
+  machine: leaseZnodeMachine,
+  input: { path: '/lease' },
+  wires: {
+    submit: [`${name}/session`],
+    held: [`${name}/writer`],
+    lost: [`${name}/writer`],
+    ...quiet('doubted', 'released'),
+  },
+});
+
+function sessionOf(name: string, knobs: Knobs, servers: number): Actors {
+  return session(name, { timeoutMs: valueOf(knobs, 'termMs'), servers }, [`${name}/lock`]);
+}
+
+function holding(knobs: Knobs, holder: Holder, more: Partial<Scenario>): Scenario {
+  const holders = names.slice(0, valueOf(knobs, 'holders'));
+  const actors = holders.map((name): Actors => {
+    const writer = { name, resource: 'resource', prepareMs: valueOf(knobs, 'prepareMs') };
+    return {
+      [`${name}/lock`]: holder(name, knobs),
+      [`${name}/writer`]: { machine: leaseWriterMachine, input: writer },
+    };
+  });
+  const endMs = valueOf(knobs, 'endMs');
+  return staged(knobs, {
+    ...more,
+    actors: {
+      ...(Object.assign({}, ...actors) as Actors),
+      ...more.actors,
+      ...resource({ checks: valueOf(knobs, 'checks') === 1 }),
+    },
+    script: holders.flatMap((name, place) => asks(name, place, knobs)),
+    endMs,
+  });
+}
+
+/** Each asks again and again: one that holds it already is told so. */
+function asks(name: string, place: number, knobs: Knobs): Cue[] {
+  const [everyMs, endMs] = [valueOf(knobs, 'everyMs'), valueOf(knobs, 'endMs')];
+  return Array.from({ length: Math.ceil((endMs - 1000) / everyMs) }, (_, index): Cue => {
+    const atMs = 1000 + index * everyMs + (place * everyMs) / names.length;
+    return { atMs, to: `${name}/lock`, event: { type: 'acquire', call: `${name}@${atMs}`, holder: name } };
+  });
+}
+
+function granted(knobs: Knobs): { actors: Actors } {
+  const input = { termMs: valueOf(knobs, 'termMs') };
+  const wires = quiet('leased', 'ended');
+  return { actors: { grantor: { machine: leaseGrantorMachine, input, clocked: true, wires } } };
+}
+
+const waits = { electionMs: 300, heartbeatMs: 100 };
+
+export const leases = setOf({
+  id: 'leases',
+  title: 'Leases',
+  question: 'Pause Ana, slow her clock, or lose a renewal. When do two believe that they hold it?',
+  summary:
+    'Two to four who want one lease of a grantor, of ZooKeeper or of a replicated log, and a resource they write to.',
+  path: 'Agreement and time',
+  figure: {
+    lanes: [
+      lease('grantor', 'The lease'),
+      ...names.map((name) => beliefs(name, leased)),
+      stored('resource', 'The resource', 'numbers'),
+    ],
+    bands: [bothHold(names, 'both think they hold it', 'two holders')],
+  },
+  knobs: {
+    holders: { label: 'Clients', unit: '', value: 2, min: 1, max: 4 },
+    termMs: { label: 'The lease lasts', unit: 'ms', value: 5000, min: 4000, max: 40_000, step: 500 },
+    everyMs: { label: 'Each asks every', unit: 'ms', value: 4000, min: 500, max: 60_000, step: 100 },
+    prepareMs: { label: 'Work before the write', unit: 'ms', value: 1000, min: 0, max: 20_000, step: 100 },
+    slow: { label: 'Ana’s clock is slow by', unit: 'of 1000', value: 0, min: 0, max: 500 },
+    drift: { label: 'Clock drift allowed for', unit: 'of 1000', value: 10, min: 0, max: 500 },
+    checks: choice('The resource', ['takes every write', 'refuses old tokens']),
+    endMs: { label: 'The run ends after', unit: 'ms', value: 20_000, min: 2000, max: 120_000, step: 1000 },
+    ...networkKnobs,
+  },
+  variants: {
+    'as-written': {
+      title: 'As written',
+      summary: 'A cache of the grant, counted from its arrival; no token.',
+      scenario: (knobs) => holding(knobs, published, granted(knobs)),
+    },
+    corrected: {
+      title: 'Corrected',
+      summary: 'Counted from before it was asked for, with a margin; a token.',
+      scenario: (knobs) => holding(knobs, corrected(['grantor']), granted(knobs)),
+    },
+    znode: {
+      title: 'A znode',
+      summary: 'An ephemeral znode: the session is the lease.',
+      scenario: (knobs, { servers }) => {
+        const holders = names.slice(0, valueOf(knobs, 'holders'));
+        const actors = Object.assign({}, ...holders.map((name) => sessionOf(name, knobs, servers))) as Actors;
+        return holding(knobs, znode, { actors, ensemble: { tickTimeMs: 2000 } });
+      },
+    },
+    'by-log': {
+      title: 'By a log',
+      summary: 'Three nodes of a replicated log decide who has it.',
+      scenario: (knobs) =>
+        holding(knobs, corrected(tablesOf(3)), { actors: logNodes(3, waits, valueOf(knobs, 'termMs')) }),
+    },
+    naive: {
+      title: 'Naive',
+      summary: 'Consensus for every acquire, held or not, and no end to it.',
+      scenario: (knobs) => holding(knobs, naive, { actors: logNodes(3, waits, Infinity) }),
+    },
+  },
+});

@@ -1,0 +1,85 @@
+/** Some who work under one lock and write to what it protects: by whichever lock, and whatever they make of bad news. */
+
+import { bothHold } from '../../../core/lanes/bands.ts';
+import { beliefs } from '../../../core/lanes/beliefs.ts';
+import { lock } from '../../../core/lanes/lock.ts';
+import { stored } from '../../../core/lanes/stored.ts';
+import type { Actors } from '../../../core/kernel/actor.ts';
+import type { LockHolderInput } from '../../../core/machines/lock/holder.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { Knobs } from '../../../core/trace/record.ts';
+import { lockHolder, resource, type Gate } from '../../../core/cast/zookeeper.ts';
+import { kazooLockHolder } from '../../../core/cast/kazoo.ts';
+import { choice } from '../../kit/knobs.ts';
+import { networkKnobs, setOf, staged, starts, valueOf } from './set.ts';
+
+const names = ['ana', 'bo', 'cleo', 'dan', 'eve', 'finn', 'gil', 'hana'];
+const reasons = ['nothing', 'loss', 'doubt'] as const;
+
+type Make = (input: LockHolderInput, gate: Gate) => Actors;
+
+function holding(knobs: Knobs, servers: number, make: Make): Scenario {
+  const holders = names.slice(0, valueOf(knobs, 'holders'));
+  const gate = { path: '/lock', permits: 1, sessionTimeoutMs: valueOf(knobs, 'sessionTimeoutMs'), servers };
+  const actors = holders.map((name) => {
+    const input: LockHolderInput = {
+      name,
+      resource: 'resource',
+      workMs: valueOf(knobs, 'workMs'),
+      writes: valueOf(knobs, 'writes'),
+      rounds: valueOf(knobs, 'rounds'),
+      stopsOn: reasons[valueOf(knobs, 'heeds')] ?? 'nothing',
+    };
+    return make(input, gate);
+  });
+  return staged(knobs, {
+    actors: { ...(Object.assign({}, ...actors) as Actors), ...resource({ checks: valueOf(knobs, 'checks') === 1 }) },
+    ensemble: { tickTimeMs: 2000 },
+    script: holders.map((name, place) => starts(200 + place * valueOf(knobs, 'apartMs'), `${name}/caller`)),
+    endMs: 300_000,
+  });
+}
+
+export const locks = setOf({
+  id: 'locks',
+  title: 'Locks and their holders',
+  question: 'Freeze the holder for 20 s, longer than its session lasts. Whose write wins?',
+  summary: 'Up to eight workers who share a lock in ZooKeeper, and a resource that may check fencing tokens.',
+  path: 'Locks and sessions',
+  figure: {
+    lanes: [lock('The lock'), ...names.map((name) => beliefs(name)), stored('resource', 'The resource', 'numbers')],
+    bands: [bothHold(names, 'both think they hold it', 'two holders')],
+  },
+  knobs: {
+    holders: { label: 'Holders', unit: '', value: 3, min: 1, max: 8 },
+    apartMs: { label: 'Time between arrivals', unit: 'ms', value: 500, min: 0, max: 10_000, step: 100 },
+    rounds: { label: 'Each takes the lock', unit: 'times', value: 1, min: 1, max: 10 },
+    workMs: { label: 'Work before each write', unit: 'ms', value: 2000, min: 10, max: 20_000, step: 10 },
+    writes: { label: 'Writes per turn', unit: '', value: 2, min: 1, max: 10 },
+    heeds: choice('They stop working on', reasons),
+    checks: choice('The resource', ['takes every write', 'refuses old tokens']),
+    patienceMs: { label: 'Give up waiting after', unit: 'ms', value: 5000, min: 100, max: 60_000, step: 100 },
+    sessionTimeoutMs: { label: 'Session timeout', unit: 'ms', value: 6000, min: 4000, max: 40_000, step: 1000 },
+    ...networkKnobs,
+  },
+  variants: {
+    'as-written': {
+      title: 'As written',
+      summary: 'kazoo’s lock and client: the lock never tells a holder that it’s lost.',
+      scenario: (knobs, { servers }) => holding(knobs, servers, (input, gate) => kazooLockHolder(input, gate)),
+    },
+    lock: {
+      title: 'Lock',
+      summary: 'A line of znodes, each watching the one before it; with a fencing token.',
+      scenario: (knobs, { servers }) => holding(knobs, servers, (input, gate) => lockHolder(input, gate)),
+    },
+    patient: {
+      title: 'Giving up',
+      summary: 'The same; whoever has waited for too long gives up.',
+      scenario: (knobs, { servers }) => {
+        const acquireWithinMs = valueOf(knobs, 'patienceMs');
+        return holding(knobs, servers, (input, gate) => lockHolder(input, { ...gate, acquireWithinMs }));
+      },
+    },
+  },
+});

@@ -1,0 +1,111 @@
+/** Nodes that agree on one sequence of commands, and somebody who proposes them. */
+
+import { bothHold } from '../../../core/lanes/bands.ts';
+import { beliefs, type Matter } from '../../../core/lanes/beliefs.ts';
+import { effectsIn, stepsOf, type LaneOf } from '../../../core/frame/figure/run.ts';
+import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
+import type { Knobs } from '../../../core/trace/record.ts';
+import { named, networkKnobs, setOf, staged, valueOf } from './set.ts';
+import type { Actors } from '../../../core/kernel/actor.ts';
+import { leaseReplicaMachine } from '../../../core/machines/agreement/lease-replica.ts';
+import { replicatedLogMachine } from '../../../core/machines/agreement/replicated-log.ts';
+
+function agreeing(knobs: Knobs, count: number): Scenario {
+  const [electionMs, heartbeatMs] = [valueOf(knobs, 'electionMs'), valueOf(knobs, 'heartbeatMs')];
+  const everyMs = valueOf(knobs, 'everyMs');
+  // Sent to all of them; only the leader accepts it.
+  const proposals = Array.from({ length: valueOf(knobs, 'commands') }, (_, index): Cue[] => {
+    const id = `c${index + 1}`;
+    const event = { type: 'propose', id, command: { type: 'set', value: id } };
+    return named('node', count).map((node) => ({ atMs: 3 * electionMs + index * everyMs, to: `${node}/log`, event }));
+  }).flat();
+  const endMs = valueOf(knobs, 'endMs');
+  return staged(knobs, { actors: logNodes(count, { electionMs, heartbeatMs }), script: proposals, endMs });
+}
+
+const leading: Matter = {
+  machine: 'log',
+  // Each leads until another is elected, which it may not hear of.
+  holdings(run) {
+    const elected = effectsIn(stepsOf(run), 'elected');
+    return elected.map(({ atMs, who }, at) => {
+      return { participant: who, fromMs: atMs, toMs: elected[at + 1]?.atMs ?? Infinity };
+    });
+  },
+  truth: (next = 'nobody') => `${next} leads`,
+  says: 'still thinks it leads',
+};
+
+/** How many commands are decided: the leader is the first to know. */
+const decided: LaneOf = (run) => {
+  const committed = effectsIn(stepsOf(run), 'committed').filter(({ effect }) => effect['command']);
+  const first = new Map(committed.toReversed().map(({ atMs, effect }) => [effect['id'], atMs]));
+  const stairs = [...first.values()].sort((one, other) => one - other).map((atMs, i) => ({ atMs, count: i + 1 }));
+  return { id: 'decided', name: 'Decided', stairs, counts: 'commands' };
+};
+
+const nodes = named('node', 7);
+
+const among = (nodes: number) => ({
+  title: `${nodes} nodes`,
+  summary: `A majority is ${Math.ceil((nodes + 1) / 2)}: ${Math.floor((nodes - 1) / 2)} can be down.`,
+  scenario: (knobs: Knobs) => agreeing(knobs, nodes),
+});
+
+export const logs = setOf({
+  id: 'logs',
+  title: 'A replicated log',
+  question: 'Cut the leader off from all the others. Can it still decide anything, and who leads then?',
+  summary: 'Three, five or seven nodes that elect a leader and agree on a log of commands.',
+  path: 'Agreement and time',
+  figure: {
+    lanes: [decided, ...nodes.map((node) => beliefs(node, leading))],
+    bands: [bothHold(nodes, 'both think they lead', 'two leaders')],
+  },
+  knobs: {
+    commands: { label: 'Commands proposed', unit: '', value: 24, min: 0, max: 200 },
+    everyMs: { label: 'Time between commands', unit: 'ms', value: 500, min: 1, max: 10_000 },
+    electionMs: { label: 'Shortest election timeout', unit: 'ms', value: 1000, min: 20, max: 5000, step: 10 },
+    heartbeatMs: { label: 'Heartbeat interval', unit: 'ms', value: 300, min: 5, max: 2000, step: 5 },
+    endMs: { label: 'The run ends after', unit: 'ms', value: 16_000, min: 100, max: 60_000, step: 100 },
+    ...networkKnobs,
+  },
+  variants: { 'nodes-3': among(3), 'nodes-5': among(5), 'nodes-7': among(7) },
+});
+
+/** The waits of a log’s nodes: what it takes to be heard is well below them. */
+export interface LogWaits {
+  electionMs: number;
+  heartbeatMs: number;
+}
+
+/** Nodes of a replicated log; with a term, each beside the lease table that is decided by it. */
+export function logNodes(count: number, { electionMs, heartbeatMs }: LogWaits, termMs?: number): Actors {
+  const nodes = named('node', count).map((name) => `${name}/log`);
+  const logs = nodes.map((name): Actors => {
+    const table = termMs === undefined ? [] : [tableOf(name)];
+    const input = { name, nodes, electionTimeoutMs: [electionMs, 2 * electionMs], heartbeatMs };
+    return {
+      [name]: { machine: replicatedLogMachine, input, wires: { elected: [], committed: table, redirected: table } },
+    };
+  });
+  const tables =
+    termMs === undefined
+      ? []
+      : nodes.map((log): Actors => {
+          const name = tableOf(log);
+          return {
+            [name]: { machine: leaseReplicaMachine, input: { name, termMs }, wires: { propose: [log] }, clocked: true },
+          };
+        });
+  return Object.assign({}, ...logs, ...tables) as Actors;
+}
+
+/** @returns the addresses of the tables beside this many nodes. */
+export function tablesOf(count: number): string[] {
+  return named('node', count).map((name) => `${name}/table`);
+}
+
+function tableOf(log: string): string {
+  return log.replace('/log', '/table');
+}

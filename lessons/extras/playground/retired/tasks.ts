@@ -1,0 +1,76 @@
+/** A pool of tasks that are znodes, and workers that list, claim and work: as written, corrected, and led. */
+
+import type { Actors } from '../../../../core/kernel/actor.ts';
+import {
+  asWritten,
+  corrected,
+  withEphemeralClaims,
+  type TaskRules,
+} from '../../../../core/machines/tasks/task-rules.ts';
+import type { Scenario } from '../../../../core/scenario/scenario.ts';
+import type { Knobs } from '../../../../core/trace/record.ts';
+import { filled, poolFiller, taskWorker } from '../../../../core/cast/task-pool.ts';
+import { named, networkKnobs, setOf, staged, starts, valueOf } from '../set.ts';
+import { doing } from '../../../../core/lanes/states.ts';
+
+const path = '/tasks';
+function pool(knobs: Knobs, rules: TaskRules, servers: number): Scenario {
+  const workers = named('worker', valueOf(knobs, 'workers'));
+  const timeoutMs = valueOf(knobs, 'sessionTimeoutMs');
+  const actors = workers.map((name) => {
+    const input = { ...rules, leaves: true, name, path, workers: workers.length, workMs: valueOf(knobs, 'workMs') };
+    return taskWorker(input, timeoutMs, servers);
+  });
+  return staged(knobs, {
+    actors: {
+      ...(Object.assign({}, ...actors) as Actors),
+      ...poolFiller(servers),
+    },
+    ensemble: { tickTimeMs: 1000 },
+    script: [...filled(path, valueOf(knobs, 'tasks'), 800), ...workers.map((name) => starts(1000, `${name}/worker`))],
+    endMs: 120_000,
+  });
+}
+
+export const tasks = setOf({
+  id: 'tasks',
+  title: 'A task pool',
+  question: 'More workers than tasks: how many claims are wasted? Kill one who works: who does its task?',
+  summary: 'Workers that claim tasks in ZooKeeper, one by one, by turns, or in a transaction.',
+  path: 'Locks and sessions',
+  figure: { lanes: named('worker', 8).map((name) => doing(`${name}/worker`)) },
+  knobs: {
+    workers: { label: 'Workers', unit: '', value: 4, min: 1, max: 120 },
+    tasks: { label: 'Tasks', unit: '', value: 10, min: 1, max: 300 },
+    workMs: { label: 'A task takes', unit: 'ms', value: 800, min: 10, max: 20_000, step: 10 },
+    sessionTimeoutMs: { label: 'Session timeout', unit: 'ms', value: 4000, min: 2000, max: 20_000, step: 500 },
+    ...networkKnobs,
+  },
+  variants: {
+    'as-written': {
+      title: 'As written',
+      summary: 'Persistent claims, everybody at once, and again without a wait.',
+      scenario: (knobs, { servers }) => pool(knobs, asWritten, servers),
+    },
+    ephemeral: {
+      title: 'Ephemeral',
+      summary: 'As written, with claims that go with the session.',
+      scenario: (knobs, { servers }) => pool(knobs, withEphemeralClaims, servers),
+    },
+    corrected: {
+      title: 'Corrected',
+      summary: 'A transaction, back-off, and attempts in proportion to what is left.',
+      scenario: (knobs, { servers }) => pool(knobs, corrected, servers),
+    },
+    batches: {
+      title: 'Batches',
+      summary: 'Corrected, with three claims on the strength of one listing.',
+      scenario: (knobs, { servers }) => pool(knobs, { ...corrected, batch: 3 }, servers),
+    },
+    led: {
+      title: 'Led',
+      summary: 'Corrected, but only a leader lists and claims, and steps down to work.',
+      scenario: (knobs, { servers }) => pool(knobs, { ...corrected, turns: 'led' }, servers),
+    },
+  },
+});

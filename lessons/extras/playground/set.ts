@@ -1,0 +1,81 @@
+import type { Lesson, Variant } from '../../kit/lesson.ts';
+import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
+import type { Knobs } from '../../../core/trace/record.ts';
+import type { Knob } from '../../kit/knobs.ts';
+
+/** Machines on stage without a story: what a reader may put there, with its knobs, in place of a lesson. */
+export interface PlaygroundSet extends Lesson {
+  summary: string;
+}
+
+/** What a set says of itself: no claims, no story. */
+export type SetParts = Pick<
+  PlaygroundSet,
+  'id' | 'title' | 'question' | 'summary' | 'path' | 'knobs' | 'turns' | 'figure'
+> & {
+  /** By id. The first is the one a reader meets. */
+  variants: Readonly<Record<string, SetVariant>>;
+  /** As a released version had them. */
+  earlier?: Pick<Lesson, 'knobs'> & Pick<SetParts, 'variants'>;
+};
+
+type SetVariant = Pick<Variant, 'title' | 'summary' | 'scenario'>;
+
+/** What the ids of all sets begin with, in links, in traces and in the worker's jobs. */
+const ground = 'playground/';
+
+export function isSet({ id }: Pick<Lesson, 'id'>): boolean {
+  return id.startsWith(ground);
+}
+
+/** @returns a set as a lesson that asks nothing and tells nothing: it is run, drawn, shared and compared as any other. */
+export function setOf({ id, earlier, ...parts }: SetParts): PlaygroundSet {
+  const set = ({ variants, ...rest }: Omit<SetParts, 'id' | 'earlier'>): PlaygroundSet => ({
+    ...rest,
+    id: ground + id,
+    minutes: 0,
+    vantage: 'omniscient',
+    seed: 7,
+    sources: [],
+    variants: Object.entries(variants).map(([id, variant]) => ({ id, ...variant, claims: [] })),
+  });
+  return { ...set(parts), ...(earlier && { earlier: set({ ...parts, ...earlier }) }) };
+}
+
+/** @returns the lesson or set, and the variant, that `two-holders/corrected` or `playground/locks/lock` names. */
+export function namedBy(text: string): [id: string, variant: string | undefined] {
+  const [first = '', second = '', third] = text.split('/', 3);
+  return isSet({ id: text }) ? [`${first}/${second}`, third] : [first, second || undefined];
+}
+
+/** What every set lets its reader turn: how slow the network is, and how much of what is sent it loses. */
+export const networkKnobs = {
+  latencyMs: { label: 'Network delay, one way', unit: 'ms', value: 10, min: 0, max: 500 },
+  loss: { label: 'Messages that are lost', unit: 'of 1000', value: 0, min: 0, max: 300 },
+} as const satisfies Record<string, Knob>;
+
+export function valueOf(knobs: Knobs, id: string): number {
+  const value = knobs[id];
+  if (value === undefined) throw new RangeError(`there is no knob "${id}"`);
+  return value;
+}
+
+/** @returns the scenario with the network that the knobs say; its script in order of time. */
+export function staged(knobs: Knobs, scenario: Omit<Scenario, 'faults' | 'network'>): Scenario {
+  const latencyMs = valueOf(knobs, 'latencyMs');
+  return {
+    ...scenario,
+    script: [...scenario.script].sort((one, other) => one.atMs - other.atMs),
+    faults: [],
+    network: { latencyMs: [latencyMs / 2, (latencyMs * 3) / 2], loss: valueOf(knobs, 'loss') / 1000 },
+  };
+}
+
+/** @returns this many names: `caller-1`, `caller-2`, … */
+export function named(word: string, count: number): string[] {
+  return Array.from({ length: count }, (_, index) => `${word}-${index + 1}`);
+}
+
+export function starts(atMs: number, to: string): Cue {
+  return { atMs, to, event: { type: 'start' } };
+}

@@ -1,0 +1,159 @@
+/** Every policy at once: each is there or not, by its knob. `gate(retry(budget(breaker(bulkhead(timeout(call))))))`. */
+
+import { calls, service } from '../../../core/lanes/calls.ts';
+import { aimd } from '../../../core/machines/limit/adaptive-limit-rules.ts';
+import { breakerCorrected } from '../../../core/machines/breaker/rules.ts';
+import { flakyServiceMachine } from '../../../core/machines/workload/flaky-service.ts';
+import * as layers from '../../../core/machines/stack/layers.ts';
+import { corrected, transientErrors } from '../../../core/machines/retry/policy.ts';
+import { type Layer, stack } from '../../../core/machines/stack/stack.ts';
+import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
+import type { Knobs } from '../../../core/trace/record.ts';
+import { type Knob, choice } from '../../kit/knobs.ts';
+import { model } from '../../../core/cast/zookeeper.ts';
+import { serviceKnobs, unwell } from './breakers.ts';
+import { named, networkKnobs, setOf, staged, starts, valueOf } from './set.ts';
+import type { Actors } from '../../../core/kernel/actor.ts';
+import { arrivalsMachine } from '../../../core/machines/workload/arrivals.ts';
+import { exponential } from '../../../core/machines/workload/service-time.ts';
+
+/** Who calls, how often, and how many calls each may have under way. */
+export const callKnobs = {
+  callers: { label: 'Callers', unit: 'callers', value: 3, min: 1, max: 12 },
+  perSecond: { label: 'Calls per second, in total', unit: '1/s', value: 3, min: 1, max: 100 },
+  calls: { label: 'Calls per caller', unit: 'calls', value: 20, min: 1, max: 200 },
+  atOnce: { label: 'Concurrent calls per caller', unit: 'calls', value: 4, min: 1, max: 20 },
+} as const satisfies Record<string, Knob>;
+
+/** The calls of the first callers. Nobody likes to wait for more than two seconds. */
+export const callLanes = [1, 2, 3].map((n) => calls(`caller-${n}`, `Caller ${n}`, `caller-${n}/calls`, 2000));
+
+interface Below {
+  /** What they call: actors that are not in the stack. */
+  actors: Actors;
+  script?: readonly Cue[];
+  ensemble?: Scenario['ensemble'];
+}
+
+/** Callers whose calls come by chance, each with a stack of its own of what a policy makes of them. */
+export function stacked(knobs: Knobs, layers: () => Layer, { actors, script = [], ensemble }: Below): Scenario {
+  const names = named('caller', valueOf(knobs, 'callers'));
+  const gapMs = (names.length * 1000) / valueOf(knobs, 'perSecond');
+  const callers = names.map((name): Actors => {
+    const calls = `${name}/calls`;
+    const below = stack(name, layers(), { callsAtOnce: valueOf(knobs, 'atOnce'), callers: [calls] });
+    const [top = ''] = Object.keys(below);
+    const input = { name: calls, gapMs, calls: valueOf(knobs, 'calls'), spread: exponential };
+    return { [calls]: { machine: arrivalsMachine, input, wires: { call: [top] } }, ...below };
+  });
+  return staged(knobs, {
+    actors: { ...(Object.assign({}, ...callers) as Actors), ...actors },
+    ...(ensemble && { ensemble }),
+    script: [...names.map((name, index) => starts(500 + index * 50, `${name}/calls`)), ...script],
+    endMs: 180_000,
+  });
+}
+
+/** The policies from the innermost to the outermost, each in the words of layers.ts. */
+const policies: Record<
+  string,
+  { label: string; value: 0 | 1; over: (below: Layer, knobs: Knobs, servers: number) => Layer }
+> = {
+  timeout: {
+    label: 'Timeout',
+    value: 1,
+    over: (below, knobs) => layers.timeout(below, { totalMs: valueOf(knobs, 'timeoutMs') }),
+  },
+  hedge: {
+    label: 'Hedge, after half that',
+    value: 0,
+    over: (below, knobs) => {
+      const hedgingDelayMs = valueOf(knobs, 'timeoutMs') / 2;
+      return layers.hedge(below, { totalCalls: 2, hedgingDelayMs, hedges: 'everything' });
+    },
+  },
+  bulkhead: {
+    label: 'Bulkhead of two',
+    value: 0,
+    over: (below) => layers.bulkhead(below, { maxConcurrent: 2, queueLength: 2 }),
+  },
+  adaptive: { label: 'Adaptive limit (AIMD)', value: 0, over: (below) => layers.adaptiveLimit(below, { rule: aimd }) },
+  limiter: {
+    label: 'Rate limit of two a second',
+    value: 0,
+    over: (below) => {
+      const quota = { kind: 'tokenBucket', capacity: 2, intervalMs: 500 } as const;
+      return layers.rateLimit(below, { quota, maxWaitMs: 5000 });
+    },
+  },
+  breaker: {
+    label: 'Circuit breaker',
+    value: 1,
+    over: (below) => layers.breaker(below, breakerCorrected({ minimumCalls: 4, openForMs: 3000 })),
+  },
+  budget: { label: 'Retry budget', value: 0, over: (below) => layers.retryBudget(below) },
+  retry: {
+    label: 'Retry',
+    value: 1,
+    over: (below) => {
+      const retryOn = [...transientErrors, 'broken', 'rejected'];
+      return layers.retry(below, { ...corrected, totalCalls: 4, retryOn, whenUnsure: 'always' });
+    },
+  },
+  gate: {
+    label: 'Gate: a lock in ZooKeeper',
+    value: 0,
+    over: (below, _, servers) => layers.gate(below, { path: '/gate', sessionTimeoutMs: 6000, servers }),
+  },
+};
+
+const switches = Object.fromEntries(
+  Object.entries(policies).map(([id, { label, value }]): [string, Knob] => {
+    return [id, { ...choice(label, ['no', 'yes']), value }];
+  }),
+);
+
+function all(knobs: Knobs, endpoint: 'service' | 'model', servers: number): Scenario {
+  const chosen = Object.entries(policies).filter(([id]) => valueOf(knobs, id) === 1);
+  const top = () => chosen.reduce((below, [, { over }]) => over(below, knobs, servers), layers.call(endpoint));
+  const service = { machine: flakyServiceMachine, input: { failing: valueOf(knobs, 'failing') / 1000 } };
+  const ensemble = valueOf(knobs, 'gate') === 1 ? { tickTimeMs: 2000 } : undefined;
+  return stacked(knobs, top, {
+    actors: endpoint === 'service' ? { service } : model({ limit: 2, serviceMs: 400 }),
+    script: endpoint === 'service' ? unwell(knobs) : [],
+    ...(ensemble && { ensemble }),
+  });
+}
+
+export const stacks = setOf({
+  id: 'stacks',
+  title: 'A stack of policies',
+  question: 'Switch them on one by one. Which of them earns its keep?',
+  summary:
+    'Callers with any of nine policies on top of each other, before a service that fails or a model that throttles.',
+  path: 'Overload',
+  figure: { lanes: [service('The service'), ...callLanes] },
+  knobs: {
+    ...callKnobs,
+    callers: { ...callKnobs.callers, max: 6 },
+    atOnce: { ...callKnobs.atOnce, value: 2, max: 4 },
+    ...switches,
+    timeoutMs: { label: 'Timeout of a call', unit: 'ms', value: 1000, min: 50, max: 20_000, step: 50 },
+    ...serviceKnobs,
+    unwellFromMs: { ...serviceKnobs.unwellFromMs, value: 5000 },
+    unwellForMs: { ...serviceKnobs.unwellForMs, value: 5000 },
+    ...networkKnobs,
+  },
+  variants: {
+    service: {
+      title: 'A service',
+      summary: 'It fails now and then, and for a while it is not well.',
+      scenario: (knobs, { servers }) => all(knobs, 'service', servers),
+    },
+    model: {
+      title: 'A model',
+      summary: 'It serves two at once, and throttles the rest.',
+      scenario: (knobs, { servers }) => all(knobs, 'model', servers),
+    },
+  },
+});

@@ -1,0 +1,81 @@
+/** What the runs of one trial come to, in a few words. The same words are used for simulated and for real runs. */
+
+import type { LockRules, Outage } from '../../../core/machines/lock-service/rules.ts';
+import type { Note } from '../../kit/map/atlas.ts';
+import type { Trial, TroubleId } from './trials.ts';
+
+/** One entry for each run, in ms after the trouble began. null: not while it was watched. */
+export interface Times {
+  nextMs: readonly (number | null)[];
+  toldMs: readonly (number | null)[];
+}
+
+export type Cell = Omit<Note, 'about'>;
+
+/** How long a freeze or a cut lasts. */
+export const awayMs = 30_000;
+
+/** @param digits after the point. @returns when Bo gets the lock. */
+export function nextCell({ nextMs }: Times, trouble: TroubleId, digits = 0): Cell {
+  const times = nextMs.filter((ms) => ms !== null);
+  if (times.length === 0) return { says: 'never', tone: 'waits' };
+  if (waitedForHer(nextMs, trouble)) return { says: 'when she’s back', tone: 'waits' };
+  return { says: rangeOf(times, digits) + (times.length < nextMs.length ? ', or never' : '') };
+}
+
+/** @returns when Ana learns that the lock is gone: after she wakes up, or after the cut began. */
+export function toldCell({ nextMs, toldMs }: Times, trouble: TroubleId, digits = 0): Cell {
+  const times = toldMs.filter((ms) => ms !== null);
+  if (times.length === 0) return { says: waitedForHer(nextMs, trouble) ? 'still hers' : 'never' };
+  if (trouble === 'frozen')
+    return {
+      says: rangeOf(
+        times.map((ms) => ms - awayMs),
+        digits,
+      ),
+    };
+  return { says: times.every((ms) => ms >= awayMs) ? 'when she’s back' : rangeOf(times, digits) };
+}
+
+/** @returns the cell with what its time hides: that the news comes only after her write, or that a warning came first. */
+export function withHow(told: Cell, trials: readonly Pick<Trial, 'how' | 'warnedMs'>[]): Cell {
+  if (trials.every(({ how }) => how === 'release'))
+    return { says: 'only at release', more: `after her write (${told.says})`, tone: 'harm' };
+  const warnings = trials.map(({ warnedMs }) => warnedMs ?? Infinity);
+  return warnings.every((ms) => ms < awayMs) ? { ...told, more: `warned after ${rangeOf(warnings, 0)}` } : told;
+}
+
+const outages: Partial<Record<TroubleId, Outage>> = {
+  restart: 'restart',
+  crash: 'crash',
+  failover: 'failover',
+  'stale-failover': 'staleFailover',
+};
+
+/** @returns the cell with whether a kept lock gets a whole new term. No run shows that while its holder renews it. */
+export function withTermAfter(fate: Cell, trouble: TroubleId, after: LockRules['after']): Cell {
+  const outage = outages[trouble];
+  const startsAgain = fate.says === 'kept' && outage && after[outage] === 'startsAgain';
+  return startsAgain ? { ...fate, more: 'timeout restarts' } : fate;
+}
+
+/**
+ * @param calm the runs in which she works on and nothing breaks: a lock that watches a clock ends there, too.
+ * @returns whether a healthy holder keeps the lock.
+ */
+export function fateCell({ nextMs }: Times, calm: Times): Cell {
+  const dueMs = Math.min(...calm.nextMs.map((ms) => ms ?? Infinity)) - 1000;
+  const lost = nextMs.filter((ms) => ms !== null && ms < dueMs).length;
+  if (lost === 0) return { says: 'kept' };
+  return { says: lost === nextMs.length ? 'lost' : 'may be lost', tone: 'harm' };
+}
+
+function waitedForHer(nextMs: Times['nextMs'], trouble: TroubleId): boolean {
+  return (trouble === 'frozen' || trouble === 'cut-off') && nextMs.every((ms) => ms === null || ms >= awayMs);
+}
+
+function rangeOf(times: readonly number[], digits: number): string {
+  if (Math.max(...times) < 500) return 'at once';
+  const [least, most] = [Math.min(...times), Math.max(...times)].map((ms) => (ms / 1000).toFixed(digits));
+  return least === most ? `${least} s` : `${least}–${most} s`;
+}

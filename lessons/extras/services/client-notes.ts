@@ -1,0 +1,206 @@
+import { presets } from '../../../core/machines/lock-service/presets.ts';
+import type { LockRules } from '../../../core/machines/lock-service/rules.ts';
+import type { ServiceNote } from './service-notes.ts';
+import type { Fact } from './sources.ts';
+import type { ClientId } from './trials.ts';
+
+/** What no run shows about a client. */
+export interface ClientNote {
+  service: ServiceNote['name'];
+  name: string;
+  /** What its users tend not to expect. */
+  surprise: Fact;
+  /** How a holder learns that the lock is gone. */
+  hears: Fact;
+  /** The number that could be a fencing token. */
+  number: Fact;
+  /** The settings that change the times, with their defaults. */
+  settings: readonly Fact[];
+}
+
+const measured = (says: string): Fact => ({ says, from: 'measured' });
+
+const fsync: Fact = {
+  says: 'The append-only file keeps the lock through a crash. A power cut needs `appendfsync always`.',
+  from: 'redis',
+};
+
+const redisPy = {
+  service: 'Redis',
+  hears: measured('Only if she asks: `owned()` is false, and `extend()` and `release()` raise `LockNotOwnedError`.'),
+  number: measured('None. `INCR` a counter in the script that takes the lock. A crash can set it back.'),
+  settings: [{ says: '`timeout`: none by default. `extend()` adds time.', from: 'redisPy' }, fsync],
+} as const;
+
+const redlock = {
+  service: 'Redis',
+  number: { says: 'None: its servers share no counter.', from: 'redis' },
+  settings: [
+    measured('You choose the duration. By default a waiter gives up after about 2 s (`retryCount`).'),
+    { ...fsync, says: `${fsync.says} Or keep a crashed server down for longer than the longest lock.` },
+  ],
+} as const;
+
+const clientGo = {
+  service: 'Kubernetes',
+  hears: measured('`OnStoppedLeading` is called and her context is cancelled, once `RenewDeadline` is over.'),
+  number: {
+    says: '`leaseTransitions` in the Lease. Your callbacks don’t get it, and it restarts at 0 if the Lease is deleted.',
+    from: 'clientGo',
+  },
+  settings: [
+    {
+      says: '`LeaseDuration`, `RenewDeadline`, `RetryPeriod`: 15, 10 and 2 s in Kubernetes’ own components. `ReleaseOnCancel`: off.',
+      from: 'clientGo',
+    },
+    { says: 'Bo polls, and counts from the last change he saw.', from: 'clientGo' },
+  ],
+} as const;
+
+const advisory = {
+  service: 'PostgreSQL',
+  hears: measured('If it’s gone, her next statement on that connection fails.'),
+  number: measured('None, but a write on the connection that held the lock fails once that is gone.'),
+  settings: [
+    {
+      says: '`tcp_keepalives_idle`: the system’s, two hours on Linux. A dead machine keeps the lock that long.',
+      from: 'keepalives',
+    },
+    measured('`client_connection_check_interval`: off, so a killed holder’s running query keeps the lock.'),
+    {
+      says: '`idle_session_timeout`, `idle_in_transaction_session_timeout`: off. A hang in a query isn’t idle: set `statement_timeout`.',
+      from: 'idleTimeouts',
+    },
+  ],
+} as const;
+
+const zooKeeper = {
+  service: 'ZooKeeper',
+  surprise: measured(
+    '`release()` succeeds even if the lock was lost long ago. Only a state listener is told. Add one.',
+  ),
+  hears: measured(
+    'If she is cut off, `SUSPENDED` tells her to stop after 4 to 5 s, before Bo has the lock. The times here are for `LOST`.',
+  ),
+  number: measured('The `czxid` of the lock’s node. Read it with `exists`: the client doesn’t hand it over.'),
+} as const;
+
+/** In the order in which they are offered. */
+export const clientNotes: Readonly<Record<ClientId, ClientNote>> = {
+  'redis-py': {
+    ...redisPy,
+    name: 'redis-py, timeout=10',
+    surprise: measured('Nothing renews the lock. A healthy holder that takes longer than the timeout loses it, too.'),
+  },
+  'redis-py-default': {
+    ...redisPy,
+    name: 'redis-py, no timeout',
+    surprise: { says: 'This is the default: the lock stays until `release()` is called.', from: 'redisPy' },
+  },
+  redlock: {
+    ...redlock,
+    name: 'redlock 4',
+    surprise: measured('`npm install redlock` gives version 4, which has no `using` and doesn’t renew by itself.'),
+    hears: measured('Only if she asks: `unlock()` rejects with `LockError`.'),
+  },
+  'redlock-using': {
+    ...redlock,
+    name: 'redlock 5 beta',
+    surprise: measured(
+      '`using` renews the lock. If she is cut off, its `AbortSignal` fires long after Bo has it. ioredis’s `commandTimeout` shortens that.',
+    ),
+    hears: measured('`using` rejects with `ExecutionError`, or its `AbortSignal` fires.'),
+  },
+  redisson: {
+    service: 'Redis',
+    name: 'Redisson',
+    surprise: { says: 'Its watchdog renews the lock. With a `leaseTime`, the lock just runs out.', from: 'redisson' },
+    hears: { says: 'Only if she asks: `unlock()` throws `IllegalMonitorStateException`.', from: 'redisson' },
+    number: { says: 'None with `RLock`. `RFencedLock` hands out a token.', from: 'redisson' },
+    settings: [
+      { says: '`lockWatchdogTimeout`: 30 s.', from: 'redisson' },
+      {
+        says: 'By default one replica has to confirm the lock. A failover to another replica can still lose it.',
+        from: 'redissonReplicas',
+      },
+    ],
+  },
+  etcd: {
+    service: 'etcd',
+    name: 'etcdctl lock',
+    surprise: {
+      says: 'These runs are without a command. With one, it never tells you that the lock is lost, and on SIGTERM it waits for the command.',
+      from: 'etcdctl',
+    },
+    hears: {
+      says: '`etcdctl` is built on Go’s `Mutex` and its session, whose `Done()` closes. In Go, watch it.',
+      from: 'etcdctl',
+    },
+    number: measured('The create revision of the lock’s key. A command gets `$ETCD_LOCK_REV`, which also grows.'),
+    settings: [
+      { says: 'In Go, `WithTTL` is 60 s by default. Close the session yourself on SIGTERM.', from: 'etcdSession' },
+      measured('A restart or a new etcd leader starts every lease’s time again, so Bo can wait longer.'),
+    ],
+  },
+  'client-go': {
+    ...clientGo,
+    name: 'client-go',
+    surprise: measured('A leader that wakes up keeps leading until `RenewDeadline` is over, next to the new one.'),
+  },
+  'client-go-release': {
+    ...clientGo,
+    name: 'client-go, ReleaseOnCancel',
+    surprise: { says: 'If work is still running when you cancel, there can be two leaders.', from: 'clientGo' },
+  },
+  'pg-advisory': {
+    ...advisory,
+    name: 'advisory lock',
+    surprise: measured('Behind PgBouncer in transaction mode, two clients get a session’s lock without any fault.'),
+  },
+  'pg-keepalive': {
+    ...advisory,
+    name: 'advisory lock, keepalives',
+    surprise: measured(
+      'Keepalives (here after 5 s, then five probes a second apart) notice a cut, not a freeze: her kernel still answers.',
+    ),
+  },
+  'pg-idle-timeout': {
+    ...advisory,
+    name: 'transaction lock, idle timeout',
+    surprise: measured(
+      'When `idle_in_transaction_session_timeout` ends her transaction, her writes in it fail. Writes elsewhere get through.',
+    ),
+  },
+  'pg-lease': {
+    service: 'PostgreSQL',
+    name: 'lease in a table',
+    surprise: measured(
+      'Check the lease `FOR UPDATE` in the statement that writes, and a late write to the same database is refused.',
+    ),
+    hears: measured('Only if she asks: her `UPDATE` matches no row.'),
+    number: measured('A column of your own, from `RETURNING token`.'),
+    settings: [{ says: 'You choose the duration. Replication is asynchronous by default.', from: 'replication' }],
+  },
+  kazoo: {
+    ...zooKeeper,
+    name: 'kazoo',
+    settings: [{ says: '`timeout`, of the session: 10 s.', from: 'kazoo' }],
+  },
+  curator: {
+    ...zooKeeper,
+    name: 'Curator up to 5.8',
+    settings: [
+      { says: '`sessionTimeoutMs`: 60 s.', from: 'curatorDefaults' },
+      { says: 'By default a server grants at most 20 ticks: 40 s with a `tickTime` of 2 s.', from: 'sessions' },
+    ],
+  },
+};
+
+/** ZooKeeper has no preset. Its clients keep their session alive from a thread. */
+export function rulesOf(client: ClientId): Pick<LockRules, 'watches' | 'termMs'> {
+  return client === 'kazoo' || client === 'curator' ? { watches: 'thread', termMs: 10_000 } : presets[client];
+}
+
+export function timeoutOf(client: ClientId): string {
+  return `${rulesOf(client).termMs! / 1000} s`;
+}

@@ -1,0 +1,62 @@
+import { simulate } from '../../../core/sim/simulate.ts';
+import type { Atlas, Note } from '../../kit/map/atlas.ts';
+import { wholeSurvey } from '../../kit/map/survey-map.ts';
+import { writtenAtlas } from '../../kit/map/written-map.ts';
+import { writtenRuns } from '../../kit/map/written-run.ts';
+import { awayMs, fateCell, nextCell } from './cells.ts';
+import { rulesOf, timeoutOf } from './client-notes.ts';
+import { runsIn, type Simulated } from './outcomes.ts';
+import { serviceNotes } from './service-notes.ts';
+import type { ClientId, TroubleId } from './trials.ts';
+
+const workMs = 6000;
+
+const textOn = (service: string): string => `on ${service}
+ana takes the lock, works ${workMs / 1000} s, writes the report
+bo takes the lock, works 1 s, writes the report
+2 s: pause ana for ${awayMs / 1000} s
+expect a late write`;
+
+/** One text on each service, on one scale. A blank map has its price, so each also says what other faults do. */
+export function fiveMaps(simulated: readonly Simulated[]): Atlas {
+  const settings = `Timeouts: ${timeoutOf('kazoo')}, Kubernetes ${timeoutOf('client-go')}.`;
+  const atlas: Atlas = {
+    ...writtenAtlas(textOn('ZooKeeper'), simulate)!,
+    title: `Across: freeze starts at. Up: freeze lasts. ${settings}`,
+    point: 'Ana holds the lock and freezes. Bo waits.',
+    begins: ['fromMs', 0, workMs],
+    lasts: ['forMs', 0, 36_000],
+    wording: {
+      begins: 'freeze starts at',
+      lasts: 'freeze lasts',
+      settings,
+      harmIf: 'can write late if frozen',
+      blank: ['freezes, and', 'no late write'],
+    },
+  };
+  const sheets = serviceNotes.map(({ name, usual }) => {
+    const text = textOn(name);
+    const survey = wholeSurvey(atlas, writtenRuns(text, atlas, simulate), 7);
+    return { id: usual, title: name, text, knobs: {}, dots: [], survey, notes: pricesOf(simulated, usual) };
+  });
+  return { ...atlas, sheets };
+}
+
+const waits: Readonly<Record<string, string>> = { never: 'forever', 'when she’s back': 'for her', 'at once': '0 s' };
+
+const watched = { clock: 'that runs out', thread: 'that renews the lock', connection: 'that stays open' };
+
+function pricesOf(simulated: readonly Simulated[], client: ClientId): Note[] {
+  const of = (trouble: TroubleId) => runsIn(simulated, client, trouble)!;
+  const crash = fateCell(of('crash'), of('hung'));
+  const isLate = crash.tone === 'harm' && of('crash').trials.some((one) => one.isLate);
+  const { watches } = rulesOf(client);
+  return [
+    { about: 'watches', says: `a ${watches}`, more: watched[watches] },
+    ...(['frozen', 'killed', 'hung'] as const).map((trouble) => {
+      const cell = nextCell(of(trouble), trouble);
+      return { ...cell, about: trouble, says: `Bo waits ${waits[cell.says] ?? cell.says}` };
+    }),
+    { ...crash, about: 'server crash', says: `lock ${crash.says}`, ...(isLate && { more: 'late write possible' }) },
+  ];
+}

@@ -1,0 +1,133 @@
+/** One trial for every client, written in sentences: Ana has had the lock for 2 s, Bo waits, and something goes wrong. */
+
+import { effectsIn, faultsOf, stepsOf, type Run } from '../../../core/frame/figure/run.ts';
+import { textOf } from '../../../core/frame/reading/fields.ts';
+import type { Discovery } from '../../../core/machines/lock-service/lock-client.ts';
+import { presets, usualPreset, type PresetId } from '../../../core/machines/lock-service/presets.ts';
+import { simulate } from '../../../core/sim/simulate.ts';
+import { statesOf } from '../../../core/lanes/states.ts';
+import { timesOf } from '../../../core/language/judge/happened.ts';
+import { occurrences } from '../../../core/language/judge/occurrences.ts';
+import { play } from '../../../core/language/index.ts';
+
+export type ClientId = PresetId | 'kazoo' | 'curator';
+
+export const clients: readonly ClientId[] = [...(Object.keys(presets) as PresetId[]), 'kazoo', 'curator'];
+
+export const troubles = [
+  'frozen',
+  'killed',
+  'stopped',
+  'cut-off',
+  'hung',
+  'reset',
+  'clock',
+  'killed-restart',
+  'restart',
+  'crash',
+  'failover',
+  'stale-failover',
+] as const;
+
+export type TroubleId = (typeof troubles)[number];
+
+/** Times are in ms after the trouble began; null if it didn't happen while the run was watched. */
+export interface Trial {
+  /** When Bo learns that he has the lock. */
+  nextMs: number | null;
+  /** When Ana's client finds out that she has lost it, whether her program listens or not. */
+  toldMs: number | null;
+  how: Discovery | null;
+  /** When a client of ZooKeeper says SUSPENDED. */
+  warnedMs: number | null;
+  /** For how long both programs believe that they hold it, frozen or not. */
+  overlapMs: number;
+  /** Whether Ana writes over what Bo has written. */
+  isLate: boolean;
+}
+
+/** As in the measurements, the trouble comes just after client-go's first renewal. */
+const heldMs = 2100;
+const watchedMs = 46_000;
+
+/** A minute of work, which outlasts the watch. */
+const worksOn = 'works 5 s, writes the report 12 times';
+
+/** Ana works for as long as she did in the measurements. */
+const sentences: Record<TroubleId, { title: string; fault: string; work?: string }> = {
+  frozen: { title: 'Ana freezes', fault: 'pause ana for 30 s', work: 'works 4.5 s, writes the report' },
+  killed: { title: 'Ana is killed', fault: 'kill ana' },
+  stopped: { title: 'Ana gets SIGTERM', fault: 'terminate ana' },
+  'cut-off': { title: 'Ana is cut off', fault: 'partition ana for 30 s', work: 'works 20 s, writes the report' },
+  hung: { title: 'Ana’s work hangs', fault: "ana's work hangs" },
+  reset: { title: 'Ana’s connection breaks once', fault: 'cut ana' },
+  clock: { title: 'The server’s clock jumps', fault: "the server's clock jumps 1 min ahead" },
+  'killed-restart': {
+    title: 'Ana is killed, and the server restarts',
+    fault: `kill ana\n${(heldMs + 1000) / 1000} s after ana holds the lock: restart the server for 2 s`,
+  },
+  restart: { title: 'The server restarts', fault: 'restart the server for 2 s' },
+  crash: { title: 'The server crashes', fault: 'crash the server for 2 s' },
+  failover: { title: 'A replica takes over', fault: 'fail over for 2 s' },
+  'stale-failover': { title: 'A replica is behind in a failover', fault: 'fail over to a stale replica for 2 s' },
+};
+
+/** @returns undefined for a failover of Redlock, which has no replicas. */
+export function trialText(client: ClientId, trouble: TroubleId): string | undefined {
+  const { title, fault, work = worksOn } = sentences[trouble];
+  const isFailover = trouble.endsWith('failover');
+  if (isFailover && client.startsWith('redlock')) return undefined;
+  const preset = client === 'kazoo' || client === 'curator' ? undefined : presets[client];
+  const service = preset?.service;
+  return [
+    `# ${title}: ${preset?.client ?? (client === 'kazoo' ? client : 'Curator')}`,
+    `on ${service ?? 'ZooKeeper'}`,
+    // Curator 5.4 was measured, and 5.9 gives its session up sooner.
+    ...(service && usualPreset[service] === client ? [] : [`client ${client === 'curator' ? 'curator-5-8' : client}`]),
+    ...(isFailover && !service ? ['3 servers'] : []),
+    // A leader in Kubernetes has no single piece of work.
+    `ana takes the lock, ${service === 'Kubernetes' ? worksOn : work}`,
+    `bo takes the lock, ${service === 'Kubernetes' ? worksOn : 'works 5 s, writes the report'}`,
+    `${heldMs / 1000} s after ana holds the lock: ${fault}`,
+    'show 50 s',
+  ].join('\n');
+}
+
+/** @throws for a trial that has no text. */
+export function runTrial(client: ClientId, trouble: TroubleId, seed: number): Trial {
+  const { run, stage } = play(trialText(client, trouble) ?? '', simulate, { seed, draws: false });
+  if (!run || !stage) throw new Error(`${client} has no trial "${trouble}"`);
+  const fromMs = timesOf({ who: 'ana', does: 'hold' }, run, stage)[0]!.fromMs + heldMs;
+  const untilMs = fromMs + watchedMs;
+  const watched = <T extends { atMs: number }>(all: T[]) => all.find(({ atMs }) => atMs <= untilMs);
+  const next = watched(effectsIn(stepsOf(run, 'bo/lock'), 'held'));
+  const told = watched(newsOf(run));
+  const warned = watched(effectsIn(stepsOf(run, 'ana/session'), 'suspended'));
+  const bothUntilMs = Math.min(untilMs, believesUntilMs(run, 'ana'), believesUntilMs(run, 'bo'));
+  return {
+    nextMs: next ? Math.round(next.atMs - fromMs) : null,
+    toldMs: told ? Math.round(told.atMs - fromMs) : null,
+    how: told?.how ?? null,
+    warnedMs: warned ? Math.round(warned.atMs - fromMs) : null,
+    overlapMs: next ? Math.round(Math.max(0, bothUntilMs - next.atMs)) : 0,
+    isLate: watched(occurrences({ id: 'lateWrite' }, run, stage)) !== undefined,
+  };
+}
+
+/** A client of ZooKeeper finds out when its session expires: by a timer of its own, or by the server's word. */
+function newsOf(run: Run): { atMs: number; how: Discovery }[] {
+  const session = stepsOf(run, 'ana/session');
+  if (session.length === 0)
+    return effectsIn(stepsOf(run, 'ana/lock'), 'lost').map(({ atMs, effect }) => {
+      return { atMs, how: textOf(effect, 'how') as Discovery };
+    });
+  return session
+    .filter(({ effects }) => effects.some(({ type }) => type === 'expired'))
+    .map(({ atMs, event }) => ({ atMs, how: event.type.includes('after') ? 'deadline' : 'refusal' }));
+}
+
+/** Until the program is out of its work, or dead. */
+function believesUntilMs(run: Run, who: string): number {
+  const working = statesOf(run, `${who}/caller`).findLast(({ tone }) => tone === 'calls');
+  return Math.min(working?.toMs ?? 0, faultsOf(run, 'kill', who)[0]?.fromMs ?? Infinity);
+}

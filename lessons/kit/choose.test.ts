@@ -1,0 +1,92 @@
+import { describe, expect, test } from 'vitest';
+import { askingFor, ChoiceError, choose, editionOf, findLesson } from './choose.ts';
+import { lessons } from '../index.ts';
+import { draw, play, verdicts } from './run.ts';
+import { allSets, sets } from '../extras/playground/sets.ts';
+import type { Lesson } from './lesson.ts';
+
+const lesson = findLesson(lessons, 'timing-not-load');
+
+function run(decisions: string[]) {
+  return play(lesson, choose(lesson, { variant: 'burst', knobs: [['callers', '8']], decisions }));
+}
+
+test('what was chosen can be asked for again', () => {
+  const decisions = ['pause:caller-2@300-900', 'drop:99', 'serviceMs=80@1000'];
+  const choices = choose(lesson, { variant: 'lock', seed: '3', knobs: [['callers', '8']], decisions });
+  expect(choose(lesson, askingFor(choices))).toEqual(choices);
+});
+
+describe('decisions', () => {
+  test('are part of what a trace says of itself, and of nothing when there are none', () => {
+    expect(run(['serviceMs=80@1000']).header.decisions).toEqual(['serviceMs=80@1000']);
+    expect(run([]).header).not.toHaveProperty('decisions');
+  });
+
+  test('a knob turned in mid-run acts from then on, and not before', () => {
+    const [usual, turned] = [run([]), run(['serviceMs=80@1000'])];
+    const first = turned.records.findIndex((record, index) => record.seq !== index || record.atMs >= 1000);
+    expect(turned.records.slice(0, first)).toEqual(usual.records.slice(0, first));
+    expect(turned.records.at(-1)!.atMs).toBeLessThan(usual.records.at(-1)!.atMs);
+  });
+
+  test('a strike is in the trace as a fault', () => {
+    const faults = run(['pause:caller-2@300-900']).records.filter(({ kind }) => kind === 'fault');
+    expect(faults.map(({ atMs }) => atMs)).toEqual([300, 900]);
+  });
+
+  test('a choice is taken by its name, and by its place as in older links', () => {
+    const locks = sets.find(({ id }) => id === 'playground/locks')!;
+    const chosen = (value: string) => choose(locks, { knobs: [['heeds', value]] }).knobs['heeds'];
+    expect([chosen('doubt'), chosen('2')]).toEqual([2, 2]);
+    expect(() => chosen('all')).toThrow('knob "heeds" is one of nothing, loss, doubt, not "all"');
+  });
+
+  test.each([
+    ['kill:ana@5', /^nobody here is called "ana"; there is: caller-1, .*model$/],
+    ['kill:server-1@5', /^nobody here is called "server-1"/],
+    ['limit=9@5', /^"limit" cannot be turned while a run of "timing-not-load" goes on; what can: serviceMs$/],
+    ['serviceMs=0@5', /^knob "serviceMs" takes a whole number from 10 to 10000/],
+    ['fly', /^"fly" is no decision/],
+  ])('%s is refused in one line', (text, why) => {
+    const choosing = () => choose(lesson, { variant: 'burst', decisions: [text] });
+    expect(choosing).toThrow(ChoiceError);
+    expect(choosing).toThrow(why);
+  });
+});
+
+const twoHolders: Lesson = lessons.find(({ id }) => id === 'two-holders')!;
+
+describe('which edition of a lesson a run is of', () => {
+  const before = ['sessionTimeoutMs', 'silenceMs', 'workMs', 'latencyMs'];
+  test.each([
+    ['names nothing', [], false],
+    ['turns a knob that both have', ['silenceMs'], false],
+    ['names all knobs of today', [...before, 'silentFromMs'], false],
+    ['names all knobs of then, and not all of today', before, true],
+    ['names a knob that neither has', ['moonMs'], false],
+  ])('one that %s', (_, knobs, isEarlier) => {
+    expect(editionOf(twoHolders, 'as-written', knobs)).toBe(isEarlier ? twoHolders.earlier : twoHolders);
+  });
+
+  test('one whose variant only the earlier one has', () => {
+    const breaker: Lesson = lessons.find(({ id }) => id === 'circuit-breaker')!;
+    expect(editionOf(breaker, 'cockatiel', [])).toBe(breaker.earlier);
+    expect(editionOf(breaker, 'limit', [])).toBe(breaker);
+  });
+});
+
+/** What only stored links, traces and scripts name. */
+const earlier = [...lessons, ...sets].flatMap((lesson: Lesson) => lesson.earlier ?? []);
+const retired = allSets.filter((set) => !sets.includes(set));
+const variants = [...earlier, ...retired].flatMap((one: Lesson) =>
+  one.variants.map(({ id }) => [`${one.id}/${id}`, one, id] as const),
+);
+
+test.each(variants)('%s still runs, has a figure, and keeps its claims', (_, lesson, id) => {
+  const choices = choose(lesson, { variant: id });
+  const trace = play(lesson, choices);
+  expect(trace.records.at(-1)).toMatchObject({ kind: 'end' });
+  expect(draw(lesson, trace).lanes.length).toBeGreaterThan(0);
+  expect(verdicts(choices.variant, trace).filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
+});

@@ -1,0 +1,162 @@
+import type { Knobs } from '../../core/trace/record.ts';
+import { formatDecision, parseDecision, type Decision } from '../../core/scenario/decision.ts';
+import { participantOf } from '../../core/trace/participant-of.ts';
+import type { LessonData, VariantData } from './lesson-data.ts';
+import type { Lesson, Variant } from './lesson.ts';
+import { defaultKnobs, type Knob } from './knobs.ts';
+import type { Choices } from './run.ts';
+
+/** What is wrong with a choice, in one line that also says what was expected. */
+export class ChoiceError extends RangeError {
+  override name = 'ChoiceError';
+}
+
+/** A run as requested on a command line or in a URL: all text, and all optional. */
+export interface Asked {
+  variant?: string | undefined;
+  seed?: string | undefined;
+  knobs?: readonly (readonly [id: string, value: string])[];
+  /** As `core/scenario/decision.ts` writes them. */
+  decisions?: readonly string[];
+}
+
+/** The parts of a lesson, or of a page's data about it, that a choice is checked against. */
+type Chosen = Pick<Lesson, 'id' | 'seed' | 'knobs'> & Partial<Pick<Lesson | LessonData, 'turns'>>;
+
+/** @throws {ChoiceError} */
+export function findLesson<Named extends { id: string }>(lessons: readonly Named[], id: string): Named {
+  const found = lessons.find((lesson) => lesson.id === id);
+  if (!found) throw new ChoiceError(`there is no lesson "${id}"; there is: ${lessons.map((one) => one.id).join(', ')}`);
+  return found;
+}
+
+/**
+ * Resolves a request to a run, with the lesson's defaults for whatever it leaves out.
+ * @throws {ChoiceError} for an unknown variant or knob, a value out of range, or a decision about an unknown actor.
+ */
+export function choose<V extends Variant | VariantData>(
+  lesson: Chosen & { variants: readonly V[] },
+  { variant: id, seed, knobs: asked = [], decisions = [] }: Asked,
+): Choices<V> {
+  const { variants } = lesson;
+  const variant = id === undefined ? variants[0] : variants.find((one) => one.id === id);
+  if (!variant)
+    throw new ChoiceError(`"${lesson.id}" has no variant "${id}"; it has: ${variants.map((one) => one.id).join(', ')}`);
+  const knobs = readKnobs(lesson, variant, asked);
+  return {
+    variant,
+    knobs,
+    seed: seed === undefined ? lesson.seed : readSeed(seed),
+    decisions: decisions.map((text) => readDecision(lesson, variant, knobs, text)),
+  };
+}
+
+/** @returns a request that gives this run even if the lesson's defaults change. */
+export function askingFor({ variant, seed, knobs, decisions }: Choices<{ id: string }>): Required<Asked> {
+  return {
+    variant: variant.id,
+    seed: String(seed),
+    knobs: Object.entries(knobs).map(([id, value]) => [id, String(value)]),
+    decisions: decisions.map(formatDecision),
+  };
+}
+
+const greatestSeed = 2 ** 32 - 1;
+
+/** @throws {ChoiceError} */
+export function readSeed(text: string): number {
+  const seed = Number(text);
+  if (/^\d+$/.test(text) && seed <= greatestSeed) return seed;
+  throw new ChoiceError(`a seed is a whole number from 0 to ${greatestSeed}, not "${text}"`);
+}
+
+function readKnobs(
+  lesson: Chosen,
+  variant: Pick<Variant, 'knobs'>,
+  asked: readonly (readonly [string, string])[],
+): Knobs {
+  const knobs = defaultKnobs(lesson, variant);
+  for (const [id, text] of asked) {
+    const knob = Object.hasOwn(lesson.knobs, id) ? lesson.knobs[id] : undefined;
+    if (!knob)
+      throw new ChoiceError(`"${lesson.id}" has no knob "${id}"; it has: ${Object.keys(lesson.knobs).join(', ')}`);
+    knobs[id] = readValue(id, knob, text);
+  }
+  return knobs;
+}
+
+function readValue(id: string, { unit, min, max, choices }: Knob, text: string): number {
+  const value = choices?.includes(text) ? min + choices.indexOf(text) : Number(text);
+  if ((/^\d+$/.test(text) || choices?.includes(text)) && value >= min && value <= max) return value;
+  if (choices) throw new ChoiceError(`knob "${id}" is one of ${choices.join(', ')}, not "${text}"`);
+  throw new ChoiceError(`knob "${id}" takes a whole number from ${min} to ${max} (${unit}), not "${text}"`);
+}
+
+function readDecision(lesson: Chosen, variant: Variant | VariantData, knobs: Knobs, text: string): Decision {
+  const decision = parsed(text);
+  if (decision.type === 'turn') {
+    const { knob: id, value } = decision;
+    const turned = Object.hasOwn(lesson.turns ?? {}, id) ? lesson.knobs[id] : undefined;
+    if (!turned) {
+      const able = Object.keys(lesson.turns ?? {}).join(', ');
+      throw new ChoiceError(
+        `"${id}" cannot be turned while a run of "${lesson.id}" goes on; what can: ${able || 'nothing'}`,
+      );
+    }
+    readValue(id, turned, String(value));
+  }
+  if (decision.type === 'strike') {
+    const here = 'scenario' in variant ? castOf(variant, knobs) : variant.cast;
+    const stranger = strangerTo(here, decision);
+    if (stranger !== undefined)
+      throw new ChoiceError(`nobody here is called "${stranger}"; there is: ${here.join(', ')}`);
+  }
+  return decision;
+}
+
+function parsed(text: string): Decision {
+  try {
+    return parseDecision(text);
+  } catch (error) {
+    throw new ChoiceError((error as Error).message);
+  }
+}
+
+/** @returns the possible targets of faults: participants and servers. */
+export function castOf({ scenario }: Pick<Variant, 'scenario'>, knobs: Knobs): string[] {
+  const { actors, ensemble } = scenario(knobs, { servers: 1 });
+  const servers = Array.from({ length: ensemble ? (ensemble.servers ?? 1) : 0 }, (_, index) => `server-${index + 1}`);
+  return [...new Set(Object.keys(actors).map(participantOf)), ...servers];
+}
+
+/** @returns a target of the decision that is not in the cast, or undefined. */
+export function strangerTo(cast: readonly string[], decision: Decision): string | undefined {
+  if (decision.type !== 'strike') return undefined;
+  const struck = 'between' in decision.fault ? decision.fault.between : [decision.fault.process];
+  return struck.find((one) => !cast.includes(one));
+}
+
+/** A lesson as it was in a released version. */
+export type Edition = Pick<Lesson, 'knobs' | 'variants'> & Partial<Pick<Lesson, 'figure' | 'fullSize'>>;
+
+interface Editions<L> extends Pick<Lesson, 'knobs'> {
+  variants: readonly { id: string }[];
+  earlier?: L;
+}
+
+/**
+ * The edition of a lesson in which a run was made. Links, traces and branches name all of its knobs, which identifies
+ * it; a request that names only a few is for today's lesson, unless only an earlier one has what it names.
+ *
+ * @param knobs the ids of the named knobs.
+ */
+export function editionOf<L extends Editions<L>>(lesson: L, variant: string | undefined, knobs: readonly string[]): L {
+  const { earlier } = lesson;
+  if (!earlier) return lesson;
+  const has = (one: L) =>
+    (variant === undefined || one.variants.some(({ id }) => id === variant)) &&
+    knobs.every((id) => Object.hasOwn(one.knobs, id));
+  const isWhole = (one: L) => Object.keys(one.knobs).every((id) => knobs.includes(id));
+  const isEarlier = has(earlier) && (!has(lesson) || (isWhole(earlier) && !isWhole(lesson)));
+  return isEarlier ? editionOf(earlier, variant, knobs) : lesson;
+}

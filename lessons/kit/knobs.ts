@@ -1,0 +1,43 @@
+import type { Knobs } from '../../core/trace/record.ts';
+import type { Variant, Lesson } from './lesson.ts';
+
+export interface Knob {
+  label: string;
+  /** `ms`, `calls`, `permits`, `1/min`, … shown beside the value. */
+  unit: string;
+  value: number;
+  min: number;
+  max: number;
+  /** Smallest change; 1 by default. */
+  step?: number;
+  /** What its values stand for, from `min`; absent for a number. */
+  choices?: readonly string[];
+  /** What stands over each choice's share of the fifty runs, if its name says too little without the label. */
+  headings?: readonly string[];
+  /** Has no effect here: links may name it, but readers are not offered it. */
+  isIdle?: boolean;
+}
+
+/**
+ * @returns the knobs at their defaults, in the order in which the lesson lists them; with a variant, at the variant's
+ * defaults.
+ */
+export function defaultKnobs(lesson: Pick<Lesson, 'knobs'>, variant?: Pick<Variant, 'knobs'>): Knobs {
+  const values = Object.fromEntries(Object.entries(lesson.knobs).map(([id, knob]) => [id, knob.value]));
+  return { ...values, ...variant?.knobs };
+}
+
+type Limits = Pick<Knob, 'min' | 'max' | 'step'>;
+
+export function ms(label: string, value: number, limits: Limits): Knob {
+  return { label, unit: 'ms', value, ...limits };
+}
+
+export function count(label: string, value: number, limits: Limits, unit = ''): Knob {
+  return { label, unit, value, ...limits };
+}
+
+/** A knob with named choices. Its value is the choice's index; the command line and links accept the name as well. */
+export function choice(label: string, choices: readonly [string, string, ...string[]]): Knob {
+  return { label, unit: '', value: 0, min: 0, max: choices.length - 1, choices };
+}

@@ -1,0 +1,40 @@
+import type { Lesson } from './lesson.ts';
+import { judge } from '../../core/language/judge/judge.ts';
+import { runIn, type Played } from '../../core/language/index.ts';
+
+/**
+ * @returns a text as a lesson that tells nothing: what readers can do to a lesson’s run they can do to this one. Nothing for a text that
+ * doesn’t run.
+ */
+export function lessonOf({ told, stage, scenario, figure }: Played): Lesson | undefined {
+  if (!stage || !scenario || !figure) return undefined;
+  const title = told.title ?? 'Your own run';
+  return {
+    id: 'text',
+    title,
+    question: title,
+    path: 'Locks and sessions',
+    minutes: 0,
+    seed: 7,
+    vantage: 'omniscient',
+    knobs: {},
+    sources: [],
+    figure: { lanes: stage.lanes, bands: stage.bands, endMs: figure.endMs },
+    variants: [
+      {
+        id: 'as-written',
+        title,
+        summary: '',
+        scenario: () => scenario,
+        claims: told.expects.map((one) => ({
+          id: `line-${one.line}`,
+          statement: one.text,
+          check: () => (trace) => {
+            const { holds, says } = judge(one, runIn(trace, stage), stage);
+            return holds ? { verdict: 'holds' } : { verdict: 'broken', why: says };
+          },
+        })),
+      },
+    ],
+  };
+}

@@ -1,0 +1,121 @@
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { runKeys } from '../../../core/search/run-keys.ts';
+import type { Knobs } from '../../../core/trace/record.ts';
+import { defaultKnobs } from '../knobs.ts';
+import { type StoryLesson, type Variant, variantOf } from '../lesson.ts';
+import { choicesOf, play, scenarioOf } from '../run.ts';
+import { type Outcome, strokesOf } from '../story/fifty-runs.ts';
+import { type DangerMap, knobsAt, type Spot, toldSpot } from './danger-map.ts';
+import type { Survey } from './survey.ts';
+import type { RunAt } from './survey-map.ts';
+
+/** All maps of a lesson or of a reader's text, one for each remedy, as plain data: what their page and their picture show. */
+export interface Atlas extends DangerMap {
+  /** `write` for a text. */
+  lesson: string;
+  title: string;
+  /** Of the lesson, where the runs of each remedy are: readers come from there. */
+  beat: number;
+  /** The run that the lesson tells, or the text as it is, and where the axis of its figure ends. */
+  told: Spot;
+  axisMs: number;
+  sheets: Sheet[];
+  /** For readers who come without a lesson that explains the maps. */
+  wording?: Wording;
+}
+
+export interface Wording {
+  /** The names of the axes. */
+  begins: string;
+  lasts: string;
+  /** What all runs have in common: `Timeouts: 10 s.` */
+  settings: string;
+  /** Before the shortest fault that does harm: `can write late if frozen`. */
+  harmIf: string;
+  /** What a blank map says after the number of its runs: `freezes, and`, `no late write`. */
+  blank: readonly [says: string, limit: string];
+}
+
+/** The map of one remedy. */
+export interface Sheet {
+  /** Of its variant. */
+  id: string;
+  title: string;
+  /** Which the remedy turns. */
+  knobs: Knobs;
+  /** The text with the remedy, on the map of a text. */
+  text?: string;
+  survey: Survey;
+  /** The runs of the remedy that the lesson shows. */
+  dots: Dot[];
+  /** What the map doesn't show: the outcome of other faults. */
+  notes?: Note[];
+}
+
+export interface Note {
+  about: string;
+  says: string;
+  /** A second line. */
+  more?: string;
+  /** Absent where all is well. */
+  tone?: 'harm' | 'waits';
+}
+
+export interface Dot extends Spot {
+  outcome: Outcome;
+}
+
+/** @param beat with the fifty runs of each remedy. @param surveyOf makes the map of a variant. */
+export function atlasOf(
+  lesson: StoryLesson,
+  map: DangerMap,
+  beat: { number: number; runs: number },
+  surveyOf: (variant: Variant) => Survey,
+): Atlas {
+  return {
+    ...map,
+    lesson: lesson.id,
+    title: lesson.title,
+    beat: beat.number,
+    told: toldSpot(lesson, map),
+    axisMs: lesson.figure.endMs ?? 0,
+    sheets: lesson.story.remedies.map((id) => {
+      const variant = variantOf(lesson, id);
+      const dots = dotsOf(lesson, map, variant, beat.runs);
+      return { id, title: variant.title, knobs: variant.knobs ?? {}, survey: surveyOf(variant), dots };
+    }),
+  };
+}
+
+/** @returns those of a remedy's runs that have the fault of the map; none where they differ in more than it shows. */
+function dotsOf(lesson: StoryLesson, map: DangerMap, variant: Variant, runs: number): Dot[] {
+  const { begins, lasts, knobs = {} } = map;
+  const shown = [begins[0], lasts[0], ...Object.keys(knobs)];
+  if (!Object.keys(lesson.story.danger).every((knob) => shown.includes(knob))) return [];
+  return [...strokesOf(lesson, variant, runs)]
+    .filter((one) => Object.entries(knobs).every(([id, value]) => (one.knobs[id] ?? value) === value))
+    .map((one) => {
+      const of = { ...defaultKnobs(lesson), ...one.knobs };
+      return { beginsMs: of[begins[0]]!, lastsMs: of[lasts[0]]!, outcome: one.outcome };
+    });
+}
+
+/** @returns how a variant is run at a spot of its map. */
+export function runsOf(lesson: StoryLesson, map: DangerMap, variant: Variant): RunAt {
+  const choicesAt = (spot: Spot, seed: number) => choicesOf(lesson, variant, knobsAt(map, spot, variant), seed);
+  // A spot's key and its run need the same scenario.
+  const scenarios = new WeakMap<Spot, Scenario>();
+  function scenarioAt(spot: Spot): Scenario {
+    if (!scenarios.has(spot)) scenarios.set(spot, scenarioOf(lesson, choicesAt(spot, lesson.seed)));
+    return scenarios.get(spot)!;
+  }
+  const runAt: RunAt = (spot, seed) => {
+    const trace = play(lesson, choicesAt(spot, seed), scenarioAt(spot));
+    return { isHarmed: lesson.story.goal(trace).verdict === 'broken', records: trace.records };
+  };
+  const origin = { beginsMs: 0, lastsMs: 0 };
+  const calm = { ...scenarioAt(origin), faults: [] };
+  const keyOf = runKeys(calm, (scenario, seed) => play(lesson, choicesAt(origin, seed), scenario).records);
+  runAt.keyOf = (spot, seed) => keyOf(scenarioAt(spot), seed);
+  return runAt;
+}

@@ -1,0 +1,58 @@
+import type { Knobs } from '../../../core/trace/record.ts';
+import { defaultKnobs } from '../knobs.ts';
+import type { StoryLesson, Variant } from '../lesson.ts';
+
+/** A knob that is a time, and between which values the map shows it. */
+export type Side<K extends string = string> = readonly [knob: K, leastMs: number, mostMs: number];
+
+/** From left to right when the fault begins, from bottom to top how long it lasts. */
+export interface Sides<K extends string = string> {
+  begins: Side<K>;
+  lasts: Side<K>;
+}
+
+/** A map of one fault. There is one for each remedy. */
+export interface DangerMap<K extends string = string> extends Sides<K> {
+  /** What else differs from the run that is told. */
+  knobs?: Partial<Readonly<Record<K, number>>>;
+  /** What the maps say, seen beside each other: their heading. */
+  point: string;
+  /** The link to them: `See every freeze`. */
+  link: string;
+  /** What happens in every run, as it ends a sentence: `Ana freezes`. */
+  fault: string;
+  /** The same of one run, with both knobs in braces: `Ana freezes at {silentFromMs} for {silenceMs}`. */
+  spot: string;
+  /** What orange means: `Ana writes over Bo`. */
+  harm: string;
+}
+
+/** Which run of a map: when its fault begins, and how long it lasts. */
+export interface Spot {
+  beginsMs: number;
+  lastsMs: number;
+}
+
+/** @returns the spot of the run that the lesson tells. */
+export function toldSpot(lesson: StoryLesson, { begins: [begins], lasts: [lasts] }: DangerMap): Spot {
+  const knobs = defaultKnobs(lesson);
+  return { beginsMs: knobs[begins]!, lastsMs: knobs[lasts]! };
+}
+
+/** @returns a spot on the map: none is off it, or more exact than anybody needs. */
+export function onMap({ begins, lasts }: Sides, { beginsMs, lastsMs }: Spot): Spot {
+  const within = ([, leastMs, mostMs]: Side, ms: number) => {
+    const stepMs = mostMs < 5000 ? 10 : 100;
+    return Math.min(mostMs, Math.max(leastMs, Math.round(ms / stepMs) * stepMs));
+  };
+  return { beginsMs: within(begins, beginsMs), lastsMs: within(lasts, lastsMs) };
+}
+
+/**
+ * @param remedy keeps the knobs turned that it turns.
+ * @returns the knobs of the run at a spot.
+ */
+export function knobsAt(map: Sides & Pick<DangerMap, 'knobs'>, spot: Spot, remedy: Pick<Variant, 'knobs'> = {}): Knobs {
+  const { beginsMs, lastsMs } = onMap(map, spot);
+  return { ...(map.knobs as Knobs), [map.begins[0]]: beginsMs, [map.lasts[0]]: lastsMs, ...remedy.knobs };
+}

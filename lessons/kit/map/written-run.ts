@@ -1,0 +1,90 @@
+import { indexRun } from '../../../core/frame/run-index.ts';
+import type { Figure } from '../../../core/frame/figure/figure.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { runKeys } from '../../../core/search/run-keys.ts';
+import { faultsOf, type Simulate } from '../../../core/language/run.ts';
+import { play } from '../../../core/language/index.ts';
+import type { Stage } from '../../../core/language/build/setup.ts';
+import type { Planned, Told } from '../../../core/language/parse/script.ts';
+import { understand } from '../../../core/language/diagnose.ts';
+import { wordsOf } from '../../../core/cast/words.ts';
+import { onMap, type Sides, type Spot } from './danger-map.ts';
+import { harmOf } from './harm-in-text.ts';
+import { type LastingFault, lastingFaults } from './lasting-faults.ts';
+import type { RunAt } from './survey-map.ts';
+
+interface Lasting extends Planned {
+  strike: Planned['strike'] & { type: LastingFault; forMs: number };
+}
+
+/** @returns the fault that the map of a text is about. */
+export function lastingIn({ strikes }: Told): Lasting | undefined {
+  return strikes.find((one): one is Lasting => one.strike.forMs !== undefined && one.strike.type in lastingFaults);
+}
+
+/** @returns how the text of a sheet runs with its fault at any spot. */
+export function writtenRuns(text: string, sides: Sides, simulate: Simulate): RunAt {
+  const { told } = understand(text);
+  const fault = lastingIn(told)!;
+  const harm = harmOf(told);
+  const calm = play(text, simulate, { without: fault.line, draws: false });
+  const last = { beginsMs: sides.begins[2], lastsMs: sides.lasts[2] };
+  // Those who call do so until the last fault is over: here, until the last on the map.
+  const stage = understand(textWith(text, fault, last)).stage!;
+  const words = wordsOf(stage.actors);
+  const scenarioAt = (spot: Spot) =>
+    struck({ ...calm.scenario!, actors: stage.actors }, told, stage, onMap(sides, spot));
+  const traceOf = (scenario: Scenario, seed: number) =>
+    simulate({ header: { ...calm.run!.trace.header, seed }, scenario });
+  const runAt: RunAt = (spot, seed) => {
+    const trace = traceOf(scenarioAt(spot), seed);
+    const run = { trace, index: indexRun(trace), words, endMs: trace.records.at(-1)!.atMs };
+    return { isHarmed: harm.isIn(run, stage), records: trace.records };
+  };
+  if (harm.readsFaults) return runAt;
+  const longestCalm = { ...scenarioAt({ beginsMs: 0, lastsMs: 0 }), endMs: scenarioAt(last).endMs };
+  const keyOf = runKeys(longestCalm, (scenario, seed) => traceOf(scenario, seed).records);
+  runAt.keyOf = (spot, seed) => keyOf(scenarioAt(spot), seed);
+  return runAt;
+}
+
+/** @returns the scenario with the text's lasting fault at a spot. */
+function struck(calm: Scenario, told: Told, stage: Stage, { beginsMs, lastsMs }: Spot): Scenario {
+  const strike = { ...lastingIn(told)!.strike, forMs: lastsMs };
+  const { faults = [], cues = [] } =
+    lastsMs === 0
+      ? {}
+      : (stage.strike?.(strike, beginsMs) ?? { faults: faultsOf(strike, beginsMs, told.settings.servers ?? 1) });
+  return {
+    ...calm,
+    faults: [...calm.faults, ...faults],
+    script: [...calm.script, ...cues].sort((one, other) => one.atMs - other.atMs),
+    endMs: Math.max(calm.endMs, beginsMs + lastsMs + (stage.restMs ?? 0) + afterwardsMs),
+  };
+}
+
+/** Sessions end up to two ticks late, and then there is news to be heard. */
+const afterwardsMs = 5000;
+
+/** The text of a sheet with its fault at a spot, and what comes of it. */
+export interface WrittenRun {
+  text: string;
+  figure: Figure;
+  isHarmed: boolean;
+}
+
+export function writtenRunAt(text: string, sides: Sides, spot: Spot, simulate: Simulate): WrittenRun {
+  const { told } = understand(text);
+  const there = textWith(text, lastingIn(told)!, onMap(sides, spot));
+  const { figure, run, stage } = play(there, simulate);
+  return { text: there, figure: figure!, isHarmed: harmOf(told).isIn(run!, stage!) };
+}
+
+/** A fault of no length is none. */
+function textWith(text: string, { line, text: said, strike }: Lasting, { beginsMs, lastsMs }: Spot): string {
+  const sentence = `${beginsMs / 1000} s: ${strike.type} ${strike.targets.join(' and ')} for ${lastsMs / 1000} s`;
+  const lines = text.split('\n');
+  const own = lines[line - 1]!;
+  if (lastsMs === 0) return lines.toSpliced(line - 1, 1).join('\n');
+  return lines.with(line - 1, own.includes(said) ? own.replace(said, () => sentence) : sentence).join('\n');
+}

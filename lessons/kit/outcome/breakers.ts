@@ -1,0 +1,80 @@
+/** When a circuit breaker opened, and whether it had a reason to. */
+
+import { breakerLife } from '../../../core/check/breaker-life.ts';
+import { outagesOf } from '../../../core/check/outages.ts';
+import { counted, grouped } from '../../../core/frame/figure/counted.ts';
+import { durationOf } from '../../../core/frame/reading/duration.ts';
+import type { Trace } from '../../../core/trace/record.ts';
+import { closedWhileHung, opensOnlyWhenSick, stuckHalfOpen } from '../../circuit-breaker/checks.ts';
+import { at, timeOf, times, topic, type Judged, type Note, type Reader } from './note.ts';
+
+/** How long a breaker may take to notice an outage, or the end of one. */
+const noticesMs = 10_000;
+
+export const breaker: Reader = (trace, judged) => {
+  const openings = breakerLife(trace).filter(({ from, to }) => from !== 'open' && to === 'open');
+  const [first] = openings;
+  const opened = topic('opened', 'The breaker opens');
+  const when = first && `${times(openings.length)}, ${openings.length > 1 ? 'first ' : ''}${at(first.atMs)}`;
+  return [
+    ...stuck(trace),
+    ...deaf(trace, judged),
+    refusals(trace, judged),
+    ...rush(trace),
+    first
+      ? opened('plain', when!, `The breaker opens ${openings.length > 1 ? when : at(first.atMs)}.`, first.atMs)
+      : opened('plain', 'never', 'The breaker stays closed.'),
+  ];
+};
+
+function stuck(trace: Trace): Note[] {
+  const { verdict, measured = 0 } = stuckHalfOpen(noticesMs)(trace);
+  const answer = `yes, ${durationOf(measured)} after the service is back`;
+  const heading = 'The service is back, but the breaker stays half-open for good.';
+  return verdict === 'holds' ? [topic('stuck', 'Still half-open')('harm', answer, heading)] : [];
+}
+
+/** More test calls than this at a time are a load of their own. */
+const mostProbes = 20;
+
+function rush(trace: Trace): Note[] {
+  let [probes, most] = [0, 0];
+  for (const { to, passed } of breakerLife(trace)) {
+    probes = to === 'halfOpen' ? probes + passed.length : 0;
+    most = Math.max(most, probes);
+  }
+  const heading = `While half-open, the breaker lets ${counted(most, 'calls')} through.`;
+  return most > mostProbes ? [topic('probes', 'Test calls while half-open')('open', grouped(most), heading)] : [];
+}
+
+/** The breaker lets callers wait for a service that is down. */
+function deaf(trace: Trace, { goal }: Judged): Note[] {
+  const note = topic('deaf', 'Outage noticed');
+  const hung = closedWhileHung(noticesMs)(trace);
+  const atMs = outagesOf(trace, 'service')[0]?.fromMs;
+  const closed = `The service hangs for ${durationOf(hung.measured ?? 0)} without the breaker opening.`;
+  if (hung.verdict === 'holds') return [note('harm', 'no', closed, timeOf(trace, hung))];
+  const after = goal.measured === undefined ? undefined : durationOf(goal.measured);
+  if (goal.verdict !== 'broken') return after && goal.measured! > 0 ? [note('well', `after ${after}`)] : [];
+  if (after) return [note('harm', `only after ${after}`, `The breaker takes ${after} to notice the outage.`, atMs)];
+  const isOutage = !breakerLife(trace).some(({ seq, to }) => seq === goal.records?.[0] && to === 'open');
+  return isOutage ? [note('harm', 'no', 'The service is down, and the breaker never opens.', atMs)] : [];
+}
+
+/** A breaker that opened for a reason refuses calls for a while after the outage, too. That is its price, and no harm. */
+function refusals(trace: Trace, { goal }: Judged): Note {
+  const note = topic('refused', 'Refused while the service is healthy');
+  const life = breakerLife(trace);
+  const outages = outagesOf(trace, 'service');
+  const isDown = (atMs: number) => outages.some(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs);
+  const refusing = life.filter(({ atMs, rejected }) => rejected.length > 0 && !isDown(atMs));
+  const count = refusing.reduce((sum, { rejected }) => sum + rejected.length, 0);
+  const total = life.reduce((sum, { passed, rejected }) => sum + passed.length + rejected.length, 0);
+  const answer = count === 0 ? 'none' : `${grouped(count)} of ${counted(total, 'calls')}`;
+  const found = goal.verdict === 'unknown' ? opensOnlyWhenSick(0.5)(trace) : goal;
+  const early = life.find(({ seq, to }) => seq === found.records?.[0] && to === 'open');
+  const price = `The breaker opens, and still refuses ${counted(count, 'calls')} after the service is back.`;
+  if (!early || goal.measured !== undefined || isDown(early.atMs))
+    return count === 0 ? note('well', answer) : note('open', answer, price, refusing[0]!.atMs);
+  return note('harm', answer, `The breaker opens in front of a healthy service, ${at(early.atMs)}.`, early.atMs);
+}

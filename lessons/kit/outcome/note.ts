@@ -1,0 +1,77 @@
+import { isComplete } from '../../../core/check/steps.ts';
+import type { Finding } from '../../../core/check/verdict.ts';
+import { counted, grouped } from '../../../core/frame/figure/counted.ts';
+import { durationOf } from '../../../core/frame/reading/duration.ts';
+import { whoIs } from '../../../core/frame/reading/participant.ts';
+import { participantOf } from '../../../core/trace/participant-of.ts';
+import type { RecordOf, Trace } from '../../../core/trace/record.ts';
+import type { Fact } from './outcome.ts';
+
+/** A fact, with the sentence that heads the outcome if no other fact matters more. */
+export interface Note extends Fact {
+  heading?: string;
+}
+
+/** What a lesson's own checks found; `unknown` where it has none. */
+export type Judged = Record<'goal' | 'inTime', Finding>;
+
+/** Reads the facts of one subject from a trace. Like a check, it may use only the records that `isEvidence` keeps. */
+export type Reader = (trace: Trace, judged: Judged) => Note[];
+
+/** @returns a function that words the possible answers to one question, such as `Late write`. */
+export function topic(id: string, label: string) {
+  return (is: Fact['is'], answer: string, heading?: string, atMs?: number): Note => ({
+    id,
+    says: `${label}: ${answer}`,
+    is,
+    ...(heading !== undefined && { heading: heading.charAt(0).toUpperCase() + heading.slice(1) }),
+    ...(atMs !== undefined && { atMs: Math.round(atMs) }),
+  });
+}
+
+/** @returns `at 22 s`. */
+export function at(atMs: number): string {
+  return `at ${durationOf(atMs)}`;
+}
+
+/** @returns the time of the first record that shows a finding. A trace may have gaps, so `seq` is no index. */
+export function timeOf({ records }: Trace, found: Finding): number | undefined {
+  const first = found.records?.[0];
+  return records.find(({ seq }) => seq === first)?.atMs;
+}
+
+/** @returns the owner of an address, as in a sentence: `Ana`, `the website`. */
+export function who(address: string): string {
+  return whoIs(participantOf(address));
+}
+
+export function stepsWith({ records }: Trace, effect: string): RecordOf<'step'>[] {
+  return records.filter(
+    (one): one is RecordOf<'step'> => one.kind === 'step' && one.effects.some(({ type }) => type === effect),
+  );
+}
+
+/** @returns the answer for something that didn't happen. In a trace that was cut short, it still may. */
+export function no(trace: Trace, note: ReturnType<typeof topic>, heading?: string): Note {
+  return isComplete(trace) ? note('well', 'no', heading) : note('open', 'not so far');
+}
+
+/** @returns `once`, `twice`, `3 times`. */
+export function times(count: number): string {
+  return ['once', 'twice'][count - 1] ?? `${grouped(count)} times`;
+}
+
+/** @returns `Ana`, `Ana and Bo`, `Ana, Bo and Cleo`; of more than four, the first three and a count. */
+export function inWords(names: readonly string[]): string {
+  const shown = names.length > 4 ? [...names.slice(0, 3), `${names.length - 3} more`] : names;
+  return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
+}
+
+/** @returns `3 of 20 calls wait`, `1 of 20 calls waits`, `all 20 calls wait`. */
+export function share(count: number, total: number, things: string, [one, many]: readonly [string, string]): string {
+  if (count === 0) return `no ${things} ${many}`;
+  if (total === 1) return `the only ${things.slice(0, -1)} ${one}`;
+  if (count === 2 && total === 2) return `both ${things} ${many}`;
+  if (count === total) return `all ${counted(total, things)} ${many}`;
+  return `${grouped(count)} of ${counted(total, things)} ${count === 1 ? one : many}`;
+}

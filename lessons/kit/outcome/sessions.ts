@@ -1,0 +1,53 @@
+/** Whose session ended, and whether a service can still be found. */
+
+import { registeredInVain } from '../../../core/check/found-in-the-end.ts';
+import { stepsInto } from '../../../core/check/steps.ts';
+import type { Trace } from '../../../core/trace/record.ts';
+import { durationOf } from '../../../core/frame/reading/duration.ts';
+import { at, inWords, no, stepsWith, timeOf, topic, who, type Reader } from './note.ts';
+
+/** By ZooKeeper's records where the trace has them: a client may be told much later, or never. */
+function expiriesIn(trace: Trace): { name: string; atMs: number }[] {
+  const owners = new Map<unknown, string>();
+  for (const { actor, effects } of stepsWith(trace, 'connected'))
+    for (const { sessionId } of effects) if (sessionId !== undefined) owners.set(sessionId, actor);
+  const ended = trace.records.flatMap((record) => {
+    const actor = record.kind === 'session' && record.change === 'expired' && owners.get(record.session);
+    return actor ? [{ actor, atMs: record.atMs }] : [];
+  });
+  const all = ended.length > 0 ? ended : stepsInto(trace, 'session', 'expired');
+  return all.map(({ actor, atMs }) => ({ name: who(actor), atMs }));
+}
+
+export const sessions: Reader = (trace) => {
+  const note = topic('expired', 'Session expired');
+  const expiries = expiriesIn(trace);
+  const [first] = expiries;
+  if (!first) return [no(trace, note, 'No session expires.')];
+  const whose = [...new Set(expiries.map(({ name }) => `${name}’s`))];
+  const when = `${expiries.length > 1 ? 'first ' : ''}${at(first.atMs)}`;
+  const heading = `${inWords(whose)} ${whose.length > 1 ? 'sessions expire' : 'session expires'}, ${when}.`;
+  return [note('open', `${inWords(whose)}, ${when}`, heading, first.atMs)];
+};
+
+export const connections: Reader = (trace) => {
+  const note = topic('disconnected', 'Connection lost');
+  const lost = stepsInto(trace, 'session', 'suspended');
+  const [first] = lost;
+  if (!first) return [no(trace, note)];
+  const names = inWords([...new Set(lost.map(({ actor }) => who(actor)))]);
+  return [note('plain', `${names}, ${lost.length > 1 ? 'first ' : ''}${at(first.atMs)}`, undefined, first.atMs)];
+};
+
+export const found: Reader = (trace, { goal }) => {
+  const note = topic('found', 'Clients find Ana in the end');
+  if (goal.verdict === 'holds') return [note('well', 'yes', 'Clients find Ana in the end.')];
+  if (goal.verdict === 'unknown') return [note('open', 'unknown', 'The run doesn’t show whether clients find Ana.')];
+  const atMs = timeOf(trace, goal);
+  if (atMs === undefined) return [note('harm', 'no, she was never listed', 'Nobody ever finds Ana.')];
+  const isUnaware = registeredInVain(trace).verdict === 'holds';
+  const heading = isUnaware
+    ? `Ana is running, but nobody finds her after ${durationOf(atMs)}.`
+    : `Ana drops off the list ${at(atMs)}, for good.`;
+  return [note('harm', `no, her entry is deleted ${at(atMs)}`, heading, atMs)];
+};

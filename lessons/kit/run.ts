@@ -1,0 +1,107 @@
+import type { Finding } from '../../core/check/verdict.ts';
+import type { Actors } from '../../core/kernel/actor.ts';
+import { formatDecision, type Decision } from '../../core/scenario/decision.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import { simulate } from '../../core/sim/simulate.ts';
+import { defaultKnobs } from './knobs.ts';
+import { traceVersion, type Knobs, type Trace, type TraceHeader } from '../../core/trace/record.ts';
+import { type Claim, type Lesson, type Variant, variantOf } from './lesson.ts';
+import { figureOf } from '../../core/frame/figure/figure-of.ts';
+import type { Figure } from '../../core/frame/figure/figure.ts';
+import { wordsOf } from '../../core/cast/words.ts';
+
+/** Identifies a run of a lesson: everything needed to reproduce it byte for byte. */
+export interface Choices<V = Variant> {
+  variant: V;
+  seed: number;
+  knobs: Knobs;
+  /** What the reader has done to it, in the order in which it was done. */
+  decisions: readonly Decision[];
+}
+
+/** @returns a variant's default choices, overridden by the given knobs. */
+export function choicesOf(lesson: Lesson, variant: Variant, changed: Knobs = {}, seed = lesson.seed): Choices {
+  return { variant, seed, knobs: { ...defaultKnobs(lesson, variant), ...changed }, decisions: [] };
+}
+
+/** Where a run takes place, with the details needed to rebuild its scenario. */
+export type Place = Pick<TraceHeader, 'world' | 'servers' | 'startedAt'>;
+
+/** @returns the first line of the trace this run will leave. */
+export function headerOf(lesson: Lesson, choices: Choices, { world, ...place }: Place): TraceHeader {
+  const { variant, seed, knobs, decisions } = choices;
+  return {
+    schema: 'zootrope-trace',
+    version: traceVersion,
+    lesson: lesson.id,
+    variant: variant.id,
+    seed,
+    knobs,
+    ...(decisions.length > 0 && { decisions: decisions.map(formatDecision) }),
+    world,
+    vantage: world === 'sim' ? 'omniscient' : 'client',
+    ...place,
+  };
+}
+
+/** @returns who takes part in this run and what happens to them, in the place that its header names. */
+export function scenarioOf(
+  lesson: Lesson,
+  { variant, knobs, decisions }: Choices,
+  { servers = 1 }: Pick<TraceHeader, 'servers'> = {},
+): Scenario {
+  return decided(lesson, variant.scenario(knobs, { servers }), decisions);
+}
+
+/** @returns the scenario with a reader's decisions applied. */
+export function decided(lesson: Pick<Lesson, 'turns'>, scenario: Scenario, decisions: readonly Decision[]): Scenario {
+  if (decisions.length === 0) return scenario;
+  const of = <T extends Decision['type']>(...types: T[]) =>
+    decisions.filter((one): one is Extract<Decision, { type: T }> => types.includes(one.type as T));
+  const cues = of('turn').flatMap(({ knob, value, atMs }) =>
+    (lesson.turns?.[knob]?.(value) ?? []).map((cue) => ({ atMs, ...cue })),
+  );
+  const faults = Array.from(of('strike'), ({ fault }) => fault);
+  const healedMs = Math.max(...faults.map(({ toMs = 0 }) => toMs));
+  return {
+    ...scenario,
+    script: [...scenario.script, ...cues].sort((one, other) => one.atMs - other.atMs),
+    faults: [...scenario.faults, ...faults],
+    messageFaults: of('drop', 'delay', 'twice'),
+    endMs: Math.max(scenario.endMs, healedMs + aftermathMs),
+  };
+}
+
+/** After a long fault, kazoo waits for up to a minute before it dials again: only then is the outcome visible. */
+const aftermathMs = 120_000;
+
+/**
+ * Runs a lesson with a reader's choices, in simulation. @param scenario the scenario for these choices, if the caller
+ * already has it.
+ */
+export function play(lesson: Lesson, choices: Choices, scenario = scenarioOf(lesson, choices)): Trace {
+  return simulate({ header: headerOf(lesson, choices, { world: 'sim' }), scenario });
+}
+
+export function verdicts({ claims }: Pick<Variant, 'claims'>, trace: Trace): (Finding & Omit<Claim, 'check'>)[] {
+  return claims.map(({ check, ...claim }) => {
+    const found = check(trace.header.knobs)(trace);
+    // Differences of times have more digits than the times.
+    const measured = found.measured !== undefined && { measured: Math.round(found.measured * 1000) / 1000 };
+    return { ...claim, ...found, ...measured };
+  });
+}
+
+export function actorsIn(lesson: Lesson, { header: { variant, knobs, servers = 1 } }: Trace): Actors {
+  return variantOf(lesson, variant).scenario(knobs, { servers }).actors;
+}
+
+/**
+ * @param axisMs where the time axis ends; defaults to the lesson's.
+ * @param words if the caller already has them.
+ * @returns the lesson's figure for any of its runs.
+ */
+export function draw(lesson: Lesson, trace: Trace, axisMs?: number, words = wordsOf(actorsIn(lesson, trace))): Figure {
+  const endMs = axisMs ?? variantOf(lesson, trace.header.variant).axisMs ?? lesson.figure.endMs;
+  return figureOf(trace, { ...lesson.figure, words, ...(endMs !== undefined && { endMs }) });
+}

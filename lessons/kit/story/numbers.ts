@@ -1,0 +1,90 @@
+/**
+ * Numbers in the words, taken from a run:
+ *
+ *     {bo-takes-the-lock}                     when it happened: 12 s
+ *     {bo-takes-the-lock - ana-freezes}       the time between: 10 s
+ *     {silenceMs}                             a knob: 20 s
+ *     {two-believe}                           what a claim’s check has measured: 9 s
+ *     {corrected/bo-takes-the-lock}           the same in another run: a variant, or `recorded`
+ *     {~ bo-takes-the-lock}                   rounded to whole seconds
+ *     {danger/perSecond}                      between which values the fifty runs differ: 2 to 6 calls a second
+ */
+import { grouped, withUnit } from '../../../core/frame/figure/counted.ts';
+
+import type { Trace } from '../../../core/trace/record.ts';
+import { recordOf } from './events.ts';
+import type { StoryLesson } from '../lesson.ts';
+import { drawOnce } from './draw-once.ts';
+import { beatsIn, settingOf } from './markdown.ts';
+
+/** @returns another run by its name. @throws {RangeError} when there is none. */
+export type RunOf = (name: string) => Trace;
+
+/** @throws {RangeError} with a one-line message, for a name that is not an event of the run, a knob or a claim. */
+export function fillIn(text: string, lesson: StoryLesson, trace: Trace, runOf: RunOf): string {
+  return text.replace(/\{(~?)\s*([^{}]+?)\s*\}/g, (_, rounded: string, names: string) => {
+    if (names.startsWith('danger/')) return rangeOf(names.slice('danger/'.length), lesson);
+    const [value, less] = names.split(' - ').map((name) => {
+      const [run, ...rest] = name.split('/').reverse();
+      return quantity(run!, lesson, rest.length > 0 ? runOf(rest.reverse().join('/')) : trace);
+    });
+    const amount = value!.amount - (less?.amount ?? 0);
+    return amountOf(rounded ? Math.round(amount / 1000) * 1000 : amount, value!.unit);
+  });
+}
+
+function quantity(name: string, lesson: StoryLesson, trace: Trace): { amount: number; unit: string } {
+  const knob = Object.hasOwn(lesson.knobs, name) ? lesson.knobs[name] : undefined;
+  if (knob) return { amount: trace.header.knobs[name]!, unit: knob.unit };
+  const claim = claimOf(name, lesson);
+  if (!claim) return { amount: momentOf(name, lesson, trace), unit: 'ms' };
+  const { measured, unit = '' } = claim.check(trace.header.knobs)(trace);
+  if (measured === undefined) throw new RangeError(`the claim "${name}" measures nothing`);
+  return { amount: measured, unit };
+}
+
+function rangeOf(knob: string, { story: { danger }, knobs }: StoryLesson): string {
+  const range = Object.hasOwn(danger, knob) ? danger[knob] : undefined;
+  if (!range) throw new RangeError(`"${knob}" is no danger; there are: ${Object.keys(danger).join(', ')}`);
+  const { unit } = knobs[knob]!;
+  return `${amountOf(range[0], unit === 'ms' ? unit : '')} to ${amountOf(range[1], unit)}`;
+}
+
+export function claimOf(id: string, { variants }: StoryLesson) {
+  return variants.flatMap(({ claims }) => claims).find((claim) => claim.id === id);
+}
+
+/** @returns when an event happens for the first time. @throws {RangeError} when there is no such event, or it never does. */
+export function momentOf(event: string, { story, id }: StoryLesson, trace: Trace): number {
+  const record = recordOf(event, story.events, trace);
+  if (!record) throw new RangeError(`"${event}" never happens in ${id}/${trace.header.variant}`);
+  return record.atMs;
+}
+
+/** Rounds for reading: 85 ms, 4.5 s, 20 s, 1,520 claims. Without a unit it's as a program prints it: 6667. */
+export function amountOf(amount: number, unit: string): string {
+  if (unit === '') return String(Math.round(amount));
+  if (unit !== 'ms') return withUnit(grouped(Math.round(amount)), unit);
+  return Math.abs(amount) < 1000 ? `${Math.round(amount)}\u00a0ms` : `${Math.round(amount / 100) / 10}\u00a0s`;
+}
+
+/** `bo-takes-the-lock`, `1 s before bo-takes-the-lock`, `3 s after bo-takes-the-lock`, `the end`. */
+export function momentIn(text: string, lesson: StoryLesson, trace: Trace): number {
+  if (text === 'the end') return drawOnce(lesson, trace).endMs;
+  const [, seconds = '0', side, event = text] = /^([\d.]+) s (before|after) (.+)$/.exec(text) ?? [];
+  return momentOf(event, lesson, trace) + (side === 'before' ? -1000 : 1000) * Number(seconds);
+}
+
+/**
+ * @param beat its number, as in a link to a lesson: `two-holders.html#4`.
+ * @returns the instant of a run at which the figure rests there. Beats that play nothing show all of it.
+ * @throws {RangeError} when there is no such beat, or this run never gets there.
+ */
+export function restOf(lesson: StoryLesson, markdown: string, trace: Trace, beat: number): number {
+  const beats = beatsIn(markdown, () => undefined);
+  const found = beats.find(({ number, was }) => number === beat || was.includes(beat));
+  if (!found)
+    throw new RangeError(`"${lesson.id}" has no beat ${beat}; it has ${beats.map(({ number }) => number).join(', ')}`);
+  const until = settingOf(found, 'until');
+  return until ? momentIn(until.text, lesson, trace) : drawOnce(lesson, trace).endMs;
+}

@@ -1,0 +1,233 @@
+import { describe, expect, test } from 'vitest';
+import { meansFor, runOf } from '../fixtures/means.ts';
+import lesson from '../../two-holders/lesson.ts';
+import { storyOf } from './story-of.ts';
+import breaker from '../../circuit-breaker/lesson.ts';
+import { draw } from '../run.ts';
+import { fillIn, momentOf } from './numbers.ts';
+
+const means = meansFor(lesson);
+
+const whole = `## ask: Who writes?
+until: ana-freezes
+One morning it's wrong.
+- Only Bo [the lock protects the report]: No: it does not.
+- Bo, and Ana over it ✓: After {silenceMs}.
+
+## Both think they hold it.
+until: 1 s before late-write
+Bo got it at {bo-takes-the-lock}, {~ bo-takes-the-lock - ana-freezes} after she froze for 20 s.
+
+## end: Check the number.
+`;
+
+test('a beat rests at its event, and numbers come from the run', () => {
+  const { beats, description } = storyOf(lesson, whole, means);
+  expect(description).toBe('One morning it’s wrong.');
+  expect(beats.map((beat) => ('restsMs' in beat ? Math.round(beat.restsMs) : null))).toEqual([2000, 21_013, null]);
+  expect(beats[0]).toMatchObject({
+    choices: [
+      { text: 'Only Bo', right: false, reply: 'No: it does not.' },
+      { text: 'Bo, and Ana over it', right: true, reply: 'After 20\u00a0s.' },
+    ],
+  });
+  expect(beats[1]).toMatchObject({ html: 'Bo got it at 12\u00a0s, 10\u00a0s after she froze for 20\u00a0s.' });
+});
+
+test('a beat can rest on what a call has set off', () => {
+  const text = whole.replace('until: 1 s before late-write', '$&\ntree: ana/lock#1');
+  expect(storyOf(lesson, text, means).beats[1]).toMatchObject({
+    restsMs: expect.closeTo(21_013, 0),
+    tree: 'ana/lock#1',
+  });
+});
+
+test('a beat can play another run, and rests at that run’s event', () => {
+  const text = whole.replace('until: 1 s before late-write', 'run: short-session\nuntil: bo-takes-the-lock');
+  const [ask, beat] = storyOf(lesson, text, means).beats;
+  expect(ask).not.toHaveProperty('run');
+  const trace = runOf(lesson, 'short-session');
+  expect(beat).toMatchObject({
+    run: { variant: 'short-session', figure: draw(lesson, trace) },
+    restsMs: momentOf('bo-takes-the-lock', lesson, trace),
+  });
+});
+
+test('a formatter may put an empty line under a heading', () => {
+  const formatted = whole.replace(/^(## .*)$/gm, '$1\n').replace('\n- Only', '\n\n- Only');
+  expect(storyOf(lesson, formatted, means)).toEqual(storyOf(lesson, whole, means));
+});
+
+test('a compared run has the title of its variant, or one of its own', () => {
+  const compare = '## compare: Look.\nLook!\n- as-written [Frozen]: Late.\n- corrected: Refused.\n\n';
+  const beat = storyOf(lesson, whole.replace('## end', `${compare}## end`), means).beats[2];
+  const corrected = lesson.variants.find(({ id }) => id === 'corrected')!.title;
+  expect(beat).toMatchObject({ figures: [{ title: 'Frozen', note: 'Late.' }, { title: corrected }] });
+});
+
+test('the end of a session is an event of ZooKeeper’s, long before its client is told', () => {
+  const text = whole.replace('{bo-takes-the-lock}', '{ana-is-expired} and {ana-is-told}');
+  expect(storyOf(lesson, text, means).beats[1]).toMatchObject({
+    html: expect.stringMatching(/^Bo got it at 12\u00a0s and 22\.\d\u00a0s,/),
+  });
+});
+
+test('the fifty runs are sorted by a time, or by a number of something', () => {
+  const remedies = '## remedies: Which helps?\nFifty runs.\n\n';
+  const text = whole.replace('## end', `${remedies}## end`);
+  expect(storyOf(lesson, text, means).beats[2]).toMatchObject({ danger: { label: 'Ana is frozen for', isTime: true } });
+  const line = { ...lesson, knobs: { ...lesson.knobs, silenceMs: { ...lesson.knobs['silenceMs']!, unit: 'workers' } } };
+  expect(storyOf(line, text, means).beats[2]).toMatchObject({ danger: { isTime: false } });
+});
+
+test('a slider beside settings is enough of a turn', () => {
+  const turn = '## your turn: Freeze her.\nset: workMs 1 s\nsteps: silenceMs 5000, 20000\nHow long?\n- else: Fine.\n\n';
+  const { beats } = storyOf(lesson, whole.replace('## end', `${turn}## end`), means);
+  expect(beats[2]).toMatchObject({ kind: 'your-turn', turn: { stepped: { knob: 'silenceMs' } } });
+});
+
+test('the steps of a knob come with their runs, and each with what is said to it', () => {
+  const turn =
+    '## your turn: Freeze her.\nsteps: silenceMs 5000, 20000\nHow long?\n- late-write: {silenceMs}: late.\n- else: Fine.\n\n';
+  const told = (text: string) => storyOf(lesson, whole.replace('## end', `${text}## end`), means);
+  expect(told(turn).beats[2]).toMatchObject({
+    kind: 'steps',
+    label: lesson.knobs['silenceMs']!.label,
+    steps: [
+      { name: '5\u00a0s', html: 'Fine.', isHarmed: false, figure: { endMs: 25_000 } },
+      { name: '20\u00a0s', html: '20\u00a0s: late.', isHarmed: true },
+    ],
+  });
+  expect(() => told(turn.replace('silenceMs 5000, 20000', 'calls 1, 2'))).toThrow(
+    /:12: "steps:" takes "KNOB 1, 2, 3"; knobs are: sessionTimeoutMs, /,
+  );
+});
+
+describe('your turn', () => {
+  const turn = `## your turn: Freeze her.
+set: silenceMs 0 s
+press ana: Freeze Ana for {silenceMs}
+set: silenceMs 5 s
+drag ana: silentFromMs
+drag ana: silenceMs from 1 s to 20 s after silentFromMs
+press bo: Give Bo more work
+set: workMs 8 s
+How long?
+- Give Bo more work: He works for {workMs}, until {bo-lets-go}.
+- just late-write: Late.
+
+`;
+  const told = (text: string) => {
+    const beat = storyOf(lesson, whole.replace('## end', `${text}## end`), means).beats[2];
+    if (beat?.kind !== 'your-turn') throw new Error(JSON.stringify(beat));
+    return beat.turn;
+  };
+
+  test('several can be pressed; an offer sets knobs and may bring handles', () => {
+    const { knobs, grips, offers, answers } = told(turn);
+    expect({ knobs, grips }).toEqual({ knobs: { silenceMs: 0 }, grips: [] });
+    expect(offers).toMatchObject([
+      {
+        lane: 'ana',
+        words: 'Freeze Ana for 5\u00a0s',
+        knobs: { silenceMs: 5000, silentFromMs: 2000 },
+        grips: [
+          { knob: 'silentFromMs', after: 0, minMs: 500, maxMs: 60_000 },
+          { knob: 'silenceMs', after: 'silentFromMs', minMs: 1000, maxMs: 20_000, label: 'Ana is frozen for' },
+        ],
+      },
+      { lane: 'bo', words: 'Give Bo more work', knobs: { workMs: 8000 }, grips: [] },
+    ]);
+    expect(answers).toMatchObject([{ knobs: { workMs: 8000 } }, { when: 'just late-write' }]);
+  });
+
+  test('a handle above the first offer is there from the start, and begins where the run that is told has it', () => {
+    const { knobs, grips } = told('## your turn: Wake her.\ndrag ana: silenceMs after ana-freezes\nWhen?\n\n');
+    expect(knobs).toEqual({ silenceMs: 20_000 });
+    expect(grips).toMatchObject([{ lane: 'ana', after: expect.closeTo(2000, -1) }]);
+  });
+
+  test('an answer to an offer may speak of what happens only then', () => {
+    const cut = turn.replace('workMs 8 s', 'silenceMs 0 s').replace('{bo-lets-go}', '{ana-lets-go}');
+    expect(told(cut).answers[0]!.html).toContain('{ana-lets-go}');
+  });
+
+  test.each([
+    ['press bo', 'press cleo', /:17: "press" takes a lane of the figure: "press lock: …"; there are: lock, ana, bo, /],
+    ['set: workMs 8 s\n', '', /:17: "press" needs "set:" or "drag" below it, or it does nothing/],
+    ['workMs 8 s', 'work 8 s', /:18: "two-holders" has no knob "work"; it has: sessionTimeoutMs, /],
+    ['workMs 8 s', 'workMs 80 s', /:18: knob "workMs" takes a whole number from 100 to 20000 \(ms\), not "80000"/],
+    [
+      'drag ana: silentFromMs\n',
+      'drag ana: calls\n',
+      /:15: "drag" takes "KNOB from 1 s to 9 s after EVENT"; knobs are: /,
+    ],
+    ['after silentFromMs', 'after ana-sleeps', /:16: no event "ana-sleeps"/],
+    ['- Give Bo more work', '- Give Bo less work', /:20: no event "Give Bo less work"/],
+  ])('%s changed to %s is named with its line', (right, wrong, problem) => {
+    expect(turn).toContain(right);
+    expect(() => told(turn.replace(right, wrong))).toThrow(problem);
+  });
+
+  test('nothing to do is named, too', () => {
+    expect(() => told('## your turn: Look.\nLook!\n\n')).toThrow(/:11: "your turn" needs "press LANE: WORDS", "drag /);
+  });
+});
+
+test('a claim that nothing checks is named with its line', () => {
+  const claims = { 'two-believe': [], 'late-write-taken': ['as-wrote'] };
+  const code = "export default {\n  claims: {\n    'two-believe': {},\n    'late-write-taken': {},\n";
+  const idle = { ...lesson, story: { ...lesson.story, claims } };
+  expect(() => storyOf(idle, whole, { ...means, code })).toThrow(
+    /lesson\.ts:3: nothing checks the claim "two-believe": it is made for no variant\n.*lesson\.ts:4: .*"as-wrote"; there are: as-written/,
+  );
+});
+
+test.each([
+  [
+    'an unknown event',
+    'until: ana-freezes',
+    'until: ana-sleeps',
+    /^lessons\/two-holders\/story.md:2: no event "ana-sleeps"; there are: late-write, /,
+  ],
+  [
+    'an event that never happens',
+    '1 s before late-write',
+    'write-refused',
+    /:8: "write-refused" never happens in two-holders\/as-written$/,
+  ],
+  ['a beat without words', "One morning it's wrong.\n", '', /:1: a beat needs words$/],
+  ['a beat without a heading', '## Both think they hold it.', '## ', /:7: a beat needs a heading/],
+  ['a kind of beat that there is not', '## Both', '## quiz: Both', /:7: "quiz" is no kind of beat; there are: ask, /],
+  ['a setting of another beat', 'until: ana-freezes', 'lane: ana', /:2: "ask" takes no "lane:"; it takes: until/],
+  ['an axis that ends at no time', 'until: ana-freezes', 'until: ana-freezes\naxis: soon', /:3: "axis" takes the time/],
+  ['an unknown number', '{silenceMs}', '{pauseMs}', /:5: no event "pauseMs"/],
+  [
+    'a word that the glossary does not have',
+    'wrong.',
+    '[wrong](#term:wrong).',
+    /:3: the glossary has no term "wrong"$/,
+  ],
+  ['two right answers', '[the lock protects the report]', '✓', /:1: one choice is right/],
+  [
+    'a choice that is neither right nor explained',
+    ' [the lock protects the report]',
+    '',
+    /:4: a choice names its misconception/,
+  ],
+  ['no question', '## ask: Who writes?', '## Who writes?', /:1: the first beat asks/],
+])('%s is named with its line', (_, right, wrong, problem) => {
+  expect(whole).toContain(right);
+  expect(() => storyOf(lesson, whole.replace(right, wrong), means)).toThrow(problem);
+});
+
+const trace = runOf(breaker, 'stuck');
+const say = (text: string) => fillIn(text, breaker, trace, () => trace);
+
+test('words say between which values the fifty runs differ', () => {
+  expect(say('{danger/perSecond}, {danger/outageFromMs}')).toBe('2 to 6\u00a0calls a second, 20\u00a0s to 105\u00a0s');
+});
+
+test('what does not differ between them is named, with what does', () => {
+  expect(() => say('{danger/openMs}')).toThrow('"openMs" is no danger; there are: outage, outageFromMs');
+});

@@ -1,0 +1,170 @@
+import type { Figure } from '../../../core/frame/figure/figure.ts';
+import type { Knobs } from '../../../core/trace/record.ts';
+
+/** A lesson as its page shows it: words and figures, plain data, made when the site is built. */
+export interface Story {
+  id: string;
+  title: string;
+  question: string;
+  path: string;
+  /** One or two sentences for a link preview and for search. */
+  description: string;
+  /** The story's run; every `watch` beat draws it further. */
+  figure: Figure;
+  beats: Beat[];
+  /** How the run that is told is set. */
+  knobs: Knobs;
+  /** The words of the link to its map: `See every freeze`. Absent if it has none. */
+  map?: string;
+  /** The winning remedy in each library; the build adds them. */
+  snippets?: Snippet[];
+  /** The question that it used to ask: readers may have kept their answer to that. */
+  earlier?: EarlierQuestion;
+  /** The lesson that follows in the site's order. */
+  next: { id: string; question: string };
+}
+
+export interface Snippet {
+  /** `kazoo`, or a language: `Python`. */
+  library: string;
+  /** `kazoo 2.8.0, ZooKeeper 3.8.0`. */
+  ranWith: string;
+  /** What the library does by itself, and what the lines add. */
+  html: string;
+  code: string;
+}
+
+export interface EarlierQuestion {
+  heading: string;
+  choices: Pick<Choice, 'id' | 'text'>[];
+}
+
+interface Words {
+  /** As in a link to it: `two-holders.html#4`. It stays the same when beats are added or removed. */
+  number: number;
+  /** The numbers of the beats that it has replaced. */
+  was?: number[];
+  heading: string;
+  /** Paragraphs under the heading, as HTML. */
+  html: string;
+  /** The variant that it asks about or plays, if that isn't the story's run. */
+  run?: { variant: string; figure: Figure };
+}
+
+export type Beat = Words &
+  /** The reply to the reader's answer comes with the first beat that plays as far as `answeredMs`, else with the last that plays. */
+  (
+    | { kind: 'ask'; restsMs: number; axisMs?: number; choices: Choice[]; answeredMs?: number; box?: string[] }
+    /**
+     * The figure plays on to `restsMs`, then the words come. `axisMs`: its axis ends here, while little has happened. `tree`: takes
+     * the figure's place when the words come, as HTML.
+     */
+    | { kind: 'watch'; restsMs: number; axisMs?: number; tree?: string }
+    | { kind: 'your-turn'; turn: Turn }
+    | ({ kind: 'steps' } & Steps)
+    | { kind: 'remedies'; remedies: Remedy[]; runs: number; danger: Danger; canBeLate: boolean; outcomes?: Outcomes }
+    | { kind: 'compare'; figures: { title: string; note: string; figure: Figure }[] }
+    | { kind: 'real'; figures: { title: string; note: string; figure: Figure }[] }
+    /** Without figures of its own it shows those that were compared. */
+    | { kind: 'end'; figures: { title: string; note: string; figure: Figure }[] }
+  );
+
+export interface Danger {
+  /** `Ana is frozen for`. */
+  label: string;
+  /** Whether the values are milliseconds; otherwise they are counts. */
+  isTime: boolean;
+  /** For a knob that is a choice, the names of its values: the runs are shown in groups. */
+  groups?: readonly string[];
+}
+
+export interface Choice {
+  /** The id under which a reader's answer is stored: see `idOfChoice`. */
+  id: string;
+  /** As on the button, and as in "You said: …". */
+  text: string;
+  reply: string;
+  right: boolean;
+}
+
+/** What the reader can do to the run. Knobs set outside an offer apply from the start. */
+export interface Turn extends Turned {
+  offers: Offer[];
+  stepped?: Stepped;
+  /** The replies to a try; the first that fits is shown. See `answerTo`, which the worker calls. */
+  answers: Answer[];
+}
+
+/** Knobs that differ from the story's run, and handles that turn them further. */
+export interface Turned {
+  knobs: Knobs;
+  grips: Grip[];
+}
+
+/** Offered when the reader presses a participant in the figure: `Kill Ana`. */
+export interface Offer extends Turned {
+  lane: string;
+  words: string;
+}
+
+/** Turns a knob that is a time, along the axis. */
+export interface Grip {
+  lane: string;
+  knob: string;
+  /** Of the knob: `Ana is frozen for`. */
+  label: string;
+  /** The instant that its time counts from, or the knob that sets that instant; 0 for an absolute moment of the run. */
+  after: number | string;
+  minMs: number;
+  maxMs: number;
+  stepMs: number;
+}
+
+/** A knob that goes from step to step, on a slider under the words. */
+export interface Stepped {
+  /** What is turned: `Calls a second`. */
+  label: string;
+  knob: string;
+  steps: { value: number; name: string }[];
+}
+
+/** The reader turns one knob from step to step; each has its run, made when the site is built. */
+export interface Steps {
+  /** What is turned: `Calls a second`. */
+  label: string;
+  steps: { name: string; html: string; isHarmed: boolean; figure: Figure }[];
+}
+
+export interface Answer {
+  /** An event or a claim of the lesson, `just EVENT` when one step less would not cause it, or `else`. */
+  when: string;
+  /** Alternatively, the knobs that an offer sets: this answers a reader who took the offer. */
+  knobs?: Knobs;
+  /** With placeholders for numbers from the run. */
+  html: string;
+}
+
+export type RemediesBeat = Extract<Beat, { kind: 'remedies' }>;
+
+export interface Remedy {
+  /** Also the id of its variant. */
+  id: string;
+  name: string;
+  /** What it costs: no remedy is free. */
+  cost: string;
+  /** Why it did as it did in its fifty runs, as HTML. */
+  why: string;
+  wins: boolean;
+}
+
+/** Whether it is what the reader is asked to find: an offer, or a run where one step less would not be enough. */
+export function isWanted({ when }: Answer): boolean {
+  return when.startsWith('just ');
+}
+
+/** A lesson's own names for how a run ends. `late` also follows a count: `13 stuck`. */
+export interface Outcomes {
+  well: string;
+  late: string;
+  harm: string;
+}

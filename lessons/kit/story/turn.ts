@@ -1,0 +1,169 @@
+/**
+ * What the reader can do to the run: the settings of "your turn".
+ *
+ *     set: silenceMs 0 s             how the run begins, where it differs from the one that is told
+ *     press ana: Freeze Ana          an offer in a lane of the figure; the lines up to the next "press" belong to it.
+ *                                    "Lose the undo" stands by the arrow "undo", or else the first from that lane
+ *     set: silenceMs 5 s             what it does to the run: a knob and its value, or the name of a choice
+ *     drag ana: silenceMs from 1 s to 20 s after ana-freezes
+ *                                    a handle that turns a knob: so long after an event, or after another knob's time.
+ *                                    Without "after" it's a moment of the run; "from … to …" may be left out
+ *     steps: workers 5, 20, 60       a slider under the words, or buttons for named choices. Without "press" and "drag"
+ *                                    its runs are made with the site
+ *
+ * What stands above the first "press" is there from the start. An answer names what has to happen in the run
+ * (`late-write`) or the offer that was taken (`Freeze Ana`). `just` before either marks what the reader is asked to find.
+ */
+
+import type { Knobs, Trace } from '../../../core/trace/record.ts';
+import {
+  isWanted,
+  type Answer,
+  type Grip,
+  type Offer,
+  type Stepped,
+  type Steps,
+  type Turn,
+  type Turned,
+} from './story.ts';
+import type { StoryLesson } from '../lesson.ts';
+import type { Attempt, Setting } from './markdown.ts';
+import { amountOf, claimOf, fillIn, momentOf } from './numbers.ts';
+import { drawOnce } from './draw-once.ts';
+import { choose } from '../choose.ts';
+import { timeIn } from '../../../core/trace/time-in.ts';
+import { recordOf } from './events.ts';
+
+/** @param trace the run that is told. */
+export function turnIn(
+  settings: readonly Setting[],
+  lesson: StoryLesson,
+  lanes: readonly string[],
+  trace: Trace,
+  attempt: Attempt,
+): Omit<Turn, 'answers'> {
+  const turn: Omit<Turn, 'answers'> = { knobs: {}, grips: [], offers: [] };
+  let current: Turned = turn;
+  const laneIn = ({ key, lane }: Setting) => {
+    if (lanes.includes(lane)) return lane;
+    throw new RangeError(
+      `"${key}" takes a lane of the figure: "${key} ${lanes[0]}: …"; there are: ${lanes.join(', ')}`,
+    );
+  };
+  function take(setting: Setting): void {
+    const { key, text } = setting;
+    if (key === 'set') Object.assign(current.knobs, valueIn(text, lesson));
+    if (key === 'steps') turn.stepped = steppedIn(text, lesson);
+    if (key === 'drag') current.grips.push(gripIn(text, laneIn(setting), lesson, trace));
+    if (key === 'press') {
+      const offer = { lane: laneIn(setting), words: text, knobs: {}, grips: [] };
+      turn.offers.push(offer);
+      current = offer;
+    }
+  }
+  for (const [at, setting] of settings.entries())
+    attempt(setting.line, undefined, () => {
+      take(setting);
+      if (setting.key === 'press' && !['set', 'drag'].includes(settings[at + 1]?.key ?? ''))
+        throw new RangeError('"press" needs "set:" or "drag" below it, or it does nothing');
+    });
+  const toldKnobs = trace.header.knobs;
+  for (const { knobs, grips } of [turn, ...turn.offers])
+    for (const id of grips.flatMap(({ knob, after }) => [knob, after]))
+      if (typeof id === 'string') knobs[id] ??= turn.knobs[id] ?? toldKnobs[id]!;
+  for (const offer of turn.offers) {
+    const header = { ...trace.header, knobs: { ...toldKnobs, ...turn.knobs, ...offer.knobs } };
+    offer.words = fillIn(offer.words, lesson, { ...trace, header }, () => trace);
+  }
+  return turn;
+}
+
+/** @returns the knobs that identify a run in which an offer was taken: those it sets, except any that can be dragged further. */
+export function setBy(offer: Offer | undefined): Knobs | undefined {
+  const set = Object.entries(offer?.knobs ?? {}).filter(([id]) => !offer!.grips.some(({ knob }) => knob === id));
+  return set.length > 0 ? Object.fromEntries(set) : undefined;
+}
+
+function gripIn(text: string, lane: string, lesson: StoryLesson, trace: Trace): Grip {
+  const [, knob = '', from, to, after] = /^(\w+)(?: from (.+?) to (.+?))?(?: after (\S+))?$/.exec(text) ?? [];
+  const times = Object.keys(lesson.knobs).filter((id) => lesson.knobs[id]!.unit === 'ms');
+  if (!times.includes(knob))
+    throw new RangeError(`"drag" takes "KNOB from 1 s to 9 s after EVENT"; knobs are: ${times.join(', ')}`);
+  const { label, min, max, step = 1 } = lesson.knobs[knob]!;
+  const limit = (time: string | undefined, own: number) => (time ? valueIn(`${knob} ${time}`, lesson)[knob]! : own);
+  const isKnob = after === undefined || times.includes(after);
+  const start = isKnob ? (after ?? 0) : momentOf(after, lesson, trace);
+  return { lane, knob, label, after: start, minMs: limit(from, min), maxMs: limit(to, max), stepMs: step };
+}
+
+/** @param text `perSecond 10, 50, 100`. @throws {RangeError} when the text is not in that form. */
+function steppedIn(text: string, lesson: StoryLesson): Stepped {
+  const [, knob = '', values = ''] = /^(\w+) (.+, .+)$/.exec(text) ?? [];
+  const found = Object.hasOwn(lesson.knobs, knob) ? lesson.knobs[knob] : undefined;
+  if (!found) throw new RangeError(`"steps:" takes "KNOB 1, 2, 3"; knobs are: ${Object.keys(lesson.knobs).join(', ')}`);
+  const steps = values.split(', ').map((text) => {
+    const value = valueIn(`${knob} ${text}`, lesson)[knob]!;
+    return { value, name: found.choices?.[value - found.min] ?? amountOf(value, found.unit) };
+  });
+  return { label: found.label, knob, steps };
+}
+
+/** A run for each of a knob's values, for a reader who should not have to wait for long runs. */
+export function stepsOf(
+  text: string,
+  lesson: StoryLesson,
+  answers: readonly Answer[],
+  simulate: (knobs: Knobs) => Trace,
+): Steps {
+  const { label, knob, steps } = steppedIn(text, lesson);
+  const runs = steps.map(({ name, value }) => {
+    const trace = simulate({ [knob]: value });
+    return {
+      name,
+      html: answerTo(lesson, answers, trace, () => trace).html,
+      isHarmed: lesson.story.goal(trace).verdict === 'broken',
+      figure: drawOnce(lesson, trace),
+    };
+  });
+  return { label, steps: runs };
+}
+
+/**
+ * @param text `silenceMs 5 s`, `workers 20`, or the name of a choice: `outage goes down`.
+ * @returns that knob with its value. @throws {RangeError} when the lesson has no such knob, or the value is out of
+ * range.
+ */
+function valueIn(text: string, lesson: StoryLesson): Knobs {
+  const [, id = text, value = ''] = /^(\w+) (.+)$/.exec(text) ?? [];
+  const { knobs } = choose(lesson, { knobs: [[id, String(timeIn(value) ?? value)]] });
+  return { [id]: knobs[id]! };
+}
+
+/**
+ * The reply to a reader's try: the first answer that fits its run, as HTML, and whether that's what they were asked to find.
+ *
+ * @param oneLess makes the run with the dragged knob one step lower: "just" asks whether that run is spared.
+ */
+export function answerTo(
+  lesson: StoryLesson,
+  answers: readonly Answer[],
+  trace: Trace,
+  oneLess: () => Trace,
+): { html: string; isSought: boolean } {
+  const answer = answers.find((one) => {
+    if (!isCalledFor(one, lesson, trace)) return false;
+    return !isWanted(one) || one.knobs !== undefined || !isCalledFor(one, lesson, oneLess());
+  });
+  if (!answer) return { html: '', isSought: false };
+  return { html: fillIn(answer.html, lesson, trace, () => trace), isSought: isWanted(answer) };
+}
+
+/** Whether the offer was taken, the event happens, or the claim holds. @throws {RangeError} when it is none of these. */
+export function isCalledFor({ when, knobs }: Answer, lesson: StoryLesson, trace: Trace): boolean {
+  if (knobs) return Object.entries(knobs).every(([id, value]) => trace.header.knobs[id] === value);
+  const what = when.replace(/^just /, '');
+  if (what === 'else') return true;
+  const claim = claimOf(what, lesson);
+  if (claim) return claim.check(trace.header.knobs)(trace).verdict === 'holds';
+  return recordOf(what, lesson.story.events, trace) !== undefined;
+}

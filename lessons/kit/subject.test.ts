@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { parseDecision } from '../../core/scenario/decision.ts';
+import { everyVariant } from './fixtures/small-runs.ts';
+import { calmRun, subjectOf } from './subject.ts';
+import twoHolders from '../two-holders/lesson.ts';
+
+test('every variant says in words what comes of it', () => {
+  expect(everyVariant.filter(([, , { claims }]) => claims.length === 0).map(([id]) => id)).toEqual([]);
+});
+
+test('without the lesson’s own trouble, every variant reaches its goal, but for those that need none to go wrong', () => {
+  const endings = everyVariant.map(([id, lesson, variant]) => {
+    const { verdict, why } = subjectOf(lesson, calmRun(lesson, { variant: variant.id }))([]);
+    return [id, why ?? verdict];
+  });
+  expect(endings.filter(([, ending]) => ending !== 'holds')).toEqual([
+    ['stale-read/changed-after-sync', 'bo acts on version 0 after version 1 was confirmed'],
+    ['retry-storm/agent', '0 of the last 44 questions are answered'],
+    ['retry-storm/agent-mended', '0 of the last 44 questions are answered'],
+    ['idempotency/merged', 'there is one charge for 2 orders'],
+    ['clocks/counter-phone', 'the correction was written last, and the typo is stored'],
+  ]);
+});
+
+test('what was decided before stays when more is decided', () => {
+  const decisions = ['delay:ana>resource:write:1+1800'];
+  const run = subjectOf(twoHolders, calmRun(twoHolders, { variant: 'intruder', decisions }));
+  expect(run([]).verdict).toBe('broken');
+  expect(run([parseDecision('delay:bo>resource:write:1+1')]).verdict).toBe('broken');
+});

@@ -1,0 +1,33 @@
+/**
+ * Hashes of every variant's trace and figure, which show that a change to the code changed no run.
+ * docs/promises.md says how to check one lesson and how to update its hashes.
+ */
+import { createHash } from 'node:crypto';
+import { expect, test } from 'vitest';
+import { drawingOf } from '../../../core/frame/figure/svg.ts';
+import { writeTrace } from '../../../core/trace/ndjson.ts';
+import { lessons } from '../../index.ts';
+import type { Lesson } from '../lesson.ts';
+import { choicesOf, draw, play } from '../run.ts';
+import { allSets } from '../../extras/playground/sets.ts';
+
+function editionsOf(lesson: Lesson, name = lesson.id): { name: string; lesson: Lesson }[] {
+  return [{ name, lesson }, ...(lesson.earlier ? editionsOf(lesson.earlier, `${name}/earlier`) : [])];
+}
+
+const runs = [...lessons, ...allSets]
+  .flatMap((lesson) => editionsOf(lesson))
+  .flatMap(({ name, lesson }) => lesson.variants.map((variant) => [`${name}/${variant.id}`, lesson, variant] as const));
+
+function hashOf(text: string): string {
+  return createHash('sha256').update(text).digest('hex').slice(0, 16);
+}
+
+test.each(runs)('%s', (_name, lesson, variant) => {
+  const trace = play(lesson, choicesOf(lesson, variant));
+  const figure = draw(lesson, trace);
+  const svg = drawingOf(figure, { width: 960, height: 540 });
+  expect(
+    `trace ${hashOf(writeTrace(trace))}, figure ${hashOf(JSON.stringify(figure))}, svg ${hashOf(svg)}`,
+  ).toMatchSnapshot();
+});

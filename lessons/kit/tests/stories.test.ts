@@ -1,0 +1,42 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { lessons } from '../../index.ts';
+import { earlierQuestionIn } from '../story/earlier-question.ts';
+import { beatsIn, type BeatText, choiceIn, idOfChoice, settingOf } from '../story/markdown.ts';
+
+function beatOf(lesson: string, kind: BeatText['kind']): BeatText {
+  const text = readFileSync(new URL(`../../${lesson}/story.md`, import.meta.url), 'utf8');
+  return beatsIn(text, () => undefined).find((beat) => beat.kind === kind)!;
+}
+
+const isTicked = ({ key }: { key: string }) => key.endsWith('✓');
+
+test('no place has more than half of the right answers, counted from the top or from the bottom', () => {
+  const asked = lessons.map(({ id }) => beatOf(id, 'ask').items);
+  for (const lists of [asked, asked.map((items) => items.toReversed())]) {
+    const places = lists.map((items) => items.findIndex(isTicked));
+    const counts = places.map((place) => places.filter((other) => other === place).length);
+    expect(Math.max(...counts), places.join(' ')).toBeLessThanOrEqual(lessons.length / 2);
+  }
+});
+
+describe.each(lessons.map(({ id, story }) => [id, story] as const))('%s', (id, { remedies }) => {
+  test('says where its question’s box stands', () => {
+    expect(settingOf(beatOf(id, 'ask'), 'box')).toBeDefined();
+  });
+
+  test('has at most five remedies, a line for each, and one winner', () => {
+    const { items } = beatOf(id, 'remedies');
+    expect(items.map(({ key }) => key.replace(/ ✓$/, '')).sort()).toEqual(remedies.slice(1).sort());
+    expect(items.length).toBeLessThanOrEqual(5);
+    expect(items.filter(isTicked)).toHaveLength(1);
+  });
+
+  const earlier = new URL(`../../${id}/earlier/question.md`, import.meta.url);
+  if (existsSync(earlier))
+    test('keeps the answers to its earlier question apart from today’s', () => {
+      const before = earlierQuestionIn(readFileSync(earlier, 'utf8')).choices.map((choice) => choice.id);
+      const today = beatOf(id, 'ask').items.map(({ key }) => choiceIn(key));
+      expect(today.filter((one) => before.includes(one.id ?? idOfChoice(one.answer ?? '')))).toEqual([]);
+    });
+});
