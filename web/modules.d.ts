@@ -11,7 +11,7 @@ declare module 'zootrope:lessons' {
 
 /** All that can be searched for on the site; made by web/build/search-index.ts. */
 declare module 'zootrope:search' {
-  export const entries: readonly import('./build/search-index.ts').Entry[];
+  export const entries: readonly import('./build/search-index.ts').SearchEntry[];
 }
 
 /** The figure and the link beside each word of the glossary; made by web/build/glossary.ts. */

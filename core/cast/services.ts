@@ -4,7 +4,7 @@ import type { Actors } from '../kernel/actor.ts';
 import { lockHolderMachine, type LockHolderInput } from '../machines/lock/holder.ts';
 import { lockClientMachine, type LockClientInput } from '../machines/lock-service/lock-client.ts';
 import { lockServiceDisk, lockServiceMachine } from '../machines/lock-service/lock-service.ts';
-import type { LockRules, Outage } from '../machines/lock-service/rules.ts';
+import type { LockRules, ServerFailure } from '../machines/lock-service/rules.ts';
 import type { Fault } from '../scenario/faults.ts';
 import type { Cue } from '../scenario/scenario.ts';
 
@@ -40,13 +40,13 @@ export function serviceLock(address: string, asker: string, input: LockClientInp
 }
 
 /** What a scenario needs for one trouble. */
-export interface Trouble {
+export interface ServiceFault {
   faults: Fault[];
   cues: Cue[];
 }
 
 /** SIGTERM, as in a deployment: each of the process's clients gets its chance to let go. */
-export function terminated(process: string, atMs: number, locks = [`${process}/lock`]): Trouble {
+export function terminated(process: string, atMs: number, locks = [`${process}/lock`]): ServiceFault {
   return {
     cues: locks.map((to) => ({ atMs, to, event: { type: 'terminate' } })),
     faults: [{ type: 'kill', process, fromMs: atMs }],
@@ -54,7 +54,7 @@ export function terminated(process: string, atMs: number, locks = [`${process}/l
 }
 
 /** The service is away from here to here. */
-export function outageOf(service: string, outage: Outage, fromMs: number, toMs: number): Trouble {
+export function outageOf(service: string, outage: ServerFailure, fromMs: number, toMs: number): ServiceFault {
   return {
     cues: [{ atMs: fromMs, to: service, event: { type: 'goingDown', outage } }],
     faults: [{ type: 'kill', process: service, fromMs, toMs }],

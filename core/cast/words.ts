@@ -1,4 +1,4 @@
-import type { Mark, StateWords, Words } from '../frame/reading/words.ts';
+import type { StateMark, StateWords, Words } from '../frame/reading/words.ts';
 import type { Actors } from '../kernel/actor.ts';
 
 /** How a machine describes a state: its mark as the tag, and a phrase for what it does there, as if about a person. */
@@ -24,7 +24,9 @@ function within({ states = {} }: Described, path: string, around: StateWords | u
   return Object.entries(states).flatMap(([name, state]) => {
     const { tags, description } = state;
     const own =
-      tags === undefined || description === undefined ? around : { mark: [tags].flat()[0] as Mark, word: description };
+      tags === undefined || description === undefined
+        ? around
+        : { mark: [tags].flat()[0] as StateMark, word: description };
     return [...(own ? [[path + name, own] as [string, StateWords]] : []), ...within(state, `${path}${name}.`, own)];
   });
 }

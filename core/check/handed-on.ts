@@ -1,5 +1,5 @@
 import type { Trace } from '../trace/record.ts';
-import { endOf, hadTheLock, type Place, placesOf } from './places.ts';
+import { endOf, hadTheLock, type QueueEntry, placesOf } from './places.ts';
 import { entered, isComplete, stepsOf } from './steps.ts';
 import { type Check, didNotHappen, type Finding } from './verdict.ts';
 
@@ -72,14 +72,14 @@ function longestSessionMs({ records }: Trace): number {
   return granted.reduce((one, other) => Math.max(one, other), 0);
 }
 
-function hasClosed({ left }: Place): boolean {
+function hasClosed({ left }: QueueEntry): boolean {
   return left?.kind === 'step' && left.event.type === 'close';
 }
 
 /** The lock passing from one holder to the next. */
 interface Handover {
-  from: Place;
-  to: Place;
+  from: QueueEntry;
+  to: QueueEntry;
   /** How long the next holder waited while the lock was unused. */
   freeMs: number;
 }
@@ -97,11 +97,11 @@ export function handoversOf(trace: Trace): Handover[] {
   });
 }
 
-function endSeq(place: Place): number {
+function endSeq(place: QueueEntry): number {
   return endOf(place)?.seq ?? Infinity;
 }
 
-function freeMs(from: Place, { heard, came, asked }: Place): number {
+function freeMs(from: QueueEntry, { heard, came, asked }: QueueEntry): number {
   const end = endOf(from);
   // They overlap, or nobody was in line.
   if (!end || end.seq > heard!.seq || (came && came.seq > end.seq)) return 0;

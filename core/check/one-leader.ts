@@ -25,13 +25,13 @@ export const leadInTurn: Check = (trace) => {
   return { verdict: 'broken', why, records: [late.seq] };
 };
 
-function stepsDown(trace: Trace, { who, seq }: Term, next: Term): boolean {
+function stepsDown(trace: Trace, { who, seq }: Leadership, next: Leadership): boolean {
   return stepsOf(trace, `${who}/election`).some(
     (step) => step.seq > seq && step.seq < next.seq && step.effects.some(({ type }) => type === 'stepDown'),
   );
 }
 
-export interface Term {
+export interface Leadership {
   who: string;
   seq: number;
   /** Undefined if the lock has no fencing token. */
@@ -41,9 +41,9 @@ export interface Term {
 }
 
 /** @returns the terms in the order their leaders began to lead. A leader that recovers from doubt keeps its turn. */
-export function termsIn(trace: Trace): Term[] {
+export function termsIn(trace: Trace): Leadership[] {
   const grants = grantsOf(trace);
-  return trace.records.flatMap((record): Term[] => {
+  return trace.records.flatMap((record): Leadership[] => {
     const lead = record.kind === 'step' ? record.effects.find(({ type }) => type === 'lead') : undefined;
     if (!lead) return [];
     const { seq, actor } = record;

@@ -3,7 +3,7 @@ import { participantOf } from '../trace/participant-of.ts';
 import { entered, killed, oncePerTrace } from './steps.ts';
 
 /** A contender's place in the line for a lock, with the records that describe it. */
-export interface Place {
+export interface QueueEntry {
   who: string;
   /** The path of its znode. A client's trace has it only once the client holds the lock. */
   path?: string;
@@ -24,7 +24,7 @@ export interface Place {
  * of znodes, regardless of when clients learned of it. A client's trace doesn't record that, so there a place starts
  * with its request and ends when a client is notified.
  */
-export const placesOf = oncePerTrace((trace): readonly Place[] => {
+export const placesOf = oncePerTrace((trace): readonly QueueEntry[] => {
   const line = new Line(seesZnodes(trace), linesOf(trace));
   for (const record of trace.records) {
     const dead = killed(record);
@@ -41,17 +41,17 @@ export function seesZnodes({ records }: Trace): boolean {
 }
 
 /** @returns the record at which a holder stopped using the lock or lost it; undefined if it still has it. */
-export function endOf({ left, gone }: Place): TraceRecord | undefined {
+export function endOf({ left, gone }: QueueEntry): TraceRecord | undefined {
   return left && gone ? (left.seq < gone.seq ? left : gone) : (left ?? gone);
 }
 
 /** @returns whether the place was removed while its client still wanted it. */
-export function isRobbed(place: Place): boolean {
+export function isRobbed(place: QueueEntry): boolean {
   return place.gone !== undefined && endOf(place) === place.gone;
 }
 
 /** @returns whether that client had the lock before its place ended. The first in line has it, even if it never finds out. */
-export function hadTheLock(place: Place, places: readonly Place[]): boolean {
+export function hadTheLock(place: QueueEntry, places: readonly QueueEntry[]): boolean {
   const end = endOf(place);
   if (place.heard || !place.came || !end) return place.heard !== undefined;
   return places.slice(0, places.indexOf(place)).every(({ gone }) => gone !== undefined && gone.atMs < end.atMs);
@@ -80,7 +80,7 @@ function parentOf(path: string): string {
 const unwanted = /^(idle|releasing|cleaning|lost|failed)/;
 
 class Line {
-  places: Place[] = [];
+  places: QueueEntry[] = [];
   /** By session, whose it is. */
   readonly #owners = new Map<string, string>();
   readonly #seen = new Set<string>();
@@ -126,11 +126,11 @@ class Line {
     if (unwanted.test(to) || event.type === 'cancel') this.leave(who, record);
   }
 
-  #at(path: unknown): Place | undefined {
+  #at(path: unknown): QueueEntry | undefined {
     return this.places.find((place) => place.path === path && !place.gone);
   }
 
-  #openOf(who: string): Place | undefined {
+  #openOf(who: string): QueueEntry | undefined {
     return this.places.findLast((place) => place.who === who && !endOf(place));
   }
 
@@ -143,7 +143,7 @@ class Line {
   }
 
   /** Infers from what clients are told that a place is gone: their own, or their predecessor's. */
-  #infer(own: Place | undefined, record: RecordOf<'step'>): void {
+  #infer(own: QueueEntry | undefined, record: RecordOf<'step'>): void {
     const { event } = record;
     const isToldOfNext = event.type === 'notified' && event['event'] === 'NodeDeleted';
     const place = isToldOfNext ? this.#at(event['path']) : event.type === 'expired' && own?.heard ? own : undefined;

@@ -1,7 +1,7 @@
 import type { Trace } from '../trace/record.ts';
 import type { Words } from './reading/words.ts';
 import { partsOfRun, whenAsked, type RunIndex } from './run-index.ts';
-import { type Line, lineOf } from './stage/cast.ts';
+import { type CallerOrder, lineOf } from './stage/cast.ts';
 import { activityOf, type Activity } from './stage/activity.ts';
 import { flightsOf, type Flights } from './stage/messages.ts';
 import { livesOf, type Lives } from './views/statechart-life.ts';
@@ -9,7 +9,7 @@ import { livesOf, type Lives } from './views/statechart-life.ts';
 /** A trace, read once: what a frame at any instant is looked up in. */
 export interface TraceIndex extends RunIndex {
   activity: Activity;
-  line: Line;
+  line: CallerOrder;
   flights: Flights;
   lives: Lives;
 }

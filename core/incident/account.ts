@@ -1,8 +1,8 @@
 /** What happened, a sentence each, in order. */
-import type { Entry } from './client-log/client-log.ts';
+import type { LogEntry } from './client-log/client-log.ts';
 import type { Figure } from '../frame/figure/figure.ts';
 import type { Ephemeral } from './ephemeral.ts';
-import { gapsIn, type View } from './figure.ts';
+import { gapsIn, type FigureWindow } from './figure.ts';
 import type { Incident } from './incident.ts';
 import { capital } from './names.ts';
 import { removerOf } from './telling.ts';
@@ -12,7 +12,7 @@ import { lengthOf } from '../frame/reading/length.ts';
 const mostSentences = 60;
 
 /** Times are as in the logs. */
-export function accountOf(incident: Incident, view: View): Figure['told'] {
+export function accountOf(incident: Incident, view: FigureWindow): Figure['told'] {
   const { fromMs, toMs, late, gaps, outages = [] } = view;
   const holdings = new Map(incident.holdings.map((one) => [one.ephemeral, one]));
   const near = incident.line.ephemerals.filter((one) => one.fromMs <= toMs && (one.toMs ?? Infinity) >= fromMs);
@@ -50,7 +50,7 @@ export function accountOf(incident: Incident, view: View): Figure['told'] {
 }
 
 /** A line of a client’s log, and the file that it is in. */
-function quoteOf({ text, file }: Entry): string {
+function quoteOf({ text, file }: LogEntry): string {
   return `“${text.trim().slice(0, 100)}”${file === undefined ? '' : ` (${file})`}`;
 }
 
@@ -58,7 +58,7 @@ function lifeOf(
   one: Ephemeral,
   holding: Incident['holdings'][number] | undefined,
   { purpose }: Incident,
-  view: View,
+  view: FigureWindow,
 ): Figure['told'] {
   if (one.kind === 'turn') return [];
   const who = view.nameOf(one.session);

@@ -1,12 +1,12 @@
 /** What to say of a place where nobody is known to have lost anything. */
 import type { Ephemeral } from './ephemeral.ts';
-import type { Holding, Incident } from './incident.ts';
+import type { EphemeralHolding, Incident } from './incident.ts';
 import { capital } from './names.ts';
-import { clock, removerOf, type Sentence, type Telling } from './telling.ts';
+import { clock, removerOf, type Headline, type NarrationOptions } from './telling.ts';
 import { lengthOf } from '../frame/reading/length.ts';
 import { dayAndTime } from './time-text.ts';
 
-export function calmSentence(incident: Incident, telling: Telling): Sentence {
+export function calmSentence(incident: Incident, telling: NarrationOptions): Headline {
   const { purpose, absent, doubtful } = incident;
   if (purpose === 'list') return calmList(incident, telling);
   const maybe = doubtful.at(-1);
@@ -17,7 +17,7 @@ export function calmSentence(incident: Incident, telling: Telling): Sentence {
 }
 
 /** A waiter whose znode another client has deleted may wait forever. */
-function displaced({ line }: Incident, telling: Telling): string {
+function displaced({ line }: Incident, telling: NarrationOptions): string {
   const one = line.ephemerals.findLast(({ end, heldFromMs }) => end === 'removed' && heldFromMs === undefined);
   if (!one) return '';
   const who = telling.nameOf(one.session);
@@ -26,7 +26,7 @@ function displaced({ line }: Incident, telling: Telling): string {
 
 const noticeableMs = 1000;
 
-function perhaps({ path, line }: Incident, { ephemeral, toMs }: Holding, telling: Telling): Sentence {
+function perhaps({ path, line }: Incident, { ephemeral, toMs }: EphemeralHolding, telling: NarrationOptions): Headline {
   const who = telling.nameOf(ephemeral.session);
   const end = ephemeral.end === 'removed' ? 'znode was deleted by another client' : 'session expired';
   const before = (line.missedAt ?? [0]).includes(0) ? ': they begin too late' : ', which are not complete';
@@ -34,7 +34,7 @@ function perhaps({ path, line }: Incident, { ephemeral, toMs }: Holding, telling
   return { text, lesson: 'dead-holder' };
 }
 
-function nobodyThere({ path, holdings }: Incident, idle: Holding, telling: Telling): Sentence {
+function nobodyThere({ path, holdings }: Incident, idle: EphemeralHolding, telling: NarrationOptions): Headline {
   const { nameOf } = telling;
   const next = holdings.find(({ fromMs }) => fromMs >= idle.toMs);
   const passed = next ? `, and ${nameOf(next.ephemeral.session)} got it` : '';
@@ -44,7 +44,7 @@ function nobodyThere({ path, holdings }: Incident, idle: Holding, telling: Telli
   return { text, lesson: 'dead-holder' };
 }
 
-function calmList({ path, line }: Incident, { sinceMs }: Telling): Sentence {
+function calmList({ path, line }: Incident, { sinceMs }: NarrationOptions): Headline {
   const isKnown = line.isWhole && !line.ephemerals.some(({ end }) => end === 'unseen');
   const since = sinceMs === undefined ? '' : ` after ${dayAndTime(sinceMs)}`;
   return {
@@ -54,7 +54,7 @@ function calmList({ path, line }: Incident, { sinceMs }: Telling): Sentence {
 }
 
 /** Nobody is known to have lost it. */
-function calm(incident: Incident, telling: Telling): Sentence {
+function calm(incident: Incident, telling: NarrationOptions): Headline {
   const { path, purpose, holdings, line, losses } = incident;
   const { nameOf, sinceMs } = telling;
   const lesson = purpose === 'election' ? 'leader-election' : 'lock-recipe';
@@ -81,7 +81,12 @@ function calm(incident: Incident, telling: Telling): Sentence {
   return { text: `Every holder of ${path} released it; no ${isQuiet ? '' : 'holder’s '}session expired.`, lesson };
 }
 
-function stillHeld({ path, line, holdings }: Incident, last: Holding, telling: Telling, calmLesson: string): Sentence {
+function stillHeld(
+  { path, line, holdings }: Incident,
+  last: EphemeralHolding,
+  telling: NarrationOptions,
+  calmLesson: string,
+): Headline {
   const { nameOf, sinceMs, isMoment } = telling;
   const { session } = last.ephemeral;
   const who = nameOf(session);
@@ -111,7 +116,7 @@ function stillHeld({ path, line, holdings }: Incident, last: Holding, telling: T
 /** Nobody reads a longer list. */
 const mostNames = 3;
 
-function waitText(waiting: readonly Ephemeral[], telling: Telling): string {
+function waitText(waiting: readonly Ephemeral[], telling: NarrationOptions): string {
   const [first] = waiting;
   if (!first) return '';
   const since = clock(first.fromMs, telling);

@@ -1,7 +1,7 @@
 /** Reads the trace that a client of ours keeps of its locks, elections and registrations. */
 import type { TraceRecord, Typed } from '../trace/record.ts';
 import { nameOf } from '../zk/paths.ts';
-import type { End, Ephemeral, Line } from './ephemeral.ts';
+import type { End, Ephemeral, EphemeralQueue } from './ephemeral.ts';
 import { grouped } from './grouped.ts';
 import type { Sureness } from './late.ts';
 import { placeOf } from './place.ts';
@@ -110,12 +110,12 @@ function endBy({ type, error }: Typed): End | undefined {
 }
 
 /** Puts together what several clients knew of the lines in which they stood. @param isWanted whether to follow the znode at a path. */
-export function linesOfTraces(traces: readonly ClientTrace[], isWanted: (path: string) => boolean): Line[] {
+export function linesOfTraces(traces: readonly ClientTrace[], isWanted: (path: string) => boolean): EphemeralQueue[] {
   const goneMs = new Map<string, number>();
   for (const { gone } of traces)
     for (const [path, atMs] of gone) goneMs.set(path, Math.min(atMs, goneMs.get(path) ?? Infinity));
   const wanted = traces.flatMap(({ ephemerals }) => ephemerals).filter(({ path }) => isWanted(path));
-  return [...grouped(wanted, ({ path }) => placeOf(path).line)].map(([path, all]): Line => {
+  return [...grouped(wanted, ({ path }) => placeOf(path).line)].map(([path, all]): EphemeralQueue => {
     const nextMs = nextHolders(all);
     const ephemerals = all
       .sort((one, other) => one.fromMs - other.fromMs)

@@ -1,5 +1,5 @@
 import type { Incident } from './incident.ts';
-import type { Read } from './read-history.ts';
+import type { ServerHistory } from './read-history.ts';
 import { lengthOf } from '../frame/reading/length.ts';
 import { isoOf } from './time-text.ts';
 
@@ -8,7 +8,7 @@ const mostGaps = 3;
 
 /** What the logs do not tell, and how to find out, a sentence each. @param toMs how much of them matters. */
 export function doubtsOf(
-  { notes, gaps, unconfirmedFromMs, toldBy, fromMs, isMoment }: Read,
+  { notes, gaps, unconfirmedFromMs, toldBy, fromMs, isMoment }: ServerHistory,
   { line, purpose }: Incident,
   toMs: number,
 ): string[] {

@@ -1,12 +1,12 @@
 import type { Figure } from '../frame/figure/figure.ts';
 import { accountOf } from './account.ts';
-import { figureOf, type View, windowOf } from './figure.ts';
-import type { Read } from './read-history.ts';
+import { figureOf, type FigureWindow, windowOf } from './figure.ts';
+import type { ServerHistory } from './read-history.ts';
 import { dayOf } from './time-text.ts';
-import type { Told } from './told.ts';
+import type { NamedIncident } from './told.ts';
 
 /** An incident's figure, and what it takes to show it. */
-export interface Drawing {
+export interface IncidentDrawing {
   figure: Figure;
   title: string;
   /** In which it is easy to read, in pixels. */
@@ -15,7 +15,7 @@ export interface Drawing {
   toMs: number;
 }
 
-export function drawingOf(one: Told, read: Read): Drawing {
+export function drawingOf(one: NamedIncident, read: ServerHistory): IncidentDrawing {
   const { incident } = one;
   const { shownMs = (ms: number) => ms } = read;
   const view = viewOf(one, read);
@@ -28,7 +28,7 @@ export function drawingOf(one: Told, read: Read): Drawing {
 }
 
 /** From when one of the sessions involved got the lock until the other no longer had it; or else everything worth a look. */
-export function storyOf(told: Told, read: Read): Figure['told'] {
+export function storyOf(told: NamedIncident, read: ServerHistory): Figure['told'] {
   const { incident, late } = told;
   const { lost, heir, line } = incident;
   const view = viewOf(told, read);
@@ -45,7 +45,7 @@ export function storyOf(told: Told, read: Read): Figure['told'] {
 }
 
 /** What is worth a look, and what is known about it. */
-function viewOf({ incident, nameOf, late }: Told, read: Read): View {
+function viewOf({ incident, nameOf, late }: NamedIncident, read: ServerHistory): FigureWindow {
   const { gaps, unconfirmedFromMs, toldBy, outages } = read;
   return {
     ...windowOf(incident, read, late),

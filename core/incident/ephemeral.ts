@@ -16,14 +16,14 @@ export type End = 'released' | 'closed' | 'removed' | 'expired' | 'unseen';
  *   entry       waits for nobody: a registration
  *   turn        queues for a lease
  */
-export type Kind = 'exclusive' | 'shared' | 'lease' | 'entry' | 'turn';
+export type EphemeralKind = 'exclusive' | 'shared' | 'lease' | 'entry' | 'turn';
 
 /**
  * The life of an ephemeral znode. Times are in milliseconds since 1970, by the leader's clock, and never go back: see `steadyClock`.
  */
 export interface Ephemeral {
   path: string;
-  kind: Kind;
+  kind: EphemeralKind;
   /** Its sequence number; -1 if its name has none. */
   number: number;
   /** Of how many leases it waits for one; absent unless its name says so. */
@@ -55,7 +55,7 @@ export interface Ephemeral {
 }
 
 /** The ephemerals below one znode, or those that contend with each other. */
-export interface Line {
+export interface EphemeralQueue {
   path: string;
   /** The latest, in the order in which they went; those that still exist come last. */
   ephemerals: Ephemeral[];

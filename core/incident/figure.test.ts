@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Ephemeral } from './ephemeral.ts';
-import { figureOf, type View, windowOf } from './figure.ts';
+import { figureOf, type FigureWindow, windowOf } from './figure.ts';
 import { incidentsIn } from './incident.ts';
 
 function one(session: string, heldFromMs: number | undefined, fromMs: number, toMs: number, end: Ephemeral['end']) {
@@ -23,9 +23,9 @@ function one(session: string, heldFromMs: number | undefined, fromMs: number, to
   } as const;
 }
 
-function draw(ephemerals: Ephemeral[], more: Partial<View>) {
+function draw(ephemerals: Ephemeral[], more: Partial<FigureWindow>) {
   const [incident] = incidentsIn([{ path: '/report', ephemerals, count: 2, isWhole: true, isTold: true }]);
-  const view: View = { fromMs: 0, toMs: 20_000, gaps: [], nameOf: (session) => session, ...more };
+  const view: FigureWindow = { fromMs: 0, toMs: 20_000, gaps: [], nameOf: (session) => session, ...more };
   const { lanes, bands } = figureOf(incident!, view);
   const spans = lanes.map(({ name, spans: all }) => [
     name,

@@ -9,14 +9,14 @@ import {
   type Wedge,
 } from '../frame/figure/figure.ts';
 import { cutAt } from '../frame/figure/spans.ts';
-import type { Ephemeral, Kind } from './ephemeral.ts';
-import type { Holding, Incident } from './incident.ts';
+import type { Ephemeral, EphemeralKind } from './ephemeral.ts';
+import type { EphemeralHolding, Incident } from './incident.ts';
 import type { Late } from './late.ts';
 import { capital, type NameOf } from './names.ts';
-import type { Stretch } from './time-text.ts';
+import type { TimeRange } from './time-text.ts';
 
 /** What to draw, and what is known about it. */
-export interface View {
+export interface FigureWindow {
   fromMs: number;
   toMs: number;
   /** Transactions are missing here. */
@@ -26,7 +26,7 @@ export interface View {
   nameOf: NameOf;
   late?: Late;
   /** When no client could reach the ensemble, as far as its logs tell. */
-  outages?: readonly Stretch[];
+  outages?: readonly TimeRange[];
   /** Whose word it is; the servers' unless said. Only clients tell what they believed. */
   toldBy?: 'clients';
 }
@@ -35,7 +35,7 @@ export interface View {
 const mostClients = 5;
 
 /** Its times are in milliseconds after `fromMs`, which is its `startedAtMs`. */
-export function figureOf(incident: Incident, view: View): Figure {
+export function figureOf(incident: Incident, view: FigureWindow): Figure {
   const { fromMs, toMs } = view;
   const isExclusive = incident.purpose === 'lock' || incident.purpose === 'election';
   const clients = clientsIn(incident, view).map((session) => clientLane(incident, view, session, isExclusive));
@@ -51,7 +51,7 @@ export function figureOf(incident: Incident, view: View): Figure {
 }
 
 /** Sessions in order of appearance: those involved in the incident, then those present longest. */
-function clientsIn({ line, lost, heir }: Incident, { fromMs, toMs }: View): string[] {
+function clientsIn({ line, lost, heir }: Incident, { fromMs, toMs }: FigureWindow): string[] {
   const lengths = new Map<string, number>();
   for (const { session, ...one } of line.ephemerals) {
     const lengthMs = Math.min(one.toMs ?? toMs, toMs) - Math.max(one.fromMs, fromMs);
@@ -63,7 +63,7 @@ function clientsIn({ line, lost, heir }: Incident, { fromMs, toMs }: View): stri
   return [...lengths.keys()].filter((session) => chosen.has(session));
 }
 
-function lockLane({ holdings, purpose, lost }: Incident, view: View): Lane {
+function lockLane({ holdings, purpose, lost }: Incident, view: FigureWindow): Lane {
   const gaps = view.gaps
     // A client that had it before and after had it all the time.
     .filter((gap) => !holdings.some((one) => one.fromMs <= gap.fromMs && one.toMs >= gap.toMs))
@@ -78,8 +78,8 @@ function lockLane({ holdings, purpose, lost }: Incident, view: View): Lane {
 }
 
 function heldSpan(
-  { ephemeral: { session, token, fromMs: sinceMs }, ...held }: Holding,
-  { nameOf, ...view }: View,
+  { ephemeral: { session, token, fromMs: sinceMs }, ...held }: EphemeralHolding,
+  { nameOf, ...view }: FigureWindow,
 ): Span {
   // Since when it held may be out of our sight, but not before it was there.
   const [fromMs, toMs] = [Math.max(held.fromMs, sinceMs), held.toMs];
@@ -90,13 +90,18 @@ function heldSpan(
 }
 
 /** How long the ensemble had heard nothing when it ended the session; it may have been longer. */
-function countdownOf({ ephemeral: { timeoutMs, end }, toMs }: Holding): Wedge[] {
+function countdownOf({ ephemeral: { timeoutMs, end }, toMs }: EphemeralHolding): Wedge[] {
   return timeoutMs === undefined || end === 'removed'
     ? []
     : [{ fromMs: toMs - timeoutMs, toMs, label: 'time left without a heartbeat' }];
 }
 
-function clientLane({ line, holdings, lost }: Incident, view: View, session: string, isExclusive: boolean): Lane {
+function clientLane(
+  { line, holdings, lost }: Incident,
+  view: FigureWindow,
+  session: string,
+  isExclusive: boolean,
+): Lane {
   const held = holdings.filter(({ ephemeral }) => ephemeral.session === session);
   const waits = line.ephemerals.flatMap((one): Span[] => {
     const toMs =
@@ -125,7 +130,10 @@ function clientLane({ line, holdings, lost }: Incident, view: View, session: str
 }
 
 /** Where it was in line and may have got to its head: who was before it is not in the log. */
-export function gapsIn({ fromMs, toMs = Infinity }: Ephemeral, { gaps }: Pick<View, 'gaps'>): View['gaps'] {
+export function gapsIn(
+  { fromMs, toMs = Infinity }: Ephemeral,
+  { gaps }: Pick<FigureWindow, 'gaps'>,
+): FigureWindow['gaps'] {
   return gaps.filter((gap) => gap.fromMs >= fromMs && gap.fromMs < toMs);
 }
 
@@ -135,10 +143,10 @@ const words = {
   lease: 'has a lease',
   entry: 'is registered',
   turn: 'waits',
-} as const satisfies Record<Kind, string>;
+} as const satisfies Record<EphemeralKind, string>;
 
 /** What the client took for true, by its own log. */
-function believed({ fromMs, toMs }: Holding, { believesUntilMs, silence }: Late): Span[] {
+function believed({ fromMs, toMs }: EphemeralHolding, { believesUntilMs, silence }: Late): Span[] {
   const whole: Span = { fromMs, toMs: believesUntilMs, look: 'bar', tone: 'holds', says: 'believes it holds the lock' };
   return cutAt(whole, [toMs, ...(silence ? [silence.fromMs, silence.toMs] : [])]).map((part) => {
     const isSilent = silence && part.fromMs >= silence.fromMs && part.toMs <= silence.toMs;
@@ -152,7 +160,7 @@ function believed({ fromMs, toMs }: Holding, { believesUntilMs, silence }: Late)
 }
 
 /** That both believed is certain only with the log of the one who lost it. */
-function bandsOf({ lost, heir }: Incident, { late, fromMs }: View): Band[] {
+function bandsOf({ lost, heir }: Incident, { late, fromMs }: FigureWindow): Band[] {
   if (!late || !lost || !heir) return [];
   const endMs = Math.min(late.believesUntilMs, heir.toMs);
   if (endMs <= heir.fromMs) return [];
@@ -170,8 +178,8 @@ function bandsOf({ lost, heir }: Incident, { late, fromMs }: View): Band[] {
 }
 
 /** What is in view, on the figure's own clock. */
-function moved(lane: Lane, { fromMs, toMs }: View): Lane {
-  const isSeen = (one: Stretch) => one.fromMs < toMs && one.toMs > fromMs;
+function moved(lane: Lane, { fromMs, toMs }: FigureWindow): Lane {
+  const isSeen = (one: TimeRange) => one.fromMs < toMs && one.toMs > fromMs;
   const at = <T extends { atMs: number }>(all: readonly T[]): T[] =>
     all.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs).map((one) => ({ ...one, atMs: one.atMs - fromMs }));
   return {
@@ -197,12 +205,12 @@ const lastHolders = 6;
 const marginPart = 0.04;
 
 /** @param log the time that the log covers. @returns the time to draw. */
-export function windowOf({ lost, heir, holdings, line }: Incident, log: Stretch, late?: Late): Stretch {
+export function windowOf({ lost, heir, holdings, line }: Incident, log: TimeRange, late?: Late): TimeRange {
   const { fromMs, toMs } = lost ? aroundLoss() : lastOnes();
   const marginMs = Math.max(200, (toMs - fromMs) * marginPart);
   return { fromMs: Math.floor(fromMs - marginMs), toMs: Math.ceil(toMs + marginMs) };
 
-  function aroundLoss(): Stretch {
+  function aroundLoss(): TimeRange {
     const { ephemeral, fromMs, toMs } = lost!;
     const timeoutMs = ephemeral.timeoutMs ?? 10_000;
     const heldMs = Math.max(fromMs, ephemeral.fromMs);
@@ -218,7 +226,7 @@ export function windowOf({ lost, heir, holdings, line }: Incident, log: Stretch,
     };
   }
 
-  function lastOnes(): Stretch {
+  function lastOnes(): TimeRange {
     const shown = holdings.slice(-lastHolders);
     const first = shown[0]?.fromMs ?? Math.min(...line.ephemerals.map((one) => one.fromMs));
     const last = shown.at(-1)?.toMs ?? log.toMs;

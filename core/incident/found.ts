@@ -4,15 +4,15 @@ import { kindOf, leftOut } from './left-out.ts';
 import { namesFromData } from './names.ts';
 import { decodeUtf8Loosely } from '../zk/utf8.ts';
 import { type ClientFile, clientsOf, isClientLog, lastPart, readClients } from './read-clients.ts';
-import { type Asked, type Read, readHistory } from './read-history.ts';
-import { historyOfTraces, isTrace, readClientTraces, type ReadTrace } from './read-trace.ts';
+import { type HistoryQuery, type ServerHistory, readHistory } from './read-history.ts';
+import { historyOfTraces, isTrace, readClientTraces, type ClientTraceFile } from './read-trace.ts';
 import { type NamedFile, type ServerFiles, serverFilesIn } from './server-files.ts';
 import { isoOf } from './time-text.ts';
-import { type Told, tellAll } from './told.ts';
+import { type NamedIncident, tellAll } from './told.ts';
 
-export interface Found {
+export interface IncidentSources {
   servers: ServerFiles;
-  traces: ReadTrace[];
+  traces: ClientTraceFile[];
   /** Client logs, by the client that wrote them. */
   clients: ClientFile[];
   /** What else there is: a sentence, if there is any. */
@@ -26,7 +26,7 @@ export const mostOthers = 8;
  * @param isNamed whether somebody named this very file, and not only a folder that it is in.
  * @throws {Unreadable}
  */
-export function foundIn(files: readonly NamedFile[], isNamed: (name: string) => boolean): Found {
+export function foundIn(files: readonly NamedFile[], isNamed: (name: string) => boolean): IncidentSources {
   const servers = serverFilesIn(files);
   const traces = servers.others.filter(isTrace);
   const isLog = (file: NamedFile) => !isTrace(file) && !kindOf(file) && isClientLog(file, isNamed(file.name));
@@ -41,24 +41,28 @@ export function foundIn(files: readonly NamedFile[], isNamed: (name: string) => 
 }
 
 /** Whether there is anybody's word on who held: without it, logs of clients stand alone. */
-export function hasHistory({ servers, traces }: Found): boolean {
+export function hasHistory({ servers, traces }: IncidentSources): boolean {
   return servers.servers.length + servers.snapshots.length + traces.length > 0;
 }
 
 /** @throws {Unreadable} */
-export function readFound({ servers, traces }: Found, asked: Asked): Read {
+export function readFound({ servers, traces }: IncidentSources, asked: HistoryQuery): ServerHistory {
   return servers.servers.length + servers.snapshots.length > 0
     ? readHistory(servers, asked)
     : historyOfTraces(traces, asked);
 }
 
-export interface Telling extends Pick<Hints, 'howToTell'> {
+export interface IncidentOptions extends Pick<Hints, 'howToTell'> {
   sinceMs?: number | undefined;
   /** Clients are called by what their znodes hold. */
   data?: boolean;
 }
 
-export function tellFound(found: Found, read: Read, options: Telling): { told: Told[]; unmatched: Unmatched[] } {
+export function tellFound(
+  found: IncidentSources,
+  read: ServerHistory,
+  options: IncidentOptions,
+): { told: NamedIncident[]; unmatched: Unmatched[] } {
   const ephemerals = read.lines.flatMap((line) => line.ephemerals);
   const fromData = namesFromData(ephemerals, decodeUtf8Loosely);
   const clients = readClients(found.clients, ephemerals, { fromData, howToTell: options.howToTell });
@@ -75,7 +79,7 @@ export function tellFound(found: Found, read: Read, options: Telling): { told: T
 }
 
 /** @returns why there is nothing to tell. @param whole all that there is in these logs, if only a part was asked for. */
-export function whyNothing(read: Read, whole?: Read): string {
+export function whyNothing(read: ServerHistory, whole?: ServerHistory): string {
   const told = whole ? tellAll(whole, { names: new Map(), witnesses: [] }) : [];
   const there = [...new Set(told.map(({ incident }) => incident.path))];
   const named = there.slice(0, mostOthers).join(', ');

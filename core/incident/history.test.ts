@@ -1,24 +1,24 @@
 import { expect, test } from 'vitest';
-import type { Change, Transaction } from '../zk/disk/transaction.ts';
-import type { Line } from './ephemeral.ts';
+import type { LoggedChange, Transaction } from '../zk/disk/transaction.ts';
+import type { EphemeralQueue } from './ephemeral.ts';
 import { history } from './history.ts';
 import { incidentsIn } from './incident.ts';
 
 const all = { path: () => true };
 
 /** One transaction a second; sessions are letters. */
-function log(...steps: [session: string, ...changes: (Change | 'expires')[]][]): Transaction[] {
+function log(...steps: [session: string, ...changes: (LoggedChange | 'expires')[]][]): Transaction[] {
   return steps.map(([session, ...changes], index) => {
     const byServer = changes.includes('expires');
-    const own = changes.map((one): Change => (one === 'expires' ? { type: 'sessionClosed' } : one));
+    const own = changes.map((one): LoggedChange => (one === 'expires' ? { type: 'sessionClosed' } : one));
     return { zxid: index + 1, atMs: 1000 * (index + 1), session, byServer, changes: own };
   });
 }
 
-const opens: Change = { type: 'sessionOpened', timeoutMs: 4000 };
-const closes: Change = { type: 'sessionClosed' };
-const deletes = (path: string): Change => ({ type: 'deleted', path });
-const creates = (path: string, siblings = 2): Change => ({
+const opens: LoggedChange = { type: 'sessionOpened', timeoutMs: 4000 };
+const closes: LoggedChange = { type: 'sessionClosed' };
+const deletes = (path: string): LoggedChange => ({ type: 'deleted', path });
+const creates = (path: string, siblings = 2): LoggedChange => ({
   type: 'created',
   path,
   data: null,
@@ -27,14 +27,14 @@ const creates = (path: string, siblings = 2): Change => ({
 });
 const place = (number: number, kind = 'a__lock__') => `/report/${kind}${String(number).padStart(10, '0')}`;
 
-function holders(line: Line | undefined): string[] {
+function holders(line: EphemeralQueue | undefined): string[] {
   const [incident] = incidentsIn([line!]);
   return incident!.holdings.map(
     ({ ephemeral: { session, end = 'holds' }, fromMs, toMs }) => `${session} ${fromMs / 1000}-${toMs / 1000} ${end}`,
   );
 }
 
-function read(transactions: readonly Transaction[]): Line[] {
+function read(transactions: readonly Transaction[]): EphemeralQueue[] {
   const seen = history(all);
   for (const one of transactions) seen.add(one);
   return seen.lines();
@@ -131,7 +131,7 @@ test('a session that existed before an unfilled gap may be gone', () => {
 
 test('memory does not grow with the log, and the last lost holder is kept', () => {
   const seen = history({ ...all, most: 40 });
-  const step = (zxid: number, session: string, ...changes: Change[]) =>
+  const step = (zxid: number, session: string, ...changes: LoggedChange[]) =>
     seen.add({ zxid, atMs: zxid, session, byServer: changes.includes(closes) && session === 'lost', changes });
   for (let turn = 0; turn < 10_000; turn++) {
     const session = turn === 5000 ? 'lost' : 'a';

@@ -2,9 +2,9 @@
  * Follows ephemerals through a log. It keeps those that exist, and of each line the latest that have gone, so memory does not grow with
  * the length of the log.
  */
-import type { Standing } from '../zk/disk/snapshot-file.ts';
-import type { Change, Transaction } from '../zk/disk/transaction.ts';
-import type { End, Ephemeral, Line } from './ephemeral.ts';
+import type { SnapshotState } from '../zk/disk/snapshot-file.ts';
+import type { LoggedChange, Transaction } from '../zk/disk/transaction.ts';
+import type { End, Ephemeral, EphemeralQueue } from './ephemeral.ts';
 import { LineLog } from './line-log.ts';
 import { placeOf } from './place.ts';
 import { Presence } from './presence.ts';
@@ -165,7 +165,7 @@ export function history({ path: isWanted, data: keepsData = false, most = mostGo
     }
   }
 
-  function apply(change: Change, transaction: Transaction): void {
+  function apply(change: LoggedChange, transaction: Transaction): void {
     const { session, zxid, atMs, byServer } = transaction;
     if (change.type === 'created') {
       const { path, isEphemeral, siblings } = change;
@@ -213,7 +213,7 @@ export function history({ path: isWanted, data: keepsData = false, most = mostGo
       }
     },
     /** Makes up for what was missed. */
-    settle({ zxid, sessions: timeouts, ephemerals }: Standing): void {
+    settle({ zxid, sessions: timeouts, ephemerals }: SnapshotState): void {
       for (const [id, timeoutMs] of timeouts) sessionOf(id).timeoutMs ??= timeoutMs;
       const there = new Set(ephemerals.map(({ path }) => path));
       dropOld((path) => !there.has(path));
@@ -231,7 +231,7 @@ export function history({ path: isWanted, data: keepsData = false, most = mostGo
     get isUnsure(): boolean {
       return isUnsure;
     },
-    lines(): Line[] {
+    lines(): EphemeralQueue[] {
       if (isUnsure) dropOld(() => true);
       for (const { is, owner } of here.values()) {
         is.timeoutMs = owner.timeoutMs;

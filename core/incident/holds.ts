@@ -1,5 +1,5 @@
 /** Works out the holders from the queue: a contender with nobody to wait for holds the lock. */
-import type { Ephemeral, Line } from './ephemeral.ts';
+import type { Ephemeral, EphemeralQueue } from './ephemeral.ts';
 
 /** Something that came or went, in the order of the log. */
 interface Step {
@@ -20,7 +20,7 @@ export function withHolds({
   missedAt = isWhole ? [] : [0],
   cutAt = 0,
   isTold,
-}: Line): Ephemeral[] {
+}: EphemeralQueue): Ephemeral[] {
   if (isTold) return [...ephemerals];
   const all = ephemerals.map((one): Ephemeral => {
     if (!waits(one)) return { ...one, heldFromMs: one.fromMs };

@@ -1,10 +1,10 @@
 /** What became of a lock: who held it, and who lost it. */
-import type { Ephemeral, Line } from './ephemeral.ts';
+import type { Ephemeral, EphemeralQueue } from './ephemeral.ts';
 import { grouped } from './grouped.ts';
-import { type Place, placesIn, type Purpose } from './places.ts';
+import { type LockLocation, placesIn, type Purpose } from './places.ts';
 
 /** Who held, by the ensemble's word. What clients believed is another matter. */
-export interface Holding {
+export interface EphemeralHolding {
   ephemeral: Ephemeral;
   fromMs: number;
   /** Infinity if they still do. */
@@ -12,35 +12,35 @@ export interface Holding {
 }
 
 /** Somebody's session expired, or another client deleted its znode, while it held. */
-export interface Loss {
-  lost: Holding;
+export interface LockLoss {
+  lost: EphemeralHolding;
   /** Who got it then. */
-  heir?: Holding;
+  heir?: EphemeralHolding;
 }
 
-export interface Incident extends Place {
+export interface Incident extends LockLocation {
   /** Without those whose turn came when they had already been silent for too long. */
-  holdings: Holding[];
+  holdings: EphemeralHolding[];
   /** All that are kept, in order. */
-  losses: Loss[];
+  losses: LockLoss[];
   /** The loss to tell first: the last one that somebody else profited from. */
-  lost?: Holding;
-  heir?: Holding;
+  lost?: EphemeralHolding;
+  heir?: EphemeralHolding;
   /** They were silent when their turn came, and until their sessions expired nobody could have it. */
-  absent: Holding[];
+  absent: EphemeralHolding[];
   /** Their sessions expired or their znodes were deleted, but they may only have waited. */
-  doubtful: Holding[];
+  doubtful: EphemeralHolding[];
 }
 
 /** @returns one for each place, the worst first. */
-export function incidentsIn(lines: readonly Line[]): Incident[] {
+export function incidentsIn(lines: readonly EphemeralQueue[]): Incident[] {
   return placesIn(lines)
     .filter(({ line }) => line.ephemerals.length > 0)
     .map(incidentAt)
     .sort((one, other) => weightOf(other) - weightOf(one) || lastMs(other) - lastMs(one));
 }
 
-function incidentAt(place: Place): Incident {
+function incidentAt(place: LockLocation): Incident {
   const all = holdingsOf(place.line).filter((one, at, every) => !wasSwept(one, every[at - 1]));
   // A trace records who held the lock.
   const absent = new Set(place.line.isTold ? [] : all.filter((one, at) => wasAbsent(one, all[at - 1])));
@@ -48,7 +48,7 @@ function incidentAt(place: Place): Incident {
   const ended = holdings.filter(({ ephemeral: { end } }) => end === 'expired' || end === 'removed');
   const doubtful = ended.filter(({ ephemeral }) => ephemeral.isDoubtful);
   const heirOf = heirsIn(holdings, place.purpose);
-  const losses = ended.flatMap((lost): Loss[] => {
+  const losses = ended.flatMap((lost): LockLoss[] => {
     if (lost.ephemeral.isDoubtful) return [];
     const heir = heirOf(lost);
     // An entry that its owner's next session replaces was not lost.
@@ -66,7 +66,7 @@ const tickMs = 2000;
  * ZooKeeper ends a session when it has heard nothing for the whole session timeout. If the client was next in line for less time than that,
  * it never knew that its turn had come.
  */
-function wasAbsent({ ephemeral, fromMs, toMs }: Holding, before: Holding | undefined): boolean {
+function wasAbsent({ ephemeral, fromMs, toMs }: EphemeralHolding, before: EphemeralHolding | undefined): boolean {
   const { end, fromMs: cameMs, timeoutMs } = ephemeral;
   if (end !== 'expired' || fromMs <= cameMs) return false;
   if (timeoutMs !== undefined) return toMs - fromMs < timeoutMs;
@@ -74,10 +74,10 @@ function wasAbsent({ ephemeral, fromMs, toMs }: Holding, before: Holding | undef
 }
 
 /** Readers share what they hold: none takes it from another. */
-const isReader = ({ ephemeral: { kind } }: Holding) => kind === 'shared';
+const isReader = ({ ephemeral: { kind } }: EphemeralHolding) => kind === 'shared';
 
 /** Whether somebody deleted the whole queue, one by one: then the second had its turn for a moment only. */
-function wasSwept({ ephemeral, fromMs, toMs }: Holding, before: Holding | undefined): boolean {
+function wasSwept({ ephemeral, fromMs, toMs }: EphemeralHolding, before: EphemeralHolding | undefined): boolean {
   const { removedBy } = ephemeral;
   return (
     removedBy !== undefined &&
@@ -88,7 +88,10 @@ function wasSwept({ ephemeral, fromMs, toMs }: Holding, before: Holding | undefi
 }
 
 /** @returns what finds the next holder; on a list, the next entry of the same name. */
-function heirsIn(holdings: readonly Holding[], purpose: Purpose): (lost: Holding) => Holding | undefined {
+function heirsIn(
+  holdings: readonly EphemeralHolding[],
+  purpose: Purpose,
+): (lost: EphemeralHolding) => EphemeralHolding | undefined {
   if (purpose === 'list') {
     const byPath = grouped(holdings, ({ ephemeral }) => ephemeral.path);
     return (lost) => byPath.get(lost.ephemeral.path)!.find((one) => one !== lost && one.fromMs >= lost.toMs);
@@ -101,7 +104,7 @@ function heirsIn(holdings: readonly Holding[], purpose: Purpose): (lost: Holding
       if (holdings[middle]!.fromMs < lost.toMs) low = middle + 1;
       else high = middle;
     }
-    const isOther = (one: Holding) => one !== lost && !(isReader(lost) && isReader(one));
+    const isOther = (one: EphemeralHolding) => one !== lost && !(isReader(lost) && isReader(one));
     while (holdings[low] && !isOther(holdings[low]!)) low++;
     return holdings[low];
   };
@@ -120,9 +123,9 @@ export function lastMs({ lost, doubtful, holdings }: Incident): number {
 }
 
 /** @returns who held, in order. */
-function holdingsOf({ ephemerals, isTold }: Line): Holding[] {
+function holdingsOf({ ephemerals, isTold }: EphemeralQueue): EphemeralHolding[] {
   return ephemerals
-    .flatMap((ephemeral): Holding[] => {
+    .flatMap((ephemeral): EphemeralHolding[] => {
       const { heldFromMs: fromMs, toMs = Infinity } = ephemeral;
       // Not those who were first for a moment, while all znodes of their session were deleted.
       // A trace says that its client held, even if that took less than a millisecond.

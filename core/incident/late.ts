@@ -1,10 +1,10 @@
 /**
  * What a client's own log adds. The servers know when a lock was gone; only the client knows what it did after that.
  */
-import type { ClientLog, Entry, Judgement, Span } from './client-log/client-log.ts';
+import type { ClientLog, LogEntry, LossDiagnosis, LogInterval } from './client-log/client-log.ts';
 import { judge } from './client-log/judge.ts';
 import { nameOf } from '../zk/paths.ts';
-import type { Holding } from './incident.ts';
+import type { EphemeralHolding } from './incident.ts';
 
 export interface Late {
   name: string;
@@ -12,7 +12,7 @@ export interface Late {
   /** Its writes after the lock was gone; absent if its log says nothing of writes. */
   writes?: number[];
   /** The line that tells of the first of them. */
-  firstWrite?: Entry;
+  firstWrite?: LogEntry;
   /** When it let go of the lock by its own word, though its znode stayed until its session was over. */
   gaveUpMs?: number;
   /** Until when it took the lock for its own: its last write, or when it learned that it may have lost it. */
@@ -22,11 +22,11 @@ export interface Late {
   /** A long silence in its log, around the time when the session expired. */
   silence?: { fromMs: number; toMs: number; stoodStill: boolean };
   /** Whose silence cost the session, by its log. */
-  whose?: Judgement['whose'];
+  whose?: LossDiagnosis['whose'];
   /** Since when it knew that it may lose it, if that was before it did. */
   doubtedMs?: number;
   /** What it says of other work after the loss: perhaps a write, or one that was refused or not tried. */
-  work?: readonly Entry[];
+  work?: readonly LogEntry[];
   /** Until when its log tells of the time after the loss: it ends, or the client let go of the lock or had it again. */
   seenUntilMs?: number;
   /** When its log says nothing of the time after the loss: when it ends before that, if it does, or by how much its times are off. */
@@ -40,7 +40,7 @@ export interface Sureness {
   sureUntilMs: ReadonlyMap<string, number>;
 }
 
-export function lateByTrace({ name, sureUntilMs }: Sureness, { ephemeral, toMs }: Holding): Late | undefined {
+export function lateByTrace({ name, sureUntilMs }: Sureness, { ephemeral, toMs }: EphemeralHolding): Late | undefined {
   const untilMs = sureUntilMs.get(nameOf(ephemeral.path));
   return untilMs === undefined
     ? undefined
@@ -60,14 +60,14 @@ const soonMs = 3_600_000;
 
 export function lateByLog(
   log: ClientLog,
-  { ephemeral, fromMs, toMs }: Holding,
+  { ephemeral, fromMs, toMs }: EphemeralHolding,
   { againMs = Infinity, isBusy = false }: Elsewhere = {},
 ): Late {
   const { name, covers, silences } = log;
   const { session, timeoutMs = 10_000, path } = ephemeral;
   const { strayMs } = log.clock;
   if (strayMs !== undefined) return { name, session, believesUntilMs: toMs, isBlind: { strayMs } };
-  const isOwn = (one: Entry) => !log.isShared || (one.session?.id ?? session) === session;
+  const isOwn = (one: LogEntry) => !log.isShared || (one.session?.id ?? session) === session;
   // A long log may be compared with thousands of losses, so each gets only its own part.
   const entries = log.entries
     .slice(indexAfter(log.entries, fromMs - 1), indexAfter(log.entries, againMs))
@@ -79,7 +79,7 @@ export function lateByLog(
   const ownUntilMs = isBusy ? toMs : restartIn(log, session, fromMs);
   const after = entries
     .filter(({ atMs }) => atMs > toMs && atMs < untilMs)
-    .map((one): Entry => (one.is === 'wrote' && one.atMs > ownUntilMs ? { ...one, is: 'mayWrite' } : one));
+    .map((one): LogEntry => (one.is === 'wrote' && one.atMs > ownUntilMs ? { ...one, is: 'mayWrite' } : one));
   const lastWriteMs = after.findLast(({ is }) => is === 'wrote')?.atMs ?? toMs;
   const [doubted, noticedMs] = newsOf(log.isShared ? entries : log.entries, toMs);
   const covered = covers.find((one) => one.fromMs <= toMs && one.toMs > toMs);
@@ -112,7 +112,7 @@ function restartIn({ sessions }: ClientLog, session: string, heldFromMs: number)
 
 /** What it did after the loss. Without a word on writes, other work may be one. */
 function workOf(
-  after: readonly Entry[],
+  after: readonly LogEntry[],
   { isBusy, speaksOfWrites }: { isBusy: boolean; speaksOfWrites: boolean },
 ): Pick<Late, 'writes' | 'firstWrite' | 'work'> {
   const written = after.filter(({ is }) => is === 'wrote');
@@ -132,15 +132,19 @@ function mayBeAbout(text: string, path = ''): boolean {
 }
 
 /** @returns when it let go before the ensemble took it away: Curator, for one, tells its clients to as soon as the connection is lost. */
-function gaveUpIn(entries: readonly Entry[], { fromMs, toMs }: Span, releases: readonly Entry[]): number | undefined {
+function gaveUpIn(
+  entries: readonly LogEntry[],
+  { fromMs, toMs }: LogInterval,
+  releases: readonly LogEntry[],
+): number | undefined {
   const last = releases.findLast(({ atMs }) => atMs > fromMs && atMs < toMs);
   const isBack = last && entries.some(({ atMs, is }) => is === 'acquired' && atMs >= last.atMs && atMs < toMs);
   return isBack ? undefined : last?.atMs;
 }
 
 /** @returns what gave it doubts before the loss, and when it learned of it; `lostMs` if it had doubts, or if its log does not say. */
-function newsOf(entries: readonly Entry[], lostMs: number): [Entry | undefined, number] {
-  const isNews = ({ is }: Entry) => is === 'connected' || is === 'disconnected' || is === 'expired';
+function newsOf(entries: readonly LogEntry[], lostMs: number): [LogEntry | undefined, number] {
+  const isNews = ({ is }: LogEntry) => is === 'connected' || is === 'disconnected' || is === 'expired';
   const nearest = (from: number, step: number) => {
     let at = from;
     while (entries[at] && !isNews(entries[at]!)) at += step;
@@ -153,7 +157,7 @@ function newsOf(entries: readonly Entry[], lostMs: number): [Entry | undefined, 
 }
 
 /** @returns the index of the first entry that is later than this. */
-function indexAfter(entries: readonly Entry[], atMs: number): number {
+function indexAfter(entries: readonly LogEntry[], atMs: number): number {
   let [low, high] = [0, entries.length];
   while (low < high) {
     const middle = (low + high) >> 1;
@@ -166,7 +170,7 @@ function indexAfter(entries: readonly Entry[], atMs: number): number {
 /** A client's clock may be off by this much. */
 const nearMs = 1000;
 
-function whoseSilence(log: ClientLog, lostMs: number): Judgement['whose'] | undefined {
+function whoseSilence(log: ClientLog, lostMs: number): LossDiagnosis['whose'] | undefined {
   const loss = log.losses.find(({ expiry }) => expiry && expiry.atMs > lostMs - nearMs);
   return loss && judge({ ...log, served: [], losses: [loss] })?.whose;
 }
@@ -176,11 +180,11 @@ const longPart = 0.5;
 
 /** @returns a silence around the loss; not in a log that is often silent for as long, unless the process stood still. */
 function silenceIn(
-  silences: readonly Span[],
-  held: Span & { timeoutMs: number },
+  silences: readonly LogInterval[],
+  held: LogInterval & { timeoutMs: number },
   stoodStill: boolean,
-): Span | undefined {
-  const lengthMs = ({ fromMs, toMs }: Span) => toMs - fromMs;
+): LogInterval | undefined {
+  const lengthMs = ({ fromMs, toMs }: LogInterval) => toMs - fromMs;
   const found = silences.find((one) => {
     const isLong = lengthMs(one) > longPart * held.timeoutMs;
     return isLong && one.fromMs >= held.fromMs && one.fromMs < held.toMs && one.toMs > held.toMs - held.timeoutMs;

@@ -1,4 +1,4 @@
-import type { Ephemeral, Line } from './ephemeral.ts';
+import type { Ephemeral, EphemeralQueue } from './ephemeral.ts';
 import { Presence } from './presence.ts';
 
 /** Records one line: who is in it, and who was there last. Those who lost something are kept longest. */
@@ -63,7 +63,7 @@ export class LineLog {
     return Math.max(fromMs, before?.toMs ?? fromMs);
   }
 
-  toLine(): Line {
+  toLine(): EphemeralQueue {
     return {
       path: this.path,
       ephemerals: [...this.#gone, ...this.#here.all()],

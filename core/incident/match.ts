@@ -4,8 +4,8 @@ import { nameOf } from '../zk/paths.ts';
 import type { Ephemeral } from './ephemeral.ts';
 import { grouped } from './grouped.ts';
 import { lengthOf } from '../frame/reading/length.ts';
-import type { Stretch } from './time-text.ts';
-import type { Witness } from './told.ts';
+import type { TimeRange } from './time-text.ts';
+import type { ClientEvidence } from './told.ts';
 
 /** The log of a client that names no session, and those that it may have had. */
 export interface Unmatched {
@@ -14,7 +14,7 @@ export interface Unmatched {
 }
 
 export interface Matched {
-  witnesses: Witness[];
+  witnesses: ClientEvidence[];
   /** Clients' addresses by session, from the servers' own logs. */
   addresses: Map<string, string>;
   /** Why the others are of no use here, a sentence each. */
@@ -117,7 +117,7 @@ function putRight(log: ClientLog, openedMs: readonly number[], expiredMs: readon
     return isStray ? { ...log, clock: { knownBy: 'none', offMs: 0, strayMs: offs[0]! } } : log;
   }
   const earlier = <T extends { atMs: number }>(one: T): T => ({ ...one, atMs: one.atMs - byMs });
-  const moved = ({ fromMs, toMs }: Stretch) => ({ fromMs: fromMs - byMs, toMs: toMs - byMs });
+  const moved = ({ fromMs, toMs }: TimeRange) => ({ fromMs: fromMs - byMs, toMs: toMs - byMs });
   return {
     ...log,
     clock: { knownBy: 'record', offMs: byMs },

@@ -6,12 +6,12 @@
  * Solr's `LeaderElector`; Accumulo's `ServiceLock`; the gem zk's `ExclusiveLocker`; ours in core/machines/lock.
  */
 import { nameOf, parentOf } from '../zk/paths.ts';
-import type { Kind } from './ephemeral.ts';
+import type { EphemeralKind } from './ephemeral.ts';
 
-export interface Place {
+export interface QueuePosition {
   /** The path above it. */
   line: string;
-  kind: Kind;
+  kind: EphemeralKind;
   /** Its sequence number, if its name has one. */
   number?: number;
   /** How many leases there are, if it waits for one of them. */
@@ -22,14 +22,14 @@ export interface Place {
 const leaseOfMany = /-lease-of-(\d+)-lock-$/;
 
 /** The most frequent come first: a log has millions. */
-const numbered: readonly [RegExp, Kind][] = [
+const numbered: readonly [RegExp, EphemeralKind][] = [
   [/(__lock__|__WRIT__|LOCK-EXCLUSIVE-|^zlock#.*#|(^|[-_])n_|^x--?\d+-|^ex)$/, 'exclusive'],
   [/(__rlock__|__READ__|(^|-)read-|^sh|LOCK-(SEMI_)?SHARED-)$/, 'shared'],
   [/(^|[-_])(lock|latch|write|mutex|leader|leader_election|election|candidate|vote)[-_]?$/i, 'exclusive'],
   [/(^|-)lease-$/, 'lease'],
 ];
 
-export function placeOf(path: string): Place {
+export function placeOf(path: string): QueuePosition {
   const name = nameOf(path);
   const line = parentOf(path) ?? '/';
   const digits = digitsAtEnd(name);

@@ -2,7 +2,7 @@
  * Decides what a place is for by what happens there: what several clients have in turn is a lock, however it is called; what stands side by
  * side is a list of registrations. Names decide only where a place has seen too little.
  */
-import type { Ephemeral, Line } from './ephemeral.ts';
+import type { Ephemeral, EphemeralQueue } from './ephemeral.ts';
 import { grouped } from './grouped.ts';
 import { withHolds } from './holds.ts';
 import { knownAt } from './known-places.ts';
@@ -10,23 +10,23 @@ import { isCalledLock } from './place.ts';
 
 export type Purpose = 'lock' | 'election' | 'readWriteLock' | 'semaphore' | 'list';
 
-export interface Place {
+export interface LockLocation {
   /** The path that the application gave to its library. */
   path: string;
   purpose: Purpose;
   /** Its ephemerals say since when they held. */
-  line: Line;
+  line: EphemeralQueue;
 }
 
-export function placesIn(lines: readonly Line[]): Place[] {
+export function placesIn(lines: readonly EphemeralQueue[]): LockLocation[] {
   return withSemaphores(lines.flatMap(split).map((line) => ({ ...line, ephemerals: withHolds(line) })));
 }
 
 /** Below one znode, there may be several locks, each a znode of its own, and a list. */
-function split(line: Line): Line[] {
+function split(line: EphemeralQueue): EphemeralQueue[] {
   if (line.isTold) return [line];
   const queue = line.ephemerals.filter(({ kind }) => kind !== 'entry');
-  const found: Line[] = queue.length > 0 ? [{ ...line, ephemerals: queue }] : [];
+  const found: EphemeralQueue[] = queue.length > 0 ? [{ ...line, ephemerals: queue }] : [];
   const entries: Ephemeral[] = [];
   const single = line.ephemerals.filter(({ kind }) => kind === 'entry').sort((one, other) => one.token - other.token);
   // Those with a sequence number by what stands before it.
@@ -50,7 +50,7 @@ function split(line: Line): Line[] {
   return found;
 }
 
-function inOrder(some: readonly Ephemeral[], { ephemerals }: Line): Ephemeral[] {
+function inOrder(some: readonly Ephemeral[], { ephemerals }: EphemeralQueue): Ephemeral[] {
   if (some.length === ephemerals.length) return [...ephemerals];
   const chosen = new Set(some);
   return ephemerals.filter((one) => chosen.has(one));
@@ -83,10 +83,10 @@ function standsTwice(all: readonly Ephemeral[]): boolean {
 }
 
 /** Clients queue for a semaphore's leases: kazoo's for `/pool` in `/pool-__lock__`, Curator's in `/pool/locks`. */
-function withSemaphores(lines: readonly Line[]): Place[] {
+function withSemaphores(lines: readonly EphemeralQueue[]): LockLocation[] {
   const byPath = new Map(lines.map((line) => [line.path, line]));
-  const queues = new Set<Line>();
-  const places = lines.map((line): Place => {
+  const queues = new Set<EphemeralQueue>();
+  const places = lines.map((line): LockLocation => {
     const { path } = line;
     const curator = /^(.+)\/leases$/.exec(path)?.[1];
     const queue = byPath.get(curator === undefined ? `${path}-__lock__` : `${curator}/locks`);
@@ -98,7 +98,7 @@ function withSemaphores(lines: readonly Line[]): Place[] {
   return places.filter(({ line }) => !queues.has(line));
 }
 
-function semaphore(line: Line, queue: Line): Line {
+function semaphore(line: EphemeralQueue, queue: EphemeralQueue): EphemeralQueue {
   const turns = queue.ephemerals.map((one): Ephemeral => ({ ...one, kind: 'turn', heldFromMs: undefined }));
   const bySession = grouped(turns, ({ session }) => session);
   const leases = line.ephemerals.map((one): Ephemeral => {
@@ -111,7 +111,7 @@ function semaphore(line: Line, queue: Line): Line {
   return { ...line, ephemerals: [...leases, ...turns], isWhole: line.isWhole && queue.isWhole };
 }
 
-function purposeOf({ path, ephemerals }: Line): Purpose {
+function purposeOf({ path, ephemerals }: EphemeralQueue): Purpose {
   const has = (kind: string) => ephemerals.some((one) => one.kind === kind);
   if (has('lease')) return 'semaphore';
   if (has('shared')) return 'readWriteLock';

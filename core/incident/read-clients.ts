@@ -1,4 +1,4 @@
-import type { Judgement, LogFile } from './client-log/client-log.ts';
+import type { LossDiagnosis, LogFile } from './client-log/client-log.ts';
 import { judge } from './client-log/judge.ts';
 import { readClientLogs } from './client-log/read-client-logs.ts';
 import type { Ephemeral } from './ephemeral.ts';
@@ -18,10 +18,10 @@ export interface ClientFile extends Pick<NamedFile, 'pieces'> {
 }
 
 /** What a client’s own log says of how it lost its session or its connection. */
-export interface Judged {
+export interface DiagnosedClient {
   name: string;
   /** Absent if it lost none. */
-  judgement?: Judgement;
+  judgement?: LossDiagnosis;
 }
 
 /** What the names of text logs end in, with what `logrotate` and others add. */
@@ -109,8 +109,8 @@ function logOf({ name, file, pieces }: ClientFile): LogFile {
 }
 
 /** @returns what each log says by itself; nothing of files without a loss and without a time, which are no logs. */
-export function judgeClients(files: readonly ClientFile[]): Judged[] {
-  return readClientLogs(files.map(logOf), { aheadMs }).flatMap((log): Judged[] => {
+export function judgeClients(files: readonly ClientFile[]): DiagnosedClient[] {
+  return readClientLogs(files.map(logOf), { aheadMs }).flatMap((log): DiagnosedClient[] => {
     const judgement = judge(log);
     if (judgement) return [{ name: log.name, judgement }];
     return log.covers.length > 0 ? [{ name: log.name }] : [];

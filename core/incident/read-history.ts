@@ -1,17 +1,17 @@
 /** Reads what the servers of one ensemble have written, and follows the ephemerals in it. */
 import { transactionsIn } from '../zk/disk/log-file.ts';
-import { readSnapshot, type Standing } from '../zk/disk/snapshot-file.ts';
+import { readSnapshot, type SnapshotState } from '../zk/disk/snapshot-file.ts';
 import type { Reading, Transaction } from '../zk/disk/transaction.ts';
 import { epochOf, follows } from '../zk/disk/zxid.ts';
-import type { Line } from './ephemeral.ts';
+import type { EphemeralQueue } from './ephemeral.ts';
 import { history, type Wanted } from './history.ts';
 import { type Findings, merge } from './merge.ts';
 import type { DiskFile, ServerFiles, ServerLogs } from './server-files.ts';
 import { steadyClock } from './steady-clock.ts';
 import { lengthOf } from '../frame/reading/length.ts';
-import { isoOf, type Stretch } from './time-text.ts';
+import { isoOf, type TimeRange } from './time-text.ts';
 
-export interface Asked extends Wanted {
+export interface HistoryQuery extends Wanted {
   toMs?: number;
   /** Faster than the default, if the platform has one. */
   decodeText?: NonNullable<Reading['decodeText']>;
@@ -19,14 +19,14 @@ export interface Asked extends Wanted {
   onProgress?: (part: number, atMs: number) => void;
 }
 
-export interface Read {
-  lines: Line[];
+export interface ServerHistory {
+  lines: EphemeralQueue[];
   /** Of the first and the last transaction. */
   fromMs: number;
   toMs: number;
   transactions: number;
   /** Transactions are missing here. */
-  gaps: Stretch[];
+  gaps: TimeRange[];
   /** What is later is in the log of a single server, and may never have been committed. */
   unconfirmedFromMs?: number;
   /** What is wrong with the files, a sentence each. */
@@ -36,7 +36,7 @@ export interface Read {
   /** The servers unless said. */
   toldBy?: 'clients';
   /** Between the last transaction before a restart or a new leader, and the first after it. */
-  outages?: Stretch[];
+  outages?: TimeRange[];
   /** There is no log, only what a snapshot says of one moment. */
   isMoment?: true;
   /** Of clients by session, if a server's own log has them. */
@@ -53,11 +53,14 @@ const progressEvery = 20_000;
 /** Servers begin a new file after so many transactions, and after a restart. Source: `snapCount`, 100,000 by default. */
 const fewInFile = 10_000;
 
-export function readHistory(files: ServerFiles, { toMs = Infinity, onProgress, ...wanted }: Asked): Read {
+export function readHistory(
+  files: ServerFiles,
+  { toMs = Infinity, onProgress, ...wanted }: HistoryQuery,
+): ServerHistory {
   const lines = history(wanted);
   const notes: string[] = [];
-  const gaps: Stretch[] = [];
-  const outages: Stretch[] = [];
+  const gaps: TimeRange[] = [];
+  const outages: TimeRange[] = [];
   const clock = steadyClock();
   const snapshots = snapshotsOf(files.snapshots, notes);
   const totalBytes = files.servers.flatMap(({ logs }) => logs).reduce((sum, { bytes }) => sum + bytes, 0);
@@ -127,7 +130,10 @@ export function readHistory(files: ServerFiles, { toMs = Infinity, onProgress, .
 }
 
 /** There is no log: the last snapshot says who held at that time. */
-function alone(lines: ReturnType<typeof history>, snapshots: ReturnType<typeof snapshotsOf>): Omit<Read, 'notes'> {
+function alone(
+  lines: ReturnType<typeof history>,
+  snapshots: ReturnType<typeof snapshotsOf>,
+): Omit<ServerHistory, 'notes'> {
   lines.miss();
   const standing = snapshots.last();
   if (standing) lines.settle(standing);
@@ -139,7 +145,7 @@ function alone(lines: ReturnType<typeof history>, snapshots: ReturnType<typeof s
 function snapshotsOf(all: readonly DiskFile[], notes: string[]) {
   const left = [...all];
 
-  function read(file: DiskFile): Standing | undefined {
+  function read(file: DiskFile): SnapshotState | undefined {
     const standing = readSnapshot(file.pieces(), file.zxid);
     if (!standing) notes.push(`${file.name.slice(file.name.lastIndexOf('/') + 1)} is damaged, and was not used`);
     return standing;
@@ -151,7 +157,7 @@ function snapshotsOf(all: readonly DiskFile[], notes: string[]) {
     hasBetween: (after: number, before: number) =>
       before !== after + 1 && all.some(({ zxid }) => zxid > after && zxid < before && zxid % 2 ** 32 > 0),
     /** @returns one that includes all before `since`, and nothing from `before` on. */
-    between(since: number, before: number): Standing | undefined {
+    between(since: number, before: number): SnapshotState | undefined {
       while (left[0] && left[0].zxid < before) {
         const next = left.shift()!;
         if (next.zxid < since && !follows(since, next.zxid)) continue;
@@ -160,7 +166,7 @@ function snapshotsOf(all: readonly DiskFile[], notes: string[]) {
       }
       return undefined;
     },
-    last(): Standing | undefined {
+    last(): SnapshotState | undefined {
       for (const file of all.toReversed()) {
         const standing = read(file);
         if (standing) return standing;

@@ -2,12 +2,12 @@ import { stampReader } from './client-log/stamps.ts';
 import { isCutShort, readHeader, readRecord, TraceError } from '../trace/ndjson.ts';
 import { type ClientTrace, clientTraceReader, linesOfTraces } from './client-trace.ts';
 import { linesIn } from './lines-in.ts';
-import type { Asked, Read } from './read-history.ts';
+import type { HistoryQuery, ServerHistory } from './read-history.ts';
 import type { NamedFile } from './server-files.ts';
 import { Unreadable } from './unreadable.ts';
 
 /** A client's trace, when it was written, and what is wrong with the file. */
-export interface ReadTrace {
+export interface ClientTraceFile {
   trace: ClientTrace;
   fromMs: number;
   toMs: number;
@@ -22,7 +22,7 @@ export function isTrace({ head }: Pick<NamedFile, 'head'>): boolean {
 }
 
 /** Reads the traces of several clients, which are called by the names of their files. */
-export function readClientTraces(files: readonly NamedFile[]): ReadTrace[] {
+export function readClientTraces(files: readonly NamedFile[]): ClientTraceFile[] {
   const names = files.map(({ name }) => shortOf(name).replace(/(?<=.)\.[^.]*$/, ''));
   return files.map((file, at) => {
     const isUnique = names.indexOf(names[at]!) === names.lastIndexOf(names[at]!);
@@ -36,7 +36,7 @@ export function readClientTraces(files: readonly NamedFile[]): ReadTrace[] {
  * @param name what to call the client.
  * @throws {Unreadable} for a lesson's trace.
  */
-export function readClientTrace(file: NamedFile, name: string): ReadTrace {
+export function readClientTrace(file: NamedFile, name: string): ClientTraceFile {
   const { trace, begin, add } = clientTraceReader(name);
   const notes: string[] = [];
   let [fromMs, toMs, startedAtMs] = [Infinity, -Infinity, 0];
@@ -83,7 +83,10 @@ function startOf(file: string, line: string): number {
 }
 
 /** What the clients knew, where there is no server's log. */
-export function historyOfTraces(traces: readonly ReadTrace[], { path: isWanted, toMs = Infinity }: Asked): Read {
+export function historyOfTraces(
+  traces: readonly ClientTraceFile[],
+  { path: isWanted, toMs = Infinity }: HistoryQuery,
+): ServerHistory {
   const lines = linesOfTraces(
     traces.map(({ trace }) => trace),
     isWanted,

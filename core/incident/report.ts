@@ -4,12 +4,12 @@ import { storyOf } from './drawing.ts';
 import { grouped } from './grouped.ts';
 import { type Incident, lastMs } from './incident.ts';
 import { knownAt } from './known-places.ts';
-import type { Read } from './read-history.ts';
+import type { ServerHistory } from './read-history.ts';
 import { dayAndTime } from './time-text.ts';
-import type { Told } from './told.ts';
+import type { NamedIncident } from './told.ts';
 
 /** What to say where people talk about an incident. All times are in UTC. */
-export interface Report {
+export interface IncidentReport {
   /** The answer. */
   says: string;
   when: string;
@@ -27,7 +27,7 @@ export interface Report {
 const mostEvents = 8;
 const mostLosses = 8;
 
-export function reportOf(told: Told, read: Read): Report {
+export function reportOf(told: NamedIncident, read: ServerHistory): IncidentReport {
   const { incident, sentence } = told;
   return {
     says: sentence.text,
@@ -46,19 +46,22 @@ function toldUntilMs({ losses }: Incident): number {
 }
 
 /** @returns the report as text, to be pasted. @param why a line that names the lesson. */
-export function reportLines({ says, when, events, about, losses, doubts }: Report, why: string): string[] {
+export function reportLines({ says, when, events, about, losses, doubts }: IncidentReport, why: string): string[] {
   const timed = events.map(({ time, text }) => `  ${time}  ${text}`);
   return [says, `When: ${when}`, ...timed, ...about, ...losses, ...doubts, why];
 }
 
-function timeline(told: Told, read: Read): Report['events'] {
+function timeline(told: NamedIncident, read: ServerHistory): IncidentReport['events'] {
   const { shownMs = (ms: number) => ms } = read;
   const events = storyOf(told, read).slice(-mostEvents);
   return events.map(({ atMs, text }) => ({ time: timeOfDay(shownMs(atMs)), text }));
 }
 
 /** @returns the sessions involved in the incident. The servers’ own logs map them to client addresses. */
-export function clientsOf({ incident: { lost, heir, holdings }, nameOf }: Told, { addresses }: Read): string[] {
+export function clientsOf(
+  { incident: { lost, heir, holdings }, nameOf }: NamedIncident,
+  { addresses }: ServerHistory,
+): string[] {
   const about = lost ? [lost, ...(heir ? [heir] : [])] : holdings.slice(-1);
   const known = about.map(({ ephemeral }) => ephemeral.session).filter((session) => session.startsWith('0x'));
   const byName = grouped(new Set(known), nameOf);
@@ -73,7 +76,7 @@ export function clientsOf({ incident: { lost, heir, holdings }, nameOf }: Told, 
 }
 
 /** What to know of the files that makes nothing doubtful. */
-export function asidesOf({ asides = [] }: Read): string[] {
+export function asidesOf({ asides = [] }: ServerHistory): string[] {
   return asides.map((aside) => `${aside}.`);
 }
 
@@ -83,7 +86,7 @@ const causes = {
 };
 
 /** Whose fault it was that ZooKeeper heard nothing. */
-function causeOf({ incident: { lost }, late }: Told): string[] {
+function causeOf({ incident: { lost }, late }: NamedIncident): string[] {
   if (!late?.whose || late.whose === 'unknown' || lost?.ephemeral.end !== 'expired') return [];
   return [causes[late.whose](late.name)];
 }
@@ -94,7 +97,7 @@ function productOf({ path }: Incident): string[] {
 }
 
 /** The other times that it was lost, if there are any. */
-function otherLosses({ incident, nameOf }: Told, { shownMs = (ms) => ms }: Read): string[] {
+function otherLosses({ incident, nameOf }: NamedIncident, { shownMs = (ms) => ms }: ServerHistory): string[] {
   const others = incident.losses.filter(({ lost }) => lost !== incident.lost);
   if (others.length === 0) return [];
   const lines = others.slice(-mostLosses).map(({ lost: { ephemeral, toMs } }) => {
@@ -105,12 +108,12 @@ function otherLosses({ incident, nameOf }: Told, { shownMs = (ms) => ms }: Read)
 }
 
 /** In few words, for a list of places. */
-export function outcomeOf({ incident: { lost }, nameOf }: Told): string {
+export function outcomeOf({ incident: { lost }, nameOf }: NamedIncident): string {
   return lost ? `lost by ${nameOf(lost.ephemeral.session)}` : 'nobody lost it';
 }
 
 /** To the second, in UTC. */
-export function timeOf(incident: Incident, { shownMs = (ms) => ms }: Pick<Read, 'shownMs'>): string {
+export function timeOf(incident: Incident, { shownMs = (ms) => ms }: Pick<ServerHistory, 'shownMs'>): string {
   const atMs = lastMs(incident);
   return Number.isFinite(atMs) ? dayAndTime(shownMs(atMs)) : 'before these logs';
 }

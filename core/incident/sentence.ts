@@ -1,30 +1,30 @@
 /** What to say first. Each clause is what the ensemble recorded, what a client's own log says, or marked as possible. */
 import { calmSentence } from './calm-sentence.ts';
-import type { Holding, Incident } from './incident.ts';
+import type { EphemeralHolding, Incident } from './incident.ts';
 import type { Late } from './late.ts';
 import { capital } from './names.ts';
-import { clock, removerOf, type Sentence, type Telling } from './telling.ts';
+import { clock, removerOf, type Headline, type NarrationOptions } from './telling.ts';
 import { lengthOf } from '../frame/reading/length.ts';
-import type { Stretch } from './time-text.ts';
+import type { TimeRange } from './time-text.ts';
 
-export function sentenceOf(incident: Incident, telling: Telling): Sentence {
+export function sentenceOf(incident: Incident, telling: NarrationOptions): Headline {
   const { text, lesson } = saying(incident, telling);
   return { text: `${capital(text)}${sweptText(incident, telling)}`, lesson };
 }
 
-function saying(incident: Incident, telling: Telling): Sentence {
+function saying(incident: Incident, telling: NarrationOptions): Headline {
   if (!incident.lost) return calmSentence(incident, telling);
   return incident.purpose === 'list' ? unlisted(incident, telling) : held(incident, telling);
 }
 
-function unlisted({ path, lost, heir }: Incident, telling: Telling): Sentence {
+function unlisted({ path, lost, heir }: Incident, telling: NarrationOptions): Headline {
   const by = heir?.ephemeral.session === lost!.ephemeral.session ? 'the same' : 'a new';
   const back = heir ? ` It was registered again ${lengthOf(heir.fromMs - lost!.toMs)} later, by ${by} session.` : '';
   const text = `${telling.nameOf(lost!.ephemeral.session)} disappeared from ${path}: ${reasonOf(lost!, telling)}.${back}`;
   return { text, lesson: 'registration' };
 }
 
-function held({ path, purpose, lost, heir }: Incident, telling: Telling): Sentence {
+function held({ path, purpose, lost, heir }: Incident, telling: NarrationOptions): Headline {
   const { nameOf, late } = telling;
   const who = nameOf(lost!.ephemeral.session);
   const what = purpose === 'semaphore' ? `a lease of ${path}` : path;
@@ -71,7 +71,7 @@ function knowsAfter(late: Late | undefined): boolean {
   return late !== undefined && (!late.isBlind || late.gaveUpMs !== undefined || late.doubtedMs !== undefined);
 }
 
-function doubtOf(lost: Holding, who: string, telling: Telling): string {
+function doubtOf(lost: EphemeralHolding, who: string, telling: NarrationOptions): string {
   if (lost.ephemeral.end === 'removed')
     return ` ${capital(who)} still had its session, and few libraries notice: both may have believed they held it.`;
   return outageBefore(lost, telling)
@@ -85,7 +85,7 @@ function overlapText(ms: number): string {
 }
 
 /** @param who whose znode or session it was, unless that has just been said. */
-function reasonOf(lost: Holding, telling: Telling, who?: string): string {
+function reasonOf(lost: EphemeralHolding, telling: NarrationOptions, who?: string): string {
   const { timeoutMs, end } = lost.ephemeral;
   const [it, its] = who === undefined ? ['it', 'its'] : [who, `${who}’s`];
   if (end === 'removed') return `${removerOf(lost.ephemeral)} deleted ${its} znode at ${clock(lost.toMs, telling)}`;
@@ -100,7 +100,10 @@ function reasonOf(lost: Holding, telling: Telling, who?: string): string {
 }
 
 /** After an outage, a new leader gives every session its whole timeout once more. */
-function outageBefore({ ephemeral, toMs }: Holding, { outages = [] }: Telling): Stretch | undefined {
+function outageBefore(
+  { ephemeral, toMs }: EphemeralHolding,
+  { outages = [] }: NarrationOptions,
+): TimeRange | undefined {
   const { timeoutMs = 10_000 } = ephemeral;
   const outage = outages.findLast((one) => one.toMs <= toMs);
   if (!outage || toMs - outage.toMs > 2 * timeoutMs) return undefined;
@@ -108,7 +111,7 @@ function outageBefore({ ephemeral, toMs }: Holding, { outages = [] }: Telling): 
 }
 
 /** What its own log says of its work after the loss. */
-function workOf(late: Late | undefined, telling: Telling): string {
+function workOf(late: Late | undefined, telling: NarrationOptions): string {
   if (!late) return '';
   const { writes, work = [], isBlind, name } = late;
   if (late.gaveUpMs !== undefined)
@@ -138,7 +141,7 @@ function times(count: number): string {
   return count === 1 ? 'once' : `${count} times`;
 }
 
-function sweptText({ path, line: { sweptMs } }: Incident, telling: Telling): string {
+function sweptText({ path, line: { sweptMs } }: Incident, telling: NarrationOptions): string {
   if (sweptMs === undefined) return '';
   return (
     ` ZooKeeper itself deleted ${path} at ${clock(sweptMs, telling)}, when it had been empty for a while. Until somebody makes it ` +

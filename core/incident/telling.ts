@@ -3,19 +3,19 @@ import { timeOfDay } from '../frame/figure/axis.ts';
 import type { Ephemeral } from './ephemeral.ts';
 import type { Late } from './late.ts';
 import type { NameOf } from './names.ts';
-import type { Stretch } from './time-text.ts';
+import type { TimeRange } from './time-text.ts';
 
 /** What to say first, and the id of the lesson that explains it. */
-export interface Sentence {
+export interface Headline {
   text: string;
   lesson: string;
 }
 
-export interface Telling {
+export interface NarrationOptions {
   nameOf: NameOf;
   late?: Late | undefined;
   /** When no client could reach the ensemble, as far as its logs tell. */
-  outages?: readonly Stretch[];
+  outages?: readonly TimeRange[];
   /** Only a snapshot tells, of one moment. */
   isMoment?: boolean | undefined;
   /** Since when the reader wants to know. */
@@ -25,7 +25,7 @@ export interface Telling {
 }
 
 /** A time of day, as the clock on the wall showed it. */
-export function clock(atMs: number, { shownMs = (ms) => ms }: Telling): string {
+export function clock(atMs: number, { shownMs = (ms) => ms }: NarrationOptions): string {
   return `${timeOfDay(shownMs(atMs)).slice(0, 8)} UTC`;
 }
 

@@ -1,7 +1,7 @@
 /** Times as people read them. They are milliseconds since 1970, and texts are in UTC. */
 import { timeOfDay } from '../frame/figure/axis.ts';
 
-export interface Stretch {
+export interface TimeRange {
   fromMs: number;
   toMs: number;
 }

@@ -1,22 +1,22 @@
 /** Puts together what the servers recorded and what clients logged, and says it. */
 import type { ClientLog } from './client-log/client-log.ts';
-import { type Holding, type Incident, incidentsIn, type Loss } from './incident.ts';
+import { type EphemeralHolding, type Incident, incidentsIn, type LockLoss } from './incident.ts';
 import { type Elsewhere, type Late, lateByLog, lateByTrace, type Sureness } from './late.ts';
 import { type NameOf, namesIn } from './names.ts';
-import type { Read } from './read-history.ts';
+import type { ServerHistory } from './read-history.ts';
 import { sentenceOf } from './sentence.ts';
-import type { Sentence } from './telling.ts';
+import type { Headline } from './telling.ts';
 
 /** An incident with the names that its clients have. */
-export interface Told {
+export interface NamedIncident {
   incident: Incident;
   nameOf: NameOf;
-  sentence: Sentence;
+  sentence: Headline;
   late?: Late;
 }
 
 /** A client’s own log or trace, and the sessions that are its own. */
-export interface Witness {
+export interface ClientEvidence {
   sessions: ReadonlySet<string>;
   log: ClientLog | Sureness;
 }
@@ -24,15 +24,15 @@ export interface Witness {
 export interface TellingOptions {
   /** From the data of znodes, by session. */
   names: ReadonlyMap<string, string>;
-  witnesses: readonly Witness[];
+  witnesses: readonly ClientEvidence[];
   sinceMs?: number | undefined;
 }
 
 /** @returns one for each place, the worst first. */
-export function tellAll(read: Read, { names: fromData, witnesses, sinceMs }: TellingOptions): Told[] {
+export function tellAll(read: ServerHistory, { names: fromData, witnesses, sinceMs }: TellingOptions): NamedIncident[] {
   const incidents = incidentsIn(read.lines).flatMap((one) => since(one, sinceMs) ?? []);
   const names = new Map(fromData);
-  const logs = new Map<string, Witness>();
+  const logs = new Map<string, ClientEvidence>();
   for (const witness of witnesses)
     for (const session of witness.sessions) {
       names.set(session, witness.log.name);
@@ -44,7 +44,7 @@ export function tellAll(read: Read, { names: fromData, witnesses, sinceMs }: Tel
   );
   const { outages = [], shownMs, isMoment } = read;
   const holds = holdsOf(incidents, logs);
-  const told = incidents.map((whole): Told & { harm: number } => {
+  const told = incidents.map((whole): NamedIncident & { harm: number } => {
     const { late, harm = 0, ...worst } = worstOf(whole, { logs, holds, sinceMs }) ?? {};
     const incident = { ...whole, ...worst };
     const sentence = sentenceOf(incident, { nameOf, late, outages, sinceMs, isMoment, ...(shownMs && { shownMs }) });
@@ -72,7 +72,7 @@ function since(incident: Incident, sinceMs = -Infinity): Incident | undefined {
   };
 }
 
-function worstLoss(losses: readonly Loss[]): Loss | undefined {
+function worstLoss(losses: readonly LockLoss[]): LockLoss | undefined {
   return losses.findLast(({ heir }) => heir) ?? losses.at(-1);
 }
 
@@ -80,14 +80,14 @@ function worstLoss(losses: readonly Loss[]): Loss | undefined {
 const mostCompared = 200;
 
 interface Evidence {
-  logs: ReadonlyMap<string, Witness>;
+  logs: ReadonlyMap<string, ClientEvidence>;
   /** What each client held, anywhere, in order. */
-  holds: ReadonlyMap<Witness, readonly Holding[]>;
+  holds: ReadonlyMap<ClientEvidence, readonly EphemeralHolding[]>;
   sinceMs: number | undefined;
 }
 
-function holdsOf(incidents: readonly Incident[], logs: ReadonlyMap<string, Witness>): Evidence['holds'] {
-  const holds = new Map<Witness, Holding[]>();
+function holdsOf(incidents: readonly Incident[], logs: ReadonlyMap<string, ClientEvidence>): Evidence['holds'] {
+  const holds = new Map<ClientEvidence, EphemeralHolding[]>();
   for (const { purpose, holdings } of logs.size === 0 ? [] : incidents)
     for (const one of purpose === 'list' ? [] : holdings) {
       const witness = logs.get(one.ephemeral.session);
@@ -102,9 +102,9 @@ function holdsOf(incidents: readonly Incident[], logs: ReadonlyMap<string, Witne
 
 /** What a client writes under another lock says nothing of the one that it lost. */
 function elsewhere(
-  { lost: { ephemeral, toMs }, heir }: Loss,
+  { lost: { ephemeral, toMs }, heir }: LockLoss,
   log: ClientLog,
-  holds: readonly Holding[] = [],
+  holds: readonly EphemeralHolding[] = [],
 ): Elsewhere {
   // The next holder was waiting meanwhile and writes to the same log: their lines cannot be told apart.
   if (log.isShared && heir && heir.ephemeral.fromMs < toMs && holds.includes(heir)) return { isBusy: true };
@@ -132,7 +132,7 @@ function worstOf({ losses, lost }: Incident, { logs, holds, sinceMs = -Infinity 
 }
 
 /** Writes that came when somebody else held weigh most, then that two believed they held. */
-function harmOf({ heir }: Loss, { writes = [], believesUntilMs }: Late): number {
+function harmOf({ heir }: LockLoss, { writes = [], believesUntilMs }: Late): number {
   if (!heir) return 0;
   if (writes.some((atMs) => atMs >= heir.fromMs)) return 2;
   return believesUntilMs > heir.fromMs ? 1 : 0;

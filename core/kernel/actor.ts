@@ -1,6 +1,6 @@
 import type { AnyStateMachine } from 'xstate';
 import type { StepRecord, Typed } from '../trace/record.ts';
-import type { Agenda, Entry } from './agenda.ts';
+import type { Agenda, AgendaEntry } from './agenda.ts';
 import type { Moved, Situation, Stepper, TimerCommand } from './xstate.ts';
 
 /** A running machine: what the kernel runs at an address such as `caller-3/lock`. */
@@ -58,31 +58,31 @@ export function isWorldRequest(effect: Typed): effect is WorldRequest {
 }
 
 /** A machine at its address: its current state, and its timers on the agenda. */
-export interface Resident {
+export interface ActorInstance {
   readonly address: string;
   actor: Actor;
   readonly stepper: Stepper;
   /** The recipients of each type of effect: the actor's wires, once resolved. */
-  readonly hearers: Map<string, readonly Resident[]>;
+  readonly hearers: Map<string, readonly ActorInstance[]>;
   /** Undefined before its first step. */
   situation: Situation | undefined;
-  readonly timers: Entry<Timer>[];
+  readonly timers: AgendaEntry<Timer>[];
 }
 
 export interface Timer {
-  resident: Resident;
+  resident: ActorInstance;
   timer: string;
   event: Typed;
 }
 
 type TimersOfStep = Pick<StepRecord, 'set' | 'cancelled'>;
 
-export function resident(address: string, actor: Actor, stepper: Stepper): Resident {
+export function resident(address: string, actor: Actor, stepper: Stepper): ActorInstance {
   return { address, actor, stepper, hearers: new Map(), situation: undefined, timers: [] };
 }
 
 /** An event as its machine receives it: a clocked actor also gets the time. */
-export function heardBy({ actor }: Resident, event: Typed, nowUs: number): Typed {
+export function heardBy({ actor }: ActorInstance, event: Typed, nowUs: number): Typed {
   if (!actor.clocked) return event;
   // Equivalent to `{ ...event, nowMs }`, which is slow when it adds a field.
   const copy: Record<string, unknown> = {};
@@ -92,7 +92,7 @@ export function heardBy({ actor }: Resident, event: Typed, nowUs: number): Typed
 }
 
 /** Takes one step. The caller still has to set its timers. */
-export function step(one: Resident, event: Typed): Moved {
+export function step(one: ActorInstance, event: Typed): Moved {
   const { stepper, situation: before, actor } = one;
   const moved = before ? stepper.step(before, event) : stepper.begin(actor.input);
   one.situation = moved;
@@ -100,7 +100,7 @@ export function step(one: Resident, event: Typed): Moved {
 }
 
 /** Resets the machine for a new process: it is back before its first step, with what was on its disk. */
-export function beginAgain(one: Resident): void {
+export function beginAgain(one: ActorInstance): void {
   const { actor, situation } = one;
   one.situation = undefined;
   if (!actor.disk || !situation) return;
@@ -110,7 +110,7 @@ export function beginAgain(one: Resident): void {
 
 /** Syncs the agenda with the timers that a machine set and cancelled. @returns those timers, if any. */
 export function setTimers(
-  one: Resident,
+  one: ActorInstance,
   agenda: Agenda<Timer>,
   nowUs: number,
   commands: readonly TimerCommand[],
@@ -119,7 +119,7 @@ export function setTimers(
   let set: Record<string, number> | undefined;
   let cancelled: string[] | undefined;
   /** Cancelled timers. One that is set again in the same step is only postponed. */
-  let idle: Entry<Timer>[] | undefined;
+  let idle: AgendaEntry<Timer>[] | undefined;
   for (const command of commands) {
     const { timer } = command;
     const pending = taken(one, timer);
@@ -145,11 +145,11 @@ export function setTimers(
 
 /** @returns the entry of a timer that was just cancelled, reused with a later deadline. */
 function putOff(
-  idle: Entry<Timer>[],
+  idle: AgendaEntry<Timer>[],
   agenda: Agenda<Timer>,
   dueUs: number,
   { timer, event }: Pick<Timer, 'timer' | 'event'>,
-): Entry<Timer> | undefined {
+): AgendaEntry<Timer> | undefined {
   const entry = idle.find(({ item }) => item.timer === timer && item.event === event);
   if (!entry) return undefined;
   drop(idle, idle.indexOf(entry));
@@ -158,7 +158,7 @@ function putOff(
 }
 
 /** Removes a timer that has fired or been cancelled. A machine never has more than a few. */
-export function taken({ timers }: Resident, timer: string): Entry<Timer> | undefined {
+export function taken({ timers }: ActorInstance, timer: string): AgendaEntry<Timer> | undefined {
   for (let at = timers.length - 1; at >= 0; at--) {
     const entry = timers[at]!;
     if (entry.item.timer !== timer) continue;

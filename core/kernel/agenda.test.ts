@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Agenda, type Entry } from './agenda.ts';
+import { Agenda, type AgendaEntry } from './agenda.ts';
 
 test('what comes first is taken first; of things due together, the one added first', () => {
   const things = new Agenda<string>();
@@ -34,7 +34,7 @@ test('it gives the order that sorting would, whatever was taken back or moved, a
   fc.assert(
     fc.property(fc.array(change, { minLength: 10, maxLength: 60, size: 'max' }), (plan) => {
       const things = new Agenda<number>();
-      const entries: Entry<number>[] = [];
+      const entries: AgendaEntry<number>[] = [];
       let here: number[] = [];
       const first = () =>
         here.toSorted((a, b) => entries[a]!.dueUs - entries[b]!.dueUs || entries[a]!.order - entries[b]!.order)[0];

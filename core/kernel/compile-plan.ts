@@ -13,7 +13,7 @@ export interface Move extends Leap {
 }
 
 /** A state node, ready to be entered and exited. */
-export interface Stop {
+export interface CompiledState {
   node: AnyStateNode;
   entry: readonly Act[];
   exit: readonly Act[];
@@ -22,14 +22,14 @@ export interface Stop {
 }
 
 /** The result of taking a set of transitions from a configuration. */
-export interface Plan {
+export interface TransitionPlan {
   acts: readonly Act[];
   nodes: readonly AnyStateNode[];
   isDone: boolean;
 }
 
 /** @throws, naming the state, for features that no machine here uses. XState itself then steps the machine. */
-export function compileStops(machine: AnyStateMachine): Map<AnyStateNode, Stop> {
+export function compileStops(machine: AnyStateMachine): Map<AnyStateNode, CompiledState> {
   let moves = 0;
   const moveOf = ({ source, target, reenter, guard, actions }: AnyTransitionDefinition): Move => {
     const test = guard === undefined ? undefined : compileGuard(machine, guard);
@@ -40,7 +40,7 @@ export function compileStops(machine: AnyStateMachine): Map<AnyStateNode, Stop> 
     return move;
   };
 
-  function stopOf(node: AnyStateNode): Stop {
+  function stopOf(node: AnyStateNode): CompiledState {
     if (node.type === 'history') throw new Error('remembers where it was');
     if (node.output !== undefined) throw new Error('has an output');
     if (node.invoke.length > 0) throw new Error('invokes an actor');
@@ -57,7 +57,7 @@ export function compileStops(machine: AnyStateMachine): Map<AnyStateNode, Stop> 
     };
   }
 
-  const stops = new Map<AnyStateNode, Stop>();
+  const stops = new Map<AnyStateNode, CompiledState>();
   const visit = (node: AnyStateNode): void => {
     try {
       stops.set(node, stopOf(node));
@@ -72,11 +72,11 @@ export function compileStops(machine: AnyStateMachine): Map<AnyStateNode, Stop> 
 
 /** @param isInitial the machine is starting: nothing is exited, and the root is entered. */
 export function plan(
-  stops: ReadonlyMap<AnyStateNode, Stop>,
+  stops: ReadonlyMap<AnyStateNode, CompiledState>,
   active: readonly AnyStateNode[],
   moves: readonly (Leap & { acts: readonly Act[] })[],
   isInitial: boolean,
-): Plan {
+): TransitionPlan {
   const nodes = new Set(active);
   const stopOf = (node: AnyStateNode) => stops.get(node)!;
   const left = isInitial ? [] : [...exitSet(moves, nodes)].sort((a, b) => b.order - a.order);

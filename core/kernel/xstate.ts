@@ -70,16 +70,16 @@ export interface Stepper {
 }
 
 /** What a machine asks for in a step: effects, and timers to set and to cancel, each in order. */
-export interface Asked {
+export interface StepOutput {
   effects: readonly Typed[];
   timers: readonly TimerCommand[];
 }
 
 /** Where a machine is after a step, and what it asks for. */
-export interface Moved extends Situation, Asked {}
+export interface Moved extends Situation, StepOutput {}
 
 /** The same, as XState says it. */
-export interface Stepped extends Asked {
+export interface StepResult extends StepOutput {
   snapshot: AnyMachineSnapshot;
 }
 
@@ -111,18 +111,18 @@ export function load(machine: AnyStateMachine): AnyStateMachine {
   return machine;
 }
 
-export function begin(machine: AnyStateMachine, input: object): Stepped {
+export function begin(machine: AnyStateMachine, input: object): StepResult {
   return catching(() => machine.getInitialSnapshot(scope, input) as AnyMachineSnapshot);
 }
 
 /** One step: the machine receives an event. Pure even though `scope` is shared: nothing in it outlives the call. */
-export function step(machine: AnyStateMachine, snapshot: AnyMachineSnapshot, event: Typed): Stepped {
+export function step(machine: AnyStateMachine, snapshot: AnyMachineSnapshot, event: Typed): StepResult {
   return catching(() => machine.transition(snapshot, event, scope) as AnyMachineSnapshot);
 }
 
 /** XState, as a stepper. */
 export function reference(machine: AnyStateMachine): Stepper {
-  const moved = ({ snapshot, effects, timers }: Stepped): Moved & Snapshotted => {
+  const moved = ({ snapshot, effects, timers }: StepResult): Moved & Snapshotted => {
     const value = snapshot.value as StateValue;
     const { status } = snapshot;
     return { value, path: statePath(value), context: snapshot.context as object, status, effects, timers, snapshot };
@@ -138,7 +138,7 @@ interface Snapshotted extends Situation {
 }
 
 /** @throws what XState caught on the way, and for an action that is not for core. */
-function catching(run: () => AnyMachineSnapshot): Stepped {
+function catching(run: () => AnyMachineSnapshot): StepResult {
   caught.length = 0;
   const snapshot = run();
   if (snapshot.status === 'error') throw snapshot.error;

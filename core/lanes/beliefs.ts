@@ -1,6 +1,6 @@
 import { nameOf } from '../frame/reading/participant.ts';
 import type { Span, Wedge } from '../frame/figure/figure.ts';
-import { faultsOf, stepsOf, type LaneOf, type Run } from '../frame/figure/run.ts';
+import { faultsOf, stepsOf, type LaneOf, type RunView } from '../frame/figure/run.ts';
 import { cutAt, during } from '../frame/figure/spans.ts';
 import { worthNamingMs } from './bands.ts';
 import { holdingsOf, type Holding } from './holdings.ts';
@@ -12,13 +12,13 @@ export interface Matter {
   /** Whose states tell what somebody believes: `lock`. */
   machine: string;
   /** Who really has it, and when. */
-  holdings: (run: Run) => readonly Holding[];
+  holdings: (run: RunView) => readonly Holding[];
   /** What the lane's head says of a false belief. */
   says: string;
   /** What is true instead. @param next the name of the one that has it then, or is about to get it. */
   truth?: (next?: string) => string;
   /** What runs out under this lane: none by default. */
-  wedges?: (run: Run, who: string) => Wedge[];
+  wedges?: (run: RunView, who: string) => Wedge[];
 }
 
 const theLock: Matter = { machine: 'lock', holdings: holdingsOf, says: 'still acts as holder' };

@@ -3,7 +3,7 @@ import { figureOf } from '../frame/figure/figure-of.ts';
 import { breakerRun } from '../frame/fixtures/breaker-run.ts';
 import { byHand } from '../frame/fixtures/by-hand.ts';
 import { lockRun } from '../frame/fixtures/lock-run.ts';
-import type { Run } from '../frame/figure/run.ts';
+import type { RunView } from '../frame/figure/run.ts';
 import type { Trace } from '../trace/record.ts';
 import { append } from '../trace/append.ts';
 import { breakerOf } from './breaker.ts';
@@ -11,7 +11,7 @@ import { breakerOf } from './breaker.ts';
 /** What a lane would read of a run. */
 function breakerIn(trace: Trace) {
   let read: ReturnType<typeof breakerOf> = null;
-  const lane = (run: Run) => void (read = breakerOf(run));
+  const lane = (run: RunView) => void (read = breakerOf(run));
   figureOf(trace, { lanes: [lane], words: byHand });
   return read as ReturnType<typeof breakerOf>;
 }

@@ -1,9 +1,9 @@
 import type { TraceHeader } from '../trace/record.ts';
 import type { Arrow, Lane, Span } from '../frame/figure/figure.ts';
-import type { LaneOf, Run } from '../frame/figure/run.ts';
+import type { LaneOf, RunView } from '../frame/figure/run.ts';
 import { service } from './calls.ts';
 import { during, inTurn, isIn, type Look } from '../frame/figure/spans.ts';
-import { type Mark, wordsFor } from '../frame/reading/words.ts';
+import { type StateMark, wordsFor } from '../frame/reading/words.ts';
 import { added, type Counts, countsOf, emptyWindow, type Threshold } from '../machines/breaker/window.ts';
 import type { BreakerRules } from '../machines/breaker/rules.ts';
 import { counted } from '../frame/figure/counted.ts';
@@ -74,7 +74,7 @@ export interface Breaker {
   rejectedMs: readonly number[];
 }
 
-export function breakerOf({ trace, words }: Run): Breaker | null {
+export function breakerOf({ trace, words }: RunView): Breaker | null {
   const life = breakerLife(trace);
   const actor = trace.records[life[0]?.seq ?? -1]?.actor;
   if (actor === undefined) return null;
@@ -95,7 +95,7 @@ export function breakerOf({ trace, words }: Run): Breaker | null {
 }
 
 /** A closed breaker serves, an open one makes callers wait, and one that is half-open does not know yet. */
-const switches: Partial<Record<Mark, Switch>> = { holds: 'closed', waits: 'open', doubtful: 'half-open' };
+const switches: Partial<Record<StateMark, Switch>> = { holds: 'closed', waits: 'open', doubtful: 'half-open' };
 
 /** What a breaker counts while it is closed, by its own rules, and how much of it opens it: failures, or their share of its calls. */
 export function countsOfBreaker(

@@ -4,7 +4,7 @@ import { asksIn } from './messages.ts';
 import { markOf } from './states.ts';
 import type { Mark, Span } from '../frame/figure/figure.ts';
 import { textOf } from '../frame/reading/fields.ts';
-import { type Change, ground, inTurn } from '../frame/figure/spans.ts';
+import { type LookChange, ground, inTurn } from '../frame/figure/spans.ts';
 
 /**
  * A thin row for each of many callers, in the order in which they are served: how long they waited for it, and each call
@@ -17,7 +17,7 @@ export function callers(id: string, name: string): LaneOf {
       served.toReversed().map((work) => [participantOf(String(work.request['id']).replace(/#.*$/, '')), work]),
     );
     const steps = stepsOf(run, 'caller').filter((step) => markOf(run, step) !== 'idle');
-    const all = [...new Set(steps.map(({ actor }) => actor))].map((caller): Turn => {
+    const all = [...new Set(steps.map(({ actor }) => actor))].map((caller): CallerTurn => {
       const calls = steps.filter(({ actor }) => actor === caller);
       const { fromMs = Infinity, toMs = Infinity } = works.get(participantOf(caller)) ?? {};
       const wastedMs = calls.filter(({ event }) => event.type === 'throttled').map(({ atMs }) => atMs);
@@ -29,7 +29,7 @@ export function callers(id: string, name: string): LaneOf {
   };
 }
 
-export interface Turn {
+export interface CallerTurn {
   askedMs: number;
   fromMs: number;
   toMs: number;
@@ -40,7 +40,7 @@ export interface Turn {
 }
 
 /** A thin row for each of many, with their turn, and a mark for each thing that came to nothing. */
-export function turns(all: readonly Turn[], says: string): Pick<LaneRead, 'rows' | 'spans' | 'marks'> {
+export function turns(all: readonly CallerTurn[], says: string): Pick<LaneRead, 'rows' | 'spans' | 'marks'> {
   return {
     rows: all.length,
     spans: all.flatMap(({ askedMs, fromMs, toMs, waits }, row): Span[] => [
@@ -60,7 +60,7 @@ export function limit(name: string): LaneOf {
     const steps = stepsOf(run, 'limiter');
     const first = steps.findIndex(({ event }) => event.type === 'acquire');
     if (first === -1) return undefined;
-    const states = steps.slice(first).map(({ atMs, event, effects }): Change => {
+    const states = steps.slice(first).map(({ atMs, event, effects }): LookChange => {
       const told = (type: string) => effects.filter(({ message }) => textOf(message, 'type') === type).length;
       if (told('throttled') > 0) return { atMs, ...ground('harm', 'refuses the rest') };
       waiting += event.type === 'acquire' ? 1 : 0;

@@ -5,7 +5,7 @@ import { during, ground, inTurn, type Look } from '../frame/figure/spans.ts';
 import { stopAt, markOf, statesOf } from './states.ts';
 import { durationOf } from '../frame/reading/duration.ts';
 import { numberOf, textOf } from '../frame/reading/fields.ts';
-import { type Mark as StateMark, wordsFor } from '../frame/reading/words.ts';
+import { type StateMark, wordsFor } from '../frame/reading/words.ts';
 
 const late = { look: 'bar', tone: 'harm', label: 'waiting too long', says: 'waits too long' } as const;
 const unanswered = { look: 'thin', tone: 'harm', label: 'no answer', says: 'gets no answer' } as const;

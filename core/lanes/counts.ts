@@ -1,10 +1,10 @@
 import { counted } from '../frame/figure/counted.ts';
 import type { Lane } from '../frame/figure/figure.ts';
-import { effectsIn, type LaneOf, type Run, stepsOf } from '../frame/figure/run.ts';
+import { effectsIn, type LaneOf, type RunView, stepsOf } from '../frame/figure/run.ts';
 import { inTurn } from '../frame/figure/spans.ts';
 
 /** How many calls a server has, those that it works on included. @param address of its queue. */
-function lengthsOf(run: Run, address: string): Lane['stairs'] {
+function lengthsOf(run: RunView, address: string): Lane['stairs'] {
   let count = 0;
   return stepsOf(run, address).flatMap(({ atMs, event, effects }) => {
     const settled = effects.filter(({ type }) => type === 'settled').length;

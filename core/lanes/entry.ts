@@ -1,7 +1,7 @@
 import { nameOf } from '../frame/reading/participant.ts';
 import type { Arrow } from '../frame/figure/figure.ts';
 import { arrowOf, asksIn } from './messages.ts';
-import { type LaneOf, type Run, stepsOf } from '../frame/figure/run.ts';
+import { type LaneOf, type RunView, stepsOf } from '../frame/figure/run.ts';
 import { during } from '../frame/figure/spans.ts';
 import { beliefs } from './beliefs.ts';
 import { listingsOf } from './session.ts';
@@ -45,7 +45,7 @@ export function registration(who: string): LaneOf {
 }
 
 /** Each time somebody tries to make their entry; the first, with which a run begins, goes without saying. */
-function attempts(run: Run, who: string, entry: string): Arrow[] {
+function attempts(run: RunView, who: string, entry: string): Arrow[] {
   const tries = asksIn(stepsOf(run, `${who}/registrar`), 'submit', 'replied').filter(
     ({ request }) => request['id'] === 'register',
   );

@@ -1,13 +1,13 @@
 import { numberOf, textOf } from '../frame/reading/fields.ts';
-import { effectsIn, type Run, stepsOf } from '../frame/figure/run.ts';
-import type { Stretch } from '../frame/figure/spans.ts';
+import { effectsIn, type RunView, stepsOf } from '../frame/figure/run.ts';
+import type { Interval } from '../frame/figure/spans.ts';
 import type { Contender, Queue } from '../frame/stage/queue.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import { mayHold, wordsFor } from '../frame/reading/words.ts';
 import { markOf } from './states.ts';
 
 /** Somebody has something, by the word of the one that grants it. */
-export interface Holding extends Stretch {
+export interface Holding extends Interval {
   participant: string;
   session?: string;
 }
@@ -16,7 +16,7 @@ export interface Holding extends Stretch {
  * @returns who had the lock when, by the znodes in line for it. A trace of clients alone does not tell when a znode went,
  * but a watch on it fires at that moment.
  */
-export function holdingsOf({ index: { queue, header }, endMs }: Run): Holding[] {
+export function holdingsOf({ index: { queue, header }, endMs }: RunView): Holding[] {
   const gone = new Map<string, number>();
   if (header.vantage === 'client')
     for (const { path, firedMs } of queue.watches) gone.set(path, Math.min(firedMs, gone.get(path) ?? Infinity));
@@ -27,7 +27,7 @@ export function holdingsOf({ index: { queue, header }, endMs }: Run): Holding[] 
 }
 
 /** @returns who had a lease or a service's lock when, by the word of the server that grants it. */
-export function leasesOf(run: Run): Holding[] {
+export function leasesOf(run: RunView): Holding[] {
   const said = effectsIn(stepsOf(run), 'leased', 'ended');
   return said.flatMap(({ atMs: fromMs, effect }, at) => {
     if (effect.type === 'ended') return [];
@@ -40,7 +40,7 @@ export function leasesOf(run: Run): Holding[] {
  * Fencing tokens are zxids, too long to be read: they are shown as 1, 2, 3 in the order of their size. There are none where
  * the resource does not look at them.
  */
-export function fencingNumbersOf(run: Run) {
+export function fencingNumbersOf(run: RunView) {
   const held = resourceOf(run)?.checks ? effectsIn(stepsOf(run, 'lock'), 'held') : [];
   const given = held.map(({ effect, ...rest }) => ({ ...rest, token: numberOf(effect, 'token') ?? 0 }));
   const tokens = [...new Set(given.map(({ token }) => token))].sort((one, other) => one - other);
@@ -54,10 +54,10 @@ export function fencingNumbersOf(run: Run) {
 }
 
 /** Somebody has the lock, or one of its permits. */
-export type Turn = Stretch & Pick<Holding, 'participant'>;
+export type HolderTurn = Interval & Pick<Holding, 'participant'>;
 
 /** @returns who had the lock when, as the znodes say: the first `permits` contenders in line. */
-export function byZnodes({ contenders, permits }: Queue, endMs: number): Turn[] {
+export function byZnodes({ contenders, permits }: Queue, endMs: number): HolderTurn[] {
   const turns = contenders
     .flatMap((one) => [
       { atMs: one.createdMs, one, comes: true },
@@ -67,7 +67,7 @@ export function byZnodes({ contenders, permits }: Queue, endMs: number): Turn[] 
     .sort((a, b) => a.atMs - b.atMs);
   const line: Contender[] = [];
   const since = new Map<Contender, number>();
-  const sittings: Turn[] = [];
+  const sittings: HolderTurn[] = [];
   const sits = ({ participant }: Contender, fromMs: number, toMs: number) =>
     sittings.push({ participant, fromMs, toMs });
   for (const { atMs, one, comes } of turns) {
@@ -117,7 +117,7 @@ export interface Resource {
   checks: boolean;
 }
 
-export function resourceOf(run: Run, address = 'resource'): Resource | null {
+export function resourceOf(run: RunView, address = 'resource'): Resource | null {
   const steps = stepsOf(run, address);
   if (steps.length === 0) return null;
   const turnOf = turns(run);
@@ -146,7 +146,7 @@ export function resourceOf(run: Run, address = 'resource'): Resource | null {
 }
 
 /** @returns as which taker of the lock somebody was in by an instant: 1 for the first. */
-function turns(run: Run): (who: string, atMs: number) => number {
+function turns(run: RunView): (who: string, atMs: number) => number {
   const taken = stepsOf(run, 'lock').filter(({ actor, from, to }) => {
     const [before, now] = [from ?? '', to].map((state) => wordsFor(run.words, actor, state));
     return now!.mark === 'holds' && !mayHold(before!);

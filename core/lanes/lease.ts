@@ -3,7 +3,7 @@ import { numberOf } from '../frame/reading/fields.ts';
 import { nameOf } from '../frame/reading/participant.ts';
 import type { Span, Wedge } from '../frame/figure/figure.ts';
 import { arrowsOf } from './messages.ts';
-import { stepsOf, type LaneOf, type Run } from '../frame/figure/run.ts';
+import { stepsOf, type LaneOf, type RunView } from '../frame/figure/run.ts';
 import { ground } from '../frame/figure/spans.ts';
 import type { Matter } from './beliefs.ts';
 import { fencingNumbersOf, leasesOf } from './holdings.ts';
@@ -47,7 +47,7 @@ export const leased: Matter = {
 const worthShowing = 0.5;
 
 /** How a lease runs out by somebody's clock. @param delay what their machine calls that wait. */
-function countsOf(run: Run, actor: string, delay: string, label: string): Wedge[] {
+function countsOf(run: RunView, actor: string, delay: string, label: string): Wedge[] {
   const counts: (Wedge & { stoppedMs: number })[] = [];
   const isOurs = (timer: string) => timer.startsWith(delay);
   for (const step of stepsOf(run, actor)) {

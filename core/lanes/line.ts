@@ -4,7 +4,7 @@ import { during } from '../frame/figure/spans.ts';
 import { beliefs } from './beliefs.ts';
 import { stopAt, markOf } from './states.ts';
 import { textOf } from '../frame/reading/fields.ts';
-import { type Turn, turns } from './callers.ts';
+import { type CallerTurn, turns } from './callers.ts';
 
 /** A place that is cleared within this time is not worth showing. */
 const soonMs = 500;
@@ -40,7 +40,7 @@ export function inLine(who: string): LaneOf {
 export function waitingLine(id: string, name: string): LaneOf {
   return (run) => {
     const locks = new Set(stepsOf(run, 'lock').map(({ actor }) => actor));
-    const all = [...locks].flatMap((lock): Turn[] => {
+    const all = [...locks].flatMap((lock): CallerTurn[] => {
       const steps = stepsOf(run, lock);
       const asked = steps.find(({ event }) => event.type === 'acquire');
       if (!asked) return [];

@@ -1,5 +1,5 @@
 import { nameOf } from '../frame/reading/participant.ts';
-import { faultsOf, type LaneOf, type Run } from '../frame/figure/run.ts';
+import { faultsOf, type LaneOf, type RunView } from '../frame/figure/run.ts';
 import { fencingNumbersOf, type Holding, holdingsOf } from './holdings.ts';
 import { silencesOf } from './silences.ts';
 import type { Span } from '../frame/figure/figure.ts';
@@ -32,7 +32,7 @@ export function lock(name: string): LaneOf {
  * @param free what the head says while it is nobody's.
  */
 export function owned(
-  run: Run,
+  run: RunView,
   holdings: readonly Holding[],
   lookOf: (holding: Holding, at: number) => Partial<Look>,
   free: string,

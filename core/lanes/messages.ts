@@ -1,9 +1,9 @@
 import type { RecordOf, Typed } from '../trace/record.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Arrow } from '../frame/figure/figure.ts';
-import type { Run, Step } from '../frame/figure/run.ts';
+import type { RunView, Step } from '../frame/figure/run.ts';
 import { textOf } from '../frame/reading/fields.ts';
-import type { Stretch } from '../frame/figure/spans.ts';
+import type { Interval } from '../frame/figure/spans.ts';
 
 /** A message on its way, and the step that it led to. */
 export interface Message {
@@ -18,7 +18,7 @@ export interface Message {
  * @param lookOf says how a message differs from any other; undefined where it isn’t worth an arrow.
  */
 export function arrowsOf(
-  { trace: { records } }: Run,
+  { trace: { records } }: RunView,
   who: string,
   lookOf: (message: Message) => Partial<Arrow> | undefined,
 ): Arrow[] {
@@ -38,7 +38,7 @@ export function arrowsOf(
 }
 
 /** Somebody asks for something, and waits until the answer comes. */
-export interface Ask extends Stretch {
+export interface RequestInterval extends Interval {
   request: Typed;
   answer?: Step;
 }
@@ -47,9 +47,9 @@ export interface Ask extends Stretch {
  * @param request the type of the effects that ask: `call`.
  * @param answer the type of the events that answer them: `settled`. The two have an id in common.
  */
-export function asksIn(steps: readonly Step[], request: string, answer: string): Ask[] {
-  const asks: Ask[] = [];
-  const open = new Map<string | undefined, Ask>();
+export function asksIn(steps: readonly Step[], request: string, answer: string): RequestInterval[] {
+  const asks: RequestInterval[] = [];
+  const open = new Map<string | undefined, RequestInterval>();
   for (const step of steps) {
     const asked = step.event.type === answer && open.get(idOf(step.event));
     if (asked && !asked.answer) Object.assign(asked, { toMs: step.atMs, answer: step });
@@ -68,10 +68,10 @@ function idOf(message: Typed): string | undefined {
 }
 
 /** The way to the one that is asked: it ends when the answer is there. */
-export function arrowOf({ fromMs, toMs, answer }: Ask, from: string, to: string): Arrow {
+export function arrowOf({ fromMs, toMs, answer }: RequestInterval, from: string, to: string): Arrow {
   return { from, to, sentMs: fromMs, arrivedMs: answer ? toMs : null, tone: 'calls' };
 }
 
-export function isAnswered({ answer }: Ask): boolean {
+export function isAnswered({ answer }: RequestInterval): boolean {
   return textOf(answer?.event['outcome'], 'type') === 'succeeded';
 }

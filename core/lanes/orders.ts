@@ -2,7 +2,7 @@ import { nameOf } from '../frame/reading/participant.ts';
 import { resourceOf } from './holdings.ts';
 import type { Arrow } from '../frame/figure/figure.ts';
 import { effectsIn, type LaneOf, stepsOf } from '../frame/figure/run.ts';
-import { type Change, ground, inTurn } from '../frame/figure/spans.ts';
+import { type LookChange, ground, inTurn } from '../frame/figure/spans.ts';
 import { refusalsOf, writeArrow } from './stored.ts';
 
 /**
@@ -16,7 +16,7 @@ export function obeys(id: string, name: string, what: string): LaneOf {
   return (run) => {
     const terms = effectsIn(stepsOf(run, 'election'), 'lead');
     const { writes, checks } = resourceOf(run, id)!;
-    const followed: Change[] = [];
+    const followed: LookChange[] = [];
     const arrows: Arrow[] = [];
     let latest = 0;
     for (const write of writes) {

@@ -1,6 +1,6 @@
 import { textOf } from '../frame/reading/fields.ts';
 import { effectsIn, type LaneOf, stepsOf } from '../frame/figure/run.ts';
-import { type Change, ground, inTurn, nothing } from '../frame/figure/spans.ts';
+import { type LookChange, ground, inTurn, nothing } from '../frame/figure/spans.ts';
 import { stopAt, markOf } from './states.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Arrow, Mark, Span } from '../frame/figure/figure.ts';
@@ -23,7 +23,7 @@ export function attempts(
     const gaveUp = steps.filter(
       (step, i) => i > 0 && markOf(run, steps[i - 1]!) === 'calls' && step.event.type !== 'settled',
     );
-    const spans = steps.map((step): Change => {
+    const spans = steps.map((step): LookChange => {
       const { atMs, effects } = step;
       const outcome = textOf(effects.find(({ type }) => type === 'settled')?.['outcome'], 'type');
       if (outcome === 'succeeded' || outcome === 'failed') {

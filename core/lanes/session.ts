@@ -1,5 +1,5 @@
 import type { Lane } from '../frame/figure/figure.ts';
-import { effectsIn, type LaneOf, type Run, type Step, stepsOf } from '../frame/figure/run.ts';
+import { effectsIn, type LaneOf, type RunView, type Step, stepsOf } from '../frame/figure/run.ts';
 import { owned } from './lock.ts';
 import { silencesOf } from './silences.ts';
 import { beliefs } from './beliefs.ts';
@@ -35,7 +35,7 @@ export function connection(who: string, lane?: Pick<Lane, 'id' | 'name'>): LaneO
  * @returns when there was an entry on a list, and whose: as found by somebody who looks it up whenever it changes, but there from
  * the moment at which its owner was told so.
  */
-export function listingsOf(run: Run): Holding[] {
+export function listingsOf(run: RunView): Holding[] {
   const looks = stepsOf(run, 'lookup');
   const readers = new Set(looks.map(({ actor }) => actor));
   return [...readers].flatMap((reader) =>
@@ -47,7 +47,7 @@ export function listingsOf(run: Run): Holding[] {
 }
 
 /** @param looks of somebody who looks up one entry. */
-function listingsBy(looks: readonly Step[], run: Run): Holding[] {
+function listingsBy(looks: readonly Step[], run: RunView): Holding[] {
   const made = stepsOf(run, 'registrar').filter(({ event }) => event['id'] === 'register' && event['error'] === null);
   const listings: Holding[] = [];
   let found: string | undefined;

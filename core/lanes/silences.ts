@@ -1,7 +1,7 @@
 import { fieldOf, textOf } from '../frame/reading/fields.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Wedge } from '../frame/figure/figure.ts';
-import type { Run } from '../frame/figure/run.ts';
+import type { RunView } from '../frame/figure/run.ts';
 import type { Holding } from './holdings.ts';
 
 /** A client pings after a third of its session timeout; a silence longer than this part of it is worth a wedge. */
@@ -11,7 +11,7 @@ const worthShowing = 0.5;
  * @returns how ZooKeeper counts while it hears nothing from somebody who has the lock. The count begins with the last
  * message that it got, not with whatever silenced the client, and ends when ZooKeeper ends the session.
  */
-export function silencesOf(run: Run, holdings: readonly Holding[]): Wedge[] {
+export function silencesOf(run: RunView, holdings: readonly Holding[]): Wedge[] {
   return holdings.flatMap((holding) => {
     const { participant, fromMs, toMs } = holding;
     const counts = run.index.header.vantage === 'client' ? seenByClient(run, holding) : seenByServer(run, participant);
@@ -30,7 +30,7 @@ interface Count {
   endsMs: number;
 }
 
-function seenByServer({ trace, index, endMs }: Run, participant: string): Count[] {
+function seenByServer({ trace, index, endMs }: RunView, participant: string): Count[] {
   const counts: Count[] = [];
   /** By session: a process that was started again has another than before. */
   const lasts = new Map<string, Count>();
@@ -49,7 +49,7 @@ function seenByServer({ trace, index, endMs }: Run, participant: string): Count[
 }
 
 /** All that a client can tell: when a server last answered it, and that somebody else had the lock later. */
-function seenByClient({ trace, index, endMs }: Run, holding: Holding): Count[] {
+function seenByClient({ trace, index, endMs }: RunView, holding: Holding): Count[] {
   const { participant, fromMs, toMs, session } = holding;
   let [sinceMs, current] = [fromMs, session];
   for (const { kind, actor, atMs, ...record } of trace.records) {

@@ -1,17 +1,17 @@
-import { type Mark as StateMark, wordsFor } from '../frame/reading/words.ts';
+import { type StateMark, wordsFor } from '../frame/reading/words.ts';
 import type { Mark, Span } from '../frame/figure/figure.ts';
-import { type LaneOf, type Run, type Step, stepsOf } from '../frame/figure/run.ts';
+import { type LaneOf, type RunView, type Step, stepsOf } from '../frame/figure/run.ts';
 import { inTurn, nothing, type Look } from '../frame/figure/spans.ts';
 import { nameOf } from '../frame/reading/participant.ts';
 import { participantOf } from '../trace/participant-of.ts';
 
 /** @returns the mark of the state that a step leads to. Lanes never refer to a state by its name. */
-export function markOf({ words }: Run, { actor, to }: Step): StateMark {
+export function markOf({ words }: RunView, { actor, to }: Step): StateMark {
   return wordsFor(words, actor, to).mark;
 }
 
 /** @returns how the states of a machine show, in its own words. @param address `ana/lock`. */
-export function statesOf(run: Run, address: string): Span[] {
+export function statesOf(run: RunView, address: string): Span[] {
   let idle = '';
   return inTurn(
     stepsOf(run, address).map(({ atMs, to }) => {

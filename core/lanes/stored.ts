@@ -1,7 +1,7 @@
 import { nameOf } from '../frame/reading/participant.ts';
 import type { Arrow, Span } from '../frame/figure/figure.ts';
 import { arrowsOf } from './messages.ts';
-import { sentMs, type LaneOf, type Run } from '../frame/figure/run.ts';
+import { sentMs, type LaneOf, type RunView } from '../frame/figure/run.ts';
 import { ground, inTurn } from '../frame/figure/spans.ts';
 import { fencingNumbersOf, resourceOf, type WriteMet } from './holdings.ts';
 
@@ -59,7 +59,13 @@ export function refusalsOf(arrows: readonly Arrow[]): Span[] {
 }
 
 /** A write, with the number that it carries. @param newest the greatest number that has come before. */
-export function writeArrow(run: Run, to: string, write: WriteMet, number: number | undefined, newest: number): Arrow {
+export function writeArrow(
+  run: RunView,
+  to: string,
+  write: WriteMet,
+  number: number | undefined,
+  newest: number,
+): Arrow {
   const label = number ? `${number} < ${newest}: refused` : 'refused';
   return {
     from: write.who,

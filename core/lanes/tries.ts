@@ -1,7 +1,7 @@
-import { type LaneOf, stepsOf, type Run, type Step } from '../frame/figure/run.ts';
+import { type LaneOf, stepsOf, type RunView, type Step } from '../frame/figure/run.ts';
 import type { Span } from '../frame/figure/figure.ts';
 import { during, inTurn, type Look, nothing } from '../frame/figure/spans.ts';
-import type { Mark } from '../frame/reading/words.ts';
+import type { StateMark } from '../frame/reading/words.ts';
 import { markOf } from './states.ts';
 
 /**
@@ -33,13 +33,13 @@ export function tries(id: string, name: string, asker: string, address = id): La
   };
 }
 
-const looks: Partial<Record<Mark, Look>> = {
+const looks: Partial<Record<StateMark, Look>> = {
   calls: { look: 'bar', tone: 'calls', says: 'tries' },
   'backs-off': { look: 'thin', tone: 'calls', says: 'waits to try again' },
 };
 
 /** The changes of a retry; of one that has several calls at once, those of each. */
-function callsOf(run: Run, address: string): Step[][] {
+function callsOf(run: RunView, address: string): Step[][] {
   const steps = stepsOf(run).filter(({ from, to }) => from !== to);
   const its = steps.filter(({ actor }) => actor === address || actor.startsWith(`${address}-`));
   const tried = [...new Set(its.map(({ actor }) => actor))].map((actor) => its.filter((step) => step.actor === actor));

@@ -1,20 +1,20 @@
 import { whyAbsent } from './suggest/unsupported.ts';
 import { kept } from './suggest/check-suggestion.ts';
 import { inOurWords } from './suggest/rewrite/in-our-words.ts';
-import type { Scene } from './suggest/rewrite/scene.ts';
+import type { ScriptContext } from './suggest/rewrite/scene.ts';
 import { read, readQuickly } from './suggest/parse-with-suggestions.ts';
 import { linesOf } from './parse/sentences.ts';
 import { example, settle } from './build/validate.ts';
-import type { Stage } from './build/setup.ts';
+import type { Setup } from './build/setup.ts';
 import { stageOf } from './build/setups.ts';
-import type { Mistake, Told } from './parse/script.ts';
+import type { Diagnostic, Script } from './parse/script.ts';
 import { needs } from './build/unanswerable.ts';
 
 /** A text with its sentences taken together: who takes part, or what is wrong. */
 export interface Understood {
-  told: Told;
-  stage?: Stage;
-  mistakes: readonly Mistake[];
+  told: Script;
+  stage?: Setup;
+  mistakes: readonly Diagnostic[];
 }
 
 /** Reads a text. What is offered for its mistakes has been read as well: with all of it, the text runs. */
@@ -27,7 +27,7 @@ export function understand(text: string): Understood {
 }
 
 /** What has to be said with an offer is part of what is said. */
-function withNote(mistake: Mistake): Mistake {
+function withNote(mistake: Diagnostic): Diagnostic {
   const { says, note } = mistake;
   return note === undefined
     ? mistake
@@ -45,7 +45,7 @@ function once(text: string): Understood {
 }
 
 /** To its author, a frozen leader is none: without a word on that, “True” would mislead. */
-function withCaveat(mistake: Mistake, { planned = [], names }: Scene): Mistake {
+function withCaveat(mistake: Diagnostic, { planned = [], names }: ScriptContext): Diagnostic {
   const isSilent = planned.some(({ strike }) => strike.type === 'pause' || strike.type === 'partition');
   if (!isSilent || !/^expect somebody always leads\b/.test(mistake.instead ?? '')) return mistake;
   const note = `A leader that is frozen or cut off counts until its session ends. To see when the next takes over, write “expect ${names[1] ?? 'bo'} leads”`;
@@ -53,7 +53,7 @@ function withCaveat(mistake: Mistake, { planned = [], names }: Scene): Mistake {
 }
 
 /** Keys and charges belong to payments: a single call that has them was meant as one. */
-function asPayment(mistake: Mistake, lines: readonly string[]): Mistake {
+function asPayment(mistake: Diagnostic, lines: readonly string[]): Diagnostic {
   const calls = lines.filter((line) => /^(?!#|expect)(?:the )?[\w-]+ calls /i.test(line));
   const isSingle = calls.length === 1 && / calls (?:the )?[\w-]+(?:,|$)/.test(calls[0]!);
   if (mistake.says !== needs('pay') || !isSingle) return mistake;
@@ -62,7 +62,10 @@ function asPayment(mistake: Mistake, lines: readonly string[]): Mistake {
 }
 
 /** What else could be expected, where nothing is offered. */
-function withExamples(mistake: Mistake, { names, services, about = 'take', written, paths }: Scene): Mistake {
+function withExamples(
+  mistake: Diagnostic,
+  { names, services, about = 'take', written, paths }: ScriptContext,
+): Diagnostic {
   if (mistake.instead !== undefined || !/ nothing that happens$| can’t be checked$/.test(mistake.says)) return mistake;
   const [who = 'ana', next = who] = names.filter((name) => !services.includes(name) && name !== 'breaker');
   const examples: Partial<Record<typeof about, string[]>> = {
@@ -83,7 +86,7 @@ function withExamples(mistake: Mistake, { names, services, about = 'take', writt
 }
 
 /** `kill zookeeper` is a sentence, but it isn't about somebody who takes part. */
-function inOtherWords(mistake: Mistake, lines: readonly string[], scene: Scene): Mistake {
+function inOtherWords(mistake: Diagnostic, lines: readonly string[], scene: ScriptContext): Diagnostic {
   if (mistake.instead !== undefined || mistake.isAbsent) return mistake;
   const line = lines[mistake.line - 1]!;
   const said = inOurWords(line, scene);
@@ -93,7 +96,7 @@ function inOtherWords(mistake: Mistake, lines: readonly string[], scene: Scene):
   return { line: mistake.line, says: absent.says, ...(absent.isDispensable ? { instead: '' } : { isAbsent: true }) };
 }
 
-function withOffersThatRun(text: string, { told, mistakes }: Understood): Mistake[] {
+function withOffersThatRun(text: string, { told, mistakes }: Understood): Diagnostic[] {
   const [first] = mistakes;
   if (first?.isAll && first.instead !== undefined) return [wholeThatRuns(first, first.instead)];
   const lines = linesOf(text);
@@ -120,8 +123,8 @@ function withOffersThatRun(text: string, { told, mistakes }: Understood): Mistak
 /** Leaves out what can't be put right. Where that is about another thing, all that belongs to it goes as well. */
 function withoutThose(
   lines: readonly string[],
-  left: readonly Mistake[],
-): { gone: ReadonlyMap<number, Mistake>; runs: boolean } {
+  left: readonly Diagnostic[],
+): { gone: ReadonlyMap<number, Diagnostic>; runs: boolean } {
   const gone = new Map(left.map((one) => [one.line, one]));
   const others = lines.map((line, at) => (gone.has(at + 1) ? '' : line));
   const rest = corrected(others, once(others.join('\n')).mistakes);
@@ -134,7 +137,7 @@ function withoutThose(
 }
 
 /** Of a pasted program or configuration, other lines stay as they were, and may have mistakes of their own. */
-function wholeThatRuns(mistake: Mistake, instead: string): Mistake {
+function wholeThatRuns(mistake: Diagnostic, instead: string): Diagnostic {
   const lines = linesOf(instead);
   const { found, left } = corrected(lines, once(instead).mistakes);
   if (left.length > 0) return without(mistake);
@@ -144,7 +147,7 @@ function wholeThatRuns(mistake: Mistake, instead: string): Mistake {
 }
 
 /** Of a text in which nobody takes part yet, the first mistake says how to begin. */
-function begun([first, ...more]: readonly Mistake[]): Mistake[] {
+function begun([first, ...more]: readonly Diagnostic[]): Diagnostic[] {
   if (!first || more.some(({ instead }) => instead !== undefined)) return first ? [first, ...more] : [];
   const hint = `A text begins with who does what, as in “${example}”`;
   return [
@@ -156,7 +159,7 @@ function begun([first, ...more]: readonly Mistake[]): Mistake[] {
 }
 
 /** What can be said instead, where only what was written is known to be wrong. */
-function without({ line, says }: Mistake): Mistake {
+function without({ line, says }: Diagnostic): Diagnostic {
   return { line, says };
 }
 
@@ -166,10 +169,10 @@ const mostRounds = 6;
 /** Takes all that is offered, and what is offered then. @returns what was found on the way, and what is left at the end. */
 function corrected(
   lines: readonly string[],
-  mistakes: readonly Mistake[],
-): { found: Mistake[]; left: readonly Mistake[] } {
+  mistakes: readonly Diagnostic[],
+): { found: Diagnostic[]; left: readonly Diagnostic[] } {
   const now = [...lines];
-  const found = new Map<number, Mistake>();
+  const found = new Map<number, Diagnostic>();
   let left = mistakes;
   for (let round = 0; left.length > 0; round++) {
     for (const one of left) found.set(one.line, together(found.get(one.line), one));
@@ -183,7 +186,7 @@ function corrected(
 }
 
 /** What is said of a line on the way to what it should be: how it began, and all that has to be said with the offer. */
-function together(first: Mistake | undefined, next: Mistake): Mistake {
+function together(first: Diagnostic | undefined, next: Diagnostic): Diagnostic {
   if (!first || next.note === undefined) return first ?? next;
   return { ...first, note: first.note === undefined ? next.note : `${first.note}. ${next.note}` };
 }

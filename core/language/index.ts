@@ -1,4 +1,4 @@
-import type { Run } from '../frame/figure/run.ts';
+import type { RunView } from '../frame/figure/run.ts';
 import { timesOf } from './judge/happened.ts';
 import { occurrences } from './judge/occurrences.ts';
 import { readExpected } from './parse/parse-expectation.ts';
@@ -28,7 +28,7 @@ export function play(text: string, simulate: Simulate, { seed = 7, without = 0, 
 
 /** @returns the lines of faults that make no difference to the run: their author meant something else. */
 export function vainFaults(text: string, simulate: Simulate, { run, told }: Played): number[] {
-  const stepsIn = (one: Run | undefined) =>
+  const stepsIn = (one: RunView | undefined) =>
     JSON.stringify(
       one?.trace.records.flatMap((record) => (record.kind === 'step' ? [[record.actor, record.atMs, record.to]] : [])),
     );

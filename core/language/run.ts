@@ -1,6 +1,6 @@
 import { figureOf } from '../frame/figure/figure-of.ts';
 import type { Figure } from '../frame/figure/figure.ts';
-import type { Run } from '../frame/figure/run.ts';
+import type { RunView } from '../frame/figure/run.ts';
 import { indexRun } from '../frame/run-index.ts';
 import type { Fault } from '../scenario/faults.ts';
 import type { Cue, Scenario } from '../scenario/scenario.ts';
@@ -12,34 +12,34 @@ import { expectedMs } from './build/covered.ts';
 import { timesOf } from './judge/happened.ts';
 import { atWork } from './judge/jobs.ts';
 import { judge, type Judgement } from './judge/judge.ts';
-import { serviceAddress, type Stage } from './build/setup.ts';
-import type { Expected, Mistake, Planned, Told } from './parse/script.ts';
+import { serviceAddress, type Setup } from './build/setup.ts';
+import type { Expectation, Diagnostic, ScheduledFault, Script } from './parse/script.ts';
 
 /** Whatever runs a scenario: lessons have no simulator of their own. */
 export type Simulate = (run: { header: TraceHeader; scenario: Scenario }) => Trace;
 
 export interface Played {
-  mistakes: readonly Mistake[];
-  told: Told;
+  mistakes: readonly Diagnostic[];
+  told: Script;
   figure?: Figure;
-  stage?: Stage;
+  stage?: Setup;
   /** With its faults, each at its time. */
   scenario?: Scenario;
-  run?: Run;
+  run?: RunView;
   /** For each `expect`, in order. */
-  judged?: readonly (Judgement & Pick<Expected, 'line' | 'text'>)[];
+  judged?: readonly (Judgement & Pick<Expectation, 'line' | 'text'>)[];
   /** Faults that wait for something that never happens. */
-  idle?: readonly Planned[];
+  idle?: readonly ScheduledFault[];
 }
 
 /** A fault with its time. */
 interface Struck {
-  planned: Planned;
+  planned: ScheduledFault;
   fromMs: number;
 }
 
 /** Runs what a text tells, with its faults when they are due, and judges what it expects. */
-export function perform(told: Told, stage: Stage, simulate: Simulate, { seed = 7, draws = true } = {}): Played {
+export function perform(told: Script, stage: Setup, simulate: Simulate, { seed = 7, draws = true } = {}): Played {
   const struck: Struck[] = told.strikes.flatMap((planned) =>
     'atMs' in planned.when ? [{ planned, fromMs: planned.when.atMs }] : [],
   );
@@ -75,18 +75,18 @@ export function perform(told: Told, stage: Stage, simulate: Simulate, { seed = 7
 }
 
 /** Work can only hang once it has begun, and that is a moment after the lock was granted. */
-function workingFrom(atMs: number, { strike }: Planned, run: Run): number {
+function workingFrom(atMs: number, { strike }: ScheduledFault, run: RunView): number {
   return Math.max(atMs, atWork(run, strike.targets[0]!).find(({ toMs }) => toMs > atMs)?.fromMs ?? 0);
 }
 
 /** @returns what a trace of this text is read with. */
-export function runIn(trace: Trace, { actors }: Stage): Run {
+export function runIn(trace: Trace, { actors }: Setup): RunView {
   const words = wordsOf(actors);
   const index = indexRun(trace);
   return { trace, index, words, endMs: index.cast.endMs };
 }
 
-function runOf(told: Told, stage: Stage, struck: readonly Struck[], simulate: Simulate, seed: number): Run {
+function runOf(told: Script, stage: Setup, struck: readonly Struck[], simulate: Simulate, seed: number): RunView {
   const scenario = scenarioOf(told, stage, struck);
   const header: TraceHeader = {
     schema: 'zootrope-trace',
@@ -101,7 +101,7 @@ function runOf(told: Told, stage: Stage, struck: readonly Struck[], simulate: Si
   return runIn(simulate({ header, scenario }), stage);
 }
 
-function scenarioOf({ settings, expects }: Told, stage: Stage, struck: readonly Struck[]): Scenario {
+function scenarioOf({ settings, expects }: Script, stage: Setup, struck: readonly Struck[]): Scenario {
   const { latencyMs = 10, servers = 1, showMs } = settings;
   const asksZooKeeper = Object.keys(stage.actors).some((address) => address.endsWith('/session'));
   const done = struck.map(({ planned: { strike }, fromMs }) => {
@@ -129,13 +129,13 @@ function scenarioOf({ settings, expects }: Told, stage: Stage, struck: readonly 
 const expiryMs = 5000;
 
 /** The first machine of each participant is told to start, as in a lesson. */
-function startCues({ actors, starts }: Stage): Cue[] {
+function startCues({ actors, starts }: Setup): Cue[] {
   return [...firstOfEach(actors)].map(([name, to]) => ({ atMs: starts[name] ?? 200, to, event: { type: 'start' } }));
 }
 
 /** What a strike is among clients of ZooKeeper. */
 export function faultsOf(
-  { type, targets, forMs, byMs = 0 }: Planned['strike'],
+  { type, targets, forMs, byMs = 0 }: ScheduledFault['strike'],
   atMs: number,
   servers: number,
 ): Fault[] {
@@ -180,7 +180,7 @@ export function faultsOf(
 }
 
 /** The time axis ends a little after the last change that it shows, or the last fault: that nothing comes of one is worth seeing. */
-function drawn({ settings }: Told, stage: Stage, run: Run, struck: readonly Struck[]): Figure {
+function drawn({ settings }: Script, stage: Setup, run: RunView, struck: readonly Struck[]): Figure {
   const whole = figureOf(run.trace, { lanes: stage.lanes, bands: stage.bands, words: run.words });
   const edges = whole.lanes.flatMap(({ spans, marks }) => [
     ...spans.flatMap(({ look, fromMs, toMs }) => (look === 'none' ? [] : [fromMs, toMs])),

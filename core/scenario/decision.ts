@@ -7,7 +7,7 @@
  */
 import type { Fault } from './faults.ts';
 
-export type Decision = MessageFault | Strike | Turn;
+export type Decision = MessageFault | FaultDecision | KnobTurn;
 
 /** `bo>server-1:exists:2`, or the `seq` of its sending. */
 export type MessageName = string | number;
@@ -19,13 +19,13 @@ export type MessageFault =
   | { type: 'twice'; message: MessageName };
 
 /** A fault at a time of the reader's choosing. */
-export interface Strike {
+export interface FaultDecision {
   type: 'strike';
   fault: Extract<Fault, { type: 'partition' | 'pause' | 'kill' | 'skew' | 'slowDisk' }>;
 }
 
 /** A knob turned during the run. */
-export interface Turn {
+export interface KnobTurn {
   type: 'turn';
   knob: string;
   value: number;
@@ -47,7 +47,7 @@ export function formatDecision(decision: Decision): string {
   }
 }
 
-function formatStrike(fault: Strike['fault']): string {
+function formatStrike(fault: FaultDecision['fault']): string {
   const span = `@${fault.fromMs}${fault.toMs === undefined ? '' : `-${fault.toMs}`}`;
   if (fault.type === 'partition') return `partition:${fault.between.join(',')}${span}`;
   if (fault.type === 'skew') return `skew:${fault.process},${fault.rate ?? 1},${fault.offsetMs ?? 0}${span}`;
@@ -90,7 +90,12 @@ function readName(text: string): MessageName {
   return /^\d+$/.test(text) ? Number(text) : text;
 }
 
-function readStrike(type: string, [first = '', ...rest]: string[], fromMs: number, to: string | undefined): Strike {
+function readStrike(
+  type: string,
+  [first = '', ...rest]: string[],
+  fromMs: number,
+  to: string | undefined,
+): FaultDecision {
   const span = { fromMs, ...(to !== undefined && { toMs: Number(to) }) };
   const [one = NaN, two = NaN] = rest.map(Number);
   const isLasting = to !== undefined && Number(to) > fromMs;
@@ -112,7 +117,7 @@ function readStrike(type: string, [first = '', ...rest]: string[], fromMs: numbe
   throw unreadable(`${type}:${[first, ...rest].join(',')}@${fromMs}${to === undefined ? '' : `-${to}`}`);
 }
 
-function strike(fault: Strike['fault']): Strike {
+function strike(fault: FaultDecision['fault']): FaultDecision {
   return { type: 'strike', fault };
 }
 

@@ -5,14 +5,14 @@ import { shapeOf } from './shape.ts';
 import { decisionsOf, type Trouble } from './trouble.ts';
 
 /** What became of a run, and what happened in it. */
-export interface Ending extends Pick<Finding, 'verdict' | 'why'> {
+export interface RunEnding extends Pick<Finding, 'verdict' | 'why'> {
   records: readonly TraceRecord[];
 }
 
 /** Runs the same once more, with these decisions. */
-export type Run = (decisions: readonly Decision[]) => Ending;
+export type RunWithDecisions = (decisions: readonly Decision[]) => RunEnding;
 
-export interface Outcome {
+export interface AttemptResult {
   /** In one sentence; undefined if no harm was done. */
   harm?: string;
   /** The check can't judge this run: a long fault may leave too little of it. */
@@ -22,14 +22,14 @@ export interface Outcome {
 }
 
 /** An ending without its records, of which there may be millions in all. */
-interface Judged extends Pick<Ending, 'verdict'> {
+interface Judged extends Pick<RunEnding, 'verdict'> {
   why: string | undefined;
   length: number;
   shape: number;
 }
 
 /** Runs with faults, counted. */
-export function attempts(run: Run) {
+export function attempts(run: RunWithDecisions) {
   const calm = run([]);
   const calmShape = shapeOf(calm.records);
   const firsts = new Map<number, Trouble>();
@@ -54,7 +54,7 @@ export function attempts(run: Run) {
     count,
     /** One fault for each shape that harmless runs have had: what a second fault may turn into harm. */
     firsts: () => [...firsts.values()],
-    of(troubles: readonly Trouble[]): Outcome {
+    of(troubles: readonly Trouble[]): AttemptResult {
       count.runs++;
       if (troubles.length > 1) count.pairs++;
       const { verdict, why, length, shape } = judged(troubles);

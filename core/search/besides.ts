@@ -1,7 +1,7 @@
-import type { Run } from './attempts.ts';
+import type { RunWithDecisions } from './attempts.ts';
 
 /** @returns a run that goes wrong only if it does so in another way than those known. */
-export function besides(known: readonly string[], run: Run): Run {
+export function besides(known: readonly string[], run: RunWithDecisions): RunWithDecisions {
   return (decisions) => {
     const ending = run(decisions);
     return ending.verdict === 'broken' && isAmong(known, ending.why ?? '')

@@ -1,10 +1,10 @@
 import { messageNames } from '../trace/message-names.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { FaultRecord, SendRecord, TraceRecord } from '../trace/record.ts';
-import { exact, type Kind, type Trouble } from './trouble.ts';
+import { exact, type TroubleKind, type Trouble } from './trouble.ts';
 
 /** Where in a run a fault can begin: all of it but for how long it lasts. */
-export interface Moment extends Omit<Trouble, 'lastsMs'> {
+export interface InjectionPoint extends Omit<Trouble, 'lastsMs'> {
   /** Only a heartbeat. */
   isIdle: boolean;
 }
@@ -22,19 +22,19 @@ interface Limits {
  * A fault that begins while nobody does anything might as well begin later and be shorter: what counts is what it comes just before.
  * So there are as many moments as the run has instants at which somebody does, hears or sends something.
  */
-export function momentsIn(records: readonly TraceRecord[], { sinceMs = 0, each, spares }: Limits): Moment[] {
-  const found = new Map<string, Moment[]>();
+export function momentsIn(records: readonly TraceRecord[], { sinceMs = 0, each, spares }: Limits): InjectionPoint[] {
+  const found = new Map<string, InjectionPoint[]>();
   const typical = typicalIn(records);
   const servers = [...new Set(records.flatMap((one) => (one.kind === 'session' ? [one.actor] : [])))].sort();
   const isStruck = (who: string) => typical.has(who) && !spares.includes(who);
   const nameOf = messageNames();
 
   function add(
-    kind: Kind,
+    kind: TroubleKind,
     targets: readonly string[],
     fromMs: number,
     isIdle: boolean,
-    more?: Pick<Moment, 'message' | 'first'>,
+    more?: Pick<InjectionPoint, 'message' | 'first'>,
   ) {
     const key = [kind, ...targets, more?.first].join();
     const list = found.get(key) ?? [];
@@ -123,7 +123,7 @@ function isPing(message: unknown): boolean {
 }
 
 /** Where there are too many, heartbeats go first; of the rest some are kept, evenly. */
-function thinned(list: readonly Moment[], most: number): Moment[] {
+function thinned(list: readonly InjectionPoint[], most: number): InjectionPoint[] {
   if (list.length <= most) return [...list];
   const busy = list.filter(({ isIdle }) => !isIdle);
   const idle = list.filter(({ isIdle }) => isIdle);

@@ -1,13 +1,13 @@
 import { UnsentMessage } from '../sim/message-faults.ts';
-import type { Attempts, Run } from './attempts.ts';
+import type { Attempts, RunWithDecisions } from './attempts.ts';
 import { between } from './lengths.ts';
-import { type Moment, momentsIn } from './moments.ts';
-import { type Found, inLeaps, troubleAt } from './shortest.ts';
+import { type InjectionPoint, momentsIn } from './moments.ts';
+import { type Counterexample, inLeaps, troubleAt } from './shortest.ts';
 import { bySize, decisionsOf, exact, type Trouble } from './trouble.ts';
 
 interface Limits {
   restartMs: number;
-  allows: (one: Moment) => boolean;
+  allows: (one: InjectionPoint) => boolean;
   spares: readonly string[];
   pairs: number;
 }
@@ -17,7 +17,11 @@ interface Limits {
  *
  * @returns whether there was time for all of them.
  */
-export function* pairs(run: Run, attempts: Attempts, limits: Limits): Generator<Found | undefined, boolean> {
+export function* pairs(
+  run: RunWithDecisions,
+  attempts: Attempts,
+  limits: Limits,
+): Generator<Counterexample | undefined, boolean> {
   const { allows, spares } = limits;
   for (const first of attempts.firsts().sort((one, other) => bySize([one], [other]))) {
     const { records } = run(decisionsOf(first));
@@ -39,7 +43,7 @@ export function* pairs(run: Run, attempts: Attempts, limits: Limits): Generator<
 }
 
 /** Makes each of two faults as short as it can be. */
-function* shrunk(found: Found, attempts: Attempts, { restartMs }: Limits): Generator<Found, void> {
+function* shrunk(found: Counterexample, attempts: Attempts, { restartMs }: Limits): Generator<Counterexample, void> {
   for (const at of [1, 0]) {
     const { kind } = found.troubles[at]!;
     let lowMs = kind === 'restarted' ? restartMs - 1 : 0;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Decision } from '../scenario/decision.ts';
 import type { TraceRecord } from '../trace/record.ts';
-import type { Ending, Run } from './attempts.ts';
-import { search, type Limits, type Report } from './search.ts';
+import type { RunEnding, RunWithDecisions } from './attempts.ts';
+import { search, type Limits, type SearchReport } from './search.ts';
 
 /** Ana does something every second, for a minute. */
 const calm = Array.from({ length: 60 }, (_, at): TraceRecord => {
@@ -25,15 +25,15 @@ const pauseIn = (decisions: readonly Decision[]) =>
 
 /** A run in which only freezes do harm, as said. */
 const harmedBy =
-  (isHarm: (pauses: { fromMs: number; lastsMs: number }[]) => boolean): Run =>
-  (decisions): Ending => {
+  (isHarm: (pauses: { fromMs: number; lastsMs: number }[]) => boolean): RunWithDecisions =>
+  (decisions): RunEnding => {
     const pauses = pauseIn(decisions).map(({ fromMs, toMs }) => ({ fromMs, lastsMs: toMs - fromMs }));
     // Who is frozen does other things than before: a run of its own shape.
     const records = pauses.length > 0 ? calm.slice(0, 60 - pauses.length) : calm;
     return isHarm(pauses) ? { verdict: 'broken', why: 'harm', records } : { verdict: 'holds', records };
   };
 
-function whole(run: Run, limits: Partial<Limits> = {}): Report {
+function whole(run: RunWithDecisions, limits: Partial<Limits> = {}): SearchReport {
   const looking = search(run, limits);
   for (;;) {
     const { value, done } = looking.next();
@@ -41,7 +41,7 @@ function whole(run: Run, limits: Partial<Limits> = {}): Report {
   }
 }
 
-const smallestOf = ({ found: [best] }: Report) =>
+const smallestOf = ({ found: [best] }: SearchReport) =>
   best?.troubles.map(({ kind, fromMs, lastsMs }) => [kind, fromMs, lastsMs]);
 
 test('finds a planted fault, at its border to a tenth of a second', () => {
@@ -67,7 +67,7 @@ test('finds harm that a longer fault doesn’t do', () => {
 });
 
 test('where a long fault leaves nothing to judge, soon tries a shorter one', () => {
-  const run: Run = (decisions) => {
+  const run: RunWithDecisions = (decisions) => {
     const isTooLong = pauseIn(decisions).some(({ fromMs, toMs }) => toMs - fromMs > 20_000);
     return isTooLong ? { verdict: 'unknown', records: calm } : harmedBy((pauses) => pauses.length > 0)(decisions);
   };

@@ -1,22 +1,22 @@
-import { attempts as attemptsWith, type Ending, type Run } from './attempts.ts';
-import { type Moment, momentsIn } from './moments.ts';
+import { attempts as attemptsWith, type RunEnding, type RunWithDecisions } from './attempts.ts';
+import { type InjectionPoint, momentsIn } from './moments.ts';
 import { pairs } from './pairs.ts';
-import type { Found } from './shortest.ts';
+import type { Counterexample } from './shortest.ts';
 import { plain, singles } from './singles.ts';
-import { bySize, type Kind, kinds } from './trouble.ts';
+import { bySize, type TroubleKind, kinds } from './trouble.ts';
 
 /** What was tried and what came of it, so far. */
-export interface Report {
+export interface SearchReport {
   /** How the run ends without any fault. Broken: there is nothing to look for. */
-  calm: Ending;
+  calm: RunEnding;
   /** The smallest of each kind, the smallest of all first. */
-  found: readonly Found[];
+  found: readonly Counterexample[];
   runs: number;
   /** How many of them had two faults: only when no single one did harm. */
   pairs: number;
   /** How many runs the check couldn't judge. */
   unknown: number;
-  tried: readonly { kind: Kind; moments: number }[];
+  tried: readonly { kind: TroubleKind; moments: number }[];
   /** How far the search is, from 0 to 1. */
   part: number;
   /** Every moment has had one fault of each kind. What was found by then is usually the final answer. */
@@ -37,7 +37,7 @@ export interface Limits {
   /** Runs with two faults. */
   pairs: number;
   /** Which faults to try; all unless said. */
-  allows: (one: Moment) => boolean;
+  allows: (one: InjectionPoint) => boolean;
   /** Actors that no fault hits: people and observers. */
   spares: readonly string[];
 }
@@ -56,15 +56,15 @@ export const usual: Limits = {
  * Looks for the smallest fault that breaks a run. Everything heals, so the run goes on to its end. Rests after every run, and yields
  * what it knows so far, so the caller can stop at any point.
  */
-export function* search(run: Run, asked: Partial<Limits> = {}): Generator<Report, Report> {
+export function* search(run: RunWithDecisions, asked: Partial<Limits> = {}): Generator<SearchReport, SearchReport> {
   const limits = { ...usual, ...asked };
   const attempts = attemptsWith(run);
   const moments = momentsIn(attempts.calm.records, limits).filter(limits.allows);
   const tried = kinds.map((kind) => ({ kind, moments: moments.filter((one) => one.kind === kind).length }));
-  const best = new Map<Kind | 'pair', Found>();
+  const best = new Map<TroubleKind | 'pair', Counterexample>();
   let isFirstPassDone = false;
 
-  function report(isDone = false): Report {
+  function report(isDone = false): SearchReport {
     const { runs, pairs, unknown, records } = attempts.count;
     const found = [...best.values()].sort((one, other) => bySize(one.troubles, other.troubles));
     return {
@@ -81,7 +81,7 @@ export function* search(run: Run, asked: Partial<Limits> = {}): Generator<Report
   }
 
   /** @returns whether all was tried. */
-  function* noted(looking: Generator<Found | undefined, boolean>): Generator<Report, boolean> {
+  function* noted(looking: Generator<Counterexample | undefined, boolean>): Generator<SearchReport, boolean> {
     for (;;) {
       const { value, done } = looking.next();
       if (done) return value;

@@ -1,27 +1,27 @@
-import type { Attempts, Outcome } from './attempts.ts';
+import type { Attempts, AttemptResult } from './attempts.ts';
 import { between, lengthsFrom, shorterThan } from './lengths.ts';
-import type { Moment } from './moments.ts';
+import type { InjectionPoint } from './moments.ts';
 import type { Trouble } from './trouble.ts';
 
 /** Faults that do harm, and the harm in one sentence. */
-export interface Found {
+export interface Counterexample {
   troubles: readonly Trouble[];
   harm: string;
 }
 
 /** Every generator here rests after each run, and yields the best so far. */
-type Looking<T = void> = Generator<Found | undefined, T>;
+type Looking<T = void> = Generator<Counterexample | undefined, T>;
 
 /** Looks for the shortest fault of one kind that does harm. */
-export function shortest(moments: readonly Moment[], attempts: Attempts, leastMs: number, mostMs: number) {
+export function shortest(moments: readonly InjectionPoint[], attempts: Attempts, leastMs: number, mostMs: number) {
   const early = inLeaps(moments);
-  let found: Found | undefined;
+  let found: Counterexample | undefined;
   let best: Trouble | undefined;
   const toBeatMs = () => (best ? shorterThan(best.lastsMs) : mostMs);
   /** What takes longer can't be judged, by what is known so far. */
   let judgedMs = mostMs;
 
-  function* tried(moment: Moment, lastsMs: number): Looking<Outcome> {
+  function* tried(moment: InjectionPoint, lastsMs: number): Looking<AttemptResult> {
     const trouble = troubleAt(moment, lastsMs);
     const outcome = attempts.of([trouble]);
     if (outcome.harm !== undefined) found = { troubles: [(best = trouble)], harm: outcome.harm };
@@ -30,7 +30,7 @@ export function shortest(moments: readonly Moment[], attempts: Attempts, leastMs
   }
 
   /** Halves the way between a length that does no harm and the best, until somebody who says it would see no difference. */
-  function* shortened(moment: Moment, noneMs = leastMs - 1): Looking {
+  function* shortened(moment: InjectionPoint, noneMs = leastMs - 1): Looking {
     for (let next = between(noneMs, best!.lastsMs); next !== undefined; next = between(noneMs, best!.lastsMs)) {
       const { harm } = yield* tried(moment, next);
       if (harm === undefined) noneMs = next;
@@ -38,7 +38,7 @@ export function shortest(moments: readonly Moment[], attempts: Attempts, leastMs
   }
 
   /** Between two lengths whose runs differ there may be one whose run is a third, and does harm. */
-  function* islands(moment: Moment, lengths: readonly number[], low: number, high: number): Looking<boolean> {
+  function* islands(moment: InjectionPoint, lengths: readonly number[], low: number, high: number): Looking<boolean> {
     if (lengths.length < 3 || low === high) return false;
     const middle = Math.floor(lengths.length / 2);
     const { harm, shape } = yield* tried(moment, lengths[middle]!);
@@ -71,7 +71,7 @@ export function shortest(moments: readonly Moment[], attempts: Attempts, leastMs
         const lengths = lengthsFrom(leastMs, toBeatMs());
         if (lengths.length < 3) return;
         // As short as it can be, a restart is no blink of an eye.
-        const least: Outcome = leastMs > 1 ? yield* tried(moment, leastMs) : { shape: attempts.calmShape };
+        const least: AttemptResult = leastMs > 1 ? yield* tried(moment, leastMs) : { shape: attempts.calmShape };
         if (least.harm !== undefined) return;
         const { harm, shape } = yield* tried(moment, lengths.at(-1)!);
         if (harm !== undefined) yield* shortened(moment);
@@ -82,7 +82,7 @@ export function shortest(moments: readonly Moment[], attempts: Attempts, leastMs
 }
 
 /** Looks for a message whose loss does harm. */
-export function lost(moments: readonly Moment[], attempts: Attempts) {
+export function lost(moments: readonly InjectionPoint[], attempts: Attempts) {
   return {
     *first(): Looking {
       for (const moment of moments) {
@@ -96,7 +96,7 @@ export function lost(moments: readonly Moment[], attempts: Attempts) {
   };
 }
 
-export function troubleAt({ isIdle: _, ...where }: Moment, lastsMs: number): Trouble {
+export function troubleAt({ isIdle: _, ...where }: InjectionPoint, lastsMs: number): Trouble {
   return { ...where, lastsMs };
 }
 

@@ -1,4 +1,4 @@
-import type { Decision, Strike } from '../scenario/decision.ts';
+import type { Decision, FaultDecision } from '../scenario/decision.ts';
 
 /** A fault that heals: what is out of order, from when, and for how long. */
 export interface Trouble {
@@ -9,7 +9,7 @@ export interface Trouble {
    *   frozen     the process stands still
    *   restarted  the process is killed, and started again with what it had on its disk
    */
-  kind: Kind;
+  kind: TroubleKind;
   targets: readonly string[];
   /** Of a message that is lost or late: see `core/trace/message-names.ts`. */
   message?: string;
@@ -22,13 +22,13 @@ export interface Trouble {
 
 /** Of two faults that last equally long, the one that people meet more often comes first. */
 export const kinds = ['lost', 'late', 'cut', 'frozen', 'restarted'] as const;
-export type Kind = (typeof kinds)[number];
+export type TroubleKind = (typeof kinds)[number];
 
 /** @returns what makes it happen to a run. */
 export function decisionsOf({ kind, targets, message = '', fromMs, lastsMs, first: looksAt }: Trouble): Decision[] {
   const [first = '', ...others] = targets;
   const span = { fromMs, toMs: exact(fromMs + lastsMs) };
-  const strike = (fault: Strike['fault']): Strike => ({ type: 'strike', fault });
+  const strike = (fault: FaultDecision['fault']): FaultDecision => ({ type: 'strike', fault });
   switch (kind) {
     case 'lost':
       return [{ type: 'drop', message }];

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { Change, Transaction } from '../../core/zk/disk/transaction.ts';
+import type { LoggedChange, Transaction } from '../../core/zk/disk/transaction.ts';
 import { committed } from './committed.ts';
 
-const created = (path: string, siblings: number): Change => {
+const created = (path: string, siblings: number): LoggedChange => {
   return { type: 'created', path, data: null, isEphemeral: true, siblings };
 };
-const does = (session: string, change: Change, byServer = false) => ({ session, byServer, changes: [change] });
+const does = (session: string, change: LoggedChange, byServer = false) => ({ session, byServer, changes: [change] });
 
 /** What came and went, by fencing token. */
 function lives(...asked: Pick<Transaction, 'session' | 'byServer' | 'changes'>[]): unknown[] {
@@ -16,7 +16,7 @@ function lives(...asked: Pick<Transaction, 'session' | 'byServer' | 'changes'>[]
 }
 
 test('ephemerals go when they are deleted, or with their session', () => {
-  const end: Change = { type: 'sessionClosed' };
+  const end: LoggedChange = { type: 'sessionClosed' };
   const come = [
     does('0x1', created('/line/a', 1)),
     does('0x2', created('/line/b', 2)),

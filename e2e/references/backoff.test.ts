@@ -3,7 +3,7 @@ import * as theirs from 'cockatiel';
 import fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import { cockatiel } from '../../core/machines/fixtures/cockatiel-backoff.ts';
-import { nextWait, type Wait } from '../../core/machines/retry/backoff.ts';
+import { nextWait, type BackoffWait } from '../../core/machines/retry/backoff.ts';
 import { always, reset, retry } from '../../core/machines/fixtures/retry-layers.ts';
 import { trial } from '../../core/machines/fixtures/retry-trial.ts';
 
@@ -39,7 +39,7 @@ test('every wait is the same: to the last bit, but for the curve that needs expo
       const { generator, ...rest } = chosen;
       const factory = new theirs.ExponentialBackoff({ ...rest, generator: generators[generator] as never });
       let backoff: theirs.IBackoff<unknown> = factory.next();
-      let wait: Wait | undefined;
+      let wait: BackoffWait | undefined;
       for (const draw of draws) {
         wait = nextWait(cockatiel(chosen), wait, draw);
         if (generator !== 'decorrelated') expect(wait.delayMs).toBe(backoff.duration);

@@ -1,5 +1,5 @@
 /** How a real run differs from the machine's runs of the same trial. */
-import { runTrial, type ClientId, type Trial, type TroubleId } from '../../lessons/extras/services/trials.ts';
+import { runTrial, type ClientId, type ServiceTrial, type TroubleId } from '../../lessons/extras/services/trials.ts';
 import { presetOf } from './cases.ts';
 import type { RealRun } from './real-trials.ts';
 
@@ -8,12 +8,12 @@ const withinMs = 1000;
 /** A waiter's sleeps differ from seed to seed. */
 const seeds = [1, 2, 3, 4, 5, 6, 7, 8];
 
-type Times = Pick<Trial, 'nextMs' | 'toldMs'>;
+type Times = Pick<ServiceTrial, 'nextMs' | 'toldMs'>;
 
-const simulated = new Map<string, Trial>();
+const simulated = new Map<string, ServiceTrial>();
 
 /** One for each seed, made when it is first asked for. */
-export function* machineRuns(client: ClientId, trouble: TroubleId): Generator<Trial> {
+export function* machineRuns(client: ClientId, trouble: TroubleId): Generator<ServiceTrial> {
   for (const seed of seeds) {
     const key = `${client} ${trouble} ${seed}`;
     if (!simulated.has(key)) simulated.set(key, runTrial(client, trouble, seed));
@@ -21,7 +21,7 @@ export function* machineRuns(client: ClientId, trouble: TroubleId): Generator<Tr
   }
 }
 
-function someRun(client: ClientId, trouble: TroubleId, fits: (trial: Trial) => boolean): boolean {
+function someRun(client: ClientId, trouble: TroubleId, fits: (trial: ServiceTrial) => boolean): boolean {
   for (const trial of machineRuns(client, trouble)) if (fits(trial)) return true;
   return false;
 }

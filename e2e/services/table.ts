@@ -1,4 +1,4 @@
-import type { Trial } from '../../lessons/extras/services/trials.ts';
+import type { ServiceTrial } from '../../lessons/extras/services/trials.ts';
 import { presetOf } from './cases.ts';
 import { agreementOf, machineRuns } from './compare.ts';
 import type { RealRun } from './real-trials.ts';
@@ -16,7 +16,7 @@ function toldOf(times: (number | null)[], isAtRelease: boolean): string {
 
 function rowOf(runs: RealRun[]): string[] {
   const { client, trouble } = runs[0]!;
-  const trials: Trial[] = [...machineRuns(presetOf(client), trouble)];
+  const trials: ServiceTrial[] = [...machineRuns(presetOf(client), trouble)];
   const agreed = runs.map(agreementOf);
   const verdict = agreed.every(({ order }) => order)
     ? agreed.every(({ times }) => times)

@@ -1,6 +1,6 @@
 import { nameOf } from '../../core/frame/reading/participant.ts';
-import { type LaneOf, type Run, sentMs, stepsOf } from '../../core/frame/figure/run.ts';
-import { type Change, ground, inTurn, type Look, nothing } from '../../core/frame/figure/spans.ts';
+import { type LaneOf, type RunView, sentMs, stepsOf } from '../../core/frame/figure/run.ts';
+import { type LookChange, ground, inTurn, type Look, nothing } from '../../core/frame/figure/spans.ts';
 import { durationOf } from '../../core/frame/reading/duration.ts';
 import type { Arrow } from '../../core/frame/figure/figure.ts';
 import { fieldOf, numberOf, textOf } from '../../core/frame/reading/fields.ts';
@@ -11,7 +11,7 @@ export function saved(who: string, store: string): LaneOf {
   return (run) => {
     const writes = stampedWrites(run, store);
     const seen = stampedReads(run, store).filter((read) => read.who === who);
-    const beliefs = writes.flatMap(({ what, madeMs, isLost, ...write }, i): Change[] => {
+    const beliefs = writes.flatMap(({ what, madeMs, isLost, ...write }, i): LookChange[] => {
       if (write.who !== who) return [];
       const belief: Look = { look: 'bar', tone: 'holds', label: what, says: `saved the ${what}` };
       if (write.isRefused) return [{ atMs: madeMs, look: 'thin', tone: 'waits', says: 'is refused, and looks' }];
@@ -37,7 +37,7 @@ export function stampedValue(id: string, name: string): LaneOf {
   return (run) => {
     const writes = stampedWrites(run, id);
     const taken = writes.filter(({ isRefused }) => !isRefused);
-    const changes = taken.map(({ atMs, stored, isLost, replaces }, i): Change => {
+    const changes = taken.map(({ atMs, stored, isLost, replaces }, i): LookChange => {
       const says = `${isLost ? 'still the ' : ''}${stored.join(' and ')}`;
       const tone = isLost ? 'harm' : stored.length > 1 ? 'waits' : i === 0 ? 'done' : 'holds';
       const number = replaces === undefined ? undefined : replaces + 1;
@@ -58,7 +58,7 @@ export function parcel(warehouse: string, right: string): LaneOf {
   return (run) => {
     const steps = stepsOf(run, warehouse);
     const answers = steps.filter(({ from }) => from === 'reading');
-    const changes = answers.map(({ atMs, to, event }): Change => {
+    const changes = answers.map(({ atMs, to, event }): LookChange => {
       if (to === 'undecided') return { atMs, ...ground('waits', 'held: two addresses', 'held') };
       const look = event['id'] === right ? ground('holds', 'to the right address', 'right') : wrongAddress;
       return { atMs, ...look, look: 'bar' };
@@ -101,7 +101,7 @@ export interface StampedWrite {
 }
 
 /** @param store its address. @returns the writes in the order in which they got there. */
-function stampedWrites(run: Run, store: string): StampedWrite[] {
+function stampedWrites(run: RunView, store: string): StampedWrite[] {
   const writes = stepsOf(run, store).flatMap((step) => {
     const outcome = step.effects.find(({ type }) => ['kept', 'dropped', 'refused'].includes(type));
     if (!outcome) return [];
@@ -128,7 +128,7 @@ function stampedWrites(run: Run, store: string): StampedWrite[] {
 }
 
 /** Somebody looked at what is stored. */
-function stampedReads(run: Run, store: string): { who: string; what: string; atMs: number }[] {
+function stampedReads(run: RunView, store: string): { who: string; what: string; atMs: number }[] {
   return stepsOf(run, store).flatMap(({ atMs, event, effects }) => {
     const [who, what] = [textOf(event, 'by'), textOf(fieldOf(effects[0], 'message'), 'id')];
     return event.type !== 'read' || who === undefined || what === undefined ? [] : [{ who, what, atMs }];

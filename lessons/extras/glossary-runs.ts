@@ -2,7 +2,7 @@
 import type { Excerpt } from './excerpt.ts';
 import type { TermId } from '../kit/story/glossary.ts';
 
-export interface Example extends Excerpt {
+export interface GlossaryExample extends Excerpt {
   /** What to see in the figure, in a sentence. */
   caption: string;
   /** The number of the story's beat that tells this run. Without one, the link opens the run itself. */
@@ -14,7 +14,7 @@ const fenced = { lesson: 'two-holders', variant: 'corrected', lanes: ['ana', 'bo
 const fivePermits = { lesson: 'timing-not-load', variant: 'semaphore' };
 const serverBehind = { lesson: 'stale-read', lanes: ['server-3', 'server-1'] };
 
-export const examples: Readonly<Record<TermId, Example>> = {
+export const examples: Readonly<Record<TermId, GlossaryExample>> = {
   availability: {
     lesson: 'retry-storm',
     variant: 'crowd',

@@ -3,7 +3,7 @@ import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Typed } from '../../core/trace/record.ts';
 import type { Mark } from '../../core/frame/figure/figure.ts';
 import { arrowOf, asksIn } from '../../core/lanes/messages.ts';
-import { faultsOf, type LaneOf, type Run, type Step, stepsOf } from '../../core/frame/figure/run.ts';
+import { faultsOf, type LaneOf, type RunView, type Step, stepsOf } from '../../core/frame/figure/run.ts';
 import { during, ground, inTurn, isIn, type Look } from '../../core/frame/figure/spans.ts';
 import { crossAt } from '../../core/lanes/states.ts';
 import { shipmentsIn } from './checks.ts';
@@ -71,7 +71,7 @@ const chargedDead = { text: 'charged, though its server has died', short: 'died,
 const paying: Look = { look: 'bar', tone: 'calls', says: 'asks the bank' };
 
 /** The steps that handle requests. A shop that keeps no keys only calls the bank, with a timeout. */
-function handlingIn(run: Run): Step[] {
+function handlingIn(run: RunView): Step[] {
   const steps = stepsOf(run, 'idempotency');
   return steps.length > 0 ? steps : stepsOf(run, 'timeout');
 }

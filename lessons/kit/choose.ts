@@ -12,7 +12,7 @@ export class ChoiceError extends RangeError {
 }
 
 /** A run as requested on a command line or in a URL: all text, and all optional. */
-export interface Asked {
+export interface RunRequest {
   variant?: string | undefined;
   seed?: string | undefined;
   knobs?: readonly (readonly [id: string, value: string])[];
@@ -36,7 +36,7 @@ export function findLesson<Named extends { id: string }>(lessons: readonly Named
  */
 export function choose<V extends Variant | VariantData>(
   lesson: Chosen & { variants: readonly V[] },
-  { variant: id, seed, knobs: asked = [], decisions = [] }: Asked,
+  { variant: id, seed, knobs: asked = [], decisions = [] }: RunRequest,
 ): Choices<V> {
   const { variants } = lesson;
   const variant = id === undefined ? variants[0] : variants.find((one) => one.id === id);
@@ -52,7 +52,7 @@ export function choose<V extends Variant | VariantData>(
 }
 
 /** @returns a request that gives this run even if the lesson's defaults change. */
-export function askingFor({ variant, seed, knobs, decisions }: Choices<{ id: string }>): Required<Asked> {
+export function askingFor({ variant, seed, knobs, decisions }: Choices<{ id: string }>): Required<RunRequest> {
   return {
     variant: variant.id,
     seed: String(seed),

@@ -1,5 +1,5 @@
 import type { Check } from '../../core/check/verdict.ts';
-import type { Drawing } from '../../core/frame/figure/figure-of.ts';
+import type { FigureSpec } from '../../core/frame/figure/figure-of.ts';
 import type { Cue, EnsembleSettings, Scenario } from '../../core/scenario/scenario.ts';
 import type { Knobs, Vantage } from '../../core/trace/record.ts';
 import type { Knob } from './knobs.ts';
@@ -58,7 +58,7 @@ export interface Lesson {
   turns?: Record<string, (value: number) => readonly Pick<Cue, 'to' | 'event'>[]>;
   /** For a lesson that explains a reader's own log. Returns undefined for lines it doesn't recognize. */
   readLog?: (log: string) => LogReading | undefined;
-  figure: Omit<Drawing, 'words'>;
+  figure: Omit<FigureSpec, 'words'>;
   /** The first is the one a reader meets. */
   variants: readonly Variant[];
   /** The lesson as it was released, if runs were stored then that today's lesson can't open: see `editionOf`. */

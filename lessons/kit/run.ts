@@ -25,10 +25,10 @@ export function choicesOf(lesson: Lesson, variant: Variant, changed: Knobs = {},
 }
 
 /** Where a run takes place, with the details needed to rebuild its scenario. */
-export type Place = Pick<TraceHeader, 'world' | 'servers' | 'startedAt'>;
+export type Environment = Pick<TraceHeader, 'world' | 'servers' | 'startedAt'>;
 
 /** @returns the first line of the trace this run will leave. */
-export function headerOf(lesson: Lesson, choices: Choices, { world, ...place }: Place): TraceHeader {
+export function headerOf(lesson: Lesson, choices: Choices, { world, ...place }: Environment): TraceHeader {
   const { variant, seed, knobs, decisions } = choices;
   return {
     schema: 'zootrope-trace',

@@ -1,6 +1,6 @@
 import type { Arrow, Span } from '../../core/frame/figure/figure.ts';
-import { type BandOf, effectsIn, type LaneOf, type Run, stepsOf } from '../../core/frame/figure/run.ts';
-import { type Change, during, ground, inTurn } from '../../core/frame/figure/spans.ts';
+import { type BandOf, effectsIn, type LaneOf, type RunView, stepsOf } from '../../core/frame/figure/run.ts';
+import { type LookChange, during, ground, inTurn } from '../../core/frame/figure/spans.ts';
 import { textOf } from '../../core/frame/reading/fields.ts';
 import { nameOf } from '../../core/frame/reading/participant.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
@@ -20,7 +20,7 @@ const intrudes = {
 /** Somebody in line: whom they watch, the news that wakes them up, and whether they are right to think that it's their turn. */
 export function contender(who: string): LaneOf {
   // A belief counts as false from the end of a holding to the next, so also before the first.
-  const holdings = (run: Run): Holding[] => [{ participant: who, fromMs: 0, toMs: 0 }, ...holdingsOf(run)];
+  const holdings = (run: RunView): Holding[] => [{ participant: who, fromMs: 0, toMs: 0 }, ...holdingsOf(run)];
   return (run) => {
     const lane = beliefs(who, { machine: 'lock', holdings, says: 'acts as holder' })(run);
     if (!lane) return undefined;
@@ -84,8 +84,8 @@ function ownerOf(path = ''): string {
 const inStock = 10;
 
 /** Each write is one less than its writer has read. */
-function countsIn(run: Run): Change[] {
-  const changes: Change[] = [{ atMs: 0, ...ground('done', `${inStock} left`, `${inStock}`) }];
+function countsIn(run: RunView): LookChange[] {
+  const changes: LookChange[] = [{ atMs: 0, ...ground('done', `${inStock} left`, `${inStock}`) }];
   const read = new Map<string, number>();
   let [count, really] = [inStock, inStock];
   for (const { atMs, event } of stepsOf(run, 'resource')) {

@@ -3,7 +3,7 @@ import { beliefsApart } from '../../core/check/mutual-exclusion.ts';
 import { reached } from '../../core/check/verdict.ts';
 import type { LaneOf } from '../../core/frame/figure/run.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
-import { errandMachine, type Step } from '../../core/machines/lock/errand.ts';
+import { errandMachine, type ErrandStep } from '../../core/machines/lock/errand.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
 import type { Cue } from '../../core/scenario/scenario.ts';
 import { resource } from '../../core/cast/zookeeper.ts';
@@ -37,7 +37,7 @@ const sellers =
   ({ contenders, anaWorksMs, othersWorkMs, sessionTimeoutMs }: Knobs, { servers }: { servers: number }): Actors => {
     const all = namesOf(contenders, few).map((name): Actors => {
       const [errand, lock] = [`${name}/errand`, `${name}/lock`];
-      const steps: Step[] = [
+      const steps: ErrandStep[] = [
         { does: 'take', lock },
         { does: 'read', to: 'resource' },
         { does: 'work', ms: name === 'ana' ? anaWorksMs : othersWorkMs },

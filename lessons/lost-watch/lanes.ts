@@ -1,8 +1,16 @@
 import type { Arrow, Band, Mark, Span } from '../../core/frame/figure/figure.ts';
-import { effectsIn, faultsOf, stepsOf, type BandOf, type LaneOf, type Run } from '../../core/frame/figure/run.ts';
-import { during, ground, inTurn, isIn, nothing, type Change, type Stretch } from '../../core/frame/figure/spans.ts';
+import { effectsIn, faultsOf, stepsOf, type BandOf, type LaneOf, type RunView } from '../../core/frame/figure/run.ts';
+import {
+  during,
+  ground,
+  inTurn,
+  isIn,
+  nothing,
+  type LookChange,
+  type Interval,
+} from '../../core/frame/figure/spans.ts';
 import { worthNamingMs } from '../../core/lanes/bands.ts';
-import { asksIn, type Ask } from '../../core/lanes/messages.ts';
+import { asksIn, type RequestInterval } from '../../core/lanes/messages.ts';
 import { silencesOf } from '../../core/lanes/silences.ts';
 import { crossAt } from '../../core/lanes/states.ts';
 import { follower, pricesOf, writer, type Price } from './checks.ts';
@@ -34,7 +42,7 @@ export const price: LaneOf = (run) => {
 };
 
 /** @returns the prices that Ana has read because she has a new session. */
-function readsOnReturn(run: Run): Price[] {
+function readsOnReturn(run: RunView): Price[] {
   const moves = stepsOf(run, follower).filter(({ from, to }) => from !== to);
   const known = pricesOf(run.trace, follower);
   return moves
@@ -58,20 +66,20 @@ export const session: LaneOf = (run) => {
 /** A watch that is set this soon is drawn from the start of its session. */
 const startupMs = 1000;
 
-function setsWatch({ request, answer }: Ask): boolean {
+function setsWatch({ request, answer }: RequestInterval): boolean {
   const asked = request['request'] as { op: string; watch?: boolean };
   return answer?.event['error'] === null && (asked.watch ?? asked.op === 'addWatch');
 }
 
-function sessionSpans(run: Run): Span[] {
+function sessionSpans(run: RunView): Span[] {
   const opened = effectsIn(stepsOf(run, 'ana/session'), 'connected');
   const firsts = opened.filter(({ effect }, at) => effect['sessionId'] !== opened[at - 1]?.effect['sessionId']);
   const watches = asksIn(stepsOf(run, follower), 'submit', 'replied').filter(setsWatch);
-  const changes = firsts.flatMap(({ atMs, effect }, at): Change[] => {
+  const changes = firsts.flatMap(({ atMs, effect }, at): LookChange[] => {
     const endsMs = Math.min(expiryOf(run, effect['sessionId'], atMs), firsts[at + 1]?.atMs ?? Infinity);
     const watchedMs = watches.find(({ toMs }) => toMs >= atMs && toMs < endsMs)?.toMs ?? Infinity;
     const prefix = at === 0 ? '' : 'new, ';
-    const life: Change[] = [
+    const life: LookChange[] = [
       { atMs, ...ground('waits', `${prefix}without a watch`, 'no watch') },
       { atMs: watchedMs - atMs < startupMs ? atMs : watchedMs, ...ground('holds', `${prefix}with a watch`, 'watch') },
       { atMs: endsMs, look: 'gap', tone: 'done', says: 'expired', label: 'expired' },
@@ -82,7 +90,7 @@ function sessionSpans(run: Run): Span[] {
 }
 
 /** @returns when ZooKeeper ended a session or, if that is earlier or all that the trace has, when its client gave it up. */
-function expiryOf(run: Run, id: unknown, sinceMs: number): number {
+function expiryOf(run: RunView, id: unknown, sinceMs: number): number {
   const ended = run.trace.records.find(
     (one) => one.kind === 'session' && one.change === 'expired' && one.session === id,
   );
@@ -94,7 +102,7 @@ function expiryOf(run: Run, id: unknown, sinceMs: number): number {
 const newsMs = 100;
 
 /** @returns when Ana's price is an old one, and the news is overdue. */
-function staleIn({ trace }: Run): Stretch[] {
+function staleIn({ trace }: RunView): Interval[] {
   const reads = pricesOf(trace, follower);
   return pricesOf(trace, writer)
     .slice(1)
@@ -108,7 +116,7 @@ function staleIn({ trace }: Run): Stretch[] {
 /** The price that Ana has in memory. */
 export const ana: LaneOf = (run) => {
   const killed = faultsOf(run, 'kill', 'ana');
-  const known = pricesOf(run.trace, follower).map(({ step, value }): Change => {
+  const known = pricesOf(run.trace, follower).map(({ step, value }): LookChange => {
     return { atMs: step.atMs, ...ground('holds', `charges ${value}`, value) };
   });
   let spans = during(inTurn(known), staleIn(run), ({ short }) => {
@@ -133,7 +141,7 @@ export const orders: LaneOf = (run) => {
   const marks = pricesOf(run.trace, follower, 'uses').map(({ step: { atMs } }): Mark => {
     return { atMs, look: 'dot', tone: toneAt(atMs) };
   });
-  const changes = marks.map(({ atMs, tone }): Change => {
+  const changes = marks.map(({ atMs, tone }): LookChange => {
     return { ...nothing, atMs, tone, says: tone === 'holds' ? 'at the right price' : 'at the old price' };
   });
   return { id: 'orders', name: 'Orders', spans: inTurn(changes), marks };

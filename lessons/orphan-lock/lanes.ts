@@ -1,5 +1,5 @@
 import type { Arrow, Band, Span } from '../../core/frame/figure/figure.ts';
-import { type BandOf, effectsIn, faultsOf, type LaneOf, type Run, stepsOf } from '../../core/frame/figure/run.ts';
+import { type BandOf, effectsIn, faultsOf, type LaneOf, type RunView, stepsOf } from '../../core/frame/figure/run.ts';
 import { during, ground, type Look } from '../../core/frame/figure/spans.ts';
 import { textOf } from '../../core/frame/reading/fields.ts';
 import { nameOf } from '../../core/frame/reading/participant.ts';
@@ -10,7 +10,7 @@ import { statesOf } from '../../core/lanes/states.ts';
 /** A place that is cleared within this time was never left empty. */
 const soonMs = 500;
 
-const gaveUpMs = (run: Run, who: string) => effectsIn(stepsOf(run, `${who}/lock`), 'failed')[0]?.atMs ?? Infinity;
+const gaveUpMs = (run: RunView, who: string) => effectsIn(stepsOf(run, `${who}/lock`), 'failed')[0]?.atMs ?? Infinity;
 
 const elsewhere: Look = {
   ...ground('done', 'back, same session', 'back again'),
@@ -86,7 +86,7 @@ export function place(who: string): LaneOf {
 }
 
 /** @param goneMs when the place went: a request that was sent long before has not arrived. */
-function deletes(run: Run, who: string, goneMs: number): Arrow[] {
+function deletes(run: RunView, who: string, goneMs: number): Arrow[] {
   const sent = effectsIn(stepsOf(run, `${who}/session`), 'send').filter(
     ({ effect }) => textOf((effect['message'] as { request?: unknown }).request, 'op') === 'delete',
   );

@@ -1,6 +1,6 @@
 import type { Arrow, Mark } from '../../core/frame/figure/figure.ts';
-import { effectsIn, type LaneOf, type Run, type Step, stepsOf } from '../../core/frame/figure/run.ts';
-import { type Change, ground, inTurn, type Look, nothing } from '../../core/frame/figure/spans.ts';
+import { effectsIn, type LaneOf, type RunView, type Step, stepsOf } from '../../core/frame/figure/run.ts';
+import { type LookChange, ground, inTurn, type Look, nothing } from '../../core/frame/figure/spans.ts';
 import { nameOf } from '../../core/frame/reading/participant.ts';
 import { arrowsOf, type Message } from '../../core/lanes/messages.ts';
 import { bookLost, delivered } from './checks.ts';
@@ -9,14 +9,14 @@ import { bookLost, delivered } from './checks.ts';
 export function order(who: string): LaneOf {
   return (run) => {
     const steps = stepsOf(run, `${who}/order`).filter(({ from, to }) => from !== to);
-    const changes = steps.map((step): Change => ({ atMs: step.atMs, ...lookOf(run, step) }));
+    const changes = steps.map((step): LookChange => ({ atMs: step.atMs, ...lookOf(run, step) }));
     const failures = steps.filter(({ from, to }) => from === 'paying' && to === 'undoing');
     const marks = failures.map(({ atMs }): Mark => ({ atMs, look: 'stop', tone: 'done' }));
     return { id: who, name: `${nameOf(who)}’s order`, spans: inTurn([{ atMs: 0, ...nothing }, ...changes]), marks };
   };
 }
 
-function lookOf(run: Run, step: Step): Look {
+function lookOf(run: RunView, step: Step): Look {
   const said = (look: Look['look'], tone: Look['tone'], says: string, short?: string): Look => {
     return { look, tone, says, label: says, short };
   };
@@ -38,7 +38,7 @@ function lookOf(run: Run, step: Step): Look {
   }
 }
 
-function salesIn(run: Run): Step[] {
+function salesIn(run: RunView): Step[] {
   return stepsOf(run, 'order').filter(({ from, to }) => from !== to && to === 'paid');
 }
 
@@ -46,7 +46,7 @@ function salesIn(run: Run): Step[] {
 export function stock(id: string, name: string): LaneOf {
   return (run) => {
     const holders = new Set<unknown>();
-    const changes: Change[] = [{ atMs: 0, ...counted(delivered, false) }];
+    const changes: LookChange[] = [{ atMs: 0, ...counted(delivered, false) }];
     for (const step of stepsOf(run, id)) {
       const [change] = effectsIn([step], 'has');
       if (!change) continue;

@@ -1,12 +1,12 @@
 import { numberOf } from '../../core/frame/reading/fields.ts';
-import { type LaneOf, type Run, stepsOf } from '../../core/frame/figure/run.ts';
+import { type LaneOf, type RunView, stepsOf } from '../../core/frame/figure/run.ts';
 import { ground, inTurn } from '../../core/frame/figure/spans.ts';
 
 const fast = { look: 'ground', tone: 'holds', label: 'fast', says: 'fast' } as const;
 const slow = { look: 'silent', tone: 'done', label: 'slow', says: 'slow' } as const;
 
 /** When a server is told how long a call takes. */
-function changesOf(run: Run, server: string): { atMs: number; serviceMs: number }[] {
+function changesOf(run: RunView, server: string): { atMs: number; serviceMs: number }[] {
   return stepsOf(run, server).flatMap(({ atMs, event }) => {
     const serviceMs = event.type === 'slow' ? numberOf(event, 'serviceMs') : undefined;
     return serviceMs === undefined ? [] : [{ atMs, serviceMs }];

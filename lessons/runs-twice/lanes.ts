@@ -1,7 +1,7 @@
 import { isComplete } from '../../core/check/steps.ts';
 import type { Arrow } from '../../core/frame/figure/figure.ts';
 import { effectsIn, faultsOf, stepsOf, type LaneOf } from '../../core/frame/figure/run.ts';
-import { ground, inTurn, type Change } from '../../core/frame/figure/spans.ts';
+import { ground, inTurn, type LookChange } from '../../core/frame/figure/spans.ts';
 import { beliefs } from '../../core/lanes/beliefs.ts';
 import { stopAt } from '../../core/lanes/states.ts';
 import { billsIn, customers } from './checks.ts';
@@ -31,7 +31,7 @@ export const billed: LaneOf = (run) => {
   const bills = billsIn(run.trace);
   const [firsts, seconds] = [bills.filter(({ isSecond }) => !isSecond), bills.filter(({ isSecond }) => isSecond)];
   const some = (count: number, words: string) => (count < customers ? `${count} of ${customers} ${words}` : words);
-  const changes: Change[] = [{ atMs: 0, ...ground('done', 'no bill yet', 'none') }];
+  const changes: LookChange[] = [{ atMs: 0, ...ground('done', 'no bill yet', 'none') }];
   const byFirst = firsts.filter(({ who }) => who === firsts[0]?.who).length;
   if (firsts[0])
     changes.push({
@@ -62,7 +62,7 @@ export const note: LaneOf = (run) => {
   const steps = stepsOf(run, 'job');
   if (effectsIn(steps, 'submit').length === 0) return undefined;
   const written = steps.find(({ event }) => event['id'] === 'write-note' && event['error'] === null);
-  const changes: Change[] = [{ atMs: 0, look: 'gap', tone: 'done', says: 'not there' }];
+  const changes: LookChange[] = [{ atMs: 0, look: 'gap', tone: 'done', says: 'not there' }];
   if (written) changes.push({ atMs: written.atMs, ...ground('holds', '“1 March is done”', '“done”') });
   // A thin lane has no room for its label.
   const notes = written ? [{ atMs: written.atMs, text: 'written: “done”', short: '“done”' }] : [];

@@ -1,6 +1,6 @@
 import type { Span } from '../../core/frame/figure/figure.ts';
-import { effectsIn, stepsOf, type LaneOf, type Run } from '../../core/frame/figure/run.ts';
-import { during, inTurn, isIn, type Stretch } from '../../core/frame/figure/spans.ts';
+import { effectsIn, stepsOf, type LaneOf, type RunView } from '../../core/frame/figure/run.ts';
+import { during, inTurn, isIn, type Interval } from '../../core/frame/figure/spans.ts';
 import type { RecordOf } from '../../core/trace/record.ts';
 import { connection, session } from '../../core/lanes/session.ts';
 import { statesOf } from '../../core/lanes/states.ts';
@@ -25,14 +25,14 @@ export const anasSession: LaneOf = (run) => {
 };
 
 /** @returns what ZooKeeper has noted of Ana's sessions. A recording has none of it. */
-function countsOf({ trace, index }: Run): RecordOf<'session'>[] {
+function countsOf({ trace, index }: RunView): RecordOf<'session'>[] {
   return trace.records.filter(
     (one): one is RecordOf<'session'> => one.kind === 'session' && index.sessions.owners.get(one.session) === 'ana',
   );
 }
 
 /** @returns her sessions after the first, whether or not she has an entry in them. */
-function laterSessionsOf(run: Run): Stretch[] {
+function laterSessionsOf(run: RunView): Interval[] {
   const counts = countsOf(run);
   return [...new Set(counts.map((one) => one.session))].slice(1).map((id) => {
     const own = counts.filter((one) => one.session === id);
@@ -41,7 +41,7 @@ function laterSessionsOf(run: Run): Stretch[] {
 }
 
 /** @returns from each Disconnected until ZooKeeper hears from Ana again. */
-function remaindersOf(run: Run): (Stretch & { leftMs: number })[] {
+function remaindersOf(run: RunView): (Interval & { leftMs: number })[] {
   const counts = countsOf(run);
   const disconnections = statesOf(run, 'ana/session').filter(isDisconnected);
   return disconnections.flatMap(({ fromMs }) => {

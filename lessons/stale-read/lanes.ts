@@ -1,11 +1,11 @@
-import { type LaneOf, type Run, stepsOf } from '../../core/frame/figure/run.ts';
-import { type Change, during, ground, inTurn, type Look, nothing } from '../../core/frame/figure/spans.ts';
+import { type LaneOf, type RunView, stepsOf } from '../../core/frame/figure/run.ts';
+import { type LookChange, during, ground, inTurn, type Look, nothing } from '../../core/frame/figure/spans.ts';
 import { nameOf } from '../../core/frame/reading/participant.ts';
 import { machineOf, participantOf } from '../../core/trace/participant-of.ts';
 import { wordsFor } from '../../core/frame/reading/words.ts';
 import { fieldOf, numberOf, textOf } from '../../core/frame/reading/fields.ts';
 import type { Arrow } from '../../core/frame/figure/figure.ts';
-import { arrowOf, arrowsOf, type Ask, asksIn } from '../../core/lanes/messages.ts';
+import { arrowOf, arrowsOf, type RequestInterval, asksIn } from '../../core/lanes/messages.ts';
 import { type Known, knownIn } from './checks.ts';
 
 /**
@@ -53,7 +53,7 @@ export function knows(actor: string, did = ''): LaneOf {
     const name = nameOf(id);
     const known = knownValues(run).filter(({ who }) => who === id);
     const steps = stepsOf(run, actor);
-    const states = steps.map(({ atMs, to }): Change => {
+    const states = steps.map(({ atMs, to }): LookChange => {
       const { mark, word } = wordsFor(run.words, actor, to);
       const last = known.findLast((one) => one.atMs <= atMs);
       if (mark === 'waits' || mark === 'calls') return { atMs, look: 'thin', tone: mark, says: word };
@@ -84,7 +84,7 @@ function acted(did: string, value: string, isOutdated: boolean): Look {
 }
 
 /** @returns what somebody asked of servers, and told others without them. @param actor `ana/writer`. */
-function requestsOf(run: Run, actor: string): Arrow[] {
+function requestsOf(run: RunView, actor: string): Arrow[] {
   const who = participantOf(actor);
   const told = arrowsOf(run, who, ({ sent }) => {
     return sent.actor === actor ? { label: `tells ${nameOf(participantOf(sent.to))}` } : undefined;
@@ -97,7 +97,7 @@ function requestsOf(run: Run, actor: string): Arrow[] {
 }
 
 /** A read is drawn as its answer, from the server that gave it, with the number of the version. */
-function readIn(run: Run, { toMs, answer }: Ask, who: string): Arrow[] {
+function readIn(run: RunView, { toMs, answer }: RequestInterval, who: string): Arrow[] {
   const { records } = run.trace;
   const arrival = records[records[answer?.cause ?? -1]?.cause ?? -1];
   const number = numberOf(fieldOf(answer?.event['body'], 'stat'), 'version');
@@ -119,7 +119,7 @@ function readIn(run: Run, { toMs, answer }: Ask, who: string): Arrow[] {
 }
 
 /** A write is drawn as what became of it at the leader, with the number of the version that a reader names. */
-function writeIn({ trace }: Run, ask: Ask, actor: string): Arrow[] {
+function writeIn({ trace }: RunView, ask: RequestInterval, actor: string): Arrow[] {
   const leader = trace.records.findLast((one) => one.kind === 'ensemble' && one.change === 'leading')?.actor;
   const error = ask.answer?.event['error'];
   if (!leader || (error !== null && error !== 'BadVersion')) return [];
@@ -131,7 +131,7 @@ function writeIn({ trace }: Run, ask: Ask, actor: string): Arrow[] {
 }
 
 /** @returns what everybody knew, and when a newer value was confirmed: Infinity, never. */
-function knownValues({ trace }: Run): (Known & { outdatedMs: number })[] {
+function knownValues({ trace }: RunView): (Known & { outdatedMs: number })[] {
   const known = knownIn(trace);
   return known.map((one) => {
     const newer = known.find(({ zxid, isConfirmation }) => isConfirmation && zxid > one.zxid);

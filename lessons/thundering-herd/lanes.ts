@@ -1,5 +1,5 @@
 import type { Mark, Span } from '../../core/frame/figure/figure.ts';
-import { effectsIn, type LaneOf, type Run, stepsOf } from '../../core/frame/figure/run.ts';
+import { effectsIn, type LaneOf, type RunView, stepsOf } from '../../core/frame/figure/run.ts';
 import { during, ground, inTurn } from '../../core/frame/figure/spans.ts';
 import { textOf } from '../../core/frame/reading/fields.ts';
 import { asksIn, isAnswered } from '../../core/lanes/messages.ts';
@@ -37,7 +37,7 @@ function named(span: Span): Span[] {
 }
 
 /** For each second, the requests that are answered in it and those that still wait at its end, heartbeats included. */
-function requestsIn(run: Run): number[] {
+function requestsIn(run: RunView): number[] {
   const steps = stepsOf(run, 'session');
   const sent = effectsIn(steps, 'send').filter(({ effect }) => textOf(effect['message'], 'type') === 'request');
   const answered = steps.filter(({ event }) => textOf(event['message'], 'type') === 'reply');

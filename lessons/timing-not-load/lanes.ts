@@ -1,6 +1,6 @@
 import type { Span } from '../../core/frame/figure/figure.ts';
 import { type LaneOf, stepsOf } from '../../core/frame/figure/run.ts';
-import { type Change, ground, inTurn } from '../../core/frame/figure/spans.ts';
+import { type LookChange, ground, inTurn } from '../../core/frame/figure/spans.ts';
 import { callers } from '../../core/lanes/callers.ts';
 
 /** What share of the run a refused call takes in the figure: it's over too soon to be seen. */
@@ -35,7 +35,7 @@ export function modelLoad(id: string, name: string): LaneOf {
     const refused = calls.filter(({ effects }) => !effects.some(({ type }) => type === 'work' || type === 'draw'));
     const keepsUp = { ...ground('holds', `${limit} at a time`), label: `serves ${limit} at a time` };
     const refuses = { ...ground('harm', 'refuses calls', 'refuses'), label: `serves ${limit}, refuses the rest` };
-    const changes = refused.flatMap(({ atMs }, at): Change[] => {
+    const changes = refused.flatMap(({ atMs }, at): LookChange[] => {
       const calmMs = atMs + 2 * retryMs!;
       const isLast = (refused[at + 1]?.atMs ?? Infinity) > calmMs;
       return [{ atMs, ...refuses }, ...(isLast ? [{ atMs: calmMs, ...keepsUp }] : [])];

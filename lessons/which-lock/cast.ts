@@ -6,17 +6,17 @@ import { guardedStoreMachine } from '../../core/machines/lock-service/guarded-st
 import { presets, services, usualPreset, type Service } from '../../core/machines/lock-service/presets.ts';
 import { withTerm, type LockRules } from '../../core/machines/lock-service/rules.ts';
 import type { Cue } from '../../core/scenario/scenario.ts';
-import { lockService, outageOf, serviceHolder, type Trouble } from '../../core/cast/services.ts';
+import { lockService, outageOf, serviceHolder, type ServiceFault } from '../../core/cast/services.ts';
 import { choice, ms } from '../kit/knobs.ts';
 
-export interface Lock {
+export interface ServiceLock {
   /** The address of its server. */
   id: string;
   service: Service;
   rules: LockRules;
 }
 
-export const locks: readonly Lock[] = services.map((service) => ({
+export const locks: readonly ServiceLock[] = services.map((service) => ({
   id: service === 'PostgreSQL' ? 'postgres' : service.toLowerCase(),
   service,
   rules: presets[usualPreset[service]],
@@ -68,7 +68,7 @@ export const workers =
   (knobs: Knobs): Actors =>
     Object.fromEntries(chosen(knobs).flatMap((lock) => Object.entries(under(lock, knobs, help))));
 
-function under({ id, service, rules: usual }: Lock, knobs: Knobs, { checks = false, ...limit }: Help): Actors {
+function under({ id, service, rules: usual }: ServiceLock, knobs: Knobs, { checks = false, ...limit }: Help): Actors {
   const rules = usual.termMs ? withTerm(usual, (usual.termMs * knobs.termMs) / usualTermMs) : usual;
   // A Lease elects a leader, who stays on after the job. No write can be made to depend on it: the report compares numbers.
   const isLeader = service === 'Kubernetes';
@@ -96,10 +96,10 @@ export function otherStarts(knobs: Knobs): Cue[] {
   );
 }
 
-export function troubleOf(knobs: Knobs): Trouble {
+export function troubleOf(knobs: Knobs): ServiceFault {
   const { troubleFromMs: fromMs, troubleMs } = knobs;
   const toMs = fromMs + troubleMs;
-  const everywhere = (at: (id: string) => Partial<Trouble>): Trouble => {
+  const everywhere = (at: (id: string) => Partial<ServiceFault>): ServiceFault => {
     const each = chosen(knobs).map(({ id }) => at(id));
     return { faults: each.flatMap(({ faults = [] }) => faults), cues: each.flatMap(({ cues = [] }) => cues) };
   };

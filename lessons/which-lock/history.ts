@@ -1,11 +1,11 @@
 import { entered, killed, oncePerTrace, stepsOf } from '../../core/check/steps.ts';
-import type { Stretch } from '../../core/frame/figure/spans.ts';
+import type { Interval } from '../../core/frame/figure/spans.ts';
 import { textOf } from '../../core/frame/reading/fields.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { locks, type Lock } from './cast.ts';
+import { locks, type ServiceLock } from './cast.ts';
 
-interface Turn extends Stretch {
+interface Turn extends Interval {
   who: string;
 }
 
@@ -18,11 +18,11 @@ interface Write {
 }
 
 /** What became of one lock and its report. */
-export interface History extends Lock {
+export interface History extends ServiceLock {
   /** Whose it was, by the server's word. */
   turns: Turn[];
   /** When Ana believed that it was hers. */
-  beliefs: Stretch[];
+  beliefs: Interval[];
   writes: Write[];
 }
 
@@ -36,7 +36,7 @@ export const historiesOf = oncePerTrace((trace): History[] =>
     }),
 );
 
-function turnsOf(trace: Trace, { id }: Lock): Turn[] {
+function turnsOf(trace: Trace, { id }: ServiceLock): Turn[] {
   const turns: Turn[] = [];
   for (const { atMs, effects } of stepsOf(trace, id))
     for (const effect of effects) {
@@ -46,9 +46,9 @@ function turnsOf(trace: Trace, { id }: Lock): Turn[] {
   return turns;
 }
 
-function beliefsOf({ records }: Trace, { id }: Lock): Stretch[] {
+function beliefsOf({ records }: Trace, { id }: ServiceLock): Interval[] {
   const client = `ana/${id}/lock`;
-  const beliefs: Stretch[] = [];
+  const beliefs: Interval[] = [];
   for (const record of records) {
     const last = beliefs.at(-1);
     const isOver = record.kind === 'step' && record.actor === client && !record.to.startsWith('held');
@@ -58,7 +58,7 @@ function beliefsOf({ records }: Trace, { id }: Lock): Stretch[] {
   return beliefs;
 }
 
-function writesOf(trace: Trace, { id }: Lock, turns: readonly Turn[]): Write[] {
+function writesOf(trace: Trace, { id }: ServiceLock, turns: readonly Turn[]): Write[] {
   let latest = -1;
   return [...stepsOf(trace, `resource/${id}`), ...stepsOf(trace, `${id}/report`)]
     .filter(({ event }) => event.type === 'write')

@@ -1,17 +1,17 @@
 import type { Arrow, Span } from '../../core/frame/figure/figure.ts';
-import { faultsOf, stepsOf, type LaneOf, type Run } from '../../core/frame/figure/run.ts';
-import { ground, inTurn, isIn, nothing, type Look, type Stretch } from '../../core/frame/figure/spans.ts';
+import { faultsOf, stepsOf, type LaneOf, type RunView } from '../../core/frame/figure/run.ts';
+import { ground, inTurn, isIn, nothing, type Look, type Interval } from '../../core/frame/figure/spans.ts';
 import { nameOf } from '../../core/frame/reading/participant.ts';
 import { crossAt, statesOf } from '../../core/lanes/states.ts';
 import { inWords } from '../kit/outcome/note.ts';
-import type { Lock } from './cast.ts';
+import type { ServiceLock } from './cast.ts';
 import { historiesOf, type History } from './history.ts';
 
 /** `Redis (a clock)`: what it watches. */
-const titleOf = ({ service, rules }: Lock): string => `${service} (a ${rules.watches})`;
+const titleOf = ({ service, rules }: ServiceLock): string => `${service} (a ${rules.watches})`;
 
 /** When Ana does no work, or none that the servers hear of. */
-function absencesOf(run: Run): Record<'frozen' | 'killed' | 'hangs' | 'cutOff', Stretch[]> {
+function absencesOf(run: RunView): Record<'frozen' | 'killed' | 'hangs' | 'cutOff', Interval[]> {
   const hang = stepsOf(run).find(({ event }) => event.type === 'hang');
   return {
     frozen: faultsOf(run, 'pause', 'ana'),
@@ -25,7 +25,7 @@ function absencesOf(run: Run): Record<'frozen' | 'killed' | 'hangs' | 'cutOff', 
 const blinkMs = 60;
 
 /** @param stretches a look can only change where one of these begins or ends. */
-function sampled(stretches: readonly Stretch[], lookAt: (atMs: number) => Look): Span[] {
+function sampled(stretches: readonly Interval[], lookAt: (atMs: number) => Look): Span[] {
   const edges = stretches.flatMap(({ fromMs, toMs }) => [fromMs, toMs]).filter(Number.isFinite);
   const lasting = edges.sort((one, other) => one - other).filter((atMs, i) => !(edges[i + 1]! - atMs < blinkMs));
   return inTurn(lasting.map((atMs) => ({ ...lookAt(atMs), atMs })));
@@ -62,7 +62,7 @@ export const bo: LaneOf = (run) => {
 };
 
 /** Whose a lock is, why Bo waits for it, and what becomes of the writes under it. */
-export function lockLane({ id }: Lock): LaneOf {
+export function lockLane({ id }: ServiceLock): LaneOf {
   return (run) => {
     const history = historiesOf(run.trace).find((one) => one.id === id);
     if (!history) return undefined;
@@ -81,7 +81,7 @@ export function lockLane({ id }: Lock): LaneOf {
   };
 }
 
-function reasonOf({ rules: { watches } }: Lock, isRunning: boolean): string {
+function reasonOf({ rules: { watches } }: ServiceLock, isRunning: boolean): string {
   if (watches === 'clock') return 'there’s time left';
   if (watches === 'connection') return 'her connection is open';
   return isRunning ? 'her thread still renews it' : 'no renewal';

@@ -7,7 +7,7 @@ import { usualPreset } from '../../core/machines/lock-service/presets.ts';
 import { told, variantOf } from '../kit/lesson.ts';
 import { choicesOf, play } from '../kit/run.ts';
 import measured from '../extras/services/measured.json' with { type: 'json' };
-import { knobs, locks, type Lock } from './cast.ts';
+import { knobs, locks, type ServiceLock } from './cast.ts';
 import { boGotMs, historiesOf } from './history.ts';
 import lesson from './lesson.ts';
 
@@ -41,7 +41,7 @@ function barsOf(waitsMs: readonly number[][]): Figure {
 }
 
 /** As long as the longest wait. */
-function barOf({ id, service }: Lock, waitsMs: readonly number[]): Lane {
+function barOf({ id, service }: ServiceLock, waitsMs: readonly number[]): Lane {
   const [leastMs, mostMs] = [Math.min(...waitsMs), Math.max(...waitsMs)];
   const range = `${[...new Set([leastMs, mostMs].map((ms) => (ms / 1000).toFixed(1)))].join(' to ')} s`;
   const toMs = Math.round(mostMs);

@@ -4,9 +4,9 @@
   import { besideOf, familyKey, type RunAddress, runKey } from '../address/address.ts';
   import { recordingOf } from '../run/recordings.ts';
   import { apart } from './branches.svelte.ts';
-  import type { Runs } from './runs.svelte.ts';
+  import type { RunHistory } from './runs.svelte.ts';
 
-  const { run, runs, ongo }: { run: RunAddress; runs: Runs; ongo: (run: RunAddress) => void } = $props();
+  const { run, runs, ongo }: { run: RunAddress; runs: RunHistory; ongo: (run: RunAddress) => void } = $props();
 
   function branchLike({ decisions }: RunAddress): RunAddress {
     const { kept } = apart(askingFor(run).decisions, askingFor({ ...run, decisions }).decisions);

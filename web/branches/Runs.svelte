@@ -6,9 +6,9 @@
   import { runKey } from '../address/address.ts';
   import Figure from '../figure/Figure.svelte';
   import { drawOnce } from '../run/runner.ts';
-  import type { Runs } from './runs.svelte.ts';
+  import type { RunHistory } from './runs.svelte.ts';
 
-  const { runs }: { runs: Runs } = $props();
+  const { runs }: { runs: RunHistory } = $props();
   const { visit, list } = $derived(runs);
 
   const figures = new SvelteMap<string, Drawn | null>();

@@ -1,7 +1,7 @@
 import { durationOf } from '../../core/frame/reading/duration.ts';
 import { flightNamed, type Flight, type Flights } from '../../core/frame/stage/messages.ts';
 import { whoIs } from '../../core/frame/reading/participant.ts';
-import type { Decision, MessageName, Strike } from '../../core/scenario/decision.ts';
+import type { Decision, MessageName, FaultDecision } from '../../core/scenario/decision.ts';
 import type { LessonData } from '../../lessons/kit/lesson-data.ts';
 
 /** @returns a message in words: `call of caller 3`, `reply to Ana`. */
@@ -55,7 +55,7 @@ export function actionText(decision: Decision): string {
   }[decision.fault.type];
 }
 
-function struckBy(fault: Strike['fault']): string {
+function struckBy(fault: FaultDecision['fault']): string {
   return fault.type === 'partition' ? fault.between[0] : fault.process;
 }
 
@@ -81,11 +81,11 @@ export function endingAt(decisions: readonly Decision[], toMs: number): Decision
   );
 }
 
-function spanOf({ fromMs, toMs }: Pick<Strike['fault'], 'fromMs' | 'toMs'>): string {
+function spanOf({ fromMs, toMs }: Pick<FaultDecision['fault'], 'fromMs' | 'toMs'>): string {
   return `${toMs === undefined ? '' : ` for ${durationOf(toMs - fromMs)}`} ${fromOn(fromMs)}`;
 }
 
-function wordsOfStrike(fault: Strike['fault']): string {
+function wordsOfStrike(fault: FaultDecision['fault']): string {
   const lasting = spanOf(fault);
   switch (fault.type) {
     case 'pause':

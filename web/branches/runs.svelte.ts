@@ -3,13 +3,13 @@ import { durationOf } from '../../core/frame/reading/duration.ts';
 import { askingFor, choose } from '../../lessons/kit/choose.ts';
 import { defaultKnobs, type Knob } from '../../lessons/kit/knobs.ts';
 import { familyKey, type RunAddress, usualRun } from '../address/address.ts';
-import type { Visit } from '../pages/explore/visit.svelte.ts';
+import type { ExploreState } from '../pages/explore/visit.svelte.ts';
 import { valueText } from '../views/knobs/amounts.ts';
 import { settingText } from '../views/knobs/setting-text.ts';
 import { type Branch, createBranches, idOf, parentOf, withBranch } from './branches.svelte.ts';
 import { endingAt, lastChange, wordsOfAll } from './decisions.ts';
 
-export type Runs = ReturnType<typeof createRuns>;
+export type RunHistory = ReturnType<typeof createRuns>;
 
 /** @returns how a run differs from the lesson's own, decisions apart: `Number the holders`, `Session timeout: 20 s`. */
 export function changesOf({ lesson, variant, knobs, seed }: RunAddress): string[] {
@@ -29,7 +29,7 @@ function roundedText(knob: Knob, value: number): string {
 }
 
 /** The runs that a reader can go back to: the lesson's own, the one with their settings, and its branches. */
-export function createRuns(runOf: () => RunAddress, visit: Visit) {
+export function createRuns(runOf: () => RunAddress, visit: ExploreState) {
   const run = $derived(runOf());
   const family = $derived(familyKey(run));
   const branches = $derived(

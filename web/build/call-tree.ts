@@ -2,9 +2,9 @@ import { stratify, tree, type HierarchyPointNode } from 'd3-hierarchy';
 import type { Lane } from '../../core/frame/figure/figure.ts';
 import { withUnit } from '../../core/frame/figure/counted.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
-import type { Call } from '../../lessons/retry-storm/calls-for.ts';
+import type { TracedCall } from '../../lessons/retry-storm/calls-for.ts';
 
-type Placed = HierarchyPointNode<Call>;
+type Placed = HierarchyPointNode<TracedCall>;
 
 /** Above the first row and below the last; from row to row it is 1. */
 const margin = 0.25;
@@ -15,7 +15,7 @@ const margin = 0.25;
  *
  * @param lanes of the run's figure: they have the names.
  */
-export function callTree(calls: readonly Call[], lanes: readonly Pick<Lane, 'id' | 'name'>[]): string {
+export function callTree(calls: readonly TracedCall[], lanes: readonly Pick<Lane, 'id' | 'name'>[]): string {
   const root = placed(calls);
   const height = root.height + 2 * margin;
   const rows = rowsOf(root).map((row, depth) => {
@@ -46,11 +46,11 @@ export function callTree(calls: readonly Call[], lanes: readonly Pick<Lane, 'id'
 }
 
 /** @returns the tree that the ids spell. Tries at the same call are 1 apart, and a little further from those at another. */
-export function placed(calls: readonly Call[]): Placed {
-  const spelt = stratify<Call>()
+export function placed(calls: readonly TracedCall[]): Placed {
+  const spelt = stratify<TracedCall>()
     .id(({ id }) => id)
     .parentId(({ id }) => (id === calls[0]?.id ? null : id.slice(0, id.lastIndexOf('.'))));
-  const place = tree<Call>()
+  const place = tree<TracedCall>()
     .nodeSize([1, 1])
     .separation((one, other) => (one.parent === other.parent ? 1 : 1.4));
   return place(spelt([...calls]));

@@ -1,7 +1,7 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import { drawingOf } from '../../core/frame/figure/svg.ts';
 import { chosenBy } from '../../lessons/extras/excerpt.ts';
-import { examples, type Example } from '../../lessons/extras/glossary-runs.ts';
+import { examples, type GlossaryExample } from '../../lessons/extras/glossary-runs.ts';
 import { linkTo } from '../../lessons/kit/run-link.ts';
 import { excerptOf } from './excerpt-of.ts';
 import { type Targets, targetsFor } from './target.ts';
@@ -20,7 +20,7 @@ export interface Drawn {
 
 /** Makes `import { drawn } from 'zootrope:glossary'` give each word's figure, so that the page runs nothing. */
 export function glossaryTargets(): Targets {
-  const all = Object.entries<Example>(examples);
+  const all = Object.entries<GlossaryExample>(examples);
   const steps = targetsFor(all, ([term, example]) => ({
     [`glossary/${term}`]: { kind: 'step', lesson: example.lesson, make: () => drawnOf(example) },
   }));
@@ -34,7 +34,7 @@ export function glossaryTargets(): Targets {
 /** Fits a phone of 360 px without being scaled. */
 const width = 328;
 
-export function drawnOf(example: Example): Drawn {
+export function drawnOf(example: GlossaryExample): Drawn {
   const { caption, beat } = example;
   const [lesson, choices] = chosenBy(example);
   const figure = excerptOf(example);

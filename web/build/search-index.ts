@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { fallacies } from '../../lessons/extras/fallacies.ts';
 import { game } from '../../lessons/extras/gateway/incidents.ts';
-import { glossary, type Term } from '../../lessons/kit/story/glossary.ts';
+import { glossary, type GlossaryTerm } from '../../lessons/kit/story/glossary.ts';
 import { lessons } from '../../lessons/index.ts';
 import { sets } from '../../lessons/extras/playground/sets.ts';
 import { clientNotes } from '../../lessons/extras/services/client-notes.ts';
@@ -11,7 +11,7 @@ import type { Targets } from './target.ts';
 import { lessonText } from './texts/text-files.ts';
 
 /** Something that can be found: a lesson, a page, a glossary term, a playground set. */
-export interface Entry {
+export interface SearchEntry {
   kind: 'lesson' | 'page' | 'term' | 'set';
   title: string;
   /** Where it is on the site. */
@@ -29,29 +29,29 @@ export function searchTargets(root: string): Targets {
 }
 
 /** @param root the repository. */
-function entriesOf(root: string): Entry[] {
-  const told = lessons.map((lesson): Entry => {
+function entriesOf(root: string): SearchEntry[] {
+  const told = lessons.map((lesson): SearchEntry => {
     const { id, title, question, path } = lesson;
     const file = `${root}/lessons/${id}/keywords.txt`;
     const keywords = `${title}\n${existsSync(file) ? readFileSync(file, 'utf8') : ''}`;
     const text = lessonText(root, lesson).markdown;
     return { kind: 'lesson', title: question, place: path, href: `./${id}.html`, keywords, text };
   });
-  const terms = Object.entries<Term>(glossary).map(([id, { term, says, also = '' }]): Entry => {
+  const terms = Object.entries<GlossaryTerm>(glossary).map(([id, { term, says, also = '' }]): SearchEntry => {
     const href = `./explore.html#/glossary/${id}`;
     return { kind: 'term', title: term, place: 'Glossary', href, keywords: also, text: says };
   });
-  const ground = sets.map(({ id, title, summary, question, variants }): Entry => {
+  const ground = sets.map(({ id, title, summary, question, variants }): SearchEntry => {
     const keywords = variants.map((one) => one.title).join(', ');
     const text = [summary, question, ...variants.map((one) => one.summary)].join(' ');
     return { kind: 'set', title, place: 'Playground', href: `./explore.html#/${id}`, keywords, text };
   });
-  const manual = manualEntries(root).map(({ title, href, text }): Entry => {
+  const manual = manualEntries(root).map(({ title, href, text }): SearchEntry => {
     return { kind: 'page', title, place: 'Manual', href, keywords: manualKeywords[href] ?? '', text };
   });
   return [
     ...told,
-    ...pages.map((page): Entry => ({ kind: 'page', text: '', ...page })),
+    ...pages.map((page): SearchEntry => ({ kind: 'page', text: '', ...page })),
     ...manual,
     ...terms,
     ...ground,
@@ -64,7 +64,7 @@ const manualKeywords: Readonly<Record<string, string>> = {
     'embed, docs, documentation, blog, slides, wiki, iframe, web component, VitePress, Docusaurus, MkDocs, Markdown',
 };
 
-const pages: readonly Omit<Entry, 'kind' | 'text'>[] = [
+const pages: readonly Omit<SearchEntry, 'kind' | 'text'>[] = [
   {
     title: 'Who held the lock? See it in your ZooKeeper’s files.',
     place: 'Your own logs',

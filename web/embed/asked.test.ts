@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { FigureRun, LessonFigures } from '../build/figures.ts';
-import { courseOf, isReady, linkOf, type Read } from './asked.ts';
+import { courseOf, isReady, linkOf, type AttributeReader } from './asked.ts';
 
 const events = [
   { atMs: 290, text: 'Ana: holds the lock.', decisive: true },
@@ -22,7 +22,7 @@ const lesson: LessonFigures = {
   ],
 };
 const attributes =
-  (given: Record<string, string>): Read =>
+  (given: Record<string, string>): AttributeReader =>
   (name) =>
     given[name] ?? null;
 

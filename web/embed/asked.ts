@@ -1,16 +1,16 @@
 import { timeIn } from '../../core/trace/time-in.ts';
 import type { FigureRun, LessonFigures, Stop } from '../build/figures.ts';
 
-export type Read = (attribute: string) => string | null;
+export type AttributeReader = (attribute: string) => string | null;
 
 /** Where a figure can rest, and where it begins. */
-export interface Course {
+export interface StopList {
   stops: Stop[];
   at: number;
 }
 
 /** Whether the site has made this run already, or the attributes ask for one of its own. */
-export function isReady(read: Read, { seed, earlier }: LessonFigures, { knobs }: FigureRun): boolean {
+export function isReady(read: AttributeReader, { seed, earlier }: LessonFigures, { knobs }: FigureRun): boolean {
   const asked = new Map(wordsIn(read('knobs')).map((word) => word.split('=', 2) as [string, string]));
   const isOwn = [...asked].some(([id, value]) => !Object.hasOwn(knobs, id) || value !== String(knobs[id]));
   const isEarlier = earlier?.every((id) => asked.has(id)) && !Object.keys(knobs).every((id) => asked.has(id));
@@ -21,7 +21,11 @@ export function isReady(read: Read, { seed, earlier }: LessonFigures, { knobs }:
  * The run that is told rests at its beats, any other at its decisive events and its end.
  * @throws {RangeError} with what would be right, for a beat or a time that is not there.
  */
-export function courseOf(read: Read, { id, told, beats }: LessonFigures, { figure, title }: FigureRun): Course {
+export function courseOf(
+  read: AttributeReader,
+  { id, told, beats }: LessonFigures,
+  { figure, title }: FigureRun,
+): StopList {
   const isTold = figure === told.figure;
   const stops: Stop[] = isTold
     ? [...beats]
@@ -53,7 +57,13 @@ export function wordsIn(text: string | null): string[] {
  * @param from the address of the script. @param page the address of the page around the figure.
  * @returns null when there is no such place, or when it is unsafe: `javascript:` is code.
  */
-export function linkOf(read: Read, lesson: string, from: string, page: string, site?: string): string | null {
+export function linkOf(
+  read: AttributeReader,
+  lesson: string,
+  from: string,
+  page: string,
+  site?: string,
+): string | null {
   const href = read('href');
   const [path, base] = href === null ? [`../${lesson}.html`, from] : [href, page];
   const published = href === null && site !== undefined ? `${site}${lesson}.html` : null;

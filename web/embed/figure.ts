@@ -1,9 +1,9 @@
 import { drawingOf, escaped } from '../../core/frame/figure/svg.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
-import type { Stop, Turn } from '../build/figures.ts';
-import type { Course } from './asked.ts';
+import type { Stop, FigureTurn } from '../build/figures.ts';
+import type { StopList } from './asked.ts';
 
-export interface Shown extends Course {
+export interface EmbeddedFigure extends StopList {
   title: string;
   /** Stands under the figure. */
   caption?: string | null;
@@ -11,14 +11,14 @@ export interface Shown extends Course {
   /** The lesson's page, if there is a link to it. */
   href: string | null;
   /** What the reader can change, where it stands, and how the run turns out. */
-  turn?: Turn & { value: number; attempt: (value: number) => Promise<{ figure: Figure; html: string }> };
+  turn?: FigureTurn & { value: number; attempt: (value: number) => Promise<{ figure: Figure; html: string }> };
 }
 
 /**
  * A figure with its words and buttons. @param rests hears of every instant at which it comes to rest.
  * @returns how to end it.
  */
-export function showFigure(room: HTMLElement, shown: Shown, rests: (stop: Stop) => void): () => void {
+export function showFigure(room: HTMLElement, shown: EmbeddedFigure, rests: (stop: Stop) => void): () => void {
   const { title, caption, stops, href, turn } = shown;
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   svg.setAttribute('role', 'img');
@@ -151,7 +151,10 @@ function play(show: (part: number) => void): () => void {
 }
 
 /** What the reader can change of a run: `Ana is frozen for 16 s`. */
-function slider({ label, minMs, maxMs, stepMs, value }: Turn & { value: number }, moved: (value: number) => void) {
+function slider(
+  { label, minMs, maxMs, stepMs, value }: FigureTurn & { value: number },
+  moved: (value: number) => void,
+) {
   const element = document.createElement('label');
   const [text, input] = [document.createElement('span'), document.createElement('input')];
   Object.assign(input, {

@@ -4,14 +4,14 @@ import { choose, editionOf } from '../../lessons/kit/choose.ts';
 import { type Lesson, type StoryLesson, variantOf } from '../../lessons/kit/lesson.ts';
 import { draw, play } from '../../lessons/kit/run.ts';
 import { tried } from '../run/by-hand.ts';
-import type { FigureRun, LessonFigures, Turn } from '../build/figures.ts';
+import type { FigureRun, LessonFigures, FigureTurn } from '../build/figures.ts';
 import { wordsIn } from './asked.ts';
 
 /** Runs a lesson in the page: somebody else's may not have our worker. What `embed/LESSON-live.js` exports. */
 export function live(lesson: StoryLesson) {
   return {
     /** The told run as the reader has changed it. @returns its figure, and what is said to the try, as HTML. */
-    attempt({ id }: FigureRun, { knob, stepMs, knobs, answers }: Turn, valueMs: number, endMs: number) {
+    attempt({ id }: FigureRun, { knob, stepMs, knobs, answers }: FigureTurn, valueMs: number, endMs: number) {
       const oneLess: Knobs = { [knob]: valueMs - stepMs };
       const task = { kind: 'try', endMs, answers, oneLess } as const;
       return tried(lesson, variantOf(lesson, id), { ...knobs, [knob]: valueMs }, task) as {

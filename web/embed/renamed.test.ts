@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Figure } from '../../core/frame/figure/figure.ts';
-import type { Shown } from './figure.ts';
+import type { EmbeddedFigure } from './figure.ts';
 import { renamed } from './renamed.ts';
 
 const lane = (id: string, name: string): Figure['lanes'][number] => {
@@ -15,7 +15,7 @@ const figure: Figure = {
 };
 const turn = { knob: 'pauseMs', label: 'Ana sleeps', minMs: 0, maxMs: 1, stepMs: 1, knobs: {}, answers: [], value: 0 };
 const attempt = () => Promise.resolve({ figure, html: '<em>Ana</em> wins' });
-const shown: Shown = { title: 'Two', figure, stops: [], at: 0, href: '/Ana', turn: { ...turn, attempt } };
+const shown: EmbeddedFigure = { title: 'Two', figure, stops: [], at: 0, href: '/Ana', turn: { ...turn, attempt } };
 
 test('actors get the names that the page gives them, and nothing else changes', async () => {
   const { figure, turn, href } = renamed('ana=a&b-1, worker-1 = night job', shown);

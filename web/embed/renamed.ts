@@ -1,6 +1,6 @@
 import { nameOf } from '../../core/frame/reading/participant.ts';
 import { escaped } from '../../core/frame/figure/svg.ts';
-import type { Shown } from './figure.ts';
+import type { EmbeddedFigure } from './figure.ts';
 
 /**
  * Puts other names on those who take part, wherever a figure or its words say them. What `embed/names.js` exports.
@@ -8,7 +8,7 @@ import type { Shown } from './figure.ts';
  * @param names `ana=scheduler-a, bo=scheduler-b`
  * @throws {RangeError} for somebody who is not there.
  */
-export function renamed(names: string, shown: Shown): Shown {
+export function renamed(names: string, shown: EmbeddedFigure): EmbeddedFigure {
   const pairs = names.split(/,|\s+(?=[\w-]+=)/).flatMap((pair) => {
     const [, from = '', to = ''] = /^\s*([^=]*?)\s*=\s*(.*?)\s*$/s.exec(pair) ?? [];
     return to === '' ? [] : [[nameOf(from), to] as const];

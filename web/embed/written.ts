@@ -1,14 +1,14 @@
 import { simulate } from '../../core/sim/simulate.ts';
 import { play } from '../../core/language/index.ts';
 import { verdictOf } from '../../core/language/judge/verdict.ts';
-import { courseOf, type Read } from './asked.ts';
-import type { Shown } from './figure.ts';
+import { courseOf, type AttributeReader } from './asked.ts';
+import type { EmbeddedFigure } from './figure.ts';
 
 /**
  * The run that somebody has described in a few sentences. What `embed/sentences.js` exports.
  * @throws with what is not understood, and what would be.
  */
-export function written(text: string, read: Read): Shown {
+export function written(text: string, read: AttributeReader): EmbeddedFigure {
   const played = play(text, simulate);
   const [mistake] = played.mistakes;
   if (mistake) {

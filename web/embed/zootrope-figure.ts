@@ -1,9 +1,9 @@
 import files, { looks, parts } from 'zootrope:figures';
 import type { FigureRun } from '../build/figures.ts';
 import tokens from '../style/tokens.css?inline';
-import { courseOf, isReady, linkOf, type Read, shadowTokens } from './asked.ts';
+import { courseOf, isReady, linkOf, type AttributeReader, shadowTokens } from './asked.ts';
 import css from './figure.css?inline';
-import { showFigure, type Shown } from './figure.ts';
+import { showFigure, type EmbeddedFigure } from './figure.ts';
 import type { LessonFile } from './live.ts';
 
 const name = 'zootrope-figure';
@@ -25,7 +25,7 @@ async function fileOf(lesson: string): Promise<LessonFile> {
 }
 
 /** The simulator is loaded only for a run that the site has not made. */
-async function runOf(read: Read, { default: lesson, variants, live }: LessonFile): Promise<FigureRun> {
+async function runOf(read: AttributeReader, { default: lesson, variants, live }: LessonFile): Promise<FigureRun> {
   const id = read('variant') ?? lesson.told.id;
   const run = id === lesson.told.id ? lesson.told : (await variants()).default[id];
   return run && isReady(read, lesson, run) ? run : (await live()).default.run(read);
@@ -38,12 +38,12 @@ function textIn(element: HTMLElement): string {
 }
 
 /** The author's words replace ours where the figure begins. */
-function worded(shown: Shown, text: string | null): Shown {
+function worded(shown: EmbeddedFigure, text: string | null): EmbeddedFigure {
   if (text === null) return shown;
   return { ...shown, stops: shown.stops.map((stop, at) => (at === shown.at ? { ...stop, text } : stop)) };
 }
 
-async function shownFor(read: Read, text: string): Promise<Shown> {
+async function shownFor(read: AttributeReader, text: string): Promise<EmbeddedFigure> {
   const missing = () => notLoaded('a file of this figure');
   if (text !== '') return (await parts.sentences().catch(missing)).written(text, read);
   const shown = await shownLesson(read);
@@ -51,7 +51,7 @@ async function shownFor(read: Read, text: string): Promise<Shown> {
   return names === null ? shown : (await parts.names().catch(missing)).renamed(names, shown);
 }
 
-async function shownLesson(read: Read): Promise<Shown> {
+async function shownLesson(read: AttributeReader): Promise<EmbeddedFigure> {
   const file = await fileOf(read('lesson') ?? '');
   const { id, title, told, turn, site } = file.default;
   const run = await runOf(read, file);
@@ -141,7 +141,7 @@ function figureClass(): CustomElementConstructor {
         );
       });
     }
-    #show(shown: Shown): void {
+    #show(shown: EmbeddedFigure): void {
       this.#clear();
       this.#end = showFigure(this.#room!, shown, (detail) =>
         this.dispatchEvent(new CustomEvent('zootrope-rest', { bubbles: true, composed: true, detail })),

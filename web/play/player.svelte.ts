@@ -28,7 +28,7 @@ export function createPlayer() {
   const decisiveMs = $derived(moments.filter(({ decisive }) => decisive).map((moment) => moment.atMs));
   /** The quiet before the first moment is a stretch of its own. */
   const pace = $derived(paceOf([...moments.slice(0, 1).map((moment) => moment.atMs), ...decisiveMs], endMs));
-  const course = $derived<Course>({ endMs, idle, pace, stopsMs: stopsAfter(decisiveMs, startMs, endMs) });
+  const course = $derived<Playback>({ endMs, idle, pace, stopsMs: stopsAfter(decisiveMs, startMs, endMs) });
 
   function seek(toMs: number): void {
     atMs = Math.min(endMs, Math.max(0, toMs));
@@ -108,7 +108,7 @@ export interface Playing {
   playing: boolean;
 }
 
-export interface Course {
+export interface Playback {
   endMs: number;
   pace: Pace;
   /** Stretches in which nothing visible happens, in ascending order; none by default. */
@@ -126,13 +126,13 @@ export function stopsAfter(stopsMs: readonly number[], startMs: number, endMs: n
 const idleOnScreenMs = 900;
 
 /** @returns how many milliseconds of the run pass in one on screen. */
-function rateAt({ pace, idle = [] }: Course, atMs: number): number {
+function rateAt({ pace, idle = [] }: Playback, atMs: number): number {
   const gap = idle.find(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs);
   return Math.max(speedAt(pace, atMs), gap ? (gap.toMs - gap.fromMs) / idleOnScreenMs : 0);
 }
 
 /** @returns where the cursor is after `onScreenMs` of playing; it halts at the next decisive moment. */
-export function advance({ atMs }: Playing, onScreenMs: number, course: Course): Playing {
+export function advance({ atMs }: Playing, onScreenMs: number, course: Playback): Playing {
   const { endMs, idle = [], stopsMs } = course;
   const far = atMs + onScreenMs * rateAt(course, atMs);
   // What comes after an idle stretch is not to be rushed through at its speed.
@@ -143,7 +143,7 @@ export function advance({ atMs }: Playing, onScreenMs: number, course: Course): 
 }
 
 /** @returns the same for someone who asked for no motion: whole steps, from moment to moment, about one a second. */
-export function leap(now: Playing, onScreenMs: number, course: Course, momentsMs: readonly number[]): Playing {
+export function leap(now: Playing, onScreenMs: number, course: Playback, momentsMs: readonly number[]): Playing {
   const far = advance(now, onScreenMs, course);
   if (!far.playing) return far;
   const last =

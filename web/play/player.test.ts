@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { paceOf } from '../../core/frame/time/pace.ts';
-import { advance, leap, stopsAfter, type Course } from './player.svelte.ts';
+import { advance, leap, stopsAfter, type Playback } from './player.svelte.ts';
 
-const course: Course = { endMs: 10_000, idle: [], pace: paceOf([200, 5000], 10_000), stopsMs: [200, 5000] };
+const course: Playback = { endMs: 10_000, idle: [], pace: paceOf([200, 5000], 10_000), stopsMs: [200, 5000] };
 
 test('a run halts exactly at the next decisive moment, and goes on from there', () => {
   let now = { atMs: 0, playing: true };

@@ -2,13 +2,13 @@ import type { Knobs, Trace } from '../../core/trace/record.ts';
 import type { Lesson, StoryLesson, Variant } from '../../lessons/kit/lesson.ts';
 import { answerTo, isCalledFor } from '../../lessons/kit/story/turn.ts';
 import { choicesOf, draw, play } from '../../lessons/kit/run.ts';
-import type { Answer, Job } from './job.ts';
+import type { RunReply, RunJob } from './job.ts';
 import { isWanted } from '../../lessons/kit/story/story.ts';
 
-type Task<Kind> = Job['task'] & { kind: Kind };
+type Task<Kind> = RunJob['task'] & { kind: Kind };
 
 /** The run of a story as its reader has changed it. */
-export function tried(lesson: Lesson, variant: Variant, changed: Knobs, task: Task<'try'>): Answer {
+export function tried(lesson: Lesson, variant: Variant, changed: Knobs, task: Task<'try'>): RunReply {
   const told = storyLesson(lesson);
   const run = (knobs: Knobs): Trace => play(told, choicesOf(told, variant, knobs));
   const trace = run(changed);
@@ -22,7 +22,7 @@ export function tried(lesson: Lesson, variant: Variant, changed: Knobs, task: Ta
 }
 
 /** Turns a knob up, step by step, until the run is the one that a reader is asked to find: the first for which there is a “just”. */
-export function found(lesson: Lesson, variant: Variant, changed: Knobs, { grip, ...task }: Task<'find'>): Answer {
+export function found(lesson: Lesson, variant: Variant, changed: Knobs, { grip, ...task }: Task<'find'>): RunReply {
   const told = storyLesson(lesson);
   const { knob, minMs, maxMs, stepMs } = grip;
   const wanted = task.answers.find(isWanted)!;

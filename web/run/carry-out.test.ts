@@ -5,7 +5,7 @@ import { lessons } from '../../lessons/index.ts';
 import { defaultKnobs } from '../../lessons/kit/knobs.ts';
 import { sets } from '../../lessons/extras/playground/sets.ts';
 import { carryOut } from './carry-out.ts';
-import type { Job } from './job.ts';
+import type { RunJob } from './job.ts';
 
 const lesson = lessons.find(({ id }) => id === 'timing-not-load')!;
 const job = { lesson: lesson.id, variant: 'burst', knobs: { ...defaultKnobs(lesson), callers: 8 }, decisions: [] };
@@ -50,7 +50,7 @@ test('who is killed and does not take part is left out', () => {
 });
 
 test('what cannot be run is said, not thrown', () => {
-  const job: Job = { lesson: 'no-such', variant: 'x', knobs: {}, decisions: [], task: { kind: 'run', seed: 1 } };
+  const job: RunJob = { lesson: 'no-such', variant: 'x', knobs: {}, decisions: [], task: { kind: 'run', seed: 1 } };
   expect([...carryOut(job)]).toEqual([{ kind: 'failed', why: 'there is no lesson no-such/x' }]);
 });
 
@@ -80,7 +80,7 @@ test('a recording that is read is the run that was recorded; what is none says s
 });
 
 describe('the run of a story, in the hands of its reader', () => {
-  const turned = (silenceMs: number): Job => {
+  const turned = (silenceMs: number): RunJob => {
     const answers = [
       { when: 'just late-write', html: 'shortest' },
       { when: 'late-write', html: 'late after {silenceMs}' },
@@ -106,8 +106,8 @@ describe('the run of a story, in the hands of its reader', () => {
       { when: 'Work longer', knobs: { workMs: 8000 }, html: 'longer' },
       { when: 'else', html: 'fine' },
     ];
-    const say = (knobs: Job['knobs']) => [
-      ...carryOut({ ...job, knobs, task: { ...job.task, answers } as Job['task'] }),
+    const say = (knobs: RunJob['knobs']) => [
+      ...carryOut({ ...job, knobs, task: { ...job.task, answers } as RunJob['task'] }),
     ];
     expect(say({ workMs: 8000 })).toMatchObject([{ html: 'longer' }]);
     expect(say({ workMs: 7000 })).toMatchObject([{ html: 'fine' }]);

@@ -15,10 +15,10 @@ import { actorsIn, type Choices, choicesOf, draw, play, scenarioOf, verdicts } f
 import { wordsOf } from '../../core/cast/words.ts';
 import { strokesOf } from '../../lessons/kit/story/fifty-runs.ts';
 import { found, storyLesson, tried } from './by-hand.ts';
-import type { Answer, Job, Run } from './job.ts';
+import type { RunReply, RunJob, RunResult } from './job.ts';
 
 /** Carries out a job, answering as it goes: once for a run or its file, once a seed for a check. */
-export function* carryOut(job: Job, known: readonly Lesson[] = lessons): Generator<Answer> {
+export function* carryOut(job: RunJob, known: readonly Lesson[] = lessons): Generator<RunReply> {
   const { task } = job;
   try {
     const { lesson, variant } = find(job, known);
@@ -55,7 +55,7 @@ export function* carryOut(job: Job, known: readonly Lesson[] = lessons): Generat
   }
 }
 
-function* atFullSize(today: Lesson): Generator<Answer> {
+function* atFullSize(today: Lesson): Generator<RunReply> {
   const lesson = withFullSize(today);
   if (!lesson) throw new RangeError(`"${today.id}" has no run at full size`);
   const { knobs, keeps, claims } = lesson.fullSize;
@@ -69,12 +69,12 @@ function* atFullSize(today: Lesson): Generator<Answer> {
 }
 
 /** The page knows who may take part, not who does with these knobs: nothing befalls those who don't. */
-function choicesIn({ knobs, decisions }: Job, variant: Variant): Omit<Choices, 'seed'> {
+function choicesIn({ knobs, decisions }: RunJob, variant: Variant): Omit<Choices, 'seed'> {
   const cast = decisions.length > 0 ? castOf(variant, knobs) : [];
   return { variant, knobs, decisions: decisions.filter((one) => strangerTo(cast, one) === undefined) };
 }
 
-function find(job: Job, known: readonly Lesson[]): { lesson: Lesson; variant: Variant } {
+function find(job: RunJob, known: readonly Lesson[]): { lesson: Lesson; variant: Variant } {
   const today: Lesson | undefined = known.find(({ id }) => id === job.lesson);
   const lesson = today && editionOf(today, job.variant, Object.keys(job.knobs));
   const variant = lesson?.variants.find(({ id }) => id === job.variant);
@@ -83,7 +83,7 @@ function find(job: Job, known: readonly Lesson[]): { lesson: Lesson; variant: Va
 }
 
 /** @param trace simulated or recorded. */
-function runOf(lesson: Lesson, variant: Variant, trace: Trace, actors: Actors): Run {
+function runOf(lesson: Lesson, variant: Variant, trace: Trace, actors: Actors): RunResult {
   const words = wordsOf(actors);
   const figure = wholeFigure(lesson, trace, words);
   return {

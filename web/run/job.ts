@@ -3,12 +3,12 @@ import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { ToldIndex } from '../../core/frame/narration/moments.ts';
 import type { Decision } from '../../core/scenario/decision.ts';
 import type { Knobs } from '../../core/trace/record.ts';
-import type { Outcome } from '../../lessons/kit/outcome/outcome.ts';
-import type { Grip, Turn } from '../../lessons/kit/story/story.ts';
+import type { RunOutcome } from '../../lessons/kit/outcome/outcome.ts';
+import type { KnobGrip, ReaderTurn } from '../../lessons/kit/story/story.ts';
 import type { Stroke } from '../../lessons/kit/story/fifty-runs.ts';
 
 /** What the page asks of its worker. Lessons hold functions, so both sides look them up by id. */
-export interface Job {
+export interface RunJob {
   lesson: string;
   variant: string;
   knobs: Knobs;
@@ -24,9 +24,9 @@ export interface Job {
      * For a story: the reader has changed its run. The figure ends at `endMs`, so that the axis stays as it is.
      * `oneLess` has the knob that was turned one step lower.
      */
-    | { kind: 'try'; endMs: number; answers: Turn['answers']; oneLess: Knobs }
+    | { kind: 'try'; endMs: number; answers: ReaderTurn['answers']; oneLess: Knobs }
     /** For a story: what its reader is looking for. */
-    | { kind: 'find'; endMs: number; answers: Turn['answers']; grip: Grip }
+    | { kind: 'find'; endMs: number; answers: ReaderTurn['answers']; grip: KnobGrip }
     /** The lesson's run at full size, with an answer for each part of it. */
     | { kind: 'full-size' }
     /** For a story: this many runs of a variant, the least dangerous first. */
@@ -35,19 +35,19 @@ export interface Job {
 
 export type ClaimFinding = Finding & { id: string; statement: string };
 
-export interface Run {
+export interface RunResult {
   index: ToldIndex;
   /** Which machine runs at each address. */
   machines: Record<string, string>;
   figure: Figure;
   findings: ClaimFinding[];
-  outcome: Outcome;
+  outcome: RunOutcome;
   /** It reaches its lesson's goal: there is something to break. */
   isWell: boolean;
 }
 
-export type Answer =
-  | { kind: 'run'; run: Run }
+export type RunReply =
+  | { kind: 'run'; run: RunResult }
   | { kind: 'saved'; ndjson: string }
   | { kind: 'drawn'; figure: Figure }
   | { kind: 'checked'; seed: number; findings: ClaimFinding[]; last: boolean }

@@ -1,17 +1,17 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { RunAddress } from '../address/address.ts';
 import { fetchRecording, recordingOf } from './recordings.ts';
-import type { Answer, ClaimFinding, Job, Run } from './job.ts';
+import type { RunReply, ClaimFinding, RunJob, RunResult } from './job.ts';
 import { startWorker } from './standing-worker.ts';
 
 /** Simulates a run in a worker. @throws with the reason when it cannot be run. */
-export async function runOnce(run: RunAddress, signal: AbortSignal): Promise<Run> {
+export async function runOnce(run: RunAddress, signal: AbortSignal): Promise<RunResult> {
   const answer = await answerTo(run, { kind: 'run', seed: run.seed }, 'run', signal);
   return answer.run;
 }
 
 /** Reads the recording of a run on a real ensemble. @throws with the reason when it cannot be had. */
-export async function readRecorded(run: RunAddress, signal: AbortSignal): Promise<Run> {
+export async function readRecorded(run: RunAddress, signal: AbortSignal): Promise<RunResult> {
   const ndjson = await fetchRecording(recordingOf(run) ?? '', signal);
   const answer = await answerTo(run, { kind: 'read', ndjson }, 'run', signal);
   return answer.run;
@@ -29,9 +29,14 @@ export async function drawOnce(run: RunAddress, signal: AbortSignal): Promise<Fi
   return answer.figure;
 }
 
-type AnswerOf<Kind> = Answer & { kind: Kind };
+type AnswerOf<Kind> = RunReply & { kind: Kind };
 
-function answerTo<Kind extends Answer['kind']>(run: RunAddress, task: Job['task'], kind: Kind, signal: AbortSignal) {
+function answerTo<Kind extends RunReply['kind']>(
+  run: RunAddress,
+  task: RunJob['task'],
+  kind: Kind,
+  signal: AbortSignal,
+) {
   return new Promise<AnswerOf<Kind>>((resolve, reject) => {
     start(run, task, signal, (answer) => {
       // To have read the answer was a task's work: what is drawn of it is another's.
@@ -59,17 +64,17 @@ export function checkSeeds(
   });
 }
 
-export type Part = AnswerOf<'part'>;
+export type RunPart = AnswerOf<'part'>;
 
 /** Runs a lesson at full size, telling each part as it is through. */
-export function runAtFullSize(run: RunAddress, signal: AbortSignal, tell: (part: Part) => void): void {
+export function runAtFullSize(run: RunAddress, signal: AbortSignal, tell: (part: RunPart) => void): void {
   start(run, { kind: 'full-size' }, signal, (answer) => {
     if (answer.kind === 'part') tell(answer);
   });
 }
 
 /** A worker a job: a job that nobody waits for any more is ended by ending its worker. */
-function start(run: RunAddress, task: Job['task'], signal: AbortSignal, hear: (answer: Answer) => void): void {
+function start(run: RunAddress, task: RunJob['task'], signal: AbortSignal, hear: (answer: RunReply) => void): void {
   if (signal.aborted) return;
   const worker = startWorker((answer) => {
     if (signal.aborted) return;
@@ -85,5 +90,5 @@ function start(run: RunAddress, task: Job['task'], signal: AbortSignal, hear: (a
     knobs: { ...knobs },
     task,
     decisions: structuredClone([...decisions]),
-  } satisfies Job);
+  } satisfies RunJob);
 }

@@ -1,7 +1,7 @@
-import type { Answer, Job } from './job.ts';
+import type { RunReply, RunJob } from './job.ts';
 
 /** A worker that stays, until `signal` ends it, for answers that take less time than to start one; it starts with the first job. */
-export function createStandingWorker(hear: (answer: Answer) => void, signal?: AbortSignal): (job: Job) => void {
+export function createStandingWorker(hear: (answer: RunReply) => void, signal?: AbortSignal): (job: RunJob) => void {
   let worker: Worker | undefined;
   return (job) => {
     if (signal?.aborted) return;
@@ -11,9 +11,9 @@ export function createStandingWorker(hear: (answer: Answer) => void, signal?: Ab
   };
 }
 
-export function startWorker(hear: (answer: Answer) => void): Worker {
+export function startWorker(hear: (answer: RunReply) => void): Worker {
   const worker = new Worker(new URL('./run.worker.ts', import.meta.url), { type: 'module' });
-  worker.addEventListener('message', ({ data }: MessageEvent<Answer>) => hear(data));
+  worker.addEventListener('message', ({ data }: MessageEvent<RunReply>) => hear(data));
   worker.addEventListener('error', ({ message }) => hear({ kind: 'failed', why: message }));
   return worker;
 }

@@ -3,14 +3,14 @@
   import { onDestroy } from 'svelte';
   import { hashOf } from '../address/written.ts';
   import Figure from '../figure/Figure.svelte';
-  import type { Answer } from '../pages/write/answer.ts';
+  import type { TextAnswer } from '../pages/write/answer.ts';
 
   const { text }: { text: string } = $props();
-  let answer = $state.raw<Answer>();
+  let answer = $state.raw<TextAnswer>();
   const worker = new Worker(new URL('../pages/write/play.worker.ts', import.meta.url), { type: 'module' });
   // Later messages about the same text only add offers, which aren't shown here.
-  worker.addEventListener('message', ({ data }: MessageEvent<Partial<Answer>>) => {
-    if (data.mistakes) answer = data as Answer;
+  worker.addEventListener('message', ({ data }: MessageEvent<Partial<TextAnswer>>) => {
+    if (data.mistakes) answer = data as TextAnswer;
   });
   $effect(() => worker.postMessage(text));
   onDestroy(() => worker.terminate());

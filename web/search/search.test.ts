@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { beginnings } from '../../lessons/extras/example-texts.ts';
 import { createGenerator } from '../build/generator/generator.ts';
-import type { Entry } from '../build/search-index.ts';
+import type { SearchEntry } from '../build/search-index.ts';
 import queries from './fixtures/queries.json' with { type: 'json' };
 import { kindOf } from './kind-of.ts';
 import { createSearch } from './search.ts';
@@ -12,7 +12,7 @@ async function siteEntries() {
   const generator = createGenerator(join(import.meta.dirname, '../..'));
   const code = await generator.make<string>('zootrope:search').finally(generator.close);
   const module = (await import(`data:text/javascript;base64,${Buffer.from(code).toString('base64')}`)) as {
-    entries: Entry[];
+    entries: SearchEntry[];
   };
   return module.entries;
 }

@@ -1,9 +1,9 @@
 import MiniSearch, { type SearchResult } from 'minisearch';
 import { stemmer } from 'stemmer';
-import type { Entry } from '../build/search-index.ts';
+import type { SearchEntry } from '../build/search-index.ts';
 
 /** A lesson answers a problem better than a definition does. */
-const weights: Readonly<Record<Entry['kind'], number>> = { lesson: 1, page: 0.6, term: 0.3, set: 0.3 };
+const weights: Readonly<Record<SearchEntry['kind'], number>> = { lesson: 1, page: 0.6, term: 0.3, set: 0.3 };
 const most = 5;
 /** Results that score less than this share of the best are noise. */
 const share = 0.15;
@@ -16,8 +16,8 @@ const stopWords = new Set(
 );
 
 /** @returns a search that ranks entries by the rare words they share with a query, and forgives typos and unfinished words. */
-export function createSearch(entries: readonly Entry[]): (query: string) => Entry[] {
-  const index = new MiniSearch<Entry>({
+export function createSearch(entries: readonly SearchEntry[]): (query: string) => SearchEntry[] {
+  const index = new MiniSearch<SearchEntry>({
     idField: 'href',
     fields: ['title', 'keywords', 'text'],
     tokenize: termsIn,

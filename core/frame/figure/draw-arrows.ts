@@ -1,8 +1,8 @@
 import { drawNumber } from './draw-number.ts';
 import type { Arrow, Figure } from './figure.ts';
-import { smallest, thinPart, type Place } from './plan.ts';
+import { smallest, thinPart, type LanePosition } from './plan.ts';
 import type { Box } from './shape.ts';
-import { area, cross, line, placeOf, write, x, type Point, type Sheet, type Spot } from './sheet.ts';
+import { area, cross, line, placeOf, write, x, type Point, type Sheet, type TextAnchor } from './sheet.ts';
 
 /** An arrow as far as it has come. */
 interface Line {
@@ -39,7 +39,7 @@ function lineOf(sheet: Sheet, arrow: Arrow): Line[] {
 }
 
 /** An arrow meets a lane at its bar, or at the thin line of a waiter. */
-function edgeOf({ lane, y, height }: Place, atMs: number, side: number): number {
+function edgeOf({ lane, y, height }: LanePosition, atMs: number, side: number): number {
   const span = lane.spans.findLast(({ fromMs }) => fromMs < atMs);
   const isThin = lane.rows === 1 && (!span || span.look === 'thin' || span.look === 'none' || span.toMs < atMs);
   return y + height / 2 + (side * height * (isThin ? thinPart : 1)) / 2;
@@ -108,7 +108,7 @@ function nameArrow(sheet: Sheet, line: Line): void {
   const slant = Math.abs((to[0] - from[0]) / (to[1] - from[1] || 1));
   const away = 12 + Math.min(3, slant) * wording.size;
   const beside = (side: 1 | -1) =>
-    [0.75, 0.88, 0.3, 0.5, 0.65, 0.95].map((part): Spot => {
+    [0.75, 0.88, 0.3, 0.5, 0.65, 0.95].map((part): TextAnchor => {
       const [at, y] = along(line, part);
       return [at + side * away, y + 5, side === 1 ? 'start' : 'end'];
     });
@@ -117,7 +117,7 @@ function nameArrow(sheet: Sheet, line: Line): void {
   if (write(sheet, [arrow.short], beside(1), wording)) return;
   if (write(sheet, [arrow.label, arrow.short], beside(-1), wording) || !matters(arrow)) return;
   // Better across its neighbours than not at all.
-  const tip: Spot[] = [
+  const tip: TextAnchor[] = [
     [to[0] + 13, to[1] + 3],
     [to[0], to[1] + 15, 'middle'],
   ];
@@ -132,7 +132,7 @@ function writeOnTarget(sheet: Sheet, arrow: Arrow, at: number): boolean {
     ({ look, fromMs, toMs }) => look === 'ghost' && fromMs <= arrow.sentMs && toMs > arrow.sentMs,
   );
   if (!on || isHatched) return false;
-  const spot: Spot = [on.x + on.width - 8, on.y + on.height / 2 + 5, 'end'];
+  const spot: TextAnchor = [on.x + on.width - 8, on.y + on.height / 2 + 5, 'end'];
   return (
     write(sheet, [arrow.label, arrow.short], [spot], {
       size: sheet.plan.isWide ? 14 : smallest,

@@ -1,7 +1,7 @@
 import { roughly } from '../reading/duration.ts';
 import type { Band, Figure } from './figure.ts';
 import type { Box } from './shape.ts';
-import { line, placeOf, rect, write, x, type Sheet, type Spot } from './sheet.ts';
+import { line, placeOf, rect, write, x, type Sheet, type TextAnchor } from './sheet.ts';
 
 /** Bands between two lanes: amber by default, and vermilion once they do harm. One that lasts to the end stays open. */
 export function drawBands(sheet: Sheet, { bands, endMs }: Figure): void {
@@ -36,8 +36,8 @@ export function nameBands(sheet: Sheet, { bands, endMs }: Figure): void {
     const size = sheet.plan.isWide ? 16 : 14;
     const wording = { size, look: `strong ${isHarm ? 'harm' : (band.tone ?? 'waits')}` };
     const y = box.y + box.height / 2 + size * 0.36;
-    const inside: Spot[] = [[box.x + box.width / 2, y, 'middle']];
-    const beside: Spot[] = [
+    const inside: TextAnchor[] = [[box.x + box.width / 2, y, 'middle']];
+    const beside: TextAnchor[] = [
       [box.x - 8, y, 'end'],
       [box.x + box.width + 8, y],
     ];

@@ -1,10 +1,10 @@
 import type { Cells } from './figure.ts';
-import type { Place } from './plan.ts';
+import type { LanePosition } from './plan.ts';
 import { px } from './shape.ts';
 import { x, type Sheet } from './sheet.ts';
 
 /** Rows of cells that fill up in reading order: each answer takes the next one. */
-export function drawCells(sheet: Sheet, { lane, y, height }: Place): void {
+export function drawCells(sheet: Sheet, { lane, y, height }: LanePosition): void {
   if (!lane.cells || lane.cells.count === 0) return;
   const { left, right } = sheet.plan.axis;
   const { pitch, columns } = gridIn(right - left, height, lane.cells.count);

@@ -1,11 +1,11 @@
 import { counted, grouped } from './counted.ts';
 import type { Lane } from './figure.ts';
-import { smallest, type Place } from './plan.ts';
+import { smallest, type LanePosition } from './plan.ts';
 import { px } from './shape.ts';
-import { area, cross, line, rect, write, x, type Sheet, type Spot } from './sheet.ts';
+import { area, cross, line, rect, write, x, type Sheet, type TextAnchor } from './sheet.ts';
 
 /** A countdown under the lane that others wait for: a wedge that narrows to nothing. */
-export function drawWedges(sheet: Sheet, { lane, y, height }: Place): void {
+export function drawWedges(sheet: Sheet, { lane, y, height }: LanePosition): void {
   const thick = sheet.plan.wedge;
   const top = y + height + thick * 0.4;
   for (const { fromMs, toMs, stoppedMs = toMs } of lane.wedges) {
@@ -19,7 +19,7 @@ export function drawWedges(sheet: Sheet, { lane, y, height }: Place): void {
 }
 
 /** Labels the countdowns. Other labels between two lanes take priority. */
-export function nameWedges(sheet: Sheet, { lane, y, height }: Place): void {
+export function nameWedges(sheet: Sheet, { lane, y, height }: LanePosition): void {
   const size = height >= 24 && sheet.plan.isWide ? 14 : smallest;
   const below = y + height + sheet.plan.wedge * 1.4 + 14;
   for (const { fromMs, label, short } of lane.wedges) {
@@ -33,7 +33,7 @@ export function nameWedges(sheet: Sheet, { lane, y, height }: Place): void {
 }
 
 /** A count above its lane, and the threshold line at which something happens. */
-export function drawStairs(sheet: Sheet, { lane, y }: Place): void {
+export function drawStairs(sheet: Sheet, { lane, y }: LanePosition): void {
   const unit = unitOf(sheet, lane);
   const foot = y - 3;
   if (lane.limit) {
@@ -53,14 +53,14 @@ export function drawStairs(sheet: Sheet, { lane, y }: Place): void {
 }
 
 /** Labels the threshold and, if the lane names what it counts, each flight of stairs that reaches it or is still rising. */
-export function nameStairs(sheet: Sheet, { lane, y }: Place): void {
+export function nameStairs(sheet: Sheet, { lane, y }: LanePosition): void {
   const { stairs, limit, counts } = lane;
   const unit = unitOf(sheet, lane);
   const wording = { size: smallest, look: 'halo done' };
   if (limit) {
     const { left, right } = sheet.plan.axis;
     const above = y - 8 - limit.count * unit;
-    const spots: Spot[] = [
+    const spots: TextAnchor[] = [
       [left + 2, above],
       [right - 2, above, 'end'],
     ];
@@ -73,7 +73,7 @@ export function nameStairs(sheet: Sheet, { lane, y }: Place): void {
     const isOver = next !== undefined && next.count < count && count >= (limit?.count ?? 0);
     if (count === 0 || atMs > sheet.nowMs || !(isGoing || isOver)) return;
     const above = y - 8 - count * unit;
-    const spots: Spot[] = [[x(sheet, atMs) - 5, above, 'end']];
+    const spots: TextAnchor[] = [[x(sheet, atMs) - 5, above, 'end']];
     // Nothing else happens over stairs that only count up.
     if (!limit) spots.push([x(sheet, atMs) + 2, above]);
     write(sheet, [counted(count, counts), grouped(count)], spots, wording);
@@ -87,7 +87,7 @@ function unitOf({ plan, room }: Sheet, { id, stairs, limit }: Lane): number {
   return height / Math.max(1, limit?.count ?? 0, ...[...stairs, ...beside].map(({ count }) => count));
 }
 
-export function drawMarks(sheet: Sheet, { lane, y, height }: Place): void {
+export function drawMarks(sheet: Sheet, { lane, y, height }: LanePosition): void {
   if (lane.rows > 1) return;
   const middle = y + height / 2;
   // Marks are small when a lane has many; a decisive one is not.

@@ -1,11 +1,11 @@
 import { cellsAt } from './draw-cells.ts';
 import { counted } from './counted.ts';
 import type { Lane } from './figure.ts';
-import type { Place } from './plan.ts';
-import { write, x, type Sheet, type Spot } from './sheet.ts';
+import type { LanePosition } from './plan.ts';
+import { write, x, type Sheet, type TextAnchor } from './sheet.ts';
 
 /** The lane’s name and current status. The status goes under the name if names have a column, otherwise after it. */
-export function drawHead(sheet: Sheet, place: Place): void {
+export function drawHead(sheet: Sheet, place: LanePosition): void {
   const { lane, y, height } = place;
   const { isWide, nameSize, stairs, axis } = sheet.plan;
   const isCounted = lane.counts !== undefined && lane.stairs.length === 0;
@@ -20,7 +20,7 @@ export function drawHead(sheet: Sheet, place: Place): void {
   const middle = lane.cells ? y + 26 : lane.rows > 1 ? y + 20 : centre;
   const above = y - 6 - (lane.stairs.length > 0 ? stairs : 0);
   const base = !isWide ? above : now ? middle - 10 : middle;
-  const at: Spot[] = [[isWide ? 0 : axis.left, base]];
+  const at: TextAnchor[] = [[isWide ? 0 : axis.left, base]];
   // Stairs start low, so if there is no room above them, the name goes over their first steps.
   if (!isWide && height === 0) at.push([axis.left, base + nameSize + 4]);
   const name = write(sheet, [lane.name], at, {
@@ -30,8 +30,9 @@ export function drawHead(sheet: Sheet, place: Place): void {
   });
   if (!now || !name) return;
   // How a lane ends is said over its end: after the name, it would seem to be how it begins.
-  const after: Spot = sheet.room.showsNow || isCounted ? [name.x + name.width + 8, base] : [axis.right, base, 'end'];
-  const spots: Spot[] = [isWide ? [0, base + 21] : after];
+  const after: TextAnchor =
+    sheet.room.showsNow || isCounted ? [name.x + name.width + 8, base] : [axis.right, base, 'end'];
+  const spots: TextAnchor[] = [isWide ? [0, base + 21] : after];
   // A total may be placed on its own: after the playhead, or at the other end.
   if (!isWide && isCounted) spots.push([x(sheet, sheet.nowMs) + 8, base], [axis.right, base, 'end']);
   write(sheet, [now.says], spots, { size: 14, look: `halo ${now.tone}` });

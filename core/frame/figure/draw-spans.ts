@@ -1,11 +1,11 @@
 import { drawCells } from './draw-cells.ts';
 import { drawNumber } from './draw-number.ts';
 import type { Lane, Span } from './figure.ts';
-import { type Place, smallest, thinPart } from './plan.ts';
+import { type LanePosition, smallest, thinPart } from './plan.ts';
 import { type Box, px, textWidth, touch } from './shape.ts';
-import { line, type Point, rect, type Sheet, type Spot, write, x } from './sheet.ts';
+import { line, type Point, rect, type Sheet, type TextAnchor, write, x } from './sheet.ts';
 
-export function drawSpans(sheet: Sheet, place: Place): void {
+export function drawSpans(sheet: Sheet, place: LanePosition): void {
   if (place.lane.cells) return drawCells(sheet, place);
   if (place.lane.rows > 1) return drawStack(sheet, place);
   for (const span of place.lane.spans) {
@@ -18,7 +18,7 @@ export function drawSpans(sheet: Sheet, place: Place): void {
 }
 
 /** @returns a span's box in its lane, up to the current instant and without torn edges. */
-function boxOf(sheet: Sheet, { y, height }: Place, span: Span): Box {
+function boxOf(sheet: Sheet, { y, height }: LanePosition, span: Span): Box {
   const [left, right] = [x(sheet, span.fromMs), x(sheet, Math.min(span.toMs, sheet.nowMs))];
   const thin = span.look === 'thin' ? Math.max(3, height * thinPart) : height;
   const { from, to } = tearsOf(span, right - left);
@@ -72,7 +72,7 @@ function hatch(sheet: Sheet, look: string, { x: left, y, width, height }: Box): 
 }
 
 /** One path for all rows that look alike: a stack has hundreds of stretches. */
-function drawStack(sheet: Sheet, { lane, y, height }: Place): void {
+function drawStack(sheet: Sheet, { lane, y, height }: LanePosition): void {
   const row = height / lane.rows;
   // Rows that are too thin for a gap meet on whole pixels: blurred edges would add up to stripes.
   const hasGaps = row > 2.5;
@@ -102,7 +102,7 @@ function stackBox(sheet: Sheet, { spans }: Lane, y: number, height: number): Box
 }
 
 /** Notes go above the lane. If the opening note doesn't fit, the closing one is left out too. */
-function drawNotes(sheet: Sheet, { lane, y }: Place, size: number): void {
+function drawNotes(sheet: Sheet, { lane, y }: LanePosition, size: number): void {
   for (const { atMs, text, short } of lane.notes ?? []) {
     if (atMs > sheet.nowMs) continue;
     const at = x(sheet, atMs);
@@ -126,7 +126,7 @@ function drawNotes(sheet: Sheet, { lane, y }: Place, size: number): void {
 }
 
 /** Labels go on stored values, and above beliefs. */
-export function nameSpans(sheet: Sheet, place: Place): void {
+export function nameSpans(sheet: Sheet, place: LanePosition): void {
   if (place.lane.rows > 1) return nameRows(sheet, place);
   const size = place.height >= 24 && sheet.plan.isWide ? 14 : smallest;
   drawNotes(sheet, place, size);
@@ -162,7 +162,7 @@ function isHarm({ tone }: Span): boolean {
 
 function nameAbove(sheet: Sheet, span: Span, [left, y]: Point, size: number): void {
   const wording = { size, look: span.wrong ? 'strong halo ink' : 'halo done' };
-  const spots = [left, left + 12].map((at): Spot => [at, y]);
+  const spots = [left, left + 12].map((at): TextAnchor => [at, y]);
   if (write(sheet, [span.label, span.short], spots, wording) || !isHarm(span)) return;
   // Harm is named even if that takes crossing a line, or moving in from the edge.
   const text = span.short ?? span.label ?? '';
@@ -171,7 +171,7 @@ function nameAbove(sheet: Sheet, span: Span, [left, y]: Point, size: number): vo
 }
 
 /** In a stack, a label appears once, on the rows with the most room for it: `waiting too long`. */
-function nameRows(sheet: Sheet, place: Place): void {
+function nameRows(sheet: Sheet, place: LanePosition): void {
   const size = sheet.plan.isWide ? 14 : smallest;
   const row = place.height / place.lane.rows;
   const count = Math.ceil((size * 1.5) / row);

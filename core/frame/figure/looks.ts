@@ -5,7 +5,7 @@ export interface Ink {
   share?: number;
 }
 
-export interface Rule {
+export interface StyleRule {
   /** Only for these shapes. */
   of?: 'text';
   /** Only for looks with this word. */
@@ -14,14 +14,14 @@ export interface Rule {
 }
 
 const ink = (name: string, share?: number): Ink => ({ ink: name, ...(share !== undefined && { share }) });
-const tone = (word: string, area = word, letters = `${area}-ink`): Rule => {
+const tone = (word: string, area = word, letters = `${area}-ink`): StyleRule => {
   return { word, sets: { '--c': ink(area), '--i': ink(letters) } };
 };
-const when = (word: string, sets: Rule['sets']): Rule => ({ word, sets });
+const when = (word: string, sets: StyleRule['sets']): StyleRule => ({ word, sets });
 const [own, ground] = [ink('c'), ink('ground')];
 
 /** How shapes look. Later rules win, except that those for one sort of shape win over those for all. */
-export const rules: readonly Rule[] = [
+export const rules: readonly StyleRule[] = [
   { sets: { '--c': ink('done'), '--i': ink('soft') } },
   tone('holds'),
   tone('waits'),

@@ -1,4 +1,4 @@
-import { rules, type Ink, type Rule } from './looks.ts';
+import { rules, type Ink, type StyleRule } from './looks.ts';
 
 export type Theme = 'light' | 'dark';
 
@@ -55,10 +55,10 @@ export function paintOf(is: string, look: string, theme?: Theme): Record<string,
   const words = look.split(' ');
   const fitting = rules.filter(({ of = is, word }) => of === is && (word === undefined || words.includes(word)));
   const [general, special] = [fitting.filter(({ of }) => !of), fitting.filter(({ of }) => of)];
-  return painted(Object.assign({}, ...[...general, ...special].map(({ sets }) => sets)) as Rule['sets'], theme);
+  return painted(Object.assign({}, ...[...general, ...special].map(({ sets }) => sets)) as StyleRule['sets'], theme);
 }
 
-export function painted(sets: Rule['sets'], theme?: Theme): Record<string, string> {
+export function painted(sets: StyleRule['sets'], theme?: Theme): Record<string, string> {
   const paint: Record<string, string> = {};
   const both: string[] = [];
   for (const [name, value] of Object.entries(sets)) {
@@ -74,7 +74,7 @@ export function painted(sets: Rule['sets'], theme?: Theme): Record<string, strin
   return both.length === 0 ? paint : { ...paint, style: both.join(';') };
 }
 
-function colourOf({ ink, share = 100 }: Ink, sets: Rule['sets'], theme: Theme): string {
+function colourOf({ ink, share = 100 }: Ink, sets: StyleRule['sets'], theme: Theme): string {
   const own = sets[`--${ink}`];
   const colour = typeof own === 'object' ? colourOf(own, sets, theme) : colours[theme][ink]!;
   return share === 100 ? colour : mixed(colour, colours[theme]['panel']!, share / 100);

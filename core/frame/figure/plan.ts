@@ -42,14 +42,14 @@ export interface Grip {
 }
 
 /** Where a lane’s bar is. */
-export interface Place {
+export interface LanePosition {
   lane: Lane;
   y: number;
   height: number;
 }
 
-export interface Plan {
-  places: readonly Place[];
+export interface FigureGeometry {
+  places: readonly LanePosition[];
   axis: Axis;
   /** Of the area in which lanes stand. */
   top: number;
@@ -69,7 +69,7 @@ const wideFrom = 560;
 /** The thickness of a waiter's line, as a fraction of a bar. */
 export const thinPart = 0.36;
 
-export function planOf(figure: Figure, room: Room): Plan {
+export function planOf(figure: Figure, room: Room): FigureGeometry {
   const { width, height, beside, isCard = false, showsNow = false } = room;
   const lanes = [...figure.lanes, ...(beside?.lanes ?? [])];
   const isWide = !isCard && width >= wideFrom;
@@ -97,7 +97,7 @@ export function planOf(figure: Figure, room: Room): Plan {
 function gridPlaces(
   lanes: readonly Lane[],
   { height, nameRoom, isCard }: { height: number; nameRoom: number; isCard: boolean },
-): (Place & { bottom: number })[] {
+): (LanePosition & { bottom: number })[] {
   const grids = lanes.filter(({ cells }) => cells);
   const each = (height * (isCard ? 0.75 : 0.66)) / Math.max(1, grids.length);
   return grids.map((lane, i) => {
@@ -117,7 +117,7 @@ function columnOf(lanes: readonly Lane[], size: number, showsNow: boolean, width
 }
 
 /** Wedges and stairs get at most half of the height, however many there are, unless stairs are all there is. */
-function countSizes(lanes: readonly Lane[], height: number, wedge: number): Pick<Plan, 'wedge' | 'stairs'> {
+function countSizes(lanes: readonly Lane[], height: number, wedge: number): Pick<FigureGeometry, 'wedge' | 'stairs'> {
   const wedges = lanes.filter((lane) => lane.wedges.length > 0).length;
   const flights = lanes.filter((lane) => lane.stairs.length > 0).length;
   const part = lanes.every(isOnlyCount) ? 0.9 : 0.28;
@@ -128,13 +128,13 @@ function countSizes(lanes: readonly Lane[], height: number, wedge: number): Pick
 /** The room a wedge needs under its lane, including the gap above it, as a multiple of its thickness. */
 const wedgeRoom = 1.4;
 
-interface Sizes extends Pick<Plan, 'top' | 'bottom' | 'wedge' | 'stairs'> {
+interface Sizes extends Pick<FigureGeometry, 'top' | 'bottom' | 'wedge' | 'stairs'> {
   nameRoom: number;
   isCard: boolean;
 }
 
 /** The tallest bars that leave some space between lanes; what is left over goes to stacks, or between the lanes. */
-function placesOf(lanes: readonly Lane[], { top, bottom, nameRoom, isCard, ...sizes }: Sizes): Place[] {
+function placesOf(lanes: readonly Lane[], { top, bottom, nameRoom, isCard, ...sizes }: Sizes): LanePosition[] {
   const counts = lanes.map(({ wedges, stairs }) => {
     return { above: stairs.length > 0 ? sizes.stairs : 0, below: wedges.length > 0 ? sizes.wedge * wedgeRoom : 0 };
   });

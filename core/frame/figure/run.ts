@@ -3,10 +3,10 @@ import { machineOf, participantOf } from '../../trace/participant-of.ts';
 import type { Words } from '../reading/words.ts';
 import type { RunIndex } from '../run-index.ts';
 import type { Arrow, Band, Lane } from './figure.ts';
-import type { Stretch } from './spans.ts';
+import type { Interval } from './spans.ts';
 
 /** What a lane is read from. */
-export interface Run {
+export interface RunView {
   trace: Trace;
   index: RunIndex;
   words: Words;
@@ -18,15 +18,15 @@ export interface Run {
 export type LaneRead = Partial<Lane> & Pick<Lane, 'id' | 'name'> & { arrows?: Arrow[] };
 
 /** Reads a lane from a run; undefined if the run has no actor for it. */
-export type LaneOf = (run: Run) => LaneRead | undefined;
+export type LaneOf = (run: RunView) => LaneRead | undefined;
 
 /** Finds where two lanes disagree, or what stands between them. */
-export type BandOf = (lanes: readonly Lane[], arrows: readonly Arrow[], run: Run) => Band[];
+export type BandOf = (lanes: readonly Lane[], arrows: readonly Arrow[], run: RunView) => Band[];
 
 export type Step = RecordOf<'step'>;
 
 /** @param of an address, or a machine name that many share: `lock`. Defaults to all actors. */
-export function stepsOf({ trace }: Run, of?: string): Step[] {
+export function stepsOf({ trace }: RunView, of?: string): Step[] {
   const isOurs = (actor: string) => of === undefined || actor === of || machineOf(actor) === of;
   return trace.records.filter((one): one is Step => one.kind === 'step' && isOurs(one.actor));
 }
@@ -46,13 +46,13 @@ export function effectsIn(steps: readonly Step[], ...types: string[]): TimedEffe
 }
 
 /** @returns when the message was sent that led to a step. */
-export function sentMs({ trace: { records } }: Run, { atMs, cause }: Pick<Step, 'atMs' | 'cause'>): number {
+export function sentMs({ trace: { records } }: RunView, { atMs, cause }: Pick<Step, 'atMs' | 'cause'>): number {
   return records[records[cause ?? -1]?.cause ?? -1]?.atMs ?? atMs;
 }
 
 /** When a process was killed (until it was started again), frozen, or cut off from others. */
-export function faultsOf({ trace }: Run, type: 'kill' | 'pause' | 'partition', process: string): Stretch[] {
-  const found: Stretch[] = [];
+export function faultsOf({ trace }: RunView, type: 'kill' | 'pause' | 'partition', process: string): Interval[] {
+  const found: Interval[] = [];
   for (const record of trace.records) {
     if (record.kind !== 'fault' || record.fault.type !== type) continue;
     const { process: one, between = [one] } = record.fault as { process?: unknown; between?: unknown[] };

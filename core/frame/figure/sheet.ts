@@ -1,10 +1,10 @@
 import { xOf } from './axis.ts';
-import type { Place, Plan, Room } from './plan.ts';
+import type { LanePosition, FigureGeometry, Room } from './plan.ts';
 import { type Box, isInside, px, type Shape, textWidth, touch } from './shape.ts';
 
 /** A figure under construction: its shapes so far, and the areas closed to text. */
 export interface Sheet {
-  plan: Plan;
+  plan: FigureGeometry;
   room: Room;
   nowMs: number;
   shapes: Shape[];
@@ -33,7 +33,13 @@ export function area(sheet: Sheet, look: string, ...points: readonly Point[]): v
 }
 
 /** Places a text unconditionally, whatever else is there. */
-export function put(sheet: Sheet, look: string, text: string, size: number, [x, y, anchor = 'start']: Spot): void {
+export function put(
+  sheet: Sheet,
+  look: string,
+  text: string,
+  size: number,
+  [x, y, anchor = 'start']: TextAnchor,
+): void {
   sheet.shapes.push({ is: 'text', look, x: px(x), y: px(y), size, text, anchor });
 }
 
@@ -44,9 +50,9 @@ export function cross(sheet: Sheet, look: string, [x, y]: Point, reach: number):
 }
 
 /** A candidate position for a text: its baseline and anchor. */
-export type Spot = readonly [x: number, y: number, anchor?: 'start' | 'middle' | 'end'];
+export type TextAnchor = readonly [x: number, y: number, anchor?: 'start' | 'middle' | 'end'];
 
-export interface Wording {
+export interface TextStyle {
   size: number;
   look: string;
   /** The box it must fit in; the whole figure by default. */
@@ -63,8 +69,8 @@ export interface Wording {
 export function write(
   sheet: Sheet,
   texts: readonly (string | undefined)[],
-  spots: readonly Spot[],
-  { size, look, within, isOnBar = false, isName = false, isBacked = false }: Wording,
+  spots: readonly TextAnchor[],
+  { size, look, within, isOnBar = false, isName = false, isBacked = false }: TextStyle,
 ): Box | undefined {
   const { width, height } = sheet.room;
   for (const text of texts) {
@@ -102,6 +108,6 @@ export function x(sheet: Sheet, atMs: number): number {
   return xOf(sheet.plan.axis, atMs);
 }
 
-export function placeOf(sheet: Sheet, id: string): Place | undefined {
+export function placeOf(sheet: Sheet, id: string): LanePosition | undefined {
   return sheet.plan.places.find(({ lane }) => lane.id === id);
 }

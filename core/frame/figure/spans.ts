@@ -1,14 +1,14 @@
 import type { Lane, Span, Tone } from './figure.ts';
 
-export interface Stretch {
+export interface Interval {
   fromMs: number;
   toMs: number;
 }
 
 /** How a span looks, apart from its start and end. */
-export type Look = Omit<Span, keyof Stretch>;
+export type Look = Omit<Span, keyof Interval>;
 
-export type Change = Look & { atMs: number };
+export type LookChange = Look & { atMs: number };
 
 /** Something stored or true, with a label that the lane’s head repeats. */
 export function ground(tone: Tone, says: string, short?: string): Look {
@@ -19,8 +19,8 @@ export function ground(tone: Tone, says: string, short?: string): Look {
 export const nothing: Look = { look: 'none', tone: 'done', says: '' };
 
 /** Each look lasts until the next, and the last one forever. At one instant the last change wins; no-ops are dropped. */
-export function inTurn(changes: readonly Change[]): Span[] {
-  const kept: Change[] = [];
+export function inTurn(changes: readonly LookChange[]): Span[] {
+  const kept: LookChange[] = [];
   for (const change of changes) {
     if (kept.at(-1)?.atMs === change.atMs) kept.pop();
     if (!isAlike(kept.at(-1), change)) kept.push(change);
@@ -35,7 +35,7 @@ function isAlike(one: Look | undefined, other: Look): boolean {
 /** Changes how spans look where these stretches cover them; a function may leave some of them as they are. */
 export function during(
   spans: readonly Span[],
-  stretches: readonly Stretch[],
+  stretches: readonly Interval[],
   lookOf: Partial<Look> | ((span: Span) => Partial<Look> | false),
 ): Span[] {
   const edges = stretches.flatMap(({ fromMs, toMs }) => [fromMs, toMs]);
@@ -46,12 +46,12 @@ export function during(
   });
 }
 
-export function isIn(stretches: readonly Stretch[], atMs: number): boolean {
+export function isIn(stretches: readonly Interval[], atMs: number): boolean {
   return stretches.some(({ fromMs, toMs }) => atMs >= fromMs && atMs < toMs);
 }
 
 /** Cuts a stretch at the given instants; those outside it do not count. */
-export function cutAt<T extends Stretch>(stretch: T, instants: readonly number[]): T[] {
+export function cutAt<T extends Interval>(stretch: T, instants: readonly number[]): T[] {
   const within = instants.filter((atMs) => atMs > stretch.fromMs && atMs < stretch.toMs).sort((a, b) => a - b);
   const edges = [stretch.fromMs, ...new Set(within), stretch.toMs];
   return edges.slice(1).map((toMs, i) => ({ ...stretch, fromMs: edges[i]!, toMs }));

@@ -6,7 +6,7 @@ import type { Room } from './plan.ts';
 import type { Shape } from './shape.ts';
 
 /** The drawing's title, and how much it can rely on its surroundings. */
-export interface Picture extends Room {
+export interface SvgOptions extends Room {
   title: string;
   /** In sentences. Defaults to what has happened so far. */
   description?: string;
@@ -24,7 +24,7 @@ export interface Element {
 type Properties = Readonly<Record<string, string | number>>;
 
 /** @returns a figure as an SVG that needs nothing else: for a card, a link preview, a README or somebody’s page. */
-export function svgOf(figure: Figure, { title, description, theme, ...room }: Picture): string {
+export function svgOf(figure: Figure, { title, description, theme, ...room }: SvgOptions): string {
   const { width, height, nowMs } = room;
   const style = theme
     ? `svg{${tokensOf(theme)}}`

@@ -2,7 +2,7 @@ import type { Trace } from '../../trace/record.ts';
 import type { Figure } from '../figure/figure.ts';
 import type { Words } from '../reading/words.ts';
 import { indexTrace, type TraceIndex } from '../trace-index.ts';
-import { lastOf, whyOf, type Why } from './why.ts';
+import { lastOf, whyOf, type CauseIndex } from './why.ts';
 
 /** An instant at which something happened that is worth stopping at. */
 export interface Moment {
@@ -16,7 +16,7 @@ export interface Moment {
 
 /** A run that can be moved through from moment to moment. */
 export interface ToldIndex extends TraceIndex {
-  why: Why;
+  why: CauseIndex;
   moments: readonly Moment[];
   momentsMs: readonly number[];
   /** Where its figure ends: sessions that are closed after that are nothing to wait for. */
@@ -31,7 +31,7 @@ export function toldIndexOf(trace: Trace, words: Words, { told, endMs }: Figure)
   return { ...index, why, moments, momentsMs: moments.map(({ atMs }) => atMs), endMs };
 }
 
-function momentOf(why: Why, roundedMs: number, caption: string, decisive: boolean): Moment {
+function momentOf(why: CauseIndex, roundedMs: number, caption: string, decisive: boolean): Moment {
   // A figure counts in whole milliseconds, a run in parts of them.
   const seq = lastOf(why, null, roundedMs + 0.5) ?? 0;
   const atMs = Math.max(roundedMs, why.atMs[seq] ?? 0);

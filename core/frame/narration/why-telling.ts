@@ -6,13 +6,13 @@ import { spaced, wordsFor, type Words } from '../reading/words.ts';
 import { eventWord, leavesOf } from '../views/statechart.ts';
 
 /** A record in a sentence, with `{who}` and `{other}` where names belong. */
-export interface Telling {
+export interface RecordCaption {
   says: string;
   /** The other actor it mentions; empty if there is none. */
   other: string;
 }
 
-export function tellingOf(record: TraceRecord, words: Words, owners: ReadonlyMap<string, string>): Telling {
+export function tellingOf(record: TraceRecord, words: Words, owners: ReadonlyMap<string, string>): RecordCaption {
   const owner = (session: string) => owners.get(session) ?? 'some-client';
   switch (record.kind) {
     case 'step':

@@ -9,7 +9,7 @@ import { countUntil } from '../reading/timeline.ts';
 import { isTold, tellingOf } from './why-telling.ts';
 
 /** The cause of each record. Kept small, because there is one for every record. */
-export interface Why {
+export interface CauseIndex {
   /** The record that brought this one about, or −1. */
   causes: Int32Array;
   /** 1 where nothing did but that time went by since the cause: a timer came due, a session was over. */
@@ -31,7 +31,7 @@ interface News {
   affected: readonly string[];
 }
 
-export function whyOf({ records }: Trace, words: Words, { owners }: Sessions, lives: Lives): Why {
+export function whyOf({ records }: Trace, words: Words, { owners }: Sessions, lives: Lives): CauseIndex {
   const count = records.length;
   const places = new Map<string, number>();
   const place = (word: string): number => {
@@ -96,7 +96,7 @@ export interface Knot {
 }
 
 /** One record of a chain, in words. */
-export interface Link extends Knot {
+export interface CauseLink extends Knot {
   says: string;
   /** It came because time went by; `meanwhile`: what happened while it did. */
   by: 'cause' | 'waiting' | 'meanwhile';
@@ -104,14 +104,14 @@ export interface Link extends Knot {
 
 export interface Chain {
   /** The record asked about is the last; its first cause the first. */
-  links: Link[];
-  effects: Link[];
+  links: CauseLink[];
+  effects: CauseLink[];
   /** Every record from the first cause to the one asked about: what is lit in other views. */
   seqs: ReadonlySet<number>;
   who: ReadonlySet<string>;
 }
 
-export function chainOf(why: Why, seq: number): Chain {
+export function chainOf(why: CauseIndex, seq: number): Chain {
   const seqs = [seq];
   for (let cause = why.causes[seq] ?? -1; cause >= 0; cause = why.causes[cause] ?? -1) seqs.unshift(cause);
   const told = seqs.filter((each, i) => i === 0 || each === seq || why.told[each] === 1 || why.waited[each] === 1);
@@ -124,7 +124,7 @@ export function chainOf(why: Why, seq: number): Chain {
 }
 
 /** @returns the last record of a participant, or of anybody, that is worth telling; null before there is one. */
-export function lastOf(why: Why, who: string | null, atMs: number): number | null {
+export function lastOf(why: CauseIndex, who: string | null, atMs: number): number | null {
   const place = why.words.indexOf(who ?? '');
   let seq = why.atMs.findLastIndex((each) => each <= atMs);
   while (seq >= 0 && !((who === null || why.who[seq] === place) && why.told[seq] === 1)) seq -= 1;
@@ -132,14 +132,14 @@ export function lastOf(why: Why, who: string | null, atMs: number): number | nul
 }
 
 /** @returns the records of a chain that are worth telling. */
-export function knotsOf(why: Why, seqs: ReadonlySet<number>): Knot[] {
+export function knotsOf(why: CauseIndex, seqs: ReadonlySet<number>): Knot[] {
   return [...seqs]
     .filter((seq) => why.told[seq] === 1 || why.waited[seq] === 1)
     .map((seq) => ({ seq, atMs: why.atMs[seq] ?? 0, who: why.words[why.who[seq] ?? 0] ?? '' }));
 }
 
 /** What happened to the same one while something was waited for: silence has no cause of its own in a trace. */
-function meanwhile(why: Why, seq: number): Link[] {
+function meanwhile(why: CauseIndex, seq: number): CauseLink[] {
   if (why.waited[seq] !== 1) return [];
   const [since, affected] = [why.causes[seq] ?? 0, [why.words[why.other[seq] ?? 0], why.words[why.who[seq] ?? 0]]];
   return why.news
@@ -148,9 +148,9 @@ function meanwhile(why: Why, seq: number): Link[] {
 }
 
 /** The first records worth telling on every way that leads on from one. */
-function effectsOf({ causes, told, ...why }: Why, seq: number): Link[] {
+function effectsOf({ causes, told, ...why }: CauseIndex, seq: number): CauseLink[] {
   const open = new Set([seq]);
-  const effects: Link[] = [];
+  const effects: CauseLink[] = [];
   for (let each = seq + 1; each < causes.length; each += 1) {
     if (!open.has(causes[each] ?? -1)) continue;
     if (told[each] === 1) effects.push(linkOf({ causes, told, ...why }, each));
@@ -159,7 +159,7 @@ function effectsOf({ causes, told, ...why }: Why, seq: number): Link[] {
   return effects;
 }
 
-function linkOf(why: Why, seq: number, by?: Link['by']): Link {
+function linkOf(why: CauseIndex, seq: number, by?: CauseLink['by']): CauseLink {
   const word = (places: Int32Array) => why.words[places[seq] ?? 0] ?? '';
   const [who, other] = [word(why.who), word(why.other)];
   const says = word(why.says).replace('{who}', whoIs(who)).replace('{other}', whoIs(other));

@@ -31,14 +31,14 @@ export function countUntil(timesMs: readonly number[], atMs: number): number {
   return low;
 }
 
-export interface Span<T> {
+export interface TimelineEntry<T> {
   fromMs: number;
   toMs: number;
   value: T;
 }
 
 /** @returns the stretches over which each value held; the last one ends at `endMs`. Empty stretches are left out. */
-export function spans<T>(line: Timeline<T>, endMs: number): Span<T>[] {
+export function spans<T>(line: Timeline<T>, endMs: number): TimelineEntry<T>[] {
   return line.timesMs
     .map((fromMs, i) => ({ fromMs, toMs: line.timesMs[i + 1] ?? endMs, value: line.values[i] as T }))
     .filter(({ fromMs, toMs }) => toMs > fromMs);

@@ -1,6 +1,6 @@
 /** How a machine's state shows in a figure: from its own `tags` and `description`. */
 export interface StateWords {
-  mark: Mark;
+  mark: StateMark;
   /** As it stands beside a name: `holds the lock`. */
   word: string;
 }
@@ -46,4 +46,4 @@ export const marks = [
   'done',
 ] as const;
 
-export type Mark = (typeof marks)[number];
+export type StateMark = (typeof marks)[number];

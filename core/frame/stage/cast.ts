@@ -49,14 +49,14 @@ export function castOf({ records }: Trace): Cast {
 }
 
 /** The order in which callers are drawn, and when each stretch of it is over. */
-export interface Line {
+export interface CallerOrder {
   names: readonly string[];
   /** `throughMs[i]`: when the first `i + 1` are all done. Ascending. */
   throughMs: readonly number[];
 }
 
 /** Callers in the order in which they get to call; where nothing holds them up, in the order in which they begin. */
-export function lineOf(activity: Activity, cast: Cast): Line {
+export function lineOf(activity: Activity, cast: Cast): CallerOrder {
   const beginsAt = (name: string): number => {
     const line = activity.get(name);
     return line?.timesMs[line.values.findIndex(({ mark }) => mark !== 'idle' && mark !== 'waits')] ?? Infinity;
@@ -84,7 +84,12 @@ const togetherMs = 1000;
  *
  * @param selected is always among them.
  */
-export function frontAt({ names, throughMs }: Line, atMs: number, rows: number, selected: string | null): string[] {
+export function frontAt(
+  { names, throughMs }: CallerOrder,
+  atMs: number,
+  rows: number,
+  selected: string | null,
+): string[] {
   const step = Math.max(1, rows - 1);
   const front = Math.min(countUntil(throughMs, atMs), names.length - 1);
   const first = Math.max(0, Math.min(names.length - rows, step * Math.floor(front / step) - 1));

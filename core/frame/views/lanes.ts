@@ -1,5 +1,5 @@
 import { flightsBetween, type Flight } from '../stage/messages.ts';
-import type { Mark } from '../reading/words.ts';
+import type { StateMark } from '../reading/words.ts';
 import { spans } from '../reading/timeline.ts';
 import type { TraceIndex } from '../trace-index.ts';
 
@@ -7,11 +7,11 @@ import type { TraceIndex } from '../trace-index.ts';
 export interface Bar {
   fromMs: number;
   toMs: number;
-  mark: Mark;
+  mark: StateMark;
   word: string;
 }
 
-export interface Window {
+export interface LaneWindow {
   /** For each name, what it did when. Being idle and being done leave a lane empty. */
   lanes: { name: string; bars: Bar[] }[];
   /** Messages between those who have a lane. */
@@ -24,7 +24,7 @@ export function windowOf(
   names: readonly string[],
   fromMs: number,
   toMs: number,
-): Window {
+): LaneWindow {
   const barsOf = (name: string): Bar[] => {
     const line = activity.get(name);
     return (line ? spans(line, cast.endMs) : [])

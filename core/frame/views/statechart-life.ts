@@ -3,7 +3,7 @@ import { countUntil } from '../reading/timeline.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
 
 /** What one machine went through: every event it heard, and every timer it set. */
-export interface Life {
+export interface MachineHistory {
   /** When it heard something: ascending. */
   timesMs: number[];
   /** The records of that. */
@@ -11,11 +11,11 @@ export interface Life {
   /** Where it was then, and what it had heard: places in `words`. */
   states: number[];
   events: number[];
-  waits: Wait[];
+  waits: TimerHistory[];
 }
 
 /** The times at which one timer ran; they do not overlap. */
-export interface Wait {
+export interface TimerHistory {
   /** `pingInterval@connected.sending.resting`: the delay, and the state that waits. */
   timer: string;
   fromMs: number[];
@@ -29,7 +29,7 @@ export interface Wait {
 /** The machines of a run, by address. */
 export interface Lives {
   words: readonly string[];
-  byActor: ReadonlyMap<string, Life>;
+  byActor: ReadonlyMap<string, MachineHistory>;
 }
 
 export function livesOf({ records }: Trace): Lives {
@@ -39,7 +39,7 @@ export function livesOf({ records }: Trace): Lives {
     places.set(word, found);
     return found;
   };
-  const byActor = new Map<string, Life>();
+  const byActor = new Map<string, MachineHistory>();
   for (const record of records) {
     if (record.kind !== 'step') continue;
     const life = byActor.get(record.actor) ?? { timesMs: [], seqs: [], states: [], events: [], waits: [] };
@@ -54,7 +54,10 @@ export function livesOf({ records }: Trace): Lives {
 }
 
 /** Timers end before others begin: a state that is entered again sets its timer again, and a new process has none of the old one’s. */
-function noteWaits(waits: Wait[], { atMs, seq, event, from, set = {}, cancelled = [] }: RecordOf<'step'>): void {
+function noteWaits(
+  waits: TimerHistory[],
+  { atMs, seq, event, from, set = {}, cancelled = [] }: RecordOf<'step'>,
+): void {
   const fired = /^xstate\.after\.([^.]+)\.[^.]+\.?(.*)$/.exec(event.type);
   const over = [...cancelled, ...Object.keys(set), ...(fired ? [`${fired[1]}@${fired[2]}`] : [])];
   for (const wait of waits) {
@@ -125,7 +128,7 @@ export function nextInto(
   return null;
 }
 
-function waitAt({ timer, fromMs, dueMs, untilMs }: Wait, atMs: number): WaitNow | undefined {
+function waitAt({ timer, fromMs, dueMs, untilMs }: TimerHistory, atMs: number): WaitNow | undefined {
   const last = countUntil(fromMs, atMs) - 1;
   const [from = 0, due = 0, until = 0] = [fromMs[last], dueMs[last], untilMs[last]];
   if (last < 0 || until <= atMs) return undefined;

@@ -5,7 +5,7 @@ import { fieldOf, numberOf, textOf } from '../reading/fields.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
 
 /** One znode, from its creation to its deletion. */
-export interface Znode {
+export interface ZnodeHistory {
   path: string;
   /** The participant whose session owns it; empty where it outlives sessions. */
   owner: string;
@@ -17,15 +17,15 @@ export interface Znode {
 
 /** The znodes of a run, by creation. */
 export interface Znodes {
-  all: readonly Znode[];
+  all: readonly ZnodeHistory[];
   createdMs: readonly number[];
   /** Whether the ensemble itself was seen, or only those who asked it. */
   known: 'by the ensemble' | 'by its clients';
 }
 
 export function znodesOf(trace: Trace, sessions: Sessions): Znodes {
-  const all: Znode[] = [];
-  const standing = new Map<string, Znode>();
+  const all: ZnodeHistory[] = [];
+  const standing = new Map<string, ZnodeHistory>();
   const latest = new Map<string, number>();
   const seen = trace.records.some(({ kind }) => kind === 'znode');
   for (const { what, atMs, path, zxid, owner } of saidOf(trace, sessions)) {
@@ -92,7 +92,7 @@ export function treeAt(
     }));
 }
 
-function newsOf({ createdMs, deletedMs, changedMs }: Znode, atMs: number, sinceMs: number): ZnodeNow['news'] {
+function newsOf({ createdMs, deletedMs, changedMs }: ZnodeHistory, atMs: number, sinceMs: number): ZnodeNow['news'] {
   if (deletedMs <= atMs) return 'deleted';
   if (createdMs > sinceMs) return 'created';
   return (changedMs[countUntil(changedMs, atMs) - 1] ?? -1) > sinceMs ? 'changed' : null;

@@ -10,10 +10,10 @@ export interface ClientLog {
   /** As given. If one log has the lines of several processes, as from `kubectl logs -l`, each has the name of its own pod. */
   name: string;
   /** From the first line to the last of each file, in order. */
-  covers: Span[];
+  covers: LogInterval[];
   /** The longest times without a line within `covers`, in order. */
-  silences: Span[];
-  clock: Clock;
+  silences: LogInterval[];
+  clock: ClockCorrection;
   /** The client's own sessions, in the order in which it opened them. */
   sessions: OwnSession[];
   /**
@@ -24,11 +24,11 @@ export interface ClientLog {
   /** Paths of ephemeral znodes that this client created, from its library's DEBUG log. */
   created: string[];
   /** Each time that it lost its connection, in order. */
-  losses: Loss[];
+  losses: LostConnection[];
   /** Times in which the process stood still, by the word of its own log: a long garbage collection, a late timer. */
   pauses: Pause[];
   /** What it knew of its session and its lock, and its writes; in order. */
-  entries: Entry[];
+  entries: LogEntry[];
   /** Whether any of them is a write: otherwise, the program has other words for it. */
   speaksOfWrites: boolean;
   /** What a ZooKeeper server's own log says of its clients. Empty in a client's log. */
@@ -37,13 +37,13 @@ export interface ClientLog {
   turnedAway: string[];
 }
 
-export interface Span {
+export interface LogInterval {
   fromMs: number;
   toMs: number;
 }
 
 /** By how much the times in a log were off. They have been put right. */
-export interface Clock {
+export interface ClockCorrection {
   /**
    *   record   the ensemble's record of one of its sessions shows it
    *   zone     its lines name their time zone; the clock itself may still be off
@@ -72,7 +72,7 @@ export interface OwnSession {
 }
 
 /** A connection that failed. */
-export interface Failure {
+export interface ConnectionFailure {
   atMs: number;
   /**
    *   connected   it had a session and lost the connection
@@ -100,10 +100,10 @@ export interface Failure {
 }
 
 /** A connection that was lost, and what became of the session. If all that the log says is that it expired, `why` is `unsaid`. */
-export interface Loss extends Failure {
+export interface LostConnection extends ConnectionFailure {
   session: OwnSession | undefined;
   /** Failed attempts to connect again. Of a long row of them, the first and the last ones. */
-  attempts: Failure[];
+  attempts: ConnectionFailure[];
   /** How many there were. */
   tried: number;
   /** When it was connected again, and with which session. */
@@ -123,12 +123,12 @@ export interface Expiry {
   text: string;
 }
 
-export interface Pause extends Span {
+export interface Pause extends LogInterval {
   /** The line, to be quoted. */
   text: string;
 }
 
-export interface Entry {
+export interface LogEntry {
   atMs: number;
   /**
    *   connected      its library has a session                 wrote      it wrote something
@@ -137,7 +137,7 @@ export interface Entry {
    *   acquired       it says that it has a lock or leads       skipped    a write that it didn't try
    *   released       it says that it has given it up
    */
-  is: 'connected' | 'disconnected' | 'expired' | Work;
+  is: 'connected' | 'disconnected' | 'expired' | WorkEvent;
   /** The line without its time, to be quoted. */
   text: string;
   /** The session that it learned something of. */
@@ -146,7 +146,7 @@ export interface Entry {
   file?: string | undefined;
 }
 
-export type Work = 'acquired' | 'released' | 'wrote' | 'mayWrite' | 'refused' | 'skipped';
+export type WorkEvent = 'acquired' | 'released' | 'wrote' | 'mayWrite' | 'refused' | 'skipped';
 
 /** A client's session in a server's log. */
 export interface Served {
@@ -175,7 +175,7 @@ export interface ReadOptions {
   /** When it ended those that expired: shows the time zone of a log that begins later. */
   expiredMs?: ReadonlyMap<string, number>;
   /** The times that matter. Of a long log, writes from other times are dropped; sessions and losses never are. */
-  around?: readonly Span[];
+  around?: readonly LogInterval[];
   /**
    * For times without a zone: how far the zone that they are in is ahead of UTC at that local time; UTC unless given. This machine's is
    * `(localMs) => localMs - Date.parse(new Date(localMs).toISOString().slice(0, -1))`.
@@ -186,7 +186,7 @@ export interface ReadOptions {
 }
 
 /** Why a session or a connection was lost, by the log alone. */
-export interface Judgement {
+export interface LossDiagnosis {
   /** A few sentences: what happened, and how the log shows it. */
   text: string;
   /**

@@ -1,5 +1,5 @@
 /** By how much a log is off: the ensemble has recorded the same sessions. */
-import type { Clock, OwnSession, ReadOptions } from './client-log.ts';
+import type { ClockCorrection, OwnSession, ReadOptions } from './client-log.ts';
 
 /** A quarter of an hour: all zones differ by whole ones. */
 const quarterMs = 900_000;
@@ -23,10 +23,10 @@ const slowInZoneMs = 60_000;
  */
 export function clockBy(
   sessions: readonly OwnSession[],
-  knownBy: Clock['knownBy'],
+  knownBy: ClockCorrection['knownBy'],
   { openedMs, expiredMs }: ReadOptions,
-): Clock | undefined {
-  let stray: Clock | undefined;
+): ClockCorrection | undefined {
+  let stray: ClockCorrection | undefined;
   for (const { id = '', fromMs, opened, toMs, end } of sessions) {
     const endMs = expiredMs?.get(id);
     if (!opened && knownBy === 'local' && end === 'expired' && toMs !== undefined && endMs !== undefined) {

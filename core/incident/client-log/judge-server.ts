@@ -1,11 +1,11 @@
 import { lengthOf } from '../../frame/reading/length.ts';
-import type { ClientLog, Judgement, Served } from './client-log.ts';
+import type { ClientLog, LossDiagnosis, Served } from './client-log.ts';
 
 /** Sessions that end this close to each other have one cause. */
 const togetherMs = 3000;
 
 /** Says of a ZooKeeper server's own log why the last session ended in it. */
-export function judgeServer({ served, turnedAway, pauses }: ClientLog): Judgement | undefined {
+export function judgeServer({ served, turnedAway, pauses }: ClientLog): LossDiagnosis | undefined {
   const ended = served.filter(({ expiredMs }) => expiredMs !== undefined);
   const last = ended.reduce<Served | undefined>(
     (one, other) => (one && one.expiredMs! >= other.expiredMs! ? one : other),
@@ -50,7 +50,7 @@ export function judgeServer({ served, turnedAway, pauses }: ClientLog): Judgemen
 }
 
 /** @param text how the server put it. */
-function ofRefusal(text: string | undefined): Judgement | undefined {
+function ofRefusal(text: string | undefined): LossDiagnosis | undefined {
   if (text === undefined) return undefined;
   const [, address, most] = /Too many connections from \/?(\S+) - max is (\d+)/.exec(text) ?? [];
   const why = address

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Judgement } from './client-log.ts';
+import type { LossDiagnosis } from './client-log.ts';
 import { judge } from './judge.ts';
 import { readClientLogs } from './read-client-logs.ts';
 
@@ -7,7 +7,7 @@ const read = (text: string) => readClientLogs([{ name: 'app', lines: () => text.
 const verdict = (text: string) => read(text).map(judge)[0];
 
 /** Title, whose silence it was, and what the answer says; then the log. */
-type Row = readonly [title: string, whose: Judgement['whose'], says: readonly string[], log: string];
+type Row = readonly [title: string, whose: LossDiagnosis['whose'], says: readonly string[], log: string];
 
 const java: Row[] = [
   [

@@ -1,10 +1,10 @@
 import { lengthOf } from '../../frame/reading/length.ts';
 import { afterwards, ownVerdict } from './afterwards.ts';
-import type { ClientLog, Failure, Judgement, Loss, Pause, Span } from './client-log.ts';
+import type { ClientLog, ConnectionFailure, LossDiagnosis, LostConnection, Pause, LogInterval } from './client-log.ts';
 import { judgeServer } from './judge-server.ts';
 import { reasonIn } from './said.ts';
 
-type Cause = Pick<Judgement, 'text' | 'whose'>;
+type Cause = Pick<LossDiagnosis, 'text' | 'whose'>;
 
 const stoodStill =
   'Your own process stood still and looked at the clock late: a garbage collection, a virtual machine on the move, a debugger.';
@@ -21,7 +21,7 @@ const cannotTell =
  *
  * @returns nothing if the log tells of no failure.
  */
-export function judge(log: ClientLog): Judgement | undefined {
+export function judge(log: ClientLog): LossDiagnosis | undefined {
   if (log.losses.length === 0) return judgeServer(log);
   const expired = log.losses.filter(({ expiry }) => expiry);
   const loss = expired.at(-1) ?? longest(log.losses);
@@ -39,19 +39,22 @@ export function judge(log: ClientLog): Judgement | undefined {
 }
 
 /** Says what a few words mean, such as `Connection refused`, if they are known to be about ZooKeeper. */
-export function judgeWords(text: string): Judgement | undefined {
+export function judgeWords(text: string): LossDiagnosis | undefined {
   const why = reasonIn(text);
   if (why === 'unsaid') return undefined;
   const [atMs, silentMs, timeoutMs] = [undefined, undefined, undefined];
   return { text: refusals[why], whose: 'ensemble', expired: false, atMs, silentMs, timeoutMs };
 }
 
-function longest(losses: readonly Loss[]): Loss | undefined {
-  const goneMs = ({ silentMs = 0, atMs, backMs = Infinity }: Loss) => silentMs + (backMs - atMs || 0);
-  return losses.reduce<Loss | undefined>((best, one) => (best && goneMs(best) > goneMs(one) ? best : one), undefined);
+function longest(losses: readonly LostConnection[]): LostConnection | undefined {
+  const goneMs = ({ silentMs = 0, atMs, backMs = Infinity }: LostConnection) => silentMs + (backMs - atMs || 0);
+  return losses.reduce<LostConnection | undefined>(
+    (best, one) => (best && goneMs(best) > goneMs(one) ? best : one),
+    undefined,
+  );
 }
 
-function causeOf(loss: Loss, log: ClientLog): Cause {
+function causeOf(loss: LostConnection, log: ClientLog): Cause {
   const pause = pauseAt(loss, log.pauses);
   if (pause) {
     const length = lengthOf(pause.toMs - pause.fromMs);
@@ -64,7 +67,7 @@ function causeOf(loss: Loss, log: ClientLog): Cause {
 }
 
 /** A pause shorter than half the session timeout has never cost a session, and one that came later is not the cause. */
-function pauseAt({ atMs, session, expiry }: Loss, pauses: readonly Pause[]): Pause | undefined {
+function pauseAt({ atMs, session, expiry }: LostConnection, pauses: readonly Pause[]): Pause | undefined {
   const { timeoutMs = 10_000 } = session ?? {};
   const endMs = expiry?.atMs ?? atMs;
   return pauses.find(({ fromMs, toMs }) => {
@@ -83,7 +86,7 @@ function usualTimeout(silentMs: number): number {
 }
 
 /** The Java client gives up after two thirds of the session timeout, and a few milliseconds in which it gets round to looking. */
-function ofMeasuredSilence(loss: Loss, silentMs: number): Cause {
+function ofMeasuredSilence(loss: LostConnection, silentMs: number): Cause {
   const grantedMs = loss.session?.timeoutMs;
   const timeoutMs = grantedMs ?? usualTimeout(silentMs);
   const limitMs = (2 / 3) * timeoutMs;
@@ -110,7 +113,7 @@ function ofMeasuredSilence(loss: Loss, silentMs: number): Cause {
 }
 
 /** Of libraries that don't say for how long they had heard nothing. */
-function ofSilence(loss: Loss, log: ClientLog): Cause {
+function ofSilence(loss: LostConnection, log: ClientLog): Cause {
   const { lateMs, limitMs, text } = loss;
   const timeout = limitMs === undefined ? 'its session timeout' : `its session timeout of ${lengthOf(1.5 * limitMs)}`;
   const heard = /heartbeat/.test(text)
@@ -131,7 +134,7 @@ function ofSilence(loss: Loss, log: ClientLog): Cause {
   };
 }
 
-const refusals: Record<Failure['why'], string> = {
+const refusals: Record<ConnectionFailure['why'], string> = {
   refused: 'The server refused the connection: it was down, or nobody listens at that address.',
   unreachable: 'No way led to the server: its name is unknown, or the network was down.',
   hungUp: 'The server hung up before it gave the client a session: it was starting, full, or had lost the others.',
@@ -142,7 +145,7 @@ const refusals: Record<Failure['why'], string> = {
   unsaid: 'The client was trying to connect, and failed.',
 };
 
-function ofAttempt(loss: Loss): Cause {
+function ofAttempt(loss: LostConnection): Cause {
   const { why, silentMs, session } = loss;
   const within = `The client was trying to connect, and a server didn’t answer within ${silentMs} ms.`;
   const share = session?.timeoutMs
@@ -153,7 +156,7 @@ function ofAttempt(loss: Loss): Cause {
   return { whose: 'ensemble', text: `${text}${rest}` };
 }
 
-function ofLostConnection(loss: Loss): Cause {
+function ofLostConnection(loss: LostConnection): Cause {
   const after = afterwards(loss);
   if (loss.why === 'hungUp') {
     const text = 'The server hung up: it was stopped or restarted, or there was an election.';
@@ -165,7 +168,11 @@ function ofLostConnection(loss: Loss): Cause {
   return { whose: 'unknown', text: `The connection was lost${after ? '.' : ''}${text}` };
 }
 
-function ofLostSession(loss: Loss, { atMs, by, text, silentMs }: NonNullable<Loss['expiry']>, log: ClientLog): Cause {
+function ofLostSession(
+  loss: LostConnection,
+  { atMs, by, text, silentMs }: NonNullable<LostConnection['expiry']>,
+  log: ClientLog,
+): Cause {
   if (loss.text === text && by === 'client')
     return {
       whose: 'unknown',
@@ -186,7 +193,7 @@ function ofLostSession(loss: Loss, { atMs, by, text, silentMs }: NonNullable<Los
 }
 
 /** From a running client's doubts to the end of its session, it takes longer. The shortest usual timeout is 4 s. */
-const suddenMs = ({ session }: Loss) => (session?.timeoutMs ?? 4500) / 3;
+const suddenMs = ({ session }: LostConnection) => (session?.timeoutMs ?? 4500) / 3;
 
 /**
  * A running client gives up a silent connection after two thirds of the timeout, a third before the session can expire. If it learns of both
@@ -194,7 +201,7 @@ const suddenMs = ({ session }: Loss) => (session?.timeoutMs ?? 4500) / 3;
  *
  * @param sinceMs from the end of the connection to the news that the session was over; NaN if the lines have no times.
  */
-function ofSuddenEnd(loss: Loss, sinceMs: number, log: ClientLog): Cause {
+function ofSuddenEnd(loss: LostConnection, sinceMs: number, log: ClientLog): Cause {
   const soon = sinceMs > 0 ? ` ${lengthOf(sinceMs)} later` : '';
   const expired = `The connection broke, and${soon} the session had already expired.`;
   if (sinceMs > suddenMs(loss))
@@ -217,13 +224,13 @@ function ofSuddenEnd(loss: Loss, sinceMs: number, log: ClientLog): Cause {
 }
 
 /** Whether the process wrote lines while its client heard nothing. A program that says little may be silent without standing still. */
-function linesBefore({ atMs, session }: Loss, { covers, silences }: ClientLog): 'ran' | 'stood' | 'unknown' {
+function linesBefore({ atMs, session }: LostConnection, { covers, silences }: ClientLog): 'ran' | 'stood' | 'unknown' {
   const fromMs = atMs - (session?.timeoutMs ?? 10_000);
   const cover = covers.find((span) => span.fromMs <= atMs && span.toMs >= atMs);
   if (!cover) return 'unknown';
-  const whole = (span: Span) => span.toMs - span.fromMs;
-  const lengthThen = (span: Span) => Math.min(span.toMs, atMs) - Math.max(span.fromMs, fromMs);
-  const longest = silences.reduce<Span | undefined>(
+  const whole = (span: LogInterval) => span.toMs - span.fromMs;
+  const lengthThen = (span: LogInterval) => Math.min(span.toMs, atMs) - Math.max(span.fromMs, fromMs);
+  const longest = silences.reduce<LogInterval | undefined>(
     (best, one) => (lengthThen(one) > (best ? lengthThen(best) : 0) ? one : best),
     undefined,
   );

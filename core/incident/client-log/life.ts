@@ -1,11 +1,11 @@
-import type { Entry, Expiry, Failure, Loss, OwnSession } from './client-log.ts';
-import type { Said } from './said.ts';
+import type { LogEntry, Expiry, ConnectionFailure, LostConnection, OwnSession } from './client-log.ts';
+import type { LogMessage } from './said.ts';
 
 /** Where the lives of a process's clients are written down. */
 export interface Records {
   sessions: OwnSession[];
-  losses: Loss[];
-  entries: Entry[];
+  losses: LostConnection[];
+  entries: LogEntry[];
 }
 
 /** Lines this near to each other may be about the same failure. */
@@ -16,37 +16,37 @@ const exactMs = 60;
 const mostAttempts = 30;
 
 /** One client of a process: its sessions, and its connections until each was lost. */
-export type Life = ReturnType<typeof beginLife>;
+export type ClientLife = ReturnType<typeof beginLife>;
 
 export function beginLife(records: Records) {
   let session: OwnSession | undefined;
-  let loss: Loss | undefined;
-  let state: 'unknown' | Failure['phase'] = 'unknown';
-  let asked: Pick<Said, 'timeoutMs' | 'servers'> | undefined;
+  let loss: LostConnection | undefined;
+  let state: 'unknown' | ConnectionFailure['phase'] = 'unknown';
+  let asked: Pick<LogMessage, 'timeoutMs' | 'servers'> | undefined;
   /** It connects though nothing was lost: the program has been started again. */
   let isRestarted = false;
   /** The failure that further lines may be about. */
-  let recent: Failure | undefined;
+  let recent: ConnectionFailure | undefined;
 
-  function enter({ atMs, text }: Said, is: Entry['is']): void {
+  function enter({ atMs, text }: LogMessage, is: LogEntry['is']): void {
     records.entries.push({ atMs, is, text, session });
   }
 
-  function open({ session: id, atMs, timeoutMs }: Said, opened: boolean): OwnSession {
+  function open({ session: id, atMs, timeoutMs }: LogMessage, opened: boolean): OwnSession {
     session = { id: id === '0x0' ? undefined : id, fromMs: atMs, opened, timeoutMs, toMs: undefined, end: undefined };
     records.sessions.push(session);
     return session;
   }
 
   /** Two thirds of the session timeout while connected, as all of them have it; in Java, each server then gets its share. */
-  function limitIn(phase: Failure['phase']): number | undefined {
+  function limitIn(phase: ConnectionFailure['phase']): number | undefined {
     const timeoutMs = session?.timeoutMs ?? asked?.timeoutMs;
     if (timeoutMs === undefined) return undefined;
     if (phase === 'connected') return (2 / 3) * timeoutMs;
     return asked?.servers && timeoutMs / asked.servers;
   }
 
-  function phaseOf({ silentMs = Infinity, session: id, why, isAttempt }: Said): Failure['phase'] {
+  function phaseOf({ silentMs = Infinity, session: id, why, isAttempt }: LogMessage): ConnectionFailure['phase'] {
     if (state === 'dialling' || state === 'greeting') return state;
     if (isAttempt || why === 'refused' || why === 'unreachable') return 'dialling';
     // Too short for a connection: the lines about its loss are missing.
@@ -59,11 +59,14 @@ export function beginLife(records: Records) {
     return isShort || isExact || id === '0x0' ? 'dialling' : 'connected';
   }
 
-  function failureOf({ atMs, why, silentMs, lateMs, text, isHearsay }: Said, phase: Failure['phase']): Failure {
+  function failureOf(
+    { atMs, why, silentMs, lateMs, text, isHearsay }: LogMessage,
+    phase: ConnectionFailure['phase'],
+  ): ConnectionFailure {
     return { atMs, phase, why, silentMs, limitMs: limitIn(phase), lateMs, text, isHearsay };
   }
 
-  function lose(failure: Failure, said: Said): void {
+  function lose(failure: ConnectionFailure, said: LogMessage): void {
     if (session === undefined && failure.phase === 'connected') open(said, false);
     loss = { ...failure, session, attempts: [], tried: 0, backMs: undefined, backWith: undefined, expiry: undefined };
     records.losses.push(loss);
@@ -77,7 +80,7 @@ export function beginLife(records: Records) {
     isConnected: () => state === 'connected',
     isWithout: () => session === undefined || session.end !== undefined,
 
-    begin(said: Said): void {
+    begin(said: LogMessage): void {
       asked = said;
       state = 'dialling';
     },
@@ -91,7 +94,7 @@ export function beginLife(records: Records) {
       recent = undefined;
     },
 
-    connect(said: Said): void {
+    connect(said: LogMessage): void {
       const isNamed = said.session !== undefined && session?.id !== undefined;
       const isOther = isNamed ? said.session !== session!.id : isRestarted;
       isRestarted = false;
@@ -105,14 +108,14 @@ export function beginLife(records: Records) {
     },
 
     /** It must be connected to write this. */
-    speak(said: Said): void {
+    speak(said: LogMessage): void {
       session ??= open(said, false);
       session.id ??= said.session;
       session.timeoutMs ??= said.timeoutMs;
       if (state === 'unknown') state = 'connected';
     },
 
-    fail(said: Said): void {
+    fail(said: LogMessage): void {
       const { why, silentMs, lateMs, session: id } = said;
       // What is said of a session that is over, or while its next one is being opened, is no news.
       if (session?.end && (loss ?? id === session.id)) return;
@@ -138,7 +141,7 @@ export function beginLife(records: Records) {
     },
 
     /** @param by who says that the session is over. */
-    expire(said: Said, by: Expiry['by']): void {
+    expire(said: LogMessage, by: Expiry['by']): void {
       if (session?.end) return;
       if (!loss) lose(failureOf({ ...said, why: 'unsaid', silentMs: undefined }, 'connected'), said);
       const ended = session ?? open(said, false);
@@ -151,19 +154,19 @@ export function beginLife(records: Records) {
     },
 
     /** Whether this silence is that of the last failure, told again. */
-    isTold: ({ silentMs }: Said) => recent?.silentMs !== undefined && recent.silentMs === silentMs,
+    isTold: ({ silentMs }: LogMessage) => recent?.silentMs !== undefined && recent.silentMs === silentMs,
     /** Whether it has been without a server for longer than any attempt takes. */
-    isLong: ({ silentMs = 0 }: Said) => loss !== undefined && silentMs > 1.2 * (session?.timeoutMs ?? Infinity),
+    isLong: ({ silentMs = 0 }: LogMessage) => loss !== undefined && silentMs > 1.2 * (session?.timeoutMs ?? Infinity),
     isLost: () => loss !== undefined,
 
-    close({ atMs }: Said): void {
+    close({ atMs }: LogMessage): void {
       [loss, recent, state] = [undefined, undefined, 'dialling'];
       if (session && !session.end) [session.end, session.toMs] = ['closed', atMs];
     },
   };
 }
 
-function isSame(last: Failure, next: Failure): boolean {
+function isSame(last: ConnectionFailure, next: ConnectionFailure): boolean {
   // Without times, only the lines between them tell failures apart.
   if (next.atMs - last.atMs > momentMs) return false;
   if (last.why === 'unsaid' || next.why === 'unsaid') return true;

@@ -1,16 +1,16 @@
-import type { Clock, Entry, Span } from './client-log.ts';
-import { maySay, quoted, reasonIn, type Said, saidIn } from './said.ts';
-import type { Stamp } from './stamps.ts';
+import type { ClockCorrection, LogEntry, LogInterval } from './client-log.ts';
+import { maySay, quoted, reasonIn, type LogMessage, saidIn } from './said.ts';
+import type { Timestamp } from './stamps.ts';
 import { textOfJson } from './unwrap.ts';
 import { mayBeWork, workIn } from './work.ts';
 
 /** What one process wrote into one file, as far as it matters. */
 export interface ProcessLog {
-  span: Span;
-  silences: Span[];
-  knownBy: Exclude<Clock['knownBy'], 'record'>;
-  said: Said[];
-  work: Entry[];
+  span: LogInterval;
+  silences: LogInterval[];
+  knownBy: Exclude<ClockCorrection['knownBy'], 'record'>;
+  said: LogMessage[];
+  work: LogEntry[];
   /** Whether the log was so long that work was left out. */
   isPartial: boolean;
 }
@@ -47,9 +47,9 @@ export function processReader(matters: (atMs: number) => boolean, file?: string)
   let row = 0;
   let count = 0;
   /** A failure that the next lines may explain. */
-  let failure: Said | undefined;
+  let failure: LogMessage | undefined;
 
-  function pass({ atMs, knownBy }: Stamp): void {
+  function pass({ atMs, knownBy }: Timestamp): void {
     if (atMs - lastMs >= shortestMs) log.silences.push({ fromMs: lastMs, toMs: atMs });
     if (log.silences.length > mostSilences) {
       shortestMs *= 2;
@@ -61,7 +61,7 @@ export function processReader(matters: (atMs: number) => boolean, file?: string)
     lastMs = atMs;
   }
 
-  function addSaid(said: Said): void {
+  function addSaid(said: LogMessage): void {
     const last = log.said.at(-1);
     if (said.is === 'speaks' && last?.is === 'speaks' && last.session === said.session) return;
     if (said.is === 'pauses' && said.pausedMs! < shortestPauseMs) return;
@@ -73,7 +73,7 @@ export function processReader(matters: (atMs: number) => boolean, file?: string)
   return {
     log,
     /** @param line without its time. One that has none was written at the last time or later. */
-    read(line: string, stamp: Stamp | undefined): void {
+    read(line: string, stamp: Timestamp | undefined): void {
       if (stamp) pass(stamp);
       const isSkipped = ++count > manyLines && !matters(lastMs);
       log.isPartial ||= isSkipped;
@@ -95,7 +95,7 @@ export function processReader(matters: (atMs: number) => boolean, file?: string)
 }
 
 /** The exception below a failure says more about it. */
-function explain(failure: Said, said: Said | undefined, text: string): void {
+function explain(failure: LogMessage, said: LogMessage | undefined, text: string): void {
   if (failure.why === 'unsaid') failure.why = said?.is === 'timesOut' ? 'silent' : (said?.why ?? reasonIn(text));
   failure.silentMs ??= said?.silentMs;
   if (said?.is === 'fails') failure.text = said.text;

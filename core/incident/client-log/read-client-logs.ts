@@ -1,8 +1,8 @@
-import type { ClientLog, Entry, LogFile, ReadOptions, Served, Span } from './client-log.ts';
+import type { ClientLog, LogEntry, LogFile, ReadOptions, Served, LogInterval } from './client-log.ts';
 import { clockBy } from './clock.ts';
 import { type ProcessLog, processReader } from './process-log.ts';
 import { retell } from './retell.ts';
-import type { Said } from './said.ts';
+import type { LogMessage } from './said.ts';
 import { stampReader } from './stamps.ts';
 import { headingOf, sourceOfJson, unwrap, unwrapMore } from './unwrap.ts';
 import { wholeRecords } from './whole-records.ts';
@@ -114,8 +114,8 @@ function clientLogOf(name: string, parts: readonly ProcessLog[], options: ReadOp
 }
 
 /** Files may overlap, as a copy does that was taken earlier: what is in both was done once. */
-function workOnce(logs: readonly ProcessLog[]): Entry[] {
-  const keyOf = ({ atMs, text }: Entry) => `${atMs} ${text}`;
+function workOnce(logs: readonly ProcessLog[]): LogEntry[] {
+  const keyOf = ({ atMs, text }: LogEntry) => `${atMs} ${text}`;
   return logs.flatMap(({ work, span }, at) => {
     const before = logs.slice(0, at).filter((log) => log.span.toMs >= span.fromMs);
     const known = new Set(before.flatMap((log) => log.work.filter(({ atMs }) => atMs >= span.fromMs).map(keyOf)));
@@ -124,12 +124,12 @@ function workOnce(logs: readonly ProcessLog[]): Entry[] {
 }
 
 function earlier({ span, silences, said, work, ...log }: ProcessLog, byMs: number): ProcessLog {
-  const moved = ({ fromMs, toMs }: Span) => ({ fromMs: fromMs - byMs, toMs: toMs - byMs });
+  const moved = ({ fromMs, toMs }: LogInterval) => ({ fromMs: fromMs - byMs, toMs: toMs - byMs });
   const at = <T extends { atMs: number }>(one: T) => ({ ...one, atMs: one.atMs - byMs });
   return { ...log, span: moved(span), silences: silences.map(moved), said: said.map(at), work: work.map(at) };
 }
 
-function servedIn(said: readonly Said[]): Served[] {
+function servedIn(said: readonly LogMessage[]): Served[] {
   const served = new Map<string, Served>();
   for (const { is, session, address, timeoutMs, atMs } of said) {
     if (session === undefined || (is !== 'serves' && is !== 'hangsUp' && is !== 'ends')) continue;

@@ -1,25 +1,26 @@
 import type { ClientLog } from './client-log.ts';
-import { beginLife, type Life } from './life.ts';
-import type { Said } from './said.ts';
+import { beginLife, type ClientLife } from './life.ts';
+import type { LogMessage } from './said.ts';
 
 /** Puts together what libraries said line by line: the sessions that a process had, and how it lost its connections. */
 export function retell(
-  all: readonly Said[],
+  all: readonly LogMessage[],
 ): Pick<ClientLog, 'sessions' | 'isShared' | 'losses' | 'entries' | 'pauses' | 'created'> {
   const records: Pick<ClientLog, 'sessions' | 'losses' | 'entries'> = { sessions: [], losses: [], entries: [] };
-  const lives: Life[] = [];
+  const lives: ClientLife[] = [];
   let isShared = false;
   // Since 3.9.3, Java's client says "session timed out" only when it gives up its session.
   const isSince393 = all.some(({ text }) => /Client connection timed out|or SessionTimeoutException/.test(text));
-  const kindOf = (is: Said['is']): Said['is'] => (is === 'timesOut' ? 'fails' : is === 'gaveUp' ? 'expires' : is);
+  const kindOf = (is: LogMessage['is']): LogMessage['is'] =>
+    is === 'timesOut' ? 'fails' : is === 'gaveUp' ? 'expires' : is;
   const firsthand = new Set(all.flatMap(({ is, isHearsay }) => (isHearsay ? [] : [kindOf(is)])));
 
   /** The session this line belongs to: the one with its id, or else the latest one it could apply to. */
-  function whose({ is, session }: Said): Life {
+  function whose({ is, session }: LogMessage): ClientLife {
     const named = session !== undefined && session !== '0x0';
     const known = named ? lives.findLast((one) => one.has(session)) : undefined;
     if (known) return known;
-    const isFree = (one: Life) => (is === 'connects' ? !one.isConnected() : one.isWithout());
+    const isFree = (one: ClientLife) => (is === 'connects' ? !one.isConnected() : one.isWithout());
     const opens = is === 'begins' || is === 'connects' || is === 'dials' || is === 'greets';
     const found =
       named || session === '0x0' || is === 'begins'
@@ -30,14 +31,14 @@ export function retell(
     return lives.at(-1)!;
   }
 
-  function timeOut(life: Life, said: Said): void {
+  function timeOut(life: ClientLife, said: LogMessage): void {
     if (life.isTold(said)) return;
     const givesUp = said.session !== '0x0' && (isSince393 || life.isLong(said));
     if (!life.isLost() || !givesUp) life.fail({ ...said, why: 'silent' });
     if (givesUp) life.expire(said, 'client');
   }
 
-  function hear(said: Said): void {
+  function hear(said: LogMessage): void {
     const life = whose(said);
     switch (said.is) {
       case 'begins':

@@ -1,15 +1,15 @@
-import type { Failure } from './client-log.ts';
-import { reasons, type Saying, sayings } from './sayings-table.ts';
+import type { ConnectionFailure } from './client-log.ts';
+import { reasons, type MessagePattern, sayings } from './sayings-table.ts';
 
 /** What a library said, and when. */
-export interface Said {
+export interface LogMessage {
   atMs: number;
-  is: Saying['is'];
+  is: MessagePattern['is'];
   isHearsay: boolean;
   isAttempt: boolean;
   /** The line without its time, to be quoted. */
   text: string;
-  why: Failure['why'];
+  why: ConnectionFailure['why'];
   session: string | undefined;
   timeoutMs: number | undefined;
   silentMs: number | undefined;
@@ -35,7 +35,7 @@ const mostQuoted = 300;
 export const quoted = (text: string) => ` ${text.trim().slice(0, mostQuoted)}`.slice(1);
 
 /** @param text a line without its time. */
-export function saidIn(text: string, atMs: number): Said | undefined {
+export function saidIn(text: string, atMs: number): LogMessage | undefined {
   for (const { is, words, why, isOnTime, usualMs = 0, isAttempt = false, isHearsay = false } of sayings) {
     const groups = words.exec(text);
     if (!groups) continue;
@@ -64,7 +64,7 @@ export function saidIn(text: string, atMs: number): Said | undefined {
   return undefined;
 }
 
-export function reasonIn(text: string): Failure['why'] {
+export function reasonIn(text: string): ConnectionFailure['why'] {
   return reasons.find(([words]) => words.test(text))?.[1] ?? 'unsaid';
 }
 

@@ -6,9 +6,9 @@
  * (`connection.py`, `client.py`); `conn.go` of go-zookeeper; `State.js` of node-zookeeper-client; `ZooKeeperImpl.cpp` of ClickHouse;
  * `ZooKeeperClient.scala` of Kafka and the zkclient before it.
  */
-import type { Failure } from './client-log.ts';
+import type { ConnectionFailure } from './client-log.ts';
 
-export interface Saying {
+export interface MessagePattern {
   /**
    *   begins    a client is made                            pauses      the process stood still
    *   dials     it tries to reach a server                  creates     it made an ephemeral znode
@@ -39,7 +39,7 @@ export interface Saying {
     | 'turnsAway';
   /** Its named groups are the facts. */
   words: RegExp;
-  why?: Failure['why'];
+  why?: ConnectionFailure['why'];
   /** Only a running process can notice this: nothing came although it looked in time. */
   isOnTime?: true;
   /** What of `pausedMs` is as it should be, unless the line has it as `usualMs`. */
@@ -56,7 +56,7 @@ const serverOf = String.raw`(?:client |address = )\/?(?<address>[^\s,]+:\d+)`;
 const inWords = (...parts: (RegExp | string)[]) =>
   new RegExp(parts.map((part) => (typeof part === 'string' ? part : part.source)).join(''));
 
-export const sayings: readonly Saying[] = [
+export const sayings: readonly MessagePattern[] = [
   // The Java client, up to 3.9.2 and since.
   {
     is: 'fails',
@@ -260,7 +260,7 @@ export const sayings: readonly Saying[] = [
 ];
 
 /** Why a connection failed, in the line that says so or in the exception below it. */
-export const reasons: readonly (readonly [RegExp, Failure['why']])[] = [
+export const reasons: readonly (readonly [RegExp, ConnectionFailure['why']])[] = [
   [
     /SSLHandshake|SSLException|NotSslRecord|certificate|SaslException|AuthFailed|AUTH_FAILED|auth(?:entication)? failed\b(?!: (?:read|write|EOF|dial))/i,
     'denied',

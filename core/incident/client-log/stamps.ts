@@ -1,11 +1,11 @@
 /** Reads the times in a log, in the forms in which loggers and those who collect their lines write them. */
-import type { Clock, ReadOptions } from './client-log.ts';
+import type { ClockCorrection, ReadOptions } from './client-log.ts';
 import { inSomeOrder, utcMs, withoutYear } from './dates.ts';
 
-export interface Stamp {
+export interface Timestamp {
   atMs: number;
   /** How much the time says of itself. */
-  knownBy: Exclude<Clock['knownBy'], 'record'>;
+  knownBy: Exclude<ClockCorrection['knownBy'], 'record'>;
   /** Where the rest of the line begins. */
   end: number;
 }
@@ -59,7 +59,7 @@ type Groups = Record<string, string | undefined>;
 type Near = Pick<ReadOptions, 'aheadMs' | 'nearMs'>;
 
 /** @returns what reads the time of one line after another; those that belong to the line before have none. */
-export function stampReader(near: Near): (line: string) => Stamp | undefined {
+export function stampReader(near: Near): (line: string) => Timestamp | undefined {
   /** Where the first time stood. One far behind it belongs to the message. */
   let column: number | undefined;
   let usual = forms[0]!;
@@ -106,7 +106,7 @@ export function stampReader(near: Near): (line: string) => Stamp | undefined {
   };
 }
 
-interface Read extends Pick<Stamp, 'atMs' | 'knownBy'> {
+interface Read extends Pick<Timestamp, 'atMs' | 'knownBy'> {
   /** The zone as it follows the time. */
   zone: string;
 }
@@ -168,7 +168,7 @@ function minuteOf(time: string, column: number, { atMs, knownBy, zone }: Read): 
     : { text, column, atMs: atMs - 1000 * Number(seconds) - partMs(part), knownBy, zone };
 }
 
-function atSameMinute(line: string, { text, column, atMs, knownBy, zone }: Minute): Stamp | undefined {
+function atSameMinute(line: string, { text, column, atMs, knownBy, zone }: Minute): Timestamp | undefined {
   if (!line.startsWith(text, column)) return undefined;
   const from = column + text.length;
   const digit = (at: number) => line.charCodeAt(at) - 48;

@@ -1,5 +1,5 @@
 /** What an application says of its own work. No list of words is complete: "possible" is what a line says at the least. */
-import type { Work } from './client-log.ts';
+import type { WorkEvent } from './client-log.ts';
 
 /** A word of its own, not a part of a path, of a file's name or of a class. */
 const word = (words: string) => String.raw`(?<![\w.$/-])(?:${words})(?![\w$/-]|\.\w)`;
@@ -102,7 +102,7 @@ const isBareRelease = (text: string) => /\breleased\W*$/i.test(text) && text.tri
 export const mayBeWork = new RegExp(`${isChanged.source}|${isOfLocks.source}`, 'i');
 
 /** @returns what an entry says that its program did; nothing for most. */
-export function workIn(text: string): Work | undefined {
+export function workIn(text: string): WorkEvent | undefined {
   if (isOfLocks.test(text)) {
     if (
       (isReleased.test(text) || isBareRelease(text)) &&

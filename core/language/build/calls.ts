@@ -9,16 +9,16 @@ import { countsOfBreaker, breaker } from '../../lanes/breaker.ts';
 import { harms, waitsOn } from '../../lanes/bands.ts';
 import { calls, service } from '../../lanes/calls.ts';
 import type { Action } from '../parse/actions.ts';
-import { isLayered, type Company } from './participants.ts';
+import { isLayered, type Participants } from './participants.ts';
 import { layerStage } from './layers.ts';
 import { served } from './served.ts';
-import { called, actionOf, type Part, type Stage } from './setup.ts';
+import { called, actionOf, type Participant, type Setup } from './setup.ts';
 import { triesOf } from './tries-of.ts';
 
 /** Callers of a service that may fail or hang, with what they make of that: a timeout, tries, a breaker that they share. */
-export function callStage(company: Company): Stage {
+export function callStage(company: Participants): Setup {
   const { parts, things, forMs } = company;
-  const [{ actions }] = parts as [Part];
+  const [{ actions }] = parts as [Participant];
   const { target, everyMs } = actionOf(actions, 'call')!;
   const rules = rulesOf(things.flatMap((one) => one.actions));
   if (rules) return behindOne(parts, served(target, things), forMs, rules);
@@ -40,7 +40,7 @@ export function callStage(company: Company): Stage {
   return {
     ...stage,
     names: [...names, target],
-    actors: Object.assign({}, ...clients, actors) as Stage['actors'],
+    actors: Object.assign({}, ...clients, actors) as Setup['actors'],
     starts: inTurns(parts, gapMs),
     lanes: [
       service(called(target), 'service', limitMs),
@@ -51,12 +51,12 @@ export function callStage(company: Company): Stage {
 }
 
 function behindOne(
-  parts: readonly Part[],
+  parts: readonly Participant[],
   { target, stage }: ReturnType<typeof served>,
   forMs: number,
   rules: BreakerRules,
-): Stage {
-  const [{ actions }] = parts as [Part];
+): Setup {
+  const [{ actions }] = parts as [Participant];
   const { everyMs = 1000 } = actionOf(actions, 'call')!;
   const limitMs = actionOf(actions, 'giveUp')?.ms ?? 0;
   const names = parts.map((one) => one.name);
@@ -77,7 +77,7 @@ function behindOne(
 }
 
 /** Several who call equally often do so evenly. */
-function inTurns(parts: readonly Part[], everyMs: number): Stage['starts'] {
+function inTurns(parts: readonly Participant[], everyMs: number): Setup['starts'] {
   return Object.fromEntries(
     parts.map(({ name, atMs }, at) => [name, atMs ?? 200 + Math.round((at * everyMs) / parts.length)]),
   );

@@ -1,14 +1,14 @@
 import type { Action } from '../parse/actions.ts';
-import type { Told } from '../parse/script.ts';
+import type { Script } from '../parse/script.ts';
 
 /** How long a run has to last at least for what is expected: a run that ends before that would answer wrongly. */
-export function expectedMs({ expects }: Pick<Told, 'expects'>): number {
+export function expectedMs({ expects }: Pick<Script, 'expects'>): number {
   const times = expects.flatMap(({ claim: { bound } }) => (bound && 'atMs' in bound.than ? [bound.than.atMs] : []));
   return Math.max(0, ...times.filter((atMs) => atMs < Infinity).map((atMs) => atMs + 1000));
 }
 
 /** How long calls go on: until a breaker has closed again after the last fault, and a minute at least. */
-export function callingMs({ settings, strikes, casts, expects }: Told): number {
+export function callingMs({ settings, strikes, casts, expects }: Script): number {
   if (settings.showMs !== undefined) return settings.showMs;
   const openMs = Math.max(0, ...casts.flatMap(({ actions }) => actions.map(openFor)));
   const overMs = strikes.map(({ when, strike }) => ('atMs' in when ? when.atMs : when.byMs) + (strike.forMs ?? 0));

@@ -1,8 +1,8 @@
-import { type Run, stepsOf } from '../../frame/figure/run.ts';
+import { type RunView, stepsOf } from '../../frame/figure/run.ts';
 import { nameOf } from '../../frame/reading/participant.ts';
 import { pathsIn } from './participants.ts';
 import { holdingsAt, lockOf, type Locks } from './locks-by-path.ts';
-import type { Part } from './setup.ts';
+import type { Participant } from './setup.ts';
 
 interface Waiting {
   who: string;
@@ -11,7 +11,7 @@ interface Waiting {
 }
 
 /** Some who wait for each other when the run ends. */
-export function deadlocksIn(run: Run, names: readonly string[], locks: Locks): { atMs: number; says: string }[] {
+export function deadlocksIn(run: RunView, names: readonly string[], locks: Locks): { atMs: number; says: string }[] {
   const waiting = names.flatMap((who): Waiting[] => {
     const last = stepsOf(run, `${who}/errand`).at(-1);
     const asked = last?.effects.find(({ type }) => type === 'acquire')?.['to'];
@@ -38,7 +38,7 @@ export function deadlocksIn(run: Run, names: readonly string[], locks: Locks): {
  *
  * @returns how long each works until then; nothing for others.
  */
-export function crossingMs(parts: readonly Part[]): number[] {
+export function crossingMs(parts: readonly Participant[]): number[] {
   const next = new Map<string, Set<string>>();
   for (const part of parts) {
     const order = pathsIn([part]);
@@ -59,8 +59,8 @@ export function crossingMs(parts: readonly Part[]): number[] {
 
 /** When clients take locks in different orders, an early starter may get all of its locks before the next asks for any. */
 export function whyNoDeadlock(
-  run: Run,
-  parts: readonly Part[],
+  run: RunView,
+  parts: readonly Participant[],
   starts: Readonly<Record<string, number>>,
 ): string | undefined {
   const orders = parts.map((part) => pathsIn([part]));

@@ -6,11 +6,11 @@ import { elector, kazooElector } from '../../cast/elections.ts';
 import { bothHold } from '../../lanes/bands.ts';
 import { beliefs, leading } from '../../lanes/beliefs.ts';
 import { obeys } from '../../lanes/orders.ts';
-import { asksMore, type Company } from './participants.ts';
-import { behaviours, clientStrikes, actionOf, startsOf, titled, type Stage } from './setup.ts';
+import { asksMore, type Participants } from './participants.ts';
+import { behaviours, clientStrikes, actionOf, startsOf, titled, type Setup } from './setup.ts';
 
 /** Some who stand for leader, and write something now and then while they lead. */
-export function electionStage({ parts, things, settings }: Company): Stage {
+export function electionStage({ parts, things, settings }: Participants): Setup {
   const { sessionTimeoutMs = 10_000, servers = 1, client } = settings;
   const gate = { path: '/leader', sessionTimeoutMs, servers };
   const isPlain = !asksMore({ parts, things }) && (client ?? 'kazoo') === 'kazoo';

@@ -7,13 +7,13 @@ import { stack, type Layer } from '../../machines/stack/stack.ts';
 import { asker } from '../../cast/calls.ts';
 import { asker as asking, calls, service } from '../../lanes/calls.ts';
 import { tries } from '../../lanes/tries.ts';
-import { inOrder, targetOf, type Company } from './participants.ts';
+import { inOrder, targetOf, type Participants } from './participants.ts';
 import { served } from './served.ts';
-import { called, actionOf, type Part, type Stage } from './setup.ts';
+import { called, actionOf, type Participant, type Setup } from './setup.ts';
 import { triesOf } from './tries-of.ts';
 
 /** Callers on top of each other, each with its own timeout and tries, and below them a service. The first may ask only once. */
-export function layerStage({ parts, things, forMs }: Company): Stage {
+export function layerStage({ parts, things, forMs }: Participants): Setup {
   const row = inOrder(parts);
   const [first, last] = [row[0]!, row.at(-1)!];
   const { target, stage, actors } = served(targetOf(last)!, things);
@@ -26,7 +26,7 @@ export function layerStage({ parts, things, forMs }: Company): Stage {
   const asks = `${first.name}/${everyMs === undefined ? 'asker' : 'calls'}`;
   const below = stack('', layers, { callers: [asks], callsAtOnce: everyMs ? atOnce(row, everyMs) : 1 });
   const [top] = Object.keys(below) as [string];
-  const tried = (one: Part) => tries(one.name, called(one.name), asks, `${one.name}/retry`);
+  const tried = (one: Participant) => tries(one.name, called(one.name), asks, `${one.name}/retry`);
   return {
     ...stage,
     names: [...row.map(({ name }) => name), target],
@@ -50,7 +50,7 @@ export function layerStage({ parts, things, forMs }: Company): Stage {
 }
 
 /** How many calls of the first can be under way. An actor for each takes its time, so there are no more than it needs. */
-function atOnce(row: readonly Part[], everyMs: number): number {
+function atOnce(row: readonly Participant[], everyMs: number): number {
   const longestMs = row.reduceRight((belowMs, part) => {
     const [limitMs, times] = patienceOf(part);
     const fixedMs = actionOf(part.actions, 'wait')?.ms;
@@ -60,12 +60,12 @@ function atOnce(row: readonly Part[], everyMs: number): number {
   return Math.ceil(Math.min(60_000, longestMs) / everyMs) + 1;
 }
 
-function patienceOf({ actions }: Part): [limitMs: number, times: number] {
+function patienceOf({ actions }: Participant): [limitMs: number, times: number] {
   return [actionOf(actions, 'giveUp')?.ms ?? 0, actionOf(actions, 'try')?.times ?? 1];
 }
 
 /** A caller that gives up tells nobody, so the layers below keep working on the call. */
-function again(below: Layer, part: Part): Layer {
+function again(below: Layer, part: Participant): Layer {
   const [totalMs] = patienceOf(part);
   const tries = triesOf(part.actions);
   const wait = {

@@ -7,12 +7,12 @@ import { bothHold } from '../../lanes/bands.ts';
 import { beliefs } from '../../lanes/beliefs.ts';
 import { lease, leased } from '../../lanes/lease.ts';
 import { stored } from '../../lanes/stored.ts';
-import { isErrand, type Company } from './participants.ts';
+import { isErrand, type Participants } from './participants.ts';
 import { errandsDone, stepsOfActions } from './steps.ts';
-import { actionOf, startsOf, titled, type Stage } from './setup.ts';
+import { actionOf, startsOf, titled, type Setup } from './setup.ts';
 
 /** Some who work under a lock that runs out by itself, as one in Redis does, renewed or not, and write. */
-export function leaseStage({ parts, things }: Company): Stage {
+export function leaseStage({ parts, things }: Participants): Setup {
   const { path, leaseMs: termMs = 0 } = parts.flatMap(({ actions }) => actionOf(actions, 'take') ?? [])[0]!;
   const isFree = isErrand(parts);
   const checks = things.some(({ actions }) => actionOf(actions, 'check'));

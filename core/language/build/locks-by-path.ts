@@ -1,6 +1,6 @@
-import type { Run } from '../../frame/figure/run.ts';
+import type { RunView } from '../../frame/figure/run.ts';
 import { byZnodes, type Holding } from '../../lanes/holdings.ts';
-import type { Part } from './setup.ts';
+import type { Participant } from './setup.ts';
 
 export interface Locks {
   paths: readonly string[];
@@ -8,7 +8,7 @@ export interface Locks {
   guard: string | undefined;
 }
 
-export function takes(actions: Part['actions'], path: string): boolean {
+export function takes(actions: Participant['actions'], path: string): boolean {
   return actions.some((action) => action.does === 'take' && action.path === path);
 }
 
@@ -18,7 +18,7 @@ export function lockOf(name: string, path: string, { paths, guard }: Locks): str
 }
 
 /** Who had one of several locks, in order. */
-export function holdingsAt({ index: { queue }, endMs }: Run, lock: string): Holding[] {
+export function holdingsAt({ index: { queue }, endMs }: RunView, lock: string): Holding[] {
   const contenders = queue.contenders.filter(({ path }) => path.startsWith(`${lock}/`));
   return byZnodes({ ...queue, contenders, permits: 1 }, endMs).sort((one, other) => one.fromMs - other.fromMs);
 }

@@ -11,14 +11,14 @@ import { lock } from '../../lanes/lock.ts';
 import { stopAt } from '../../lanes/states.ts';
 import { stored } from '../../lanes/stored.ts';
 import { total } from '../../lanes/counts.ts';
-import { asksMore, type Company } from './participants.ts';
-import { behaviours, clientStrikes, actionOf, startsOf, titled, type Part, type Stage } from './setup.ts';
+import { asksMore, type Participants } from './participants.ts';
+import { behaviours, clientStrikes, actionOf, startsOf, titled, type Participant, type Setup } from './setup.ts';
 
 /** More than so many share one lane. */
 const mostLanes = 6;
 
 /** Some who work under one lock, or under a semaphore, and write. */
-export function lockStage({ parts, things, settings }: Company): Stage {
+export function lockStage({ parts, things, settings }: Participants): Setup {
   const { sessionTimeoutMs = 10_000, servers = 1, client } = settings;
   const path = actionOf(parts[0]!.actions, 'take')!.path;
   const permits =
@@ -73,7 +73,7 @@ export function lockStage({ parts, things, settings }: Company): Stage {
 }
 
 /** How long all of them take, one after the other. */
-function totalMs(parts: readonly Part[]): number {
+function totalMs(parts: readonly Participant[]): number {
   return parts.reduce((sum, { actions }) => {
     const [work, write, repeat] = [actionOf(actions, 'work'), actionOf(actions, 'write'), actionOf(actions, 'repeat')];
     return sum + (work?.ms ?? 0) * (write?.times ?? 1) * (repeat?.times ?? 1);

@@ -1,14 +1,14 @@
 import { presets, type Preset, type PresetId } from '../../machines/lock-service/presets.ts';
 import type { Action } from '../parse/actions.ts';
 import { companyOf, pathsIn } from './participants.ts';
-import type { Mistake, Told } from '../parse/script.ts';
+import type { Diagnostic, Script } from '../parse/script.ts';
 
 /** What a text says that its service, or its client, doesn't have. */
-export function unfitFor(told: Told, id: PresetId): Mistake[] {
+export function unfitFor(told: Script, id: PresetId): Diagnostic[] {
   const { service } = presets[id];
   const { casts, settings, lines, strikes, expects } = told;
   const { parts } = companyOf(told);
-  const at = (line: number | undefined, says: string | undefined, instead?: string): Mistake[] =>
+  const at = (line: number | undefined, says: string | undefined, instead?: string): Diagnostic[] =>
     line === undefined || says === undefined
       ? []
       : [{ line, says, ...(instead === undefined ? { isAbsent: true } : { instead }) }];

@@ -1,29 +1,29 @@
 import { callingMs } from './covered.ts';
-import { actionOf, partsOf, type Part, type Stage } from './setup.ts';
+import { actionOf, partsOf, type Participant, type Setup } from './setup.ts';
 import { serviceOf } from '../parse/services.ts';
 import type { Settings } from '../parse/settings.ts';
-import type { Told } from '../parse/script.ts';
+import type { Script } from '../parse/script.ts';
 
 /** What somebody does first, and what a text is about therefore. */
 const families = ['take', 'stand', 'register', 'call', 'pay'] as const;
 export type Family = (typeof families)[number];
 
 /** An actor that reads and writes is in the same family as those that do so under a lock. */
-export function familyOf({ actions }: Part): Family | undefined {
+export function familyOf({ actions }: Participant): Family | undefined {
   const own = actions.flatMap(({ does }) => families.filter((one) => one === does));
   return own[0] ?? (actionOf(actions, 'read') ? 'take' : undefined);
 }
 
 /** All that machines and lanes are made of. */
-export interface Company {
-  parts: readonly Part[];
-  things: readonly Part[];
+export interface Participants {
+  parts: readonly Participant[];
+  things: readonly Participant[];
   settings: Settings;
   /** How long calls go on. */
   forMs: number;
 }
 
-export function companyOf(told: Told): Company {
+export function companyOf(told: Script): Participants {
   const { casts, settings } = told;
   const all = partsOf(casts).map((part) => timed(part, settings));
   const [parts, things] = [all.filter(familyOf), all.filter((one) => !familyOf(one))];
@@ -31,17 +31,17 @@ export function companyOf(told: Told): Company {
 }
 
 /** Said once, how long a lock lasts is true of all who take it. */
-function timed(part: Part, { ttlMs }: Settings): Part {
+function timed(part: Participant, { ttlMs }: Settings): Participant {
   if (ttlMs === undefined) return part;
   const actions = part.actions.map((action) => (action.does === 'take' ? { leaseMs: ttlMs, ...action } : action));
   return { ...part, actions };
 }
 
 /** Each kind of run has machines of its own, in the file of that name. */
-export type Kind = 'services' | 'leases' | 'errands' | 'locks' | 'elections' | 'registries' | 'payments' | 'calls';
-export type StageOf = (company: Company) => Stage;
+export type RunKind = 'services' | 'leases' | 'errands' | 'locks' | 'elections' | 'registries' | 'payments' | 'calls';
+export type StageOf = (company: Participants) => Setup;
 
-export function kindOf({ parts, settings }: Company): Kind {
+export function kindOf({ parts, settings }: Participants): RunKind {
   const family = familyOf(parts[0]!)!;
   if (serviceOf(settings) && (family === 'take' || family === 'stand')) return 'services';
   if (family !== 'take')
@@ -51,8 +51,8 @@ export function kindOf({ parts, settings }: Company): Kind {
 }
 
 /** Whether somebody takes more than a lock, works and writes: several locks, or the same in another order. */
-export function isErrand(parts: readonly Part[]): boolean {
-  const isFree = ({ actions }: Part) =>
+export function isErrand(parts: readonly Participant[]): boolean {
+  const isFree = ({ actions }: Participant) =>
     actions[0]!.does !== 'take' ||
     actions.some(({ does }) => does === 'read') ||
     actions.filter(({ does }) => does === 'take').length > 1 ||
@@ -61,7 +61,7 @@ export function isErrand(parts: readonly Part[]): boolean {
 }
 
 /** The locks that somebody takes. */
-export function pathsIn(parts: readonly Part[]): string[] {
+export function pathsIn(parts: readonly Participant[]): string[] {
   return [
     ...new Set(
       parts.flatMap(({ actions }) => actions.flatMap((action) => (action.does === 'take' ? [action.path] : []))),
@@ -70,19 +70,19 @@ export function pathsIn(parts: readonly Part[]): string[] {
 }
 
 /** Whether kazoo's lock won't do: it gives no token, has one permit, and doesn't say when it is in doubt. */
-export function asksMore({ parts, things }: Pick<Company, 'parts' | 'things'>): boolean {
+export function asksMore({ parts, things }: Pick<Participants, 'parts' | 'things'>): boolean {
   const asks = things.some(({ actions }) => actionOf(actions, 'check') ?? actionOf(actions, 'permit'));
   return asks || parts.some(({ actions }) => actionOf(actions, 'stopWhen'));
 }
 
 /** Whether a callee calls another in turn. */
-export function isLayered(parts: readonly Part[]): boolean {
+export function isLayered(parts: readonly Participant[]): boolean {
   return parts.some(({ name }) => parts.some((one) => targetOf(one) === name));
 }
 
 /** @returns those who call each other, from the first on; fewer than there are where they don’t stand in one row. */
-export function inOrder(parts: readonly Part[]): Part[] {
-  const row: Part[] = [];
+export function inOrder(parts: readonly Participant[]): Participant[] {
+  const row: Participant[] = [];
   let next = parts.find(({ name }) => !parts.some((one) => targetOf(one) === name));
   while (next && !row.includes(next)) {
     row.push(next);
@@ -92,6 +92,6 @@ export function inOrder(parts: readonly Part[]): Part[] {
   return row;
 }
 
-export function targetOf({ actions }: Part): string | undefined {
+export function targetOf({ actions }: Participant): string | undefined {
   return actionOf(actions, 'call')?.target;
 }

@@ -6,15 +6,15 @@ import { call, retry } from '../../machines/stack/layers.ts';
 import { stack } from '../../machines/stack/stack.ts';
 import { asker } from '../../cast/calls.ts';
 import { attempts, charges } from '../../lanes/payments.ts';
-import type { Company } from './participants.ts';
-import { called, changesOf, actionOf, type Stage } from './setup.ts';
+import type { Participants } from './participants.ts';
+import { called, changesOf, actionOf, type Setup } from './setup.ts';
 import { triesOf } from './tries-of.ts';
 
 /** How long a charge takes unless that is said. */
 const usualMs = 100;
 
 /** Somebody who pays over the network, and tries again when no answer comes. */
-export function paymentStage({ parts, things }: Company): Stage {
+export function paymentStage({ parts, things }: Participants): Setup {
   const { name, actions, atMs = 200 } = parts[0]!;
   const bank = actionOf(actions, 'pay')!.target;
   const its = things.filter((one) => one.name === bank);

@@ -3,11 +3,11 @@ import type { Actors } from '../../kernel/actor.ts';
 import { lookup, registered } from '../../cast/registries.ts';
 import { harms } from '../../lanes/bands.ts';
 import { entry, registration } from '../../lanes/entry.ts';
-import type { Company } from './participants.ts';
-import { behaviours, clientStrikes, actionOf, type Stage } from './setup.ts';
+import type { Participants } from './participants.ts';
+import { behaviours, clientStrikes, actionOf, type Setup } from './setup.ts';
 
 /** Services that put themselves on a list, and somebody who looks each of them up there. */
-export function registryStage({ parts, settings }: Company): Stage {
+export function registryStage({ parts, settings }: Participants): Setup {
   const { sessionTimeoutMs: timeoutMs = 10_000, servers = 1, client } = settings;
   const its = { timeoutMs, servers, ...(client && { behaviour: behaviours[client]! }) };
   const names = parts.map(({ name }) => name);

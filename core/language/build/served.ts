@@ -1,13 +1,13 @@
 import type { Actors } from '../../kernel/actor.ts';
 import { flakyServiceMachine } from '../../machines/workload/flaky-service.ts';
 import { outage } from '../../cast/breaker.ts';
-import { changesOf, type Part, type Stage } from './setup.ts';
+import { changesOf, type Participant, type Setup } from './setup.ts';
 
 /** The called service, at the address `service` for every caller: its health, and the faults it can suffer. */
-export function served(target: string, things: readonly Part[]) {
+export function served(target: string, things: readonly Participant[]) {
   const actors: Actors = { service: { machine: flakyServiceMachine, input: { failing: 0 } } };
   const its = things.filter(({ name }) => name === target);
-  const stage: Pick<Stage, 'permits' | 'holds' | 'served' | 'cues' | 'strikes' | 'strike' | 'cutOff'> = {
+  const stage: Pick<Setup, 'permits' | 'holds' | 'served' | 'cues' | 'strikes' | 'strike' | 'cutOff'> = {
     permits: 1,
     holds: undefined,
     served: 'service',

@@ -5,22 +5,29 @@ import { resourceMachine } from '../../machines/lock/resource.ts';
 import { presets, type Preset } from '../../machines/lock-service/presets.ts';
 import { withTerm } from '../../machines/lock-service/rules.ts';
 import type { Fault } from '../../scenario/faults.ts';
-import { lockService, outageOf, serviceHolder, serviceLock, terminated, type Trouble } from '../../cast/services.ts';
+import {
+  lockService,
+  outageOf,
+  serviceHolder,
+  serviceLock,
+  terminated,
+  type ServiceFault,
+} from '../../cast/services.ts';
 import { bothHold } from '../../lanes/bands.ts';
 import { beliefs, leading, type Matter } from '../../lanes/beliefs.ts';
 import { leasesOf } from '../../lanes/holdings.ts';
 import { stored } from '../../lanes/stored.ts';
-import { familyOf, isErrand, pathsIn, type Company } from './participants.ts';
+import { familyOf, isErrand, pathsIn, type Participants } from './participants.ts';
 import { errandsDone, stepsOfActions } from './steps.ts';
 import { longestMs } from '../parse/limits.ts';
 import { unfitFor } from './not-on-service.ts';
 import { presetOf } from './preset-of.ts';
 import { serviceLane } from './service-lane.ts';
-import { actionOf, serverStrikes, serviceAddress, startsOf, titled, type Part, type Stage } from './setup.ts';
-import type { Strike } from '../parse/faults.ts';
+import { actionOf, serverStrikes, serviceAddress, startsOf, titled, type Participant, type Setup } from './setup.ts';
+import type { FaultSentence } from '../parse/faults.ts';
 
 /** Some who work under a lock of Redis, etcd, Kubernetes or PostgreSQL, or lead while they have it, and write. */
-export function serviceStage({ parts, things, settings }: Company): Stage {
+export function serviceStage({ parts, things, settings }: Participants): Setup {
   const id = presetOf(settings)!;
   const { service } = presets[id];
   const termMs = parts.flatMap(({ actions }) => actionOf(actions, 'take')?.leaseMs ?? [])[0] ?? settings.ttlMs;
@@ -84,12 +91,12 @@ export function serviceStage({ parts, things, settings }: Company): Stage {
   };
 }
 
-function clientOf({ actions }: Part, rules: Preset) {
+function clientOf({ actions }: Participant, rules: Preset) {
   const acquireWithinMs = actionOf(actions, 'giveUp')?.ms;
   return { service: serviceAddress, rules, ...(acquireWithinMs !== undefined && { acquireWithinMs }) };
 }
 
-function holder(part: Part, rules: Preset): Actors {
+function holder(part: Participant, rules: Preset): Actors {
   const { name, actions } = part;
   const write = actionOf(actions, 'write');
   const holdWithinMs = actionOf(actions, 'stepDown')?.ms;
@@ -109,7 +116,7 @@ function holder(part: Part, rules: Preset): Actors {
   return serviceHolder(input, clientOf(part, rules));
 }
 
-function errand(part: Part, rules: Preset, paths: string[]): Actors {
+function errand(part: Participant, rules: Preset, paths: string[]): Actors {
   const { name, actions } = part;
   const [address, lock] = [`${name}/errand`, `${name}/lock`];
   const input = { name, steps: stepsOfActions(name, actions, { paths, guard: paths[0] }) };
@@ -121,7 +128,7 @@ function errand(part: Part, rules: Preset, paths: string[]): Actors {
 }
 
 /** @param names of the clients. Any other target is the server. */
-function troubleOf(strike: Strike, fromMs: number, names: readonly string[]): Trouble {
+function troubleOf(strike: FaultSentence, fromMs: number, names: readonly string[]): ServiceFault {
   const all = strike.targets.map((who) =>
     troubleOfOne(strike, names.includes(who) ? who : serviceAddress, fromMs, names),
   );
@@ -129,13 +136,13 @@ function troubleOf(strike: Strike, fromMs: number, names: readonly string[]): Tr
 }
 
 function troubleOfOne(
-  { type, forMs, byMs = 0 }: Strike,
+  { type, forMs, byMs = 0 }: FaultSentence,
   process: string,
   fromMs: number,
   names: readonly string[],
-): Trouble {
+): ServiceFault {
   const toMs = fromMs + (forMs ?? longestMs);
-  const only = (...faults: Fault[]): Trouble => ({ faults, cues: [] });
+  const only = (...faults: Fault[]): ServiceFault => ({ faults, cues: [] });
   const silence = (process === serviceAddress ? names : [process]).map((client): Fault => ({
     type: 'partition',
     between: [client, serviceAddress],

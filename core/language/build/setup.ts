@@ -1,4 +1,4 @@
-import type { BandOf, LaneOf, Run } from '../../frame/figure/run.ts';
+import type { BandOf, LaneOf, RunView } from '../../frame/figure/run.ts';
 import { nameOf } from '../../frame/reading/participant.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import type { Fault } from '../../scenario/faults.ts';
@@ -7,11 +7,11 @@ import { type ClientBehaviour, clientPresets } from '../../machines/session/beha
 import type { Holding } from '../../lanes/holdings.ts';
 import type { Action } from '../parse/actions.ts';
 import type { Client } from '../parse/services.ts';
-import type { Strike } from '../parse/faults.ts';
-import type { Cast, Mistake, Told } from '../parse/script.ts';
+import type { FaultSentence } from '../parse/faults.ts';
+import type { Declaration, Diagnostic, Script } from '../parse/script.ts';
 
 /** Who takes part, and how that is drawn: what a family of sentences makes of a text. */
-export interface Stage {
+export interface Setup {
   actors: Actors;
   /** When each begins, by name. */
   starts: Record<string, number>;
@@ -27,19 +27,19 @@ export interface Stage {
   /** Who can be struck, beside servers. */
   names: readonly string[];
   /** What can be done to them. */
-  strikes: readonly Strike['type'][];
+  strikes: readonly FaultSentence['type'][];
   /** The only one who can be partitioned, if not all can. */
   cutOff?: string;
   /** What a strike is in this family, where it isn't what it is among clients of ZooKeeper. */
-  strike?: (strike: Strike, fromMs: number) => { faults?: Fault[]; cues?: Cue[] } | undefined;
+  strike?: (strike: FaultSentence, fromMs: number) => { faults?: Fault[]; cues?: Cue[] } | undefined;
   /** What a text says that doesn't go with this family. */
-  unfit?: (told: Told) => Mistake[];
+  unfit?: (told: Script) => Diagnostic[];
   /** How long a lock of a service lasts without a renewal, if there is a limit. */
   termMs?: number;
   /** What a belief is about: `holds the lock`. */
   holds: 'lock' | 'election' | 'registrar' | undefined;
   /** Who has it, where that isn't ZooKeeper's word. */
-  holdings?: (run: Run, path?: string) => readonly Holding[];
+  holdings?: (run: RunView, path?: string) => readonly Holding[];
   /** The locks, where there are any. */
   paths?: readonly string[];
   /** Whether there is a lock that all take who write: unless said, there is. */
@@ -47,11 +47,11 @@ export interface Stage {
   /** Whether somebody reads it before. */
   isRead?: boolean;
   /** Some who wait for each other for ever. */
-  deadlocks?: (run: Run) => { atMs: number; says: string }[];
+  deadlocks?: (run: RunView) => { atMs: number; says: string }[];
   /** Why there is none where one could be expected. */
-  noDeadlock?: (run: Run) => string | undefined;
+  noDeadlock?: (run: RunView) => string | undefined;
   /** Who has come to the end of their work, and when, where that isn't whenever they let go. */
-  jobs?: (run: Run) => { who: string; atMs: number }[];
+  jobs?: (run: RunView) => { who: string; atMs: number }[];
   /** How often each does it. */
   rounds?: Readonly<Record<string, number>>;
   /** How many may hold. */
@@ -66,10 +66,10 @@ export interface Stage {
 export const serviceAddress = 'lock-service';
 
 /** What is done to a service as a whole. */
-export const serverStrikes: Stage['strikes'] = ['restart', 'crash', 'failover', 'staleFailover', 'jump'];
+export const serverStrikes: Setup['strikes'] = ['restart', 'crash', 'failover', 'staleFailover', 'jump'];
 
 /** What can be done to ZooKeeper and its clients. */
-export const clientStrikes: Stage['strikes'] = [
+export const clientStrikes: Setup['strikes'] = [
   'pause',
   'kill',
   'terminate',
@@ -90,7 +90,7 @@ export const behaviours: Partial<Record<Client, ClientBehaviour>> = {
 };
 
 /** Somebody who takes part, with all that is said of them. */
-export interface Part {
+export interface Participant {
   name: string;
   line: number;
   /** The whole line. */
@@ -101,8 +101,8 @@ export interface Part {
 }
 
 /** A later sentence can add to an earlier one: `the shop uses a key`. */
-export function partsOf(casts: readonly Cast[]): Part[] {
-  const parts: Part[] = [];
+export function partsOf(casts: readonly Declaration[]): Participant[] {
+  const parts: Participant[] = [];
   for (const { names, ...cast } of casts)
     for (const name of names) {
       const known = parts.find((one) => one.name === name);
@@ -126,7 +126,7 @@ export function actionOf<Does extends Action['does']>(actions: readonly Action[]
  *
  * @param shortestMs how long the shortest work takes.
  */
-export function startsOf(parts: readonly Part[], shortestMs: number): Record<string, number> {
+export function startsOf(parts: readonly Participant[], shortestMs: number): Record<string, number> {
   const gapMs = Math.min(800, Math.round(shortestMs / 2)) || 1;
   const crowd = parts.filter(({ isCrowd }) => isCrowd).length;
   return Object.fromEntries(
@@ -146,7 +146,7 @@ type Change = Extract<Action, { does: 'last' | 'fail' }>;
  * @param cueOf what tells it so; without an action, that it is as a service is unless something is said.
  */
 export function changesOf<Does extends Change['does']>(
-  its: readonly Part[],
+  its: readonly Participant[],
   does: Does,
   cueOf: (action?: Extract<Change, { does: Does }>) => Omit<Cue, 'atMs'>,
 ): Cue[] {

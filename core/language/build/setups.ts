@@ -1,5 +1,5 @@
 import { callStage } from './calls.ts';
-import { kindOf, type Company, type Kind, type StageOf } from './participants.ts';
+import { kindOf, type Participants, type RunKind, type StageOf } from './participants.ts';
 import { electionStage } from './elections.ts';
 import { errandStage } from './step-lists.ts';
 import { leaseStage } from './leases.ts';
@@ -7,9 +7,9 @@ import { lockStage } from './locks.ts';
 import { paymentStage } from './payments.ts';
 import { registryStage } from './registries.ts';
 import { serviceStage } from './services.ts';
-import type { Stage } from './setup.ts';
+import type { Setup } from './setup.ts';
 
-const stages: Readonly<Record<Kind, StageOf>> = {
+const stages: Readonly<Record<RunKind, StageOf>> = {
   services: serviceStage,
   leases: leaseStage,
   errands: errandStage,
@@ -21,6 +21,6 @@ const stages: Readonly<Record<Kind, StageOf>> = {
 };
 
 /** The stage of any text. A page that can wait loads the machines of one kind instead. */
-export function stageOf(company: Company): Stage {
+export function stageOf(company: Participants): Setup {
   return stages[kindOf(company)](company);
 }

@@ -1,4 +1,4 @@
-import type { Run, LaneOf } from '../../frame/figure/run.ts';
+import type { RunView, LaneOf } from '../../frame/figure/run.ts';
 import { nameOf } from '../../frame/reading/participant.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { errandMachine } from '../../machines/lock/errand.ts';
@@ -8,14 +8,14 @@ import { beliefs } from '../../lanes/beliefs.ts';
 import type { Holding } from '../../lanes/holdings.ts';
 import { owned } from '../../lanes/lock.ts';
 import { stored } from '../../lanes/stored.ts';
-import { pathsIn, type Company } from './participants.ts';
+import { pathsIn, type Participants } from './participants.ts';
 import { crossingMs, deadlocksIn, whyNoDeadlock } from './deadlocks.ts';
 import { errandsDone, stepsOfActions } from './steps.ts';
 import { holdingsAt, lockOf, takes, type Locks } from './locks-by-path.ts';
-import { behaviours, clientStrikes, actionOf, startsOf, titled, type Stage } from './setup.ts';
+import { behaviours, clientStrikes, actionOf, startsOf, titled, type Setup } from './setup.ts';
 
 /** Some who go through steps of their own, with one lock or several. */
-export function errandStage({ parts, things, settings }: Company): Stage {
+export function errandStage({ parts, things, settings }: Participants): Setup {
   const { sessionTimeoutMs: timeoutMs = 10_000, servers = 1, client } = settings;
   const own = { timeoutMs, servers, ...(client && { behaviour: behaviours[client]! }) };
   const paths = pathsIn(parts);
@@ -85,7 +85,7 @@ export function errandStage({ parts, things, settings }: Company): Stage {
 const says = 'still thinks it has a lock';
 
 /** When somebody had any lock: what touches is one. */
-function merged(run: Run, who: string, paths: readonly string[]): Holding[] {
+function merged(run: RunView, who: string, paths: readonly string[]): Holding[] {
   const all: Holding[] = [];
   const own = paths.flatMap((path) => holdingsAt(run, path)).filter(({ participant }) => participant === who);
   for (const one of own.sort((a, b) => a.fromMs - b.fromMs)) {

@@ -1,14 +1,14 @@
-import { stepsOf, type Run } from '../../frame/figure/run.ts';
-import type { Step } from '../../machines/lock/errand.ts';
+import { stepsOf, type RunView } from '../../frame/figure/run.ts';
+import type { ErrandStep } from '../../machines/lock/errand.ts';
 import { lockOf, type Locks } from './locks-by-path.ts';
-import { actionOf, type Part } from './setup.ts';
+import { actionOf, type Participant } from './setup.ts';
 
 /** An actor's steps, in order. If it repeats them, it releases everything between rounds. */
-export function stepsOfActions(name: string, actions: Part['actions'], locks: Locks): Step[] {
+export function stepsOfActions(name: string, actions: Participant['actions'], locks: Locks): ErrandStep[] {
   let held: string[] = [];
-  let work: Step[] = [];
-  const letGo = (path: string): Step => ({ does: 'letGo', lock: lockOf(name, path, locks) });
-  const steps = actions.flatMap((action): Step[] => {
+  let work: ErrandStep[] = [];
+  const letGo = (path: string): ErrandStep => ({ does: 'letGo', lock: lockOf(name, path, locks) });
+  const steps = actions.flatMap((action): ErrandStep[] => {
     switch (action.does) {
       case 'take':
         held.push(action.path);
@@ -24,7 +24,7 @@ export function stepsOfActions(name: string, actions: Part['actions'], locks: Lo
       case 'read':
         return [{ does: 'read', to: 'resource' }];
       case 'write': {
-        const write: Step = { does: 'write', to: 'resource' };
+        const write: ErrandStep = { does: 'write', to: 'resource' };
         const more = Array.from({ length: (action.times ?? 1) - 1 }, () => [...work, write]);
         return [write, ...more.flat()];
       }
@@ -38,7 +38,7 @@ export function stepsOfActions(name: string, actions: Part['actions'], locks: Lo
 }
 
 /** Who has gone through all of their steps, once for each time that they do so. */
-export function errandsDone(run: Run, parts: readonly Part[]): { who: string; atMs: number }[] {
+export function errandsDone(run: RunView, parts: readonly Participant[]): { who: string; atMs: number }[] {
   return parts.flatMap(({ name: who, actions }) => {
     const times = actionOf(actions, 'repeat')?.times ?? 1;
     const works = actions.filter(({ does }) => does === 'work').length * (actionOf(actions, 'write')?.times ?? 1);

@@ -1,11 +1,11 @@
 import type { Family } from './participants.ts';
-import type { Happening, Thing } from '../parse/events.ts';
+import type { ScriptEvent, Counter } from '../parse/events.ts';
 import { serviceOf } from '../parse/services.ts';
-import type { Stage } from './setup.ts';
-import type { Mistake, Told } from '../parse/script.ts';
+import type { Setup } from './setup.ts';
+import type { Diagnostic, Script } from '../parse/script.ts';
 
 /** Who can do or have it; whatever is not here can happen anywhere. */
-const of: Partial<Record<Happening['does'] | Thing['id'], readonly Family[]>> = {
+const of: Partial<Record<ScriptEvent['does'] | Counter['id'], readonly Family[]>> = {
   hold: ['take'],
   deadlock: ['take'],
   holder: ['take'],
@@ -52,8 +52,12 @@ export const needs = (family: Family) => `That needs a text that begins like “
 const ofLocks = ['hold', 'letGo', 'lose', 'falseHolder'];
 
 /** What is expected, waited for or set where it can't be: a claim that nothing could break says nothing. */
-export function unanswerable({ strikes, expects, settings, lines }: Told, stage: Stage, family: Family): Mistake[] {
-  const why = (what: Happening['does'] | Thing['id']): string | undefined => {
+export function unanswerable(
+  { strikes, expects, settings, lines }: Script,
+  stage: Setup,
+  family: Family,
+): Diagnostic[] {
+  const why = (what: ScriptEvent['does'] | Counter['id']): string | undefined => {
     if (/write|refuse$/i.test(what) && of[what]!.includes(family) && !stage.written)
       return 'Nobody writes anything here: add “write the report” to what they do';
     if ((what === 'lateWrite' || what === 'strayWrite') && stage.isGuarded === false)
@@ -63,7 +67,7 @@ export function unanswerable({ strikes, expects, settings, lines }: Told, stage:
     if (stage.paths?.length === 0 && [...ofLocks, 'deadlock'].includes(what)) return 'There is no lock here';
     return of[what]!.includes(family) ? undefined : needs(of[what]![0]!);
   };
-  const wrong = (line: number, what: Happening['does'] | Thing['id']): Mistake[] => {
+  const wrong = (line: number, what: ScriptEvent['does'] | Counter['id']): Diagnostic[] => {
     const says = why(what);
     return says === undefined ? [] : [{ line, says }];
   };

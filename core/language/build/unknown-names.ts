@@ -1,15 +1,15 @@
-import type { Happening } from '../parse/events.ts';
+import type { ScriptEvent } from '../parse/events.ts';
 import { meant } from '../parse/nearest.ts';
 import { placeCalled, serviceOf } from '../parse/services.ts';
-import { serverStrikes, type Stage } from './setup.ts';
-import type { Strike } from '../parse/faults.ts';
-import type { Mistake, Told } from '../parse/script.ts';
+import { serverStrikes, type Setup } from './setup.ts';
+import type { FaultSentence } from '../parse/faults.ts';
+import type { Diagnostic, Script } from '../parse/script.ts';
 
 /** Names that nobody has, and what can't be done to those who have one. */
 export function strangers(
-  { strikes, expects, settings }: Told,
-  { names, actors, strikes: able, cutOff, paths = [], holds }: Stage,
-): Mistake[] {
+  { strikes, expects, settings }: Script,
+  { names, actors, strikes: able, cutOff, paths = [], holds }: Setup,
+): Diagnostic[] {
   const asks = Object.keys(actors).some((address) => address.endsWith('/session'));
   const servers = asks ? Array.from({ length: settings.servers ?? 1 }, (_, at) => `server-${at + 1}`) : [];
   const service = serviceOf(settings);
@@ -17,7 +17,7 @@ export function strangers(
   const isWhole = (who: string) =>
     !names.includes(who) && (who === 'server' || placeCalled(who) === (service ?? 'ZooKeeper'));
 
-  function check(line: number, text: string, who: string): Mistake[] {
+  function check(line: number, text: string, who: string): Diagnostic[] {
     if (all.includes(who)) return [];
     // `pauseana` is a space too few.
     const near = meant(who, all) ?? all.find((one) => one.length > 2 && who.endsWith(one));
@@ -29,7 +29,7 @@ export function strangers(
     if (near === undefined) return [{ line, says }];
     return [{ line, says, instead: text.replace(new RegExp(`(?<![\\w-])${who}(?![\\w-])`, 'iu'), near) }];
   }
-  function inEvent(line: number, text: string, event: Happening | undefined): Mistake[] {
+  function inEvent(line: number, text: string, event: ScriptEvent | undefined): Diagnostic[] {
     if (!event) return [];
     const isGroup = event.count !== undefined || event.who === 'somebody';
     // Among those who call are some who are called.
@@ -47,7 +47,7 @@ export function strangers(
   }
 
   return [
-    ...strikes.flatMap(({ line, text, when, strike }): Mistake[] => {
+    ...strikes.flatMap(({ line, text, when, strike }): Diagnostic[] => {
       const { type, targets } = strike;
       const isOfServer = serverStrikes.includes(type);
       const whole = service || isOfServer ? targets.find(isWhole) : undefined;
@@ -82,7 +82,7 @@ export function strangers(
   ];
 }
 
-const words: Partial<Record<Strike['type'], string>> = {
+const words: Partial<Record<FaultSentence['type'], string>> = {
   pause: 'pause',
   kill: 'kill',
   terminate: 'terminate',

@@ -3,9 +3,9 @@ import type { Family, StageOf } from './participants.ts';
 import type { Action } from '../parse/actions.ts';
 import { outOfBounds } from '../parse/limits.ts';
 import { placeOfClient, serviceOf } from '../parse/services.ts';
-import { actionOf, type Part, type Stage } from './setup.ts';
+import { actionOf, type Participant, type Setup } from './setup.ts';
 import { strangers } from './unknown-names.ts';
-import type { Mistake, Told } from '../parse/script.ts';
+import type { Diagnostic, Script } from '../parse/script.ts';
 import { needs, unanswerable } from './unanswerable.ts';
 
 type Does = Action['does'];
@@ -24,7 +24,7 @@ const families = {
 } as const satisfies Record<Family, { says: string; may: readonly Does[]; things: readonly Does[] }>;
 
 /** @returns who takes part; or what is wrong with sentences that are right each by itself. */
-export function settle(told: Told, stageOf: StageOf): { stage?: Stage; mistakes: Mistake[] } {
+export function settle(told: Script, stageOf: StageOf): { stage?: Setup; mistakes: Diagnostic[] } {
   const company = companyOf(told);
   const { parts, things } = company;
   const all = [...parts, ...things];
@@ -68,7 +68,7 @@ export function settle(told: Told, stageOf: StageOf): { stage?: Stage; mistakes:
 /** How a text begins. */
 export const example = 'ana and bo take /lock, work 5 s, write the report';
 
-function wrongPlace({ settings, lines }: Told, family: Family): Mistake[] {
+function wrongPlace({ settings, lines }: Script, family: Family): Diagnostic[] {
   const { on, client } = settings;
   const [service, own] = [serviceOf(settings), placeOfClient(client)];
   if (on && own && own !== on)
@@ -81,7 +81,11 @@ function wrongPlace({ settings, lines }: Told, family: Family): Mistake[] {
 const mostListed = 4;
 
 /** Of those who call each other. */
-function wrongLayers(parts: readonly Part[], things: readonly Part[], strikes: Told['strikes']): Mistake[] {
+function wrongLayers(
+  parts: readonly Participant[],
+  things: readonly Participant[],
+  strikes: Script['strikes'],
+): Diagnostic[] {
   const row = inOrder(parts);
   // Their callers would have to be told that nobody is there.
   const killed = strikes.filter(
@@ -107,7 +111,7 @@ function wrongLayers(parts: readonly Part[], things: readonly Part[], strikes: T
 const mostLayers = 5;
 
 /** Of those who go through steps of their own. */
-function wrongSteps(parts: readonly Part[], things: readonly Part[]): Mistake[] {
+function wrongSteps(parts: readonly Participant[], things: readonly Participant[]): Diagnostic[] {
   const terms = new Set(
     parts.flatMap(({ actions }) => actions.flatMap((one) => (one.does === 'take' ? [one.leaseMs] : []))),
   );
@@ -124,7 +128,7 @@ function wrongSteps(parts: readonly Part[], things: readonly Part[]): Mistake[] 
     ...things
       .filter(({ actions }) => !actionOf(actions, 'check') || pathsIn(parts).length !== 1)
       .map(({ line }) => ({ line, says: 'That doesn’t go with several locks, or with steps in another order' })),
-    ...parts.flatMap(({ name, line, actions }, at): Mistake[] => {
+    ...parts.flatMap(({ name, line, actions }, at): Diagnostic[] => {
       const wrong = (says: string) => [{ line, says }];
       const other = actions.find(
         (one) => !may.includes(one.does) || (one.does === 'write' && one.everyMs !== undefined),
@@ -158,13 +162,13 @@ const mostLocks = 3;
 
 /** @param before those who were named earlier. */
 function wrongWith(
-  { name, line, actions, atMs }: Part,
-  before: readonly Part[],
+  { name, line, actions, atMs }: Participant,
+  before: readonly Participant[],
   family: Family,
   service?: string,
-): Mistake[] {
+): Diagnostic[] {
   const { says, may } = families[family];
-  const wrong = (why: string, instead?: string): Mistake[] => [{ line, says: why, ...(instead && { instead }) }];
+  const wrong = (why: string, instead?: string): Diagnostic[] => [{ line, says: why, ...(instead && { instead }) }];
   const [lead] = before;
   const all: readonly Does[] = [family, ...may];
   const other = actions.find(({ does }) => !all.includes(does));
@@ -203,7 +207,11 @@ function wrongWith(
   return [];
 }
 
-function wrongThing({ name, line, actions, atMs }: Part, parts: readonly Part[], family: Family): Mistake[] {
+function wrongThing(
+  { name, line, actions, atMs }: Participant,
+  parts: readonly Participant[],
+  family: Family,
+): Diagnostic[] {
   const { says, things } = families[family];
   if (actions.some(({ does }) => !(things as readonly Does[]).includes(does))) {
     const isPart = actions.some(({ does }) => ['work', 'write', 'giveUp', 'try'].includes(does));
@@ -227,6 +235,6 @@ function wrongThing({ name, line, actions, atMs }: Part, parts: readonly Part[],
   return isIt ? [] : [{ line, says: `There is no ${name} here; there is ${[...new Set(known)].join(', ')}` }];
 }
 
-function firstOfEachLine(mistakes: readonly Mistake[]): Mistake[] {
+function firstOfEachLine(mistakes: readonly Diagnostic[]): Diagnostic[] {
   return mistakes.filter((one, at) => mistakes.findIndex(({ line }) => line === one.line) === at);
 }

@@ -1,11 +1,11 @@
-import type { Run } from '../../search/attempts.ts';
+import type { RunWithDecisions } from '../../search/attempts.ts';
 import { besides, isAmong } from '../../search/besides.ts';
-import type { Moment } from '../../search/moments.ts';
+import type { InjectionPoint } from '../../search/moments.ts';
 import { search } from '../../search/search.ts';
-import type { Found } from '../../search/shortest.ts';
+import type { Counterexample } from '../../search/shortest.ts';
 import type { Trouble } from '../../search/trouble.ts';
 import { decided } from '../../../lessons/kit/run.ts';
-import { serviceAddress, type Stage } from '../build/setup.ts';
+import { serviceAddress, type Setup } from '../build/setup.ts';
 import { judge } from './judge.ts';
 import { play, runIn, type Played, type Simulate } from '../index.ts';
 import { emptyHanded, harmIn } from './verdict.ts';
@@ -42,7 +42,7 @@ export function* breaking(
   if (!played.run || wrongIn(played.told, played.run, played.stage!) !== undefined) return undefined;
   const run = besides(known, subjectOf(played, simulate));
   const looking = search(run, { allows: canBeSaid(played.stage!), records: 1_000_000 });
-  let best: Found | undefined;
+  let best: Counterexample | undefined;
   let said: Said | undefined;
   for (;;) {
     const { value, done } = looking.next();
@@ -56,8 +56,8 @@ export function* breaking(
 
 /** Faults of those who are named in the text, and a crash of its service; a sentence can't say what somebody looks at first when they wake up. */
 const canBeSaid =
-  ({ names }: Stage) =>
-  ({ kind, targets, first }: Moment): boolean => {
+  ({ names }: Setup) =>
+  ({ kind, targets, first }: InjectionPoint): boolean => {
     const [who = '', other = ''] = clientFirst(targets);
     if (who === serviceAddress) return kind === 'restarted';
     const isCutOff = kind === 'cut' && (other.startsWith('server-') || other === serviceAddress);
@@ -66,7 +66,7 @@ const canBeSaid =
 
 const clientFirst = (targets: readonly string[]) => (targets[0] === serviceAddress ? targets.toReversed() : targets);
 
-function subjectOf({ told, scenario, stage, run }: Played, simulate: Simulate): Run {
+function subjectOf({ told, scenario, stage, run }: Played, simulate: Simulate): RunWithDecisions {
   return (decisions) => {
     const faults = decisions.map((one) => {
       if (one.type !== 'strike' || one.fault.type !== 'pause') return one;
@@ -84,7 +84,7 @@ function subjectOf({ told, scenario, stage, run }: Played, simulate: Simulate): 
 }
 
 /** Puts the faults into the text, with times as round as they can be. */
-function written(text: string, best: Found, simulate: Simulate, known: readonly string[]): Said | undefined {
+function written(text: string, best: Counterexample, simulate: Simulate, known: readonly string[]): Said | undefined {
   for (const stepMs of [1000, 100, 10, 1]) {
     const lines = best.troubles.map((one) => sentenceOf(one, stepMs));
     const withFaults = [text.trimEnd(), ...lines].join('\n');
@@ -106,7 +106,7 @@ function sentenceOf({ kind, targets, fromMs, lastsMs }: Trouble, stepMs: number)
 const verbs = { lost: '', late: '', cut: 'partition', frozen: 'pause', restarted: 'kill' };
 
 /** @returns an expectation that isn't met; of a text that has none, harm. To believe something wrong does none by itself. */
-function wrongIn({ expects }: Played['told'], run: Played['run'] & object, stage: Stage): string | undefined {
+function wrongIn({ expects }: Played['told'], run: Played['run'] & object, stage: Setup): string | undefined {
   if (expects.length > 0) return expects.map((one) => judge(one, run, stage)).find(({ holds }) => !holds)?.says;
   const harm = harmIn(run, stage, ['lateWrite', 'lostUpdate', 'deadlock']);
   return (harm ?? (stage.holds === 'registrar' ? emptyHanded(run, stage) : undefined))?.says;

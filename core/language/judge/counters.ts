@@ -1,18 +1,18 @@
 import { nameOf } from '../../frame/reading/participant.ts';
 import { durationOf } from '../../frame/reading/duration.ts';
-import { stepsOf, type Run } from '../../frame/figure/run.ts';
-import type { Stretch } from '../../frame/figure/spans.ts';
+import { stepsOf, type RunView } from '../../frame/figure/run.ts';
+import type { Interval } from '../../frame/figure/spans.ts';
 import { breakerOf } from '../../lanes/breaker.ts';
 import type { Holding } from '../../lanes/holdings.ts';
 import { asksIn, isAnswered } from '../../lanes/messages.ts';
 import { holdersOf, strayWrites, wrongOf } from './happened.ts';
-import type { Thing } from '../parse/events.ts';
+import type { Counter } from '../parse/events.ts';
 import { atWork, jobsDone } from './jobs.ts';
 import { listed } from '../suggest/rewrite/scene.ts';
-import type { Stage } from '../build/setup.ts';
+import type { Setup } from '../build/setup.ts';
 
 /** How many there are of something, and who and when: a number alone would say too little of it. */
-export interface Tally {
+export interface CountResult {
   count: number;
   /** A sentence without its end. */
   says: string;
@@ -31,16 +31,16 @@ const tallies = {
 
 /** @returns undefined for what is counted one by one. @param part of the run that counts: all of it, unless said. */
 export function tallyOf(
-  id: Thing['id'],
-  run: Run,
-  stage: Stage,
-  part: Stretch = { fromMs: 0, toMs: Infinity },
-): Tally | undefined {
+  id: Counter['id'],
+  run: RunView,
+  stage: Setup,
+  part: Interval = { fromMs: 0, toMs: Infinity },
+): CountResult | undefined {
   return id in tallies ? tallies[id as keyof typeof tallies](run, stage, part) : undefined;
 }
 
 /** The most holders of one lock at the same time, according to the grantor. */
-function holdersAtOnce(run: Run, stage: Stage, part: Stretch): Tally {
+function holdersAtOnce(run: RunView, stage: Setup, part: Interval): CountResult {
   const { paths = [], permits, holds } = stage;
   const has = holds === 'election' ? 'leads' : permits > 1 ? 'has a permit' : 'has the lock';
   const most = (paths.length > 1 ? paths : [undefined])
@@ -81,7 +81,7 @@ function holdersAtOnce(run: Run, stage: Stage, part: Stretch): Tally {
 }
 
 /** The most who are in the middle of their work at the same time. */
-function workersAtOnce(run: Run, { names }: Stage, part: Stretch): Tally {
+function workersAtOnce(run: RunView, { names }: Setup, part: Interval): CountResult {
   const all = names.flatMap((who) => atWork(run, who).map((one) => ({ ...one, participant: who, session: '' })));
   const most = mostAtOnce(all, part);
   const last = most.at(-1);
@@ -93,7 +93,7 @@ function workersAtOnce(run: Run, { names }: Stage, part: Stretch): Tally {
     : { count: most.length, says: `${who} are at work at ${at}`, atMs: last.fromMs };
 }
 
-function mostAtOnce(all: readonly Holding[], { fromMs, toMs }: Stretch): readonly Holding[] {
+function mostAtOnce(all: readonly Holding[], { fromMs, toMs }: Interval): readonly Holding[] {
   const holdings = all
     .map((one) => ({ ...one, fromMs: Math.max(one.fromMs, fromMs), toMs: Math.min(one.toMs, toMs) }))
     .filter((one) => one.fromMs < one.toMs);
@@ -102,7 +102,7 @@ function mostAtOnce(all: readonly Holding[], { fromMs, toMs }: Stretch): readonl
     .reduce((one, other) => (other.length > one.length ? other : one), []);
 }
 
-function jobs(run: Run, stage: Stage, { fromMs, toMs }: Stretch): Tally {
+function jobs(run: RunView, stage: Setup, { fromMs, toMs }: Interval): CountResult {
   const all = jobsDone(run, stage).filter(({ atMs }) => fromMs <= atMs && atMs < toMs);
   const [first] = all;
   if (!first) return { count: 0, says: 'nobody comes to the end of the work' };
@@ -114,7 +114,7 @@ function jobs(run: Run, stage: Stage, { fromMs, toMs }: Stretch): Tally {
 }
 
 /** Calls that end badly for their caller, or never end. Each counts when it ends. */
-function failedCalls(run: Run, { names }: Stage, { fromMs, toMs }: Stretch): Tally {
+function failedCalls(run: RunView, { names }: Setup, { fromMs, toMs }: Interval): CountResult {
   const breaker = breakerOf(run);
   const isIn = ({ atMs }: Asked) => fromMs <= atMs && atMs < toMs;
   const refused = (breaker?.rejectedMs ?? []).map((atMs) => ({ atMs, failed: true })).filter(isIn);
@@ -135,7 +135,7 @@ interface Asked {
 }
 
 /** What somebody asks, and when they have to do without an answer. */
-function callsOf(run: Run, who: string): Asked[] {
+function callsOf(run: RunView, who: string): Asked[] {
   const asker = stepsOf(run, `${who}/asker`);
   const leftMs = asker.find(({ to }) => to === 'gone')?.atMs;
   const made = [asker, stepsOf(run, `${who}/calls`)].flatMap((steps) => asksIn(steps, 'call', 'settled'));

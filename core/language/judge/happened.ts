@@ -1,20 +1,20 @@
 import { participantOf } from '../../trace/participant-of.ts';
-import { effectsIn, faultsOf, stepsOf, type Run, type Step } from '../../frame/figure/run.ts';
-import type { Stretch } from '../../frame/figure/spans.ts';
+import { effectsIn, faultsOf, stepsOf, type RunView, type Step } from '../../frame/figure/run.ts';
+import type { Interval } from '../../frame/figure/spans.ts';
 import { breakerOf } from '../../lanes/breaker.ts';
 import { byZnodes, type Holding, resourceOf } from '../../lanes/holdings.ts';
 import { listingsOf } from '../../lanes/session.ts';
-import type { Happening } from '../parse/events.ts';
+import type { ScriptEvent } from '../parse/events.ts';
 import { jobsDone } from './jobs.ts';
-import type { Stage } from '../build/setup.ts';
+import type { Setup } from '../build/setup.ts';
 
 /** Of `somebody`, it says who. */
-interface Time extends Stretch {
+interface Time extends Interval {
   who?: string;
 }
 
 /** @returns when this happened or was true, according to the authority on it, not to what an actor believes. */
-export function timesOf(happening: Happening, run: Run, stage: Stage): Time[] {
+export function timesOf(happening: ScriptEvent, run: RunView, stage: Setup): Time[] {
   const { who, count, isAgain, does, isState } = happening;
   if (count) return timesTogether(happening, count, run, stage);
   if (who === 'somebody')
@@ -28,11 +28,11 @@ export function timesOf(happening: Happening, run: Run, stage: Stage): Time[] {
 
 /** When so many are in a state at the same time; or, of what isn't one, when so many have done it. */
 function timesTogether(
-  { count: _, ...happening }: Happening,
+  { count: _, ...happening }: ScriptEvent,
   { least, most }: { least: number; most: number },
-  run: Run,
-  stage: Stage,
-): Stretch[] {
+  run: RunView,
+  stage: Setup,
+): Interval[] {
   const [all, isState] = [stage.names, happening.isState];
   const times = all.map((who) => {
     const own = timesOf({ ...happening, who }, run, stage);
@@ -40,7 +40,7 @@ function timesTogether(
   });
   const edges = times.flat().flatMap(({ fromMs, toMs }) => [fromMs, toMs]);
   const moments = [...new Set([0, ...edges])].filter((atMs) => atMs <= run.endMs).sort((one, other) => one - other);
-  const together: Stretch[] = [];
+  const together: Interval[] = [];
   for (const [at, fromMs] of moments.entries()) {
     const there = times.filter((own) => own.some((one) => one.fromMs <= fromMs && fromMs < one.toMs)).length;
     if (there < Math.min(least, all.length) || there > most) continue;
@@ -52,7 +52,7 @@ function timesTogether(
   return together;
 }
 
-function allTimesOf({ who, does, path, isState, lasts }: Happening, run: Run, stage: Stage): Stretch[] {
+function allTimesOf({ who, does, path, isState, lasts }: ScriptEvent, run: RunView, stage: Setup): Interval[] {
   const at = (...instants: number[]) => instants.map((atMs) => ({ fromMs: atMs, toMs: atMs }));
   const own = ({ participant }: { participant: string }) => participant === who;
   switch (does) {
@@ -102,18 +102,18 @@ function allTimesOf({ who, does, path, isState, lasts }: Happening, run: Run, st
 }
 
 /** A dead leader leads nobody, although its znode stays until its session ends. */
-function whileAlive(office: Holding, run: Run): Holding {
+function whileAlive(office: Holding, run: RunView): Holding {
   const death = faultsOf(run, 'kill', office.participant).find(({ toMs }) => toMs > office.fromMs);
   return { ...office, toMs: Math.max(office.fromMs, Math.min(office.toMs, death?.fromMs ?? Infinity)) };
 }
 
 /** Of several locks, each has a machine. */
-function locksOf(run: Run, who: string): Step[] {
+function locksOf(run: RunView, who: string): Step[] {
   return stepsOf(run).filter(({ actor }) => actor === `${who}/lock` || actor.startsWith(`${who}/lock-`));
 }
 
 /** The holdings that an actor ended on purpose. Releasing a lock that is already gone counts as losing it. */
-function lettingGo(run: Run, who: string, holdings: readonly Stretch[]): number[] {
+function lettingGo(run: RunView, who: string, holdings: readonly Interval[]): number[] {
   const asked = locksOf(run, who).flatMap(({ atMs, event, to }) =>
     event.type === 'release' || (event.type === 'terminate' && to === 'releasing') ? [atMs] : [],
   );
@@ -121,17 +121,17 @@ function lettingGo(run: Run, who: string, holdings: readonly Stretch[]): number[
 }
 
 /** Who holds the lock or a permit, according to the grantor. */
-export function holdersOf(run: Run, { permits, holdings }: Stage, path?: string): Holding[] {
+export function holdersOf(run: RunView, { permits, holdings }: Setup, path?: string): Holding[] {
   const all = holdings?.(run, path) ?? byZnodes({ ...run.index.queue, permits }, run.endMs);
   return [...all].sort((one, other) => one.fromMs - other.fromMs);
 }
 
-export function writesOf(run: Run, { written }: Stage) {
+export function writesOf(run: RunView, { written }: Setup) {
   return written ? (resourceOf(run, written.address)?.writes ?? []) : [];
 }
 
 /** By those who don't have the lock any more. */
-export function strayWrites(run: Run, stage: Stage) {
+export function strayWrites(run: RunView, stage: Setup) {
   const holders = holdersOf(run, stage);
   const isHis = (who: string, atMs: number) =>
     holders.some((one) => one.participant === who && one.fromMs <= atMs && atMs <= one.toMs);
@@ -139,7 +139,7 @@ export function strayWrites(run: Run, stage: Stage) {
 }
 
 /** When the caller learned the outcome, or left. */
-function settledOf(run: Run, who: string, type: string): number[] {
+function settledOf(run: RunView, who: string, type: string): number[] {
   const breaker = stepsOf(run, `${who}/client`).length > 0 ? breakerOf(run) : null;
   // All who call through one are told alike.
   if (breaker) {
@@ -159,7 +159,7 @@ function settledOf(run: Run, who: string, type: string): number[] {
 
 const typeOf = ({ outcome }: Record<string, unknown>) => (outcome as { type: string }).type;
 
-function gapsIn(stretches: readonly Stretch[]): Stretch[] {
+function gapsIn(stretches: readonly Interval[]): Interval[] {
   return stretches.flatMap(({ toMs }, at) => {
     const next = stretches[at + 1]?.fromMs ?? Infinity;
     return toMs < next ? [{ fromMs: toMs, toMs: next }] : [];
@@ -167,11 +167,11 @@ function gapsIn(stretches: readonly Stretch[]): Stretch[] {
 }
 
 /** When nobody had it. @param holdings in order; with permits they overlap. */
-function freeTimes(holdings: readonly Stretch[], { trace, endMs }: Run): Stretch[] {
+function freeTimes(holdings: readonly Interval[], { trace, endMs }: RunView): Interval[] {
   const last = trace.records.at(-1);
   // A run that nothing stops ends when the last session has.
   const untilMs = last?.kind === 'end' && last.why === 'quiet' ? Infinity : endMs;
-  const free: Stretch[] = [];
+  const free: Interval[] = [];
   let fromMs = 0;
   for (const one of [...holdings, { fromMs: untilMs, toMs: untilMs }]) {
     if (one.fromMs - fromMs > worthSayingMs) free.push({ fromMs, toMs: one.fromMs });
@@ -184,7 +184,7 @@ function freeTimes(holdings: readonly Stretch[], { trace, endMs }: Run): Stretch
  * @param isState to count how it begins, too.
  * @param lasts until it is closed: one that is half-open tries whether it can be.
  */
-function switchedTo(run: Run, to: string, isState = false, lasts = false): Stretch[] {
+function switchedTo(run: RunView, to: string, isState = false, lasts = false): Interval[] {
   const all = breakerOf(run)?.moves ?? [];
   const turned = lasts ? all.filter((one) => one.to === 'closed' || (one.to === 'open' && one.from === 'closed')) : all;
   const moves = isState ? [{ atMs: 0, to: turned[0]?.from ?? 'closed' }, ...turned] : turned;
@@ -198,9 +198,9 @@ const worthSayingMs = 100;
 
 /** @returns from when to when somebody thinks that they hold what they no longer have. @param part of the run that counts. */
 export function wrongOf(
-  run: Run,
-  { lanes, unseen = [], names }: Stage,
-  part: Stretch = { fromMs: 0, toMs: Infinity },
+  run: RunView,
+  { lanes, unseen = [], names }: Setup,
+  part: Interval = { fromMs: 0, toMs: Infinity },
 ): { who: string; fromMs: number; toMs: number }[] {
   return [...lanes, ...unseen].flatMap((lane) => {
     const read = lane(run);

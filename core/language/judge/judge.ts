@@ -1,13 +1,13 @@
-import type { Run } from '../../frame/figure/run.ts';
-import type { Stretch } from '../../frame/figure/spans.ts';
+import type { RunView } from '../../frame/figure/run.ts';
+import type { Interval } from '../../frame/figure/spans.ts';
 import { holdersOf, timesOf, writesOf } from './happened.ts';
-import type { Happening, Thing } from '../parse/events.ts';
+import type { ScriptEvent, Counter } from '../parse/events.ts';
 import { insteadOf, nearly, occurrences, whole, whoWrote } from './occurrences.ts';
 import { listed } from '../suggest/rewrite/scene.ts';
 import { clock, lateStart, clockBeside, saying, stretch, upToTheEnd } from './wording.ts';
-import { called, type Stage } from '../build/setup.ts';
+import { called, type Setup } from '../build/setup.ts';
 import { tallyOf } from './counters.ts';
-import type { Bound, Claim, Expected } from '../parse/script.ts';
+import type { Bound, Assertion, Expectation } from '../parse/script.ts';
 
 /** Whether what was expected is so, and one sentence that says why. */
 export interface Judgement {
@@ -18,26 +18,26 @@ export interface Judgement {
   isClose?: boolean;
 }
 
-export function judge({ claim }: Pick<Expected, 'claim'>, run: Run, stage: Stage): Judgement {
+export function judge({ claim }: Pick<Expectation, 'claim'>, run: RunView, stage: Setup): Judgement {
   const { says, ...judgement } = judgementOf(claim, run, stage);
   return { ...judgement, says: says.charAt(0).toUpperCase() + says.slice(1) };
 }
 
-function judgementOf(claim: Claim, run: Run, stage: Stage): Judgement {
+function judgementOf(claim: Assertion, run: RunView, stage: Setup): Judgement {
   const { bound } = claim;
   if ('how' in claim && (claim.how === 'ever' || bound?.is === 'at')) {
     const judged = bound ? inTime(claim.happening, bound, run, stage) : ever(claim.happening, run, stage);
     return claim.how === 'never' ? { ...judged, holds: !judged.holds } : judged;
   }
   const part = partOf(bound, run, stage);
-  if (!part) return { holds: false, says: neverSaid((bound!.than as { after: Happening }).after, run, stage) };
+  if (!part) return { holds: false, says: neverSaid((bound!.than as { after: ScriptEvent }).after, run, stage) };
   if ('thing' in claim) return counted(claim, part, run, stage);
   if ('least' in claim) return often(claim, part, run, stage);
   return claim.how === 'never' ? never(claim.happening, part, run, stage) : always(claim, part, run, stage);
 }
 
 /** @returns undefined if what it is measured by never happens. */
-function partOf(bound: Bound | undefined, run: Run, stage: Stage): Stretch | undefined {
+function partOf(bound: Bound | undefined, run: RunView, stage: Setup): Interval | undefined {
   if (!bound) return whole;
   const limitMs = limitOf(bound, run, stage);
   if (limitMs === undefined) return undefined;
@@ -46,14 +46,14 @@ function partOf(bound: Bound | undefined, run: Run, stage: Stage): Stretch | und
   return { fromMs: bound.is === 'before' ? 0 : limitMs, toMs: bound.is === 'after' ? Infinity : limitMs };
 }
 
-function limitOf({ than }: Bound, run: Run, stage: Stage): number | undefined {
+function limitOf({ than }: Bound, run: RunView, stage: Setup): number | undefined {
   return 'atMs' in than ? Math.min(than.atMs, run.endMs) : timesOf(than.after, run, stage)[0]?.fromMs;
 }
 
-const isIn = (part: Stretch) => (one: Stretch) =>
+const isIn = (part: Interval) => (one: Interval) =>
   one.fromMs < part.toMs && (one.toMs > part.fromMs || one.fromMs >= part.fromMs);
 
-function neverSaid(happening: Happening, run: Run, stage: Stage): string {
+function neverSaid(happening: ScriptEvent, run: RunView, stage: Setup): string {
   // Of several, one who doesn't says more.
   const one = happening.count
     ? stage.names.find((who) => timesOf(alone(happening, who), run, stage).length === 0)
@@ -61,9 +61,9 @@ function neverSaid(happening: Happening, run: Run, stage: Stage): string {
   return `${saying(one === undefined ? happening : alone(happening, one), stage).never}${upToTheEnd(run)}.`;
 }
 
-const alone = ({ count: _, ...happening }: Happening, who: string): Happening => ({ ...happening, who });
+const alone = ({ count: _, ...happening }: ScriptEvent, who: string): ScriptEvent => ({ ...happening, who });
 
-function ever(happening: Happening, run: Run, stage: Stage): Judgement {
+function ever(happening: ScriptEvent, run: RunView, stage: Setup): Judgement {
   const [first] = timesOf(happening, run, stage);
   if (!first) return { holds: false, says: neverSaid(happening, run, stage) };
   const { does } = saying(whose(happening, first), stage);
@@ -77,10 +77,10 @@ function ever(happening: Happening, run: Run, stage: Stage): Judgement {
 }
 
 /** Of somebody, who it was. */
-const whose = (happening: Happening, { who }: { who?: string }): Happening =>
+const whose = (happening: ScriptEvent, { who }: { who?: string }): ScriptEvent =>
   happening.who === 'somebody' && who !== undefined ? { ...happening, who } : happening;
 
-function never(happening: Happening, part: Stretch, run: Run, stage: Stage): Judgement {
+function never(happening: ScriptEvent, part: Interval, run: RunView, stage: Setup): Judgement {
   const times = timesOf(happening, run, stage);
   const had = happening.does === 'close' ? 'open' : happening.does === 'lose' ? 'hold' : undefined;
   // Who never opens has nothing to close, and who never has the lock can't lose it.
@@ -100,10 +100,10 @@ function never(happening: Happening, part: Stretch, run: Run, stage: Stage): Jud
 
 /** From the first time on, unless said. */
 function always(
-  { happening, bound }: Extract<Claim, { happening: Happening }>,
-  part: Stretch,
-  run: Run,
-  stage: Stage,
+  { happening, bound }: Extract<Assertion, { happening: ScriptEvent }>,
+  part: Interval,
+  run: RunView,
+  stage: Setup,
 ): Judgement {
   const times = joined(timesOf(happening, run, stage));
   const [first] = times;
@@ -116,8 +116,8 @@ function always(
 }
 
 /** One takes over from another, which takes a moment. */
-function joined(times: readonly Stretch[]): Stretch[] {
-  const all: Stretch[] = [];
+function joined(times: readonly Interval[]): Interval[] {
+  const all: Interval[] = [];
   for (const one of times) {
     const last = all.at(-1);
     if (last && one.fromMs - last.toMs <= momentMs) last.toMs = Math.max(last.toMs, one.toMs);
@@ -129,10 +129,10 @@ function joined(times: readonly Stretch[]): Stretch[] {
 const momentMs = 100;
 
 function often(
-  { happening, least, most }: { happening: Happening; least: number; most: number },
-  part: Stretch,
-  run: Run,
-  stage: Stage,
+  { happening, least, most }: { happening: ScriptEvent; least: number; most: number },
+  part: Interval,
+  run: RunView,
+  stage: Setup,
 ): Judgement {
   const times = timesOf(happening, run, stage).filter(isIn(part));
   const [first] = times;
@@ -144,7 +144,7 @@ function often(
 }
 
 /** Before or after a time or something else, or at a time. */
-function inTime(happening: Happening, bound: Bound, run: Run, stage: Stage): Judgement {
+function inTime(happening: ScriptEvent, bound: Bound, run: RunView, stage: Setup): Judgement {
   const { is, than } = bound;
   const times = timesOf(happening, run, stage);
   const words = saying(whose(happening, times[0] ?? {}), stage);
@@ -181,7 +181,7 @@ function inTime(happening: Happening, bound: Bound, run: Run, stage: Stage): Jud
   };
 }
 
-function atTime(happening: Happening, atMs: number, run: Run, stage: Stage): Judgement {
+function atTime(happening: ScriptEvent, atMs: number, run: RunView, stage: Setup): Judgement {
   const times = timesOf(happening, run, stage);
   // An author who was told “at 22 s” may write just that.
   const now = times.find(({ fromMs, toMs }) => {
@@ -209,10 +209,10 @@ function atTime(happening: Happening, atMs: number, run: Run, stage: Stage): Jud
 }
 
 function counted(
-  { thing, least, most, bound }: Extract<Claim, { thing: Thing }>,
-  part: Stretch,
-  run: Run,
-  stage: Stage,
+  { thing, least, most, bound }: Extract<Assertion, { thing: Counter }>,
+  part: Interval,
+  run: RunView,
+  stage: Setup,
 ): Judgement {
   const isSo = (count: number) => count >= least && count <= most;
   const when = bound ? `${bound.is} ${measure(bound, part, stage)}, ` : '';
@@ -243,7 +243,7 @@ function counted(
 }
 
 /** `30 s`, or what happens then. */
-function measure({ is, than }: Bound, part: Stretch, stage: Stage): string {
+function measure({ is, than }: Bound, part: Interval, stage: Setup): string {
   const atMs = is === 'before' ? part.toMs : is === 'at' ? part.fromMs + 500 : part.fromMs;
   return 'after' in than ? `${saying(than.after, stage).does} at ${clock(atMs)}` : clock(atMs);
 }

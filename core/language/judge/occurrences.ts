@@ -1,14 +1,14 @@
 import { nameOf } from '../../frame/reading/participant.ts';
-import { stepsOf, type Run } from '../../frame/figure/run.ts';
-import type { Stretch } from '../../frame/figure/spans.ts';
+import { stepsOf, type RunView } from '../../frame/figure/run.ts';
+import type { Interval } from '../../frame/figure/spans.ts';
 import { breakerOf } from '../../lanes/breaker.ts';
 import { holdersOf, strayWrites, timesOf, writesOf, wrongOf } from './happened.ts';
-import type { Thing } from '../parse/events.ts';
+import type { Counter } from '../parse/events.ts';
 import { clock } from './wording.ts';
-import { called, type Stage } from '../build/setup.ts';
+import { called, type Setup } from '../build/setup.ts';
 import { tallyOf } from './counters.ts';
 
-export const whole: Stretch = { fromMs: 0, toMs: Infinity };
+export const whole: Interval = { fromMs: 0, toMs: Infinity };
 
 interface Occurrence {
   atMs: number;
@@ -18,7 +18,7 @@ interface Occurrence {
 }
 
 /** What there is of a thing in a run, in order. */
-export function occurrences({ id }: Pick<Thing, 'id'>, run: Run, stage: Stage, part = whole): Occurrence[] {
+export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, stage: Setup, part = whole): Occurrence[] {
   const tally = tallyOf(id, run, stage);
   if (tally) return tally.count > 0 ? [{ atMs: tally.atMs ?? 0, says: tally.says }] : [];
   const what = stage.written ? ` the ${stage.written.name}`.replace('the /', '/') : '';
@@ -77,7 +77,7 @@ export function occurrences({ id }: Pick<Thing, 'id'>, run: Run, stage: Stage, p
 }
 
 /** What an earlier leader says, once there is another. */
-function isOutdated(at: number, run: Run, stage: Stage): boolean {
+function isOutdated(at: number, run: RunView, stage: Setup): boolean {
   if (stage.holds !== 'election') return false;
   const { atMs, who } = writesOf(run, stage)[at]!;
   return holdersOf(run, stage).findLast(({ fromMs }) => fromMs <= atMs)?.participant !== who;
@@ -86,7 +86,7 @@ function isOutdated(at: number, run: Run, stage: Stage): boolean {
 const participant = (address = '') => address.replace(/\/.*/, '');
 
 /** A write without the lock does no harm if nobody has written since: until the next pause. */
-export function nearly({ id }: Thing, run: Run, stage: Stage): Occurrence | undefined {
+export function nearly({ id }: Counter, run: RunView, stage: Setup): Occurrence | undefined {
   if (id !== 'lateWrite' || stage.holds !== 'lock' || writesOf(run, stage).some(({ taken }) => !taken))
     return undefined;
   const [stray] = occurrences({ id: 'strayWrite' }, run, stage);
@@ -94,7 +94,7 @@ export function nearly({ id }: Thing, run: Run, stage: Stage): Occurrence | unde
 }
 
 /** Why there is none, or what became of the writes instead: `: Ana is refused at 22 s`. */
-export function insteadOf({ id }: Thing, run: Run, stage: Stage): string {
+export function insteadOf({ id }: Counter, run: RunView, stage: Setup): string {
   const why = id === 'deadlock' ? stage.noDeadlock?.(run) : undefined;
   if (why !== undefined) return `: ${why}`;
   const writes = writesOf(run, stage);

@@ -1,11 +1,11 @@
 import { presets, type Preset } from '../../machines/lock-service/presets.ts';
 import type { Action } from '../parse/actions.ts';
-import type { Thing } from '../parse/events.ts';
+import type { Counter } from '../parse/events.ts';
 import { presetOf } from '../build/preset-of.ts';
-import type { Expected, Told } from '../parse/script.ts';
+import type { Expectation, Script } from '../parse/script.ts';
 
 /** @returns sentences that may help, and aren't there yet. */
-export function remediesFor({ casts, settings }: Told): string[] {
+export function remediesFor({ casts, settings }: Script): string[] {
   const has = (does: Action['does']) => casts.some(({ actions }) => actions.some((one) => one.does === does));
   const who = (...does: Action['does'][]) =>
     casts.filter(({ actions }) => actions.some((one) => does.includes(one.does)));
@@ -28,7 +28,7 @@ export function remediesFor({ casts, settings }: Told): string[] {
 }
 
 /** @returns a text with one more sentence about those who take part. */
-export function withSentence(text: string, { casts }: Told, sentence: string): string {
+export function withSentence(text: string, { casts }: Script, sentence: string): string {
   return text
     .split('\n')
     .toSpliced(Math.max(...casts.map(({ line }) => line)), 0, sentence)
@@ -36,7 +36,7 @@ export function withSentence(text: string, { casts }: Told, sentence: string): s
 }
 
 /** Whether something went wrong, be it expected or not. @param holds whether it is as expected. */
-export function isHarm(claim: Expected['claim'], holds: boolean): boolean {
+export function isHarm(claim: Expectation['claim'], holds: boolean): boolean {
   if (!isAboutHarm(claim)) return false;
   const { thing, least, most } = claim;
   if (thing.id === 'charge') return holds ? least > 1 : most === 1;
@@ -44,7 +44,7 @@ export function isHarm(claim: Expected['claim'], holds: boolean): boolean {
 }
 
 /** Whether something is counted that nobody wants to have. */
-export function isAboutHarm(claim: Expected['claim']): claim is Extract<Expected['claim'], { thing: Thing }> {
+export function isAboutHarm(claim: Expectation['claim']): claim is Extract<Expectation['claim'], { thing: Counter }> {
   return (
     'thing' in claim &&
     ['lateWrite', 'lostUpdate', 'strayWrite', 'falseHolder', 'falseLeader', 'deadlock', 'charge'].includes(

@@ -1,14 +1,14 @@
 import { nameOf } from '../../frame/reading/participant.ts';
 import { asWritten } from './as-written.ts';
 import { holdersOf, timesOf } from './happened.ts';
-import { things, type Thing } from '../parse/events.ts';
+import { things, type Counter } from '../parse/events.ts';
 import { jobsDone } from './jobs.ts';
 import { occurrences } from './occurrences.ts';
 import { clock, stretch } from './wording.ts';
 import type { Played } from '../index.ts';
-import type { Run } from '../../frame/figure/run.ts';
-import type { Stretch } from '../../frame/figure/spans.ts';
-import { called, type Stage } from '../build/setup.ts';
+import type { RunView } from '../../frame/figure/run.ts';
+import type { Interval } from '../../frame/figure/spans.ts';
+import { called, type Setup } from '../build/setup.ts';
 import { tallyOf } from './counters.ts';
 
 /** What a page says of a run: one sentence. */
@@ -46,7 +46,7 @@ function plainVerdictOf(played: Played): Verdict | undefined {
   };
 }
 
-const harms: readonly Thing['id'][] = [
+const harms: readonly Counter['id'][] = [
   'lateWrite',
   'lostUpdate',
   'strayWrite',
@@ -72,7 +72,7 @@ function doneBefore({ told, run, stage }: Played): Omit<Verdict, 'is'> | undefin
 }
 
 /** @returns what didn't go well, in a sentence, and a claim that would not be true without it. */
-function troubleIn(run: Run, stage: Stage): Omit<Verdict, 'is'> | undefined {
+function troubleIn(run: RunView, stage: Setup): Omit<Verdict, 'is'> | undefined {
   return (
     failures(run, stage) ??
     harmIn(run, stage) ??
@@ -83,7 +83,7 @@ function troubleIn(run: Run, stage: Stage): Omit<Verdict, 'is'> | undefined {
 }
 
 /** Calls and payments of which somebody hears that they failed. */
-function failures(run: Run, stage: Stage): Omit<Verdict, 'is'> | undefined {
+function failures(run: RunView, stage: Setup): Omit<Verdict, 'is'> | undefined {
   const { names, holds, served } = stage;
   if (holds !== undefined || served === undefined) return undefined;
   const calls = tallyOf('failedCall', run, stage)!;
@@ -101,7 +101,7 @@ function failures(run: Run, stage: Stage): Omit<Verdict, 'is'> | undefined {
 }
 
 /** Somebody lost what they had before they let go of it: who has it then? */
-function lossIn(run: Run, stage: Stage): Omit<Verdict, 'is'> | undefined {
+function lossIn(run: RunView, stage: Setup): Omit<Verdict, 'is'> | undefined {
   const { names, holds, permits } = stage;
   if (holds === 'registrar') return absence(run, stage);
   if (holds === undefined || permits > 1) return undefined;
@@ -121,7 +121,7 @@ function lossIn(run: Run, stage: Stage): Omit<Verdict, 'is'> | undefined {
 }
 
 /** Somebody who had the lock, and didn't come to the end of the work. */
-function unfinished(run: Run, stage: Stage): Omit<Verdict, 'is'> | undefined {
+function unfinished(run: RunView, stage: Setup): Omit<Verdict, 'is'> | undefined {
   if (stage.holds !== 'lock') return undefined;
   const jobs = jobsDone(run, stage);
   const who = stage.names.find((name) => !jobs.some((one) => one.who === name));
@@ -137,7 +137,11 @@ function unfinished(run: Run, stage: Stage): Omit<Verdict, 'is'> | undefined {
 const sentence = (says: string) => `${says.charAt(0).toUpperCase()}${says.slice(1)}.`;
 
 /** @returns what went wrong, in a sentence, and the claim that it does. */
-export function harmIn(run: Run, stage: Stage, ids: readonly Thing['id'][] = harms): Omit<Verdict, 'is'> | undefined {
+export function harmIn(
+  run: RunView,
+  stage: Setup,
+  ids: readonly Counter['id'][] = harms,
+): Omit<Verdict, 'is'> | undefined {
   for (const thing of things) {
     const all = occurrences(thing, run, stage);
     const [first, second] = all;
@@ -150,7 +154,7 @@ export function harmIn(run: Run, stage: Stage, ids: readonly Thing['id'][] = har
 }
 
 /** @returns who never gets the lock, or is on no list in the end. */
-export function emptyHanded(run: Run, stage: Stage): Omit<Verdict, 'is'> | undefined {
+export function emptyHanded(run: RunView, stage: Setup): Omit<Verdict, 'is'> | undefined {
   const { names, holds } = stage;
   const without =
     names.length > 6 || holds !== 'lock'
@@ -162,7 +166,7 @@ export function emptyHanded(run: Run, stage: Stage): Omit<Verdict, 'is'> | undef
 }
 
 /** Who was on the list, and isn't any more. */
-function absence(run: Run, stage: Stage, counts: (gap: Stretch) => boolean = () => true) {
+function absence(run: RunView, stage: Setup, counts: (gap: Interval) => boolean = () => true) {
   const gaps = stage.names.flatMap((who) =>
     timesOf({ who, does: 'missing' }, run, stage).map((gap) => ({ who, ...gap })),
   );
@@ -174,7 +178,7 @@ function absence(run: Run, stage: Stage, counts: (gap: Stretch) => boolean = () 
 }
 
 /** Whether a harm is one of this kind of run: who is listed for too long has lost no lock. */
-function canBe(id: Thing['id'], { isGuarded, holds }: Stage): boolean {
+function canBe(id: Counter['id'], { isGuarded, holds }: Setup): boolean {
   if (id === 'falseHolder') return holds === 'lock';
   if (id === 'falseLeader') return holds === 'election';
   return isGuarded !== false || !id.endsWith('Write');

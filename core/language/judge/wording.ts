@@ -1,20 +1,20 @@
 import { durationOf } from '../../frame/reading/duration.ts';
-import type { Run } from '../../frame/figure/run.ts';
-import type { Stretch } from '../../frame/figure/spans.ts';
+import type { RunView } from '../../frame/figure/run.ts';
+import type { Interval } from '../../frame/figure/spans.ts';
 import { inPlural, isPlural } from '../parse/form.ts';
-import type { Happening } from '../parse/events.ts';
-import { called, type Stage } from '../build/setup.ts';
+import type { ScriptEvent } from '../parse/events.ts';
+import { called, type Setup } from '../build/setup.ts';
 
 /** Of a run that was stopped, nobody knows what would have come after it. */
-export function upToTheEnd({ trace, endMs }: Run): string {
+export function upToTheEnd({ trace, endMs }: RunView): string {
   const last = trace.records.at(-1);
   return last?.kind === 'end' && last.why === 'time' ? ` up to ${clock(endMs)}, where this run ends` : '';
 }
 
 /** A happening as a sentence without its end, and the one that says it never was. */
 export function saying(
-  { who, does, path, isAgain, isState, count }: Happening,
-  stage: Stage,
+  { who, does, path, isAgain, isState, count }: ScriptEvent,
+  stage: Setup,
 ): { does: string; never: string } {
   const name = count || who === 'somebody' ? who.charAt(0).toUpperCase() + who.slice(1) : called(who);
   const what = stage.written ? ` the ${stage.written.name}`.replace('the /', '/') : '';
@@ -41,7 +41,7 @@ export function saying(
   return { does: `${name} ${words}${again}`, never: `${name} ${never}${again}` };
 }
 
-export function stretch({ fromMs, toMs }: Stretch, { endMs }: Run): string {
+export function stretch({ fromMs, toMs }: Interval, { endMs }: RunView): string {
   if (fromMs === toMs) return `at ${clock(fromMs)}`;
   return toMs >= endMs ? `from ${clock(fromMs)} on` : `from ${clock(fromMs)} to ${clock(toMs)}`;
 }
@@ -57,7 +57,7 @@ export function clockBeside(atMs: number, limitMs: number): string {
 }
 
 /** Somebody may be late only because they start late, which the text needn't have said: `, since Bo starts only at 1 s`. */
-export function lateStart({ who }: Happening, atMs: number, limitMs: number, { names, starts }: Stage): string {
+export function lateStart({ who }: ScriptEvent, atMs: number, limitMs: number, { names, starts }: Setup): string {
   const [last] = (names.includes(who) ? [who] : names).toSorted((one, other) => starts[other]! - starts[one]!);
   const startMs = starts[last!] ?? 0;
   const isWhy = atMs >= limitMs && startMs > 500 && startMs <= atMs && atMs - startMs < 300;

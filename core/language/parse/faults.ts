@@ -1,8 +1,8 @@
-import type { Outage } from '../../machines/lock-service/rules.ts';
+import type { ServerFailure } from '../../machines/lock-service/rules.ts';
 import { form, type Form } from './form.ts';
 
 /** What breaks, and for how long. The words are those of `zootrope serve --script`, and more that it can't do. */
-export interface Strike {
+export interface FaultSentence {
   type:
     | 'pause'
     | 'kill'
@@ -14,7 +14,7 @@ export interface Strike {
     | 'terminate'
     | 'hang'
     | 'jump'
-    | Outage;
+    | ServerFailure;
   targets: readonly string[];
   forMs?: number;
   /** How far a clock jumps ahead. */
@@ -22,7 +22,7 @@ export interface Strike {
 }
 
 /** What is offered for a line that isn't understood. */
-export const commonStrikeForms: readonly Form<Strike>[] = [
+export const commonStrikeForms: readonly Form<FaultSentence>[] = [
   form(
     'pause {who} for {time}',
     'pause ana for 20 s',
@@ -77,21 +77,26 @@ export const commonStrikeForms: readonly Form<Strike>[] = [
   })),
 ];
 
-const outage = (type: Outage, says: string, example: string) =>
-  form<Strike>(`${says} for {time}`, `${example} for 2 s`, '', (values) => ({
+const outage = (type: ServerFailure, says: string, example: string) =>
+  form<FaultSentence>(`${says} for {time}`, `${example} for 2 s`, '', (values) => ({
     type,
     targets: [values.length > 1 ? values[0]!.text : 'server'],
     forMs: values.at(-1)!.value,
   }));
 
 const jump = (way: string, sign: number) =>
-  form<Strike>(`{server} clock jump {time} ${way}`, `the server's clock jumps 1 min ${way}`, '', ([server, by]) => ({
-    type: 'jump',
-    targets: [server!.text],
-    byMs: sign * by!.value,
-  }));
+  form<FaultSentence>(
+    `{server} clock jump {time} ${way}`,
+    `the server's clock jumps 1 min ${way}`,
+    '',
+    ([server, by]) => ({
+      type: 'jump',
+      targets: [server!.text],
+      byMs: sign * by!.value,
+    }),
+  );
 
-export const strikeForms: readonly Form<Strike>[] = [
+export const strikeForms: readonly Form<FaultSentence>[] = [
   ...commonStrikeForms,
   form('terminate {who}', 'terminate ana', '', ([who]) => ({ type: 'terminate', targets: who!.names })),
   form('{who} work hang', "ana's work hangs", '', ([who]) => ({ type: 'hang', targets: who!.names })),

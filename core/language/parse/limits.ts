@@ -1,11 +1,11 @@
-import { type Part, actionOf } from '../build/setup.ts';
+import { type Participant, actionOf } from '../build/setup.ts';
 import { callingMs } from '../build/covered.ts';
 import { isLayered } from '../build/participants.ts';
 import { meant } from './nearest.ts';
 import { inWords } from '../suggest/rewrite/scene.ts';
 import { clientsOn } from './services.ts';
 import type { Settings } from './settings.ts';
-import { Slip, type Mistake, type Told } from './script.ts';
+import { Slip, type Diagnostic, type Script } from './script.ts';
 
 /** More can’t be told apart in a figure, or take too long to run while somebody writes. */
 const [mostParts, mostCalls, mostTries] = [60, 5000, 10_000];
@@ -28,9 +28,9 @@ export function checkSetting(setting: Settings): void {
 }
 
 /** The same for what is seen only once all is read. */
-export function outOfBounds(told: Told, parts: readonly Part[]): Mistake[] {
+export function outOfBounds(told: Script, parts: readonly Participant[]): Diagnostic[] {
   const { casts, strikes } = told;
-  const mistakes: Mistake[] = [];
+  const mistakes: Diagnostic[] = [];
   const forMs = callingMs(told);
   if (parts.length > mostParts) mistakes.push({ line: casts[0]!.line, says: `At most ${mostParts} can take part` });
   for (const { line, when, strike } of strikes) {
@@ -68,7 +68,7 @@ export function outOfBounds(told: Told, parts: readonly Part[]): Mistake[] {
 }
 
 /** @param times how many times too often they call. */
-function tooOften(parts: readonly Part[], says: string, times: number): Mistake {
+function tooOften(parts: readonly Participant[], says: string, times: number): Diagnostic {
   const caller = parts.find(({ actions }) => actionOf(actions, 'call')?.everyMs !== undefined) ?? parts[0]!;
   const [rate] = /\b(?:\d+(?:\.\d+)? times (?:a|per) second|every \d\S* ?m?s)\b/i.exec(caller.text ?? '') ?? [];
   const perSecond = Math.floor(1000 / (actionOf(caller.actions, 'call')?.everyMs ?? Infinity) / times);

@@ -1,8 +1,8 @@
 import { isVerb, matched, plain } from './form.ts';
-import { happeningForms, things, type Happening, type Thing } from './events.ts';
+import { happeningForms, things, type ScriptEvent, type Counter } from './events.ts';
 import { meant } from './nearest.ts';
 import { cut, happeningOf, put } from './parse-line.ts';
-import { Slip, type Bound, type Claim, type Expected } from './script.ts';
+import { Slip, type Bound, type Assertion, type Expectation } from './script.ts';
 import { tokensOf, type Token } from './tokens.ts';
 
 /** `expect a late write`, `expect at most 3 calls`, `expect bo never holds the lock`, `expect no failed call after 30 s`. */
@@ -11,7 +11,7 @@ export function readExpected(
   [, ...tokens]: readonly Token[],
   names: readonly string[],
   faultMs?: number,
-): Omit<Expected, 'line'> {
+): Omit<Expectation, 'line'> {
   const text = line.trim();
   const by = tokens.findIndex(({ text }, at) => isLimit(text) && tokens[at + 1]?.kind === 'time');
   if (by !== -1) throw otherLimit(line, tokens[by]!, tokens[by + 1]!, faultMs);
@@ -21,14 +21,14 @@ export function readExpected(
   if (plain(own).length === 0) throw new Slip('Expect what?', 'expect no late write');
   const counted = jobIn(own, names) ?? amountOf(own);
   const thing = thingOf(counted);
-  const claim: Claim = thing
+  const claim: Assertion = thing
     ? { thing, least: counted.least, most: counted.most }
     : (ofSeveral(line, own, names, is) ?? ofOne(line, own, names, is));
   return { text, claim: within(claim, is && boundOf(line, tokens.slice(at), names, claim)) };
 }
 
 /** How many have done something by some time shows only then. */
-function within(claim: Claim, bound: Bound | undefined): Claim {
+function within(claim: Assertion, bound: Bound | undefined): Assertion {
   const most = 'happening' in claim ? claim.happening.count?.most : undefined;
   const isTally = most !== undefined && most < Infinity && 'how' in claim && claim.how === 'ever';
   if (isTally && bound?.is !== 'after')
@@ -37,7 +37,12 @@ function within(claim: Claim, bound: Bound | undefined): Claim {
 }
 
 /** `bo never holds the lock`, `the breaker opens 3 times`. */
-function ofOne(line: string, tokens: readonly Token[], names: readonly string[], is: Bound['is'] | undefined): Claim {
+function ofOne(
+  line: string,
+  tokens: readonly Token[],
+  names: readonly string[],
+  is: Bound['is'] | undefined,
+): Assertion {
   const [who] = plain(tokens);
   if (!names.includes(who!.text) && !isAnybody(who!.text)) throw notCounted(line, tokens, names);
   const often = timesIn(tokens);
@@ -57,7 +62,7 @@ function ofSeveral(
   tokens: readonly Token[],
   names: readonly string[],
   is: Bound['is'] | undefined,
-): Claim | undefined {
+): Assertion | undefined {
   const isAll = isEverybody(tokens[0]?.text);
   const { least, most, rest } = isAll ? { least: Infinity, most: Infinity, rest: tokens.slice(1) } : amountOf(tokens);
   const how = howIn(rest);
@@ -67,7 +72,7 @@ function ofSeveral(
   if (rest.length === tokens.length || !happeningForms.some((one) => matched(one, does))) return undefined;
   const who = isAll ? 'everybody' : cut(line, tokens.slice(0, -rest.length));
   const { isState, ...found } = happeningOf(line, [{ ...tokens[0]!, kind: 'word' }, ...does], names);
-  const happening: Happening = { ...found, who, count: { least, most } };
+  const happening: ScriptEvent = { ...found, who, count: { least, most } };
   // By some time, each has been in it.
   if (how === 'ever' && (!isState || is === 'before' || (is === undefined && isAll))) return { happening, how };
   return { happening: { ...happening, isState: true }, how: is === 'at' ? 'ever' : how === 'never' ? how : 'always' };
@@ -83,7 +88,7 @@ const howIn = (tokens: readonly Token[]) =>
 const isBound = ({ text }: Token, next?: Token) =>
   text === 'before' || text === 'after' || (text === 'at' && !['most', 'least', 'once'].includes(next?.text ?? ''));
 
-function boundOf(line: string, tokens: readonly Token[], names: readonly string[], claim: Claim): Bound {
+function boundOf(line: string, tokens: readonly Token[], names: readonly string[], claim: Assertion): Bound {
   const [first, ...than] = tokens;
   const is = first!.text as Bound['is'];
   if (than.length === 1 && than[0]!.kind === 'time') return { is, than: { atMs: than[0]!.value } };
@@ -103,7 +108,7 @@ function boundOf(line: string, tokens: readonly Token[], names: readonly string[
 }
 
 /** Without a time. What stays as it is, is so at the end. */
-function ofAll(happening: Happening): Claim {
+function ofAll(happening: ScriptEvent): Assertion {
   if (!happening.lasts) return { happening, how: 'ever' };
   return happening.does === 'close'
     ? { happening: { who: happening.who, does: 'open' }, how: 'never' }
@@ -161,7 +166,7 @@ function amountOf(tokens: readonly Token[]): Amount {
   return of(1, Infinity, 0);
 }
 
-function thingOf({ rest, least, most }: Amount): Thing | undefined {
+function thingOf({ rest, least, most }: Amount): Counter | undefined {
   const said = rest.map(({ text }) => text).join(' ');
   const thing = things.find(({ one, many }) => said === one || said === many);
   // According to ZooKeeper there is never more than one, so an author who expects one means those that believe they are.

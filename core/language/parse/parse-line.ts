@@ -1,25 +1,25 @@
 import { actionForms, type Action } from './actions.ts';
 import { isVerb, matched, plain, type Form } from './form.ts';
-import { happeningForms, type Happening } from './events.ts';
+import { happeningForms, type ScriptEvent } from './events.ts';
 import { meant, nearest } from './nearest.ts';
 import { settingForms, type Settings } from './settings.ts';
-import { placeIn, type Place } from './services.ts';
+import { placeIn, type LockHost } from './services.ts';
 import { strikeForms } from './faults.ts';
 import { readExpected } from './parse-expectation.ts';
 import { checkSetting } from './limits.ts';
 import { namedOtherwise } from './named-otherwise.ts';
-import { Slip, type Cast, type Expected, type Moment, type Planned } from './script.ts';
+import { Slip, type Declaration, type Expectation, type Trigger, type ScheduledFault } from './script.ts';
 import { tokensOf, type Token } from './tokens.ts';
 
 export type Sentence =
-  | { cast: Omit<Cast, 'line'>; on?: Place }
+  | { cast: Omit<Declaration, 'line'>; on?: LockHost }
   | { setting: Settings }
-  | { planned: Omit<Planned, 'line'> }
-  | { expected: Omit<Expected, 'line'> };
+  | { planned: Omit<ScheduledFault, 'line'> }
+  | { expected: Omit<Expectation, 'line'> };
 
 /** A sentence, or one clause of it, that fits no form. `explained` finds what was meant; a page loads that only for a text with mistakes. */
 export class Unread extends Slip {
-  readonly sentence: { line: string; all: readonly Token[]; when: Moment | undefined; names: readonly string[] };
+  readonly sentence: { line: string; all: readonly Token[]; when: Trigger | undefined; names: readonly string[] };
   readonly clause: readonly Token[] | undefined;
   constructor(sentence: Unread['sentence'], clause?: readonly Token[]) {
     super(`“${sentence.line}” isn’t understood`);
@@ -76,7 +76,7 @@ function firstOf<Said>(forms: readonly Form<Said>[], tokens: readonly Token[]): 
 }
 
 /** `2 s`, `when ana holds the lock`, `1 s after ana holds the lock`. */
-function momentOf(line: string, tokens: readonly Token[], names: readonly string[]): Moment {
+function momentOf(line: string, tokens: readonly Token[], names: readonly string[]): Trigger {
   const [first, second, ...rest] = plain(tokens);
   if (first?.kind === 'time' && !second) return { atMs: first.value };
   if (first?.text === 'when' && second) return { after: happeningOf(line, [second, ...rest], names), byMs: 0 };
@@ -90,7 +90,7 @@ function momentOf(line: string, tokens: readonly Token[], names: readonly string
 }
 
 /** Somebody, and what happens to them. */
-export function happeningOf(line: string, tokens: readonly Token[], names: readonly string[]): Happening {
+export function happeningOf(line: string, tokens: readonly Token[], names: readonly string[]): ScriptEvent {
   const [who, ...words] = plain(tokens);
   const isAgain = words.at(-1)?.text === 'again';
   const does = isAgain ? words.slice(0, -1) : words;
@@ -104,7 +104,7 @@ export function happeningOf(line: string, tokens: readonly Token[], names: reado
 }
 
 /** `ana and bo take /lock, work 5 s and write the report`. */
-function castOf(line: string, all: readonly Token[], when: Moment | undefined, names: readonly string[]): Sentence {
+function castOf(line: string, all: readonly Token[], when: Trigger | undefined, names: readonly string[]): Sentence {
   const tokens = plain(all);
   const { subjects, isCrowd, at } = subjectsOf(tokens);
   const verb = tokens[at];

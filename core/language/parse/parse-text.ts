@@ -5,11 +5,11 @@ import { readLine, subjectsOf } from './parse-line.ts';
 import { limits, linesOf, sentencesIn, type Written } from './sentences.ts';
 import { settingForms, type Settings } from './settings.ts';
 import { commonStrikeForms, strikeForms } from './faults.ts';
-import { Slip, type Cast, type Expected, type Planned, type Told } from './script.ts';
+import { Slip, type Declaration, type Expectation, type ScheduledFault, type Script } from './script.ts';
 import { tokensOf } from './tokens.ts';
 
 /** @returns what a text tells that has no mistakes; undefined for any other, which `read` puts right. Most texts are opened, not written. */
-export function readPlain(text: string): Told | undefined {
+export function readPlain(text: string): Script | undefined {
   const lines = linesOf(text.slice(0, 2 * limits.characters));
   if (text.length > limits.characters || lines.length > limits.lines) return undefined;
   const sentences = sentencesIn(lines);
@@ -24,10 +24,10 @@ export function readPlain(text: string): Told | undefined {
 }
 
 /** A text as far as it has been read. */
-interface Telling extends Told {
-  casts: Cast[];
-  strikes: Planned[];
-  expects: Expected[];
+interface Telling extends Script {
+  casts: Declaration[];
+  strikes: ScheduledFault[];
+  expects: Expectation[];
 }
 
 export const nothingTold = (): Telling => ({ casts: [], settings: {}, lines: {}, strikes: [], expects: [] });

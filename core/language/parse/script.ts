@@ -1,21 +1,21 @@
 import type { Action } from './actions.ts';
-import type { Happening, Thing } from './events.ts';
+import type { ScriptEvent, Counter } from './events.ts';
 import type { Settings } from './settings.ts';
-import type { Strike } from './faults.ts';
+import type { FaultSentence } from './faults.ts';
 
 /** What a text says, once every line of it is understood. */
-export interface Told {
+export interface Script {
   title?: string;
-  casts: readonly Cast[];
+  casts: readonly Declaration[];
   settings: Settings;
   /** In which line each setting stands. */
   lines: Partial<Record<keyof Settings, number>>;
-  strikes: readonly Planned[];
-  expects: readonly Expected[];
+  strikes: readonly ScheduledFault[];
+  expects: readonly Expectation[];
 }
 
 /** Who does what, or what a thing is like. */
-export interface Cast {
+export interface Declaration {
   line: number;
   /** The whole line. */
   text?: string;
@@ -27,36 +27,36 @@ export interface Cast {
   actions: readonly Action[];
 }
 
-export type Moment = { atMs: number } | { after: Happening; byMs: number };
+export type Trigger = { atMs: number } | { after: ScriptEvent; byMs: number };
 
-export interface Planned {
+export interface ScheduledFault {
   line: number;
   text: string;
-  when: Moment;
-  strike: Strike;
+  when: Trigger;
+  strike: FaultSentence;
 }
 
-export interface Expected {
+export interface Expectation {
   line: number;
   text: string;
-  claim: Claim;
+  claim: Assertion;
 }
 
 /** So many of a thing; so many times; or that something happens, never does, or is so all the time. */
-export type Claim = (
-  | { thing: Thing; least: number; most: number }
-  | { happening: Happening; least: number; most: number }
-  | { happening: Happening; how: 'ever' | 'never' | 'always' }
+export type Assertion = (
+  | { thing: Counter; least: number; most: number }
+  | { happening: ScriptEvent; least: number; most: number }
+  | { happening: ScriptEvent; how: 'ever' | 'never' | 'always' }
 ) & { bound?: Bound };
 
 /** What part of the run a claim is about. */
 export interface Bound {
   is: 'before' | 'after' | 'at';
-  than: { atMs: number } | { after: Happening };
+  than: { atMs: number } | { after: ScriptEvent };
 }
 
 /** What is wrong with a line, and what it would be if it were right. */
-export interface Mistake {
+export interface Diagnostic {
   /** From 1. */
   line: number;
   says: string;

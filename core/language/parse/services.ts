@@ -2,9 +2,9 @@ import type { PresetId, Service } from '../../machines/lock-service/presets.ts';
 import type { Token } from './tokens.ts';
 
 /** Where a lock lives. */
-export type Place = Service | 'ZooKeeper';
+export type LockHost = Service | 'ZooKeeper';
 
-const places = new Map<string, Place>([
+const places = new Map<string, LockHost>([
   ['zookeeper', 'ZooKeeper'],
   ['redis', 'Redis'],
   ['etcd', 'etcd'],
@@ -16,7 +16,7 @@ const places = new Map<string, Place>([
 
 export const placeWords = [...places.keys()];
 
-export const placeCalled = (word = ''): Place | undefined => places.get(word.toLowerCase());
+export const placeCalled = (word = ''): LockHost | undefined => places.get(word.toLowerCase());
 
 /** Repeats what the presets say, which a page loads only for a text that needs them. */
 export const clientsOn = {
@@ -27,14 +27,14 @@ export const clientsOn = {
   PostgreSQL: ['pg-advisory', 'pg-keepalive', 'pg-idle-timeout', 'pg-lease'],
 } as const satisfies Record<Service, readonly PresetId[]> & Record<'ZooKeeper', readonly string[]>;
 
-export type Client = (typeof clientsOn)[Place][number];
+export type Client = (typeof clientsOn)[LockHost][number];
 
-export function placeOfClient(client: string | undefined): Place | undefined {
-  return (Object.keys(clientsOn) as Place[]).find((place) => clientsOn[place].some((one) => one === client));
+export function placeOfClient(client: string | undefined): LockHost | undefined {
+  return (Object.keys(clientsOn) as LockHost[]).find((place) => clientsOn[place].some((one) => one === client));
 }
 
 /** @returns nothing for a text on ZooKeeper. A client implies its service. */
-export function serviceOf({ on, client }: { on?: Place; client?: Client }): Service | undefined {
+export function serviceOf({ on, client }: { on?: LockHost; client?: Client }): Service | undefined {
   const place = on ?? placeOfClient(client);
   return place === 'ZooKeeper' ? undefined : place;
 }
@@ -44,7 +44,7 @@ export function serviceOf({ on, client }: { on?: Place; client?: Client }): Serv
  *
  * @returns the place, and the sentence without it.
  */
-export function placeIn(tokens: readonly Token[]): { on?: Place; rest: readonly Token[] } {
+export function placeIn(tokens: readonly Token[]): { on?: LockHost; rest: readonly Token[] } {
   const at = tokens.findIndex(({ text }, i) => text === 'on' && placeCalled(tokens[i + 1]?.text));
   const before = tokens[at - 1];
   if (at === -1 || (before?.kind === 'word' && !/^(lock|leader)$/.test(before.text))) return { rest: tokens };

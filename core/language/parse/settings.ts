@@ -1,5 +1,5 @@
 import { form, type Form } from './form.ts';
-import type { Client, Place } from './services.ts';
+import type { Client, LockHost } from './services.ts';
 
 /** What holds for the whole run. */
 export interface Settings {
@@ -12,7 +12,7 @@ export interface Settings {
   /** Whose client and lock they use. */
   client?: Client;
   /** ZooKeeper, unless this or the client says otherwise. */
-  on?: Place;
+  on?: LockHost;
 }
 
 export const settingForms: readonly Form<Settings>[] = [

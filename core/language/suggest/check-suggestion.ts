@@ -3,11 +3,11 @@ import { isVerb, type Form } from '../parse/form.ts';
 import { happeningForms, things } from '../parse/events.ts';
 import { meant } from '../parse/nearest.ts';
 import { inOurWords } from './rewrite/in-our-words.ts';
-import { listed, type Scene } from './rewrite/scene.ts';
+import { listed, type ScriptContext } from './rewrite/scene.ts';
 import { sentencesIn } from '../parse/sentences.ts';
 import { settingForms } from '../parse/settings.ts';
 import { commonStrikeForms } from '../parse/faults.ts';
-import type { Mistake } from '../parse/script.ts';
+import type { Diagnostic } from '../parse/script.ts';
 import { tokensOf, type Token } from '../parse/tokens.ts';
 
 /**
@@ -17,7 +17,7 @@ import { tokensOf, type Token } from '../parse/tokens.ts';
  * @param written the line, or the whole text, that the offer would take the place of.
  * @returns the mistake with all that has to be said beside its offer; without the offer if that would be something else.
  */
-export function kept(mistake: Mistake, written: string, scene: Scene): Mistake {
+export function kept(mistake: Diagnostic, written: string, scene: ScriptContext): Diagnostic {
   const { line, says, instead, isAll, isAbsent, also = [], note } = mistake;
   if (instead === undefined) return mistake;
   const apart = { line, says, ...(isAbsent && { isAbsent }) };
@@ -40,7 +40,12 @@ interface Changed {
 }
 
 /** @returns what has to be said with the offer for a line; nothing if it says something else. */
-function notesOnLine(written: string, instead: string, { lost, added }: Changed, scene: Scene): string[] | undefined {
+function notesOnLine(
+  written: string,
+  instead: string,
+  { lost, added }: Changed,
+  scene: ScriptContext,
+): string[] | undefined {
   const [ours, offered] = [ourWords(written, scene), tokensIn(instead)];
   const names = namesChanged(ours, offered, scene);
   if (lost.length > 0 || names.lost.length > 0 || isUngrounded(ours, offered)) return undefined;
@@ -92,7 +97,7 @@ const elsewhere =
 const tokensIn = (text: string) => text.split('\n').flatMap((line) => (line.startsWith('#') ? [] : tokensOf(line)));
 
 /** A line as far as it can be said in the words of the language. */
-function ourWords(written: string, scene: Scene): Token[] {
+function ourWords(written: string, scene: ScriptContext): Token[] {
   const said = sentencesIn(written.split('\n')).map(({ text }) => inOurWords(text, scene)?.text ?? text);
   return said.flatMap(tokensOf);
 }
@@ -133,7 +138,7 @@ function valuesChanged(written: readonly Token[], offered: readonly Token[]): { 
 function namesChanged(
   written: readonly Token[],
   offered: readonly Token[],
-  { names, services }: Scene,
+  { names, services }: ScriptContext,
 ): { lost: string[]; added: string[] } {
   const isName = ({ text }: Token) => names.includes(text) || services.includes(text) || /^server-\d$/.test(text);
   const missing = (from: readonly Token[], to: readonly Token[]) => {
@@ -164,7 +169,7 @@ const small = new Set(
 );
 
 /** What was written and neither stands in the offer, nor means the same as something in it. */
-function wordsLost(written: readonly Token[], offered: readonly Token[], { names }: Scene): string[] {
+function wordsLost(written: readonly Token[], offered: readonly Token[], { names }: ScriptContext): string[] {
   const there = offered.map(({ text }) => text);
   const parts = there.flatMap((one) => one.split(/[-/:_]/));
   const like = formsIn(there).flatMap((one) => one.like);

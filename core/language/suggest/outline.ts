@@ -1,5 +1,5 @@
 import { plain } from '../parse/form.ts';
-import type { Mistake } from '../parse/script.ts';
+import type { Diagnostic } from '../parse/script.ts';
 import { tokensOf, type Token } from '../parse/tokens.ts';
 
 const freezes =
@@ -165,7 +165,7 @@ function timeNear(lines: readonly Token[][], word: RegExp, leastMs: number, most
 }
 
 /** Somebody has pasted a client's log. It gives a server up after two thirds of its session timeout. */
-export function log(lines: readonly string[]): Mistake | undefined {
+export function log(lines: readonly string[]): Diagnostic | undefined {
   const [, silent] = /not heard from server in (\d+) ?ms/.exec(lines.join('\n')) ?? [];
   if (silent === undefined) return undefined;
   const timeoutS = Math.min(40, Math.max(4, Math.round((Number(silent) * 3) / 2000)));

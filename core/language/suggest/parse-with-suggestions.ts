@@ -2,7 +2,7 @@ import { whyAbsent } from './unsupported.ts';
 import { explained } from './nearest-sentence.ts';
 import { log, outlineOf } from './outline.ts';
 import { inOurWords } from './rewrite/in-our-words.ts';
-import { nowhere, type Scene } from './rewrite/scene.ts';
+import { nowhere, type ScriptContext } from './rewrite/scene.ts';
 import { chat } from './pasted-chat.ts';
 import { code } from './pasted-code.ts';
 import { configuration, otherConfiguration, serverConfiguration } from './pasted-configuration.ts';
@@ -12,11 +12,11 @@ import { longestMs } from '../parse/limits.ts';
 import { sceneIn } from './scene-in.ts';
 import { limits, linesOf, sentencesIn, type Written } from '../parse/sentences.ts';
 import { mayHaveSteps, stepByStep } from './step-by-step.ts';
-import { Slip, type Mistake, type Told } from '../parse/script.ts';
+import { Slip, type Diagnostic, type Script } from '../parse/script.ts';
 import { tokensOf } from '../parse/tokens.ts';
 
 /** Reads a text, a sentence at a time. Nothing in it is passed over: what isn't understood is a mistake. */
-export function read(text: string): { told: Told; mistakes: Mistake[]; scene: Scene } {
+export function read(text: string): { told: Script; mistakes: Diagnostic[]; scene: ScriptContext } {
   const told = nothingTold();
   const lines = linesOf(text.slice(0, 2 * limits.characters));
   if (text.length > limits.characters || lines.length > limits.lines) {
@@ -30,7 +30,7 @@ export function read(text: string): { told: Told; mistakes: Mistake[]; scene: Sc
   const scene = sceneIn(sentences);
   const steps = stepByStep(lines, scene);
   if (steps) return { told, mistakes: [steps], scene };
-  const mistakes: Mistake[] = [];
+  const mistakes: Diagnostic[] = [];
   for (const written of sentences) {
     try {
       add(told, written, scene.names, scene.faultMs);
@@ -51,21 +51,21 @@ export function read(text: string): { told: Told; mistakes: Mistake[]; scene: Sc
 }
 
 /** @returns what `read` does, for a text that needs no help; otherwise undefined. Many times faster, since it works out no scene. */
-export function readQuickly(text: string): Told | undefined {
+export function readQuickly(text: string): Script | undefined {
   const told = readPlain(text);
   if (!told) return undefined;
   const lines = linesOf(text);
   return pastedIn(lines) || mayHaveSteps(lines) ? undefined : told;
 }
 
-function pastedIn(lines: readonly string[]): Mistake | undefined {
+function pastedIn(lines: readonly string[]): Diagnostic | undefined {
   return [chat, configuration, serverConfiguration, otherConfiguration, log, code]
     .map((find) => find(lines))
     .find(Boolean);
 }
 
-function mistakeOf({ line, text, before, after }: Written, slip: Slip, scene: Scene): Mistake {
-  const offer = ({ text: right, also }: Repaired): Mistake => {
+function mistakeOf({ line, text, before, after }: Written, slip: Slip, scene: ScriptContext): Diagnostic {
+  const offer = ({ text: right, also }: Repaired): Diagnostic => {
     const instead = `${before}${right}${after === '' ? '' : `.${after}`}`;
     // What is wrong with a line shows from what is right: a slip that leads elsewhere speaks of something else.
     const isPlain = / isn’t understood$| nothing that happens$|be checked$/.test(slip.message);
@@ -90,7 +90,7 @@ function mistakeOf({ line, text, before, after }: Written, slip: Slip, scene: Sc
 }
 
 /** No correction helps a run that would take too long. */
-function longerThanRuns(sentences: readonly Written[], mistakes: readonly Mistake[]): Mistake[] {
+function longerThanRuns(sentences: readonly Written[], mistakes: readonly Diagnostic[]): Diagnostic[] {
   const others = sentences.filter(
     ({ line }) => !mistakes.some((one) => one.line === line && (one.isAbsent ?? one.instead === '')),
   );
@@ -107,7 +107,7 @@ function longerThanRuns(sentences: readonly Written[], mistakes: readonly Mistak
 }
 
 /** Somebody has pasted what happened to them: to correct every line of that would help nobody. */
-function tellsMore(mistakes: readonly Mistake[], lines: readonly string[], hasBegun: boolean): boolean {
+function tellsMore(mistakes: readonly Diagnostic[], lines: readonly string[], hasBegun: boolean): boolean {
   const claims = [...lines, ...mistakes.map(({ instead = '' }) => instead)];
   if (mistakes.length === 0 || claims.some((line) => isClaim.test(line))) return false;
   // What says nothing new can go, and tells no story.
@@ -130,7 +130,7 @@ function tellsMore(mistakes: readonly Mistake[], lines: readonly string[], hasBe
 /** A line that starts like this asks whether something is true; it doesn't tell a story. */
 const isClaim = /^(expect|assert|verify)\b/i;
 
-function storyOf(lines: readonly string[], { line }: Mistake): Mistake {
+function storyOf(lines: readonly string[], { line }: Diagnostic): Diagnostic {
   const says = 'This tells a story, and a sentence says one thing';
   return { line, says, instead: outlineOf(lines), isAll: true };
 }

@@ -1,9 +1,9 @@
-import type { Mistake } from '../parse/script.ts';
+import type { Diagnostic } from '../parse/script.ts';
 
 const speaker = /^([\p{L}][\p{L}\d_.-]*): +(?=\S+ \S)/u;
 
 /** Somebody has pasted a chat: each line begins with who wrote it, and at least one of them wrote more than once. */
-export function chat(lines: readonly string[]): Mistake | undefined {
+export function chat(lines: readonly string[]): Diagnostic | undefined {
   const written = lines.filter((line) => line !== '' && !line.startsWith('#'));
   const speakers = written.map((line) => speaker.exec(line)?.[1]);
   if (speakers.includes(undefined) || new Set(speakers).size === speakers.length) return undefined;

@@ -1,4 +1,4 @@
-import type { Mistake } from '../parse/script.ts';
+import type { Diagnostic } from '../parse/script.ts';
 
 const isCode =
   /;$|^[{}]+$|\{$|\w\(.*\)|^SET \S+ .*\bNX\b|^(import|from|def|with|try|return|public|private|final|var|let|const|async|await)\b.*[:;(={]|^\}/;
@@ -16,7 +16,7 @@ const calls = {
  *
  * @returns it as a run of two who do that, with its path, its client and its times; only what it is where nothing takes a lock.
  */
-export function code(lines: readonly string[]): Mistake | undefined {
+export function code(lines: readonly string[]): Diagnostic | undefined {
   const written = lines.filter((line) => line !== '' && !line.startsWith('#') && !line.startsWith('//'));
   const own = written.filter((line) => isCode.test(line) && !/^expect\b/i.test(line));
   const isCommand = own.some((line) => /^SET \S+ .*\bNX\b/i.test(line));

@@ -1,6 +1,6 @@
 import { nowhere } from './rewrite/scene.ts';
 import { settingInOurWords } from './rewrite/settings.ts';
-import type { Mistake } from '../parse/script.ts';
+import type { Diagnostic } from '../parse/script.ts';
 
 /** What resilience4j calls what we need of a breaker's configuration, without marks and capitals, and what it takes unless said. */
 const defaults = {
@@ -19,7 +19,7 @@ const isField = (key: string): key is Field => Object.hasOwn(defaults, key);
  *
  * @returns the text with the sentence that says the same in its place.
  */
-export function configuration(lines: readonly string[]): Mistake | undefined {
+export function configuration(lines: readonly string[]): Diagnostic | undefined {
   const found = lines.map((line) => {
     const [, key = '', value = ''] = /^([\w.[\]-]+)\s*[:=]\s*(.*)$/.exec(line) ?? [];
     const field = key
@@ -66,7 +66,7 @@ const serverKeys =
   /^(tickTime|initLimit|syncLimit|dataDir|dataLogDir|clientPort|(min|max)SessionTimeout|server\.\d+|autopurge\.\w+|4lw\.\S+|admin\.\S+)\s*=\s*(.*)$/i;
 
 /** Somebody has pasted a ZooKeeper server's zoo.cfg. @returns what it is, and what it means for sessions. */
-export function serverConfiguration(lines: readonly string[]): Mistake | undefined {
+export function serverConfiguration(lines: readonly string[]): Diagnostic | undefined {
   const found = lines.flatMap((line, at) => {
     const [, key, , value] = serverKeys.exec(line) ?? [];
     return key === undefined ? [] : [{ line: at + 1, key: key.toLowerCase(), value: value! }];
@@ -86,7 +86,7 @@ export function serverConfiguration(lines: readonly string[]): Mistake | undefin
 }
 
 /** Somebody has pasted nothing but `key: value`. @returns what of it a text can say. */
-export function otherConfiguration(lines: readonly string[]): Mistake | undefined {
+export function otherConfiguration(lines: readonly string[]): Diagnostic | undefined {
   const written = lines.filter((line) => line !== '' && !line.startsWith('#'));
   const isProperty = (line: string) =>
     /^-?\s*[a-z][\w.-]*\s*[:=](?!=)/i.test(line) && !/^(when|at|after|expect)\b/i.test(line);

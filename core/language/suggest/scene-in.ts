@@ -3,7 +3,7 @@ import { actionsInOurWords } from './rewrite/actions.ts';
 import { countedIn } from './rewrite/counted.ts';
 import { faultInOurWords } from './rewrite/faults.ts';
 import { inNumbers } from './rewrite/in-our-words.ts';
-import { nowhere, sceneOf, type Scene } from './rewrite/scene.ts';
+import { nowhere, sceneOf, type ScriptContext } from './rewrite/scene.ts';
 import { askingIn } from './rewrite/waits.ts';
 import { serviceOf } from '../parse/services.ts';
 import { readLine, type Sentence } from '../parse/parse-line.ts';
@@ -11,11 +11,11 @@ import { namesIn } from '../parse/parse-text.ts';
 import { sentencesIn, type Written } from '../parse/sentences.ts';
 import { actionOf } from '../build/setup.ts';
 import { strikeForms } from '../parse/faults.ts';
-import { Slip, type Cast } from '../parse/script.ts';
+import { Slip, type Declaration } from '../parse/script.ts';
 import { tokensOf } from '../parse/tokens.ts';
 
 /** What the text is about, as far as can be told before every line is understood. */
-export function sceneIn(sentences: readonly Written[]): Scene {
+export function sceneIn(sentences: readonly Written[]): ScriptContext {
   const ours = sentences.map((one) => ({ ...one, text: actionsInOurWords(one.text, nowhere)?.text ?? one.text }));
   const said = [...sentences, ...ours].flatMap(({ text }, at) => {
     if (/^(#|expect)/i.test(text) || (at >= sentences.length && text === sentences[at - sentences.length]!.text))
@@ -30,7 +30,7 @@ export function sceneIn(sentences: readonly Written[]): Scene {
   const sessionMs = settings.find((one) => one.sessionTimeoutMs !== undefined)?.sessionTimeoutMs;
   const places = said.flatMap((one) => ('on' in one ? [{ on: one.on }] : []));
   const service = [...places, ...settings].map(serviceOf).find(Boolean);
-  const scene: Scene = {
+  const scene: ScriptContext = {
     ...(service && { service }),
     ...sceneOf(
       casts.length > 0 ? casts : begunIn(ours),
@@ -67,15 +67,15 @@ export function sceneIn(sentences: readonly Written[]): Scene {
 }
 
 /** How the lines begin says what a text is about, even if none of them is understood to its end. */
-function begunIn(sentences: readonly Written[]): Omit<Cast, 'line'>[] {
+function begunIn(sentences: readonly Written[]): Omit<Declaration, 'line'>[] {
   return sentences
     .flatMap(({ text }) => readOrNothing(text.split(',')[0]!))
     .flatMap((one) => ('cast' in one ? [one.cast] : []));
 }
 
 /** In the order of the text: who “the leader” is depends on the faults before. */
-function faultsIn(sentences: readonly Written[], scene: Scene) {
-  const planned: NonNullable<Scene['planned']>[number][] = [];
+function faultsIn(sentences: readonly Written[], scene: ScriptContext) {
+  const planned: NonNullable<ScriptContext['planned']>[number][] = [];
   const faults = sentences.map((one) => {
     const text = faultInOurWords(inNumbers(one.text).text, { ...scene, planned })?.text ?? one.text;
     planned.push(...readOrNothing(text).flatMap((said) => ('planned' in said ? [said.planned] : [])));

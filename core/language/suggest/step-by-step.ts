@@ -1,8 +1,8 @@
 import { faultInOurWords } from './rewrite/faults.ts';
-import { inWords, listed, time, type Scene } from './rewrite/scene.ts';
-import { strikeForms, type Strike } from '../parse/faults.ts';
+import { inWords, listed, time, type ScriptContext } from './rewrite/scene.ts';
+import { strikeForms, type FaultSentence } from '../parse/faults.ts';
 import { matched } from '../parse/form.ts';
-import type { Mistake } from '../parse/script.ts';
+import type { Diagnostic } from '../parse/script.ts';
 import { tokensOf } from '../parse/tokens.ts';
 
 const waits = new RegExp(`^(?:then |and )*(?:wait|sleep)s?(?: for)? (${time})$`, 'i');
@@ -24,7 +24,7 @@ const returns = new RegExp(
 interface Fault {
   line: number;
   atMs: number;
-  strike: Strike;
+  strike: FaultSentence;
 }
 
 /** False if `stepByStep` can find nothing. Needs no scene. */
@@ -37,7 +37,7 @@ export function mayHaveSteps(lines: readonly string[]): boolean {
  *
  * @returns the text with faults that say when they begin and how long they last.
  */
-export function stepByStep(lines: readonly string[], scene: Scene): Mistake | undefined {
+export function stepByStep(lines: readonly string[], scene: ScriptContext): Diagnostic | undefined {
   const now = [...lines];
   const [faults, also, waited]: [Fault[], string[], string[]] = [[], [], []];
   let atMs = 0;
@@ -89,7 +89,7 @@ export function stepByStep(lines: readonly string[], scene: Scene): Mistake | un
 const msOf = (text: string) => tokensOf(text)[0]!.value;
 
 /** @returns what a line breaks, and when: unless it says so, after all that was waited for. */
-function faultIn(text: string, nowMs: number, scene: Scene): Omit<Fault, 'line'> | undefined {
+function faultIn(text: string, nowMs: number, scene: ScriptContext): Omit<Fault, 'line'> | undefined {
   const said = faultInOurWords(text, scene)?.text ?? text;
   const tokens = tokensOf(said);
   const colon = tokens.findIndex((one) => one.text === ':');

@@ -1,4 +1,4 @@
-import type { Scene } from './rewrite/scene.ts';
+import type { ScriptContext } from './rewrite/scene.ts';
 import { placeCalled } from '../parse/services.ts';
 
 type Reason = readonly [words: RegExp, why: string];
@@ -189,7 +189,7 @@ export interface Absent {
 }
 
 /** @returns why a sentence that wasn't understood can't be said in other words either, as far as that is known. @param scene whose names say nothing of it. */
-export function whyAbsent(sentence: string, { names, about, isLeased, service }: Scene): Absent | undefined {
+export function whyAbsent(sentence: string, { names, about, isLeased, service }: ScriptContext): Absent | undefined {
   const written = sentence
     .toLowerCase()
     .replace(/\/\S+/g, '')

@@ -53,7 +53,7 @@ export function lamportReceive(count: number, heard: number): number {
 export type VectorClock = Readonly<Record<string, number>>;
 
 /** How one event stands to another: it may have brought it about, or the reverse, or neither knew of the other. */
-export type Order = 'before' | 'after' | 'same' | 'concurrent';
+export type CausalOrder = 'before' | 'after' | 'same' | 'concurrent';
 
 /** @returns the stamp of the next event at `node`, sending included. */
 export function vectorTick(clock: VectorClock, node: string): VectorClock {
@@ -67,7 +67,7 @@ export function vectorReceive(clock: VectorClock, heard: VectorClock, node: stri
 }
 
 /** A node that a stamp does not name counts zero there. */
-export function vectorOrder(one: VectorClock, other: VectorClock): Order {
+export function vectorOrder(one: VectorClock, other: VectorClock): CausalOrder {
   const nodes = [...Object.keys(one), ...Object.keys(other)];
   const less = nodes.some((node) => (one[node] ?? 0) < (other[node] ?? 0));
   const more = nodes.some((node) => (one[node] ?? 0) > (other[node] ?? 0));

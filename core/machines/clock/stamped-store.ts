@@ -15,7 +15,7 @@ import { emit, setup } from 'xstate';
 import { doing, types, type Plan } from '../plan.ts';
 import { hybridCompare } from './hybrid-clock.ts';
 import type { Stamp } from './node.ts';
-import { vectorOrder, type Order } from './clocks.ts';
+import { vectorOrder, type CausalOrder } from './clocks.ts';
 
 export type DecidingClock = Exclude<keyof Stamp, 'wallMs'> | 'wall';
 
@@ -90,14 +90,14 @@ function decided(
   };
 }
 
-const orders: Record<DecidingClock, (one: Stamp, other: Stamp) => Order> = {
+const orders: Record<DecidingClock, (one: Stamp, other: Stamp) => CausalOrder> = {
   wall: (one, other) => orderOf(one.wallMs - other.wallMs),
   lamport: (one, other) => orderOf(one.lamport - other.lamport),
   hybrid: (one, other) => orderOf(hybridCompare(one.hybrid, other.hybrid)),
   vector: (one, other) => vectorOrder(one.vector, other.vector),
 };
 
-function orderOf(difference: number): Order {
+function orderOf(difference: number): CausalOrder {
   if (difference === 0) return 'same';
   return difference > 0 ? 'after' : 'before';
 }

@@ -23,7 +23,7 @@
 
 import { setup } from 'xstate';
 import { passedOn, settled, type Call, type Cancel, type Settled, type Addressed } from '../calls/layer.ts';
-import { book, freshStanding, isAsNew, type Quota, type Standing } from './limiter-quota.ts';
+import { book, freshStanding, isAsNew, type Quota, type QuotaState } from './limiter-quota.ts';
 import { doing, knows, nothing, types, type Clocked, type Plan } from '../plan.ts';
 
 export interface LimiterPolicyInput extends Addressed {
@@ -45,9 +45,9 @@ interface Waiting extends Asked {
 interface LimiterPolicyContext extends LimiterPolicyInput {
   nowMs: number;
   /** By whose quota it is: where it stands with those who have passed. */
-  passed: Readonly<Record<string, Standing>>;
+  passed: Readonly<Record<string, QuotaState>>;
   /** And with those who wait. */
-  booked: Readonly<Record<string, Standing>>;
+  booked: Readonly<Record<string, QuotaState>>;
   /** Soonest turn first. */
   waiting: readonly Waiting[];
   inFlight: readonly { call: string; from: string }[];
@@ -174,7 +174,7 @@ function quotaOf({ per = 'all' }: Limiter, { from }: Asked): string {
   return per === 'all' ? 'all' : from;
 }
 
-function standing({ quota }: Limiter, standings: Limiter['passed'], whose: string): Standing {
+function standing({ quota }: Limiter, standings: Limiter['passed'], whose: string): QuotaState {
   return Object.hasOwn(standings, whose) ? standings[whose]! : freshStanding(quota);
 }
 

@@ -20,7 +20,7 @@ export type Quota =
   | { kind: 'paced'; intervalMs: number; toleranceMs: number };
 
 /** Where a quota stands: numbers whose meaning is the algorithm's own. */
-export interface Standing {
+export interface QuotaState {
   /**
    * `fixedWindow`: when the last window begins in which anybody has a turn. `tokenBucket`: when its tokens were counted.
    * `paced`: the theoretical arrival time, at which the next would come if all kept the pace.
@@ -33,13 +33,13 @@ export interface Standing {
 interface Turn {
   /** When: `nowMs` or later. */
   atMs: number;
-  after: Standing;
+  after: QuotaState;
 }
 
 interface Algorithm<Q> {
-  fresh(quota: Q): Standing;
-  isAsNew(quota: Q, standing: Standing, nowMs: number): boolean;
-  book(quota: Q, standing: Standing, nowMs: number): Turn;
+  fresh(quota: Q): QuotaState;
+  isAsNew(quota: Q, standing: QuotaState, nowMs: number): boolean;
+  book(quota: Q, standing: QuotaState, nowMs: number): Turn;
 }
 
 const fixedWindow: Algorithm<Extract<Quota, { kind: 'fixedWindow' }>> = {
@@ -74,12 +74,12 @@ const paced: Algorithm<Extract<Quota, { kind: 'paced' }>> = {
 const algorithms = { fixedWindow, tokenBucket, paced };
 
 /** A quota of which nobody has taken anything yet. */
-export function freshStanding(quota: Quota): Standing {
+export function freshStanding(quota: Quota): QuotaState {
   return algorithmOf(quota).fresh(quota);
 }
 
 /** Whether a quota that nobody has taken anything of would say the same from now on: then there is nothing to remember. */
-export function isAsNew(quota: Quota, standing: Standing, nowMs: number): boolean {
+export function isAsNew(quota: Quota, standing: QuotaState, nowMs: number): boolean {
   return algorithmOf(quota).isAsNew(quota, standing, nowMs);
 }
 
@@ -87,7 +87,7 @@ export function isAsNew(quota: Quota, standing: Standing, nowMs: number): boolea
  * Gives the next one its turn.
  * @param nowMs never earlier than the last time.
  */
-export function book(quota: Quota, standing: Standing, nowMs: number): Turn {
+export function book(quota: Quota, standing: QuotaState, nowMs: number): Turn {
   return algorithmOf(quota).book(quota, standing, nowMs);
 }
 

@@ -38,14 +38,14 @@ export type LedgerEffect =
   | { type: 'post'; to: string; message: LockAnswer }
   /** Who has the lock by the service's word, whatever anybody believes. */
   | { type: 'leased'; holder: string; token?: number }
-  | { type: 'ended'; holder: string; why: Ending };
+  | { type: 'ended'; holder: string; why: ReleaseReason };
 
-export type Ending = 'released' | 'expired' | 'closed' | 'takenOver' | 'forgotten';
+export type ReleaseReason = 'released' | 'expired' | 'closed' | 'takenOver' | 'forgotten';
 
-export type Entry = Plan<Ledger, LedgerEffect>;
-export type Heard<R> = R & { from: string; nowMs: number };
+export type LedgerUpdate = Plan<Ledger, LedgerEffect>;
+export type Received<R> = R & { from: string; nowMs: number };
 
-export function acquire(ledger: Ledger, request: Heard<LockRequest & { type: 'acquire' }>): Entry {
+export function acquire(ledger: Ledger, request: Received<LockRequest & { type: 'acquire' }>): LedgerUpdate {
   const { rules, owner, version } = ledger;
   const { id, holder, from: address, sentMs, nowMs } = request;
   const asker: Claimant = { id, holder, address, askedMs: sentMs, ...termFrom(ledger, nowMs) };
@@ -70,7 +70,7 @@ export function acquire(ledger: Ledger, request: Heard<LockRequest & { type: 'ac
 }
 
 /** A term that is over can't be renewed, even before the tick that ends it. */
-export function renew(ledger: Ledger, { id, from: address, sentMs, nowMs }: Heard<LockRequest>): Entry {
+export function renew(ledger: Ledger, { id, from: address, sentMs, nowMs }: Received<LockRequest>): LedgerUpdate {
   const { owner, version } = ledger;
   if (owner?.id !== id || isOver(owner, nowMs)) return says(answer({ id, address }, { type: 'lapsed' }));
   return {
@@ -79,7 +79,7 @@ export function renew(ledger: Ledger, { id, from: address, sentMs, nowMs }: Hear
   };
 }
 
-export function release(ledger: Ledger, { id, from: address, nowMs }: Heard<LockRequest>): Entry {
+export function release(ledger: Ledger, { id, from: address, nowMs }: Received<LockRequest>): LedgerUpdate {
   const { owner, line, letGo } = ledger;
   const type = letGo[id] ?? (owner?.id === id ? 'released' : 'notOwned');
   return inTurn(
@@ -97,7 +97,7 @@ export function dueMs(ledger: Ledger): number {
 }
 
 /** Ends a lock whose time is up. A server that was frozen may get a request before its timer fires. */
-export function expire(ledger: Ledger, { nowMs }: { nowMs: number }): Entry {
+export function expire(ledger: Ledger, { nowMs }: { nowMs: number }): LedgerUpdate {
   // Timers count whole microseconds.
   if (!ledger.owner || dueMs(ledger) > nowMs + 0.001) return nothing;
   return passOn(ledger, dueMs(ledger) === givenUpMs(ledger, ledger.owner) ? 'closed' : 'expired', nowMs);
@@ -109,7 +109,7 @@ export function isClosed({ name, closedMs }: Ledger, { holder, askedMs }: Claima
 }
 
 /** Ends the owner's turn, and tells those who wait. */
-export function passOn(ledger: Ledger, why: Ending, nowMs: number): Entry {
+export function passOn(ledger: Ledger, why: ReleaseReason, nowMs: number): LedgerUpdate {
   return inTurn(
     ledger,
     (now) => vacate(now, why),
@@ -130,7 +130,7 @@ export function termFrom({ rules, clock }: Ledger, nowMs: number): Pick<Claimant
 /** One entry of several steps, each of which sees the changes of those before it. */
 export function inTurn<L extends Ledger>(
   ledger: L,
-  ...steps: ((now: L) => Plan<L, LedgerEffect> | Entry)[]
+  ...steps: ((now: L) => Plan<L, LedgerEffect> | LedgerUpdate)[]
 ): Plan<L, LedgerEffect> {
   return steps.reduce<Plan<L, LedgerEffect>>((done, step) => {
     const { change, effects } = step({ ...ledger, ...done.change });
@@ -160,18 +160,18 @@ function stillInLine(ledger: Ledger, nowMs: number): Claimant[] {
   return ledger.line.filter((one) => givenUpMs(ledger, one) > nowMs && !(hasTerm && isOver(one, nowMs)));
 }
 
-function vacate({ owner }: Ledger, why: Ending): Entry {
+function vacate({ owner }: Ledger, why: ReleaseReason): LedgerUpdate {
   return owner ? { change: { owner: null }, effects: [{ type: 'ended', holder: owner.holder, why }] } : nothing;
 }
 
-function handOver(ledger: Ledger, nowMs: number): Entry {
+function handOver(ledger: Ledger, nowMs: number): LedgerUpdate {
   const line = stillInLine(ledger, nowMs);
   const [first] = line;
   if (!first) return knows({ line });
   return grant({ ...ledger, line }, isRenewed(ledger) ? first : { ...first, ...termFrom(ledger, nowMs) });
 }
 
-function grant(ledger: Ledger, owner: Claimant): Entry {
+function grant(ledger: Ledger, owner: Claimant): LedgerUpdate {
   const line = ledger.line.filter(({ id }) => id !== owner.id);
   const change = { owner, line, grants: ledger.grants + 1, version: ledger.version + 1 };
   return { change, effects: [{ type: 'leased', holder: owner.holder, ...tokenOf({ ...ledger, ...change }) }] };

@@ -5,10 +5,10 @@ import type { Fault } from '../../scenario/faults.ts';
 import type { Trace } from '../../trace/record.ts';
 import { actorsOf, contenders, cut, runService, said, tells } from '../fixtures/lock-service-runs.ts';
 import { presets } from './presets.ts';
-import type { LockRules, Outage } from './rules.ts';
+import type { LockRules, ServerFailure } from './rules.ts';
 
 const healedMs = 20_000;
-const outages: Outage[] = ['restart', 'crash', 'failover', 'staleFailover'];
+const outages: ServerFailure[] = ['restart', 'crash', 'failover', 'staleFailover'];
 
 // On a coarse grid, so that things often happen at the same instant, or while a message is on its way.
 const at = fc.nat(48).map((step) => 250 * step);

@@ -21,9 +21,9 @@
 
 import { setup } from 'xstate';
 import { doing, knows, types, type Clocked } from '../plan.ts';
-import { acquire, dueMs, expire, release, renew, type Heard, type LedgerEffect } from './ledger.ts';
+import { acquire, dueMs, expire, release, renew, type Received, type LedgerEffect } from './ledger.ts';
 import type { LockRequest } from './messages.ts';
-import type { Outage, ServerRules } from './rules.ts';
+import type { ServerFailure, ServerRules } from './rules.ts';
 import { noticeFault, recover, type FaultNews, type Server } from './troubles.ts';
 
 export interface LockServiceInput {
@@ -42,10 +42,10 @@ export const lockServiceDisk: readonly (keyof Server)[] = [
   'outage',
 ];
 
-type GoingDown = Clocked<{ type: 'goingDown'; outage: Outage }>;
+type GoingDown = Clocked<{ type: 'goingDown'; outage: ServerFailure }>;
 
 /** Needs the time with every event, and has to hear of faults. */
-type LockServiceEvent = Heard<LockRequest> | FaultNews | GoingDown;
+type LockServiceEvent = Received<LockRequest> | FaultNews | GoingDown;
 
 const act = doing<Server, LockServiceEvent, LedgerEffect>;
 

@@ -21,7 +21,7 @@ export interface ServerRules {
   byTimeOfDay?: boolean;
   /** TCP keepalive: the server probes a connection after `idleMs` of silence, and closes it after `probesMs` without an answer. */
   keepalive?: { idleMs: number; probesMs: number };
-  after: Readonly<Record<Outage, Fate>>;
+  after: Readonly<Record<ServerFailure, LockFate>>;
   /** What a term that starts again is given on top, so that its holder can find the server. */
   graceMs?: number;
   /** The number that grows with every holder, and so could be a fencing token. Absent where there is none. */
@@ -29,10 +29,10 @@ export interface ServerRules {
 }
 
 /** How a server went down. In a `staleFailover`, the replica that takes over has missed the last write, if the service allows that. */
-export type Outage = 'restart' | 'crash' | 'failover' | 'staleFailover';
+export type ServerFailure = 'restart' | 'crash' | 'failover' | 'staleFailover';
 
 /** What becomes of the lock. `kept`: its time runs on. `startsAgain`: it is kept, with a whole new term. */
-export type Fate = 'kept' | 'startsAgain' | 'gone';
+export type LockFate = 'kept' | 'startsAgain' | 'gone';
 
 export interface ClientRules {
   /** How long a waiter sleeps between two looks at the lock: least and most. */

@@ -5,7 +5,7 @@ import type { Fault } from '../../scenario/faults.ts';
 import { cut, heldMs, losses, runService, said, tells, turns, type Setting } from '../fixtures/lock-service-runs.ts';
 import { stepsAt } from '../fixtures/run.ts';
 import { presets, type PresetId } from './presets.ts';
-import type { Outage } from './rules.ts';
+import type { ServerFailure } from './rules.ts';
 
 const run = (preset: PresetId, setting: Setting) => runService(presets[preset], setting);
 /** @returns how and when Ana's turn ended. */
@@ -26,7 +26,7 @@ const pause = (process: string, fromMs: number, toMs: number, first: 'timers' | 
 });
 const reset = (process: string, fromMs: number): Fault => ({ type: 'disconnect', process, fromMs });
 const skew = (fromMs: number, more: object): Fault => ({ type: 'skew', process: 'service', fromMs, ...more });
-const away = (outage: Outage, fromMs = 3000, toMs = 5000) => ({ outages: [{ outage, fromMs, toMs }] });
+const away = (outage: ServerFailure, fromMs = 3000, toMs = 5000) => ({ outages: [{ outage, fromMs, toMs }] });
 const all = Object.keys(presets) as PresetId[];
 const seeds = [1, 2, 3, 4, 5];
 
@@ -68,7 +68,7 @@ describe('client-go', () => {
 });
 
 describe('the server is away from 3 s to 5 s', () => {
-  test.each<[PresetId, Outage, string, number?]>([
+  test.each<[PresetId, ServerFailure, string, number?]>([
     ['redis-py', 'restart', 'expired 10000'],
     ['redis-py', 'crash', 'forgotten 5000'],
     ['redis-py', 'failover', 'expired 10000'],

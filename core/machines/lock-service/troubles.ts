@@ -2,13 +2,13 @@
 
 import { knows, nothing, type Plan } from '../plan.ts';
 import { inTurn, isClosed, passOn, termFrom, wake, type Claimant, type Ledger, type LedgerEffect } from './ledger.ts';
-import type { Outage } from './rules.ts';
+import type { ServerFailure } from './rules.ts';
 
 export interface Server extends Ledger {
   /** What is wrong with its clock. The last one counts. */
   skews: readonly Fault[];
   /** How it went down, or will: a crash, unless it was told otherwise. Null before it has run. */
-  outage: Outage | null;
+  outage: ServerFailure | null;
 }
 
 /** A fault of the scenario, as far as a server cares. */

@@ -30,9 +30,9 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import type { Read, Write } from './resource.ts';
+import type { ResourceRead, Write } from './resource.ts';
 
-export type Step =
+export type ErrandStep =
   /** `lock`: the address of its lock machine. */
   | { does: 'take'; lock: string }
   | { does: 'letGo'; lock: string }
@@ -42,7 +42,7 @@ export type Step =
 
 export interface ErrandInput {
   name: string;
-  steps: readonly Step[];
+  steps: readonly ErrandStep[];
 }
 
 interface ErrandContext extends ErrandInput {
@@ -61,7 +61,9 @@ export type ErrandEvent =
   | { type: 'found'; read: string };
 
 export type ErrandEffect =
-  { type: 'acquire' | 'release'; to: string } | { type: 'close' } | { type: 'post'; to: string; message: Read | Write };
+  | { type: 'acquire' | 'release'; to: string }
+  | { type: 'close' }
+  | { type: 'post'; to: string; message: ResourceRead | Write };
 
 export const errandMachine = setup({
   types: {
@@ -70,22 +72,22 @@ export const errandMachine = setup({
     events: {} as ErrandEvent,
     emitted: {} as ErrandEffect,
   },
-  delays: { work: ({ context }) => (now(context) as Extract<Step, { does: 'work' }>).ms },
+  delays: { work: ({ context }) => (now(context) as Extract<ErrandStep, { does: 'work' }>).ms },
   guards: {
-    is: ({ context }, { does }: { does: Step['does'] }) => now(context)?.does === does,
+    is: ({ context }, { does }: { does: ErrandStep['does'] }) => now(context)?.does === does,
     holds: ({ context }) => context.held.length > 0,
   },
   actions: {
     acquire: emit(({ context }) => ({ type: 'acquire', to: lockOf(context) })),
     release: emit(({ context }) => ({ type: 'release', to: lockOf(context) })),
     write: emit(({ context }) => {
-      const { to } = now(context) as Extract<Step, { does: 'write' }>;
+      const { to } = now(context) as Extract<ErrandStep, { does: 'write' }>;
       const write = `${context.name}#${context.done + 1}`;
       const token = context.token === undefined ? {} : { token: context.token };
       return { type: 'post', to, message: { type: 'write', write, value: write, ...token } };
     }),
     read: emit(({ context }) => {
-      const { to } = now(context) as Extract<Step, { does: 'read' }>;
+      const { to } = now(context) as Extract<ErrandStep, { does: 'read' }>;
       return { type: 'post', to, message: { type: 'read', read: `${context.name}#${context.done + 1}` } };
     }),
     close: emit({ type: 'close' }),
@@ -151,7 +153,7 @@ export const errandMachine = setup({
   },
 });
 
-function now({ steps, done }: ErrandContext): Step | undefined {
+function now({ steps, done }: ErrandContext): ErrandStep | undefined {
   return steps[done];
 }
 

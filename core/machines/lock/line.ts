@@ -4,7 +4,7 @@
 const sequenceDigits = 10;
 
 /** Which of the contenders ahead in the line a contender waits for. */
-export interface Waiting {
+export interface WaitRule {
   /** Waits only for names that have one of these just before the sequence number. If absent, waits for all. */
   waitsFor?: readonly string[] | undefined;
   /** Prefixes of its own names, which it does not wait for. */
@@ -21,7 +21,7 @@ export interface Waiting {
 export function aheadOf(
   names: readonly string[],
   name: string,
-  { waitsFor, own = [] }: Waiting = {},
+  { waitsFor, own = [] }: WaitRule = {},
 ): string[] | undefined {
   const sequence = sequenceOf(name);
   const listedAt = names.indexOf(name);

@@ -40,12 +40,12 @@ export interface Write {
 }
 
 /** `read`: its id in the run, like a write's. */
-export interface Read {
+export interface ResourceRead {
   type: 'read';
   read: string;
 }
 
-type ResourceEvent = (Write | Read) & { from: string };
+type ResourceEvent = (Write | ResourceRead) & { from: string };
 
 type ResourceEffect =
   | { type: 'post'; to: string; message: { type: 'found'; read: string; value: string | null } }
@@ -72,7 +72,7 @@ export const resourceMachine = setup({
       return { type: 'post', to: event.from, message: { type: 'refused', write: (event as Write).write, latest } };
     }),
     show: emit(({ context: { value }, event }) => {
-      return { type: 'post', to: event.from, message: { type: 'found', read: (event as Read).read, value } };
+      return { type: 'post', to: event.from, message: { type: 'found', read: (event as ResourceRead).read, value } };
     }),
   },
 }).createMachine({

@@ -5,7 +5,7 @@ import type { Cue } from '../../scenario/scenario.ts';
 import type { Trace, Typed } from '../../trace/record.ts';
 import { calls, cancels, outcomes, runQuorum, values } from '../fixtures/quorum-runs.ts';
 import type { QuorumForm } from './quorum-of.ts';
-import { isNewer, noVersion, type Version, type Versioned } from './register-replica.ts';
+import { isNewer, noVersion, type Version, type RegisterValue } from './register-replica.ts';
 
 /** @returns the probability that a quorum of n is up when each is with probability p: the sum over k >= q of C(n,k) p^k (1-p)^(n-k). */
 function availability(p: number, { n, q }: { n: number; q: number }): number {
@@ -114,9 +114,9 @@ function settledAt(trace: Trace): Map<string, { seq: number; value: string }> {
 }
 
 /** All that coordinators have told copies to keep. */
-function told(trace: Trace): Versioned[] {
+function told(trace: Trace): RegisterValue[] {
   return trace.records.flatMap((record) =>
-    record.kind === 'send' && record.message.type === 'store' ? [record.message['copy'] as Versioned] : [],
+    record.kind === 'send' && record.message.type === 'store' ? [record.message['copy'] as RegisterValue] : [],
   );
 }
 

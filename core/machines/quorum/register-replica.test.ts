@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { drive } from '../fixtures/drive.ts';
-import { isNewer, registerReplicaMachine, unwritten, type Versioned } from './register-replica.ts';
+import { isNewer, registerReplicaMachine, unwritten, type RegisterValue } from './register-replica.ts';
 
 const version = fc.record({ counter: fc.integer({ min: 1, max: 4 }), writer: fc.constantFrom('ana', 'bo', 'cleo') });
 /** One value a version, as writers have it. */
-const copy = version.map(({ counter, writer }): Versioned => {
+const copy = version.map(({ counter, writer }): RegisterValue => {
   const value = `${writer}${counter}`;
   return { value, op: value, version: { counter, writer } };
 });

@@ -28,13 +28,13 @@ export function isNewer(one: Version, other: Version): boolean {
 }
 
 /** A value, the operation that wrote it, and its version. */
-export interface Versioned {
+export interface RegisterValue {
   value: string;
   op: string;
   version: Version;
 }
 
-export const unwritten: Versioned = { value: '0', op: '', version: noVersion };
+export const unwritten: RegisterValue = { value: '0', op: '', version: noVersion };
 
 export interface RegisterReplicaInput {
   /** One that is `readOnly` says what it has, and refuses to store anything. */
@@ -42,15 +42,15 @@ export interface RegisterReplicaInput {
 }
 
 interface RegisterReplicaContext extends RegisterReplicaInput {
-  copy: Versioned;
+  copy: RegisterValue;
 }
 
 /** `to`: the operation that asks. */
 type RegisterReplicaEvent =
-  { type: 'query'; to: string; from: string } | { type: 'store'; to: string; copy: Versioned; from: string };
+  { type: 'query'; to: string; from: string } | { type: 'store'; to: string; copy: RegisterValue; from: string };
 
 type Message =
-  | { type: 'answered'; to: string; copy: Versioned }
+  | { type: 'answered'; to: string; copy: RegisterValue }
   | { type: 'stored'; to: string }
   /** Definite: it has not been done. */
   | { type: 'failed'; to: string; definite: boolean };
@@ -58,12 +58,12 @@ type Message =
 type RegisterReplicaEffect =
   | { type: 'post'; to: string; message: Message }
   /** What is there now, for the trace. */
-  | ({ type: 'has' } & Versioned);
+  | ({ type: 'has' } & RegisterValue);
 
 type Replica = RegisterReplicaContext;
 type Doing = Plan<Replica, RegisterReplicaEffect>;
 type Asked = { to: string; from: string };
-type Stored = Asked & { copy: Versioned };
+type Stored = Asked & { copy: RegisterValue };
 
 const act = doing<Replica, RegisterReplicaEvent, RegisterReplicaEffect>;
 

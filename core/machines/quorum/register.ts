@@ -29,7 +29,7 @@ import { setup } from 'xstate';
 import { settled, turnedAway, type Call, type Cancel, type Settled } from '../calls/layer.ts';
 import { doing, knows, says, types, type Plan } from '../plan.ts';
 import { checkQuorum, doneBy, hasQuorum, isBeyond, mayHave, type Council, type Votes } from './votes.ts';
-import { isNewer, unwritten, type Versioned } from './register-replica.ts';
+import { isNewer, unwritten, type RegisterValue } from './register-replica.ts';
 
 interface RegisterInput extends Council {
   /** The client's name, which is part of the versions it writes and must be unique. */
@@ -48,7 +48,7 @@ interface RegisterContext extends Required<RegisterInput> {
   round: string;
   votes: Votes;
   /** The newest it has heard of; from the second round on, what it writes. */
-  newest: Versioned;
+  newest: RegisterValue;
   /** The greatest counter it has ever written with. It may not know that write's outcome. */
   written: number;
   tried: number;
@@ -58,7 +58,7 @@ interface RegisterContext extends Required<RegisterInput> {
 type RegisterEvent =
   | Call
   | Cancel
-  | { type: 'answered'; to: string; copy: Versioned; from: string }
+  | { type: 'answered'; to: string; copy: RegisterValue; from: string }
   | { type: 'stored'; to: string; from: string }
   | { type: 'failed'; to: string; definite: boolean; from: string };
 
@@ -66,7 +66,7 @@ type RegisterEffect =
   | {
       type: 'post';
       to: string;
-      message: { type: 'query'; to: string } | { type: 'store'; to: string; copy: Versioned };
+      message: { type: 'query'; to: string } | { type: 'store'; to: string; copy: RegisterValue };
     }
   | Settled
   /** Every copy has what this operation wrote, or something newer. */

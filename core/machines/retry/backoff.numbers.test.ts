@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { streams } from '../../sim/server/streams.ts';
 import { clientDefaults, kazooRetry } from './kazoo-presets.ts';
-import { nextWait, type Backoff, type Wait } from './backoff.ts';
+import { nextWait, type Backoff, type BackoffWait } from './backoff.ts';
 import { contend } from '../fixtures/backoff-contention.ts';
 
 const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
@@ -82,9 +82,9 @@ describe('B-10: KazooRetry’s chance is compounded', () => {
   const defaults = kazooRetry();
   const walks = 20_000;
 
-  function walk(backoff: Backoff, name: string, isOver: (waits: Wait[]) => boolean): Wait[] {
+  function walk(backoff: Backoff, name: string, isOver: (waits: BackoffWait[]) => boolean): BackoffWait[] {
     const draw = streams(2)(name);
-    const waits: Wait[] = [];
+    const waits: BackoffWait[] = [];
     while (!isOver(waits)) waits.push(nextWait(backoff, waits.at(-1), draw()));
     return waits;
   }
@@ -142,7 +142,7 @@ describe('B-10: KazooRetry’s chance is compounded', () => {
     const outageS = 600;
     const late = (backoff: Backoff) =>
       Array.from({ length: walks / 4 }, (_, index) => {
-        const isOver = (waits: Wait[]) => waits.reduce((sum, { delayMs }) => sum + delayMs, 0) > outageS * 1000;
+        const isOver = (waits: BackoffWait[]) => waits.reduce((sum, { delayMs }) => sum + delayMs, 0) > outageS * 1000;
         return walk(backoff, `outage ${index}`, isOver).reduce((sum, { delayMs }) => sum + delayMs, 0) / 1000 - outageS;
       });
     const asWritten = late(kazooRetry({ max_delay: clientDefaults.max_delay }));

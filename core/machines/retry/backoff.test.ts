@@ -2,14 +2,14 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { kazoo211, kazoo28, kazooRetry } from './kazoo-presets.ts';
 import { cockatiel } from '../fixtures/cockatiel-backoff.ts';
-import { isRandom, nextWait, type Backoff, type Wait } from './backoff.ts';
+import { isRandom, nextWait, type Backoff, type BackoffWait } from './backoff.ts';
 import { always, refused, retry } from '../fixtures/retry-layers.ts';
 import { trial } from '../fixtures/retry-trial.ts';
 import { asWritten, type RetryPolicy } from './policy.ts';
 
 /** The first waits, each with the same draw. */
 function series(backoff: Backoff, draw: number, length: number): number[] {
-  const waits: Wait[] = [];
+  const waits: BackoffWait[] = [];
   for (let retry = 0; retry < length; retry++) waits.push(nextWait(backoff, waits.at(-1), draw));
   return waits.map(({ delayMs }) => delayMs);
 }

@@ -50,7 +50,7 @@ export type Jitter =
   'none' | 'full' | 'equal' | { plusMs: number } | { times: readonly [from: number, to: number] } | { stepMs: number };
 
 /** One wait, and what the next one has to know. */
-export interface Wait {
+export interface BackoffWait {
   /** Of which retry, from 1. */
   retry: number;
   delayMs: number;
@@ -59,9 +59,9 @@ export interface Wait {
 }
 
 /** @param previous of this call, or undefined for the first; `draw` in [0, 1). */
-export function nextWait(backoff: Backoff, previous: Wait | undefined, draw: number): Wait {
+export function nextWait(backoff: Backoff, previous: BackoffWait | undefined, draw: number): BackoffWait {
   const retry = (previous?.retry ?? 0) + 1;
-  const wait = (delayMs: number, carried = delayMs): Wait => ({ retry, delayMs, carried });
+  const wait = (delayMs: number, carried = delayMs): BackoffWait => ({ retry, delayMs, carried });
   switch (backoff.kind) {
     case 'none':
       return wait(0);
@@ -109,10 +109,10 @@ const smoothScale = 1 / 1.4;
 
 function smooth(
   { medianMs, factor, capMs }: Extract<Backoff, { kind: 'smooth' }>,
-  previous: Wait | undefined,
+  previous: BackoffWait | undefined,
   draw: number,
-  wait: (delayMs: number, carried: number) => Wait,
-): Wait {
+  wait: (delayMs: number, carried: number) => BackoffWait,
+): BackoffWait {
   const at = (previous?.retry ?? 0) + draw;
   const reached = power(factor, at) * tanh(Math.sqrt(4 * at));
   const step = reached === Infinity ? Infinity : Math.max(0, reached - (previous?.carried ?? 0));

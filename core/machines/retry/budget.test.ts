@@ -15,16 +15,21 @@ import {
   retryCost,
   tokensLeft,
   type Balance,
-  type Entry,
+  type BudgetEvent,
   type RetryBudget,
 } from './budget.ts';
 
 /** One thing after the other, all at one instant. */
-function after(budget: RetryBudget, entries: readonly Entry[], nowMs = 0, balance = openingBalance(budget)): Balance {
+function after(
+  budget: RetryBudget,
+  entries: readonly BudgetEvent[],
+  nowMs = 0,
+  balance = openingBalance(budget),
+): Balance {
   return entries.reduce((before, entry) => entered(budget, before, entry, nowMs), balance);
 }
 
-const times = (many: number, entry: Entry): Entry[] => Array.from({ length: many }, () => entry);
+const times = (many: number, entry: BudgetEvent): BudgetEvent[] => Array.from({ length: many }, () => entry);
 
 /** How many retries in a row it affords. */
 function affordable(budget: RetryBudget, balance: Balance, nowMs = 0): number {
@@ -141,7 +146,7 @@ const budgets = fc.constantFrom(
 
 test('a budget is never less than nothing nor more than full, and never pays for what it cannot', () => {
   const entries = fc.array(
-    fc.tuple(fc.constantFrom<Entry>('request', 'success', 'failure', 'retry'), fc.integer({ min: 0, max: 2000 })),
+    fc.tuple(fc.constantFrom<BudgetEvent>('request', 'success', 'failure', 'retry'), fc.integer({ min: 0, max: 2000 })),
   );
   fc.assert(
     fc.property(budgets, entries, (budget, entries) => {

@@ -32,7 +32,7 @@ export interface Balance {
   slices: readonly { slice: number; change: number }[];
 }
 
-export type Entry = 'request' | 'success' | 'retrySuccess' | 'failure' | 'retry';
+export type BudgetEvent = 'request' | 'success' | 'retrySuccess' | 'failure' | 'retry';
 
 /** How finely a window forgets. */
 const slicesPerWindow = 10;
@@ -104,7 +104,7 @@ export function retryCost({ perRetry, perRetryAfter = {} }: RetryBudget, error: 
 export function entered(
   budget: RetryBudget,
   balance: Balance,
-  entry: Entry,
+  entry: BudgetEvent,
   nowMs: number,
   cost = budget.perRetry,
 ): Balance {
@@ -130,7 +130,11 @@ export function affordsRetry(budget: RetryBudget, balance: Balance, nowMs: numbe
   return tokensLeft(budget, balance, nowMs) - cost >= budget.keeps;
 }
 
-function changeOf({ perRequest, perSuccess, perFailure, refunds }: RetryBudget, entry: Entry, cost: number): number {
+function changeOf(
+  { perRequest, perSuccess, perFailure, refunds }: RetryBudget,
+  entry: BudgetEvent,
+  cost: number,
+): number {
   switch (entry) {
     case 'request':
       return perRequest;

@@ -27,7 +27,7 @@
 
 import { assign, emit, setup } from 'xstate';
 import { types } from '../plan.ts';
-import { nextWait, type Backoff, type Wait } from './backoff.ts';
+import { nextWait, type Backoff, type BackoffWait } from './backoff.ts';
 
 interface KazooConnectionInput {
   /** In all, from one connection to the next: that which ended, and failed attempts. Infinity: without end. */
@@ -40,7 +40,7 @@ interface KazooConnectionInput {
 interface KazooConnectionContext extends KazooConnectionInput {
   /** Since there was a connection. */
   failures: number;
-  wait: Wait | undefined;
+  wait: BackoffWait | undefined;
 }
 
 type KazooConnectionEvent =

@@ -23,7 +23,7 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { nextWait, type Backoff, type Wait } from './backoff.ts';
+import { nextWait, type Backoff, type BackoffWait } from './backoff.ts';
 import { passedOn, settled, turnedAway, type Call, type Cancel, type Outcome, type Settled } from '../calls/layer.ts';
 import { doing, types, type Clocked, type Plan } from '../plan.ts';
 
@@ -49,7 +49,7 @@ interface KazooRetryContext extends KazooRetryInput {
   call: Call | null;
   attempt: number;
   stopAtMs: number;
-  wait: Wait | undefined;
+  wait: BackoffWait | undefined;
   remainingMs: number;
   interrupted: boolean;
   /** The caller has stopped waiting, but the retries continue. */

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { streams } from '../../sim/server/streams.ts';
 import { Agenda } from '../../kernel/agenda.ts';
-import { nextWait, type Backoff, type Wait } from './backoff.ts';
+import { nextWait, type Backoff, type BackoffWait } from './backoff.ts';
 import { budgeted, refused, always, retry } from '../fixtures/retry-layers.ts';
 import { theCall, trial, type Answer } from '../fixtures/retry-trial.ts';
 import type { RetryBudget } from './budget.ts';
@@ -43,7 +43,7 @@ function burst(limit: number, backoff: Backoff, seed: number): [calls: number, m
 /** The same with nothing but the waits: what hundreds of seeds are run with. The machines must agree with it. */
 function burstOfWaits(limit: number, backoff: Backoff, seed: number): [calls: number, makespanS: number] {
   const draw = streams(seed)('burst');
-  const coming = new Agenda<Wait | undefined>();
+  const coming = new Agenda<BackoffWait | undefined>();
   for (let caller = 0; caller < callers; caller++) coming.add(0, undefined);
   let [serving, calls, lastUs]: [number[], number, number] = [[], 0, 0];
   for (let nowUs = coming.nextUs(); nowUs !== undefined; nowUs = coming.nextUs()) {

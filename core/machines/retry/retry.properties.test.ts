@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { retry } from '../fixtures/retry-layers.ts';
 import { theCall, trial, type Answer } from '../fixtures/retry-trial.ts';
-import { isRandom, nextWait, type Backoff, type Wait } from './backoff.ts';
+import { isRandom, nextWait, type Backoff, type BackoffWait } from './backoff.ts';
 import type { Outcome } from '../calls/layer.ts';
 import { transientErrors, type RetryPolicy } from './policy.ts';
 
@@ -108,7 +108,7 @@ test('every wait is finite, at least 0, and follows from the wait before and the
       backoffs,
       fc.array(fc.double({ min: 0, max: 0.999_999, noNaN: true }), { maxLength: 60 }),
       (backoff, draws) => {
-        let [wait, again]: [Wait | undefined, Wait | undefined] = [undefined, undefined];
+        let [wait, again]: [BackoffWait | undefined, BackoffWait | undefined] = [undefined, undefined];
         for (const draw of draws) {
           wait = nextWait(backoff, wait, draw);
           again = nextWait(backoff, again, isRandom(backoff) ? draw : 0);

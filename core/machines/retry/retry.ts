@@ -26,7 +26,7 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { isRandom, nextWait, type Wait } from './backoff.ts';
+import { isRandom, nextWait, type BackoffWait } from './backoff.ts';
 import { passedOn, settled, turnedAway } from '../calls/layer.ts';
 import type { Call, Cancel, Failure, Reconfigured, Settled } from '../calls/layer.ts';
 import { types, type Clocked } from '../plan.ts';
@@ -47,7 +47,7 @@ interface RetryContext {
   id: string;
   /** When there is no use any more in an answer; Infinity: never. */
   deadlineAtMs: number;
-  wait: Wait | undefined;
+  wait: BackoffWait | undefined;
   last: Failure;
   /** Whether an earlier call, or the latest, may have happened though it failed. */
   unsure: boolean;
@@ -215,7 +215,7 @@ function noted({ unsure }: RetryContext, last: Failure): Partial<RetryContext> {
   return { last, unsure: unsure || !last.definite };
 }
 
-function planned({ policy: { backoff, retryAfter }, wait, last }: RetryContext, draw: number): Wait {
+function planned({ policy: { backoff, retryAfter }, wait, last }: RetryContext, draw: number): BackoffWait {
   const next = nextWait(backoff, wait, draw);
   if (last.retryAfterMs === undefined || retryAfter === 'ignored') return next;
   return { ...next, delayMs: last.retryAfterMs + (retryAfter === 'added' ? next.delayMs : 0) };

@@ -27,14 +27,14 @@ export interface Credential {
   auth: string | null;
 }
 
-export interface Waiting {
+export interface PendingRequest {
   id: string;
   request: Request;
   /** The watcher that owns the watch this request sets. */
   watcher?: string;
 }
 
-export interface Submit extends Waiting {
+export interface Submit extends PendingRequest {
   type: 'submit';
 }
 

@@ -70,7 +70,15 @@ import { at, emptyFifo, enqueued, fifoOf, listed, without, type Fifo } from '../
 import { doing as doingPlan, types, type Plan } from '../plan.ts';
 import { clientPresets, dialTimeoutMs, nextDial, patienceMs, pingIntervalMs, readTimeoutMs } from './behaviour.ts';
 import type { ClientBehaviour } from './behaviour.ts';
-import type { Credential, Replied, SessionEffect, SessionEvent, SessionInput, Submit, Waiting } from './events.ts';
+import type {
+  Credential,
+  Replied,
+  SessionEffect,
+  SessionEvent,
+  SessionInput,
+  Submit,
+  PendingRequest,
+} from './events.ts';
 import { catchUp, fire, isWatching, noWatches, watchersOf, watchLeft, withoutWatches, withWatch } from './watches.ts';
 import type { ClientWatches } from './watches.ts';
 import { chrooted, stripChroot, unchrooted } from './chroot.ts';
@@ -96,9 +104,9 @@ export interface SessionContext {
   lastZxid: number;
   nextXid: number;
   /** Sent and not answered, oldest first: the ensemble answers in order. */
-  pending: Fifo<Waiting & { xid: number }>;
+  pending: Fifo<PendingRequest & { xid: number }>;
   /** Not sent yet, because there is no connection. */
-  queued: Fifo<Waiting>;
+  queued: Fifo<PendingRequest>;
   /** Presented on every connection, in this order. */
   auth: readonly Credential[];
   /** The ids of unanswered auth requests. They are answered in order, but independently of other requests. */
@@ -121,7 +129,7 @@ type Disconnected = Extract<SessionEvent, { type: 'disconnected' }>;
 
 type Step = Plan<SessionContext, SessionEffect>;
 
-type Pending = Waiting & { xid: number };
+type Pending = PendingRequest & { xid: number };
 type Notified = Extract<SessionEffect, { type: 'notified' }>;
 
 /** Finding a server and being accepted, with or without a session to resume. */
@@ -506,14 +514,14 @@ function next(context: SessionContext, { draw }: Disconnected): Partial<SessionC
 const mostXid = 2 ** 31 - 2;
 
 /** Sends a request under the next xid. */
-function ask(context: SessionContext, { id, request, watcher }: Waiting): Step {
+function ask(context: SessionContext, { id, request, watcher }: PendingRequest): Step {
   if (request.op === 'auth') return showCredential(context, id, request);
   const one = numbered(waiting(id, chrooted(request, context.chroot), watcher), context.nextXid);
   return { change: { pending: enqueued(context.pending, one), nextXid: xidAfter(one.xid) }, effects: [sent(one)] };
 }
 
 /** Keeps a request until there is a connection. */
-function hold(context: SessionContext, { id, request, watcher }: Waiting): Step {
+function hold(context: SessionContext, { id, request, watcher }: PendingRequest): Step {
   if (request.op === 'auth') return { change: showCredential(context, id, request).change, effects: [] };
   const one = waiting(id, chrooted(request, context.chroot), watcher);
   return { change: { queued: enqueued(context.queued, one) }, effects: [] };
@@ -613,11 +621,11 @@ function goneFrom(watches: ClientWatches, watchers: Iterable<string>): string[] 
   return named.filter((watcher) => !still.has(watcher));
 }
 
-function waiting(id: string, request: Request, watcher: string | undefined): Waiting {
+function waiting(id: string, request: Request, watcher: string | undefined): PendingRequest {
   return watcher === undefined ? { id, request } : { id, request, watcher };
 }
 
-function numbered({ id, request, watcher }: Waiting, xid: number): Pending {
+function numbered({ id, request, watcher }: PendingRequest, xid: number): Pending {
   return watcher === undefined ? { id, request, xid } : { id, request, watcher, xid };
 }
 

@@ -34,7 +34,7 @@ import type { Request, Stat } from '../../zk/messages.ts';
 import { decodeUtf8Loosely, encodeUtf8 } from '../../zk/utf8.ts';
 import { asks, type Replied } from '../session/events.ts';
 import { types } from '../plan.ts';
-import type { Knows, Told } from './writer.ts';
+import type { Knows, WriterResult } from './writer.ts';
 
 export interface ReaderInput {
   path: string;
@@ -55,7 +55,7 @@ interface ReaderContext extends ReaderInput {
   toldVersion: number;
 }
 
-type ReaderEvent = { type: 'start' } | Told | Replied;
+type ReaderEvent = { type: 'start' } | WriterResult | Replied;
 
 type ReaderEffect =
   | { type: 'submit'; id: 'sync' | 'read' | 'mark'; request: Request }
@@ -78,7 +78,7 @@ export const readerMachine = setup({
     isMarked: ({ context, event }) => isRead(event) && textIn(event.body.data) === marked(context),
   },
   actions: {
-    noteTold: assign(({ event }) => ({ toldVersion: (event as Told).version })),
+    noteTold: assign(({ event }) => ({ toldVersion: (event as WriterResult).version })),
     sync: emit(({ context: { path } }) => asks('sync', { op: 'sync', path })),
     read: emit(({ context: { path } }) => asks('read', { op: 'getData', path, watch: false })),
     keep: assign(({ event }) => {

@@ -50,13 +50,13 @@ export interface Knows {
   zxid: number;
 }
 
-export interface Told {
+export interface WriterResult {
   type: 'told';
   version: number;
 }
 
 type WriterEffect =
-  { type: 'submit'; id: 'write'; request: Request } | Knows | { type: 'post'; to: string; message: Told };
+  { type: 'submit'; id: 'write'; request: Request } | Knows | { type: 'post'; to: string; message: WriterResult };
 
 export const writerMachine = setup({
   types: types<WriterInput, WriterContext, WriterEvent, WriterEffect>(),

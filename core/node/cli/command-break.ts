@@ -8,10 +8,10 @@ import { calmRun, subjectOf } from '../../../lessons/kit/subject.ts';
 import { wordsFor } from '../../../lessons/kit/trouble-words.ts';
 import { grouped } from '../../frame/figure/counted.ts';
 import { formatDecision } from '../../scenario/decision.ts';
-import type { Run } from '../../search/attempts.ts';
+import type { RunWithDecisions } from '../../search/attempts.ts';
 import { besides } from '../../search/besides.ts';
-import { search, usual, type Report } from '../../search/search.ts';
-import type { Found } from '../../search/shortest.ts';
+import { search, usual, type SearchReport } from '../../search/search.ts';
+import type { Counterexample } from '../../search/shortest.ts';
 import { plain } from '../../search/singles.ts';
 import { decisionsOf } from '../../search/trouble.ts';
 import { UsageError } from '../wire/usage-error.ts';
@@ -35,7 +35,8 @@ export async function breakRun([what, ...more]: string[], options: Options): Pro
   const another = options.another?.length ?? 0;
   const look = () => {
     const run = besides(known, subjectOf(lesson, choices));
-    const answer = ({ found }: Report) => early.show(faultLines({ lesson, choices, words }, plainIn(run, found[0]!)));
+    const answer = ({ found }: SearchReport) =>
+      early.show(faultLines({ lesson, choices, words }, plainIn(run, found[0]!)));
     return untilStopped(search(run, { spares: lesson.story.onlookers }), {
       best: ({ found: [best] }) => best?.troubles.map(words.happens).join(', '),
       answer: options.json || known.length < another ? undefined : answer,
@@ -55,7 +56,7 @@ export async function breakRun([what, ...more]: string[], options: Options): Pro
 interface Answer {
   lesson: StoryLesson;
   choices: Choices;
-  report: Report;
+  report: SearchReport;
   /** Harm that was told of before. */
   known: readonly string[];
   words: ReturnType<typeof wordsFor>;
@@ -77,7 +78,7 @@ function pageOf({ lesson, choices, report, known, words }: Answer): string {
 }
 
 /** The fault and its harm, then a command and a link that reproduce it. */
-function faultLines({ lesson, choices, words }: Omit<Answer, 'report' | 'known'>, found: Found): string {
+function faultLines({ lesson, choices, words }: Omit<Answer, 'report' | 'known'>, found: Counterexample): string {
   const fault = found.troubles.map(words.happensWhen).join(', then ');
   return [
     `${fault.charAt(0).toUpperCase()}${fault.slice(1)}: ${words.harm(found.harm)}.`,
@@ -87,7 +88,7 @@ function faultLines({ lesson, choices, words }: Omit<Answer, 'report' | 'known'>
 }
 
 /** A single fault as the search will word it when it ends. */
-function plainIn(run: Run, found: Found): Found {
+function plainIn(run: RunWithDecisions, found: Counterexample): Counterexample {
   if (found.troubles.length > 1) return found;
   return plain(found, (troubles) => {
     const { verdict, why } = run(troubles.flatMap(decisionsOf));
@@ -120,13 +121,13 @@ function valueOf({ lesson, choices, report }: Answer) {
   };
 }
 
-const withFault = (choices: Choices, { troubles }: Found) => ({
+const withFault = (choices: Choices, { troubles }: Counterexample) => ({
   ...choices,
   decisions: troubles.flatMap(decisionsOf),
 });
-const decisionsFor = ({ troubles }: Found) => troubles.flatMap(decisionsOf).map(formatDecision);
+const decisionsFor = ({ troubles }: Counterexample) => troubles.flatMap(decisionsOf).map(formatDecision);
 
-function commandFor(lesson: StoryLesson, { variant, seed, knobs }: Choices, found?: Found): string {
+function commandFor(lesson: StoryLesson, { variant, seed, knobs }: Choices, found?: Counterexample): string {
   const usually = defaultKnobs(lesson, variant);
   return [
     `zootrope run ${lesson.id}${variant === lesson.variants[0] ? '' : `/${variant.id}`}`,

@@ -20,7 +20,7 @@ import { simulateShowing } from './simulate-showing.ts';
 
 const size = { width: 800, height: 380 };
 
-export interface Picture {
+export interface TitledFigure {
   title: string;
   lead: string;
   figure: Figure;
@@ -47,7 +47,7 @@ export async function figure([what, ...more]: string[], { at, out, page }: Optio
   return 0;
 }
 
-function told(what: string, at: string | undefined, bar: Progress): Picture {
+function told(what: string, at: string | undefined, bar: Progress): TitledFigure {
   const [id, asked] = namedBy(what);
   const lesson = findLesson(lessons, id);
   const choices = choose(lesson, { variant: asked });

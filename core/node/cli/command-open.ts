@@ -2,14 +2,22 @@ import { spawn } from 'node:child_process';
 import { accessSync, constants, existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { type Found, foundIn, hasHistory, mostOthers, readFound, tellFound, whyNothing } from '../../incident/found.ts';
+import {
+  type IncidentSources,
+  foundIn,
+  hasHistory,
+  mostOthers,
+  readFound,
+  tellFound,
+  whyNothing,
+} from '../../incident/found.ts';
 import { nothingIn } from '../../incident/nothing-in.ts';
 import { clientOf, judgeClients, lastPart } from '../../incident/read-clients.ts';
-import type { Asked, Read } from '../../incident/read-history.ts';
+import type { HistoryQuery, ServerHistory } from '../../incident/read-history.ts';
 import { isTrace, readClientTrace } from '../../incident/read-trace.ts';
 import { outcomeOf, reportLines, reportOf, timeOf } from '../../incident/report.ts';
 import { type NamedFile, serverFilesIn } from '../../incident/server-files.ts';
-import type { Told } from '../../incident/told.ts';
+import type { NamedIncident } from '../../incident/told.ts';
 import { Unreadable } from '../../incident/unreadable.ts';
 import { filesAt } from '../incident/find-files.ts';
 import { fastText, useNative } from '../wire/native.ts';
@@ -21,7 +29,7 @@ import { saveText } from './out-file.ts';
 import { progress, withProgress } from './progress.ts';
 
 /** What the paths have in them. */
-interface Opened extends Found {
+interface Opened extends IncidentSources {
   notes: string[];
 }
 
@@ -127,7 +135,7 @@ function alone({ clients, servers, notes }: Opened, paths: readonly string[], { 
   return 0;
 }
 
-function askedBy({ path, from, to, data }: Options, hasClients: boolean): Asked & { fromMs?: number } {
+function askedBy({ path, from, to, data }: Options, hasClients: boolean): HistoryQuery & { fromMs?: number } {
   const root = path?.replace(/(?<=.)\/+$/, '');
   return {
     // kazoo queues for a semaphore beside it.
@@ -153,7 +161,7 @@ function instantOf(option: string, text: string): number {
   return atMs;
 }
 
-function readAll(found: Opened, asked: Asked): Read {
+function readAll(found: Opened, asked: HistoryQuery): ServerHistory {
   return withProgress((bar) => {
     const onProgress = (part: number, atMs: number) =>
       bar.update(`${Math.round(100 * part)} %, ${new Date(atMs).toISOString()}`, part);
@@ -162,7 +170,7 @@ function readAll(found: Opened, asked: Asked): Read {
   });
 }
 
-function savePicture(out: string, told: Told, read: Read): void {
+function savePicture(out: string, told: NamedIncident, read: ServerHistory): void {
   saveText(out, /\.svg$/i.test(out) ? incidentPicture(told, read) : incidentPage(told, read));
 }
 
@@ -184,7 +192,7 @@ function isWritable(folder: string): boolean {
   }
 }
 
-function othersIn([, ...others]: readonly Told[], read: Read): string {
+function othersIn([, ...others]: readonly NamedIncident[], read: ServerHistory): string {
   if (others.length === 0) return '';
   const lines = others
     .slice(0, mostOthers)

@@ -1,7 +1,7 @@
 import { durationOf } from '../../frame/reading/duration.ts';
 import { timeIn } from '../../trace/time-in.ts';
 import { readClaim } from '../serve/trial/guard.ts';
-import { attempt, brokenIn, harmIn, type Run, type Subject } from '../serve/try/attempt.ts';
+import { attempt, brokenIn, harmIn, type Attempt, type ProgramUnderTest } from '../serve/try/attempt.ts';
 import { firstRun } from '../serve/try/first-run.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import type { Options } from './options.ts';
@@ -48,7 +48,7 @@ function checkClaim(claim: string): void {
 }
 
 /** @returns the exit status: 1 if something was found. */
-async function tryFaults(subject: Subject, limitMs: number, { json, out }: Options): Promise<number> {
+async function tryFaults(subject: ProgramUnderTest, limitMs: number, { json, out }: Options): Promise<number> {
   // With --json, what people read goes where progress does.
   const output = json ? process.stderr : process.stdout;
   const say = (...lines: string[]) => void output.write(lines.map((line) => `${line}\n`).join(''));
@@ -89,13 +89,13 @@ async function tryFaults(subject: Subject, limitMs: number, { json, out }: Optio
 
 /** @returns as many runs as there is time for. */
 async function repeated(
-  subject: Subject,
+  subject: ProgramUnderTest,
   fault: string,
   limitMs: number,
-  showing: (run: Promise<Run>, done: number) => Promise<Run>,
-): Promise<Run[]> {
+  showing: (run: Promise<Attempt>, done: number) => Promise<Attempt>,
+): Promise<Attempt[]> {
   const isStopped = () => subject.stop.aborted;
-  const runs: Run[] = [];
+  const runs: Attempt[] = [];
   while (runs.length < times && !isStopped()) {
     const run = await showing(attempt(subject, limitMs, { fault }), runs.length);
     if (!isStopped()) runs.push(run);

@@ -1,10 +1,10 @@
-import type { Holding } from '../../incident/incident.ts';
-import type { Read } from '../../incident/read-history.ts';
+import type { EphemeralHolding } from '../../incident/incident.ts';
+import type { ServerHistory } from '../../incident/read-history.ts';
 import { waitingIn } from '../../incident/calm-sentence.ts';
-import type { Told } from '../../incident/told.ts';
+import type { NamedIncident } from '../../incident/told.ts';
 
 /** What `zootrope open --json` prints. Null: unknown, or not yet. */
-export function incidentJson(told: readonly Told[], read: Read) {
+export function incidentJson(told: readonly NamedIncident[], read: ServerHistory) {
   const {
     notes,
     asides = [],
@@ -29,7 +29,7 @@ export function incidentJson(told: readonly Told[], read: Read) {
     ...(unconfirmedFromMs !== undefined && { unconfirmedFrom: isoOf(unconfirmedFromMs) }),
     incidents: told.map(({ incident, nameOf, sentence }) => {
       const { path, purpose, line, holdings, losses } = incident;
-      const person = ({ ephemeral: { session } }: Holding) => ({ session, name: nameOf(session) });
+      const person = ({ ephemeral: { session } }: EphemeralHolding) => ({ session, name: nameOf(session) });
       return {
         path,
         purpose,

@@ -5,14 +5,14 @@ import { doubtsOf } from '../../incident/doubts.ts';
 import { drawingOf } from '../../incident/drawing.ts';
 import type { Incident } from '../../incident/incident.ts';
 import { pictureOf } from '../../incident/picture.ts';
-import type { Read } from '../../incident/read-history.ts';
+import type { ServerHistory } from '../../incident/read-history.ts';
 import { asidesOf, clientsOf } from '../../incident/report.ts';
-import type { Sentence } from '../../incident/telling.ts';
-import type { Told } from '../../incident/told.ts';
+import type { Headline } from '../../incident/telling.ts';
+import type { NamedIncident } from '../../incident/told.ts';
 import { figurePage } from './figure-page.ts';
 
 /** @returns the page to attach to a report: a sentence, the figure, and what happened. */
-export function incidentPage(told: Told, read: Read): string {
+export function incidentPage(told: NamedIncident, read: ServerHistory): string {
   const { incident, sentence, late } = told;
   const { figure, toMs, title, height } = drawingOf(told, read);
   const { why, title: question, href } = lessonOf(sentence, incident);
@@ -33,19 +33,19 @@ export function incidentPage(told: Told, read: Read): string {
 }
 
 /** @returns the picture alone, with the answer in it. */
-export function incidentPicture(told: Told, read: Read): string {
+export function incidentPicture(told: NamedIncident, read: ServerHistory): string {
   const { figure, title, height } = drawingOf(told, read);
   return pictureOf(figure, { title, lead: told.sentence.text, height });
 }
 
 /** @returns the last line of a report. */
-export function whyLine({ sentence, incident }: Told): string {
+export function whyLine({ sentence, incident }: NamedIncident): string {
   const { why, title, href } = lessonOf(sentence, incident);
   return `${why}: ${href ?? `lesson “${title}” (zootrope figure ${sentence.lesson} --out lesson.html)`}`;
 }
 
 /** The lesson that explains it, with its address if we know where the site is. */
-function lessonOf({ lesson }: Sentence, { lost }: Incident): { why: string; title: string; href?: string } {
+function lessonOf({ lesson }: Headline, { lost }: Incident): { why: string; title: string; href?: string } {
   const { SITE_URL: site } = process.env;
   const { title } = findLesson(lessons, lesson);
   const why = lost ? 'Why this happens' : 'How this works';

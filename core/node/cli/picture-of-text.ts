@@ -2,13 +2,13 @@ import { verdictOf } from '../../language/judge/verdict.ts';
 import { prove } from '../docs/prove.ts';
 import { nameOfText, readText } from '../docs/text-file.ts';
 import { UsageError } from '../wire/usage-error.ts';
-import { timeUpTo, type Picture } from './command-figure.ts';
+import { timeUpTo, type TitledFigure } from './command-figure.ts';
 import { withProgress } from './progress.ts';
 import { simulateShowing } from './simulate-showing.ts';
 import { mistakeLines } from '../docs/report.ts';
 
 /** @returns nothing for a text with mistakes, once they are said. */
-export async function pictureOfText(file: string, at: string | undefined): Promise<Picture | undefined> {
+export async function pictureOfText(file: string, at: string | undefined): Promise<TitledFigure | undefined> {
   const text = await readText(file);
   const proof = withProgress((bar) => prove(text, { simulate: simulateShowing(bar) }));
   const { figure, told } = proof.played;

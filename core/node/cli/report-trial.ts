@@ -5,7 +5,7 @@ import { type Incident, incidentsIn } from '../../incident/incident.ts';
 import type { Late } from '../../incident/late.ts';
 import { capital, type NameOf } from '../../incident/names.ts';
 import { sentenceOf } from '../../incident/sentence.ts';
-import type { Sentence } from '../../incident/telling.ts';
+import type { Headline } from '../../incident/telling.ts';
 import { claimLine } from './report.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';
@@ -68,7 +68,7 @@ export function trialPage(trial: Trial): string | undefined {
   );
 }
 
-function forcedExpiry({ path, lost, heir }: Incident, nameOf: NameOf): Sentence {
+function forcedExpiry({ path, lost, heir }: Incident, nameOf: NameOf): Headline {
   const passed = heir ? ` ${capital(nameOf(heir.ephemeral.session))} got it after that.` : '';
   const text = `${capital(nameOf(lost!.ephemeral.session))} lost ${path} while holding it: a fault ended its session.${passed}`;
   return { text, lesson: heir ? 'two-holders' : 'dead-holder' };

@@ -2,7 +2,7 @@ import { styleText } from 'node:util';
 import { counted } from '../../frame/figure/counted.ts';
 import { durationOf } from '../../frame/reading/duration.ts';
 import { readFault } from '../serve/trial/served-fault.ts';
-import { harmIn, type Run } from '../serve/try/attempt.ts';
+import { harmIn, type Attempt } from '../serve/try/attempt.ts';
 
 /** What several runs with the same fault came to. */
 export interface Tried {
@@ -16,7 +16,7 @@ export interface Tried {
   missed?: string;
 }
 
-export function triedOf(fault: string, all: readonly Run[]): Tried {
+export function triedOf(fault: string, all: readonly Attempt[]): Tried {
   const planned = all.map(({ trial }) => trial.plan.all[0]!);
   const missed = planned.find(({ atMs }) => atMs === undefined);
   const runs = all.filter((_run, index) => planned[index]!.atMs !== undefined);

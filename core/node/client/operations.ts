@@ -26,7 +26,7 @@ import {
   validZnode,
   WrongArgument,
 } from './arguments.ts';
-import type { Ask } from './requests.ts';
+import type { SendRequest } from './requests.ts';
 import type { Watcher } from './audience.ts';
 import { described, ZooKeeperError } from './zookeeper-error.ts';
 
@@ -79,7 +79,7 @@ export interface Operations {
 
 const nothing = () => undefined;
 
-export function clientOperations(ask: Ask): Operations {
+export function clientOperations(ask: SendRequest): Operations {
   return {
     create: (path, data, options) => {
       const znode = newZnode(path, data, options);

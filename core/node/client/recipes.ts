@@ -6,7 +6,7 @@ import { aTurnLater, type Data, validData, validFunction, validPath, validSignal
 import { lead } from './lead.ts';
 import type { Lock, LockOptions, Term } from './lock.ts';
 import { register, type Registration } from './register.ts';
-import type { Submit } from './requests.ts';
+import type { SubmitRequest } from './requests.ts';
 import type { ClientSession, RecipeSession } from './session.ts';
 import type { ZooKeeperError } from './zookeeper-error.ts';
 
@@ -100,7 +100,7 @@ async function callRecipe<T>(
 ): Promise<T> {
   /** Why the last request failed; undefined if it did not. */
   let failure: ZooKeeperError | undefined;
-  const submit: Submit = (request, more, answered) =>
+  const submit: SubmitRequest = (request, more, answered) =>
     session.submit(request, more, (error, body) =>
       queueMicrotask(() => {
         failure = error ?? undefined;

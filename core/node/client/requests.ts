@@ -15,7 +15,7 @@ export type ReplyTo<O extends Op> = ReplyBody extends infer B
   : never;
 
 /** Sends a request; `reads` turns the reply into a result or an error. Fails with a ZooKeeperError. */
-export type Ask = <R extends Request, T>(
+export type SendRequest = <R extends Request, T>(
   request: R,
   reads: (body: ReplyTo<R['op']>) => T | ZooKeeperError,
   more?: AskMore,
@@ -32,9 +32,9 @@ export interface AskMore {
  * Sends a request, and passes on the reply's body synchronously, in the middle of the session's step. A `null` body
  * stands for the error that counts as an answer.
  */
-export type Submit = (request: Request, more: AskMore, answered: Answered) => void;
+export type SubmitRequest = (request: Request, more: AskMore, answered: ReplyCallback) => void;
 
-export type Answered = (failure: ZooKeeperError | null, body: ReplyBody | null) => void;
+export type ReplyCallback = (failure: ZooKeeperError | null, body: ReplyBody | null) => void;
 
 /** How much smaller a watch request is than the `setWatches2` that renews it. */
 const renewalBytes = 27;
@@ -141,7 +141,7 @@ type Create2 = Extract<Request, { op: 'create' | 'create2' }>;
  * Lets a client ask ZooKeeper 3.4 for create2, which came with 3.5: after the first refusal, it creates the znode and then asks for
  * its stat. Locks need that, since its czxid is their fencing token.
  */
-export function askingOldServers(submit: Submit): Submit {
+export function askingOldServers(submit: SubmitRequest): SubmitRequest {
   let isOld = false;
 
   return (request, more, answered) => {
@@ -158,13 +158,13 @@ export function askingOldServers(submit: Submit): Submit {
 }
 
 /** 3.4 has no containers either, so a znode that would have been one stays when it is empty. */
-function createThenLook(submit: Submit, { path, data, mode, acl }: Create2, answered: Answered): void {
+function createThenLook(submit: SubmitRequest, { path, data, mode, acl }: Create2, answered: ReplyCallback): void {
   const before = mode === 'container' ? 'persistent' : mode;
   submit({ op: 'create', path, data, mode: before, ...(acl && { acl }) }, {}, (failure, body) => {
     if (failure) return answered(failure, null);
     const { path: made } = body as ReplyBody & { op: 'create' };
     const look = { op: 'exists', path: made, watch: false } as const;
-    const found: Answered = (failure, body) =>
+    const found: ReplyCallback = (failure, body) =>
       answered(failure, body && { op: 'create2', path: made, stat: (body as ReplyBody & { op: 'exists' }).stat });
     queueMicrotask(() => submit(look, {}, found));
   });

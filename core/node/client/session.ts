@@ -7,7 +7,14 @@ import type { TraceRecord, Typed } from '../../trace/record.ts';
 import type { ErrorName } from '../../zk/errors.ts';
 import { noSession, type ClientMessage, type Request } from '../../zk/messages.ts';
 import { clientAudience, isTold, told } from './audience.ts';
-import { askingOldServers, requestLimit, type Answered, type Ask, type AskMore, type ReplyTo } from './requests.ts';
+import {
+  askingOldServers,
+  requestLimit,
+  type ReplyCallback,
+  type SendRequest,
+  type AskMore,
+  type ReplyTo,
+} from './requests.ts';
 import type { TraceKeeper } from './keep-trace.ts';
 import { lease } from './lease.ts';
 import { alarm, clock, soon } from '../wire/clock.ts';
@@ -24,7 +31,7 @@ interface Asked {
   bytes: number;
   watcher: string | undefined;
   nullFor: ErrorName | undefined;
-  answered: Answered;
+  answered: ReplyCallback;
   /** False while it waits for a connection. */
   sent: boolean;
   /** Whether it is still being submitted, in which case a refusal is reported a turn later. */
@@ -141,7 +148,7 @@ export function clientSession(
     one.isNew = false;
   });
   // No promise in between: an answer must not come later than a watch event that followed it.
-  const ask: Ask = <R extends Request, T>(
+  const ask: SendRequest = <R extends Request, T>(
     request: R,
     reads: (body: ReplyTo<R['op']>) => T | ZooKeeperError,
     more: AskMore = {},

@@ -5,7 +5,7 @@ import { inPage } from '../../frame/figure/in-page.ts';
 import { element, markupOf, type Element } from '../../frame/figure/svg.ts';
 import { fencesIn } from './fences.ts';
 import { prove, type Proof } from './prove.ts';
-import { findingLines, mistakeLines, type Place } from './report.ts';
+import { findingLines, mistakeLines, type TextLocation } from './report.ts';
 import { decoded } from './text-file.ts';
 
 /** What `zootrope/markdown-it` and `zootrope/remark` take. */
@@ -29,7 +29,7 @@ const built = new Map<string, Proof>();
  * @returns what stands in the page instead of a fence.
  * @throws {FenceError} what is wrong with the text, with file and line, where that is to stop the build.
  */
-export function fenceFigure(text: string, at: Place, options: FenceOptions = {}): Element {
+export function fenceFigure(text: string, at: TextLocation, options: FenceOptions = {}): Element {
   const { seeds = 20, strict = !isWriting(), theme } = options;
   const key = `${seeds} ${text}`;
   const proof = strict ? (built.get(key) ?? prove(text, { seeds })) : prove(text);
@@ -55,7 +55,7 @@ export function fenceFigure(text: string, at: Place, options: FenceOptions = {})
  * @returns the same as HTML. Two braces would begin an expression in a Vue template, and an empty line would end the markup in a
  * Markdown page: both are written as references.
  */
-export function fenceMarkup(text: string, at: Place, options?: FenceOptions): string {
+export function fenceMarkup(text: string, at: TextLocation, options?: FenceOptions): string {
   return markupOf(fenceFigure(text, at, options)).replace(/[{}\n]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 }
 
@@ -70,7 +70,7 @@ function isWriting(): boolean {
 }
 
 /** Many tools take off what stands above a page before they count its lines. */
-function lineOf(text: string, { file, firstLine }: Place): number {
+function lineOf(text: string, { file, firstLine }: TextLocation): number {
   if (!existsSync(file)) return firstLine;
   const all = fencesIn(decoded(readFileSync(file)));
   return all.find((one) => one.line >= firstLine && one.text.trim() === text.trim())?.line ?? firstLine;

@@ -2,7 +2,7 @@ import { play, type Played, type Simulate } from '../../language/index.ts';
 import { simulate as simulateQuietly } from '../../sim/simulate.ts';
 
 /** Whether a line of a text is true, and why. */
-export interface Finding {
+export interface LineResult {
   line: number;
   text: string;
   /** In every run that was tried. */
@@ -16,9 +16,9 @@ export interface Proof {
   /** The first run, which is the one to be shown. */
   played: Played;
   /** For each `expect`, in order; none for a text with mistakes. */
-  expected: readonly Finding[];
+  expected: readonly LineResult[];
   /** Faults that wait for something that never happens. */
-  idle: readonly Finding[];
+  idle: readonly LineResult[];
 }
 
 /** What chance decides in a run is when messages arrive, and whose news is read first. */

@@ -1,9 +1,9 @@
 import { styleText } from 'node:util';
-import type { Mistake } from '../../language/parse/script.ts';
-import type { Finding, Proof } from './prove.ts';
+import type { Diagnostic } from '../../language/parse/script.ts';
+import type { LineResult, Proof } from './prove.ts';
 
 /** A text, and where it stands. */
-export interface Place {
+export interface TextLocation {
   /** As messages call it. */
   file: string;
   /** The line of the file that is the text’s first. */
@@ -17,7 +17,7 @@ export function statusOf({ played, expected, idle }: Proof): 0 | 1 | 2 {
 }
 
 /** @returns what is wrong with a text, with places that editors and terminals can open, and how it would be right. */
-export function mistakeLines({ played }: Proof, { file, firstLine }: Place): string[] {
+export function mistakeLines({ played }: Proof, { file, firstLine }: TextLocation): string[] {
   return played.mistakes.map(({ line, says, instead, isAll }) => {
     const [offer = '', ...more] = instead?.split('\n') ?? [];
     const what = isAll ? 'try this for all of it' : 'try';
@@ -27,11 +27,21 @@ export function mistakeLines({ played }: Proof, { file, firstLine }: Place): str
 }
 
 /** @returns a line for each `expect`, and for each fault that never comes. @param runs of how many each was tried in. */
-export function findingLines({ expected, idle }: Proof, place: Place, runs: number, coloured: boolean): string[] {
+export function findingLines(
+  { expected, idle }: Proof,
+  place: TextLocation,
+  runs: number,
+  coloured: boolean,
+): string[] {
   return [...expected, ...idle].map((finding) => findingLine(finding, place, runs, coloured));
 }
 
-function findingLine({ line, text, holds, says, failed }: Finding, place: Place, runs: number, coloured: boolean) {
+function findingLine(
+  { line, text, holds, says, failed }: LineResult,
+  place: TextLocation,
+  runs: number,
+  coloured: boolean,
+) {
   const sign = holds ? '✓' : '✗';
   const mark = coloured ? styleText(holds ? 'green' : 'red', sign) : sign;
   const isLuck = failed.length > 0 && failed.length < runs;
@@ -42,7 +52,7 @@ function findingLine({ line, text, holds, says, failed }: Finding, place: Place,
 /** @returns what `--json` says of a text: of each `expect` whether it is true, or null when the text could not be run. */
 export function valueOf({ played, expected, idle }: Proof, text: string, firstLine = 1) {
   const untried = text.split('\n').flatMap((line) => (/^\s*expect\b/i.test(line) ? [null] : []));
-  const said = ({ line, says, instead }: Mistake) => {
+  const said = ({ line, says, instead }: Diagnostic) => {
     return { line: line + firstLine - 1, says, ...(instead !== undefined && { instead }) };
   };
   return {

@@ -1,13 +1,13 @@
 import { history } from '../../incident/history.ts';
 import { type Incident, incidentsIn } from '../../incident/incident.ts';
-import type { Standing } from '../../zk/disk/snapshot-file.ts';
+import type { SnapshotState } from '../../zk/disk/snapshot-file.ts';
 import { joinPath, parentOf } from '../../zk/paths.ts';
 import type { Stat, ZooKeeper } from '../client.ts';
 import { once } from 'node:events';
 import { connect as dial } from 'node:net';
 import { addressesOf, type ServerAddress } from '../wire/servers.ts';
 
-type Znode = Standing['ephemerals'][number];
+type Znode = SnapshotState['ephemerals'][number];
 
 /** Where the recipes of kazoo and Curator keep the contenders for a path. */
 const lines = ['', '-__lock__', '/leases', '/locks'];

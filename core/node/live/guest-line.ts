@@ -3,14 +3,14 @@ import type { ServerAddress } from '../wire/servers.ts';
 import type { ErrorName } from '../../zk/errors.ts';
 import { authXid, noSession, type Reply, type Request } from '../../zk/messages.ts';
 import { base64 } from '../client/operations.ts';
-import { dial, type Heard, type ZkConnection } from '../wire/zk-connection.ts';
+import { dial, type ConnectionListener, type ZkConnection } from '../wire/zk-connection.ts';
 import type { Footprint } from './footprint.ts';
 
 /** What the connections of one visit share. */
 export interface Guest {
   /** The znode that the run takes for the root; empty for the real one. */
   chroot: string;
-  auth: readonly Credential[];
+  auth: readonly GuestCredential[];
   /** Passwords of the sessions that are open, by session id. */
   sessions: Map<string, string>;
   left: Footprint;
@@ -31,7 +31,7 @@ const refusals: ReadonlySet<ErrorName> = new Set<ErrorName>([
 ]);
 
 /** Such as `digest` and `name:password`. */
-export interface Credential {
+export interface GuestCredential {
   scheme: string;
   auth: string;
 }
@@ -45,7 +45,7 @@ export interface GuestLine extends ZkConnection {
 /** No machine counts this far. */
 const lastXid = 2 ** 31 - 1;
 
-export function guestLine(guest: Guest, server: ServerAddress, heard: Heard): GuestLine {
+export function guestLine(guest: Guest, server: ServerAddress, heard: ConnectionListener): GuestLine {
   const { chroot, auth, sessions, left } = guest;
   const asked = new Map<number, Request>();
   let sessionId = noSession;

@@ -6,13 +6,13 @@ import { closeSession, Unreachable } from '../wire/reach.ts';
 import { hostPort, type ConnectString } from '../wire/servers.ts';
 import type { dial } from '../wire/zk-connection.ts';
 import { footprint } from './footprint.ts';
-import { guestLine, type Credential, type GuestLine } from './guest-line.ts';
+import { guestLine, type GuestCredential, type GuestLine } from './guest-line.ts';
 
 /**
  * A run's stay on an ensemble that is not ours: below a znode, with credentials, and leaving nothing behind. The machines
  * know none of that, so it isn't in the trace either.
  */
-export interface Visit {
+export interface EnsembleVisit {
   dial: typeof dial;
   /** Creates the chroot where it is missing. @throws {Unreachable} */
   arrive(): Promise<void>;
@@ -23,7 +23,7 @@ export interface Visit {
 }
 
 interface VisitSettings extends ConnectString {
-  auth: readonly Credential[];
+  auth: readonly GuestCredential[];
   /** Hears that the ensemble forbids what the run does. */
   denied: (error: Unreachable) => void;
 }
@@ -31,7 +31,7 @@ interface VisitSettings extends ConnectString {
 /** How long to wait for an answer at the end before the next way is tried. */
 const answerWithinMs = 3000;
 
-export function visit({ servers, chroot, auth, denied }: VisitSettings): Visit {
+export function visit({ servers, chroot, auth, denied }: VisitSettings): EnsembleVisit {
   const sessions = new Map<string, string>();
   const left = footprint();
   const lines = new Set<GuestLine>();

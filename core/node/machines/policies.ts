@@ -29,13 +29,13 @@ import type { Placed, StateChange } from './host.ts';
 import { stackOver, type CallContext, type CallOptions, type Stack } from './work.ts';
 
 /** Any function, be it async or not; if it has one parameter more than it is called with, that is a CallContext. */
-export type Work = (...args: never[]) => unknown;
+export type WorkFunction = (...args: never[]) => unknown;
 
 /** The arguments that a caller gives: all of the function's but a last CallContext. */
-export type ArgumentsOf<F extends Work> =
+export type ArgumentsOf<F extends WorkFunction> =
   Parameters<F> extends [...infer Given, CallContext] ? Given : Parameters<F> extends infer All ? All : never;
 
-export interface Policy<F extends Work> {
+export interface Policy<F extends WorkFunction> {
   (...args: ArgumentsOf<F> extends unknown[] ? ArgumentsOf<F> : never): Promise<Awaited<ReturnType<F>>>;
   /** The same policy, with extra options for its calls. */
   with(options: CallOptions): (...args: Parameters<Policy<F>>) => Promise<Awaited<ReturnType<F>>>;
@@ -55,7 +55,7 @@ export interface StackOptions {
 
 export type BreakerState = 'closed' | 'open' | 'halfOpen' | 'isolated' | 'disabled' | 'observing';
 
-export interface CircuitBreaker<F extends Work> extends Policy<F> {
+export interface CircuitBreaker<F extends WorkFunction> extends Policy<F> {
   readonly state: BreakerState;
   /** Lets nothing through, until told otherwise. */
   isolate(): void;
@@ -80,7 +80,7 @@ export function breakerCorrected({
 }
 
 /** @param options rules as data (`rules`, such as a preset's), or those that hold with a few changes. */
-export function circuitBreaker<F extends Work>(
+export function circuitBreaker<F extends WorkFunction>(
   work: F,
   options: (BreakerCorrectedOptions | { rules: BreakerRules }) & StackOptions = {},
 ): CircuitBreaker<F> {
@@ -98,19 +98,19 @@ export function circuitBreaker<F extends Work>(
  * Retries after transient errors; by default three calls with full jitter. Set `whenUnsure` for work that must not be
  * done twice.
  */
-export function retry<F extends Work>(work: F, options: Partial<RetryPolicy> & StackOptions = {}): Policy<F> {
+export function retry<F extends WorkFunction>(work: F, options: Partial<RetryPolicy> & StackOptions = {}): Policy<F> {
   const given = defined(options);
   const usual = { ...boundedRetry, retryOn: [...transientErrors, 'error'], whenUnsure: 'always' } as const;
   return lay(work, options, (below) => layers.retry(below, { ...usual, ...given })).policy;
 }
 
 /** Goes between a retry and the layers below, and limits retries to a share of the calls. */
-export function retryBudget<F extends Work>(work: F, options: Without<RetryBudgetInput> = {}): Policy<F> {
+export function retryBudget<F extends WorkFunction>(work: F, options: Without<RetryBudgetInput> = {}): Policy<F> {
   return lay(work, options, (below) => layers.retryBudget(below, defined(options))).policy;
 }
 
 /** Limits the number of concurrent calls. */
-export function bulkhead<F extends Work>(
+export function bulkhead<F extends WorkFunction>(
   work: F,
   options: Without<BulkheadInput> & { maxConcurrent: number },
 ): Policy<F> {
@@ -118,12 +118,12 @@ export function bulkhead<F extends Work>(
 }
 
 /** As many calls at once as are found to be good for the service. */
-export function adaptiveLimit<F extends Work>(work: F, options: Without<AdaptiveLimitInput> = {}): Policy<F> {
+export function adaptiveLimit<F extends WorkFunction>(work: F, options: Without<AdaptiveLimitInput> = {}): Policy<F> {
   return lay(work, options, (below) => layers.adaptiveLimit(below, defined(options))).policy;
 }
 
 /** Limits the rate of calls. */
-export function rateLimit<F extends Work>(
+export function rateLimit<F extends WorkFunction>(
   work: F,
   options: Without<LimiterPolicyInput> & Pick<LimiterPolicyInput, 'quota'>,
 ): Policy<F> {
@@ -134,12 +134,12 @@ export function rateLimit<F extends Work>(
  * Abandons a call that takes too long, and aborts its signal; 10 s in total by default. `connectTimeoutMs` is for a
  * function that reports `connected`, and `readTimeoutMs` for one that reports `progressed` (see CallContext).
  */
-export function timeout<F extends Work>(work: F, options: Without<CallTimeoutInput> = {}): Policy<F> {
+export function timeout<F extends WorkFunction>(work: F, options: Without<CallTimeoutInput> = {}): Policy<F> {
   return lay(work, options, (below) => layers.timeout(below, defined(options))).policy;
 }
 
 /** Makes a call once more when it is slow, and takes the first answer. Say `hedges` for what must not be done twice. */
-export function hedge<F extends Work>(work: F, options: Without<HedgeInput> = {}): Policy<F> {
+export function hedge<F extends WorkFunction>(work: F, options: Without<HedgeInput> = {}): Policy<F> {
   const given = defined(options);
   const usual = { totalCalls: 2, hedges: 'everything', nonFatal: [...transientErrors, 'error'] } as const;
   return lay(work, options, (below) => layers.hedge(below, { ...usual, ...given })).policy;
@@ -150,10 +150,10 @@ interface Laid {
   placed: Placed;
 }
 
-const laid = new WeakMap<Work, Laid>();
+const laid = new WeakMap<WorkFunction, Laid>();
 
 /** One more policy, over those that are there already. */
-function lay<F extends Work>(
+function lay<F extends WorkFunction>(
   work: F,
   { meaningOf: meaning = meaningOf, onRecord }: StackOptions,
   layerOver: (below: Layer) => Layer,

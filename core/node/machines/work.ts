@@ -1,5 +1,5 @@
 import type { Failure, Outcome, Settled } from '../../machines/calls/layer.ts';
-import { outside, policyHost, type Host, type Placed, type Progress } from './host.ts';
+import { outside, policyHost, type Host, type Placed, type CallProgress } from './host.ts';
 import { cancelled, PolicyError, type ErrorMeaning } from './policy-error.ts';
 
 /** What a function may know of its call, and say of it: its last argument, if it has one parameter more than it is called with. */
@@ -59,7 +59,7 @@ export function stackOver(work: Work, meaningOf: (thrown: unknown) => ErrorMeani
     const { args } = caller;
     const controller = work.length > args.length ? new AbortController() : undefined;
     busy.set(call, controller);
-    const tell = (type: Progress['type']) => () => {
+    const tell = (type: CallProgress['type']) => () => {
       if (busy.has(call)) host.progress({ type, call }, cause);
     };
     const answer = (value: unknown, outcome: Outcome) => {

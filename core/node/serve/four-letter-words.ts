@@ -1,6 +1,6 @@
 import { defaultSettings } from '../../sim/ensemble.ts';
 import type { ServerStatus } from '../../sim/quorum/status.ts';
-import { type Account, averageMs, reset, type Traffic } from './ledger.ts';
+import { type Account, averageMs, reset, type TrafficCounters } from './ledger.ts';
 import {
   connectionLine,
   connectionSummary,
@@ -11,9 +11,9 @@ import {
 } from './four-letter-lists.ts';
 
 /** What a server can be asked about by four-letter words. */
-export interface Asked {
+export interface ServerReport {
   status: ServerStatus;
-  traffic: Traffic;
+  traffic: TrafficCounters;
   connections: readonly Account[];
   config: ServerConfig;
   /** As in `3.8.0-zootrope-0.1.0, built on 2024-12-29 17:54 UTC`. */
@@ -54,7 +54,7 @@ export function fourLetterWord(word: string): Answer | undefined {
   return (asked, mask) => (asked.status.mode === undefined ? notServing : answer(asked, mask));
 }
 
-type Answer = (asked: Asked, mask?: Uint8Array) => string;
+type Answer = (asked: ServerReport, mask?: Uint8Array) => string;
 
 const isAlwaysAnswered = (word: string) => ['ruok', 'envi', 'gtmk', 'stmk'].includes(word);
 
@@ -105,7 +105,7 @@ function pairs(values: Record<string, string | number>, between: string): string
   return Object.entries(values).map(([key, value]) => `${key}${between}${value}`);
 }
 
-function serverLines({ status, traffic, connections }: Asked): string[] {
+function serverLines({ status, traffic, connections }: ServerReport): string[] {
   const { minMs, maxMs } = traffic.latency;
   const sizes = status.leading?.proposalBytes;
   return [
@@ -159,7 +159,7 @@ function membership({ members }: ServerConfig): string {
  *
  * Source: `MonitorCommand`, `ZooKeeperServer.dumpMonitorValues` and `ServerMetrics`.
  */
-function monitored(asked: Asked): Record<string, string | number> {
+function monitored(asked: ServerReport): Record<string, string | number> {
   const { status, traffic, connections, config } = asked;
   const { latency, answerBytes } = traffic;
   const open = asked.descriptors();

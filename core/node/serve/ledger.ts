@@ -5,7 +5,7 @@ export interface Account {
   /** `127.0.0.1:40312` */
   readonly peer: string;
   readonly sinceMs: number;
-  readonly traffic: Traffic;
+  readonly traffic: TrafficCounters;
   readonly unreadBytes: number;
   /** Absent until the server has granted a session. */
   session?: { id: string; timeoutMs: number };
@@ -17,7 +17,7 @@ export interface Account {
  *
  * @param total of all the connections of a server.
  */
-export function ledger(peer: string, nowMs: () => number, unreadBytes: () => number, total: Traffic) {
+export function ledger(peer: string, nowMs: () => number, unreadBytes: () => number, total: TrafficCounters) {
   const own = traffic();
   const books = [own, total];
   /** In the order in which they came, which is that of the answers. */
@@ -79,7 +79,7 @@ export function ledger(peer: string, nowMs: () => number, unreadBytes: () => num
  *
  * Source: `ServerStats`, `ServerCnxn` and `AvgMinMaxCounter` of Apache ZooKeeper 3.8.
  */
-export interface Traffic {
+export interface TrafficCounters {
   received: number;
   sent: number;
   bytesReceived: number;
@@ -90,16 +90,16 @@ export interface Traffic {
   answerBytes: { last: number; min: number; max: number };
 }
 
-export function traffic(): Traffic {
+export function traffic(): TrafficCounters {
   return { outstanding: 0, ...nothingYet() };
 }
 
 /** Counts from zero again, as `srst` and `crst` ask; what is under way stays so. */
-export function reset(counted: Traffic): void {
+export function reset(counted: TrafficCounters): void {
   Object.assign(counted, nothingYet());
 }
 
-function nothingYet(): Omit<Traffic, 'outstanding'> {
+function nothingYet(): Omit<TrafficCounters, 'outstanding'> {
   return {
     received: 0,
     sent: 0,
@@ -109,7 +109,7 @@ function nothingYet(): Omit<Traffic, 'outstanding'> {
   };
 }
 
-function countLatency({ latency }: Traffic, tookMs: number): void {
+function countLatency({ latency }: TrafficCounters, tookMs: number): void {
   const ms = Math.round(tookMs);
   latency.minMs = latency.count === 0 ? ms : Math.min(latency.minMs, ms);
   latency.maxMs = Math.max(latency.maxMs, ms);
@@ -118,14 +118,14 @@ function countLatency({ latency }: Traffic, tookMs: number): void {
   latency.count++;
 }
 
-function countAnswer({ answerBytes }: Traffic, bytes: number): void {
+function countAnswer({ answerBytes }: TrafficCounters, bytes: number): void {
   answerBytes.last = bytes;
   answerBytes.min = answerBytes.min === -1 ? bytes : Math.min(answerBytes.min, bytes);
   answerBytes.max = Math.max(answerBytes.max, bytes);
 }
 
 /** As Java writes it: to four places, and always at least one. */
-export function averageMs({ latency: { totalMs, count } }: Traffic): string {
+export function averageMs({ latency: { totalMs, count } }: TrafficCounters): string {
   const average = count === 0 ? 0 : Math.round((totalMs / count) * 10_000) / 10_000;
   return Number.isInteger(average) ? average.toFixed(1) : String(average);
 }

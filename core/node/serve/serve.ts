@@ -1,4 +1,4 @@
-import type { Surroundings } from '../../sim/ensemble.ts';
+import type { EnsembleEnvironment } from '../../sim/ensemble.ts';
 import { hostPort } from '../wire/servers.ts';
 import type { Request } from '../../zk/messages.ts';
 import { clientNetwork, type ClientNetwork } from './client-network.ts';
@@ -30,7 +30,7 @@ export interface Onlooker {
   /** Called with each request of a session, before the ensemble has it. */
   asked?: (session: string, request: Request) => void;
   /** Called with each transaction, before clients are told of it. */
-  applied?: Surroundings['applied'];
+  applied?: EnsembleEnvironment['applied'];
 }
 
 /** A port cannot be listened on; `code` is the system's word for why. */

@@ -1,5 +1,5 @@
 import type { EnsembleSettings } from '../../scenario/scenario.ts';
-import { ensemble, type EnsembleOutput, type Surroundings } from '../../sim/ensemble.ts';
+import { ensemble, type EnsembleOutput, type EnsembleEnvironment } from '../../sim/ensemble.ts';
 import { processes } from '../../sim/processes.ts';
 import type { ServerStatus } from '../../sim/quorum/status.ts';
 import type { ClientMessage, ServerMessage } from '../../zk/messages.ts';
@@ -28,7 +28,7 @@ type PeerOutput = Extract<EnsembleOutput, { kind: 'peer' }>;
 export function wallClockEnsemble(
   settings: Pick<EnsembleSettings, 'servers' | 'tickTimeMs'>,
   outletOf: (connection: string) => Outlet | undefined,
-  applied?: Surroundings['applied'],
+  applied?: EnsembleEnvironment['applied'],
 ) {
   const startedMs = Date.now();
   const nowMs = clock();

@@ -2,7 +2,7 @@ import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { StringDecoder } from 'node:string_decoder';
 import { UsageError } from './usage-error.ts';
 
-export interface Line {
+export interface FileLine {
   text: string;
   /** False for a last line without a newline. */
   ended: boolean;
@@ -15,7 +15,7 @@ const pieceBytes = 1024 * 1024;
 const longestLine = 64 * 1024 * 1024;
 
 /** Reads a file line by line, a piece at a time. @throws {UsageError} when it cannot be read. */
-export function* fileLines(file: string): Generator<Line, void> {
+export function* fileLines(file: string): Generator<FileLine, void> {
   const descriptor = reading(file, () => openSync(file, 'r'));
   try {
     const { size } = fstatSync(descriptor);

@@ -13,7 +13,7 @@ useNative();
 /** One TCP connection to one server: messages out and in. It knows no session, no timeout, no retry. */
 export type ZkConnection = ReturnType<typeof dial>;
 
-export interface Heard {
+export interface ConnectionListener {
   opened(): void;
   received(message: ServerMessage): void;
   /** It ended, or never came about. Said once, and nothing after it. */
@@ -27,7 +27,7 @@ const maxReplyBytes = 64 * 1024 * 1024;
 const roomForReadingBytes = 16 * 1024;
 
 /** Opens a connection. Bytes that are not ZooKeeper's end it. */
-export function dial(server: ServerAddress, heard: Heard) {
+export function dial(server: ServerAddress, heard: ConnectionListener) {
   const asked = new Map<number, Op>();
   // Of this connection alone: half a frame that was left of the last one would be taken for the beginning of the handshake.
   const inbound = inboundFrames(maxReplyBytes);

@@ -3,7 +3,7 @@ import type { ToFollower } from './peer-message.ts';
 import type { RoleSurroundings } from './role.ts';
 
 /** A follower's connection, as its leader sees it. Source: `LearnerHandler`. */
-export interface Link {
+export interface FollowerLink {
   server: string;
   link: string;
   /** What is known of the follower: each presupposes the one before. */
@@ -26,35 +26,44 @@ export interface LinkLimits extends Pick<RoleSurroundings, 'tickTimeMs' | 'initL
 }
 
 export function followerLinks({ tickTimeMs, initLimit, syncLimit, tick, tell: put }: LinkLimits) {
-  const links = new Map<string, Link>();
-  const inPhase = (...phases: Link['phase'][]) => [...links.values()].filter(({ phase }) => phases.includes(phase));
-  const tell = ({ server, link }: Link, message: ToFollower | { type: 'hangUp' }) =>
+  const links = new Map<string, FollowerLink>();
+  const inPhase = (...phases: FollowerLink['phase'][]) =>
+    [...links.values()].filter(({ phase }) => phases.includes(phase));
+  const tell = ({ server, link }: FollowerLink, message: ToFollower | { type: 'hangUp' }) =>
     put(server, Object.assign({}, message, { link }));
-  const silentMs = ({ phase, heardMs }: Link) =>
+  const silentMs = ({ phase, heardMs }: FollowerLink) =>
     later(heardMs, (phase === 'synced' ? syncLimit : initLimit) * tickTimeMs);
 
-  const isBehind = ({ unacked }: Link, nowMs: number) =>
+  const isBehind = ({ unacked }: FollowerLink, nowMs: number) =>
     unacked !== undefined && later(unacked.sinceMs, syncLimit * tickTimeMs) <= nowMs;
 
   return {
     /** A follower has only one: an older one is of no use any more. */
-    add(heardMs: number, server: string, link: string, acceptedEpoch: number): Link {
+    add(heardMs: number, server: string, link: string, acceptedEpoch: number): FollowerLink {
       for (const older of links.values()) if (older.server === server) links.delete(older.link);
       const heard = { heardMs, lastTick: tick() + syncLimit, unacked: undefined };
-      const fresh: Link = { server, link, phase: 'acceptedEpoch', acceptedEpoch, zxid: 0, counts: false, ...heard };
+      const fresh: FollowerLink = {
+        server,
+        link,
+        phase: 'acceptedEpoch',
+        acceptedEpoch,
+        zxid: 0,
+        counts: false,
+        ...heard,
+      };
       links.set(link, fresh);
       return fresh;
     },
     /** @returns the link on which this was said, if it is still there. */
-    heard(nowMs: number, from: string, name: string): Link | undefined {
+    heard(nowMs: number, from: string, name: string): FollowerLink | undefined {
       const link = links.get(name);
       if (link?.server !== from) return undefined;
       link.heardMs = nowMs;
       link.lastTick = tick() + syncLimit;
       return link;
     },
-    remove: ({ link }: Link) => void links.delete(link),
-    all: (): readonly Link[] => [...links.values()],
+    remove: ({ link }: FollowerLink) => void links.delete(link),
+    all: (): readonly FollowerLink[] => [...links.values()],
     inPhase,
     tell,
     /** How many followers have been heard from since long enough ago. */

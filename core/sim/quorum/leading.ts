@@ -1,6 +1,6 @@
 import { noSession } from '../../zk/messages.ts';
 import { broadcast, type Broadcast } from '../replica/broadcast.ts';
-import { followerLinks, type Link } from './follower-links.ts';
+import { followerLinks, type FollowerLink } from './follower-links.ts';
 import { lateApplier } from './late-applier.ts';
 import { later } from './later.ts';
 import type { ToLeader } from './peer-message.ts';
@@ -24,7 +24,7 @@ export function leading(
   around: RoleSurroundings,
   openingMs: number,
   lagMs: () => number,
-  established?: readonly Pick<Link, 'server' | 'link'>[],
+  established?: readonly Pick<FollowerLink, 'server' | 'link'>[],
 ): Role {
   const { name, quorum, own, journal, tickTimeMs, initLimit, nowMs, record } = around;
   const links = followerLinks({ tick: () => tick, ...around });
@@ -69,7 +69,7 @@ export function leading(
   }
 
   /** Its log becomes ours: what we do not have goes, what it does not have comes. */
-  function bringUpToDate(link: Link): void {
+  function bringUpToDate(link: FollowerLink): void {
     const keep = journal.floor(link.zxid);
     const proposals = journal.after(keep);
     const committed = proposals.filter(({ header }) => phase !== 'serving' || header.zxid <= committedZxid);
@@ -140,7 +140,7 @@ export function leading(
     else if (link) heardFrom(link, message as ToLeader);
   }
 
-  function heardFrom(link: Link, message: ToLeader): void {
+  function heardFrom(link: FollowerLink, message: ToLeader): void {
     switch (message.type) {
       case 'ackEpoch': {
         const { epoch: theirs, zxid, counts } = message;

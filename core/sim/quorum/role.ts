@@ -3,7 +3,7 @@ import type { JournalItem } from './journal.ts';
 import type { LocalClock } from '../replica/local-clock.ts';
 import type { LinkMessage } from './peer-message.ts';
 import type { Submission } from '../changes/proposal.ts';
-import type { Fact } from '../replica/output.ts';
+import type { RecordBody } from '../replica/output.ts';
 import type { Lease } from '../replica/session-tracker.ts';
 import type { PeerSettings } from '../server/peer-settings.ts';
 import type { Store } from './store.ts';
@@ -48,7 +48,7 @@ export interface LeaderFigures {
 export type Linked = LinkMessage & { link: string };
 
 /** Why a server has no leader (any more). */
-export type Why = NonNullable<Extract<Fact, { kind: 'ensemble' }>['why']>;
+export type LeaderlessReason = NonNullable<Extract<RecordBody, { kind: 'ensemble' }>['why']>;
 
 /** What a role needs of the server that plays it. */
 export interface RoleSurroundings extends Store, Pick<PeerSettings, 'name' | 'tickTimeMs' | 'initLimit' | 'syncLimit'> {
@@ -56,12 +56,12 @@ export interface RoleSurroundings extends Store, Pick<PeerSettings, 'name' | 'ti
   clock: LocalClock;
   rules: TreeRules;
   nowMs(): number;
-  record(fact: Fact): void;
+  record(fact: RecordBody): void;
   tell(server: string, message: Linked): void;
   /** From now on, clients are served. */
   serve(epoch: number): void;
   /** This is not going anywhere: it looks for a leader again. */
-  leave(why: Why): void;
+  leave(why: LeaderlessReason): void;
   flushed(ticket: number): void;
   validated(ticket: number, valid: boolean): void;
 }

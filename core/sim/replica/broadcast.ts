@@ -7,7 +7,7 @@ import type { LocalClock } from './local-clock.ts';
 import { outstandingChanges } from '../changes/outstanding-changes.ts';
 import { prepare } from '../changes/prepare.ts';
 import { type Asker, outstanding, type Proposal, type Submission } from '../changes/proposal.ts';
-import type { Fact } from './output.ts';
+import type { RecordBody } from './output.ts';
 import { sessionTracker, type Lease } from './session-tracker.ts';
 import { sooner } from './sooner.ts';
 import type { TreeRules } from '../tree/rules.ts';
@@ -24,7 +24,7 @@ export interface BroadcastSurroundings {
   /** The sessions there are, with their timeouts: each has all of it before it again. */
   sessions: ReadonlyMap<string, number>;
   rules: TreeRules;
-  record(fact: Fact): void;
+  record(fact: RecordBody): void;
   /** Sends it to the followers and puts it on the own disk; `acked` is called when it is there. */
   propose(proposal: Proposal): void;
   /** It is agreed on: for the followers to hear, and for the own tree, which may have it later. */

@@ -4,11 +4,11 @@ import { createContainerCode, createFlags, opCodes, wordFor } from '../../zk/wir
 import type { AuthInfos } from '../tree/auth-infos.ts';
 import type { TxnResult } from '../tree/data-tree.ts';
 import type { WriteRequest } from '../changes/prepare.ts';
-import type { Watcher } from '../tree/watches.ts';
+import type { WatchOwner } from '../tree/watches.ts';
 import type { Effect, ReadRequest, Replica } from './replica.ts';
 
 /** What a request came to: the body of its reply, or the error; undefined for one that is never answered. */
-export type Outcome = ReplyBody | ErrorName | undefined;
+export type RequestResult = ReplyBody | ErrorName | undefined;
 
 /**
  * Where a request goes. What writes is `agreed` on by the ensemble; a sync is `flushed`, which is to say that it goes to
@@ -17,7 +17,7 @@ export type Outcome = ReplyBody | ErrorName | undefined;
  *
  * Source: `FollowerRequestProcessor`, `CommitProcessor.needCommit`, `ZooKeeperServer.processPacket`.
  */
-export type Way = 'agreed' | 'flushed' | 'here' | 'atOnce';
+export type RequestRoute = 'agreed' | 'flushed' | 'here' | 'atOnce';
 
 const ways = {
   create: 'agreed',
@@ -48,12 +48,12 @@ const ways = {
   removeWatches: 'here',
   auth: 'atOnce',
   sasl: 'atOnce',
-} as const satisfies Record<Exclude<Op, 'unreadable'>, Way>;
+} as const satisfies Record<Exclude<Op, 'unreadable'>, RequestRoute>;
 
 /** Clients aren't meant to send it, but ZooKeeper treats it as a write anyway. */
 const deleteContainerCode = 20;
 
-export function wayOf(request: Request): Way {
+export function wayOf(request: Request): RequestRoute {
   if (request.op !== 'unreadable') return ways[request.op];
   if (request.code === createContainerCode || request.code === deleteContainerCode) return 'agreed';
   const op = wordFor(opCodes, request.code);
@@ -66,13 +66,17 @@ export function writes(request: Request): request is Extract<Request, WriteReque
 }
 
 /** @returns what is said to a request that was agreed on, once it has been applied. */
-export function answerTo(request: Request, result: TxnResult): Outcome {
+export function answerTo(request: Request, result: TxnResult): RequestResult {
   if (writes(request)) return replyTo(request, result);
   return result.type === 'error' ? (result.error ?? undefined) : { op: 'closeSession' };
 }
 
 /** Carries out what needs nobody's agreement. */
-export function carryOut(request: Request, own: Replica, from: Watcher): { outcome: Outcome; effects: Effect[] } {
+export function carryOut(
+  request: Request,
+  own: Replica,
+  from: WatchOwner,
+): { outcome: RequestResult; effects: Effect[] } {
   if (request.op === 'ping') return { outcome: { op: 'ping' }, effects: [] };
   if (reads(request)) return own.read(request, from);
   const isNullPath = request.op === 'unreadable' && request.hasNull;
@@ -81,7 +85,7 @@ export function carryOut(request: Request, own: Replica, from: Watcher): { outco
 }
 
 /** Requests whose path Java only passes on or looks up. */
-const answersToNullPath: Partial<Record<Op, Outcome>> = {
+const answersToNullPath: Partial<Record<Op, RequestResult>> = {
   sync: { op: 'sync', path: '' },
   addWatch: { op: 'addWatch' },
   removeWatches: 'NoWatcher',
@@ -94,7 +98,7 @@ function reads(request: Request): request is ReadRequest {
 
 /** What is said at once, under which zxid, and whether the connection goes on. */
 export interface AtOnce {
-  outcome: Outcome;
+  outcome: RequestResult;
   zxid: number;
   carriesOn: boolean;
 }

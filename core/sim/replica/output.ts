@@ -10,4 +10,8 @@ export type ServerOutput =
   | { kind: 'record'; record: Draft };
 
 /** The facts of a record: what is left when time, actor and cause are taken away. */
-export type Fact = Draft extends infer D ? (D extends Draft ? Omit<D, 'atMs' | 'actor' | 'cause'> : never) : never;
+export type RecordBody = Draft extends infer D
+  ? D extends Draft
+    ? Omit<D, 'atMs' | 'actor' | 'cause'>
+    : never
+  : never;

@@ -1,21 +1,21 @@
 import type { ErrorName } from '../../zk/errors.ts';
 import type { ReplyBody, Request, WatchEventType } from '../../zk/messages.ts';
-import { type Change, dataTree, type DataTree, type TxnResult } from '../tree/data-tree.ts';
+import { type ZnodeChange, dataTree, type DataTree, type TxnResult } from '../tree/data-tree.ts';
 import { type PlainRead, read } from '../tree/read.ts';
 import type { Txn, TxnHeader } from '../tree/txn.ts';
-import { type LeaveWatch, type Watcher, watches } from '../tree/watches.ts';
-import type { Fact } from './output.ts';
+import { type LeaveWatch, type WatchOwner, watches } from '../tree/watches.ts';
+import type { RecordBody } from './output.ts';
 
 /** What every server answers by itself, out of what it has applied so far. */
 export type ReadRequest =
   PlainRead | SetWatches | Extract<Request, { op: 'addWatch' | 'checkWatches' | 'removeWatches' }>;
 
 /** What happened, and who to notify, in order. */
-export type Effect = { fact: Fact } | { tell: Told };
+export type Effect = { fact: RecordBody } | { tell: TriggeredWatch };
 
-export interface Told {
+export interface TriggeredWatch {
   path: string;
-  watcher: Watcher;
+  watcher: WatchOwner;
   event: WatchEventType;
 }
 
@@ -29,16 +29,16 @@ export function replica(firstZxid: number) {
   const tree = dataTree(firstZxid);
   const watching = watches();
 
-  function effectsOf(change: Change, zxid: number): Effect[] {
+  function effectsOf(change: ZnodeChange, zxid: number): Effect[] {
     const what = change.change === 'aclChanged' ? 'changed' : change.change;
     const fired = watching.fire(change).flatMap(({ watched, path, watcher, event }): Effect[] => {
-      const fact: Fact = { kind: 'watch', change: 'fired', path: watched, session: watcher.session };
+      const fact: RecordBody = { kind: 'watch', change: 'fired', path: watched, session: watcher.session };
       return event ? [{ fact }, { tell: { path, watcher, event } }] : [{ fact }];
     });
     return [{ fact: { kind: 'znode', change: what, path: change.path, zxid, owner: change.owner } }, ...fired];
   }
 
-  function answer(request: ReadRequest, watcher: Watcher, effects: Effect[]): ReplyBody | ErrorName {
+  function answer(request: ReadRequest, watcher: WatchOwner, effects: Effect[]): ReplyBody | ErrorName {
     const { session } = watcher;
     const leave: LeaveWatch = (table, path, mode) => {
       const isNew = watching.set(table, path, watcher, mode);
@@ -76,13 +76,13 @@ export function replica(firstZxid: number) {
     /**
      * Reads, and leaves a watch if it is asked to. The effects come before the answer. Source: `FinalRequestProcessor`.
      */
-    read(request: ReadRequest, watcher: Watcher): { outcome: ReplyBody | ErrorName; effects: Effect[] } {
+    read(request: ReadRequest, watcher: WatchOwner): { outcome: ReplyBody | ErrorName; effects: Effect[] } {
       const effects: Effect[] = [];
       const outcome = answer(request, watcher, effects);
       return { outcome, effects };
     },
     /** Forgets the watches of a connection that has ended. */
-    forget: (watcher: Watcher) => watching.drop(watcher),
+    forget: (watcher: WatchOwner) => watching.drop(watcher),
     /** The watches that have been left and have not fired. */
     watches: watching.all,
   };

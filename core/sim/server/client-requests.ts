@@ -1,27 +1,27 @@
 import type { RequestMessage } from '../../zk/messages.ts';
-import type { Outcome } from '../replica/carry-out.ts';
-import type { Watcher } from '../tree/watches.ts';
+import type { RequestResult } from '../replica/carry-out.ts';
+import type { WatchOwner } from '../tree/watches.ts';
 
 /** What a request processor knows of one connection. */
-export interface Line {
+export interface ConnectionQueue {
   connection: string;
   /** Where it comes from, such as `127.0.0.1`. */
   address: string;
   /** What it asked for in its handshake, from then on. */
   greeted?: { session: string; timeoutMs: number };
   /** Once it has its session: this object is the identity of its watches. */
-  client?: Watcher;
+  client?: WatchOwner;
   /** What came before that. */
   early: RequestMessage[];
   /** Not answered yet, in order. */
-  asked: WaitingLine<Asked>;
+  asked: WaitingLine<QueuedRequest>;
 }
 
-export interface Asked extends Omit<RequestMessage, 'type'> {
+export interface QueuedRequest extends Omit<RequestMessage, 'type'> {
   /** Set for a request that has to go to the leader. */
   ticket?: number;
   /** Absent while it is not known; what it says may be nothing. */
-  settled?: { outcome: Outcome };
+  settled?: { outcome: RequestResult };
 }
 
 /** First come, first served: to take one costs the same however many wait, where an array would move all of them. */

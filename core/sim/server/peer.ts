@@ -7,7 +7,7 @@ import { localClock } from '../replica/local-clock.ts';
 import { outbox, type PeerOutput } from './outbox.ts';
 import type { PeerMessage, Vote } from '../quorum/peer-message.ts';
 import type { PeerSettings } from './peer-settings.ts';
-import type { Role, RoleSurroundings, Why } from '../quorum/role.ts';
+import type { Role, RoleSurroundings, LeaderlessReason } from '../quorum/role.ts';
 import { statusOf } from '../quorum/status.ts';
 import { sessionIds } from './session-ids.ts';
 import { sooner } from '../replica/sooner.ts';
@@ -45,7 +45,7 @@ export function peer(settings: PeerSettings) {
   let [tickets, links] = [0, 0];
   let isUp = true;
   let [isServing, servingSinceMs] = [false, 0];
-  let leaving: Why | undefined;
+  let leaving: LeaderlessReason | undefined;
   let role: Role | undefined;
   let vote: Vote = { leader: name, zxid: firstZxid, epoch: 0 };
   let voting = newElection();
@@ -127,7 +127,7 @@ export function peer(settings: PeerSettings) {
     }
   }
 
-  function look(why: Why): void {
+  function look(why: LeaderlessReason): void {
     endRole();
     if (!many) return void (role = standalone(around));
     record({ kind: 'ensemble', change: 'looking', why });

@@ -8,15 +8,15 @@ import {
   type ServerMessage,
 } from '../../zk/messages.ts';
 import { authInfos } from '../tree/auth-infos.ts';
-import { answerTo, carryOut, carryOutAtOnce, wayOf, type Outcome } from '../replica/carry-out.ts';
-import { type Asked, type Line, waitingLine } from './client-requests.ts';
+import { answerTo, carryOut, carryOutAtOnce, wayOf, type RequestResult } from '../replica/carry-out.ts';
+import { type QueuedRequest, type ConnectionQueue, waitingLine } from './client-requests.ts';
 import type { TxnResult } from '../tree/data-tree.ts';
 import type { Proposal } from '../changes/proposal.ts';
 import type { Role } from '../quorum/role.ts';
 import type { Effect, Replica } from '../replica/replica.ts';
-import type { Fact } from '../replica/output.ts';
+import type { RecordBody } from '../replica/output.ts';
 import { sessionPassword } from './session-ids.ts';
-import type { Watcher } from '../tree/watches.ts';
+import type { WatchOwner } from '../tree/watches.ts';
 
 /** What a request processor needs from its server. */
 export interface ProcessorContext extends Pick<Role, 'touch' | 'check' | 'submit' | 'flush' | 'validate'> {
@@ -28,7 +28,7 @@ export interface ProcessorContext extends Pick<Role, 'touch' | 'check' | 'submit
   nextTicket(): number;
   send(connection: string, message: ServerMessage): void;
   hangUp(connection: string): void;
-  record(fact: Fact): void;
+  record(fact: RecordBody): void;
   /** Whether requests that need no agreement have to wait for the disk anyway. */
   waitsForDisk(): boolean;
 }
@@ -43,8 +43,8 @@ export interface ProcessorContext extends Pick<Role, 'touch' | 'check' | 'submit
 export function requestProcessor(around: ProcessorContext) {
   const { own, record } = around;
   const [leastMs, mostMs] = around.timeoutsMs;
-  const lines = new Map<string, Line>();
-  const waiting = new Map<number, Line>();
+  const lines = new Map<string, ConnectionQueue>();
+  const waiting = new Map<number, ConnectionQueue>();
 
   function put(effects: readonly Effect[]): void {
     for (const effect of effects) {
@@ -72,26 +72,26 @@ export function requestProcessor(around: ProcessorContext) {
     for (const { connection, client } of lines.values()) if (client?.session === session) close(connection);
   }
 
-  function lineOf(connection: string, address = '127.0.0.1'): Line {
-    const line = lines.get(connection) ?? { connection, address, early: [], asked: waitingLine<Asked>() };
+  function lineOf(connection: string, address = '127.0.0.1'): ConnectionQueue {
+    const line = lines.get(connection) ?? { connection, address, early: [], asked: waitingLine<QueuedRequest>() };
     lines.set(connection, line);
     return line;
   }
 
-  function ticketFor(line: Line): number {
+  function ticketFor(line: ConnectionQueue): number {
     const ticket = around.nextTicket();
     waiting.set(ticket, line);
     return ticket;
   }
 
   /** @returns who waits for this, if it is still there. */
-  function redeem(ticket: number): Line | undefined {
+  function redeem(ticket: number): ConnectionQueue | undefined {
     const line = waiting.get(ticket);
     waiting.delete(ticket);
     return line && lines.get(line.connection) === line ? line : undefined;
   }
 
-  function greet(line: Line, request: ConnectRequest): void {
+  function greet(line: ConnectionQueue, request: ConnectRequest): void {
     // This client has seen more than this server has: let it find one that is not behind.
     if (request.lastZxidSeen > own.tree.lastZxid()) return close(line.connection);
     const timeoutMs = Math.min(Math.max(request.timeoutMs, leastMs), mostMs);
@@ -109,13 +109,13 @@ export function requestProcessor(around: ProcessorContext) {
     else refuse(line, sessionId);
   }
 
-  function refuse({ connection }: Line, session: string): void {
+  function refuse({ connection }: ConnectionQueue, session: string): void {
     record({ kind: 'session', change: 'refused', session });
     around.send(connection, { type: 'connected', timeoutMs: 0, sessionId: noSession, password: noPassword });
     close(connection);
   }
 
-  function attach(line: Line, { session, timeoutMs }: NonNullable<Line['greeted']>): void {
+  function attach(line: ConnectionQueue, { session, timeoutMs }: NonNullable<ConnectionQueue['greeted']>): void {
     const { connection } = line;
     line.client = { connection, session, auth: authInfos(line.address) };
     const password = sessionPassword(session);
@@ -123,7 +123,7 @@ export function requestProcessor(around: ProcessorContext) {
     for (const message of line.early.splice(0)) serve(line, message);
   }
 
-  function serve(line: Line, { xid, request }: RequestMessage): void {
+  function serve(line: ConnectionQueue, { xid, request }: RequestMessage): void {
     const { session, timeoutMs } = line.greeted!;
     const { auth } = line.client!;
     const way = wayOf(request);
@@ -142,7 +142,7 @@ export function requestProcessor(around: ProcessorContext) {
     answerAll(line);
   }
 
-  function answerAll(line: Line): void {
+  function answerAll(line: ConnectionQueue): void {
     for (let next = line.asked.first(); next && line.client; next = line.asked.first()) {
       if (next.ticket !== undefined && next.settled === undefined) return;
       line.asked.take();
@@ -150,7 +150,7 @@ export function requestProcessor(around: ProcessorContext) {
     }
   }
 
-  function answer({ connection }: Line, client: Watcher, { xid, request, settled }: Asked): void {
+  function answer({ connection }: ConnectionQueue, client: WatchOwner, { xid, request, settled }: QueuedRequest): void {
     // The session has gone on with another server: what comes from here is not to be done behind its back.
     if (settled?.outcome === 'SessionMoved') return close(connection);
     const { outcome, effects } = settled ? { outcome: settled.outcome, effects: [] } : carryOut(request, own, client);
@@ -159,19 +159,19 @@ export function requestProcessor(around: ProcessorContext) {
     if (request.op === 'closeSession') close(connection);
   }
 
-  function serveAtOnce({ connection, client, greeted }: Line, { xid, request }: RequestMessage): void {
+  function serveAtOnce({ connection, client, greeted }: ConnectionQueue, { xid, request }: RequestMessage): void {
     const { outcome, zxid, carriesOn } = carryOutAtOnce(request, client!.auth);
     if (outcome === 'Unimplemented') around.touch(greeted!.session, greeted!.timeoutMs);
     reply(connection, xid, zxid, outcome);
     if (!carriesOn) close(connection);
   }
 
-  function reply(connection: string, xid: number, zxid: number, outcome: Outcome): void {
+  function reply(connection: string, xid: number, zxid: number, outcome: RequestResult): void {
     if (typeof outcome === 'string') around.send(connection, { type: 'reply', xid, zxid, error: outcome, body: null });
     else if (outcome) around.send(connection, { type: 'reply', xid, zxid, error: null, body: outcome });
   }
 
-  function settleFor(line: Line, ticket: number, { txn }: Proposal, result: TxnResult): void {
+  function settleFor(line: ConnectionQueue, ticket: number, { txn }: Proposal, result: TxnResult): void {
     if (txn.type === 'createSession') return attach(line, line.greeted!);
     const asked = line.asked.find((one) => one.ticket === ticket);
     if (asked) asked.settled = { outcome: answerTo(asked.request, result) };

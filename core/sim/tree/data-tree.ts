@@ -4,14 +4,14 @@ import { JavaHashSet } from './java-hash-set.ts';
 import { quotas } from './quotas.ts';
 import type { TreeView } from './view.ts';
 import type { CreateTxn, PartTxn, Txn, TxnHeader } from './txn.ts';
-import { addChild, byteLength, initialZnodes, newZnode, statOf, type Znode } from './znode.ts';
+import { addChild, byteLength, initialZnodes, newZnode, statOf, type StoredZnode } from './znode.ts';
 import type { ErrorName } from '../../zk/errors.ts';
 
 /** The znodes of one server, and what the transactions that it applies make of them. Source: `DataTree`. */
 export interface DataTree extends TreeView {
   lastZxid(): number;
   /** @returns the znode at a path; the empty path is another name of the root. */
-  find(path: string): Znode | undefined;
+  find(path: string): StoredZnode | undefined;
   /** Applies a transaction that was found good: nothing is checked here. */
   apply(header: TxnHeader, txn: Txn): Applied;
   /** How many znodes there are below a path, however deep. */
@@ -24,12 +24,12 @@ export interface DataTree extends TreeView {
 }
 
 export interface Applied {
-  changes: Change[];
+  changes: ZnodeChange[];
   result: TxnResult;
 }
 
 /** What a transaction did to a znode, and who may hear of it. */
-export interface Change {
+export interface ZnodeChange {
   change: 'created' | 'changed' | 'aclChanged' | 'deleted';
   path: string;
   /** The session that owns it, `0x0` for none. */
@@ -100,7 +100,7 @@ export function dataTree(firstZxid: number): DataTree {
     };
   }
 
-  function change(path: string, what: 'changed' | 'aclChanged', amend: (znode: Znode) => void): Applied {
+  function change(path: string, what: 'changed' | 'aclChanged', amend: (znode: StoredZnode) => void): Applied {
     const znode = find(path)!;
     const { owner, acl } = znode;
     amend(znode);
@@ -179,6 +179,6 @@ export function dataTree(firstZxid: number): DataTree {
   };
 }
 
-function isRemovable({ kind, childrenCreated }: Znode): boolean {
+function isRemovable({ kind, childrenCreated }: StoredZnode): boolean {
   return kind === 'ttl' || (kind === 'container' && childrenCreated > 0);
 }

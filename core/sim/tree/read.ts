@@ -4,7 +4,7 @@ import { maskedAcl, permission, permits } from './access.ts';
 import { clientInfo, type AuthInfo } from './auth-infos.ts';
 import type { DataTree } from './data-tree.ts';
 import type { LeaveWatch } from './watches.ts';
-import { statOf, type Znode } from './znode.ts';
+import { statOf, type StoredZnode } from './znode.ts';
 
 /** What a server answers out of what it has. Those of watches are the replica's. */
 export type PlainRead = Extract<
@@ -25,14 +25,14 @@ export type PlainRead = Extract<
 >;
 
 /** On whose behalf something is read, and how to leave a watch for them. */
-export interface Reader {
+export interface ReadContext {
   session: string;
   auth: readonly AuthInfo[];
   leave: LeaveWatch;
 }
 
 /** Source: `FinalRequestProcessor.processRequest`. */
-export function read(request: PlainRead, tree: DataTree, reader: Reader): ReplyBody | ErrorName {
+export function read(request: PlainRead, tree: DataTree, reader: ReadContext): ReplyBody | ErrorName {
   switch (request.op) {
     case 'exists': {
       const { op, path, watch } = request;
@@ -69,7 +69,7 @@ export function read(request: PlainRead, tree: DataTree, reader: Reader): ReplyB
   }
 }
 
-function readOne({ op, path, watch }: ReadOp, tree: DataTree, reader: Reader) {
+function readOne({ op, path, watch }: ReadOp, tree: DataTree, reader: ReadContext) {
   const znode = readable(path, tree, reader);
   if (typeof znode === 'string') return znode;
   if (watch) reader.leave(op === 'getData' ? 'data' : 'children', path);
@@ -77,18 +77,18 @@ function readOne({ op, path, watch }: ReadOp, tree: DataTree, reader: Reader) {
 }
 
 /** In a multiRead each stands for itself, and leaves no watch. */
-function readPart(op: ReadOp, tree: DataTree, reader: Reader): MultiResult {
+function readPart(op: ReadOp, tree: DataTree, reader: ReadContext): MultiResult {
   const outcome = readOne({ ...op, watch: false }, tree, reader);
   return typeof outcome === 'string' ? { op: 'error', error: outcome } : outcome;
 }
 
-function readable(path: string, tree: DataTree, { auth }: Reader): Znode | 'NoNode' | 'NoAuth' {
+function readable(path: string, tree: DataTree, { auth }: ReadContext): StoredZnode | 'NoNode' | 'NoAuth' {
   const znode = tree.find(path);
   if (!znode) return 'NoNode';
   return permits(znode.acl, permission.read, auth) ? znode : 'NoAuth';
 }
 
-function readAcl(path: string, tree: DataTree, { auth }: Reader): ReplyBody | ErrorName {
+function readAcl(path: string, tree: DataTree, { auth }: ReadContext): ReplyBody | ErrorName {
   const znode = tree.find(path);
   if (!znode) return 'NoNode';
   if (!permits(znode.acl, permission.read | permission.admin, auth)) return 'NoAuth';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openAcl } from '../../zk/acl.ts';
 import { authInfos } from './auth-infos.ts';
-import type { Change } from './data-tree.ts';
+import type { ZnodeChange } from './data-tree.ts';
 import { watches, type Fired } from './watches.ts';
 
 // Who is told what is in the request table; here is what only the server knows.
@@ -10,7 +10,7 @@ const auth = authInfos('127.0.0.1');
 const ana = { connection: '1', session: '0xa', auth };
 const bo = { connection: '2', session: '0xb', auth };
 
-function of(change: Change['change'], path: string, acl = openAcl, parentAcl = openAcl): Change {
+function of(change: ZnodeChange['change'], path: string, acl = openAcl, parentAcl = openAcl): ZnodeChange {
   return { change, path, owner: '0x0', acl, parentAcl };
 }
 

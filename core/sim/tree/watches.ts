@@ -2,7 +2,7 @@ import type { Acl, WatchEventType, WatchMode, WatchTable } from '../../zk/messag
 import { parentOf, rootPath } from '../../zk/paths.ts';
 import { permission, permits } from './access.ts';
 import type { AuthInfos } from './auth-infos.ts';
-import type { Change } from './data-tree.ts';
+import type { ZnodeChange } from './data-tree.ts';
 
 /**
  * The watches left with one server. A watch belongs to a connection rather than to a session, and is in one of two
@@ -16,9 +16,9 @@ import type { Change } from './data-tree.ts';
  */
 export interface Watches {
   /** @returns false when this watcher was there already. */
-  set(table: Table, path: string, watcher: Watcher, mode?: Mode): boolean;
+  set(table: Table, path: string, watcher: WatchOwner, mode?: Mode): boolean;
   /** The watches that a change fires, in the order in which they fire; those that fire once are gone. */
-  fire(change: Change): Fired[];
+  fire(change: ZnodeChange): Fired[];
   /**
    * Whether anyone at all watches a path: ZooKeeper does not look at who.
    *
@@ -26,8 +26,8 @@ export interface Watches {
    */
   has(table: WatchTable, path: string): boolean | undefined;
   /** @returns whether there was one to remove. */
-  remove(table: WatchTable, path: string, watcher: Watcher): boolean;
-  drop(watcher: Watcher): void;
+  remove(table: WatchTable, path: string, watcher: WatchOwner): boolean;
+  drop(watcher: WatchOwner): void;
   all(): { table: Table; path: string; session: string }[];
 }
 
@@ -38,7 +38,7 @@ type Mode = WatchMode | 'once';
 export type LeaveWatch = (table: Table, path: string, mode?: Mode) => void;
 
 /** A connection and the session that is on it; the object itself is the identity. */
-export interface Watcher {
+export interface WatchOwner {
   readonly connection: string;
   readonly session: string;
   /** The connection's current identities. */
@@ -49,14 +49,14 @@ export interface Fired {
   /** Where it was set: above `path`, for a recursive watch. */
   watched: string;
   path: string;
-  watcher: Watcher;
+  watcher: WatchOwner;
   /** Null when its watcher has just been told the same, or may not know. */
   event: WatchEventType | null;
 }
 
 interface Left {
-  byPath: Map<string, Map<Watcher, Mode>>;
-  byWatcher: Map<Watcher, Set<string>>;
+  byPath: Map<string, Map<WatchOwner, Mode>>;
+  byWatcher: Map<WatchOwner, Set<string>>;
   /** How many of them are recursive: without one there is no need to look above. */
   recursive: number;
 }
@@ -68,7 +68,7 @@ export function watches(): Watches {
   /** @param told who has heard of it just now. */
   function trigger(left: Left, path: string, event: WatchEventType, acl: readonly Acl[], told: readonly Fired[] = []) {
     if (left.byPath.size === 0) return [];
-    const hit = new Map<Watcher, string>();
+    const hit = new Map<WatchOwner, string>();
     const from = left.recursive > 0 ? withAbove(path) : [path];
     for (const watched of from) {
       for (const [watcher, mode] of left.byPath.get(watched) ?? []) {
@@ -122,15 +122,15 @@ function noWatches(): Left {
   return { byPath: new Map(), byWatcher: new Map(), recursive: 0 };
 }
 
-function leave(left: Left, path: string, watcher: Watcher, mode: Mode): void {
-  const watchers = left.byPath.get(path) ?? new Map<Watcher, Mode>();
+function leave(left: Left, path: string, watcher: WatchOwner, mode: Mode): void {
+  const watchers = left.byPath.get(path) ?? new Map<WatchOwner, Mode>();
   left.recursive += count(mode) - count(watchers.get(watcher));
   left.byPath.set(path, watchers.set(watcher, mode));
   left.byWatcher.set(watcher, (left.byWatcher.get(watcher) ?? new Set()).add(path));
 }
 
 /** @returns whether it was there. */
-function take(left: Left, path: string, watcher: Watcher): boolean {
+function take(left: Left, path: string, watcher: WatchOwner): boolean {
   const watchers = left.byPath.get(path);
   const mode = watchers?.get(watcher);
   if (!watchers || mode === undefined) return false;

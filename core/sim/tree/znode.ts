@@ -4,7 +4,7 @@ import { nameOf, parentOf, rootPath } from '../../zk/paths.ts';
 import { JavaHashSet } from './java-hash-set.ts';
 import type { CreateTxn } from './txn.ts';
 
-export interface Znode extends Pick<CreateTxn, 'data' | 'acl' | 'kind' | 'ttlMs'> {
+export interface StoredZnode extends Pick<CreateTxn, 'data' | 'acl' | 'kind' | 'ttlMs'> {
   /** The session of an ephemeral, `0x0` for any other. */
   owner: string;
   czxid: number;
@@ -19,7 +19,7 @@ export interface Znode extends Pick<CreateTxn, 'data' | 'acl' | 'kind' | 'ttlMs'
   children: JavaHashSet;
 }
 
-export type Birth = Pick<Znode, 'data' | 'acl' | 'kind' | 'ttlMs'>;
+export type Birth = Pick<StoredZnode, 'data' | 'acl' | 'kind' | 'ttlMs'>;
 
 /** The configuration is for an administrator to change. Source: `DataTree.addConfigNode`. */
 const readOnlyAcl: readonly Acl[] = [{ perms: 1, scheme: 'world', id: 'anyone' }];
@@ -27,7 +27,7 @@ const readOnlyAcl: readonly Acl[] = [{ perms: 1, scheme: 'world', id: 'anyone' }
 /** Shared by all that never had a child. */
 const childless = new JavaHashSet();
 
-export function newZnode({ data, acl, kind, ttlMs }: Birth, owner: string, zxid: number, timeMs: number): Znode {
+export function newZnode({ data, acl, kind, ttlMs }: Birth, owner: string, zxid: number, timeMs: number): StoredZnode {
   return {
     data,
     acl,
@@ -46,13 +46,13 @@ export function newZnode({ data, acl, kind, ttlMs }: Birth, owner: string, zxid:
   };
 }
 
-export function addChild(parent: Znode, name: string): void {
+export function addChild(parent: StoredZnode, name: string): void {
   // Java allots a znode's children half of what a set has by default. Source: `DataNode.addChild`.
   if (parent.children === childless) parent.children = new JavaHashSet(8);
   parent.children.add(name);
 }
 
-export function statOf(znode: Znode): Stat {
+export function statOf(znode: StoredZnode): Stat {
   return {
     czxid: znode.czxid,
     mzxid: znode.mzxid,
@@ -77,7 +77,7 @@ export function byteLength(base64: string | null): number {
 }
 
 /** What every server begins with: its own corner of the tree. Their creation was no transaction. */
-export function initialZnodes(): Map<string, Znode> {
+export function initialZnodes(): Map<string, StoredZnode> {
   const open: Birth = { data: '', acl: openAcl, kind: 'persistent', ttlMs: 0 };
   const paths = [rootPath, '/zookeeper', '/zookeeper/quota', '/zookeeper/config'];
   const znodes = new Map(paths.map((path) => [path, newZnode(open, noSession, 0, 0)]));

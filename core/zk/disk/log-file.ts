@@ -10,7 +10,7 @@ export interface Damage {
   goesOn: boolean;
 }
 
-export interface LogReading extends Reading {
+export interface LogReadOptions extends Reading {
   onDamage?: (damage: Damage) => void;
 }
 
@@ -23,7 +23,7 @@ const firstBytes = 512 * 1024;
  */
 export function* transactionsIn(
   pieces: Iterable<Uint8Array>,
-  { onDamage, ...reading }: LogReading = {},
+  { onDamage, ...reading }: LogReadOptions = {},
 ): Generator<readonly Transaction[], void> {
   let buffer = new Uint8Array(firstBytes);
   // `at` and `length` count in the buffer, which begins at `offset` in the file.

@@ -5,7 +5,7 @@ import { adler32 } from './adler32.ts';
 import { readSessions, readZnode, skipAcls } from './snapshot.ts';
 
 /** What a snapshot says: sessions and ephemerals at a zxid. */
-export interface Standing {
+export interface SnapshotState {
   zxid: number;
   /** Timeouts by session. */
   sessions: ReadonlyMap<string, number>;
@@ -22,14 +22,14 @@ const mostBytes = 256 * 1024 * 1024;
  * @param zxid of its name.
  * @returns undefined when it is damaged.
  */
-export function readSnapshot(pieces: Iterable<Uint8Array>, zxid: number): Standing | undefined {
+export function readSnapshot(pieces: Iterable<Uint8Array>, zxid: number): SnapshotState | undefined {
   try {
     const records = recordsIn(pieces[Symbol.iterator]());
     records.read((jute) => jute.long('magic and version'));
     records.read((jute) => jute.long('database'));
     const sessions = records.read(readSessions);
     records.read(skipAcls);
-    const ephemerals: Standing['ephemerals'][number][] = [];
+    const ephemerals: SnapshotState['ephemerals'][number][] = [];
     let atMs = 0;
     for (let znode = records.read(readZnode); znode; znode = records.read(readZnode)) {
       const { owner, path, czxid, ctimeMs, data } = znode;

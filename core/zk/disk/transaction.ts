@@ -18,12 +18,12 @@ export interface Transaction {
   session: string;
   /** No client asked for it: on a closed session, this means that the session expired. */
   byServer: boolean;
-  changes: readonly Change[];
+  changes: readonly LoggedChange[];
   /** A damaged record precedes it in this log, so others may be missing. */
   isAfterDamage?: true;
 }
 
-export type Change =
+export type LoggedChange =
   | {
       type: 'created';
       path: string;
@@ -67,9 +67,9 @@ export function readTransaction(
   return { zxid, atMs, session, byServer, changes };
 }
 
-const none: readonly Change[] = [];
+const none: readonly LoggedChange[] = [];
 
-function readChanges(jute: JuteReader, type: number, reading: Reading): readonly Change[] {
+function readChanges(jute: JuteReader, type: number, reading: Reading): readonly LoggedChange[] {
   switch (type) {
     case opCodes.create:
     case opCodes.create2:
@@ -90,7 +90,7 @@ function readChanges(jute: JuteReader, type: number, reading: Reading): readonly
   }
 }
 
-function readCreated(jute: JuteReader, type: number, reading: Reading): Change {
+function readCreated(jute: JuteReader, type: number, reading: Reading): LoggedChange {
   const path = jute.ustring('path');
   const data = reading.data ? jute.buffer('data') : null;
   if (!reading.data) jute.skip('data');
@@ -121,7 +121,7 @@ function readClosedPaths(jute: JuteReader): { paths?: readonly string[] } {
 }
 
 /** If one part failed, none of it happened. */
-function readMulti(jute: JuteReader, reading: Reading): readonly Change[] {
+function readMulti(jute: JuteReader, reading: Reading): readonly LoggedChange[] {
   const parts =
     jute.vector('transactions', 8, () => ({ type: jute.int('type'), body: jute.buffer('transaction') })) ?? [];
   if (parts.some(({ type }) => type === errorCode)) return none;

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import type { Turn } from '../../../core/scenario/decision.ts';
+import type { KnobTurn } from '../../../core/scenario/decision.ts';
 import { simulate, simulateInto } from '../../../core/sim/simulate.ts';
 import { writeTrace } from '../../../core/trace/ndjson.ts';
 import { type Trace, traceVersion } from '../../../core/trace/record.ts';
 import { dayWith } from './day.ts';
-import { formatMoves, movesOf, parseMoves, type Setting, type Settings } from './moves.ts';
+import { formatMoves, movesOf, parseMoves, type GameSetting, type GameSettings } from './moves.ts';
 import { scoreOf, type Tally, tallying, worstOf } from './tally.ts';
 
 const tallies = new Map<string, Tally>();
 
 /** Several claims look at the same day, which is simulated once. */
-function played(moves: readonly Turn[]): Tally {
+function played(moves: readonly KnobTurn[]): Tally {
   const key = JSON.stringify(moves);
   if (!tallies.has(key)) {
     const counting = tallying();
@@ -20,10 +20,10 @@ function played(moves: readonly Turn[]): Tally {
   return tallies.get(key)!;
 }
 
-const scored = (moves: readonly Turn[]) => scoreOf(played(moves));
-const move = (atMs: number, knob: Setting, value: number): Turn => ({ type: 'turn', knob, value, atMs });
-const setAt = (atMs: number, changed: Partial<Settings>) =>
-  Object.entries(changed).map(([knob, value]) => move(atMs, knob as Setting, value));
+const scored = (moves: readonly KnobTurn[]) => scoreOf(played(moves));
+const move = (atMs: number, knob: GameSetting, value: number): KnobTurn => ({ type: 'turn', knob, value, atMs });
+const setAt = (atMs: number, changed: Partial<GameSettings>) =>
+  Object.entries(changed).map(([knob, value]) => move(atMs, knob as GameSetting, value));
 
 describe('claims', () => {
   const nothing = scored([]);
@@ -77,7 +77,7 @@ test('an order that is tried again without a key is charged again', () => {
 
 test('a link makes the same day, to the byte; up to the first move it is the day without any', () => {
   const moves = [move(30_000, 'atOnce', 5), move(30_000, 'retries', 2), move(40_000, 'hangUpMs', 2000)];
-  const trace = (made: readonly Turn[]) => {
+  const trace = (made: readonly KnobTurn[]) => {
     const { seed, scenario } = dayWith(made);
     const header = {
       schema: 'zootrope-trace',

@@ -10,17 +10,17 @@ import { exponential } from '../../../core/machines/workload/service-time.ts';
 import { corrected, type RetryPolicy } from '../../../core/machines/retry/policy.ts';
 import { bulkhead, retry, timeout, workerQueue } from '../../../core/machines/stack/layers.ts';
 import { stack, type StackActors } from '../../../core/machines/stack/stack.ts';
-import type { Turn } from '../../../core/scenario/decision.ts';
+import type { KnobTurn } from '../../../core/scenario/decision.ts';
 import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
 import { incidents } from './incidents.ts';
-import { patienceMs, settings, type Setting } from './moves.ts';
+import { patienceMs, settings, type GameSetting } from './moves.ts';
 import { endMs, model, people } from './tally.ts';
 
 /** More people than this are never waiting at once: they leave after ten seconds. */
 const callsAtOnce = 260;
 
 /** @returns all that makes the day with these moves, byte for byte. */
-export function dayWith(moves: readonly Turn[]): { seed: number; scenario: Scenario } {
+export function dayWith(moves: readonly KnobTurn[]): { seed: number; scenario: Scenario } {
   const actors = shop();
   const happens: Cue[] = incidents
     .flatMap(({ cues }) => cues)
@@ -45,7 +45,7 @@ function shop(): StackActors {
 }
 
 /** Which layers a setting belongs to, and what they are told. Only retries without a key leave it out: nothing else is sent twice. */
-const told: Record<Setting, (value: number) => Readonly<Record<string, object>>> = {
+const told: Record<GameSetting, (value: number) => Readonly<Record<string, object>>> = {
   line: (queueLength) => ({ bulkhead: { queueLength } }),
   atOnce: (maxConcurrent) => ({ bulkhead: { maxConcurrent } }),
   hangUpMs: (totalMs) => ({ timeout: { totalMs } }),
@@ -53,8 +53,8 @@ const told: Record<Setting, (value: number) => Readonly<Record<string, object>>>
 };
 
 /** A layer that handles one call at a time is there once for each, and each hears of the change: `shop/retry-17`. */
-function changesOf(actors: StackActors, { knob, value, atMs }: Turn): Cue[] {
-  const changes = told[knob as Setting](value);
+function changesOf(actors: StackActors, { knob, value, atMs }: KnobTurn): Cue[] {
+  const changes = told[knob as GameSetting](value);
   return Object.keys(actors).flatMap((to) => {
     const change = changes[/(\w+)(-\d+)?$/.exec(to)![1]!];
     return change ? { atMs, to, event: { type: 'reconfigured', ...change } } : [];

@@ -1,8 +1,8 @@
 import type { Typed } from '../../../core/trace/record.ts';
-import type { Settings } from './moves.ts';
+import type { GameSettings } from './moves.ts';
 
 /** What happens on Black Friday, what a colleague who has read three articles says to it, and what helps. */
-export interface Incident {
+export interface GameIncident {
   /** When it begins and ends, in seconds of the day. */
   from: number;
   to: number;
@@ -21,7 +21,7 @@ export interface Incident {
 
 interface Remedy {
   says: string;
-  settings: Partial<Settings>;
+  settings: Partial<GameSettings>;
 }
 
 const orders = (aSecond: number): Typed => ({ type: 'pace', gapMs: 1000 / aSecond });
@@ -30,7 +30,7 @@ const takesMs = (serviceMs: number): Typed => ({ type: 'slow', serviceMs });
 const mute = (isMute: boolean): Typed => ({ type: 'mute', isMute });
 const everyThird = Array.from({ length: 24 }, (_, i) => 250 + 3 * i);
 
-export const incidents: readonly Incident[] = [
+export const incidents: readonly GameIncident[] = [
   {
     from: 30,
     to: 80,

@@ -1,5 +1,5 @@
-import { formatDecision, parseDecision, type Turn } from '../../../core/scenario/decision.ts';
-import { incidents, type Incident } from './incidents.ts';
+import { formatDecision, parseDecision, type KnobTurn } from '../../../core/scenario/decision.ts';
+import { incidents, type GameIncident } from './incidents.ts';
 import { endMs } from './tally.ts';
 import type { Knob } from '../../kit/knobs.ts';
 
@@ -7,12 +7,12 @@ import type { Knob } from '../../kit/knobs.ts';
 const sign = 'played';
 
 /** @returns what a player did, as it appears in a link: `played&line=80@30000&tries=3@250000`. */
-export function formatMoves(moves: readonly Turn[]): string {
+export function formatMoves(moves: readonly KnobTurn[]): string {
   return [sign, ...moves.map(formatDecision)].join('&');
 }
 
 /** @returns the moves in a link; undefined if this shop can't follow them. */
-export function parseMoves(text: string): readonly Turn[] | undefined {
+export function parseMoves(text: string): readonly KnobTurn[] | undefined {
   try {
     const [first, ...rest] = text.split('&');
     const moves = rest.map(parseDecision);
@@ -22,39 +22,39 @@ export function parseMoves(text: string): readonly Turn[] | undefined {
   }
 }
 
-function isMove(decision: ReturnType<typeof parseDecision>): decision is Turn {
+function isMove(decision: ReturnType<typeof parseDecision>): decision is KnobTurn {
   if (decision.type !== 'turn' || !Object.hasOwn(settings, decision.knob)) return false;
-  const { min, max } = settings[decision.knob as Setting];
+  const { min, max } = settings[decision.knob as GameSetting];
   const { value, atMs } = decision;
   return Number.isInteger(value) && value >= min && value <= max && atMs >= 0 && atMs <= endMs;
 }
 
 /** @returns how the shop is set after these moves. */
-export function settingsAfter(moves: readonly Turn[]): Settings {
+export function settingsAfter(moves: readonly KnobTurn[]): GameSettings {
   const opening = Object.entries(settings).map(([id, { value }]) => [id, value] as const);
-  return Object.fromEntries([...opening, ...moves.map(({ knob, value }) => [knob, value] as const)]) as Settings;
+  return Object.fromEntries([...opening, ...moves.map(({ knob, value }) => [knob, value] as const)]) as GameSettings;
 }
 
 /** All that the colleague says, or else all that helps, done when it is called for. */
-export function movesOf(which: 'advice' | 'remedy'): readonly Turn[] {
+export function movesOf(which: 'advice' | 'remedy'): readonly KnobTurn[] {
   return incidents.flatMap((incident) => movesAt(incident, which));
 }
 
-export function movesAt({ from, ...incident }: Incident, which: 'advice' | 'remedy'): Turn[] {
+export function movesAt({ from, ...incident }: GameIncident, which: 'advice' | 'remedy'): KnobTurn[] {
   const changed = Object.entries(incident[which].settings);
   return changed.map(([knob, value]) => ({ type: 'turn', knob, value, atMs: 1000 * from }));
 }
 
 /** @returns what can be changed by this time: the line, and whatever has been talked about. */
-export function offeredAt(nowMs: number): Setting[] {
+export function offeredAt(nowMs: number): GameSetting[] {
   const begun = incidents.filter(({ from }) => 1000 * from <= nowMs);
   const named = begun.flatMap(({ advice, remedy }) => Object.keys({ ...advice.settings, ...remedy.settings }));
-  return (Object.keys(settings) as Setting[]).filter((id) => id === 'line' || named.includes(id));
+  return (Object.keys(settings) as GameSetting[]).filter((id) => id === 'line' || named.includes(id));
 }
 
 /** What the player can change while the shop is open, in the order in which it is offered. */
-export type Settings = Readonly<Record<Setting, number>>;
-export type Setting = keyof typeof settings;
+export type GameSettings = Readonly<Record<GameSetting, number>>;
+export type GameSetting = keyof typeof settings;
 
 /** How long people wait for their order before they leave. */
 export const patienceMs = 10_000;
@@ -68,12 +68,12 @@ export const settings = {
 } satisfies Record<string, Knob>;
 
 /** @returns a value as it stands beside its name: `40`, `2 s`, `yes`. */
-export function valueText(setting: Setting, value: number): string {
+export function valueText(setting: GameSetting, value: number): string {
   const { unit, choices }: Knob = settings[setting];
   return choices?.[value] ?? (unit === 'ms' ? `${value / 1000} s` : String(value));
 }
 
-export function changeText(setting: Setting, value: number): string {
+export function changeText(setting: GameSetting, value: number): string {
   const text = valueText(setting, value);
   return {
     line: `line ${text}`,

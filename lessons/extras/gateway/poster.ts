@@ -1,14 +1,14 @@
 import type { Figure, Lane, Span } from '../../../core/frame/figure/figure.ts';
-import type { Turn } from '../../../core/scenario/decision.ts';
+import type { KnobTurn } from '../../../core/scenario/decision.ts';
 import { incidents } from './incidents.ts';
-import { changeText, patienceMs, type Setting } from './moves.ts';
+import { changeText, patienceMs, type GameSetting } from './moves.ts';
 import { endMs, type Tally } from './tally.ts';
 
 const columnMs = 10_000;
 const stepMs = 5_000;
 
 /** @returns the day as far as it has come: who came and what became of them, how long they waited, and why. */
-export function posterOf({ orders }: Tally, moves: readonly Turn[], nowMs = endMs): Figure {
+export function posterOf({ orders }: Tally, moves: readonly KnobTurn[], nowMs = endMs): Figure {
   const columns = Array.from({ length: endMs / columnMs }, () => ({ came: 0, served: 0, waiting: 0, lost: 0 }));
   const waits = Array.from({ length: endMs / stepMs }, () => 0);
   for (const { cameMs, endedMs, fate } of orders) {
@@ -66,7 +66,7 @@ const modelSpans: Span[] = [
 ];
 
 /** From each change to the next; what is changed at the same instant is one. */
-function moveSpans(moves: readonly Turn[]): Span[] {
+function moveSpans(moves: readonly KnobTurn[]): Span[] {
   const instants = [...new Set(moves.map(({ atMs }) => atMs))];
   return instants.map((fromMs, at) => {
     const texts = moves.filter(({ atMs }) => atMs === fromMs).map(textOf);
@@ -75,6 +75,6 @@ function moveSpans(moves: readonly Turn[]): Span[] {
   });
 }
 
-function textOf({ knob, value }: Turn): string {
-  return changeText(knob as Setting, value);
+function textOf({ knob, value }: KnobTurn): string {
+  return changeText(knob as GameSetting, value);
 }

@@ -1,6 +1,6 @@
 import type { Sink } from '../../../core/trace/append.ts';
 import type { StepRecord } from '../../../core/trace/record.ts';
-import { type Incident, incidents } from './incidents.ts';
+import { type GameIncident, incidents } from './incidents.ts';
 
 /** Who orders, and what answers, in the run. */
 export const [people, model] = ['people', 'shop/model'];
@@ -77,7 +77,7 @@ export function tallying(): { sink: Sink; tally: Tally } {
 }
 
 /** @returns in which part of the day it fell furthest behind a better one, and by how many orders; undefined when it never did. */
-export function worstOf(day: Tally, better: Tally): { incident: Incident; missed: number } | undefined {
+export function worstOf(day: Tally, better: Tally): { incident: GameIncident; missed: number } | undefined {
   const parts = incidents.map((incident, at) => {
     const [fromMs, toMs] = [1000 * incident.from, 1000 * (incidents[at + 1]?.from ?? endMs)];
     const servedIn = ({ orders }: Tally) =>

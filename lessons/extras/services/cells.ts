@@ -1,8 +1,8 @@
 /** What the runs of one trial come to, in a few words. The same words are used for simulated and for real runs. */
 
-import type { LockRules, Outage } from '../../../core/machines/lock-service/rules.ts';
-import type { Note } from '../../kit/map/atlas.ts';
-import type { Trial, TroubleId } from './trials.ts';
+import type { LockRules, ServerFailure } from '../../../core/machines/lock-service/rules.ts';
+import type { MapNote } from '../../kit/map/atlas.ts';
+import type { ServiceTrial, TroubleId } from './trials.ts';
 
 /** One entry for each run, in ms after the trouble began. null: not while it was watched. */
 export interface Times {
@@ -10,7 +10,7 @@ export interface Times {
   toldMs: readonly (number | null)[];
 }
 
-export type Cell = Omit<Note, 'about'>;
+export type Cell = Omit<MapNote, 'about'>;
 
 /** How long a freeze or a cut lasts. */
 export const awayMs = 30_000;
@@ -38,14 +38,14 @@ export function toldCell({ nextMs, toldMs }: Times, trouble: TroubleId, digits =
 }
 
 /** @returns the cell with what its time hides: that the news comes only after her write, or that a warning came first. */
-export function withHow(told: Cell, trials: readonly Pick<Trial, 'how' | 'warnedMs'>[]): Cell {
+export function withHow(told: Cell, trials: readonly Pick<ServiceTrial, 'how' | 'warnedMs'>[]): Cell {
   if (trials.every(({ how }) => how === 'release'))
     return { says: 'only at release', more: `after her write (${told.says})`, tone: 'harm' };
   const warnings = trials.map(({ warnedMs }) => warnedMs ?? Infinity);
   return warnings.every((ms) => ms < awayMs) ? { ...told, more: `warned after ${rangeOf(warnings, 0)}` } : told;
 }
 
-const outages: Partial<Record<TroubleId, Outage>> = {
+const outages: Partial<Record<TroubleId, ServerFailure>> = {
   restart: 'restart',
   crash: 'crash',
   failover: 'failover',

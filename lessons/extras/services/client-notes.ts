@@ -1,7 +1,7 @@
 import { presets } from '../../../core/machines/lock-service/presets.ts';
 import type { LockRules } from '../../../core/machines/lock-service/rules.ts';
 import type { ServiceNote } from './service-notes.ts';
-import type { Fact } from './sources.ts';
+import type { SourcedStatement } from './sources.ts';
 import type { ClientId } from './trials.ts';
 
 /** What no run shows about a client. */
@@ -9,18 +9,18 @@ export interface ClientNote {
   service: ServiceNote['name'];
   name: string;
   /** What its users tend not to expect. */
-  surprise: Fact;
+  surprise: SourcedStatement;
   /** How a holder learns that the lock is gone. */
-  hears: Fact;
+  hears: SourcedStatement;
   /** The number that could be a fencing token. */
-  number: Fact;
+  number: SourcedStatement;
   /** The settings that change the times, with their defaults. */
-  settings: readonly Fact[];
+  settings: readonly SourcedStatement[];
 }
 
-const measured = (says: string): Fact => ({ says, from: 'measured' });
+const measured = (says: string): SourcedStatement => ({ says, from: 'measured' });
 
-const fsync: Fact = {
+const fsync: SourcedStatement = {
   says: 'The append-only file keeps the lock through a crash. A power cut needs `appendfsync always`.',
   from: 'redis',
 };

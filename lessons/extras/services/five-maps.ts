@@ -1,5 +1,5 @@
 import { simulate } from '../../../core/sim/simulate.ts';
-import type { Atlas, Note } from '../../kit/map/atlas.ts';
+import type { Atlas, MapNote } from '../../kit/map/atlas.ts';
 import { wholeSurvey } from '../../kit/map/survey-map.ts';
 import { writtenAtlas } from '../../kit/map/written-map.ts';
 import { writtenRuns } from '../../kit/map/written-run.ts';
@@ -46,7 +46,7 @@ const waits: Readonly<Record<string, string>> = { never: 'forever', 'when she’
 
 const watched = { clock: 'that runs out', thread: 'that renews the lock', connection: 'that stays open' };
 
-function pricesOf(simulated: readonly Simulated[], client: ClientId): Note[] {
+function pricesOf(simulated: readonly Simulated[], client: ClientId): MapNote[] {
   const of = (trouble: TroubleId) => runsIn(simulated, client, trouble)!;
   const crash = fateCell(of('crash'), of('hung'));
   const isLate = crash.tone === 'harm' && of('crash').trials.some((one) => one.isLate);

@@ -1,18 +1,18 @@
 import type { Times } from './cells.ts';
-import { type ClientId, clients, runTrial, type Trial, trialText, type TroubleId, troubles } from './trials.ts';
+import { type ClientId, clients, runTrial, type ServiceTrial, trialText, type TroubleId, troubles } from './trials.ts';
 
 /** The runs of one trial, simulated or real. */
-export interface Runs extends Times {
+export interface TrialRuns extends Times {
   client: ClientId;
   trouble: TroubleId;
 }
 
 /** A simulated run shows more than its times. */
-export interface Simulated extends Runs {
-  trials: readonly Trial[];
+export interface Simulated extends TrialRuns {
+  trials: readonly ServiceTrial[];
 }
 
-export function runsIn<R extends Runs>(all: readonly R[], client: ClientId, trouble: TroubleId): R | undefined {
+export function runsIn<R extends TrialRuns>(all: readonly R[], client: ClientId, trouble: TroubleId): R | undefined {
   return all.find((one) => one.client === client && one.trouble === trouble);
 }
 

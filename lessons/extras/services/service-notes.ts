@@ -1,5 +1,5 @@
 import type { Service } from '../../../core/machines/lock-service/presets.ts';
-import type { Fact } from './sources.ts';
+import type { SourcedStatement } from './sources.ts';
 import type { ClientId, TroubleId } from './trials.ts';
 
 export interface ServiceNote {
@@ -9,7 +9,7 @@ export interface ServiceNote {
   /** What it does best, and the trial of its usual client that shows it. */
   best: { says: string; trouble: TroubleId };
   /** What its users have to know. */
-  advice: readonly Fact[];
+  advice: readonly SourcedStatement[];
 }
 
 export const serviceNotes: readonly ServiceNote[] = [

@@ -1,5 +1,5 @@
 /** Something said about a service or a client, with how it is known. Code stands in backticks. */
-export interface Fact {
+export interface SourcedStatement {
   says: string;
   /** Seen on real servers, or read there. */
   from: 'measured' | keyof typeof sources;

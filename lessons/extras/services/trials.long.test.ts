@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { understand } from '../../../core/language/diagnose.ts';
-import { clients, runTrial, trialText, troubles, type ClientId, type Trial, type TroubleId } from './trials.ts';
+import { clients, runTrial, trialText, troubles, type ClientId, type ServiceTrial, type TroubleId } from './trials.ts';
 
 const seeds = [1, 2, 3, 4, 5];
 
@@ -69,7 +69,7 @@ test.each<[ClientId, TroubleId[]]>([
   ['kazoo', []],
   ['pg-advisory', ['restart', 'crash', 'failover', 'stale-failover']],
 ])('with %s, the outages that make two holders are %j', (client, harmful) => {
-  const isHarm = ({ overlapMs, isLate }: Trial) => overlapMs > 0 && isLate;
+  const isHarm = ({ overlapMs, isLate }: ServiceTrial) => overlapMs > 0 && isLate;
   expect(troubles.slice(-4).filter((trouble) => isHarm(runTrial(client, trouble, 1)))).toEqual(harmful);
 });
 

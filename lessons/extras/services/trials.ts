@@ -1,6 +1,6 @@
 /** One trial for every client, written in sentences: Ana has had the lock for 2 s, Bo waits, and something goes wrong. */
 
-import { effectsIn, faultsOf, stepsOf, type Run } from '../../../core/frame/figure/run.ts';
+import { effectsIn, faultsOf, stepsOf, type RunView } from '../../../core/frame/figure/run.ts';
 import { textOf } from '../../../core/frame/reading/fields.ts';
 import type { Discovery } from '../../../core/machines/lock-service/lock-client.ts';
 import { presets, usualPreset, type PresetId } from '../../../core/machines/lock-service/presets.ts';
@@ -32,7 +32,7 @@ export const troubles = [
 export type TroubleId = (typeof troubles)[number];
 
 /** Times are in ms after the trouble began; null if it didn't happen while the run was watched. */
-export interface Trial {
+export interface ServiceTrial {
   /** When Bo learns that he has the lock. */
   nextMs: number | null;
   /** When Ana's client finds out that she has lost it, whether her program listens or not. */
@@ -94,7 +94,7 @@ export function trialText(client: ClientId, trouble: TroubleId): string | undefi
 }
 
 /** @throws for a trial that has no text. */
-export function runTrial(client: ClientId, trouble: TroubleId, seed: number): Trial {
+export function runTrial(client: ClientId, trouble: TroubleId, seed: number): ServiceTrial {
   const { run, stage } = play(trialText(client, trouble) ?? '', simulate, { seed, draws: false });
   if (!run || !stage) throw new Error(`${client} has no trial "${trouble}"`);
   const fromMs = timesOf({ who: 'ana', does: 'hold' }, run, stage)[0]!.fromMs + heldMs;
@@ -115,7 +115,7 @@ export function runTrial(client: ClientId, trouble: TroubleId, seed: number): Tr
 }
 
 /** A client of ZooKeeper finds out when its session expires: by a timer of its own, or by the server's word. */
-function newsOf(run: Run): { atMs: number; how: Discovery }[] {
+function newsOf(run: RunView): { atMs: number; how: Discovery }[] {
   const session = stepsOf(run, 'ana/session');
   if (session.length === 0)
     return effectsIn(stepsOf(run, 'ana/lock'), 'lost').map(({ atMs, effect }) => {
@@ -127,7 +127,7 @@ function newsOf(run: Run): { atMs: number; how: Discovery }[] {
 }
 
 /** Until the program is out of its work, or dead. */
-function believesUntilMs(run: Run, who: string): number {
+function believesUntilMs(run: RunView, who: string): number {
   const working = statesOf(run, `${who}/caller`).findLast(({ tone }) => tone === 'calls');
   return Math.min(working?.toMs ?? 0, faultsOf(run, 'kill', who)[0]?.fromMs ?? Infinity);
 }

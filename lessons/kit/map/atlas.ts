@@ -4,8 +4,8 @@ import type { Knobs } from '../../../core/trace/record.ts';
 import { defaultKnobs } from '../knobs.ts';
 import { type StoryLesson, type Variant, variantOf } from '../lesson.ts';
 import { choicesOf, play, scenarioOf } from '../run.ts';
-import { type Outcome, strokesOf } from '../story/fifty-runs.ts';
-import { type DangerMap, knobsAt, type Spot, toldSpot } from './danger-map.ts';
+import { type RunGrade, strokesOf } from '../story/fifty-runs.ts';
+import { type DangerMap, knobsAt, type MapPoint, toldSpot } from './danger-map.ts';
 import type { Survey } from './survey.ts';
 import type { RunAt } from './survey-map.ts';
 
@@ -17,14 +17,14 @@ export interface Atlas extends DangerMap {
   /** Of the lesson, where the runs of each remedy are: readers come from there. */
   beat: number;
   /** The run that the lesson tells, or the text as it is, and where the axis of its figure ends. */
-  told: Spot;
+  told: MapPoint;
   axisMs: number;
-  sheets: Sheet[];
+  sheets: RemedyMap[];
   /** For readers who come without a lesson that explains the maps. */
-  wording?: Wording;
+  wording?: MapLabels;
 }
 
-export interface Wording {
+export interface MapLabels {
   /** The names of the axes. */
   begins: string;
   lasts: string;
@@ -37,7 +37,7 @@ export interface Wording {
 }
 
 /** The map of one remedy. */
-export interface Sheet {
+export interface RemedyMap {
   /** Of its variant. */
   id: string;
   title: string;
@@ -49,10 +49,10 @@ export interface Sheet {
   /** The runs of the remedy that the lesson shows. */
   dots: Dot[];
   /** What the map doesn't show: the outcome of other faults. */
-  notes?: Note[];
+  notes?: MapNote[];
 }
 
-export interface Note {
+export interface MapNote {
   about: string;
   says: string;
   /** A second line. */
@@ -61,8 +61,8 @@ export interface Note {
   tone?: 'harm' | 'waits';
 }
 
-export interface Dot extends Spot {
-  outcome: Outcome;
+export interface Dot extends MapPoint {
+  outcome: RunGrade;
 }
 
 /** @param beat with the fifty runs of each remedy. @param surveyOf makes the map of a variant. */
@@ -102,10 +102,10 @@ function dotsOf(lesson: StoryLesson, map: DangerMap, variant: Variant, runs: num
 
 /** @returns how a variant is run at a spot of its map. */
 export function runsOf(lesson: StoryLesson, map: DangerMap, variant: Variant): RunAt {
-  const choicesAt = (spot: Spot, seed: number) => choicesOf(lesson, variant, knobsAt(map, spot, variant), seed);
+  const choicesAt = (spot: MapPoint, seed: number) => choicesOf(lesson, variant, knobsAt(map, spot, variant), seed);
   // A spot's key and its run need the same scenario.
-  const scenarios = new WeakMap<Spot, Scenario>();
-  function scenarioAt(spot: Spot): Scenario {
+  const scenarios = new WeakMap<MapPoint, Scenario>();
+  function scenarioAt(spot: MapPoint): Scenario {
     if (!scenarios.has(spot)) scenarios.set(spot, scenarioOf(lesson, choicesAt(spot, lesson.seed)));
     return scenarios.get(spot)!;
   }

@@ -28,19 +28,19 @@ export interface DangerMap<K extends string = string> extends Sides<K> {
 }
 
 /** Which run of a map: when its fault begins, and how long it lasts. */
-export interface Spot {
+export interface MapPoint {
   beginsMs: number;
   lastsMs: number;
 }
 
 /** @returns the spot of the run that the lesson tells. */
-export function toldSpot(lesson: StoryLesson, { begins: [begins], lasts: [lasts] }: DangerMap): Spot {
+export function toldSpot(lesson: StoryLesson, { begins: [begins], lasts: [lasts] }: DangerMap): MapPoint {
   const knobs = defaultKnobs(lesson);
   return { beginsMs: knobs[begins]!, lastsMs: knobs[lasts]! };
 }
 
 /** @returns a spot on the map: none is off it, or more exact than anybody needs. */
-export function onMap({ begins, lasts }: Sides, { beginsMs, lastsMs }: Spot): Spot {
+export function onMap({ begins, lasts }: Sides, { beginsMs, lastsMs }: MapPoint): MapPoint {
   const within = ([, leastMs, mostMs]: Side, ms: number) => {
     const stepMs = mostMs < 5000 ? 10 : 100;
     return Math.min(mostMs, Math.max(leastMs, Math.round(ms / stepMs) * stepMs));
@@ -52,7 +52,11 @@ export function onMap({ begins, lasts }: Sides, { beginsMs, lastsMs }: Spot): Sp
  * @param remedy keeps the knobs turned that it turns.
  * @returns the knobs of the run at a spot.
  */
-export function knobsAt(map: Sides & Pick<DangerMap, 'knobs'>, spot: Spot, remedy: Pick<Variant, 'knobs'> = {}): Knobs {
+export function knobsAt(
+  map: Sides & Pick<DangerMap, 'knobs'>,
+  spot: MapPoint,
+  remedy: Pick<Variant, 'knobs'> = {},
+): Knobs {
   const { beginsMs, lastsMs } = onMap(map, spot);
   return { ...(map.knobs as Knobs), [map.begins[0]]: beginsMs, [map.lasts[0]]: lastsMs, ...remedy.knobs };
 }

@@ -1,22 +1,22 @@
-import type { Run } from '../../../core/frame/figure/run.ts';
-import type { Happening, Thing } from '../../../core/language/parse/events.ts';
+import type { RunView } from '../../../core/frame/figure/run.ts';
+import type { ScriptEvent, Counter } from '../../../core/language/parse/events.ts';
 import { judge } from '../../../core/language/judge/judge.ts';
 import { occurrences } from '../../../core/language/judge/occurrences.ts';
 import { isAboutHarm } from '../../../core/language/judge/remedies.ts';
-import type { Stage } from '../../../core/language/build/setup.ts';
-import type { Expected, Told } from '../../../core/language/parse/script.ts';
+import type { Setup } from '../../../core/language/build/setup.ts';
+import type { Expectation, Script } from '../../../core/language/parse/script.ts';
 import { emptyHanded } from '../../../core/language/judge/verdict.ts';
 
 /** What orange means on the map of a text. */
 interface Harm {
   says: string;
-  isIn: (run: Run, stage: Stage) => boolean;
+  isIn: (run: RunView, stage: Setup) => boolean;
   /** Whether it may depend on when a fault began, and not only on what the actors did. */
   readsFaults: boolean;
 }
 
 /** What a text expects says what it's afraid of, whether it expects that or the opposite. */
-export function harmOf({ expects }: Told): Harm {
+export function harmOf({ expects }: Script): Harm {
   const feared = expects.flatMap(({ claim }) => (isAboutHarm(claim) ? [claim.thing] : []));
   if (feared.length > 0)
     return {
@@ -46,26 +46,26 @@ export function harmOf({ expects }: Told): Harm {
 
 const others = ['lostUpdate', 'deadlock', 'charge'] as const;
 
-function happens(id: Thing['id'], run: Run, stage: Stage): boolean {
+function happens(id: Counter['id'], run: RunView, stage: Setup): boolean {
   return occurrences({ id }, run, stage).length > (id === 'charge' ? 1 : 0);
 }
 
-function saying(one: Expected): string {
+function saying(one: Expectation): string {
   const claim = one.text.replace(/^\W*expect\s+(that\s+)?/i, '');
   return isUnwanted(one) ? claim : `not so: ${claim}`;
 }
 
-const unwantedThings: readonly Thing['id'][] = ['refusedWrite', 'refusedCall'];
-const unwanted: readonly Happening['does'][] = ['lose', 'expire', 'giveUp', 'missing', 'open'];
+const unwantedThings: readonly Counter['id'][] = ['refusedWrite', 'refusedCall'];
+const unwanted: readonly ScriptEvent['does'][] = ['lose', 'expire', 'giveUp', 'missing', 'open'];
 
 /** Nobody wants a breaker to open, or a lock never to be had, or late. */
-function isUnwanted({ claim }: Expected): boolean {
+function isUnwanted({ claim }: Expectation): boolean {
   if ('thing' in claim) return unwantedThings.includes(claim.thing.id) && claim.least > 0;
   return unwanted.includes(claim.happening.does) !== isOpposite(claim);
 }
 
 /** Whether it's wanted that something doesn't happen, or not soon. */
-function isOpposite(claim: Exclude<Expected['claim'], { thing: Thing }>): boolean {
+function isOpposite(claim: Exclude<Expectation['claim'], { thing: Counter }>): boolean {
   if ('most' in claim) return claim.most === 0;
   return claim.how === 'never' || (claim.bound?.is === 'after' && 'atMs' in claim.bound.than);
 }

@@ -3,14 +3,14 @@ export interface Lattice {
   columns: number;
   rows: number;
   /** Row by row; undefined where nothing is known yet. */
-  spots: (Ending | undefined)[];
+  spots: (CellResult | undefined)[];
   /** The spots that had a run. */
   ran: Set<number>;
   /** The spots that had a run or were inferred along a line. The others are guessed from their neighbours. */
   sure: Set<number>;
 }
 
-export interface Ending {
+export interface CellResult {
   /** The greater the worse. */
   harm: number;
   /** What happened in the run, but not when: see `shapeOf`. */
@@ -34,9 +34,9 @@ const ragged = 3;
  * Makes every `step`th spot known. @param step half of what it was the last time; at first a power of two from 8 that divides both
  * sides, counted without their last spot.
  */
-export function refine(map: Lattice, step: number, run: (column: number, row: number) => Ending): void {
+export function refine(map: Lattice, step: number, run: (column: number, row: number) => CellResult): void {
   const { columns, spots, ran, sure } = map;
-  const settle = (at: number, known: Ending | undefined) => {
+  const settle = (at: number, known: CellResult | undefined) => {
     spots[at] = known ?? run(at % columns, Math.floor(at / columns));
     if (!known) ran.add(at);
     sure.add(at);
@@ -91,7 +91,7 @@ function lowestBit(place: number): number {
  * @returns how it ends to the left and right of a spot, or below and above it, if both are sure, the same happened there, and no border
  * beside them bends.
  */
-function agreedInLine({ columns, spots, ran, sure }: Lattice, at: number, step: number): Ending | undefined {
+function agreedInLine({ columns, spots, ran, sure }: Lattice, at: number, step: number): CellResult | undefined {
   if (step >= reach) return undefined;
   const lines = [
     { apart: lowestBit(at % columns), along: 1, across: step * columns },
@@ -102,7 +102,7 @@ function agreedInLine({ columns, spots, ran, sure }: Lattice, at: number, step: 
     if (apart > reach || !ends.every((end) => sure.has(end))) continue;
     // If both ends needed a run, the border isn't straight here.
     if (apart === 1 && ends.every((end) => ran.has(end))) continue;
-    const [one, other] = ends.map((end) => spots[end]!) as [Ending, Ending];
+    const [one, other] = ends.map((end) => spots[end]!) as [CellResult, CellResult];
     const bends = (by: number) => {
       const harm = spots[at + by]?.harm ?? one.harm;
       return harm !== one.harm && ends.some((end) => spots[end + by]?.harm !== harm);
@@ -113,14 +113,14 @@ function agreedInLine({ columns, spots, ran, sure }: Lattice, at: number, step: 
 }
 
 /** @returns how the runs around a spot ended, on the coarser lattice, if all of them agree. */
-function agreedAround({ columns, rows, spots }: Lattice, at: number, wide: number): Ending | undefined {
+function agreedAround({ columns, rows, spots }: Lattice, at: number, wide: number): CellResult | undefined {
   const [column, row] = [at % columns, Math.floor(at / columns)];
   const corner = at - (column % wide) - (row % wide) * columns;
   const reachOf = (place: number, most: number) =>
     place % wide === 0 || place - (place % wide) + wide >= most ? 0 : wide;
   const [right, up] = [reachOf(column, columns), reachOf(row, rows) * columns];
   const first = spots[corner]!;
-  const isLike = (one: Ending) => one.harm === first.harm && (wide <= besideEachOther || one.story === first.story);
+  const isLike = (one: CellResult) => one.harm === first.harm && (wide <= besideEachOther || one.story === first.story);
   return isLike(spots[corner + right]!) && isLike(spots[corner + up]!) && isLike(spots[corner + up + right]!)
     ? first
     : undefined;

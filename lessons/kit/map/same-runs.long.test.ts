@@ -5,7 +5,7 @@ import leaderElection from '../../leader-election/lesson.ts';
 import { type StoryLesson, variantOf } from '../lesson.ts';
 import twoHolders from '../../two-holders/lesson.ts';
 import { runsOf } from './atlas.ts';
-import type { Sides, Spot } from './danger-map.ts';
+import type { Sides, MapPoint } from './danger-map.ts';
 import { type RunAt, surveyMap } from './survey-map.ts';
 import { writtenRuns } from './written-run.ts';
 
@@ -53,7 +53,7 @@ describe.each([
     const runAt = runs();
     const beginnings = [1000, 1100, 1500, 3000, 3600, 4000, 5000, 5500, 6000];
     const spots = [9000, 22_000].flatMap((toMs) =>
-      beginnings.map((beginsMs): Spot => ({ beginsMs, lastsMs: toMs - beginsMs })),
+      beginnings.map((beginsMs): MapPoint => ({ beginsMs, lastsMs: toMs - beginsMs })),
     );
     const byKey = new Map<string, string>();
     for (const spot of spots) {

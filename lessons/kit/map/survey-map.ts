@@ -1,14 +1,14 @@
 import { shapeOf } from '../../../core/search/shape.ts';
 import type { TraceRecord } from '../../../core/trace/record.ts';
-import type { Sides, Spot } from './danger-map.ts';
-import { emptyLattice, type Ending, type Lattice, refine } from './lattice.ts';
+import type { Sides, MapPoint } from './danger-map.ts';
+import { emptyLattice, type CellResult, type Lattice, refine } from './lattice.ts';
 import { type Border, size, spotAt, type Survey } from './survey.ts';
 
 /** Makes the run with the fault of a spot. */
 export interface RunAt {
-  (spot: Spot, seed: number): { isHarmed: boolean; records: readonly TraceRecord[] };
+  (spot: MapPoint, seed: number): { isHarmed: boolean; records: readonly TraceRecord[] };
   /** Spots with equal keys have the same run, which a survey makes only once. */
-  keyOf?: (spot: Spot, seed: number) => string;
+  keyOf?: (spot: MapPoint, seed: number) => string;
 }
 
 const coarsest = 16;
@@ -26,7 +26,7 @@ export function* surveyMap(map: Sides, runAt: RunAt, seed: number, finest = 1): 
   let seeds = [seed];
   let runs = 0;
 
-  function endingOf(spot: Spot, under: number): Judged {
+  function endingOf(spot: MapPoint, under: number): Judged {
     runs++;
     return judged(spot, under);
   }
@@ -37,7 +37,7 @@ export function* surveyMap(map: Sides, runAt: RunAt, seed: number, finest = 1): 
     known.set(key, ending);
     return ending;
   }
-  function endingAt(column: number, row: number): Ending {
+  function endingAt(column: number, row: number): CellResult {
     const endings = seeds.map((one) => once(column, row, one));
     const harmed = endings.filter(({ isHarmed }) => isHarmed).length;
     return {
@@ -45,7 +45,7 @@ export function* surveyMap(map: Sides, runAt: RunAt, seed: number, finest = 1): 
       story: endings.reduce((story, { shape }) => Math.imul(story, 31) + shape, 0),
     };
   }
-  const isHarm = (spot: Spot) => seeds.some((one) => endingOf(spot, one).isHarmed);
+  const isHarm = (spot: MapPoint) => seeds.some((one) => endingOf(spot, one).isHarmed);
   const seen = (step: number, border: Border | undefined): Survey => {
     return { step, spots: digitsOf(lattice, step), runs, ...(border && { border }) };
   };
@@ -72,7 +72,7 @@ interface Judged {
   shape: number;
 }
 
-function judging(runAt: RunAt): (spot: Spot, seed: number) => Judged {
+function judging(runAt: RunAt): (spot: MapPoint, seed: number) => Judged {
   const made = new Map<string, Judged>();
   return (spot, seed) => {
     const key = runAt.keyOf?.(spot, seed);
@@ -113,7 +113,7 @@ function outermost(map: Sides, lattice: Lattice, step: number) {
 }
 
 /** To a tenth of a second: looks beyond the outermost harm on the map, wherever it comes near to that. */
-function borderOf(map: Sides, lattice: Lattice, step: number, isHarm: (spot: Spot) => boolean): Border | undefined {
+function borderOf(map: Sides, lattice: Lattice, step: number, isHarm: (spot: MapPoint) => boolean): Border | undefined {
   const found = outermost(map, lattice, step);
   if (!found) return undefined;
   const { border, row, columns } = found;

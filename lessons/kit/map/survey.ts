@@ -1,4 +1,4 @@
-import type { Side, Sides, Spot } from './danger-map.ts';
+import type { Side, Sides, MapPoint } from './danger-map.ts';
 
 /** What is known of one remedy's map, as plain data. */
 export interface Survey {
@@ -26,7 +26,7 @@ export const size = { columns: 49, rows: 65 };
 export const unsurveyed: Survey = { step: 16, spots: '0'.repeat(4 * 5), runs: 0 };
 
 /** @returns the spot at a place of `size`. */
-export function spotAt({ begins, lasts }: Sides, column: number, row: number): Spot {
+export function spotAt({ begins, lasts }: Sides, column: number, row: number): MapPoint {
   const between = ([, leastMs, mostMs]: Side, share: number) => leastMs + share * (mostMs - leastMs);
   return { beginsMs: between(begins, column / (size.columns - 1)), lastsMs: between(lasts, row / (size.rows - 1)) };
 }
@@ -42,7 +42,7 @@ export function harmsIn({ spots }: Survey): number[] {
 }
 
 /** @returns how bad the end is of the run next to a spot. */
-export function harmAt(survey: Survey, { begins, lasts }: Sides, { beginsMs, lastsMs }: Spot): number {
+export function harmAt(survey: Survey, { begins, lasts }: Sides, { beginsMs, lastsMs }: MapPoint): number {
   const [columns, rows] = sizeOf(survey);
   const near = ([, leastMs, mostMs]: Side, ms: number, count: number) =>
     Math.round(((ms - leastMs) / (mostMs - leastMs)) * (count - 1));

@@ -3,9 +3,9 @@ import { timesOf } from '../../../core/language/judge/happened.ts';
 import { placeCalled } from '../../../core/language/parse/services.ts';
 import { play, type Played, type Simulate } from '../../../core/language/index.ts';
 import { remediesFor, withSentence } from '../../../core/language/judge/remedies.ts';
-import type { Planned, Told } from '../../../core/language/parse/script.ts';
+import type { ScheduledFault, Script } from '../../../core/language/parse/script.ts';
 import { understand } from '../../../core/language/diagnose.ts';
-import type { Atlas, Sheet } from './atlas.ts';
+import type { Atlas, RemedyMap } from './atlas.ts';
 import { harmOf } from './harm-in-text.ts';
 import { lastingFaults } from './lasting-faults.ts';
 import { unsurveyed } from './survey.ts';
@@ -45,19 +45,19 @@ export function writtenAtlas(text: string, simulate: Simulate): Atlas | undefine
   };
 }
 
-function sheetOf(id: string, title: string, text: string): Sheet {
+function sheetOf(id: string, title: string, text: string): RemedyMap {
   return { id, title, text, knobs: {}, survey: unsurveyed, dots: [] };
 }
 
 /** @param calm the run without the fault, which is the same until it begins. */
-function momentOf({ when }: Planned, { run, stage }: Played): number | undefined {
+function momentOf({ when }: ScheduledFault, { run, stage }: Played): number | undefined {
   if ('atMs' in when) return when.atMs;
   const first = run && stage && timesOf(when.after, run, stage)[0];
   return first && Math.round(first.fromMs + when.byMs);
 }
 
 /** After how long others give somebody up who is silent, where they do. */
-function termOf({ settings }: Told, { stage }: Played): number {
+function termOf({ settings }: Script, { stage }: Played): number {
   const { ttlMs, sessionTimeoutMs = 10_000 } = settings;
   return stage?.termMs ?? ttlMs ?? (hasSessions(stage) ? sessionTimeoutMs : 0);
 }
@@ -67,13 +67,13 @@ function hasSessions(stage: Played['stage']): boolean {
 }
 
 /** @returns nothing where there is no session or service's TTL, or it is long already. */
-function longerTimeoutOf({ settings: { sessionTimeoutMs = 10_000 } }: Told, { stage }: Played): number | undefined {
+function longerTimeoutOf({ settings: { sessionTimeoutMs = 10_000 } }: Script, { stage }: Played): number | undefined {
   const termMs = hasSessions(stage) ? sessionTimeoutMs : (stage?.termMs ?? Infinity);
   return termMs < mostMs ? Math.min(mostMs, 4 * termMs) : undefined;
 }
 
 /** A longer timeout moves borders, and others may remove them. */
-function remediesIn(text: string, told: Told, calm: Played): [title: string, text: string][] {
+function remediesIn(text: string, told: Script, calm: Played): [title: string, text: string][] {
   const names = told.casts.flatMap((one) => one.names);
   const titled = (sentence: string) => {
     const named = sentence.replace(/[\w-]+/g, (word) => (names.includes(word) ? nameOf(word) : word));

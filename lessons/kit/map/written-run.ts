@@ -4,21 +4,21 @@ import type { Scenario } from '../../../core/scenario/scenario.ts';
 import { runKeys } from '../../../core/search/run-keys.ts';
 import { faultsOf, type Simulate } from '../../../core/language/run.ts';
 import { play } from '../../../core/language/index.ts';
-import type { Stage } from '../../../core/language/build/setup.ts';
-import type { Planned, Told } from '../../../core/language/parse/script.ts';
+import type { Setup } from '../../../core/language/build/setup.ts';
+import type { ScheduledFault, Script } from '../../../core/language/parse/script.ts';
 import { understand } from '../../../core/language/diagnose.ts';
 import { wordsOf } from '../../../core/cast/words.ts';
-import { onMap, type Sides, type Spot } from './danger-map.ts';
+import { onMap, type Sides, type MapPoint } from './danger-map.ts';
 import { harmOf } from './harm-in-text.ts';
 import { type LastingFault, lastingFaults } from './lasting-faults.ts';
 import type { RunAt } from './survey-map.ts';
 
-interface Lasting extends Planned {
-  strike: Planned['strike'] & { type: LastingFault; forMs: number };
+interface Lasting extends ScheduledFault {
+  strike: ScheduledFault['strike'] & { type: LastingFault; forMs: number };
 }
 
 /** @returns the fault that the map of a text is about. */
-export function lastingIn({ strikes }: Told): Lasting | undefined {
+export function lastingIn({ strikes }: Script): Lasting | undefined {
   return strikes.find((one): one is Lasting => one.strike.forMs !== undefined && one.strike.type in lastingFaults);
 }
 
@@ -32,7 +32,7 @@ export function writtenRuns(text: string, sides: Sides, simulate: Simulate): Run
   // Those who call do so until the last fault is over: here, until the last on the map.
   const stage = understand(textWith(text, fault, last)).stage!;
   const words = wordsOf(stage.actors);
-  const scenarioAt = (spot: Spot) =>
+  const scenarioAt = (spot: MapPoint) =>
     struck({ ...calm.scenario!, actors: stage.actors }, told, stage, onMap(sides, spot));
   const traceOf = (scenario: Scenario, seed: number) =>
     simulate({ header: { ...calm.run!.trace.header, seed }, scenario });
@@ -49,7 +49,7 @@ export function writtenRuns(text: string, sides: Sides, simulate: Simulate): Run
 }
 
 /** @returns the scenario with the text's lasting fault at a spot. */
-function struck(calm: Scenario, told: Told, stage: Stage, { beginsMs, lastsMs }: Spot): Scenario {
+function struck(calm: Scenario, told: Script, stage: Setup, { beginsMs, lastsMs }: MapPoint): Scenario {
   const strike = { ...lastingIn(told)!.strike, forMs: lastsMs };
   const { faults = [], cues = [] } =
     lastsMs === 0
@@ -73,7 +73,7 @@ export interface WrittenRun {
   isHarmed: boolean;
 }
 
-export function writtenRunAt(text: string, sides: Sides, spot: Spot, simulate: Simulate): WrittenRun {
+export function writtenRunAt(text: string, sides: Sides, spot: MapPoint, simulate: Simulate): WrittenRun {
   const { told } = understand(text);
   const there = textWith(text, lastingIn(told)!, onMap(sides, spot));
   const { figure, run, stage } = play(there, simulate);
@@ -81,7 +81,7 @@ export function writtenRunAt(text: string, sides: Sides, spot: Spot, simulate: S
 }
 
 /** A fault of no length is none. */
-function textWith(text: string, { line, text: said, strike }: Lasting, { beginsMs, lastsMs }: Spot): string {
+function textWith(text: string, { line, text: said, strike }: Lasting, { beginsMs, lastsMs }: MapPoint): string {
   const sentence = `${beginsMs / 1000} s: ${strike.type} ${strike.targets.join(' and ')} for ${lastsMs / 1000} s`;
   const lines = text.split('\n');
   const own = lines[line - 1]!;

@@ -8,10 +8,10 @@ import type { Trace } from '../../../core/trace/record.ts';
 import { lastWriteKept } from '../../clocks/checks.ts';
 import { told as serversAsTold } from '../../partial-failure/earlier/edition.ts';
 import { readsLatest } from '../../stale-read/checks.ts';
-import { at, no, share, stepsWith, timeOf, times, topic, type Reader } from './note.ts';
+import { at, no, share, stepsWith, timeOf, times, topic, type OutcomeReader } from './note.ts';
 
 /** @param ordersIn how many charges there should be. */
-export function charges(ordersIn: (trace: Trace) => number): Reader {
+export function charges(ordersIn: (trace: Trace) => number): OutcomeReader {
   return (trace) => {
     const note = topic('charges', 'Charges');
     const [made, orders] = [stepsWith(trace, 'charged'), ordersIn(trace)];
@@ -32,7 +32,7 @@ export function charges(ordersIn: (trace: Trace) => number): Reader {
 }
 
 /** What the payer hears, and whether it's true. */
-export function toldOfPayment(payer: string, bank: string): Reader {
+export function toldOfPayment(payer: string, bank: string): OutcomeReader {
   return (trace) => {
     const note = topic('told', 'Ana is told');
     const told = stepsOf(trace, payer).find(({ event }) => event.type === 'settled');
@@ -48,7 +48,7 @@ export function toldOfPayment(payer: string, bank: string): Reader {
   };
 }
 
-export const parcel: Reader = (trace, { goal }) => {
+export const parcel: OutcomeReader = (trace, { goal }) => {
   const [note, read] = [topic('parcel', 'The parcel goes to'), topic('stale-read', 'Stale read')];
   const staleMs = timeOf(trace, readsLatest(trace));
   const stale = staleMs === undefined ? no(trace, read) : read('open', `yes, ${at(staleMs)}`, undefined, staleMs);
@@ -63,7 +63,7 @@ export const parcel: Reader = (trace, { goal }) => {
   ];
 };
 
-export const lastBook: Reader = (trace, { goal }) => {
+export const lastBook: OutcomeReader = (trace, { goal }) => {
   const note = topic('sold', 'The book is sold');
   const { verdict, measured: sold = 0, why = '' } = goal;
   const answer = sold === 0 ? 'to nobody' : times(sold);
@@ -75,7 +75,7 @@ export const lastBook: Reader = (trace, { goal }) => {
 };
 
 /** For a change on three servers. */
-export const asTold: Reader = (trace) => {
+export const asTold: OutcomeReader = (trace) => {
   const goal = serversAsTold(trace);
   const note = topic('told', 'Ana is told');
   const told = stepsOf(trace, 'ana/asker').find(({ event }) => event.type === 'settled');
@@ -97,13 +97,13 @@ export const asTold: Reader = (trace) => {
 };
 
 /** Says something only if the parcel can't leave. */
-export const heldParcel: Reader = (trace) => {
+export const heldParcel: OutcomeReader = (trace) => {
   const held = stepsOf(trace, 'warehouse').find(({ to }) => to === 'undecided');
   const heading = 'Both addresses are kept, and the parcel waits until somebody picks one.';
   return held ? [topic('parcel', 'Parcel sent')('open', 'no, there are two addresses', heading, held.atMs)] : [];
 };
 
-export const lastWrite: Reader = (trace) => {
+export const lastWrite: OutcomeReader = (trace) => {
   const goal = lastWriteKept('store')(trace);
   const note = topic('last-write', 'Last write kept');
   const last = stepsWith(trace, 'post')

@@ -6,12 +6,12 @@ import { counted, grouped } from '../../../core/frame/figure/counted.ts';
 import { durationOf } from '../../../core/frame/reading/duration.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { closedWhileHung, opensOnlyWhenSick, stuckHalfOpen } from '../../circuit-breaker/checks.ts';
-import { at, timeOf, times, topic, type Judged, type Note, type Reader } from './note.ts';
+import { at, timeOf, times, topic, type LessonFindings, type OutcomeNote, type OutcomeReader } from './note.ts';
 
 /** How long a breaker may take to notice an outage, or the end of one. */
 const noticesMs = 10_000;
 
-export const breaker: Reader = (trace, judged) => {
+export const breaker: OutcomeReader = (trace, judged) => {
   const openings = breakerLife(trace).filter(({ from, to }) => from !== 'open' && to === 'open');
   const [first] = openings;
   const opened = topic('opened', 'The breaker opens');
@@ -27,7 +27,7 @@ export const breaker: Reader = (trace, judged) => {
   ];
 };
 
-function stuck(trace: Trace): Note[] {
+function stuck(trace: Trace): OutcomeNote[] {
   const { verdict, measured = 0 } = stuckHalfOpen(noticesMs)(trace);
   const answer = `yes, ${durationOf(measured)} after the service is back`;
   const heading = 'The service is back, but the breaker stays half-open for good.';
@@ -37,7 +37,7 @@ function stuck(trace: Trace): Note[] {
 /** More test calls than this at a time are a load of their own. */
 const mostProbes = 20;
 
-function rush(trace: Trace): Note[] {
+function rush(trace: Trace): OutcomeNote[] {
   let [probes, most] = [0, 0];
   for (const { to, passed } of breakerLife(trace)) {
     probes = to === 'halfOpen' ? probes + passed.length : 0;
@@ -48,7 +48,7 @@ function rush(trace: Trace): Note[] {
 }
 
 /** The breaker lets callers wait for a service that is down. */
-function deaf(trace: Trace, { goal }: Judged): Note[] {
+function deaf(trace: Trace, { goal }: LessonFindings): OutcomeNote[] {
   const note = topic('deaf', 'Outage noticed');
   const hung = closedWhileHung(noticesMs)(trace);
   const atMs = outagesOf(trace, 'service')[0]?.fromMs;
@@ -62,7 +62,7 @@ function deaf(trace: Trace, { goal }: Judged): Note[] {
 }
 
 /** A breaker that opened for a reason refuses calls for a while after the outage, too. That is its price, and no harm. */
-function refusals(trace: Trace, { goal }: Judged): Note {
+function refusals(trace: Trace, { goal }: LessonFindings): OutcomeNote {
   const note = topic('refused', 'Refused while the service is healthy');
   const life = breakerLife(trace);
   const outages = outagesOf(trace, 'service');

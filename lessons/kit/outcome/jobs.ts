@@ -1,9 +1,9 @@
 /** How often a scheduled job has billed each customer. */
 
 import { customers, nobodyLeftOut, nobodyTwice } from '../../runs-twice/checks.ts';
-import { no, share, timeOf, topic, type Reader } from './note.ts';
+import { no, share, timeOf, topic, type OutcomeReader } from './note.ts';
 
-export const billedTwice: Reader = (trace) => {
+export const billedTwice: OutcomeReader = (trace) => {
   const note = topic('twice', 'Billed twice');
   const found = nobodyTwice(trace);
   if (found.measured === undefined) return [no(trace, note, 'Every customer gets one bill.')];
@@ -11,7 +11,7 @@ export const billedTwice: Reader = (trace) => {
   return [note('harm', `${found.measured} of ${customers}`, heading, timeOf(trace, found))];
 };
 
-export const leftOut: Reader = (trace) => {
+export const leftOut: OutcomeReader = (trace) => {
   const note = topic('left-out', 'Never billed');
   const { measured } = nobodyLeftOut(trace);
   if (measured === undefined) return [no(trace, note)];

@@ -9,12 +9,12 @@ import { roughly } from '../../../core/frame/reading/duration.ts';
 import type { RecordOf } from '../../../core/trace/record.ts';
 import { keptWhileAlive } from '../../dead-holder/checks.ts';
 import { lostUpdatesIn, requestsATurn, wokenAtOnce } from '../../lock-recipe/checks.ts';
-import { at, inWords, no, stepsWith, timeOf, times, topic, who, type Reader } from './note.ts';
+import { at, inWords, no, stepsWith, timeOf, times, topic, who, type OutcomeReader } from './note.ts';
 import { overlap } from './overlap.ts';
 
-export const twoHolders: Reader = (trace) => [overlap(trace, 'Two holders', 'lock', 'held')];
+export const twoHolders: OutcomeReader = (trace) => [overlap(trace, 'Two holders', 'lock', 'held')];
 
-export const writes: Reader = (trace) => {
+export const writes: OutcomeReader = (trace) => {
   const note = topic('late-write', 'Late write');
   const [late] = lateWritesIn(trace, ({ actor }) => actor === 'resource').late;
   if (late) {
@@ -44,7 +44,7 @@ function writer({ event }: RecordOf<'step'>): string {
 }
 
 /** Somebody is still waiting when the run ends, and will wait forever. */
-export const stuck: Reader = (trace) => {
+export const stuck: OutcomeReader = (trace) => {
   const note = topic('stuck', 'Stuck in line');
   const open = placesOf(trace).filter((place) => !endOf(place));
   const [waiting, holding] = [open.find(({ heard }) => !heard), open.find(({ heard }) => heard)];
@@ -57,14 +57,14 @@ export const stuck: Reader = (trace) => {
   return [note('open', `${name}, when the run ends`, `${name} is still waiting when the run ends.`)];
 };
 
-export const gaveUp: Reader = (trace) => {
+export const gaveUp: OutcomeReader = (trace) => {
   const steps = stepsInto(trace, 'caller', 'refused');
   const names = inWords([...new Set(steps.map(({ actor }) => who(actor)))]);
   return steps[0] ? [topic('gave-up', 'Gave up waiting')('open', names, undefined, steps[0].atMs)] : [];
 };
 
 /** The longest time for which the lock was unused while somebody waited for it. */
-export const handover: Reader = (trace, { goal, inTime }) => {
+export const handover: OutcomeReader = (trace, { goal, inTime }) => {
   const note = topic('handover', 'Longest wait for an unused lock');
   const [longest] = handoversOf(trace).toSorted((one, other) => other.freeMs - one.freeMs);
   if (!longest || longest.freeMs === 0) return [];
@@ -75,7 +75,7 @@ export const handover: Reader = (trace, { goal, inTime }) => {
   return [note(isTooLong ? 'harm' : 'open', length, `${name} waits ${length} for a lock that nobody is using.`, atMs)];
 };
 
-export const lostAlive: Reader = (trace, { goal }) => {
+export const lostAlive: OutcomeReader = (trace, { goal }) => {
   const note = topic('lost-alive', 'Lock taken from a live holder');
   const found = keptWhileAlive(trace);
   const atMs = timeOf(trace, found);
@@ -91,7 +91,7 @@ export const lostAlive: Reader = (trace, { goal }) => {
 };
 
 /** Only where somebody reads before they write. */
-export const lostUpdate: Reader = (trace) => {
+export const lostUpdate: OutcomeReader = (trace) => {
   if (!stepsOf(trace, 'resource').some(({ event }) => event.type === 'read')) return [];
   const note = topic('lost-update', 'Lost update');
   const [lost] = lostUpdatesIn(trace);
@@ -101,7 +101,7 @@ export const lostUpdate: Reader = (trace) => {
 };
 
 /** What it costs ZooKeeper to hand a lock from one to the next. */
-export const requests: Reader = (trace) => {
+export const requests: OutcomeReader = (trace) => {
   const { verdict, measured: total = 0 } = requestsATurn(10)(trace);
   const turns = stepsInto(trace, 'lock', 'held').length;
   const note = topic('requests', 'Requests to ZooKeeper');
@@ -115,7 +115,7 @@ export const requests: Reader = (trace) => {
   ];
 };
 
-export const leaders: Reader = (trace) => {
+export const leaders: OutcomeReader = (trace) => {
   const two = overlap(trace, 'Two leaders', 'election', 'leading');
   const terms = stepsWith(trace, 'lead');
   const note = topic('leader', 'Last to be elected');
@@ -128,7 +128,7 @@ export const leaders: Reader = (trace) => {
   return [two, note('plain', `${name}, ${at(last.atMs)}`, heading, last.atMs)];
 };
 
-export const orders: Reader = (trace) => {
+export const orders: OutcomeReader = (trace) => {
   const note = topic('old-order', 'Old leader obeyed');
   // Order number 0 only says who leads.
   const { late } = lateWritesIn(trace, ({ event }) => !String(event['write']).endsWith('#0'));

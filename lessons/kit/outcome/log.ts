@@ -2,11 +2,11 @@ import { stepsOf } from '../../../core/check/steps.ts';
 import { counted } from '../../../core/frame/figure/counted.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { Trace } from '../../../core/trace/record.ts';
-import { at, inWords, share, stepsWith, topic, who, type Note, type Reader } from './note.ts';
+import { at, inWords, share, stepsWith, topic, who, type OutcomeNote, type OutcomeReader } from './note.ts';
 import { overlap } from './overlap.ts';
 
 /** Two leaders do a replicated log no harm: only the one with a majority can decide. */
-export const log: Reader = (trace) => {
+export const log: OutcomeReader = (trace) => {
   const committed = stepsWith(trace, 'committed').flatMap(({ effects }) =>
     effects.filter((effect) => effect.type === 'committed' && effect['command']).map((effect) => effect['id']),
   );
@@ -30,7 +30,7 @@ export const log: Reader = (trace) => {
 };
 
 /** What the first leader to be cut off decides meanwhile: nothing, unless it still reaches a majority. */
-function whileCutOff(trace: Trace): Note[] {
+function whileCutOff(trace: Trace): OutcomeNote[] {
   const elections = stepsWith(trace, 'elected');
   const cuts = trace.records.flatMap((record) => {
     if (record.kind !== 'fault' || record.change !== 'begins' || record.fault.type !== 'partition') return [];

@@ -5,22 +5,22 @@ import { durationOf } from '../../../core/frame/reading/duration.ts';
 import { whoIs } from '../../../core/frame/reading/participant.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { RecordOf, Trace } from '../../../core/trace/record.ts';
-import type { Fact } from './outcome.ts';
+import type { OutcomeFact } from './outcome.ts';
 
 /** A fact, with the sentence that heads the outcome if no other fact matters more. */
-export interface Note extends Fact {
+export interface OutcomeNote extends OutcomeFact {
   heading?: string;
 }
 
 /** What a lesson's own checks found; `unknown` where it has none. */
-export type Judged = Record<'goal' | 'inTime', Finding>;
+export type LessonFindings = Record<'goal' | 'inTime', Finding>;
 
 /** Reads the facts of one subject from a trace. Like a check, it may use only the records that `isEvidence` keeps. */
-export type Reader = (trace: Trace, judged: Judged) => Note[];
+export type OutcomeReader = (trace: Trace, judged: LessonFindings) => OutcomeNote[];
 
 /** @returns a function that words the possible answers to one question, such as `Late write`. */
 export function topic(id: string, label: string) {
-  return (is: Fact['is'], answer: string, heading?: string, atMs?: number): Note => ({
+  return (is: OutcomeFact['is'], answer: string, heading?: string, atMs?: number): OutcomeNote => ({
     id,
     says: `${label}: ${answer}`,
     is,
@@ -52,7 +52,7 @@ export function stepsWith({ records }: Trace, effect: string): RecordOf<'step'>[
 }
 
 /** @returns the answer for something that didn't happen. In a trace that was cut short, it still may. */
-export function no(trace: Trace, note: ReturnType<typeof topic>, heading?: string): Note {
+export function no(trace: Trace, note: ReturnType<typeof topic>, heading?: string): OutcomeNote {
   return isComplete(trace) ? note('well', 'no', heading) : note('open', 'not so far');
 }
 

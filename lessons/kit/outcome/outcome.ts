@@ -1,12 +1,12 @@
 /** What happened in a run, in a reader's words. Claims say what a lesson expects; this says what came of it. */
-export interface Outcome {
+export interface RunOutcome {
   /** A short heading: `Ana writes over Bo, at 22 s.` */
   says: string;
   isHarmed: boolean;
-  facts: readonly Fact[];
+  facts: readonly OutcomeFact[];
 }
 
-export interface Fact {
+export interface OutcomeFact {
   id: string;
   /** `Late write: yes, at 22 s` */
   says: string;

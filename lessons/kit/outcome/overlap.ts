@@ -1,9 +1,9 @@
 import { killed } from '../../../core/check/steps.ts';
-import type { Stretch } from '../../../core/frame/figure/spans.ts';
+import type { Interval } from '../../../core/frame/figure/spans.ts';
 import { roughly } from '../../../core/frame/reading/duration.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { worthNamingMs } from '../../../core/lanes/bands.ts';
-import { no, times, topic, type Note } from './note.ts';
+import { no, times, topic, type OutcomeNote } from './note.ts';
 
 /**
  * Whether two believed at the same time what can be true of only one. By itself, that does no harm. The lengths are those of the
@@ -12,7 +12,7 @@ import { no, times, topic, type Note } from './note.ts';
  * @param machine the end of their addresses: `lock`.
  * @param state in which it believes, substates included.
  */
-export function overlap(trace: Trace, label: string, machine: string, state: string): Note {
+export function overlap(trace: Trace, label: string, machine: string, state: string): OutcomeNote {
   const note = topic('two-believe', label);
   const all = overlapsIn(trace, machine, state);
   const shown = all.filter(({ fromMs, toMs }) => toMs - fromMs >= worthNamingMs);
@@ -23,10 +23,10 @@ export function overlap(trace: Trace, label: string, machine: string, state: str
   return note('open', answer, undefined, first.fromMs);
 }
 
-function overlapsIn({ records }: Trace, machine: string, state: string): Stretch[] {
+function overlapsIn({ records }: Trace, machine: string, state: string): Interval[] {
   const believers = new Set<string>();
-  const stretches: Stretch[] = [];
-  let ongoing: Stretch | undefined;
+  const stretches: Interval[] = [];
+  let ongoing: Interval | undefined;
   for (const record of records) {
     const { actor, atMs } = record;
     if (ongoing) ongoing.toMs = atMs;

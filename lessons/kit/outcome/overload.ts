@@ -6,7 +6,7 @@ import { counted, grouped } from '../../../core/frame/figure/counted.ts';
 import { durationOf } from '../../../core/frame/reading/duration.ts';
 import { callsForOne, noneForNobody } from '../../retry-storm/checks.ts';
 import { neverThrottled } from '../../timing-not-load/checks.ts';
-import { at, share, stepsWith, timeOf, times, topic, type Note, type Reader } from './note.ts';
+import { at, share, stepsWith, timeOf, times, topic, type OutcomeNote, type OutcomeReader } from './note.ts';
 
 const tookMs = ({ asked, over }: CallMade) => over.atMs - asked.atMs;
 const isAnswered = ({ settled }: CallMade) =>
@@ -16,7 +16,7 @@ const isAnswered = ({ settled }: CallMade) =>
  * @param callers matches their addresses.
  * @param patience how long a call may take, in milliseconds, or the knob that has its deadline. Taking longer is harm.
  */
-export function calls(callers: RegExp, patience: number | string): Reader {
+export function calls(callers: RegExp, patience: number | string): OutcomeReader {
   return (trace) => {
     const addresses = new Set(trace.records.map(({ actor }) => actor).filter((actor) => callers.test(actor)));
     const made = [...addresses].flatMap((address) => callsOf(trace, address));
@@ -42,7 +42,7 @@ export function calls(callers: RegExp, patience: number | string): Reader {
 const longestOf = (made: readonly CallMade[]) =>
   made.reduce((one, other) => (tookMs(other) > tookMs(one) ? other : one));
 
-function waits(made: readonly CallMade[], patienceMs: number): Note[] {
+function waits(made: readonly CallMade[], patienceMs: number): OutcomeNote[] {
   const limit = `longer than ${durationOf(patienceMs)}`;
   const note = topic('late', `Waited ${limit}`);
   const late = made.filter((call) => tookMs(call) > patienceMs);
@@ -58,7 +58,7 @@ function waits(made: readonly CallMade[], patienceMs: number): Note[] {
 /** A call that ends this soon after its deadline is on time. */
 const graceMs = 100;
 
-function overdue(made: readonly CallMade[], deadlineMs: number): Note[] {
+function overdue(made: readonly CallMade[], deadlineMs: number): OutcomeNote[] {
   const note = topic('late', 'Deadline missed');
   const late = made.filter((call) => tookMs(call) > deadlineMs + graceMs);
   const slowest = longestOf(made);
@@ -70,7 +70,7 @@ function overdue(made: readonly CallMade[], deadlineMs: number): Note[] {
   return [note('harm', times(late.length), heading, late[0]!.asked.atMs + deadlineMs), longest];
 }
 
-export const throttled: Reader = (trace) => {
+export const throttled: OutcomeReader = (trace) => {
   const note = topic('refused', 'Calls refused');
   const found = neverThrottled(trace);
   const { measured: refused = 0 } = found;
@@ -89,7 +89,7 @@ export const throttled: Reader = (trace) => {
   ];
 };
 
-export const storm: Reader = (trace, { goal }) => {
+export const storm: OutcomeReader = (trace, { goal }) => {
   const { measured: most = 0 } = callsForOne('the-model', 0)(trace);
   const heading = most === 0 ? 'No call reaches the model.' : `One question makes ${counted(most, 'calls')}.`;
   const hasLeft = stepsInto(trace, 'ana/asker', 'gone').length > 0;
@@ -108,7 +108,7 @@ export const storm: Reader = (trace, { goal }) => {
   return [again('harm', answer, 'The model is well again, but most questions still get no answer.'), ...notes];
 };
 
-export const claims: Reader = (trace) => {
+export const claims: OutcomeReader = (trace) => {
   const [claimed, missed] = [stepsWith(trace, 'claimed').length, stepsWith(trace, 'missed').length];
   const note = topic('failed-claims', 'Failed claims');
   const tasks = topic('claimed', 'Tasks claimed');
@@ -121,7 +121,7 @@ export const claims: Reader = (trace) => {
 };
 
 /** A shop that shares its ZooKeeper with a pool of workers, and the task that comes while they are idle. */
-export const neighbours: Reader = (trace, { goal, inTime }) => {
+export const neighbours: OutcomeReader = (trace, { goal, inTime }) => {
   if (goal.measured === undefined) return [];
   const pages = topic('pages', 'Pages that time out');
   const heading = `The shop times out on ${counted(goal.measured, 'pages')}.`;

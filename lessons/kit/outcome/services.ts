@@ -3,10 +3,10 @@
 import { isComplete } from '../../../core/check/steps.ts';
 import { isStuck, isWrittenLate } from '../../which-lock/checks.ts';
 import { boGotMs, historiesOf, type History } from '../../which-lock/history.ts';
-import { at, inWords, topic, who, type Reader } from './note.ts';
+import { at, inWords, topic, who, type OutcomeReader } from './note.ts';
 
 /** One fact for each lock. */
-export const eachLock: Reader = (trace) => {
+export const eachLock: OutcomeReader = (trace) => {
   const histories = historiesOf(trace);
   const namesOf = (isSo: (history: History) => boolean) =>
     inWords(histories.filter(isSo).map(({ service }) => service));

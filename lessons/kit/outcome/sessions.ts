@@ -4,7 +4,7 @@ import { registeredInVain } from '../../../core/check/found-in-the-end.ts';
 import { stepsInto } from '../../../core/check/steps.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { durationOf } from '../../../core/frame/reading/duration.ts';
-import { at, inWords, no, stepsWith, timeOf, topic, who, type Reader } from './note.ts';
+import { at, inWords, no, stepsWith, timeOf, topic, who, type OutcomeReader } from './note.ts';
 
 /** By ZooKeeper's records where the trace has them: a client may be told much later, or never. */
 function expiriesIn(trace: Trace): { name: string; atMs: number }[] {
@@ -19,7 +19,7 @@ function expiriesIn(trace: Trace): { name: string; atMs: number }[] {
   return all.map(({ actor, atMs }) => ({ name: who(actor), atMs }));
 }
 
-export const sessions: Reader = (trace) => {
+export const sessions: OutcomeReader = (trace) => {
   const note = topic('expired', 'Session expired');
   const expiries = expiriesIn(trace);
   const [first] = expiries;
@@ -30,7 +30,7 @@ export const sessions: Reader = (trace) => {
   return [note('open', `${inWords(whose)}, ${when}`, heading, first.atMs)];
 };
 
-export const connections: Reader = (trace) => {
+export const connections: OutcomeReader = (trace) => {
   const note = topic('disconnected', 'Connection lost');
   const lost = stepsInto(trace, 'session', 'suspended');
   const [first] = lost;
@@ -39,7 +39,7 @@ export const connections: Reader = (trace) => {
   return [note('plain', `${names}, ${lost.length > 1 ? 'first ' : ''}${at(first.atMs)}`, undefined, first.atMs)];
 };
 
-export const found: Reader = (trace, { goal }) => {
+export const found: OutcomeReader = (trace, { goal }) => {
   const note = topic('found', 'Clients find Ana in the end');
   if (goal.verdict === 'holds') return [note('well', 'yes', 'Clients find Ana in the end.')];
   if (goal.verdict === 'unknown') return [note('open', 'unknown', 'The run doesn’t show whether clients find Ana.')];

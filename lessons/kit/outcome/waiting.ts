@@ -3,10 +3,10 @@
 import { stepsInto } from '../../../core/check/steps.ts';
 import { roughly } from '../../../core/frame/reading/duration.ts';
 import { boGetsHisTurn, patienceMs } from '../../dead-holder/checks.ts';
-import { at, topic, type Reader } from './note.ts';
+import { at, topic, type OutcomeReader } from './note.ts';
 
 /** He got the lock, but too late, or couldn't finish under it. */
-export const turnSpoiled: Reader = (trace, { goal }) => {
+export const turnSpoiled: OutcomeReader = (trace, { goal }) => {
   const [got] = stepsInto(trace, 'bo/lock', 'held');
   const { verdict, measured = 0 } = boGetsHisTurn(trace);
   if (!got || goal.verdict !== 'broken' || verdict !== 'broken') return [];
@@ -15,7 +15,7 @@ export const turnSpoiled: Reader = (trace, { goal }) => {
   return [note('harm', `after ${roughly(measured)}`, `Bo waits ${roughly(measured)} for the lock.`, got.atMs)];
 };
 
-export const customerLeaves: Reader = (trace) =>
+export const customerLeaves: OutcomeReader = (trace) =>
   stepsInto(trace, 'asker', 'gone').map(({ atMs }) =>
     topic('left', 'Bo leaves')('harm', at(atMs), `Bo leaves ${at(atMs)}, without his page.`, atMs),
   );

@@ -1,9 +1,9 @@
 /** Whether a program that follows a setting has its latest value. */
 
 import { durationOf } from '../../../core/frame/reading/duration.ts';
-import { at, timeOf, topic, type Reader } from './note.ts';
+import { at, timeOf, topic, type OutcomeReader } from './note.ts';
 
-export const latestPrice: Reader = (trace, { goal, inTime }) => {
+export const latestPrice: OutcomeReader = (trace, { goal, inTime }) => {
   const note = topic('price', 'Ana learns the new price');
   if (goal.verdict === 'broken') {
     const atMs = timeOf(trace, goal) ?? 0;

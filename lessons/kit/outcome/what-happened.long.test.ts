@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { isEvidence } from '../../../core/check/steps.ts';
-import type { Strike } from '../../../core/scenario/decision.ts';
+import type { FaultDecision } from '../../../core/scenario/decision.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { lessons } from '../../index.ts';
 import { variantOf, type Lesson, type StoryLesson } from '../lesson.ts';
@@ -11,7 +11,7 @@ import { allSets } from '../../extras/playground/sets.ts';
 import twoHolders from '../../two-holders/lesson.ts';
 import { whatHappened } from './what-happened.ts';
 
-type Fault = Strike['fault'];
+type Fault = FaultDecision['fault'];
 
 function ran(lesson: Lesson, variant: string, knobs: Knobs = {}, faults: readonly Fault[] = []) {
   const decisions = faults.map((fault) => ({ type: 'strike', fault }) as const);

@@ -20,8 +20,8 @@ import {
   writes,
 } from './locks.ts';
 import { log } from './log.ts';
-import { stepsWith, topic, type Note, type Reader } from './note.ts';
-import type { Outcome } from './outcome.ts';
+import { stepsWith, topic, type OutcomeNote, type OutcomeReader } from './note.ts';
+import type { RunOutcome } from './outcome.ts';
 import { calls, claims, neighbours, storm, throttled } from './overload.ts';
 import { eachLock } from './services.ts';
 import { connections, found, sessions } from './sessions.ts';
@@ -31,12 +31,12 @@ import { latestPrice } from './watches.ts';
 const callers = calls(/^caller-\d+\/calls$/, 2000);
 
 /** The same facts, as background: they never make the heading. */
-function aside(read: Reader): Reader {
+function aside(read: OutcomeReader): OutcomeReader {
   return (trace, judged) => read(trace, judged).map(({ heading: _, ...fact }) => fact);
 }
 
 /** For sets that only count something. @param lead the heading up to the count: `The source gets`. */
-function tally(label: string, lead: string, things: string, count: (trace: Trace) => number): Reader {
+function tally(label: string, lead: string, things: string, count: (trace: Trace) => number): OutcomeReader {
   return (trace) => {
     const total = count(trace);
     return [
@@ -55,7 +55,7 @@ const heard = (address: string, type: string) => (trace: Trace) =>
 const said = (effect: string) => (trace: Trace) => stepsWith(trace, effect).length;
 
 /** By the id of a lesson or set, which its earlier edition shares. Among equals, the first fact makes the heading. */
-const readers: Readonly<Record<string, readonly Reader[]>> = {
+const readers: Readonly<Record<string, readonly OutcomeReader[]>> = {
   session: [found, aside(sessions), connections],
   registration: [found, aside(sessions)],
   'lost-watch': [latestPrice, aside(sessions)],
@@ -98,7 +98,7 @@ const readers: Readonly<Record<string, readonly Reader[]>> = {
 
 /** A lesson without readers of its own, such as a new one, is described by its goal. */
 const byGoal =
-  (statement: string): Reader =>
+  (statement: string): OutcomeReader =>
   (_trace, { goal: { verdict, why = 'the run goes wrong' } }) => {
     const note = topic('goal', statement.replace(/\.$/, ''));
     if (verdict === 'broken') return [note('harm', 'no', `${why}.`)];
@@ -108,7 +108,7 @@ const byGoal =
 const unknown: Finding = { verdict: 'unknown' };
 
 /** @param trace simulated or recorded; it may have only the records that `isEvidence` keeps. */
-export function whatHappened(lesson: Lesson, trace: Trace): Outcome {
+export function whatHappened(lesson: Lesson, trace: Trace): RunOutcome {
   const { story } = lesson as Partial<StoryLesson>;
   const judged = { goal: story?.goal(trace) ?? unknown, inTime: story?.inTime?.(trace) ?? unknown };
   const own = readers[lesson.id] ?? (story ? [byGoal(story.goalClaim.statement)] : []);
@@ -120,7 +120,7 @@ export function whatHappened(lesson: Lesson, trace: Trace): Outcome {
   };
 }
 
-function headingOf(notes: readonly Note[], isWhole: boolean): string {
+function headingOf(notes: readonly OutcomeNote[], isWhole: boolean): string {
   const headed = notes.filter(({ heading }) => heading !== undefined);
   const harm = headed.find(({ is }) => is === 'harm');
   if (harm) return harm.heading!;

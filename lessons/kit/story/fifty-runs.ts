@@ -25,14 +25,14 @@ function drawDanger(danger: Danger<string>, draw: () => number): Knobs {
 }
 
 /** How one of the fifty runs ended. `late`: nobody was harmed, but it took longer than it should. */
-export type Outcome = 'well' | 'late' | 'harm';
+export type RunGrade = 'well' | 'late' | 'harm';
 
-export function outcomeOf(lesson: StoryLesson, trace: Trace): Outcome {
+export function outcomeOf(lesson: StoryLesson, trace: Trace): RunGrade {
   return endingOf(lesson, trace).outcome;
 }
 
 /** @returns how a run ended, and the instant that decided it: where it went wrong, else its end. */
-export function endingOf({ story: { goal, inTime } }: StoryLesson, trace: Trace): { outcome: Outcome; atMs: number } {
+export function endingOf({ story: { goal, inTime } }: StoryLesson, trace: Trace): { outcome: RunGrade; atMs: number } {
   const found = goal(trace);
   const late = found.verdict === 'holds' ? inTime?.(trace) : undefined;
   const outcome = found.verdict !== 'holds' ? 'harm' : late && late.verdict !== 'holds' ? 'late' : 'well';
@@ -47,7 +47,7 @@ export interface Stroke {
   knobs: Knobs;
   /** The value of the knob that the runs are sorted by. */
   danger: number;
-  outcome: Outcome;
+  outcome: RunGrade;
   /** The instant that decided it. */
   atMs: number;
   /** What else the lesson compares: the run's duration, or the number of refusals. */

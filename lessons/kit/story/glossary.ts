@@ -1,5 +1,5 @@
 /** The field's words as these lessons use them. The prose points to one with `[lease](#term:lease)`. Each has a run in `glossary-runs.ts`. */
-export interface Term {
+export interface GlossaryTerm {
   term: string;
   /** One or two sentences. */
   says: string;
@@ -185,7 +185,7 @@ export const glossary = {
     also: 'NodeExists, NodeExistsException, NoNode, NoNodeException, BadVersion, NotEmpty, KeeperErrorCode',
   },
   zxid: { term: 'zxid', says: 'The number ZooKeeper gives to each change. Later changes have higher numbers.' },
-} as const satisfies Record<string, Term>;
+} as const satisfies Record<string, GlossaryTerm>;
 
 export type TermId = keyof typeof glossary;
 

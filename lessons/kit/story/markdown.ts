@@ -11,14 +11,14 @@
  * The settings of "your turn" are in `turn.ts`.
  */
 export interface BeatText {
-  kind: Kind;
+  kind: BeatKind;
   /** Its id in links and readers' progress: never changed or reused. Defaults to its position. */
   number: number;
   /** The numbers of the beats that it has replaced. */
   was: number[];
   heading: string;
   line: number;
-  settings: readonly Setting[];
+  settings: readonly BeatSetting[];
   body: Located;
   items: readonly Item[];
 }
@@ -30,7 +30,7 @@ export interface Located {
 }
 
 /** `until: ana-freezes`, or with a lane of the figure: `press ana: Kill Ana`. */
-export interface Setting extends Located {
+export interface BeatSetting extends Located {
   key: string;
   lane: string;
 }
@@ -50,15 +50,15 @@ const kinds = {
   end: { settings: [], items: true },
 } as const satisfies Record<string, { settings: readonly string[]; items: boolean }>;
 
-export type Kind = keyof typeof kinds;
+export type BeatKind = keyof typeof kinds;
 
 /** Reports a problem to the author, with its line. */
-export type Report = (line: number, problem: string) => void;
+export type ReportProblem = (line: number, problem: string) => void;
 
 /** Reports an author's mistake, and continues with a fallback. */
 export type Attempt = <T>(line: number, instead: T, make: () => T) => T;
 
-export function beatsIn(markdown: string, report: Report): BeatText[] {
+export function beatsIn(markdown: string, report: ReportProblem): BeatText[] {
   const lines = markdown.split('\n').map((text, at): Located => ({ text, line: at + 1 }));
   const starts = lines.flatMap(({ text }, at) => (text.startsWith('## ') ? [at] : []));
   for (const { text, line } of lines.slice(0, starts[0]))
@@ -66,7 +66,7 @@ export function beatsIn(markdown: string, report: Report): BeatText[] {
   return starts.map((start, at) => beatIn(lines.slice(start, starts[at + 1]), at + 1, report));
 }
 
-function beatIn([title, ...below]: Located[], place: number, report: Report): BeatText {
+function beatIn([title, ...below]: Located[], place: number, report: ReportProblem): BeatText {
   const { text, line } = title!;
   const rest = below.slice(
     Math.max(
@@ -106,12 +106,12 @@ function beatIn([title, ...below]: Located[], place: number, report: Report): Be
   };
 }
 
-function isKind(text: string): text is Kind {
+function isKind(text: string): text is BeatKind {
   return Object.hasOwn(kinds, text);
 }
 
-function settingsIn(lines: readonly Located[], kind: Kind, report: Report): Setting[] {
-  const settings: Setting[] = [];
+function settingsIn(lines: readonly Located[], kind: BeatKind, report: ReportProblem): BeatSetting[] {
+  const settings: BeatSetting[] = [];
   const known: readonly string[] = kinds[kind].settings;
   for (const { text, line } of lines) {
     const [, key, lane = '', value] = /^([a-z]+)(?: ([a-z][\w-]*))?: (.+)$/.exec(text) ?? [];
@@ -123,12 +123,12 @@ function settingsIn(lines: readonly Located[], kind: Kind, report: Report): Sett
 }
 
 /** @returns a setting that occurs once in a beat. */
-export function settingOf({ settings }: Pick<BeatText, 'settings'>, key: string): Setting | undefined {
+export function settingOf({ settings }: Pick<BeatText, 'settings'>, key: string): BeatSetting | undefined {
   return settings.find((one) => one.key === key);
 }
 
 /** A list item may continue on the following lines. */
-function itemsIn(lines: readonly Located[], report: Report): Item[] {
+function itemsIn(lines: readonly Located[], report: ReportProblem): Item[] {
   const items: Located[] = [];
   for (const { text, line } of lines) {
     if (text.startsWith('- ')) items.push({ text: text.slice(2), line });

@@ -1,6 +1,6 @@
 import { type StoryLesson, variantOf } from '../lesson.ts';
-import type { BeatText, Located, Report } from './markdown.ts';
-import type { Danger, RemediesBeat, Remedy } from './story.ts';
+import type { BeatText, Located, ReportProblem } from './markdown.ts';
+import type { DangerLabel, RemediesBeat, Remedy } from './story.ts';
 
 type Remedies = Pick<RemediesBeat, 'remedies' | 'runs' | 'danger' | 'canBeLate' | 'outcomes'>;
 
@@ -14,7 +14,7 @@ export function remediesIn(
   { items }: BeatText,
   lesson: StoryLesson,
   html: (text: Located) => string,
-  report: Report,
+  report: ReportProblem,
 ): Remedies {
   const { remedies: ids, inTime, outcomes } = lesson.story;
   const idOf = (key: string) => key.replace(/ ✓$/, '');
@@ -35,7 +35,7 @@ export function remediesIn(
 }
 
 /** The first danger: the runs are sorted by it. */
-function dangerOf({ story, knobs }: StoryLesson): Danger {
+function dangerOf({ story, knobs }: StoryLesson): DangerLabel {
   const knob = knobs[Object.keys(story.danger)[0] ?? ''];
   const groups = knob?.headings ?? knob?.choices;
   return { label: knob?.label ?? '', isTime: knob?.unit === 'ms', ...(groups && { groups }) };

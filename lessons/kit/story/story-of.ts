@@ -3,7 +3,7 @@ import type { Knobs, Trace } from '../../../core/trace/record.ts';
 import { isTerm } from './glossary.ts';
 import { defaultKnobs } from '../knobs.ts';
 import { type Lesson, type StoryLesson, told, variantOf } from '../lesson.ts';
-import type { Answer, Beat, Choice, Offer, Story, Turn } from './story.ts';
+import type { TurnReply, Beat, Choice, Offer, Story, ReaderTurn } from './story.ts';
 import { drawOnce } from './draw-once.ts';
 import {
   beatsIn,
@@ -12,7 +12,7 @@ import {
   idOfChoice,
   type Item,
   type Located,
-  type Report,
+  type ReportProblem,
   settingOf,
 } from './markdown.ts';
 import { fillIn, momentIn } from './numbers.ts';
@@ -46,7 +46,7 @@ class StoryError extends Error {
 /** @throws {StoryError} when the words do not fit the lesson. */
 export function storyOf(lesson: StoryLesson, markdown: string, means: Means): Story {
   const problems = uncheckedClaims(lesson, means.code);
-  const report: Report = (line, problem) => problems.push(`lessons/${lesson.id}/story.md:${line}: ${problem}`);
+  const report: ReportProblem = (line, problem) => problems.push(`lessons/${lesson.id}/story.md:${line}: ${problem}`);
   const beats = beatsIn(markdown.replace(/(?<=\w)'(?=\w)/g, '’'), report);
   if (beats[0]?.kind !== 'ask') report(beats[0]?.line ?? 1, 'the first beat asks: "## ask: …?"');
   if (beats.at(-1)?.kind !== 'end') report(beats.at(-1)?.line ?? 1, 'the last beat is "## end: …"');
@@ -67,7 +67,7 @@ export function storyOf(lesson: StoryLesson, markdown: string, means: Means): St
   return story;
 }
 
-function writerOf(lesson: StoryLesson, means: Means, report: Report) {
+function writerOf(lesson: StoryLesson, means: Means, report: ReportProblem) {
   const traces = new Map<string, Trace>();
 
   /** @param name a variant, `recorded`, or `recorded/VARIANT`. */
@@ -161,7 +161,7 @@ function writerOf(lesson: StoryLesson, means: Means, report: Report) {
   }
 
   /** It is filled in afresh for every try. This only checks that it can be, in the first of these runs that needs it. */
-  function answer({ key, text, line }: Item, offers: readonly Offer[] = [], runs: readonly Trace[] = []): Answer {
+  function answer({ key, text, line }: Item, offers: readonly Offer[] = [], runs: readonly Trace[] = []): TurnReply {
     const knobs = setBy(offers.find(({ words }) => [words, `just ${words}`].includes(key)));
     const said = { when: key, html: means.html(text, 'inline'), ...(knobs && { knobs }) };
     const called = () => [runOf(told), ...runs].find((trace) => isCalledFor(said, lesson, trace));
@@ -169,7 +169,7 @@ function writerOf(lesson: StoryLesson, means: Means, report: Report) {
     return said;
   }
 
-  function turn({ settings, items, line }: BeatText): Turn {
+  function turn({ settings, items, line }: BeatText): ReaderTurn {
     const turn = turnIn(settings, lesson, lanesOf(told), runOf(told), attempt);
     if (turn.offers.length + turn.grips.length === 0 && !turn.stepped)
       report(line, '"your turn" needs "press LANE: WORDS", "drag LANE: KNOB" or "steps: KNOB 1, 2, 3"');

@@ -60,16 +60,23 @@ export type Beat = Words &
      * the figure's place when the words come, as HTML.
      */
     | { kind: 'watch'; restsMs: number; axisMs?: number; tree?: string }
-    | { kind: 'your-turn'; turn: Turn }
+    | { kind: 'your-turn'; turn: ReaderTurn }
     | ({ kind: 'steps' } & Steps)
-    | { kind: 'remedies'; remedies: Remedy[]; runs: number; danger: Danger; canBeLate: boolean; outcomes?: Outcomes }
+    | {
+        kind: 'remedies';
+        remedies: Remedy[];
+        runs: number;
+        danger: DangerLabel;
+        canBeLate: boolean;
+        outcomes?: Outcomes;
+      }
     | { kind: 'compare'; figures: { title: string; note: string; figure: Figure }[] }
     | { kind: 'real'; figures: { title: string; note: string; figure: Figure }[] }
     /** Without figures of its own it shows those that were compared. */
     | { kind: 'end'; figures: { title: string; note: string; figure: Figure }[] }
   );
 
-export interface Danger {
+export interface DangerLabel {
   /** `Ana is frozen for`. */
   label: string;
   /** Whether the values are milliseconds; otherwise they are counts. */
@@ -88,17 +95,17 @@ export interface Choice {
 }
 
 /** What the reader can do to the run. Knobs set outside an offer apply from the start. */
-export interface Turn extends Turned {
+export interface ReaderTurn extends Turned {
   offers: Offer[];
-  stepped?: Stepped;
+  stepped?: SteppedKnob;
   /** The replies to a try; the first that fits is shown. See `answerTo`, which the worker calls. */
-  answers: Answer[];
+  answers: TurnReply[];
 }
 
 /** Knobs that differ from the story's run, and handles that turn them further. */
 export interface Turned {
   knobs: Knobs;
-  grips: Grip[];
+  grips: KnobGrip[];
 }
 
 /** Offered when the reader presses a participant in the figure: `Kill Ana`. */
@@ -108,7 +115,7 @@ export interface Offer extends Turned {
 }
 
 /** Turns a knob that is a time, along the axis. */
-export interface Grip {
+export interface KnobGrip {
   lane: string;
   knob: string;
   /** Of the knob: `Ana is frozen for`. */
@@ -121,7 +128,7 @@ export interface Grip {
 }
 
 /** A knob that goes from step to step, on a slider under the words. */
-export interface Stepped {
+export interface SteppedKnob {
   /** What is turned: `Calls a second`. */
   label: string;
   knob: string;
@@ -135,7 +142,7 @@ export interface Steps {
   steps: { name: string; html: string; isHarmed: boolean; figure: Figure }[];
 }
 
-export interface Answer {
+export interface TurnReply {
   /** An event or a claim of the lesson, `just EVENT` when one step less would not cause it, or `else`. */
   when: string;
   /** Alternatively, the knobs that an offer sets: this answers a reader who took the offer. */
@@ -158,7 +165,7 @@ export interface Remedy {
 }
 
 /** Whether it is what the reader is asked to find: an offer, or a run where one step less would not be enough. */
-export function isWanted({ when }: Answer): boolean {
+export function isWanted({ when }: TurnReply): boolean {
   return when.startsWith('just ');
 }
 

@@ -18,16 +18,16 @@
 import type { Knobs, Trace } from '../../../core/trace/record.ts';
 import {
   isWanted,
-  type Answer,
-  type Grip,
+  type TurnReply,
+  type KnobGrip,
   type Offer,
-  type Stepped,
+  type SteppedKnob,
   type Steps,
-  type Turn,
+  type ReaderTurn,
   type Turned,
 } from './story.ts';
 import type { StoryLesson } from '../lesson.ts';
-import type { Attempt, Setting } from './markdown.ts';
+import type { Attempt, BeatSetting } from './markdown.ts';
 import { amountOf, claimOf, fillIn, momentOf } from './numbers.ts';
 import { drawOnce } from './draw-once.ts';
 import { choose } from '../choose.ts';
@@ -36,21 +36,21 @@ import { recordOf } from './events.ts';
 
 /** @param trace the run that is told. */
 export function turnIn(
-  settings: readonly Setting[],
+  settings: readonly BeatSetting[],
   lesson: StoryLesson,
   lanes: readonly string[],
   trace: Trace,
   attempt: Attempt,
-): Omit<Turn, 'answers'> {
-  const turn: Omit<Turn, 'answers'> = { knobs: {}, grips: [], offers: [] };
+): Omit<ReaderTurn, 'answers'> {
+  const turn: Omit<ReaderTurn, 'answers'> = { knobs: {}, grips: [], offers: [] };
   let current: Turned = turn;
-  const laneIn = ({ key, lane }: Setting) => {
+  const laneIn = ({ key, lane }: BeatSetting) => {
     if (lanes.includes(lane)) return lane;
     throw new RangeError(
       `"${key}" takes a lane of the figure: "${key} ${lanes[0]}: …"; there are: ${lanes.join(', ')}`,
     );
   };
-  function take(setting: Setting): void {
+  function take(setting: BeatSetting): void {
     const { key, text } = setting;
     if (key === 'set') Object.assign(current.knobs, valueIn(text, lesson));
     if (key === 'steps') turn.stepped = steppedIn(text, lesson);
@@ -84,7 +84,7 @@ export function setBy(offer: Offer | undefined): Knobs | undefined {
   return set.length > 0 ? Object.fromEntries(set) : undefined;
 }
 
-function gripIn(text: string, lane: string, lesson: StoryLesson, trace: Trace): Grip {
+function gripIn(text: string, lane: string, lesson: StoryLesson, trace: Trace): KnobGrip {
   const [, knob = '', from, to, after] = /^(\w+)(?: from (.+?) to (.+?))?(?: after (\S+))?$/.exec(text) ?? [];
   const times = Object.keys(lesson.knobs).filter((id) => lesson.knobs[id]!.unit === 'ms');
   if (!times.includes(knob))
@@ -97,7 +97,7 @@ function gripIn(text: string, lane: string, lesson: StoryLesson, trace: Trace): 
 }
 
 /** @param text `perSecond 10, 50, 100`. @throws {RangeError} when the text is not in that form. */
-function steppedIn(text: string, lesson: StoryLesson): Stepped {
+function steppedIn(text: string, lesson: StoryLesson): SteppedKnob {
   const [, knob = '', values = ''] = /^(\w+) (.+, .+)$/.exec(text) ?? [];
   const found = Object.hasOwn(lesson.knobs, knob) ? lesson.knobs[knob] : undefined;
   if (!found) throw new RangeError(`"steps:" takes "KNOB 1, 2, 3"; knobs are: ${Object.keys(lesson.knobs).join(', ')}`);
@@ -112,7 +112,7 @@ function steppedIn(text: string, lesson: StoryLesson): Stepped {
 export function stepsOf(
   text: string,
   lesson: StoryLesson,
-  answers: readonly Answer[],
+  answers: readonly TurnReply[],
   simulate: (knobs: Knobs) => Trace,
 ): Steps {
   const { label, knob, steps } = steppedIn(text, lesson);
@@ -146,7 +146,7 @@ function valueIn(text: string, lesson: StoryLesson): Knobs {
  */
 export function answerTo(
   lesson: StoryLesson,
-  answers: readonly Answer[],
+  answers: readonly TurnReply[],
   trace: Trace,
   oneLess: () => Trace,
 ): { html: string; isSought: boolean } {
@@ -159,7 +159,7 @@ export function answerTo(
 }
 
 /** Whether the offer was taken, the event happens, or the claim holds. @throws {RangeError} when it is none of these. */
-export function isCalledFor({ when, knobs }: Answer, lesson: StoryLesson, trace: Trace): boolean {
+export function isCalledFor({ when, knobs }: TurnReply, lesson: StoryLesson, trace: Trace): boolean {
   if (knobs) return Object.entries(knobs).every(([id, value]) => trace.header.knobs[id] === value);
   const what = when.replace(/^just /, '');
   if (what === 'else') return true;

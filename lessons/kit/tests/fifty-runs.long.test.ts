@@ -4,7 +4,7 @@ import type { Trace } from '../../../core/trace/record.ts';
 import { findLesson } from '../choose.ts';
 import { lessons } from '../../index.ts';
 import { type StoryLesson, variantOf } from '../lesson.ts';
-import { type Outcome, type Stroke, strokesOf } from '../story/fifty-runs.ts';
+import { type RunGrade, type Stroke, strokesOf } from '../story/fifty-runs.ts';
 import { beatsIn } from '../story/markdown.ts';
 
 /** The fifty runs of one remedy. */
@@ -36,7 +36,7 @@ function rowsOf(id: string): Row[] {
   return rows;
 }
 
-const countOf = ({ strokes }: Row, wanted: Outcome) => strokes.filter(({ outcome }) => outcome === wanted).length;
+const countOf = ({ strokes }: Row, wanted: RunGrade) => strokes.filter(({ outcome }) => outcome === wanted).length;
 const costsOf = ({ strokes }: Row) => strokes.map(({ cost }) => cost!.amount).sort((one, other) => one - other);
 const medianCostOf = (row: Row) => costsOf(row)[25]!;
 

@@ -8,20 +8,20 @@ export interface WorkerSettings {
   cache: CacheSettings;
 }
 
-export type Request = { type: 'list' } | { type: 'make'; name: string; lesson?: string };
-export type Reply = { value: unknown; error?: undefined } | { error: Error };
+export type PoolRequest = { type: 'list' } | { type: 'make'; name: string; lesson?: string };
+export type PoolReply = { value: unknown; error?: undefined } | { error: Error };
 
 export interface Pool {
   /** Rejects with what the worker threw. */
-  run(request: Request): Promise<unknown>;
+  run(request: PoolRequest): Promise<unknown>;
   /** Ends the workers, and rejects what they haven't finished. */
   close(): Promise<void>;
 }
 
 interface Job {
-  request: Request;
+  request: PoolRequest;
   lesson: string | undefined;
-  settle(reply: Reply): void;
+  settle(reply: PoolReply): void;
 }
 
 interface Slot {
@@ -65,7 +65,7 @@ export function startPool(file: string, workerData: WorkerSettings): Pool {
   }
 
   for (const slot of slots)
-    slot.worker.on('error', fail).on('message', (reply: Reply) => {
+    slot.worker.on('error', fail).on('message', (reply: PoolReply) => {
       slot.job?.settle(reply);
       slot.job = undefined;
       dispatch();
@@ -75,7 +75,7 @@ export function startPool(file: string, workerData: WorkerSettings): Pool {
     run: (request) =>
       new Promise((resolve, reject) => {
         if (failure) return reject(failure);
-        const settle = (reply: Reply): void => (reply.error ? reject(reply.error) : resolve(reply.value));
+        const settle = (reply: PoolReply): void => (reply.error ? reject(reply.error) : resolve(reply.value));
         queue.push({ request, lesson: request.type === 'make' ? request.lesson : undefined, settle });
         dispatch();
       }),

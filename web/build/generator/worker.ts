@@ -3,7 +3,7 @@ import { parentPort, workerData } from 'node:worker_threads';
 import type { Listing, Target } from '../target.ts';
 import { targetsOf } from '../targets.ts';
 import { useDiskCache } from './cache.ts';
-import type { Reply, Request, WorkerSettings } from './pool.ts';
+import type { PoolReply, PoolRequest, WorkerSettings } from './pool.ts';
 
 const { root, cache } = workerData as WorkerSettings;
 useDiskCache(cache);
@@ -14,7 +14,7 @@ function listingOf(target: Target): Listing {
   return { kind, lesson, needs, template: target.kind === 'page' ? target.template : undefined };
 }
 
-async function answer(request: Request): Promise<unknown> {
+async function answer(request: PoolRequest): Promise<unknown> {
   if (request.type === 'list')
     return new Map(Object.entries(targets).map(([name, target]) => [name, listingOf(target)]));
   const target = targets[request.name]!;
@@ -22,8 +22,8 @@ async function answer(request: Request): Promise<unknown> {
   return target.kind === 'step' ? undefined : made;
 }
 
-parentPort!.on('message', (request: Request) => {
-  const reply = (message: Reply): void => parentPort!.postMessage(message);
+parentPort!.on('message', (request: PoolRequest) => {
+  const reply = (message: PoolReply): void => parentPort!.postMessage(message);
   answer(request).then(
     (value) => reply({ value }),
     (error: unknown) => reply({ error: error instanceof Error ? error : new Error(String(error)) }),

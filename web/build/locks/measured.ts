@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
-import type { Runs } from '../../../lessons/extras/services/outcomes.ts';
+import type { TrialRuns } from '../../../lessons/extras/services/outcomes.ts';
 
 /** The trials on real servers. */
 export interface Measured {
   method: { date: string; machine: string; versions: Record<string, string> };
-  runs: Runs[];
+  runs: TrialRuns[];
 }
 
 /** @param root the repository. */

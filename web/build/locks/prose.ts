@@ -3,15 +3,15 @@ import { presets } from '../../../core/machines/lock-service/presets.ts';
 import type { LockRules } from '../../../core/machines/lock-service/rules.ts';
 import { awayMs, fateCell, nextCell, withTermAfter } from '../../../lessons/extras/services/cells.ts';
 import { type ClientNote, clientNotes, rulesOf } from '../../../lessons/extras/services/client-notes.ts';
-import { type Runs, runsIn } from '../../../lessons/extras/services/outcomes.ts';
+import { type TrialRuns, runsIn } from '../../../lessons/extras/services/outcomes.ts';
 import { serviceNotes } from '../../../lessons/extras/services/service-notes.ts';
-import { type Fact, sources } from '../../../lessons/extras/services/sources.ts';
+import { type SourcedStatement, sources } from '../../../lessons/extras/services/sources.ts';
 import { type ClientId, trialText, type TroubleId } from '../../../lessons/extras/services/trials.ts';
 import type { Measured } from './measured.ts';
 
 export const offered = Object.entries(clientNotes) as [ClientId, ClientNote][];
 
-export function factHtml({ says, from }: Fact): string {
+export function factHtml({ says, from }: SourcedStatement): string {
   const words = escaped(says).replace(/`([^`]+)`/g, '<code>$1</code>');
   if (from === 'measured') return `${words} <span class="from">measured</span>`;
   const [name, href] = sources[from];
@@ -57,7 +57,7 @@ function timeoutOf(client: ClientId): string {
 }
 
 /** A card for each client. The page shows the reader's. */
-export function summariesHtml(simulated: readonly Runs[]): string {
+export function summariesHtml(simulated: readonly TrialRuns[]): string {
   return offered
     .map(([client, { service, name, surprise }]) =>
       [
@@ -72,7 +72,7 @@ export function summariesHtml(simulated: readonly Runs[]): string {
     .join('');
 }
 
-function outcomesOf(simulated: readonly Runs[], client: ClientId): [about: string, says: string][] {
+function outcomesOf(simulated: readonly TrialRuns[], client: ClientId): [about: string, says: string][] {
   const of = (trouble: TroubleId) => runsIn(simulated, client, trouble)!;
   const link = (trouble: TroubleId, says: string) => `<a href="${runHref(client, trouble)}">${says}</a>`;
   const gets = (trouble: TroubleId) => {

@@ -10,9 +10,9 @@ import {
   withTermAfter,
 } from '../../../lessons/extras/services/cells.ts';
 import { type ClientNote, timeoutOf } from '../../../lessons/extras/services/client-notes.ts';
-import { type Runs, runsIn, type Simulated } from '../../../lessons/extras/services/outcomes.ts';
+import { type TrialRuns, runsIn, type Simulated } from '../../../lessons/extras/services/outcomes.ts';
 import { serviceNotes } from '../../../lessons/extras/services/service-notes.ts';
-import type { Fact } from '../../../lessons/extras/services/sources.ts';
+import type { SourcedStatement } from '../../../lessons/extras/services/sources.ts';
 import type { ClientId, TroubleId } from '../../../lessons/extras/services/trials.ts';
 import { afterOf, factHtml, offered, runHref } from './prose.ts';
 
@@ -26,7 +26,7 @@ interface Table {
     /** Adds what the times alone don't tell. */
     explain?: (cell: Cell, runs: Simulated) => Cell;
   };
-  facts?: readonly [name: string, of: (note: ClientNote) => readonly Fact[]][];
+  facts?: readonly [name: string, of: (note: ClientNote) => readonly SourcedStatement[]][];
 }
 
 const away = `${awayMs / 1000} s`;
@@ -85,11 +85,11 @@ const tables: readonly Table[] = [
   },
 ];
 
-export function tablesHtml(simulated: readonly Simulated[], measured: readonly Runs[]): string {
+export function tablesHtml(simulated: readonly Simulated[], measured: readonly TrialRuns[]): string {
   return tables.map((table) => tableHtml(table, simulated, measured)).join('');
 }
 
-function tableHtml(table: Table, simulated: readonly Simulated[], measured: readonly Runs[]): string {
+function tableHtml(table: Table, simulated: readonly Simulated[], measured: readonly TrialRuns[]): string {
   const { title, says, trials, facts = [] } = table;
   const columns = trials?.columns ?? [];
   const head = [
@@ -116,7 +116,7 @@ function rowHtml(client: ClientId, { service, name }: ClientNote, cells: readonl
   return `<tr data-client="${client}"${look}><th scope="row">${service} <small>${escaped(name)}</small></th>${cells.join('')}</tr>`;
 }
 
-function factsHtml(about: string, facts: readonly Fact[]): string {
+function factsHtml(about: string, facts: readonly SourcedStatement[]): string {
   return `<td class="words" data-about="${about}">${facts.map((fact) => `<p>${factHtml(fact)}</p>`).join('')}</td>`;
 }
 
@@ -125,7 +125,7 @@ function trialHtml(
   client: ClientId,
   trouble: TroubleId,
   simulated: readonly Simulated[],
-  measured: readonly Runs[],
+  measured: readonly TrialRuns[],
 ): string {
   const [runs, real] = [runsIn(simulated, client, trouble), runsIn(measured, client, trouble)];
   if (!runs) return '<td><small>no replicas</small></td>';

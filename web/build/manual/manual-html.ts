@@ -7,7 +7,7 @@ import { play } from '../../../core/language/index.ts';
 import { verdictOf } from '../../../core/language/judge/verdict.ts';
 import { cached } from '../generator/cache.ts';
 
-export interface Surroundings {
+export interface ManualContext {
   /** The Markdown file, from the root of the repository. */
   file: string;
   /** The page of each file that is on the site. */
@@ -27,7 +27,7 @@ export interface Section {
  * @returns a page of the manual as HTML, and its sections.
  * @throws {RangeError} for an insert that does not exist.
  */
-export function manualHtml(markdown: string, around: Surroundings): { article: string; sections: Section[] } {
+export function manualHtml(markdown: string, around: ManualContext): { article: string; sections: Section[] } {
   const sections: Section[] = [];
   const seen = new Map<string, number>();
   const marked = new Marked({
@@ -69,7 +69,7 @@ export function scrolling(table: string): string {
   return `<div class="table" tabindex="0">${table}</div>\n`;
 }
 
-function linkHtml(href: string, html: string, { file, pages, source }: Surroundings): string {
+function linkHtml(href: string, html: string, { file, pages, source }: ManualContext): string {
   const link = (to: string) => `<a href="${escaped(to)}">${html}</a>`;
   if (/^(#|[a-z]+:)/.test(href)) return link(href);
   const [, relative = '', hash = ''] = /^([^#]*)(.*)$/.exec(href) ?? [];

@@ -3,7 +3,7 @@
   import { copyLink } from '../../storage/copy-link.ts';
   import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
   import { hostOf, lengthOf, stepFrom, titleOf } from './entries.ts';
-  import type { Course, Step } from './course.ts';
+  import type { Course, CourseStep } from './course.ts';
   import Picker from './Picker.svelte';
 
   interface Props {
@@ -28,7 +28,7 @@
     onchange({ name, steps: steps.toSpliced(at - 1, 2, steps[at]!, steps[at - 1]!) });
   }
 
-  function write(at: number, words: Omit<Step, 'to'>): void {
+  function write(at: number, words: Omit<CourseStep, 'to'>): void {
     onchange({ name, steps: steps.with(at, { ...steps[at]!, ...words }) });
   }
 

@@ -4,10 +4,10 @@
  */
 export interface Course {
   name: string;
-  steps: readonly Step[];
+  steps: readonly CourseStep[];
 }
 
-export interface Step {
+export interface CourseStep {
   /**
    * A lesson, one of its beats or one of its runs: `session`, `session.4`, `session/as-written?seed=9`. Another page of the site:
    * `gateway.html`. A link elsewhere: `https://wiki.example/runbook`.
@@ -20,7 +20,7 @@ export interface Step {
 
 export function parseCourse(hash: string): Course {
   const query = new URLSearchParams(hash.replace(/^#/, ''));
-  const steps: Step[] = [];
+  const steps: CourseStep[] = [];
   for (const [key, value] of query) {
     const last = steps.at(-1);
     if (key === 'go') steps.push({ to: value });
@@ -55,7 +55,7 @@ export function lessonOf(to: string): string | undefined {
 const longestQuery = 6000;
 
 /** @param course that a lesson leads on in, if any. One that is too long for a query is left out. */
-export function linkOf({ to }: Step, course?: Course): string {
+export function linkOf({ to }: CourseStep, course?: Course): string {
   if (kindOf(to) === 'elsewhere') return to;
   if (kindOf(to) === 'page') return `./${to}`;
   if (to.includes('/')) return `./explore.html#/${to}`;
@@ -68,7 +68,7 @@ export function linkOf({ to }: Step, course?: Course): string {
  * @returns the step that a lesson leads on to, or undefined for a lesson that the course doesn't have. Null leads back to the course:
  * after the last step, before a note, which only the course shows, and before a page or a link, which can't lead on.
  */
-export function stepAfter({ steps }: Course, lesson: string): Step | null | undefined {
+export function stepAfter({ steps }: Course, lesson: string): CourseStep | null | undefined {
   const at = steps.findIndex(({ to }) => lessonOf(to) === lesson);
   if (at === -1) return undefined;
   const next = steps[at + 1];

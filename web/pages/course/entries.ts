@@ -1,6 +1,6 @@
 /** The steps of a course as its page lists them, and the step that a pasted link stands for. */
 import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
-import { kindOf, lessonOf, type Step } from './course.ts';
+import { kindOf, lessonOf, type CourseStep } from './course.ts';
 
 type Card = Pick<CourseCard, 'id' | 'question' | 'minutes'>;
 
@@ -19,7 +19,7 @@ export function isKnown(to: string, cards: readonly Card[]): boolean {
   return kindOf(to) === 'elsewhere' || cardOf(to, cards) !== undefined;
 }
 
-export function titleOf({ to, title }: Step, cards: readonly Card[]): string {
+export function titleOf({ to, title }: CourseStep, cards: readonly Card[]): string {
   const card = cardOf(to, cards);
   if (!card) return title?.trim() || to.replace(/^https?:\/\/|\/$/g, '');
   if (to === card.id) return card.question;
@@ -28,7 +28,7 @@ export function titleOf({ to, title }: Step, cards: readonly Card[]): string {
 }
 
 /** @returns `3 lessons, about 18 minutes.` Nobody knows how long a link elsewhere takes, so with one it's “at least”. */
-export function lengthOf(steps: readonly Step[], cards: readonly Card[]): string {
+export function lengthOf(steps: readonly CourseStep[], cards: readonly Card[]): string {
   const noun = steps.every(({ to }) => kindOf(to) === 'lesson') ? 'lesson' : 'step';
   const count = steps.length === 1 ? `One ${noun}` : `${steps.length} ${noun}s`;
   const each = steps.map(({ to }) => cardOf(to, cards)?.minutes ?? 0);

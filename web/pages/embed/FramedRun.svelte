@@ -4,11 +4,11 @@
   import { frontAt } from '../../../core/frame/stage/cast.ts';
   import { formatAddress, type RunAddress } from '../../address/address.ts';
   import Figure from '../../figure/Figure.svelte';
-  import type { Run } from '../../run/job.ts';
+  import type { RunResult } from '../../run/job.ts';
 
   interface Props {
     run: RunAddress;
-    found: Run;
+    found: RunResult;
     view: 'figure' | 'messages';
   }
   const { run, found, view }: Props = $props();

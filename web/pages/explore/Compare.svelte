@@ -6,13 +6,13 @@
   import { besideOf, type RunAddress } from '../../address/address.ts';
   import { wordsOfAll } from '../../branches/decisions.ts';
   import Poster from './Poster.svelte';
-  import type { Run } from '../../run/job.ts';
+  import type { RunResult } from '../../run/job.ts';
   import { readRecorded, runOnce } from '../../run/runner.ts';
 
   interface Props {
     run: RunAddress;
     /** What the address asks for, as it ran. */
-    found: Run;
+    found: RunResult;
     nowMs: number;
     onseek: (atMs: number) => void;
     /** When the other run is over: it may be the longer one. */
@@ -20,7 +20,7 @@
   }
   const { run, found, nowMs, onseek, onend }: Props = $props();
 
-  let other = $state.raw<Run | null>(null);
+  let other = $state.raw<RunResult | null>(null);
   let problem = $state('');
   const isReal = $derived(run.beside === 'recorded');
   const beside = $derived(besideOf(run));

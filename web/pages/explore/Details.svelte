@@ -11,11 +11,11 @@
   import { views } from '../../views/registry.ts';
   import Transport from '../../views/transport/Transport.svelte';
   import View from './View.svelte';
-  import type { Visit } from './visit.svelte.ts';
+  import type { ExploreState } from './visit.svelte.ts';
 
   interface Props {
     run: RunAddress;
-    visit: Visit;
+    visit: ExploreState;
     open: string | null;
     onwhatif: () => void;
     /** What else stands in the row. */

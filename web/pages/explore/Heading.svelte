@@ -6,11 +6,11 @@
   import { actionText, lastChange, lastingOf } from '../../branches/decisions.ts';
   import { changesOf } from '../../branches/runs.svelte.ts';
   import { pressable } from './pressable.ts';
-  import type { Visit } from './visit.svelte.ts';
+  import type { ExploreState } from './visit.svelte.ts';
 
   interface Props {
     run: RunAddress;
-    visit: Visit;
+    visit: ExploreState;
     onundo: () => void;
     onwhatif: () => void;
   }

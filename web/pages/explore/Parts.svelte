@@ -4,12 +4,12 @@
   import EventList from '../../views/events/EventList.svelte';
   import Knobs from '../../views/knobs/Knobs.svelte';
   import Variants from './Variants.svelte';
-  import type { Part, Visit } from './visit.svelte.ts';
+  import type { PhoneColumn, ExploreState } from './visit.svelte.ts';
 
   interface Props {
     run: RunAddress;
-    visit: Visit;
-    part: Part;
+    visit: ExploreState;
+    part: PhoneColumn;
     hidden: boolean;
     onwhatif: () => void;
   }
@@ -22,7 +22,7 @@
   const harms = $derived(visit.found?.outcome.facts.filter(({ is }) => is === 'harm') ?? []);
 </script>
 
-{#snippet more(id: Part, text: string)}
+{#snippet more(id: PhoneColumn, text: string)}
   <button type="button" class="quiet" aria-expanded={isFull[id]} onclick={() => (isFull[id] = !isFull[id])}
     >{isFull[id] ? 'Fewer' : text}</button
   >

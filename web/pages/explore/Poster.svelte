@@ -6,7 +6,7 @@
   import { textWidth } from '../../../core/frame/figure/shape.ts';
   import type { DragGrip } from '../../figure/drag-grip.ts';
   import Figure from '../../figure/Figure.svelte';
-  import type { Spot } from '../../views/what-if/options.ts';
+  import type { MenuPosition } from '../../views/what-if/options.ts';
 
   interface Props {
     figure: Drawn;
@@ -24,7 +24,7 @@
     lanes?: readonly Lane[];
     onseek: (atMs: number) => void;
     /** @param atMs null for a press on the name, or by keyboard. */
-    onpress?: (lane: Lane, atMs: number | null, spot: Spot) => void;
+    onpress?: (lane: Lane, atMs: number | null, spot: MenuPosition) => void;
   }
   const { nowMs, isCut = false, lanes = [], onseek, onpress, ...drawn }: Props = $props();
   const { figure, grips = [] } = $derived(drawn);

@@ -3,17 +3,17 @@
   import type { Lane } from '../../../core/frame/figure/figure.ts';
   import type { RunAddress } from '../../address/address.ts';
   import { lastChange, lastingOf } from '../../branches/decisions.ts';
-  import { type Spot, stepOf } from '../../views/what-if/options.ts';
+  import { type MenuPosition, stepOf } from '../../views/what-if/options.ts';
   import Compare from './Compare.svelte';
   import Poster from './Poster.svelte';
   import { busyMs, pressable } from './pressable.ts';
-  import type { Visit } from './visit.svelte.ts';
+  import type { ExploreState } from './visit.svelte.ts';
 
   interface Props {
     run: RunAddress;
-    visit: Visit;
+    visit: ExploreState;
     /** The cursor is at the instant that was pressed. */
-    onpress: (name: string, spot: Spot) => void;
+    onpress: (name: string, spot: MenuPosition) => void;
     /** The last fault is to end at another instant. */
     onresize: (toMs: number) => void;
   }
@@ -44,7 +44,7 @@
     visit.settle();
   }
 
-  function press(pressed: Lane, atMs: number | null, spot: Spot): void {
+  function press(pressed: Lane, atMs: number | null, spot: MenuPosition): void {
     const round = (ms: number) => Math.round((5 * ms) / stepMs) * (stepMs / 5);
     if (atMs !== null) player.halt(round(atMs));
     else if (!visit.isMoved) player.halt(round(busyMs(pressed, endMs)));

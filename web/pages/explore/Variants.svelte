@@ -5,11 +5,11 @@
   import { asVariant, formatAddress, type RunAddress } from '../../address/address.ts';
   import { recordingOf } from '../../run/recordings.ts';
   import WhatBreaks from '../write/WhatBreaks.svelte';
-  import type { Visit } from './visit.svelte.ts';
+  import type { ExploreState } from './visit.svelte.ts';
 
   interface Props {
     run: RunAddress;
-    visit: Visit;
+    visit: ExploreState;
     isFull: boolean;
     onwhatif: () => void;
   }

@@ -1,11 +1,11 @@
 <!-- One view of the run at the cursor, loaded when it is first asked for. -->
 <script lang="ts">
   import { frontAt } from '../../../core/frame/stage/cast.ts';
-  import type { Run } from '../../run/job.ts';
+  import type { RunResult } from '../../run/job.ts';
   import type { View } from '../../views/registry.ts';
-  import type { Visit } from './visit.svelte.ts';
+  import type { ExploreState } from './visit.svelte.ts';
 
-  const { view, found, visit }: { view: View; found: Run; visit: Visit } = $props();
+  const { view, found, visit }: { view: View; found: RunResult; visit: ExploreState } = $props();
   const { player } = $derived(visit);
 
   /** The same names are the same value, however often they are asked for. */

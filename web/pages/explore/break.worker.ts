@@ -1,16 +1,16 @@
 import { search } from '../../../core/search/search.ts';
 import { decisionsOf } from '../../../core/search/trouble.ts';
-import { type Asked, choose, findLesson } from '../../../lessons/kit/choose.ts';
+import { type RunRequest, choose, findLesson } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { linkTo } from '../../../lessons/kit/run-link.ts';
 import { subjectOf } from '../../../lessons/kit/subject.ts';
-import { type Found, lookThrough } from '../write/look-through.ts';
+import { type SearchProgress, lookThrough } from '../write/look-through.ts';
 
 addEventListener('message', ({ data }: MessageEvent<string>) => lookThrough(breaking(data)));
 
 /** Looks for the smallest fault that breaks a run of a lesson. @returns the link to the run with it. */
-function* breaking(run: string): Generator<Found, Found> {
-  const { lesson: id, ...asked } = JSON.parse(run) as Asked & { lesson: string };
+function* breaking(run: string): Generator<SearchProgress, SearchProgress> {
+  const { lesson: id, ...asked } = JSON.parse(run) as RunRequest & { lesson: string };
   const lesson = findLesson(lessons, id);
   const choices = choose(lesson, asked);
   const looking = search(subjectOf(lesson, choices), { spares: lesson.story.onlookers, records: 1_000_000 });

@@ -1,8 +1,8 @@
 import type { Lane } from '../../../core/frame/figure/figure.ts';
-import type { Run } from '../../run/job.ts';
+import type { RunResult } from '../../run/job.ts';
 
 /** @returns the lanes that are one participant each, and show what it does, not what it stores. */
-export function pressable({ figure, index: { cast } }: Pick<Run, 'figure' | 'index'>): Lane[] {
+export function pressable({ figure, index: { cast } }: Pick<RunResult, 'figure' | 'index'>): Lane[] {
   const isStore = ({ spans }: Lane) => spans.every(({ look }) => ['ground', 'ghost', 'gap', 'none'].includes(look));
   return figure.lanes.filter(
     (lane) => cast.callers.includes(lane.id) || (cast.others.includes(lane.id) && !isStore(lane)),

@@ -3,13 +3,13 @@ import { chainOf } from '../../../core/frame/narration/why.ts';
 import { formatAddress, runKey, type RunAddress } from '../../address/address.ts';
 import type { Location } from '../../address/location.svelte.ts';
 import { createPlayer } from '../../play/player.svelte.ts';
-import type { Run } from '../../run/job.ts';
+import type { RunResult } from '../../run/job.ts';
 import { runOnce } from '../../run/runner.ts';
 
 /** Which of the three columns a phone shows. */
-export type Part = 'change' | 'events' | 'if';
+export type PhoneColumn = 'change' | 'events' | 'if';
 
-export type Visit = ReturnType<typeof createVisit>;
+export type ExploreState = ReturnType<typeof createVisit>;
 
 /**
  * A reader's visit to a run: the run that the address asks for, where in it the reader is, and what is selected. Made where
@@ -17,7 +17,7 @@ export type Visit = ReturnType<typeof createVisit>;
  */
 export function createVisit(runOf: () => RunAddress, here: Location) {
   const player = createPlayer();
-  let found = $state.raw<Run | null>(null);
+  let found = $state.raw<RunResult | null>(null);
   let foundKey = $state('');
   let problem = $state('');
   let selected = $state<string | null>(null);
@@ -51,7 +51,7 @@ export function createVisit(runOf: () => RunAddress, here: Location) {
     return () => controller.abort();
   });
 
-  function show(next: Run, wanted: string): void {
+  function show(next: RunResult, wanted: string): void {
     const { playing, atMs, endMs } = player;
     // A reader who looked at the end of the run before looks at the end of this one.
     const before = found && (atMs >= endMs ? Infinity : atMs);

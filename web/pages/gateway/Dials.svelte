@@ -1,14 +1,14 @@
 <!-- What the player can change: a slider each, or all choices side by side. A drag is one move: the day is run again when it is let go. -->
 <script lang="ts">
-  import { settings, valueText, type Setting, type Settings } from '../../../lessons/extras/gateway/moves.ts';
+  import { settings, valueText, type GameSetting, type GameSettings } from '../../../lessons/extras/gateway/moves.ts';
 
   interface Props {
-    values: Settings;
-    offered: readonly Setting[];
-    onset: (setting: Setting, value: number) => void;
+    values: GameSettings;
+    offered: readonly GameSetting[];
+    onset: (setting: GameSetting, value: number) => void;
   }
   const { values, offered, onset }: Props = $props();
-  let dragged = $state<{ id: Setting; value: number }>();
+  let dragged = $state<{ id: GameSetting; value: number }>();
 </script>
 
 <div class="dials">

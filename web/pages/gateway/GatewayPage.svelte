@@ -2,13 +2,13 @@
 <script lang="ts">
   import { prefersReducedMotion } from 'svelte/motion';
   import { MediaQuery } from 'svelte/reactivity';
-  import type { Turn } from '../../../core/scenario/decision.ts';
+  import type { KnobTurn } from '../../../core/scenario/decision.ts';
   import { game as card, incidents } from '../../../lessons/extras/gateway/incidents.ts';
   import {
     formatMoves,
     movesAt,
     offeredAt,
-    type Setting,
+    type GameSetting,
     settingsAfter,
   } from '../../../lessons/extras/gateway/moves.ts';
   import { posterOf } from '../../../lessons/extras/gateway/poster.ts';
@@ -41,7 +41,7 @@
     return { text: game.nowMs === 0 ? 'Open the shop' : 'Go on', press: game.go };
   });
   /** The day whose link was copied last. */
-  let copied = $state.raw<readonly Turn[]>();
+  let copied = $state.raw<readonly KnobTurn[]>();
 
   $effect(() => {
     history.replaceState(null, '', game.isOver ? `#${formatMoves(game.moves)}` : location.pathname);
@@ -54,7 +54,7 @@
   }
 
   function takeAdvice(): void {
-    for (const { knob, value } of incident ? movesAt(incident, 'advice') : []) game.set(knob as Setting, value);
+    for (const { knob, value } of incident ? movesAt(incident, 'advice') : []) game.set(knob as GameSetting, value);
     game.go();
   }
 

@@ -1,7 +1,7 @@
 <!-- What the day came to, what cost most, and what other settings would have come to. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Turn } from '../../../core/scenario/decision.ts';
+  import type { KnobTurn } from '../../../core/scenario/decision.ts';
   import { movesOf } from '../../../lessons/extras/gateway/moves.ts';
   import { posterOf } from '../../../lessons/extras/gateway/poster.ts';
   import { scoreOf, type Tally, worstOf } from '../../../lessons/extras/gateway/tally.ts';
@@ -11,7 +11,7 @@
 
   interface Props {
     tally: Tally;
-    moves: readonly Turn[];
+    moves: readonly KnobTurn[];
     /** From a link: its reader may not have played yet. */
     isShared: boolean;
     runDay: RunDay;

@@ -1,7 +1,7 @@
 import { incidents } from '../../../lessons/extras/gateway/incidents.ts';
-import { formatMoves, parseMoves, type Setting } from '../../../lessons/extras/gateway/moves.ts';
+import { formatMoves, parseMoves, type GameSetting } from '../../../lessons/extras/gateway/moves.ts';
 import { endMs, scoreOf, type Tally } from '../../../lessons/extras/gateway/tally.ts';
-import type { Turn } from '../../../core/scenario/decision.ts';
+import type { KnobTurn } from '../../../core/scenario/decision.ts';
 import { keep, kept } from '../../storage/kept.ts';
 import type { RunDay } from './run-day.ts';
 
@@ -66,7 +66,7 @@ export function createGame(runDay: RunDay, link: string) {
     pause(): void {
       isGoing = false;
     },
-    set(knob: Setting, value: number): void {
+    set(knob: GameSetting, value: number): void {
       const atMs = Math.ceil(nowMs / 100) * 100;
       const before = moves.filter((move) => move.knob !== knob || move.atMs !== atMs);
       moves = [...before, { type: 'turn', knob, value, atMs }];
@@ -96,7 +96,7 @@ export async function bestScore(runDay: RunDay): Promise<number> {
   return moves ? scoreOf(await runDay(moves)) : Number(kept(scoreKey) ?? 0);
 }
 
-export function keepBetter(score: number, moves: readonly Turn[], best: number): void {
+export function keepBetter(score: number, moves: readonly KnobTurn[], best: number): void {
   keep(scoreKey, String(Math.max(score, best)));
   if (score > best) keep(movesKey, formatMoves(moves));
 }

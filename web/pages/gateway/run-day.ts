@@ -1,8 +1,8 @@
-import type { Turn } from '../../../core/scenario/decision.ts';
+import type { KnobTurn } from '../../../core/scenario/decision.ts';
 import type { Tally } from '../../../lessons/extras/gateway/tally.ts';
 
 /** @returns what the day comes to with these moves. */
-export type RunDay = (moves: readonly Turn[]) => Promise<Tally>;
+export type RunDay = (moves: readonly KnobTurn[]) => Promise<Tally>;
 
 /** Runs days in a worker, one after the other. */
 export function createRunDay(): RunDay {

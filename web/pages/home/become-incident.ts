@@ -1,10 +1,10 @@
 import { mount } from 'svelte';
 import { cards } from 'zootrope:lessons';
-import type { Chosen } from '../incident/dropped.ts';
+import type { FileSelection } from '../incident/dropped.ts';
 import IncidentPage from '../incident/IncidentPage.svelte';
 
 /** Turns the home page into `incident.html` without loading it: dropped files can't be passed to another page without copying them. */
-export function becomeIncident(dropped: Chosen): void {
+export function becomeIncident(dropped: FileSelection): void {
   history.pushState(null, '', './incident.html');
   document.title = 'What happened to our lock? · Zootrope';
   const { pathname } = location;

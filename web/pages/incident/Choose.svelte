@@ -1,9 +1,9 @@
 <!-- Two ways to choose files with a dialog: browsers have one for folders and one for files. -->
 <script lang="ts">
-  import { chosenIn, type Chosen } from './dropped.ts';
+  import { chosenIn, type FileSelection } from './dropped.ts';
 
   interface Props {
-    onopen: (chosen: Chosen) => void;
+    onopen: (chosen: FileSelection) => void;
     /** Beside something that matters more. */
     isQuiet?: boolean;
   }

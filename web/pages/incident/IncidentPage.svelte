@@ -3,27 +3,27 @@
   import { onMount, tick, untrack } from 'svelte';
   import type { Card } from '../../../lessons/kit/lesson-data.ts';
   import { pasted } from './answer.ts';
-  import { type Chosen, droppedIn } from './dropped.ts';
-  import { type Example, exampleFiles } from './example.ts';
+  import { type FileSelection, droppedIn } from './dropped.ts';
+  import { type ExampleIncident, exampleFiles } from './example.ts';
   import Judged from './Judged.svelte';
   import Opening from './Opening.svelte';
   import Told from './Told.svelte';
-  import { type Answered, createReading } from './reading.svelte.ts';
+  import { type IncidentResult, createReading } from './reading.svelte.ts';
 
   interface Props {
-    example?: Example | undefined;
+    example?: ExampleIncident | undefined;
     /** All that may explain an incident. */
     lessons?: readonly Card[];
     /** Its figure as SVG, in the built page until the scripts have loaded. */
     still?: string;
     /** Files that were dropped on the home page. */
-    dropped?: Chosen;
+    dropped?: FileSelection;
   }
   const { example, lessons = [], still = '', dropped }: Props = $props();
   const startWorker = () => new Worker(new URL('./open.worker.ts', import.meta.url), { type: 'module' });
   const reading = createReading(startWorker, show);
   /** As this entry of the browser’s history has it. */
-  let answered = $state.raw<Answered>();
+  let answered = $state.raw<IncidentResult>();
   let isOver = $state(false);
   let page = $state<HTMLElement>();
   const { part, why } = $derived({ part: reading.part, why: reading.why });
@@ -31,14 +31,14 @@
   const isOpen = $derived(answered?.openedAtMs === reading.openedAtMs);
 
   onMount(() => {
-    answered = (history.state as Answered | null) ?? undefined;
+    answered = (history.state as IncidentResult | null) ?? undefined;
     if (dropped) open(dropped);
     else if (!answered && location.hash === '#example') openExample();
     return reading.close;
   });
 
   /** An answer takes the place of the one before it; from the first, Back leads to the question. */
-  function show(next: Answered): void {
+  function show(next: IncidentResult): void {
     const write = answered ? 'replaceState' : 'pushState';
     answered = next;
     try {
@@ -51,11 +51,11 @@
 
   function goTo({ state }: PopStateEvent): void {
     reading.stop();
-    answered = (state as Answered | null) ?? undefined;
+    answered = (state as IncidentResult | null) ?? undefined;
   }
 
   /** What comes later belongs to what is open, unless that is the example. */
-  function open(chosen: Chosen): void {
+  function open(chosen: FileSelection): void {
     reading.open(chosen, isOpen && !answered?.isExample);
   }
 

@@ -1,15 +1,15 @@
 <!-- There are only clients’ logs: why they lost their sessions, and what to add. -->
 <script lang="ts">
-  import type { Judged } from '../../../core/incident/read-clients.ts';
-  import type { Chosen } from './dropped.ts';
+  import type { DiagnosedClient } from '../../../core/incident/read-clients.ts';
+  import type { FileSelection } from './dropped.ts';
   import OpenFiles from './OpenFiles.svelte';
 
   interface Props {
-    judged: readonly Judged[];
+    judged: readonly DiagnosedClient[];
     leftOut: readonly string[];
     names: readonly string[];
     isOpen: boolean;
-    onopen: (chosen: Chosen) => void;
+    onopen: (chosen: FileSelection) => void;
     onclose: () => void;
   }
   const { judged, leftOut, names, isOpen, onopen, onclose }: Props = $props();

@@ -1,14 +1,14 @@
 <!-- What is open, and the ways to add to it or to begin again. -->
 <script lang="ts">
   import Choose from './Choose.svelte';
-  import type { Chosen } from './dropped.ts';
+  import type { FileSelection } from './dropped.ts';
 
   interface Props {
     names: readonly string[];
     isExample?: boolean;
     /** Whether more can be added: the files of an answer from before a reload are closed. */
     isOpen: boolean;
-    onopen: (chosen: Chosen) => void;
+    onopen: (chosen: FileSelection) => void;
     onclose: () => void;
   }
   const { names, isExample = false, isOpen, onopen, onclose }: Props = $props();

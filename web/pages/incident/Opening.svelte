@@ -2,15 +2,15 @@
 <script lang="ts">
   import Figure from '../../figure/Figure.svelte';
   import Choose from './Choose.svelte';
-  import type { Chosen } from './dropped.ts';
-  import type { Example } from './example.ts';
+  import type { FileSelection } from './dropped.ts';
+  import type { ExampleIncident } from './example.ts';
 
   interface Props {
-    example: Example | undefined;
+    example: ExampleIncident | undefined;
     still: string;
     /** Something is being dragged over the page. */
     isOver: boolean;
-    onopen: (chosen: Chosen) => void;
+    onopen: (chosen: FileSelection) => void;
     onpaste: (text: string) => void;
     onexample: () => void;
   }

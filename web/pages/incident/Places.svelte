@@ -1,9 +1,9 @@
 <!-- The other locks in the same logs, to be chosen. -->
 <script lang="ts">
-  import type { Place } from './answer.ts';
+  import type { LocationSummary } from './answer.ts';
 
   interface Props {
-    places: readonly Place[];
+    places: readonly LocationSummary[];
     place: number;
     onpick: (place: number) => void;
   }

@@ -8,23 +8,23 @@
   import { copyText } from '../../storage/copy-link.ts';
   import { download } from '../../views/share/download.ts';
   import { pngOf } from '../../views/share/png-of.ts';
-  import type { Incident, Place } from './answer.ts';
-  import type { Chosen } from './dropped.ts';
+  import type { IncidentView, LocationSummary } from './answer.ts';
+  import type { FileSelection } from './dropped.ts';
   import OpenFiles from './OpenFiles.svelte';
   import Places from './Places.svelte';
 
   interface Props {
-    places: readonly Place[];
+    places: readonly LocationSummary[];
     /** The number of the one that is shown. */
     place: number;
-    incident: Incident;
+    incident: IncidentView;
     names: readonly string[];
     isExample: boolean;
     /** Whether its files can still be read. */
     isOpen: boolean;
     lessons: readonly Card[];
     unmatched: readonly Unmatched[];
-    onopen: (chosen: Chosen) => void;
+    onopen: (chosen: FileSelection) => void;
     onpick: (place: number) => void;
     onmatch: (client: string, session: string) => void;
     onclose: () => void;

@@ -1,9 +1,9 @@
-import { type Drawing, drawingOf } from '../../../core/incident/drawing.ts';
+import { type IncidentDrawing, drawingOf } from '../../../core/incident/drawing.ts';
 import { foundIn, hasHistory, readFound, tellFound, whyNothing } from '../../../core/incident/found.ts';
 import type { Unmatched } from '../../../core/incident/match.ts';
 import { nothingIn } from '../../../core/incident/nothing-in.ts';
-import { judgeClients, type Judged } from '../../../core/incident/read-clients.ts';
-import { outcomeOf, type Report, reportOf, timeOf } from '../../../core/incident/report.ts';
+import { judgeClients, type DiagnosedClient } from '../../../core/incident/read-clients.ts';
+import { outcomeOf, type IncidentReport, reportOf, timeOf } from '../../../core/incident/report.ts';
 import type { NamedFile } from '../../../core/incident/server-files.ts';
 import { Unreadable } from '../../../core/incident/unreadable.ts';
 
@@ -11,7 +11,7 @@ import { Unreadable } from '../../../core/incident/unreadable.ts';
 export const pasted = 'client (pasted)';
 
 /** A lock, an election or another place in the logs. */
-export interface Place {
+export interface LocationSummary {
   path: string;
   when: string;
   /** `lost by ana` */
@@ -19,9 +19,9 @@ export interface Place {
 }
 
 /** What the page shows of one place. Plain data, since a worker computes it. */
-export interface Incident {
-  report: Report;
-  drawing: Drawing;
+export interface IncidentView {
+  report: IncidentReport;
+  drawing: IncidentDrawing;
   /** The id of the lesson that explains it. */
   lesson: string;
   isLoss: boolean;
@@ -29,15 +29,15 @@ export interface Incident {
   needsLog: boolean;
 }
 
-export interface Answer {
+export interface IncidentAnswer {
   /** The worst first. */
-  places: Place[];
+  places: LocationSummary[];
   /** Finds out more about one of them. */
-  incidentAt: (place: number) => Incident;
+  incidentAt: (place: number) => IncidentView;
   /** Logs that do not say whose they are. */
   unmatched: Unmatched[];
   /** If there are only logs of clients: what each says by itself. */
-  judged: Judged[];
+  judged: DiagnosedClient[];
   /** Other files beside these, in a sentence. */
   leftOut: string[];
 }
@@ -53,7 +53,7 @@ export function answerTo(
   files: readonly NamedFile[],
   isNamed: (name: string) => boolean,
   sessions: Readonly<Record<string, string>> = {},
-): Answer {
+): IncidentAnswer {
   const found = foundIn(files, isNamed);
   if (!hasHistory(found)) {
     const judged = judgeClients(found.clients);

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { type Chosen, together } from './dropped.ts';
+import { type FileSelection, together } from './dropped.ts';
 
-function chosen(...texts: [name: string, text: string][]): Chosen {
+function chosen(...texts: [name: string, text: string][]): FileSelection {
   const files = texts.map(([name, text]) => ({ name, blob: new Blob([text]) }));
   return { files, names: [...new Set(texts.map(([name]) => name.split('/')[0]!))] };
 }
 
-const namesIn = ({ files }: Chosen) => files.map(({ name }) => name);
+const namesIn = ({ files }: FileSelection) => files.map(({ name }) => name);
 
 test('two servers’ folders stay apart, though both are called version-2', () => {
   const both = together(chosen(['version-2/log.1', 'a']), chosen(['version-2/log.1', 'bb'], ['ana.log', 'c']));

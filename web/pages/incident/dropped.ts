@@ -1,7 +1,7 @@
 import type { Dropped } from './opened-file.ts';
 
 /** Files that were opened together. */
-export interface Chosen {
+export interface FileSelection {
   files: Dropped[];
   /** What they were chosen by: names of files and folders. */
   names: string[];
@@ -12,7 +12,7 @@ export interface Chosen {
 const deepest = 5;
 
 /** @returns what was dropped, with all that is in its folders. */
-export async function droppedIn(transfer: DataTransfer): Promise<Chosen> {
+export async function droppedIn(transfer: DataTransfer): Promise<FileSelection> {
   // The list is empty after the first wait.
   const entries = [...transfer.items].flatMap((item) => item.webkitGetAsEntry() ?? []);
   const files = await Promise.all(entries.map((entry) => filesIn(entry, deepest)));
@@ -20,7 +20,7 @@ export async function droppedIn(transfer: DataTransfer): Promise<Chosen> {
 }
 
 /** @returns what was chosen in a dialog. */
-export function chosenIn(list: FileList): Chosen {
+export function chosenIn(list: FileList): FileSelection {
   const files = [...list].map((file) => ({ name: file.webkitRelativePath || file.name, blob: file }));
   const near = files.filter(({ name }) => name.split('/').length <= deepest + 1);
   return { files: near, names: [...new Set(files.map(({ name }) => name.split('/')[0]!))] };
@@ -44,7 +44,7 @@ async function filesIn(entry: FileSystemEntry, depth: number): Promise<Dropped[]
 }
 
 /** @returns both. Two servers have folders of one name, and two clients have logs of one: the later ones get a number. */
-export function together(before: Chosen, more: Chosen): Chosen {
+export function together(before: FileSelection, more: FileSelection): FileSelection {
   const known = new Set(before.files.map(markOf));
   const fresh = more.files.filter((file) => !known.has(markOf(file)));
   if (fresh.length === 0 && more.files.length > 0) return before;

@@ -1,13 +1,13 @@
-import type { Incident } from './answer.ts';
-import type { Chosen } from './dropped.ts';
+import type { IncidentView } from './answer.ts';
+import type { FileSelection } from './dropped.ts';
 
 /** A real incident of ours, to be seen before somebody has one. */
-export interface Example {
+export interface ExampleIncident {
   files: readonly { name: string; base64: string }[];
-  incident: Incident;
+  incident: IncidentView;
 }
 
-export function exampleFiles({ files }: Example): Chosen {
+export function exampleFiles({ files }: ExampleIncident): FileSelection {
   const dropped = files.map(({ name, base64 }) => {
     const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
     return { name, blob: new Blob([bytes]) };

@@ -1,7 +1,7 @@
 import { render } from 'svelte/server';
 import { drawingOf, escaped, toldIn } from '../../../core/frame/figure/svg.ts';
 import { answerTo } from './answer.ts';
-import type { Example } from './example.ts';
+import type { ExampleIncident } from './example.ts';
 import IncidentPage from './IncidentPage.svelte';
 
 /** The size of the figure in a window of 1280 × 800, and on a phone. */
@@ -26,7 +26,7 @@ export function firstParts(files: readonly ExampleFile[]): { first: string; exam
     const box = `viewBox="0 0 ${room.width} ${room.height}"`;
     return `<svg class="${name}" ${box} role="img" aria-label="${escaped(toldIn(figure))}">${drawingOf(figure, room)}</svg>`;
   });
-  const example: Example = {
+  const example: ExampleIncident = {
     files: files.map(({ name, bytes }) => ({ name, base64: btoa(String.fromCharCode(...bytes)) })),
     incident,
   };

@@ -1,6 +1,6 @@
 import { mount } from 'svelte';
 import { cards } from 'zootrope:lessons';
-import type { Example } from './example.ts';
+import type { ExampleIncident } from './example.ts';
 import IncidentPage from './IncidentPage.svelte';
 
 const [target, data] = ['app', 'example-data'].map((id) => document.getElementById(id));
@@ -8,4 +8,4 @@ if (!target || !data) throw new Error('incident.html has no #app or no example')
 
 // Nothing is painted in between, and what comes stands where this stood.
 target.replaceChildren();
-mount(IncidentPage, { target, props: { example: JSON.parse(data.textContent) as Example, lessons: cards } });
+mount(IncidentPage, { target, props: { example: JSON.parse(data.textContent) as ExampleIncident, lessons: cards } });

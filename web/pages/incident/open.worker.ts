@@ -1,20 +1,20 @@
 /** Reads what somebody dropped, off the main thread: a gigabyte of log takes seconds. Nothing is sent anywhere. */
 import { Unreadable } from '../../../core/incident/unreadable.ts';
-import type { Judged } from '../../../core/incident/read-clients.ts';
+import type { DiagnosedClient } from '../../../core/incident/read-clients.ts';
 import type { Unmatched } from '../../../core/incident/match.ts';
 import { useNativeUtf8 } from '../../../core/zk/utf8.ts';
-import { type Answer, answerTo, type Incident, type Place } from './answer.ts';
+import { type IncidentAnswer, answerTo, type IncidentView, type LocationSummary } from './answer.ts';
 import { type Dropped, openedFile } from './opened-file.ts';
 
 /** Files to read, or the number of a place in those that were read last. */
-export type Job =
+export type OpenJob =
   | { files: readonly Dropped[]; chosen: readonly string[]; sessions: Readonly<Record<string, string>> }
   | { place: number };
 
 export type News =
   | { is: 'reading'; part: number }
-  | { is: 'told'; places: Place[]; place: number; incident: Incident; unmatched: Unmatched[] }
-  | { is: 'judged'; judged: Judged[]; leftOut: string[] }
+  | { is: 'told'; places: LocationSummary[]; place: number; incident: IncidentView; unmatched: Unmatched[] }
+  | { is: 'judged'; judged: DiagnosedClient[]; leftOut: string[] }
   | { is: 'failed'; why: string };
 
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
@@ -23,13 +23,13 @@ useNativeUtf8((bytes, from, to) => decoder.decode(bytes.subarray(from, to)));
 /** As often as an eye can follow. */
 const progressMs = 100;
 
-let answer: Answer | undefined;
+let answer: IncidentAnswer | undefined;
 
-addEventListener('message', ({ data }: MessageEvent<Job>) => {
+addEventListener('message', ({ data }: MessageEvent<OpenJob>) => {
   take(data).catch((error: unknown) => tell({ is: 'failed', why: whyNot(error) }));
 });
 
-async function take(job: Job): Promise<void> {
+async function take(job: OpenJob): Promise<void> {
   if ('place' in job) return show(job.place);
   const onRead = progress(job.files);
   const files = await Promise.all(job.files.map((file) => openedFile(file, onRead)));

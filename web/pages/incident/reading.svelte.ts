@@ -1,8 +1,8 @@
-import { type Chosen, together } from './dropped.ts';
-import type { Job, News } from './open.worker.ts';
+import { type FileSelection, together } from './dropped.ts';
+import type { OpenJob, News } from './open.worker.ts';
 
 /** Plain data, so that the browser’s history can keep it. */
-export interface Answered {
+export interface IncidentResult {
   found: Extract<News, { is: 'told' | 'judged' }>;
   /** Of the files that gave this answer. */
   names: readonly string[];
@@ -16,8 +16,8 @@ export interface Answered {
  *
  * @param startWorker starts one that does a `Job`.
  */
-export function createReading(startWorker: () => Worker, onanswer: (answered: Answered) => void) {
-  let chosen: Chosen = { files: [], names: [] };
+export function createReading(startWorker: () => Worker, onanswer: (answered: IncidentResult) => void) {
+  let chosen: FileSelection = { files: [], names: [] };
   let openedAtMs = $state(0);
   let why = $state('');
   /** Of clients’ logs that do not name them, by the client. */
@@ -33,7 +33,7 @@ export function createReading(startWorker: () => Worker, onanswer: (answered: An
     why = '';
   }
 
-  function read(files: Chosen): void {
+  function read(files: FileSelection): void {
     stop();
     part = 0;
     const worker = startWorker();
@@ -42,10 +42,10 @@ export function createReading(startWorker: () => Worker, onanswer: (answered: An
     worker.addEventListener('error', ({ message }) =>
       hear({ is: 'failed', why: `these files could not be read: ${message}` }, worker, files),
     );
-    worker.postMessage({ files: files.files, chosen: files.names, sessions } satisfies Job);
+    worker.postMessage({ files: files.files, chosen: files.names, sessions } satisfies OpenJob);
   }
 
-  function hear(news: News, worker: Worker, files: Chosen): void {
+  function hear(news: News, worker: Worker, files: FileSelection): void {
     if (news.is === 'reading') {
       part = news.part;
       return;
@@ -78,7 +78,7 @@ export function createReading(startWorker: () => Worker, onanswer: (answered: An
       return part;
     },
     /** @param isMore they belong to those that are open. */
-    open(more: Chosen, isMore: boolean): void {
+    open(more: FileSelection, isMore: boolean): void {
       if (!isMore) sessions = {};
       read(isMore ? together(chosen, more) : more);
     },
@@ -88,7 +88,7 @@ export function createReading(startWorker: () => Worker, onanswer: (answered: An
       read(chosen);
     },
     show(place: number): void {
-      answering?.postMessage({ place } satisfies Job);
+      answering?.postMessage({ place } satisfies OpenJob);
     },
     stop,
     close(): void {

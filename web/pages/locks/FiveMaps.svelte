@@ -1,8 +1,8 @@
 <!-- One freeze on five services, each with what other faults do there. A spot opens its run below. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import type { Atlas, Sheet as Mapped } from '../../../lessons/kit/map/atlas.ts';
-  import { onMap, type Spot } from '../../../lessons/kit/map/danger-map.ts';
+  import type { Atlas, RemedyMap as Mapped } from '../../../lessons/kit/map/atlas.ts';
+  import { onMap, type MapPoint } from '../../../lessons/kit/map/danger-map.ts';
   import { harmsIn } from '../../../lessons/kit/map/survey.ts';
   import { download } from '../../views/share/download.ts';
   import { createRun } from '../map/run.svelte.ts';
@@ -24,7 +24,7 @@
   /** Which of two rows of maps has the run below it. It moves only after a press, so that no map slips from under it. */
   let row = $state<number>();
 
-  function choose(sheet: Mapped, spot: Spot): void {
+  function choose(sheet: Mapped, spot: MapPoint): void {
     [open, chosen] = [sheet.id, onMap(atlas, spot)];
     run ??= createRun(atlas, startWorker());
     run.show(sheet, chosen);
@@ -66,7 +66,7 @@
       wording={atlas.wording}
       {chosen}
       isOpen={id === open}
-      onchoose={(spot: Spot) => choose(sheet, spot)}
+      onchoose={(spot: MapPoint) => choose(sheet, spot)}
     >
       <dl>
         {#each notes as { about, says, more, tone } (about)}

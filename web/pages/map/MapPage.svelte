@@ -3,12 +3,12 @@
   import { sum } from 'd3-array';
   import { untrack } from 'svelte';
   import type { Atlas } from '../../../lessons/kit/map/atlas.ts';
-  import { onMap, type Spot } from '../../../lessons/kit/map/danger-map.ts';
+  import { onMap, type MapPoint } from '../../../lessons/kit/map/danger-map.ts';
   import { harmsIn } from '../../../lessons/kit/map/survey.ts';
   import { hashOf, textIn } from '../../address/written.ts';
   import { copyLink } from '../../storage/copy-link.ts';
   import { download } from '../../views/share/download.ts';
-  import { formatPlace, parsePlace, type Place } from './place.ts';
+  import { formatPlace, parsePlace, type MapSelection } from './place.ts';
   import { createRun } from './run.svelte.ts';
   import RunBelow from './RunBelow.svelte';
   import Sheet from './Sheet.svelte';
@@ -36,7 +36,7 @@
   const hasLuck = $derived(surveys.some((survey) => harmsIn(survey).includes(1)));
   show(first);
 
-  function show(next: Place): void {
+  function show(next: MapSelection): void {
     place = next;
     run.show(
       sheets.find(({ id }) => id === next.sheet)!,
@@ -44,7 +44,7 @@
     );
   }
 
-  function choose(next: Place): void {
+  function choose(next: MapSelection): void {
     show({ ...next, ...onMap(atlas, next) });
     shared = 'Share';
     // One press of Back leads to where the reader came from, not through all that they have pressed.
@@ -105,7 +105,7 @@
         told={atlas.told}
         chosen={place}
         isOpen={id === place.sheet}
-        onchoose={(spot: Spot) => choose({ ...spot, sheet: id })}
+        onchoose={(spot: MapPoint) => choose({ ...spot, sheet: id })}
       />
     {/each}
   </div>

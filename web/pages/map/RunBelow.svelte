@@ -5,21 +5,21 @@
   import { knobsAt } from '../../../lessons/kit/map/danger-map.ts';
   import { harmAt, type Survey } from '../../../lessons/kit/map/survey.ts';
   import Figure from '../../figure/Figure.svelte';
-  import type { Shown } from './run.svelte.ts';
+  import type { SelectedRun } from './run.svelte.ts';
 
   interface Props {
     atlas: Atlas;
-    shown: Shown | undefined;
+    shown: SelectedRun | undefined;
     surveyOf: (sheet: string) => Survey;
   }
   const { atlas, shown, surveyOf }: Props = $props();
 
-  function sayOf({ spot }: Shown): string {
+  function sayOf({ spot }: SelectedRun): string {
     const knobs = knobsAt(atlas, spot);
     return atlas.spot.replace(/\{(\w+)\}/g, (_, knob: string) => durationOf(knobs[knob]!));
   }
 
-  function endingOf({ isHarmed, sheet, spot }: Shown): string {
+  function endingOf({ isHarmed, sheet, spot }: SelectedRun): string {
     if (isHarmed) return atlas.harm;
     return harmAt(surveyOf(sheet.id), atlas, spot) === 1 ? 'no harm, with luck' : 'no harm';
   }

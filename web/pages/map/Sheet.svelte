@@ -2,8 +2,8 @@
 <script lang="ts">
   import { scaleLinear } from 'd3-scale';
   import type { Snippet } from 'svelte';
-  import type { Dot, Wording } from '../../../lessons/kit/map/atlas.ts';
-  import type { DangerMap, Spot } from '../../../lessons/kit/map/danger-map.ts';
+  import type { Dot, MapLabels } from '../../../lessons/kit/map/atlas.ts';
+  import type { DangerMap, MapPoint } from '../../../lessons/kit/map/danger-map.ts';
   import { size, spotAt, type Survey } from '../../../lessons/kit/map/survey.ts';
   import { areasOf } from './areas.ts';
   import { captionOf, ticksOf } from './caption.ts';
@@ -13,12 +13,12 @@
     map: DangerMap;
     survey: Survey;
     dots: readonly Dot[];
-    told?: Spot;
-    wording?: Wording | undefined;
-    chosen: Spot;
+    told?: MapPoint;
+    wording?: MapLabels | undefined;
+    chosen: MapPoint;
     /** The run that is shown is one of this remedy. */
     isOpen: boolean;
-    onchoose: (spot: Spot) => void;
+    onchoose: (spot: MapPoint) => void;
     /** More to say below the caption. */
     children?: Snippet;
   }

@@ -5,10 +5,10 @@ import { harmsIn, sizeOf, type Survey } from '../../../lessons/kit/map/survey.ts
 
 /** How runs end that do harm: with bad luck, or always. In the order of the numbers that a survey has for them, from 1. */
 const endings = ['luck', 'harm'] as const;
-export type Ending = (typeof endings)[number];
+export type AreaKind = (typeof endings)[number];
 
 /** @returns where runs do harm, as the paths of an SVG of this size. */
-export function areasOf(survey: Survey, width: number, height: number): { ending: Ending; d: string }[] {
+export function areasOf(survey: Survey, width: number, height: number): { ending: AreaKind; d: string }[] {
   const [columns, rows] = sizeOf(survey);
   const harms = harmsIn(survey);
   // d3-contour has a value in the middle of its cell; half a cell beyond the outermost there is nothing to show.

@@ -1,12 +1,12 @@
 import { ticks } from 'd3-array';
-import type { Wording } from '../../../lessons/kit/map/atlas.ts';
+import type { MapLabels } from '../../../lessons/kit/map/atlas.ts';
 import type { DangerMap } from '../../../lessons/kit/map/danger-map.ts';
 import type { Survey } from '../../../lessons/kit/map/survey.ts';
 
 /** What stands below a map. Nobody can say that a remedy is safe, only how often harm was looked for. */
 export function captionOf(
   { border, runs }: Survey,
-  wording?: Wording,
+  wording?: MapLabels,
 ): { before: string; strong: string; after: string } {
   if (runs === 0) return { before: '', strong: '…', after: '' };
   if (!border && wording) return { before: `${runs} ${wording.blank[0]}`, strong: wording.blank[1], after: '' };

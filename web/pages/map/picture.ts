@@ -2,9 +2,9 @@ import { scaleLinear } from 'd3-scale';
 import { colours } from '../../../core/frame/figure/paint.ts';
 import { linesOf } from '../../../core/frame/figure/lines.ts';
 import { escaped } from '../../../core/frame/figure/svg.ts';
-import type { Atlas, Note, Sheet } from '../../../lessons/kit/map/atlas.ts';
+import type { Atlas, MapNote, RemedyMap } from '../../../lessons/kit/map/atlas.ts';
 import { harmsIn } from '../../../lessons/kit/map/survey.ts';
-import { areasOf, type Ending } from './areas.ts';
+import { areasOf, type AreaKind } from './areas.ts';
 import { captionOf, ticksOf } from './caption.ts';
 
 const { ground, panel, ink, soft, hair, violated, 'violated-ink': harmInk, 'holds-ink': wellInk } = colours.light;
@@ -16,7 +16,7 @@ const noteHeight = 24;
 const serif = 'font-family="Zoo Serif, Georgia, serif" font-weight="640"';
 const sans = 'font-family="Zoo Sans, Helvetica, Arial, sans-serif"';
 const tones = { harm: harmInk, waits: colours.light['waits-ink'] };
-const fills: Readonly<Record<Ending, string>> = { luck: 'url(#luck)', harm: violated! };
+const fills: Readonly<Record<AreaKind, string>> = { luck: 'url(#luck)', harm: violated! };
 
 /** @returns all maps of a lesson beside each other, as an SVG with plain attributes: some renderers know no style sheet. */
 export function pictureOf(atlas: Atlas): string {
@@ -51,7 +51,7 @@ export function pictureOf(atlas: Atlas): string {
 const small = `${sans} font-weight="500" font-size="17"`;
 
 function sheetOf(
-  { survey, notes = [] }: Sheet,
+  { survey, notes = [] }: RemedyMap,
   title: readonly string[],
   { begins, wording }: Atlas,
   room: { width: number; height: number },
@@ -75,11 +75,11 @@ function sheetOf(
   ].join('');
 }
 
-function linesIn(notes: readonly Note[]): number {
+function linesIn(notes: readonly MapNote[]): number {
   return notes.length + notes.filter(({ more }) => more).length;
 }
 
-function noteOf({ about, says, more, tone }: Note, y: number, right: number): string {
+function noteOf({ about, says, more, tone }: MapNote, y: number, right: number): string {
   const colour = tone ? tones[tone] : ink;
   return [
     text(0, y, about, small, soft),
@@ -88,7 +88,7 @@ function noteOf({ about, says, more, tone }: Note, y: number, right: number): st
   ].join('');
 }
 
-function keyOf(x: number, ending: Ending, says: string): string {
+function keyOf(x: number, ending: AreaKind, says: string): string {
   const sign = `<rect x="${x}" y="${height - 53}" width="17" height="17" rx="3" fill="${fills[ending]}"/>`;
   return sign + text(x + 26, height - 38, says, small);
 }

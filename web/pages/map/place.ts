@@ -1,13 +1,13 @@
 import type { Atlas } from '../../../lessons/kit/map/atlas.ts';
-import { onMap, type Spot } from '../../../lessons/kit/map/danger-map.ts';
+import { onMap, type MapPoint } from '../../../lessons/kit/map/danger-map.ts';
 
 /** Which run of which remedy. */
-export interface Place extends Spot {
+export interface MapSelection extends MapPoint {
   sheet: string;
 }
 
 /** @param hash as `formatPlace` writes it. @returns the run that is told for what it doesn't say, or says wrongly. */
-export function parsePlace(hash: string, atlas: Atlas): Place {
+export function parsePlace(hash: string, atlas: Atlas): MapSelection {
   const [id = '', query = ''] = hash.replace(/^#?\/?/, '').split('?');
   const asked = new URLSearchParams(query);
   const { told, sheets, begins, lasts } = atlas;
@@ -21,7 +21,7 @@ export function parsePlace(hash: string, atlas: Atlas): Place {
  * @returns `#/long-session?silentFromMs=2000&silenceMs=20000`: the knobs have the names that every link gives them. A reader's text
  * follows, where `textIn` finds it.
  */
-export function formatPlace({ sheet, beginsMs, lastsMs }: Place, { begins, lasts, sheets }: Atlas): string {
+export function formatPlace({ sheet, beginsMs, lastsMs }: MapSelection, { begins, lasts, sheets }: Atlas): string {
   const { text } = sheets[0]!;
   const own = text === undefined ? '' : `&${new URLSearchParams({ text }).toString()}`;
   return `#/${sheet}?${begins[0]}=${beginsMs}&${lasts[0]}=${lastsMs}${own}`;

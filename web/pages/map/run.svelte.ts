@@ -1,15 +1,15 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
-import type { Atlas, Sheet } from '../../../lessons/kit/map/atlas.ts';
-import { knobsAt, type Spot } from '../../../lessons/kit/map/danger-map.ts';
+import type { Atlas, RemedyMap } from '../../../lessons/kit/map/atlas.ts';
+import { knobsAt, type MapPoint } from '../../../lessons/kit/map/danger-map.ts';
 import { hashOf } from '../../address/written.ts';
-import type { Job } from '../../run/job.ts';
+import type { RunJob } from '../../run/job.ts';
 import { createStandingWorker } from '../../run/standing-worker.ts';
 import { exploreLink } from '../course/course.ts';
 import type { TextWorker } from './text-workers.ts';
 
 interface Asked {
-  sheet: Sheet;
-  spot: Spot;
+  sheet: RemedyMap;
+  spot: MapPoint;
 }
 
 interface Ran {
@@ -19,11 +19,11 @@ interface Ran {
   href: string;
 }
 
-export type Shown = Asked & Ran;
+export type SelectedRun = Asked & Ran;
 
 /** The run at the chosen spot. @param worker runs a reader's text. */
 export function createRun(atlas: Atlas, worker?: TextWorker) {
-  let shown = $state.raw<Shown>();
+  let shown = $state.raw<SelectedRun>();
   /** One run at a time; of those wanted meanwhile only the last is made. */
   let running: Asked | undefined;
   let next: Asked | undefined;
@@ -45,7 +45,7 @@ export function createRun(atlas: Atlas, worker?: TextWorker) {
     get shown() {
       return shown;
     },
-    show(sheet: Sheet, { beginsMs, lastsMs }: Spot): void {
+    show(sheet: RemedyMap, { beginsMs, lastsMs }: MapPoint): void {
       const asked = { sheet, spot: { beginsMs, lastsMs } };
       if (running) next = asked;
       else run(asked);
@@ -67,7 +67,7 @@ function inLesson(atlas: Atlas, hear: (ran?: Ran) => void): Ask {
     const endMs = Math.max(atlas.axisMs, spot.beginsMs + spot.lastsMs + aftermathMs);
     const knobs = knobsAt(atlas, spot, sheet);
     href = exploreLink(atlas.lesson, sheet.id, endMs, { ...knobs, beat: atlas.beat });
-    const task: Job['task'] = { kind: 'try', endMs, answers: [], oneLess: {} };
+    const task: RunJob['task'] = { kind: 'try', endMs, answers: [], oneLess: {} };
     ask({ lesson: atlas.lesson, variant: sheet.id, knobs, decisions: [], task });
   };
 }

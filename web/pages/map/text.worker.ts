@@ -1,6 +1,6 @@
 import { simulate } from '../../../core/sim/simulate.ts';
-import type { Atlas, Sheet } from '../../../lessons/kit/map/atlas.ts';
-import type { Sides, Spot } from '../../../lessons/kit/map/danger-map.ts';
+import type { Atlas, RemedyMap } from '../../../lessons/kit/map/atlas.ts';
+import type { Sides, MapPoint } from '../../../lessons/kit/map/danger-map.ts';
 import type { Survey } from '../../../lessons/kit/map/survey.ts';
 import { surveyMap } from '../../../lessons/kit/map/survey-map.ts';
 import { writtenAtlas } from '../../../lessons/kit/map/written-map.ts';
@@ -9,7 +9,7 @@ import { type WrittenRun, writtenRunAt, writtenRuns } from '../../../lessons/kit
 /** What the page asks for: the maps of a reader's text, of which this worker surveys its share, or one run. */
 export type TextJob =
   | { task: 'survey'; text: string; index: number; workers: number }
-  | { task: 'run'; text: string; sides: Sides; spot: Spot };
+  | { task: 'run'; text: string; sides: Sides; spot: MapPoint };
 
 /** The atlas comes first, without any run. Then there are several surveys of each sheet, each finer than the last. */
 export type TextAnswer = { atlas: Atlas | undefined } | { sheet: string; survey: Survey } | { ran: WrittenRun };
@@ -23,7 +23,7 @@ addEventListener('message', ({ data }: MessageEvent<TextJob>) => {
 });
 
 /** All as coarse as they begin, then all finer: so each is there to be compared. Between two surveys, others may ask for a run. */
-async function surveyAll(sheets: readonly Sheet[], sides: Sides): Promise<void> {
+async function surveyAll(sheets: readonly RemedyMap[], sides: Sides): Promise<void> {
   let surveys = sheets.map(({ id, text }) => ({
     id,
     going: surveyMap(sides, writtenRuns(text!, sides, simulate), seed),

@@ -1,9 +1,9 @@
 <!-- The way back to the question: folded to what the reader answered, until the run has answered it too. -->
 <script lang="ts">
-  import type { Answer } from './answer.svelte.ts';
+  import type { QuestionState } from './answer.svelte.ts';
 
   interface Props {
-    answer: Answer;
+    answer: QuestionState;
     /** The number of the beat that asks. */
     beat: number;
     isOpen: boolean;

@@ -8,9 +8,9 @@
   import { settingText } from '../../views/knobs/setting-text.ts';
   import Offers from './Offers.svelte';
   import { apart, besideArrow, besideLane } from './spots.ts';
-  import type { Trial } from './trial.svelte.ts';
+  import type { TurnState } from './trial.svelte.ts';
 
-  const { trial }: { trial: Trial } = $props();
+  const { trial }: { trial: TurnState } = $props();
   const { figure, offers, taken } = $derived(trial);
   let [width, height] = $state([0, 0]);
   let room: HTMLElement;

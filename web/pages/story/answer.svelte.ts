@@ -19,7 +19,7 @@ export function answeredAt(beats: readonly Beat[]): number {
   return (found ?? plays.at(-1))?.at ?? -1;
 }
 
-export type Answer = ReturnType<typeof createAnswer>;
+export type QuestionState = ReturnType<typeof createAnswer>;
 
 /** What the reader answered to the question of a story; kept on their device. */
 export function createAnswer({ id, beats, earlier }: Story) {

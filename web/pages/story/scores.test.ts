@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Outcome, Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
+import type { RunGrade, Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
 import { lateIn, medianOf, waitMsOf, wellIn } from './scores.ts';
 
-function stroke(outcome: Outcome, amount?: number, unit = 'ms'): Stroke {
+function stroke(outcome: RunGrade, amount?: number, unit = 'ms'): Stroke {
   return { seed: 1, knobs: {}, danger: 0, atMs: 0, outcome, cost: amount === undefined ? undefined : { amount, unit } };
 }
 

@@ -1,6 +1,6 @@
 import { xOf } from '../../../core/frame/figure/axis.ts';
 import type { Arrow } from '../../../core/frame/figure/figure.ts';
-import type { Place, Plan } from '../../../core/frame/figure/plan.ts';
+import type { LanePosition, FigureGeometry } from '../../../core/frame/figure/plan.ts';
 import { textWidth } from '../../../core/frame/figure/shape.ts';
 
 /** Where a button stands in a figure: its left edge, and its middle. */
@@ -19,8 +19,8 @@ const widthOf = (words: string) => 0.92 * textWidth(words, 15) + 27;
  * @param heldMs where its handles are.
  */
 export function besideLane(
-  { axis, bottom }: Plan,
-  { lane, y, height }: Place,
+  { axis, bottom }: FigureGeometry,
+  { lane, y, height }: LanePosition,
   words: string,
   heldMs: readonly number[],
 ): Spot {
@@ -39,7 +39,7 @@ export function besideLane(
  * @returns undefined for other offers, and where there is no such place.
  */
 export function besideArrow(
-  { axis, places }: Plan,
+  { axis, places }: FigureGeometry,
   arrows: readonly Arrow[],
   lane: string,
   words: string,

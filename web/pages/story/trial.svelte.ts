@@ -1,18 +1,18 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
 import { durationOf } from '../../../core/frame/reading/duration.ts';
-import { isWanted, type Grip, type Offer, type Story, type Turn } from '../../../lessons/kit/story/story.ts';
-import type { Job } from '../../run/job.ts';
+import { isWanted, type KnobGrip, type Offer, type Story, type ReaderTurn } from '../../../lessons/kit/story/story.ts';
+import type { RunJob } from '../../run/job.ts';
 import { createStandingWorker } from '../../run/standing-worker.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 
-export type Trial = ReturnType<typeof createTrial>;
+export type TurnState = ReturnType<typeof createTrial>;
 
 /** What the reader does to the run of a story. Every state of a drag is a run of its own, made by a worker. */
-export function createTrial(story: Story, turn: Turn) {
+export function createTrial(story: Story, turn: ReaderTurn) {
   let hand = $state.raw<Hand>({ taken: [], knobs: turn.knobs });
   const { taken, knobs } = $derived(hand);
   /** The one whose next lower step "just" asks about. */
-  let dragged: Grip | undefined;
+  let dragged: KnobGrip | undefined;
   let tried = $state.raw<{ figure: Figure; html: string; isSought: boolean; isHarmed: boolean } | null>(null);
   const grips = $derived([turn, ...taken].flatMap((turned) => turned.grips));
   const { stepped } = turn;
@@ -45,11 +45,11 @@ export function createTrial(story: Story, turn: Turn) {
 
   const turnTo = (knob: string, value: number) => (hand = { ...hand, knobs: { ...knobs, [knob]: value } });
   const valueOf = (knob: string) => knobs[knob] ?? 0;
-  const afterMs = ({ after }: Grip) => (typeof after === 'string' ? valueOf(after) : after);
+  const afterMs = ({ after }: KnobGrip) => (typeof after === 'string' ? valueOf(after) : after);
 
   /** What is said to a try. Nothing is said of a run that nobody has touched, unless there is something to drag from the start. */
   const spoken = () => (taken.length + turn.grips.length > 0 || stepped !== undefined ? turn.answers : []);
-  const post = (task: Job['task']) => ask({ lesson: story.id, variant: 'as-written', knobs, decisions: [], task });
+  const post = (task: RunJob['task']) => ask({ lesson: story.id, variant: 'as-written', knobs, decisions: [], task });
 
   function run(): void {
     isStale = isRunning;

@@ -4,15 +4,15 @@
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Answer } from './answer.ts';
+  import type { TextAnswer } from './answer.ts';
   import type { Completion } from './completion.ts';
   import { correctionOf } from './correction.ts';
   import { caretIn, keepLines, rewrite, textOf } from './field-text.ts';
 
-  interface Props extends Pick<Answer, 'mistakes' | 'judged' | 'vain'> {
+  interface Props extends Pick<TextAnswer, 'mistakes' | 'judged' | 'vain'> {
     text: string;
     /** The mistake that stands under the text, and needs no words at its line. */
-    named: Answer['mistakes'][number] | undefined;
+    named: TextAnswer['mistakes'][number] | undefined;
     /** Shown in grey while the field is empty. */
     example: string;
     /** The line at the caret isn’t corrected until the reader pauses. */

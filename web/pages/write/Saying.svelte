@@ -1,17 +1,17 @@
 <!-- The verdict, with one button. It stays in view while the reader writes. -->
 <script lang="ts">
   import { hashOf } from '../../address/written.ts';
-  import type { Saying } from './saying.ts';
+  import type { StatusLine } from './saying.ts';
 
   interface Props {
-    saying: Saying | undefined;
+    saying: StatusLine | undefined;
     canUndo: boolean;
     onput: (text: string) => void;
     onundo: () => void;
   }
   const { saying, canUndo, onput, onundo }: Props = $props();
   /** Shown faded while a sentence is unfinished. */
-  let last = $state.raw<Saying>();
+  let last = $state.raw<StatusLine>();
   $effect.pre(() => {
     if (saying) last = saying;
   });

@@ -5,7 +5,7 @@
   import { hashOf, textIn } from '../../address/written.ts';
   import Figure from '../../figure/Figure.svelte';
   import { keep, kept } from '../../storage/kept.ts';
-  import type { Answer } from './answer.ts';
+  import type { TextAnswer } from './answer.ts';
   import Field from './Field.svelte';
   import { rewrite, undoIn } from './field-text.ts';
   import { sayingOf } from './saying.ts';
@@ -16,7 +16,7 @@
     /** The text when the page opens. */
     opened: string;
     /** For the first example, computed when the site is built. */
-    first?: Answer | undefined;
+    first?: TextAnswer | undefined;
     /** Its figure as SVG, in the built page until the scripts have loaded. */
     still?: string;
   }
@@ -51,7 +51,7 @@
   onMount(() => {
     worker = new Worker(new URL('./play.worker.ts', import.meta.url), { type: 'module' });
     // What takes longer to find out comes later, and is added.
-    worker.addEventListener('message', ({ data }: MessageEvent<Answer>) => {
+    worker.addEventListener('message', ({ data }: MessageEvent<TextAnswer>) => {
       answer = data.text === answer?.text ? { ...answer, ...data } : data;
       if (answer.figure) drawn = answer;
       isBroken = false;

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { simulate } from '../../../core/sim/simulate.ts';
-import { answerTo, type Answer } from './answer.ts';
+import { answerTo, type TextAnswer } from './answer.ts';
 
 const text = 'ana and bo take /lock, work 4.5 s, write the report\n2 s: pause ana for 20 s\nexpect a late write';
 
 /** All that takes longer to find out. */
-const moreOf = (text: string) => Object.assign({}, ...answerTo(text, simulate).more) as Partial<Answer>;
+const moreOf = (text: string) => Object.assign({}, ...answerTo(text, simulate).more) as Partial<TextAnswer>;
 
 test('a text has a figure and a verdict, and is data that a worker can send', () => {
   const { answer } = answerTo(text, simulate);

@@ -1,15 +1,15 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
 import { play, vainFaults, type Played, type Simulate } from '../../../core/language/index.ts';
-import type { Mistake } from '../../../core/language/parse/script.ts';
+import type { Diagnostic } from '../../../core/language/parse/script.ts';
 import type { Verdict } from '../../../core/language/judge/verdict.ts';
 import { cureFor, type Cure } from './cure.ts';
 import { answerOf } from './first-answer.ts';
 
 /** Everything the page shows for a text. Plain data, since a worker computes it. */
-export interface Answer {
+export interface TextAnswer {
   text: string;
   title?: string;
-  mistakes: readonly Mistake[];
+  mistakes: readonly Diagnostic[];
   /** The text with all corrections, if it runs that way. */
   meant?: string;
   /** Also there if all that isn’t understood is something expected. */
@@ -24,7 +24,10 @@ export interface Answer {
 }
 
 /** @returns the answer, and what takes more runs to find out and is sent later: it rests after every few of them. */
-export function answerTo(text: string, simulate: Simulate): { answer: Answer; more: Generator<Partial<Answer>> } {
+export function answerTo(
+  text: string,
+  simulate: Simulate,
+): { answer: TextAnswer; more: Generator<Partial<TextAnswer>> } {
   const read = play(text, simulate);
   const { mistakes } = read;
   const played = mistakes.length > 0 ? withoutClaims(text, mistakes, simulate) : read;
@@ -33,7 +36,12 @@ export function answerTo(text: string, simulate: Simulate): { answer: Answer; mo
   return { answer, more: moreOf(text, played, simulate, mistakes.length > 0) };
 }
 
-function* moreOf(text: string, played: Played, simulate: Simulate, isMistaken: boolean): Generator<Partial<Answer>> {
+function* moreOf(
+  text: string,
+  played: Played,
+  simulate: Simulate,
+  isMistaken: boolean,
+): Generator<Partial<TextAnswer>> {
   if (isMistaken) return;
   const vain = played.told.strikes.length > 0 ? vainFaults(text, simulate, played) : [];
   yield vain.length > 0 ? { vain } : {};
@@ -44,15 +52,15 @@ function* moreOf(text: string, played: Played, simulate: Simulate, isMistaken: b
 }
 
 /** Runs what is left of a text without what it expects in words that aren’t understood, if that is all that’s wrong. */
-function withoutClaims(text: string, mistakes: readonly Mistake[], simulate: Simulate): Played {
+function withoutClaims(text: string, mistakes: readonly Diagnostic[], simulate: Simulate): Played {
   const lines = text.split('\n');
-  const isClaim = ({ line, isAll }: Mistake) => !isAll && /^\W*expect/i.test(lines[line - 1] ?? '');
+  const isClaim = ({ line, isAll }: Diagnostic) => !isAll && /^\W*expect/i.test(lines[line - 1] ?? '');
   for (const { line } of mistakes.filter(isClaim)) lines[line - 1] = '';
   return play(lines.join('\n'), simulate);
 }
 
 /** Conflicts between sentences show only once each sentence is right by itself: hence a second look. */
-function meantBy(text: string, mistakes: readonly Mistake[], simulate: Simulate, looks = 2): string | undefined {
+function meantBy(text: string, mistakes: readonly Diagnostic[], simulate: Simulate, looks = 2): string | undefined {
   if (looks === 0 || mistakes.some(({ instead }) => instead === undefined)) return undefined;
   const whole = mistakes.find(({ isAll }) => isAll)?.instead;
   const lines = text.split('\n');

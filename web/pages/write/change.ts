@@ -1,12 +1,12 @@
 /** Replaces the characters from `from` to `to`. */
-export interface Change {
+export interface TextEdit {
   from: number;
   to: number;
   put: string;
 }
 
 /** @returns the shortest change of whole lines that turns one text into the other. */
-export function changeBetween(before: string, after: string): Change | undefined {
+export function changeBetween(before: string, after: string): TextEdit | undefined {
   if (before === after) return undefined;
   const [old, now] = [before.split('\n'), after.split('\n')];
   const shorter = Math.min(old.length, now.length);

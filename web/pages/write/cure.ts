@@ -1,8 +1,8 @@
 import { play, type Played, type Simulate } from '../../../core/language/index.ts';
-import type { Thing } from '../../../core/language/parse/events.ts';
+import type { Counter } from '../../../core/language/parse/events.ts';
 import { inWords } from '../../../core/language/suggest/rewrite/scene.ts';
 import { isHarm, remediesFor, withSentence } from '../../../core/language/judge/remedies.ts';
-import type { Told } from '../../../core/language/parse/script.ts';
+import type { Script } from '../../../core/language/parse/script.ts';
 import { tokensOf } from '../../../core/language/parse/tokens.ts';
 
 /** Another text, in which what was wrong is right. */
@@ -32,7 +32,7 @@ function preventions(text: string, { told, judged = [] }: Played): Cure[] {
   const lines = text.split('\n');
   // What was expected to go wrong is now expected not to.
   for (const { line, text: said, claim } of harms) {
-    const { id, one } = (claim as { thing: Thing }).thing;
+    const { id, one } = (claim as { thing: Counter }).thing;
     lines[line - 1] = lines[line - 1]!.replace(said, id === 'charge' ? 'expect 1 charge' : `expect no ${one}`);
   }
   const expected = lines.join('\n');
@@ -41,7 +41,7 @@ function preventions(text: string, { told, judged = [] }: Played): Cure[] {
 }
 
 /** All take their locks in the same order, and before they read. */
-function inOrder(lines: readonly string[], { casts }: Told): string {
+function inOrder(lines: readonly string[], { casts }: Script): string {
   const cured = [...lines];
   for (const { line } of casts) {
     const text = cured[line - 1]!.replace(/(\breads? [^,]+), ((?:then )?takes? [^,]+)/i, '$2, $1');

@@ -1,12 +1,12 @@
 import { simulate } from '../../../core/sim/simulate.ts';
-import { companyOf, kindOf, type Kind, type StageOf } from '../../../core/language/build/participants.ts';
+import { companyOf, kindOf, type RunKind, type StageOf } from '../../../core/language/build/participants.ts';
 import { perform, type Played } from '../../../core/language/run.ts';
 import { readPlain } from '../../../core/language/parse/parse-text.ts';
 import { settle } from '../../../core/language/build/validate.ts';
 import { verdictOf } from '../../../core/language/judge/verdict.ts';
-import type { Answer } from './answer.ts';
+import type { TextAnswer } from './answer.ts';
 
-const stages: Readonly<Record<Kind, () => Promise<StageOf>>> = {
+const stages: Readonly<Record<RunKind, () => Promise<StageOf>>> = {
   services: async () => (await import('../../../core/language/build/services.ts')).serviceStage,
   leases: async () => (await import('../../../core/language/build/leases.ts')).leaseStage,
   errands: async () => (await import('../../../core/language/build/step-lists.ts')).errandStage,
@@ -23,7 +23,7 @@ const stages: Readonly<Record<Kind, () => Promise<StageOf>>> = {
  *
  * @returns undefined for any other text.
  */
-export async function firstAnswer(text: string): Promise<Answer | undefined> {
+export async function firstAnswer(text: string): Promise<TextAnswer | undefined> {
   const told = readPlain(text);
   const company = told && companyOf(told);
   if (!company?.parts.length) return undefined;
@@ -32,7 +32,7 @@ export async function firstAnswer(text: string): Promise<Answer | undefined> {
 }
 
 /** What the page shows of a run. */
-export function answerOf(text: string, played: Played): Answer {
+export function answerOf(text: string, played: Played): TextAnswer {
   const { figure, judged = [], told } = played;
   const verdict = verdictOf(played);
   return {

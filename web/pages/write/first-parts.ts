@@ -2,7 +2,7 @@ import { render } from 'svelte/server';
 import { drawingOf, escaped } from '../../../core/frame/figure/svg.ts';
 import { simulate } from '../../../core/sim/simulate.ts';
 import { beginnings } from '../../../lessons/extras/example-texts.ts';
-import { type Answer, answerTo } from './answer.ts';
+import { type TextAnswer, answerTo } from './answer.ts';
 import WritePage from './WritePage.svelte';
 
 /** The size of the figure in a window of 1280 × 800, and on a phone. */
@@ -12,7 +12,7 @@ const rooms = { wide: { width: 614, height: 716 }, small: { width: 328, height: 
 export function firstParts(): { first: string; answer: string } {
   const { text } = beginnings[0]!;
   const { answer: first, more } = answerTo(text, simulate);
-  const answer = Object.assign({}, first, ...more) as Answer;
+  const answer = Object.assign({}, first, ...more) as TextAnswer;
   const figure = answer.figure!;
   const said = escaped(figure.told.map((one) => one.text).join(' '));
   const still = Object.entries(rooms).map(([name, room]) => {

@@ -1,5 +1,5 @@
 /** What a search has come to. */
-export interface Found {
+export interface SearchProgress {
   runs: number;
   /** What was looked at, with the smallest fault so far that breaks it. */
   text?: string;
@@ -8,11 +8,11 @@ export interface Found {
 /** What the page hears of it. */
 export interface Sought {
   isOver: boolean;
-  broken: Found | undefined;
+  broken: SearchProgress | undefined;
 }
 
 /** Runs in a worker until the search is done. To stop early, terminate the worker. */
-export function lookThrough(looking: Generator<Found, Found | undefined>): void {
+export function lookThrough(looking: Generator<SearchProgress, SearchProgress | undefined>): void {
   let restsAt = 0;
   for (;;) {
     const { value, done } = looking.next();

@@ -2,7 +2,7 @@ import { mount } from 'svelte';
 import { beginnings } from '../../../lessons/extras/example-texts.ts';
 import { textIn } from '../../address/written.ts';
 import { kept } from '../../storage/kept.ts';
-import type { Answer } from './answer.ts';
+import type { TextAnswer } from './answer.ts';
 import { caretIn, select, textOf } from './field-text.ts';
 import WritePage from './WritePage.svelte';
 
@@ -13,7 +13,7 @@ if (!target) throw new Error('write.html has no #app');
 const field = target.querySelector<HTMLElement>('[contenteditable]');
 const caret = field && caretIn(field);
 const opened = field ? textOf(field) : (textIn(location.hash) ?? kept('written') ?? beginnings[0]!.text);
-const first = data?.textContent.trim().startsWith('{"') ? (JSON.parse(data.textContent) as Answer) : undefined;
+const first = data?.textContent.trim().startsWith('{"') ? (JSON.parse(data.textContent) as TextAnswer) : undefined;
 // Nothing is painted in between, and what comes stands where this stood.
 target.replaceChildren();
 mount(WritePage, { target, props: { opened, first } });

@@ -1,5 +1,5 @@
 import { simulate } from '../../../core/sim/simulate.ts';
-import type { Answer } from './answer.ts';
+import type { TextAnswer } from './answer.ts';
 import { firstAnswer } from './first-answer.ts';
 
 /** When texts arrive faster than they can be played, only the newest is. */
@@ -32,4 +32,4 @@ async function answer(text: string): Promise<void> {
   next = setTimeout(goOn);
 }
 
-const send = (answer: Partial<Answer>) => postMessage(answer);
+const send = (answer: Partial<TextAnswer>) => postMessage(answer);

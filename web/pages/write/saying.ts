@@ -1,8 +1,8 @@
 import { mapLink } from '../../../lessons/kit/map/lasting-faults.ts';
-import type { Answer } from './answer.ts';
+import type { TextAnswer } from './answer.ts';
 
 /** The sentence under the text, and its button. */
-export interface Saying {
+export interface StatusLine {
   is: 'true' | 'untrue' | 'open' | 'mistaken' | 'empty';
   /** `True.`, `Not quite.` and the like, before the rest. */
   lead?: string;
@@ -23,7 +23,7 @@ export function sayingOf({
   meant,
   verdict,
   cure,
-}: Omit<Answer, 'judged' | 'vain'>): Saying | undefined {
+}: Omit<TextAnswer, 'judged' | 'vain'>): StatusLine | undefined {
   if (text.trim() === '') return { is: 'empty', says: 'Write who does what, or start with an example.' };
   const [first, ...others] = mistakes;
   // What the corrections leave out, add or had to reckon.

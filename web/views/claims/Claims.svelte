@@ -1,11 +1,11 @@
 <!-- What happened in this run, what the lesson says of it, and in how many of fifty other runs that is so. -->
 <script lang="ts">
   import type { RunAddress } from '../../address/address.ts';
-  import type { Run } from '../../run/job.ts';
+  import type { RunResult } from '../../run/job.ts';
   import { checkSeeds } from '../../run/runner.ts';
   import { inThisRun } from './in-this-run.ts';
 
-  const { run, found }: { run: RunAddress; found: Run } = $props();
+  const { run, found }: { run: RunAddress; found: RunResult } = $props();
   const { findings, outcome } = $derived(found);
 
   const seeds = Array.from({ length: 50 }, (_, i) => i + 1);

@@ -2,11 +2,11 @@
 <script lang="ts">
   import type { RunAddress } from '../../address/address.ts';
   import Figure from '../../figure/Figure.svelte';
-  import { type Part, runAtFullSize } from '../../run/runner.ts';
+  import { type RunPart, runAtFullSize } from '../../run/runner.ts';
   import { inThisRun } from './in-this-run.ts';
 
   const { run }: { run: RunAddress } = $props();
-  let part = $state.raw<Part>();
+  let part = $state.raw<RunPart>();
   let running = $state.raw<AbortController>();
 
   function start(): void {

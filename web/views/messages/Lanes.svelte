@@ -5,15 +5,15 @@
   import { windowOf } from '../../../core/frame/views/lanes.ts';
   import type { ViewProps } from '../registry.ts';
   import { gesturesOn } from './gestures.ts';
-  import { placingOf, type Stretch } from './placing.ts';
+  import { placingOf, type TimeWindow } from './placing.ts';
   import Plot from './Plot.svelte';
 
   interface Props extends Pick<
     ViewProps,
     'index' | 'names' | 'nowMs' | 'endMs' | 'selected' | 'lit' | 'onselect' | 'onseek'
   > {
-    view: Stretch;
-    onmove: (view: Stretch) => void;
+    view: TimeWindow;
+    onmove: (view: TimeWindow) => void;
     /** … and has let go of it. */
     onrelease: () => void;
   }

@@ -1,7 +1,7 @@
 <!-- Messages from lane to lane: many as one drawing, and by themselves those that are lit, chosen, or pointed at. -->
 <script lang="ts">
   import type { Flight } from '../../../core/frame/stage/messages.ts';
-  import { lineAt, strokesOf, type Line } from './lines.ts';
+  import { lineAt, strokesOf, type MessageLine } from './lines.ts';
   import type { Placing } from './placing.ts';
 
   interface Props {
@@ -20,7 +20,7 @@
   const shortest = 5;
 
   const lines = $derived(
-    flights.map((flight): Line => {
+    flights.map((flight): MessageLine => {
       const { from, to, sentMs, endMs, refusal } = flight;
       const called = from === service || to === service;
       return {
@@ -32,7 +32,7 @@
       };
     }),
   );
-  const isChosen = ({ flight: { seq, from, to } }: Line) => lit.has(seq) || from === selected || to === selected;
+  const isChosen = ({ flight: { seq, from, to } }: MessageLine) => lit.has(seq) || from === selected || to === selected;
   const plain = $derived(strokesOf(lines.filter((line) => !isChosen(line))));
   const chosen = $derived(lines.filter(isChosen));
   /** What a click would mean. */

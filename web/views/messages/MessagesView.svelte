@@ -4,7 +4,7 @@
   import { nameOf } from '../../../core/frame/reading/participant.ts';
   import type { ViewProps } from '../registry.ts';
   import Lanes from './Lanes.svelte';
-  import { stretchAround, type Stretch } from './placing.ts';
+  import { stretchAround, type TimeWindow } from './placing.ts';
 
   const { index, names, endMs, nowMs, ...rest }: ViewProps = $props();
 
@@ -20,7 +20,7 @@
   const view = $derived(stretchAround(aroundMs, lengthMs, Math.max(1, endMs)));
   const hidden = $derived(index.cast.callers.length - names.length);
 
-  function move({ fromMs, toMs }: Stretch): void {
+  function move({ fromMs, toMs }: TimeWindow): void {
     wantedMs = toMs - fromMs;
     moved = { aroundMs: (fromMs + toMs) / 2, cursorMs: nowMs, isHeld: true };
   }

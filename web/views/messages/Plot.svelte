@@ -1,7 +1,7 @@
 <!-- What happened in the stretch on view: bars of states, and messages from lane to lane. Goes into an svg. -->
 <!-- Everything is keyed by its place: at another instant what is drawn already is moved, nothing made again. -->
 <script lang="ts">
-  import type { Bar, Window } from '../../../core/frame/views/lanes.ts';
+  import type { Bar, LaneWindow } from '../../../core/frame/views/lanes.ts';
   import type { ToldIndex } from '../../../core/frame/narration/moments.ts';
   import { knotsOf } from '../../../core/frame/narration/why.ts';
   import Messages from './Messages.svelte';
@@ -9,7 +9,7 @@
 
   interface Props {
     index: ToldIndex;
-    shown: Window;
+    shown: LaneWindow;
     placing: Placing;
     selected: string | null;
     lit: ReadonlySet<number>;

@@ -1,7 +1,7 @@
 import { scaleLinear } from 'd3-scale';
 import { select, type Selection } from 'd3-selection';
 import { zoom, zoomTransform, type D3ZoomEvent } from 'd3-zoom';
-import { stretchUnder, transformTo, type Placing, type Stretch } from './placing.ts';
+import { stretchUnder, transformTo, type Placing, type TimeWindow } from './placing.ts';
 
 type Drawn = Selection<SVGSVGElement, unknown, null, undefined>;
 
@@ -10,7 +10,7 @@ const shortestMs = 5;
 
 interface Hand {
   /** This stretch is to be on view: with each step of a gesture. */
-  onmove: (view: Stretch) => void;
+  onmove: (view: TimeWindow) => void;
   onrelease: () => void;
 }
 
@@ -55,7 +55,7 @@ export function gesturesOn(svg: SVGSVGElement, { onmove, onrelease }: Hand) {
 
   return {
     /** Tells the gestures what is on view: they go on from there. */
-    follow({ left, right, height }: Placing, view: Stretch, endMs: number): void {
+    follow({ left, right, height }: Placing, view: TimeWindow, endMs: number): void {
       if (isHeld) return;
       whole = scaleLinear([0, endMs], [left, right]);
       const plot: [[number, number], [number, number]] = [

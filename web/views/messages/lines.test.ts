@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Flight } from '../../../core/frame/stage/messages.ts';
-import { lineAt, strokesOf, type Line } from './lines.ts';
+import { lineAt, strokesOf, type MessageLine } from './lines.ts';
 
 const flight = (seq: number, more: Partial<Flight> = {}): Flight =>
   ({
@@ -14,7 +14,7 @@ const flight = (seq: number, more: Partial<Flight> = {}): Flight =>
     lost: false,
     ...more,
   }) as Flight;
-const line = (seq: number, x: number, more: Partial<Flight> = {}, short = false): Line => {
+const line = (seq: number, x: number, more: Partial<Flight> = {}, short = false): MessageLine => {
   return { flight: flight(seq, more), tone: 'talk', start: { x, y: 0 }, end: { x: x + 10, y: 100 }, short };
 };
 

@@ -6,7 +6,7 @@ interface Spot {
 }
 
 /** A message as a line from lane to lane. */
-export interface Line {
+export interface MessageLine {
   flight: Flight;
   tone: 'call' | 'talk' | 'no';
   start: Spot;
@@ -18,7 +18,7 @@ export interface Line {
 /** Many messages that look the same, as one drawing. */
 export interface Strokes {
   key: string;
-  tone: Line['tone'];
+  tone: MessageLine['tone'];
   short: boolean;
   lost: boolean;
   /** Three paths: the lines, the ends of requests, the ends of replies. */
@@ -28,7 +28,7 @@ export interface Strokes {
 }
 
 /** @returns messages drawn together: a few paths cost what a few paths cost, however many messages they are. */
-export function strokesOf(lines: readonly Line[]): Strokes[] {
+export function strokesOf(lines: readonly MessageLine[]): Strokes[] {
   const found = new Map<string, Strokes>();
   for (const { flight, tone, start, end, short } of lines) {
     const key = `${tone} ${short ? 'short' : 'long'} ${flight.lost ? 'lost' : ''}`;
@@ -51,8 +51,8 @@ function round(place: number): number {
 const reach = 6;
 
 /** @returns the message whose line is nearest to a place, if one is near enough; short ones cannot be told apart. */
-export function lineAt(lines: readonly Line[], { x, y }: Spot): Line | undefined {
-  let [nearest, least]: [Line | undefined, number] = [undefined, reach];
+export function lineAt(lines: readonly MessageLine[], { x, y }: Spot): MessageLine | undefined {
+  let [nearest, least]: [MessageLine | undefined, number] = [undefined, reach];
   for (const line of lines) {
     if (line.short) continue;
     const { start, end } = line;

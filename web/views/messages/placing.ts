@@ -2,7 +2,7 @@ import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import { zoomIdentity, type ZoomTransform } from 'd3-zoom';
 import { ticksOf } from '../../../core/frame/figure/axis.ts';
 
-export interface Stretch {
+export interface TimeWindow {
   fromMs: number;
   toMs: number;
 }
@@ -15,7 +15,7 @@ const wideFrom = 520;
 const beyond = 40;
 
 /** Turns instants and lanes into places on the screen. */
-export function placingOf(width: number, lanes: number, { fromMs, toMs }: Stretch) {
+export function placingOf(width: number, lanes: number, { fromMs, toMs }: TimeWindow) {
   const isWide = width >= wideFrom;
   const [left, right, step] = [isWide ? 96 : 6, width - 14, isWide ? 40 : 58];
   const time = scaleLinear([fromMs, Math.max(toMs, fromMs + 1)], [left, right]);
@@ -49,20 +49,20 @@ export function placingOf(width: number, lanes: number, { fromMs, toMs }: Stretc
 }
 
 /** The cursor stands in the middle, but for the ends of the run. */
-export function stretchAround(atMs: number, lengthMs: number, endMs: number): Stretch {
+export function stretchAround(atMs: number, lengthMs: number, endMs: number): TimeWindow {
   const fromMs = Math.max(0, Math.min(atMs - lengthMs / 2, endMs - lengthMs));
   return { fromMs, toMs: fromMs + lengthMs };
 }
 
 /** @returns how the whole run has to be stretched and moved for this to be on view. */
-export function transformTo({ fromMs, toMs }: Stretch, whole: ScaleLinear<number, number>): ZoomTransform {
+export function transformTo({ fromMs, toMs }: TimeWindow, whole: ScaleLinear<number, number>): ZoomTransform {
   const [left = 0, right = 0] = whole.range();
   const scale = (right - left) / (whole(toMs) - whole(fromMs));
   return zoomIdentity.translate(left - scale * whole(fromMs), 0).scale(scale);
 }
 
 /** @returns what is on view once the whole run has been stretched and moved. */
-export function stretchUnder(transform: ZoomTransform, whole: ScaleLinear<number, number>): Stretch {
+export function stretchUnder(transform: ZoomTransform, whole: ScaleLinear<number, number>): TimeWindow {
   const [fromMs = 0, toMs = 0] = transform.rescaleX(whole).domain().map(exactly);
   return { fromMs, toMs };
 }

@@ -2,13 +2,13 @@
 <script lang="ts">
   import { durationOf } from '../../../core/frame/reading/duration.ts';
   import { whoIs } from '../../../core/frame/reading/participant.ts';
-  import type { Strike } from '../../../core/scenario/decision.ts';
-  import { type Chosen, nodeOptions } from './options.ts';
+  import type { FaultDecision } from '../../../core/scenario/decision.ts';
+  import { type FaultSettings, nodeOptions } from './options.ts';
 
   interface Props {
     name: string;
-    chosen: Pick<Chosen, 'fromMs' | 'lengthMs' | 'others'>;
-    ondecide: (decisions: Strike[]) => void;
+    chosen: Pick<FaultSettings, 'fromMs' | 'lengthMs' | 'others'>;
+    ondecide: (decisions: FaultDecision[]) => void;
     onmore: () => void;
   }
   const { name, chosen, ondecide, onmore }: Props = $props();

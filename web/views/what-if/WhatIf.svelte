@@ -15,7 +15,14 @@
   import MessageMenu from './MessageMenu.svelte';
   import NextRows from './NextRows.svelte';
   import NodeMenu from './NodeMenu.svelte';
-  import { everyoneFor, subjectAt, type Spot, type Subject, timerRows, usualLengthMs } from './options.ts';
+  import {
+    everyoneFor,
+    subjectAt,
+    type MenuPosition,
+    type WhatIfSubject,
+    timerRows,
+    usualLengthMs,
+  } from './options.ts';
   import StrikeMenu from './StrikeMenu.svelte';
 
   interface Props {
@@ -38,8 +45,8 @@
   /** The menu's own, and how far it stays from what it is about; in pixels. */
   const [width, gap] = [332, 12];
   let dialog = $state<HTMLDialogElement>();
-  let subject = $state.raw<Subject | null>(null);
-  let spot = $state.raw<Spot>({ x: 0, y: 0 });
+  let subject = $state.raw<WhatIfSubject | null>(null);
+  let spot = $state.raw<MenuPosition>({ x: 0, y: 0 });
   let height = $state(0);
   let lengthMs = $derived(usualLengthMs(run.knobs, index.endMs));
 
@@ -67,17 +74,17 @@
   }
 
   /** Of somebody whose bar was pressed. */
-  export function strike(name: string, at: Spot): void {
+  export function strike(name: string, at: MenuPosition): void {
     void ask({ kind: 'bar', name }, at);
   }
 
-  async function ask(next: Subject, at: Spot): Promise<void> {
+  async function ask(next: WhatIfSubject, at: MenuPosition): Promise<void> {
     onask();
     const left = at.x + gap + width > innerWidth;
     spot = { x: left ? at.x - gap - width : at.x + gap, y: at.y - 2 * gap };
     await show(next);
   }
-  async function show(next: Subject): Promise<void> {
+  async function show(next: WhatIfSubject): Promise<void> {
     subject = next;
     await tick();
     dialog?.showModal();

@@ -1,5 +1,5 @@
 import { type Flight, type Flights, flightsBetween } from '../../../core/frame/stage/messages.ts';
-import type { MessageFault, Strike } from '../../../core/scenario/decision.ts';
+import type { MessageFault, FaultDecision } from '../../../core/scenario/decision.ts';
 import { wordsOfMessage } from '../../branches/decisions.ts';
 import { byName, whoIs } from '../../../core/frame/reading/participant.ts';
 import { durationOf } from '../../../core/frame/reading/duration.ts';
@@ -83,7 +83,7 @@ function behind(flight: Flight, next: Flight): number {
 }
 
 /** What the reader has chosen of a strike before making it. */
-export interface Chosen {
+export interface FaultSettings {
   fromMs: number;
   lengthMs: number;
   /** From whom a node is cut off. */
@@ -93,13 +93,16 @@ export interface Chosen {
   fsyncMs: number;
 }
 
-type Fault = Strike['fault'];
+type Fault = FaultDecision['fault'];
 
 /** What may befall a node from an instant on. */
-export function nodeOptions(process: string, { fromMs, lengthMs, others, rate, fsyncMs }: Chosen): Option<Strike[]>[] {
+export function nodeOptions(
+  process: string,
+  { fromMs, lengthMs, others, rate, fsyncMs }: FaultSettings,
+): Option<FaultDecision[]>[] {
   const isServer = /^server-\d+$/.test(process);
   const toMs = Math.round(1000 * (fromMs + lengthMs)) / 1000;
-  const able = (text: string, ...faults: Fault[]): Option<Strike[]> => {
+  const able = (text: string, ...faults: Fault[]): Option<FaultDecision[]> => {
     return { id: faults[0]!.type, text, decision: faults.map((fault) => ({ type: 'strike', fault })), why: '' };
   };
   const cutFrom = (other: string): Fault => ({ type: 'partition', between: [process, other], fromMs, toMs });
@@ -152,15 +155,16 @@ export function turnsOf({ turns }: LessonData, process: string): string[] {
 }
 
 /** What the reader asks “what if” about: a message by its `seq`, a participant by name (briefly, for its bar), or all that may happen next. */
-export type Subject = { kind: 'next' } | { kind: 'message'; seq: number } | { kind: 'node' | 'bar'; name: string };
+export type WhatIfSubject =
+  { kind: 'next' } | { kind: 'message'; seq: number } | { kind: 'node' | 'bar'; name: string };
 
-export interface Spot {
+export interface MenuPosition {
   x: number;
   y: number;
 }
 
 /** What a click among messages is about: elements carry `data-message` or `data-node`. */
-export function subjectAt(target: EventTarget | null): Subject | null {
+export function subjectAt(target: EventTarget | null): WhatIfSubject | null {
   if (!(target instanceof Element)) return null;
   const message = target.closest<SVGElement>('[data-message]');
   if (message) return { kind: 'message', seq: Number(message.dataset['message']) };

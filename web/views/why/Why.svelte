@@ -1,7 +1,7 @@
 <!-- What brought a record about, from its first cause on, and what it brought about next. Each line goes to its instant. -->
 <script lang="ts">
   import { durationOf } from '../../../core/frame/reading/duration.ts';
-  import type { Chain, Link } from '../../../core/frame/narration/why.ts';
+  import type { Chain, CauseLink } from '../../../core/frame/narration/why.ts';
 
   interface Props {
     chain: Chain;
@@ -24,7 +24,7 @@
     return durationOf((chain.links[i]?.atMs ?? 0) - (before?.atMs ?? 0));
   };
   const intoView = (box: HTMLElement) => box.scrollIntoView({ block: 'nearest' });
-  const words: Record<Link['by'], string> = { cause: 'then', waiting: 'nothing came for', meanwhile: 'meanwhile' };
+  const words: Record<CauseLink['by'], string> = { cause: 'then', waiting: 'nothing came for', meanwhile: 'meanwhile' };
 </script>
 
 <!-- Asked from the figure, it may stand where the reader does not look. -->

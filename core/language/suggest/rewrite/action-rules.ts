@@ -1,11 +1,23 @@
-import { each, requests, count, i, pathTold, triesTold, triesOf, rateOf, pathOf, valueOf, type Rule } from './rule.ts';
+import {
+  each,
+  requests,
+  count,
+  i,
+  pathTold,
+  triesTold,
+  triesOf,
+  rateOf,
+  pathOf,
+  valueOf,
+  type RewriteRule,
+} from './rule.ts';
 import { inWords, path, time } from './scene.ts';
 
 /**
  * What somebody does, as others say it. `S` stands for the ending of a verb after one name. Each rule keeps the meaning, and all that
  * is said; what no rule knows stays as it is.
  */
-export const rules: readonly Rule[] = [
+export const rules: readonly RewriteRule[] = [
   [
     i(
       String.raw`\b(?:send|make|fire|issue)s? ${count} ${requests}${each}(second|sec|s|minute|min)\b(?: (?:to|at) ([\w-]+))`,

@@ -5,9 +5,9 @@ import { tokensOf } from '../../parse/tokens.ts';
 import { faultInOurWords } from './faults.ts';
 import { settingInOurWords } from './settings.ts';
 import { rules } from './action-rules.ts';
-import type { Rule } from './rule.ts';
+import type { RewriteRule } from './rule.ts';
 import { wholeRules } from './thing-rules.ts';
-import { listed, time, type Said, type Scene } from './scene.ts';
+import { listed, time, type Rewrite, type ScriptContext } from './scene.ts';
 
 /** Who does it. What they are called is never read as something that they do: `store pays visa`. */
 const subject =
@@ -17,7 +17,7 @@ const subject =
 const startsAt = new RegExp(`^([\\w-]+) (?:starts|arrives|joins) (?:at |after )?(${time})(?: later)?(?:,| and) `, 'i');
 
 /** `worker1 acquires /jobs for 30 seconds`, `frontend -> backend 50 rps, timeout 200ms`, `both work 12 s`. */
-export function actionsInOurWords(sentence: string, scene: Scene): Said | undefined {
+export function actionsInOurWords(sentence: string, scene: ScriptContext): Rewrite | undefined {
   if (/^(?:nobody|no one)\b/i.test(sentence) || (isWork.test(sentence) && scene.about === undefined)) return undefined;
   const [, moment = '', rest = sentence] =
     /^(\d\S* ?\w*:\s+)(.*)$/.exec(begunAt(sentence.replace(startsAt, '$2: $1 '))) ?? [];
@@ -26,7 +26,7 @@ export function actionsInOurWords(sentence: string, scene: Scene): Said | undefi
     () => listed(scene.names) || 'both',
   );
   const tells: string[] = [];
-  const told = (part: string, all: readonly Rule[]) =>
+  const told = (part: string, all: readonly RewriteRule[]) =>
     all.reduce(
       (before, [words, ours, tellsOf]) =>
         before.replace(words, (...found: string[]) => {
@@ -82,7 +82,7 @@ function conjugated(text: string): string {
 }
 
 /** A setting between what somebody does is a sentence of its own. */
-function apart(text: string, scene: Scene): { kept: string; settings: string[]; tells: string[] } {
+function apart(text: string, scene: ScriptContext): { kept: string; settings: string[]; tells: string[] } {
   const clauses = text.split(/, (?:and |but |then )*/);
   const [who = ''] = clauses[0]!.split(' ');
   const settings = clauses.map((clause) => {

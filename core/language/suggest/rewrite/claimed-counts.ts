@@ -1,10 +1,10 @@
 import { tokensOf } from '../../parse/tokens.ts';
-import { type Said, type Scene } from './scene.ts';
+import { type Rewrite, type ScriptContext } from './scene.ts';
 
 /** What is counted as others say it, and in our words. A rule that gives nothing leaves it to the next. */
 type Rule = readonly [
   words: RegExp,
-  ours: string | ((found: readonly string[], scene: Scene) => Said | string | undefined),
+  ours: string | ((found: readonly string[], scene: ScriptContext) => Rewrite | string | undefined),
 ];
 
 const i = (text: string) => new RegExp(`^(?:${text})$`, 'i');
@@ -17,7 +17,7 @@ const chief = String.raw`(?:simultaneous |concurrent |active |lock )*(?:holders?
 const atOnce = String.raw`(?: (?:${together}|ever|holds? the lock|hold it|leads?|has the lock|have the lock|think(?:s)? (?:they|it) (?:lead|hold|ha)\w*(?: the lock| it)?))*`;
 const isDenied = /\b(?:never|not|no|don't|doesn't|isn't|aren't|can't|cannot|won't)\b/i;
 
-const rivalOf = ({ about }: Scene) => (about === 'stand' ? 'false leader' : 'false holder');
+const rivalOf = ({ about }: ScriptContext) => (about === 'stand' ? 'false leader' : 'false holder');
 const valueOf = (word: string) => tokensOf(word)[0]!.value || 1;
 
 const isOfHolding = /\b(?:hold\w*|has|have|own\w*|locks?|permits?|split|brain|think\w*|believe\w*)\b/i;
@@ -27,7 +27,7 @@ const isOfHolding = /\b(?:hold\w*|has|have|own\w*|locks?|permits?|split|brain|th
  *
  * @param most who may be: more than that are too many.
  */
-function rivals(isSo: boolean, words: string, scene: Scene, most = 1): Said {
+function rivals(isSo: boolean, words: string, scene: ScriptContext, most = 1): Rewrite {
   // Of a lock with permits, several holders are no false ones.
   const isOfFalse = (scene.hasPermits ? /\b(?:split|think|believe)/i : isOfHolding).test(words);
   if (scene.about === 'take' && !isOfFalse) {
@@ -94,7 +94,7 @@ const ofRivals: readonly Rule[] = [
 const plural = (count: number, one: string) => `${count} ${one}${count === 1 ? '' : 's'}`;
 
 /** `only once`, `at most twice`, `never twice`. */
-function times(one: string, isNot: boolean, how = '', word = ''): Said {
+function times(one: string, isNot: boolean, how = '', word = ''): Rewrite {
   const count = valueOf(word);
   const said = (text: string, tells: readonly string[] = []) => ({ text, tells });
   if (isNot) {
@@ -109,7 +109,7 @@ function times(one: string, isNot: boolean, how = '', word = ''): Said {
 }
 
 /** A waiter also writes once the lock is free, with or without a fault. */
-function writes({ text, tells: told }: Said, { about, names, faults }: Scene): Said {
+function writes({ text, tells: told }: Rewrite, { about, names, faults }: ScriptContext): Rewrite {
   const { value = 0 } = tokensOf(text).find(({ kind }) => kind === 'number') ?? {};
   const isAlways = about === 'take' && faults > 0 && value > 1 && value === names.length && !/^at/.test(text);
   return {
@@ -221,8 +221,8 @@ const counts: readonly Rule[] = [
 ];
 
 /** `fewer than 3 charges` is at most 2. */
-function bounded(how: string, value: number, what: string): Said {
-  const of = (least: string, by: number): Said => {
+function bounded(how: string, value: number, what: string): Rewrite {
+  const of = (least: string, by: number): Rewrite => {
     const now = value + by;
     const noun = now === 1 ? what.replace(/s$/, '') : what.replace(/([^s])$/, '$1s');
     return { text: `${least} ${now} ${noun}`.trim(), tells: by === 0 ? [] : [`${how} ${value} is ${least} ${now}`] };
@@ -236,7 +236,7 @@ function bounded(how: string, value: number, what: string): Said {
 }
 
 /** `exactly one charge`, `never two holders`, `only one pod migrates at a time`: so many of something. */
-export function countInOurWords(rest: string, scene: Scene): Said | undefined {
+export function countInOurWords(rest: string, scene: ScriptContext): Rewrite | undefined {
   const [, what = rest, when = ''] = /^(.+?)( (?:before|after|at) \d[\d.,]* ?[a-z]+)$/i.exec(rest) ?? [];
   const isAboutOne = scene.about === 'stand' || scene.about === 'take';
   for (const [words, ours] of [...(isAboutOne ? ofRivals : []), ...counts]) {

@@ -1,4 +1,4 @@
-import { inWords, time, type Said, type Scene } from './scene.ts';
+import { inWords, time, type Rewrite, type ScriptContext } from './scene.ts';
 import { countInOurWords } from './claimed-counts.ts';
 import { eventFor } from './events.ts';
 import { questionInOurWords } from './questions.ts';
@@ -16,14 +16,14 @@ const unled = /^(?=[\w-]+ (?:gets?|holds?|has|have) (?:the lock|a permit) (?:bef
 const firstTime = new RegExp(`^(at|after|before|by|within) (${time}),? (.+)$`, 'i');
 
 /** `assert worker-2 acquires /jobs within 15s`, `bo should be the leader by 20 s`, `so when does bo take over??` */
-export function claimInOurWords(sentence: string, scene: Scene): Said | undefined {
+export function claimInOurWords(sentence: string, scene: ScriptContext): Rewrite | undefined {
   const said = anyClaimInOurWords(sentence, scene);
   // Calls are counted where they end, so their number says nothing of a layer on the way.
   const isOfLayer = tokensOf(sentence).some(({ text }) => scene.layers?.includes(text));
   return isOfLayer && /\bcalls?\b/.test(said?.text ?? '') ? undefined : said;
 }
 
-function anyClaimInOurWords(sentence: string, scene: Scene): Said | undefined {
+function anyClaimInOurWords(sentence: string, scene: ScriptContext): Rewrite | undefined {
   const [lead] = leads.exec(sentence) ?? unled.exec(sentence) ?? [];
   const should = /^(.+?) (?:should|must|has to|will|ought to) (.+)$/i.exec(sentence);
   const asked = lead === undefined ? questionInOurWords(sentence, scene) : undefined;
@@ -51,7 +51,7 @@ function anyClaimInOurWords(sentence: string, scene: Scene): Said | undefined {
 }
 
 /** `ana overwrites bo's report`, `bo waits until ana's session expires`, `ana loses the lock before she writes`. */
-function orderInOurWords(claim: string, scene: Scene): Said | undefined {
+function orderInOurWords(claim: string, scene: ScriptContext): Rewrite | undefined {
   const name = String.raw`(?:the )?([\w-]+)(?:'s(?: (?!session)[\w-]+)?)?`;
   const known = (...names: (string | undefined)[]) =>
     names.every((one) => one && scene.names.includes(one.toLowerCase()));
@@ -102,13 +102,13 @@ const qualifiers = {
   isAlways: /\b(?:always|at (?:any|all|every) (?:times?|moments?)|all the time|the whole time|throughout)\b/i,
 };
 
-function eventInOurWords(claim: string, scene: Scene): Said | undefined {
+function eventInOurWords(claim: string, scene: ScriptContext): Rewrite | undefined {
   const soon = soonInOurWords(claim, scene);
   const said = timedInOurWords(soon.text, scene);
   return said && { ...said, tells: [...soon.tells, ...said.tells] };
 }
 
-function timedInOurWords(claim: string, scene: Scene): Said | undefined {
+function timedInOurWords(claim: string, scene: ScriptContext): Rewrite | undefined {
   const rest = claim
     .replace(/ only (?:after|from) (?=\d)/i, ' not before ')
     .replace(/ (?:is |are )?still (?:works?|working|busy|running|at work) at (?=\d)/i, " isn't done before ")
@@ -146,7 +146,7 @@ function timedInOurWords(claim: string, scene: Scene): Said | undefined {
   // All of them are, also those who were all along.
   if (how.isAgain && who === 'everybody')
     return { text: sentenceOf(who, `${does} at ${is === '' || isEnd ? 'the end' : at}`), tells };
-  const said = (text: string, always = ''): Said => ({ text: sentenceOf(who, text, always), tells });
+  const said = (text: string, always = ''): Rewrite => ({ text: sentenceOf(who, text, always), tells });
   const until = /^(?:before|until|till|not before|not until|by)$/.test(is);
   if (how.isAlways && !how.isNot) {
     const when = is === '' || isEnd ? '' : ` ${/^(?:after|from)$/.test(is) ? 'after' : until ? 'before' : ''} ${at}`;
@@ -209,7 +209,7 @@ function sentenceOf(who: string, text: string, how = ''): string {
 }
 
 /** `as soon as search is back`, `right after the kill`: within a second of it. */
-function soonInOurWords(claim: string, { faultMs, overMs }: Scene): Said {
+function soonInOurWords(claim: string, { faultMs, overMs }: ScriptContext): Rewrite {
   const tells: string[] = [];
   const woken = /,? (?:when|once|after) (?:s?he|it|they) (?:wakes?(?: up)?|is back|comes? back|recovers?|returns?)$/i;
   if (overMs !== undefined && woken.test(claim))
@@ -231,7 +231,7 @@ function soonInOurWords(claim: string, { faultMs, overMs }: Scene): Said {
 }
 
 /** `within 15 s` counts from what breaks, and `before 17 s` from the beginning of the run. */
-function withinOf(who: string, does: string, limit: string, scene: Scene): Said | undefined {
+function withinOf(who: string, does: string, limit: string, scene: ScriptContext): Rewrite | undefined {
   const { faultMs, faults, struck, names, about } = scene;
   if (!faultMs) return { text: `${sentenceOf(who, does)} before ${limit}`, tells: [] };
   // `before` is about the first time, which mustn't be one before the fault.

@@ -1,6 +1,6 @@
 import { subjectsOf } from '../../parse/parse-line.ts';
 import { tokensOf } from '../../parse/tokens.ts';
-import type { Said, Scene } from './scene.ts';
+import type { Rewrite, ScriptContext } from './scene.ts';
 
 /** `the stock is 10`, and `till-1 and till-2 read the stock, write the stock minus 1`: @returns 8. */
 export function countedIn(sentences: readonly string[]): number | undefined {
@@ -17,7 +17,7 @@ export function countedIn(sentences: readonly string[]): number | undefined {
 }
 
 /** `expect the stock is 8 at the end`: nobody counts here, but that is so if no update is lost. */
-export function countInOurWords(sentence: string, { counted }: Scene): Said | undefined {
+export function countInOurWords(sentence: string, { counted }: ScriptContext): Rewrite | undefined {
   const [, number] =
     /^expect (?:that )?(?:the )?[\w-]+ (?:is|to be|=|ends (?:at|with)) (\d+)(?: (?:at|in) the end)?$/i.exec(sentence) ??
     [];

@@ -1,9 +1,9 @@
-import { path, type Scene } from './scene.ts';
+import { path, type ScriptContext } from './scene.ts';
 
-const isAsking = (about: Scene['about']) => about === 'call' || about === 'pay';
+const isAsking = (about: ScriptContext['about']) => about === 'call' || about === 'pay';
 
 /** How an event is told by others, and what we call it. Before it stands a name, after it nothing. */
-const events: readonly [RegExp, (about: Scene['about']) => string | undefined][] = [
+const events: readonly [RegExp, (about: ScriptContext['about']) => string | undefined][] = [
   [
     /^(?:is |gets? |becomes? |be |becoming )?(?:the |a |an )?(?:new |next |current |only |elected |acting )*(?:leader|leading|elected|promoted|master|primary|in charge)$/,
     () => 'leads',
@@ -84,7 +84,7 @@ const stems: Readonly<Record<string, string>> = {
   releas: 'release',
 };
 
-export function eventFor(verb: string, who: string, scene: Scene): string | undefined {
+export function eventFor(verb: string, who: string, scene: ScriptContext): string | undefined {
   const { about, paths, written } = scene;
   if (/breaker$/i.test(who)) return breaker.find(([words]) => words.test(verb))?.[1];
   const isDoing = /^(writ|sav|updat|stor|tak|acquir|hold|gett|gain|lead|los|releas)ing\b/.exec(verb);

@@ -1,7 +1,7 @@
-import type { Strike } from '../../parse/faults.ts';
+import type { FaultSentence } from '../../parse/faults.ts';
 import { tokensOf, type Token } from '../../parse/tokens.ts';
 import { eventFor } from './events.ts';
-import { inWords, listed, type Said, type Scene } from './scene.ts';
+import { inWords, listed, type Rewrite, type ScriptContext } from './scene.ts';
 import { leaderAt } from './leaders.ts';
 import { lossInOurWords } from './losses.ts';
 import { placedIn } from './places.ts';
@@ -63,7 +63,7 @@ const phrases: readonly [RegExp, string][] = [
   ],
 ];
 
-const kinds: readonly [Strike['type'], RegExp][] = [
+const kinds: readonly [FaultSentence['type'], RegExp][] = [
   ['expire', /^expires?d?$/],
   ['partition', /^(partition(s|ed)?|isolated?|isolates|unreachable|offline|unplug(s|ged)?|disconnected)$/],
   [
@@ -86,7 +86,7 @@ const isSmall =
   /^(the|an?|its?|his|her|their|is|are|was|falls?|gets?|has|have|goes|go|suffers?|hits?|experiences?|enters?|does|been|being|then|and|but|of|on|in|for|with|from|to|at|after|until|till|between|lasting|lasts?|during|because|due|by|it|he|she|got|runs?|cable|which|that|any|more|anymore|kubernetes|k8s|systemd|docker|supervisor|with|process|node|host|machine|vm|pod|container|jvm|service|laptop|computer|server|box|instance|app|program|job|kubectl|pod|network|long|full|big|short|major|sudden|suddenly|unexpectedly|completely|abruptly|just|also|again|up|later|whole|complete|once|simulate|inject|we|i|lets?|please|hard|starting|beginning|only|temporarily|briefly)$/;
 
 /** `at 10 s ana crashes`, `payments is down from 10 s to 20 s`, `ana has a 10 s GC pause`. */
-export function faultInOurWords(sentence: string, scene: Scene): Said | undefined {
+export function faultInOurWords(sentence: string, scene: ScriptContext): Rewrite | undefined {
   const loss = lossInOurWords(sentence, scene);
   if (loss) return loss;
   const placed = placedIn(
@@ -100,7 +100,7 @@ export function faultInOurWords(sentence: string, scene: Scene): Said | undefine
   let text = withServers(timed(whole.text.toLowerCase()), scene, told);
   for (const [phrase, word] of phrases) text = text.replace(phrase, word);
   const tokens = tokensOf(text).filter((one) => one.text !== ':' && one.text !== ',');
-  const found = new Set<Strike['type']>();
+  const found = new Set<FaultSentence['type']>();
   const targets: string[] = [];
   for (const { kind, text: word } of tokens) {
     if (kind === 'time' || word === '-' || word === '–') continue;
@@ -152,7 +152,7 @@ const after =
   /^((?!when|once|as soon).+?) (?:right |just |immediately |shortly )?(after|when|while|once|as soon as) (?:(?:she|he|it|they|(\p{L}[\p{L}\d_-]*)) (?=\p{L}+s\b))?(\p{L}+(?:s|ing)\b[^,:]*)$/iu;
 
 /** `5 s after ana gets the lock, she crashes` is about ana. */
-function momentIn(sentence: string, scene: Scene): { moment: string; rest: string } {
+function momentIn(sentence: string, scene: ScriptContext): { moment: string; rest: string } {
   const [, head, , whose, doing] = after.exec(sentence) ?? [];
   if (head !== undefined)
     return momentIn(
@@ -170,7 +170,7 @@ function momentIn(sentence: string, scene: Scene): { moment: string; rest: strin
 const isState = /\b(?:is|are) (?:down|dead|offline|unreachable|gone|unavailable|broken|frozen|stuck)\b/i;
 
 /** A process that is paused is often called dead as well, and one that restarts was killed. */
-function mixed(found: ReadonlySet<Strike['type']>, tokens: readonly Token[]): Strike['type'] | undefined {
+function mixed(found: ReadonlySet<FaultSentence['type']>, tokens: readonly Token[]): FaultSentence['type'] | undefined {
   if (found.size > 1)
     return found.has('partition') &&
       found.size === 2 &&
@@ -222,7 +222,7 @@ function timesIn(tokens: readonly Token[]): { atMs?: number; forMs?: number; unt
 }
 
 /** `partition n1 and n2 from n3, n4 and n5`: clients talk to ZooKeeper alone, which is with the larger group. */
-function divided(told: string, scene: Scene): Said {
+function divided(told: string, scene: ScriptContext): Rewrite {
   const sentence = told.replace(
     /\b(?:network|connection|link|connectivity)s? between (.+?) and (.+?)(?: (?:is|goes|gets|was) (?:down|cut|lost|broken|gone|interrupted|dead|partitioned)| (?:breaks?|fails?|drops?|dies))(?= for \d|$)/i,
     'partition $1 from $2',

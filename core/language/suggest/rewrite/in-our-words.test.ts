@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { inOurWords } from './in-our-words.ts';
-import { nowhere, type Scene } from './scene.ts';
+import { nowhere, type ScriptContext } from './scene.ts';
 
-const lock: Scene = { ...nowhere, names: ['ana', 'bo'], paths: ['/jobs'], about: 'take', faultMs: 2000 };
-const election: Scene = { ...lock, paths: [], about: 'stand', struck: 'ana', faults: 1 };
-const calls: Scene = { ...nowhere, names: ['web', 'api'], services: ['api'], about: 'call' };
+const lock: ScriptContext = { ...nowhere, names: ['ana', 'bo'], paths: ['/jobs'], about: 'take', faultMs: 2000 };
+const election: ScriptContext = { ...lock, paths: [], about: 'stand', struck: 'ana', faults: 1 };
+const calls: ScriptContext = { ...nowhere, names: ['web', 'api'], services: ['api'], about: 'call' };
 
 test.each([
   [lock, 'ana crashes at 3 s and comes back after 5 s', '3 s: kill ana for 5 s'],
@@ -75,11 +75,11 @@ test.each(['ana hums', 'ana and bo take /jobs, work 5 s', 'session'])('%s is lef
   expect(inOurWords(sentence, lock)).toBeUndefined();
 });
 
-const semaphore: Scene = { ...nowhere, names: ['bot-1', 'bot-2', 'bot-3'], paths: ['/api'], about: 'take' };
-const list: Scene = { ...semaphore, about: 'register' };
-const payment: Scene = { ...nowhere, names: ['shop', 'bank'], services: ['bank'], about: 'pay' };
-const written: Scene = { ...lock, written: 'invoices' };
-const cut: Scene = { ...calls, faultMs: 10_000, overMs: 14_000 };
+const semaphore: ScriptContext = { ...nowhere, names: ['bot-1', 'bot-2', 'bot-3'], paths: ['/api'], about: 'take' };
+const list: ScriptContext = { ...semaphore, about: 'register' };
+const payment: ScriptContext = { ...nowhere, names: ['shop', 'bank'], services: ['bank'], about: 'pay' };
+const written: ScriptContext = { ...lock, written: 'invoices' };
+const cut: ScriptContext = { ...calls, faultMs: 10_000, overMs: 14_000 };
 
 test.each([
   [lock, 'expect both are done before 10 s', 'expect everybody is done before 10 s'],

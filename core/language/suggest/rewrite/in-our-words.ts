@@ -2,7 +2,7 @@ import { claimInOurWords } from './claims.ts';
 import { countInOurWords } from './counted.ts';
 import { actionsInOurWords } from './actions.ts';
 import { faultInOurWords } from './faults.ts';
-import type { Said, Scene } from './scene.ts';
+import type { Rewrite, ScriptContext } from './scene.ts';
 import { placeApart, serviceInOurWords } from './services.ts';
 import { settingInOurWords } from './settings.ts';
 
@@ -11,7 +11,7 @@ import { settingInOurWords } from './settings.ts';
  *
  * @returns undefined for a sentence that no rule knows. It may still need a correction.
  */
-export function inOurWords(sentence: string, scene: Scene): Said | undefined {
+export function inOurWords(sentence: string, scene: ScriptContext): Rewrite | undefined {
   const apart = placeApart(sentence);
   if (apart) {
     const { text, tells } = inOurWords(apart.rest, scene) ?? { text: apart.rest, tells: [] };
@@ -39,7 +39,7 @@ function startInOurWords(sentence: string): string {
 }
 
 /** `client 3` → `client-3`, if somebody is called that. */
-function numbered(sentence: string, { names }: Scene): string {
+function numbered(sentence: string, { names }: ScriptContext): string {
   return sentence.replace(/\b([a-z][\w-]*?) #?(\d+)\b/gi, (all, stem: string, number: string) => {
     const name = `${stem.toLowerCase()}-${number}`;
     return names.includes(name) ? name : all;
@@ -57,7 +57,7 @@ const lengths: Readonly<Record<string, string>> = {
 };
 
 /** `for half a minute`: a length of time in words. */
-export function inNumbers(sentence: string): Said {
+export function inNumbers(sentence: string): Rewrite {
   const tells: string[] = [];
   const words = /\b(for|after|within|lasts?|takes?|of|in) ((?:half )?an? (?:second|minute|hour)(?: and a half)?)\b/gi;
   const text = sentence.replace(words, (all, before: string, length: string) => {

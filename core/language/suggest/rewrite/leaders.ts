@@ -1,4 +1,4 @@
-import type { Scene } from './scene.ts';
+import type { ScriptContext } from './scene.ts';
 
 /** ZooKeeper looks for sessions to end once a tick. */
 const tickMs = 2000;
@@ -8,7 +8,7 @@ const tickMs = 2000;
  *
  * @returns undefined if only the run can tell, as during a takeover or after a fault that a session may survive.
  */
-export function leaderAt(atMs: number | undefined, scene: Scene): string | undefined {
+export function leaderAt(atMs: number | undefined, scene: ScriptContext): string | undefined {
   const { inLine: names = scene.names, faults, planned = [], sessionMs = 10_000, stepDownMs = Infinity } = scene;
   if (atMs === undefined) return faults > 1 ? undefined : names[0];
   if (atMs >= stepDownMs) return undefined;

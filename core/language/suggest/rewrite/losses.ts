@@ -1,7 +1,7 @@
-import type { Said, Scene } from './scene.ts';
+import type { Rewrite, ScriptContext } from './scene.ts';
 
 /** `the first reply is lost` */
-export function lossInOurWords(sentence: string, { names }: Scene): Said | undefined {
+export function lossInOurWords(sentence: string, { names }: ScriptContext): Rewrite | undefined {
   const [, moment = '', what, target = names[0]] =
     /^(\S+ ?\S*: )?(?:the |a |one )*(?:[\w-]+'s )?(?:first |single )?(reply|answer|response|ack\w*|request|message|call)(?: (?:to|of|from) ([\w-]+))? (?:(?:is|gets|goes|was) (?:lost|dropped|missing)|(?:never|doesn't|does not) (?:arrives?|comes?|gets? (?:through|there|back|home)))(?: back)?$/i.exec(
       sentence,

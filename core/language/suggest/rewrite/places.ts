@@ -1,9 +1,9 @@
-import type { Said, Scene } from './scene.ts';
+import type { Rewrite, ScriptContext } from './scene.ts';
 
 const ordinals = ['first', 'second', 'third', 'fourth', 'fifth'];
 
 /** `the first one` and `the last backup job` are somebody who has a name. */
-export function placedIn(sentence: string, { names, services }: Scene): Said {
+export function placedIn(sentence: string, { names, services }: ScriptContext): Rewrite {
   const tells: string[] = [];
   const members = names.filter((one) => !services.includes(one) && one !== 'breaker');
   const text = sentence.replace(

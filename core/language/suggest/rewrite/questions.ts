@@ -1,7 +1,7 @@
-import type { Scene } from './scene.ts';
+import type { ScriptContext } from './scene.ts';
 
 /** What an expectation can ask of a run: whether something happens, when, and how often. */
-const questions: readonly [words: RegExp, claim: string | ((scene: Scene) => string | undefined)][] = [
+const questions: readonly [words: RegExp, claim: string | ((scene: ScriptContext) => string | undefined)][] = [
   [/^when (?:is|are|will) there (?:be )?(.+)$/i, '$1'],
   [/^when (?:does|do|did|will|is|are|can|would) (.+)$/i, '$1'],
   [/^who (.+)$/i, 'somebody $1'],
@@ -24,7 +24,10 @@ const questions: readonly [words: RegExp, claim: string | ((scene: Scene) => str
 ];
 
 /** @returns the claim whose verdict answers a question, and whether it is in our words. */
-export function questionInOurWords(sentence: string, scene: Scene): { claim: string; isOurs: boolean } | undefined {
+export function questionInOurWords(
+  sentence: string,
+  scene: ScriptContext,
+): { claim: string; isOurs: boolean } | undefined {
   if (!sentence.endsWith('?')) return undefined;
   const asked = sentence.replace(/[\s?!]+$/, '').replace(/^(?:(?:so|and|but|ok|okay|now|then|hm+),? )+/i, '');
   const [words, answer] = questions.find(([one]) => one.test(asked)) ?? [];

@@ -1,9 +1,9 @@
 import { tokensOf } from '../../parse/tokens.ts';
-import { inWords, type Scene } from './scene.ts';
+import { inWords, type ScriptContext } from './scene.ts';
 
-export type Rule = readonly [
+export type RewriteRule = readonly [
   words: RegExp,
-  ours: string | ((found: readonly string[], scene: Scene) => string),
+  ours: string | ((found: readonly string[], scene: ScriptContext) => string),
   /** What has to be said of it, where a number became another. */
   tells?: (found: readonly string[]) => string | undefined,
 ];

@@ -1,10 +1,10 @@
 import { pathsIn } from '../../build/participants.ts';
 import type { Action } from '../../parse/actions.ts';
 import { actionOf, partsOf, startsOf } from '../../build/setup.ts';
-import type { Cast, Planned } from '../../parse/script.ts';
+import type { Declaration, ScheduledFault } from '../../parse/script.ts';
 
 /** What a text is about, as far as its other lines tell: what a word means depends on that. */
-export interface Scene {
+export interface ScriptContext {
   /** Those who take part, in order. */
   names: readonly string[];
   /** The same, in the order in which they start. */
@@ -39,7 +39,7 @@ export interface Scene {
   struck?: string;
   faults: number;
   /** The faults, as far as they are understood. */
-  planned?: readonly Pick<Planned, 'when' | 'strike'>[];
+  planned?: readonly Pick<ScheduledFault, 'when' | 'strike'>[];
   sessionMs?: number;
   /** When the first leader steps down, at the earliest. */
   stepDownMs?: number;
@@ -48,14 +48,18 @@ export interface Scene {
 }
 
 /** A sentence in the words of the language, and what has to be said with it: how a number was reckoned, for example. */
-export interface Said {
+export interface Rewrite {
   text: string;
   tells: readonly string[];
 }
 
-export const nowhere: Scene = { names: [], services: [], paths: [], servers: 1, faults: 0 };
+export const nowhere: ScriptContext = { names: [], services: [], paths: [], servers: 1, faults: 0 };
 
-export function sceneOf(casts: readonly Omit<Cast, 'line'>[], names: readonly string[], servers = 1): Scene {
+export function sceneOf(
+  casts: readonly Omit<Declaration, 'line'>[],
+  names: readonly string[],
+  servers = 1,
+): ScriptContext {
   const parts = partsOf(casts.map((cast) => ({ line: 0, ...cast })));
   const actions = parts.flatMap((one) => one.actions);
   const about = actions.find(({ does }) => firsts.includes(does))?.does;

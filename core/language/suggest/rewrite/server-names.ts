@@ -1,10 +1,10 @@
 import { tokensOf } from '../../parse/tokens.ts';
-import { listed, type Scene } from './scene.ts';
+import { listed, type ScriptContext } from './scene.ts';
 
 /** `zookeeper node 2` is server-2, and `2 zookeeper nodes` are server-1 and server-2. */
 export function withServers(
   text: string,
-  { names: known, about, servers, serversStruck: struck = 0 }: Scene,
+  { names: known, about, servers, serversStruck: struck = 0 }: ScriptContext,
   told: string[],
 ): string {
   const [others, more = ''] =
@@ -40,6 +40,6 @@ export function withServers(
     );
 }
 
-export function serversOf({ servers }: Scene): string[] {
+export function serversOf({ servers }: ScriptContext): string[] {
   return Array.from({ length: servers }, (_, at) => `server-${at + 1}`);
 }

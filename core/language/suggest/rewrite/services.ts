@@ -1,6 +1,6 @@
 import { meant } from '../../parse/nearest.ts';
 import { placeCalled, placeOfClient, placeWords } from '../../parse/services.ts';
-import type { Said, Scene } from './scene.ts';
+import type { Rewrite, ScriptContext } from './scene.ts';
 
 const time = String.raw`\d+(?:\.\d+)? ?[a-z]+`;
 const server = String.raw`(?:the )?(?:server|primary|redis|etcd|postgres(?:ql)?|kubernetes|k8s)(?: server| primary)?`;
@@ -13,7 +13,7 @@ const outages: readonly [words: string, ours: string][] = [
 ];
 
 /** `using redis`, `with redlock`, `redis restarts at 5 s`, `sigterm ana`. */
-export function serviceInOurWords(sentence: string, scene: Scene): Said | undefined {
+export function serviceInOurWords(sentence: string, scene: ScriptContext): Rewrite | undefined {
   const text = placeIn(sentence) ?? faultIn(sentence, scene);
   return text === undefined ? undefined : { text, tells: [] };
 }
@@ -47,7 +47,7 @@ function placeIn(sentence: string): string | undefined {
   return (placeOfClient(word) ?? 'ZooKeeper') === 'ZooKeeper' ? undefined : `client ${word}`;
 }
 
-function faultIn(sentence: string, { service, names }: Scene): string | undefined {
+function faultIn(sentence: string, { service, names }: ScriptContext): string | undefined {
   const parts = new RegExp(`^(?:(?:at )?(${time})[:,]? |([^:]+): )?(.+?)(?: for (${time}))?(?: at (${time}))?$`, 'i');
   const [, first, event, what = '', lasts = '2 s', last] = parts.exec(sentence) ?? [];
   const when = first ?? event ?? last ?? '2 s';

@@ -1,4 +1,4 @@
-import { inWords, listed, type Said, type Scene } from './scene.ts';
+import { inWords, listed, type Rewrite, type ScriptContext } from './scene.ts';
 import { tokensOf } from '../../parse/tokens.ts';
 
 const amount = String.raw`\s*(?:[:=]|is|of|to|at|=>)?\s*(\d+(?:[.,]\d+)?)\s*([a-zµ]*)`;
@@ -26,7 +26,7 @@ const sessions: readonly [words: RegExp, unit: string][] = [
 ];
 
 /** `session.timeout.ms=45000`, `leaseDuration: 15s`, `sessions expire after 8 s`. */
-export function settingInOurWords(sentence: string, { about, names, service }: Scene): Said | undefined {
+export function settingInOurWords(sentence: string, { about, names, service }: ScriptContext): Rewrite | undefined {
   const [, deadline] = /^renew[ _-]?deadline(?:seconds)?\s*[:=]?\s*(\d+)/i.exec(sentence) ?? [];
   if (deadline !== undefined && about === 'stand')
     return {

@@ -1,9 +1,9 @@
 import { tokensOf } from '../../parse/tokens.ts';
 import { eventFor } from './events.ts';
-import type { Said, Scene } from './scene.ts';
+import type { Rewrite, ScriptContext } from './scene.ts';
 
 /** `the last one gets it`, `someone else leads`: who that is shows from the order in which they are named. */
-function pointed(event: string, { names, struck }: Scene): Said {
+function pointed(event: string, { names, struck }: ScriptContext): Rewrite {
   const last = /^the last (?:one|worker|client|of them)?\b ?/i;
   if (last.test(event) && names.length > 0)
     return { text: event.replace(last, `${names.at(-1)} `), tells: [`The last one is ${names.at(-1)}`] };
@@ -52,7 +52,7 @@ interface Subject {
 const ordinals = ['first', 'second', 'third', 'fourth', 'fifth'];
 
 /** @returns who it is about, and what they do: by name, by their place, or all of them. */
-export function subjectIn(event: string, scene: Scene): Subject | undefined {
+export function subjectIn(event: string, scene: ScriptContext): Subject | undefined {
   const asker = scene.services.length > 0 ? scene.names.find((one) => !scene.services.includes(one)) : undefined;
   const asked = /^(?:(?:the |a )?payment|the (?:call|request))(?= )/i;
   const { text, tells } = pointed(asker ? event.replace(asked, asker) : event, scene);
@@ -90,7 +90,7 @@ export function subjectIn(event: string, scene: Scene): Subject | undefined {
 }
 
 /** What somebody does, after a noun or without one: `scraper is done`. */
-function verbIn(words: string, who: string, scene: Scene): string | undefined {
+function verbIn(words: string, who: string, scene: ScriptContext): string | undefined {
   const rest = words.toLowerCase().split(' ');
   return [0, 1, 2]
     .filter((at) => at < rest.length)
@@ -99,7 +99,7 @@ function verbIn(words: string, who: string, scene: Scene): string | undefined {
 }
 
 /** @returns who is named, and the rest. */
-function partedAt(event: string, { names, services }: Scene): [who: string | undefined, verb: string] {
+function partedAt(event: string, { names, services }: ScriptContext): [who: string | undefined, verb: string] {
   const [, the = '', who = '', of = '', verb = ''] =
     /^(the |a )?(?:(?:old|former|previous|first) (?=[\w-]+'s ))?([\p{L}\d][\p{L}\d_-]*)('s)? (.+)$/iu.exec(event) ?? [];
   const isKnown = [...names, ...services, 'breaker', 'nobody', 'everybody', 'somebody'].includes(who.toLowerCase());

@@ -1,9 +1,9 @@
 import { isWork } from '../../parse/parse-text.ts';
-import { count, i, valueOf, begins, type Rule } from './rule.ts';
+import { count, i, valueOf, begins, type RewriteRule } from './rule.ts';
 import { listed, path, time } from './scene.ts';
 
 /** About a thing, or with a mark in the place of the verb. */
-export const wholeRules: readonly Rule[] = [
+export const wholeRules: readonly RewriteRule[] = [
   // `slow payments by 2 s`
   [i(String.raw`^slow (?:down )?((?:the )?[\w-]+) (?:down )?(?:by|to) (${time})`), '$1 takes $2'],
   // `client 1 and client 2 take /a`

@@ -1,12 +1,12 @@
 import { actionOf, partsOf, startsOf } from '../../build/setup.ts';
-import type { Cast } from '../../parse/script.ts';
-import { inWords, type Said, type Scene } from './scene.ts';
+import type { Declaration } from '../../parse/script.ts';
+import { inWords, type Rewrite, type ScriptContext } from './scene.ts';
 
 /** Time enough to connect and take a free lock, at the usual network delay. */
 const takingMs = 300;
 
 /** When each asks for which lock. Known only if all of them take one lock and then work once. */
-export function askingIn(casts: readonly Omit<Cast, 'line'>[]): NonNullable<Scene['asking']> {
+export function askingIn(casts: readonly Omit<Declaration, 'line'>[]): NonNullable<ScriptContext['asking']> {
   const parts = partsOf(casts.map((cast) => ({ line: 0, ...cast }))).filter(({ name }) => !name.startsWith('/'));
   const isPlain = parts.every(({ actions }) =>
     /^take work(?: write)?$/.test(actions.map(({ does }) => does).join(' ')),
@@ -19,7 +19,10 @@ export function askingIn(casts: readonly Omit<Cast, 'line'>[]): NonNullable<Scen
 }
 
 /** `bo does not wait`, `bo waits forever` */
-export function waitInOurWords(claim: string, { about, names, paths, asking = {} }: Scene): Said | undefined {
+export function waitInOurWords(
+  claim: string,
+  { about, names, paths, asking = {} }: ScriptContext,
+): Rewrite | undefined {
   const [, who = '', how = ''] = /^(?:the )?([\w-]+) (.+?)(?: for (?:the lock|it))?$/.exec(claim.toLowerCase()) ?? [];
   if (about !== 'take' || !names.includes(who)) return undefined;
   if (paths.length === 1 && /^(?:waits|blocks|hangs|is (?:stuck|blocked)) for ?ever$/.test(how))

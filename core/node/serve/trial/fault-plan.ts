@@ -1,11 +1,11 @@
 import type { Request } from '../../../zk/messages.ts';
 import type { Serving } from '../serve.ts';
 import { anybody, roles, type ServedFault } from './served-fault.ts';
-import type { Witness } from './witness.ts';
+import type { TransactionObserver } from './witness.ts';
 import { isWithin, pathsWrittenBy } from './written.ts';
 
 /** A fault, and what has come of it. */
-export interface Planned {
+export interface FaultStatus {
   fault: string;
   /** When it happened, in milliseconds since 1970; absent if it has not. */
   atMs?: number;
@@ -23,9 +23,9 @@ interface Action {
 export type FaultPlan = ReturnType<typeof faultPlan>;
 
 /** Has each fault happen once, when its time has come. */
-export function faultPlan({ ensemble, network }: Pick<Serving, 'ensemble' | 'network'>, seen: Witness) {
-  const all: Planned[] = [];
-  let waiting: { fault: ServedFault; planned: Planned }[] = [];
+export function faultPlan({ ensemble, network }: Pick<Serving, 'ensemble' | 'network'>, seen: TransactionObserver) {
+  const all: FaultStatus[] = [];
+  let waiting: { fault: ServedFault; planned: FaultStatus }[] = [];
   /** How many faults of a kind somebody has now: it recovers when the last one ends. */
   const lasting = new Map<string, number>();
 
@@ -73,7 +73,7 @@ export function faultPlan({ ensemble, network }: Pick<Serving, 'ensemble' | 'net
     return target === roles.next ? seen.nextInLine(event!.lock!) : seen.sessionOf(target);
   }
 
-  function happen(fault: ServedFault, planned: Planned, doer: string): void {
+  function happen(fault: ServedFault, planned: FaultStatus, doer: string): void {
     const target = targetOf(fault, doer);
     if (target === undefined) {
       planned.failed = fault.target === roles.next ? 'nobody was in line' : `there was no ${fault.target}`;
@@ -86,7 +86,7 @@ export function faultPlan({ ensemble, network }: Pick<Serving, 'ensemble' | 'net
     else begin(fault, target, planned);
   }
 
-  function begin({ type, forMs }: ServedFault, target: string, planned: Planned): void {
+  function begin({ type, forMs }: ServedFault, target: string, planned: FaultStatus): void {
     const { begins, ends } = actions(target, forMs !== undefined)[type];
     try {
       begins();
@@ -124,11 +124,11 @@ export function faultPlan({ ensemble, network }: Pick<Serving, 'ensemble' | 'net
   }
 
   return {
-    all: all as readonly Planned[],
+    all: all as readonly FaultStatus[],
     look,
     asked,
     add(fault: ServedFault): void {
-      const planned: Planned = { fault: fault.text };
+      const planned: FaultStatus = { fault: fault.text };
       all.push(planned);
       waiting.push({ fault, planned });
       look();

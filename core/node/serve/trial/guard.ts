@@ -2,7 +2,7 @@ import type { Finding } from '../../../check/verdict.ts';
 import type { Proposal } from '../../../sim/changes/proposal.ts';
 import type { Txn } from '../../../sim/tree/txn.ts';
 import type { Ephemeral } from '../../../incident/ephemeral.ts';
-import type { Witness } from './witness.ts';
+import type { TransactionObserver } from './witness.ts';
 import { isWithin } from './written.ts';
 
 /** A write that somebody made without the lock. */
@@ -38,7 +38,7 @@ export function readClaim(claim: string): Pick<Guard, 'path' | 'lock'> {
 }
 
 /** @throws {RangeError} for what is not a claim. */
-export function guard(claim: string, seen: Witness): Guard {
+export function guard(claim: string, seen: TransactionObserver): Guard {
   const { path, lock } = readClaim(claim);
   const turns = lockTurns(lock, seen);
   const intrusions: Intrusion[] = [];
@@ -112,7 +112,7 @@ function checksIn(txn: Txn): string[] {
   return partsOf(txn).flatMap((part) => (part.type === 'check' ? [part.path] : []));
 }
 
-function lockTurns(lock: string, seen: Witness) {
+function lockTurns(lock: string, seen: TransactionObserver) {
   const turns = new Map<string, number>();
   /** Who connected after a holder had lost its session, and that one's turn. */
   const comers = new Map<string, number>();

@@ -1,17 +1,17 @@
 import type { Finding } from '../../../check/verdict.ts';
-import type { Planned } from './fault-plan.ts';
+import type { FaultStatus } from './fault-plan.ts';
 import type { Trial } from './trial.ts';
 
 /** What is known of a trial at a moment; at its end, the verdict. */
-export interface Outcome {
+export interface TrialOutcome {
   /** Whether every claim holds and every fault has happened: without its faults, a test shows little. */
   passed: boolean;
   claims: (Finding & { statement: string })[];
-  faults: readonly Planned[];
+  faults: readonly FaultStatus[];
   clients: { client: string; name?: string; session: string }[];
 }
 
-export function outcomeOf({ guards, plan, seen }: Trial): Outcome {
+export function outcomeOf({ guards, plan, seen }: Trial): TrialOutcome {
   const claims = guards.map(({ statement, finding }) => ({ statement, ...finding() }));
   const happened = plan.all.every(({ atMs }) => atMs !== undefined);
   const clients = seen.sessions().map((session, index) => {

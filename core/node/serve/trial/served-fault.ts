@@ -6,7 +6,7 @@ export interface ServedFault {
   text: string;
   /** After the first client connected, or after `event`. */
   afterMs: number;
-  event?: Action;
+  event?: ClientTrigger;
   type: 'expire' | 'pause' | 'cut' | 'lose' | 'kill';
   /** A server, such as `server-2`, what names a client, or one of `roles`. */
   target: string;
@@ -14,7 +14,7 @@ export interface ServedFault {
 }
 
 /** What a fault can wait for: a client holds a lock, or it writes to a path, while it holds a lock if both are given. */
-export interface Action {
+export interface ClientTrigger {
   /** What names a client, or `anybody`. */
   who: string;
   lock?: string;

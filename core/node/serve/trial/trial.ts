@@ -2,13 +2,13 @@ import { type Onlooker, serve, type ServeSettings, type Serving } from '../serve
 import { faultPlan, type FaultPlan } from './fault-plan.ts';
 import { guard, type Guard } from './guard.ts';
 import type { ServedFault } from './served-fault.ts';
-import { witness, type Witness } from './witness.ts';
+import { witness, type TransactionObserver } from './witness.ts';
 
 /** A simulated ensemble that fails as planned while somebody's tests use it, and what was seen of them. */
 export interface Trial extends Serving {
   plan: FaultPlan;
   guards: readonly Guard[];
-  seen: Witness;
+  seen: TransactionObserver;
 }
 
 interface TrialOptions {

@@ -3,11 +3,11 @@ import { history } from '../../../incident/history.ts';
 import { incidentsIn } from '../../../incident/incident.ts';
 import type { Proposal } from '../../../sim/changes/proposal.ts';
 import type { Txn } from '../../../sim/tree/txn.ts';
-import type { Change, Transaction } from '../../../zk/disk/transaction.ts';
+import type { LoggedChange, Transaction } from '../../../zk/disk/transaction.ts';
 import { fromBase64 } from '../../../zk/base64.ts';
 
 /** What the transactions of an ensemble tell of its clients: who they are, and who holds which lock. */
-export type Witness = ReturnType<typeof witness>;
+export type TransactionObserver = ReturnType<typeof witness>;
 
 /** Longer data is no name. */
 const longestName = 40;
@@ -73,7 +73,7 @@ function transactionOf({ header, txn, asker }: Proposal): Transaction {
   return { zxid, atMs, session, byServer: !asker, changes: changesIn(txn) };
 }
 
-function changesIn(txn: Txn): readonly Change[] {
+function changesIn(txn: Txn): readonly LoggedChange[] {
   switch (txn.type) {
     case 'createSession':
       return [{ type: 'sessionOpened', timeoutMs: txn.timeoutMs }];

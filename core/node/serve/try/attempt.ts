@@ -5,7 +5,7 @@ import { startTrial, type Trial } from '../trial/trial.ts';
 import { type Ended, runProgram } from './run-program.ts';
 
 /** What is run, and how. */
-export interface Subject {
+export interface ProgramUnderTest {
   /** Where a word says `{hosts}`, it is given the connect string. */
   command: readonly string[];
   /** As for a trial. Without any, the exit status of the program decides. */
@@ -15,7 +15,7 @@ export interface Subject {
 }
 
 /** How one run went. */
-export interface Run {
+export interface Attempt {
   trial: Trial;
   ended: Ended;
 }
@@ -32,10 +32,10 @@ const settings = { host: '127.0.0.1', port: 0, servers: 1, tickTimeMs: 200, maxC
  * @throws {UsageError} when it cannot be started.
  */
 export async function attempt(
-  { command, claims, stop }: Subject,
+  { command, claims, stop }: ProgramUnderTest,
   limitMs: number,
   { fault, applied }: { fault?: string; applied?: Parameters<typeof startTrial>[1]['applied'] },
-): Promise<Run> {
+): Promise<Attempt> {
   const faults = fault === undefined ? [] : [readFault(fault, ['server-1'])];
   const trial = await startTrial(settings, { faults, claims, ...(applied && { applied }) });
   try {
@@ -50,12 +50,12 @@ export async function attempt(
 }
 
 /** @returns why a claim is broken, if one is. */
-export function brokenIn({ trial }: Run): string | undefined {
+export function brokenIn({ trial }: Attempt): string | undefined {
   return outcomeOf(trial).claims.find(({ verdict }) => verdict === 'broken')?.why;
 }
 
 /** @returns what went wrong, if anything did. A program that claims are made of may end as it likes, but it has to end. */
-export function harmIn(run: Run): string | undefined {
+export function harmIn(run: Attempt): string | undefined {
   const { trial, ended } = run;
   const hasFailed = ended.isLate || (trial.guards.length === 0 && ended.exit !== 0);
   return brokenIn(run) ?? (hasFailed ? `it ${endOf(ended)}` : undefined);

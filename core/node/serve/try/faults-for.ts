@@ -1,6 +1,6 @@
 import { durationOf } from '../../../frame/reading/duration.ts';
 import { anybody, roles } from '../trial/served-fault.ts';
-import type { Scene } from './scene.ts';
+import type { ObservedWork } from './scene.ts';
 
 /** How many faults are tried. */
 const most = 10;
@@ -10,7 +10,7 @@ const most = 10;
  *
  * @returns lines as `readFault` takes them, those first that do most harm.
  */
-export function faultsFor({ lock, path, workMs, isContended, timeoutMs }: Omit<Scene, 'session'>): string[] {
+export function faultsFor({ lock, path, workMs, isContended, timeoutMs }: Omit<ObservedWork, 'session'>): string[] {
   const [long, short] = [durationOf(2 * timeoutMs), durationOf(timeoutMs / 2)];
   const { doer, next } = roles;
   const taking = lock === undefined ? undefined : `when ${anybody} holds ${lock}`;

@@ -1,13 +1,13 @@
 import { durationOf } from '../../../frame/reading/duration.ts';
 import { outcomeOf } from '../trial/outcome.ts';
-import type { Witness } from '../trial/witness.ts';
+import type { TransactionObserver } from '../trial/witness.ts';
 import { UsageError } from '../../wire/usage-error.ts';
-import { attempt, brokenIn, endOf, hostsVariable, type Run, type Subject } from './attempt.ts';
+import { attempt, brokenIn, endOf, hostsVariable, type Attempt, type ProgramUnderTest } from './attempt.ts';
 import { faultsFor } from './faults-for.ts';
-import { onlooker, type Scene } from './scene.ts';
+import { onlooker, type ObservedWork } from './scene.ts';
 
 interface FirstRun {
-  calm: Run;
+  calm: Attempt;
   /** What it did that faults are about, in words. */
   action?: string;
   faults: string[];
@@ -18,7 +18,7 @@ interface FirstRun {
  *
  * @throws {UsageError} when there is no use in trying any.
  */
-export async function firstRun(subject: Subject, limitMs: number): Promise<FirstRun> {
+export async function firstRun(subject: ProgramUnderTest, limitMs: number): Promise<FirstRun> {
   const { applied, scene } = onlooker();
   const calm = await attempt(subject, limitMs, { applied });
   if (subject.stop.aborted || brokenIn(calm) !== undefined) return { calm, faults: [] };
@@ -30,7 +30,7 @@ export async function firstRun(subject: Subject, limitMs: number): Promise<First
 }
 
 /** @param scene what was seen, whatever the claims are about. */
-function obstacleIn({ trial, ended }: Run, scene: Scene | undefined): string | undefined {
+function obstacleIn({ trial, ended }: Attempt, scene: ObservedWork | undefined): string | undefined {
   const end = endOf(ended);
   if (trial.seen.sessions().length === 0)
     return `the program never connected to {hosts}, which is also in $${hostsVariable}; it ${end}`;
@@ -41,7 +41,7 @@ function obstacleIn({ trial, ended }: Run, scene: Scene | undefined): string | u
   return open && `--check has nothing to look at: ${open.why}; ${actionIn(scene, trial.seen)}`;
 }
 
-function actionIn({ session, lock, path, workMs }: Scene, { nameOf }: Witness): string {
+function actionIn({ session, lock, path, workMs }: ObservedWork, { nameOf }: TransactionObserver): string {
   const who = nameOf(session);
   if (lock === undefined) return `${who} wrote ${path} without a lock`;
   return path === undefined

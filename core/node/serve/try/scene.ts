@@ -6,7 +6,7 @@ import type { Trial } from '../trial/trial.ts';
 import { isWithin } from '../trial/written.ts';
 
 /** What a program did, as far as it matters for faults. */
-export interface Scene {
+export interface ObservedWork {
   /** The session that did it. */
   session: string;
   /** What somebody held: a lock, or else a place on a list. Without it, nobody held anything. */
@@ -40,7 +40,7 @@ export function onlooker() {
           writes.push({ session, atMs, path: withoutNumber(part.path) });
     },
     /** @returns undefined if nobody held or wrote anything; with a guard, its lock and its path alone are looked at. */
-    scene({ seen, guards: [guard] }: Pick<Trial, 'seen' | 'guards'>): Scene | undefined {
+    scene({ seen, guards: [guard] }: Pick<Trial, 'seen' | 'guards'>): ObservedWork | undefined {
       const all = incidentsIn(seen.lines()).filter(({ path }) => guard === undefined || path === guard.lock);
       const locks = all.filter(({ purpose }) => purpose !== 'list');
       const scenes = (locks.length > 0 ? locks : all).flatMap((one) => sceneAt(one, writes, guard) ?? []);
@@ -62,7 +62,7 @@ function sceneAt(
   { path: lock, holdings, line }: Incident,
   writes: readonly Write[],
   guard?: Guard,
-): Omit<Scene, 'timeoutMs'> | undefined {
+): Omit<ObservedWork, 'timeoutMs'> | undefined {
   const isMeant = ({ path }: Write) => !isWithin(path, lock) && (!guard || isWithin(path, guard.path));
   const turns = holdings.map(({ ephemeral: { session }, fromMs, toMs }) => {
     const write = writes.find((one) => {
