@@ -8,7 +8,7 @@ import { choose } from '../lessons/kit/choose.ts';
 import { lessons } from '../lessons/index.ts';
 import type { Lesson } from '../lessons/kit/lesson.ts';
 import { headerOf } from '../lessons/kit/run.ts';
-import { carryOut } from '../web/run/carry-out.ts';
+import { runJob } from '../web/run/carry-out.ts';
 import { caption } from './page.ts';
 import { findFont, inDejaVu } from './servers/find-font.ts';
 
@@ -22,7 +22,7 @@ const takenWith = '156.';
 function decisiveOf(lesson: Lesson): Moment {
   const choices = choose(lesson, {});
   const { lesson: id, variant, knobs } = headerOf(lesson, choices, { world: 'sim' });
-  const [answer] = carryOut({ lesson: id, variant, knobs, decisions: [], task: { kind: 'run', seed: lesson.seed } });
+  const [answer] = runJob({ lesson: id, variant, knobs, decisions: [], task: { kind: 'run', seed: lesson.seed } });
   if (answer?.kind !== 'run') throw new Error(JSON.stringify(answer));
   const { moments } = answer.run.index;
   return moments.findLast(({ decisive }) => decisive) ?? moments.at(-1)!;

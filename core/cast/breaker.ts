@@ -24,19 +24,19 @@ export function behindBreaker(callers: readonly string[], rules: BreakerRules, t
     const input = { name: `${caller}/client`, gapMs, calls: Math.ceil(forMs / gapMs) };
     return { [input.name]: { machine: arrivalsMachine, input, wires: { call: ['breaker/breaker'] } } };
   });
-  const call = layers.call('service');
-  const below = limitMs > 0 ? layers.timeout(call, { totalMs: limitMs }) : call;
+  const call = layers.endpointLayer('service');
+  const below = limitMs > 0 ? layers.timeoutLayer(call, { totalMs: limitMs }) : call;
   // Enough for every call that can be in flight before the first one times out.
   const callsAtOnce = Math.ceil((perSecond * limitMs) / 1000) + callers.length;
   return {
     ...(Object.assign({}, ...clients) as Actors),
-    ...stack('breaker', layers.breaker(below, rules), { callsAtOnce }),
+    ...stack('breaker', layers.breakerLayer(below, rules), { callsAtOnce }),
     service: { machine: flakyServiceMachine, input: { failing: failing / 1000 } },
   };
 }
 
 /** The service refuses every call from then on, or every second one, or hangs, until it recovers. */
-export function outage(how: 'broke' | 'hung' | 'lostInstance', fromMs: number, toMs = Infinity): Cue[] {
+export function outageCues(how: 'broke' | 'hung' | 'lostInstance', fromMs: number, toMs = Infinity): Cue[] {
   const cues = [
     { atMs: fromMs, to: 'service', event: { type: how } },
     { atMs: toMs, to: 'service', event: { type: 'recovered' } },

@@ -3,7 +3,7 @@
 import type { Actors } from '../kernel/actor.ts';
 import { electionMachine, type ElectionInput } from '../machines/lock/election.ts';
 import { kazooLockOf, type KazooGate } from './kazoo.ts';
-import { lockOf, type HolderGate } from './zookeeper.ts';
+import { lockWithSession, type HolderGate } from './zookeeper.ts';
 
 /**
  * A candidate for leader, with its own lock and session; its election is told to `start`.
@@ -16,7 +16,7 @@ export function elector(
   gate: Omit<HolderGate, 'permits'>,
   led: string[] = [],
 ): Actors {
-  return { ...electing(name, input, led), ...lockOf(name, `${name}/election`, { ...gate, permits: 1 }) };
+  return { ...electing(name, input, led), ...lockWithSession(name, `${name}/election`, { ...gate, permits: 1 }) };
 }
 
 /** The same over kazoo's lock and client. */

@@ -4,7 +4,7 @@ import type { Actors } from '../kernel/actor.ts';
 import type { LockHolderInput } from '../machines/lock/holder.ts';
 import { kazooLockMachine } from '../machines/lock/kazoo-lock.ts';
 import { clientPresets } from '../machines/session/behaviour.ts';
-import { holding, session, type Gate } from './zookeeper.ts';
+import { holding, sessionActor, type Gate } from './zookeeper.ts';
 
 /** The input of kazoo's lock: it has no permits, and its GUID is derived from its owner's name. */
 export type KazooGate = Omit<Gate, 'permits'> & { acquireTimeoutMs?: number };
@@ -22,7 +22,7 @@ export function kazooLockOf(name: string, asker: string, gate: KazooGate): Actor
       clocked: true,
       wires: { submit: [`${name}/session`], held: [asker], failed: [asker], released: [asker], queued: [] },
     },
-    ...session(name, { timeoutMs, servers, behaviour: clientPresets.kazoo28 }, [address], told),
+    ...sessionActor(name, { timeoutMs, servers, behaviour: clientPresets.kazoo28 }, [address], told),
   };
 }
 

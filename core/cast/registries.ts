@@ -5,7 +5,7 @@ import { lookupMachine } from '../machines/registry/lookup.ts';
 import { registrarMachine, type RegistrarInput } from '../machines/registry/registrar.ts';
 import { clientPresets } from '../machines/session/behaviour.ts';
 import type { SessionInput } from '../machines/session/events.ts';
-import { session } from './zookeeper.ts';
+import { sessionActor } from './zookeeper.ts';
 
 /** A service with an entry in a registry. By default, its client opens a new session when one expires. */
 export function registered(name: string, input: RegistrarInput, client: SessionInput): Actors {
@@ -13,7 +13,7 @@ export function registered(name: string, input: RegistrarInput, client: SessionI
   const settings = { behaviour: clientPresets.kazoo28, ...client };
   return {
     [`${name}/registrar`]: { machine: registrarMachine, input, wires: { submit: [`${name}/session`] } },
-    ...session(name, settings, own, { suspended: [], expired: [] }),
+    ...sessionActor(name, settings, own, { suspended: [], expired: [] }),
   };
 }
 
@@ -22,6 +22,6 @@ export function lookup(name: string, path: string, servers: number): Actors {
   const own = [`${name}/lookup`];
   return {
     [`${name}/lookup`]: { machine: lookupMachine, input: { path }, wires: { submit: [`${name}/session`] } },
-    ...session(name, { timeoutMs: 10_000, servers }, own, { suspended: [], expired: [] }),
+    ...sessionActor(name, { timeoutMs: 10_000, servers }, own, { suspended: [], expired: [] }),
   };
 }

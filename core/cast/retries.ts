@@ -3,7 +3,7 @@ import { arrivalsMachine } from '../machines/workload/arrivals.ts';
 import { exponential } from '../machines/workload/service-time.ts';
 import type { Backoff } from '../machines/retry/backoff.ts';
 import { asWritten, type RetryPolicy } from '../machines/retry/policy.ts';
-import { retry, retryBudget, timeout, workerQueue } from '../machines/stack/layers.ts';
+import { retryLayer, retryBudgetLayer, timeoutLayer, workerQueue } from '../machines/stack/layers.ts';
 import { stack, type Layer } from '../machines/stack/stack.ts';
 import { asker } from './calls.ts';
 
@@ -35,16 +35,16 @@ export function behindRetries({ perSecond, forMs, patienceMs, serviceMs }: Quest
   }
   const [name, calls] = ['users/client', (perSecond * forMs) / 1000];
   const input = { name, gapMs: 1000 / perSecond, spread: exponential, calls };
-  const top = retries.cancels ? timeout(app, { totalMs: patienceMs, callersDeadline: 'ignored' }) : app;
+  const top = retries.cancels ? timeoutLayer(app, { totalMs: patienceMs, callersDeadline: 'ignored' }) : app;
   const users = { machine: arrivalsMachine, input, wires: { call: [top.name] } };
   return { [name]: users, ...stack('', top, { callers: [name], callsAtOnce: calls }) };
 }
 
 function layersOf(model: Layer, { tries: [app, framework, library], tryMs, backoff, hasBudget }: Retries): Layer {
   const again = (name: string, below: Layer, policy: Partial<RetryPolicy>): Layer => {
-    return { ...retry(below, { ...asWritten, ...(backoff && { backoff }), ...policy }), name };
+    return { ...retryLayer(below, { ...asWritten, ...(backoff && { backoff }), ...policy }), name };
   };
-  const lowest = hasBudget ? retryBudget(model) : model;
+  const lowest = hasBudget ? retryBudgetLayer(model) : model;
   const client = again('library', lowest, { totalCalls: library, tryTimeoutMs: tryMs });
   return again('app', again('framework', client, { totalCalls: framework }), { totalCalls: app });
 }

@@ -1,7 +1,7 @@
 import type { Actors } from '../kernel/actor.ts';
 import { taskWorkerMachine, type TaskWorkerInput } from '../machines/tasks/task-worker.ts';
 import type { Cue } from '../scenario/scenario.ts';
-import { lock, session } from './zookeeper.ts';
+import { lockActor, sessionActor } from './zookeeper.ts';
 
 /** Worker effects that need no recipient. */
 const announced = [
@@ -29,18 +29,18 @@ export function taskWorker(input: TaskWorkerInput, timeoutMs: number, servers: n
       input,
       wires: { submit: [client], close: [client], acquire: turn, release: turn, ...toNobody },
     },
-    ...(turns === 'led' && lock(name, worker, { path: `${path}/leader`, permits: 1 })),
-    ...session(name, { timeoutMs, servers }, hears, { suspended: turn }),
+    ...(turns === 'led' && lockActor(name, worker, { path: `${path}/leader`, permits: 1 })),
+    ...sessionActor(name, { timeoutMs, servers }, hears, { suspended: turn }),
   };
 }
 
 /** Fills the pool before any worker starts: a client at `pool/session`. */
 export function poolFiller(servers: number): Actors {
-  return session('pool', { timeoutMs: 10_000, servers }, []);
+  return sessionActor('pool', { timeoutMs: 10_000, servers }, []);
 }
 
 /** @param byMs when the filler leaves. @returns what it is told to create. */
-export function filled(path: string, tasks: number, byMs: number): Cue[] {
+export function fillPool(path: string, tasks: number, byMs: number): Cue[] {
   const made = ['', '/available', '/pending', '/workers', '/done'].map((below) => path + below);
   const ids = Array.from({ length: tasks }, (_, task) => `${path}/available/task-${task + 1}`);
   const to = 'pool/session';

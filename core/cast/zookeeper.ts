@@ -26,7 +26,7 @@ export interface Gate {
 }
 
 /** A client's session at `name/session`. Its effects go to `hearers`, except those that are wired elsewhere. */
-export function session(
+export function sessionActor(
   name: string,
   input: SessionInput,
   hearers: string[],
@@ -38,7 +38,7 @@ export function session(
 }
 
 /** A lock at `name/lock`, which doesn't tell `asker` about doubt or loss. */
-export function lock(name: string, asker: string, input: Omit<LockInput, 'contender'>): Actors {
+export function lockActor(name: string, asker: string, input: Omit<LockInput, 'contender'>): Actors {
   const told = { held: [asker], failed: [asker], released: [asker] };
   const wires = { submit: [`${name}/session`], ...told, queued: [], doubted: [], lost: [] };
   return { [`${name}/lock`]: { machine: lockMachine, input: { ...input, contender: name }, wires } };
@@ -51,8 +51,8 @@ export function lockedCaller(input: CallerInput, { path, permits, sessionTimeout
   const wires = { acquire: [gate], release: [gate], close: [`${name}/session`] };
   return {
     [caller]: { machine: callerMachine, input, wires },
-    ...lock(name, caller, { path, permits }),
-    ...session(name, { timeoutMs: sessionTimeoutMs, servers }, [gate]),
+    ...lockActor(name, caller, { path, permits }),
+    ...sessionActor(name, { timeoutMs: sessionTimeoutMs, servers }, [gate]),
   };
 }
 
@@ -71,20 +71,20 @@ export type HolderGate = Gate &
   };
 
 /** A lock and a session for an actor of `name` that asks for the lock, and is told when it is in doubt or lost. */
-export function lockOf(name: string, asker: string, gate: HolderGate): Actors {
+export function lockWithSession(name: string, asker: string, gate: HolderGate): Actors {
   const { sessionTimeoutMs: timeoutMs, servers, behaviour, ...input } = gate;
   const address = `${name}/lock`;
-  const { machine, wires, ...known } = lock(name, asker, input)[address]!;
+  const { machine, wires, ...known } = lockActor(name, asker, input)[address]!;
   const badNews = { doubted: [asker], lost: [asker], unwelcome: [asker] };
   return {
     [address]: { machine, ...known, clocked: true, wires: { ...wires, ...badNews } },
-    ...session(name, { timeoutMs, servers, ...(behaviour && { behaviour }) }, [address], { closed: [address] }),
+    ...sessionActor(name, { timeoutMs, servers, ...(behaviour && { behaviour }) }, [address], { closed: [address] }),
   };
 }
 
 /** A worker that holds a lock and writes to a resource; its caller is told to `start`, and to `hang`. */
 export function lockHolder(input: LockHolderInput, gate: HolderGate): Actors {
-  return { ...holding(input), ...lockOf(input.name, `${input.name}/caller`, gate) };
+  return { ...holding(input), ...lockWithSession(input.name, `${input.name}/caller`, gate) };
 }
 
 /** Lock holders whose processes have other work afterwards, so their sessions stay open. */

@@ -1,7 +1,7 @@
 import type { Trace, TraceRecord } from '../trace/record.ts';
 import { seesZnodes } from './places.ts';
 import { participantOf } from '../trace/participant-of.ts';
-import { askedPath, changesOf, deathOf, entered, isComplete } from './steps.ts';
+import { askedPath, znodeChanges, deathOf, entered, isComplete } from './steps.ts';
 import { type Check, didNotHappen, type Finding } from './verdict.ts';
 
 /**
@@ -44,7 +44,7 @@ interface Entry {
 function entryIn(trace: Trace): Entry | undefined {
   const path = askedPath(trace, 'lookup', 'look');
   if (path !== undefined && seesZnodes(trace)) {
-    const since = changesOf(trace, path).findLast(({ change }) => change !== 'changed');
+    const since = znodeChanges(trace, path).findLast(({ change }) => change !== 'changed');
     return { isThere: since?.change === 'created', since };
   }
   const looked = trace.records.findLast((one) => entered(one, 'lookup', 'found') || entered(one, 'lookup', 'missing'));

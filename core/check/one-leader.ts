@@ -5,7 +5,7 @@ import { participantOf } from '../trace/participant-of.ts';
 import { stepsOf } from './steps.ts';
 import { type Check, didNotHappen } from './verdict.ts';
 
-export const apart = beliefsApart('election', 'leading');
+export const oneLeaderAtATime = beliefsApart('election', 'leading');
 
 /**
  * Leaders lead in the order they were elected, and each stops believing it leads before the next begins. The first has
@@ -17,7 +17,7 @@ export const leadInTurn: Check = (trace) => {
   if (next === -1) return didNotHappen(trace, 'nobody leads after the first leader');
   const late = terms.find(({ turn }, at) => terms.slice(0, at).some((before) => before.turn > turn));
   if (!late) {
-    const found = apart(trace);
+    const found = oneLeaderAtATime(trace);
     const isLeft = found.verdict === 'broken' || stepsDown(trace, terms[next - 1]!, terms[next]!);
     return isLeft ? found : didNotHappen(trace, 'the first leader does not step down before the next leads');
   }

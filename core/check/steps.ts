@@ -62,7 +62,7 @@ export function oncePerTrace<T>(read: (trace: Trace) => T): (trace: Trace) => T 
 }
 
 /** @returns a znode's changes in order. Every server records each one; only the first server's record is kept. */
-export function changesOf(trace: Trace, path: string): RecordOf<'znode'>[] {
+export function znodeChanges(trace: Trace, path: string): RecordOf<'znode'>[] {
   const changes = new Map<number, RecordOf<'znode'>>();
   for (const record of trace.records)
     if (record.kind === 'znode' && record.path === path && !changes.has(record.zxid)) changes.set(record.zxid, record);

@@ -1,7 +1,7 @@
 import type { Trace } from '../trace/record.ts';
 import type { Words } from './reading/words.ts';
 import { partsOfRun, whenAsked, type RunIndex } from './run-index.ts';
-import { type CallerOrder, lineOf } from './stage/cast.ts';
+import { type CallerOrder, callerOrder } from './stage/cast.ts';
 import { activityOf, type Activity } from './stage/activity.ts';
 import { flightsOf, type Flights } from './stage/messages.ts';
 import { livesOf, type Lives } from './views/statechart-life.ts';
@@ -19,7 +19,7 @@ export function indexTrace(trace: Trace, words: Words): TraceIndex {
   return whenAsked<TraceIndex>({
     ...partsOfRun(trace),
     activity: () => activityOf(trace, words),
-    line: ({ activity, cast }) => lineOf(activity, cast),
+    line: ({ activity, cast }) => callerOrder(activity, cast),
     flights: ({ cast }) => flightsOf(trace, cast),
     lives: () => livesOf(trace),
   });

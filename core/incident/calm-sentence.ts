@@ -2,7 +2,7 @@
 import type { Ephemeral } from './ephemeral.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';
 import { capital } from './names.ts';
-import { clock, removerOf, type Headline, type NarrationOptions } from './telling.ts';
+import { wallClockTime, removerOf, type Headline, type NarrationOptions } from './telling.ts';
 import { lengthOf } from '../frame/reading/length.ts';
 import { dayAndTime } from './time-text.ts';
 
@@ -21,7 +21,7 @@ function displaced({ line }: Incident, telling: NarrationOptions): string {
   const one = line.ephemerals.findLast(({ end, heldFromMs }) => end === 'removed' && heldFromMs === undefined);
   if (!one) return '';
   const who = telling.nameOf(one.session);
-  return ` ${capital(removerOf(one))} deleted the znode with which ${who} was in line, at ${clock(one.toMs!, telling)}.`;
+  return ` ${capital(removerOf(one))} deleted the znode with which ${who} was in line, at ${wallClockTime(one.toMs!, telling)}.`;
 }
 
 const noticeableMs = 1000;
@@ -30,7 +30,7 @@ function perhaps({ path, line }: Incident, { ephemeral, toMs }: EphemeralHolding
   const who = telling.nameOf(ephemeral.session);
   const end = ephemeral.end === 'removed' ? 'znode was deleted by another client' : 'session expired';
   const before = (line.missedAt ?? [0]).includes(0) ? ': they begin too late' : ', which are not complete';
-  const text = `${who}’s ${end} at ${clock(toMs, telling)} while it was in line for ${path}. Whether it held it is not in these logs${before}.`;
+  const text = `${who}’s ${end} at ${wallClockTime(toMs, telling)} while it was in line for ${path}. Whether it held it is not in these logs${before}.`;
   return { text, lesson: 'dead-holder' };
 }
 
@@ -40,7 +40,7 @@ function nobodyThere({ path, holdings }: Incident, idle: EphemeralHolding, telli
   const passed = next ? `, and ${nameOf(next.ephemeral.session)} got it` : '';
   const text =
     `Nobody had ${path} for ${lengthOf(idle.toMs - idle.fromMs)}: ${nameOf(idle.ephemeral.session)} was next in line, but ` +
-    `ZooKeeper had not heard from it since before its turn. At ${clock(idle.toMs, telling)} its session expired${passed}.`;
+    `ZooKeeper had not heard from it since before its turn. At ${wallClockTime(idle.toMs, telling)} its session expired${passed}.`;
   return { text, lesson: 'dead-holder' };
 }
 
@@ -66,14 +66,14 @@ function calm(incident: Incident, telling: NarrationOptions): Headline {
   const unseen = holdings.findLast(({ ephemeral }) => ephemeral.end === 'unseen');
   if (unseen) {
     const who = nameOf(unseen.ephemeral.session);
-    const text = `${who} held ${path} at ${clock(unseen.toMs, telling)}. Whether it lost or released it after that is not in these logs: part of its history is missing.`;
+    const text = `${who} held ${path} at ${wallClockTime(unseen.toMs, telling)}. Whether it lost or released it after that is not in these logs: part of its history is missing.`;
     return { text, lesson };
   }
   if (!isKnown) return { text: `${nobody} lost ${path}, but part of its history is missing.`, lesson };
   if (sinceMs !== undefined) {
     const earlier = losses.at(-1)?.lost;
     const before = earlier
-      ? ` Before that, ${nameOf(earlier.ephemeral.session)} lost it at ${clock(earlier.toMs, telling)}.`
+      ? ` Before that, ${nameOf(earlier.ephemeral.session)} lost it at ${wallClockTime(earlier.toMs, telling)}.`
       : '';
     return { text: `Nobody lost ${path} after ${dayAndTime(sinceMs)}.${before}`, lesson };
   }
@@ -98,7 +98,7 @@ function stillHeld(
   );
   if (itself) {
     const text =
-      `${who} has two znodes in line for ${path}: the first holds it, and since ${clock(itself.fromMs, telling)} the second ` +
+      `${who} has two znodes in line for ${path}: the first holds it, and since ${wallClockTime(itself.fromMs, telling)} the second ` +
       `has been waiting for the first.${others} The first may be left over from an attempt that failed, or belong to another thread.`;
     return { text, lesson: 'orphan-lock' };
   }
@@ -119,7 +119,7 @@ const mostNames = 3;
 function waitText(waiting: readonly Ephemeral[], telling: NarrationOptions): string {
   const [first] = waiting;
   if (!first) return '';
-  const since = clock(first.fromMs, telling);
+  const since = wallClockTime(first.fromMs, telling);
   const who = capital(telling.nameOf(first.session));
   if (waiting.length === 1) return ` ${who} has been waiting for it since ${since}.`;
   const names = waiting.slice(0, mostNames).map((one) => telling.nameOf(one.session));

@@ -1,10 +1,10 @@
 /** Reads the trace that a client of ours keeps of its locks, elections and registrations. */
 import type { TraceRecord, Typed } from '../trace/record.ts';
-import { nameOf } from '../zk/paths.ts';
+import { baseName } from '../zk/paths.ts';
 import type { End, Ephemeral, EphemeralQueue } from './ephemeral.ts';
-import { grouped } from './grouped.ts';
+import { groupBy } from './grouped.ts';
 import type { Sureness } from './late.ts';
-import { placeOf } from './place.ts';
+import { queuePosition } from './place.ts';
 
 export interface ClientTrace extends Sureness {
   sureUntilMs: Map<string, number>;
@@ -31,7 +31,7 @@ export function clientTraceReader(name: string) {
   let timeoutMs: number | undefined;
 
   function come(actor: string, path: string, token: number): Ephemeral {
-    const { kind, number = -1, leases } = placeOf(path);
+    const { kind, number = -1, leases } = queuePosition(path);
     const [heldFromMs, toMs, end, data] = [undefined, undefined, undefined, undefined];
     const one = { path, kind, number, leases, session, token, fromMs: lastMs, heldFromMs, toMs, end, timeoutMs, data };
     ephemerals.push(one);
@@ -49,12 +49,12 @@ export function clientTraceReader(name: string) {
   }
 
   function doubt(one: Ephemeral | undefined): void {
-    if (one && !sureUntilMs.has(nameOf(one.path))) sureUntilMs.set(nameOf(one.path), lastMs);
+    if (one && !sureUntilMs.has(baseName(one.path))) sureUntilMs.set(baseName(one.path), lastMs);
   }
 
   function hold(one: Ephemeral): void {
     one.heldFromMs ??= lastMs;
-    sureUntilMs.delete(nameOf(one.path));
+    sureUntilMs.delete(baseName(one.path));
   }
 
   function hear(actor: string, event: Typed, to: string, effects: readonly Typed[]): void {
@@ -115,7 +115,7 @@ export function linesOfTraces(traces: readonly ClientTrace[], isWanted: (path: s
   for (const { gone } of traces)
     for (const [path, atMs] of gone) goneMs.set(path, Math.min(atMs, goneMs.get(path) ?? Infinity));
   const wanted = traces.flatMap(({ ephemerals }) => ephemerals).filter(({ path }) => isWanted(path));
-  return [...grouped(wanted, ({ path }) => placeOf(path).line)].map(([path, all]): EphemeralQueue => {
+  return [...groupBy(wanted, ({ path }) => queuePosition(path).line)].map(([path, all]): EphemeralQueue => {
     const nextMs = nextHolders(all);
     const ephemerals = all
       .sort((one, other) => one.fromMs - other.fromMs)

@@ -1,6 +1,6 @@
 import type { Figure } from '../frame/figure/figure.ts';
 import { accountOf } from './account.ts';
-import { figureOf, type FigureWindow, windowOf } from './figure.ts';
+import { incidentFigure, type FigureWindow, incidentWindow } from './figure.ts';
 import type { ServerHistory } from './read-history.ts';
 import { dayOf } from './time-text.ts';
 import type { NamedIncident } from './told.ts';
@@ -15,20 +15,20 @@ export interface IncidentDrawing {
   toMs: number;
 }
 
-export function drawingOf(one: NamedIncident, read: ServerHistory): IncidentDrawing {
+export function drawIncident(one: NamedIncident, read: ServerHistory): IncidentDrawing {
   const { incident } = one;
   const { shownMs = (ms: number) => ms } = read;
   const view = viewOf(one, read);
   const { fromMs, toMs } = view;
-  const before = storyOf(one, read).filter(({ atMs }) => atMs < fromMs);
+  const before = figureNarration(one, read).filter(({ atMs }) => atMs < fromMs);
   const told = [...before, ...accountOf(incident, view)].map(({ atMs, text }) => ({ atMs: atMs - fromMs, text }));
-  const figure = { ...figureOf(incident, view), startedAtMs: shownMs(fromMs), told };
+  const figure = { ...incidentFigure(incident, view), startedAtMs: shownMs(fromMs), told };
   const title = `${incident.path}, ${dayOf(shownMs(incident.lost?.toMs ?? toMs))}`;
   return { figure, toMs, title, height: 70 + 72 * figure.lanes.length };
 }
 
 /** From when one of the sessions involved got the lock until the other no longer had it; or else everything worth a look. */
-export function storyOf(told: NamedIncident, read: ServerHistory): Figure['told'] {
+export function figureNarration(told: NamedIncident, read: ServerHistory): Figure['told'] {
   const { incident, late } = told;
   const { lost, heir, line } = incident;
   const view = viewOf(told, read);
@@ -48,7 +48,7 @@ export function storyOf(told: NamedIncident, read: ServerHistory): Figure['told'
 function viewOf({ incident, nameOf, late }: NamedIncident, read: ServerHistory): FigureWindow {
   const { gaps, unconfirmedFromMs, toldBy, outages } = read;
   return {
-    ...windowOf(incident, read, late),
+    ...incidentWindow(incident, read, late),
     gaps,
     nameOf,
     ...(unconfirmedFromMs !== undefined && { unconfirmedFromMs }),

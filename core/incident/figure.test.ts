@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Ephemeral } from './ephemeral.ts';
-import { figureOf, type FigureWindow, windowOf } from './figure.ts';
+import { incidentFigure, type FigureWindow, incidentWindow } from './figure.ts';
 import { incidentsIn } from './incident.ts';
 
 function one(session: string, heldFromMs: number | undefined, fromMs: number, toMs: number, end: Ephemeral['end']) {
@@ -26,7 +26,7 @@ function one(session: string, heldFromMs: number | undefined, fromMs: number, to
 function draw(ephemerals: Ephemeral[], more: Partial<FigureWindow>) {
   const [incident] = incidentsIn([{ path: '/report', ephemerals, count: 2, isWhole: true, isTold: true }]);
   const view: FigureWindow = { fromMs: 0, toMs: 20_000, gaps: [], nameOf: (session) => session, ...more };
-  const { lanes, bands } = figureOf(incident!, view);
+  const { lanes, bands } = incidentFigure(incident!, view);
   const spans = lanes.map(({ name, spans: all }) => [
     name,
     ...all.map(({ fromMs, toMs, says }) => `${fromMs / 1000}-${toMs / 1000} ${says}`),
@@ -68,9 +68,9 @@ test.each([
   const [incident] = incidentsIn([{ path: '/report', ephemerals: both, count: 2, isWhole: true, isTold: true }]);
   const untilMs = lostMs + harmMs;
   const late = { name: 'ana', session: '1', writes: [untilMs], believesUntilMs: untilMs };
-  const view = windowOf(incident!, { fromMs: 0, toMs: 2 * lostMs }, late);
+  const view = incidentWindow(incident!, { fromMs: 0, toMs: 2 * lostMs }, late);
   expect(harmMs / (view.toMs - view.fromMs)).toBeGreaterThan(0.33);
-  const { lanes } = figureOf(incident!, { ...view, gaps: [], nameOf: (session) => session, late });
+  const { lanes } = incidentFigure(incident!, { ...view, gaps: [], nameOf: (session) => session, late });
   expect(lanes[0]!.spans).toMatchObject([{ isTorn: { from: true, to: false } }, { isTorn: { from: false, to: true } }]);
   expect(lanes[1]!.notes).toMatchObject([{ text: 'ana writes' }]);
 });

@@ -35,7 +35,7 @@ export interface FigureWindow {
 const mostClients = 5;
 
 /** Its times are in milliseconds after `fromMs`, which is its `startedAtMs`. */
-export function figureOf(incident: Incident, view: FigureWindow): Figure {
+export function incidentFigure(incident: Incident, view: FigureWindow): Figure {
   const { fromMs, toMs } = view;
   const isExclusive = incident.purpose === 'lock' || incident.purpose === 'election';
   const clients = clientsIn(incident, view).map((session) => clientLane(incident, view, session, isExclusive));
@@ -205,7 +205,7 @@ const lastHolders = 6;
 const marginPart = 0.04;
 
 /** @param log the time that the log covers. @returns the time to draw. */
-export function windowOf({ lost, heir, holdings, line }: Incident, log: TimeRange, late?: Late): TimeRange {
+export function incidentWindow({ lost, heir, holdings, line }: Incident, log: TimeRange, late?: Late): TimeRange {
   const { fromMs, toMs } = lost ? aroundLoss() : lastOnes();
   const marginMs = Math.max(200, (toMs - fromMs) * marginPart);
   return { fromMs: Math.floor(fromMs - marginMs), toMs: Math.ceil(toMs + marginMs) };

@@ -1,9 +1,9 @@
 /** From files that somebody opened, whatever they are, to what happened. */
 import type { Hints, Unmatched } from './match.ts';
-import { kindOf, leftOut } from './left-out.ts';
+import { unusableFileKind, leftOut } from './left-out.ts';
 import { namesFromData } from './names.ts';
 import { decodeUtf8Loosely } from '../zk/utf8.ts';
-import { type ClientFile, clientsOf, isClientLog, lastPart, readClients } from './read-clients.ts';
+import { type ClientFile, clientNames, isClientLog, lastPart, readClients } from './read-clients.ts';
 import { type HistoryQuery, type ServerHistory, readHistory } from './read-history.ts';
 import { historyOfTraces, isTrace, readClientTraces, type ClientTraceFile } from './read-trace.ts';
 import { type NamedFile, type ServerFiles, serverFilesIn } from './server-files.ts';
@@ -29,9 +29,9 @@ export const mostOthers = 8;
 export function foundIn(files: readonly NamedFile[], isNamed: (name: string) => boolean): IncidentSources {
   const servers = serverFilesIn(files);
   const traces = servers.others.filter(isTrace);
-  const isLog = (file: NamedFile) => !isTrace(file) && !kindOf(file) && isClientLog(file, isNamed(file.name));
+  const isLog = (file: NamedFile) => !isTrace(file) && !unusableFileKind(file) && isClientLog(file, isNamed(file.name));
   const logs = servers.others.filter(isLog);
-  const names = clientsOf(logs.map(({ name }) => name));
+  const names = clientNames(logs.map(({ name }) => name));
   return {
     servers,
     traces: readClientTraces(traces),

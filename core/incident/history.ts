@@ -6,7 +6,7 @@ import type { SnapshotState } from '../zk/disk/snapshot-file.ts';
 import type { LoggedChange, Transaction } from '../zk/disk/transaction.ts';
 import type { End, Ephemeral, EphemeralQueue } from './ephemeral.ts';
 import { LineLog } from './line-log.ts';
-import { placeOf } from './place.ts';
+import { queuePosition } from './place.ts';
 import { Presence } from './presence.ts';
 
 export interface Wanted {
@@ -98,7 +98,7 @@ export function history({ path: isWanted, data: keepsData = false, most = mostGo
     data: Uint8Array | null = null,
   ): LineLog | undefined {
     if (!isWanted(path)) return undefined;
-    const { line: parent, kind, number = -1, leases } = placeOf(path);
+    const { line: parent, kind, number = -1, leases } = queuePosition(path);
     const owner = sessionOf(session);
     // All fields from the start: engines are slow with objects that grow, and a log has millions.
     const is: Ephemeral = {
@@ -152,7 +152,7 @@ export function history({ path: isWanted, data: keepsData = false, most = mostGo
 
   function remove(path: string, { session, zxid, atMs, byServer }: Transaction): void {
     // An unknown znode without a telling name may not have been an ephemeral.
-    if (isUnsure && placeOf(path).kind !== 'entry') comeUnseen(path, unknownSession);
+    if (isUnsure && queuePosition(path).kind !== 'entry') comeUnseen(path, unknownSession);
     const found = here.get(path);
     if (found) {
       const owner = found.is.session;

@@ -1,6 +1,6 @@
 /** What became of a lock: who held it, and who lost it. */
 import type { Ephemeral, EphemeralQueue } from './ephemeral.ts';
-import { grouped } from './grouped.ts';
+import { groupBy } from './grouped.ts';
 import { type LockLocation, placesIn, type Purpose } from './places.ts';
 
 /** Who held, by the ensemble's word. What clients believed is another matter. */
@@ -93,7 +93,7 @@ function heirsIn(
   purpose: Purpose,
 ): (lost: EphemeralHolding) => EphemeralHolding | undefined {
   if (purpose === 'list') {
-    const byPath = grouped(holdings, ({ ephemeral }) => ephemeral.path);
+    const byPath = groupBy(holdings, ({ ephemeral }) => ephemeral.path);
     return (lost) => byPath.get(lost.ephemeral.path)!.find((one) => one !== lost && one.fromMs >= lost.toMs);
   }
   return (lost) => {

@@ -2,8 +2,8 @@
  * What a client's own log adds. The servers know when a lock was gone; only the client knows what it did after that.
  */
 import type { ClientLog, LogEntry, LossDiagnosis, LogInterval } from './client-log/client-log.ts';
-import { judge } from './client-log/judge.ts';
-import { nameOf } from '../zk/paths.ts';
+import { diagnoseLoss } from './client-log/judge.ts';
+import { baseName } from '../zk/paths.ts';
 import type { EphemeralHolding } from './incident.ts';
 
 export interface Late {
@@ -41,7 +41,7 @@ export interface Sureness {
 }
 
 export function lateByTrace({ name, sureUntilMs }: Sureness, { ephemeral, toMs }: EphemeralHolding): Late | undefined {
-  const untilMs = sureUntilMs.get(nameOf(ephemeral.path));
+  const untilMs = sureUntilMs.get(baseName(ephemeral.path));
   return untilMs === undefined
     ? undefined
     : { name, session: ephemeral.session, believesUntilMs: Math.max(toMs, untilMs) };
@@ -172,7 +172,7 @@ const nearMs = 1000;
 
 function whoseSilence(log: ClientLog, lostMs: number): LossDiagnosis['whose'] | undefined {
   const loss = log.losses.find(({ expiry }) => expiry && expiry.atMs > lostMs - nearMs);
-  return loss && judge({ ...log, served: [], losses: [loss] })?.whose;
+  return loss && diagnoseLoss({ ...log, served: [], losses: [loss] })?.whose;
 }
 
 /** A silence this long, as a part of the session timeout, may have cost the session. */

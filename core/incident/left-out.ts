@@ -12,7 +12,7 @@ const document = /\.(?:docx|xlsx|pptx|od[tsp])$/i;
 const archive = /\.(?:tgz|tbz2?|txz|bz2|xz|zst|lz4|rar)$/i;
 
 /** @returns what a file is that neither a server nor a client can have written, if that shows. */
-export function kindOf({ name, head }: Pick<NamedFile, 'name' | 'head'>): string | undefined {
+export function unusableFileKind({ name, head }: Pick<NamedFile, 'name' | 'head'>): string | undefined {
   if (document.test(name)) return 'a document';
   if (archive.test(name)) return 'an archive';
   const text = String.fromCharCode(...head);
@@ -38,6 +38,6 @@ export function leftOut(others: readonly NamedFile[]): string[] {
 
 /** @returns `shot.png (a picture)` */
 export function nameWithKind(file: NamedFile): string {
-  const kind = kindOf(file);
+  const kind = unusableFileKind(file);
   return `${file.name}${kind === undefined ? '' : ` (${kind})`}`;
 }

@@ -1,8 +1,8 @@
 import type { ClientLog } from './client-log/client-log.ts';
 import { zoneBy, zoneByEnd } from './client-log/clock.ts';
-import { nameOf } from '../zk/paths.ts';
+import { baseName } from '../zk/paths.ts';
 import type { Ephemeral } from './ephemeral.ts';
-import { grouped } from './grouped.ts';
+import { groupBy } from './grouped.ts';
 import { lengthOf } from '../frame/reading/length.ts';
 import type { TimeRange } from './time-text.ts';
 import type { ClientEvidence } from './told.ts';
@@ -51,8 +51,8 @@ export function match(
     served.flatMap(({ session, address }) => (address === undefined ? [] : [[session, address]])),
   );
   const known = new Set(ephemerals.map(({ session }) => session));
-  const creators = new Map(ephemerals.map(({ path, session }) => [nameOf(path), session]));
-  const named = grouped(fromData.keys(), (session) => fromData.get(session)!);
+  const creators = new Map(ephemerals.map(({ path, session }) => [baseName(path), session]));
+  const named = groupBy(fromData.keys(), (session) => fromData.get(session)!);
   const openedMs = new Map(ephemerals.map((one) => [one.session, one.openedMs]));
   const expiredMs = new Map(ephemerals.flatMap((one) => (one.end === 'expired' ? [[one.session, one.toMs!]] : [])));
   const notes: string[] = [];
@@ -64,7 +64,7 @@ export function match(
     const own = [
       told.get(log.name),
       ...log.sessions.map(({ id }) => id),
-      ...log.created.map((path) => creators.get(nameOf(path))),
+      ...log.created.map((path) => creators.get(baseName(path))),
     ].filter((id): id is string => id !== undefined && known.has(id));
     const sessions = new Set(own.length > 0 ? own : named.get(log.name));
     if (sessions.size === 0) {
@@ -83,7 +83,7 @@ export function match(
     return [...sessions].map((session) => ({ session, log }));
   });
   const witnesses = new Map<ClientLog, Set<string>>();
-  for (const [session, all] of grouped(claims, (claim) => claim.session)) {
+  for (const [session, all] of groupBy(claims, (claim) => claim.session)) {
     const [{ log }] = all as [(typeof all)[number]];
     if (all.length > 1)
       notes.push(

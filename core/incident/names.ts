@@ -1,5 +1,5 @@
 import type { Ephemeral } from './ephemeral.ts';
-import { grouped } from './grouped.ts';
+import { groupBy } from './grouped.ts';
 
 /** @returns what to call a client in a sentence. */
 export type NameOf = (session: string) => string;
@@ -13,7 +13,7 @@ const tickMs = 2000;
  * @param ephemerals of all that are mentioned together, so that no two clients have one name.
  * @param given names by session, from clients' logs or from the data of their znodes.
  */
-export function namesIn(ephemerals: readonly Ephemeral[], given: ReadonlyMap<string, string>): NameOf {
+export function clientNamer(ephemerals: readonly Ephemeral[], given: ReadonlyMap<string, string>): NameOf {
   const own = new Map<string, string>();
   const sessions = new Set<string>();
   for (const { session, path } of ephemerals) {
@@ -21,7 +21,7 @@ export function namesIn(ephemerals: readonly Ephemeral[], given: ReadonlyMap<str
     const name = ownName(session, path);
     if (name !== undefined) own.set(session, name);
   }
-  const byEnd = grouped(sessions, (session) => session.slice(-leastDigits));
+  const byEnd = groupBy(sessions, (session) => session.slice(-leastDigits));
   const twins = twinsIn(ephemerals, given);
   return (session) => {
     if (session === '') return 'somebody';
@@ -38,7 +38,7 @@ function twinsIn(ephemerals: readonly Ephemeral[], given: ReadonlyMap<string, st
   const twins = new Set<string>();
   if (given.size === 0) return twins;
   const named = ephemerals.filter(({ session }) => given.has(session)).sort((one, other) => one.fromMs - other.fromMs);
-  for (const [name, all] of grouped(named, ({ session }) => given.get(session)!)) {
+  for (const [name, all] of groupBy(named, ({ session }) => given.get(session)!)) {
     let last: Ephemeral | undefined;
     for (const one of all) {
       if (last && last.session !== one.session && (one.openedMs ?? one.fromMs) < heardMs(last, one)) twins.add(name);

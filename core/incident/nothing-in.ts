@@ -1,10 +1,10 @@
 import { isTransactionLog } from '../zk/disk/log-record.ts';
-import { kindOf, nameWithKind } from './left-out.ts';
+import { unusableFileKind, nameWithKind } from './left-out.ts';
 import type { NamedFile } from './server-files.ts';
 
 /** @returns why there is nothing to read in these files. */
 export function nothingIn(paths: readonly string[], files: readonly NamedFile[]): string {
-  const archive = files.find((file) => kindOf(file) === 'an archive');
+  const archive = files.find((file) => unusableFileKind(file) === 'an archive');
   if (archive) return `${archive.name} is an archive: unpack it, and open the folder`;
   const blank = files.find(({ bytes }) => bytes === 0);
   if (blank && paths.includes(blank.name)) return `${blank.name} is empty`;

@@ -14,7 +14,7 @@ interface Words {
 }
 
 /** @returns an SVG that stands alone: what happened, in words, above the figure. */
-export function pictureOf(figure: Figure, { title, lead, height, theme }: Words): string {
+export function incidentSvg(figure: Figure, { title, lead, height, theme }: Words): string {
   const lines = wrapped(lead, width - 4 * margin);
   const top = 40 + lines.length * lineHeight + 10;
   const text = (line: string, at: number, look = '') => `<text x="${margin}" y="${at}"${look}>${escaped(line)}</text>`;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { placeOf } from './place.ts';
+import { queuePosition } from './place.ts';
 
 const uuid = 'da93a85619bf4a2b8d2f56e57ddb4e69';
 
@@ -22,5 +22,5 @@ test.each([
   ['a numbered registration', '/l/worker-0000000011', 'entry', 11],
   ['after 2^31 children', `/l/${uuid}__lock__-2147483648`, 'exclusive', 2 ** 31],
 ])('%s', (_whose, path, kind, number) => {
-  expect(placeOf(path)).toEqual({ line: '/l', kind, ...(number !== undefined && { number }) });
+  expect(queuePosition(path)).toEqual({ line: '/l', kind, ...(number !== undefined && { number }) });
 });

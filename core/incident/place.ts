@@ -5,7 +5,7 @@
  * `InterProcessSemaphoreV2`; `WriteLock` and `LeaderElectionSupport` of ZooKeeper's own recipes; Hive's `ZooKeeperHiveLockManager`;
  * Solr's `LeaderElector`; Accumulo's `ServiceLock`; the gem zk's `ExclusiveLocker`; ours in core/machines/lock.
  */
-import { nameOf, parentOf } from '../zk/paths.ts';
+import { baseName, parentOf } from '../zk/paths.ts';
 import type { EphemeralKind } from './ephemeral.ts';
 
 export interface QueuePosition {
@@ -29,8 +29,8 @@ const numbered: readonly [RegExp, EphemeralKind][] = [
   [/(^|-)lease-$/, 'lease'],
 ];
 
-export function placeOf(path: string): QueuePosition {
-  const name = nameOf(path);
+export function queuePosition(path: string): QueuePosition {
+  const name = baseName(path);
   const line = parentOf(path) ?? '/';
   const digits = digitsAtEnd(name);
   if (digits === 0) return { line, kind: 'entry' };
@@ -51,12 +51,12 @@ const election = /(^|[-_.])elections?$|Election$/i;
 const ofMany = /party|member|group/i;
 
 export function isCalledLock(path: string): boolean {
-  return ofOne.test(nameOf(path)) || above.test(nameOf(parentOf(path) ?? '/'));
+  return ofOne.test(baseName(path)) || above.test(baseName(parentOf(path) ?? '/'));
 }
 
 /** Where home-made locks and elections queue, with names of their own. */
 function isCalledQueue(path: string): boolean {
-  return isCalledLock(path) || above.test(nameOf(path)) || election.test(nameOf(path));
+  return isCalledLock(path) || above.test(baseName(path)) || election.test(baseName(path));
 }
 
 /** A sequence number has ten digits, and a sign once it has wrapped. */

@@ -3,7 +3,7 @@
  * side is a list of registrations. Names decide only where a place has seen too little.
  */
 import type { Ephemeral, EphemeralQueue } from './ephemeral.ts';
-import { grouped } from './grouped.ts';
+import { groupBy } from './grouped.ts';
 import { withHolds } from './holds.ts';
 import { knownAt } from './known-places.ts';
 import { isCalledLock } from './place.ts';
@@ -30,7 +30,7 @@ function split(line: EphemeralQueue): EphemeralQueue[] {
   const entries: Ephemeral[] = [];
   const single = line.ephemerals.filter(({ kind }) => kind === 'entry').sort((one, other) => one.token - other.token);
   // Those with a sequence number by what stands before it.
-  for (const [path, all] of grouped(single, (one) => (one.number < 0 ? one.path : one.path.slice(0, -10)))) {
+  for (const [path, all] of groupBy(single, (one) => (one.number < 0 ? one.path : one.path.slice(0, -10)))) {
     const ephemerals = all.map((one): Ephemeral => ({ ...one, kind: 'exclusive' }));
     const isPlain = all[0]!.number < 0;
     const name = isPlain ? path : line.path;
@@ -100,7 +100,7 @@ function withSemaphores(lines: readonly EphemeralQueue[]): LockLocation[] {
 
 function semaphore(line: EphemeralQueue, queue: EphemeralQueue): EphemeralQueue {
   const turns = queue.ephemerals.map((one): Ephemeral => ({ ...one, kind: 'turn', heldFromMs: undefined }));
-  const bySession = grouped(turns, ({ session }) => session);
+  const bySession = groupBy(turns, ({ session }) => session);
   const leases = line.ephemerals.map((one): Ephemeral => {
     // Its owner leaves the queue once it knows that this lease is not one too many.
     const turn = bySession.get(one.session)?.find(({ fromMs, toMs = Infinity }) => {

@@ -1,8 +1,8 @@
 import type { LossDiagnosis, LogFile } from './client-log/client-log.ts';
-import { judge } from './client-log/judge.ts';
+import { diagnoseLoss } from './client-log/judge.ts';
 import { readClientLogs } from './client-log/read-client-logs.ts';
 import type { Ephemeral } from './ephemeral.ts';
-import { grouped } from './grouped.ts';
+import { groupBy } from './grouped.ts';
 import { linesIn } from './lines-in.ts';
 import { type Hints, match, type Matched } from './match.ts';
 import type { NamedFile } from './server-files.ts';
@@ -41,13 +41,13 @@ export function clientOf(file: string): string {
  *
  * @returns whose log each file is.
  */
-export function clientsOf(files: readonly string[]): string[] {
+export function clientNames(files: readonly string[]): string[] {
   const folderOf = (file: string) =>
     file
       .split(/[/\\]/)
       .slice(0, -1)
       .filter((part) => part !== '.');
-  const namesakes = grouped(files, clientOf);
+  const namesakes = groupBy(files, clientOf);
   return files.map((file) => {
     const name = clientOf(file);
     const folders = namesakes.get(name)!.map(folderOf);
@@ -111,7 +111,7 @@ function logOf({ name, file, pieces }: ClientFile): LogFile {
 /** @returns what each log says by itself; nothing of files without a loss and without a time, which are no logs. */
 export function judgeClients(files: readonly ClientFile[]): DiagnosedClient[] {
   return readClientLogs(files.map(logOf), { aheadMs }).flatMap((log): DiagnosedClient[] => {
-    const judgement = judge(log);
+    const judgement = diagnoseLoss(log);
     if (judgement) return [{ name: log.name, judgement }];
     return log.covers.length > 0 ? [{ name: log.name }] : [];
   });

@@ -1,7 +1,7 @@
 import { timeOfDay } from '../frame/figure/axis.ts';
 import { doubtsOf } from './doubts.ts';
-import { storyOf } from './drawing.ts';
-import { grouped } from './grouped.ts';
+import { figureNarration } from './drawing.ts';
+import { groupBy } from './grouped.ts';
 import { type Incident, lastMs } from './incident.ts';
 import { knownAt } from './known-places.ts';
 import type { ServerHistory } from './read-history.ts';
@@ -31,9 +31,9 @@ export function reportOf(told: NamedIncident, read: ServerHistory): IncidentRepo
   const { incident, sentence } = told;
   return {
     says: sentence.text,
-    when: timeOf(incident, read),
+    when: incidentTime(incident, read),
     events: timeline(told, read),
-    about: [...clientsOf(told, read), ...causeOf(told), ...productOf(incident), ...asidesOf(read)],
+    about: [...sessionsInvolved(told, read), ...causeOf(told), ...productOf(incident), ...asidesOf(read)],
     losses: otherLosses(told, read),
     doubts: doubtsOf(read, incident, toldUntilMs(incident)),
   };
@@ -53,18 +53,18 @@ export function reportLines({ says, when, events, about, losses, doubts }: Incid
 
 function timeline(told: NamedIncident, read: ServerHistory): IncidentReport['events'] {
   const { shownMs = (ms: number) => ms } = read;
-  const events = storyOf(told, read).slice(-mostEvents);
+  const events = figureNarration(told, read).slice(-mostEvents);
   return events.map(({ atMs, text }) => ({ time: timeOfDay(shownMs(atMs)), text }));
 }
 
 /** @returns the sessions involved in the incident. The servers’ own logs map them to client addresses. */
-export function clientsOf(
+export function sessionsInvolved(
   { incident: { lost, heir, holdings }, nameOf }: NamedIncident,
   { addresses }: ServerHistory,
 ): string[] {
   const about = lost ? [lost, ...(heir ? [heir] : [])] : holdings.slice(-1);
   const known = about.map(({ ephemeral }) => ephemeral.session).filter((session) => session.startsWith('0x'));
-  const byName = grouped(new Set(known), nameOf);
+  const byName = groupBy(new Set(known), nameOf);
   const texts = [...byName].map(([name, sessions]) => {
     const all = sessions.map((session) => {
       const address = addresses?.get(session);
@@ -108,12 +108,12 @@ function otherLosses({ incident, nameOf }: NamedIncident, { shownMs = (ms) => ms
 }
 
 /** In few words, for a list of places. */
-export function outcomeOf({ incident: { lost }, nameOf }: NamedIncident): string {
+export function shortOutcome({ incident: { lost }, nameOf }: NamedIncident): string {
   return lost ? `lost by ${nameOf(lost.ephemeral.session)}` : 'nobody lost it';
 }
 
 /** To the second, in UTC. */
-export function timeOf(incident: Incident, { shownMs = (ms) => ms }: Pick<ServerHistory, 'shownMs'>): string {
+export function incidentTime(incident: Incident, { shownMs = (ms) => ms }: Pick<ServerHistory, 'shownMs'>): string {
   const atMs = lastMs(incident);
   return Number.isFinite(atMs) ? dayAndTime(shownMs(atMs)) : 'before these logs';
 }

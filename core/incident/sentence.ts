@@ -3,7 +3,7 @@ import { calmSentence } from './calm-sentence.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';
 import type { Late } from './late.ts';
 import { capital } from './names.ts';
-import { clock, removerOf, type Headline, type NarrationOptions } from './telling.ts';
+import { wallClockTime, removerOf, type Headline, type NarrationOptions } from './telling.ts';
 import { lengthOf } from '../frame/reading/length.ts';
 import type { TimeRange } from './time-text.ts';
 
@@ -88,12 +88,13 @@ function overlapText(ms: number): string {
 function reasonOf(lost: EphemeralHolding, telling: NarrationOptions, who?: string): string {
   const { timeoutMs, end } = lost.ephemeral;
   const [it, its] = who === undefined ? ['it', 'its'] : [who, `${who}’s`];
-  if (end === 'removed') return `${removerOf(lost.ephemeral)} deleted ${its} znode at ${clock(lost.toMs, telling)}`;
+  if (end === 'removed')
+    return `${removerOf(lost.ephemeral)} deleted ${its} znode at ${wallClockTime(lost.toMs, telling)}`;
   const outage = outageBefore(lost, telling);
   if (outage)
     return (
       `${its} session expired right after ZooKeeper had restarted or changed its leader, and perhaps no client could reach it between ` +
-      `${clock(outage.fromMs, telling)} and ${clock(outage.toMs, telling)}`
+      `${wallClockTime(outage.fromMs, telling)} and ${wallClockTime(outage.toMs, telling)}`
     );
   const silence = timeoutMs === undefined ? 'its whole session timeout' : lengthOf(timeoutMs);
   return `ZooKeeper had not heard from ${it} for ${silence} and ended its session`;
@@ -115,25 +116,26 @@ function workOf(late: Late | undefined, telling: NarrationOptions): string {
   if (!late) return '';
   const { writes, work = [], isBlind, name } = late;
   if (late.gaveUpMs !== undefined)
-    return ` By its own log, ${name} had given it up at ${clock(late.gaveUpMs, telling)}.`;
+    return ` By its own log, ${name} had given it up at ${wallClockTime(late.gaveUpMs, telling)}.`;
   if (isBlind?.strayMs !== undefined)
     return ` The times in ${name}’s log are ${lengthOf(Math.abs(isBlind.strayMs))} off, so they don’t say what it did then.`;
   if (isBlind) {
     if (isBlind.endsMs === undefined) return ` ${name}’s log does not cover the time of the loss.`;
-    return ` ${name}’s log ends before the loss, at ${clock(isBlind.endsMs, telling)}.`;
+    return ` ${name}’s log ends before the loss, at ${wallClockTime(isBlind.endsMs, telling)}.`;
   }
   if (writes && writes.length > 0) return ` ${name} wrote ${times(writes.length)} after losing it.`;
   const first = work.find(({ is }) => is === 'mayWrite') ?? work[0];
   if (first) {
-    const quote = `“${first.text.trim().slice(0, 100)}” at ${clock(first.atMs, telling)}`;
+    const quote = `“${first.text.trim().slice(0, 100)}” at ${wallClockTime(first.atMs, telling)}`;
     if (first.is === 'mayWrite') return ` ${name}’s log goes on after the loss, perhaps with writes: ${quote}.`;
     if (first.is === 'refused') return ` ${name} tried to write after the loss, and failed: ${quote}.`;
     return ` By its own log, ${name} did not write after the loss: ${quote}.`;
   }
   if (!writes) return ` ${name} had stopped relying on it by then.`;
   if (late.doubtedMs !== undefined)
-    return ` By its own log, ${name} knew since ${clock(late.doubtedMs, telling)} that it might lose it, and no line after the loss is about a write.`;
-  const until = late.seenUntilMs === undefined ? '' : ` between the loss and ${clock(late.seenUntilMs, telling)}`;
+    return ` By its own log, ${name} knew since ${wallClockTime(late.doubtedMs, telling)} that it might lose it, and no line after the loss is about a write.`;
+  const until =
+    late.seenUntilMs === undefined ? '' : ` between the loss and ${wallClockTime(late.seenUntilMs, telling)}`;
   return ` ${name}’s log mentions no write${until}.`;
 }
 
@@ -144,7 +146,7 @@ function times(count: number): string {
 function sweptText({ path, line: { sweptMs } }: Incident, telling: NarrationOptions): string {
   if (sweptMs === undefined) return '';
   return (
-    ` ZooKeeper itself deleted ${path} at ${clock(sweptMs, telling)}, when it had been empty for a while. Until somebody makes it ` +
+    ` ZooKeeper itself deleted ${path} at ${wallClockTime(sweptMs, telling)}, when it had been empty for a while. Until somebody makes it ` +
     'again, a create below it fails with NoNode.'
   );
 }

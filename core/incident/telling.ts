@@ -25,7 +25,7 @@ export interface NarrationOptions {
 }
 
 /** A time of day, as the clock on the wall showed it. */
-export function clock(atMs: number, { shownMs = (ms) => ms }: NarrationOptions): string {
+export function wallClockTime(atMs: number, { shownMs = (ms) => ms }: NarrationOptions): string {
   return `${timeOfDay(shownMs(atMs)).slice(0, 8)} UTC`;
 }
 

@@ -2,7 +2,7 @@
 import type { ClientLog } from './client-log/client-log.ts';
 import { type EphemeralHolding, type Incident, incidentsIn, type LockLoss } from './incident.ts';
 import { type Elsewhere, type Late, lateByLog, lateByTrace, type Sureness } from './late.ts';
-import { type NameOf, namesIn } from './names.ts';
+import { type NameOf, clientNamer } from './names.ts';
 import type { ServerHistory } from './read-history.ts';
 import { sentenceOf } from './sentence.ts';
 import type { Headline } from './telling.ts';
@@ -38,7 +38,7 @@ export function tellAll(read: ServerHistory, { names: fromData, witnesses, since
       names.set(session, witness.log.name);
       logs.set(session, witness);
     }
-  const nameOf = namesIn(
+  const nameOf = clientNamer(
     incidents.flatMap(({ line }) => line.ephemerals),
     names,
   );

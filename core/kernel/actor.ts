@@ -92,7 +92,7 @@ export function heardBy({ actor }: ActorInstance, event: Typed, nowUs: number): 
 }
 
 /** Takes one step. The caller still has to set its timers. */
-export function step(one: ActorInstance, event: Typed): Moved {
+export function stepActor(one: ActorInstance, event: Typed): Moved {
   const { stepper, situation: before, actor } = one;
   const moved = before ? stepper.step(before, event) : stepper.begin(actor.input);
   one.situation = moved;

@@ -5,7 +5,7 @@ import type { Typed } from '../trace/record.ts';
 import { compile } from './compile.ts';
 import { cast, inputs, plausible } from './fixtures/plausible.ts';
 import { twice } from './fixtures/twice.ts';
-import { load, type Moved } from './xstate.ts';
+import { loadMachine, type Moved } from './xstate.ts';
 
 const allOf = ({ root }: AnyStateMachine) =>
   [...new Set(root.events as string[])].filter((type) => !type.startsWith('xstate.'));
@@ -22,12 +22,12 @@ function surviving(step: () => Moved, stay: Moved): Moved {
 
 describe.each(cast)('$name', ({ machine, exports }) => {
   test('is compiled, not only stepped by XState', () => {
-    expect(() => compile(load(machine))).not.toThrow();
+    expect(() => compile(loadMachine(machine))).not.toThrow();
   });
 
   test('does the same compiled, whatever it hears', () => {
     const event = fc.oneof(...allOf(machine).map(plausible), fc.nat(5));
-    const stepper = twice(load(machine));
+    const stepper = twice(loadMachine(machine));
     const starts = inputs(exports);
     fc.assert(
       fc.property(fc.constantFrom(...starts), fc.array(event, { maxLength: 25 }), (input, events) => {

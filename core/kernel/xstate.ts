@@ -104,7 +104,7 @@ const scope: Parameters<AnyStateMachine['transition']>[2] = {
 };
 
 /** Prepares a machine for stepping. @throws with the reason, if it would not replay or would fail silently. */
-export function load(machine: AnyStateMachine): AnyStateMachine {
+export function loadMachine(machine: AnyStateMachine): AnyStateMachine {
   const reason = refusal(machine);
   if (reason !== undefined) throw new Error(`machine "${machine.id}" cannot run: ${reason}`);
   machine.options = { ...machine.options, maxIterations };
@@ -116,7 +116,7 @@ export function begin(machine: AnyStateMachine, input: object): StepResult {
 }
 
 /** One step: the machine receives an event. Pure even though `scope` is shared: nothing in it outlives the call. */
-export function step(machine: AnyStateMachine, snapshot: AnyMachineSnapshot, event: Typed): StepResult {
+export function stepMachine(machine: AnyStateMachine, snapshot: AnyMachineSnapshot, event: Typed): StepResult {
   return catching(() => machine.transition(snapshot, event, scope) as AnyMachineSnapshot);
 }
 
@@ -129,7 +129,7 @@ export function reference(machine: AnyStateMachine): Stepper {
   };
   return {
     begin: (input) => moved(begin(machine, input)),
-    step: (situation, event) => moved(step(machine, (situation as Snapshotted).snapshot, event)),
+    step: (situation, event) => moved(stepMachine(machine, (situation as Snapshotted).snapshot, event)),
   };
 }
 

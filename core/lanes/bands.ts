@@ -1,5 +1,5 @@
 import type { Band, Lane, Span } from '../frame/figure/figure.ts';
-import { faultsOf, type BandOf } from '../frame/figure/run.ts';
+import { faultIntervals, type BandOf } from '../frame/figure/run.ts';
 
 /** A shorter overlap is only the news on its way, and isn't shown unless it does harm. */
 export const worthNamingMs = 500;
@@ -77,7 +77,7 @@ export function waitsOn([breaker, service]: [string, string], label: string, sho
 /** The network is down between somebody and ZooKeeper: neither knows of the other. @param between the lanes that can’t reach each other. */
 export function outage(who: string, between: [string, string]): BandOf {
   return (_lanes, _arrows, run) =>
-    faultsOf(run, 'partition', who).map((stretch): Band => {
+    faultIntervals(run, 'partition', who).map((stretch): Band => {
       return { between, ...stretch, tone: 'doubtful', label: 'network down', short: 'down' };
     });
 }

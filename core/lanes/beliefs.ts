@@ -1,6 +1,6 @@
 import { nameOf } from '../frame/reading/participant.ts';
 import type { Span, Wedge } from '../frame/figure/figure.ts';
-import { faultsOf, stepsOf, type LaneOf, type RunView } from '../frame/figure/run.ts';
+import { faultIntervals, stepsOf, type LaneOf, type RunView } from '../frame/figure/run.ts';
 import { cutAt, during } from '../frame/figure/spans.ts';
 import { worthNamingMs } from './bands.ts';
 import { holdingsOf, type Holding } from './holdings.ts';
@@ -50,7 +50,7 @@ export function beliefs(who: string, matter = theLock): LaneOf {
   return (run) => {
     let spans = statesOf(run, `${who}/${machine}`);
     if (spans.length === 0) return undefined;
-    const killed = faultsOf(run, 'kill', who);
+    const killed = faultIntervals(run, 'kill', who);
     const hangs = stepsOf(run, `${who}/caller`).filter(({ event }) => event.type === 'hang');
     const all = holdings(run);
     const own = all.filter(({ participant }) => participant === who);
@@ -60,7 +60,7 @@ export function beliefs(who: string, matter = theLock): LaneOf {
       .map(({ toMs }, i) => ({ fromMs: toMs, toMs: own[i + 1]?.fromMs ?? Infinity }))
       .filter(({ fromMs }) => fromMs < closesMs);
 
-    spans = during(spans, faultsOf(run, 'pause', who), ({ look }) => {
+    spans = during(spans, faultIntervals(run, 'pause', who), ({ look }) => {
       return look === 'none' ? { says: 'frozen' } : { look: 'hatched', label: 'frozen', says: 'frozen' };
     });
     const hanging = hangs.slice(0, 1).map(({ atMs }) => ({ fromMs: atMs, toMs: Infinity }));

@@ -47,7 +47,7 @@ export function calls(id: string, name: string, address: string, patienceMs?: nu
 }
 
 /** Somebody who waits for an answer: until it comes, or until they leave. @param address of the asker: `ana/asker`. */
-export function asker(id: string, name: string, address: string): LaneOf {
+export function askerLane(id: string, name: string, address: string): LaneOf {
   return (run) => {
     const steps = stepsOf(run, address).filter(({ from, to }) => from !== to);
     if (steps.length === 0) return undefined;

@@ -1,5 +1,5 @@
 import { nameOf } from '../frame/reading/participant.ts';
-import { faultsOf, type LaneOf, type RunView } from '../frame/figure/run.ts';
+import { faultIntervals, type LaneOf, type RunView } from '../frame/figure/run.ts';
 import { fencingNumbersOf, type Holding, holdingsOf } from './holdings.ts';
 import { silencesOf } from './silences.ts';
 import type { Span } from '../frame/figure/figure.ts';
@@ -41,7 +41,7 @@ export function owned(
   return holdings.flatMap((holding, at): Span[] => {
     const { participant, fromMs, toMs } = holding;
     const span: Span = { fromMs, toMs, look: 'ground', tone: 'holds', says: '', ...lookOf(holding, at) };
-    const deaths = faultsOf(run, 'kill', participant).filter(
+    const deaths = faultIntervals(run, 'kill', participant).filter(
       (death) => left && death.toMs > fromMs && death.fromMs < toMs,
     );
     const ghosts = deaths.slice(0, 1).map((death) => ({ fromMs: death.fromMs, toMs }));

@@ -1,4 +1,4 @@
-import { faultsOf, type LaneOf } from '../frame/figure/run.ts';
+import { faultIntervals, type LaneOf } from '../frame/figure/run.ts';
 import { during } from '../frame/figure/spans.ts';
 
 const up = { fromMs: 0, toMs: Infinity, look: 'ground', tone: 'holds', says: 'up' } as const;
@@ -7,6 +7,6 @@ const down = { look: 'silent', tone: 'done', label: 'down', says: 'down' } as co
 /** Whether anything gets through between somebody and ZooKeeper. */
 export function network(who: string): LaneOf {
   return (run) => {
-    return { id: 'network', name: 'The network', spans: during([up], faultsOf(run, 'partition', who), down) };
+    return { id: 'network', name: 'The network', spans: during([up], faultIntervals(run, 'partition', who), down) };
   };
 }

@@ -1,6 +1,6 @@
 import { textOf } from '../frame/reading/fields.ts';
 import { effectsIn, type LaneOf, stepsOf } from '../frame/figure/run.ts';
-import { type LookChange, ground, inTurn, nothing } from '../frame/figure/spans.ts';
+import { type LookChange, ground, inTurn, blank } from '../frame/figure/spans.ts';
 import { stopAt, markOf } from './states.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Arrow, Mark, Span } from '../frame/figure/figure.ts';
@@ -12,7 +12,7 @@ import { arrowsOf, asksIn, type Message } from './messages.ts';
  * @param address of the retry.
  * @param concludes what is said of a success and of a failure: `Thank you`; where there is little room, its last word.
  */
-export function attempts(
+export function attemptsLane(
   id: string,
   name: string,
   address: string,
@@ -33,7 +33,7 @@ export function attempts(
       }
       const mark = markOf(run, step);
       if (mark === 'calls') return { atMs, look: 'thin', tone: 'waits', says: 'waits for an answer' };
-      return { ...nothing, atMs, says: mark === 'backs-off' ? 'will try again' : '' };
+      return { ...blank, atMs, says: mark === 'backs-off' ? 'will try again' : '' };
     });
     return { id, name, spans: inTurn(spans), marks: gaveUp.map(stopAt) };
   };
@@ -57,7 +57,7 @@ export function charges(name: string, address: string, lookOf?: (message: Messag
     return {
       id,
       name,
-      spans: [{ ...nothing, fromMs: 0, toMs: Infinity }, ...works],
+      spans: [{ ...blank, fromMs: 0, toMs: Infinity }, ...works],
       marks: made.map(({ atMs }, i): Mark => ({ atMs, look: 'dot', tone: i === 0 ? 'holds' : 'harm' })),
       counts: 'charges',
       arrows: arrowsOf(run, id, (message) =>

@@ -1,7 +1,7 @@
 import { type StateMark, wordsFor } from '../frame/reading/words.ts';
 import type { Mark, Span } from '../frame/figure/figure.ts';
 import { type LaneOf, type RunView, type Step, stepsOf } from '../frame/figure/run.ts';
-import { inTurn, nothing, type Look } from '../frame/figure/spans.ts';
+import { inTurn, blank, type Look } from '../frame/figure/spans.ts';
 import { nameOf } from '../frame/reading/participant.ts';
 import { participantOf } from '../trace/participant-of.ts';
 
@@ -16,9 +16,9 @@ export function statesOf(run: RunView, address: string): Span[] {
   return inTurn(
     stepsOf(run, address).map(({ atMs, to }) => {
       const { mark, word } = wordsFor(run.words, address, to);
-      if (mark === 'idle') return { ...nothing, atMs, says: idle };
+      if (mark === 'idle') return { ...blank, atMs, says: idle };
       idle = 'done';
-      return { ...nothing, ...looks[mark], atMs, says: word };
+      return { ...blank, ...looks[mark], atMs, says: word };
     }),
   );
 }
@@ -42,7 +42,7 @@ export function stopAt({ atMs }: { atMs: number }): Mark {
 }
 
 /** What a machine does, in the words of its own states, with a tick for each call that it gets. A run without it has no such lane. */
-export function doing(address: string, id = participantOf(address)): LaneOf {
+export function activityLane(address: string, id = participantOf(address)): LaneOf {
   return (run) => {
     const spans = statesOf(run, address);
     const calls = stepsOf(run, address).filter(({ event }) => event.type === 'call');

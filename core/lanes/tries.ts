@@ -1,6 +1,6 @@
 import { type LaneOf, stepsOf, type RunView, type Step } from '../frame/figure/run.ts';
 import type { Span } from '../frame/figure/figure.ts';
-import { during, inTurn, type Look, nothing } from '../frame/figure/spans.ts';
+import { during, inTurn, type Look, blank } from '../frame/figure/spans.ts';
 import type { StateMark } from '../frame/reading/words.ts';
 import { markOf } from './states.ts';
 
@@ -17,7 +17,7 @@ export function tries(id: string, name: string, asker: string, address = id): La
     const leftMs = asked.find((step) => markOf(run, step) === 'lost')?.atMs ?? Infinity;
     const calls = callsOf(run, address);
     const spans = calls.flatMap((steps, row): Span[] => {
-      const states = inTurn(steps.map((step) => ({ atMs: step.atMs, ...(looks[markOf(run, step)] ?? nothing) })));
+      const states = inTurn(steps.map((step) => ({ atMs: step.atMs, ...(looks[markOf(run, step)] ?? blank) })));
       const shown = states.filter(({ look }) => look !== 'none');
       return calls.length === 1 ? shown : shown.map((span) => ({ ...span, row, look: 'thin' }));
     });

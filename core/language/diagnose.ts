@@ -1,9 +1,9 @@
 import { whyAbsent } from './suggest/unsupported.ts';
-import { kept } from './suggest/check-suggestion.ts';
+import { checkSuggestion } from './suggest/check-suggestion.ts';
 import { inOurWords } from './suggest/rewrite/in-our-words.ts';
 import type { ScriptContext } from './suggest/rewrite/scene.ts';
 import { read, readQuickly } from './suggest/parse-with-suggestions.ts';
-import { linesOf } from './parse/sentences.ts';
+import { normalizedLines } from './parse/sentences.ts';
 import { example, settle } from './build/validate.ts';
 import type { Setup } from './build/setup.ts';
 import { stageOf } from './build/setups.ts';
@@ -36,11 +36,13 @@ function withNote(mistake: Diagnostic): Diagnostic {
 
 function once(text: string): Understood {
   const { told, mistakes, scene } = read(text);
-  const lines = linesOf(text);
+  const lines = normalizedLines(text);
   const understood = mistakes.length > 0 ? { told, mistakes } : { told, ...settle(told, stageOf) };
   if (understood.mistakes.length === 0) return understood;
   if (mistakes.length === 0) understood.mistakes = understood.mistakes.map((one) => inOtherWords(one, lines, scene));
-  const gated = understood.mistakes.map((one) => kept(one, one.isAll ? lines.join('\n') : lines[one.line - 1]!, scene));
+  const gated = understood.mistakes.map((one) =>
+    checkSuggestion(one, one.isAll ? lines.join('\n') : lines[one.line - 1]!, scene),
+  );
   return { ...understood, mistakes: gated.map((one) => asPayment(withCaveat(withExamples(one, scene), scene), lines)) };
 }
 
@@ -99,7 +101,7 @@ function inOtherWords(mistake: Diagnostic, lines: readonly string[], scene: Scri
 function withOffersThatRun(text: string, { told, mistakes }: Understood): Diagnostic[] {
   const [first] = mistakes;
   if (first?.isAll && first.instead !== undefined) return [wholeThatRuns(first, first.instead)];
-  const lines = linesOf(text);
+  const lines = normalizedLines(text);
   const all = corrected(lines, mistakes);
   // What was wrong only because of another line is right as it stands.
   if (all.left.length === 0) return all.found.filter(({ line, instead }) => instead !== lines[line - 1]);
@@ -138,7 +140,7 @@ function withoutThose(
 
 /** Of a pasted program or configuration, other lines stay as they were, and may have mistakes of their own. */
 function wholeThatRuns(mistake: Diagnostic, instead: string): Diagnostic {
-  const lines = linesOf(instead);
+  const lines = normalizedLines(instead);
   const { found, left } = corrected(lines, once(instead).mistakes);
   if (left.length > 0) return without(mistake);
   for (const one of found) lines[one.line - 1] = one.instead!;

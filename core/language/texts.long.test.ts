@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { simulate } from '../sim/simulate.ts';
 import { happenedFirst, play, type Played } from './index.ts';
-import { linesOf } from './parse/sentences.ts';
+import { normalizedLines } from './parse/sentences.ts';
 import { understand } from './diagnose.ts';
 import { verdictOf } from './judge/verdict.ts';
 
@@ -89,7 +89,7 @@ test('a text about calls gets no examples about locks, even if its only call isn
 function withOffers(text: string, { mistakes }: Played): string {
   const [first] = mistakes;
   if (first?.isAll) return first.instead!;
-  const lines = linesOf(text);
+  const lines = normalizedLines(text);
   for (const { line, instead } of mistakes) lines[line - 1] = instead!;
   return lines.join('\n');
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { at, emptyFifo, enqueued, fifoOf, lengthOf, listed, without, type Fifo } from './fifo.ts';
+import { fifoAt, emptyFifo, enqueued, fifoOf, fifoLength, fifoItems, without, type Fifo } from './fifo.ts';
 
 test('whatever comes and goes, it is what an array would be', () => {
   const change = fc.oneof(
@@ -17,16 +17,20 @@ test('whatever comes and goes, it is what an array would be', () => {
         else
           for (let count = 0; count < each.come; count++, next++)
             [line, array] = [enqueued(line, next), [...array, next]];
-        expect([lengthOf(line), listed(line)]).toEqual([array.length, array]);
+        expect([fifoLength(line), fifoItems(line)]).toEqual([array.length, array]);
         for (const index of [0, 1, 63, 64, 65, array.length - 1, array.length])
-          expect(at(line, Math.max(0, index))).toBe(array[Math.max(0, index)]);
+          expect(fifoAt(line, Math.max(0, index))).toBe(array[Math.max(0, index)]);
       }
-      expect(listed(fifoOf(array))).toEqual(array);
+      expect(fifoItems(fifoOf(array))).toEqual(array);
     }),
   );
 });
 
 test('earlier versions stay unchanged', () => {
   const line = fifoOf([1, 2, 3]);
-  expect([listed(enqueued(line, 4)), listed(without(line, 2)), listed(line)]).toEqual([[1, 2, 3, 4], [3], [1, 2, 3]]);
+  expect([fifoItems(enqueued(line, 4)), fifoItems(without(line, 2)), fifoItems(line)]).toEqual([
+    [1, 2, 3, 4],
+    [3],
+    [1, 2, 3],
+  ]);
 });

@@ -15,7 +15,7 @@ const partLength = 64;
 
 export const emptyFifo: Fifo<never> = { parts: [], left: 0, last: [] };
 
-export function lengthOf({ parts, left, last }: Fifo<unknown>): number {
+export function fifoLength({ parts, left, last }: Fifo<unknown>): number {
   return parts.length * partLength - left + last.length;
 }
 
@@ -26,21 +26,21 @@ export function enqueued<T>({ parts, left, last }: Fifo<T>, one: T): Fifo<T> {
 }
 
 /** @returns the one at this place, from 0 at the front; undefined beyond the end. */
-export function at<T>({ parts, left, last }: Fifo<T>, index: number): T | undefined {
+export function fifoAt<T>({ parts, left, last }: Fifo<T>, index: number): T | undefined {
   const place = index + left;
   const part = parts[Math.floor(place / partLength)];
   return part ? part[place % partLength] : last[place - parts.length * partLength];
 }
 
 export function without<T>(line: Fifo<T>, count: number): Fifo<T> {
-  const left = line.left + Math.min(count, lengthOf(line));
+  const left = line.left + Math.min(count, fifoLength(line));
   const gone = Math.min(line.parts.length, Math.floor(left / partLength));
   const parts = gone === 0 ? line.parts : line.parts.slice(gone);
   const rest = left - gone * partLength;
   return parts.length === 0 ? { parts, left: 0, last: line.last.slice(rest) } : { parts, left: rest, last: line.last };
 }
 
-export function listed<T>({ parts, left, last }: Fifo<T>): T[] {
+export function fifoItems<T>({ parts, left, last }: Fifo<T>): T[] {
   return [...parts.flat(), ...last].slice(left);
 }
 

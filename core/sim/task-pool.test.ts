@@ -6,8 +6,8 @@ import { header } from '../machines/fixtures/sessions.ts';
 import { taskName, taskPool, toldByWorkers, type Pool } from '../machines/fixtures/tasks.ts';
 import { bytesOf } from '../machines/tasks/task-worker.ts';
 import {
-  asWritten,
-  corrected,
+  taskRulesAsWritten,
+  taskRulesCorrected,
   withEphemeralClaims,
   expectedWins,
   type TaskRules,
@@ -37,10 +37,10 @@ function endOf({ records }: Trace): unknown {
 }
 
 const forms: [string, TaskRules][] = [
-  ['as written', asWritten],
+  ['as written', taskRulesAsWritten],
   ['with ephemeral claims', withEphemeralClaims],
-  ['corrected', corrected],
-  ['corrected, in batches', { ...corrected, batch: 10 }],
+  ['corrected', taskRulesCorrected],
+  ['corrected, in batches', { ...taskRulesCorrected, batch: 10 }],
 ];
 
 describe.each(forms)('%s, when nothing breaks', (_form, rules) => {
@@ -66,7 +66,7 @@ describe('the first round, with everybody at once, goes as theory has it', () =>
     let wins = 0;
     for (let seed = 1; seed <= runs; seed++) {
       // Listed by 502, claimed by 504: nobody has come back for more.
-      const trace = run({ workers, tasks, rules: asWritten, workMs: 1000, endMs: 504.5 }, seed);
+      const trace = run({ workers, tasks, rules: taskRulesAsWritten, workMs: 1000, endMs: 504.5 }, seed);
       const first = toldByWorkers(trace, 'claimed').length;
       expect(first + count(trace, 'missed')).toBe(workers);
       wins += first;
@@ -82,12 +82,12 @@ describe('B-1: in the tail nearly everybody loses', () => {
   const tail: Omit<Pool, 'rules'> = { workers: 60, tasks: 6, workMs: 50 };
 
   test('as written nine of ten claims are in vain at once, and they try again and again', () => {
-    const trace = run({ ...tail, rules: asWritten });
+    const trace = run({ ...tail, rules: taskRulesAsWritten });
     expect(count(trace, 'missed')).toBeGreaterThanOrEqual(54);
   });
 
   test('corrected, as many try as there are tasks', () => {
-    const trace = run({ ...tail, rules: corrected });
+    const trace = run({ ...tail, rules: taskRulesCorrected });
     expect(recorded(trace)).toEqual(names(6));
     expect(count(trace, 'missed')).toBeLessThan(12);
   });
@@ -100,7 +100,7 @@ describe('B-1: in the tail nearly everybody loses', () => {
           record.actor.endsWith('/worker') &&
           record.effects.some(({ request }) => (request as { op?: string } | undefined)?.op === 'getChildren'),
       ).length;
-    expect(lists(corrected)).toBeLessThan(lists(asWritten));
+    expect(lists(taskRulesCorrected)).toBeLessThan(lists(taskRulesAsWritten));
   });
 });
 
@@ -114,7 +114,9 @@ describe('B-3: the listing is the load', () => {
   });
 
   test('as written every claim takes one of its own; corrected, ten claims share one', () => {
-    const [one, ten] = [asWritten, { ...corrected, batch: 10 }].map((rules) => run({ ...pool, rules }));
+    const [one, ten] = [taskRulesAsWritten, { ...taskRulesCorrected, batch: 10 }].map((rules) =>
+      run({ ...pool, rules }),
+    );
     expect(recorded(ten!)).toEqual(names(200));
     expect(bytes(ten!)).toBeLessThan(bytes(one!) / 5);
   });
@@ -128,12 +130,12 @@ describe('B-4: who asks for fifteen minutes is granted forty seconds', () => {
     );
 
   test('as written nobody notices', () => {
-    const trace = run({ ...lease, rules: asWritten });
+    const trace = run({ ...lease, rules: taskRulesAsWritten });
     expect([granted(trace), count(trace, 'shortLease')]).toEqual([[40_000], 0]);
   });
 
   test('corrected, it is said', () => {
-    const trace = run({ ...lease, rules: { ...corrected, countsOnMs: 900_000 } });
+    const trace = run({ ...lease, rules: { ...taskRulesCorrected, countsOnMs: 900_000 } });
     const said = toldByWorkers(trace, 'shortLease').map(({ effect }) => effect);
     expect(said).toEqual([{ type: 'shortLease', countsOnMs: 900_000, grantedMs: 40_000 }]);
   });
@@ -152,15 +154,15 @@ describe('B-5: a server that stands still, and a session of fifteen minutes', ()
     stepsOf(trace, 'worker-1/worker').find(({ atMs, to }) => atMs > 500 && pattern.test(to))?.atMs;
 
   test('as written the plain call blocks until two thirds of the session timeout: ten minutes', () => {
-    const trace = run({ ...standing, rules: asWritten, faults: standsFrom(500.5) });
+    const trace = run({ ...standing, rules: taskRulesAsWritten, faults: standsFrom(500.5) });
     const silent = stepsOf(trace, 'worker-1/session').find(({ to }) => to.startsWith('suspended'))!.atMs;
     expect((silent - 500) / 600_000).toBeCloseTo(1, 2);
     expect(step(trace, /^backingOff/)).toBeUndefined();
   });
 
   test('corrected, it is given up after five seconds', () => {
-    const trace = run({ ...standing, rules: corrected, faults: standsFrom(502.5) });
-    expect(step(trace, /^backingOff/)).toBeCloseTo(500 + 2 + corrected.callTimeoutMs!, -1);
+    const trace = run({ ...standing, rules: taskRulesCorrected, faults: standsFrom(502.5) });
+    expect(step(trace, /^backingOff/)).toBeCloseTo(500 + 2 + taskRulesCorrected.callTimeoutMs!, -1);
   });
 });
 
@@ -178,7 +180,7 @@ describe('B-9: a call that is given up is worked on all the same', () => {
   };
 
   test('asked again at once, the server finds thirty listings to answer; after backing off, a few', () => {
-    const bound = { ...corrected, callTimeoutMs: 1000 };
+    const bound = { ...taskRulesCorrected, callTimeoutMs: 1000 };
     expect(asked(run({ ...standing, rules: { ...bound, backOff: null } }))).toBeGreaterThanOrEqual(30);
     const few = run({ ...standing, rules: { ...bound, backOff: { firstMs: 4000, capMs: 60_000 } } });
     expect(asked(few)).toBeLessThan(15);
@@ -194,7 +196,7 @@ describe('B-6: a worker dies at work', () => {
   const starved: Fault = { type: 'pause', process: 'worker-1', fromMs: 900, toMs: 30_000 };
 
   test('as written its task is lost for ever', () => {
-    const trace = dying(killed, asWritten);
+    const trace = dying(killed, taskRulesAsWritten);
     expect(tasksOf(trace, 'finished')).toHaveLength(3);
     expect(endOf(trace)).toBe('quiet');
   });
@@ -214,7 +216,7 @@ describe('B-6: a worker dies at work', () => {
     ['killed', killed],
     ['starved', starved],
   ])('corrected, %s: another gets it, and it is recorded once', (_how, fault) => {
-    const trace = dying(fault, corrected);
+    const trace = dying(fault, taskRulesCorrected);
     expect(recorded(trace)).toEqual(names(4));
     expect(tasksOf(trace, 'finished').toSorted()).toEqual(names(4));
     expect(count(trace, 'recovered')).toBe(1);
@@ -222,7 +224,7 @@ describe('B-6: a worker dies at work', () => {
   });
 
   test('corrected, a resource can tell the second from the first: its token is larger', () => {
-    const begun = toldByWorkers(dying(starved, corrected), 'begun').map(({ effect }) => effect);
+    const begun = toldByWorkers(dying(starved, taskRulesCorrected), 'begun').map(({ effect }) => effect);
     const twice = begun.find((one, at) => begun.some((other, after) => after > at && other['task'] === one['task']))!;
     const tokens = begun.filter(({ task }) => task === twice['task']).map(({ token }) => Number(token));
     expect(tokens).toHaveLength(2);
@@ -243,7 +245,7 @@ describe('B-7: a worker dies between two of its requests', () => {
 
   test('as written, after the claim and before it is off the list, the task is picked for ever by those who cannot have it', () => {
     // Listed at 502, claimed on the server at 503, told at 504.
-    const trace = dying(503.5, asWritten, 5000);
+    const trace = dying(503.5, taskRulesAsWritten, 5000);
     expect(tasksOf(trace, 'finished')).toHaveLength(2);
     expect(endOf(trace)).toBe('time');
     expect(count(trace, 'missed')).toBeGreaterThan(100);
@@ -251,7 +253,7 @@ describe('B-7: a worker dies between two of its requests', () => {
 
   test('corrected, whenever it dies, every task is done and nobody picks in vain for long', () => {
     for (let atMs = 500.5; atMs < 530; atMs++) {
-      const trace = dying(atMs, corrected, 60_000);
+      const trace = dying(atMs, taskRulesCorrected, 60_000);
       expect([atMs, recorded(trace)]).toEqual([atMs, names(3)]);
       expect(count(trace, 'missed')).toBeLessThan(10);
     }
@@ -260,14 +262,14 @@ describe('B-7: a worker dies between two of its requests', () => {
 
 describe('B-12: claims that only an elected leader makes', () => {
   test('with few tasks left the leader still takes one at every turn', () => {
-    const rules: TaskRules = { ...corrected, turns: 'led' };
+    const rules: TaskRules = { ...taskRulesCorrected, turns: 'led' };
     const claimed = toldByWorkers(run({ workers: 100, tasks: 10, rules, latencyMs: [10, 10] }), 'claimed');
     // Ten turns of five round trips.
     expect(claimed).toHaveLength(10);
     expect(claimed.at(-1)!.atMs - claimed[0]!.atMs).toBeLessThan(1000 * (10 / ledClaimsPerSecond(20)) * 1.25);
   });
 
-  const led: TaskRules = { ...corrected, attempts: 'always', turns: 'led', watches: false, pollMs: 5000 };
+  const led: TaskRules = { ...taskRulesCorrected, attempts: 'always', turns: 'led', watches: false, pollMs: 5000 };
   const latencyMs = [10, 10] as const;
   const trace = run({ workers: 10, tasks: 60, rules: led, latencyMs, sessionTimeoutMs: 10_000 });
   const claimed = toldByWorkers(trace, 'claimed');
@@ -324,7 +326,7 @@ describe('corrected, whatever breaks', () => {
             workMs: 300,
             sessionTimeoutMs: 4000,
             endMs: 300_000,
-            rules: { ...corrected, pollMs: 3000, ...how },
+            rules: { ...taskRulesCorrected, pollMs: 3000, ...how },
             faults: paused([...killed, ...faults]),
           },
           seed,

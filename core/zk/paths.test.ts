@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { ancestorsOf, joinPath, nameOf, parentOf, validatePath } from './paths.ts';
+import { ancestorsOf, joinPath, baseName, parentOf, validatePath } from './paths.ts';
 
 describe('validatePath', () => {
   test.each([
@@ -57,12 +57,12 @@ test('a path is its parent and its name', () => {
     fc.property(fc.array(name, { minLength: 1, maxLength: 4 }), (names) => {
       const path = names.reduce(joinPath, '/');
       expect(path).toBe(`/${names.join('/')}`);
-      expect(joinPath(parentOf(path) ?? 'none', nameOf(path))).toBe(path);
+      expect(joinPath(parentOf(path) ?? 'none', baseName(path))).toBe(path);
     }),
   );
   expect(parentOf('/a')).toBe('/');
   expect(parentOf('/')).toBeUndefined();
-  expect(nameOf('/')).toBe('');
+  expect(baseName('/')).toBe('');
 });
 
 test('above a znode are those that have to be there before it, from the top', () => {

@@ -36,7 +36,7 @@ export function ancestorsOf(path: string): string[] {
 }
 
 /** @returns the last name of a path: what the parent calls this child. Empty for the root. */
-export function nameOf(path: string): string {
+export function baseName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 

@@ -12,7 +12,7 @@ import { interleaved, ratio } from './rounds.ts';
 export async function benchKernel(rounds: number, progress: (line: string) => void) {
   const { Kernel } = await built<typeof KernelModule>('core/kernel/kernel.js');
   const { stepperOf } = await built<typeof SteppersModule>('core/kernel/compile.js');
-  const { load, reference } = await built<typeof StepperModule>('core/kernel/xstate.js');
+  const { loadMachine: load, reference } = await built<typeof StepperModule>('core/kernel/xstate.js');
   const { modelMachine } = await built<typeof ModelModule>('core/machines/workload/model.js');
   const { callerMachine } = await built<typeof CallerModule>('core/machines/workload/caller.js');
   const { sessionMachine } = await built<typeof SessionModule>('core/machines/session/session.js');

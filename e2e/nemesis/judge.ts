@@ -1,4 +1,4 @@
-import { nameOf, parentOf } from '../../core/zk/paths.ts';
+import { baseName, parentOf } from '../../core/zk/paths.ts';
 import { permits, services, type Entry, type Line } from './entry.ts';
 
 export interface Violation {
@@ -137,8 +137,8 @@ function everyoneListed(log: readonly Entry[]): Violation[] {
   const listed = new Map<string, string>();
   for (const entry of log) {
     if (entry.is === 'connected') sessions.set(entry.who, entry.session);
-    if (entry.is === 'created' && parentOf(entry.path) === services) listed.set(nameOf(entry.path), entry.session);
-    if (entry.is === 'deleted' && parentOf(entry.path) === services) listed.delete(nameOf(entry.path));
+    if (entry.is === 'created' && parentOf(entry.path) === services) listed.set(baseName(entry.path), entry.session);
+    if (entry.is === 'deleted' && parentOf(entry.path) === services) listed.delete(baseName(entry.path));
     if (entry.is !== 'finishing') continue;
     return [...sessions]
       .filter(([who, session]) => listed.get(who) !== session)

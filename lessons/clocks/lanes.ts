@@ -1,6 +1,6 @@
 import { nameOf } from '../../core/frame/reading/participant.ts';
 import { type LaneOf, type RunView, sentMs, stepsOf } from '../../core/frame/figure/run.ts';
-import { type LookChange, ground, inTurn, type Look, nothing } from '../../core/frame/figure/spans.ts';
+import { type LookChange, ground, inTurn, type Look, blank } from '../../core/frame/figure/spans.ts';
 import { durationOf } from '../../core/frame/reading/duration.ts';
 import type { Arrow } from '../../core/frame/figure/figure.ts';
 import { fieldOf, numberOf, textOf } from '../../core/frame/reading/fields.ts';
@@ -19,11 +19,11 @@ export function saved(who: string, store: string): LaneOf {
       const replaced = writes.slice(i).find(({ stored }) => !stored.includes(what));
       return [
         { ...belief, atMs: madeMs },
-        { ...nothing, atMs: replaced?.atMs ?? Infinity },
+        { ...blank, atMs: replaced?.atMs ?? Infinity },
       ];
     });
-    const looked = seen.map(({ atMs, what }) => ({ ...nothing, atMs, says: `has seen the ${what}` }));
-    return { id: who, name: nameOf(who), spans: inTurn([{ ...nothing, atMs: 0 }, ...looked, ...beliefs]) };
+    const looked = seen.map(({ atMs, what }) => ({ ...blank, atMs, says: `has seen the ${what}` }));
+    return { id: who, name: nameOf(who), spans: inTurn([{ ...blank, atMs: 0 }, ...looked, ...beliefs]) };
   };
 }
 
@@ -64,7 +64,7 @@ export function parcel(warehouse: string, right: string): LaneOf {
       return { atMs, ...look, look: 'bar' };
     });
     if (steps.length === 0) return undefined;
-    return { id: warehouse, name: 'The parcel', spans: inTurn([{ atMs: 0, ...nothing }, ...changes]) };
+    return { id: warehouse, name: 'The parcel', spans: inTurn([{ atMs: 0, ...blank }, ...changes]) };
   };
 }
 

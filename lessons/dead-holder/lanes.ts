@@ -1,6 +1,6 @@
 import type { Band, Mark } from '../../core/frame/figure/figure.ts';
-import { type BandOf, effectsIn, faultsOf, type LaneOf, stepsOf } from '../../core/frame/figure/run.ts';
-import { cutAt, during, inTurn, nothing } from '../../core/frame/figure/spans.ts';
+import { type BandOf, effectsIn, faultIntervals, type LaneOf, stepsOf } from '../../core/frame/figure/run.ts';
+import { cutAt, during, inTurn, blank } from '../../core/frame/figure/spans.ts';
 import { fieldOf, textOf } from '../../core/frame/reading/fields.ts';
 import { nobodyGetsIt } from '../../core/lanes/bands.ts';
 import { beliefs } from '../../core/lanes/beliefs.ts';
@@ -14,13 +14,13 @@ export const heartbeats: LaneOf = (run) => {
     .filter(({ effect }) => textOf(fieldOf(effect['message'], 'request'), 'op') === 'ping')
     .map(({ atMs }): Mark => ({ atMs, look: 'tick', tone: 'calls' }));
   const stops = [
-    ...faultsOf(run, 'kill', 'ana').map(({ fromMs }) => fromMs),
+    ...faultIntervals(run, 'kill', 'ana').map(({ fromMs }) => fromMs),
     ...effectsIn(steps, 'closed').map(({ atMs }) => atMs),
   ];
   const changes = [
     // From the second on: until then, the story's question is still open.
-    ...marks.slice(1).map(({ atMs }) => ({ ...nothing, atMs, says: 'keep coming' })),
-    ...stops.map((atMs) => ({ ...nothing, atMs, says: 'have stopped' })),
+    ...marks.slice(1).map(({ atMs }) => ({ ...blank, atMs, says: 'keep coming' })),
+    ...stops.map((atMs) => ({ ...blank, atMs, says: 'have stopped' })),
   ];
   const spans = inTurn(changes.sort((one, other) => one.atMs - other.atMs));
   return { id: 'heartbeats', name: 'Heartbeats', spans, marks };
@@ -54,7 +54,7 @@ export function worker(who: string): LaneOf {
  * a crash would have been over.
  */
 export const standstill: BandOf = (lanes, arrows, run) => {
-  const killedMs = faultsOf(run, 'kill', 'ana').map(({ fromMs }) => fromMs);
+  const killedMs = faultIntervals(run, 'kill', 'ana').map(({ fromMs }) => fromMs);
   const sessionTimeoutMs = Number(run.trace.header.knobs['sessionTimeoutMs']);
   return nobodyGetsIt(['ana', 'bo'], 'nobody works', 'no work')(lanes, arrows, run)
     .flatMap((band) => cutAt(band, killedMs))

@@ -7,14 +7,14 @@ import type { Actors } from '../../core/kernel/actor.ts';
 import { askFirstMachine } from '../../core/machines/idempotency/ask-first.ts';
 import { statementMachine } from '../../core/machines/idempotency/statement.ts';
 import { corrected, type RetryPolicy } from '../../core/machines/retry/policy.ts';
-import { call, retry } from '../../core/machines/stack/layers.ts';
+import { endpointLayer, retryLayer } from '../../core/machines/stack/layers.ts';
 import { type Layer, stack } from '../../core/machines/stack/stack.ts';
 import { asker, bank } from '../../core/cast/calls.ts';
 import { choice, count, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
-import { enters, last, says } from '../kit/story/events.ts';
+import { enters, last, emits } from '../kit/story/events.ts';
 import type { Message } from '../../core/lanes/messages.ts';
-import { attempts, charges } from '../../core/lanes/payments.ts';
+import { attemptsLane, charges } from '../../core/lanes/payments.ts';
 
 const knobs = {
   network: choice('On the network', ['nothing lost', 'request lost', 'answer lost']),
@@ -38,14 +38,14 @@ function buying({ tries, tryMs, serviceMs }: Knobs, pays: Layer, key?: string): 
   };
   return {
     ...asker('ana', 'shop/retry', { patienceMs: 120_000, key }),
-    ...stack('shop', retry(pays, policy), { callers: ['ana/asker'] }),
+    ...stack('shop', retryLayer(pays, policy), { callers: ['ana/asker'] }),
     ...bank({ serviceMs, knowsKeys: key !== undefined }),
   };
 }
 
 /** Before each retry the shop looks at the bank's statement, which has every charge from the moment it is made. */
 function askingFirst(knobs: Knobs): Actors {
-  const branches = { payments: call('bank/api'), statement: call(statement) };
+  const branches = { payments: endpointLayer('bank/api'), statement: endpointLayer(statement) };
   const actors = buying(knobs, { name: 'ask-first', machine: askFirstMachine, input: {}, kind: 'perCall', branches });
   const charging = actors[account]!;
   return {
@@ -90,7 +90,7 @@ export default lesson({
   path: 'Agreement and time',
   vantage: 'omniscient',
   knobs,
-  cast: (knobs) => buying(knobs, call('bank/api')),
+  cast: (knobs) => buying(knobs, endpointLayer('bank/api')),
   starts: { ana: 1000 },
   faults: ({ network }) => {
     if (network === 0) return [];
@@ -99,12 +99,15 @@ export default lesson({
   events: {
     'shop-asks': enters('shop/retry', 'trying'),
     'first-timeout': enters('shop/retry', 'waiting'),
-    'first-charge': says('bank/charges', 'charged'),
-    'last-charge': last(says('bank/charges', 'charged')),
+    'first-charge': emits('bank/charges', 'charged'),
+    'last-charge': last(emits('bank/charges', 'charged')),
     'ana-is-told': enters('ana/asker', 'failed'),
   },
   axisMs: 14_000,
-  lanes: [attempts('shop', 'The shop', 'shop/retry', { succeeded: 'Thank you', failed: 'Payment failed' }), theBank],
+  lanes: [
+    attemptsLane('shop', 'The shop', 'shop/retry', { succeeded: 'Thank you', failed: 'Payment failed' }),
+    theBank,
+  ],
   remedies: {
     'ask-first': {
       title: 'Ask the bank before trying again',
@@ -119,7 +122,7 @@ export default lesson({
     corrected: {
       title: 'Send the same key with every try',
       summary: 'The bank has to store every key, and look it up.',
-      cast: (knobs) => buying(knobs, call('bank/api'), 'order-17'),
+      cast: (knobs) => buying(knobs, endpointLayer('bank/api'), 'order-17'),
     },
     patient: {
       title: 'Wait for ten seconds',

@@ -3,7 +3,7 @@ import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Typed } from '../../core/trace/record.ts';
 import type { Mark } from '../../core/frame/figure/figure.ts';
 import { arrowOf, asksIn } from '../../core/lanes/messages.ts';
-import { faultsOf, type LaneOf, type RunView, type Step, stepsOf } from '../../core/frame/figure/run.ts';
+import { faultIntervals, type LaneOf, type RunView, type Step, stepsOf } from '../../core/frame/figure/run.ts';
 import { during, ground, inTurn, isIn, type Look } from '../../core/frame/figure/spans.ts';
 import { crossAt } from '../../core/lanes/states.ts';
 import { shipmentsIn } from './checks.ts';
@@ -45,7 +45,9 @@ export function oneRequest(id: string, name: string, key: string, orders: Record
       }),
     ]);
     const isOpen = spans.at(-1)!.look !== 'ground';
-    const deaths = faultsOf(run, 'kill', participantOf(asked.actor)).filter(({ toMs }) => isOpen && toMs > asked.atMs);
+    const deaths = faultIntervals(run, 'kill', participantOf(asked.actor)).filter(
+      ({ toMs }) => isOpen && toMs > asked.atMs,
+    );
     const [lookUp] = asksIn(steps, 'consult', 'consulted').filter(({ request }) => isOurs(request));
     const status = textOf(fieldOf(lookUp?.answer?.event['result'], 'record'), 'status');
     const isClaimed = status === 'inProgress';

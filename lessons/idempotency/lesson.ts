@@ -2,7 +2,7 @@ import { chargedAgain, chargedOnce, oneChargeFor } from '../../core/check/charge
 import type { Actors } from '../../core/kernel/actor.ts';
 import { idempotencyAsWrittenMachine, keptAsWritten } from '../../core/machines/idempotency/as-written.ts';
 import { keyLockMachine } from '../../core/machines/idempotency/key-lock.ts';
-import { call, idempotency, timeout } from '../../core/machines/stack/layers.ts';
+import { endpointLayer, idempotency, timeoutLayer } from '../../core/machines/stack/layers.ts';
 import { type Layer, stacks } from '../../core/machines/stack/stack.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
 import type { Cue } from '../../core/scenario/scenario.ts';
@@ -10,7 +10,7 @@ import type { Trace } from '../../core/trace/record.ts';
 import { bank } from '../../core/cast/calls.ts';
 import { choice, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
-import { hears, last, says } from '../kit/story/events.ts';
+import { hears, last, emits } from '../kit/story/events.ts';
 import { shipsOnce } from './checks.ts';
 import { oneRequest, storedKey } from './lanes.ts';
 
@@ -60,7 +60,7 @@ const selling =
   (handler: typeof claimFirst, knowsKeys = false) =>
   (knobs: Knobs): Actors => {
     // Each shop has its own: a layer that several share is one machine.
-    const asksBank = () => timeout(call('bank/api'), { totalMs: 2000 });
+    const asksBank = () => timeoutLayer(endpointLayer('bank/api'), { totalMs: 2000 });
     const shops = servers.map((name) => [name, handler(asksBank(), knobs)] as const);
     return { ...stacks(Object.fromEntries(shops)), ...bank({ serviceMs: knobs.chargeMs, knowsKeys }) };
   };
@@ -94,7 +94,7 @@ export default lesson({
     'first-request': hears('shop-1/idempotency', 'call'),
     'third-request': hears('shop-3/idempotency', 'call'),
     'third-lookup': hears('shop-3/idempotency', 'consulted'),
-    'last-charge': last(says('bank/charges', 'charged')),
+    'last-charge': last(emits('bank/charges', 'charged')),
   },
   axisMs: 340,
   lanes: [

@@ -1,8 +1,8 @@
 import type { Span } from '../../core/frame/figure/figure.ts';
-import { faultsOf, type LaneOf, stepsOf } from '../../core/frame/figure/run.ts';
-import { during, nothing } from '../../core/frame/figure/spans.ts';
+import { faultIntervals, type LaneOf, stepsOf } from '../../core/frame/figure/run.ts';
+import { during, blank } from '../../core/frame/figure/spans.ts';
 import { durationOf } from '../../core/frame/reading/duration.ts';
-import { asker } from '../../core/lanes/calls.ts';
+import { askerLane } from '../../core/lanes/calls.ts';
 import { asksIn, isAnswered } from '../../core/lanes/messages.ts';
 import { connection } from '../../core/lanes/session.ts';
 import { markOf } from '../../core/lanes/states.ts';
@@ -19,7 +19,10 @@ export const kazoo: LaneOf = (run) => {
   const named = (lane.spans ?? []).map((span) =>
     span.tone === 'doubtful' ? { ...span, label: 'disconnected' } : span,
   );
-  return { ...lane, spans: during(named, faultsOf(run, 'partition', 'ana'), ({ look }) => look === 'bar' && unaware) };
+  return {
+    ...lane,
+    spans: during(named, faultIntervals(run, 'partition', 'ana'), ({ look }) => look === 'bar' && unaware),
+  };
 };
 
 const overdue = { tone: 'harm', label: 'past the deadline', short: 'overdue', says: 'is past its deadline' } as const;
@@ -47,11 +50,11 @@ export const call: LaneOf = (run) => {
 
 /** The customer: he gets his page, or he leaves for good. */
 export const customer: LaneOf = (run) => {
-  const lane = asker('bo', 'Bo', 'bo/asker')(run);
+  const lane = askerLane('bo', 'Bo', 'bo/asker')(run);
   const last = stepsOf(run, 'bo/asker').findLast(({ from, to }) => from !== to);
   if (!lane || !last || markOf(run, last) === 'waits') return lane;
   const says = markOf(run, last) === 'lost' ? 'has left' : 'has his page';
   const tone = markOf(run, last) === 'lost' ? 'harm' : 'holds';
   const rest = [{ fromMs: last.atMs, toMs: Infinity }];
-  return { ...lane, spans: during(lane.spans ?? [], rest, { ...nothing, look: 'ground', tone, label: says, says }) };
+  return { ...lane, spans: during(lane.spans ?? [], rest, { ...blank, look: 'ground', tone, label: says, says }) };
 };

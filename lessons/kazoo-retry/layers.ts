@@ -3,7 +3,7 @@
 import { abandoning } from '../../core/machines/calls/call-timeout.ts';
 import { kazoo28, type KazooRetryOptions } from '../../core/machines/retry/kazoo-presets.ts';
 import { clientPresets } from '../../core/machines/session/behaviour.ts';
-import { kazooRetry, timeout, zooKeeperCall } from '../../core/machines/stack/layers.ts';
+import { kazooRetryLayer, timeoutLayer, zooKeeperCall } from '../../core/machines/stack/layers.ts';
 import type { Layer } from '../../core/machines/stack/stack.ts';
 
 type Knobs = Readonly<Record<'deadlineMs' | 'sessionTimeoutMs', number>>;
@@ -16,10 +16,10 @@ export function read({ sessionTimeoutMs: timeoutMs }: Knobs, servers: number): L
 
 /** `KazooRetry(deadline=…)`. */
 export function withDeadline(options: KazooRetryOptions = {}): (below: Layer, knobs: Knobs) => Layer {
-  return (below, { deadlineMs }) => kazooRetry(below, kazoo28({ deadline: deadlineMs / 1000, ...options }));
+  return (below, { deadlineMs }) => kazooRetryLayer(below, kazoo28({ deadline: deadlineMs / 1000, ...options }));
 }
 
 /** `get_children_async(…).get(timeout=…)`. Its error is not among those after which kazoo's retry tries again. */
 export function patient(below: Layer, { deadlineMs }: Knobs): Layer {
-  return timeout(below, { ...abandoning, totalMs: deadlineMs });
+  return timeoutLayer(below, { ...abandoning, totalMs: deadlineMs });
 }

@@ -7,7 +7,7 @@ import { asker } from '../../core/cast/calls.ts';
 import { ms } from '../kit/knobs.ts';
 import { network } from '../../core/lanes/network.ts';
 import { lesson } from '../kit/lesson.ts';
-import { enters, hears, type Match, says, withKnobs } from '../kit/story/events.ts';
+import { enters, hears, type Match, emits, withKnobs } from '../kit/story/events.ts';
 import { boGetsThePage, callsInTime } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 import { call, customer, kazoo, shop } from './lanes.ts';
@@ -62,7 +62,7 @@ export default lesson({
   endMs: 55_000,
   axisMs: 34_000,
   events: {
-    'ana-asks': says(shop, 'call'),
+    'ana-asks': emits(shop, 'call'),
     'the-call-returns': returns,
     'returns-as-before': returnsAsBefore,
     'second-try': secondTry,

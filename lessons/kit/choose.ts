@@ -106,7 +106,7 @@ function readDecision(lesson: Chosen, variant: Variant | VariantData, knobs: Kno
     readValue(id, turned, String(value));
   }
   if (decision.type === 'strike') {
-    const here = 'scenario' in variant ? castOf(variant, knobs) : variant.cast;
+    const here = 'scenario' in variant ? faultTargets(variant, knobs) : variant.cast;
     const stranger = strangerTo(here, decision);
     if (stranger !== undefined)
       throw new ChoiceError(`nobody here is called "${stranger}"; there is: ${here.join(', ')}`);
@@ -123,7 +123,7 @@ function parsed(text: string): Decision {
 }
 
 /** @returns the possible targets of faults: participants and servers. */
-export function castOf({ scenario }: Pick<Variant, 'scenario'>, knobs: Knobs): string[] {
+export function faultTargets({ scenario }: Pick<Variant, 'scenario'>, knobs: Knobs): string[] {
   const { actors, ensemble } = scenario(knobs, { servers: 1 });
   const servers = Array.from({ length: ensemble ? (ensemble.servers ?? 1) : 0 }, (_, index) => `server-${index + 1}`);
   return [...new Set(Object.keys(actors).map(participantOf)), ...servers];

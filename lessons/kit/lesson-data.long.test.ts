@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../core/scenario/scenario.ts';
 import type { Knobs } from '../../core/trace/record.ts';
-import { castOf } from './choose.ts';
+import { faultTargets } from './choose.ts';
 import { lessons } from '../index.ts';
 import { defaultKnobs, type Knob } from './knobs.ts';
 import { dataOf } from './lesson-data.ts';
@@ -54,7 +54,7 @@ describe.each(editions.map((lesson) => ({ id: lesson.id, lesson, data: dataOf(le
         knobs[id] = Math.round(min + (max - min) * ((share * (1 + place)) % 1));
       for (const [place, variant] of lesson.variants.entries()) {
         const listed = new Set(data.variants[place]!.cast);
-        expect([variant.id, castOf(variant, knobs).filter((one) => !listed.has(one))]).toEqual([variant.id, []]);
+        expect([variant.id, faultTargets(variant, knobs).filter((one) => !listed.has(one))]).toEqual([variant.id, []]);
       }
     });
   },

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../core/scenario/scenario.ts';
 import type { Knobs } from '../../core/trace/record.ts';
-import { castOf } from './choose.ts';
+import { faultTargets } from './choose.ts';
 import type { Claim, Lesson, Variant } from './lesson.ts';
 import { withFullSize } from './full-size.ts';
 import { idleKnobsOf } from './idle-knobs.ts';
@@ -56,7 +56,7 @@ function variantDataOf(lesson: Lesson, variant: Variant): VariantData {
   const { id, title, summary, knobs, claims } = variant;
   const shared = { ...variant, scenario: onceEach(variant.scenario) };
   const cast = new Set<string>();
-  for (const settings of settingsOf(lesson, variant)) for (const name of castOf(shared, settings)) cast.add(name);
+  for (const settings of settingsOf(lesson, variant)) for (const name of faultTargets(shared, settings)) cast.add(name);
   return {
     id,
     title,

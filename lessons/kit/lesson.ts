@@ -79,7 +79,7 @@ export function variantOf<V extends { id: string }>(
 }
 
 /** The run that the story tells, and that remedies are compared with. */
-export const told = 'as-written';
+export const baseline = 'as-written';
 
 type Settings<K extends string> = Readonly<Record<K | 'latencyMs', number>>;
 type Place = { servers: number };
@@ -172,7 +172,7 @@ export interface StoryLesson extends Lesson {
 export function lesson<K extends string, C extends string>(parts: Parts<K, C>): StoryLesson {
   const { id, title, question, path, remedies, variants: others = {}, sources, seed = 7 } = parts;
   const asWritten: Change<K> = { title: 'The code as it is', summary: 'Costs nothing, and doesn’t help.' };
-  const changes: Record<string, Change<K>> = { [told]: asWritten, ...remedies, ...others };
+  const changes: Record<string, Change<K>> = { [baseline]: asWritten, ...remedies, ...others };
   const [startMs, endMs] = typeof parts.axisMs === 'object' ? parts.axisMs : [undefined, parts.axisMs];
   const variants = Object.entries(changes).map(([variant, change]) => variantFrom(parts, variant, change));
   const figure = { lanes: parts.lanes, bands: parts.bands ?? [] };
@@ -201,8 +201,8 @@ export function lesson<K extends string, C extends string>(parts: Parts<K, C>): 
       calm: parts.calm as Knobs,
       onlookers: parts.onlookers ?? [],
       small: (parts.small ?? {}) as Knobs,
-      remedies: [told, ...Object.keys(remedies)],
-      claims: Object.fromEntries(Object.entries(claims).map(([claim, { of = [told] }]) => [claim, of])),
+      remedies: [baseline, ...Object.keys(remedies)],
+      claims: Object.fromEntries(Object.entries(claims).map(([claim, { of = [baseline] }]) => [claim, of])),
     },
   };
 }
@@ -219,7 +219,7 @@ function variantFrom<K extends string>(parts: Parts<K>, id: string, change: Chan
 
 function claimsOf(claims: Parts<string>['claims'], variant: string): Claim[] {
   return Object.entries(claims)
-    .filter(([, { of = [told] }]) => of.includes(variant))
+    .filter(([, { of = [baseline] }]) => of.includes(variant))
     .map(([id, { says, check, was }]) => ({ id, was, statement: says, check: () => check }));
 }
 

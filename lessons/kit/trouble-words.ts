@@ -1,7 +1,7 @@
 import { durationOf } from '../../core/frame/reading/duration.ts';
 import { whoIs } from '../../core/frame/reading/participant.ts';
 import type { Trouble } from '../../core/search/trouble.ts';
-import { castOf } from './choose.ts';
+import { faultTargets } from './choose.ts';
 import type { Lesson } from './lesson.ts';
 import { type Choices, draw, play } from './run.ts';
 
@@ -9,7 +9,7 @@ import { type Choices, draw, play } from './run.ts';
 export function wordsFor(lesson: Lesson, choices: Choices) {
   const { variant, knobs } = choices;
   const { lanes } = draw(lesson, play(lesson, choices));
-  const cast = castOf(variant, knobs);
+  const cast = faultTargets(variant, knobs);
   const hasEnsemble = variant.scenario(knobs, { servers: 1 }).ensemble !== undefined;
 
   /** The other side of a fault: a client knows only of ZooKeeper, not which server it talks to. */

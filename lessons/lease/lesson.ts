@@ -12,7 +12,7 @@ import { grantor, leaseHolder } from '../../core/cast/leases.ts';
 import { resource } from '../../core/cast/zookeeper.ts';
 import { count, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
-import { refused, says, writtenLate } from '../kit/story/events.ts';
+import { refused, emits, writtenLate } from '../kit/story/events.ts';
 
 const knobs = {
   termMs: ms('The lease lasts', 10_000, { min: 4000, max: 30_000, step: 1000 }),
@@ -67,8 +67,8 @@ export default lesson({
   ],
   endMs: 30_000,
   events: {
-    'ana-asks': says('ana/caller', 'acquire'),
-    'ana-has-the-lease': says('ana/lock', 'held'),
+    'ana-asks': emits('ana/caller', 'acquire'),
+    'ana-has-the-lease': emits('ana/lock', 'held'),
     'renewal-lost': {
       find: ({ records }) =>
         records.find((record) => {
@@ -76,9 +76,9 @@ export default lesson({
           return sent?.kind === 'send' && sent.message.type === 'renew';
         }),
     },
-    'lease-ends': says('grantor', 'ended'),
+    'lease-ends': emits('grantor', 'ended'),
     'late-write': writtenLate('ana', 'bo'),
-    'ana-stops': says('ana/lock', 'lost'),
+    'ana-stops': emits('ana/lock', 'lost'),
     'write-refused': refused('ana'),
   },
   axisMs: 14_000,

@@ -1,6 +1,6 @@
 import type { Actors } from '../../core/kernel/actor.ts';
 import { type HomemadeLockInput, homemadeLockMachine } from '../../core/machines/lock/homemade-lock.ts';
-import { type Gate, session } from '../../core/cast/zookeeper.ts';
+import { type Gate, sessionActor } from '../../core/cast/zookeeper.ts';
 
 export type How = Omit<HomemadeLockInput, 'path' | 'contender'>;
 
@@ -15,7 +15,7 @@ export function homemadeLock(
   const wires = { submit: [`${name}/session`], held: [asker], released: [asker], failed: [asker] };
   return {
     [lock]: { machine: homemadeLockMachine, input: { path, contender: name, ...how }, wires },
-    ...session(name, { timeoutMs: sessionTimeoutMs, servers }, [lock], { connected: [], suspended: [] }),
+    ...sessionActor(name, { timeoutMs: sessionTimeoutMs, servers }, [lock], { connected: [], suspended: [] }),
   };
 }
 

@@ -1,14 +1,13 @@
 import type { Arrow, Band, Mark, Span } from '../../core/frame/figure/figure.ts';
-import { effectsIn, faultsOf, stepsOf, type BandOf, type LaneOf, type RunView } from '../../core/frame/figure/run.ts';
 import {
-  during,
-  ground,
-  inTurn,
-  isIn,
-  nothing,
-  type LookChange,
-  type Interval,
-} from '../../core/frame/figure/spans.ts';
+  effectsIn,
+  faultIntervals,
+  stepsOf,
+  type BandOf,
+  type LaneOf,
+  type RunView,
+} from '../../core/frame/figure/run.ts';
+import { during, ground, inTurn, isIn, blank, type LookChange, type Interval } from '../../core/frame/figure/spans.ts';
 import { worthNamingMs } from '../../core/lanes/bands.ts';
 import { asksIn, type RequestInterval } from '../../core/lanes/messages.ts';
 import { silencesOf } from '../../core/lanes/silences.ts';
@@ -115,7 +114,7 @@ function staleIn({ trace }: RunView): Interval[] {
 
 /** The price that Ana has in memory. */
 export const ana: LaneOf = (run) => {
-  const killed = faultsOf(run, 'kill', 'ana');
+  const killed = faultIntervals(run, 'kill', 'ana');
   const known = pricesOf(run.trace, follower).map(({ step, value }): LookChange => {
     return { atMs: step.atMs, ...ground('holds', `charges ${value}`, value) };
   });
@@ -128,8 +127,8 @@ export const ana: LaneOf = (run) => {
       says: `still charges ${short}`,
     };
   });
-  spans = during(spans, faultsOf(run, 'pause', 'ana'), { look: 'hatched', label: 'frozen', says: 'frozen' });
-  spans = during(spans, killed, { ...nothing, says: 'killed' });
+  spans = during(spans, faultIntervals(run, 'pause', 'ana'), { look: 'hatched', label: 'frozen', says: 'frozen' });
+  spans = during(spans, killed, { ...blank, says: 'killed' });
   return { id: 'ana', name: 'Ana', spans, marks: killed.map(({ fromMs }) => crossAt({ atMs: fromMs })) };
 };
 
@@ -142,7 +141,7 @@ export const orders: LaneOf = (run) => {
     return { atMs, look: 'dot', tone: toneAt(atMs) };
   });
   const changes = marks.map(({ atMs, tone }): LookChange => {
-    return { ...nothing, atMs, tone, says: tone === 'holds' ? 'at the right price' : 'at the old price' };
+    return { ...blank, atMs, tone, says: tone === 'holds' ? 'at the right price' : 'at the old price' };
   });
   return { id: 'orders', name: 'Orders', spans: inTurn(changes), marks };
 };

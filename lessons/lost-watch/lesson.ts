@@ -5,11 +5,11 @@ import { writerMachine } from '../../core/machines/znode/writer.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { cutOff } from '../../core/scenario/faults.ts';
 import type { Cue } from '../../core/scenario/scenario.ts';
-import { session } from '../../core/cast/zookeeper.ts';
+import { sessionActor } from '../../core/cast/zookeeper.ts';
 import { ms } from '../kit/knobs.ts';
 import { outage } from '../../core/lanes/bands.ts';
 import { lesson } from '../kit/lesson.ts';
-import { last, says } from '../kit/story/events.ts';
+import { last, emits } from '../kit/story/events.ts';
 import { catchesUp, follower, hearsPromptly, writer } from './checks.ts';
 import * as lanes from './lanes.ts';
 
@@ -26,14 +26,14 @@ const shop =
       input: { path, ...care },
       wires: { submit: ['ana/session'], knows: [], uses: [] },
     },
-    ...session('ana', { timeoutMs: sessionTimeoutMs, servers, behaviour: clientPresets.curator59 }, [follower]),
+    ...sessionActor('ana', { timeoutMs: sessionTimeoutMs, servers, behaviour: clientPresets.curator59 }, [follower]),
     [writer]: {
       machine: writerMachine,
       input: { path, value: '$20', tells: follower, tellAfterMs: 0 },
       // Bo tells nobody: that's what the watch is for.
       wires: { submit: ['bo/session'], knows: [], post: [] },
     },
-    ...session('bo', { timeoutMs: 40_000, servers }, [writer]),
+    ...sessionActor('bo', { timeoutMs: 40_000, servers }, [writer]),
   });
 
 const setPrice = (atMs: number, value: string): Cue => ({ atMs, to: writer, event: { type: 'change', value } });
@@ -57,8 +57,8 @@ export default lesson({
   faults: ({ outageMs }, { servers }) =>
     outageMs === 0 ? [] : cutOff('ana', servers, outageFromMs, outageFromMs + outageMs),
   events: {
-    'sale-ends': last(says(writer, 'knows')),
-    'ana-reconnects': last(says('ana/session', 'connected')),
+    'sale-ends': last(emits(writer, 'knows')),
+    'ana-reconnects': last(emits('ana/session', 'connected')),
   },
   endMs,
   axisMs: 36_000,

@@ -1,5 +1,12 @@
 import type { Arrow, Band, Span } from '../../core/frame/figure/figure.ts';
-import { type BandOf, effectsIn, faultsOf, type LaneOf, type RunView, stepsOf } from '../../core/frame/figure/run.ts';
+import {
+  type BandOf,
+  effectsIn,
+  faultIntervals,
+  type LaneOf,
+  type RunView,
+  stepsOf,
+} from '../../core/frame/figure/run.ts';
 import { during, ground, type Look } from '../../core/frame/figure/spans.ts';
 import { textOf } from '../../core/frame/reading/fields.ts';
 import { nameOf } from '../../core/frame/reading/participant.ts';
@@ -44,7 +51,7 @@ export function withRestart(laneOf: LaneOf): LaneOf {
   return (run) => {
     const lane = laneOf(run);
     if (!lane) return undefined;
-    const notes = faultsOf(run, 'kill', lane.id)
+    const notes = faultIntervals(run, 'kill', lane.id)
       .filter(({ fromMs }) => fromMs === run.trace.header.knobs['restartedAtMs'])
       .map(({ fromMs }) => ({ atMs: fromMs, text: 'restart' }));
     return notes.length > 0 ? { ...lane, notes: [...(lane.notes ?? []), ...notes] } : lane;
@@ -54,7 +61,7 @@ export function withRestart(laneOf: LaneOf): LaneOf {
 /** Nobody gets the lock. That is harm, too, if it only ends because the owner of the empty place is killed. */
 export function stuckBehind(who: string, between: [string, string]): BandOf {
   return (lanes, arrows, run) => {
-    const killedMs = faultsOf(run, 'kill', who)[0]?.fromMs ?? Infinity;
+    const killedMs = faultIntervals(run, 'kill', who)[0]?.fromMs ?? Infinity;
     const bands = nobodyGetsIt(between, 'nobody gets the lock', 'stuck')(lanes, arrows, run);
     return bands.map((band): Band => {
       const { fromMs, toMs } = band;

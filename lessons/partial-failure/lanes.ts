@@ -1,6 +1,6 @@
 import type { Arrow, Mark } from '../../core/frame/figure/figure.ts';
 import { effectsIn, type LaneOf, type RunView, type Step, stepsOf } from '../../core/frame/figure/run.ts';
-import { type LookChange, ground, inTurn, type Look, nothing } from '../../core/frame/figure/spans.ts';
+import { type LookChange, ground, inTurn, type Look, blank } from '../../core/frame/figure/spans.ts';
 import { nameOf } from '../../core/frame/reading/participant.ts';
 import { arrowsOf, type Message } from '../../core/lanes/messages.ts';
 import { bookLost, delivered } from './checks.ts';
@@ -12,7 +12,7 @@ export function order(who: string): LaneOf {
     const changes = steps.map((step): LookChange => ({ atMs: step.atMs, ...lookOf(run, step) }));
     const failures = steps.filter(({ from, to }) => from === 'paying' && to === 'undoing');
     const marks = failures.map(({ atMs }): Mark => ({ atMs, look: 'stop', tone: 'done' }));
-    return { id: who, name: `${nameOf(who)}’s order`, spans: inTurn([{ atMs: 0, ...nothing }, ...changes]), marks };
+    return { id: who, name: `${nameOf(who)}’s order`, spans: inTurn([{ atMs: 0, ...blank }, ...changes]), marks };
   };
 }
 
@@ -34,7 +34,7 @@ function lookOf(run: RunView, step: Step): Look {
     case 'refused':
       return ground(bookLost(run.trace).verdict === 'holds' ? 'harm' : 'done', 'sold out');
     default:
-      return { ...nothing, says: step.to === 'cancelled' ? 'cancelled' : '' };
+      return { ...blank, says: step.to === 'cancelled' ? 'cancelled' : '' };
   }
 }
 

@@ -1,7 +1,7 @@
 import { participantOf } from '../../core/trace/participant-of.ts';
 import { foundInTheEnd, registeredInVain } from '../../core/check/found-in-the-end.ts';
 import { reached, type Finding } from '../../core/check/verdict.ts';
-import { entered, isComplete, askedPath, changesOf } from '../../core/check/steps.ts';
+import { entered, isComplete, askedPath, znodeChanges } from '../../core/check/steps.ts';
 import type { RegistrarInput } from '../../core/machines/registry/registrar.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
 import { lookup, registered } from '../../core/cast/registries.ts';
@@ -144,7 +144,7 @@ export function registersOwnEntry(trace: Trace): Finding {
 function ownersOf(trace: Trace): (record: TraceRecord, present: string | undefined) => string | undefined {
   const path = askedPath(trace, 'registrar', 'register');
   if (path !== undefined && seesZnodes(trace)) {
-    const entries = changesOf(trace, path).filter(({ change }) => change === 'created');
+    const entries = znodeChanges(trace, path).filter(({ change }) => change === 'created');
     // It may have gone before they hear that it is there.
     return ({ seq }) => entries.findLast((entry) => entry.seq < seq)?.owner;
   }

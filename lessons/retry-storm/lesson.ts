@@ -1,11 +1,11 @@
 import { reached } from '../../core/check/verdict.ts';
-import { asker, calls } from '../../core/lanes/calls.ts';
+import { askerLane, calls } from '../../core/lanes/calls.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Backoff } from '../../core/machines/retry/backoff.ts';
 import { behindRetries, type Retries } from '../../core/cast/retries.ts';
 import { count, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
-import { enters, hears, last, says } from '../kit/story/events.ts';
+import { enters, hears, last, emits } from '../kit/story/events.ts';
 import { tries } from '../../core/lanes/tries.ts';
 import { load, slowness } from './lanes.ts';
 import { answersAgain, callsForOne, noneForNobody, repeatsAtMost } from './checks.ts';
@@ -60,12 +60,12 @@ export default lesson({
     'model-is-fast-again': last(hears('the-model', 'slow')),
     'ana-asks': enters('ana/asker', 'waiting'),
     'ana-leaves': enters('ana/asker', 'gone'),
-    'library-gives-up': says('library', 'settled'),
-    'app-gives-up': says('app', 'settled'),
+    'library-gives-up': emits('library', 'settled'),
+    'app-gives-up': emits('app', 'settled'),
   },
   axisMs: forMs,
   lanes: [
-    asker('ana', 'Ana', 'ana/asker'),
+    askerLane('ana', 'Ana', 'ana/asker'),
     tries('app', 'The app', 'ana/asker'),
     tries('framework', 'The framework', 'ana/asker'),
     tries('library', 'The library', 'ana/asker'),

@@ -1,6 +1,6 @@
 import { isComplete } from '../../core/check/steps.ts';
 import type { Arrow } from '../../core/frame/figure/figure.ts';
-import { effectsIn, faultsOf, stepsOf, type LaneOf } from '../../core/frame/figure/run.ts';
+import { effectsIn, faultIntervals, stepsOf, type LaneOf } from '../../core/frame/figure/run.ts';
 import { ground, inTurn, type LookChange } from '../../core/frame/figure/spans.ts';
 import { beliefs } from '../../core/lanes/beliefs.ts';
 import { stopAt } from '../../core/lanes/states.ts';
@@ -48,7 +48,7 @@ export const billed: LaneOf = (run) => {
   else if (firsts.length < customers && isComplete(run.trace)) {
     // It's final once the last replica has made up its mind, or is dead.
     const decidedMs = stepsOf(run, 'job').findLast(({ from, to }) => from !== to)?.atMs ?? 0;
-    const atMs = Math.max(decidedMs, faultsOf(run, 'kill', 'ana')[0]?.fromMs ?? 0);
+    const atMs = Math.max(decidedMs, faultIntervals(run, 'kill', 'ana')[0]?.fromMs ?? 0);
     changes.push({ atMs, ...ground('harm', some(customers - firsts.length, 'never billed'), 'left out') });
   }
   const arrows = bills.map(({ who, atMs, isSecond }): Arrow => {

@@ -6,7 +6,7 @@ import { lockMachine } from '../../core/machines/lock/lock.ts';
 import { scheduledJobMachine, type ScheduledJobInput } from '../../core/machines/lock/scheduled-job.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
 import { elector } from '../../core/cast/elections.ts';
-import { session } from '../../core/cast/zookeeper.ts';
+import { sessionActor } from '../../core/cast/zookeeper.ts';
 import { choice, ms } from '../kit/knobs.ts';
 import { lock } from '../../core/lanes/lock.ts';
 import { lesson } from '../kit/lesson.ts';
@@ -31,7 +31,7 @@ function locking(name: string, input: ScheduledJobInput, servers: number): Actor
       input: { path, permits: 1, contender: name },
       wires: { submit: client, held: job, queued: job, failed: job, released: job, doubted: [], lost: [] },
     },
-    ...session(name, { timeoutMs: sessionTimeoutMs, servers }, lock, { replied: [...lock, ...job], closed: lock }),
+    ...sessionActor(name, { timeoutMs: sessionTimeoutMs, servers }, lock, { replied: [...lock, ...job], closed: lock }),
   };
 }
 

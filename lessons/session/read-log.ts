@@ -1,4 +1,4 @@
-import { judge, judgeWords } from '../../core/incident/client-log/judge.ts';
+import { diagnoseLoss, judgeWords } from '../../core/incident/client-log/judge.ts';
 import { readClientLogs } from '../../core/incident/client-log/read-client-logs.ts';
 import type { LogReading } from '../kit/lesson.ts';
 
@@ -9,7 +9,7 @@ import type { LogReading } from '../kit/lesson.ts';
  */
 export function readLog(log: string): LogReading | undefined {
   const lines = log.split('\n');
-  const found = readClientLogs([{ name: 'client', lines: () => lines }]).flatMap((one) => judge(one) ?? []);
+  const found = readClientLogs([{ name: 'client', lines: () => lines }]).flatMap((one) => diagnoseLoss(one) ?? []);
   const worst = found.find(({ expired }) => expired) ?? found[0] ?? judgeWords(log);
   if (!worst) return undefined;
   const { text, whose, silentMs, timeoutMs, expired } = worst;

@@ -1,7 +1,7 @@
 import type { RecordOf, Trace, TraceRecord } from '../../core/trace/record.ts';
 import { seesZnodes } from '../../core/check/places.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
-import { askedPath, changesOf, isComplete, oncePerTrace } from '../../core/check/steps.ts';
+import { askedPath, znodeChanges, isComplete, oncePerTrace } from '../../core/check/steps.ts';
 import { type Check, didNotHappen, type Finding } from '../../core/check/verdict.ts';
 
 /**
@@ -71,7 +71,7 @@ function readBegan(trace: Trace, { seq, actor }: RecordOf<'step'>): TraceRecord 
 function changesIn(trace: Trace): Change[] {
   const path = askedPath(trace, 'writer', 'write');
   if (path !== undefined && seesZnodes(trace))
-    return changesOf(trace, path).map(({ seq, atMs, zxid }, version) => ({ seq, atMs, zxid, version }));
+    return znodeChanges(trace, path).map(({ seq, atMs, zxid }, version) => ({ seq, atMs, zxid, version }));
   return knownIn(trace).filter(({ isConfirmation }) => isConfirmation);
 }
 

@@ -1,5 +1,5 @@
 import { type LaneOf, type RunView, stepsOf } from '../../core/frame/figure/run.ts';
-import { type LookChange, during, ground, inTurn, type Look, nothing } from '../../core/frame/figure/spans.ts';
+import { type LookChange, during, ground, inTurn, type Look, blank } from '../../core/frame/figure/spans.ts';
 import { nameOf } from '../../core/frame/reading/participant.ts';
 import { machineOf, participantOf } from '../../core/trace/participant-of.ts';
 import { wordsFor } from '../../core/frame/reading/words.ts';
@@ -47,7 +47,7 @@ export function numbered(laneOf: LaneOf): LaneOf {
  * @param actor a reader or a writer: `bo/reader`.
  * @param did what was done with the value: `shipped to the`.
  */
-export function knows(actor: string, did = ''): LaneOf {
+export function knowledgeLane(actor: string, did = ''): LaneOf {
   return (run) => {
     const id = participantOf(actor);
     const name = nameOf(id);
@@ -57,9 +57,9 @@ export function knows(actor: string, did = ''): LaneOf {
       const { mark, word } = wordsFor(run.words, actor, to);
       const last = known.findLast((one) => one.atMs <= atMs);
       if (mark === 'waits' || mark === 'calls') return { atMs, look: 'thin', tone: mark, says: word };
-      if (!last) return { atMs, ...nothing };
+      if (!last) return { atMs, ...blank };
       if (mark === 'done') return { atMs, ...acted(did, last.value, last.outdatedMs <= atMs) };
-      if (machineOf(actor) === 'writer') return { atMs, ...nothing, says: `wrote the ${last.value}` };
+      if (machineOf(actor) === 'writer') return { atMs, ...blank, says: `wrote the ${last.value}` };
       const label = steps.some((one) => one.to === 'marking' && one.atMs < atMs) ? 'packs again' : 'packs';
       return { atMs, look: 'bar', tone: 'holds', label, says: `packs for the ${last.value}` };
     });

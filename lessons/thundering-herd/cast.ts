@@ -1,11 +1,11 @@
 import type { Actors } from '../../core/kernel/actor.ts';
 import { abandoning } from '../../core/machines/calls/call-timeout.ts';
 import { pollerMachine } from '../../core/machines/workload/poller.ts';
-import { timeout, zooKeeperCall } from '../../core/machines/stack/layers.ts';
+import { timeoutLayer, zooKeeperCall } from '../../core/machines/stack/layers.ts';
 import { stack } from '../../core/machines/stack/stack.ts';
 import { type TaskSeekerInput, taskSeekerMachine } from '../../core/machines/tasks/task-seeker.ts';
 import type { Cue } from '../../core/scenario/scenario.ts';
-import { lock, session } from '../../core/cast/zookeeper.ts';
+import { lockActor, sessionActor } from '../../core/cast/zookeeper.ts';
 import { poolFiller } from '../../core/cast/task-pool.ts';
 import { newTask, shop } from './checks.ts';
 
@@ -60,15 +60,15 @@ function worker(name: string, input: TaskSeekerInput, servers: number): Actors {
   const wires = { submit: [`${name}/session`], acquire: line, release: line, claimed: [], missed: [] };
   return {
     [address]: { machine: taskSeekerMachine, input, wires },
-    ...(line.length > 0 && lock(name, address, { path: `${path}/idle`, permits: 1 })),
-    ...session(name, { timeoutMs, servers }, [address, ...line], { connected: line, suspended: line }),
+    ...(line.length > 0 && lockActor(name, address, { path: `${path}/idle`, permits: 1 })),
+    ...sessionActor(name, { timeoutMs, servers }, [address, ...line], { connected: line, suspended: line }),
   };
 }
 
 /** Reads from ZooKeeper for each page, about twice a second, and waits only so long. */
 function shopOf({ shopWaitsMs }: Knobs, servers: number): Actors {
   const read = zooKeeperCall({ op: 'getData', path: '/', watch: false }, { timeoutMs, servers });
-  const below = stack('shop', timeout(read, { ...abandoning, totalMs: shopWaitsMs }), { callers: [shop] });
+  const below = stack('shop', timeoutLayer(read, { ...abandoning, totalMs: shopWaitsMs }), { callers: [shop] });
   const input = { name: shop, calls: 100, workMs: 500, backOffMs: 500 };
   return { [shop]: { machine: pollerMachine, input, wires: { call: [Object.keys(below)[0]!] } }, ...below };
 }

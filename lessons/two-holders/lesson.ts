@@ -8,7 +8,7 @@ import { lock } from '../../core/lanes/lock.ts';
 import { stored } from '../../core/lanes/stored.ts';
 import type { LockHolderInput } from '../../core/machines/lock/holder.ts';
 import { cutOff } from '../../core/scenario/faults.ts';
-import { lockHolder, resource, session } from '../../core/cast/zookeeper.ts';
+import { lockHolder, resource, sessionActor } from '../../core/cast/zookeeper.ts';
 import { kazooLockHolder, kazooPlace } from '../../core/cast/kazoo.ts';
 import { ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
@@ -96,7 +96,7 @@ export default lesson({
       summary: 'Without an ACL, any client may. Ana holds the lock, works, and hears nothing of it.',
       cast: (knobs, place) => ({
         ...workers()(knobs, place),
-        ...session('cleo', { timeoutMs: knobs.sessionTimeoutMs, servers: place.servers }, []),
+        ...sessionActor('cleo', { timeoutMs: knobs.sessionTimeoutMs, servers: place.servers }, []),
       }),
       faults: () => [],
       script: () => [

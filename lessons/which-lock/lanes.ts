@@ -1,6 +1,6 @@
 import type { Arrow, Span } from '../../core/frame/figure/figure.ts';
-import { faultsOf, stepsOf, type LaneOf, type RunView } from '../../core/frame/figure/run.ts';
-import { ground, inTurn, isIn, nothing, type Look, type Interval } from '../../core/frame/figure/spans.ts';
+import { faultIntervals, stepsOf, type LaneOf, type RunView } from '../../core/frame/figure/run.ts';
+import { ground, inTurn, isIn, blank, type Look, type Interval } from '../../core/frame/figure/spans.ts';
 import { nameOf } from '../../core/frame/reading/participant.ts';
 import { crossAt, statesOf } from '../../core/lanes/states.ts';
 import { inWords } from '../kit/outcome/note.ts';
@@ -14,10 +14,10 @@ const titleOf = ({ service, rules }: ServiceLock): string => `${service} (a ${ru
 function absencesOf(run: RunView): Record<'frozen' | 'killed' | 'hangs' | 'cutOff', Interval[]> {
   const hang = stepsOf(run).find(({ event }) => event.type === 'hang');
   return {
-    frozen: faultsOf(run, 'pause', 'ana'),
-    killed: faultsOf(run, 'kill', 'ana'),
+    frozen: faultIntervals(run, 'pause', 'ana'),
+    killed: faultIntervals(run, 'kill', 'ana'),
     hangs: hang ? [{ fromMs: hang.atMs, toMs: Infinity }] : [],
-    cutOff: faultsOf(run, 'partition', 'ana'),
+    cutOff: faultIntervals(run, 'partition', 'ana'),
   };
 }
 
@@ -40,7 +40,7 @@ export const ana: LaneOf = (run) => {
   const stretches = [...frozen, ...hangs, ...histories.flatMap(({ turns, beliefs }) => [...turns, ...beliefs])];
   const spans = sampled(stretches, (atMs) => {
     const held = histories.filter(({ beliefs }) => isIn(beliefs, atMs));
-    if (held.length === 0) return { ...nothing, says: isIn(killed, atMs) ? 'killed' : 'holds no lock' };
+    if (held.length === 0) return { ...blank, says: isIn(killed, atMs) ? 'killed' : 'holds no lock' };
     const state = isIn(frozen, atMs) ? 'frozen' : isIn(hangs, atMs) ? 'hangs' : undefined;
     const look = { look: state ? 'hatched' : 'bar', tone: 'holds' } as const;
     const leads = !state && held.every(({ service }) => service === 'Kubernetes');
@@ -67,7 +67,7 @@ export function lockLane({ id }: ServiceLock): LaneOf {
     const history = historiesOf(run.trace).find((one) => one.id === id);
     if (!history) return undefined;
     const absences = absencesOf(run);
-    const down = faultsOf(run, 'kill', id);
+    const down = faultIntervals(run, 'kill', id);
     const written = history.writes.map(({ atMs }) => ({ fromMs: atMs, toMs: Infinity }));
     const stretches = [...history.turns, ...written, ...down, ...Object.values(absences).flat()];
     const spans = sampled(stretches, (atMs): Look => {

@@ -1,5 +1,5 @@
 import { lesson } from '../kit/lesson.ts';
-import { citedBy, hears, says } from '../kit/story/events.ts';
+import { citedBy, hears, emits } from '../kit/story/events.ts';
 import { knobs, locks, only, otherStarts, starts, trouble, troubleOf, workers } from './cast.ts';
 import { exactly, isStuck, isWrittenLate, nobodyStuck, noLateWrite } from './checks.ts';
 import { ana, bo, lockLane } from './lanes.ts';
@@ -20,10 +20,10 @@ export default lesson({
   faults: (knobs) => troubleOf(knobs).faults,
   endMs: 75_000,
   events: {
-    ...Object.fromEntries(locks.map(({ id }) => [`bo-gets-${id}`, says(`bo/${id}/lock`, 'held')])),
+    ...Object.fromEntries(locks.map(({ id }) => [`bo-gets-${id}`, emits(`bo/${id}/lock`, 'held')])),
     'ana-hangs': hears('ana/redis/caller', 'hang'),
-    'ana-leaves-etcd': says('ana/etcd/lock', 'lost'),
-    'ana-stops-leading': says('ana/kubernetes/lock', 'lost'),
+    'ana-leaves-etcd': emits('ana/etcd/lock', 'lost'),
+    'ana-stops-leading': emits('ana/kubernetes/lock', 'lost'),
     'late-write': citedBy(noLateWrite),
   },
   axisMs: 44_000,

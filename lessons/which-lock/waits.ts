@@ -4,7 +4,7 @@ import { toldOf } from '../../core/frame/figure/figure-of.ts';
 import { emptyLane, type Figure, type Lane } from '../../core/frame/figure/figure.ts';
 import { ground } from '../../core/frame/figure/spans.ts';
 import { usualPreset } from '../../core/machines/lock-service/presets.ts';
-import { told, variantOf } from '../kit/lesson.ts';
+import { baseline, variantOf } from '../kit/lesson.ts';
 import { choicesOf, play } from '../kit/run.ts';
 import measured from '../extras/services/measured.json' with { type: 'json' };
 import { knobs, locks, type ServiceLock } from './cast.ts';
@@ -15,7 +15,7 @@ const endMs = 32_000;
 
 export function simulatedWaitsMs(): number[][] {
   const runs = Array.from({ length: 10 }, (_, i) =>
-    play(lesson, choicesOf(lesson, variantOf(lesson, told), {}, i + 1)),
+    play(lesson, choicesOf(lesson, variantOf(lesson, baseline), {}, i + 1)),
   );
   return locks.map((_, at) => runs.map((run) => boGotMs(historiesOf(run)[at]!) - knobs.troubleFromMs.value));
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { dataOf } from '../../lessons/kit/lesson-data.ts';
 import { sets as allSets } from '../../lessons/extras/playground/sets.ts';
 import twoHolders from '../../lessons/two-holders/lesson.ts';
-import { carryOut } from '../run/carry-out.ts';
+import { runJob } from '../run/carry-out.ts';
 import { formatAddress, parseAddress, usualRun } from './address.ts';
 
 /** What the page has of them. */
@@ -40,7 +40,7 @@ test('a set that is not there, and a stranger in one, are a problem with a way o
 test.each(sets.map((set) => [set.id, set] as const))('a run of %s can be sent to the page', (lesson, set) => {
   const { variant, knobs, decisions } = usualRun(set);
   const job = { lesson, variant: variant.id, knobs, decisions, task: { kind: 'run', seed: 7 } } as const;
-  const [answer] = carryOut(job, allSets);
+  const [answer] = runJob(job, allSets);
   expect(answer?.kind).toBe('run');
   expect(structuredClone(answer)).toEqual(answer);
 });

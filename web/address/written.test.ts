@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { hashOf, textIn } from './written.ts';
+import { textFragment, textIn } from './written.ts';
 
 test.each(['ana takes /lock, works 5 s\nexpect no late write', '# 100 % + “ana’s” & co.', 'größer\n\n', ''])(
   'a link brings back %j',
   (text) => {
-    expect(hashOf(text)).toMatch(/^#text=[\w%+.*-]*$/);
-    expect(textIn(hashOf(text))).toBe(text);
+    expect(textFragment(text)).toMatch(/^#text=[\w%+.*-]*$/);
+    expect(textIn(textFragment(text))).toBe(text);
   },
 );
 

@@ -5,6 +5,6 @@ export function textIn(hash: string): string | null {
   return new URLSearchParams(hash.replace(/^#/, '')).get('text');
 }
 
-export function hashOf(text: string): string {
+export function textFragment(text: string): string {
   return `#${new URLSearchParams({ text }).toString()}`;
 }

@@ -3,13 +3,13 @@
   import { askingFor } from '../../lessons/kit/choose.ts';
   import { besideOf, familyKey, type RunAddress, runKey } from '../address/address.ts';
   import { recordingOf } from '../run/recordings.ts';
-  import { apart } from './branches.svelte.ts';
+  import { sharedPrefix } from './branches.svelte.ts';
   import type { RunHistory } from './runs.svelte.ts';
 
   const { run, runs, ongo }: { run: RunAddress; runs: RunHistory; ongo: (run: RunAddress) => void } = $props();
 
   function branchLike({ decisions }: RunAddress): RunAddress {
-    const { kept } = apart(askingFor(run).decisions, askingFor({ ...run, decisions }).decisions);
+    const { kept } = sharedPrefix(askingFor(run).decisions, askingFor({ ...run, decisions }).decisions);
     return { ...run, beside: run.variant, kept, instead: decisions.slice(kept) };
   }
   const others = $derived([

@@ -5,7 +5,7 @@
   import type { Figure as Drawn } from '../../core/frame/figure/figure.ts';
   import { runKey } from '../address/address.ts';
   import Figure from '../figure/Figure.svelte';
-  import { drawOnce } from '../run/runner.ts';
+  import { requestFigure } from '../run/runner.ts';
   import type { RunHistory } from './runs.svelte.ts';
 
   const { runs }: { runs: RunHistory } = $props();
@@ -24,7 +24,7 @@
     const key = missingKey;
     if (key === '') return;
     const controller = new AbortController();
-    void untrack(() => drawOnce(missing!.address, controller.signal))
+    void untrack(() => requestFigure(missing!.address, controller.signal))
       .catch(() => null)
       .then((figure) => figures.set(key, figure));
     return () => controller.abort();

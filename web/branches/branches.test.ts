@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import {
-  apart,
+  sharedPrefix,
   type Branch,
   idOf,
-  parentOf,
+  parentBranch,
   readBranches,
-  renamed,
+  renameBranch,
   withBranch,
   withoutBranch,
 } from './branches.svelte.ts';
@@ -18,15 +18,15 @@ const [run, drop, both] = [branch(), branch('drop:5'), branch('drop:5', 'kill:an
 const names = (branches: readonly Branch[]) => branches.map(({ name }) => name);
 
 test('a branch hangs on the longest that begins like it', () => {
-  expect(parentOf([run, drop, both], both.decisions)).toBe(drop);
-  expect(parentOf([run, both], both.decisions)).toBe(run);
-  expect(parentOf([run], [])).toBeUndefined();
+  expect(parentBranch([run, drop, both], both.decisions)).toBe(drop);
+  expect(parentBranch([run, both], both.decisions)).toBe(run);
+  expect(parentBranch([run], [])).toBeUndefined();
 });
 
 test('a branch that is seen again keeps its name, and a name that says nothing is none', () => {
-  const named = renamed([run, drop], idOf(drop.decisions), ' the lost call ');
+  const named = renameBranch([run, drop], idOf(drop.decisions), ' the lost call ');
   expect(names(withBranch(named, drop))).toEqual(['the run', 'the lost call']);
-  expect(renamed(named, 'drop:5', '  ')).toEqual(named);
+  expect(renameBranch(named, 'drop:5', '  ')).toEqual(named);
 });
 
 test('a branch can be removed, the run cannot, and what was made of the branch stays', () => {
@@ -52,8 +52,8 @@ test('what was kept is read again', () => {
 
 test('two branches part after what they share', () => {
   const other = branch('drop:5', 'delay:7+500');
-  expect(apart(both.decisions, other.decisions)).toEqual({ kept: 1, instead: ['delay:7+500'] });
-  expect(apart(run.decisions, both.decisions)).toEqual({ kept: 0, instead: ['drop:5', 'kill:ana@9'] });
-  expect(apart(both.decisions, drop.decisions)).toEqual({ kept: 1, instead: [] });
-  expect(apart(drop.decisions, both.decisions)).toEqual({ kept: 1, instead: ['kill:ana@9'] });
+  expect(sharedPrefix(both.decisions, other.decisions)).toEqual({ kept: 1, instead: ['delay:7+500'] });
+  expect(sharedPrefix(run.decisions, both.decisions)).toEqual({ kept: 0, instead: ['drop:5', 'kill:ana@9'] });
+  expect(sharedPrefix(both.decisions, drop.decisions)).toEqual({ kept: 1, instead: [] });
+  expect(sharedPrefix(drop.decisions, both.decisions)).toEqual({ kept: 1, instead: ['kill:ana@9'] });
 });

@@ -10,7 +10,7 @@ export function wordsOfMessage({ label, from, to, kind }: Pick<Flight, 'label' |
 }
 
 /** @returns a decision as the name of a branch, in a few words. */
-export function wordsOf(
+export function describeDecision(
   decision: Decision,
   { lesson, flights }: { lesson: Pick<LessonData, 'knobs'>; flights: Flights },
 ): string {
@@ -32,11 +32,11 @@ export function wordsOf(
 }
 
 /** @returns decisions as the name of a branch; cuts that were made together are named once. */
-export function wordsOfAll(decisions: readonly Decision[], within: Parameters<typeof wordsOf>[1]): string {
+export function wordsOfAll(decisions: readonly Decision[], within: Parameters<typeof describeDecision>[1]): string {
   const change = lastChange(decisions);
   if (!change[0]) return '';
   const cut = change.length > 1 && lastingOf(change);
-  const last = cut ? `cut ${whoIs(cut.who)} off${spanOf(cut)}` : wordsOf(change[0], within);
+  const last = cut ? `cut ${whoIs(cut.who)} off${spanOf(cut)}` : describeDecision(change[0], within);
   return [wordsOfAll(decisions.slice(0, -change.length), within), last].filter(Boolean).join(', ');
 }
 

@@ -6,13 +6,13 @@ import { familyKey, type RunAddress, usualRun } from '../address/address.ts';
 import type { ExploreState } from '../pages/explore/visit.svelte.ts';
 import { valueText } from '../views/knobs/amounts.ts';
 import { settingText } from '../views/knobs/setting-text.ts';
-import { type Branch, createBranches, idOf, parentOf, withBranch } from './branches.svelte.ts';
+import { type Branch, createBranches, idOf, parentBranch, withBranch } from './branches.svelte.ts';
 import { endingAt, lastChange, wordsOfAll } from './decisions.ts';
 
 export type RunHistory = ReturnType<typeof createRuns>;
 
 /** @returns how a run differs from the lesson's own, decisions apart: `Number the holders`, `Session timeout: 20 s`. */
-export function changesOf({ lesson, variant, knobs, seed }: RunAddress): string[] {
+export function describeChanges({ lesson, variant, knobs, seed }: RunAddress): string[] {
   const usual = defaultKnobs(lesson, variant);
   const turned = Object.entries(lesson.knobs).filter(([id]) => knobs[id] !== usual[id]);
   return [
@@ -42,7 +42,7 @@ export function createRuns(runOf: () => RunAddress, visit: ExploreState) {
   const parent = $derived(made.slice(0, made.length - lastChange(run.decisions).length));
   const usual = $derived({ ...run, ...usualRun(run.lesson) });
   const current = $derived.by((): Branch => {
-    const above = parentOf(branches.all, made)?.decisions.length ?? 0;
+    const above = parentBranch(branches.all, made)?.decisions.length ?? 0;
     const flights = visit.found?.index.flights;
     const name = flights ? wordsOfAll(run.decisions.slice(above), { lesson: run.lesson, flights }) : '';
     return { decisions: made, name };
@@ -50,7 +50,7 @@ export function createRuns(runOf: () => RunAddress, visit: ExploreState) {
   const all = $derived(visit.found ? withBranch(branches.all, current) : branches.all);
 
   const list = $derived.by(() => {
-    const changes = changesOf(run).join('. ');
+    const changes = describeChanges(run).join('. ');
     const own = all.flatMap((branch) => {
       const isCurrent = idOf(branch.decisions) === idOf(made);
       const name = all.length === 1 ? changes : branch.name;

@@ -3,7 +3,7 @@ import { burstRun } from '../../core/frame/fixtures/lock-run.ts';
 import { indexTrace } from '../../core/frame/trace-index.ts';
 import { formatDecision, parseDecision } from '../../core/scenario/decision.ts';
 import { lessons } from '../../lessons/index.ts';
-import { endingAt, lastChange, wordsOf, wordsOfAll } from './decisions.ts';
+import { endingAt, lastChange, describeDecision, wordsOfAll } from './decisions.ts';
 import { byHand } from '../../core/frame/fixtures/by-hand.ts';
 
 const { flights } = indexTrace(burstRun(), byHand);
@@ -36,5 +36,5 @@ test.each([
   ['serviceMs=4000@2500.001', 'One call takes: 4 s at 2.5 s'],
   ['callers=9@10', 'Callers: 9 callers at 0.01 s'],
 ])('%s is called “%s”', (text, words) => {
-  expect(wordsOf(parseDecision(text), { lesson, flights })).toBe(words);
+  expect(describeDecision(parseDecision(text), { lesson, flights })).toBe(words);
 });

@@ -1,5 +1,5 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
-import { drawingOf, escaped } from '../../core/frame/figure/svg.ts';
+import { svgContent, escaped } from '../../core/frame/figure/svg.ts';
 import { findLesson } from '../../lessons/kit/choose.ts';
 import { chosenBy } from '../../lessons/extras/excerpt.ts';
 import { fallacies, type Fallacy } from '../../lessons/extras/fallacies.ts';
@@ -26,7 +26,7 @@ function itemHtml(fallacy: Fallacy): string {
   const { figure, words, href, opens } = shownBy(fallacy);
   return [
     `<li><button type="button" aria-pressed="false"><svg viewBox="0 0 ${room.width} ${room.height}" aria-hidden="true">`,
-    `<g>${drawingOf(figure, room)}</g></svg><span>${escaped(fallacy.believed)}</span></button>`,
+    `<g>${svgContent(figure, room)}</g></svg><span>${escaped(fallacy.believed)}</span></button>`,
     `<p>${escaped(words)} <a href="${escaped(href)}">${escaped(opens)}</a></p></li>`,
   ].join('');
 }

@@ -1,5 +1,5 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
-import { drawingOf } from '../../core/frame/figure/svg.ts';
+import { svgContent } from '../../core/frame/figure/svg.ts';
 import { chosenBy } from '../../lessons/extras/excerpt.ts';
 import { examples, type GlossaryExample } from '../../lessons/extras/glossary-runs.ts';
 import { linkTo } from '../../lessons/kit/run-link.ts';
@@ -43,7 +43,7 @@ export function drawnOf(example: GlossaryExample): Drawn {
     beat === undefined
       ? { href: `./${linkTo(lesson, choices)}`, opens: `Explore this run of “${lesson.title}”` }
       : { href: `./${lesson.id}.html#${beat}`, opens: `See it in “${lesson.title}”` };
-  return { drawing: drawingOf(figure, room), ...room, caption, ...link };
+  return { drawing: svgContent(figure, room), ...room, caption, ...link };
 }
 
 /** Room for the axis, and for each lane with its name; more for rows to be counted, and for words between lanes. */

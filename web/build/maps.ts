@@ -6,7 +6,7 @@ import { type Atlas, atlasOf, runsOf } from '../../lessons/kit/map/atlas.ts';
 import { wholeSurvey } from '../../lessons/kit/map/survey-map.ts';
 import { writtenAtlas } from '../../lessons/kit/map/written-map.ts';
 import { writtenRuns } from '../../lessons/kit/map/written-run.ts';
-import { pictureOf } from '../pages/map/picture.ts';
+import { mapsSvg } from '../pages/map/picture.ts';
 import { cached } from './generator/cache.ts';
 import { headTags } from './previews/link-previews.ts';
 import { rasterize } from './previews/rasterize.ts';
@@ -36,7 +36,7 @@ function targetsOf(root: string, id: string, needs: readonly string[], atlas: ()
     [step]: { kind: 'step', needs, make: atlas },
     [`${id}-map.html`]: { kind: 'page', template: 'map.html', needs: [step], make: () => mapPage(atlas()) },
     // What the page saves is also the preview of its link.
-    [`${id}-map.png`]: { kind: 'file', needs: [step], make: () => rasterize(root, pictureOf(atlas())) },
+    [`${id}-map.png`]: { kind: 'file', needs: [step], make: () => rasterize(root, mapsSvg(atlas())) },
   };
 }
 

@@ -1,7 +1,7 @@
 import type { Placeholders } from './target.ts';
 
 /** @returns a page with its double-brace placeholders filled in. */
-export function filled(html: string, texts: Readonly<Placeholders>): string {
+export function fillTemplate(html: string, texts: Readonly<Placeholders>): string {
   return html.replace(/\{\{(\w+)\}\}/g, (place, name: string) => texts[name] ?? place);
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { FigureRun, LessonFigures } from '../build/figures.ts';
-import { courseOf, isReady, linkOf, type AttributeReader } from './asked.ts';
+import { courseOf, isReady, lessonLink, type AttributeReader } from './asked.ts';
 
 const events = [
   { atMs: 290, text: 'Ana: holds the lock.', decisive: true },
@@ -68,12 +68,12 @@ test.each([
   [{ href: 'javascript:alert(1)' }, 'https://zootrope.example/embed/two-holders.js', null],
   [{ href: ' java\nscript:alert(1)' }, 'https://zootrope.example/embed/two-holders.js', null],
 ])('%j with the script from %s links to %s', (given, from, link) => {
-  expect(linkOf(attributes(given), 'two-holders', from, page)).toBe(link);
+  expect(lessonLink(attributes(given), 'two-holders', from, page)).toBe(link);
 });
 
 test('a copy of the script links to the site that it was built for', () => {
   const link = (given: Record<string, string>) =>
-    linkOf(attributes(given), 'lease', 'https://blog.example/embed/lease.js', page, 'https://zootrope.example/z/');
+    lessonLink(attributes(given), 'lease', 'https://blog.example/embed/lease.js', page, 'https://zootrope.example/z/');
   expect(link({})).toBe('https://zootrope.example/z/lease.html');
   expect(link({ href: '/ours' })).toBe('https://blog.example/ours');
 });

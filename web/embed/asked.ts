@@ -57,7 +57,7 @@ export function wordsIn(text: string | null): string[] {
  * @param from the address of the script. @param page the address of the page around the figure.
  * @returns null when there is no such place, or when it is unsafe: `javascript:` is code.
  */
-export function linkOf(
+export function lessonLink(
   read: AttributeReader,
   lesson: string,
   from: string,

@@ -1,4 +1,4 @@
-import { drawingOf, escaped } from '../../core/frame/figure/svg.ts';
+import { svgContent, escaped } from '../../core/frame/figure/svg.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Stop, FigureTurn } from '../build/figures.ts';
 import type { StopList } from './asked.ts';
@@ -54,7 +54,7 @@ export function showFigure(room: HTMLElement, shown: EmbeddedFigure, rests: (sto
     const { clientWidth: width, clientHeight: height } = picture;
     if (width === 0 || height === 0) return;
     svg.setAttribute('viewBox', `0 0 ${width} ${height}`);
-    svg.innerHTML = drawingOf(figure, { width, height, nowMs });
+    svg.innerHTML = svgContent(figure, { width, height, nowMs });
   }
 
   function rest(html = escaped(stops[at]?.text ?? '')): void {

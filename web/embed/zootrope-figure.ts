@@ -1,7 +1,7 @@
 import files, { looks, parts } from 'zootrope:figures';
 import type { FigureRun } from '../build/figures.ts';
 import tokens from '../style/tokens.css?inline';
-import { courseOf, isReady, linkOf, type AttributeReader, shadowTokens } from './asked.ts';
+import { courseOf, isReady, lessonLink, type AttributeReader, shadowTokens } from './asked.ts';
 import css from './figure.css?inline';
 import { showFigure, type EmbeddedFigure } from './figure.ts';
 import type { LessonFile } from './live.ts';
@@ -62,7 +62,7 @@ async function shownLesson(read: AttributeReader): Promise<EmbeddedFigure> {
     figure,
     title: run === told ? title : `${title}: ${run.title}`,
     caption: read('caption'),
-    href: linkOf(read, id, file.from, document.baseURI, site),
+    href: lessonLink(read, id, file.from, document.baseURI, site),
     ...(turn && run === told && { turn: { ...turn, value: run.knobs[turn.knob]!, attempt } }),
   };
 }

@@ -1,6 +1,6 @@
 import type { Knobs, Trace } from '../../core/trace/record.ts';
 import type { Lesson, StoryLesson, Variant } from '../../lessons/kit/lesson.ts';
-import { answerTo, isCalledFor } from '../../lessons/kit/story/turn.ts';
+import { replyToTry, isCalledFor } from '../../lessons/kit/story/turn.ts';
 import { choicesOf, draw, play } from '../../lessons/kit/run.ts';
 import type { RunReply, RunJob } from './job.ts';
 import { isWanted } from '../../lessons/kit/story/story.ts';
@@ -15,14 +15,19 @@ export function tried(lesson: Lesson, variant: Variant, changed: Knobs, task: Ta
   return {
     kind: 'tried',
     figure: draw(told, trace, task.endMs),
-    ...answerTo(told, task.answers, trace, () => run({ ...changed, ...task.oneLess })),
+    ...replyToTry(told, task.answers, trace, () => run({ ...changed, ...task.oneLess })),
     isHarmed: told.story.goal(trace).verdict === 'broken',
     knobs: changed,
   };
 }
 
 /** Turns a knob up, step by step, until the run is the one that a reader is asked to find: the first for which there is a “just”. */
-export function found(lesson: Lesson, variant: Variant, changed: Knobs, { grip, ...task }: Task<'find'>): RunReply {
+export function findByTurning(
+  lesson: Lesson,
+  variant: Variant,
+  changed: Knobs,
+  { grip, ...task }: Task<'find'>,
+): RunReply {
   const told = storyLesson(lesson);
   const { knob, minMs, maxMs, stepMs } = grip;
   const wanted = task.answers.find(isWanted)!;

@@ -4,14 +4,14 @@ import { readTrace } from '../../core/trace/ndjson.ts';
 import { lessons } from '../../lessons/index.ts';
 import { defaultKnobs } from '../../lessons/kit/knobs.ts';
 import { sets } from '../../lessons/extras/playground/sets.ts';
-import { carryOut } from './carry-out.ts';
+import { runJob } from './carry-out.ts';
 import type { RunJob } from './job.ts';
 
 const lesson = lessons.find(({ id }) => id === 'timing-not-load')!;
 const job = { lesson: lesson.id, variant: 'burst', knobs: { ...defaultKnobs(lesson), callers: 8 }, decisions: [] };
 
 test('a run comes with its index, its machines and its verdicts', () => {
-  const [answer, ...more] = carryOut({ ...job, task: { kind: 'run', seed: 7 } });
+  const [answer, ...more] = runJob({ ...job, task: { kind: 'run', seed: 7 } });
   expect(more).toEqual([]);
   if (answer?.kind !== 'run') throw new Error(JSON.stringify(answer));
   expect(answer.run.index.cast.callers).toHaveLength(8);
@@ -21,12 +21,12 @@ test('a run comes with its index, its machines and its verdicts', () => {
 });
 
 test('what the worker answers can be sent to the page', () => {
-  for (const answer of carryOut({ ...job, variant: 'lock', task: { kind: 'run', seed: 7 } }))
+  for (const answer of runJob({ ...job, variant: 'lock', task: { kind: 'run', seed: 7 } }))
     expect(structuredClone(answer)).toEqual(answer);
 });
 
 test('a check answers once a seed, and says when it is through', () => {
-  const answers = [...carryOut({ ...job, task: { kind: 'check', seeds: [1, 2, 3] } })];
+  const answers = [...runJob({ ...job, task: { kind: 'check', seeds: [1, 2, 3] } })];
   expect(answers.map((answer) => answer.kind === 'checked' && [answer.seed, answer.last])).toEqual([
     [1, false],
     [2, false],
@@ -35,7 +35,7 @@ test('a check answers once a seed, and says when it is through', () => {
 });
 
 test('a saved run is the file that the command line would write', () => {
-  const [answer] = carryOut({ ...job, task: { kind: 'save', seed: 7 } });
+  const [answer] = runJob({ ...job, task: { kind: 'save', seed: 7 } });
   if (answer?.kind !== 'saved') throw new Error(JSON.stringify(answer));
   const trace = readTrace(answer.ndjson);
   expect(trace.truncated).toBe(false);
@@ -44,20 +44,20 @@ test('a saved run is the file that the command line would write', () => {
 
 test('who is killed and does not take part is left out', () => {
   const task = { kind: 'save', seed: 7 } as const;
-  const kill = (process: string) => [...carryOut({ ...job, decisions: [parseDecision(`kill:${process}@5`)], task })];
-  expect(kill('caller-9')).toEqual([...carryOut({ ...job, task })]);
-  expect(kill('caller-8')).not.toEqual([...carryOut({ ...job, task })]);
+  const kill = (process: string) => [...runJob({ ...job, decisions: [parseDecision(`kill:${process}@5`)], task })];
+  expect(kill('caller-9')).toEqual([...runJob({ ...job, task })]);
+  expect(kill('caller-8')).not.toEqual([...runJob({ ...job, task })]);
 });
 
 test('what cannot be run is said, not thrown', () => {
   const job: RunJob = { lesson: 'no-such', variant: 'x', knobs: {}, decisions: [], task: { kind: 'run', seed: 1 } };
-  expect([...carryOut(job)]).toEqual([{ kind: 'failed', why: 'there is no lesson no-such/x' }]);
+  expect([...runJob(job)]).toEqual([{ kind: 'failed', why: 'there is no lesson no-such/x' }]);
 });
 
 test('the run of a lesson comes with its figure, past the end of the run, and its events are decisive', () => {
   const knobs = { sessionTimeoutMs: 10_000, silentFromMs: 2000, silenceMs: 60_000, workMs: 4500, latencyMs: 10 };
   const task = { kind: 'run', seed: 7 } as const;
-  const [answer] = carryOut({ lesson: 'two-holders', variant: 'as-written', knobs, decisions: [], task });
+  const [answer] = runJob({ lesson: 'two-holders', variant: 'as-written', knobs, decisions: [], task });
   if (answer?.kind !== 'run') throw new Error(JSON.stringify(answer));
   const { figure, index } = answer.run;
   expect(figure.lanes.map(({ name }) => name)).toEqual(['The lock', 'Ana', 'Bo', 'The report']);
@@ -68,14 +68,14 @@ test('the run of a lesson comes with its figure, past the end of the run, and it
 });
 
 test('a recording that is read is the run that was recorded; what is none says so in one line', () => {
-  const [run] = carryOut({ ...job, task: { kind: 'run', seed: 7 } });
-  const [saved] = carryOut({ ...job, task: { kind: 'save', seed: 7 } });
+  const [run] = runJob({ ...job, task: { kind: 'run', seed: 7 } });
+  const [saved] = runJob({ ...job, task: { kind: 'save', seed: 7 } });
   if (run?.kind !== 'run' || saved?.kind !== 'saved') throw new Error('neither run nor file');
-  const [read] = carryOut({ ...job, task: { kind: 'read', ndjson: saved.ndjson } });
+  const [read] = runJob({ ...job, task: { kind: 'read', ndjson: saved.ndjson } });
   if (read?.kind !== 'run') throw new Error(JSON.stringify(read));
   expect(read.run.index.moments).toEqual(run.run.index.moments);
   expect(read.run.findings).toEqual(run.run.findings);
-  const [failed] = carryOut({ ...job, task: { kind: 'read', ndjson: '<!doctype html>' } });
+  const [failed] = runJob({ ...job, task: { kind: 'read', ndjson: '<!doctype html>' } });
   expect(failed).toMatchObject({ kind: 'failed', why: expect.stringMatching(/^line 1: this is not a trace/) });
 });
 
@@ -96,7 +96,7 @@ describe('the run of a story, in the hands of its reader', () => {
     [15_000, 'shortest', true],
     [20_000, 'late after 20\u00a0s', true],
   ])('frozen for %i ms: %s', (silenceMs, html, isHarmed) => {
-    const [answer] = carryOut(turned(silenceMs));
+    const [answer] = runJob(turned(silenceMs));
     expect(answer).toMatchObject({ kind: 'tried', html, isHarmed, figure: { endMs: 25_000 } });
   });
 
@@ -107,7 +107,7 @@ describe('the run of a story, in the hands of its reader', () => {
       { when: 'else', html: 'fine' },
     ];
     const say = (knobs: RunJob['knobs']) => [
-      ...carryOut({ ...job, knobs, task: { ...job.task, answers } as RunJob['task'] }),
+      ...runJob({ ...job, knobs, task: { ...job.task, answers } as RunJob['task'] }),
     ];
     expect(say({ workMs: 8000 })).toMatchObject([{ html: 'longer' }]);
     expect(say({ workMs: 7000 })).toMatchObject([{ html: 'fine' }]);
@@ -116,7 +116,7 @@ describe('the run of a story, in the hands of its reader', () => {
   test('many runs of a remedy come in the order of their danger, each with what is needed to open it', () => {
     const task = { kind: 'strokes', runs: 12 } as const;
     const strokes = (variant: string) =>
-      [...carryOut({ ...turned(0), variant, task })].map((answer) => {
+      [...runJob({ ...turned(0), variant, task })].map((answer) => {
         if (answer.kind !== 'stroke') throw new Error(JSON.stringify(answer));
         return answer.stroke;
       });
@@ -130,14 +130,12 @@ describe('the run of a story, in the hands of its reader', () => {
 
   test('its figure can be drawn again', () => {
     const task = { kind: 'draw', seed: 7 } as const;
-    expect([...carryOut({ ...job, task })]).toMatchObject([{ kind: 'drawn', figure: { lanes: expect.any(Array) } }]);
+    expect([...runJob({ ...job, task })]).toMatchObject([{ kind: 'drawn', figure: { lanes: expect.any(Array) } }]);
   });
 
   test('a set of the playground is not told as a story, and says so', () => {
     const task = { kind: 'strokes', runs: 1 } as const;
     const inGround = { lesson: 'playground/locks', variant: 'lock', knobs: {}, decisions: [], task };
-    expect([...carryOut(inGround, sets)]).toEqual([
-      { kind: 'failed', why: '"playground/locks" is not told as a story' },
-    ]);
+    expect([...runJob(inGround, sets)]).toEqual([{ kind: 'failed', why: '"playground/locks" is not told as a story' }]);
   });
 });

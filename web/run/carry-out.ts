@@ -6,7 +6,7 @@ import { toldIndexOf } from '../../core/frame/narration/moments.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { readTrace, writeTrace } from '../../core/trace/ndjson.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { castOf, editionOf, strangerTo } from '../../lessons/kit/choose.ts';
+import { faultTargets, editionOf, strangerTo } from '../../lessons/kit/choose.ts';
 import { playKeeping, withFullSize } from '../../lessons/kit/full-size.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { Lesson, StoryLesson, Variant } from '../../lessons/kit/lesson.ts';
@@ -14,11 +14,11 @@ import { whatHappened } from '../../lessons/kit/outcome/what-happened.ts';
 import { actorsIn, type Choices, choicesOf, draw, play, scenarioOf, verdicts } from '../../lessons/kit/run.ts';
 import { wordsOf } from '../../core/cast/words.ts';
 import { strokesOf } from '../../lessons/kit/story/fifty-runs.ts';
-import { found, storyLesson, tried } from './by-hand.ts';
+import { findByTurning, storyLesson, tried } from './by-hand.ts';
 import type { RunReply, RunJob, RunResult } from './job.ts';
 
 /** Carries out a job, answering as it goes: once for a run or its file, once a seed for a check. */
-export function* carryOut(job: RunJob, known: readonly Lesson[] = lessons): Generator<RunReply> {
+export function* runJob(job: RunJob, known: readonly Lesson[] = lessons): Generator<RunReply> {
   const { task } = job;
   try {
     const { lesson, variant } = find(job, known);
@@ -39,7 +39,7 @@ export function* carryOut(job: RunJob, known: readonly Lesson[] = lessons): Gene
     } else if (task.kind === 'try') {
       yield tried(lesson, variant, job.knobs, task);
     } else if (task.kind === 'find') {
-      yield found(lesson, variant, job.knobs, task);
+      yield findByTurning(lesson, variant, job.knobs, task);
     } else if (task.kind === 'draw') {
       yield { kind: 'drawn', figure: draw(lesson, run(task.seed)) };
     } else if (task.kind === 'full-size') {
@@ -70,7 +70,7 @@ function* atFullSize(today: Lesson): Generator<RunReply> {
 
 /** The page knows who may take part, not who does with these knobs: nothing befalls those who don't. */
 function choicesIn({ knobs, decisions }: RunJob, variant: Variant): Omit<Choices, 'seed'> {
-  const cast = decisions.length > 0 ? castOf(variant, knobs) : [];
+  const cast = decisions.length > 0 ? faultTargets(variant, knobs) : [];
   return { variant, knobs, decisions: decisions.filter((one) => strangerTo(cast, one) === undefined) };
 }
 

@@ -24,7 +24,7 @@ export async function saveOnce(run: RunAddress, signal: AbortSignal): Promise<st
 }
 
 /** Simulates a run once more, for its figure. @throws with the reason when it has none. */
-export async function drawOnce(run: RunAddress, signal: AbortSignal): Promise<Figure> {
+export async function requestFigure(run: RunAddress, signal: AbortSignal): Promise<Figure> {
   const answer = await answerTo(run, { kind: 'draw', seed: run.seed }, 'drawn', signal);
   return answer.figure;
 }

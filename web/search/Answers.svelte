@@ -1,12 +1,12 @@
 <!-- What a text leads to: words find lessons, a log line is explained, and sentences are run. -->
 <script lang="ts">
   import { entries } from 'zootrope:search';
-  import { kindOf } from './kind-of.ts';
+  import { queryKind } from './kind-of.ts';
   import { createSearch } from './search.ts';
 
   const { text }: { text: string } = $props();
   const search = createSearch(entries);
-  const kind = $derived(kindOf(text));
+  const kind = $derived(queryKind(text));
   let meaning = $state<string>();
   const found = $derived.by(() => {
     if (text.length < 2 || kind === 'run') return [];

@@ -1,7 +1,7 @@
 <!-- Sentences that were typed into the search: their run and its verdict, as a link to the page for writing them. -->
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { hashOf } from '../address/written.ts';
+  import { textFragment } from '../address/written.ts';
   import Figure from '../figure/Figure.svelte';
   import type { TextAnswer } from '../pages/write/answer.ts';
 
@@ -21,7 +21,7 @@
 
 <p role="status">{says}</p>
 {#if answer?.figure}<div class="run"><Figure figure={answer.figure} title="Your run" /></div>{/if}
-<a href="./write.html{hashOf(text)}">{mistake ? 'Correct it on the page for sentences' : 'Open this run'}</a>
+<a href="./write.html{textFragment(text)}">{mistake ? 'Correct it on the page for sentences' : 'Open this run'}</a>
 
 <style>
   p {

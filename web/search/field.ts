@@ -1,4 +1,4 @@
-import { kindOf } from './kind-of.ts';
+import { queryKind } from './kind-of.ts';
 
 /** Shows what a field's text leads to. Enter opens the first answer, or begins a new line in a run; Escape clears the field. */
 export function answerIn(target: HTMLElement, field: HTMLTextAreaElement): void {
@@ -16,7 +16,7 @@ export function answerIn(target: HTMLElement, field: HTMLTextAreaElement): void 
       event.preventDefault();
       field.value = '';
       void answer();
-    } else if (event.key === 'Enter' && !event.shiftKey && kindOf(field.value) !== 'run') {
+    } else if (event.key === 'Enter' && !event.shiftKey && queryKind(field.value) !== 'run') {
       event.preventDefault();
       void answer().then(() => target.querySelector('a')?.click());
     }

@@ -5,7 +5,7 @@ const run =
   /\w,? (takes? (\/|the lock( on \w+)?, works? \d)|stands? for lead|registers? (as |at )?\/|(calls?|pays?) (the )?[\w-]+( \d+ times|, (tr(y|ies)|time|giv)|\n))/i;
 
 /** Guesses what somebody has typed, so that the log reader and the simulator are loaded only when they may have an answer. */
-export function kindOf(text: string): 'run' | 'log' | 'words' {
+export function queryKind(text: string): 'run' | 'log' | 'words' {
   if (run.test(text) && !timeOfDay.test(text)) return 'run';
   return timeOfDay.test(text) || log.test(text) ? 'log' : 'words';
 }

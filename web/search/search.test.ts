@@ -4,7 +4,7 @@ import { beginnings } from '../../lessons/extras/example-texts.ts';
 import { createGenerator } from '../build/generator/generator.ts';
 import type { SearchEntry } from '../build/search-index.ts';
 import queries from './fixtures/queries.json' with { type: 'json' };
-import { kindOf } from './kind-of.ts';
+import { queryKind } from './kind-of.ts';
 import { createSearch } from './search.ts';
 
 /** As the site has them: the build has made all stories already, and they are in its cache. */
@@ -60,9 +60,9 @@ test.each(['', 'the', '?!', 'xqzzyk'])('“%s” finds nothing', (query) => {
 });
 
 test('every example of the page for sentences is taken for a run, and no query is', () => {
-  expect(beginnings.filter(({ text }) => kindOf(text) !== 'run')).toEqual([]);
+  expect(beginnings.filter(({ text }) => queryKind(text) !== 'run')).toEqual([]);
   const typed = [...Object.values(queries).flat(), 'failover takes 30 s', 'customer pays twice', 'api calls take 5 s'];
-  expect(typed.filter((query) => kindOf(query) === 'run')).toEqual([]);
+  expect(typed.filter((query) => queryKind(query) === 'run')).toEqual([]);
 });
 
 test.each([
@@ -70,5 +70,5 @@ test.each([
   'have not heard from server in 26680ms',
   'State change: SUSPENDED',
 ])('“%s” is taken for a log', (line) => {
-  expect(kindOf(line)).toBe('log');
+  expect(queryKind(line)).toBe('log');
 });

@@ -1,5 +1,5 @@
 /** What every page does. Presses are caught at the document, since some pages replace their header. */
-import { keep } from '../storage/kept.ts';
+import { writeStored } from '../storage/kept.ts';
 
 document.addEventListener('click', ({ target }) => {
   if (!(target instanceof Element)) return;
@@ -32,5 +32,5 @@ function switchTheme(): void {
   const { dataset } = document.documentElement;
   const isDark = dataset['theme'] ? dataset['theme'] === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
   dataset['theme'] = isDark ? 'light' : 'dark';
-  keep('theme', dataset['theme']);
+  writeStored('theme', dataset['theme']);
 }

@@ -3,7 +3,7 @@
 const prefix = 'zootrope:';
 
 /** @returns what was kept, or null: a browser may refuse, and then nothing was. */
-export function kept(key: string): string | null {
+export function readStored(key: string): string | null {
   try {
     return localStorage.getItem(prefix + key);
   } catch {
@@ -20,7 +20,7 @@ export function keysKept(beginning: string): string[] {
   }
 }
 
-export function keep(key: string, value: string): void {
+export function writeStored(key: string, value: string): void {
   try {
     localStorage.setItem(prefix + key, value);
   } catch {
@@ -33,11 +33,11 @@ export type BeatNumbers = readonly (readonly number[])[];
 
 /** How many beats of a lesson the reader has reached. Only the furthest beat's number is stored. */
 export function seenOf(lesson: string, beats: BeatNumbers): number {
-  const furthest = Number(kept(`seen:${lesson}/story`));
+  const furthest = Number(readStored(`seen:${lesson}/story`));
   return beats.findIndex((own) => own.includes(furthest)) + 1;
 }
 
 /** The reader has reached the beat at this index. */
 export function see(lesson: string, beats: BeatNumbers, at: number): void {
-  if (at + 1 > seenOf(lesson, beats)) keep(`seen:${lesson}/story`, String(beats[at]?.[0]));
+  if (at + 1 > seenOf(lesson, beats)) writeStored(`seen:${lesson}/story`, String(beats[at]?.[0]));
 }

@@ -6,12 +6,12 @@ import { lifeAt } from '../../core/frame/views/statechart-life.ts';
 import { treeAt } from '../../core/frame/views/znode-tree.ts';
 import { lessons } from '../../lessons/index.ts';
 import { defaultKnobs } from '../../lessons/kit/knobs.ts';
-import { carryOut } from '../run/carry-out.ts';
+import { runJob } from '../run/carry-out.ts';
 import { charts } from '../build/all-charts.ts';
 
 const lesson = lessons.find(({ id }) => id === 'timing-not-load')!;
 const knobs = { ...defaultKnobs(lesson), callers: 12 };
-const [answer] = carryOut({
+const [answer] = runJob({
   lesson: lesson.id,
   variant: 'lock',
   knobs,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { counted, grouped } from './counted.ts';
+import { counted, formatCount } from './counted.ts';
 
 test('one of them is singular', () => {
   const all = ['tries', 'failures', 'refused'].flatMap((counts) => [counted(1, counts), counted(2, counts)]);
@@ -7,5 +7,5 @@ test('one of them is singular', () => {
 });
 
 test('thousands are set apart', () => {
-  expect([999, 1520, 1_000_000].map(grouped)).toEqual(['999', '1,520', '1,000,000']);
+  expect([999, 1520, 1_000_000].map(formatCount)).toEqual(['999', '1,520', '1,000,000']);
 });

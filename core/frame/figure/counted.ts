@@ -1,12 +1,12 @@
 /** `1,520`: the same in every engine. */
-export function grouped(count: number): string {
+export function formatCount(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 }
 
 /** @param counts the plural, or a word that has none: `tries`, `refused`. @returns `1 try`, `3 tries`, `1 refused`. */
 export function counted(count: number, counts: string): string {
   const named = count === 1 ? counts.replace(/ies$/, 'y').replace(/s$/, '') : counts;
-  return `${grouped(count)}${named.startsWith('%') ? '' : ' '}${named}`;
+  return `${formatCount(count)}${named.startsWith('%') ? '' : ' '}${named}`;
 }
 
 /** @returns an amount with its unit, which stays on the same line: `20 calls`, `33%`. */

@@ -2,7 +2,7 @@ import { drawNumber } from './draw-number.ts';
 import type { Arrow, Figure } from './figure.ts';
 import { smallest, thinPart, type LanePosition } from './plan.ts';
 import type { Box } from './shape.ts';
-import { area, cross, line, placeOf, write, x, type Point, type Sheet, type TextAnchor } from './sheet.ts';
+import { area, cross, line, lanePosition, write, x, type Point, type Sheet, type TextAnchor } from './sheet.ts';
 
 /** An arrow as far as it has come. */
 interface Line {
@@ -24,7 +24,7 @@ export function drawArrows(sheet: Sheet, { arrows }: Figure): Line[] {
 }
 
 function lineOf(sheet: Sheet, arrow: Arrow): Line[] {
-  const [sender, target] = [placeOf(sheet, arrow.from), placeOf(sheet, arrow.to)];
+  const [sender, target] = [lanePosition(sheet, arrow.from), lanePosition(sheet, arrow.to)];
   const { sentMs, arrivedMs } = arrow;
   if (!sender || !target || sender === target || sentMs > sheet.nowMs) return [];
   const down = target.y > sender.y ? 1 : -1;
@@ -126,7 +126,7 @@ function nameArrow(sheet: Sheet, line: Line): void {
 
 /** A refusal's label may also go on the lane that refused, unless that is hatched. */
 function writeOnTarget(sheet: Sheet, arrow: Arrow, at: number): boolean {
-  const place = placeOf(sheet, arrow.to);
+  const place = lanePosition(sheet, arrow.to);
   const on = place && sheet.bars.find((bar) => bar.y === place.y && bar.x < at && bar.x + bar.width >= at);
   const isHatched = place?.lane.spans.some(
     ({ look, fromMs, toMs }) => look === 'ghost' && fromMs <= arrow.sentMs && toMs > arrow.sentMs,

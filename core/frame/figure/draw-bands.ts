@@ -1,7 +1,7 @@
 import { roughly } from '../reading/duration.ts';
 import type { Band, Figure } from './figure.ts';
 import type { Box } from './shape.ts';
-import { line, placeOf, rect, write, x, type Sheet, type TextAnchor } from './sheet.ts';
+import { line, lanePosition, rect, write, x, type Sheet, type TextAnchor } from './sheet.ts';
 
 /** Bands between two lanes: amber by default, and vermilion once they do harm. One that lasts to the end stays open. */
 export function drawBands(sheet: Sheet, { bands, endMs }: Figure): void {
@@ -56,7 +56,9 @@ export function nameBands(sheet: Sheet, { bands, endMs }: Figure): void {
 }
 
 function bandBox(sheet: Sheet, { between, fromMs, toMs }: Band): Box | undefined {
-  const [upper, lower] = between.map((id) => placeOf(sheet, id)).sort((one, other) => (one?.y ?? 0) - (other?.y ?? 0));
+  const [upper, lower] = between
+    .map((id) => lanePosition(sheet, id))
+    .sort((one, other) => (one?.y ?? 0) - (other?.y ?? 0));
   if (!upper || !lower || fromMs >= sheet.nowMs) return undefined;
   const [left, y] = [x(sheet, fromMs), upper.y + upper.height];
   return { x: left, y, width: x(sheet, Math.min(toMs, sheet.nowMs)) - left, height: lower.y - y };

@@ -1,4 +1,4 @@
-import { counted, grouped } from './counted.ts';
+import { counted, formatCount } from './counted.ts';
 import type { Lane } from './figure.ts';
 import { smallest, type LanePosition } from './plan.ts';
 import { px } from './shape.ts';
@@ -76,7 +76,7 @@ export function nameStairs(sheet: Sheet, { lane, y }: LanePosition): void {
     const spots: TextAnchor[] = [[x(sheet, atMs) - 5, above, 'end']];
     // Nothing else happens over stairs that only count up.
     if (!limit) spots.push([x(sheet, atMs) + 2, above]);
-    write(sheet, [counted(count, counts), grouped(count)], spots, wording);
+    write(sheet, [counted(count, counts), formatCount(count)], spots, wording);
   });
 }
 

@@ -1,6 +1,6 @@
 import { nowText } from './axis.ts';
 import { isInside, px, textWidth, touch } from './shape.ts';
-import { line, placeOf, put, rect, write, x, type Sheet } from './sheet.ts';
+import { line, lanePosition, placeText, rect, write, x, type Sheet } from './sheet.ts';
 
 /** The playhead: the line that moves as the run plays, labelled with the time. */
 export function drawNow(sheet: Sheet): void {
@@ -32,7 +32,7 @@ function drawPill(sheet: Sheet, text: string, at: number, ...heights: number[]):
   const box = boxes.find((one) => isInside(one, space) && !sheet.taken.some((other) => touch(one, other)));
   if (!box) return false;
   rect(sheet, 'fill ink', box, 12.5);
-  put(sheet, 'strong onpill', text, 14, [box.x + width / 2, box.y + 17.5, 'middle']);
+  placeText(sheet, 'strong onpill', text, 14, [box.x + width / 2, box.y + 17.5, 'middle']);
   sheet.taken.push(box);
   return true;
 }
@@ -68,7 +68,7 @@ export function drawAhead(sheet: Sheet): void {
 /** Handles, taller than their lane. */
 export function drawGrips(sheet: Sheet): void {
   for (const { id, lane, atMs, label, named } of sheet.room.grips ?? []) {
-    const place = placeOf(sheet, lane);
+    const place = lanePosition(sheet, lane);
     if (!place) continue;
     const at = x(sheet, atMs);
     const over = sheet.plan.isWide ? 7 : 4;

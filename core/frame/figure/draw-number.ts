@@ -1,5 +1,5 @@
 import { isInside, touch, type Box } from './shape.ts';
-import { put, rect, type Sheet } from './sheet.ts';
+import { placeText, rect, type Sheet } from './sheet.ts';
 
 const chip = { width: 20, height: 19, size: 13 };
 
@@ -18,7 +18,7 @@ export function drawNumber(
     const isOff = on && (box.x < on.x + 2 || box.x + box.width > on.x + on.width - 2 || box.height > on.height + 1);
     if (!isFree || isOut || isOff || (!on && sheet.bars.some((bar) => touch(box, bar)))) continue;
     rect(sheet, 'fill ink', box, 5);
-    put(sheet, 'strong onpill', String(number), chip.size, [at, y + 4.7, 'middle']);
+    placeText(sheet, 'strong onpill', String(number), chip.size, [at, y + 4.7, 'middle']);
     sheet.taken.push(box);
     return true;
   }

@@ -9,7 +9,7 @@ import type { Arrow, Figure, Lane } from './figure.ts';
 import { planOf, smallest, type Room } from './plan.ts';
 import { type Shape, textWidth } from './shape.ts';
 import { laneUntil } from './spans.ts';
-import { line, put, textBox, x, type Sheet } from './sheet.ts';
+import { line, placeText, textBox, x, type Sheet } from './sheet.ts';
 
 /**
  * @returns what to draw of a figure at an instant, in a space of this size. It is laid out again for each size, never
@@ -73,7 +73,7 @@ function drawAxis(sheet: Sheet): void {
     const half = textWidth(text, size) / 2;
     const anchor = at + half > sheet.room.width ? 'end' : at - half < 0 ? 'start' : 'middle';
     const place = anchor === 'end' ? sheet.room.width : anchor === 'start' ? 0 : at;
-    put(sheet, 'tick', text, size, [place, bottom + 16, anchor]);
+    placeText(sheet, 'tick', text, size, [place, bottom + 16, anchor]);
     sheet.taken.push(textBox(text, place, bottom + 16, size, anchor, false));
   }
 }

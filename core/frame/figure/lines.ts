@@ -1,7 +1,7 @@
 import { textWidth } from './shape.ts';
 
 /** @returns bold text wrapped into as few lines as possible, of about equal length. */
-export function linesOf(text: string, width: number, size: number): string[] {
+export function wrapLines(text: string, width: number, size: number): string[] {
   const within = (most: number) =>
     text.split(' ').reduce<string[]>((lines, word) => {
       const longer = `${lines.at(-1) ?? ''} ${word}`.trim();

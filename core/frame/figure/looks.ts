@@ -21,7 +21,7 @@ const when = (word: string, sets: StyleRule['sets']): StyleRule => ({ word, sets
 const [own, ground] = [ink('c'), ink('ground')];
 
 /** How shapes look. Later rules win, except that those for one sort of shape win over those for all. */
-export const rules: readonly StyleRule[] = [
+export const styleRules: readonly StyleRule[] = [
   { sets: { '--c': ink('done'), '--i': ink('soft') } },
   tone('holds'),
   tone('waits'),
@@ -71,7 +71,7 @@ export const rules: readonly StyleRule[] = [
  * The rules as a style sheet, for both painters. Selectors are on `data-look`, so that no style of a page that a figure
  * is pasted into collides with them. Colours are the site's tokens; a standalone SVG brings its own.
  */
-export const looks = `\n${rules
+export const looks = `\n${styleRules
   .map(({ of = '', word, sets }) => {
     const all = Object.entries(sets).map(
       ([name, value]) => `${name}:${typeof value === 'string' ? value : cssOf(value)}`,

@@ -1,4 +1,4 @@
-import { rules, type Ink, type StyleRule } from './looks.ts';
+import { styleRules, type Ink, type StyleRule } from './looks.ts';
 
 export type Theme = 'light' | 'dark';
 
@@ -53,7 +53,7 @@ const unpainted = ['--c', '--i', 'font-family', 'font-variant-numeric', 'user-se
  */
 export function paintOf(is: string, look: string, theme?: Theme): Record<string, string> {
   const words = look.split(' ');
-  const fitting = rules.filter(({ of = is, word }) => of === is && (word === undefined || words.includes(word)));
+  const fitting = styleRules.filter(({ of = is, word }) => of === is && (word === undefined || words.includes(word)));
   const [general, special] = [fitting.filter(({ of }) => !of), fitting.filter(({ of }) => of)];
   return painted(Object.assign({}, ...[...general, ...special].map(({ sets }) => sets)) as StyleRule['sets'], theme);
 }

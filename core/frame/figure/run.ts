@@ -51,7 +51,7 @@ export function sentMs({ trace: { records } }: RunView, { atMs, cause }: Pick<St
 }
 
 /** When a process was killed (until it was started again), frozen, or cut off from others. */
-export function faultsOf({ trace }: RunView, type: 'kill' | 'pause' | 'partition', process: string): Interval[] {
+export function faultIntervals({ trace }: RunView, type: 'kill' | 'pause' | 'partition', process: string): Interval[] {
   const found: Interval[] = [];
   for (const record of trace.records) {
     if (record.kind !== 'fault' || record.fault.type !== type) continue;

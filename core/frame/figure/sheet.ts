@@ -33,7 +33,7 @@ export function area(sheet: Sheet, look: string, ...points: readonly Point[]): v
 }
 
 /** Places a text unconditionally, whatever else is there. */
-export function put(
+export function placeText(
   sheet: Sheet,
   look: string,
   text: string,
@@ -82,7 +82,7 @@ export function write(
       if (!fits || !isFree || (!isOnBar && sheet.bars.some((bar) => touch(box, bar)))) continue;
       // Down to the baseline only: the tip of an arrow may be just below it.
       if (isBacked || sheet.lines.some((line) => touch(box, line))) rect(sheet, 'backdrop', { ...box, height: size });
-      put(sheet, look, text, size, [x, y, anchor]);
+      placeText(sheet, look, text, size, [x, y, anchor]);
       sheet.taken.push(box);
       return box;
     }
@@ -108,6 +108,6 @@ export function x(sheet: Sheet, atMs: number): number {
   return xOf(sheet.plan.axis, atMs);
 }
 
-export function placeOf(sheet: Sheet, id: string): LanePosition | undefined {
+export function lanePosition(sheet: Sheet, id: string): LanePosition | undefined {
   return sheet.plan.places.find(({ lane }) => lane.id === id);
 }

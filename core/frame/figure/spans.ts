@@ -16,7 +16,7 @@ export function ground(tone: Tone, says: string, short?: string): Look {
 }
 
 /** Nothing to see, and nothing to say. */
-export const nothing: Look = { look: 'none', tone: 'done', says: '' };
+export const blank: Look = { look: 'none', tone: 'done', says: '' };
 
 /** Each look lasts until the next, and the last one forever. At one instant the last change wins; no-ops are dropped. */
 export function inTurn(changes: readonly LookChange[]): Span[] {

@@ -32,7 +32,7 @@ export function svgOf(figure: Figure, { title, description, theme, ...room }: Sv
   return (
     `<svg xmlns="http://www.w3.org/2000/svg" role="img" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">` +
     `<title>${escaped(title)}</title><desc>${escaped(description ?? toldIn(figure, nowMs))}</desc>` +
-    `<style>${style}${looks}</style>${drawingOf(figure, room)}</svg>`
+    `<style>${style}${looks}</style>${svgContent(figure, room)}</svg>`
   );
 }
 
@@ -42,7 +42,7 @@ export function toldIn({ told, endMs }: Figure, nowMs = endMs): string {
 }
 
 /** @returns what is inside such an SVG, for one in a page that has `looks` and the site’s tokens already. */
-export function drawingOf(figure: Figure, room: Room): string {
+export function svgContent(figure: Figure, room: Room): string {
   return elementsOf(figure, room, (_is, look) => ({ 'data-look': look }))
     .map(markupOf)
     .join('');

@@ -86,7 +86,7 @@ function shortPath(path: string): string {
 }
 
 /** @returns whether a record is worth a line in a chain: a machine changes, a message leaves, something happens to the world. */
-export function isTold(record: TraceRecord): boolean {
+export function isNarrated(record: TraceRecord): boolean {
   switch (record.kind) {
     case 'step':
       return record.from !== null && leavesOf(record.to).some((leaf) => !leavesOf(record.from).includes(leaf));

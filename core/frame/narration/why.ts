@@ -6,7 +6,7 @@ import { type Words, wordsFor } from '../reading/words.ts';
 import type { Sessions } from '../stage/sessions.ts';
 import type { Lives } from '../views/statechart-life.ts';
 import { countUntil } from '../reading/timeline.ts';
-import { isTold, tellingOf } from './why-telling.ts';
+import { isNarrated, tellingOf } from './why-telling.ts';
 
 /** The cause of each record. Kept small, because there is one for every record. */
 export interface CauseIndex {
@@ -59,7 +59,7 @@ export function whyOf({ records }: Trace, words: Words, { owners }: Sessions, li
     why.who[seq] = place(participantOf(record.actor));
     why.says[seq] = place(says);
     why.other[seq] = place(other);
-    why.told[seq] = isTold(record) ? 1 : 0;
+    why.told[seq] = isNarrated(record) ? 1 : 0;
   });
   return { ...why, words: [...places.keys()] };
 }

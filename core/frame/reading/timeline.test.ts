@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { countUntil, note, spans, timeline } from './timeline.ts';
+import { countUntil, setFrom, spans, timeline } from './timeline.ts';
 
 function line() {
   const line = timeline<string>();
-  note(line, 0, 'idle');
-  note(line, 20, 'waits');
-  note(line, 20, 'holds');
-  note(line, 50, 'holds');
-  note(line, 80, 'done');
+  setFrom(line, 0, 'idle');
+  setFrom(line, 20, 'waits');
+  setFrom(line, 20, 'holds');
+  setFrom(line, 50, 'holds');
+  setFrom(line, 80, 'done');
   return line;
 }
 

@@ -9,7 +9,7 @@ export function timeline<T>(): Timeline<T> {
 }
 
 /** Notes that `value` holds from `atMs` on. The last word at one instant counts; what changes nothing is not noted. */
-export function note<T>(line: Timeline<T>, atMs: number, value: T): void {
+export function setFrom<T>(line: Timeline<T>, atMs: number, value: T): void {
   const last = line.timesMs.length - 1;
   if (last >= 0 && line.timesMs[last] === atMs) {
     line.values[last] = value;

@@ -1,6 +1,6 @@
 import type { Trace, TraceRecord } from '../../trace/record.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
-import { note, timeline, type Timeline } from '../reading/timeline.ts';
+import { setFrom, timeline, type Timeline } from '../reading/timeline.ts';
 import { alone, wordsFor, type StateWords, type Words } from '../reading/words.ts';
 
 /** What each participant does, over time: as the one of its machines says that speaks for it. */
@@ -21,7 +21,7 @@ export function activityOf({ records }: Trace, words: Words): Activity {
     machines.set(who, own.set(machine, doing));
     const [last, next] = [line.values.at(-1), speaking(own)];
     // Equal words are one stretch, though each may be an object of its own.
-    note(line, record.atMs, last?.word === next.word ? last : next);
+    setFrom(line, record.atMs, last?.word === next.word ? last : next);
     lines.set(who, line);
   }
   return lines;

@@ -56,7 +56,7 @@ export interface CallerOrder {
 }
 
 /** Callers in the order in which they get to call; where nothing holds them up, in the order in which they begin. */
-export function lineOf(activity: Activity, cast: Cast): CallerOrder {
+export function callerOrder(activity: Activity, cast: Cast): CallerOrder {
   const beginsAt = (name: string): number => {
     const line = activity.get(name);
     return line?.timesMs[line.values.findIndex(({ mark }) => mark !== 'idle' && mark !== 'waits')] ?? Infinity;

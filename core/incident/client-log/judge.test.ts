@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { LossDiagnosis } from './client-log.ts';
-import { judge } from './judge.ts';
+import { diagnoseLoss } from './judge.ts';
 import { readClientLogs } from './read-client-logs.ts';
 
 const read = (text: string) => readClientLogs([{ name: 'app', lines: () => text.split('\n') }]);
-const verdict = (text: string) => read(text).map(judge)[0];
+const verdict = (text: string) => read(text).map(diagnoseLoss)[0];
 
 /** Title, whose silence it was, and what the answer says; then the log. */
 type Row = readonly [title: string, whose: LossDiagnosis['whose'], says: readonly string[], log: string];

@@ -21,7 +21,7 @@ const cannotTell =
  *
  * @returns nothing if the log tells of no failure.
  */
-export function judge(log: ClientLog): LossDiagnosis | undefined {
+export function diagnoseLoss(log: ClientLog): LossDiagnosis | undefined {
   if (log.losses.length === 0) return judgeServer(log);
   const expired = log.losses.filter(({ expiry }) => expiry);
   const loss = expired.at(-1) ?? longest(log.losses);

@@ -2,7 +2,7 @@ import { cockatielConsecutive, resilience4j } from '../../machines/breaker/libra
 import { breakerAsWritten, type BreakerRules } from '../../machines/breaker/rules.ts';
 import { arrivalsMachine } from '../../machines/workload/arrivals.ts';
 import { asWritten } from '../../machines/retry/policy.ts';
-import { call, retry, timeout } from '../../machines/stack/layers.ts';
+import { endpointLayer, retryLayer, timeoutLayer } from '../../machines/stack/layers.ts';
 import { stack } from '../../machines/stack/stack.ts';
 import { behindBreaker } from '../../cast/breaker.ts';
 import { countsOfBreaker, breaker } from '../../lanes/breaker.ts';
@@ -32,8 +32,9 @@ export function callStage(company: Participants): Setup {
   const callsAtOnce = Math.min(count, Math.ceil(60_000 / gapMs));
   const clients = names.map((one) => {
     const input = { name: `${one}/calls`, gapMs, calls: count };
-    const limited = limitMs > 0 ? timeout(call('service'), { totalMs: limitMs }) : call('service');
-    const layers = tries.totalCalls > 1 ? retry(limited, { ...asWritten, ...tries }) : limited;
+    const limited =
+      limitMs > 0 ? timeoutLayer(endpointLayer('service'), { totalMs: limitMs }) : endpointLayer('service');
+    const layers = tries.totalCalls > 1 ? retryLayer(limited, { ...asWritten, ...tries }) : limited;
     const below = stack(one, layers, { callsAtOnce, callers: [input.name] });
     return { [input.name]: { machine: arrivalsMachine, input, wires: { call: [Object.keys(below)[0]!] } }, ...below };
   });

@@ -1,7 +1,7 @@
 import { type RunView, stepsOf } from '../../frame/figure/run.ts';
 import { nameOf } from '../../frame/reading/participant.ts';
 import { pathsIn } from './participants.ts';
-import { holdingsAt, lockOf, type Locks } from './locks-by-path.ts';
+import { holdingsAt, lockAddress, type Locks } from './locks-by-path.ts';
 import type { Participant } from './setup.ts';
 
 interface Waiting {
@@ -15,7 +15,7 @@ export function deadlocksIn(run: RunView, names: readonly string[], locks: Locks
   const waiting = names.flatMap((who): Waiting[] => {
     const last = stepsOf(run, `${who}/errand`).at(-1);
     const asked = last?.effects.find(({ type }) => type === 'acquire')?.['to'];
-    const path = locks.paths.find((one) => lockOf(who, one, locks) === asked);
+    const path = locks.paths.find((one) => lockAddress(who, one, locks) === asked);
     return last && path !== undefined ? [{ who, path, sinceMs: last.atMs }] : [];
   });
   const blocker = ({ path }: Waiting) => {

@@ -2,10 +2,10 @@ import { power } from '../../machines/reproducible-math.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { arrivalsMachine } from '../../machines/workload/arrivals.ts';
 import { asWritten } from '../../machines/retry/policy.ts';
-import { call, retry, timeout } from '../../machines/stack/layers.ts';
+import { endpointLayer, retryLayer, timeoutLayer } from '../../machines/stack/layers.ts';
 import { stack, type Layer } from '../../machines/stack/stack.ts';
 import { asker } from '../../cast/calls.ts';
-import { asker as asking, calls, service } from '../../lanes/calls.ts';
+import { askerLane, calls, service } from '../../lanes/calls.ts';
 import { tries } from '../../lanes/tries.ts';
 import { inOrder, targetOf, type Participants } from './participants.ts';
 import { served } from './served.ts';
@@ -21,7 +21,7 @@ export function layerStage({ parts, things, forMs }: Participants): Setup {
   const [limitMs, times] = patienceOf(first);
   // Who asks once and tries once only waits.
   const isPlain = everyMs === undefined && times === 1;
-  const bottom: Layer = { ...call('service'), name: `${last.name}/call` };
+  const bottom: Layer = { ...endpointLayer('service'), name: `${last.name}/call` };
   const layers = (isPlain ? row.slice(1) : row).reduceRight(again, bottom);
   const asks = `${first.name}/${everyMs === undefined ? 'asker' : 'calls'}`;
   const below = stack('', layers, { callers: [asks], callsAtOnce: everyMs ? atOnce(row, everyMs) : 1 });
@@ -39,7 +39,7 @@ export function layerStage({ parts, things, forMs }: Participants): Setup {
     },
     starts: { [first.name]: first.atMs ?? 200 },
     lanes: [
-      ...(isPlain ? [asking(first.name, called(first.name), asks)] : []),
+      ...(isPlain ? [askerLane(first.name, called(first.name), asks)] : []),
       ...(everyMs === undefined
         ? (isPlain ? row.slice(1) : row).map(tried)
         : [calls(first.name, called(first.name), asks)]),
@@ -69,11 +69,11 @@ function again(below: Layer, part: Participant): Layer {
   const [totalMs] = patienceOf(part);
   const tries = triesOf(part.actions);
   const wait = {
-    ...timeout(below, { totalMs, callersDeadline: 'ignored', onTimeout: 'abandons' }),
+    ...timeoutLayer(below, { totalMs, callersDeadline: 'ignored', onTimeout: 'abandons' }),
     spreads: tries.totalCalls,
   };
   const limited = totalMs > 0 ? { ...wait, name: `${part.name}/timeout` } : below;
-  return { ...retry(limited, { ...asWritten, ...tries }), name: `${part.name}/retry` };
+  return { ...retryLayer(limited, { ...asWritten, ...tries }), name: `${part.name}/retry` };
 }
 
 function arrivals(name: string, gapMs: number, forMs: number, below: string): Actors {

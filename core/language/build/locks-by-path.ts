@@ -13,7 +13,7 @@ export function takes(actions: Participant['actions'], path: string): boolean {
 }
 
 /** The address of somebody's lock machine. Lanes know by the plain name who took the lock later, and so whose write is late. */
-export function lockOf(name: string, path: string, { paths, guard }: Locks): string {
+export function lockAddress(name: string, path: string, { paths, guard }: Locks): string {
   return `${name}/lock${path === guard ? '' : `-${paths.indexOf(path) + 1}`}`;
 }
 

@@ -41,7 +41,7 @@ function timed(part: Participant, { ttlMs }: Settings): Participant {
 export type RunKind = 'services' | 'leases' | 'errands' | 'locks' | 'elections' | 'registries' | 'payments' | 'calls';
 export type StageOf = (company: Participants) => Setup;
 
-export function kindOf({ parts, settings }: Participants): RunKind {
+export function runKindOf({ parts, settings }: Participants): RunKind {
   const family = familyOf(parts[0]!)!;
   if (serviceOf(settings) && (family === 'take' || family === 'stand')) return 'services';
   if (family !== 'take')

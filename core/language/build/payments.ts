@@ -2,12 +2,12 @@ import type { Actors } from '../../kernel/actor.ts';
 import { endpointMachine } from '../../machines/calls/endpoint.ts';
 import { chargeMachine } from '../../machines/idempotency/charge.ts';
 import { corrected } from '../../machines/retry/policy.ts';
-import { call, retry } from '../../machines/stack/layers.ts';
+import { endpointLayer, retryLayer } from '../../machines/stack/layers.ts';
 import { stack } from '../../machines/stack/stack.ts';
 import { asker } from '../../cast/calls.ts';
-import { attempts, charges } from '../../lanes/payments.ts';
+import { attemptsLane, charges } from '../../lanes/payments.ts';
 import type { Participants } from './participants.ts';
-import { called, changesOf, actionOf, type Setup } from './setup.ts';
+import { called, serviceChanges, actionOf, type Setup } from './setup.ts';
 import { triesOf } from './tries-of.ts';
 
 /** How long a charge takes unless that is said. */
@@ -36,7 +36,7 @@ export function paymentStage({ parts, things }: Participants): Setup {
     served: charging,
     actors: {
       ...asker('customer', `${name}/retry`, { patienceMs: 120_000, key }),
-      ...stack(name, retry(call(api), policy), { callers: ['customer/asker'] }),
+      ...stack(name, retryLayer(endpointLayer(api), policy), { callers: ['customer/asker'] }),
       [api]: { machine: endpointMachine, input: { name: api }, wires: { call: [charging] } },
       [charging]: {
         machine: chargeMachine,
@@ -45,13 +45,13 @@ export function paymentStage({ parts, things }: Participants): Setup {
       },
     } satisfies Actors,
     starts: { customer: atMs },
-    cues: changesOf(its, 'last', (action) => ({
+    cues: serviceChanges(its, 'last', (action) => ({
       to: charging,
       event: { type: 'slow', serviceMs: action?.ms ?? usualMs },
     })),
     strikes: ['pause', 'kill', 'partition', 'loseReply', 'loseRequest'],
     lanes: [
-      attempts(name, called(name), `${name}/retry`, { succeeded: 'Thank you', failed: 'Payment failed' }),
+      attemptsLane(name, called(name), `${name}/retry`, { succeeded: 'Thank you', failed: 'Payment failed' }),
       charges(called(bank), charging),
     ],
     bands: [],

@@ -1,7 +1,7 @@
 import type { Actors } from '../../kernel/actor.ts';
 import { flakyServiceMachine } from '../../machines/workload/flaky-service.ts';
-import { outage } from '../../cast/breaker.ts';
-import { changesOf, type Participant, type Setup } from './setup.ts';
+import { outageCues } from '../../cast/breaker.ts';
+import { serviceChanges, type Participant, type Setup } from './setup.ts';
 
 /** The called service, at the address `service` for every caller: its health, and the faults it can suffer. */
 export function served(target: string, things: readonly Participant[]) {
@@ -12,8 +12,11 @@ export function served(target: string, things: readonly Participant[]) {
     holds: undefined,
     served: 'service',
     cues: [
-      ...changesOf(its, 'last', (action) => ({ to: 'service', event: { type: 'slow', serviceMs: action?.ms ?? 0 } })),
-      ...changesOf(its, 'fail', (action) => ({
+      ...serviceChanges(its, 'last', (action) => ({
+        to: 'service',
+        event: { type: 'slow', serviceMs: action?.ms ?? 0 },
+      })),
+      ...serviceChanges(its, 'fail', (action) => ({
         to: 'service',
         event: { type: 'fails', failing: action ? action.calls / action.of : 0 },
       })),
@@ -23,7 +26,7 @@ export function served(target: string, things: readonly Participant[]) {
     strike({ type, targets: struck, forMs }, fromMs) {
       if (!struck.includes(target)) return undefined;
       // Its callers hear nothing either way.
-      return { cues: outage(type === 'kill' ? 'broke' : 'hung', fromMs, fromMs + (forMs ?? Infinity)) };
+      return { cues: outageCues(type === 'kill' ? 'broke' : 'hung', fromMs, fromMs + (forMs ?? Infinity)) };
     },
   };
   return { target, actors, stage };

@@ -1,6 +1,6 @@
 import type { Span } from '../../frame/figure/figure.ts';
-import { faultsOf, type LaneOf } from '../../frame/figure/run.ts';
-import { during, ground, nothing } from '../../frame/figure/spans.ts';
+import { faultIntervals, type LaneOf } from '../../frame/figure/run.ts';
+import { during, ground, blank } from '../../frame/figure/spans.ts';
 import { nameOf } from '../../frame/reading/participant.ts';
 import { fencingNumbersOf, leasesOf } from '../../lanes/holdings.ts';
 import { serviceAddress } from './setup.ts';
@@ -11,7 +11,7 @@ export function serviceLane(name: string): LaneOf {
     const numbers = fencingNumbersOf(run);
     const grants = leasesOf(run);
     const free = (fromMs: number, toMs = Infinity): Span[] =>
-      fromMs < toMs ? [{ ...nothing, says: 'free', fromMs, toMs }] : [];
+      fromMs < toMs ? [{ ...blank, says: 'free', fromMs, toMs }] : [];
     let spans = [
       ...free(0, grants[0]?.fromMs),
       ...grants.flatMap((one, at): Span[] => {
@@ -25,7 +25,7 @@ export function serviceLane(name: string): LaneOf {
       ['kill', 'down'],
     ] as const) {
       const away = { look: 'hatched', tone: 'done', label: says, short: says, says, number: undefined } as const;
-      spans = during(spans, faultsOf(run, type, serviceAddress), away);
+      spans = during(spans, faultIntervals(run, type, serviceAddress), away);
     }
     const jumps = run.trace.records.filter((one) => one.kind === 'fault' && one.fault.type === 'skew');
     const notes = jumps.map(({ atMs }) => ({ atMs, text: 'clock jumps', short: 'clock' }));

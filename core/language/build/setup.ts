@@ -145,7 +145,7 @@ type Change = Extract<Action, { does: 'last' | 'fail' }>;
  * @param its lines.
  * @param cueOf what tells it so; without an action, that it is as a service is unless something is said.
  */
-export function changesOf<Does extends Change['does']>(
+export function serviceChanges<Does extends Change['does']>(
   its: readonly Participant[],
   does: Does,
   cueOf: (action?: Extract<Change, { does: Does }>) => Omit<Cue, 'atMs'>,

@@ -1,5 +1,5 @@
 import { callStage } from './calls.ts';
-import { kindOf, type Participants, type RunKind, type StageOf } from './participants.ts';
+import { runKindOf, type Participants, type RunKind, type StageOf } from './participants.ts';
 import { electionStage } from './elections.ts';
 import { errandStage } from './step-lists.ts';
 import { leaseStage } from './leases.ts';
@@ -22,5 +22,5 @@ const stages: Readonly<Record<RunKind, StageOf>> = {
 
 /** The stage of any text. A page that can wait loads the machines of one kind instead. */
 export function stageOf(company: Participants): Setup {
-  return stages[kindOf(company)](company);
+  return stages[runKindOf(company)](company);
 }

@@ -3,7 +3,7 @@ import { nameOf } from '../../frame/reading/participant.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { errandMachine } from '../../machines/lock/errand.ts';
 import { lockMachine } from '../../machines/lock/lock.ts';
-import { resource, session } from '../../cast/zookeeper.ts';
+import { resource, sessionActor } from '../../cast/zookeeper.ts';
 import { beliefs } from '../../lanes/beliefs.ts';
 import type { Holding } from '../../lanes/holdings.ts';
 import { owned } from '../../lanes/lock.ts';
@@ -11,7 +11,7 @@ import { stored } from '../../lanes/stored.ts';
 import { pathsIn, type Participants } from './participants.ts';
 import { crossingMs, deadlocksIn, whyNoDeadlock } from './deadlocks.ts';
 import { errandsDone, stepsOfActions } from './steps.ts';
-import { holdingsAt, lockOf, takes, type Locks } from './locks-by-path.ts';
+import { holdingsAt, lockAddress, takes, type Locks } from './locks-by-path.ts';
 import { behaviours, clientStrikes, actionOf, startsOf, titled, type Setup } from './setup.ts';
 
 /** Some who go through steps of their own, with one lock or several. */
@@ -26,7 +26,7 @@ export function errandStage({ parts, things, settings }: Participants): Setup {
   const what = parts.map(({ actions }) => actionOf(actions, 'write')?.what).find((one) => one !== undefined);
   const actors = parts.map(({ name, actions }): Actors => {
     const taken = paths.filter((path) => takes(actions, path));
-    const [errand, its] = [`${name}/errand`, taken.map((path) => lockOf(name, path, locks))];
+    const [errand, its] = [`${name}/errand`, taken.map((path) => lockAddress(name, path, locks))];
     const told = { held: [errand], failed: [errand], released: [errand], queued: [], doubted: [], lost: [] };
     const wires = { submit: [`${name}/session`], ...told };
     return {
@@ -45,10 +45,10 @@ export function errandStage({ parts, things, settings }: Participants): Setup {
             as: String(at + 1),
             ...(withinMs && { acquireWithinMs: withinMs }),
           };
-          return [lockOf(name, path, locks), { machine: lockMachine, input, wires, clocked: true }];
+          return [lockAddress(name, path, locks), { machine: lockMachine, input, wires, clocked: true }];
         }),
       ),
-      ...session(name, own, its),
+      ...sessionActor(name, own, its),
     };
   });
   const steps = parts.flatMap(({ name, actions }) => stepsOfActions(name, actions, locks));

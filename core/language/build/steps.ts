@@ -1,18 +1,18 @@
 import { stepsOf, type RunView } from '../../frame/figure/run.ts';
 import type { ErrandStep } from '../../machines/lock/errand.ts';
-import { lockOf, type Locks } from './locks-by-path.ts';
+import { lockAddress, type Locks } from './locks-by-path.ts';
 import { actionOf, type Participant } from './setup.ts';
 
 /** An actor's steps, in order. If it repeats them, it releases everything between rounds. */
 export function stepsOfActions(name: string, actions: Participant['actions'], locks: Locks): ErrandStep[] {
   let held: string[] = [];
   let work: ErrandStep[] = [];
-  const letGo = (path: string): ErrandStep => ({ does: 'letGo', lock: lockOf(name, path, locks) });
+  const letGo = (path: string): ErrandStep => ({ does: 'letGo', lock: lockAddress(name, path, locks) });
   const steps = actions.flatMap((action): ErrandStep[] => {
     switch (action.does) {
       case 'take':
         held.push(action.path);
-        return [{ does: 'take', lock: lockOf(name, action.path, locks) }];
+        return [{ does: 'take', lock: lockAddress(name, action.path, locks) }];
       case 'letGo': {
         const path = action.path ?? held.at(-1)!;
         held = held.filter((one) => one !== path);

@@ -1,5 +1,5 @@
 import { participantOf } from '../../trace/participant-of.ts';
-import { effectsIn, faultsOf, stepsOf, type RunView, type Step } from '../../frame/figure/run.ts';
+import { effectsIn, faultIntervals, stepsOf, type RunView, type Step } from '../../frame/figure/run.ts';
 import type { Interval } from '../../frame/figure/spans.ts';
 import { breakerOf } from '../../lanes/breaker.ts';
 import { byZnodes, type Holding, resourceOf } from '../../lanes/holdings.ts';
@@ -103,7 +103,7 @@ function allTimesOf({ who, does, path, isState, lasts }: ScriptEvent, run: RunVi
 
 /** A dead leader leads nobody, although its znode stays until its session ends. */
 function whileAlive(office: Holding, run: RunView): Holding {
-  const death = faultsOf(run, 'kill', office.participant).find(({ toMs }) => toMs > office.fromMs);
+  const death = faultIntervals(run, 'kill', office.participant).find(({ toMs }) => toMs > office.fromMs);
   return { ...office, toMs: Math.max(office.fromMs, Math.min(office.toMs, death?.fromMs ?? Infinity)) };
 }
 

@@ -1,4 +1,4 @@
-import { faultsOf, stepsOf, type RunView } from '../../frame/figure/run.ts';
+import { faultIntervals, stepsOf, type RunView } from '../../frame/figure/run.ts';
 import type { Interval } from '../../frame/figure/spans.ts';
 import type { Setup } from '../build/setup.ts';
 
@@ -26,7 +26,7 @@ export function atWork(run: RunView, who: string): Interval[] {
     if (isNew) all.push({ fromMs: step.atMs, toMs: Infinity });
     else if (!isAtIt(step) && all.at(-1)?.toMs === Infinity) all.at(-1)!.toMs = step.atMs;
   }
-  const kills = faultsOf(run, 'kill', who);
+  const kills = faultIntervals(run, 'kill', who);
   return all.map(({ fromMs, toMs }) => {
     const killed = kills.find((one) => fromMs <= one.fromMs && one.fromMs < toMs);
     return { fromMs, toMs: killed?.fromMs ?? toMs };

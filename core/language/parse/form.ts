@@ -40,7 +40,7 @@ const afterNames =
   /^(and|for|at|to|before|after|never|is|take|stand|register|call|pay|hold|write|lead|expire|let|give|work|get|lose|fail)s?$/;
 
 /** @returns the tokens without articles, which say nothing here. */
-export function plain(tokens: readonly Token[]): Token[] {
+export function withoutArticles(tokens: readonly Token[]): Token[] {
   return tokens.filter(({ kind, text }, at) => {
     if (kind !== 'word' || !articles.includes(text)) return true;
     const next = tokens[at + 1];
@@ -56,7 +56,7 @@ export function isVerb(word: string, verb: string): boolean {
 
 /** @returns what the tokens say in this form; undefined if they are of another. Nothing may be left over. */
 export function matched<Said>({ says, read }: Form<Said>, tokens: readonly Token[]): { said: Said } | undefined {
-  const values = valuesIn(says.split(' '), plain(tokens), true);
+  const values = valuesIn(says.split(' '), withoutArticles(tokens), true);
   return values && { said: read(values) };
 }
 

@@ -1,4 +1,4 @@
-import { put } from './parse-line.ts';
+import { replaceTokens } from './parse-line.ts';
 import { Slip } from './script.ts';
 import type { Token } from './tokens.ts';
 
@@ -10,7 +10,7 @@ export function namedOtherwise(line: string, tokens: readonly Token[]): Slip | u
     const names = Array.from({ length: Math.min(5, tokens[servers]!.value) }, (_, at) => `server-${at + 1}`);
     return new Slip(
       `Servers have names: ${tokens[servers]!.value} of them are ${names.join(' and ')}`,
-      put(line, tokens.slice(servers, last + 1), names.join(' and ')),
+      replaceTokens(line, tokens.slice(servers, last + 1), names.join(' and ')),
     );
   }
   const [share, time] = [tokens.find(({ kind }) => kind === 'share'), tokens.find(({ kind }) => kind === 'time')];

@@ -1,7 +1,7 @@
-import { isVerb, matched, plain } from './form.ts';
+import { isVerb, matched, withoutArticles } from './form.ts';
 import { happeningForms, things, type ScriptEvent, type Counter } from './events.ts';
 import { meant } from './nearest.ts';
-import { cut, happeningOf, put } from './parse-line.ts';
+import { cut, happeningOf, replaceTokens } from './parse-line.ts';
 import { Slip, type Bound, type Assertion, type Expectation } from './script.ts';
 import { tokensOf, type Token } from './tokens.ts';
 
@@ -18,7 +18,7 @@ export function readExpected(
   const at = tokens.findIndex((token, i) => isBound(token, tokens[i + 1]));
   const own = at === -1 ? tokens : tokens.slice(0, at);
   const is = tokens[at]?.text as Bound['is'] | undefined;
-  if (plain(own).length === 0) throw new Slip('Expect what?', 'expect no late write');
+  if (withoutArticles(own).length === 0) throw new Slip('Expect what?', 'expect no late write');
   const counted = jobIn(own, names) ?? amountOf(own);
   const thing = thingOf(counted);
   const claim: Assertion = thing
@@ -43,7 +43,7 @@ function ofOne(
   names: readonly string[],
   is: Bound['is'] | undefined,
 ): Assertion {
-  const [who] = plain(tokens);
+  const [who] = withoutArticles(tokens);
   if (!names.includes(who!.text) && !isAnybody(who!.text)) throw notCounted(line, tokens, names);
   const often = timesIn(tokens);
   if (often) return { happening: happeningOf(line, often.rest, names), least: often.least, most: often.most };
@@ -92,7 +92,7 @@ function boundOf(line: string, tokens: readonly Token[], names: readonly string[
   const [first, ...than] = tokens;
   const is = first!.text as Bound['is'];
   if (than.length === 1 && than[0]!.kind === 'time') return { is, than: { atMs: than[0]!.value } };
-  const [only, ...more] = plain(than);
+  const [only, ...more] = withoutArticles(than);
   if (is === 'at' && more.length === 0 && only?.text === 'end') return { is, than: { atMs: Infinity } };
   // `bo holds the lock before cy`
   if (is !== 'at' && more.length === 0 && only && names.includes(only.text) && 'happening' in claim)
@@ -101,7 +101,7 @@ function boundOf(line: string, tokens: readonly Token[], names: readonly string[
     const time = than[0]?.kind === 'number' ? `${than[0].text} s` : '15 s';
     throw new Slip(
       `${is === 'at' ? 'At' : is === 'before' ? 'Before' : 'After'} what time?`,
-      put(line, tokens, `${is} ${time}`),
+      replaceTokens(line, tokens, `${is} ${time}`),
     );
   }
   return { is, than: { after: happeningOf(line, than, names) } };
@@ -120,10 +120,10 @@ const isLimit = (word: string) => ['by', 'within', 'until', 'till', 'in'].includ
 /** `within 20 s` counts from what breaks, and `before 30 s` from the beginning of the run. */
 function otherLimit(line: string, word: Token, time: Token, faultMs = 0): Slip {
   if (word.text !== 'within' || faultMs === 0)
-    return new Slip(`“${word.text}” isn’t understood`, put(line, [word], 'before'));
+    return new Slip(`“${word.text}” isn’t understood`, replaceTokens(line, [word], 'before'));
   const atS = (faultMs + time.value) / 1000;
   const says = `Times count from the beginning of the run, and something breaks at ${faultMs / 1000} s`;
-  return new Slip(says, put(line, [word, time], `before ${atS} s`));
+  return new Slip(says, replaceTokens(line, [word, time], `before ${atS} s`));
 }
 
 interface Amount {
@@ -136,7 +136,7 @@ interface Amount {
 /** `the job runs twice`, whatever they call it. */
 function jobIn(tokens: readonly Token[], names: readonly string[]): Amount | undefined {
   const often = timesIn(tokens);
-  const [job, runs, ...more] = often ? plain(often.rest) : [];
+  const [job, runs, ...more] = often ? withoutArticles(often.rest) : [];
   const isJob =
     job?.kind === 'word' && !names.includes(job.text) && isVerb(runs?.text ?? '', 'run') && more.length === 0;
   return often && isJob ? { ...often, rest: tokensOf('run of the job') } : undefined;
@@ -190,20 +190,23 @@ function notCounted(line: string, all: readonly Token[], names: readonly string[
   // One leader is no false leader.
   if (number && scored.some((one) => one.score > 1) && !thing.id.startsWith('false')) {
     const said = `${number.text} ${number.value === 1 ? thing.one : thing.many}`;
-    return new Slip(whole, put(line, all, said));
+    return new Slip(whole, replaceTokens(line, all, said));
   }
   const isCount = all.length > tokens.length;
-  const name = isCount ? undefined : meant(plain(all)[0]?.text ?? '', names);
+  const name = isCount ? undefined : meant(withoutArticles(all)[0]?.text ?? '', names);
   if (name !== undefined)
-    return new Slip(`Nobody is called ${plain(all)[0]!.text}`, put(line, plain(all).slice(0, 1), name));
+    return new Slip(
+      `Nobody is called ${withoutArticles(all)[0]!.text}`,
+      replaceTokens(line, withoutArticles(all).slice(0, 1), name),
+    );
   const isNo = words.some((word) => ['no', 'not', 'never', 'without', 'one', 'only', '1'].includes(word));
   const amount = all.length > tokens.length ? cut(line, all.slice(0, all.length - tokens.length)) : isNo ? 'no' : 'a';
   const count = /^\d|^a$|^an$|^no$|^at /.test(amount) ? amount : 'a';
   const noun = /\d/.test(count) && !/ 1$|^1$/.test(count) ? thing.many : thing.one;
   if (thing.id === 'charge' && words.some((word) => /^(double|twice|duplicate)/.test(word)))
-    return new Slip(whole, put(line, all, 'at least 2 charges'));
+    return new Slip(whole, replaceTokens(line, all, 'at least 2 charges'));
   // A write, a charge or a call there is in nearly every run: to expect one would check nothing.
   const saysNothing = count === 'a' && ['write', 'charge', 'call'].includes(thing.id);
   if (score <= 0 || saysNothing) return new Slip(whole);
-  return new Slip(whole, put(line, all, `${count} ${noun}`));
+  return new Slip(whole, replaceTokens(line, all, `${count} ${noun}`));
 }

@@ -1,5 +1,5 @@
 import { actionForms, type Action } from './actions.ts';
-import { isVerb, matched, plain, type Form } from './form.ts';
+import { isVerb, matched, withoutArticles, type Form } from './form.ts';
 import { happeningForms, type ScriptEvent } from './events.ts';
 import { meant, nearest } from './nearest.ts';
 import { settingForms, type Settings } from './settings.ts';
@@ -77,7 +77,7 @@ function firstOf<Said>(forms: readonly Form<Said>[], tokens: readonly Token[]): 
 
 /** `2 s`, `when ana holds the lock`, `1 s after ana holds the lock`. */
 function momentOf(line: string, tokens: readonly Token[], names: readonly string[]): Trigger {
-  const [first, second, ...rest] = plain(tokens);
+  const [first, second, ...rest] = withoutArticles(tokens);
   if (first?.kind === 'time' && !second) return { atMs: first.value };
   if (first?.text === 'when' && second) return { after: happeningOf(line, [second, ...rest], names), byMs: 0 };
   if (first?.kind === 'time' && second?.text === 'after')
@@ -86,12 +86,12 @@ function momentOf(line: string, tokens: readonly Token[], names: readonly string
   const number = tokens.find(({ kind }) => kind === 'number');
   const said = time?.text ?? (number ? `${number.text} s` : `when ${names[0] ?? 'ana'} holds the lock`);
   const why = number && !time ? `${number.text} what? A time has a unit` : `“${cut(line, tokens)}” is no time`;
-  throw new Slip(why, put(line, tokens, said));
+  throw new Slip(why, replaceTokens(line, tokens, said));
 }
 
 /** Somebody, and what happens to them. */
 export function happeningOf(line: string, tokens: readonly Token[], names: readonly string[]): ScriptEvent {
-  const [who, ...words] = plain(tokens);
+  const [who, ...words] = withoutArticles(tokens);
   const isAgain = words.at(-1)?.text === 'again';
   const does = isAgain ? words.slice(0, -1) : words;
   const found = who?.kind === 'word' ? firstOf(happeningForms, does) : undefined;
@@ -100,12 +100,12 @@ export function happeningOf(line: string, tokens: readonly Token[], names: reado
   const name = names.includes(who?.text ?? '') ? who!.text : (meant(who?.text ?? '', names) ?? names[0] ?? 'ana');
   const { text, score } = nearest(happeningForms, does, names);
   const why = `“${cut(line, tokens)}” is nothing that happens`;
-  throw new Slip(why, text === undefined || score <= 0 ? undefined : put(line, tokens, `${name} ${text}`));
+  throw new Slip(why, text === undefined || score <= 0 ? undefined : replaceTokens(line, tokens, `${name} ${text}`));
 }
 
 /** `ana and bo take /lock, work 5 s and write the report`. */
 function castOf(line: string, all: readonly Token[], when: Trigger | undefined, names: readonly string[]): Sentence {
-  const tokens = plain(all);
+  const tokens = withoutArticles(all);
   const { subjects, isCrowd, at } = subjectsOf(tokens);
   const verb = tokens[at];
   if (subjects.length === 0 || subjects[0] === 'nobody' || !verb || !verbs.some((one) => isVerb(verb.text, one)))
@@ -122,7 +122,7 @@ function castOf(line: string, all: readonly Token[], when: Trigger | undefined, 
 
 /** Something was said within another sentence. */
 export function ownSentence(line: string, clause: readonly Token[], text: string): Slip {
-  const rest = put(line, clause, '')
+  const rest = replaceTokens(line, clause, '')
     .replace(/(,|\band\b)\s*(?=,|$)/g, '')
     .trim();
   return new Slip(`“${cut(line, clause)}” is a sentence of its own`, `${rest}. ${text}`);
@@ -176,6 +176,6 @@ export function cut(line: string, tokens: readonly Token[]): string {
 }
 
 /** @returns the line with something else in their place. */
-export function put(line: string, tokens: readonly Token[], text: string): string {
+export function replaceTokens(line: string, tokens: readonly Token[], text: string): string {
   return (line.slice(0, tokens[0]?.from) + text + line.slice(tokens.at(-1)?.to)).trim();
 }

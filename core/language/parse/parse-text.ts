@@ -1,8 +1,8 @@
 import { actionForms } from './actions.ts';
-import { isVerb, matched, plain } from './form.ts';
+import { isVerb, matched, withoutArticles } from './form.ts';
 import { placeIn } from './services.ts';
 import { readLine, subjectsOf } from './parse-line.ts';
-import { limits, linesOf, sentencesIn, type Written } from './sentences.ts';
+import { textLimits, normalizedLines, sentencesIn, type Written } from './sentences.ts';
 import { settingForms, type Settings } from './settings.ts';
 import { commonStrikeForms, strikeForms } from './faults.ts';
 import { Slip, type Declaration, type Expectation, type ScheduledFault, type Script } from './script.ts';
@@ -10,8 +10,8 @@ import { tokensOf } from './tokens.ts';
 
 /** @returns what a text tells that has no mistakes; undefined for any other, which `read` puts right. Most texts are opened, not written. */
 export function readPlain(text: string): Script | undefined {
-  const lines = linesOf(text.slice(0, 2 * limits.characters));
-  if (text.length > limits.characters || lines.length > limits.lines) return undefined;
+  const lines = normalizedLines(text.slice(0, 2 * textLimits.characters));
+  if (text.length > textLimits.characters || lines.length > textLimits.lines) return undefined;
   const sentences = sentencesIn(lines);
   const [told, names] = [nothingTold(), namesIn(sentences)];
   try {
@@ -74,7 +74,7 @@ const verbs = actionForms.flatMap(({ says, like }) => [says.split(' ')[0]!, ...l
 /** Who takes part, as far as can be told before every line is understood. */
 export function namesIn(sentences: readonly Written[]): string[] {
   const found = sentences.flatMap(({ text }) => {
-    const tokens = plain(placeIn(tokensOf(text)).rest);
+    const tokens = withoutArticles(placeIn(tokensOf(text)).rest);
     const colon = tokens.findIndex(({ text }) => text === ':');
     const own = tokens.slice(colon + 1);
     const isFault = strikeForms.some((form) => matched(form, own));

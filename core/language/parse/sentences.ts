@@ -9,10 +9,10 @@ export interface Written {
 }
 
 /** Longer texts are no figure that anybody can read. */
-export const limits = { lines: 40, characters: 4000 } as const;
+export const textLimits = { lines: 40, characters: 4000 } as const;
 
 /** @returns the lines as one would type them, whatever they were pasted from. A title keeps its marks. */
-export function linesOf(text: string): string[] {
+export function normalizedLines(text: string): string[] {
   return text
     .replace(/^\uFEFF/, '')
     .split(/\r\n|[\n\r\u2028\u2029]/)

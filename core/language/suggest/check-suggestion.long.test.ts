@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { kept } from './check-suggestion.ts';
+import { checkSuggestion } from './check-suggestion.ts';
 import { nowhere } from './rewrite/scene.ts';
-import { linesOf } from '../parse/sentences.ts';
+import { normalizedLines } from '../parse/sentences.ts';
 import { understand } from '../diagnose.ts';
 
 const scene = { ...nowhere, names: ['ana', 'bo'], services: ['search'], paths: ['/lock'], about: 'take' } as const;
 const offer = (written: string, instead: string, says = 'That isn’t understood') =>
-  kept({ line: 1, says, instead }, written, scene);
+  checkSuggestion({ line: 1, says, instead }, written, scene);
 
 test.each([
   ['another name', '5 s: kill zookeeper for 8 s', '5 s: kill ana for 8 s'],
@@ -56,7 +56,7 @@ test('whatever is offered for a line has all of its numbers, or speaks of them',
       // Where a whole line is left out, that is what is said.
       if (instead === undefined || instead === '' || isAll) continue;
       const there = digitsIn(`${instead} ${says.replace(/“[^”]*”/g, '')}`);
-      const written = linesOf(text)[line - 1]!.replace(/\b\d:\d\d\b/g, '');
+      const written = normalizedLines(text)[line - 1]!.replace(/\b\d:\d\d\b/g, '');
       for (const digits of digitsIn(written)) expect(there, `${text}\n→ ${instead}`).toContain(digits);
     }
 });

@@ -17,7 +17,7 @@ import { tokensOf, type Token } from '../parse/tokens.ts';
  * @param written the line, or the whole text, that the offer would take the place of.
  * @returns the mistake with all that has to be said beside its offer; without the offer if that would be something else.
  */
-export function kept(mistake: Diagnostic, written: string, scene: ScriptContext): Diagnostic {
+export function checkSuggestion(mistake: Diagnostic, written: string, scene: ScriptContext): Diagnostic {
   const { line, says, instead, isAll, isAbsent, also = [], note } = mistake;
   if (instead === undefined) return mistake;
   const apart = { line, says, ...(isAbsent && { isAbsent }) };

@@ -1,9 +1,9 @@
 import { actionForms } from '../parse/actions.ts';
-import { isVerb, plain } from '../parse/form.ts';
+import { isVerb, withoutArticles } from '../parse/form.ts';
 import { meant, nearest } from '../parse/nearest.ts';
-import { clausesOf, cut, ownSentence, put, subjectsOf, third, Unread, verbs } from '../parse/parse-line.ts';
+import { clausesOf, cut, ownSentence, replaceTokens, subjectsOf, third, Unread, verbs } from '../parse/parse-line.ts';
 import { settingForms } from '../parse/settings.ts';
-import { commonSlip, longName, missingComma, noPath, otherSubject, retries } from './typos.ts';
+import { commonSlip, longName, missingComma, noPath, otherSubject, retriesTypo } from './typos.ts';
 import { commonStrikeForms } from '../parse/faults.ts';
 import { Slip } from '../parse/script.ts';
 import type { Token } from '../parse/tokens.ts';
@@ -15,42 +15,42 @@ export function explained(slip: Slip): Slip {
 }
 
 function unknownAction({ line, all, when, names }: Unread['sentence'], clause: readonly Token[]): Slip {
-  const slip = [missingComma, longName, retries, noPath, otherSubject]
+  const slip = [missingComma, longName, retriesTypo, noPath, otherSubject]
     .map((find) => find(line, clause))
     .find((one) => one !== undefined);
   if (slip) return slip;
-  const { subjects, isCrowd } = subjectsOf(plain(all));
+  const { subjects, isCrowd } = subjectsOf(withoutArticles(all));
   const isOne = subjects.length === 1 && !isCrowd;
   if (clause.length === 1 && clause[0]!.kind === 'path')
     return new Slip(
       `What about ${clause[0]!.text}?`,
-      put(line, clause, `${isOne ? 'takes' : 'take'} ${clause[0]!.text}`),
+      replaceTokens(line, clause, `${isOne ? 'takes' : 'take'} ${clause[0]!.text}`),
     );
   const near = nearest(actionForms, clause, names);
   const struck = nearest(commonStrikeForms, all, names);
   const setting = nearest(settingForms, clause, names);
   if (!when && setting.text && setting.score > near.score + 0.5) return ownSentence(line, clause, setting.text);
   if (when && struck.text && struck.score > near.score)
-    return new Slip(`“${cut(line, all)}” isn’t understood`, put(line, all, struck.text));
+    return new Slip(`“${cut(line, all)}” isn’t understood`, replaceTokens(line, all, struck.text));
   const said = cut(line, when ? all : clause);
   if (near.text === undefined) return new Slip(`“${cut(line, all)}” isn’t understood`);
-  return new Slip(`“${said}” isn’t understood`, put(line, clause, isOne ? third(near.text) : near.text));
+  return new Slip(`“${said}” isn’t understood`, replaceTokens(line, clause, isOne ? third(near.text) : near.text));
 }
 
 /** A line that begins like no sentence. */
 function unknown({ line, all, when, names }: Unread['sentence']): Slip {
-  const tokens = plain(all);
+  const tokens = withoutArticles(all);
   const verb = tokens.findIndex(({ text }, at) => at > 0 && verbs.some((one) => isVerb(text, one)));
   const name = tokens.slice(0, verb);
   const common = when ? undefined : commonSlip(line, all);
   if (common) return common;
   if (verb > 1 && verb < 4 && !when && name.every(({ kind }) => kind === 'word')) {
     const joined = name.map(({ text }) => text).join('-');
-    return new Slip(`A name is one word: ${joined}`, put(line, name, joined));
+    return new Slip(`A name is one word: ${joined}`, replaceTokens(line, name, joined));
   }
   const { subjects, isCrowd, at } = subjectsOf(tokens);
   const [clause = []] = clausesOf(tokens.slice(at));
-  const again = retries(line, clause);
+  const again = retriesTypo(line, clause);
   if (again) return again;
   const does = nearest(actionForms, clause, names);
   const text = does.text && (subjects.length > 1 || isCrowd ? does.text : third(does.text));
@@ -66,7 +66,7 @@ function unknown({ line, all, when, names }: Unread['sentence']): Slip {
   if (path && does.text?.startsWith('has ')) Object.assign(action, { text: `${path.text} ${does.text}`, of: all });
   const best = [action, ...others].reduce((one, other) => (other.score > one.score ? other : one));
   if (best.score <= 0 || best.text === undefined) return new Slip(`“${cut(line, all)}” isn’t understood`);
-  return new Slip(`“${cut(line, when ? all : best.of)}” isn’t understood`, put(line, best.of, best.text));
+  return new Slip(`“${cut(line, when ? all : best.of)}” isn’t understood`, replaceTokens(line, best.of, best.text));
 }
 
 const settingWords = settingForms.map(({ says }) => says.split(' ')[0]!);

@@ -1,4 +1,4 @@
-import { plain } from '../parse/form.ts';
+import { withoutArticles } from '../parse/form.ts';
 import type { Diagnostic } from '../parse/script.ts';
 import { tokensOf, type Token } from '../parse/tokens.ts';
 
@@ -14,7 +14,7 @@ const lasts = /^(session|sessions|timeout|ttl|expires|expired|expiry)$/;
  * @returns that as sentences, as far as its names, its lock and its times tell: to begin with, and to be corrected.
  */
 export function outlineOf(text: readonly string[]): string {
-  const lines = text.map((line) => plain(tokensOf(line)));
+  const lines = text.map((line) => withoutArticles(tokensOf(line)));
   const has = (word: RegExp) => lines.some((tokens) => tokens.some((one) => word.test(one.text)));
   const servers = serversStory(text.join(' '), lines);
   if (servers) return servers.join('\n');
@@ -165,7 +165,7 @@ function timeNear(lines: readonly Token[][], word: RegExp, leastMs: number, most
 }
 
 /** Somebody has pasted a client's log. It gives a server up after two thirds of its session timeout. */
-export function log(lines: readonly string[]): Diagnostic | undefined {
+export function pastedLog(lines: readonly string[]): Diagnostic | undefined {
   const [, silent] = /not heard from server in (\d+) ?ms/.exec(lines.join('\n')) ?? [];
   if (silent === undefined) return undefined;
   const timeoutS = Math.min(40, Math.max(4, Math.round((Number(silent) * 3) / 2000)));

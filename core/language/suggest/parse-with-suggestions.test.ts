@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { read, readQuickly } from './parse-with-suggestions.ts';
-import { limits } from '../parse/sentences.ts';
+import { textLimits } from '../parse/sentences.ts';
 
 const clean = `# Nightly report
 ana and bo take /lock, work 4.5 s, write the report
@@ -65,7 +65,7 @@ test.each([
 
 test('a text that is too long gets one line, at once', () => {
   const long = 'ana takes /lock\n'.repeat(100_000);
-  expect(read(long).mistakes).toEqual([{ line: limits.lines + 1, says: expect.stringContaining('40 lines') }]);
+  expect(read(long).mistakes).toEqual([{ line: textLimits.lines + 1, says: expect.stringContaining('40 lines') }]);
   const wide = `${'ana and '.repeat(100_000)}bo take /lock`;
   expect(read(wide).mistakes).toEqual([{ line: 1, says: expect.stringContaining('4000 characters') }]);
 });

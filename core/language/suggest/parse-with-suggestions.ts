@@ -1,16 +1,16 @@
 import { whyAbsent } from './unsupported.ts';
 import { explained } from './nearest-sentence.ts';
-import { log, outlineOf } from './outline.ts';
+import { pastedLog, outlineOf } from './outline.ts';
 import { inOurWords } from './rewrite/in-our-words.ts';
 import { nowhere, type ScriptContext } from './rewrite/scene.ts';
 import { chat } from './pasted-chat.ts';
 import { code } from './pasted-code.ts';
-import { configuration, otherConfiguration, serverConfiguration } from './pasted-configuration.ts';
+import { pastedConfiguration, otherConfiguration, serverConfiguration } from './pasted-configuration.ts';
 import { readLine } from '../parse/parse-line.ts';
 import { add, nothingTold, readPlain } from '../parse/parse-text.ts';
 import { longestMs } from '../parse/limits.ts';
 import { sceneIn } from './scene-in.ts';
-import { limits, linesOf, sentencesIn, type Written } from '../parse/sentences.ts';
+import { textLimits, normalizedLines, sentencesIn, type Written } from '../parse/sentences.ts';
 import { mayHaveSteps, stepByStep } from './step-by-step.ts';
 import { Slip, type Diagnostic, type Script } from '../parse/script.ts';
 import { tokensOf } from '../parse/tokens.ts';
@@ -18,10 +18,10 @@ import { tokensOf } from '../parse/tokens.ts';
 /** Reads a text, a sentence at a time. Nothing in it is passed over: what isn't understood is a mistake. */
 export function read(text: string): { told: Script; mistakes: Diagnostic[]; scene: ScriptContext } {
   const told = nothingTold();
-  const lines = linesOf(text.slice(0, 2 * limits.characters));
-  if (text.length > limits.characters || lines.length > limits.lines) {
-    const says = `That’s too long: a text has at most ${limits.lines} lines and ${limits.characters} characters`;
-    return { told, mistakes: [{ line: Math.min(lines.length, limits.lines + 1), says }], scene: nowhere };
+  const lines = normalizedLines(text.slice(0, 2 * textLimits.characters));
+  if (text.length > textLimits.characters || lines.length > textLimits.lines) {
+    const says = `That’s too long: a text has at most ${textLimits.lines} lines and ${textLimits.characters} characters`;
+    return { told, mistakes: [{ line: Math.min(lines.length, textLimits.lines + 1), says }], scene: nowhere };
   }
   const pasted = pastedIn(lines);
   if (pasted) return { told, mistakes: [pasted], scene: nowhere };
@@ -54,12 +54,12 @@ export function read(text: string): { told: Script; mistakes: Diagnostic[]; scen
 export function readQuickly(text: string): Script | undefined {
   const told = readPlain(text);
   if (!told) return undefined;
-  const lines = linesOf(text);
+  const lines = normalizedLines(text);
   return pastedIn(lines) || mayHaveSteps(lines) ? undefined : told;
 }
 
 function pastedIn(lines: readonly string[]): Diagnostic | undefined {
-  return [chat, configuration, serverConfiguration, otherConfiguration, log, code]
+  return [chat, pastedConfiguration, serverConfiguration, otherConfiguration, pastedLog, code]
     .map((find) => find(lines))
     .find(Boolean);
 }

@@ -19,7 +19,7 @@ const isField = (key: string): key is Field => Object.hasOwn(defaults, key);
  *
  * @returns the text with the sentence that says the same in its place.
  */
-export function configuration(lines: readonly string[]): Diagnostic | undefined {
+export function pastedConfiguration(lines: readonly string[]): Diagnostic | undefined {
   const found = lines.map((line) => {
     const [, key = '', value = ''] = /^([\w.[\]-]+)\s*[:=]\s*(.*)$/.exec(line) ?? [];
     const field = key

@@ -1,7 +1,7 @@
 import { actionForms } from '../parse/actions.ts';
 import { isVerb, matched } from '../parse/form.ts';
 import { meant, nearest } from '../parse/nearest.ts';
-import { cut, ownSentence, put, third } from '../parse/parse-line.ts';
+import { cut, ownSentence, replaceTokens, third } from '../parse/parse-line.ts';
 import { Slip } from '../parse/script.ts';
 import type { Token } from '../parse/tokens.ts';
 
@@ -16,7 +16,7 @@ export function commonSlip(line: string, tokens: readonly Token[]): Slip | undef
     return new Slip('That’s a setting', `session timeout ${unit === 's' ? amount : Number(amount) / 1000} s`);
   const equals = tokens.find(({ text }) => text === '=' || text === ':');
   if (equals && first.kind === 'word')
-    return new Slip(`“${equals.text}” isn’t needed`, put(line, [equals], ' ').replace(/ +/g, ' '));
+    return new Slip(`“${equals.text}” isn’t needed`, replaceTokens(line, [equals], ' ').replace(/ +/g, ' '));
   const and = tokens.find(
     ({ text, kind }, at) =>
       at === 1 &&
@@ -24,10 +24,10 @@ export function commonSlip(line: string, tokens: readonly Token[]): Slip | undef
         text === '+' ||
         (kind === 'word' && ['an', 'adn', 'nad', 'ad', 'und', 'et', 'y', 'och'].includes(text))),
   );
-  if (and) return new Slip(`“${cut(line, [and])}” isn’t understood`, put(line, [and], 'and'));
+  if (and) return new Slip(`“${cut(line, [and])}” isn’t understood`, replaceTokens(line, [and], 'and'));
   const isClaim = toExpect.includes(first.text) || meant(first.text, ['expect']) !== undefined;
   if (isClaim && rest.length > 0)
-    return new Slip(`“${cut(line, [first])}” isn’t understood`, put(line, [first], 'expect'));
+    return new Slip(`“${cut(line, [first])}” isn’t understood`, replaceTokens(line, [first], 'expect'));
   return misplacedTime(line, tokens);
 }
 
@@ -61,10 +61,10 @@ export function missingComma(line: string, clause: readonly Token[]): Slip | und
   const [last, length] = [clause.at(-2), clause.length];
   // `take /lock for 5 s`
   if (at === -1 && last?.text === 'for' && clause.at(-1)!.kind === 'time' && isAction(clause.slice(0, length - 2)))
-    return new Slip('What one does comes after a comma', put(line, [last], ', work').replace(' , ', ', '));
+    return new Slip('What one does comes after a comma', replaceTokens(line, [last], ', work').replace(' , ', ', '));
   if (at === -1) return undefined;
   const [before, after] = [clause.slice(0, at), clause.slice(at)];
-  return new Slip('A comma is missing', put(line, clause, `${cut(line, before)}, ${cut(line, after)}`));
+  return new Slip('A comma is missing', replaceTokens(line, clause, `${cut(line, before)}, ${cut(line, after)}`));
 }
 
 /** `write the orders table`: a name of two words. */
@@ -74,17 +74,17 @@ export function longName(line: string, [verb, ...name]: readonly Token[]): Slip 
   const [article, ...rest] = name;
   // `teh report`
   if (meant(article!.text, ['the']) !== undefined)
-    return new Slip(`“${cut(line, [article!])}” isn’t understood`, put(line, name, `the ${cut(line, rest)}`));
+    return new Slip(`“${cut(line, [article!])}” isn’t understood`, replaceTokens(line, name, `the ${cut(line, rest)}`));
   const joined = name.map(({ text }) => text).join('-');
-  return new Slip(`A name is one word: ${joined}`, put(line, name, joined));
+  return new Slip(`A name is one word: ${joined}`, replaceTokens(line, name, joined));
 }
 
 /** `retries 3 times`: that is one try, and three more. */
-export function retries(line: string, [verb, count, ...more]: readonly Token[]): Slip | undefined {
+export function retriesTypo(line: string, [verb, count, ...more]: readonly Token[]): Slip | undefined {
   if (!verb || !isVerb(verb.text, 'retry') || count?.kind !== 'number') return undefined;
   const clause = [verb, count, ...more];
   const says = `One try and ${count.value} more are ${count.value + 1} tries`;
-  return new Slip(says, put(line, clause, `tries ${count.value + 1} times`));
+  return new Slip(says, replaceTokens(line, clause, `tries ${count.value + 1} times`));
 }
 
 /** `take the printer` */

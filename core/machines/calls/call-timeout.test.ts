@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { abandoning, asWritten, corrected } from './call-timeout.ts';
+import { abandoning, timeoutsAsWritten, timeoutsCorrected } from './call-timeout.ts';
 import { always, kazooRetry, succeeded, timeout } from '../fixtures/retry-layers.ts';
 import { theCall, trial, type Answer } from '../fixtures/retry-trial.ts';
 import { kazoo211 } from '../retry/kazoo-presets.ts';
@@ -19,15 +19,18 @@ function dripping(everyMs: number, parts: number): Answer {
 describe('a connection that does not come about', () => {
   const answer = always(succeeded);
 
-  test.each(Object.entries({ asWritten, corrected }))('is given up, and nothing has happened: %s', (_, input) => {
-    const { settled, cancelled, made } = trial({ layers: timeout(input), connects: never, answer });
-    expect(settled).toMatchObject([{ atMs: 3050, outcome: timedOut(true) }]);
-    expect([made, cancelled.length]).toEqual([[], 1]);
-  });
+  test.each(Object.entries({ asWritten: timeoutsAsWritten, corrected: timeoutsCorrected }))(
+    'is given up, and nothing has happened: %s',
+    (_, input) => {
+      const { settled, cancelled, made } = trial({ layers: timeout(input), connects: never, answer });
+      expect(settled).toMatchObject([{ atMs: 3050, outcome: timedOut(true) }]);
+      expect([made, cancelled.length]).toEqual([[], 1]);
+    },
+  );
 
   test('has come about, though nobody said so, where a part of the answer has', () => {
     const part = { atMs: 100, event: { type: 'progressed', call: theCall.call } };
-    const layers = timeout({ ...asWritten, readTimeoutMs: 500 });
+    const layers = timeout({ ...timeoutsAsWritten, readTimeoutMs: 500 });
     const { settled } = trial({ layers, connects: never, answer, script: [...call({}), part] });
     expect(settled).toMatchObject([{ atMs: 600, outcome: timedOut(false) }]);
   });
@@ -37,19 +40,27 @@ describe('C: a read timeout of 0.5 s and a server that drips for 2.76 s', () => 
   const answer = () => dripping(460, 5);
 
   test('as written, between two parts: the call takes 2.76 s', () => {
-    const { settled } = trial({ layers: timeout({ ...asWritten, readTimeoutMs: 500 }), connects: atOnce, answer });
+    const { settled } = trial({
+      layers: timeout({ ...timeoutsAsWritten, readTimeoutMs: 500 }),
+      connects: atOnce,
+      answer,
+    });
     expect(settled).toMatchObject([{ atMs: 2760, outcome: succeeded }]);
   });
 
   test('corrected, of the whole: it ends when it should, and may have happened', () => {
-    const { settled, cancelled } = trial({ layers: timeout({ ...corrected, totalMs: 500 }), connects: atOnce, answer });
+    const { settled, cancelled } = trial({
+      layers: timeout({ ...timeoutsCorrected, totalMs: 500 }),
+      connects: atOnce,
+      answer,
+    });
     expect(settled).toMatchObject([{ atMs: 500, outcome: timedOut(false) }]);
     expect(cancelled).toMatchObject([{ atMs: 500 }]);
   });
 });
 
 test('what the caller has left counts too, and is passed on', () => {
-  const layers = timeout({ ...corrected, totalMs: 1000 });
+  const layers = timeout({ ...timeoutsCorrected, totalMs: 1000 });
   const slow = { layers, connects: () => 100, answer: always(succeeded, 2000) };
   const { made, settled } = trial({ ...slow, script: call({ leftMs: 300 }) });
   // The handshake has taken a hundred.
@@ -75,7 +86,7 @@ describe('B-9: a timeout on the client’s side', () => {
   });
 
   test('corrected, what is given up is taken back', () => {
-    const { cancelled } = trial({ layers: timeout({ ...corrected, totalMs: 500 }), connects: atOnce, answer });
+    const { cancelled } = trial({ layers: timeout({ ...timeoutsCorrected, totalMs: 500 }), connects: atOnce, answer });
     expect(cancelled).toMatchObject([{ atMs: 500 }]);
   });
 });

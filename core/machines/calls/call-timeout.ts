@@ -22,7 +22,7 @@
 
 import { assign, emit, setup } from 'xstate';
 import { types, type Clocked } from '../plan.ts';
-import { isMadeFor, passedOn, settled, turnedAway } from './layer.ts';
+import { isMadeFor, forwardedCall, settled, turnedAway } from './layer.ts';
 import type { Call, Cancel, Connected, Outcome, Reconfigured, Settled, Addressed } from './layer.ts';
 
 export interface CallTimeoutInput extends Addressed {
@@ -55,7 +55,7 @@ type CallTimeoutEvent = Clocked<
 type CallTimeoutEffect = Call | Cancel | Settled;
 
 /** What the source gives requests: a connection within 3.05 s, and never 27 s without a byte; the call may take for ever. */
-export const asWritten: Omit<CallTimeoutInput, 'name'> = {
+export const timeoutsAsWritten: Omit<CallTimeoutInput, 'name'> = {
   connectTimeoutMs: 3050,
   readTimeoutMs: 27_000,
   callersDeadline: 'ignored',
@@ -70,7 +70,7 @@ export const abandoning: Omit<CallTimeoutInput, 'name'> = {
 };
 
 /** The same patience for the connection, and an end to the whole. */
-export const corrected: Omit<CallTimeoutInput, 'name'> = {
+export const timeoutsCorrected: Omit<CallTimeoutInput, 'name'> = {
   connectTimeoutMs: 3050,
   totalMs: 10_000,
   callersDeadline: 'kept',
@@ -94,7 +94,7 @@ export const callTimeoutMachine = setup({
   actions: {
     begin: assign(({ context, event }) => {
       const call = event as Call;
-      return { call: passedOn(call, call.from), beganAtMs: event.nowMs, endsAtMs: endOf(context, event) };
+      return { call: forwardedCall(call, call.from), beganAtMs: event.nowMs, endsAtMs: endOf(context, event) };
     }),
     /** A call under way is given the new time from when it began. */
     reconfigure: assign(({ context, event }) => {
@@ -169,7 +169,7 @@ function leftMs({ endsAtMs }: CallTimeoutContext, { nowMs }: CallTimeoutEvent): 
 }
 
 function passed(context: CallTimeoutContext, event: Clocked<Call>): Call {
-  const { leftMs: _, ...made } = passedOn(event, context.name);
+  const { leftMs: _, ...made } = forwardedCall(event, context.name);
   const left = endOf(context, event) - event.nowMs;
   return left < Infinity && context.callersDeadline === 'kept' ? { ...made, leftMs: left } : made;
 }

@@ -13,7 +13,7 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { outcomeOf, passedOn, settled } from './layer.ts';
+import { fromEndpointAnswer, forwardedCall, settled } from './layer.ts';
 import type { Call, Cancel, Connected, EndpointAnswer, Settled, Asking } from './layer.ts';
 import { doing, types, type Clocked, type Plan } from '../plan.ts';
 
@@ -53,7 +53,9 @@ export const connectingCallMachine = setup({
   actions: {
     dial: doing(dial),
     send: doing(send),
-    settle: emit(({ context, event }) => settled(awaitedOf(context, event)!, outcomeOf(event as EndpointAnswer))),
+    settle: emit(({ context, event }) =>
+      settled(awaitedOf(context, event)!, fromEndpointAnswer(event as EndpointAnswer)),
+    ),
     forget: assign(({ context, event }) => ({
       dialling: without(context.dialling, event.call),
       asking: without(context.asking, event.call),
@@ -88,7 +90,7 @@ function dial({ endpoint, dialling }: ConnectingCallContext, event: Clocked<Call
 function send(context: ConnectingCallContext, { call, nowMs }: Accepted): Step {
   const { name, endpoint, dialling, asking, tells = {} } = context;
   const dialled = dialling.find((one) => one.call === call)!;
-  const { from, ...message } = passedOn(dialled, name, nowMs - dialled.nowMs);
+  const { from, ...message } = forwardedCall(dialled, name, nowMs - dialled.nowMs);
   const told = (tells[dialled.from] ?? []).map((to) => ({ type: 'connected', call, to }) as const);
   return {
     change: { dialling: without(dialling, call), asking: [...asking, { call, from: dialled.from }] },

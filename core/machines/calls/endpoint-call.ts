@@ -13,7 +13,7 @@
 
 import { assign, emit, setup } from 'xstate';
 import { types } from '../plan.ts';
-import { outcomeOf, passedOn, settled } from './layer.ts';
+import { fromEndpointAnswer, forwardedCall, settled } from './layer.ts';
 import type { Call, Cancel, EndpointAnswer, Settled, Asking } from './layer.ts';
 
 interface EndpointCallInput {
@@ -35,14 +35,16 @@ export const endpointCallMachine = setup({
   guards: { isAsked: ({ context, event }) => askingOf(context, event) !== undefined },
   actions: {
     ask: emit(({ context, event }) => {
-      const { from: _, ...message } = passedOn(event as Call, context.name);
+      const { from: _, ...message } = forwardedCall(event as Call, context.name);
       return { type: 'post', to: context.endpoint, message };
     }),
     note: assign(({ context, event }) => {
       const { call, from } = event as Call;
       return { asking: [...context.asking, { call, from }] };
     }),
-    settle: emit(({ context, event }) => settled(askingOf(context, event)!, outcomeOf(event as EndpointAnswer))),
+    settle: emit(({ context, event }) =>
+      settled(askingOf(context, event)!, fromEndpointAnswer(event as EndpointAnswer)),
+    ),
     forget: assign(({ context, event }) => ({ asking: context.asking.filter(({ call }) => call !== event.call) })),
   },
 }).createMachine({

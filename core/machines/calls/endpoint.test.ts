@@ -4,7 +4,7 @@ import type { Fault } from '../../scenario/faults.ts';
 import { simulate } from '../../sim/simulate.ts';
 import { header } from '../fixtures/sessions.ts';
 import { chargeMachine } from '../idempotency/charge.ts';
-import { answerOf, outcomeOf } from './layer.ts';
+import { toEndpointAnswer, fromEndpointAnswer } from './layer.ts';
 import { endpointCallMachine } from './endpoint-call.ts';
 import { endpointMachine } from './endpoint.ts';
 
@@ -58,7 +58,7 @@ test('what has come of a call is the same on both sides of the network', () => {
   );
   fc.assert(
     fc.property(fc.oneof(failed, succeeded), (outcome) => {
-      expect(outcomeOf(answerOf('a', outcome))).toEqual(outcome);
+      expect(fromEndpointAnswer(toEndpointAnswer('a', outcome))).toEqual(outcome);
     }),
   );
 });

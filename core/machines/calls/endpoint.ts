@@ -11,7 +11,7 @@
  */
 
 import { setup } from 'xstate';
-import { answerOf, passedOn } from './layer.ts';
+import { toEndpointAnswer, forwardedCall } from './layer.ts';
 import type { Call, EndpointAnswer, Settled, Addressed, Asking } from './layer.ts';
 import { doing, nothing, types, type Plan } from '../plan.ts';
 
@@ -26,7 +26,7 @@ type Step = Plan<EndpointContext, EndpointEffect>;
 
 function passOn({ name, serving }: EndpointContext, asked: Call): Step {
   const { call, from } = asked;
-  return { change: { serving: [...serving, { call, from }] }, effects: [passedOn(asked, name)] };
+  return { change: { serving: [...serving, { call, from }] }, effects: [forwardedCall(asked, name)] };
 }
 
 function answer({ serving }: EndpointContext, { call, outcome }: Settled): Step {
@@ -34,7 +34,7 @@ function answer({ serving }: EndpointContext, { call, outcome }: Settled): Step 
   if (!served) return nothing;
   return {
     change: { serving: serving.filter((one) => one !== served) },
-    effects: [{ type: 'post', to: served.from, message: answerOf(call, outcome) }],
+    effects: [{ type: 'post', to: served.from, message: toEndpointAnswer(call, outcome) }],
   };
 }
 

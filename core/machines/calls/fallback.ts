@@ -12,7 +12,7 @@
 
 import { assign, emit, setup } from 'xstate';
 import { types } from '../plan.ts';
-import { passedOn, settled } from './layer.ts';
+import { forwardedCall, settled } from './layer.ts';
 import type { Addressed, Asking, Call, Settled } from './layer.ts';
 
 interface FallbackInput extends Addressed {
@@ -32,7 +32,7 @@ export const fallbackMachine = setup({
       const { call, from } = event as Call;
       return { asking: { call, from } };
     }),
-    passOn: emit(({ context, event }) => passedOn(event as Call, context.name)),
+    passOn: emit(({ context, event }) => forwardedCall(event as Call, context.name)),
     answer: emit(({ context: { asking, value }, event }) => {
       const { outcome } = event as Settled;
       return settled(asking!, outcome.type === 'succeeded' ? outcome : { type: 'succeeded', value });

@@ -20,7 +20,15 @@
 
 import { assign, emit, setup } from 'xstate';
 import { doing, types, type Clocked, type Plan } from '../plan.ts';
-import { passedOn, turnedAway, type Call, type Cancel, type Failure, type Settled, type Addressed } from './layer.ts';
+import {
+  forwardedCall,
+  turnedAway,
+  type Call,
+  type Cancel,
+  type Failure,
+  type Settled,
+  type Addressed,
+} from './layer.ts';
 
 type HedgeEvent = Clocked<Call | Cancel | Settled>;
 type HedgeEffect = Call | Cancel | Settled;
@@ -166,7 +174,7 @@ function cancelled({ underWay }: HedgeContext): Planned {
 }
 
 function beginning(context: HedgeContext, come: Call & { nowMs: number }): HedgeContext {
-  const call = passedOn(come, come.from);
+  const call = forwardedCall(come, come.from);
   const isSafe = context.hedges === 'everything' || call.idempotent === true || call.key !== undefined;
   const most = isSafe ? context.totalCalls : 1;
   return {

@@ -97,7 +97,7 @@ export interface Failure {
  * The same call as a policy makes it below: with what is left of its time after `waitedMs`, and without the fields that were
  * only about how it got here (when it arrived, and which of several recipients it was for).
  */
-export function passedOn(asked: Call, from: string, waitedMs = 0): Call {
+export function forwardedCall(asked: Call, from: string, waitedMs = 0): Call {
   const { nowMs: _, to: __, ...call } = asked as Call & { nowMs?: number; to?: string };
   if (call.leftMs === undefined) return { ...call, from };
   return { ...call, from, leftMs: Math.max(0, call.leftMs - waitedMs) };
@@ -109,7 +109,7 @@ export type EndpointAnswer =
   /** It certainly did not happen, unless it says otherwise. */
   | { type: 'refused'; call: string; error?: string; definite?: boolean; retryAfterMs?: number };
 
-export function outcomeOf(answer: EndpointAnswer): Outcome {
+export function fromEndpointAnswer(answer: EndpointAnswer): Outcome {
   switch (answer.type) {
     case 'throttled':
       return { type: 'failed', error: 'throttled', definite: true, retryAfterMs: answer.retryAfterMs };
@@ -123,7 +123,7 @@ export function outcomeOf(answer: EndpointAnswer): Outcome {
 }
 
 /** The same the other way round: what an endpoint posts back when a call has ended like this. */
-export function answerOf(call: string, outcome: Outcome): EndpointAnswer {
+export function toEndpointAnswer(call: string, outcome: Outcome): EndpointAnswer {
   const { type, ...found } = outcome;
   return { type: type === 'succeeded' ? 'answered' : 'refused', call, ...found };
 }

@@ -17,7 +17,7 @@ export interface WallClock {
 export const trueClock: WallClock = { offsetMs: 0, rate: 1, steps: [] };
 
 /** @returns what the clock shows at a true instant, in milliseconds. */
-export function reading({ offsetMs, rate, steps }: WallClock, nowMs: number): number {
+export function clockReading({ offsetMs, rate, steps }: WallClock, nowMs: number): number {
   const stepped = steps.reduce((sum, { atMs, byMs }) => (atMs <= nowMs ? sum + byMs : sum), 0);
   return offsetMs + nowMs * rate + stepped;
 }

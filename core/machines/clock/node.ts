@@ -18,7 +18,15 @@ import { assign, emit, setup } from 'xstate';
 import { types } from '../plan.ts';
 import { hybridBound, hybridReceive, hybridRestart, hybridStart, hybridTick } from './hybrid-clock.ts';
 import type { HybridRules, HybridTime } from './hybrid-clock.ts';
-import { lamportReceive, lamportStart, lamportTick, reading, stepped, vectorReceive, vectorTick } from './clocks.ts';
+import {
+  lamportReceive,
+  lamportStart,
+  lamportTick,
+  clockReading,
+  stepped,
+  vectorReceive,
+  vectorTick,
+} from './clocks.ts';
 import type { VectorClock, WallClock } from './clocks.ts';
 
 interface ClockNodeInput {
@@ -105,7 +113,7 @@ const begin: Stamp = { wallMs: 0, lamport: lamportStart, vector: {}, hybrid: hyb
 
 /** Wall clocks are read in whole milliseconds. */
 function wallOf({ wall }: ClockNodeContext, nowMs: number): number {
-  return Math.floor(reading(wall, nowMs));
+  return Math.floor(clockReading(wall, nowMs));
 }
 
 function tick(context: ClockNodeContext, nowMs: number): Stamp {

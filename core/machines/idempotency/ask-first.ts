@@ -14,7 +14,7 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { passedOn, settled } from '../calls/layer.ts';
+import { forwardedCall, settled } from '../calls/layer.ts';
 import type { Addressed, Call, Cancel, Settled } from '../calls/layer.ts';
 import { types } from '../plan.ts';
 
@@ -42,8 +42,8 @@ export const askFirstMachine = setup({
   },
   actions: {
     begin: assign(({ event }) => ({ call: event as Call })),
-    ask: emit(({ context: { call, name, statement } }) => ({ ...passedOn(call!, name), to: statement })),
-    pay: emit(({ context: { call, name, payments } }) => ({ ...passedOn(call!, name), to: payments })),
+    ask: emit(({ context: { call, name, statement } }) => ({ ...forwardedCall(call!, name), to: statement })),
+    pay: emit(({ context: { call, name, payments } }) => ({ ...forwardedCall(call!, name), to: payments })),
     stopAsking: emit(({ context, event }) => ({ type: 'cancel', call: event.call, to: context.statement })),
     stopPaying: emit(({ context, event }) => ({ type: 'cancel', call: event.call, to: context.payments })),
     answer: emit(({ context, event }) => settled(context.call!, (event as Settled).outcome)),

@@ -21,7 +21,15 @@
 
 import { setup } from 'xstate';
 import { doing, nothing, types, type Clocked, type Plan } from '../plan.ts';
-import { passedOn, settled, type Call, type Cancel, type Failure, type Outcome, type Settled } from '../calls/layer.ts';
+import {
+  forwardedCall,
+  settled,
+  type Call,
+  type Cancel,
+  type Failure,
+  type Outcome,
+  type Settled,
+} from '../calls/layer.ts';
 import type { Consult, Consulted, StoreRequest } from './store.ts';
 
 export interface IdempotencyInput {
@@ -137,7 +145,7 @@ function claim(context: IdempotencyContext, { nowMs, ...call }: Clocked<Call>): 
 }
 
 function run(context: IdempotencyContext, handling: Handling, nowMs: number): Step {
-  const below = passedOn(handling.call, context.name, nowMs - handling.calledMs);
+  const below = forwardedCall(handling.call, context.name, nowMs - handling.calledMs);
   return keep(context, { ...handling, phase: 'running' }, [below]);
 }
 

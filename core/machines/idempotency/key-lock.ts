@@ -15,7 +15,7 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { passedOn, settled } from '../calls/layer.ts';
+import { forwardedCall, settled } from '../calls/layer.ts';
 import type { Addressed, Call, Outcome, Settled } from '../calls/layer.ts';
 import { types } from '../plan.ts';
 import type { Consult, Consulted, StoreRequest } from './store.ts';
@@ -43,7 +43,7 @@ export const keyLockMachine = setup({
       consult(context, { op: 'claim', key: lockOf(context), fingerprint: '', forMs: context.leaseMs }),
     ),
     noteFence: assign(({ event }) => ({ fence: ((event as Consulted).result as { fence: number }).fence })),
-    call: emit(({ context }) => passedOn(context.call!, context.name)),
+    call: emit(({ context }) => forwardedCall(context.call!, context.name)),
     noteOutcome: assign(({ event }) => ({ outcome: (event as Settled).outcome })),
     release: emit(({ context }) => consult(context, { op: 'release', key: lockOf(context), fence: context.fence })),
     answer: emit(({ context }) => settled(context.call!, context.outcome!)),

@@ -10,7 +10,7 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { answerOf, type Call, type EndpointAnswer } from '../calls/layer.ts';
+import { toEndpointAnswer, type Call, type EndpointAnswer } from '../calls/layer.ts';
 import { types } from '../plan.ts';
 
 type Charged = { type: 'charged'; charge: string };
@@ -22,7 +22,7 @@ export const statementMachine = setup({
     note: assign(({ event }) => ({ latest: { value: (event as Charged).charge } })),
     answer: emit(({ context, event }) => {
       const { call, from } = event as Call;
-      return { type: 'post', to: from, message: answerOf(call, { type: 'succeeded', ...context.latest }) };
+      return { type: 'post', to: from, message: toEndpointAnswer(call, { type: 'succeeded', ...context.latest }) };
     }),
   },
 }).createMachine({

@@ -5,7 +5,7 @@ import {
   aimd,
   drawn,
   gradient2,
-  needsDraw,
+  probeNeedsDraw,
   permitsOf,
   startingLimit,
   vegas,
@@ -75,14 +75,14 @@ describe('Vegas', () => {
     const spanned = (count: number) =>
       after(vegas, times(1, { rttMs: 300 }), { ...drawn(startingLimit(vegas), draw), rttMs: 100, count });
     expect(spanned(calls - 2)).toMatchObject({ rttMs: 100, count: calls - 1 });
-    expect(needsDraw(vegas, spanned(calls - 2))).toBe(false);
+    expect(probeNeedsDraw(vegas, spanned(calls - 2))).toBe(false);
     expect(spanned(calls - 1)).toMatchObject({ rttMs: 300, count: 0 });
-    expect(needsDraw(vegas, spanned(calls - 1))).toBe(true);
+    expect(probeNeedsDraw(vegas, spanned(calls - 1))).toBe(true);
   });
 
   test('alone needs chance', () => {
     const rules = [aimd, vegas, gradient2, { kind: 'fixed', limit: 3 } as const];
-    expect(rules.filter((rule) => needsDraw(rule, startingLimit(rule)))).toEqual([vegas]);
+    expect(rules.filter((rule) => probeNeedsDraw(rule, startingLimit(rule)))).toEqual([vegas]);
   });
 });
 

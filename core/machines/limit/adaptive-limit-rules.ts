@@ -77,7 +77,7 @@ export function startingLimit(rule: LimitRule): Limit {
 }
 
 /** Whether chance has to say when it looks again. */
-export function needsDraw(rule: LimitRule, { span }: Limit): boolean {
+export function probeNeedsDraw(rule: LimitRule, { span }: Limit): boolean {
   return rule.kind === 'vegas' && span === undefined;
 }
 

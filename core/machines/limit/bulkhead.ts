@@ -20,10 +20,10 @@
  */
 
 import { setup } from 'xstate';
-import { passedOn, turnedAway } from '../calls/layer.ts';
+import { forwardedCall, turnedAway } from '../calls/layer.ts';
 import type { Call, Cancel, Outcome, Reconfigured, Settled, Addressed } from '../calls/layer.ts';
 import { doing, knows, types, type Clocked, type Plan } from '../plan.ts';
-import { adjusted, drawn, needsDraw, permitsOf, startingLimit } from './adaptive-limit-rules.ts';
+import { adjusted, drawn, probeNeedsDraw, permitsOf, startingLimit } from './adaptive-limit-rules.ts';
 import type { Limit, LimitRule } from './adaptive-limit-rules.ts';
 import { averageServiceMs, cannotMeet } from './shedding.ts';
 
@@ -169,7 +169,7 @@ function jitter({ limit }: Places, { draw, nowMs }: Clocked<Drawn>): Step {
 }
 
 function draws({ rule, limit }: Places): PlacesEffect[] {
-  return needsDraw(rule, limit) ? [{ type: 'draw' }] : [];
+  return probeNeedsDraw(rule, limit) ? [{ type: 'draw' }] : [];
 }
 
 /**
@@ -229,7 +229,7 @@ function admitted({ name, limit, inside, waiting, nowMs }: Places): Step {
   }));
   return {
     change: { nowMs, inside: [...inside, ...entering], waiting: waiting.slice(next.length) },
-    effects: next.map(({ asked, sinceMs }) => passedOn(asked, name, nowMs - sinceMs)),
+    effects: next.map(({ asked, sinceMs }) => forwardedCall(asked, name, nowMs - sinceMs)),
   };
 }
 

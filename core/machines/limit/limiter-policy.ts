@@ -22,7 +22,7 @@
  */
 
 import { setup } from 'xstate';
-import { passedOn, settled, type Call, type Cancel, type Settled, type Addressed } from '../calls/layer.ts';
+import { forwardedCall, settled, type Call, type Cancel, type Settled, type Addressed } from '../calls/layer.ts';
 import { book, freshStanding, isAsNew, type Quota, type QuotaState } from './limiter-quota.ts';
 import { doing, knows, nothing, types, type Clocked, type Plan } from '../plan.ts';
 
@@ -180,7 +180,7 @@ function standing({ quota }: Limiter, standings: Limiter['passed'], whose: strin
 
 function admission({ name }: Limiter, { call, from, cameMs }: Waiting, nowMs: number): LimiterPolicyEffect {
   if (!call) return { type: 'post', to: from, message: { type: 'admitted' } };
-  return passedOn(call, name, nowMs - cameMs);
+  return forwardedCall(call, name, nowMs - cameMs);
 }
 
 function turnedAway({ call, from }: Asked, retryAfterMs: number): LimiterPolicyEffect {

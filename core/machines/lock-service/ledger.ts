@@ -52,9 +52,13 @@ export function acquire(ledger: Ledger, request: Received<LockRequest & { type: 
   if (id in ledger.letGo || isClosed(ledger, asker)) return nothing;
   const granted = (now: Ledger) => says(answer(asker, { type: 'granted', sentMs, ...tokenOf(now) }));
   if (owner?.id === id)
-    return inTurn(ledger, () => (isRenewed(ledger) ? knows({ owner: asker, version: version + 1 }) : nothing), granted);
+    return inSequence(
+      ledger,
+      () => (isRenewed(ledger) ? knows({ owner: asker, version: version + 1 }) : nothing),
+      granted,
+    );
   if (!owner || request.over === version)
-    return inTurn(
+    return inSequence(
       ledger,
       (now) => vacate(now, 'takenOver'),
       (now) => grant(now, asker),
@@ -82,7 +86,7 @@ export function renew(ledger: Ledger, { id, from: address, sentMs, nowMs }: Rece
 export function release(ledger: Ledger, { id, from: address, nowMs }: Received<LockRequest>): LedgerUpdate {
   const { owner, line, letGo } = ledger;
   const type = letGo[id] ?? (owner?.id === id ? 'released' : 'notOwned');
-  return inTurn(
+  return inSequence(
     ledger,
     () => knows({ letGo: { ...letGo, [id]: type }, line: line.filter((one) => one.id !== id) }),
     () => says(answer({ id, address }, { type })),
@@ -110,7 +114,7 @@ export function isClosed({ name, closedMs }: Ledger, { holder, askedMs }: Claima
 
 /** Ends the owner's turn, and tells those who wait. */
 export function passOn(ledger: Ledger, why: ReleaseReason, nowMs: number): LedgerUpdate {
-  return inTurn(
+  return inSequence(
     ledger,
     (now) => vacate(now, why),
     (now) => (now.rules.waiters === 'queue' ? handOver(now, nowMs) : nothing),
@@ -128,7 +132,7 @@ export function termFrom({ rules, clock }: Ledger, nowMs: number): Pick<Claimant
 }
 
 /** One entry of several steps, each of which sees the changes of those before it. */
-export function inTurn<L extends Ledger>(
+export function inSequence<L extends Ledger>(
   ledger: L,
   ...steps: ((now: L) => Plan<L, LedgerEffect> | LedgerUpdate)[]
 ): Plan<L, LedgerEffect> {

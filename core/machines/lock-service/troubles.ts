@@ -1,7 +1,16 @@
 /** What a lock service makes of faults: connections that close or go silent, a clock that jumps, its own outage. */
 
 import { knows, nothing, type Plan } from '../plan.ts';
-import { inTurn, isClosed, passOn, termFrom, wake, type Claimant, type Ledger, type LedgerEffect } from './ledger.ts';
+import {
+  inSequence,
+  isClosed,
+  passOn,
+  termFrom,
+  wake,
+  type Claimant,
+  type Ledger,
+  type LedgerEffect,
+} from './ledger.ts';
 import type { ServerFailure } from './rules.ts';
 
 export interface Server extends Ledger {
@@ -38,7 +47,7 @@ export function noticeFault(server: Server, news: FaultNews): Outcome {
     return setClock(server, begins ? [...server.skews, fault] : withoutFirst(server.skews, isThis), nowMs);
   }
   if (server.rules.watches !== 'connection') return nothing;
-  return inTurn(
+  return inSequence(
     server,
     () => noteConnections(server, news),
     (now) => dropClosed(now, nowMs),
@@ -47,7 +56,7 @@ export function noticeFault(server: Server, news: FaultNews): Outcome {
 
 /** What is left of the lock when the server is back. Those who waited connect and ask again. */
 export function recover(server: Server, { nowMs }: { nowMs: number }): Outcome {
-  return inTurn(
+  return inSequence(
     server,
     // A skew may have ended while it was down.
     () => setClock(server, server.skews, nowMs),
@@ -62,7 +71,7 @@ function meetFate(server: Server, nowMs: number): Outcome {
   if (fate === 'kept') return nothing;
   if (fate === 'startsAgain')
     return changed(server, (one) => ({ ...one, ...termFrom(server, nowMs + (rules.graceMs ?? 0)) }));
-  return inTurn(
+  return inSequence(
     server,
     // The count is forgotten with the grant: the next holder gets the same number.
     () => knows({ line: [], grants: owner ? grants - 1 : grants }),
@@ -88,7 +97,7 @@ function noteConnections({ name, cutOff, closedMs }: Server, { begins, fault }: 
 function dropClosed(server: Server, nowMs: number): Outcome {
   const { owner, line, cutOff } = server;
   const isGone = (one: Claimant) => isClosed(server, one) && !cutOff.some(({ holder }) => holder === one.holder);
-  return inTurn(
+  return inSequence(
     server,
     () => ({ change: { line: line.filter((one) => !isGone(one)) }, effects: line.filter(isGone).map(wake) }),
     (now) => (owner && isGone(owner) ? passOn(now, 'closed', nowMs) : nothing),
@@ -99,7 +108,7 @@ function dropClosed(server: Server, nowMs: number): Outcome {
 function setClock(server: Server, skews: readonly Fault[], nowMs: number): Outcome {
   const { rate = 1, offsetMs = 0 } = skews.at(-1) ?? {};
   const jumpMs = server.rules.byTimeOfDay ? offsetMs - server.clock.offsetMs : 0;
-  return inTurn(
+  return inSequence(
     server,
     () => knows({ skews, clock: { rate, offsetMs } }),
     (now) =>

@@ -33,7 +33,7 @@
 import { and, assign, emit, setup } from 'xstate';
 import type { ErrorName } from '../../zk/errors.ts';
 import type { Request } from '../../zk/messages.ts';
-import { joinPath, nameOf } from '../../zk/paths.ts';
+import { joinPath, baseName } from '../../zk/paths.ts';
 import { asks, type Replied } from '../session/events.ts';
 import { types, when } from '../plan.ts';
 import { aheadOf } from './line.ts';
@@ -203,5 +203,5 @@ export const homemadeLockMachine = setup({
 /** @returns who is ahead of us in a listing; undefined for any other reply, or if we aren't listed. */
 function aheadIn({ own }: HomemadeLockContext, event: HomemadeLockEvent): string[] | undefined {
   if (!isAnswer(event, 'list') || event.error !== null) return undefined;
-  return aheadOf((event.body as { children: readonly string[] }).children, nameOf(own));
+  return aheadOf((event.body as { children: readonly string[] }).children, baseName(own));
 }

@@ -8,7 +8,7 @@ import type { Cue } from '../../scenario/scenario.ts';
 import { simulate } from '../../sim/simulate.ts';
 import { drive, type Driven } from '../fixtures/drive.ts';
 import { header } from '../fixtures/sessions.ts';
-import { lineOf, semaphoreMachine } from './semaphore.ts';
+import { queueLockPath, semaphoreMachine } from './semaphore.ts';
 import { lockMachine } from './lock.ts';
 import { sessionMachine } from '../session/session.ts';
 
@@ -91,7 +91,7 @@ function leaser(name: string): Actors {
     },
     [line]: {
       machine: lockMachine,
-      input: { path: lineOf('/leases'), contender: name, permits: 1 },
+      input: { path: queueLockPath('/leases'), contender: name, permits: 1 },
       clocked: true,
       wires: {
         submit: [session],

@@ -79,7 +79,7 @@ type SemaphoreEffect =
 type Purpose = 'make-parent' | 'count' | 'lease' | 'verify' | 'return';
 
 /** @returns the path of the lock that keeps the line for the leases at `path`. Source: `Semaphore.lock_path` of kazoo. */
-export function lineOf(path: string): string {
+export function queueLockPath(path: string): string {
   return `${path}-__lock__`;
 }
 

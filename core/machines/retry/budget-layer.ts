@@ -14,9 +14,17 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { passedOn, settled, turnedAway, type Call, type Cancel, type Settled, type Addressed } from '../calls/layer.ts';
+import {
+  forwardedCall,
+  settled,
+  turnedAway,
+  type Call,
+  type Cancel,
+  type Settled,
+  type Addressed,
+} from '../calls/layer.ts';
 import { types, type Clocked } from '../plan.ts';
-import { affordsRetry, entered, openingBalance, retryCost, type Balance, type RetryBudget } from './budget.ts';
+import { affordsRetry, applyToBudget, openingBalance, retryCost, type Balance, type RetryBudget } from './budget.ts';
 
 export interface RetryBudgetInput extends Addressed {
   budget: RetryBudget;
@@ -47,10 +55,10 @@ export const retryBudgetMachine = setup({
     admit: assign(({ context, event }) => {
       const { call, from, nowMs } = event as Clocked<Call>;
       const cost = costOf(context, event);
-      const balance = entered(context.budget, context.balance, isRetry(event) ? 'retry' : 'request', nowMs, cost);
+      const balance = applyToBudget(context.budget, context.balance, isRetry(event) ? 'retry' : 'request', nowMs, cost);
       return { balance, underWay: [...context.underWay, { call, from, cost }] };
     }),
-    passOn: emit(({ context, event }) => passedOn(event as Call, context.name)),
+    passOn: emit(({ context, event }) => forwardedCall(event as Call, context.name)),
     turnDown: emit(({ event }) => turnedAway(event as Call, 'overBudget')),
     reckon: assign(({ context, event }) => ({
       balance: reckoned(context, event as Clocked<Settled>),
@@ -107,8 +115,8 @@ function reckoned(context: RetryBudgetContext, event: Clocked<Settled>): Balance
   const { cost } = underWay(context, event)!;
   if (outcome.type === 'succeeded')
     return cost > 0
-      ? entered(budget, balance, 'retrySuccess', nowMs, cost)
-      : entered(budget, balance, 'success', nowMs);
+      ? applyToBudget(budget, balance, 'retrySuccess', nowMs, cost)
+      : applyToBudget(budget, balance, 'success', nowMs);
   const isCounted = counts === 'anything' || counts.includes(outcome.error);
-  return isCounted ? entered(budget, balance, 'failure', nowMs) : balance;
+  return isCounted ? applyToBudget(budget, balance, 'failure', nowMs) : balance;
 }

@@ -7,7 +7,7 @@ import {
   affordsRetry,
   awsRetryQuota,
   awsRetryQuota2026,
-  entered,
+  applyToBudget,
   finagleBudget,
   grpcThrottling,
   openingBalance,
@@ -26,7 +26,7 @@ function after(
   nowMs = 0,
   balance = openingBalance(budget),
 ): Balance {
-  return entries.reduce((before, entry) => entered(budget, before, entry, nowMs), balance);
+  return entries.reduce((before, entry) => applyToBudget(budget, before, entry, nowMs), balance);
 }
 
 const times = (many: number, entry: BudgetEvent): BudgetEvent[] => Array.from({ length: many }, () => entry);
@@ -34,7 +34,7 @@ const times = (many: number, entry: BudgetEvent): BudgetEvent[] => Array.from({ 
 /** How many retries in a row it affords. */
 function affordable(budget: RetryBudget, balance: Balance, nowMs = 0): number {
   let many = 0;
-  for (let now = balance; affordsRetry(budget, now, nowMs); many++) now = entered(budget, now, 'retry', nowMs);
+  for (let now = balance; affordsRetry(budget, now, nowMs); many++) now = applyToBudget(budget, now, 'retry', nowMs);
   return many;
 }
 
@@ -93,7 +93,7 @@ describe('the AWS SDKs’', () => {
     const affords = (error: string) => {
       let [balance, count] = [openingBalance(budget), 0];
       for (; affordsRetry(budget, balance, 0, cost(budget, error)); count++)
-        balance = entered(budget, balance, 'retry', 0, cost(budget, error));
+        balance = applyToBudget(budget, balance, 'retry', 0, cost(budget, error));
       return count;
     };
     expect([affords('reset'), affords('timeout')]).toEqual([100, 50]);
@@ -119,11 +119,11 @@ describe('the AWS SDKs’', () => {
             expect(affordsRetry(quota, balance, 0, retryCost(quota, error))).toBe(affords);
             if (!affords) break;
             [available, last] = [available - amount, amount];
-            balance = entered(quota, balance, 'retry', 0, retryCost(quota, error));
+            balance = applyToBudget(quota, balance, 'retry', 0, retryCost(quota, error));
           }
           if (!succeeds) continue;
           available = Math.min(capacity, available + (last ?? 1));
-          balance = entered(quota, balance, last === undefined ? 'success' : 'retrySuccess', 0, last);
+          balance = applyToBudget(quota, balance, last === undefined ? 'success' : 'retrySuccess', 0, last);
           expect(tokensLeft(quota, balance, 0)).toBe(available);
         }
       }),
@@ -155,7 +155,7 @@ test('a budget is never less than nothing nor more than full, and never pays for
         nowMs += laterMs;
         if (entry === 'retry' && !affordsRetry(budget, balance, nowMs)) continue;
         const before = tokensLeft(budget, balance, nowMs);
-        balance = entered(budget, balance, entry, nowMs);
+        balance = applyToBudget(budget, balance, entry, nowMs);
         const left = tokensLeft(budget, balance, nowMs);
         expect(left).toBeGreaterThanOrEqual(0);
         expect(left).toBeLessThanOrEqual(Math.max(budget.most, budget.reserve));

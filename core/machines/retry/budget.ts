@@ -101,7 +101,7 @@ export function retryCost({ perRetry, perRetryAfter = {} }: RetryBudget, error: 
  * @param cost of the retry, where it is one.
  * @returns the balance after something has happened.
  */
-export function entered(
+export function applyToBudget(
   budget: RetryBudget,
   balance: Balance,
   entry: BudgetEvent,

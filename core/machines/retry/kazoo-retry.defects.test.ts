@@ -16,7 +16,7 @@ const loss = failed('ConnectionLoss');
 const idempotent: NonNullable<Trial['script']> = [{ atMs: 0, event: { ...theCall, idempotent: true } }];
 
 /** Its connection is there before any call. */
-const { connectTimeoutMs: _, ...bounded } = callTimeout.corrected;
+const { connectTimeoutMs: _, ...bounded } = callTimeout.timeoutsCorrected;
 
 /** A timeout that bounds the wait, under a retry that backs off. */
 const corrected =

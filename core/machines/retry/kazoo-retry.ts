@@ -24,7 +24,15 @@
 
 import { assign, emit, setup } from 'xstate';
 import { nextWait, type Backoff, type BackoffWait } from './backoff.ts';
-import { passedOn, settled, turnedAway, type Call, type Cancel, type Outcome, type Settled } from '../calls/layer.ts';
+import {
+  forwardedCall,
+  settled,
+  turnedAway,
+  type Call,
+  type Cancel,
+  type Outcome,
+  type Settled,
+} from '../calls/layer.ts';
 import { doing, types, type Clocked, type Plan } from '../plan.ts';
 
 export interface KazooRetryPolicy {
@@ -90,7 +98,7 @@ export const kazooRetryMachine = setup({
     begin: assign(({ context, event }) => {
       const call = event as Call;
       const fresh = { attempt: 1, wait: undefined, remainingMs: 0, interrupted: false, abandoned: false };
-      return { ...fresh, call: passedOn(call, call.from), stopAtMs: event.nowMs + context.deadlineMs };
+      return { ...fresh, call: forwardedCall(call, call.from), stopAtMs: event.nowMs + context.deadlineMs };
     }),
     try: emit(({ context }) => attemptOf(context)),
     draw: emit({ type: 'draw' }),

@@ -99,17 +99,18 @@ describe('an endpoint that takes the connection at the last moment and then says
   const script = [{ atMs: 0, event: { ...theCall, idempotent: true, leftMs: 20_000 } }];
 
   test('as written holds its caller for 3 (3.05 + 27) + 3 = 93.15 s, whatever the caller has left', () => {
-    const { settled, made } = trial({ layers: over(asWritten, callTimeout.asWritten), ...lastMoment, script });
+    const { settled, made } = trial({ layers: over(asWritten, callTimeout.timeoutsAsWritten), ...lastMoment, script });
     expect(settled[0]!.atMs).toBeCloseTo(3 * (3050 + 27_000) + 3000);
     expect(made.map(({ leftMs }) => leftMs)).toEqual([undefined, undefined, undefined]);
   });
 
   test('corrected lets it go when its time is over, or its own 30 s', () => {
-    const { settled } = trial({ layers: over(corrected, callTimeout.corrected), ...lastMoment, script });
+    const { settled } = trial({ layers: over(corrected, callTimeout.timeoutsCorrected), ...lastMoment, script });
     expect(settled[0]!.atMs).toBeLessThanOrEqual(20_000);
     const patient = [{ atMs: 0, event: { ...theCall, idempotent: true } }];
     expect(
-      trial({ layers: over(corrected, callTimeout.corrected), ...lastMoment, script: patient }).settled[0]!.atMs,
+      trial({ layers: over(corrected, callTimeout.timeoutsCorrected), ...lastMoment, script: patient }).settled[0]!
+        .atMs,
     ).toBeLessThanOrEqual(30_000);
   });
 });

@@ -27,7 +27,7 @@
 
 import { assign, emit, setup } from 'xstate';
 import { isRandom, nextWait, type BackoffWait } from './backoff.ts';
-import { passedOn, settled, turnedAway } from '../calls/layer.ts';
+import { forwardedCall, settled, turnedAway } from '../calls/layer.ts';
 import type { Call, Cancel, Failure, Reconfigured, Settled } from '../calls/layer.ts';
 import { types, type Clocked } from '../plan.ts';
 import type { RetryPolicy } from './policy.ts';
@@ -200,7 +200,7 @@ function patienceMs({ policy: { tryTimeoutMs = Infinity }, deadlineAtMs }: Retry
  */
 function attemptOf(context: RetryContext, nowMs: number): Call {
   const { id, name, attempt, policy } = context;
-  const { leftMs: _, ...call } = passedOn(context.call!, name);
+  const { leftMs: _, ...call } = forwardedCall(context.call!, name);
   const made: Call = { ...call, call: id, attempt };
   const leftMs = policy.callersDeadline === 'kept' ? patienceMs(context, nowMs) : Infinity;
   return leftMs === Infinity ? made : { ...made, leftMs };

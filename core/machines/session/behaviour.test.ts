@@ -9,7 +9,7 @@ import {
   clientPresets,
   dialTimeoutMs,
   nextDial,
-  patienceMs,
+  remainingWaitMs,
   pingIntervalMs,
   readTimeoutMs,
   shuffled,
@@ -193,11 +193,11 @@ test.each([
   [zooKeeper393, 13_000, 0],
   [curator5, 6000, 9000],
 ])('a client that gives up by itself still waits: %#', (behaviour, silentMs, expectedMs) => {
-  expect(patienceMs(behaviour, 9000, silentMs)).toBe(expectedMs);
+  expect(remainingWaitMs(behaviour, 9000, silentMs)).toBe(expectedMs);
 });
 
 test('one that does not has nothing to wait for', () => {
-  expect(() => patienceMs(zooKeeper38, 9000, 0)).toThrow('never gives up');
+  expect(() => remainingWaitMs(zooKeeper38, 9000, 0)).toThrow('never gives up');
 });
 
 test('every server has its place, whatever is drawn', () => {

@@ -195,7 +195,7 @@ export function nextDial(
  * How much longer to wait for a server before the client declares its session expired itself.
  * @param silentMs how long it had heard nothing when it was suspended.
  */
-export function patienceMs({ givesUp }: ClientBehaviour, timeoutMs: number, silentMs: number): number {
+export function remainingWaitMs({ givesUp }: ClientBehaviour, timeoutMs: number, silentMs: number): number {
   if (givesUp === null) throw new Error('a client that never gives up does not wait to');
   return Math.max(0, timeoutMs * givesUp.share - (givesUp.since === 'heard' ? silentMs : 0));
 }

@@ -5,7 +5,7 @@ import { clientPresets } from './behaviour.ts';
 import { drive, type Driven } from '../fixtures/drive.ts';
 import type { SessionInput } from './events.ts';
 import { ownId, sessionMachine, type SessionContext } from './session.ts';
-import { at as placed, listed } from '../fifo.ts';
+import { fifoAt, fifoItems } from '../fifo.ts';
 
 const granted = { type: 'connected', timeoutMs: 6000, sessionId: '0x1a', password: 'c2VjcmV0LXNlY3JldCEhIQ==' };
 const refused = { type: 'connected', timeoutMs: 0, sessionId: '0x0', password: 'AAAAAAAAAAAAAAAAAAAAAA==' };
@@ -203,12 +203,12 @@ test('whatever it hears, and whatever kind of client it is: who asks is answered
           open.add(`r${at}`);
           session.hear(submit(`r${at}`, event.submit));
         } else {
-          session.hear('answer' in event ? reply(placed(context().pending, 0)?.xid ?? 1) : event);
+          session.hear('answer' in event ? reply(fifoAt(context().pending, 0)?.xid ?? 1) : event);
         }
         for (const effect of session.effects())
           if (effect.type === 'replied') expect(open.delete(String(effect['id']))).toBe(true);
         const { pending, queued, authPending } = context();
-        const waiting = [...[...listed(pending), ...listed(queued)].map(({ id }) => id), ...authPending];
+        const waiting = [...[...fifoItems(pending), ...fifoItems(queued)].map(({ id }) => id), ...authPending];
         expect(waiting.filter((id) => id !== ownId).toSorted()).toEqual([...open].toSorted());
       }
     }),

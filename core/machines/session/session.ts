@@ -66,9 +66,9 @@ import { setup } from 'xstate';
 import type { ErrorName } from '../../zk/errors.ts';
 import { authXid, noPassword, noSession, pingXid, setWatchesXid } from '../../zk/messages.ts';
 import type { ConnectResponse, Notification, Reply, Request } from '../../zk/messages.ts';
-import { at, emptyFifo, enqueued, fifoOf, listed, without, type Fifo } from '../fifo.ts';
+import { fifoAt, emptyFifo, enqueued, fifoOf, fifoItems, without, type Fifo } from '../fifo.ts';
 import { doing as doingPlan, types, type Plan } from '../plan.ts';
-import { clientPresets, dialTimeoutMs, nextDial, patienceMs, pingIntervalMs, readTimeoutMs } from './behaviour.ts';
+import { clientPresets, dialTimeoutMs, nextDial, remainingWaitMs, pingIntervalMs, readTimeoutMs } from './behaviour.ts';
 import type { ClientBehaviour } from './behaviour.ts';
 import type {
   Credential,
@@ -178,7 +178,7 @@ export const sessionMachine = setup({
     pingInterval: ({ context }) => pingIntervalMs(context.behaviour, context.timeoutMs, context.draw),
     reconnectWait: ({ context }) => context.waitMs,
     mostSuspended: ({ context }) => context.timeoutMs * (context.behaviour.givesUp?.mostSuspended ?? Infinity),
-    patience: ({ context }) => patienceMs(context.behaviour, context.timeoutMs, context.silentMs),
+    patience: ({ context }) => remainingWaitMs(context.behaviour, context.timeoutMs, context.silentMs),
   },
   guards: {
     accepts: ({ context, event }) =>
@@ -188,14 +188,14 @@ export const sessionMachine = setup({
     refuses: ({ event }) => isConnected(event) && event.message.timeoutMs <= 0,
     replaces: ({ event }) => isConnected(event) && event.message.timeoutMs > 0,
     isPong: ({ event }) => isReply(event) && event.message.xid === pingXid,
-    isNext: ({ context, event }) => isReply(event) && event.message.xid === at(context.pending, 0)?.xid,
+    isNext: ({ context, event }) => isReply(event) && event.message.xid === fifoAt(context.pending, 0)?.xid,
     isAuth: ({ event }) => isReply(event) && event.message.xid === authXid,
     deniesUs: ({ event }) => isReply(event) && event.message.xid === authXid && event.message.error === 'AuthFailed',
     isNotification: ({ event }) => event.type === 'received' && event.message.type === 'notification',
     endsSession: ({ context, event }) =>
       isReply(event) &&
-      event.message.xid === at(context.pending, 0)?.xid &&
-      at(context.pending, 0)?.request.op === 'closeSession',
+      event.message.xid === fifoAt(context.pending, 0)?.xid &&
+      fifoAt(context.pending, 0)?.request.op === 'closeSession',
     minds: ({ context }) => context.behaviour.hangsUp === 'afterReadTimeout',
     pingedInVain: ({ context }) => context.behaviour.hangsUp === 'onUnansweredPing' && context.pinged,
     restsWhenHearing: ({ context }) => context.behaviour.ping.since === 'sentOrHeard',
@@ -540,7 +540,7 @@ function begin(context: SessionContext): Step {
   const { auth, authPending, watches, lastZxid, queued } = context;
   const again = context.behaviour.watches === 'setAgain' ? catchUp(watches, lastZxid) : [];
   let nextXid = context.nextXid;
-  const pending = Array.from(listed(queued), (one) => {
+  const pending = Array.from(fifoItems(queued), (one) => {
     const xid = nextXid;
     nextXid = xidAfter(xid);
     return numbered(one, xid);
@@ -558,7 +558,7 @@ function begin(context: SessionContext): Step {
 
 /** Delivers the answer to the oldest request, and remembers any watch that it set. */
 function answer(context: SessionContext, { error, body, zxid }: Reply): Step {
-  const { id, request, watcher } = at(context.pending, 0)!;
+  const { id, request, watcher } = fifoAt(context.pending, 0)!;
   const left = watchLeft(request, error);
   const settled = error === null ? withoutWatches(context.watches, request) : context.watches;
   const unwatched = settled === context.watches ? [] : goneFrom(settled, watchersOf(context.watches));
@@ -594,7 +594,7 @@ function notify(context: SessionContext, { event, path }: Notification): Step {
 
 /** Fails every request with the same error. Each may or may not have happened; the caller must find out. */
 function fail(context: SessionContext, error: ErrorName): Step {
-  const ids = [...listed(context.pending), ...listed(context.queued)]
+  const ids = [...fifoItems(context.pending), ...fifoItems(context.queued)]
     .flatMap(({ id }) => id)
     .concat(context.authPending);
   return {

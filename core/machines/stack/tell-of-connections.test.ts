@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { breaker, cache, call, hedge, retry, timeout } from './layers.ts';
+import { breakerLayer, cache, endpointLayer, hedgeLayer, retryLayer, timeoutLayer } from './layers.ts';
 import { stack, stacks, tellOfConnections, type Layer } from './stack.ts';
 
-const service = () => call('service', { connects: true });
-const patient = (below: Layer) => timeout(below, { connectTimeoutMs: 100 });
+const service = () => endpointLayer('service', { connects: true });
+const patient = (below: Layer) => timeoutLayer(below, { connectTimeoutMs: 100 });
 
 const told = (actors: ReturnType<typeof stack>, address = 'ana/call') => {
   const { input, wires } = actors[address]!;
@@ -11,38 +11,43 @@ const told = (actors: ReturnType<typeof stack>, address = 'ana/call') => {
 };
 
 test('of a connection hears the timeout that the call came through, and no other that lies beside it', () => {
-  expect(told(stack('ana', retry(patient(service())), { callsAtOnce: 2 }))).toEqual({
+  expect(told(stack('ana', retryLayer(patient(service())), { callsAtOnce: 2 }))).toEqual({
     tells: { 'ana/timeout': ['ana/timeout'], 'ana/timeout-2': ['ana/timeout-2'] },
     connected: ['ana/timeout', 'ana/timeout-2'],
   });
 });
 
 test('whatever lies in between; where calls meet, each that they may have come from', () => {
-  const { tells } = told(stack('ana', patient(retry(patient(breaker(service()))))));
+  const { tells } = told(stack('ana', patient(retryLayer(patient(breakerLayer(service()))))));
   expect(tells).toEqual({ 'ana/breaker': ['ana/timeout-2', 'ana/timeout'] });
-  expect(told(stack('ana', patient(hedge(service()))))).toMatchObject({ tells: { 'ana/hedge': ['ana/timeout'] } });
-  const shared = breaker(service());
+  expect(told(stack('ana', patient(hedgeLayer(service()))))).toMatchObject({ tells: { 'ana/hedge': ['ana/timeout'] } });
+  const shared = breakerLayer(service());
   expect(told(stacks({ ana: patient(shared), bo: patient(shared) }), 'call')).toMatchObject({
     tells: { breaker: ['ana/timeout', 'bo/timeout'] },
   });
 });
 
 test('a timeout that only waits for the answer hears of none', () => {
-  expect(told(stack('ana', timeout(service())))).toEqual({ tells: { 'ana/timeout': [] }, connected: [] });
-  expect(told(stack('ana', timeout(call('service'))))).toEqual({ tells: undefined, connected: undefined });
+  expect(told(stack('ana', timeoutLayer(service())))).toEqual({ tells: { 'ana/timeout': [] }, connected: [] });
+  expect(told(stack('ana', timeoutLayer(endpointLayer('service'))))).toEqual({
+    tells: undefined,
+    connected: undefined,
+  });
 });
 
 test('one that waits for a connection of which nobody tells is refused', () => {
-  expect(() => stack('ana', patient(retry(call('service'))))).toThrow(
+  expect(() => stack('ana', patient(retryLayer(endpointLayer('service'))))).toThrow(
     '"ana/timeout" waits for connections, of which "ana/call" says nothing',
   );
-  expect(() => stack('ana', patient(cache(service(), { store: call('store') })))).toThrow('waits for connections');
+  expect(() => stack('ana', patient(cache(service(), { store: endpointLayer('store') })))).toThrow(
+    'waits for connections',
+  );
 });
 
 test('room for four times as many calls takes about four times the work', () => {
   const readsFor = (callsAtOnce: number) => {
     const bottom = service();
-    const actors = stack('ana', retry(breaker(patient(bottom))), { callsAtOnce });
+    const actors = stack('ana', retryLayer(breakerLayer(patient(bottom))), { callsAtOnce });
     let reads = 0;
     const counted = new Proxy(actors, { get: (all, address: string) => (reads++, all[address]) });
     tellOfConnections(counted, new Map([['ana/call', bottom]]));

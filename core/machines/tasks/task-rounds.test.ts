@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { streams } from '../../sim/server/streams.ts';
 import { taskName } from '../fixtures/tasks.ts';
-import { hashOf } from './task-worker.ts';
+import { shardHash } from './task-worker.ts';
 import { ledClaimsPerSecond, taskRounds, unprunedClaims, type Rounds, type RoundsOf } from '../fixtures/task-rounds.ts';
 import { expectedWins } from './task-rules.ts';
 
@@ -101,7 +101,7 @@ describe('B-2: draining the pool', () => {
 
   test('corrected, with shares by hash, it is the uneven ends that are fought over', () => {
     const tasks = 10_000;
-    const sharded = drained({ tasks, workers: 100, shardOf: (task) => hashOf(taskName(task)) % 100 });
+    const sharded = drained({ tasks, workers: 100, shardOf: (task) => shardHash(taskName(task)) % 100 });
     const free = drained({ tasks, workers: 100 });
     expect(sharded.wasted).toBeLessThan(free.wasted);
     expect(sharded.rounds).toBeGreaterThan(tasks / 100);

@@ -39,7 +39,7 @@ export interface TaskRules {
  *
  * Source: kazoo issue #62.
  */
-export const asWritten: TaskRules = {
+export const taskRulesAsWritten: TaskRules = {
   claim: 'persistent',
   callTimeoutMs: null,
   backOff: null,
@@ -57,10 +57,10 @@ export const asWritten: TaskRules = {
  * The same with claims that go when the session does, and tasks that stay on offer until they are done: nothing is lost
  * for ever, and a slow worker loses the claim and works on.
  */
-export const withEphemeralClaims: TaskRules = { ...asWritten, claim: 'ephemeral' };
+export const withEphemeralClaims: TaskRules = { ...taskRulesAsWritten, claim: 'ephemeral' };
 
 /** One transaction a claim, a bound on every listing, and nobody asks again without having waited. */
-export const corrected: TaskRules = {
+export const taskRulesCorrected: TaskRules = {
   claim: 'transaction',
   callTimeoutMs: 5000,
   backOff: { firstMs: 50, capMs: 60_000 },

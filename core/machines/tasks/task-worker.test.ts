@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Typed } from '../../trace/record.ts';
 import { drive, type Driven } from '../fixtures/drive.ts';
-import { backOffMs, hashOf, orphansAmong, partsOfClaim, taskWorkerMachine } from './task-worker.ts';
-import { asWritten, corrected, withEphemeralClaims, type TaskRules } from './task-rules.ts';
+import { backOffMs, shardHash, orphansAmong, partsOfClaim, taskWorkerMachine } from './task-worker.ts';
+import { taskRulesAsWritten, taskRulesCorrected, withEphemeralClaims, type TaskRules } from './task-rules.ts';
 
 const input = (rules: TaskRules) => ({ ...rules, name: 'ana', path: '/pool', workers: 10, workMs: 100 });
 const ana = (rules: TaskRules) =>
@@ -37,12 +37,13 @@ const asked = (worker: Driven) =>
         : [op, path, ...(mode ? [mode] : [])],
     ];
   });
-const enlisted = () => ana(corrected).hear(replied('enlist', { op: 'create2', path: '/pool/workers/1a', stat }));
+const enlisted = () =>
+  ana(taskRulesCorrected).hear(replied('enlist', { op: 'create2', path: '/pool/workers/1a', stat }));
 const holding = () => enlisted().hear(listed(0, 'b')).hear(drawn(0)).hear(committed);
 
 describe('as written', () => {
   test('a claim is made in one request and taken off the list in another', () => {
-    const worker = ana(asWritten).hear(listed(0, 'a', 'b'));
+    const worker = ana(taskRulesAsWritten).hear(listed(0, 'a', 'b'));
     expect(worker.effects().at(-1)).toEqual({ type: 'draw' });
     expect(asked(worker.hear(drawn(0.5)))).toEqual([['create2', '/pool/pending/b', 'persistent']]);
     expect(asked(worker.hear(made))).toEqual([['delete', '/pool/available/b']]);
@@ -55,7 +56,7 @@ describe('as written', () => {
   });
 
   test('the worker that comes second lists again at once', () => {
-    const worker = ana(asWritten)
+    const worker = ana(taskRulesAsWritten)
       .hear(listed(0, 'a', 'b'))
       .hear(drawn(0))
       .hear(failed('claim', 'NodeExists'));
@@ -63,7 +64,7 @@ describe('as written', () => {
   });
 
   test('it waits for a listing for as long as it takes', () => {
-    expect(ana(asWritten).waiting()).toEqual([]);
+    expect(ana(taskRulesAsWritten).waiting()).toEqual([]);
   });
 
   test('with ephemeral claims, a task is taken off the list when it is done, before its claim', () => {
@@ -74,7 +75,7 @@ describe('as written', () => {
   });
 
   test('what the session says is not heard, until a listing fails for good', () => {
-    const worker = ana(asWritten).hear({ type: 'expired', by: 'ensemble' });
+    const worker = ana(taskRulesAsWritten).hear({ type: 'expired', by: 'ensemble' });
     expect(worker.state()).toBe('listing.patient');
     expect(worker.hear(failed('list-0', 'SessionExpired')).state()).toBe('stopped');
   });
@@ -82,7 +83,7 @@ describe('as written', () => {
 
 describe('corrected', () => {
   test('it says first that it is there, by a znode that goes with its session', () => {
-    expect(asked(ana(corrected))).toEqual([['create2', '/pool/workers/1a', 'ephemeral']]);
+    expect(asked(ana(taskRulesCorrected))).toEqual([['create2', '/pool/workers/1a', 'ephemeral']]);
   });
 
   test('claim and taking off the list are one transaction, and the claim says whose it is', () => {
@@ -107,7 +108,7 @@ describe('corrected', () => {
     const worker = enlisted().hear(listed(0, 'b')).hear(drawn(0)).hear(refused);
     expect([worker.state(), worker.effects()[0]]).toEqual(['backingOff.drawing', { type: 'missed', task: 'b' }]);
     expect(worker.hear(drawn(0.5)).waits()).toEqual({ backOff: 25 });
-    const most = [1, 2, 3, 20].map((losses) => backOffMs({ ...corrected, losses }, 0.999));
+    const most = [1, 2, 3, 20].map((losses) => backOffMs({ ...taskRulesCorrected, losses }, 0.999));
     expect(most.map(Math.round)).toEqual([50, 100, 200, 59_940]);
   });
 
@@ -127,7 +128,7 @@ describe('corrected', () => {
     expect([0, 0.1, 0.2, 0.3, 0.4].map(pick)).toEqual(names.map((name) => `delete /pool/available/${name}`));
   });
 
-  const hundred = { ...input(corrected), workers: 100 };
+  const hundred = { ...input(taskRulesCorrected), workers: 100 };
   const names = (tasks: number) => Array.from({ length: tasks }, (_, task) => `t${task}`);
   const among100 = (form: Partial<TaskRules>, tasks: number) =>
     drive(taskWorkerMachine, { ...hundred, ...form })
@@ -175,7 +176,7 @@ describe('corrected', () => {
   });
 
   test('in batches it tries for the next on the same list, and works when it has tried enough', () => {
-    const worker = drive(taskWorkerMachine, input({ ...corrected, batch: 2, attempts: 'always' }))
+    const worker = drive(taskWorkerMachine, input({ ...taskRulesCorrected, batch: 2, attempts: 'always' }))
       .hear({ type: 'connected', sessionId: '0x1a', timeoutMs: 4000 })
       .hear({ type: 'start' })
       .hear(replied('enlist', { op: 'create2', path: '', stat }))
@@ -192,9 +193,9 @@ describe('corrected', () => {
 
   test('its own share comes first, and then anybody’s', () => {
     const names = ['a', 'b', 'c', 'd', 'e', 'f'];
-    const mine = names.filter((name) => hashOf(name) % 2 === 1);
+    const mine = names.filter((name) => shardHash(name) % 2 === 1);
     const sharded = (...children: string[]) =>
-      drive(taskWorkerMachine, input({ ...asWritten, shard: { index: 1, of: 2 } }))
+      drive(taskWorkerMachine, input({ ...taskRulesAsWritten, shard: { index: 1, of: 2 } }))
         .hear({ type: 'connected', sessionId: '0x1a', timeoutMs: 4000 })
         .hear({ type: 'start' })
         .hear(listed(0, ...children))
@@ -252,10 +253,10 @@ describe('corrected', () => {
 });
 
 test.each([
-  ['no list of tasks', (how: TaskRules) => (how === corrected ? enlisted() : ana(how)), 'list-0'],
-  ['no place to enlist', () => ana(corrected), 'enlist'],
+  ['no list of tasks', (how: TaskRules) => (how === taskRulesCorrected ? enlisted() : ana(how)), 'list-0'],
+  ['no place to enlist', () => ana(taskRulesCorrected), 'enlist'],
 ])('where there is %s it stops, and says why', (_what, begin, id) => {
-  const worker = begin(corrected).hear(failed(id, 'NoNode'));
+  const worker = begin(taskRulesCorrected).hear(failed(id, 'NoNode'));
   expect([worker.state(), worker.effects()]).toEqual([
     'stopped',
     [{ type: 'stopped', error: 'NoNode' }, { type: 'close' }],
@@ -303,7 +304,10 @@ function answers(waits: readonly { id: string; request: { op: string } }[], kind
 
 test('whatever it hears: it begins what it has claimed, ends what it has begun, and each claim ends once', () => {
   const world = fc.record({
-    rules: fc.constantFrom(asWritten, withEphemeralClaims, corrected, { ...corrected, batch: 3 }),
+    rules: fc.constantFrom(taskRulesAsWritten, withEphemeralClaims, taskRulesCorrected, {
+      ...taskRulesCorrected,
+      batch: 3,
+    }),
     kinds: fc.array(fc.nat(15), { minLength: 20, maxLength: 120, size: 'max' }),
   });
   fc.assert(

@@ -603,7 +603,7 @@ export function bytesOf(names: Names): number {
 }
 
 /** FNV-1a, 32 bits: whose shard a task is in. */
-export function hashOf(task: string): number {
+export function shardHash(task: string): number {
   let hash = 0x811c9dc5;
   for (let at = 0; at < task.length; at++) hash = Math.imul(hash ^ task.charCodeAt(at), 0x01000193);
   return hash >>> 0;
@@ -732,7 +732,7 @@ function wantedFor(tasks: number, context: TaskContext): Partial<TaskContext> {
 /** A listing has come: its own share of the tasks while there is any of it, then anybody's. */
 function taken(context: TaskContext, names: Names): Partial<TaskContext> {
   const { shard, batch, watching } = context;
-  const own = shard ? [...names].filter((name) => hashOf(name) % shard.of === shard.index) : names;
+  const own = shard ? [...names].filter((name) => shardHash(name) % shard.of === shard.index) : names;
   return {
     lists: context.lists + 1,
     offered: own.length > 0 ? own : names,

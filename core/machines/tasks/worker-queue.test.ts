@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { listed, type Fifo } from '../fifo.ts';
+import { fifoItems, type Fifo } from '../fifo.ts';
 import { drive, type Driven } from '../fixtures/drive.ts';
 import { exponential } from '../workload/service-time.ts';
 import { workerQueueMachine, type WorkerQueueInput } from './worker-queue.ts';
@@ -24,7 +24,7 @@ const queue = (input: Partial<WorkerQueueInput> = {}): Driven =>
   drive(workerQueueMachine, { servers: 1, serviceMs: 100, ...input });
 
 const waitingAt = (driven: Driven) =>
-  listed(driven.context()['waiting'] as Fifo<{ call: string }>).map((job) => job.call);
+  fifoItems(driven.context()['waiting'] as Fifo<{ call: string }>).map((job) => job.call);
 
 test.each([
   ['free', call('a'), 'saturated', [work('a')]],

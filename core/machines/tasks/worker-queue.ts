@@ -18,7 +18,7 @@
  */
 
 import { setup } from 'xstate';
-import { at, emptyFifo, enqueued, fifoOf, lengthOf, listed, without, type Fifo } from '../fifo.ts';
+import { fifoAt, emptyFifo, enqueued, fifoOf, fifoLength, fifoItems, without, type Fifo } from '../fifo.ts';
 import { settled, type Call, type Cancel, type Settled } from '../calls/layer.ts';
 import { doing, knows, nothing, says, types, type Plan } from '../plan.ts';
 import { fixed, needsDraw, serviceTimeMs, type Spread } from '../workload/service-time.ts';
@@ -76,11 +76,11 @@ export const workerQueueMachine = setup({
   types: types<WorkerQueueInput, WorkerQueueContext, WorkerQueueEvent, WorkerQueueEffect>(),
   guards: {
     takesLastServer: ({ context }) => context.serving.length === context.servers - 1,
-    hasRoom: ({ context }) => context.waitingRoom === undefined || lengthOf(context.waiting) < context.waitingRoom,
+    hasRoom: ({ context }) => context.waitingRoom === undefined || fifoLength(context.waiting) < context.waitingRoom,
     staysSaturated: ({ context, event }) =>
       context.serving.length > context.servers ||
-      firstAlive(context, (event as Heard<Worked>).nowMs) < lengthOf(context.waiting),
-    willBeFree: ({ context, event }) => context.serving.length + lengthOf(context.waiting) < (event as Scale).servers,
+      firstAlive(context, (event as Heard<Worked>).nowMs) < fifoLength(context.waiting),
+    willBeFree: ({ context, event }) => context.serving.length + fifoLength(context.waiting) < (event as Scale).servers,
   },
   actions: {
     begin: act((queue, event: Heard<Call>) => begin(queue, [jobOf(event)])),
@@ -147,9 +147,9 @@ function work({ drawing, serviceMs, spread = fixed }: Queue, { draw }: Drawn): S
 /** A call is done; the server that is free now takes the first that is worth it. */
 function answer(queue: Queue, { id, nowMs }: Heard<Worked>): Step {
   const done = queue.serving.find(({ call }) => call === id);
-  const dead = Array.from({ length: firstAlive(queue, nowMs) }, (_, index) => at(queue.waiting, index)!);
+  const dead = Array.from({ length: firstAlive(queue, nowMs) }, (_, index) => fifoAt(queue.waiting, index)!);
   const serving = queue.serving.filter((job) => job !== done);
-  const next = serving.length < queue.servers ? at(queue.waiting, dead.length) : undefined;
+  const next = serving.length < queue.servers ? fifoAt(queue.waiting, dead.length) : undefined;
   const begun = begin({ ...queue, serving }, next ? [next] : []);
   return {
     change: { ...begun.change, waiting: without(queue.waiting, dead.length + (next ? 1 : 0)) },
@@ -162,7 +162,7 @@ function answer(queue: Queue, { id, nowMs }: Heard<Worked>): Step {
 }
 
 function scale(queue: Queue, { servers }: Scale): Step {
-  const next = listed(queue.waiting).slice(0, Math.max(0, servers - queue.serving.length));
+  const next = fifoItems(queue.waiting).slice(0, Math.max(0, servers - queue.serving.length));
   const begun = begin(queue, next);
   return { ...begun, change: { ...begun.change, servers, waiting: without(queue.waiting, next.length) } };
 }
@@ -170,7 +170,7 @@ function scale(queue: Queue, { servers }: Scale): Step {
 function takeBack(queue: Queue, { call }: Cancel): Step {
   if (!queue.hearsCancel) return nothing;
   return knows({
-    waiting: fifoOf(listed(queue.waiting).filter((job) => job.call !== call)),
+    waiting: fifoOf(fifoItems(queue.waiting).filter((job) => job.call !== call)),
     serving: queue.serving.map((job) => (job.call === call ? { call } : job)),
   });
 }
@@ -178,7 +178,7 @@ function takeBack(queue: Queue, { call }: Cancel): Step {
 /** The index of the first queued call whose caller is still waiting; the queue's length if there is none. */
 function firstAlive({ waiting, dropsDead }: Queue, nowMs: number | undefined): number {
   if (!dropsDead || nowMs === undefined) return 0;
-  const isDead = (index: number) => (at(waiting, index)?.deadMs ?? Infinity) <= nowMs;
+  const isDead = (index: number) => (fifoAt(waiting, index)?.deadMs ?? Infinity) <= nowMs;
   let index = 0;
   while (isDead(index)) index++;
   return index;

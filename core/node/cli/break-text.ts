@@ -2,7 +2,7 @@ import { breaking, type Broken } from '../../language/judge/breaking.ts';
 import { serviceOf } from '../../language/parse/services.ts';
 import { play } from '../../language/index.ts';
 import { verdictOf } from '../../language/judge/verdict.ts';
-import { grouped } from '../../frame/figure/counted.ts';
+import { formatCount } from '../../frame/figure/counted.ts';
 import { simulate } from '../../sim/simulate.ts';
 import { mistakeLines } from '../docs/report.ts';
 import { nameOfText, readText } from '../docs/text-file.ts';
@@ -49,7 +49,7 @@ export async function breakText(file: string, { json, another = [], ...others }:
 function pageOf(broken: Broken, known: readonly string[], service?: string): string {
   const { runs, isDone, text } = broken;
   const cutOff = service ? `${service}, or its server is down,` : 'ZooKeeper';
-  const tried = `${grouped(runs)} runs in which somebody is frozen, restarted or cut off from ${cutOff} for up to a minute.`;
+  const tried = `${formatCount(runs)} runs in which somebody is frozen, restarted or cut off from ${cutOff} for up to a minute.`;
   const rest = isDone ? '' : ' There is more to try.';
   if (text === undefined)
     return `Nothing ${known.length > 0 ? 'else ' : ''}broke it in ${tried} That’s no proof.${rest}\n`;

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { fencesIn } from '../docs/fences.ts';
 import { prove, type Proof } from '../docs/prove.ts';
-import { findingLines, mistakeLines, statusOf, valueOf } from '../docs/report.ts';
+import { findingLines, mistakeLines, exitStatus, jsonReport } from '../docs/report.ts';
 import { decoded } from '../docs/text-file.ts';
 import { verdictLine, withVerdicts, type VerdictLine } from '../docs/verdict-line.ts';
-import { reading } from '../wire/file-lines.ts';
+import { withFileErrors } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';
@@ -33,7 +33,7 @@ function checkPage(
   { seeds = '20', write, site }: Options,
   show: (label: string, part: number) => void,
 ): Checked[] {
-  const bytes = reading(file, () => readFileSync(file));
+  const bytes = withFileErrors(file, () => readFileSync(file));
   const page = decoded(bytes);
   const lines = page.split('\n');
   const isPage = !file.toLowerCase().endsWith('.txt');
@@ -42,7 +42,7 @@ function checkPage(
     const onSeed = (done: number) =>
       show(`${file}:${one.line} · seed ${done + 1} of ${seeds}`, (at + done / Number(seeds)) / texts.length);
     const proof = prove(one.text, { seeds: Number(seeds), onSeed });
-    const verdict = 'before' in one && statusOf(proof) === 0 ? verdictLine(lines, one, proof, site) : undefined;
+    const verdict = 'before' in one && exitStatus(proof) === 0 ? verdictLine(lines, one, proof, site) : undefined;
     return { ...one, file, proof, verdict };
   });
   if (write) {
@@ -73,5 +73,5 @@ function report({ file, line, text, proof, verdict }: Checked, runs: number, { j
     for (const found of findingLines(proof, place, runs, process.stdout.isTTY)) process.stdout.write(`${found}\n`);
     if (isOld) process.stdout.write(`${file}:${outdated.outdated}: ✗ this verdict is out of date; --write renews it\n`);
   }
-  return { status: isOld ? 1 : statusOf(proof), said: { file, line, ...valueOf(proof, text, line), ...outdated } };
+  return { status: isOld ? 1 : exitStatus(proof), said: { file, line, ...jsonReport(proof, text, line), ...outdated } };
 }

@@ -6,7 +6,7 @@ import type { Choices } from '../../../lessons/kit/run.ts';
 import { linkTo } from '../../../lessons/kit/run-link.ts';
 import { calmRun, subjectOf } from '../../../lessons/kit/subject.ts';
 import { wordsFor } from '../../../lessons/kit/trouble-words.ts';
-import { grouped } from '../../frame/figure/counted.ts';
+import { formatCount } from '../../frame/figure/counted.ts';
 import { formatDecision } from '../../scenario/decision.ts';
 import type { RunWithDecisions } from '../../search/attempts.ts';
 import { besides } from '../../search/besides.ts';
@@ -67,7 +67,7 @@ function pageOf({ lesson, choices, report, known, words }: Answer): string {
   if (calm.verdict === 'broken')
     return `No fault is needed: ${words.harm(calm.why ?? '')}.\n  ${commandFor(lesson, choices)}\n`;
   const tried =
-    `${grouped(runs - pairs)} runs with one fault${pairs > 0 ? `, and ${grouped(pairs)} with two` : ''}: lost and late messages, ` +
+    `${formatCount(runs - pairs)} runs with one fault${pairs > 0 ? `, and ${formatCount(pairs)} with two` : ''}: lost and late messages, ` +
     `cuts, freezes and restarts, none longer than ${usual.longestMs / 1000} s.`;
   const rest = isDone ? '' : ' There is more to try.';
   const [best, ...others] = found;

@@ -15,7 +15,7 @@ import { nothingIn } from '../../incident/nothing-in.ts';
 import { clientOf, judgeClients, lastPart } from '../../incident/read-clients.ts';
 import type { HistoryQuery, ServerHistory } from '../../incident/read-history.ts';
 import { isTrace, readClientTrace } from '../../incident/read-trace.ts';
-import { outcomeOf, reportLines, reportOf, timeOf } from '../../incident/report.ts';
+import { shortOutcome, reportLines, reportOf, incidentTime } from '../../incident/report.ts';
 import { type NamedFile, serverFilesIn } from '../../incident/server-files.ts';
 import type { NamedIncident } from '../../incident/told.ts';
 import { Unreadable } from '../../incident/unreadable.ts';
@@ -34,7 +34,7 @@ interface Opened extends IncidentSources {
 }
 
 /** `zootrope open PATH…` */
-export function open(paths: string[], options: Options): number {
+export function openCommand(paths: string[], options: Options): number {
   if (paths.length === 0)
     throw new UsageError('"open" takes files or folders of a ZooKeeper server: zootrope open DATADIR/version-2');
   useNative();
@@ -196,7 +196,7 @@ function othersIn([, ...others]: readonly NamedIncident[], read: ServerHistory):
   if (others.length === 0) return '';
   const lines = others
     .slice(0, mostOthers)
-    .map((told) => `  ${timeOf(told.incident, read)}  ${told.incident.path}  ${outcomeOf(told)}`);
+    .map((told) => `  ${incidentTime(told.incident, read)}  ${told.incident.path}  ${shortOutcome(told)}`);
   if (others.length > mostOthers) lines.push(`  and ${others.length - mostOthers} more; --json has them all`);
   return ['', 'Also in these logs; --path draws another:', ...lines, ''].join('\n');
 }

@@ -5,7 +5,7 @@ import { PortError, serve, type ServeSettings } from '../serve/serve.ts';
 import { controlPort } from '../serve/trial/control-port.ts';
 import { readScript } from '../serve/trial/read-script.ts';
 import { startTrial, type Trial } from '../serve/trial/trial.ts';
-import { reading } from '../wire/file-lines.ts';
+import { withFileErrors } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import type { Options } from './options.ts';
 import { reportTrial } from './report-trial.ts';
@@ -41,7 +41,7 @@ function startedTrial(settings: ServeSettings, { script, check: claims = [] }: O
     script === undefined
       ? []
       : readScript(
-          reading(script, () => readFileSync(script, 'utf8')),
+          withFileErrors(script, () => readFileSync(script, 'utf8')),
           script,
           names,
         );

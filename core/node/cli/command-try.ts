@@ -1,14 +1,14 @@
 import { durationOf } from '../../frame/reading/duration.ts';
 import { timeIn } from '../../trace/time-in.ts';
 import { readClaim } from '../serve/trial/guard.ts';
-import { attempt, brokenIn, harmIn, type Attempt, type ProgramUnderTest } from '../serve/try/attempt.ts';
+import { attempt, brokenIn, attemptHarm, type ProgramRun, type ProgramUnderTest } from '../serve/try/attempt.ts';
 import { firstRun } from '../serve/try/first-run.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';
 import { waitingFor } from './progress.ts';
 import { trialPage } from './report-trial.ts';
-import { linesOf, summaryOf, type Tried, triedOf } from './report-tries.ts';
+import { triedLines, summaryOf, type Tried, triedOf } from './report-tries.ts';
 
 /** How often each fault is tried: a real program never does quite the same. */
 const times = 3;
@@ -71,8 +71,8 @@ async function tryFaults(subject: ProgramUnderTest, limitMs: number, { json, out
       throw new UsageError(
         `only the first run had this moment, "${fault}": let the program use the same paths in each`,
       );
-    say(...linesOf(tried.at(-1)!, output.isTTY));
-    const broken = runs.find((run) => harmIn(run) !== undefined);
+    say(...triedLines(tried.at(-1)!, output.isTTY));
+    const broken = runs.find((run) => attemptHarm(run) !== undefined);
     if (out !== undefined && broken) page ??= trialPage(broken.trial);
   }
 
@@ -92,10 +92,10 @@ async function repeated(
   subject: ProgramUnderTest,
   fault: string,
   limitMs: number,
-  showing: (run: Promise<Attempt>, done: number) => Promise<Attempt>,
-): Promise<Attempt[]> {
+  showing: (run: Promise<ProgramRun>, done: number) => Promise<ProgramRun>,
+): Promise<ProgramRun[]> {
   const isStopped = () => subject.stop.aborted;
-  const runs: Attempt[] = [];
+  const runs: ProgramRun[] = [];
   while (runs.length < times && !isStopped()) {
     const run = await showing(attempt(subject, limitMs, { fault }), runs.length);
     if (!isStopped()) runs.push(run);

@@ -18,7 +18,7 @@ interface Observer {
 }
 
 /** `zootrope who HOST[:PORT][/CHROOT] PATH` */
-export async function who([place, path, ...more]: string[], options: Options): Promise<number> {
+export async function whoCommand([place, path, ...more]: string[], options: Options): Promise<number> {
   if (place === undefined || path === undefined || more.length > 0)
     throw new UsageError('"who" takes a server and a path: zootrope who HOST[:PORT][/CHROOT] /PATH');
   const wrong = validatePath(path);

@@ -2,11 +2,11 @@ import { findLesson } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { escaped } from '../../frame/figure/svg.ts';
 import { doubtsOf } from '../../incident/doubts.ts';
-import { drawingOf } from '../../incident/drawing.ts';
+import { drawIncident } from '../../incident/drawing.ts';
 import type { Incident } from '../../incident/incident.ts';
-import { pictureOf } from '../../incident/picture.ts';
+import { incidentSvg } from '../../incident/picture.ts';
 import type { ServerHistory } from '../../incident/read-history.ts';
-import { asidesOf, clientsOf } from '../../incident/report.ts';
+import { asidesOf, sessionsInvolved } from '../../incident/report.ts';
 import type { Headline } from '../../incident/telling.ts';
 import type { NamedIncident } from '../../incident/told.ts';
 import { figurePage } from './figure-page.ts';
@@ -14,7 +14,7 @@ import { figurePage } from './figure-page.ts';
 /** @returns the page to attach to a report: a sentence, the figure, and what happened. */
 export function incidentPage(told: NamedIncident, read: ServerHistory): string {
   const { incident, sentence, late } = told;
-  const { figure, toMs, title, height } = drawingOf(told, read);
+  const { figure, toMs, title, height } = drawIncident(told, read);
   const { why, title: question, href } = lessonOf(sentence, incident);
   const lesson = `“${escaped(question)}”`;
   const own = late && late.clock !== 'leader' ? `; those of ${late.name}’s log are by its own clock` : '';
@@ -25,7 +25,7 @@ export function incidentPage(told: NamedIncident, read: ServerHistory): string {
     figure,
     height,
     notes: [
-      ...clientsOf(told, read).map(escaped),
+      ...sessionsInvolved(told, read).map(escaped),
       `${why}: ${href === undefined ? lesson : `<a href="${escaped(href)}">${lesson}</a>`}, a lesson of Zootrope.`,
       escaped([`Times are UTC, by ${whose}.`, ...asidesOf(read), ...doubtsOf(read, incident, toMs)].join(' ')),
     ],
@@ -34,8 +34,8 @@ export function incidentPage(told: NamedIncident, read: ServerHistory): string {
 
 /** @returns the picture alone, with the answer in it. */
 export function incidentPicture(told: NamedIncident, read: ServerHistory): string {
-  const { figure, title, height } = drawingOf(told, read);
-  return pictureOf(figure, { title, lead: told.sentence.text, height });
+  const { figure, title, height } = drawIncident(told, read);
+  return incidentSvg(figure, { title, lead: told.sentence.text, height });
 }
 
 /** @returns the last line of a report. */

@@ -1,4 +1,4 @@
-import { outcomeOf } from '../serve/trial/outcome.ts';
+import { trialOutcome } from '../serve/trial/outcome.ts';
 import type { Trial } from '../serve/trial/trial.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { type Incident, incidentsIn } from '../../incident/incident.ts';
@@ -18,7 +18,7 @@ import { incidentPage } from './incident-page.ts';
  * @throws {UsageError} when it has said so, and the picture cannot be written.
  */
 export function reportTrial(trial: Trial, { out, json }: Options): number {
-  const outcome = outcomeOf(trial);
+  const outcome = trialOutcome(trial);
   const page = out === undefined ? undefined : trialPage(trial);
   const failure = out === undefined || page === undefined ? undefined : failureOf(() => saveText(out, page));
   if (json) process.stdout.write(`${JSON.stringify(outcome)}\n`);

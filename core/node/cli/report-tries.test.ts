@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { linesOf, summaryOf, type Tried } from './report-tries.ts';
+import { triedLines, summaryOf, type Tried } from './report-tries.ts';
 
 const paused = (forTime: string, broken: number, runs = 3): Tried => ({
   fault: `when somebody holds /lock: pause them for ${forTime}`,
@@ -9,21 +9,21 @@ const paused = (forTime: string, broken: number, runs = 3): Tried => ({
 });
 
 test('a fault is told with how often it broke the program, and why', () => {
-  expect(linesOf(paused('2 s', 2), false)).toEqual([
+  expect(triedLines(paused('2 s', 2), false)).toEqual([
     '✗ 2 of 3 broken  when somebody holds /lock: pause them for 2 s',
     '    one write by ana while ben held it',
   ]);
-  expect(linesOf(paused('500 ms', 0), false)).toEqual([
+  expect(triedLines(paused('500 ms', 0), false)).toEqual([
     '✓ 0 of 3 broken  when somebody holds /lock: pause them for 500 ms',
   ]);
 });
 
 test('a fault that did not happen broke nothing, and says so', () => {
-  expect(linesOf({ ...paused('2 s', 0, 0), missed: 'nobody was in line' }, false)).toEqual([
+  expect(triedLines({ ...paused('2 s', 0, 0), missed: 'nobody was in line' }, false)).toEqual([
     '– did not happen  when somebody holds /lock: pause them for 2 s',
     '    nobody was in line',
   ]);
-  expect(linesOf({ ...paused('2 s', 0, 1), missed: 'nobody was in line' }, false)[1]).toBe(
+  expect(triedLines({ ...paused('2 s', 0, 1), missed: 'nobody was in line' }, false)[1]).toBe(
     '    in the other runs it did not happen: nobody was in line',
   );
 });

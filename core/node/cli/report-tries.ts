@@ -2,7 +2,7 @@ import { styleText } from 'node:util';
 import { counted } from '../../frame/figure/counted.ts';
 import { durationOf } from '../../frame/reading/duration.ts';
 import { readFault } from '../serve/trial/served-fault.ts';
-import { harmIn, type Attempt } from '../serve/try/attempt.ts';
+import { attemptHarm, type ProgramRun } from '../serve/try/attempt.ts';
 
 /** What several runs with the same fault came to. */
 export interface Tried {
@@ -16,11 +16,11 @@ export interface Tried {
   missed?: string;
 }
 
-export function triedOf(fault: string, all: readonly Attempt[]): Tried {
+export function triedOf(fault: string, all: readonly ProgramRun[]): Tried {
   const planned = all.map(({ trial }) => trial.plan.all[0]!);
   const missed = planned.find(({ atMs }) => atMs === undefined);
   const runs = all.filter((_run, index) => planned[index]!.atMs !== undefined);
-  const why = runs.flatMap((run) => harmIn(run) ?? []);
+  const why = runs.flatMap((run) => attemptHarm(run) ?? []);
   return {
     fault,
     runs: runs.length,
@@ -30,7 +30,7 @@ export function triedOf(fault: string, all: readonly Attempt[]): Tried {
   };
 }
 
-export function linesOf({ fault, runs, broken, why, missed }: Tried, coloured: boolean): string[] {
+export function triedLines({ fault, runs, broken, why, missed }: Tried, coloured: boolean): string[] {
   const share = `${broken} of ${runs} broken`;
   const [colour, head] =
     runs === 0

@@ -8,7 +8,7 @@ import type { Options } from './options.ts';
 import { isStandardOutput, traceFile } from './out-file.ts';
 import { withProgress } from './progress.ts';
 import { simulateShowing } from './simulate-showing.ts';
-import { findingLines, mistakeLines, statusOf, valueOf } from '../docs/report.ts';
+import { findingLines, mistakeLines, exitStatus, jsonReport } from '../docs/report.ts';
 
 /** `zootrope run TEXT.txt`, or `-` for standard input */
 export async function runText(file: string, { seed, out, json, ...others }: Options): Promise<number> {
@@ -27,7 +27,7 @@ export async function runText(file: string, { seed, out, json, ...others }: Opti
   }
   const output = process[out !== undefined && isStandardOutput(out) ? 'stderr' : 'stdout'];
   const say = (lines: readonly string[]) => output.write(lines.map((line) => `${line}\n`).join(''));
-  if (json) say([JSON.stringify(valueOf(proof, text))]);
+  if (json) say([JSON.stringify(jsonReport(proof, text))]);
   else if (played.mistakes.length > 0) process.stderr.write(`${mistakeLines(proof, place).join('\n')}\n`);
   else {
     const { says, offer } = verdictOf(played)!;
@@ -41,5 +41,5 @@ export async function runText(file: string, { seed, out, json, ...others }: Opti
       ...(offer === undefined ? [] : [`To have that checked, add: ${offer}`]),
     ]);
   }
-  return statusOf(proof);
+  return exitStatus(proof);
 }

@@ -1,5 +1,5 @@
 import type { Simulate } from '../../language/index.ts';
-import { grouped } from '../../frame/figure/counted.ts';
+import { formatCount } from '../../frame/figure/counted.ts';
 import { simulateInParts } from '../../sim/simulate-in-parts.ts';
 import type { Trace } from '../../trace/record.ts';
 import type { Progress } from './progress.ts';
@@ -12,7 +12,7 @@ export function simulateShowing(bar: Progress): Simulate {
   return ({ header, scenario }) => {
     const trace: Trace = { header, records: [] };
     for (const atMs of simulateInParts(trace.records, { seed: header.seed, scenario }, recordsPerUpdate))
-      bar.update(`${(atMs / 1000).toFixed(1)} s simulated · ${grouped(trace.records.length)} records`);
+      bar.update(`${(atMs / 1000).toFixed(1)} s simulated · ${formatCount(trace.records.length)} records`);
     return trace;
   };
 }

@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import { grouped } from '../../frame/figure/counted.ts';
+import { formatCount } from '../../frame/figure/counted.ts';
 import { progress } from './progress.ts';
 
 /** How far a search is. */
@@ -41,7 +41,7 @@ export async function untilStopped<Known extends Looking, Result>(
       }
       if (performance.now() < restsAt) continue;
       const fault = best(value);
-      bar.update(`${grouped(value.runs)} runs${fault === undefined ? '' : `: ${fault}`}`, value.part);
+      bar.update(`${formatCount(value.runs)} runs${fault === undefined ? '' : `: ${fault}`}`, value.part);
       await setImmediate();
       restsAt = performance.now() + 100;
     }

@@ -1,8 +1,8 @@
 import { durationOf } from '../../frame/reading/duration.ts';
 import type { Ephemeral } from '../../incident/ephemeral.ts';
-import { capital, type NameOf, namesFromData, namesIn } from '../../incident/names.ts';
+import { capital, type NameOf, namesFromData, clientNamer } from '../../incident/names.ts';
 import { waitingIn } from '../../incident/calm-sentence.ts';
-import { nameOf as lastName } from '../../zk/paths.ts';
+import { baseName } from '../../zk/paths.ts';
 import { decodeUtf8Loosely } from '../../zk/utf8.ts';
 import type { Connection, Sight } from '../incident/look.ts';
 
@@ -17,7 +17,7 @@ interface Known {
 /** @returns who holds and who waits, for people or as one line of JSON. */
 export function whoReport(path: string, sight: Sight, { connections, data, json }: Known): string {
   const all = sight.incident?.line.ephemerals ?? [];
-  const nameOf = namesIn(all, data ? namesFromData(all, decodeUtf8Loosely) : new Map());
+  const nameOf = clientNamer(all, data ? namesFromData(all, decodeUtf8Loosely) : new Map());
   const holders = all.filter(({ heldFromMs }) => heldFromMs !== undefined);
   const waiting = waitingIn(all).sort((one, other) => one.number - other.number);
   const { heldSinceMs, stat } = sight;
@@ -30,7 +30,7 @@ export function whoReport(path: string, sight: Sight, { connections, data, json 
   // The znode itself is what somebody has, or else there is a list in it.
   const isList = sight.incident?.purpose === 'list' && holders.some(({ path: at }) => at !== path);
   const rows = [
-    ...holders.map((one) => [isList ? lastName(one.path) : 'holds', ...cellsOf(one, nameOf, connections, heldSinceMs)]),
+    ...holders.map((one) => [isList ? baseName(one.path) : 'holds', ...cellsOf(one, nameOf, connections, heldSinceMs)]),
     ...waiting.map((one) => ['waits', ...cellsOf(one, nameOf, connections, heldSinceMs)]),
   ];
   const lines = [

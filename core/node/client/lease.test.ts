@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { lease } from './lease.ts';
+import { sessionLease } from './lease.ts';
 
 const timeoutMs = 100;
 
 /** Sends and hears at given times. @returns until when the session is sure to exist. */
 function heldUntilMs(steps: readonly ['reconnecting' | 'sent' | 'answered', number][]): number {
   let nowMs = 0;
-  const one = lease(
+  const one = sessionLease(
     () => nowMs,
     () => nowMs,
   );
@@ -64,7 +64,7 @@ test.each([
 
 test('is over after a sleep, in which only the time of day went on', () => {
   const clocks = { steadyMs: 0, dayMs: 5000 };
-  const one = lease(
+  const one = sessionLease(
     () => clocks.steadyMs,
     () => clocks.dayMs,
   );

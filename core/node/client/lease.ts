@@ -15,7 +15,7 @@ interface Instant {
  * clock stops and the time of day continues. Setting the time of day forward casts doubt until the next answer; setting
  * it back casts none.
  */
-export function lease(now: Clock, timeOfDay: Clock = Date.now) {
+export function sessionLease(now: Clock, timeOfDay: Clock = Date.now) {
   let sent = 0;
   let answered = 0;
   /** Times one message at a time. Once every message sent up to it is answered, the server was there after it was sent. */

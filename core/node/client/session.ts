@@ -6,7 +6,7 @@ import { sessionMachine } from '../../machines/session/session.ts';
 import type { TraceRecord, Typed } from '../../trace/record.ts';
 import type { ErrorName } from '../../zk/errors.ts';
 import { noSession, type ClientMessage, type Request } from '../../zk/messages.ts';
-import { clientAudience, isTold, told } from './audience.ts';
+import { clientAudience, isSessionEvent, sessionEventNames } from './audience.ts';
 import {
   askingOldServers,
   requestLimit,
@@ -16,7 +16,7 @@ import {
   type ReplyTo,
 } from './requests.ts';
 import type { TraceKeeper } from './keep-trace.ts';
-import { lease } from './lease.ts';
+import { sessionLease } from './lease.ts';
 import { alarm, clock, soon } from '../wire/clock.ts';
 import { zkLines } from '../wire/zk-lines.ts';
 import { described, ZooKeeperError } from './zookeeper-error.ts';
@@ -39,7 +39,7 @@ interface Asked {
 }
 
 const address = 'session';
-const wires = Object.fromEntries([...told, 'replied'].map((type) => [type, []]));
+const wires = Object.fromEntries([...sessionEventNames, 'replied'].map((type) => [type, []]));
 
 /**
  * Runs a session machine on TCP and the wall clock: hands it what comes in, and carries out what it asks for.
@@ -66,7 +66,7 @@ export function clientSession(
       deliver(event);
     },
   });
-  const certain = lease(now);
+  const certain = sessionLease(now);
   const audience = clientAudience();
   const limit = requestLimit(maxRequestBytes);
   const later = soon();
@@ -112,7 +112,7 @@ export function clientSession(
     if (effect.type === 'expired') granted = { sessionId: noSession, timeoutMs: input.timeoutMs };
     // Closing deletes our own ephemerals. A watcher notified of that could only make requests that would go unanswered.
     if (effect.type === 'notified' && state === 'closing') return;
-    if (isTold(effect)) audience.tell(effect);
+    if (isSessionEvent(effect)) audience.tell(effect);
   }
 
   function settle({ id, error, body, watching, unwatched }: Replied): void {

@@ -11,7 +11,7 @@ export interface TextLocation {
 }
 
 /** @returns the exit status of a text: 2 for one that isn't understood, 1 if something isn't as it says. */
-export function statusOf({ played, expected, idle }: Proof): 0 | 1 | 2 {
+export function exitStatus({ played, expected, idle }: Proof): 0 | 1 | 2 {
   if (played.mistakes.length > 0) return 2;
   return idle.length === 0 && expected.every(({ holds }) => holds) ? 0 : 1;
 }
@@ -50,7 +50,7 @@ function findingLine(
 }
 
 /** @returns what `--json` says of a text: of each `expect` whether it is true, or null when the text could not be run. */
-export function valueOf({ played, expected, idle }: Proof, text: string, firstLine = 1) {
+export function jsonReport({ played, expected, idle }: Proof, text: string, firstLine = 1) {
   const untried = text.split('\n').flatMap((line) => (/^\s*expect\b/i.test(line) ? [null] : []));
   const said = ({ line, says, instead }: Diagnostic) => {
     return { line: line + firstLine - 1, says, ...(instead !== undefined && { instead }) };

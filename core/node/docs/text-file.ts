@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
-import { reading } from '../wire/file-lines.ts';
+import { withFileErrors } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { fencesIn } from './fences.ts';
 
@@ -21,7 +21,7 @@ export async function readText(file: string): Promise<string> {
 
 /** @returns what is in a file, or on standard input for `-`. @throws {UsageError} when it cannot be read. */
 export async function readContent(file: string): Promise<string> {
-  return decoded(file === '-' ? await buffer(process.stdin) : reading(file, () => readFileSync(file)));
+  return decoded(file === '-' ? await buffer(process.stdin) : withFileErrors(file, () => readFileSync(file)));
 }
 
 /** @returns what somebody wrote, however their editor has saved it: UTF-16, a byte order mark and any line ends are no part of it. */

@@ -4,7 +4,7 @@ import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { kazooFor } from '../../../e2e/contenders/find-contender.ts';
 import { runContender, type ContenderOptions, type Meeting } from '../../../e2e/contenders/run-contender.ts';
 import { header } from '../../machines/fixtures/sessions.ts';
-import { lineOf } from '../../machines/lock/semaphore.ts';
+import { queueLockPath } from '../../machines/lock/semaphore.ts';
 import { kazooKinds, readLock, writeLock } from '../../machines/lock/read-write-lock.ts';
 import { connect } from '../client.ts';
 import { meetings, visiting, type Visit, type Visits } from '../fixtures/visits.ts';
@@ -50,10 +50,10 @@ const leasesAt =
   (path: string, leases: number, kept: number): Gate =>
   async (zk) => {
     await zk.create(path, String(leases));
-    await zk.create(lineOf(path));
+    await zk.create(queueLockPath(path));
     const take = (_: unknown, index: number) => zk.create(`${path}/gate-${index}`, '', { mode: 'ephemeral' });
     const taken = await Promise.all(Array.from({ length: leases }, take));
-    return { line: lineOf(path), own: 0, bars: taken.slice(kept) };
+    return { line: queueLockPath(path), own: 0, bars: taken.slice(kept) };
   };
 
 /** Ours and kazoo's at the same time: the gate opens when all are in line, however slow any of them is to start. */
@@ -194,7 +194,7 @@ describe.runIf(zookeeper !== null && kazoo)('with kazoo on the same path', () =>
     const { path, room } = common(of);
     const leases = 2;
     const visits = ['ana', 'bo', 'cy'].map((contender): Visit => {
-      const lock = { path: lineOf(path), contender, permits: 1, kind: kazooKinds.write };
+      const lock = { path: queueLockPath(path), contender, permits: 1, kind: kazooKinds.write };
       return { name: contender, mark: 'in', lock, lease: { path, lease: contender, permits: leases } };
     });
     const { met, book } = await play(leasesAt(path, leases, kept), { visits, room, rounds: 8, stayMs }, [

@@ -10,7 +10,7 @@ import { stepsInto } from '../../check/steps.ts';
 import type { Check } from '../../check/verdict.ts';
 import { replay } from '../../kernel/replay.ts';
 import { header } from '../../machines/fixtures/sessions.ts';
-import { lineOf } from '../../machines/lock/semaphore.ts';
+import { queueLockPath } from '../../machines/lock/semaphore.ts';
 import { kazooKinds, readLock, writeLock } from '../../machines/lock/read-write-lock.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { simulate } from '../../sim/simulate.ts';
@@ -36,7 +36,7 @@ const leases = (path: string, permits: number): Visit[] =>
   names.map((contender) => ({
     name: contender,
     mark: 'in',
-    lock: { path: lineOf(path), contender, permits: 1, kind: kazooKinds.write },
+    lock: { path: queueLockPath(path), contender, permits: 1, kind: kazooKinds.write },
     lease: { path, lease: contender, permits },
   }));
 

@@ -11,7 +11,7 @@ import { kazooFor } from '../../../e2e/contenders/find-contender.ts';
 import { replay } from '../../kernel/replay.ts';
 import { header } from '../../machines/fixtures/sessions.ts';
 import { taskName, taskPool, toldByWorkers, type Pool } from '../../machines/fixtures/tasks.ts';
-import { corrected, type TaskRules } from '../../machines/tasks/task-rules.ts';
+import { taskRulesCorrected, type TaskRules } from '../../machines/tasks/task-rules.ts';
 import type { Fault } from '../../scenario/faults.ts';
 import { simulate } from '../../sim/simulate.ts';
 import { writeTrace } from '../../trace/ndjson.ts';
@@ -22,7 +22,7 @@ import { readConnectString } from '../wire/servers.ts';
 
 const tasks = 60;
 const names = Array.from({ length: tasks }, (_, number) => taskName(number));
-const rules: TaskRules = { ...corrected, pollMs: 1000, attempts: 'always' };
+const rules: TaskRules = { ...taskRulesCorrected, pollMs: 1000, attempts: 'always' };
 
 const made: string[] = [];
 /** Other tests, and other runs of this one, have pools of their own. */

@@ -7,7 +7,10 @@ const mostMs = 2 ** 31 - 1;
  * @param ring may be called too early, and then sets it again: put off, it is left as it was, since nearly every call does that.
  * @returns sets it: for an instant on the clock `now`, or for none.
  */
-export function alarm(now: () => number, ring: () => void): (dueMs: number | undefined, isAwaited: boolean) => void {
+export function policyAlarm(
+  now: () => number,
+  ring: () => void,
+): (dueMs: number | undefined, isAwaited: boolean) => void {
   let timer: NodeJS.Timeout | undefined;
   let ringsAtMs = Infinity;
 

@@ -85,7 +85,7 @@ export function circuitBreaker<F extends WorkFunction>(
   options: (BreakerCorrectedOptions | { rules: BreakerRules }) & StackOptions = {},
 ): CircuitBreaker<F> {
   const rules = 'rules' in options ? options.rules : breakerCorrected(options);
-  const { policy, stack, placed } = lay(work, options, (below) => layers.breaker(below, rules));
+  const { policy, stack, placed } = lay(work, options, (below) => layers.breakerLayer(below, rules));
   const tell = (type: string) => () => stack.host.tell(placed, { type });
   const byHand = Object.fromEntries(
     ['isolate', 'disable', 'observe', 'trip', 'reset'].map((type) => [type, tell(type)]),
@@ -101,12 +101,12 @@ export function circuitBreaker<F extends WorkFunction>(
 export function retry<F extends WorkFunction>(work: F, options: Partial<RetryPolicy> & StackOptions = {}): Policy<F> {
   const given = defined(options);
   const usual = { ...boundedRetry, retryOn: [...transientErrors, 'error'], whenUnsure: 'always' } as const;
-  return lay(work, options, (below) => layers.retry(below, { ...usual, ...given })).policy;
+  return lay(work, options, (below) => layers.retryLayer(below, { ...usual, ...given })).policy;
 }
 
 /** Goes between a retry and the layers below, and limits retries to a share of the calls. */
 export function retryBudget<F extends WorkFunction>(work: F, options: Without<RetryBudgetInput> = {}): Policy<F> {
-  return lay(work, options, (below) => layers.retryBudget(below, defined(options))).policy;
+  return lay(work, options, (below) => layers.retryBudgetLayer(below, defined(options))).policy;
 }
 
 /** Limits the number of concurrent calls. */
@@ -114,12 +114,12 @@ export function bulkhead<F extends WorkFunction>(
   work: F,
   options: Without<BulkheadInput> & { maxConcurrent: number },
 ): Policy<F> {
-  return lay(work, options, (below) => layers.bulkhead(below, defined(options))).policy;
+  return lay(work, options, (below) => layers.bulkheadLayer(below, defined(options))).policy;
 }
 
 /** As many calls at once as are found to be good for the service. */
 export function adaptiveLimit<F extends WorkFunction>(work: F, options: Without<AdaptiveLimitInput> = {}): Policy<F> {
-  return lay(work, options, (below) => layers.adaptiveLimit(below, defined(options))).policy;
+  return lay(work, options, (below) => layers.adaptiveLimitLayer(below, defined(options))).policy;
 }
 
 /** Limits the rate of calls. */
@@ -127,7 +127,7 @@ export function rateLimit<F extends WorkFunction>(
   work: F,
   options: Without<LimiterPolicyInput> & Pick<LimiterPolicyInput, 'quota'>,
 ): Policy<F> {
-  return lay(work, options, (below) => layers.rateLimit(below, defined(options))).policy;
+  return lay(work, options, (below) => layers.rateLimitLayer(below, defined(options))).policy;
 }
 
 /**
@@ -135,14 +135,14 @@ export function rateLimit<F extends WorkFunction>(
  * function that reports `connected`, and `readTimeoutMs` for one that reports `progressed` (see CallContext).
  */
 export function timeout<F extends WorkFunction>(work: F, options: Without<CallTimeoutInput> = {}): Policy<F> {
-  return lay(work, options, (below) => layers.timeout(below, defined(options))).policy;
+  return lay(work, options, (below) => layers.timeoutLayer(below, defined(options))).policy;
 }
 
 /** Makes a call once more when it is slow, and takes the first answer. Say `hedges` for what must not be done twice. */
 export function hedge<F extends WorkFunction>(work: F, options: Without<HedgeInput> = {}): Policy<F> {
   const given = defined(options);
   const usual = { totalCalls: 2, hedges: 'everything', nonFatal: [...transientErrors, 'error'] } as const;
-  return lay(work, options, (below) => layers.hedge(below, { ...usual, ...given })).policy;
+  return lay(work, options, (below) => layers.hedgeLayer(below, { ...usual, ...given })).policy;
 }
 
 interface Laid {
@@ -162,7 +162,7 @@ function lay<F extends WorkFunction>(
   const stack = below?.stack ?? stackOver(work as unknown as (...args: unknown[]) => unknown, meaning);
   const { host, ask } = stack;
   if (onRecord) host.onRecord(onRecord);
-  const placed = host.add(layerOver(layers.call('')), below?.placed);
+  const placed = host.add(layerOver(layers.endpointLayer('')), below?.placed);
   const asking =
     (options?: CallOptions) =>
     (...args: unknown[]) =>

@@ -16,7 +16,7 @@ const longestLine = 64 * 1024 * 1024;
 
 /** Reads a file line by line, a piece at a time. @throws {UsageError} when it cannot be read. */
 export function* fileLines(file: string): Generator<FileLine, void> {
-  const descriptor = reading(file, () => openSync(file, 'r'));
+  const descriptor = withFileErrors(file, () => openSync(file, 'r'));
   try {
     const { size } = fstatSync(descriptor);
     const piece = Buffer.allocUnsafe(pieceBytes);
@@ -24,7 +24,7 @@ export function* fileLines(file: string): Generator<FileLine, void> {
     let read = 0;
     let rest = '';
     for (;;) {
-      const length = reading(file, () => readSync(descriptor, piece));
+      const length = withFileErrors(file, () => readSync(descriptor, piece));
       if (length === 0) break;
       read += length;
       const lines = (rest + decoder.write(piece.subarray(0, length))).split('\n');
@@ -46,7 +46,7 @@ const reasons: Record<string, string> = {
 };
 
 /** Does something that reads a file. @throws {UsageError} that says why the file cannot be read. */
-export function reading<T>(file: string, act: () => T): T {
+export function withFileErrors<T>(file: string, act: () => T): T {
   try {
     return act();
   } catch (error) {

@@ -37,27 +37,27 @@ function prepareDelete(
   { auth }: PrepareContext,
 ): PartTxn {
   const slash = path.lastIndexOf('/');
-  if (slash === -1 || path.includes('\0') || ownPaths.includes(path)) return refused('BadArguments');
+  if (slash === -1 || path.includes('\0') || ownPaths.includes(path)) return errorResult('BadArguments');
   const parent = tree.find(path.slice(0, slash));
-  if (!parent) return refused('NoNode');
-  if (!permits(parent.acl, permission.delete, auth)) return refused('NoAuth');
+  if (!parent) return errorResult('NoNode');
+  if (!permits(parent.acl, permission.delete, auth)) return errorResult('NoAuth');
   const znode = tree.find(path);
-  if (!znode) return refused('NoNode');
-  if (!isVersion(version, znode.version)) return refused('BadVersion');
-  if (znode.children.size > 0) return refused('NotEmpty');
+  if (!znode) return errorResult('NoNode');
+  if (!isVersion(version, znode.version)) return errorResult('BadVersion');
+  if (znode.children.size > 0) return errorResult('NotEmpty');
   return { type: 'delete', path };
 }
 
 function prepareSetData(request: Versioned<'setData'>, tree: TreeView, { auth, rules }: PrepareContext): PartTxn {
   const { path, data, version } = request;
-  if (validatePath(path) !== undefined) return refused('BadArguments');
+  if (validatePath(path) !== undefined) return errorResult('BadArguments');
   const znode = tree.find(path);
-  if (!znode) return refused('NoNode');
-  if (!permits(znode.acl, permission.write, auth)) return refused('NoAuth');
+  if (!znode) return errorResult('NoNode');
+  if (!permits(znode.acl, permission.write, auth)) return errorResult('NoAuth');
   const more = byteLength(data) - byteLength(znode.data);
   const tooMuch = rules.enforceQuota && quotaError(tree, path, 0, more);
-  if (tooMuch) return refused(tooMuch);
-  if (!isVersion(version, znode.version)) return refused('BadVersion');
+  if (tooMuch) return errorResult(tooMuch);
+  if (!isVersion(version, znode.version)) return errorResult('BadVersion');
   return { type: 'setData', path, data, version: (znode.version + 1) | 0 };
 }
 
@@ -66,11 +66,11 @@ function prepareCheck(
   tree: TreeView,
   { auth }: PrepareContext,
 ): PartTxn {
-  if (validatePath(path) !== undefined) return refused('BadArguments');
+  if (validatePath(path) !== undefined) return errorResult('BadArguments');
   const znode = tree.find(path);
-  if (!znode) return refused('NoNode');
-  if (!permits(znode.acl, permission.read, auth)) return refused('NoAuth');
-  if (!isVersion(version, znode.version)) return refused('BadVersion');
+  if (!znode) return errorResult('NoNode');
+  if (!permits(znode.acl, permission.read, auth)) return errorResult('NoAuth');
+  if (!isVersion(version, znode.version)) return errorResult('BadVersion');
   return { type: 'check', path, version: (znode.version + 1) | 0 };
 }
 
@@ -99,26 +99,26 @@ const longestTtlMs = 2 ** 40 - 1;
 /** Source: `PrepRequestProcessor.pRequest2TxnCreate`. */
 function prepareCreate(request: CreateRequest, tree: TreeView, context: PrepareContext): PartTxn {
   const { rules, auth } = context;
-  if (!Object.hasOwn(modes, request.mode)) return refused('BadArguments');
+  if (!Object.hasOwn(modes, request.mode)) return errorResult('BadArguments');
   const mode = modes[request.mode as keyof typeof modes];
-  if (mode.kind === 'ttl' && !rules.extendedTypesEnabled) return refused('Unimplemented');
+  if (mode.kind === 'ttl' && !rules.extendedTypesEnabled) return errorResult('Unimplemented');
   const ttlMs = request.op === 'createTTL' ? request.ttlMs : -1;
-  if (mode.kind === 'ttl' ? !isTtl(ttlMs) : ttlMs >= 0) return refused('BadArguments');
+  if (mode.kind === 'ttl' ? !isTtl(ttlMs) : ttlMs >= 0) return errorResult('BadArguments');
   const slash = request.path.lastIndexOf('/');
-  if (slash === -1 || request.path.includes('\0')) return refused('BadArguments');
+  if (slash === -1 || request.path.includes('\0')) return errorResult('BadArguments');
   const acl = keptAcl(request.acl ?? openAcl, auth);
-  if (typeof acl === 'string') return refused(acl);
+  if (typeof acl === 'string') return errorResult(acl);
   const parent = tree.find(request.path.slice(0, slash));
-  if (!parent) return refused('NoNode');
-  if (!permits(parent.acl, permission.create, auth)) return refused('NoAuth');
+  if (!parent) return errorResult('NoNode');
+  if (!permits(parent.acl, permission.create, auth)) return errorResult('NoAuth');
   const path = mode.sequential ? request.path + sequenceSuffix(parent.childrenCreated) : request.path;
-  if (validatePath(path) !== undefined) return refused('BadArguments');
-  if (tree.find(path)) return refused('NodeExists');
-  if (parent.kind === 'ephemeral') return refused('NoChildrenForEphemerals');
+  if (validatePath(path) !== undefined) return errorResult('BadArguments');
+  if (tree.find(path)) return errorResult('NodeExists');
+  if (parent.kind === 'ephemeral') return errorResult('NoChildrenForEphemerals');
   const tooMuch = rules.enforceQuota && quotaError(tree, path, 1, byteLength(request.data));
-  if (tooMuch) return refused(tooMuch);
+  if (tooMuch) return errorResult(tooMuch);
   // A real server would make it, and end.
-  if (request.op === 'createTTL' && mode.kind !== 'ttl') return refused('BadArguments');
+  if (request.op === 'createTTL' && mode.kind !== 'ttl') return errorResult('BadArguments');
   const kind = 'asContainer' in request && request.asContainer ? 'container' : mode.kind;
   const parentCversion = (parent.childrenCreated + 1) | 0;
   return { type: 'create', path, data: request.data, acl, kind, ttlMs: Math.max(ttlMs, 0), parentCversion };
@@ -140,7 +140,7 @@ export interface PrepareContext {
   rules: TreeRules;
 }
 
-export function refused(error: ErrorName): { type: 'error'; error: ErrorName } {
+export function errorResult(error: ErrorName): { type: 'error'; error: ErrorName } {
   return { type: 'error', error };
 }
 

@@ -6,7 +6,7 @@ import { opCodes } from '../../zk/wire-codes.ts';
 import { keptAcl, permission, permits } from '../tree/access.ts';
 import type { TreeView } from '../tree/view.ts';
 import type { PartTxn, WriteTxn } from '../tree/txn.ts';
-import { isVersion, type PrepareContext, preparePart, refused } from './prepare-part.ts';
+import { isVersion, type PrepareContext, preparePart, errorResult } from './prepare-part.ts';
 import { outstandingChanges } from './outstanding-changes.ts';
 
 /** A request that goes through the leader and uses up a zxid, whatever comes of it. */
@@ -37,11 +37,11 @@ export function prepare(request: WriteRequest, tree: TreeView, context: PrepareC
       return prepareMulti(request.ops, tree, context);
     case 'reconfig':
       // No server here can change its ensemble, which is what a standalone one says.
-      return refused(context.rules.reconfigEnabled ? 'Unimplemented' : 'ReconfigDisabled');
+      return errorResult(context.rules.reconfigEnabled ? 'Unimplemented' : 'ReconfigDisabled');
     case 'deleteContainer':
       return prepareDeleteContainer(request.path, tree);
     case 'unreadable':
-      return refused(errorOf(request, context));
+      return errorResult(errorOf(request, context));
     default:
       return preparePart(request, tree, context);
   }
@@ -63,21 +63,21 @@ function prepareSetAcl(
   tree: TreeView,
   { auth }: PrepareContext,
 ): WriteTxn {
-  if (validatePath(path) !== undefined) return refused('BadArguments');
+  if (validatePath(path) !== undefined) return errorResult('BadArguments');
   const kept = keptAcl(acl, auth);
-  if (typeof kept === 'string') return refused(kept);
+  if (typeof kept === 'string') return errorResult(kept);
   const znode = tree.find(path);
-  if (!znode) return refused('NoNode');
-  if (!permits(znode.acl, permission.admin, auth)) return refused('NoAuth');
-  if (!isVersion(version, znode.aversion)) return refused('BadVersion');
+  if (!znode) return errorResult('NoNode');
+  if (!permits(znode.acl, permission.admin, auth)) return errorResult('NoAuth');
+  if (!isVersion(version, znode.aversion)) return errorResult('BadVersion');
   return { type: 'setACL', path, acl: kept, version: (znode.aversion + 1) | 0 };
 }
 
 function prepareDeleteContainer(path: string, tree: TreeView): PartTxn {
   const znode = tree.find(path);
-  if (!znode) return refused('NoNode');
-  if (znode.children.size > 0) return refused('NotEmpty');
-  return znode.kind === 'ephemeral' ? refused('BadVersion') : { type: 'delete', path };
+  if (!znode) return errorResult('NoNode');
+  if (znode.children.size > 0) return errorResult('NotEmpty');
+  return znode.kind === 'ephemeral' ? errorResult('BadVersion') : { type: 'delete', path };
 }
 
 /**
@@ -90,7 +90,7 @@ function prepareMulti(ops: readonly MultiOp[], tree: TreeView, context: PrepareC
   const parts: PartTxn[] = [];
   for (const op of ops) {
     // As a part of a multi, such a create trips ZooKeeper up.
-    if ((op.op === 'create' || op.op === 'create2') && isTtlMode(op.mode)) return refused('MarshallingError');
+    if ((op.op === 'create' || op.op === 'create2') && isTtlMode(op.mode)) return errorResult('MarshallingError');
     const part = preparePart(asPart(op), ahead, context);
     // Java does not catch this one part by part.
     if (part.type === 'error' && part.error === 'MarshallingError') return part;

@@ -17,7 +17,7 @@ const mostKnocks = 5;
  *
  * @param established the connection on which it follows already.
  */
-export function following(
+export function followerRole(
   around: RoleSurroundings,
   leader: string,
   nextLink: () => string,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { leading } from './leading.ts';
+import { leaderRole } from './leading.ts';
 import { localClock } from '../replica/local-clock.ts';
 import type { LinkMessage } from './peer-message.ts';
 import type { Role } from './role.ts';
@@ -20,7 +20,7 @@ function fresh({ acceptedEpoch = 0, currentEpoch = 0 } = {}) {
     applied: () => {},
   });
   Object.assign(kept.journal, { acceptedEpoch, currentEpoch });
-  const leader = leading(
+  const leader = leaderRole(
     {
       ...kept,
       name: 'me',

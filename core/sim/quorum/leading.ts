@@ -20,7 +20,7 @@ import type { Linked, Role, RoleSurroundings } from './role.ts';
  * @param lagMs how long it takes to apply a write after it has told its followers to.
  * @param established the followers that it leads already.
  */
-export function leading(
+export function leaderRole(
   around: RoleSurroundings,
   openingMs: number,
   lagMs: () => number,

@@ -1,6 +1,6 @@
 import type { ErrorName } from '../../zk/errors.ts';
 import { noSession } from '../../zk/messages.ts';
-import { writes } from './carry-out.ts';
+import { isWrite } from './carry-out.ts';
 import { containerSweep } from '../changes/container-sweep.ts';
 import type { DataTree } from '../tree/data-tree.ts';
 import type { LocalClock } from './local-clock.ts';
@@ -84,7 +84,7 @@ export function broadcast(around: BroadcastSurroundings) {
     if (ask.op === 'closeSession') return endOf(session);
     const context = { session, auth, rules: around.rules };
     if (ask.op === 'deleteContainer') return prepare(ask, ahead, context);
-    if (!writes(ask)) throw new Error(`${ask.op} is nothing to be agreed on`);
+    if (!isWrite(ask)) throw new Error(`${ask.op} is nothing to be agreed on`);
     const refused = check(session, owner);
     return refused ? { type: 'error', error: refused } : prepare(ask, ahead, context);
   }

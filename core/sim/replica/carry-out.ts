@@ -61,18 +61,18 @@ export function wayOf(request: Request): RequestRoute {
   return op === undefined ? 'atOnce' : op === 'reconfig' ? 'here' : ways[op];
 }
 
-export function writes(request: Request): request is Extract<Request, WriteRequest> {
+export function isWrite(request: Request): request is Extract<Request, WriteRequest> {
   return wayOf(request) === 'agreed' && request.op !== 'closeSession';
 }
 
 /** @returns what is said to a request that was agreed on, once it has been applied. */
-export function answerTo(request: Request, result: TxnResult): RequestResult {
-  if (writes(request)) return replyTo(request, result);
+export function replyToCommitted(request: Request, result: TxnResult): RequestResult {
+  if (isWrite(request)) return replyTo(request, result);
   return result.type === 'error' ? (result.error ?? undefined) : { op: 'closeSession' };
 }
 
 /** Carries out what needs nobody's agreement. */
-export function carryOut(
+export function executeLocally(
   request: Request,
   own: Replica,
   from: WatchOwner,

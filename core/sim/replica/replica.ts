@@ -1,7 +1,7 @@
 import type { ErrorName } from '../../zk/errors.ts';
 import type { ReplyBody, Request, WatchEventType } from '../../zk/messages.ts';
 import { type ZnodeChange, dataTree, type DataTree, type TxnResult } from '../tree/data-tree.ts';
-import { type PlainRead, read } from '../tree/read.ts';
+import { type PlainRead, executeRead } from '../tree/read.ts';
 import type { Txn, TxnHeader } from '../tree/txn.ts';
 import { type LeaveWatch, type WatchOwner, watches } from '../tree/watches.ts';
 import type { RecordBody } from './output.ts';
@@ -62,7 +62,7 @@ export function replica(firstZxid: number) {
       case 'removeWatches':
         return watching.remove(request.table, request.path, watcher) ? { op: request.op } : 'NoWatcher';
       default:
-        return read(request, tree, { session, auth: watcher.auth.list(), leave });
+        return executeRead(request, tree, { session, auth: watcher.auth.list(), leave });
     }
   }
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { waitingLine } from './client-requests.ts';
+import { requestQueue } from './client-requests.ts';
 
 test('who comes first is first, however many come and go', () => {
-  const line = waitingLine<number>();
+  const line = requestQueue<number>();
   const array: number[] = [];
   for (let at = 0; at < 500; at++) {
     line.push(at);

@@ -32,7 +32,7 @@ interface WaitingLine<T> {
   find(is: (one: T) => boolean): T | undefined;
 }
 
-export function waitingLine<T>(): WaitingLine<T> {
+export function requestQueue<T>(): WaitingLine<T> {
   let all: T[] = [];
   let gone = 0;
   return {

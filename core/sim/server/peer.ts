@@ -1,8 +1,8 @@
 import type { ClientMessage } from '../../zk/messages.ts';
 import { requestProcessor } from './request-processor.ts';
 import { election } from '../quorum/election.ts';
-import { following } from '../quorum/following.ts';
-import { leading } from '../quorum/leading.ts';
+import { followerRole } from '../quorum/following.ts';
+import { leaderRole } from '../quorum/leading.ts';
 import { localClock } from '../replica/local-clock.ts';
 import { outbox, type PeerOutput } from './outbox.ts';
 import type { PeerMessage, Vote } from '../quorum/peer-message.ts';
@@ -120,10 +120,10 @@ export function peer(settings: PeerSettings) {
       const others = servers.filter((server) => server !== name).map(linkOf);
       const { draw, applyMs } = settings;
       const lagMs = () => (applyMs ? uniformMs(draw, applyMs) : 0);
-      role = leading(around, uniformMs(draw, openingMs), lagMs, established ? others : undefined);
+      role = leaderRole(around, uniformMs(draw, openingMs), lagMs, established ? others : undefined);
     } else {
       record({ kind: 'ensemble', change: 'following', server: leader });
-      role = following(around, leader, () => `${name}~${++links}`, established ? linkOf(name).link : undefined);
+      role = followerRole(around, leader, () => `${name}~${++links}`, established ? linkOf(name).link : undefined);
     }
   }
 

@@ -8,8 +8,8 @@ import {
   type ServerMessage,
 } from '../../zk/messages.ts';
 import { authInfos } from '../tree/auth-infos.ts';
-import { answerTo, carryOut, carryOutAtOnce, wayOf, type RequestResult } from '../replica/carry-out.ts';
-import { type QueuedRequest, type ConnectionQueue, waitingLine } from './client-requests.ts';
+import { replyToCommitted, executeLocally, carryOutAtOnce, wayOf, type RequestResult } from '../replica/carry-out.ts';
+import { type QueuedRequest, type ConnectionQueue, requestQueue } from './client-requests.ts';
 import type { TxnResult } from '../tree/data-tree.ts';
 import type { Proposal } from '../changes/proposal.ts';
 import type { Role } from '../quorum/role.ts';
@@ -73,7 +73,7 @@ export function requestProcessor(around: ProcessorContext) {
   }
 
   function lineOf(connection: string, address = '127.0.0.1'): ConnectionQueue {
-    const line = lines.get(connection) ?? { connection, address, early: [], asked: waitingLine<QueuedRequest>() };
+    const line = lines.get(connection) ?? { connection, address, early: [], asked: requestQueue<QueuedRequest>() };
     lines.set(connection, line);
     return line;
   }
@@ -153,7 +153,9 @@ export function requestProcessor(around: ProcessorContext) {
   function answer({ connection }: ConnectionQueue, client: WatchOwner, { xid, request, settled }: QueuedRequest): void {
     // The session has gone on with another server: what comes from here is not to be done behind its back.
     if (settled?.outcome === 'SessionMoved') return close(connection);
-    const { outcome, effects } = settled ? { outcome: settled.outcome, effects: [] } : carryOut(request, own, client);
+    const { outcome, effects } = settled
+      ? { outcome: settled.outcome, effects: [] }
+      : executeLocally(request, own, client);
     put(effects);
     reply(connection, request.op === 'ping' ? pingXid : xid, own.tree.lastZxid(), outcome);
     if (request.op === 'closeSession') close(connection);
@@ -174,7 +176,7 @@ export function requestProcessor(around: ProcessorContext) {
   function settleFor(line: ConnectionQueue, ticket: number, { txn }: Proposal, result: TxnResult): void {
     if (txn.type === 'createSession') return attach(line, line.greeted!);
     const asked = line.asked.find((one) => one.ticket === ticket);
-    if (asked) asked.settled = { outcome: answerTo(asked.request, result) };
+    if (asked) asked.settled = { outcome: replyToCommitted(asked.request, result) };
     answerAll(line);
   }
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { noPassword, noSession, pingXid, type Request, type Stat } from '../../zk/messages.ts';
-import { nameOf, parentOf } from '../../zk/paths.ts';
+import { baseName, parentOf } from '../../zk/paths.ts';
 import { server, type ServerOutput } from '../fixtures/lone-server.ts';
 
 // Whatever clients do, and whenever: what has to be true of a server all along.
@@ -162,7 +162,7 @@ test('a server keeps its promises', () => {
       const played = play(acts);
       for (const [at, owner] of played.znodes) {
         const { stat, children } = look(played, at);
-        const known = [...played.znodes.keys()].filter((other) => parentOf(other) === at).map(nameOf);
+        const known = [...played.znodes.keys()].filter((other) => parentOf(other) === at).map(baseName);
         expect([...children].sort()).toEqual(known.sort());
         expect(stat).toMatchObject({
           numChildren: known.length,

@@ -1,17 +1,17 @@
 import { noSession, type Acl, type Stat } from '../../zk/messages.ts';
-import { nameOf, parentOf, rootPath } from '../../zk/paths.ts';
+import { baseName, parentOf, rootPath } from '../../zk/paths.ts';
 import { JavaHashSet } from './java-hash-set.ts';
 import { quotas } from './quotas.ts';
 import type { TreeView } from './view.ts';
 import type { CreateTxn, PartTxn, Txn, TxnHeader } from './txn.ts';
-import { addChild, byteLength, initialZnodes, newZnode, statOf, type StoredZnode } from './znode.ts';
+import { addChild, byteLength, initialZnodes, newZnode, statOf, type TreeNode } from './znode.ts';
 import type { ErrorName } from '../../zk/errors.ts';
 
 /** The znodes of one server, and what the transactions that it applies make of them. Source: `DataTree`. */
 export interface DataTree extends TreeView {
   lastZxid(): number;
   /** @returns the znode at a path; the empty path is another name of the root. */
-  find(path: string): StoredZnode | undefined;
+  find(path: string): TreeNode | undefined;
   /** Applies a transaction that was found good: nothing is checked here. */
   apply(header: TxnHeader, txn: Txn): Applied;
   /** How many znodes there are below a path, however deep. */
@@ -66,7 +66,7 @@ export function dataTree(firstZxid: number): DataTree {
       parent.childrenCreated = txn.parentCversion;
       parent.pzxid = zxid;
     }
-    addChild(parent, nameOf(path));
+    addChild(parent, baseName(path));
     idle.delete(parentPath);
     const owner = kind === 'ephemeral' ? session : noSession;
     const znode = newZnode(txn, owner, zxid, timeMs);
@@ -86,7 +86,7 @@ export function dataTree(firstZxid: number): DataTree {
     if (!znode) return { changes: [], result: { type: 'delete' } };
     const parentPath = parentOf(path) ?? rootPath;
     const parent = find(parentPath)!;
-    parent.children.delete(nameOf(path));
+    parent.children.delete(baseName(path));
     parent.pzxid = Math.max(parent.pzxid, zxid);
     if (parent.children.size === 0 && isRemovable(parent)) idle.set(parentPath, timeMs);
     znodes.delete(path);
@@ -100,7 +100,7 @@ export function dataTree(firstZxid: number): DataTree {
     };
   }
 
-  function change(path: string, what: 'changed' | 'aclChanged', amend: (znode: StoredZnode) => void): Applied {
+  function change(path: string, what: 'changed' | 'aclChanged', amend: (znode: TreeNode) => void): Applied {
     const znode = find(path)!;
     const { owner, acl } = znode;
     amend(znode);
@@ -179,6 +179,6 @@ export function dataTree(firstZxid: number): DataTree {
   };
 }
 
-function isRemovable({ kind, childrenCreated }: StoredZnode): boolean {
+function isRemovable({ kind, childrenCreated }: TreeNode): boolean {
   return kind === 'ttl' || (kind === 'container' && childrenCreated > 0);
 }

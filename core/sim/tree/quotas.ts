@@ -7,14 +7,14 @@
  */
 import { joinPath, rootPath } from '../../zk/paths.ts';
 import { readQuotaStats, writeQuotaStats, type QuotaStats } from './quota-stats.ts';
-import { byteLength, type StoredZnode } from './znode.ts';
+import { byteLength, type TreeNode } from './znode.ts';
 
 const own = '/zookeeper';
 const home = '/zookeeper/quota';
 const limitsName = 'zookeeper_limits';
 const statsName = 'zookeeper_stats';
 
-export function quotas(find: (path: string) => StoredZnode | undefined) {
+export function quotas(find: (path: string) => TreeNode | undefined) {
   /** Paths that have a quota, without slashes at the end or doubled ones. */
   const limited = new Set<string>();
 

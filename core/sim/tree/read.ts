@@ -4,7 +4,7 @@ import { maskedAcl, permission, permits } from './access.ts';
 import { clientInfo, type AuthInfo } from './auth-infos.ts';
 import type { DataTree } from './data-tree.ts';
 import type { LeaveWatch } from './watches.ts';
-import { statOf, type StoredZnode } from './znode.ts';
+import { statOf, type TreeNode } from './znode.ts';
 
 /** What a server answers out of what it has. Those of watches are the replica's. */
 export type PlainRead = Extract<
@@ -32,7 +32,7 @@ export interface ReadContext {
 }
 
 /** Source: `FinalRequestProcessor.processRequest`. */
-export function read(request: PlainRead, tree: DataTree, reader: ReadContext): ReplyBody | ErrorName {
+export function executeRead(request: PlainRead, tree: DataTree, reader: ReadContext): ReplyBody | ErrorName {
   switch (request.op) {
     case 'exists': {
       const { op, path, watch } = request;
@@ -82,7 +82,7 @@ function readPart(op: ReadOp, tree: DataTree, reader: ReadContext): MultiResult 
   return typeof outcome === 'string' ? { op: 'error', error: outcome } : outcome;
 }
 
-function readable(path: string, tree: DataTree, { auth }: ReadContext): StoredZnode | 'NoNode' | 'NoAuth' {
+function readable(path: string, tree: DataTree, { auth }: ReadContext): TreeNode | 'NoNode' | 'NoAuth' {
   const znode = tree.find(path);
   if (!znode) return 'NoNode';
   return permits(znode.acl, permission.read, auth) ? znode : 'NoAuth';

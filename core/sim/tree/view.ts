@@ -1,6 +1,6 @@
 import type { JavaHashSet } from './java-hash-set.ts';
 import type { QuotaStats } from './quota-stats.ts';
-import type { StoredZnode } from './znode.ts';
+import type { TreeNode } from './znode.ts';
 
 /**
  * What has to be known of a tree to say whether a write can be done: the tree as it is, or as it will be when all that
@@ -17,4 +17,4 @@ export interface TreeView {
 
 type Seen = 'data' | 'acl' | 'kind' | 'owner' | 'version' | 'aversion' | 'childrenCreated';
 
-export type ZnodeView = Readonly<Pick<StoredZnode, Seen>> & { readonly children: { readonly size: number } };
+export type ZnodeView = Readonly<Pick<TreeNode, Seen>> & { readonly children: { readonly size: number } };

@@ -1,10 +1,10 @@
 import { openAcl } from '../../zk/acl.ts';
 import { noSession, type Acl, type Stat } from '../../zk/messages.ts';
-import { nameOf, parentOf, rootPath } from '../../zk/paths.ts';
+import { baseName, parentOf, rootPath } from '../../zk/paths.ts';
 import { JavaHashSet } from './java-hash-set.ts';
 import type { CreateTxn } from './txn.ts';
 
-export interface StoredZnode extends Pick<CreateTxn, 'data' | 'acl' | 'kind' | 'ttlMs'> {
+export interface TreeNode extends Pick<CreateTxn, 'data' | 'acl' | 'kind' | 'ttlMs'> {
   /** The session of an ephemeral, `0x0` for any other. */
   owner: string;
   czxid: number;
@@ -19,7 +19,7 @@ export interface StoredZnode extends Pick<CreateTxn, 'data' | 'acl' | 'kind' | '
   children: JavaHashSet;
 }
 
-export type Birth = Pick<StoredZnode, 'data' | 'acl' | 'kind' | 'ttlMs'>;
+export type Birth = Pick<TreeNode, 'data' | 'acl' | 'kind' | 'ttlMs'>;
 
 /** The configuration is for an administrator to change. Source: `DataTree.addConfigNode`. */
 const readOnlyAcl: readonly Acl[] = [{ perms: 1, scheme: 'world', id: 'anyone' }];
@@ -27,7 +27,7 @@ const readOnlyAcl: readonly Acl[] = [{ perms: 1, scheme: 'world', id: 'anyone' }
 /** Shared by all that never had a child. */
 const childless = new JavaHashSet();
 
-export function newZnode({ data, acl, kind, ttlMs }: Birth, owner: string, zxid: number, timeMs: number): StoredZnode {
+export function newZnode({ data, acl, kind, ttlMs }: Birth, owner: string, zxid: number, timeMs: number): TreeNode {
   return {
     data,
     acl,
@@ -46,13 +46,13 @@ export function newZnode({ data, acl, kind, ttlMs }: Birth, owner: string, zxid:
   };
 }
 
-export function addChild(parent: StoredZnode, name: string): void {
+export function addChild(parent: TreeNode, name: string): void {
   // Java allots a znode's children half of what a set has by default. Source: `DataNode.addChild`.
   if (parent.children === childless) parent.children = new JavaHashSet(8);
   parent.children.add(name);
 }
 
-export function statOf(znode: StoredZnode): Stat {
+export function statOf(znode: TreeNode): Stat {
   return {
     czxid: znode.czxid,
     mzxid: znode.mzxid,
@@ -77,11 +77,11 @@ export function byteLength(base64: string | null): number {
 }
 
 /** What every server begins with: its own corner of the tree. Their creation was no transaction. */
-export function initialZnodes(): Map<string, StoredZnode> {
+export function initialZnodes(): Map<string, TreeNode> {
   const open: Birth = { data: '', acl: openAcl, kind: 'persistent', ttlMs: 0 };
   const paths = [rootPath, '/zookeeper', '/zookeeper/quota', '/zookeeper/config'];
   const znodes = new Map(paths.map((path) => [path, newZnode(open, noSession, 0, 0)]));
-  for (const path of paths.slice(1)) addChild(znodes.get(parentOf(path) ?? rootPath)!, nameOf(path));
+  for (const path of paths.slice(1)) addChild(znodes.get(parentOf(path) ?? rootPath)!, baseName(path));
   znodes.set('/zookeeper/config', { ...newZnode({ ...open, acl: readOnlyAcl }, noSession, 0, 0), aversion: -1 });
   return znodes;
 }

@@ -8,7 +8,7 @@
 import { arrivalsMachine } from '../../../core/machines/workload/arrivals.ts';
 import { exponential } from '../../../core/machines/workload/service-time.ts';
 import { corrected, type RetryPolicy } from '../../../core/machines/retry/policy.ts';
-import { bulkhead, retry, timeout, workerQueue } from '../../../core/machines/stack/layers.ts';
+import { bulkheadLayer, retryLayer, timeoutLayer, workerQueue } from '../../../core/machines/stack/layers.ts';
 import { stack, type StackActors } from '../../../core/machines/stack/stack.ts';
 import type { KnobTurn } from '../../../core/scenario/decision.ts';
 import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
@@ -35,12 +35,12 @@ function shop(): StackActors {
   const { atOnce, line, hangUpMs } = settings;
   const bottom = workerQueue('model', { servers: 10, serviceMs: 1000 });
   const limits = { maxConcurrent: atOnce.value, queueLength: line.value };
-  const gated = bulkhead(timeout(bottom, { totalMs: hangUpMs.value }), limits);
+  const gated = bulkheadLayer(timeoutLayer(bottom, { totalMs: hangUpMs.value }), limits);
   const policy: RetryPolicy = { ...corrected, totalCalls: 1, retryOn: 'anything', whenUnsure: 'always' };
   const arrivals = { name: people, gapMs: 1000 / 6, spread: exponential, leftMs: patienceMs, keyed: true };
   return {
     [people]: { machine: arrivalsMachine, input: arrivals, wires: { call: ['shop/retry'], settled: [] } },
-    ...stack('shop', retry(gated, policy), { callsAtOnce, callers: [people] }),
+    ...stack('shop', retryLayer(gated, policy), { callsAtOnce, callers: [people] }),
   };
 }
 

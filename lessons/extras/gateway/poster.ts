@@ -8,7 +8,7 @@ const columnMs = 10_000;
 const stepMs = 5_000;
 
 /** @returns the day as far as it has come: who came and what became of them, how long they waited, and why. */
-export function posterOf({ orders }: Tally, moves: readonly KnobTurn[], nowMs = endMs): Figure {
+export function dayFigure({ orders }: Tally, moves: readonly KnobTurn[], nowMs = endMs): Figure {
   const columns = Array.from({ length: endMs / columnMs }, () => ({ came: 0, served: 0, waiting: 0, lost: 0 }));
   const waits = Array.from({ length: endMs / stepMs }, () => 0);
   for (const { cameMs, endedMs, fate } of orders) {

@@ -12,9 +12,9 @@ import {
 import { libraries } from '../../../core/machines/breaker/libraries.ts';
 import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
-import { behindBreaker, outage } from '../../../core/cast/breaker.ts';
+import { behindBreaker, outageCues } from '../../../core/cast/breaker.ts';
 import { choice } from '../../kit/knobs.ts';
-import { named, networkKnobs, setOf, staged, starts, valueOf } from './set.ts';
+import { named, networkKnobs, setOf, staged, startCue, knobValue } from './set.ts';
 
 const rulesOf = {
   'as-written': asWritten,
@@ -30,17 +30,17 @@ const behind =
   (variant: Variant) =>
   (knobs: Knobs): Scenario => {
     const callers = named('caller', 3);
-    const perSecond = valueOf(knobs, 'perSecond');
+    const perSecond = knobValue(knobs, 'perSecond');
     const traffic = {
       perSecond,
-      forMs: (valueOf(knobs, 'calls') * 1000) / perSecond,
-      failing: valueOf(knobs, 'failing'),
-      limitMs: valueOf(knobs, 'limitMs'),
+      forMs: (knobValue(knobs, 'calls') * 1000) / perSecond,
+      failing: knobValue(knobs, 'failing'),
+      limitMs: knobValue(knobs, 'limitMs'),
     };
     return staged(knobs, {
       actors: behindBreaker(callers, rulesOf[variant](knobs), traffic),
       script: [
-        ...callers.map((name, index) => starts(Math.round((index * 1000) / perSecond), `${name}/client`)),
+        ...callers.map((name, index) => startCue(Math.round((index * 1000) / perSecond), `${name}/client`)),
         ...unwell(knobs),
       ],
       endMs: 900_000,
@@ -48,14 +48,14 @@ const behind =
   };
 
 function asWritten(knobs: Knobs): BreakerRules {
-  const [failureThreshold, recoveryTimeoutMs] = [valueOf(knobs, 'threshold'), valueOf(knobs, 'openMs')];
+  const [failureThreshold, recoveryTimeoutMs] = [knobValue(knobs, 'threshold'), knobValue(knobs, 'openMs')];
   return breakerAsWritten({ failureThreshold, recoveryTimeoutMs });
 }
 
 /** The service refuses or hangs for a while, and then is well; nothing if that takes no time. */
 export function unwell(knobs: Knobs): Cue[] {
-  const [fromMs, forMs] = [valueOf(knobs, 'unwellFromMs'), valueOf(knobs, 'unwellForMs')];
-  return forMs === 0 ? [] : outage(valueOf(knobs, 'hangs') === 1 ? 'hung' : 'broke', fromMs, fromMs + forMs);
+  const [fromMs, forMs] = [knobValue(knobs, 'unwellFromMs'), knobValue(knobs, 'unwellForMs')];
+  return forMs === 0 ? [] : outageCues(knobValue(knobs, 'hangs') === 1 ? 'hung' : 'broke', fromMs, fromMs + forMs);
 }
 
 /** What the service is like, and when it is not well. */

@@ -7,23 +7,23 @@ import { latch, lockAroundFunction, selector, type ElectionInput } from '../../.
 import type { EnsembleSettings, Scenario } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { elector, kazooElector } from '../../../core/cast/elections.ts';
-import { networkKnobs, setOf, staged, starts, valueOf } from './set.ts';
+import { networkKnobs, setOf, staged, startCue, knobValue } from './set.ts';
 
 const names = ['ana', 'bo', 'cleo', 'dan', 'eve'];
 
 type Make = (name: string, input: ElectionInput, gate: Parameters<typeof kazooElector>[2]) => Actors;
 
 function standing(knobs: Knobs, options: Partial<ElectionInput>, make: Make, servers: 1 | 3 = 1): Scenario {
-  const standing = names.slice(0, valueOf(knobs, 'electors'));
-  const gate = { path: '/leader', sessionTimeoutMs: valueOf(knobs, 'sessionTimeoutMs'), servers };
+  const standing = names.slice(0, knobValue(knobs, 'electors'));
+  const gate = { path: '/leader', sessionTimeoutMs: knobValue(knobs, 'sessionTimeoutMs'), servers };
   const ensemble: EnsembleSettings = { tickTimeMs: 2000, ...(servers === 3 && { servers }) };
   // What a latch and the like are is said by their machine; a page that only draws does without.
-  const input = { ...options, termMs: valueOf(knobs, 'termMs') } as ElectionInput;
+  const input = { ...options, termMs: knobValue(knobs, 'termMs') } as ElectionInput;
   return staged(knobs, {
     actors: Object.assign({}, ...standing.map((name) => make(name, input, gate))) as Actors,
     ensemble,
-    script: standing.map((name, place) => starts(200 + 300 * place, `${name}/election`)),
-    endMs: valueOf(knobs, 'endMs'),
+    script: standing.map((name, place) => startCue(200 + 300 * place, `${name}/election`)),
+    endMs: knobValue(knobs, 'endMs'),
   });
 }
 

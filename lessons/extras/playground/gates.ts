@@ -9,24 +9,24 @@ import { readLock, writeLock } from '../../../core/machines/lock/read-write-lock
 import type { Scenario } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { limiter, lockedCaller, model, plainCaller, type Gate } from '../../../core/cast/zookeeper.ts';
-import { named, networkKnobs, setOf, staged, starts, valueOf } from './set.ts';
-import { lineOf, semaphoreMachine } from '../../../core/machines/lock/semaphore.ts';
+import { named, networkKnobs, setOf, staged, startCue, knobValue } from './set.ts';
+import { queueLockPath, semaphoreMachine } from '../../../core/machines/lock/semaphore.ts';
 
 type Make = (input: CallerInput) => Actors;
 
 function callersBefore(knobs: Knobs, gate: CallerInput['gate'], make: Make, more: Partial<Scenario> = {}): Scenario {
-  const [serviceMs, retryMs] = [valueOf(knobs, 'serviceMs'), valueOf(knobs, 'retryMs')];
-  const names = named('caller', valueOf(knobs, 'callers'));
+  const [serviceMs, retryMs] = [knobValue(knobs, 'serviceMs'), knobValue(knobs, 'retryMs')];
+  const names = named('caller', knobValue(knobs, 'callers'));
   const inputs = names.map((name) => make({ name, gate, retryMs, callTimeoutMs: 20 * serviceMs + 1000 }));
   return staged(knobs, {
     ...more,
     actors: {
       ...(Object.assign({}, ...inputs) as Actors),
       ...more.actors,
-      ...model({ limit: valueOf(knobs, 'limit'), serviceMs }),
+      ...model({ limit: knobValue(knobs, 'limit'), serviceMs }),
     },
     script: names.map((name, index) =>
-      starts(Math.round(200 + (index * valueOf(knobs, 'spreadMs')) / names.length), `${name}/caller`),
+      startCue(Math.round(200 + (index * knobValue(knobs, 'spreadMs')) / names.length), `${name}/caller`),
     ),
     endMs: 900_000,
   });
@@ -40,7 +40,7 @@ function limited(knobs: Knobs, quota: (knobs: Knobs) => Quota): Scenario {
 }
 
 function locked(knobs: Knobs, permits: number, servers: number, make = lockedCaller): Scenario {
-  const lock = { path: '/model-gate', permits, sessionTimeoutMs: valueOf(knobs, 'sessionTimeoutMs'), servers };
+  const lock = { path: '/model-gate', permits, sessionTimeoutMs: knobValue(knobs, 'sessionTimeoutMs'), servers };
   return callersBefore(knobs, 'lock', (input) => make(input, lock), { ensemble: { tickTimeMs: 2000 } });
 }
 
@@ -55,7 +55,7 @@ function readingOrWriting(input: CallerInput, gate: Gate): Actors {
   return { ...actors, [`${input.name}/lock`]: { ...lock, input: own } };
 }
 
-const intervalOf = (knobs: Knobs) => 60_000 / valueOf(knobs, 'quotaPerMinute');
+const intervalOf = (knobs: Knobs) => 60_000 / knobValue(knobs, 'quotaPerMinute');
 
 export const gates = setOf({
   id: 'gates',
@@ -96,7 +96,7 @@ export const gates = setOf({
       summary: 'A fixed number of calls per window of time.',
       scenario: (knobs) =>
         limited(knobs, () => {
-          const quota = valueOf(knobs, 'burst');
+          const quota = knobValue(knobs, 'burst');
           return { kind: 'fixedWindow', quota, windowMs: quota * intervalOf(knobs) };
         }),
     },
@@ -105,7 +105,7 @@ export const gates = setOf({
       summary: 'A token in each interval; what is not used is saved.',
       scenario: (knobs) =>
         limited(knobs, () => {
-          return { kind: 'tokenBucket', capacity: valueOf(knobs, 'burst'), intervalMs: intervalOf(knobs) };
+          return { kind: 'tokenBucket', capacity: knobValue(knobs, 'burst'), intervalMs: intervalOf(knobs) };
         }),
     },
     paced: {
@@ -126,12 +126,12 @@ export const gates = setOf({
     semaphore: {
       title: 'Semaphore',
       summary: 'The first few in the line hold a permit.',
-      scenario: (knobs, { servers }) => locked(knobs, valueOf(knobs, 'permits'), servers),
+      scenario: (knobs, { servers }) => locked(knobs, knobValue(knobs, 'permits'), servers),
     },
     leases: {
       title: 'Leases',
       summary: 'kazoo’s and Curator’s semaphore: a lock keeps the line for a few leases.',
-      scenario: (knobs, { servers }) => locked(knobs, valueOf(knobs, 'permits'), servers, leasingCaller),
+      scenario: (knobs, { servers }) => locked(knobs, knobValue(knobs, 'permits'), servers, leasingCaller),
     },
   },
 });
@@ -141,7 +141,7 @@ function leasingCaller(input: CallerInput, gate: Gate): Actors {
   const { name } = input;
   const [lock, line, session] = [`${name}/lock`, `${name}/line`, `${name}/session`];
   const both = [lock, line];
-  const actors = lockedCaller(input, { ...gate, path: lineOf(gate.path), permits: 1 });
+  const actors = lockedCaller(input, { ...gate, path: queueLockPath(gate.path), permits: 1 });
   const [below, client] = [actors[lock] as Actor, actors[session] as Actor];
   return {
     ...actors,

@@ -13,10 +13,10 @@ import { leaseMachine } from '../../../core/machines/agreement/lease.ts';
 import { naiveConsensusMachine } from '../../../core/machines/agreement/naive-consensus.ts';
 import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
-import { resource, session } from '../../../core/cast/zookeeper.ts';
+import { resource, sessionActor } from '../../../core/cast/zookeeper.ts';
 import { logNodes, tablesOf } from './logs.ts';
 import { choice } from '../../kit/knobs.ts';
-import { networkKnobs, setOf, staged, valueOf } from './set.ts';
+import { networkKnobs, setOf, staged, knobValue } from './set.ts';
 
 const names = ['ana', 'bo', 'cleo', 'dan'];
 const quiet = (...types: string[]) => Object.fromEntries(types.map((type) => [type, []]));
@@ -24,12 +24,12 @@ const quiet = (...types: string[]) => Object.fromEntries(types.map((type) => [ty
 type Holder = (name: string, knobs: Knobs) => Actors[string];
 
 /** What a holder is told it tells who writes; the first clock is slow by what the knob says. */
-const rateOf = (name: string, knobs: Knobs) => (name === 'ana' ? 1 - valueOf(knobs, 'slow') / 1000 : 1);
+const rateOf = (name: string, knobs: Knobs) => (name === 'ana' ? 1 - knobValue(knobs, 'slow') / 1000 : 1);
 
 const published: Holder = (name, knobs) => ({
   machine: leaseAsWrittenMachine,
   clocked: true,
-  input: { name, grantor: 'grantor', termMs: valueOf(knobs, 'termMs'), rate: rateOf(name, knobs) },
+  input: { name, grantor: 'grantor', termMs: knobValue(knobs, 'termMs'), rate: rateOf(name, knobs) },
   wires: { acquired: [`${name}/writer`], ...quiet('threw', 'renewerEnded') },
 });
 
@@ -41,8 +41,8 @@ const corrected =
     input: {
       name,
       grantors,
-      termMs: valueOf(knobs, 'termMs'),
-      drift: valueOf(knobs, 'drift') / 1000,
+      termMs: knobValue(knobs, 'termMs'),
+      drift: knobValue(knobs, 'drift') / 1000,
       rate: rateOf(name, knobs),
     },
     wires: { held: [`${name}/writer`], lost: [`${name}/writer`], ...quiet('released', 'refused', 'failed', 'looked') },
@@ -66,25 +66,25 @@ const znode: Holder = (name) => ({
 });
 
 function sessionOf(name: string, knobs: Knobs, servers: number): Actors {
-  return session(name, { timeoutMs: valueOf(knobs, 'termMs'), servers }, [`${name}/lock`]);
+  return sessionActor(name, { timeoutMs: knobValue(knobs, 'termMs'), servers }, [`${name}/lock`]);
 }
 
 function holding(knobs: Knobs, holder: Holder, more: Partial<Scenario>): Scenario {
-  const holders = names.slice(0, valueOf(knobs, 'holders'));
+  const holders = names.slice(0, knobValue(knobs, 'holders'));
   const actors = holders.map((name): Actors => {
-    const writer = { name, resource: 'resource', prepareMs: valueOf(knobs, 'prepareMs') };
+    const writer = { name, resource: 'resource', prepareMs: knobValue(knobs, 'prepareMs') };
     return {
       [`${name}/lock`]: holder(name, knobs),
       [`${name}/writer`]: { machine: leaseWriterMachine, input: writer },
     };
   });
-  const endMs = valueOf(knobs, 'endMs');
+  const endMs = knobValue(knobs, 'endMs');
   return staged(knobs, {
     ...more,
     actors: {
       ...(Object.assign({}, ...actors) as Actors),
       ...more.actors,
-      ...resource({ checks: valueOf(knobs, 'checks') === 1 }),
+      ...resource({ checks: knobValue(knobs, 'checks') === 1 }),
     },
     script: holders.flatMap((name, place) => asks(name, place, knobs)),
     endMs,
@@ -93,7 +93,7 @@ function holding(knobs: Knobs, holder: Holder, more: Partial<Scenario>): Scenari
 
 /** Each asks again and again: one that holds it already is told so. */
 function asks(name: string, place: number, knobs: Knobs): Cue[] {
-  const [everyMs, endMs] = [valueOf(knobs, 'everyMs'), valueOf(knobs, 'endMs')];
+  const [everyMs, endMs] = [knobValue(knobs, 'everyMs'), knobValue(knobs, 'endMs')];
   return Array.from({ length: Math.ceil((endMs - 1000) / everyMs) }, (_, index): Cue => {
     const atMs = 1000 + index * everyMs + (place * everyMs) / names.length;
     return { atMs, to: `${name}/lock`, event: { type: 'acquire', call: `${name}@${atMs}`, holder: name } };
@@ -101,7 +101,7 @@ function asks(name: string, place: number, knobs: Knobs): Cue[] {
 }
 
 function granted(knobs: Knobs): { actors: Actors } {
-  const input = { termMs: valueOf(knobs, 'termMs') };
+  const input = { termMs: knobValue(knobs, 'termMs') };
   const wires = quiet('leased', 'ended');
   return { actors: { grantor: { machine: leaseGrantorMachine, input, clocked: true, wires } } };
 }
@@ -149,7 +149,7 @@ export const leases = setOf({
       title: 'A znode',
       summary: 'An ephemeral znode: the session is the lease.',
       scenario: (knobs, { servers }) => {
-        const holders = names.slice(0, valueOf(knobs, 'holders'));
+        const holders = names.slice(0, knobValue(knobs, 'holders'));
         const actors = Object.assign({}, ...holders.map((name) => sessionOf(name, knobs, servers))) as Actors;
         return holding(knobs, znode, { actors, ensemble: { tickTimeMs: 2000 } });
       },
@@ -158,7 +158,7 @@ export const leases = setOf({
       title: 'By a log',
       summary: 'Three nodes of a replicated log decide who has it.',
       scenario: (knobs) =>
-        holding(knobs, corrected(tablesOf(3)), { actors: logNodes(3, waits, valueOf(knobs, 'termMs')) }),
+        holding(knobs, corrected(tablesOf(3)), { actors: logNodes(3, waits, knobValue(knobs, 'termMs')) }),
     },
     naive: {
       title: 'Naive',

@@ -11,7 +11,7 @@ import type { Knobs } from '../../../core/trace/record.ts';
 import { lockHolder, resource, type Gate } from '../../../core/cast/zookeeper.ts';
 import { kazooLockHolder } from '../../../core/cast/kazoo.ts';
 import { choice } from '../../kit/knobs.ts';
-import { networkKnobs, setOf, staged, starts, valueOf } from './set.ts';
+import { networkKnobs, setOf, staged, startCue, knobValue } from './set.ts';
 
 const names = ['ana', 'bo', 'cleo', 'dan', 'eve', 'finn', 'gil', 'hana'];
 const reasons = ['nothing', 'loss', 'doubt'] as const;
@@ -19,23 +19,23 @@ const reasons = ['nothing', 'loss', 'doubt'] as const;
 type Make = (input: LockHolderInput, gate: Gate) => Actors;
 
 function holding(knobs: Knobs, servers: number, make: Make): Scenario {
-  const holders = names.slice(0, valueOf(knobs, 'holders'));
-  const gate = { path: '/lock', permits: 1, sessionTimeoutMs: valueOf(knobs, 'sessionTimeoutMs'), servers };
+  const holders = names.slice(0, knobValue(knobs, 'holders'));
+  const gate = { path: '/lock', permits: 1, sessionTimeoutMs: knobValue(knobs, 'sessionTimeoutMs'), servers };
   const actors = holders.map((name) => {
     const input: LockHolderInput = {
       name,
       resource: 'resource',
-      workMs: valueOf(knobs, 'workMs'),
-      writes: valueOf(knobs, 'writes'),
-      rounds: valueOf(knobs, 'rounds'),
-      stopsOn: reasons[valueOf(knobs, 'heeds')] ?? 'nothing',
+      workMs: knobValue(knobs, 'workMs'),
+      writes: knobValue(knobs, 'writes'),
+      rounds: knobValue(knobs, 'rounds'),
+      stopsOn: reasons[knobValue(knobs, 'heeds')] ?? 'nothing',
     };
     return make(input, gate);
   });
   return staged(knobs, {
-    actors: { ...(Object.assign({}, ...actors) as Actors), ...resource({ checks: valueOf(knobs, 'checks') === 1 }) },
+    actors: { ...(Object.assign({}, ...actors) as Actors), ...resource({ checks: knobValue(knobs, 'checks') === 1 }) },
     ensemble: { tickTimeMs: 2000 },
-    script: holders.map((name, place) => starts(200 + place * valueOf(knobs, 'apartMs'), `${name}/caller`)),
+    script: holders.map((name, place) => startCue(200 + place * knobValue(knobs, 'apartMs'), `${name}/caller`)),
     endMs: 300_000,
   });
 }
@@ -77,7 +77,7 @@ export const locks = setOf({
       title: 'Giving up',
       summary: 'The same; whoever has waited for too long gives up.',
       scenario: (knobs, { servers }) => {
-        const acquireWithinMs = valueOf(knobs, 'patienceMs');
+        const acquireWithinMs = knobValue(knobs, 'patienceMs');
         return holding(knobs, servers, (input, gate) => lockHolder(input, { ...gate, acquireWithinMs }));
       },
     },

@@ -5,21 +5,21 @@ import { beliefs, type Matter } from '../../../core/lanes/beliefs.ts';
 import { effectsIn, stepsOf, type LaneOf } from '../../../core/frame/figure/run.ts';
 import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
-import { named, networkKnobs, setOf, staged, valueOf } from './set.ts';
+import { named, networkKnobs, setOf, staged, knobValue } from './set.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { leaseReplicaMachine } from '../../../core/machines/agreement/lease-replica.ts';
 import { replicatedLogMachine } from '../../../core/machines/agreement/replicated-log.ts';
 
 function agreeing(knobs: Knobs, count: number): Scenario {
-  const [electionMs, heartbeatMs] = [valueOf(knobs, 'electionMs'), valueOf(knobs, 'heartbeatMs')];
-  const everyMs = valueOf(knobs, 'everyMs');
+  const [electionMs, heartbeatMs] = [knobValue(knobs, 'electionMs'), knobValue(knobs, 'heartbeatMs')];
+  const everyMs = knobValue(knobs, 'everyMs');
   // Sent to all of them; only the leader accepts it.
-  const proposals = Array.from({ length: valueOf(knobs, 'commands') }, (_, index): Cue[] => {
+  const proposals = Array.from({ length: knobValue(knobs, 'commands') }, (_, index): Cue[] => {
     const id = `c${index + 1}`;
     const event = { type: 'propose', id, command: { type: 'set', value: id } };
     return named('node', count).map((node) => ({ atMs: 3 * electionMs + index * everyMs, to: `${node}/log`, event }));
   }).flat();
-  const endMs = valueOf(knobs, 'endMs');
+  const endMs = knobValue(knobs, 'endMs');
   return staged(knobs, { actors: logNodes(count, { electionMs, heartbeatMs }), script: proposals, endMs });
 }
 

@@ -4,14 +4,14 @@ import { queueLength } from '../../../core/lanes/counts.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { aimd, gradient2, vegas, type LimitRule } from '../../../core/machines/limit/adaptive-limit-rules.ts';
 import { arrivalsMachine } from '../../../core/machines/workload/arrivals.ts';
-import { adaptiveLimit } from '../../../core/machines/stack/layers.ts';
+import { adaptiveLimitLayer } from '../../../core/machines/stack/layers.ts';
 import { exponential, fixed, longTailed, type Spread } from '../../../core/machines/workload/service-time.ts';
 import { stack, type Layer } from '../../../core/machines/stack/stack.ts';
 import { workerQueueMachine, type WorkerQueueInput } from '../../../core/machines/tasks/worker-queue.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { choice } from '../../kit/knobs.ts';
-import { named, networkKnobs, setOf, type SetParts, starts, valueOf } from './set.ts';
+import { named, networkKnobs, setOf, type SetParts, startCue, knobValue } from './set.ts';
 import { callLanes } from './stacks.ts';
 
 const rules = [aimd, vegas, gradient2];
@@ -19,7 +19,7 @@ const rules = [aimd, vegas, gradient2];
 type Options = Partial<WorkerQueueInput> & { spread: Spread; over?: (queue: Layer) => Layer; deadline?: boolean };
 
 function queued(knobs: Knobs, { over = (queue) => queue, deadline = false, ...options }: Options): Scenario {
-  const input = { servers: valueOf(knobs, 'servers'), serviceMs: valueOf(knobs, 'serviceMs'), ...options };
+  const input = { servers: knobValue(knobs, 'servers'), serviceMs: knobValue(knobs, 'serviceMs'), ...options };
   const queue: Layer = { name: 'queue', machine: workerQueueMachine, input, kind: 'shared', clocked: true };
   const callers = named('caller', 3).map((name) => `${name}/calls`);
   const below = stack('gateway', over(queue), { callsAtOnce: 1000, callers });
@@ -27,16 +27,16 @@ function queued(knobs: Knobs, { over = (queue) => queue, deadline = false, ...op
   const clients = callers.map((name): Actors => {
     const input = {
       name,
-      gapMs: 3000 / valueOf(knobs, 'perSecond'),
-      calls: valueOf(knobs, 'calls'),
+      gapMs: 3000 / knobValue(knobs, 'perSecond'),
+      calls: knobValue(knobs, 'calls'),
       spread: exponential,
-      ...(deadline && { leftMs: valueOf(knobs, 'leftMs') }),
+      ...(deadline && { leftMs: knobValue(knobs, 'leftMs') }),
     };
     return { [name]: { machine: arrivalsMachine, input, wires: { call: [top] } } };
   });
   return {
     actors: { ...(Object.assign({}, ...clients) as Actors), ...below },
-    script: callers.map((name) => starts(100, name)),
+    script: callers.map((name) => startCue(100, name)),
     faults: [],
     // All of it is in one process.
     network: { latencyMs: [0, 0], loss: 0 },
@@ -73,7 +73,7 @@ const variants = {
   'waiting-room': {
     title: 'Waiting room',
     summary: 'Calls that find it full are turned away.',
-    scenario: (knobs) => queued(knobs, { spread: exponential, waitingRoom: valueOf(knobs, 'room') }),
+    scenario: (knobs) => queued(knobs, { spread: exponential, waitingRoom: knobValue(knobs, 'room') }),
   },
   deadlines: {
     title: 'Deadlines',
@@ -84,8 +84,8 @@ const variants = {
     title: 'Shedding',
     summary: 'Calls that could not be answered in time are refused at once.',
     scenario: (knobs) => {
-      const rule = { kind: 'fixed', limit: valueOf(knobs, 'servers') } as const;
-      const over = (queue: Layer) => adaptiveLimit(queue, { rule, queueLength: 1000, sheds: true });
+      const rule = { kind: 'fixed', limit: knobValue(knobs, 'servers') } as const;
+      const over = (queue: Layer) => adaptiveLimitLayer(queue, { rule, queueLength: 1000, sheds: true });
       return queued(knobs, { spread: exponential, deadline: true, over });
     },
   },
@@ -93,9 +93,9 @@ const variants = {
     title: 'Adaptive',
     summary: 'A concurrency limit that adjusts itself.',
     scenario: (knobs) => {
-      const bounds = { start: 4, min: 1, max: 50, timeoutMs: valueOf(knobs, 'leftMs') };
-      const rule = { ...rules[valueOf(knobs, 'rule')], ...bounds } as LimitRule;
-      const over = (queue: Layer) => adaptiveLimit(queue, { rule, queueLength: valueOf(knobs, 'room') });
+      const bounds = { start: 4, min: 1, max: 50, timeoutMs: knobValue(knobs, 'leftMs') };
+      const rule = { ...rules[knobValue(knobs, 'rule')], ...bounds } as LimitRule;
+      const over = (queue: Layer) => adaptiveLimitLayer(queue, { rule, queueLength: knobValue(knobs, 'room') });
       return queued(knobs, { spread: exponential, over });
     },
   },

@@ -4,27 +4,37 @@ import { service } from '../../../core/lanes/calls.ts';
 import type { Backoff } from '../../../core/machines/retry/backoff.ts';
 import { flakyServiceMachine } from '../../../core/machines/workload/flaky-service.ts';
 import { kazoo211, kazoo28 } from '../../../core/machines/retry/kazoo-presets.ts';
-import { call, hedge, kazooRetry, retry, retryBudget, timeout } from '../../../core/machines/stack/layers.ts';
+import {
+  endpointLayer,
+  hedgeLayer,
+  kazooRetryLayer,
+  retryLayer,
+  retryBudgetLayer,
+  timeoutLayer,
+} from '../../../core/machines/stack/layers.ts';
 import { asWritten, corrected, transientErrors } from '../../../core/machines/retry/policy.ts';
 import type { Layer } from '../../../core/machines/stack/stack.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { choice } from '../../kit/knobs.ts';
 import { serviceKnobs, unwell } from './breakers.ts';
-import { networkKnobs, setOf, valueOf } from './set.ts';
+import { networkKnobs, setOf, knobValue } from './set.ts';
 import { callKnobs, callLanes, stacked } from './stacks.ts';
 
 const retryOn = [...transientErrors, 'broken'];
 
 function calling(knobs: Knobs, layers: (below: Layer) => Layer, { connects = false } = {}): Scenario {
-  const service = { machine: flakyServiceMachine, input: { failing: valueOf(knobs, 'failing') / 1000 } };
-  return stacked(knobs, () => layers(call('service', { connects })), { actors: { service }, script: unwell(knobs) });
+  const service = { machine: flakyServiceMachine, input: { failing: knobValue(knobs, 'failing') / 1000 } };
+  return stacked(knobs, () => layers(endpointLayer('service', { connects })), {
+    actors: { service },
+    script: unwell(knobs),
+  });
 }
 
 function backoffOf(knobs: Knobs, jitter: 'full' | 'none'): Backoff {
   const exponential = {
     kind: 'exponential',
-    baseMs: valueOf(knobs, 'baseMs'),
+    baseMs: knobValue(knobs, 'baseMs'),
     factor: 2,
     windowCapMs: 10_000,
   } as const;
@@ -34,27 +44,27 @@ function backoffOf(knobs: Knobs, jitter: 'full' | 'none'): Backoff {
 /** Calls in all, how long each try and the whole may take, and whether what may have happened is done again. */
 function policyOf(knobs: Knobs) {
   return {
-    totalCalls: valueOf(knobs, 'tries'),
-    tryTimeoutMs: valueOf(knobs, 'timeoutMs'),
+    totalCalls: knobValue(knobs, 'tries'),
+    tryTimeoutMs: knobValue(knobs, 'timeoutMs'),
     retryOn,
     backoff: backoffOf(knobs, 'full'),
-    deadlineMs: 3 * valueOf(knobs, 'timeoutMs'),
-    whenUnsure: valueOf(knobs, 'unsure') === 1 ? ('always' as const) : ('ifIdempotent' as const),
+    deadlineMs: 3 * knobValue(knobs, 'timeoutMs'),
+    whenUnsure: knobValue(knobs, 'unsure') === 1 ? ('always' as const) : ('ifIdempotent' as const),
   };
 }
 
 /** A connection is waited for a quarter as long as an answer; without one nothing was done, and it is tried again. */
 function connecting(knobs: Knobs): Scenario {
-  const readTimeoutMs = valueOf(knobs, 'timeoutMs');
+  const readTimeoutMs = knobValue(knobs, 'timeoutMs');
   const { tryTimeoutMs: _, ...policy } = { ...corrected, ...policyOf(knobs), whenUnsure: 'ifIdempotent' as const };
   const patience = { connectTimeoutMs: readTimeoutMs / 4, readTimeoutMs, totalMs: 2 * readTimeoutMs };
-  return calling(knobs, (below) => retry(timeout(below, patience), policy), { connects: true });
+  return calling(knobs, (below) => retryLayer(timeoutLayer(below, patience), policy), { connects: true });
 }
 
 function byKazoo(knobs: Knobs, kazoo: typeof kazoo28): Scenario {
-  const policy = kazoo({ max_tries: valueOf(knobs, 'tries'), delay: valueOf(knobs, 'baseMs') / 1000 });
-  const deadlineMs = 3 * valueOf(knobs, 'timeoutMs');
-  return calling(knobs, (below) => kazooRetry(below, { ...policy, retryOn, deadlineMs }));
+  const policy = kazoo({ max_tries: knobValue(knobs, 'tries'), delay: knobValue(knobs, 'baseMs') / 1000 });
+  const deadlineMs = 3 * knobValue(knobs, 'timeoutMs');
+  return calling(knobs, (below) => kazooRetryLayer(below, { ...policy, retryOn, deadlineMs }));
 }
 
 export const retries = setOf({
@@ -86,22 +96,23 @@ export const retries = setOf({
       title: 'As written',
       summary: 'Three tries after any error, with waits of 1 s and 2 s and no timeout.',
       scenario: (knobs) =>
-        calling(knobs, (below) => retry(below, { ...asWritten, totalCalls: valueOf(knobs, 'tries') })),
+        calling(knobs, (below) => retryLayer(below, { ...asWritten, totalCalls: knobValue(knobs, 'tries') })),
     },
     corrected: {
       title: 'Corrected',
       summary: 'Full jitter, a timeout per try, and an overall deadline.',
-      scenario: (knobs) => calling(knobs, (below) => retry(below, { ...corrected, ...policyOf(knobs) })),
+      scenario: (knobs) => calling(knobs, (below) => retryLayer(below, { ...corrected, ...policyOf(knobs) })),
     },
     budget: {
       title: 'Budget',
       summary: 'The same, with a budget of one retry per ten calls.',
-      scenario: (knobs) => calling(knobs, (below) => retry(retryBudget(below), { ...corrected, ...policyOf(knobs) })),
+      scenario: (knobs) =>
+        calling(knobs, (below) => retryLayer(retryBudgetLayer(below), { ...corrected, ...policyOf(knobs) })),
     },
     timeout: {
       title: 'Timeout',
       summary: 'Made once, and given up after a while.',
-      scenario: (knobs) => calling(knobs, (below) => timeout(below, { totalMs: valueOf(knobs, 'timeoutMs') })),
+      scenario: (knobs) => calling(knobs, (below) => timeoutLayer(below, { totalMs: knobValue(knobs, 'timeoutMs') })),
     },
     connect: {
       title: 'Connect',
@@ -112,8 +123,10 @@ export const retries = setOf({
       title: 'Hedge',
       summary: 'Made once more when it is slow; the first answer counts.',
       scenario: (knobs) => {
-        const copies = { totalCalls: 2, hedgingDelayMs: valueOf(knobs, 'hedgeMs'), hedges: 'everything' } as const;
-        return calling(knobs, (below) => hedge(timeout(below, { totalMs: valueOf(knobs, 'timeoutMs') }), copies));
+        const copies = { totalCalls: 2, hedgingDelayMs: knobValue(knobs, 'hedgeMs'), hedges: 'everything' } as const;
+        return calling(knobs, (below) =>
+          hedgeLayer(timeoutLayer(below, { totalMs: knobValue(knobs, 'timeoutMs') }), copies),
+        );
       },
     },
     'kazoo-2.8': {

@@ -5,28 +5,28 @@ import type { Actors } from '../../../core/kernel/actor.ts';
 import { clientPresets, type ClientPreset } from '../../../core/machines/session/behaviour.ts';
 import type { Cue, EnsembleSettings, Scenario } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
-import { session } from '../../../core/cast/zookeeper.ts';
-import { networkKnobs, setOf, staged, valueOf } from './set.ts';
+import { sessionActor } from '../../../core/cast/zookeeper.ts';
+import { networkKnobs, setOf, staged, knobValue } from './set.ts';
 
 const names = ['ana', 'bo', 'cleo', 'dan', 'eve'];
 
 function connected(knobs: Knobs, preset: ClientPreset, servers: 1 | 3 | 5, begins: 'serving' | 'looking'): Scenario {
-  const clients = names.slice(0, valueOf(knobs, 'clients'));
+  const clients = names.slice(0, knobValue(knobs, 'clients'));
   const behaviour = clientPresets[preset];
-  const input = { timeoutMs: valueOf(knobs, 'sessionTimeoutMs'), servers, behaviour };
-  const actors = clients.map((name) => session(name, input, []));
+  const input = { timeoutMs: knobValue(knobs, 'sessionTimeoutMs'), servers, behaviour };
+  const actors = clients.map((name) => sessionActor(name, input, []));
   const ensemble: EnsembleSettings = {
     servers,
     begins,
-    tickTimeMs: valueOf(knobs, 'tickTimeMs'),
-    fsyncMs: valueOf(knobs, 'fsyncMs'),
+    tickTimeMs: knobValue(knobs, 'tickTimeMs'),
+    fsyncMs: knobValue(knobs, 'fsyncMs'),
   };
-  const endMs = valueOf(knobs, 'endMs');
+  const endMs = knobValue(knobs, 'endMs');
   return staged(knobs, {
     actors: Object.assign({}, ...actors) as Actors,
     ensemble,
     script: clients.flatMap((name, place) => [
-      ...asked(name, 1000 + 200 * place, valueOf(knobs, 'everyMs'), endMs),
+      ...asked(name, 1000 + 200 * place, knobValue(knobs, 'everyMs'), endMs),
       { atMs: endMs - 500 + 50 * place, to: `${name}/session`, event: { type: 'close' } },
     ]),
     endMs,

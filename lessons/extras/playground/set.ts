@@ -54,7 +54,7 @@ export const networkKnobs = {
   loss: { label: 'Messages that are lost', unit: 'of 1000', value: 0, min: 0, max: 300 },
 } as const satisfies Record<string, Knob>;
 
-export function valueOf(knobs: Knobs, id: string): number {
+export function knobValue(knobs: Knobs, id: string): number {
   const value = knobs[id];
   if (value === undefined) throw new RangeError(`there is no knob "${id}"`);
   return value;
@@ -62,12 +62,12 @@ export function valueOf(knobs: Knobs, id: string): number {
 
 /** @returns the scenario with the network that the knobs say; its script in order of time. */
 export function staged(knobs: Knobs, scenario: Omit<Scenario, 'faults' | 'network'>): Scenario {
-  const latencyMs = valueOf(knobs, 'latencyMs');
+  const latencyMs = knobValue(knobs, 'latencyMs');
   return {
     ...scenario,
     script: [...scenario.script].sort((one, other) => one.atMs - other.atMs),
     faults: [],
-    network: { latencyMs: [latencyMs / 2, (latencyMs * 3) / 2], loss: valueOf(knobs, 'loss') / 1000 },
+    network: { latencyMs: [latencyMs / 2, (latencyMs * 3) / 2], loss: knobValue(knobs, 'loss') / 1000 },
   };
 }
 
@@ -76,6 +76,6 @@ export function named(word: string, count: number): string[] {
   return Array.from({ length: count }, (_, index) => `${word}-${index + 1}`);
 }
 
-export function starts(atMs: number, to: string): Cue {
+export function startCue(atMs: number, to: string): Cue {
   return { atMs, to, event: { type: 'start' } };
 }

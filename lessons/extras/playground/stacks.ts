@@ -12,7 +12,7 @@ import type { Knobs } from '../../../core/trace/record.ts';
 import { type Knob, choice } from '../../kit/knobs.ts';
 import { model } from '../../../core/cast/zookeeper.ts';
 import { serviceKnobs, unwell } from './breakers.ts';
-import { named, networkKnobs, setOf, staged, starts, valueOf } from './set.ts';
+import { named, networkKnobs, setOf, staged, startCue, knobValue } from './set.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { arrivalsMachine } from '../../../core/machines/workload/arrivals.ts';
 import { exponential } from '../../../core/machines/workload/service-time.ts';
@@ -37,19 +37,19 @@ interface Below {
 
 /** Callers whose calls come by chance, each with a stack of its own of what a policy makes of them. */
 export function stacked(knobs: Knobs, layers: () => Layer, { actors, script = [], ensemble }: Below): Scenario {
-  const names = named('caller', valueOf(knobs, 'callers'));
-  const gapMs = (names.length * 1000) / valueOf(knobs, 'perSecond');
+  const names = named('caller', knobValue(knobs, 'callers'));
+  const gapMs = (names.length * 1000) / knobValue(knobs, 'perSecond');
   const callers = names.map((name): Actors => {
     const calls = `${name}/calls`;
-    const below = stack(name, layers(), { callsAtOnce: valueOf(knobs, 'atOnce'), callers: [calls] });
+    const below = stack(name, layers(), { callsAtOnce: knobValue(knobs, 'atOnce'), callers: [calls] });
     const [top = ''] = Object.keys(below);
-    const input = { name: calls, gapMs, calls: valueOf(knobs, 'calls'), spread: exponential };
+    const input = { name: calls, gapMs, calls: knobValue(knobs, 'calls'), spread: exponential };
     return { [calls]: { machine: arrivalsMachine, input, wires: { call: [top] } }, ...below };
   });
   return staged(knobs, {
     actors: { ...(Object.assign({}, ...callers) as Actors), ...actors },
     ...(ensemble && { ensemble }),
-    script: [...names.map((name, index) => starts(500 + index * 50, `${name}/calls`)), ...script],
+    script: [...names.map((name, index) => startCue(500 + index * 50, `${name}/calls`)), ...script],
     endMs: 180_000,
   });
 }
@@ -62,42 +62,46 @@ const policies: Record<
   timeout: {
     label: 'Timeout',
     value: 1,
-    over: (below, knobs) => layers.timeout(below, { totalMs: valueOf(knobs, 'timeoutMs') }),
+    over: (below, knobs) => layers.timeoutLayer(below, { totalMs: knobValue(knobs, 'timeoutMs') }),
   },
   hedge: {
     label: 'Hedge, after half that',
     value: 0,
     over: (below, knobs) => {
-      const hedgingDelayMs = valueOf(knobs, 'timeoutMs') / 2;
-      return layers.hedge(below, { totalCalls: 2, hedgingDelayMs, hedges: 'everything' });
+      const hedgingDelayMs = knobValue(knobs, 'timeoutMs') / 2;
+      return layers.hedgeLayer(below, { totalCalls: 2, hedgingDelayMs, hedges: 'everything' });
     },
   },
   bulkhead: {
     label: 'Bulkhead of two',
     value: 0,
-    over: (below) => layers.bulkhead(below, { maxConcurrent: 2, queueLength: 2 }),
+    over: (below) => layers.bulkheadLayer(below, { maxConcurrent: 2, queueLength: 2 }),
   },
-  adaptive: { label: 'Adaptive limit (AIMD)', value: 0, over: (below) => layers.adaptiveLimit(below, { rule: aimd }) },
+  adaptive: {
+    label: 'Adaptive limit (AIMD)',
+    value: 0,
+    over: (below) => layers.adaptiveLimitLayer(below, { rule: aimd }),
+  },
   limiter: {
     label: 'Rate limit of two a second',
     value: 0,
     over: (below) => {
       const quota = { kind: 'tokenBucket', capacity: 2, intervalMs: 500 } as const;
-      return layers.rateLimit(below, { quota, maxWaitMs: 5000 });
+      return layers.rateLimitLayer(below, { quota, maxWaitMs: 5000 });
     },
   },
   breaker: {
     label: 'Circuit breaker',
     value: 1,
-    over: (below) => layers.breaker(below, breakerCorrected({ minimumCalls: 4, openForMs: 3000 })),
+    over: (below) => layers.breakerLayer(below, breakerCorrected({ minimumCalls: 4, openForMs: 3000 })),
   },
-  budget: { label: 'Retry budget', value: 0, over: (below) => layers.retryBudget(below) },
+  budget: { label: 'Retry budget', value: 0, over: (below) => layers.retryBudgetLayer(below) },
   retry: {
     label: 'Retry',
     value: 1,
     over: (below) => {
       const retryOn = [...transientErrors, 'broken', 'rejected'];
-      return layers.retry(below, { ...corrected, totalCalls: 4, retryOn, whenUnsure: 'always' });
+      return layers.retryLayer(below, { ...corrected, totalCalls: 4, retryOn, whenUnsure: 'always' });
     },
   },
   gate: {
@@ -114,10 +118,10 @@ const switches = Object.fromEntries(
 );
 
 function all(knobs: Knobs, endpoint: 'service' | 'model', servers: number): Scenario {
-  const chosen = Object.entries(policies).filter(([id]) => valueOf(knobs, id) === 1);
-  const top = () => chosen.reduce((below, [, { over }]) => over(below, knobs, servers), layers.call(endpoint));
-  const service = { machine: flakyServiceMachine, input: { failing: valueOf(knobs, 'failing') / 1000 } };
-  const ensemble = valueOf(knobs, 'gate') === 1 ? { tickTimeMs: 2000 } : undefined;
+  const chosen = Object.entries(policies).filter(([id]) => knobValue(knobs, id) === 1);
+  const top = () => chosen.reduce((below, [, { over }]) => over(below, knobs, servers), layers.endpointLayer(endpoint));
+  const service = { machine: flakyServiceMachine, input: { failing: knobValue(knobs, 'failing') / 1000 } };
+  const ensemble = knobValue(knobs, 'gate') === 1 ? { tickTimeMs: 2000 } : undefined;
   return stacked(knobs, top, {
     actors: endpoint === 'service' ? { service } : model({ limit: 2, serviceMs: 400 }),
     script: endpoint === 'service' ? unwell(knobs) : [],

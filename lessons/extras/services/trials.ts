@@ -1,6 +1,6 @@
 /** One trial for every client, written in sentences: Ana has had the lock for 2 s, Bo waits, and something goes wrong. */
 
-import { effectsIn, faultsOf, stepsOf, type RunView } from '../../../core/frame/figure/run.ts';
+import { effectsIn, faultIntervals, stepsOf, type RunView } from '../../../core/frame/figure/run.ts';
 import { textOf } from '../../../core/frame/reading/fields.ts';
 import type { Discovery } from '../../../core/machines/lock-service/lock-client.ts';
 import { presets, usualPreset, type PresetId } from '../../../core/machines/lock-service/presets.ts';
@@ -129,5 +129,5 @@ function newsOf(run: RunView): { atMs: number; how: Discovery }[] {
 /** Until the program is out of its work, or dead. */
 function believesUntilMs(run: RunView, who: string): number {
   const working = statesOf(run, `${who}/caller`).findLast(({ tone }) => tone === 'calls');
-  return Math.min(working?.toMs ?? 0, faultsOf(run, 'kill', who)[0]?.fromMs ?? Infinity);
+  return Math.min(working?.toMs ?? 0, faultIntervals(run, 'kill', who)[0]?.fromMs ?? Infinity);
 }

@@ -8,7 +8,7 @@ import { durationOf } from '../../../core/frame/reading/duration.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { pollerMachine } from '../../../core/machines/workload/poller.ts';
 import { kazoo28 } from '../../../core/machines/retry/kazoo-presets.ts';
-import { kazooRetry } from '../../../core/machines/stack/layers.ts';
+import { kazooRetryLayer } from '../../../core/machines/stack/layers.ts';
 import { type Layer, stack } from '../../../core/machines/stack/stack.ts';
 import type { Edition } from '../../kit/choose.ts';
 import { ms } from '../../kit/knobs.ts';
@@ -42,7 +42,7 @@ const asking =
 /** Three tries, each with a timeout. kazoo's retry doesn't count its own timeout as an error worth a retry; this one does. */
 function limitedTries(below: Layer, knobs: Knobs): Layer {
   const policy = kazoo28({ max_tries: 2 });
-  return kazooRetry(patient(below, knobs), { ...policy, retryOn: [...policy.retryOn, 'timeout'] });
+  return kazooRetryLayer(patient(below, knobs), { ...policy, retryOn: [...policy.retryOn, 'timeout'] });
 }
 
 const inTime = callsInTime(poller, 'deadlineMs');

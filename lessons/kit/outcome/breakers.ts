@@ -2,7 +2,7 @@
 
 import { breakerLife } from '../../../core/check/breaker-life.ts';
 import { outagesOf } from '../../../core/check/outages.ts';
-import { counted, grouped } from '../../../core/frame/figure/counted.ts';
+import { counted, formatCount } from '../../../core/frame/figure/counted.ts';
 import { durationOf } from '../../../core/frame/reading/duration.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { closedWhileHung, opensOnlyWhenSick, stuckHalfOpen } from '../../circuit-breaker/checks.ts';
@@ -44,7 +44,7 @@ function rush(trace: Trace): OutcomeNote[] {
     most = Math.max(most, probes);
   }
   const heading = `While half-open, the breaker lets ${counted(most, 'calls')} through.`;
-  return most > mostProbes ? [topic('probes', 'Test calls while half-open')('open', grouped(most), heading)] : [];
+  return most > mostProbes ? [topic('probes', 'Test calls while half-open')('open', formatCount(most), heading)] : [];
 }
 
 /** The breaker lets callers wait for a service that is down. */
@@ -70,7 +70,7 @@ function refusals(trace: Trace, { goal }: LessonFindings): OutcomeNote {
   const refusing = life.filter(({ atMs, rejected }) => rejected.length > 0 && !isDown(atMs));
   const count = refusing.reduce((sum, { rejected }) => sum + rejected.length, 0);
   const total = life.reduce((sum, { passed, rejected }) => sum + passed.length + rejected.length, 0);
-  const answer = count === 0 ? 'none' : `${grouped(count)} of ${counted(total, 'calls')}`;
+  const answer = count === 0 ? 'none' : `${formatCount(count)} of ${counted(total, 'calls')}`;
   const found = goal.verdict === 'unknown' ? opensOnlyWhenSick(0.5)(trace) : goal;
   const early = life.find(({ seq, to }) => seq === found.records?.[0] && to === 'open');
   const price = `The breaker opens, and still refuses ${counted(count, 'calls')} after the service is back.`;

@@ -4,7 +4,7 @@ import { handedOn, handoversOf, heldWhileHung } from '../../../core/check/handed
 import { endOf, placesOf } from '../../../core/check/places.ts';
 import { isComplete, stepsInto, stepsOf } from '../../../core/check/steps.ts';
 import { lateWritesIn } from '../../../core/check/writes-in-order.ts';
-import { counted, grouped } from '../../../core/frame/figure/counted.ts';
+import { counted, formatCount } from '../../../core/frame/figure/counted.ts';
 import { roughly } from '../../../core/frame/reading/duration.ts';
 import type { RecordOf } from '../../../core/trace/record.ts';
 import { keptWhileAlive } from '../../dead-holder/checks.ts';
@@ -105,12 +105,12 @@ export const requests: OutcomeReader = (trace) => {
   const { verdict, measured: total = 0 } = requestsATurn(10)(trace);
   const turns = stepsInto(trace, 'lock', 'held').length;
   const note = topic('requests', 'Requests to ZooKeeper');
-  if (turns === 0) return [note('open', grouped(total), 'Nobody gets the lock.')];
+  if (turns === 0) return [note('open', formatCount(total), 'Nobody gets the lock.')];
   const is = verdict === 'broken' ? 'open' : 'plain';
   const heading = `${counted(turns, 'turns')} ${turns === 1 ? 'costs' : 'cost'} ${counted(total, 'requests')}.`;
   const woken = wokenAtOnce(Infinity)(trace).measured ?? 0;
   return [
-    note(is, `${grouped(total)}, or ${Math.round(total / turns)} per turn`, heading),
+    note(is, `${formatCount(total)}, or ${Math.round(total / turns)} per turn`, heading),
     topic('woken', 'Woken by one release')('plain', ['nobody', 'one worker'][woken] ?? `up to ${woken} workers`),
   ];
 };

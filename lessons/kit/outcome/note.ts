@@ -1,6 +1,6 @@
 import { isComplete } from '../../../core/check/steps.ts';
 import type { Finding } from '../../../core/check/verdict.ts';
-import { counted, grouped } from '../../../core/frame/figure/counted.ts';
+import { counted, formatCount } from '../../../core/frame/figure/counted.ts';
 import { durationOf } from '../../../core/frame/reading/duration.ts';
 import { whoIs } from '../../../core/frame/reading/participant.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
@@ -58,7 +58,7 @@ export function no(trace: Trace, note: ReturnType<typeof topic>, heading?: strin
 
 /** @returns `once`, `twice`, `3 times`. */
 export function times(count: number): string {
-  return ['once', 'twice'][count - 1] ?? `${grouped(count)} times`;
+  return ['once', 'twice'][count - 1] ?? `${formatCount(count)} times`;
 }
 
 /** @returns `Ana`, `Ana and Bo`, `Ana, Bo and Cleo`; of more than four, the first three and a count. */
@@ -73,5 +73,5 @@ export function share(count: number, total: number, things: string, [one, many]:
   if (total === 1) return `the only ${things.slice(0, -1)} ${one}`;
   if (count === 2 && total === 2) return `both ${things} ${many}`;
   if (count === total) return `all ${counted(total, things)} ${many}`;
-  return `${grouped(count)} of ${counted(total, things)} ${count === 1 ? one : many}`;
+  return `${formatCount(count)} of ${counted(total, things)} ${count === 1 ? one : many}`;
 }

@@ -2,7 +2,7 @@
 
 import { callsOf, type CallMade } from '../../../core/check/calls-of.ts';
 import { stepsInto, stepsOf } from '../../../core/check/steps.ts';
-import { counted, grouped } from '../../../core/frame/figure/counted.ts';
+import { counted, formatCount } from '../../../core/frame/figure/counted.ts';
 import { durationOf } from '../../../core/frame/reading/duration.ts';
 import { callsForOne, noneForNobody } from '../../retry-storm/checks.ts';
 import { neverThrottled } from '../../timing-not-load/checks.ts';
@@ -33,7 +33,7 @@ export function calls(callers: RegExp, patience: number | string): OutcomeReader
     );
     return [
       ...(typeof patience === 'number' ? waits(made, patience) : overdue(made, trace.header.knobs[patience]!)),
-      topic('answered', 'Answered')('plain', `${grouped(answered)} of ${counted(made.length, 'calls')}`, heading),
+      topic('answered', 'Answered')('plain', `${formatCount(answered)} of ${counted(made.length, 'calls')}`, heading),
       ...(failed > 0 ? [failures] : []),
     ];
   };
@@ -78,10 +78,10 @@ export const throttled: OutcomeReader = (trace) => {
   const done = stepsInto(trace, 'caller', 'done');
   const lastMs = stepsOf(trace, 'model').findLast(({ event }) => event.type === 'worked')?.atMs;
   const served = topic('served', 'Callers served');
-  const some = `${grouped(done.length)} of ${grouped(callers)}`;
+  const some = `${formatCount(done.length)} of ${formatCount(callers)}`;
   return [
     refused > 0
-      ? note('harm', grouped(refused), `The model refuses ${counted(refused, 'calls')}.`, timeOf(trace, found))
+      ? note('harm', formatCount(refused), `The model refuses ${counted(refused, 'calls')}.`, timeOf(trace, found))
       : note('well', 'none', 'The model refuses no calls.'),
     done.length < callers || lastMs === undefined
       ? served('open', some, `${share(callers - done.length, callers, 'callers', ['gets', 'get'])} no answer.`)
@@ -94,12 +94,12 @@ export const storm: OutcomeReader = (trace, { goal }) => {
   const heading = most === 0 ? 'No call reaches the model.' : `One question makes ${counted(most, 'calls')}.`;
   const hasLeft = stepsInto(trace, 'ana/asker', 'gone').length > 0;
   const isAll = !hasLeft && goal.measured === undefined && most !== 1;
-  const each = topic('calls', 'Most calls for one question')(isAll ? 'open' : 'plain', grouped(most), heading);
+  const each = topic('calls', 'Most calls for one question')(isAll ? 'open' : 'plain', formatCount(most), heading);
   const found = noneForNobody('the-model', 'ana/asker')(trace);
   const { measured: wasted = 0 } = found;
   const late = topic('for-nobody', 'Calls after Ana has left');
   const forNobody = `The model gets ${counted(wasted, 'calls')} for Ana after she has left.`;
-  const left = wasted > 0 ? [late('harm', grouped(wasted), forNobody, timeOf(trace, found))] : [];
+  const left = wasted > 0 ? [late('harm', formatCount(wasted), forNobody, timeOf(trace, found))] : [];
   const notes = [...(hasLeft && wasted === 0 ? [late('well', 'none')] : left), each];
   if (goal.measured === undefined) return notes;
   const again = topic('recovers', 'Answered once the model has been well for 30 s');
@@ -115,8 +115,8 @@ export const claims: OutcomeReader = (trace) => {
   if (claimed === 0) return [tasks('open', 'none', 'Nobody claims a task.')];
   const heading = `${counted(missed, 'claims')} ${missed === 1 ? 'fails' : 'fail'} for ${counted(claimed, 'tasks')}.`;
   return [
-    missed === 0 ? note('well', 'none', 'No claim fails.') : note('plain', grouped(missed), heading),
-    tasks('plain', grouped(claimed)),
+    missed === 0 ? note('well', 'none', 'No claim fails.') : note('plain', formatCount(missed), heading),
+    tasks('plain', formatCount(claimed)),
   ];
 };
 
@@ -127,7 +127,7 @@ export const neighbours: OutcomeReader = (trace, { goal, inTime }) => {
   const heading = `The shop times out on ${counted(goal.measured, 'pages')}.`;
   const served =
     goal.measured > 0
-      ? pages('harm', grouped(goal.measured), heading, timeOf(trace, goal))
+      ? pages('harm', formatCount(goal.measured), heading, timeOf(trace, goal))
       : pages('well', 'none', 'The shop serves every page.');
   if (inTime.measured === undefined) return [served];
   const task = topic('new-task', 'The new task waits');

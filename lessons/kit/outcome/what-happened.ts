@@ -1,6 +1,6 @@
 import { isComplete, stepsOf } from '../../../core/check/steps.ts';
 import type { Finding } from '../../../core/check/verdict.ts';
-import { counted, grouped } from '../../../core/frame/figure/counted.ts';
+import { counted, formatCount } from '../../../core/frame/figure/counted.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { ordersIn } from '../../idempotency/lesson.ts';
 import type { Lesson, StoryLesson } from '../lesson.ts';
@@ -42,7 +42,7 @@ function tally(label: string, lead: string, things: string, count: (trace: Trace
     return [
       topic('count', label)(
         'plain',
-        grouped(total),
+        formatCount(total),
         `${lead} ${total === 0 ? `no ${things}` : counted(total, things)}.`,
       ),
     ];

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { writesInOrder } from '../../../core/check/writes-in-order.ts';
 import type { Trace } from '../../../core/trace/record.ts';
-import { told, variantOf } from '../lesson.ts';
+import { baseline, variantOf } from '../lesson.ts';
 import { choicesOf, play } from '../run.ts';
 import session from '../../session/lesson.ts';
 import twoHolders from '../../two-holders/lesson.ts';
 import { citedBy, enters, type Event, last, recordOf, withKnobs, writtenLate } from './events.ts';
 
-const trace = play(twoHolders, choicesOf(twoHolders, variantOf(twoHolders, told)));
+const trace = play(twoHolders, choicesOf(twoHolders, variantOf(twoHolders, baseline)));
 const find = (event: Event) => recordOf('it', { it: event }, trace);
 
 test('a check is run once for its event, however many records come first', () => {
@@ -29,7 +29,7 @@ test('an event can depend on the knobs', () => {
 });
 
 test('a session expires a timeout after its client was last heard, rounded up to a tick', () => {
-  const cutOff = play(session, choicesOf(session, variantOf(session, told)));
+  const cutOff = play(session, choicesOf(session, variantOf(session, baseline)));
   const [heardMs = NaN, expiredMs] = ['ana-is-last-heard', 'ana-is-expired'].map(
     (name) => recordOf(name, {}, cutOff)?.atMs,
   );

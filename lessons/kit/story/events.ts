@@ -23,8 +23,8 @@ const common: Readonly<Record<string, (name: string) => Event>> = {
   'is-back': (name) => fault('kill', name, 'ends'),
   'takes-the-lock': (name) => enters(`${name}/lock`, 'held'),
   'lets-go': (name) => enters(`${name}/lock`, 'releasing'),
-  'is-waiting': (name) => says(`${name}/lock`, 'queued'),
-  'gives-up': (name) => says(`${name}/lock`, 'failed'),
+  'is-waiting': (name) => emits(`${name}/lock`, 'queued'),
+  'gives-up': (name) => emits(`${name}/lock`, 'failed'),
   'is-disconnected': (name) => enters(`${name}/session`, 'suspended'),
   'is-told': (name) => enters(`${name}/session`, 'expired'),
   'is-expired': expires,
@@ -81,7 +81,7 @@ export function hears(actor: string, event: string): Match {
   return (record) => record.kind === 'step' && record.actor === actor && record.event.type === event;
 }
 
-export function says(actor: string, effect: string): Match {
+export function emits(actor: string, effect: string): Match {
   return (record) =>
     record.kind === 'step' && record.actor === actor && record.effects.some(({ type }) => type === effect);
 }

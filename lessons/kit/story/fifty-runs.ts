@@ -27,7 +27,7 @@ function drawDanger(danger: Danger<string>, draw: () => number): Knobs {
 /** How one of the fifty runs ended. `late`: nobody was harmed, but it took longer than it should. */
 export type RunGrade = 'well' | 'late' | 'harm';
 
-export function outcomeOf(lesson: StoryLesson, trace: Trace): RunGrade {
+export function gradeRun(lesson: StoryLesson, trace: Trace): RunGrade {
   return endingOf(lesson, trace).outcome;
 }
 

@@ -9,7 +9,7 @@
  *     {~ bo-takes-the-lock}                   rounded to whole seconds
  *     {danger/perSecond}                      between which values the fifty runs differ: 2 to 6 calls a second
  */
-import { grouped, withUnit } from '../../../core/frame/figure/counted.ts';
+import { formatCount, withUnit } from '../../../core/frame/figure/counted.ts';
 
 import type { Trace } from '../../../core/trace/record.ts';
 import { recordOf } from './events.ts';
@@ -64,7 +64,7 @@ export function momentOf(event: string, { story, id }: StoryLesson, trace: Trace
 /** Rounds for reading: 85 ms, 4.5 s, 20 s, 1,520 claims. Without a unit it's as a program prints it: 6667. */
 export function amountOf(amount: number, unit: string): string {
   if (unit === '') return String(Math.round(amount));
-  if (unit !== 'ms') return withUnit(grouped(Math.round(amount)), unit);
+  if (unit !== 'ms') return withUnit(formatCount(Math.round(amount)), unit);
   return Math.abs(amount) < 1000 ? `${Math.round(amount)}\u00a0ms` : `${Math.round(amount / 100) / 10}\u00a0s`;
 }
 

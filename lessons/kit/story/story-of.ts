@@ -2,7 +2,7 @@ import type { Figure } from '../../../core/frame/figure/figure.ts';
 import type { Knobs, Trace } from '../../../core/trace/record.ts';
 import { isTerm } from './glossary.ts';
 import { defaultKnobs } from '../knobs.ts';
-import { type Lesson, type StoryLesson, told, variantOf } from '../lesson.ts';
+import { type Lesson, type StoryLesson, baseline, variantOf } from '../lesson.ts';
 import type { TurnReply, Beat, Choice, Offer, Story, ReaderTurn } from './story.ts';
 import { drawOnce } from './draw-once.ts';
 import {
@@ -19,7 +19,7 @@ import { fillIn, momentIn } from './numbers.ts';
 import { remediesIn } from './remedies.ts';
 import { timeIn } from '../../../core/trace/time-in.ts';
 import { uncheckedClaims } from './unchecked-claims.ts';
-import { isCalledFor, setBy, stepsOf, turnIn } from './turn.ts';
+import { isCalledFor, setBy, runsPerStep, turnIn } from './turn.ts';
 
 /** What a story needs and cannot make itself. */
 export interface Means {
@@ -57,7 +57,7 @@ export function storyOf(lesson: StoryLesson, markdown: string, means: Means): St
     question: lesson.question,
     path: lesson.path,
     description: beats[0] ? writer.plain(beats[0].body) : '',
-    figure: writer.figure(told),
+    figure: writer.figure(baseline),
     beats: beats.map((beat) => writer.beat(beat)),
     next: { id: means.next.id, question: means.next.question },
     knobs: defaultKnobs(lesson),
@@ -74,7 +74,7 @@ function writerOf(lesson: StoryLesson, means: Means, report: ReportProblem) {
   function runOf(name: string): Trace {
     const known = traces.get(name);
     if (known) return known;
-    const [, variant = told] = /^recorded(?:\/(.+))?$/.exec(name) ?? [];
+    const [, variant = baseline] = /^recorded(?:\/(.+))?$/.exec(name) ?? [];
     const trace = name.startsWith('recorded') ? means.recorded(variant) : means.simulate(variantOf(lesson, name).id);
     if (!trace) throw new RangeError(`there is no recording of "${variant}": npm run record ${lesson.id}/${variant}`);
     traces.set(name, trace);
@@ -93,7 +93,7 @@ function writerOf(lesson: StoryLesson, means: Means, report: ReportProblem) {
   }
 
   /** Fills in the numbers line by line, so that a mistake is reported at the right line. */
-  function filled({ text, line }: Located, trace = runOf(told)): string {
+  function filled({ text, line }: Located, trace = runOf(baseline)): string {
     const lines = text
       .split('\n')
       .map((one, at) => attempt(line + at, one, () => checked(fillIn(one, lesson, trace, runOf))));
@@ -113,7 +113,7 @@ function writerOf(lesson: StoryLesson, means: Means, report: ReportProblem) {
   /** `run: crowd` shows this variant instead of the story's run. */
   function variantIn(text: BeatText): string {
     const run = settingOf(text, 'run');
-    return run ? attempt(run.line, told, () => variantOf(lesson, run.text).id) : told;
+    return run ? attempt(run.line, baseline, () => variantOf(lesson, run.text).id) : baseline;
   }
 
   function moment(text: BeatText): number {
@@ -133,7 +133,9 @@ function writerOf(lesson: StoryLesson, means: Means, report: ReportProblem) {
   /** `tree: ana/asker#1` shows what came of this call, once the beat rests. */
   function tree(text: BeatText): { tree?: string } {
     const call = settingOf(text, 'tree');
-    return call ? { tree: attempt(call.line, '', () => means.tree(call.text, runOf(told), figure(told).lanes)) } : {};
+    return call
+      ? { tree: attempt(call.line, '', () => means.tree(call.text, runOf(baseline), figure(baseline).lanes)) }
+      : {};
   }
 
   /** `box: ana bo` puts the question's box across these lanes, where the answer will appear. */
@@ -164,22 +166,22 @@ function writerOf(lesson: StoryLesson, means: Means, report: ReportProblem) {
   function answer({ key, text, line }: Item, offers: readonly Offer[] = [], runs: readonly Trace[] = []): TurnReply {
     const knobs = setBy(offers.find(({ words }) => [words, `just ${words}`].includes(key)));
     const said = { when: key, html: means.html(text, 'inline'), ...(knobs && { knobs }) };
-    const called = () => [runOf(told), ...runs].find((trace) => isCalledFor(said, lesson, trace));
+    const called = () => [runOf(baseline), ...runs].find((trace) => isCalledFor(said, lesson, trace));
     filled({ text, line }, attempt(line, undefined, called));
     return said;
   }
 
   function turn({ settings, items, line }: BeatText): ReaderTurn {
-    const turn = turnIn(settings, lesson, lanesOf(told), runOf(told), attempt);
+    const turn = turnIn(settings, lesson, lanesOf(baseline), runOf(baseline), attempt);
     if (turn.offers.length + turn.grips.length === 0 && !turn.stepped)
       report(line, '"your turn" needs "press LANE: WORDS", "drag LANE: KNOB" or "steps: KNOB 1, 2, 3"');
-    const runs = turn.offers.map(({ knobs }) => means.simulate(told, { ...turn.knobs, ...knobs }));
+    const runs = turn.offers.map(({ knobs }) => means.simulate(baseline, { ...turn.knobs, ...knobs }));
     return { ...turn, answers: items.map((item) => answer(item, turn.offers, runs)) };
   }
 
   /** `frozen`, or with a title of its own instead of the variant's: `as-written [Network down]`. */
   function shown(kind: BeatText['kind'], { key, text, line }: Item) {
-    return attempt(line, { title: '', note: '', figure: figure(told) }, () => {
+    return attempt(line, { title: '', note: '', figure: figure(baseline) }, () => {
       const [, run = key, named] = /^(\S+) \[(.+)\]$/.exec(key) ?? [];
       const chart = means.charts[run];
       if (chart) return { title: named ?? run, note: words({ text, line }), figure: chart() };
@@ -195,7 +197,7 @@ function writerOf(lesson: StoryLesson, means: Means, report: ReportProblem) {
     const said = {
       number: text.number,
       ...(text.was.length > 0 && { was: text.was }),
-      ...(variant !== told && { run: { variant, figure: figure(variant) } }),
+      ...(variant !== baseline && { run: { variant, figure: figure(variant) } }),
       heading: plain({ text: text.heading, line }),
       html: means.html(filled(text.body), 'blocks'),
     };
@@ -221,7 +223,7 @@ function writerOf(lesson: StoryLesson, means: Means, report: ReportProblem) {
         const steps = settingOf(text, 'steps');
         if (!steps || text.settings.length > 1) return { ...said, kind: 'your-turn', turn: turn(text) };
         const answers = items.map((item) => answer(item));
-        const made = () => stepsOf(steps.text, lesson, answers, (knobs) => means.simulate(told, knobs));
+        const made = () => runsPerStep(steps.text, lesson, answers, (knobs) => means.simulate(baseline, knobs));
         return { ...said, kind: 'steps', ...attempt(steps.line, { label: '', steps: [] }, made) };
       }
       case 'remedies':

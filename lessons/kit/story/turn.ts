@@ -109,7 +109,7 @@ function steppedIn(text: string, lesson: StoryLesson): SteppedKnob {
 }
 
 /** A run for each of a knob's values, for a reader who should not have to wait for long runs. */
-export function stepsOf(
+export function runsPerStep(
   text: string,
   lesson: StoryLesson,
   answers: readonly TurnReply[],
@@ -120,7 +120,7 @@ export function stepsOf(
     const trace = simulate({ [knob]: value });
     return {
       name,
-      html: answerTo(lesson, answers, trace, () => trace).html,
+      html: replyToTry(lesson, answers, trace, () => trace).html,
       isHarmed: lesson.story.goal(trace).verdict === 'broken',
       figure: drawOnce(lesson, trace),
     };
@@ -144,7 +144,7 @@ function valueIn(text: string, lesson: StoryLesson): Knobs {
  *
  * @param oneLess makes the run with the dragged knob one step lower: "just" asks whether that run is spared.
  */
-export function answerTo(
+export function replyToTry(
   lesson: StoryLesson,
   answers: readonly TurnReply[],
   trace: Trace,

@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { drawingOf } from '../../../core/frame/figure/svg.ts';
+import { svgContent } from '../../../core/frame/figure/svg.ts';
 import { writeTrace } from '../../../core/trace/ndjson.ts';
 import { lessons } from '../../index.ts';
 import type { Lesson } from '../lesson.ts';
@@ -26,7 +26,7 @@ function hashOf(text: string): string {
 test.each(runs)('%s', (_name, lesson, variant) => {
   const trace = play(lesson, choicesOf(lesson, variant));
   const figure = draw(lesson, trace);
-  const svg = drawingOf(figure, { width: 960, height: 540 });
+  const svg = svgContent(figure, { width: 960, height: 540 });
   expect(
     `trace ${hashOf(writeTrace(trace))}, figure ${hashOf(JSON.stringify(figure))}, svg ${hashOf(svg)}`,
   ).toMatchSnapshot();

@@ -1,5 +1,5 @@
 import { reached } from '../../../core/check/verdict.ts';
-import { asker as askerLane } from '../../../core/lanes/calls.ts';
+import { askerLane } from '../../../core/lanes/calls.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { type QuorumForm, quorumOf } from '../../../core/machines/quorum/quorum-of.ts';
 import type { Fault } from '../../../core/scenario/faults.ts';

@@ -3,11 +3,11 @@
 import { type Check, reached } from '../../../core/check/verdict.ts';
 import { total } from '../../../core/lanes/counts.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
-import { asWritten, expectedWins, type TaskRules } from '../../../core/machines/tasks/task-rules.ts';
+import { taskRulesAsWritten, expectedWins, type TaskRules } from '../../../core/machines/tasks/task-rules.ts';
 import type { Edition } from '../../kit/choose.ts';
 import { count, ms } from '../../kit/knobs.ts';
 import { lesson, variantOf } from '../../kit/lesson.ts';
-import { filled, poolFiller, taskWorker } from '../../../core/cast/task-pool.ts';
+import { fillPool, poolFiller, taskWorker } from '../../../core/cast/task-pool.ts';
 import { failedClaimsATask, firstTries, firstTriesLost, longestSession, tasksDone } from './checks.ts';
 
 const knobs = {
@@ -29,7 +29,7 @@ function namesOf(workers: number): string[] {
 const pool =
   (rules: Partial<TaskRules> = {}) =>
   ({ workers, workMs, sessionTimeoutMs }: Knobs, { servers }: { servers: number }): Actors => {
-    const how = { ...asWritten, ...rules, path, workers, workMs };
+    const how = { ...taskRulesAsWritten, ...rules, path, workers, workMs };
     const all = namesOf(workers).map((name) => taskWorker({ ...how, name }, sessionTimeoutMs, servers));
     // The filler first: a server's backlog takes fifty who connect at once, and the others are a second late.
     return Object.assign({}, poolFiller(servers), ...all) as Actors;
@@ -52,7 +52,7 @@ const released = lesson({
   knobs,
   cast: pool(),
   starts: ({ workers }) => Object.fromEntries(namesOf(workers).map((name) => [name, startMs])),
-  script: ({ tasks }) => filled(path, tasks, startMs - 100),
+  script: ({ tasks }) => fillPool(path, tasks, startMs - 100),
   axisMs: [startMs, 1300],
   lanes: [firstTries('workers', 'First tries'), total('claims', 'Claims', 'failed', 'missed')],
   remedies: {

@@ -1,7 +1,7 @@
 import type { Atlas } from '../../../lessons/kit/map/atlas.ts';
 import { fiveMaps } from '../../../lessons/extras/services/five-maps.ts';
 import { type Simulated, simulateTrials } from '../../../lessons/extras/services/outcomes.ts';
-import { pictureOf } from '../../pages/map/picture.ts';
+import { mapsSvg } from '../../pages/map/picture.ts';
 import { cached } from '../generator/cache.ts';
 import { headTags } from '../previews/link-previews.ts';
 import { rasterize } from '../previews/rasterize.ts';
@@ -25,7 +25,7 @@ export function locksTargets(root: string): Targets {
   return {
     'lock-trials': { kind: 'step', make: outcomes },
     'locks.html': { kind: 'page', template: 'locks.html', needs, make: () => locksPage(root) },
-    'locks.png': { kind: 'file', needs, make: () => rasterize(root, pictureOf(outcomes().atlas)) },
+    'locks.png': { kind: 'file', needs, make: () => rasterize(root, mapsSvg(outcomes().atlas)) },
   };
 }
 

@@ -4,7 +4,7 @@ import { extname } from 'node:path';
 import type { Plugin, Rolldown, ViteDevServer } from 'vite';
 import type { Generator } from '../generator/generator.ts';
 import type { Listing, Placeholders } from '../target.ts';
-import { filled } from '../template.ts';
+import { fillTemplate } from '../template.ts';
 import { header, site } from './page-frame.ts';
 import { createPrerenderer, type Prerenderer } from './prerenderer.ts';
 import { isWorthAWaitingPage, waitingPage } from './waiting.ts';
@@ -25,7 +25,7 @@ export function generatedFiles(root: string, generator: Generator): Plugin {
     name: 'zootrope:generated-files',
     applyToEnvironment: ({ name }) => name === 'client',
     // Before Vite reads a template: these name scripts and styles, which it has to bundle.
-    transformIndexHtml: { order: 'pre', handler: (html) => filled(html, { site, header }) },
+    transformIndexHtml: { order: 'pre', handler: (html) => fillTemplate(html, { site, header }) },
     configureServer(server) {
       server.watcher.on('change', prerenderer.reset);
       server.middlewares.use((request, response, next) => {
@@ -104,6 +104,6 @@ async function servedContent({ server, generator, prerenderer }: Serving, name: 
     generator.make<Placeholders>(name),
   ]);
   // A story's first beat would cost seconds, and show without its styles: here they come with the scripts.
-  if (template === 'story.html') return filled(html, { ...placeholders, first: '' });
+  if (template === 'story.html') return fillTemplate(html, { ...placeholders, first: '' });
   return prerenderer.fill(template, html, placeholders);
 }

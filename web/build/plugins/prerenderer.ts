@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { bundleForNode } from '../generator/bundle.ts';
 import { hashOf, writeWhole } from '../generator/cache.ts';
 import type { Placeholders } from '../target.ts';
-import { filled } from '../template.ts';
+import { fillTemplate } from '../template.ts';
 
 type Prerender = typeof import('../prerender.ts');
 
@@ -20,11 +20,11 @@ export function createPrerenderer(root: string): Prerenderer {
   let loading: Promise<Prerender> | undefined;
   return {
     async fill(template, html, placeholders) {
-      if (!html.includes('{{first}}')) return filled(html, placeholders);
+      if (!html.includes('{{first}}')) return fillTemplate(html, placeholders);
       const { prerenderers } = await (loading ??= load(root));
       // There is something to read without the scripts: they give way to the fonts.
       const patient = html.replace(/ (type="module"|rel="modulepreload")/g, '$& fetchpriority="low"');
-      return filled(patient, { ...placeholders, ...prerenderers[template]?.(placeholders, root) });
+      return fillTemplate(patient, { ...placeholders, ...prerenderers[template]?.(placeholders, root) });
     },
     reset() {
       loading = undefined;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { linesOf } from '../../../core/frame/figure/lines.ts';
+import { wrapLines } from '../../../core/frame/figure/lines.ts';
 import { lessons } from '../../../lessons/index.ts';
 import twoHolders from '../../../lessons/two-holders/lesson.ts';
 import { posterOf } from '../run-of.ts';
@@ -21,11 +21,11 @@ test('a renderer needs to know no style sheet, variable or mixed colour', () => 
 });
 
 test('a question stands in as few lines as it can, about equally long', () => {
-  expect(linesOf('Volume was within quota. Why did the model throttle?', 1088, 50)).toEqual([
+  expect(wrapLines('Volume was within quota. Why did the model throttle?', 1088, 50)).toEqual([
     'Volume was within quota.',
     'Why did the model throttle?',
   ]);
-  expect(linesOf('Running.', 1088, 50)).toEqual(['Running.']);
+  expect(wrapLines('Running.', 1088, 50)).toEqual(['Running.']);
 });
 
 test('with the address of the site a page names its picture and itself in full, without it neither', () => {

@@ -1,6 +1,6 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
 import { escaped, svgOf } from '../../../core/frame/figure/svg.ts';
-import { linesOf } from '../../../core/frame/figure/lines.ts';
+import { wrapLines } from '../../../core/frame/figure/lines.ts';
 import { untilAnswer } from '../until-answer.ts';
 
 /** What chats and social networks show of a link. */
@@ -17,7 +17,7 @@ export interface Preview {
 
 export function previewSvg({ heading, foot, figure }: Preview): string {
   const { width, height } = previewSize;
-  const lines = linesOf(heading, width - 2 * edge, type * 0.97);
+  const lines = wrapLines(heading, width - 2 * edge, type * 0.97);
   const top = 46 + lines.length * type * 1.1 + 20;
   const room = { width: width - 2 * edge, height: height - 80 - top };
   const text = (x: number, y: number, look: string, words: string) =>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { copyLink } from '../../storage/copy-link.ts';
   import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
-  import { hostOf, lengthOf, stepFrom, titleOf } from './entries.ts';
+  import { hostOf, describeLength, stepFrom, titleOf } from './entries.ts';
   import type { Course, CourseStep } from './course.ts';
   import Picker from './Picker.svelte';
 
@@ -97,7 +97,7 @@
       <button class="quiet">Add</button>
     </form>
     <p class="problem" role="status">{problem}</p>
-    <p class="length" aria-live="polite">{steps.length > 0 ? lengthOf(steps, cards) : ''}</p>
+    <p class="length" aria-live="polite">{steps.length > 0 ? describeLength(steps, cards) : ''}</p>
     {#if steps.length > 0}
       <button type="button" class="strong" onclick={copy}
         ><span aria-live="polite">{copied === course ? 'Link copied' : 'Copy the link'}</span></button

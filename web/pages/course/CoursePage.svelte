@@ -1,7 +1,7 @@
 <!-- A course as its link has it: to be followed, or to be put together. -->
 <script lang="ts">
   import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
-  import { formatCourse, lessonOf, parseCourse, type Course } from './course.ts';
+  import { formatCourse, lessonOfStep, parseCourse, type Course } from './course.ts';
   import { isKnown } from './entries.ts';
   import Composer from './Composer.svelte';
   import Steps from './Steps.svelte';
@@ -9,7 +9,7 @@
   const { cards }: { cards: readonly CourseCard[] } = $props();
   let course = $state.raw(parseCourse(location.hash));
   let isComposing = $state(parseCourse(location.hash).steps.length === 0);
-  const unknown = $derived(course.steps.flatMap(({ to }) => (isKnown(to, cards) ? [] : [lessonOf(to) ?? to])));
+  const unknown = $derived(course.steps.flatMap(({ to }) => (isKnown(to, cards) ? [] : [lessonOfStep(to) ?? to])));
   const known = $derived({ ...course, steps: course.steps.filter(({ to }) => isKnown(to, cards)) });
 
   function change(changed: Course): void {

@@ -1,9 +1,9 @@
 <!-- The steps of a course in their order, and how far the reader has come. On paper it's a handout, with every address. -->
 <script lang="ts">
-  import { keep, kept, seenOf } from '../../storage/kept.ts';
+  import { writeStored, readStored, seenOf } from '../../storage/kept.ts';
   import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
-  import { formatCourse, linkOf, type Course } from './course.ts';
-  import { cardOf, hostOf, lengthOf, titleOf } from './entries.ts';
+  import { formatCourse, stepLink, type Course } from './course.ts';
+  import { cardForStep, hostOf, describeLength, titleOf } from './entries.ts';
 
   interface Props {
     cards: readonly CourseCard[];
@@ -16,12 +16,12 @@
 
   function withProgress() {
     return course.steps.map((step) => {
-      const card = cardOf(step.to, cards);
+      const card = cardForStep(step.to, cards);
       const beats = card?.beats.length ?? 0;
       const seen = card && beats > 0 ? seenOf(card.id, card.beats) : 0;
       // A page or a link has no beats: it counts as done once it has been opened from here.
-      const isDone = beats > 0 ? seen >= beats : kept(`opened:${step.to}`) !== null;
-      return { step, poster: card?.poster, beats, seen, isDone, href: linkOf(step, course) };
+      const isDone = beats > 0 ? seen >= beats : readStored(`opened:${step.to}`) !== null;
+      return { step, poster: card?.poster, beats, seen, isDone, href: stepLink(step, course) };
     });
   }
 
@@ -31,7 +31,7 @@
   const inFull = (link: string) => new URL(link, location.href).href;
 
   function open({ step, beats }: (typeof steps)[number]): void {
-    if (beats === 0) keep(`opened:${step.to}`, '1');
+    if (beats === 0) writeStored(`opened:${step.to}`, '1');
   }
 </script>
 
@@ -40,7 +40,7 @@
 <section class="path">
   <div>
     <h1>{course.name === '' ? 'Your course' : course.name}</h1>
-    <p>{lengthOf(course.steps, cards)}</p>
+    <p>{describeLength(course.steps, cards)}</p>
     {#if next}
       {@const host = hostOf(next.step.to)}
       <a class="strong" href={next.href} rel="noreferrer" onclick={() => open(next)}>{hasBegun ? 'Go on' : 'Begin'}</a>
@@ -70,7 +70,7 @@
           <h2>{at + 1}. {titleOf(step, cards)}</h2>
         </a>
         {#if step.note}<p class="note">{step.note}</p>{/if}
-        <p class="address">{inFull(linkOf(step))}</p>
+        <p class="address">{inFull(stepLink(step))}</p>
       </li>
     {/each}
   </ol>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatCourse, linkOf, parseCourse, stepAfter, type Course } from './course.ts';
+import { formatCourse, stepLink, parseCourse, stepAfter, type Course } from './course.ts';
 
 const run = 'two-holders/as-written?v=1&seed=9&do=pause%3Aana%402000-8000';
 const courseOf = (...steps: string[]): Course => ({ name: 'On call, week 1 & 2', steps: steps.map((to) => ({ to })) });
@@ -24,7 +24,7 @@ test('a released link is read and written as before', () => {
 
 test('each kind of step has its link', () => {
   const { steps } = courseOf('session', 'two-holders.4', run, 'write.html#text', 'http://wiki.example/');
-  expect(steps.map((step) => linkOf(step))).toEqual([
+  expect(steps.map((step) => stepLink(step))).toEqual([
     './session.html',
     './two-holders.html#4',
     `./explore.html#/${run}`,
@@ -53,7 +53,7 @@ test.each([
 });
 
 test('a lesson of a course leads on to the next of its steps', () => {
-  const link = new URL(linkOf({ to: 'session' }, course), 'https://x.example');
+  const link = new URL(stepLink({ to: 'session' }, course), 'https://x.example');
   expect(parseCourse(link.searchParams.get('course')!)).toEqual(course);
   expect(stepAfter(course, 'session')).toEqual({ to: 'two-holders.4' });
   expect(stepAfter(course, 'lease')).toBeUndefined();
@@ -66,5 +66,5 @@ test('it leads back to the course at the end, and before a note, a page or a lin
 
 test('a lesson still opens when the course is too long for a web server', () => {
   const steps = [{ to: 'session', note: 'é'.repeat(1000) }];
-  expect(linkOf(steps[0]!, { name: '', steps })).toBe('./session.html');
+  expect(stepLink(steps[0]!, { name: '', steps })).toBe('./session.html');
 });

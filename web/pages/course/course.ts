@@ -26,7 +26,7 @@ export function parseCourse(hash: string): Course {
     if (key === 'go') steps.push({ to: value });
     else if (last && (key === 'title' || key === 'note')) last[key] = value;
   }
-  return { name: query.get('name') ?? '', steps: steps.filter(({ to }) => kindOf(to) !== undefined) };
+  return { name: query.get('name') ?? '', steps: steps.filter(({ to }) => stepKind(to) !== undefined) };
 }
 
 export function formatCourse({ name, steps }: Course): string {
@@ -40,24 +40,24 @@ export function formatCourse({ name, steps }: Course): string {
 }
 
 /** @returns undefined for what no course may lead to. */
-export function kindOf(to: string): 'lesson' | 'page' | 'elsewhere' | undefined {
+export function stepKind(to: string): 'lesson' | 'page' | 'elsewhere' | undefined {
   if (/^[a-z][a-z0-9-]*(\.\d{1,2}|\/[^\s#]*)?$/.test(to)) return 'lesson';
   if (/^[a-z][a-z0-9-]*\.html(#\S*)?$/.test(to)) return 'page';
   // No user name: `https://wiki.example@other.example` reads like one host and opens another.
   return /^https?:\/\/[^\s/\\?#@]+([/?#]\S*)?$/.test(to) && URL.canParse(to) ? 'elsewhere' : undefined;
 }
 
-export function lessonOf(to: string): string | undefined {
-  return kindOf(to) === 'lesson' ? /^[^./]+/.exec(to)![0] : undefined;
+export function lessonOfStep(to: string): string | undefined {
+  return stepKind(to) === 'lesson' ? /^[^./]+/.exec(to)![0] : undefined;
 }
 
 /** Many web servers refuse an address of more than 8 kB. */
 const longestQuery = 6000;
 
 /** @param course that a lesson leads on in, if any. One that is too long for a query is left out. */
-export function linkOf({ to }: CourseStep, course?: Course): string {
-  if (kindOf(to) === 'elsewhere') return to;
-  if (kindOf(to) === 'page') return `./${to}`;
+export function stepLink({ to }: CourseStep, course?: Course): string {
+  if (stepKind(to) === 'elsewhere') return to;
+  if (stepKind(to) === 'page') return `./${to}`;
   if (to.includes('/')) return `./explore.html#/${to}`;
   const [lesson, beat] = to.split('.');
   const within = course ? `?${new URLSearchParams({ course: formatCourse(course) }).toString()}` : '';
@@ -69,10 +69,10 @@ export function linkOf({ to }: CourseStep, course?: Course): string {
  * after the last step, before a note, which only the course shows, and before a page or a link, which can't lead on.
  */
 export function stepAfter({ steps }: Course, lesson: string): CourseStep | null | undefined {
-  const at = steps.findIndex(({ to }) => lessonOf(to) === lesson);
+  const at = steps.findIndex(({ to }) => lessonOfStep(to) === lesson);
   if (at === -1) return undefined;
   const next = steps[at + 1];
-  return next && kindOf(next.to) === 'lesson' && !next.note ? next : null;
+  return next && stepKind(next.to) === 'lesson' && !next.note ? next : null;
 }
 
 /** @returns a link to a run on the page where everything about it can be looked at and changed. */

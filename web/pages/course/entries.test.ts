@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lengthOf, stepFrom, titleOf } from './entries.ts';
+import { describeLength, stepFrom, titleOf } from './entries.ts';
 
 const site = 'https://example.org/zootrope/';
 const cards = [
@@ -48,7 +48,7 @@ test.each([
   [['https://wiki.example/'], 'One step.'],
 ])('%j: %s', (steps, length) => {
   expect(
-    lengthOf(
+    describeLength(
       steps.map((to) => ({ to })),
       cards,
     ),

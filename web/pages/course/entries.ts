@@ -1,37 +1,37 @@
 /** The steps of a course as its page lists them, and the step that a pasted link stands for. */
 import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
-import { kindOf, lessonOf, type CourseStep } from './course.ts';
+import { stepKind, lessonOfStep, type CourseStep } from './course.ts';
 
 type Card = Pick<CourseCard, 'id' | 'question' | 'minutes'>;
 
 /** @returns the lesson or page that a step opens; none for a link elsewhere, or for what this site doesn't have. */
-export function cardOf<C extends Card>(to: string, cards: readonly C[]): C | undefined {
-  if (kindOf(to) !== 'page') return cards.find(({ id }) => id === lessonOf(to));
-  return cards.find(({ id }) => kindOf(id) === 'page' && to.startsWith(id));
+export function cardForStep<C extends Card>(to: string, cards: readonly C[]): C | undefined {
+  if (stepKind(to) !== 'page') return cards.find(({ id }) => id === lessonOfStep(to));
+  return cards.find(({ id }) => stepKind(id) === 'page' && to.startsWith(id));
 }
 
 /** @returns the host that a link elsewhere leads to. */
 export function hostOf(to: string): string | undefined {
-  return kindOf(to) === 'elsewhere' ? new URL(to).host : undefined;
+  return stepKind(to) === 'elsewhere' ? new URL(to).host : undefined;
 }
 
 export function isKnown(to: string, cards: readonly Card[]): boolean {
-  return kindOf(to) === 'elsewhere' || cardOf(to, cards) !== undefined;
+  return stepKind(to) === 'elsewhere' || cardForStep(to, cards) !== undefined;
 }
 
 export function titleOf({ to, title }: CourseStep, cards: readonly Card[]): string {
-  const card = cardOf(to, cards);
+  const card = cardForStep(to, cards);
   if (!card) return title?.trim() || to.replace(/^https?:\/\/|\/$/g, '');
   if (to === card.id) return card.question;
-  if (kindOf(to) === 'page') return `${card.question} (as it was shared)`;
+  if (stepKind(to) === 'page') return `${card.question} (as it was shared)`;
   return `${card.question} (${to.includes('/') ? 'a run to explore' : `from step ${to.split('.')[1]}`})`;
 }
 
 /** @returns `3 lessons, about 18 minutes.` Nobody knows how long a link elsewhere takes, so with one it's “at least”. */
-export function lengthOf(steps: readonly CourseStep[], cards: readonly Card[]): string {
-  const noun = steps.every(({ to }) => kindOf(to) === 'lesson') ? 'lesson' : 'step';
+export function describeLength(steps: readonly CourseStep[], cards: readonly Card[]): string {
+  const noun = steps.every(({ to }) => stepKind(to) === 'lesson') ? 'lesson' : 'step';
   const count = steps.length === 1 ? `One ${noun}` : `${steps.length} ${noun}s`;
-  const each = steps.map(({ to }) => cardOf(to, cards)?.minutes ?? 0);
+  const each = steps.map(({ to }) => cardForStep(to, cards)?.minutes ?? 0);
   const minutes = each.reduce((sum, one) => sum + one, 0);
   return minutes === 0 ? `${count}.` : `${count}, ${each.includes(0) ? 'at least' : 'about'} ${minutes} minutes.`;
 }
@@ -45,8 +45,8 @@ export function stepFrom(link: string, here: string, cards: readonly Card[]): st
   if (!URL.canParse(link, here)) return undefined;
   const [url, site] = [new URL(link, here), new URL('./', here).href];
   const own = url.href.startsWith(site) ? ownSteps(url.href.slice(site.length)) : [];
-  const known = own.find((to) => cardOf(to, cards));
-  return known ?? (URL.canParse(link) && kindOf(url.href) === 'elsewhere' ? url.href : undefined);
+  const known = own.find((to) => cardForStep(to, cards));
+  return known ?? (URL.canParse(link) && stepKind(url.href) === 'elsewhere' ? url.href : undefined);
 }
 
 /** @returns what an address within the site may stand for. Some hosts leave out `.html`. */

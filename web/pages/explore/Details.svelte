@@ -4,7 +4,7 @@
   import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
   import { type LogReading, variantOf } from '../../../lessons/kit/lesson.ts';
   import { type RunAddress, runKey } from '../../address/address.ts';
-  import { keep, kept } from '../../storage/kept.ts';
+  import { writeStored, readStored } from '../../storage/kept.ts';
   import Claims from '../../views/claims/Claims.svelte';
   import FullSize from '../../views/claims/FullSize.svelte';
   import LogField from '../../views/log/LogField.svelte';
@@ -38,7 +38,7 @@
 
   function choose(id: string): void {
     open = id === shown?.id ? null : id;
-    keep('view', id);
+    writeStored('view', id);
   }
 
   function openLike({ variant: id, knobs }: LogReading): void {
@@ -53,7 +53,8 @@
       type="button"
       class="quiet first"
       aria-expanded={open !== null}
-      onclick={() => (open = open === null ? (kept('view') ?? '') : null)}>{shown ? 'Close details' : 'Details'}</button
+      onclick={() => (open = open === null ? (readStored('view') ?? '') : null)}
+      >{shown ? 'Close details' : 'Details'}</button
     >
     {#each details as { id, title } (id)}
       <button type="button" class="quiet" aria-pressed={id === shown?.id} onclick={() => choose(id)}>{title}</button>

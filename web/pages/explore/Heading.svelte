@@ -4,7 +4,7 @@
   import { isSet } from '../../../lessons/extras/playground/set.ts';
   import type { RunAddress } from '../../address/address.ts';
   import { actionText, lastChange, lastingOf } from '../../branches/decisions.ts';
-  import { changesOf } from '../../branches/runs.svelte.ts';
+  import { describeChanges } from '../../branches/runs.svelte.ts';
   import { pressable } from './pressable.ts';
   import type { ExploreState } from './visit.svelte.ts';
 
@@ -58,9 +58,9 @@
       {:else if change[0]}
         {actionText(change[0])}
         {#if canDrag}Drag the end, or {@render undo()}.{:else}You can {@render undo()} that.{/if}
-      {:else if changesOf(run).length > 0 && !isSet(run.lesson)}
+      {:else if describeChanges(run).length > 0 && !isSet(run.lesson)}
         {#if isOther}{run.variant.title} ({@render undo()}). {run.variant.summary}
-        {:else}{changesOf(run).join('. ')}. You can {@render undo()} that.{/if}
+        {:else}{describeChanges(run).join('. ')}. You can {@render undo()} that.{/if}
       {:else}
         {#if isSet(run.lesson)}{run.lesson.question}{/if}
         {#if lanes.length > 0}

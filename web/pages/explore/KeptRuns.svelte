@@ -1,10 +1,10 @@
 <!-- Runs that the reader kept when there was a button for it. Branches are kept by themselves. -->
 <script lang="ts">
-  import { kept } from '../../storage/kept.ts';
+  import { readStored } from '../../storage/kept.ts';
 
   const { lesson }: { lesson: string } = $props();
 
-  const links = $derived(linksIn(kept(`runs:${lesson}`)));
+  const links = $derived(linksIn(readStored(`runs:${lesson}`)));
 
   function linksIn(text: string | null): string[] {
     const links = text?.match(/#\/[^"\s]+/g) ?? [];

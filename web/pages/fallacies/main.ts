@@ -1,9 +1,9 @@
 import { copyLink } from '../../storage/copy-link.ts';
-import { keep, kept } from '../../storage/kept.ts';
+import { writeStored, readStored } from '../../storage/kept.ts';
 
 /** Each can be crossed out; which ones are is kept on the reader's machine. */
 const buttons = [...document.querySelectorAll<HTMLButtonElement>('li button')];
-const crossed = new Set((kept('bitten') ?? '').split(',').flatMap((at) => (at === '' ? [] : [Number(at)])));
+const crossed = new Set((readStored('bitten') ?? '').split(',').flatMap((at) => (at === '' ? [] : [Number(at)])));
 const count = document.getElementById('count');
 const share = document.getElementById('share') as HTMLButtonElement | null;
 
@@ -18,7 +18,7 @@ function show(): void {
 for (const [at, button] of buttons.entries())
   button.addEventListener('click', () => {
     if (!crossed.delete(at)) crossed.add(at);
-    keep('bitten', [...crossed].join(','));
+    writeStored('bitten', [...crossed].join(','));
     show();
   });
 

@@ -11,11 +11,11 @@
     type GameSetting,
     settingsAfter,
   } from '../../../lessons/extras/gateway/moves.ts';
-  import { posterOf } from '../../../lessons/extras/gateway/poster.ts';
+  import { dayFigure } from '../../../lessons/extras/gateway/poster.ts';
   import { endMs } from '../../../lessons/extras/gateway/tally.ts';
   import Figure from '../../figure/Figure.svelte';
   import { copyLink } from '../../storage/copy-link.ts';
-  import { kept } from '../../storage/kept.ts';
+  import { readStored } from '../../storage/kept.ts';
   import { keepTime } from '../../play/player.svelte.ts';
   import Counts from './Counts.svelte';
   import Dials from './Dials.svelte';
@@ -29,12 +29,12 @@
   /** The figure grows by half a pixel; with less motion, a column at a time. */
   const stepMs = $derived(prefersReducedMotion.current ? 10_000 : 500);
   const nowMs = $derived(game.isGoing ? Math.floor(game.nowMs / stepMs) * stepMs : game.nowMs);
-  const whole = $derived(posterOf(game.tally, game.moves, nowMs));
+  const whole = $derived(dayFigure(game.tally, game.moves, nowMs));
   /** A phone has room for what matters most. */
   const figure = $derived(isNarrow.current ? { ...whole, lanes: whole.lanes.slice(0, 2) } : whole);
   const { incident } = $derived(game);
   /** After a first day, a player knows all there is to change; before that, they meet it bit by bit. */
-  const offered = $derived(offeredAt(kept('gateway') === null ? game.nowMs : endMs));
+  const offered = $derived(offeredAt(readStored('gateway') === null ? game.nowMs : endMs));
   const next = $derived.by(() => {
     if (game.isOver) return { text: game.isShared ? 'Open the shop' : 'Play again', press: game.again };
     if (game.isGoing) return { text: 'Pause', press: game.pause };

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import type { KnobTurn } from '../../../core/scenario/decision.ts';
   import { movesOf } from '../../../lessons/extras/gateway/moves.ts';
-  import { posterOf } from '../../../lessons/extras/gateway/poster.ts';
+  import { dayFigure } from '../../../lessons/extras/gateway/poster.ts';
   import { scoreOf, type Tally, worstOf } from '../../../lessons/extras/gateway/tally.ts';
   import Figure from '../../figure/Figure.svelte';
   import { bestScore, keepBetter } from './game.svelte.ts';
@@ -28,7 +28,7 @@
   });
 
   const inWords = (count: number) => count.toLocaleString('en');
-  const ordersOf = (day: Tally) => ({ ...posterOf(day, []), lanes: posterOf(day, []).lanes.slice(0, 1) });
+  const ordersOf = (day: Tally) => ({ ...dayFigure(day, []), lanes: dayFigure(day, []).lanes.slice(0, 1) });
 </script>
 
 <h1>{inWords(score)} of {inWords(tally.orders.length)}.{isShared ? ' Can you beat that?' : ''}</h1>

@@ -2,7 +2,7 @@ import { incidents } from '../../../lessons/extras/gateway/incidents.ts';
 import { formatMoves, parseMoves, type GameSetting } from '../../../lessons/extras/gateway/moves.ts';
 import { endMs, scoreOf, type Tally } from '../../../lessons/extras/gateway/tally.ts';
 import type { KnobTurn } from '../../../core/scenario/decision.ts';
-import { keep, kept } from '../../storage/kept.ts';
+import { writeStored, readStored } from '../../storage/kept.ts';
 import type { RunDay } from './run-day.ts';
 
 /** How many seconds of the day pass in one of the player's. */
@@ -92,11 +92,11 @@ const [scoreKey, movesKey] = ['gateway', 'gateway-moves'];
 
 /** @returns what the reader's best day comes to by today's rules, or 0. Earlier versions kept its score alone. */
 export async function bestScore(runDay: RunDay): Promise<number> {
-  const moves = parseMoves(kept(movesKey) ?? '');
-  return moves ? scoreOf(await runDay(moves)) : Number(kept(scoreKey) ?? 0);
+  const moves = parseMoves(readStored(movesKey) ?? '');
+  return moves ? scoreOf(await runDay(moves)) : Number(readStored(scoreKey) ?? 0);
 }
 
 export function keepBetter(score: number, moves: readonly KnobTurn[], best: number): void {
-  keep(scoreKey, String(Math.max(score, best)));
-  if (score > best) keep(movesKey, formatMoves(moves));
+  writeStored(scoreKey, String(Math.max(score, best)));
+  if (score > best) writeStored(movesKey, formatMoves(moves));
 }

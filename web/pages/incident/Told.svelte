@@ -1,7 +1,7 @@
 <!-- What happened to one lock: the answer, the figure, a short timeline, and what isn’t known. -->
 <script lang="ts">
   import type { Unmatched } from '../../../core/incident/match.ts';
-  import { pictureOf } from '../../../core/incident/picture.ts';
+  import { incidentSvg } from '../../../core/incident/picture.ts';
   import { reportLines } from '../../../core/incident/report.ts';
   import type { Card } from '../../../lessons/kit/lesson-data.ts';
   import Figure from '../../figure/Figure.svelte';
@@ -56,7 +56,7 @@
 
   async function save(): Promise<void> {
     const { figure, title, height } = drawing;
-    const png = await pngOf(pictureOf(figure, { title, lead: report.says, height, theme: 'light' }));
+    const png = await pngOf(incidentSvg(figure, { title, lead: report.says, height, theme: 'light' }));
     download(`${title.replace(/[^\p{L}\d]+/gu, '-').replace(/^-|-$/g, '')}.png`, png, 'image/png');
     say('Picture saved');
   }

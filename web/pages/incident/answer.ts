@@ -1,9 +1,9 @@
-import { type IncidentDrawing, drawingOf } from '../../../core/incident/drawing.ts';
+import { type IncidentDrawing, drawIncident } from '../../../core/incident/drawing.ts';
 import { foundIn, hasHistory, readFound, tellFound, whyNothing } from '../../../core/incident/found.ts';
 import type { Unmatched } from '../../../core/incident/match.ts';
 import { nothingIn } from '../../../core/incident/nothing-in.ts';
 import { judgeClients, type DiagnosedClient } from '../../../core/incident/read-clients.ts';
-import { outcomeOf, type IncidentReport, reportOf, timeOf } from '../../../core/incident/report.ts';
+import { shortOutcome, type IncidentReport, reportOf, incidentTime } from '../../../core/incident/report.ts';
 import type { NamedFile } from '../../../core/incident/server-files.ts';
 import { Unreadable } from '../../../core/incident/unreadable.ts';
 
@@ -49,7 +49,7 @@ export interface IncidentAnswer {
  * @param sessions of clients' logs that do not name them.
  * @throws {Unreadable} when these files have no answer.
  */
-export function answerTo(
+export function openIncident(
   files: readonly NamedFile[],
   isNamed: (name: string) => boolean,
   sessions: Readonly<Record<string, string>> = {},
@@ -75,14 +75,14 @@ export function answerTo(
     unmatched,
     places: told.map((one) => ({
       path: one.incident.path,
-      when: timeOf(one.incident, read),
-      outcome: outcomeOf(one),
+      when: incidentTime(one.incident, read),
+      outcome: shortOutcome(one),
     })),
     incidentAt(place) {
       const one = told[place]!;
       return {
         report: reportOf(one, read),
-        drawing: drawingOf(one, read),
+        drawing: drawIncident(one, read),
         lesson: one.sentence.lesson,
         isLoss: one.incident.lost !== undefined,
         needsLog: one.incident.lost !== undefined && one.incident.purpose !== 'list' && !one.late,

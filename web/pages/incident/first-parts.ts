@@ -1,6 +1,6 @@
 import { render } from 'svelte/server';
-import { drawingOf, escaped, toldIn } from '../../../core/frame/figure/svg.ts';
-import { answerTo } from './answer.ts';
+import { svgContent, escaped, toldIn } from '../../../core/frame/figure/svg.ts';
+import { openIncident } from './answer.ts';
 import type { ExampleIncident } from './example.ts';
 import IncidentPage from './IncidentPage.svelte';
 
@@ -20,11 +20,11 @@ export function firstParts(files: readonly ExampleFile[]): { first: string; exam
     head: bytes.subarray(0, 300),
     pieces: () => [bytes],
   }));
-  const incident = answerTo(opened, () => true).incidentAt(0);
+  const incident = openIncident(opened, () => true).incidentAt(0);
   const { figure } = incident.drawing;
   const still = Object.entries(rooms).map(([name, room]) => {
     const box = `viewBox="0 0 ${room.width} ${room.height}"`;
-    return `<svg class="${name}" ${box} role="img" aria-label="${escaped(toldIn(figure))}">${drawingOf(figure, room)}</svg>`;
+    return `<svg class="${name}" ${box} role="img" aria-label="${escaped(toldIn(figure))}">${svgContent(figure, room)}</svg>`;
   });
   const example: ExampleIncident = {
     files: files.map(({ name, bytes }) => ({ name, base64: btoa(String.fromCharCode(...bytes)) })),

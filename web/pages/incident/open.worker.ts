@@ -3,7 +3,7 @@ import { Unreadable } from '../../../core/incident/unreadable.ts';
 import type { DiagnosedClient } from '../../../core/incident/read-clients.ts';
 import type { Unmatched } from '../../../core/incident/match.ts';
 import { useNativeUtf8 } from '../../../core/zk/utf8.ts';
-import { type IncidentAnswer, answerTo, type IncidentView, type LocationSummary } from './answer.ts';
+import { type IncidentAnswer, openIncident, type IncidentView, type LocationSummary } from './answer.ts';
 import { type Dropped, openedFile } from './opened-file.ts';
 
 /** Files to read, or the number of a place in those that were read last. */
@@ -33,7 +33,7 @@ async function take(job: OpenJob): Promise<void> {
   if ('place' in job) return show(job.place);
   const onRead = progress(job.files);
   const files = await Promise.all(job.files.map((file) => openedFile(file, onRead)));
-  answer = answerTo(files, (name) => job.chosen.includes(name), job.sessions);
+  answer = openIncident(files, (name) => job.chosen.includes(name), job.sessions);
   const { judged, leftOut } = answer;
   if (judged.length > 0) tell({ is: 'judged', judged, leftOut });
   else show(0);

@@ -41,7 +41,7 @@
   const unbroken = (text: string): string => text.replace(/ s$/, '\u00a0s').replace('–', '–\u2060');
 
   async function save(): Promise<void> {
-    const { pictureOf } = await import('../map/picture.ts');
+    const { mapsSvg: pictureOf } = await import('../map/picture.ts');
     download('which-lock.svg', pictureOf(atlas), 'image/svg+xml');
   }
 </script>

@@ -5,7 +5,7 @@
   import type { Atlas } from '../../../lessons/kit/map/atlas.ts';
   import { onMap, type MapPoint } from '../../../lessons/kit/map/danger-map.ts';
   import { harmsIn } from '../../../lessons/kit/map/survey.ts';
-  import { hashOf, textIn } from '../../address/written.ts';
+  import { textFragment, textIn } from '../../address/written.ts';
   import { copyLink } from '../../storage/copy-link.ts';
   import { download } from '../../views/share/download.ts';
   import { formatPlace, parsePlace, type MapSelection } from './place.ts';
@@ -62,7 +62,7 @@
   }
 
   async function save(): Promise<void> {
-    const { pictureOf } = await import('./picture.ts');
+    const { mapsSvg: pictureOf } = await import('./picture.ts');
     const now = { ...atlas, sheets: sheets.map((one) => ({ ...one, survey: maps.surveyOf(one.id) })) };
     download(`${lesson}-map.svg`, pictureOf(now), 'image/svg+xml');
   }
@@ -90,7 +90,7 @@
     {#if text === undefined}
       <a class="quiet" href="./{lesson}.html{location.search}#{atlas.beat}">Back to the lesson</a>
     {:else}
-      <a class="quiet" href="./write.html{hashOf(text)}">Back to your text</a>
+      <a class="quiet" href="./write.html{textFragment(text)}">Back to your text</a>
     {/if}
     <button type="button" class="quiet" onclick={share}><span aria-live="polite">{shared}</span></button>
     <button type="button" class="quiet" onclick={save}>Save the picture</button>

@@ -1,6 +1,6 @@
 <!-- For a text without a map. -->
 <script lang="ts">
-  import { hashOf } from '../../address/written.ts';
+  import { textFragment } from '../../address/written.ts';
 
   const { text }: { text: string } = $props();
 </script>
@@ -8,7 +8,7 @@
 <h1>There is no map of this text</h1>
 <p>
   A map shows every start and length of a fault that lasts, such as “2 s: pause ana for 20 s”.
-  <a href="./write.html{hashOf(text)}">Add one to your text</a>
+  <a href="./write.html{textFragment(text)}">Add one to your text</a>
 </p>
 
 <style>

@@ -6,7 +6,7 @@
   import type { DangerMap, MapPoint } from '../../../lessons/kit/map/danger-map.ts';
   import { size, spotAt, type Survey } from '../../../lessons/kit/map/survey.ts';
   import { areasOf } from './areas.ts';
-  import { captionOf, ticksOf } from './caption.ts';
+  import { captionOf, mapTicks } from './caption.ts';
 
   interface Props {
     title: string;
@@ -80,8 +80,8 @@
       {#each areas as { ending, d } (ending)}
         <path fill={ending === 'luck' ? `url(#${pattern})` : 'var(--violated)'} {d} />
       {/each}
-      {#each ticksOf(begins, width) as { ms } (ms)}<path class="line" d="M{x(ms)},0V{height}" />{/each}
-      {#each ticksOf(lasts, height) as { ms } (ms)}<path class="line" d="M0,{y(ms)}H{width}" />{/each}
+      {#each mapTicks(begins, width) as { ms } (ms)}<path class="line" d="M{x(ms)},0V{height}" />{/each}
+      {#each mapTicks(lasts, height) as { ms } (ms)}<path class="line" d="M0,{y(ms)}H{width}" />{/each}
       {#each dots as { beginsMs, lastsMs, outcome }, at (at)}
         <circle class="dot {outcome}" r="3" cx={x(beginsMs)} cy={y(lastsMs)} />
       {/each}
@@ -90,10 +90,10 @@
     </svg>
   </div>
   <div class="across" aria-hidden="true">
-    {#each ticksOf(begins, width) as { ms, name } (ms)}<span style:left="{x(ms)}px">{name}</span>{/each}
+    {#each mapTicks(begins, width) as { ms, name } (ms)}<span style:left="{x(ms)}px">{name}</span>{/each}
     <!-- Only beside the first map of a row: all have one scale. -->
     <div class="up" style:height="{height}px">
-      {#each ticksOf(lasts, height) as { ms, name } (ms)}<span style:top="{y(ms)}px">{name}</span>{/each}
+      {#each mapTicks(lasts, height) as { ms, name } (ms)}<span style:top="{y(ms)}px">{name}</span>{/each}
       {#if wording}
         <span class="axis-name">{wording.lasts}</span>
       {:else}

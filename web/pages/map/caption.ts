@@ -18,7 +18,7 @@ export function captionOf(
 }
 
 /** @param length of the axis, in pixels. @returns where it has its numbers: at its very end one would run into what is beside it. */
-export function ticksOf([, leastMs, mostMs]: DangerMap['begins'], length: number): { ms: number; name: string }[] {
+export function mapTicks([, leastMs, mostMs]: DangerMap['begins'], length: number): { ms: number; name: string }[] {
   return ticks(leastMs, mostMs, length < 140 ? 2 : 4)
     .filter((ms) => ms < mostMs - 0.05 * (mostMs - leastMs))
     .map((ms) => ({ ms, name: `${ms / 1000} s` }));

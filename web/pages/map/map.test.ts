@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { atlasOf } from '../../../lessons/kit/map/atlas.ts';
 import { size, type Survey } from '../../../lessons/kit/map/survey.ts';
 import twoHolders from '../../../lessons/two-holders/lesson.ts';
-import { hashOf, textIn } from '../../address/written.ts';
+import { textFragment, textIn } from '../../address/written.ts';
 import { areasOf } from './areas.ts';
 import { captionOf } from './caption.ts';
-import { pictureOf } from './picture.ts';
+import { mapsSvg } from './picture.ts';
 import { formatPlace, parsePlace } from './place.ts';
 
 /** Long faults do harm; the longest only with bad luck. */
@@ -45,7 +45,7 @@ test('the address of a spot on the map of a text has the text, where other pages
   const place = { sheet: 'corrected', beginsMs: 2500, lastsMs: 43_000 };
   expect(textIn(formatPlace(place, own))).toBe(text);
   expect(parsePlace(formatPlace(place, own), own)).toEqual(place);
-  expect(parsePlace(hashOf(text), own)).toEqual({ sheet: 'as-written', beginsMs: 2000, lastsMs: 20_000 });
+  expect(parsePlace(textFragment(text), own)).toEqual({ sheet: 'as-written', beginsMs: 2000, lastsMs: 20_000 });
 });
 
 test('an area has a corner only where its border turns', () => {
@@ -64,7 +64,7 @@ test('nothing is called safe: what is said is how often harm was looked for', ()
 });
 
 test('the picture has all maps, and needs no style sheet', () => {
-  const svg = pictureOf(atlas);
+  const svg = mapsSvg(atlas);
   for (const { title } of atlas.sheets) expect(svg).toContain(`>${title.split(' ')[0]}`);
   expect(svg).not.toMatch(/<style|var\(|class=|undefined|NaN/);
 });

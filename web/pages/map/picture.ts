@@ -1,11 +1,11 @@
 import { scaleLinear } from 'd3-scale';
 import { colours } from '../../../core/frame/figure/paint.ts';
-import { linesOf } from '../../../core/frame/figure/lines.ts';
+import { wrapLines } from '../../../core/frame/figure/lines.ts';
 import { escaped } from '../../../core/frame/figure/svg.ts';
 import type { Atlas, MapNote, RemedyMap } from '../../../lessons/kit/map/atlas.ts';
 import { harmsIn } from '../../../lessons/kit/map/survey.ts';
 import { areasOf, type AreaKind } from './areas.ts';
-import { captionOf, ticksOf } from './caption.ts';
+import { captionOf, mapTicks } from './caption.ts';
 
 const { ground, panel, ink, soft, hair, violated, 'violated-ink': harmInk, 'holds-ink': wellInk } = colours.light;
 /** As large as what chats show of a link, which it is as well. */
@@ -19,11 +19,11 @@ const tones = { harm: harmInk, waits: colours.light['waits-ink'] };
 const fills: Readonly<Record<AreaKind, string>> = { luck: 'url(#luck)', harm: violated! };
 
 /** @returns all maps of a lesson beside each other, as an SVG with plain attributes: some renderers know no style sheet. */
-export function pictureOf(atlas: Atlas): string {
+export function mapsSvg(atlas: Atlas): string {
   const { point, sheets, lasts, harm, title } = atlas;
-  const heading = linesOf(point, width - 2 * edge, 44);
+  const heading = wrapLines(point, width - 2 * edge, 44);
   const each = (width - 2 * edge - scale - gap * (sheets.length - 1)) / sheets.length;
-  const titles = sheets.map((sheet) => linesOf(sheet.title, each, 18.5));
+  const titles = sheets.map((sheet) => wrapLines(sheet.title, each, 18.5));
   const top = 62 + heading.length * 50 + Math.max(...titles.map(({ length }) => length)) * 22;
   const notes = Math.max(...sheets.map((sheet) => linesIn(sheet.notes ?? []))) + (atlas.wording ? 1 : 0);
   const room = { width: each, height: height - top - 148 - notes * noteHeight };
@@ -34,7 +34,7 @@ export function pictureOf(atlas: Atlas): string {
     `<title>${escaped(point)}</title><rect width="100%" height="100%" fill="${ground}"/>`,
     `<pattern id="luck" width="9" height="9" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="4.5" height="9" fill="${violated}"/></pattern>`,
     ...heading.map((line, at) => text(edge, 84 + at * 50, line, `${serif} font-size="46" letter-spacing="-0.8"`)),
-    ...ticksOf(lasts, room.height).map(({ ms, name }) =>
+    ...mapTicks(lasts, room.height).map(({ ms, name }) =>
       text(edge + scale - 10, top + y(ms) + 6, name, `${small} text-anchor="end"`, soft),
     ),
     ...sheets.map((sheet, at) => {
@@ -65,7 +65,7 @@ function sheetOf(
     `<rect width="${room.width}" height="${room.height}" fill="${panel}"/>`,
     ...areasOf(survey, room.width, room.height).map(({ ending, d }) => `<path fill="${fills[ending]}" d="${d}"/>`),
     `<rect width="${room.width}" height="${room.height}" rx="5" fill="none" stroke="${hair}"/>`,
-    ...ticksOf(begins, room.width).map(({ ms, name }) =>
+    ...mapTicks(begins, room.width).map(({ ms, name }) =>
       text(x(ms), room.height + 21, name, `${small} text-anchor="middle"`, soft),
     ),
     `<text y="${captionY}" ${small} fill="${soft}">${before} <tspan ${wrap ? `x="0" dy="${wrap}" ` : ''}font-weight="700" font-size="21" fill="${colour}">${strong}</tspan> ${after}</text>`,

@@ -1,7 +1,7 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
 import type { Atlas, RemedyMap } from '../../../lessons/kit/map/atlas.ts';
 import { knobsAt, type MapPoint } from '../../../lessons/kit/map/danger-map.ts';
-import { hashOf } from '../../address/written.ts';
+import { textFragment } from '../../address/written.ts';
 import type { RunJob } from '../../run/job.ts';
 import { createStandingWorker } from '../../run/standing-worker.ts';
 import { exploreLink } from '../course/course.ts';
@@ -74,7 +74,7 @@ function inLesson(atlas: Atlas, hear: (ran?: Ran) => void): Ask {
 
 function inText({ begins, lasts }: Atlas, worker: TextWorker, hear: (ran: Ran) => void): Ask {
   worker.hear((answer) => {
-    if ('ran' in answer) hear({ ...answer.ran, href: `./write.html${hashOf(answer.ran.text)}` });
+    if ('ran' in answer) hear({ ...answer.ran, href: `./write.html${textFragment(answer.ran.text)}` });
   });
   return ({ sheet, spot }) => worker.ask({ task: 'run', text: sheet.text!, sides: { begins, lasts }, spot });
 }

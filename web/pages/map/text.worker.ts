@@ -12,7 +12,7 @@ export type TextJob =
   | { task: 'run'; text: string; sides: Sides; spot: MapPoint };
 
 /** The atlas comes first, without any run. Then there are several surveys of each sheet, each finer than the last. */
-export type TextAnswer = { atlas: Atlas | undefined } | { sheet: string; survey: Survey } | { ran: WrittenRun };
+export type MapWorkerReply = { atlas: Atlas | undefined } | { sheet: string; survey: Survey } | { ran: WrittenRun };
 
 addEventListener('message', ({ data }: MessageEvent<TextJob>) => {
   if (data.task === 'run') return tell({ ran: writtenRunAt(data.text, data.sides, data.spot, simulate) });
@@ -38,4 +38,4 @@ async function surveyAll(sheets: readonly RemedyMap[], sides: Sides): Promise<vo
 }
 
 const seed = 7;
-const tell = (answer: TextAnswer) => postMessage(answer);
+const tell = (answer: MapWorkerReply) => postMessage(answer);

@@ -4,7 +4,7 @@
   import { innerWidth } from 'svelte/reactivity/window';
   import type { Remedy, Steps, Story } from '../../../lessons/kit/story/story.ts';
   import Figure from '../../figure/Figure.svelte';
-  import { aheadOf } from './answer.svelte.ts';
+  import { upcomingParts } from './answer.svelte.ts';
   import type { Fifty } from './fifty.svelte.ts';
   import Pair from './Pair.svelte';
   import Prose from './Prose.svelte';
@@ -51,6 +51,6 @@
     nowMs={telling.nowMs}
     newFromMs={prefersReducedMotion.current && beat.kind === 'watch' ? telling.sinceMs : undefined}
     showsNow={beat.kind === 'watch' || (beat.kind === 'ask' && (innerWidth.current ?? 0) > 900)}
-    ahead={beat.kind === 'ask' ? aheadOf(figure, beat.restsMs, question, beat.box) : []}
+    ahead={beat.kind === 'ask' ? upcomingParts(figure, beat.restsMs, question, beat.box) : []}
   />
 {/if}

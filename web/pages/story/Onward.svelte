@@ -2,10 +2,10 @@
 <script lang="ts">
   import type { Knobs } from '../../../core/trace/record.ts';
   import type { Story } from '../../../lessons/kit/story/story.ts';
-  import { hashOf } from '../../address/written.ts';
+  import { textFragment } from '../../address/written.ts';
   import { copyLink } from '../../storage/copy-link.ts';
   import { ownSentences } from './own-sentences.ts';
-  import { linkOf, parseCourse, stepAfter, exploreLink } from '../course/course.ts';
+  import { stepLink, parseCourse, stepAfter, exploreLink } from '../course/course.ts';
 
   interface Props {
     story: Story;
@@ -35,7 +35,7 @@
     const name = course.name === '' ? 'your course' : course.name;
     if (step === undefined) return undefined;
     if (step === null) return { href: `./course.html#${link}`, text: `Back to ${name}` };
-    return { href: linkOf(step, course), text: `Next in ${name}` };
+    return { href: stepLink(step, course), text: `Next in ${name}` };
   }
 
   async function share(): Promise<void> {
@@ -53,7 +53,7 @@
       >Explore this run</a
     >
     {#if sentences}
-      <a class="quiet" href="./write.html{hashOf(sentences)}">Try it with your numbers</a>
+      <a class="quiet" href="./write.html{textFragment(sentences)}">Try it with your numbers</a>
     {/if}
     <button type="button" class="quiet" onclick={share}><span aria-live="polite">{shared}</span></button>
     <a class="quiet" href="#1">Again</a>

@@ -7,7 +7,7 @@
   import Figure from '../../figure/Figure.svelte';
   import { settingText } from '../../views/knobs/setting-text.ts';
   import Offers from './Offers.svelte';
-  import { apart, besideArrow, besideLane } from './spots.ts';
+  import { avoidOverlaps, besideArrow, besideLane } from './spots.ts';
   import type { TurnState } from './trial.svelte.ts';
 
   const { trial }: { trial: TurnState } = $props();
@@ -56,7 +56,7 @@
   {#if figure}
     <Figure {figure} title="The run as you left it" {grips} ondrag={trial.moveTo} onrest={trial.letGo} />
     <div class="hands" class:below={!plan?.isWide}>
-      {#each apart(hands) as { lane, offers: here, isHeld, left, top } (lane.id)}
+      {#each avoidOverlaps(hands) as { lane, offers: here, isHeld, left, top } (lane.id)}
         <div class="hand" class:held={isHeld} style:--left="{left}px" style:--top="{top}px">
           <Offers
             name={lane.name}

@@ -1,6 +1,6 @@
 import type { Beat, Choice, EarlierQuestion, Story } from '../../../lessons/kit/story/story.ts';
 import { idOfChoice } from '../../../lessons/kit/story/markdown.ts';
-import { keep, kept } from '../../storage/kept.ts';
+import { writeStored, readStored } from '../../storage/kept.ts';
 import type { Figure, Lane } from '../../../core/frame/figure/figure.ts';
 import type { Ahead } from '../../../core/frame/figure/plan.ts';
 
@@ -26,7 +26,7 @@ export function createAnswer({ id, beats, earlier }: Story) {
   const key = `said:${id}/story`;
   const ask = beats.find((beat) => beat.kind === 'ask');
   const choices = ask?.choices ?? [];
-  const stored = readAnswer(kept(key), choices, earlier);
+  const stored = readAnswer(readStored(key), choices, earlier);
   let said = $state(stored.said);
 
   return {
@@ -50,7 +50,7 @@ export function createAnswer({ id, beats, earlier }: Story) {
     question: /[^.!?]+\?$/.exec(ask?.heading ?? '')?.[0].trim() ?? '',
     say(answer: string): void {
       said = answer;
-      keep(key, choices.find(({ text }) => text === answer)?.id ?? (earlier ? notSureAgain : notSure));
+      writeStored(key, choices.find(({ text }) => text === answer)?.id ?? (earlier ? notSureAgain : notSure));
     },
   };
 }
@@ -79,7 +79,7 @@ export function readAnswer(
  * the lanes of its `box`, or else in the last one. While ZooKeeper counts a silence there, or somebody still waits for an
  * answer from there, what has become of that lane since is the question, too. So it is what has become of a dead process's things.
  */
-export function aheadOf(figure: Figure, nowMs: number, question: string, box?: readonly string[]): Ahead[] {
+export function upcomingParts(figure: Figure, nowMs: number, question: string, box?: readonly string[]): Ahead[] {
   const asked = box ? figure.lanes.filter(({ id }) => box.includes(id)) : figure.lanes.slice(-1);
   const announced = figure.lanes.flatMap((lane) => (asked.includes(lane) ? [] : faultAhead(lane, nowMs, figure.endMs)));
   // On a phone, one box across so many lanes would cover their names.

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { xOf } from '../../../core/frame/figure/axis.ts';
 import { emptyLane, type Arrow } from '../../../core/frame/figure/figure.ts';
 import { planOf } from '../../../core/frame/figure/plan.ts';
-import { apart, besideArrow } from './spots.ts';
+import { avoidOverlaps, besideArrow } from './spots.ts';
 
 const lanes = ['shop', 'bank'].map((id) => ({ ...emptyLane, id, name: id }));
 const plan = planOf({ endMs: 10_000, lanes, arrows: [], bands: [], told: [] }, { width: 800, height: 400 });
@@ -42,7 +42,7 @@ test('other offers stay with their lane', () => {
 
 test('two buttons that want the same place stand one under the other', () => {
   const topsWith = (left: number) =>
-    apart([0, left].map((left) => ({ left, top: 100, words: 'Lose the answer' }))).map(({ top }) => top);
+    avoidOverlaps([0, left].map((left) => ({ left, top: 100, words: 'Lose the answer' }))).map(({ top }) => top);
   expect([topsWith(20), topsWith(200)]).toEqual([
     [100, 140],
     [100, 100],

@@ -65,7 +65,7 @@ export function besideArrow(
 }
 
 /** @returns the buttons, each moved down if it would cover the one before. */
-export function apart<T extends Spot & { words: string }>(buttons: readonly T[]): T[] {
+export function avoidOverlaps<T extends Spot & { words: string }>(buttons: readonly T[]): T[] {
   return buttons.map((one, i) => {
     const last = buttons[i - 1];
     const isAcross = last && one.left < last.left + widthOf(last.words) && last.left < one.left + widthOf(one.words);

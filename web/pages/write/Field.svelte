@@ -7,7 +7,7 @@
   import type { TextAnswer } from './answer.ts';
   import type { Completion } from './completion.ts';
   import { correctionOf } from './correction.ts';
-  import { caretIn, keepLines, rewrite, textOf } from './field-text.ts';
+  import { caretIn, keepLines, rewrite, fieldText } from './field-text.ts';
 
   interface Props extends Pick<TextAnswer, 'mistakes' | 'judged' | 'vain'> {
     text: string;
@@ -44,7 +44,7 @@
 
   function wrote(event: Event): void {
     const inputType = event instanceof InputEvent ? event.inputType : '';
-    text = textOf(field!);
+    text = fieldText(field!);
     clearTimeout(rest);
     // Pasted, undone and completed text counts as finished.
     isWriting = /^(insertText|insertComposition|insertLine|insertPara|delete)/.test(inputType);

@@ -1,6 +1,6 @@
 <!-- The verdict, with one button. It stays in view while the reader writes. -->
 <script lang="ts">
-  import { hashOf } from '../../address/written.ts';
+  import { textFragment } from '../../address/written.ts';
   import type { StatusLine } from './saying.ts';
 
   interface Props {
@@ -52,7 +52,7 @@
         {/if}
         {#if saying?.well && WhatBreaks}<WhatBreaks text={saying.well} {onput} />{/if}
         {#if saying?.map}
-          <a class="quiet" href="./write-map.html{hashOf(saying.map.text)}">{saying.map.label}</a>
+          <a class="quiet" href="./write-map.html{textFragment(saying.map.text)}">{saying.map.label}</a>
         {/if}
         {#if canUndo}<button type="button" class="quiet" onclick={onundo}>Undo</button>{/if}
       </div>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Figure } from '../../../core/frame/figure/figure.ts';
   import { svgOf } from '../../../core/frame/figure/svg.ts';
-  import { hashOf } from '../../address/written.ts';
+  import { textFragment } from '../../address/written.ts';
   import { copyLink, copyText } from '../../storage/copy-link.ts';
   import { download } from '../../views/share/download.ts';
 
@@ -16,7 +16,7 @@
 
   let done = $state('');
   const ways = [
-    { label: 'Copy link', says: 'Link copied', take: () => copyLink(new URL(hashOf(text), location.href).href) },
+    { label: 'Copy link', says: 'Link copied', take: () => copyLink(new URL(textFragment(text), location.href).href) },
     {
       label: 'Copy for docs',
       says: 'Copied for docs',

@@ -1,7 +1,7 @@
 <!-- Looks for the smallest fault that breaks the reader’s run, and puts the run with it in its place. -->
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { grouped } from '../../../core/frame/figure/counted.ts';
+  import { formatCount } from '../../../core/frame/figure/counted.ts';
   import type { Sought } from './look-through.ts';
 
   interface Props {
@@ -53,9 +53,9 @@
 
 {#if worker}
   <button type="button" class="quiet" onclick={settle}>Stop looking</button>
-  <span>{grouped(runs)} runs</span>
+  <span>{formatCount(runs)} runs</span>
 {:else if unbroken === text}
-  <span role="status">Nothing broke it in {grouped(runs)} runs. That’s no proof.</span>
+  <span role="status">Nothing broke it in {formatCount(runs)} runs. That’s no proof.</span>
 {:else}
   <button type="button" class="quiet" onclick={look}>What breaks it?</button>
 {/if}

@@ -2,9 +2,9 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
   import { beginnings } from '../../../lessons/extras/example-texts.ts';
-  import { hashOf, textIn } from '../../address/written.ts';
+  import { textFragment, textIn } from '../../address/written.ts';
   import Figure from '../../figure/Figure.svelte';
-  import { keep, kept } from '../../storage/kept.ts';
+  import { writeStored, readStored } from '../../storage/kept.ts';
   import type { TextAnswer } from './answer.ts';
   import Field from './Field.svelte';
   import { rewrite, undoIn } from './field-text.ts';
@@ -31,7 +31,7 @@
   let isBroken = $state(false);
   /** The last change came from a button. */
   let canUndo = $state(false);
-  let own = $state(kept('written'));
+  let own = $state(readStored('written'));
   let field = $state<HTMLElement>();
   let done = $state('');
   let page = $state<HTMLElement>();
@@ -80,10 +80,10 @@
 
   function store(): void {
     if (text === (textIn(location.hash) ?? opened)) return;
-    history.replaceState(null, '', hashOf(text));
+    history.replaceState(null, '', textFragment(text));
     if (isEmpty || beginnings.some((one) => one.text === text)) return;
     own = text;
-    keep('written', text);
+    writeStored('written', text);
   }
 
   /** Replaces the text. Ctrl+Z and the back button bring it back. */
@@ -91,7 +91,7 @@
     store();
     rewrite(field!, next);
     isWriting = false;
-    history.pushState(null, '', hashOf(next));
+    history.pushState(null, '', textFragment(next));
     canUndo = true;
     void keepFocus();
   }

@@ -24,7 +24,7 @@ export interface TextAnswer {
 }
 
 /** @returns the answer, and what takes more runs to find out and is sent later: it rests after every few of them. */
-export function answerTo(
+export function answerText(
   text: string,
   simulate: Simulate,
 ): { answer: TextAnswer; more: Generator<Partial<TextAnswer>> } {

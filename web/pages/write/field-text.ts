@@ -5,7 +5,7 @@ import { changeBetween } from './change.ts';
 type Field = HTMLElement;
 
 /** @returns the text of a field. Once someone has typed, browsers keep an extra line break at its end, which is left out. */
-export function textOf(field: Field): string {
+export function fieldText(field: Field): string {
   const parts = [...field.childNodes].map((node) => (node.nodeName === 'BR' ? '\n' : (node.textContent ?? '')));
   return parts.join('').replace(/\n$/, '');
 }
@@ -28,21 +28,21 @@ function startOf(field: Field, { startContainer, startOffset }: Range): number {
 export function keepLines(field: Field, event: InputEvent): void {
   if (event.inputType !== 'insertText' || !event.data?.includes('\n')) return;
   event.preventDefault();
-  const [text, range] = [textOf(field), getSelection()!.getRangeAt(0)];
+  const [text, range] = [fieldText(field), getSelection()!.getRangeAt(0)];
   const from = startOf(field, range);
   rewrite(field, text.slice(0, from) + event.data + text.slice(from + range.toString().length));
 }
 
 /** Replaces the text of a field in one step that Ctrl+Z undoes. Only lines that differ are touched; the caret ends up behind them. */
 export function rewrite(field: Field, text: string): void {
-  const change = changeBetween(textOf(field), text);
+  const change = changeBetween(fieldText(field), text);
   if (!change) return;
   const { from, to, put } = change;
   const prepare = () => select(field, from, to);
   if (put === '') return command(field, 'delete', prepare);
   // With `insertText`, Chromium wraps each line in an element; with `insertHTML`, Firefox turns line breaks into spaces.
   command(field, 'insertHTML', prepare, escaped(put));
-  if (textOf(field) === text.replace(/\n$/, '')) return;
+  if (fieldText(field) === text.replace(/\n$/, '')) return;
   command(field, 'undo');
   command(field, 'insertText', prepare, put);
 }

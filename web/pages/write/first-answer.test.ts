@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { simulate } from '../../../core/sim/simulate.ts';
 import { beginnings } from '../../../lessons/extras/example-texts.ts';
-import { answerTo } from './answer.ts';
+import { answerText } from './answer.ts';
 import { firstAnswer } from './first-answer.ts';
 
 const others = [
@@ -11,7 +11,7 @@ const others = [
 ];
 
 test.each([...beginnings.map(({ text }) => text), ...others])('the first answer is the whole one: %j', async (text) => {
-  expect(await firstAnswer(text)).toEqual(answerTo(text, simulate).answer);
+  expect(await firstAnswer(text)).toEqual(answerText(text, simulate).answer);
 });
 
 test.each(['ana and bo tke /lock', 'ana takes /lock\nana pays the bank', 'expect a rainy day', ''])(

@@ -1,5 +1,5 @@
 import { simulate } from '../../../core/sim/simulate.ts';
-import { companyOf, kindOf, type RunKind, type StageOf } from '../../../core/language/build/participants.ts';
+import { companyOf, runKindOf, type RunKind, type StageOf } from '../../../core/language/build/participants.ts';
 import { perform, type Played } from '../../../core/language/run.ts';
 import { readPlain } from '../../../core/language/parse/parse-text.ts';
 import { settle } from '../../../core/language/build/validate.ts';
@@ -27,7 +27,7 @@ export async function firstAnswer(text: string): Promise<TextAnswer | undefined>
   const told = readPlain(text);
   const company = told && companyOf(told);
   if (!company?.parts.length) return undefined;
-  const { stage, mistakes } = settle(told!, await stages[kindOf(company)]());
+  const { stage, mistakes } = settle(told!, await stages[runKindOf(company)]());
   return stage && mistakes.length === 0 ? answerOf(text, perform(told!, stage, simulate)) : undefined;
 }
 

@@ -21,7 +21,7 @@ async function answer(text: string): Promise<void> {
   }
   // There is a newer text by now.
   if (own !== next) return;
-  const { answer, more } = whole.answerTo(text, simulate);
+  const { answer, more } = whole.answerText(text, simulate);
   send(answer);
   const goOn = () => {
     const found = more.next();

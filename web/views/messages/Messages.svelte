@@ -1,7 +1,7 @@
 <!-- Messages from lane to lane: many as one drawing, and by themselves those that are lit, chosen, or pointed at. -->
 <script lang="ts">
   import type { Flight } from '../../../core/frame/stage/messages.ts';
-  import { lineAt, strokesOf, type MessageLine } from './lines.ts';
+  import { lineAt, batchLines, type MessageLine } from './lines.ts';
   import type { Placing } from './placing.ts';
 
   interface Props {
@@ -33,7 +33,7 @@
     }),
   );
   const isChosen = ({ flight: { seq, from, to } }: MessageLine) => lit.has(seq) || from === selected || to === selected;
-  const plain = $derived(strokesOf(lines.filter((line) => !isChosen(line))));
+  const plain = $derived(batchLines(lines.filter((line) => !isChosen(line))));
   const chosen = $derived(lines.filter(isChosen));
   /** What a click would mean. */
   const aimed = $derived(pointer && lineAt(lines, pointer));

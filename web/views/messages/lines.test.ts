@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Flight } from '../../../core/frame/stage/messages.ts';
-import { lineAt, strokesOf, type MessageLine } from './lines.ts';
+import { lineAt, batchLines, type MessageLine } from './lines.ts';
 
 const flight = (seq: number, more: Partial<Flight> = {}): Flight =>
   ({
@@ -19,7 +19,7 @@ const line = (seq: number, x: number, more: Partial<Flight> = {}, short = false)
 };
 
 test('messages that look the same are one drawing, with their ends filled or hollow', () => {
-  const drawn = strokesOf([
+  const drawn = batchLines([
     line(1, 0),
     line(2, 50, { kind: 'reply' }),
     line(3, 90, { lost: true }),

@@ -28,7 +28,7 @@ export interface Strokes {
 }
 
 /** @returns messages drawn together: a few paths cost what a few paths cost, however many messages they are. */
-export function strokesOf(lines: readonly MessageLine[]): Strokes[] {
+export function batchLines(lines: readonly MessageLine[]): Strokes[] {
   const found = new Map<string, Strokes>();
   for (const { flight, tone, start, end, short } of lines) {
     const key = `${tone} ${short ? 'short' : 'long'} ${flight.lost ? 'lost' : ''}`;

@@ -2,7 +2,7 @@ import { svgOf } from '../../../core/frame/figure/svg.ts';
 import { formatAddress, type RunAddress } from '../../address/address.ts';
 import { frameOf, snippetOf } from '../../embed/snippet.ts';
 import { copyText } from '../../storage/copy-link.ts';
-import { drawOnce, saveOnce } from '../../run/runner.ts';
+import { requestFigure, saveOnce } from '../../run/runner.ts';
 import { download } from './download.ts';
 import { pngOf } from './png-of.ts';
 
@@ -51,7 +51,7 @@ async function copyMessages(run: RunAddress): Promise<Done> {
   return 'Code copied';
 }
 
-const drawn = (run: RunAddress) => drawOnce(run, new AbortController().signal);
+const drawn = (run: RunAddress) => requestFigure(run, new AbortController().signal);
 
 /** @param theme light on paper; as its reader prefers unless said. */
 async function picture(run: RunAddress, theme?: 'light'): Promise<string> {

@@ -1,14 +1,14 @@
 import {
   each,
-  requests,
-  count,
+  requestsPattern,
+  countPattern,
   i,
   pathTold,
   triesTold,
-  triesOf,
+  retriesAsTries,
   rateOf,
   pathOf,
-  valueOf,
+  numberValue,
   type RewriteRule,
 } from './rule.ts';
 import { inWords, path, time } from './scene.ts';
@@ -17,19 +17,21 @@ import { inWords, path, time } from './scene.ts';
  * What somebody does, as others say it. `S` stands for the ending of a verb after one name. Each rule keeps the meaning, and all that
  * is said; what no rule knows stays as it is.
  */
-export const rules: readonly RewriteRule[] = [
+export const actionRules: readonly RewriteRule[] = [
   [
     i(
-      String.raw`\b(?:send|make|fire|issue)s? ${count} ${requests}${each}(second|sec|s|minute|min)\b(?: (?:to|at) ([\w-]+))`,
+      String.raw`\b(?:send|make|fire|issue)s? ${countPattern} ${requestsPattern}${each}(second|sec|s|minute|min)\b(?: (?:to|at) ([\w-]+))`,
     ),
     ([, n, unit, target]) => `callS ${target} ${rateOf(n!, unit!)}`,
   ],
   [
-    i(String.raw`,? (?:at |with |at a rate of )?${count}(?: ?x)? ?(?:rps|qps|${requests}?${each}(?:second|sec|s)\b)`),
+    i(
+      String.raw`,? (?:at |with |at a rate of )?${countPattern}(?: ?x)? ?(?:rps|qps|${requestsPattern}?${each}(?:second|sec|s)\b)`,
+    ),
     ([, n]) => ` ${rateOf(n!, 's')}`,
   ],
   [
-    i(String.raw`,? (?:at |with )?${count} ?(?:rpm|${requests}?${each}(?:minute|min)\b)`),
+    i(String.raw`,? (?:at |with )?${countPattern} ?(?:rpm|${requestsPattern}?${each}(?:minute|min)\b)`),
     ([, n]) => ` ${rateOf(n!, 'min')}`,
     ([, n]) => `${n} a minute is one ${rateOf(n!, 'min')}`,
   ],
@@ -53,20 +55,20 @@ export const rules: readonly RewriteRule[] = [
   // Tries
   [
     i(
-      String.raw`,? (?:and )?(?:with |at most |up to |max(?:imum|\.)? |has )*(?:retry|retries|re-?tries)(?: up to| at most)?(?: ?[:=] ?| )${count}(?: ?x\b| times?\b)?(?: more)?`,
+      String.raw`,? (?:and )?(?:with |at most |up to |max(?:imum|\.)? |has )*(?:retry|retries|re-?tries)(?: up to| at most)?(?: ?[:=] ?| )${countPattern}(?: ?x\b| times?\b)?(?: more)?`,
     ),
-    ([, n]) => `, ${triesOf(n!)}`,
+    ([, n]) => `, ${retriesAsTries(n!)}`,
     triesTold,
   ],
   [
     i(
-      String.raw`,? (?:and )?(?:with |at most |up to |max(?:imum|\.)? |has |does )*${count} (?:retry|retries|re-?tries)\b`,
+      String.raw`,? (?:and )?(?:with |at most |up to |max(?:imum|\.)? |has |does )*${countPattern} (?:retry|retries|re-?tries)\b`,
     ),
-    ([, n]) => `, ${triesOf(n!)}`,
+    ([, n]) => `, ${retriesAsTries(n!)}`,
     triesTold,
   ],
   [
-    i(String.raw`,? (?:and )?(?:with |makes? |at most |up to |max(?:imum|\.)? )+${count} (?:attempts|tries)\b`),
+    i(String.raw`,? (?:and )?(?:with |makes? |at most |up to |max(?:imum|\.)? )+${countPattern} (?:attempts|tries)\b`),
     ([, n]) => `, tryS ${n} times`,
   ],
   [
@@ -232,7 +234,7 @@ export const rules: readonly RewriteRule[] = [
   [
     i(String.raw`(?<=\bwrites? (?:the |an? |its )?[a-z][\w-]*),? (\+|-|−|plus|minus) ?(\d+|one)\b`),
     '',
-    ([, sign, n]) => `What is written has no value here: this leaves out ${sign} ${valueOf(n!)}`,
+    ([, sign, n]) => `What is written has no value here: this leaves out ${sign} ${numberValue(n!)}`,
   ],
   // Whatever else somebody does with a thing under a lock changes it.
   [

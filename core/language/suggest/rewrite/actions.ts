@@ -1,10 +1,10 @@
 import { actionForms } from '../../parse/actions.ts';
-import { isVerb, plain } from '../../parse/form.ts';
+import { isVerb, withoutArticles } from '../../parse/form.ts';
 import { isWork } from '../../parse/parse-text.ts';
 import { tokensOf } from '../../parse/tokens.ts';
 import { faultInOurWords } from './faults.ts';
 import { settingInOurWords } from './settings.ts';
-import { rules } from './action-rules.ts';
+import { actionRules } from './action-rules.ts';
 import type { RewriteRule } from './rule.ts';
 import { wholeRules } from './thing-rules.ts';
 import { listed, time, type Rewrite, type ScriptContext } from './scene.ts';
@@ -46,7 +46,7 @@ export function actionsInOurWords(sentence: string, scene: ScriptContext): Rewri
     )
     .replace(/ each(?=,|$)/g, '');
   const [who = ''] = subject.exec(text) ?? [];
-  text = `${who.trimEnd()}${told(` ${text.slice(who.length)}`, rules)}`;
+  text = `${who.trimEnd()}${told(` ${text.slice(who.length)}`, actionRules)}`;
   // `the shop, uses a key`
   text = conjugated(
     text
@@ -74,7 +74,7 @@ function begunAt(sentence: string): string {
 
 /** Puts in the endings that verbs have after the names before them. */
 function conjugated(text: string): string {
-  const tokens = plain(tokensOf(text));
+  const tokens = withoutArticles(tokensOf(text));
   const isOne =
     tokens[0]?.kind === 'path' ||
     (tokens[0]?.kind === 'word' && ![',', 'and', '&', '+'].includes(tokens[1]?.text ?? ''));

@@ -144,7 +144,7 @@ const counts: readonly Rule[] = [
     ),
     ([, called, got, many = got, target = called], scene) => {
       const text = `${many} call${/\b(?:1|one|an?|no)$/i.test(many!) ? '' : 's'}`;
-      return scene.services.includes(target!.toLowerCase()) ? (countInOurWords(text, scene) ?? text) : undefined;
+      return scene.services.includes(target!.toLowerCase()) ? (rewriteCount(text, scene) ?? text) : undefined;
     },
   ],
   // `the invoices are written only once`
@@ -236,7 +236,7 @@ function bounded(how: string, value: number, what: string): Rewrite {
 }
 
 /** `exactly one charge`, `never two holders`, `only one pod migrates at a time`: so many of something. */
-export function countInOurWords(rest: string, scene: ScriptContext): Rewrite | undefined {
+export function rewriteCount(rest: string, scene: ScriptContext): Rewrite | undefined {
   const [, what = rest, when = ''] = /^(.+?)( (?:before|after|at) \d[\d.,]* ?[a-z]+)$/i.exec(rest) ?? [];
   const isAboutOne = scene.about === 'stand' || scene.about === 'take';
   for (const [words, ours] of [...(isAboutOne ? ofRivals : []), ...counts]) {

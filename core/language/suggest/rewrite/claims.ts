@@ -1,5 +1,5 @@
 import { inWords, time, type Rewrite, type ScriptContext } from './scene.ts';
-import { countInOurWords } from './claimed-counts.ts';
+import { rewriteCount } from './claimed-counts.ts';
 import { eventFor } from './events.ts';
 import { questionInOurWords } from './questions.ts';
 import { subjectIn } from './subjects.ts';
@@ -41,7 +41,7 @@ function anyClaimInOurWords(sentence: string, scene: ScriptContext): Rewrite | u
     .replace(/^(?:everything|it all|the (?:whole )?(?:work|thing)) is (?:done|finished|over)\b/i, 'all are done')
     .trim();
   const said =
-    countInOurWords(rest, scene) ??
+    rewriteCount(rest, scene) ??
     waitInOurWords(rest, scene) ??
     orderInOurWords(rest, scene) ??
     eventInOurWords(rest, scene);

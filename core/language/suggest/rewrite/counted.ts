@@ -17,7 +17,7 @@ export function countedIn(sentences: readonly string[]): number | undefined {
 }
 
 /** `expect the stock is 8 at the end`: nobody counts here, but that is so if no update is lost. */
-export function countInOurWords(sentence: string, { counted }: ScriptContext): Rewrite | undefined {
+export function rewriteUncounted(sentence: string, { counted }: ScriptContext): Rewrite | undefined {
   const [, number] =
     /^expect (?:that )?(?:the )?[\w-]+ (?:is|to be|=|ends (?:at|with)) (\d+)(?: (?:at|in) the end)?$/i.exec(sentence) ??
     [];

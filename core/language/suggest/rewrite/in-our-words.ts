@@ -1,5 +1,5 @@
 import { claimInOurWords } from './claims.ts';
-import { countInOurWords } from './counted.ts';
+import { rewriteUncounted } from './counted.ts';
 import { actionsInOurWords } from './actions.ts';
 import { faultInOurWords } from './faults.ts';
 import type { Rewrite, ScriptContext } from './scene.ts';
@@ -20,7 +20,7 @@ export function inOurWords(sentence: string, scene: ScriptContext): Rewrite | un
   const plain = startInOurWords(numbered(sentence, scene));
   const { text, tells } = inNumbers(plain);
   const said =
-    countInOurWords(text, scene) ??
+    rewriteUncounted(text, scene) ??
     claimInOurWords(text, scene) ??
     settingInOurWords(text, scene) ??
     serviceInOurWords(text, scene) ??

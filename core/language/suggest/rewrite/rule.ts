@@ -9,8 +9,8 @@ export type RewriteRule = readonly [
 ];
 
 export const each = String.raw`(?: ?(?:per|a|an|each|every|/) ?)`;
-export const requests = String.raw`(?:requests?|reqs?|calls?|queries|times|hits|messages)`;
-export const count = String.raw`(\d+|once|twice|one|two|three|four|five|six|ten|twenty)`;
+export const requestsPattern = String.raw`(?:requests?|reqs?|calls?|queries|times|hits|messages)`;
+export const countPattern = String.raw`(\d+|once|twice|one|two|three|four|five|six|ten|twenty)`;
 export const i = (text: string) => new RegExp(text, 'giu');
 
 export function pathTold([all]: readonly string[]): string | undefined {
@@ -19,12 +19,13 @@ export function pathTold([all]: readonly string[]): string | undefined {
 }
 
 const tries = (number: number) => `tryS ${number} time${number === 1 ? '' : 's'}`;
-export const triesTold = ([, n]: readonly string[]) => `One try and ${valueOf(n!)} more are ${valueOf(n!) + 1} tries`;
-export const valueOf = (number: string) => tokensOf(number)[0]!.value;
-export const triesOf = (number: string) => tries(valueOf(number) + 1);
+export const triesTold = ([, n]: readonly string[]) =>
+  `One try and ${numberValue(n!)} more are ${numberValue(n!) + 1} tries`;
+export const numberValue = (number: string) => tokensOf(number)[0]!.value;
+export const retriesAsTries = (number: string) => tries(numberValue(number) + 1);
 
 export function rateOf(number: string, unit: string): string {
-  const value = valueOf(number);
+  const value = numberValue(number);
   return unit.startsWith('m') ? `every ${inWords(Math.round(60_000 / value))}` : `${value} times a second`;
 }
 

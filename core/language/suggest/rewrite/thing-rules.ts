@@ -1,5 +1,5 @@
 import { isWork } from '../../parse/parse-text.ts';
-import { count, i, valueOf, begins, type RewriteRule } from './rule.ts';
+import { countPattern, i, numberValue, begins, type RewriteRule } from './rule.ts';
 import { listed, path, time } from './scene.ts';
 
 /** About a thing, or with a mark in the place of the verb. */
@@ -29,7 +29,7 @@ export const wholeRules: readonly RewriteRule[] = [
       String.raw`^(?:the |our )?(?:(\d+|two|three|four|five) )?(?:[a-z]+ )?[a-z]+s (?=[a-z][\w-]*(?:, [a-z][\w-]*)*,? and [a-z][\w-]* ${begins})`,
     ),
     '',
-    ([, n]) => (n === undefined ? undefined : `These are ${valueOf(n)}`),
+    ([, n]) => (n === undefined ? undefined : `These are ${numberValue(n)}`),
   ],
   // `3 replicas of billing take /a`
   [i(String.raw`^(\d+|two|three|four|five|six|ten) ([a-z]+s) of (?:the )?([a-z][\w-]*) ${begins}`), '$1 $3-$2 '],
@@ -55,7 +55,7 @@ export const wholeRules: readonly RewriteRule[] = [
   // `3 client want /a`
   [
     i(String.raw`^(\d+|two|three|four|five|six|ten) ([a-z][\w-]*[a-rt-z]) ${begins}`),
-    ([all, n, who]) => (valueOf(n!) > 1 ? `${n} ${who}s ` : all!),
+    ([all, n, who]) => (numberValue(n!) > 1 ? `${n} ${who}s ` : all!),
   ],
   [
     i(
@@ -68,7 +68,7 @@ export const wholeRules: readonly RewriteRule[] = [
   // Things
   [
     i(
-      String.raw`^(${path}) (?:allow|admit|let|accept|take|hold|fit|ha)s? (?:in )?(?:at most |up to |max |only )?${count}(?: (?:in|at once|at a time|holders?|workers?|permits?|slots?|seats?|concurrent\w*|users?|clients?|people|in parallel|simultaneous\w*))+$`,
+      String.raw`^(${path}) (?:allow|admit|let|accept|take|hold|fit|ha)s? (?:in )?(?:at most |up to |max |only )?${countPattern}(?: (?:in|at once|at a time|holders?|workers?|permits?|slots?|seats?|concurrent\w*|users?|clients?|people|in parallel|simultaneous\w*))+$`,
     ),
     '$1 has $2 permits',
   ],
@@ -157,9 +157,9 @@ export const wholeRules: readonly RewriteRule[] = [
   ],
   [
     i(
-      String.raw`^(?:the )?breaker (?:open|trip|break)s? (?:after|at|on|with) ${count} (?:consecutive |straight )?(?:failures?|errors?|failed calls|timeouts)( in a row| consecutive\w*)?,?(?: (?:and )?(?:for|(?:with (?:a )?)?(?:reset|recovery|open|sleep) (?:timeout|window|time)(?: of)?|(?:stays|is|remains) open(?: for)?|(?:closes|resets|half-opens|recovers|tries again|retries) after))? (${time})`,
+      String.raw`^(?:the )?breaker (?:open|trip|break)s? (?:after|at|on|with) ${countPattern} (?:consecutive |straight )?(?:failures?|errors?|failed calls|timeouts)( in a row| consecutive\w*)?,?(?: (?:and )?(?:for|(?:with (?:a )?)?(?:reset|recovery|open|sleep) (?:timeout|window|time)(?: of)?|(?:stays|is|remains) open(?: for)?|(?:closes|resets|half-opens|recovers|tries again|retries) after))? (${time})`,
     ),
     ([all, n, row, forTime]) =>
-      `the breaker opens after ${valueOf(n!)} failures${row !== undefined || /consecutive|straight/.test(all!) ? ' in a row' : ''} for ${forTime}`,
+      `the breaker opens after ${numberValue(n!)} failures${row !== undefined || /consecutive|straight/.test(all!) ? ' in a row' : ''} for ${forTime}`,
   ],
 ];

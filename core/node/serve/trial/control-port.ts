@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { PortError } from '../serve.ts';
-import { outcomeOf } from './outcome.ts';
+import { trialOutcome } from './outcome.ts';
 import { readScript } from './read-script.ts';
 import type { Trial } from './trial.ts';
 import { UsageError } from '../../wire/usage-error.ts';
@@ -36,7 +36,7 @@ export async function controlPort(port: number, trial: Trial): Promise<ControlPo
     } else if (asked === 'POST /stop') stop();
     else if (asked !== 'GET /state')
       return [404, { error: `there is no ${asked}; there are POST /faults, GET /state and POST /stop` }];
-    return [200, outcomeOf(trial)];
+    return [200, trialOutcome(trial)];
   }
 
   const server = createServer((request, response) => {

@@ -11,7 +11,7 @@ export interface TrialOutcome {
   clients: { client: string; name?: string; session: string }[];
 }
 
-export function outcomeOf({ guards, plan, seen }: Trial): TrialOutcome {
+export function trialOutcome({ guards, plan, seen }: Trial): TrialOutcome {
   const claims = guards.map(({ statement, finding }) => ({ statement, ...finding() }));
   const happened = plan.all.every(({ atMs }) => atMs !== undefined);
   const clients = seen.sessions().map((session, index) => {

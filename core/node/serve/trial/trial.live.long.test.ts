@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { connect, type ZooKeeper } from '../../client.ts';
-import { outcomeOf } from './outcome.ts';
+import { trialOutcome } from './outcome.ts';
 import { readFault } from './served-fault.ts';
 import { startTrial, type Trial } from './trial.ts';
 
@@ -40,7 +40,7 @@ describe('a client', () => {
     const expired = hears(ana, 'expired');
     add(`expire ${who === '0x' ? ana.sessionId : who}`);
     await expired;
-    expect(outcomeOf(trial).faults).toMatchObject([{ expired: expect.stringMatching(/^0x/) }]);
+    expect(trialOutcome(trial).faults).toMatchObject([{ expired: expect.stringMatching(/^0x/) }]);
   });
 
   test('whose connection is paused is not heard from, and loses its session', async () => {
@@ -147,10 +147,10 @@ describe('mutual exclusion', () => {
     await queue(ana, 'ana');
     await queue(bo, 'bo');
     await ana.setData('/report', 'by ana');
-    expect(outcomeOf(trial).claims).toMatchObject([{ verdict: 'holds' }]);
+    expect(trialOutcome(trial).claims).toMatchObject([{ verdict: 'holds' }]);
     await bo.setData('/report', 'by bo');
     const why = 'one write by bo while ana held it';
-    expect(outcomeOf(trial).claims).toMatchObject([{ verdict: 'broken', why }]);
+    expect(trialOutcome(trial).claims).toMatchObject([{ verdict: 'broken', why }]);
   });
 
   test('is broken by an earlier holder who writes over a later one, who has let go', async () => {
@@ -164,10 +164,10 @@ describe('mutual exclusion', () => {
     await bo.setData('/report', 'by bo');
     await bo.delete(bos);
     await bo.setData('/report', 'by bo again');
-    expect(outcomeOf(trial).claims).toMatchObject([{ verdict: 'holds' }]);
+    expect(trialOutcome(trial).claims).toMatchObject([{ verdict: 'holds' }]);
     await ana.setData('/report', 'by ana again');
     const why = 'one write by ana over that of bo, who had held it later';
-    expect(outcomeOf(trial).claims).toMatchObject([{ verdict: 'broken', why }]);
+    expect(trialOutcome(trial).claims).toMatchObject([{ verdict: 'broken', why }]);
   });
 
   test('is broken also by one who lost the lock with their session, and comes back on another', async () => {
@@ -183,7 +183,7 @@ describe('mutual exclusion', () => {
     await bo.delete(bos);
     await (await join()).setData('/report', 'page 2');
     const why = 'one write by client-3 over that of client-2, who had held it later';
-    expect(outcomeOf(trial).claims).toMatchObject([{ verdict: 'broken', why }]);
+    expect(trialOutcome(trial).claims).toMatchObject([{ verdict: 'broken', why }]);
   });
 
   test('is not broken by writes that ZooKeeper makes safe', async () => {
@@ -204,16 +204,16 @@ describe('mutual exclusion', () => {
     ]);
     const { stat } = await ana.getData('/report');
     await ana.setData('/report', 'by ana, who has read it', stat.version);
-    expect(outcomeOf(trial).claims).toMatchObject([{ verdict: 'holds' }]);
+    expect(trialOutcome(trial).claims).toMatchObject([{ verdict: 'holds' }]);
   });
 
   test('is unknown while nobody has written under the lock', () => {
-    expect(outcomeOf(trial)).toMatchObject({ passed: false, claims: [{ verdict: 'unknown' }] });
+    expect(trialOutcome(trial)).toMatchObject({ passed: false, claims: [{ verdict: 'unknown' }] });
   });
 });
 
 test('a fault that has not happened fails the trial', async () => {
   add('when ana holds /lock: cut ana');
   await join();
-  expect(outcomeOf(trial)).toMatchObject({ passed: false, faults: [{ fault: 'when ana holds /lock: cut ana' }] });
+  expect(trialOutcome(trial)).toMatchObject({ passed: false, faults: [{ fault: 'when ana holds /lock: cut ana' }] });
 });

@@ -1,5 +1,5 @@
 import { durationOf } from '../../../frame/reading/duration.ts';
-import { outcomeOf } from '../trial/outcome.ts';
+import { trialOutcome } from '../trial/outcome.ts';
 import { readFault } from '../trial/served-fault.ts';
 import { startTrial, type Trial } from '../trial/trial.ts';
 import { type Ended, runProgram } from './run-program.ts';
@@ -15,7 +15,7 @@ export interface ProgramUnderTest {
 }
 
 /** How one run went. */
-export interface Attempt {
+export interface ProgramRun {
   trial: Trial;
   ended: Ended;
 }
@@ -35,7 +35,7 @@ export async function attempt(
   { command, claims, stop }: ProgramUnderTest,
   limitMs: number,
   { fault, applied }: { fault?: string; applied?: Parameters<typeof startTrial>[1]['applied'] },
-): Promise<Attempt> {
+): Promise<ProgramRun> {
   const faults = fault === undefined ? [] : [readFault(fault, ['server-1'])];
   const trial = await startTrial(settings, { faults, claims, ...(applied && { applied }) });
   try {
@@ -50,19 +50,19 @@ export async function attempt(
 }
 
 /** @returns why a claim is broken, if one is. */
-export function brokenIn({ trial }: Attempt): string | undefined {
-  return outcomeOf(trial).claims.find(({ verdict }) => verdict === 'broken')?.why;
+export function brokenIn({ trial }: ProgramRun): string | undefined {
+  return trialOutcome(trial).claims.find(({ verdict }) => verdict === 'broken')?.why;
 }
 
 /** @returns what went wrong, if anything did. A program that claims are made of may end as it likes, but it has to end. */
-export function harmIn(run: Attempt): string | undefined {
+export function attemptHarm(run: ProgramRun): string | undefined {
   const { trial, ended } = run;
   const hasFailed = ended.isLate || (trial.guards.length === 0 && ended.exit !== 0);
-  return brokenIn(run) ?? (hasFailed ? `it ${endOf(ended)}` : undefined);
+  return brokenIn(run) ?? (hasFailed ? `it ${describeExit(ended)}` : undefined);
 }
 
 /** @returns how a program ended, to follow its name. */
-export function endOf({ exit, signal, isLate, tookMs, lastWords }: Ended): string {
+export function describeExit({ exit, signal, isLate, tookMs, lastWords }: Ended): string {
   const early = exit === null ? `was ended by ${signal}` : `ended with status ${exit}`;
   const end = isLate ? `was still running after ${durationOf(tookMs)}` : early;
   return lastWords === '' ? `${end}, and printed nothing` : `${end}; its last words: ${lastWords}`;

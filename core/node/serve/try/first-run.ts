@@ -1,13 +1,13 @@
 import { durationOf } from '../../../frame/reading/duration.ts';
-import { outcomeOf } from '../trial/outcome.ts';
+import { trialOutcome } from '../trial/outcome.ts';
 import type { TransactionObserver } from '../trial/witness.ts';
 import { UsageError } from '../../wire/usage-error.ts';
-import { attempt, brokenIn, endOf, hostsVariable, type Attempt, type ProgramUnderTest } from './attempt.ts';
+import { attempt, brokenIn, describeExit, hostsVariable, type ProgramRun, type ProgramUnderTest } from './attempt.ts';
 import { faultsFor } from './faults-for.ts';
 import { onlooker, type ObservedWork } from './scene.ts';
 
 interface FirstRun {
-  calm: Attempt;
+  calm: ProgramRun;
   /** What it did that faults are about, in words. */
   action?: string;
   faults: string[];
@@ -30,14 +30,14 @@ export async function firstRun(subject: ProgramUnderTest, limitMs: number): Prom
 }
 
 /** @param scene what was seen, whatever the claims are about. */
-function obstacleIn({ trial, ended }: Attempt, scene: ObservedWork | undefined): string | undefined {
-  const end = endOf(ended);
+function obstacleIn({ trial, ended }: ProgramRun, scene: ObservedWork | undefined): string | undefined {
+  const end = describeExit(ended);
   if (trial.seen.sessions().length === 0)
     return `the program never connected to {hosts}, which is also in $${hostsVariable}; it ${end}`;
   if (ended.isLate) return `without any fault, the program ${end} (--limit allows more time)`;
   if (ended.exit !== 0) return `without any fault, the program ${end}`;
   if (!scene) return 'the program held no lock and wrote nothing, so there is no moment for a fault';
-  const open = outcomeOf(trial).claims.find(({ verdict }) => verdict === 'unknown');
+  const open = trialOutcome(trial).claims.find(({ verdict }) => verdict === 'unknown');
   return open && `--check has nothing to look at: ${open.why}; ${actionIn(scene, trial.seen)}`;
 }
 

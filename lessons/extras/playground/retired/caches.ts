@@ -15,13 +15,13 @@ import { endpointCallMachine } from '../../../../core/machines/calls/endpoint-ca
 import { flakyServiceMachine } from '../../../../core/machines/workload/flaky-service.ts';
 import type { Cue, Scenario } from '../../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../../core/trace/record.ts';
-import { named, networkKnobs, setOf, staged, valueOf } from '../set.ts';
-import { doing } from '../../../../core/lanes/states.ts';
+import { named, networkKnobs, setOf, staged, knobValue } from '../set.ts';
+import { activityLane } from '../../../../core/lanes/states.ts';
 
 /** The reader of a key asks the cache; what it asks of store and source goes over the network. */
 function cached(knobs: Knobs, rules: CacheRules, guarded: boolean): Scenario {
   const [toStore, toSource] = guarded ? ['cache/breaker', 'cache/bulkhead'] : ['cache/store-call', 'cache/source-call'];
-  const openForMs = valueOf(knobs, 'openMs');
+  const openForMs = knobValue(knobs, 'openMs');
   const breaker = breakerCorrected({ slowMs: 40, openForMs, windowMs: 5000, minimumCalls: 10 });
   const guards: Actors = {
     'cache/breaker': {
@@ -33,7 +33,7 @@ function cached(knobs: Knobs, rules: CacheRules, guarded: boolean): Scenario {
     'cache/bulkhead': {
       machine: bulkheadMachine,
       clocked: true,
-      input: { name: 'cache/bulkhead', maxConcurrent: valueOf(knobs, 'places'), queueLength: 1000 },
+      input: { name: 'cache/bulkhead', maxConcurrent: knobValue(knobs, 'places'), queueLength: 1000 },
       wires: { call: ['cache/source-call'], cancel: ['cache/source-call'], settled: ['cache/cache'] },
     },
   };
@@ -46,7 +46,7 @@ function cached(knobs: Knobs, rules: CacheRules, guarded: boolean): Scenario {
           name: 'cache/cache',
           store: toStore,
           source: toSource,
-          rules: { ...rules, ttlMs: valueOf(knobs, 'ttlMs') },
+          rules: { ...rules, ttlMs: knobValue(knobs, 'ttlMs') },
         },
         wires: { call: [toStore, toSource], cancel: [toStore, toSource], settled: [] },
       },
@@ -68,19 +68,19 @@ function callTo(endpoint: string, hears: string): Actors {
 
 /** Readers in turn, each for one of a few keys in turn; and a burst for one key at the end. */
 function asked(knobs: Knobs): Cue[] {
-  const [reads, keys, everyMs] = [valueOf(knobs, 'reads'), valueOf(knobs, 'keys'), valueOf(knobs, 'everyMs')];
+  const [reads, keys, everyMs] = [knobValue(knobs, 'reads'), knobValue(knobs, 'keys'), knobValue(knobs, 'everyMs')];
   const get = (atMs: number, call: string, key: string): Cue => {
     return { atMs, to: 'cache/cache', event: { type: 'call', call, from: 'reader', key } };
   };
   const one = (index: number) => get(100 + index * everyMs, `read#${index + 1}`, `key-${index % keys}`);
-  const rush = named('crowd', valueOf(knobs, 'crowd')).map((name) =>
+  const rush = named('crowd', knobValue(knobs, 'crowd')).map((name) =>
     get(100 + reads * everyMs, `${name}#1`, 'key-new'),
   );
   return [...Array.from({ length: reads }, (_, index) => one(index)), ...rush];
 }
 
 function hanging(knobs: Knobs): Cue[] {
-  const [from, forMs] = [valueOf(knobs, 'hangsFromMs'), valueOf(knobs, 'hangsForMs')];
+  const [from, forMs] = [knobValue(knobs, 'hangsFromMs'), knobValue(knobs, 'hangsForMs')];
   if (forMs === 0) return [];
   return [
     { atMs: from, to: 'store', event: { type: 'hung' } },
@@ -94,7 +94,7 @@ export const caches = setOf({
   question: 'The store hangs. Who still asks it, and what does the source get?',
   summary: 'A cache over a store that may hang and a source; corrected, with a breaker and a bulkhead below it.',
   path: 'Overload',
-  figure: { lanes: [doing('cache/breaker', 'breaker'), doing('store'), doing('source')] },
+  figure: { lanes: [activityLane('cache/breaker', 'breaker'), activityLane('store'), activityLane('source')] },
   knobs: {
     reads: { label: 'Reads', unit: 'reads', value: 60, min: 1, max: 1000 },
     everyMs: { label: 'One every', unit: 'ms', value: 100, min: 1, max: 5000 },

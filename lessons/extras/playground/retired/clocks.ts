@@ -10,7 +10,7 @@ import type { Cue, Scenario } from '../../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../../core/trace/record.ts';
 import { arrowsOf } from '../../../../core/lanes/messages.ts';
 import { choice } from '../../../kit/knobs.ts';
-import { named, networkKnobs, setOf, staged, valueOf } from '../set.ts';
+import { named, networkKnobs, setOf, staged, knobValue } from '../set.ts';
 
 /** A node with a dot for each write, and what it tells the others. */
 function telling(name: string): LaneOf {
@@ -24,7 +24,7 @@ function telling(name: string): LaneOf {
 }
 
 function stamping(knobs: Knobs, rules: HybridRules, keepAheadMs: number): Scenario {
-  const nodes = named('node', valueOf(knobs, 'nodes'));
+  const nodes = named('node', knobValue(knobs, 'nodes'));
   const actors = nodes.map((name, place): Actors => {
     const wall = { ...trueClock, ...clockOf(place, knobs) };
     const input = { name, wall, rules, keepAheadMs };
@@ -39,14 +39,14 @@ function stamping(knobs: Knobs, rules: HybridRules, keepAheadMs: number): Scenar
 
 /** The second clock is behind, the third runs fast; the others are true. */
 function clockOf(place: number, knobs: Knobs): { offsetMs?: number; rate?: number } {
-  if (place === 1) return { offsetMs: -valueOf(knobs, 'behindMs') };
-  return place === 2 ? { rate: 1 + valueOf(knobs, 'fast') / 1000 } : {};
+  if (place === 1) return { offsetMs: -knobValue(knobs, 'behindMs') };
+  return place === 2 ? { rate: 1 + knobValue(knobs, 'fast') / 1000 } : {};
 }
 
 /** Round and round: each writes, and tells the next. */
 function talk(nodes: readonly string[], knobs: Knobs): Cue[] {
-  const everyMs = valueOf(knobs, 'everyMs');
-  return Array.from({ length: valueOf(knobs, 'rounds') }, (_, index): Cue[] => {
+  const everyMs = knobValue(knobs, 'everyMs');
+  return Array.from({ length: knobValue(knobs, 'rounds') }, (_, index): Cue[] => {
     const [to, next] = [nodes[index % nodes.length] ?? '', nodes[(index + 1) % nodes.length] ?? ''];
     const atMs = 10_000 + index * everyMs;
     return [
@@ -58,10 +58,10 @@ function talk(nodes: readonly string[], knobs: Knobs): Cue[] {
 
 /** Half-way the first clock is set; then that node is stopped, and started again. */
 function setRight(knobs: Knobs): Cue[] {
-  const byMs = valueOf(knobs, 'aheadMs') - valueOf(knobs, 'backMs');
-  const atMs = 10_000 + (valueOf(knobs, 'everyMs') * valueOf(knobs, 'rounds')) / 2 + 1;
+  const byMs = knobValue(knobs, 'aheadMs') - knobValue(knobs, 'backMs');
+  const atMs = 10_000 + (knobValue(knobs, 'everyMs') * knobValue(knobs, 'rounds')) / 2 + 1;
   const told = (afterMs: number, event: Cue['event']): Cue => ({ atMs: atMs + afterMs, to: 'node-1', event });
-  const restart = valueOf(knobs, 'restarts') === 1 ? [told(2, { type: 'stop' }), told(20, { type: 'restart' })] : [];
+  const restart = knobValue(knobs, 'restarts') === 1 ? [told(2, { type: 'stop' }), told(20, { type: 'restart' })] : [];
   return [...(byMs === 0 ? [] : [told(0, { type: 'adjust', byMs })]), ...restart];
 }
 

@@ -1,30 +1,37 @@
 /** What keeps a service from having too much to do: a rate, a concurrency limit, or an adaptive limit. */
 
 import { aimd, gradient2, vegas, type LimitRule } from '../../../../core/machines/limit/adaptive-limit-rules.ts';
-import { adaptiveLimit, bulkhead, call, rateLimit } from '../../../../core/machines/stack/layers.ts';
+import {
+  adaptiveLimitLayer,
+  bulkheadLayer,
+  endpointLayer,
+  rateLimitLayer,
+} from '../../../../core/machines/stack/layers.ts';
 import type { Quota } from '../../../../core/machines/limit/limiter-quota.ts';
 import type { Layer } from '../../../../core/machines/stack/stack.ts';
 import type { Scenario } from '../../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../../core/trace/record.ts';
 import { model } from '../../../../core/cast/zookeeper.ts';
-import { networkKnobs, setOf, valueOf } from '../set.ts';
+import { networkKnobs, setOf, knobValue } from '../set.ts';
 import { callKnobs, callLanes, stacked } from '../stacks.ts';
 
 function before(knobs: Knobs, layers: (below: Layer) => Layer): Scenario {
-  const actors = model({ limit: valueOf(knobs, 'limit'), serviceMs: valueOf(knobs, 'serviceMs') });
-  return stacked(knobs, () => layers(call('model')), { actors });
+  const actors = model({ limit: knobValue(knobs, 'limit'), serviceMs: knobValue(knobs, 'serviceMs') });
+  return stacked(knobs, () => layers(endpointLayer('model')), { actors });
 }
 
 function atRate(knobs: Knobs, quota: (intervalMs: number, burst: number) => Quota): Scenario {
-  const intervalMs = 1000 / valueOf(knobs, 'rate');
-  const maxWaitMs = valueOf(knobs, 'waitMs');
-  return before(knobs, (below) => rateLimit(below, { quota: quota(intervalMs, valueOf(knobs, 'burst')), maxWaitMs }));
+  const intervalMs = 1000 / knobValue(knobs, 'rate');
+  const maxWaitMs = knobValue(knobs, 'waitMs');
+  return before(knobs, (below) =>
+    rateLimitLayer(below, { quota: quota(intervalMs, knobValue(knobs, 'burst')), maxWaitMs }),
+  );
 }
 
 function adapted(knobs: Knobs, rule: LimitRule): Scenario {
-  const start = valueOf(knobs, 'inside');
+  const start = knobValue(knobs, 'inside');
   const lowered = { ...rule, ...('min' in rule && { min: 1 }), start, max: 50 } as LimitRule;
-  return before(knobs, (below) => adaptiveLimit(below, { rule: lowered, queueLength: valueOf(knobs, 'queue') }));
+  return before(knobs, (below) => adaptiveLimitLayer(below, { rule: lowered, queueLength: knobValue(knobs, 'queue') }));
 }
 
 export const limits = setOf({
@@ -75,14 +82,14 @@ export const limits = setOf({
       title: 'Bulkhead',
       summary: 'So many at once; the next wait, or are turned away.',
       scenario: (knobs) => {
-        const places = { maxConcurrent: valueOf(knobs, 'inside'), queueLength: valueOf(knobs, 'queue') };
-        return before(knobs, (below) => bulkhead(below, places));
+        const places = { maxConcurrent: knobValue(knobs, 'inside'), queueLength: knobValue(knobs, 'queue') };
+        return before(knobs, (below) => bulkheadLayer(below, places));
       },
     },
     aimd: {
       title: 'AIMD',
       summary: 'One more for what goes well, a tenth less for what does not.',
-      scenario: (knobs) => adapted(knobs, { ...aimd, timeoutMs: 2 * valueOf(knobs, 'serviceMs') } as LimitRule),
+      scenario: (knobs) => adapted(knobs, { ...aimd, timeoutMs: 2 * knobValue(knobs, 'serviceMs') } as LimitRule),
     },
     vegas: {
       title: 'Vegas',

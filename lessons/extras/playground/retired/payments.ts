@@ -8,15 +8,15 @@ import { idempotencyStoreMachine } from '../../../../core/machines/idempotency/s
 import type { Cue, Scenario } from '../../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../../core/trace/record.ts';
 import { choice } from '../../../kit/knobs.ts';
-import { named, networkKnobs, setOf, staged, valueOf } from '../set.ts';
-import { doing } from '../../../../core/lanes/states.ts';
+import { named, networkKnobs, setOf, staged, knobValue } from '../set.ts';
+import { activityLane } from '../../../../core/lanes/states.ts';
 
 type Form = 'content' | 'given' | 'corrected';
 
 function handler(name: string, form: Form, knobs: Knobs): Actors {
-  const kept = { keepsMs: valueOf(knobs, 'keepsMs'), keepsFailureMs: valueOf(knobs, 'keepsMs') / 10 };
+  const kept = { keepsMs: knobValue(knobs, 'keepsMs'), keepsFailureMs: knobValue(knobs, 'keepsMs') / 10 };
   const asWritten = { ...kept, keys: form === 'given' ? 'given' : 'content', unwritable: [] };
-  const claims = { ...idempotencyDefaults, leaseMs: valueOf(knobs, 'leaseMs') };
+  const claims = { ...idempotencyDefaults, leaseMs: knobValue(knobs, 'leaseMs') };
   return {
     [name]: {
       machine: form === 'corrected' ? idempotencyMachine : idempotencyAsWrittenMachine,
@@ -28,21 +28,23 @@ function handler(name: string, form: Form, knobs: Knobs): Actors {
 }
 
 function paid(knobs: Knobs, form: Form): Scenario {
-  const counters = named('counter', valueOf(knobs, 'handlers'));
+  const counters = named('counter', knobValue(knobs, 'handlers'));
   const lose: Cue[] =
-    valueOf(knobs, 'lose') > 0 ? [{ atMs: 0, to: 'bank', event: { type: 'lose', calls: valueOf(knobs, 'lose') } }] : [];
+    knobValue(knobs, 'lose') > 0
+      ? [{ atMs: 0, to: 'bank', event: { type: 'lose', calls: knobValue(knobs, 'lose') } }]
+      : [];
   return staged(knobs, {
     actors: {
       ...(Object.assign({}, ...counters.map((name) => handler(name, form, knobs))) as Actors),
       store: {
         machine: idempotencyStoreMachine,
         clocked: true,
-        input: { latencyMs: valueOf(knobs, 'storeMs') },
+        input: { latencyMs: knobValue(knobs, 'storeMs') },
         wires: { consulted: counters },
       },
       bank: {
         machine: chargeMachine,
-        input: { serviceMs: valueOf(knobs, 'chargeMs'), knowsKeys: valueOf(knobs, 'bankKnows') === 1 },
+        input: { serviceMs: knobValue(knobs, 'chargeMs'), knowsKeys: knobValue(knobs, 'bankKnows') === 1 },
         wires: { settled: counters, charged: [] },
       },
     },
@@ -53,8 +55,8 @@ function paid(knobs: Knobs, form: Form): Scenario {
 
 /** Each purchase is asked for several times, one request after the other, each at the next handler. */
 function requests(knobs: Knobs, counters: readonly string[]): Cue[] {
-  const [times, apartMs] = [valueOf(knobs, 'times'), valueOf(knobs, 'apartMs')];
-  const purchases = named('purchase', valueOf(knobs, 'purchases'));
+  const [times, apartMs] = [knobValue(knobs, 'times'), knobValue(knobs, 'apartMs')];
+  const purchases = named('purchase', knobValue(knobs, 'purchases'));
   return purchases.flatMap((key, purchase) =>
     Array.from({ length: times }, (_, time): Cue => {
       const to = counters[(purchase + time) % counters.length] ?? '';
@@ -70,7 +72,7 @@ export const payments = setOf({
   question: 'The same request three times at once. How many charges?',
   summary: 'Handlers that share a store, a bank that charges, and requests that come more than once.',
   path: 'Overload',
-  figure: { lanes: [...named('counter', 4).map((name) => doing(name)), doing('bank')] },
+  figure: { lanes: [...named('counter', 4).map((name) => activityLane(name)), activityLane('bank')] },
   knobs: {
     purchases: { label: 'Purchases, all of the same thing', unit: '', value: 2, min: 1, max: 20 },
     times: { label: 'Each is asked for', unit: 'times', value: 3, min: 1, max: 10 },

@@ -10,8 +10,8 @@ import { sagaMachine } from '../../../../core/machines/quorum/saga.ts';
 import type { Cue, Scenario } from '../../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../../core/trace/record.ts';
 import { choice } from '../../../kit/knobs.ts';
-import { named, networkKnobs, setOf, staged, valueOf } from '../set.ts';
-import { doing } from '../../../../core/lanes/states.ts';
+import { named, networkKnobs, setOf, staged, knobValue } from '../set.ts';
+import { activityLane } from '../../../../core/lanes/states.ts';
 
 const machines = {
   asWritten: { coordinator: quorumAsWrittenMachine, replica: quorumReplicaMachine },
@@ -23,18 +23,18 @@ const coordinators = ['ana', 'bo'];
 
 function voting(knobs: Knobs, form: keyof typeof machines): Scenario {
   const { coordinator, replica } = machines[form];
-  const nodes = named('node', valueOf(knobs, 'nodes'));
+  const nodes = named('node', knobValue(knobs, 'nodes'));
   const replicas = nodes.map((name, place): Actors => {
-    const reaction = place === nodes.length - 1 ? (reactions[valueOf(knobs, 'manner')] ?? 'answers') : 'answers';
+    const reaction = place === nodes.length - 1 ? (reactions[knobValue(knobs, 'manner')] ?? 'answers') : 'answers';
     return {
-      [name]: { machine: replica, input: { reaction, answerMs: valueOf(knobs, 'answerMs') }, wires: { has: [] } },
+      [name]: { machine: replica, input: { reaction, answerMs: knobValue(knobs, 'answerMs') }, wires: { has: [] } },
     };
   });
   const majority = Math.floor(nodes.length / 2) + 1;
-  const wanted = Math.min(nodes.length, valueOf(knobs, 'quorum'));
+  const wanted = Math.min(nodes.length, knobValue(knobs, 'quorum'));
   const waits = {
-    timeoutMs: valueOf(knobs, 'timeoutMs'),
-    ...(form === 'asWritten' && { stragglerMs: valueOf(knobs, 'stragglerMs') }),
+    timeoutMs: knobValue(knobs, 'timeoutMs'),
+    ...(form === 'asWritten' && { stragglerMs: knobValue(knobs, 'stragglerMs') }),
   };
   // Only the published form takes any number for a quorum.
   const quorum = form === 'asWritten' ? wanted : Math.max(majority, wanted);
@@ -52,11 +52,11 @@ function voting(knobs: Knobs, form: keyof typeof machines): Scenario {
 
 /** In turn: of a register Ana writes and Bo reads; elsewhere each adds one. */
 function operations(knobs: Knobs, form: keyof typeof machines): Cue[] {
-  return Array.from({ length: valueOf(knobs, 'operations') }, (_, index): Cue => {
+  return Array.from({ length: knobValue(knobs, 'operations') }, (_, index): Cue => {
     const name = coordinators[index % coordinators.length] ?? '';
     const payload = form === 'register' ? (name === 'ana' ? { payload: `v${index + 1}` } : {}) : { payload: '+1' };
     const event = { type: 'call', call: `${name}#${index + 1}`, from: `${name}/caller`, ...payload };
-    return { atMs: 200 + index * valueOf(knobs, 'everyMs'), to: `${name}/quorum`, event };
+    return { atMs: 200 + index * knobValue(knobs, 'everyMs'), to: `${name}/quorum`, event };
   });
 }
 
@@ -67,7 +67,10 @@ export const quorums = setOf({
   summary: 'Two coordinators, three to seven nodes, and operations that want a quorum of them.',
   path: 'Agreement and time',
   figure: {
-    lanes: [...coordinators.map((name) => doing(`${name}/quorum`)), ...named('node', 7).map((name) => doing(name))],
+    lanes: [
+      ...coordinators.map((name) => activityLane(`${name}/quorum`)),
+      ...named('node', 7).map((name) => activityLane(name)),
+    ],
   },
   knobs: {
     nodes: { label: 'Nodes', unit: '', value: 3, min: 3, max: 7 },

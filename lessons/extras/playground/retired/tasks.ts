@@ -2,23 +2,23 @@
 
 import type { Actors } from '../../../../core/kernel/actor.ts';
 import {
-  asWritten,
-  corrected,
+  taskRulesAsWritten,
+  taskRulesCorrected,
   withEphemeralClaims,
   type TaskRules,
 } from '../../../../core/machines/tasks/task-rules.ts';
 import type { Scenario } from '../../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../../core/trace/record.ts';
-import { filled, poolFiller, taskWorker } from '../../../../core/cast/task-pool.ts';
-import { named, networkKnobs, setOf, staged, starts, valueOf } from '../set.ts';
-import { doing } from '../../../../core/lanes/states.ts';
+import { fillPool, poolFiller, taskWorker } from '../../../../core/cast/task-pool.ts';
+import { named, networkKnobs, setOf, staged, startCue, knobValue } from '../set.ts';
+import { activityLane } from '../../../../core/lanes/states.ts';
 
 const path = '/tasks';
 function pool(knobs: Knobs, rules: TaskRules, servers: number): Scenario {
-  const workers = named('worker', valueOf(knobs, 'workers'));
-  const timeoutMs = valueOf(knobs, 'sessionTimeoutMs');
+  const workers = named('worker', knobValue(knobs, 'workers'));
+  const timeoutMs = knobValue(knobs, 'sessionTimeoutMs');
   const actors = workers.map((name) => {
-    const input = { ...rules, leaves: true, name, path, workers: workers.length, workMs: valueOf(knobs, 'workMs') };
+    const input = { ...rules, leaves: true, name, path, workers: workers.length, workMs: knobValue(knobs, 'workMs') };
     return taskWorker(input, timeoutMs, servers);
   });
   return staged(knobs, {
@@ -27,7 +27,10 @@ function pool(knobs: Knobs, rules: TaskRules, servers: number): Scenario {
       ...poolFiller(servers),
     },
     ensemble: { tickTimeMs: 1000 },
-    script: [...filled(path, valueOf(knobs, 'tasks'), 800), ...workers.map((name) => starts(1000, `${name}/worker`))],
+    script: [
+      ...fillPool(path, knobValue(knobs, 'tasks'), 800),
+      ...workers.map((name) => startCue(1000, `${name}/worker`)),
+    ],
     endMs: 120_000,
   });
 }
@@ -38,7 +41,7 @@ export const tasks = setOf({
   question: 'More workers than tasks: how many claims are wasted? Kill one who works: who does its task?',
   summary: 'Workers that claim tasks in ZooKeeper, one by one, by turns, or in a transaction.',
   path: 'Locks and sessions',
-  figure: { lanes: named('worker', 8).map((name) => doing(`${name}/worker`)) },
+  figure: { lanes: named('worker', 8).map((name) => activityLane(`${name}/worker`)) },
   knobs: {
     workers: { label: 'Workers', unit: '', value: 4, min: 1, max: 120 },
     tasks: { label: 'Tasks', unit: '', value: 10, min: 1, max: 300 },
@@ -50,7 +53,7 @@ export const tasks = setOf({
     'as-written': {
       title: 'As written',
       summary: 'Persistent claims, everybody at once, and again without a wait.',
-      scenario: (knobs, { servers }) => pool(knobs, asWritten, servers),
+      scenario: (knobs, { servers }) => pool(knobs, taskRulesAsWritten, servers),
     },
     ephemeral: {
       title: 'Ephemeral',
@@ -60,17 +63,17 @@ export const tasks = setOf({
     corrected: {
       title: 'Corrected',
       summary: 'A transaction, back-off, and attempts in proportion to what is left.',
-      scenario: (knobs, { servers }) => pool(knobs, corrected, servers),
+      scenario: (knobs, { servers }) => pool(knobs, taskRulesCorrected, servers),
     },
     batches: {
       title: 'Batches',
       summary: 'Corrected, with three claims on the strength of one listing.',
-      scenario: (knobs, { servers }) => pool(knobs, { ...corrected, batch: 3 }, servers),
+      scenario: (knobs, { servers }) => pool(knobs, { ...taskRulesCorrected, batch: 3 }, servers),
     },
     led: {
       title: 'Led',
       summary: 'Corrected, but only a leader lists and claims, and steps down to work.',
-      scenario: (knobs, { servers }) => pool(knobs, { ...corrected, turns: 'led' }, servers),
+      scenario: (knobs, { servers }) => pool(knobs, { ...taskRulesCorrected, turns: 'led' }, servers),
     },
   },
 });
