@@ -37,7 +37,9 @@ test('on a small phone, every reader’s way in is on the first screen', { tag: 
 
 test('every link of the home page leads somewhere', async ({ page, request }) => {
   await page.goto('');
-  const links = await page.locator('a').evaluateAll((all: HTMLAnchorElement[]) => all.map((one) => one.pathname));
+  const links = await page
+    .locator('a')
+    .evaluateAll((all: HTMLAnchorElement[]) => all.map((element) => element.pathname));
   expect(links).toContain('/two-holders.html');
   for (const path of new Set(links)) expect((await request.get(path)).status(), path).toBe(200);
 });

@@ -39,7 +39,7 @@ async function pipeline(client: Client, requests: readonly Request[]): Promise<v
   let xid = client.lastXid - requests.length;
   for (const request of requests) client.talk.say(encodeClientMessage({ type: 'request', xid: ++xid, request }));
   for (let left = requests.length; left > 0;) {
-    const message = decodeServerMessage(await client.talk.hear(), (one) => ops.get(one));
+    const message = decodeServerMessage(await client.talk.hear(), (xid) => ops.get(xid));
     if (message.type === 'notification') continue;
     if (message.error !== null) throw new Error(`${ops.get(message.xid)}: ${message.error}`);
     left--;

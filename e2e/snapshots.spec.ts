@@ -32,7 +32,7 @@ function decisiveOf(lesson: Lesson): Moment {
 function useOurFonts(page: Page): Promise<void> {
   return page.evaluate(() => {
     for (const sheet of document.styleSheets)
-      for (const rule of [...sheet.cssRules].filter((one) => one instanceof CSSFontFaceRule))
+      for (const rule of [...sheet.cssRules].filter((rule) => rule instanceof CSSFontFaceRule))
         sheet.insertRule(rule.cssText.replace('optional', 'swap'), sheet.cssRules.length);
   });
 }

@@ -21,8 +21,8 @@ export interface BreakerStep {
 export const breakerLife = oncePerTrace(({ records }): readonly BreakerStep[] =>
   records
     .filter(
-      (one): one is RecordOf<'step'> =>
-        one.kind === 'step' && (one.actor === 'breaker' || one.actor.endsWith('/breaker')),
+      (record): record is RecordOf<'step'> =>
+        record.kind === 'step' && (record.actor === 'breaker' || record.actor.endsWith('/breaker')),
     )
     .map(breakerStep),
 );

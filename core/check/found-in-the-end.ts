@@ -47,6 +47,8 @@ function entryIn(trace: Trace): Entry | undefined {
     const since = znodeChanges(trace, path).findLast(({ change }) => change !== 'changed');
     return { isThere: since?.change === 'created', since };
   }
-  const looked = trace.records.findLast((one) => entered(one, 'lookup', 'found') || entered(one, 'lookup', 'missing'));
+  const looked = trace.records.findLast(
+    (record) => entered(record, 'lookup', 'found') || entered(record, 'lookup', 'missing'),
+  );
   return looked && { isThere: entered(looked, 'lookup', 'found'), since: looked };
 }

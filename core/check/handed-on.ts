@@ -38,10 +38,7 @@ export const handedOnToAll: Check = (trace) => {
 };
 
 function inTime(trace: Trace, handovers: readonly Handover[], limitMs: number): Finding {
-  const longest = handovers.reduce<Handover | undefined>(
-    (one, other) => (one && one.freeMs >= other.freeMs ? one : other),
-    undefined,
-  );
+  const longest = handovers.reduce<Handover | undefined>((a, b) => (a && a.freeMs >= b.freeMs ? a : b), undefined);
   const found = { measured: Math.round(longest?.freeMs ?? 0), unit: 'ms' };
   if (!longest || longest.freeMs <= limitMs) return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found };
   const why = `the next holder had to wait ${found.measured} ms for a free lock`;
@@ -69,7 +66,7 @@ function longestSessionMs({ records }: Trace): number {
       ? []
       : record.effects.flatMap(({ type, timeoutMs }) => (type === 'connected' ? [Number(timeoutMs) + tickMs] : [])),
   );
-  return granted.reduce((one, other) => Math.max(one, other), 0);
+  return granted.reduce((a, b) => Math.max(a, b), 0);
 }
 
 function hasClosed({ left }: QueueEntry): boolean {
@@ -92,7 +89,7 @@ export function handoversOf(trace: Trace): Handover[] {
     const heardSeq = to.heard?.seq ?? -Infinity;
     // A client that never learned it had the lock still held it until its place ended.
     const before = hadIt.filter((place) => (place.heard?.seq ?? endSeq(place)) < heardSeq);
-    const [from] = before.sort((one, other) => endSeq(other) - endSeq(one));
+    const [from] = before.sort((a, b) => endSeq(b) - endSeq(a));
     return from ? [{ from, to, freeMs: freeMs(from, to) }] : [];
   });
 }

@@ -48,7 +48,7 @@ export function termsIn(trace: Trace): Leadership[] {
     if (!lead) return [];
     const { seq, actor } = record;
     const who = participantOf(actor);
-    const grant = grants.findLast((one) => one.who === who && one.heard.seq < seq);
+    const grant = grants.findLast((grant) => grant.who === who && grant.heard.seq < seq);
     return [{ who, seq, epoch: lead['epoch'] as number | undefined, turn: grant?.turn ?? seq }];
   });
 }

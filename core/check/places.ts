@@ -106,8 +106,8 @@ class Line {
     if (change === 'deleted' && place) place.gone = record;
     if (change !== 'created') return;
     const who = this.#owners.get(owner) ?? owner;
-    const asked = this.places.find((one) => one.who === who && !one.path && !one.left);
-    this.places = [...this.places.filter((one) => one !== asked), { ...asked, who, path, came: record }];
+    const asked = this.places.find((place) => place.who === who && !place.path && !place.left);
+    this.places = [...this.places.filter((place) => place !== asked), { ...asked, who, path, came: record }];
   }
 
   hear(record: RecordOf<'step'>): void {

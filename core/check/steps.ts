@@ -66,7 +66,7 @@ export function znodeChanges(trace: Trace, path: string): RecordOf<'znode'>[] {
   const changes = new Map<number, RecordOf<'znode'>>();
   for (const record of trace.records)
     if (record.kind === 'znode' && record.path === path && !changes.has(record.zxid)) changes.set(record.zxid, record);
-  return [...changes.values()].sort((one, other) => one.zxid - other.zxid);
+  return [...changes.values()].sort((a, b) => a.zxid - b.zxid);
 }
 
 /** @returns the path that this actor's machine asks for with requests of this id. */

@@ -14,9 +14,11 @@ const mostSentences = 60;
 /** Times are as in the logs. */
 export function accountOf(incident: Incident, view: FigureWindow): Figure['told'] {
   const { fromMs, toMs, late, gaps, outages = [] } = view;
-  const holdings = new Map(incident.holdings.map((one) => [one.ephemeral, one]));
-  const near = incident.line.ephemerals.filter((one) => one.fromMs <= toMs && (one.toMs ?? Infinity) >= fromMs);
-  const told = near.flatMap((one) => lifeOf(one, holdings.get(one), incident, view));
+  const holdings = new Map(incident.holdings.map((holding) => [holding.ephemeral, holding]));
+  const near = incident.line.ephemerals.filter(
+    (ephemeral) => ephemeral.fromMs <= toMs && (ephemeral.toMs ?? Infinity) >= fromMs,
+  );
+  const told = near.flatMap((ephemeral) => lifeOf(ephemeral, holdings.get(ephemeral), incident, view));
   for (const gap of gaps) told.push({ atMs: gap.fromMs, text: 'From here on, transactions are missing.' });
   for (const outage of outages) {
     told.push({
@@ -33,8 +35,8 @@ export function accountOf(incident: Incident, view: FigureWindow): Figure['told'
     });
     if (more.length > 0) told.push({ atMs: more.at(-1)!, text: `${late.name} writes for the last time.` });
   }
-  for (const one of late?.work?.slice(0, 5) ?? [])
-    told.push({ atMs: one.atMs, text: `${late!.name} logs ${quoteOf(one)}.` });
+  for (const entry of late?.work?.slice(0, 5) ?? [])
+    told.push({ atMs: entry.atMs, text: `${late!.name} logs ${quoteOf(entry)}.` });
   if (late && !late.writes && !late.work && !late.isBlind)
     told.push({ atMs: late.believesUntilMs, text: `${late.name} stops relying on it.` });
   if (late?.silence) {
@@ -44,7 +46,7 @@ export function accountOf(incident: Incident, view: FigureWindow): Figure['told'
   }
   return told
     .filter(({ atMs }) => atMs >= fromMs && atMs <= toMs)
-    .sort((one, other) => one.atMs - other.atMs)
+    .sort((a, b) => a.atMs - b.atMs)
     .slice(-mostSentences)
     .map(({ atMs, text }) => ({ atMs, text: capital(text) }));
 }
@@ -55,36 +57,38 @@ function quoteOf({ text, file }: LogEntry): string {
 }
 
 function lifeOf(
-  one: Ephemeral,
+  ephemeral: Ephemeral,
   holding: Incident['holdings'][number] | undefined,
   { purpose }: Incident,
   view: FigureWindow,
 ): Figure['told'] {
-  if (one.kind === 'turn') return [];
-  const who = view.nameOf(one.session);
+  if (ephemeral.kind === 'turn') return [];
+  const who = view.nameOf(ephemeral.session);
   const told: Figure['told'] = [];
   const [gets, releases, loses] = words[purpose];
-  if (holding?.fromMs !== one.fromMs) told.push({ atMs: one.fromMs, text: `${who} joins the queue.` });
-  const token = purpose === 'list' || one.token === 0 ? '' : `, with fencing token ${one.token}`;
-  const perhaps = one.isDoubtful ? ', unless the log is missing somebody before it' : '';
+  if (holding?.fromMs !== ephemeral.fromMs) told.push({ atMs: ephemeral.fromMs, text: `${who} joins the queue.` });
+  const token = purpose === 'list' || ephemeral.token === 0 ? '' : `, with fencing token ${ephemeral.token}`;
+  const perhaps = ephemeral.isDoubtful ? ', unless the log is missing somebody before it' : '';
   if (holding) {
-    const isUnseen = view.gaps.some((gap) => gap.fromMs === holding.fromMs) && (one.token === 0 || one.isDoubtful);
+    const isUnseen =
+      view.gaps.some((gap) => gap.fromMs === holding.fromMs) && (ephemeral.token === 0 || ephemeral.isDoubtful);
     const later = isUnseen ? ', at some time after this' : '';
     told.push({ atMs: holding.fromMs, text: `${who} ${gets}${token}${later}${perhaps}.` });
   }
-  if (one.toMs === undefined || !one.end) return told;
-  if (!holding && gapsIn(one, view).length > 0)
-    return [...told, { atMs: one.toMs, text: `${who} is gone. Whether it had its turn is not in the log.` }];
-  const lost = holding && !one.isDoubtful ? loses : 'is out of the queue';
-  const silence = one.timeoutMs === undefined ? '' : ` after ${lengthOf(one.timeoutMs)} without a heartbeat`;
+  if (ephemeral.toMs === undefined || !ephemeral.end) return told;
+  if (!holding && gapsIn(ephemeral, view).length > 0)
+    return [...told, { atMs: ephemeral.toMs, text: `${who} is gone. Whether it had its turn is not in the log.` }];
+  const lost = holding && !ephemeral.isDoubtful ? loses : 'is out of the queue';
+  const silence =
+    ephemeral.timeoutMs === undefined ? '' : ` after ${lengthOf(ephemeral.timeoutMs)} without a heartbeat`;
   const ends = {
     released: `${who} ${holding ? releases : 'leaves the queue'}.`,
     closed: `${who} closes its session and ${lost}.`,
-    removed: `${removerOf(one)} deletes ${who}’s znode, and ${who} ${lost}.`,
+    removed: `${removerOf(ephemeral)} deletes ${who}’s znode, and ${who} ${lost}.`,
     expired: `${who}’s session expires${silence}, and ${who} ${lost}.`,
     unseen: `${who} ${lost} at some time after this; the log does not say when.`,
   };
-  told.push({ atMs: one.toMs, text: ends[one.end] });
+  told.push({ atMs: ephemeral.toMs, text: ends[ephemeral.end] });
   return told;
 }
 

@@ -11,7 +11,7 @@ export function calmSentence(incident: Incident, telling: NarrationOptions): Hea
   if (purpose === 'list') return calmList(incident, telling);
   const maybe = doubtful.at(-1);
   if (maybe) return perhaps(incident, maybe, telling);
-  const idle = absent.findLast((one) => one.toMs - one.fromMs >= noticeableMs);
+  const idle = absent.findLast((holding) => holding.toMs - holding.fromMs >= noticeableMs);
   const { text, lesson } = idle ? nobodyThere(incident, idle, telling) : calm(incident, telling);
   return { text: `${text}${displaced(incident, telling)}`, lesson };
 }
@@ -91,9 +91,9 @@ function stillHeld(
   const { session } = last.ephemeral;
   const who = nameOf(session);
   const waiting = waitingIn(line.ephemerals);
-  const itself = waiting.find((one) => one.session === session);
+  const itself = waiting.find((ephemeral) => ephemeral.session === session);
   const others = waitText(
-    waiting.filter((one) => one.session !== session),
+    waiting.filter((ephemeral) => ephemeral.session !== session),
     telling,
   );
   if (itself) {
@@ -122,7 +122,7 @@ function waitText(waiting: readonly Ephemeral[], telling: NarrationOptions): str
   const since = wallClockTime(first.fromMs, telling);
   const who = capital(telling.nameOf(first.session));
   if (waiting.length === 1) return ` ${who} has been waiting for it since ${since}.`;
-  const names = waiting.slice(0, mostNames).map((one) => telling.nameOf(one.session));
+  const names = waiting.slice(0, mostNames).map((ephemeral) => telling.nameOf(ephemeral.session));
   const all =
     waiting.length > mostNames
       ? `${who} and ${waiting.length - 1} others`
@@ -132,7 +132,7 @@ function waitText(waiting: readonly Ephemeral[], telling: NarrationOptions): str
 
 /** Who was still waiting at the end. The holder of a lease may still be in the queue for it. */
 export function waitingIn(ephemerals: readonly Ephemeral[]): Ephemeral[] {
-  const holders = new Set(ephemerals.flatMap((one) => (isHeld(one) ? [one.session] : [])));
+  const holders = new Set(ephemerals.flatMap((ephemeral) => (isHeld(ephemeral) ? [ephemeral.session] : [])));
   return ephemerals.filter(({ toMs, heldFromMs, kind, session }) => {
     return toMs === undefined && heldFromMs === undefined && !(kind === 'turn' && holders.has(session));
   });

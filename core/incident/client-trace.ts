@@ -48,13 +48,13 @@ export function clientTraceReader(name: string) {
     if (end !== 'unseen') doubt(one);
   }
 
-  function doubt(one: Ephemeral | undefined): void {
-    if (one && !sureUntilMs.has(baseName(one.path))) sureUntilMs.set(baseName(one.path), lastMs);
+  function doubt(ephemeral: Ephemeral | undefined): void {
+    if (ephemeral && !sureUntilMs.has(baseName(ephemeral.path))) sureUntilMs.set(baseName(ephemeral.path), lastMs);
   }
 
-  function hold(one: Ephemeral): void {
-    one.heldFromMs ??= lastMs;
-    sureUntilMs.delete(baseName(one.path));
+  function hold(ephemeral: Ephemeral): void {
+    ephemeral.heldFromMs ??= lastMs;
+    sureUntilMs.delete(baseName(ephemeral.path));
   }
 
   function hear(actor: string, event: Typed, to: string, effects: readonly Typed[]): void {
@@ -118,27 +118,29 @@ export function linesOfTraces(traces: readonly ClientTrace[], isWanted: (path: s
   return [...groupBy(wanted, ({ path }) => queuePosition(path).line)].map(([path, all]): EphemeralQueue => {
     const nextMs = nextHolders(all);
     const ephemerals = all
-      .sort((one, other) => one.fromMs - other.fromMs)
-      .map((one) => withEnd(one, Math.min(goneMs.get(one.path) ?? Infinity, nextMs.get(one) ?? Infinity)));
+      .sort((a, b) => a.fromMs - b.fromMs)
+      .map((ephemeral) =>
+        withEnd(ephemeral, Math.min(goneMs.get(ephemeral.path) ?? Infinity, nextMs.get(ephemeral) ?? Infinity)),
+      );
     // Clients that keep no trace may have been there, too.
     return { path, ephemerals, count: ephemerals.length, isWhole: false, isTold: true };
   });
 }
 
 /** A client learns late that its session has expired, and a killed one never does. Others know from when on it was gone. */
-function withEnd(one: Ephemeral, goneMs: number): Ephemeral {
-  const isOpen = one.end === undefined || one.end === 'unseen';
-  const isEarlier = isOpen ? goneMs < Infinity : one.end === 'expired' && goneMs < one.toMs!;
-  return isEarlier ? { ...one, toMs: goneMs, end: 'expired' } : one;
+function withEnd(ephemeral: Ephemeral, goneMs: number): Ephemeral {
+  const isOpen = ephemeral.end === undefined || ephemeral.end === 'unseen';
+  const isEarlier = isOpen ? goneMs < Infinity : ephemeral.end === 'expired' && goneMs < ephemeral.toMs!;
+  return isEarlier ? { ...ephemeral, toMs: goneMs, end: 'expired' } : ephemeral;
 }
 
 /** @returns when somebody got the lock who was behind the one that did not release it. */
 function nextHolders(all: readonly Ephemeral[]): Map<Ephemeral, number> {
   const next = new Map<Ephemeral, number>();
   let firstMs = Infinity;
-  for (const one of all.filter(({ kind }) => kind === 'exclusive').sort((a, b) => b.token - a.token)) {
-    if (one.end !== 'released') next.set(one, firstMs);
-    firstMs = Math.min(firstMs, one.heldFromMs ?? Infinity);
+  for (const ephemeral of all.filter(({ kind }) => kind === 'exclusive').sort((a, b) => b.token - a.token)) {
+    if (ephemeral.end !== 'released') next.set(ephemeral, firstMs);
+    firstMs = Math.min(firstMs, ephemeral.heldFromMs ?? Infinity);
   }
   return next;
 }

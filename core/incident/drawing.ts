@@ -15,12 +15,12 @@ export interface IncidentDrawing {
   toMs: number;
 }
 
-export function drawIncident(one: NamedIncident, read: ServerHistory): IncidentDrawing {
-  const { incident } = one;
+export function drawIncident(named: NamedIncident, read: ServerHistory): IncidentDrawing {
+  const { incident } = named;
   const { shownMs = (ms: number) => ms } = read;
-  const view = viewOf(one, read);
+  const view = viewOf(named, read);
   const { fromMs, toMs } = view;
-  const before = figureNarration(one, read).filter(({ atMs }) => atMs < fromMs);
+  const before = figureNarration(named, read).filter(({ atMs }) => atMs < fromMs);
   const told = [...before, ...accountOf(incident, view)].map(({ atMs, text }) => ({ atMs: atMs - fromMs, text }));
   const figure = { ...incidentFigure(incident, view), startedAtMs: shownMs(fromMs), told };
   const title = `${incident.path}, ${dayOf(shownMs(incident.lost?.toMs ?? toMs))}`;

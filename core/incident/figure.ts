@@ -57,7 +57,7 @@ function clientsIn({ line, lost, heir }: Incident, { fromMs, toMs }: FigureWindo
     const lengthMs = Math.min(one.toMs ?? toMs, toMs) - Math.max(one.fromMs, fromMs);
     if (lengthMs > 0) lengths.set(session, (lengths.get(session) ?? 0) + lengthMs);
   }
-  for (const one of [lost, heir]) if (one) lengths.set(one.ephemeral.session, Infinity);
+  for (const holding of [lost, heir]) if (holding) lengths.set(holding.ephemeral.session, Infinity);
   const longest = [...lengths].sort(([, one], [, other]) => (one === other ? 0 : other - one)).slice(0, mostClients);
   const chosen = new Set(longest.map(([session]) => session));
   return [...lengths.keys()].filter((session) => chosen.has(session));
@@ -66,13 +66,13 @@ function clientsIn({ line, lost, heir }: Incident, { fromMs, toMs }: FigureWindo
 function lockLane({ holdings, purpose, lost }: Incident, view: FigureWindow): Lane {
   const gaps = view.gaps
     // A client that had it before and after had it all the time.
-    .filter((gap) => !holdings.some((one) => one.fromMs <= gap.fromMs && one.toMs >= gap.toMs))
+    .filter((gap) => !holdings.some((holding) => holding.fromMs <= gap.fromMs && holding.toMs >= gap.toMs))
     .map((gap): Span => ({ ...gap, look: 'ghost', tone: 'doubtful', label: 'not in the log', says: 'unknown' }));
   const edges = gaps.flatMap(({ fromMs, toMs }) => [fromMs, toMs]);
   const held = holdings
     .flatMap((holding) => cutAt(heldSpan(holding, view), edges))
     .filter((part) => !gaps.some((gap) => part.fromMs >= gap.fromMs && part.toMs <= gap.toMs));
-  const spans = [...held, ...gaps].sort((one, other) => one.fromMs - other.fromMs);
+  const spans = [...held, ...gaps].sort((a, b) => a.fromMs - b.fromMs);
   const name = purpose === 'election' ? 'The leader' : 'The lock';
   return { ...emptyLane, id: 'lock', name, spans, wedges: lost ? countdownOf(lost) : [] };
 }
@@ -103,12 +103,12 @@ function clientLane(
   isExclusive: boolean,
 ): Lane {
   const held = holdings.filter(({ ephemeral }) => ephemeral.session === session);
-  const waits = line.ephemerals.flatMap((one): Span[] => {
+  const waits = line.ephemerals.flatMap((other): Span[] => {
     const toMs =
-      held.find(({ ephemeral }) => ephemeral === one)?.fromMs ??
-      Math.min(one.toMs ?? view.toMs, ...gapsIn(one, view).map((gap) => gap.fromMs));
-    if (one.session !== session || toMs <= one.fromMs) return [];
-    return [{ fromMs: one.fromMs, toMs, look: 'thin', tone: 'waits', says: 'waits' }];
+      held.find(({ ephemeral }) => ephemeral === other)?.fromMs ??
+      Math.min(other.toMs ?? view.toMs, ...gapsIn(other, view).map((gap) => gap.fromMs));
+    if (other.session !== session || toMs <= other.fromMs) return [];
+    return [{ fromMs: other.fromMs, toMs, look: 'thin', tone: 'waits', says: 'waits' }];
   });
   const late = view.late?.session === session ? view.late : undefined;
   const has = held.flatMap((holding): Span[] => {
@@ -122,7 +122,7 @@ function clientLane(
     ...emptyLane,
     id: session,
     name: capital(view.nameOf(session)),
-    spans: [...waits, ...has].sort((one, other) => one.fromMs - other.fromMs),
+    spans: [...waits, ...has].sort((a, b) => a.fromMs - b.fromMs),
     marks: (late?.writes ?? []).map((atMs): Mark => ({ atMs, look: 'dot', tone: 'harm' })),
     notes: (late?.writes ?? []).slice(0, 1).map((atMs) => ({ atMs, text: `${late!.name} writes`, short: 'writes' })),
     wedges: isExclusive ? [] : held.filter(({ ephemeral }) => ephemeral.end === 'expired').flatMap(countdownOf),
@@ -179,18 +179,22 @@ function bandsOf({ lost, heir }: Incident, { late, fromMs }: FigureWindow): Band
 
 /** What is in view, on the figure's own clock. */
 function moved(lane: Lane, { fromMs, toMs }: FigureWindow): Lane {
-  const isSeen = (one: TimeRange) => one.fromMs < toMs && one.toMs > fromMs;
+  const isSeen = (range: TimeRange) => range.fromMs < toMs && range.toMs > fromMs;
   const at = <T extends { atMs: number }>(all: readonly T[]): T[] =>
-    all.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs).map((one) => ({ ...one, atMs: one.atMs - fromMs }));
+    all.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs).map((mark) => ({ ...mark, atMs: mark.atMs - fromMs }));
   return {
     ...lane,
-    spans: lane.spans.filter(isSeen).map((one) => ({
-      ...one,
-      fromMs: Math.max(one.fromMs, fromMs) - fromMs,
-      toMs: Math.min(one.toMs, toMs) - fromMs,
-      ...((one.fromMs < fromMs || one.toMs > toMs) && { isTorn: { from: one.fromMs < fromMs, to: one.toMs > toMs } }),
+    spans: lane.spans.filter(isSeen).map((span) => ({
+      ...span,
+      fromMs: Math.max(span.fromMs, fromMs) - fromMs,
+      toMs: Math.min(span.toMs, toMs) - fromMs,
+      ...((span.fromMs < fromMs || span.toMs > toMs) && {
+        isTorn: { from: span.fromMs < fromMs, to: span.toMs > toMs },
+      }),
     })),
-    wedges: lane.wedges.filter(isSeen).map((one) => ({ ...one, fromMs: one.fromMs - fromMs, toMs: one.toMs - fromMs })),
+    wedges: lane.wedges
+      .filter(isSeen)
+      .map((wedge) => ({ ...wedge, fromMs: wedge.fromMs - fromMs, toMs: wedge.toMs - fromMs })),
     marks: at(lane.marks),
     notes: at(lane.notes ?? []),
   };
@@ -228,7 +232,7 @@ export function incidentWindow({ lost, heir, holdings, line }: Incident, log: Ti
 
   function lastOnes(): TimeRange {
     const shown = holdings.slice(-lastHolders);
-    const first = shown[0]?.fromMs ?? Math.min(...line.ephemerals.map((one) => one.fromMs));
+    const first = shown[0]?.fromMs ?? Math.min(...line.ephemerals.map((ephemeral) => ephemeral.fromMs));
     const last = shown.at(-1)?.toMs ?? log.toMs;
     return { fromMs: Math.max(first, log.fromMs), toMs: Math.min(last, log.toMs) };
   }

@@ -10,7 +10,7 @@ const all = { path: () => true };
 function log(...steps: [session: string, ...changes: (LoggedChange | 'expires')[]][]): Transaction[] {
   return steps.map(([session, ...changes], index) => {
     const byServer = changes.includes('expires');
-    const own = changes.map((one): LoggedChange => (one === 'expires' ? { type: 'sessionClosed' } : one));
+    const own = changes.map((change): LoggedChange => (change === 'expires' ? { type: 'sessionClosed' } : change));
     return { zxid: index + 1, atMs: 1000 * (index + 1), session, byServer, changes: own };
   });
 }
@@ -36,7 +36,7 @@ function holders(line: EphemeralQueue | undefined): string[] {
 
 function read(transactions: readonly Transaction[]): EphemeralQueue[] {
   const seen = history(all);
-  for (const one of transactions) seen.add(one);
+  for (const transaction of transactions) seen.add(transaction);
   return seen.lines();
 }
 
@@ -97,7 +97,8 @@ test('a session that is first and second in line does not hold twice when it end
 test('a line is whole while nothing is missed, or if it began after that', () => {
   const seen = history(all);
   seen.miss();
-  for (const one of log(['a', creates(place(7), 8)], ['b', creates('/other/b-lock-0000000000', 1)])) seen.add(one);
+  for (const transaction of log(['a', creates(place(7), 8)], ['b', creates('/other/b-lock-0000000000', 1)]))
+    seen.add(transaction);
   expect(seen.lines().map(({ path, isWhole }) => [path, isWhole])).toEqual([
     ['/report', false],
     ['/other', true],
@@ -121,7 +122,7 @@ test('a snapshot says who came before the log, and who went where it has a gap',
 
 test('a session that existed before an unfilled gap may be gone', () => {
   const seen = history(all);
-  for (const one of log(['a', creates(place(0))])) seen.add(one);
+  for (const transaction of log(['a', creates(place(0))])) seen.add(transaction);
   seen.miss({ zxid: 1, atMs: 5000 });
   seen.add({ ...log(['b', creates(place(7))])[0]!, zxid: 3, atMs: 9000 });
   const [line] = seen.lines();

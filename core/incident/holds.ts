@@ -22,16 +22,18 @@ export function withHolds({
   isTold,
 }: EphemeralQueue): Ephemeral[] {
   if (isTold) return [...ephemerals];
-  const all = ephemerals.map((one): Ephemeral => {
-    if (!waits(one)) return { ...one, heldFromMs: one.fromMs };
-    return { ...one, heldFromMs: cutAt > 0 && one.token <= cutAt ? one.heldFromMs : undefined };
+  const all = ephemerals.map((ephemeral): Ephemeral => {
+    if (!waits(ephemeral)) return { ...ephemeral, heldFromMs: ephemeral.fromMs };
+    return { ...ephemeral, heldFromMs: cutAt > 0 && ephemeral.token <= cutAt ? ephemeral.heldFromMs : undefined };
   });
   const queue = new Queue(missedAt);
   const steps = all
-    .filter((one) => waits(one) && (one.endZxid ?? Infinity) > cutAt)
-    .flatMap((one): Step[] => {
-      const comes: Step = { zxid: one.token || (one.fromZxid ?? 0), one, comes: true };
-      return one.endZxid === undefined ? [comes] : [comes, { zxid: one.endZxid, one, comes: false }];
+    .filter((ephemeral) => waits(ephemeral) && (ephemeral.endZxid ?? Infinity) > cutAt)
+    .flatMap((ephemeral): Step[] => {
+      const comes: Step = { zxid: ephemeral.token || (ephemeral.fromZxid ?? 0), one: ephemeral, comes: true };
+      return ephemeral.endZxid === undefined
+        ? [comes]
+        : [comes, { zxid: ephemeral.endZxid, one: ephemeral, comes: false }];
     })
     .sort((a, b) => a.zxid - b.zxid || Number(b.comes) - Number(a.comes) || a.one.number - b.one.number);
   for (let at = 0; at < steps.length;) {
@@ -94,12 +96,12 @@ class Queue {
     return kind === 'exclusive' ? this.#holders.size === 0 : !this.#writer && this.#holders.size < leases;
   }
 
-  #hold(one: Ephemeral, fromMs?: number): void {
-    one.heldFromMs ??= fromMs;
+  #hold(ephemeral: Ephemeral, fromMs?: number): void {
+    ephemeral.heldFromMs ??= fromMs;
     // With the number 0, there was nobody before it.
-    if (this.#isDoubtful && one.number !== 0) one.isDoubtful = true;
-    this.#holders.add(one);
-    if (one.kind === 'exclusive') this.#writer = one;
+    if (this.#isDoubtful && ephemeral.number !== 0) ephemeral.isDoubtful = true;
+    this.#holders.add(ephemeral);
+    if (ephemeral.kind === 'exclusive') this.#writer = ephemeral;
   }
 }
 

@@ -37,14 +37,14 @@ export function incidentsIn(lines: readonly EphemeralQueue[]): Incident[] {
   return placesIn(lines)
     .filter(({ line }) => line.ephemerals.length > 0)
     .map(incidentAt)
-    .sort((one, other) => weightOf(other) - weightOf(one) || lastMs(other) - lastMs(one));
+    .sort((a, b) => weightOf(b) - weightOf(a) || lastMs(b) - lastMs(a));
 }
 
 function incidentAt(place: LockLocation): Incident {
-  const all = holdingsOf(place.line).filter((one, at, every) => !wasSwept(one, every[at - 1]));
+  const all = holdingsOf(place.line).filter((holding, at, every) => !wasSwept(holding, every[at - 1]));
   // A trace records who held the lock.
-  const absent = new Set(place.line.isTold ? [] : all.filter((one, at) => wasAbsent(one, all[at - 1])));
-  const holdings = all.filter((one) => !absent.has(one));
+  const absent = new Set(place.line.isTold ? [] : all.filter((holding, at) => wasAbsent(holding, all[at - 1])));
+  const holdings = all.filter((holding) => !absent.has(holding));
   const ended = holdings.filter(({ ephemeral: { end } }) => end === 'expired' || end === 'removed');
   const doubtful = ended.filter(({ ephemeral }) => ephemeral.isDoubtful);
   const heirOf = heirsIn(holdings, place.purpose);
@@ -94,7 +94,8 @@ function heirsIn(
 ): (lost: EphemeralHolding) => EphemeralHolding | undefined {
   if (purpose === 'list') {
     const byPath = groupBy(holdings, ({ ephemeral }) => ephemeral.path);
-    return (lost) => byPath.get(lost.ephemeral.path)!.find((one) => one !== lost && one.fromMs >= lost.toMs);
+    return (lost) =>
+      byPath.get(lost.ephemeral.path)!.find((holding) => holding !== lost && holding.fromMs >= lost.toMs);
   }
   return (lost) => {
     // They are in the order in which they began.
@@ -104,7 +105,7 @@ function heirsIn(
       if (holdings[middle]!.fromMs < lost.toMs) low = middle + 1;
       else high = middle;
     }
-    const isOther = (one: EphemeralHolding) => one !== lost && !(isReader(lost) && isReader(one));
+    const isOther = (holding: EphemeralHolding) => holding !== lost && !(isReader(lost) && isReader(holding));
     while (holdings[low] && !isOther(holdings[low]!)) low++;
     return holdings[low];
   };
@@ -132,5 +133,5 @@ function holdingsOf({ ephemerals, isTold }: EphemeralQueue): EphemeralHolding[] 
       const hasHeld = fromMs !== undefined && (fromMs < toMs || (isTold === true && fromMs === toMs));
       return hasHeld ? [{ ephemeral, fromMs, toMs }] : [];
     })
-    .sort((one, other) => one.fromMs - other.fromMs || one.ephemeral.token - other.ephemeral.token);
+    .sort((a, b) => a.fromMs - b.fromMs || a.ephemeral.token - b.ephemeral.token);
 }

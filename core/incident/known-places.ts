@@ -26,5 +26,5 @@ const known: readonly Known[] = [
 ];
 
 export function knownAt(path: string): Known | undefined {
-  return known.find((one) => one.path.test(path));
+  return known.find((layout) => layout.path.test(path));
 }

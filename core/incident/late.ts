@@ -67,7 +67,7 @@ export function lateByLog(
   const { session, timeoutMs = 10_000, path } = ephemeral;
   const { strayMs } = log.clock;
   if (strayMs !== undefined) return { name, session, believesUntilMs: toMs, isBlind: { strayMs } };
-  const isOwn = (one: LogEntry) => !log.isShared || (one.session?.id ?? session) === session;
+  const isOwn = (entry: LogEntry) => !log.isShared || (entry.session?.id ?? session) === session;
   // A long log may be compared with thousands of losses, so each gets only its own part.
   const entries = log.entries
     .slice(indexAfter(log.entries, fromMs - 1), indexAfter(log.entries, againMs))
@@ -79,14 +79,14 @@ export function lateByLog(
   const ownUntilMs = isBusy ? toMs : restartIn(log, session, fromMs);
   const after = entries
     .filter(({ atMs }) => atMs > toMs && atMs < untilMs)
-    .map((one): LogEntry => (one.is === 'wrote' && one.atMs > ownUntilMs ? { ...one, is: 'mayWrite' } : one));
+    .map((entry): LogEntry => (entry.is === 'wrote' && entry.atMs > ownUntilMs ? { ...entry, is: 'mayWrite' } : entry));
   const lastWriteMs = after.findLast(({ is }) => is === 'wrote')?.atMs ?? toMs;
   const [doubted, noticedMs] = newsOf(log.isShared ? entries : log.entries, toMs);
-  const covered = covers.find((one) => one.fromMs <= toMs && one.toMs > toMs);
+  const covered = covers.find((cover) => cover.fromMs <= toMs && cover.toMs > toMs);
   // If its time zone is a guess, lines from after the loss may be from before it; and those from much later are about other work.
   const isSoon = after.length > 0 && after[0]!.atMs < toMs + soonMs;
   const isSeen = covered !== undefined || (isSoon && log.clock.knownBy !== 'local');
-  const endsMs = covers.findLast((one) => one.toMs <= toMs)?.toMs;
+  const endsMs = covers.findLast((cover) => cover.toMs <= toMs)?.toMs;
   const whose = whoseSilence(log, toMs);
   const silence = silenceIn(silences, { fromMs, toMs, timeoutMs }, whose === 'client');
   return {
@@ -128,7 +128,7 @@ function workOf(
 /** Whether a line names no path, or that of this znode. */
 function mayBeAbout(text: string, path = ''): boolean {
   const named = text.match(/(?<![\w:/.])\/[\w./-]*\w/g) ?? [];
-  return named.length === 0 || named.some((one) => path.startsWith(one) || one.startsWith(path));
+  return named.length === 0 || named.some((name) => path.startsWith(name) || name.startsWith(path));
 }
 
 /** @returns when it let go before the ensemble took it away: Curator, for one, tells its clients to as soon as the connection is lost. */
@@ -185,10 +185,12 @@ function silenceIn(
   stoodStill: boolean,
 ): LogInterval | undefined {
   const lengthMs = ({ fromMs, toMs }: LogInterval) => toMs - fromMs;
-  const found = silences.find((one) => {
-    const isLong = lengthMs(one) > longPart * held.timeoutMs;
-    return isLong && one.fromMs >= held.fromMs && one.fromMs < held.toMs && one.toMs > held.toMs - held.timeoutMs;
+  const found = silences.find((silence) => {
+    const isLong = lengthMs(silence) > longPart * held.timeoutMs;
+    return (
+      isLong && silence.fromMs >= held.fromMs && silence.fromMs < held.toMs && silence.toMs > held.toMs - held.timeoutMs
+    );
   });
-  const isUsual = found && silences.some((one) => one !== found && lengthMs(one) > lengthMs(found) / 2);
+  const isUsual = found && silences.some((silence) => silence !== found && lengthMs(silence) > lengthMs(found) / 2);
   return isUsual && !stoodStill ? undefined : found;
 }

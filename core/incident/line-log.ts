@@ -29,17 +29,18 @@ export class LineLog {
     return this.#gone.length;
   }
 
-  add(one: Ephemeral): void {
+  add(ephemeral: Ephemeral): void {
     this.#count++;
-    this.#here.add(one);
+    this.#here.add(ephemeral);
   }
 
   /** @param one has its end already. */
-  remove(one: Ephemeral): void {
+  remove(ephemeral: Ephemeral): void {
     this.#here.drop();
     // Kept when others are dropped, and nobody could tell any more.
-    if (isLoss(one) && (this.#here.first()?.token ?? Infinity) > one.token) one.heldFromMs = this.#firstSince(one);
-    this.#gone.push(one);
+    if (isLoss(ephemeral) && (this.#here.first()?.token ?? Infinity) > ephemeral.token)
+      ephemeral.heldFromMs = this.#firstSince(ephemeral);
+    this.#gone.push(ephemeral);
   }
 
   /** Keeps the latest of those that have gone, and again as many of those who lost what they held. */
@@ -49,17 +50,21 @@ export class LineLog {
     const old = this.#gone.slice(0, -most);
     this.#cutAt = old.at(-1)!.endZxid ?? 0;
     this.#gone = old;
-    const there = [...kept, ...this.#here.all()].filter((one) => one.token <= this.#cutAt);
+    const there = [...kept, ...this.#here.all()].filter((ephemeral) => ephemeral.token <= this.#cutAt);
     const first = there.reduce<Ephemeral | undefined>((a, b) => (a && a.token < b.token ? a : b), undefined);
     if (first) first.heldFromMs = this.#firstSince(first);
-    const losses = old.filter((one) => isLoss(one) && (one.heldFromMs !== undefined || one.kind !== 'exclusive'));
+    const losses = old.filter(
+      (ephemeral) => isLoss(ephemeral) && (ephemeral.heldFromMs !== undefined || ephemeral.kind !== 'exclusive'),
+    );
     this.#gone = [...losses.slice(-most), ...kept];
   }
 
   /** When the last one before it had gone. */
   #firstSince({ token, number, fromMs }: Ephemeral): number {
     // Those from before the log have no token.
-    const before = this.#gone.findLast((one) => one.token < token || (one.token === token && one.number < number));
+    const before = this.#gone.findLast(
+      (ephemeral) => ephemeral.token < token || (ephemeral.token === token && ephemeral.number < number),
+    );
     return Math.max(fromMs, before?.toMs ?? fromMs);
   }
 

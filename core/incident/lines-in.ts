@@ -19,9 +19,9 @@ function linesOf(bytes: Uint8Array<ArrayBuffer>): string[] {
   return text.includes('\r') ? text.replace(/\r$/, '').split(/\r\n?|\n/) : text.split('\n');
 }
 
-function joined(one: Uint8Array, other: Uint8Array): Uint8Array<ArrayBuffer> {
-  const both = new Uint8Array(one.length + other.length);
-  both.set(one);
-  both.set(other, one.length);
+function joined(a: Uint8Array, b: Uint8Array): Uint8Array<ArrayBuffer> {
+  const both = new Uint8Array(a.length + b.length);
+  both.set(a);
+  both.set(b, a.length);
   return both;
 }

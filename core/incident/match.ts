@@ -53,8 +53,10 @@ export function match(
   const known = new Set(ephemerals.map(({ session }) => session));
   const creators = new Map(ephemerals.map(({ path, session }) => [baseName(path), session]));
   const named = groupBy(fromData.keys(), (session) => fromData.get(session)!);
-  const openedMs = new Map(ephemerals.map((one) => [one.session, one.openedMs]));
-  const expiredMs = new Map(ephemerals.flatMap((one) => (one.end === 'expired' ? [[one.session, one.toMs!]] : [])));
+  const openedMs = new Map(ephemerals.map((ephemeral) => [ephemeral.session, ephemeral.openedMs]));
+  const expiredMs = new Map(
+    ephemerals.flatMap((ephemeral) => (ephemeral.end === 'expired' ? [[ephemeral.session, ephemeral.toMs!]] : [])),
+  );
   const notes: string[] = [];
   const clocks: string[] = [];
   const unmatched: Unmatched[] = [];
@@ -87,7 +89,7 @@ export function match(
     const [{ log }] = all as [(typeof all)[number]];
     if (all.length > 1)
       notes.push(
-        `The logs of ${all.map((one) => one.log.name).join(' and ')} both claim session ${session}, so neither counts`,
+        `The logs of ${all.map((claimant) => claimant.log.name).join(' and ')} both claim session ${session}, so neither counts`,
       );
     else witnesses.set(log, (witnesses.get(log) ?? new Set<string>()).add(session));
   }
@@ -116,7 +118,7 @@ function putRight(log: ClientLog, openedMs: readonly number[], expiredMs: readon
     const isStray = isFar && log.sessions.every(({ opened }) => opened);
     return isStray ? { ...log, clock: { knownBy: 'none', offMs: 0, strayMs: offs[0]! } } : log;
   }
-  const earlier = <T extends { atMs: number }>(one: T): T => ({ ...one, atMs: one.atMs - byMs });
+  const earlier = <T extends { atMs: number }>(entry: T): T => ({ ...entry, atMs: entry.atMs - byMs });
   const moved = ({ fromMs, toMs }: TimeRange) => ({ fromMs: fromMs - byMs, toMs: toMs - byMs });
   return {
     ...log,

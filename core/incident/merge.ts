@@ -9,9 +9,9 @@ import { Unreadable } from './unreadable.ts';
 
 export interface Findings {
   /** This was never committed. */
-  discarded(one: Transaction): void;
+  discarded(transaction: Transaction): void;
   /** More than one server has it. */
-  shared(one: Transaction): void;
+  shared(transaction: Transaction): void;
 }
 
 interface Source {

@@ -37,12 +37,17 @@ export function clientNamer(ephemerals: readonly Ephemeral[], given: ReadonlyMap
 function twinsIn(ephemerals: readonly Ephemeral[], given: ReadonlyMap<string, string>): Set<string> {
   const twins = new Set<string>();
   if (given.size === 0) return twins;
-  const named = ephemerals.filter(({ session }) => given.has(session)).sort((one, other) => one.fromMs - other.fromMs);
+  const named = ephemerals.filter(({ session }) => given.has(session)).sort((a, b) => a.fromMs - b.fromMs);
   for (const [name, all] of groupBy(named, ({ session }) => given.get(session)!)) {
     let last: Ephemeral | undefined;
-    for (const one of all) {
-      if (last && last.session !== one.session && (one.openedMs ?? one.fromMs) < heardMs(last, one)) twins.add(name);
-      if (!last || (one.toMs ?? Infinity) >= (last.toMs ?? Infinity)) last = one;
+    for (const ephemeral of all) {
+      if (
+        last &&
+        last.session !== ephemeral.session &&
+        (ephemeral.openedMs ?? ephemeral.fromMs) < heardMs(last, ephemeral)
+      )
+        twins.add(name);
+      if (!last || (ephemeral.toMs ?? Infinity) >= (last.toMs ?? Infinity)) last = ephemeral;
     }
   }
   return twins;

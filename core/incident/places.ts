@@ -28,10 +28,12 @@ function split(line: EphemeralQueue): EphemeralQueue[] {
   const queue = line.ephemerals.filter(({ kind }) => kind !== 'entry');
   const found: EphemeralQueue[] = queue.length > 0 ? [{ ...line, ephemerals: queue }] : [];
   const entries: Ephemeral[] = [];
-  const single = line.ephemerals.filter(({ kind }) => kind === 'entry').sort((one, other) => one.token - other.token);
+  const single = line.ephemerals.filter(({ kind }) => kind === 'entry').sort((a, b) => a.token - b.token);
   // Those with a sequence number by what stands before it.
-  for (const [path, all] of groupBy(single, (one) => (one.number < 0 ? one.path : one.path.slice(0, -10)))) {
-    const ephemerals = all.map((one): Ephemeral => ({ ...one, kind: 'exclusive' }));
+  for (const [path, all] of groupBy(single, (ephemeral) =>
+    ephemeral.number < 0 ? ephemeral.path : ephemeral.path.slice(0, -10),
+  )) {
+    const ephemerals = all.map((ephemeral): Ephemeral => ({ ...ephemeral, kind: 'exclusive' }));
     const isPlain = all[0]!.number < 0;
     const name = isPlain ? path : line.path;
     const isLock = isPassedOn(all) || (isPlain && isCalledLock(path) && !standsTwice(all));
@@ -53,7 +55,7 @@ function split(line: EphemeralQueue): EphemeralQueue[] {
 function inOrder(some: readonly Ephemeral[], { ephemerals }: EphemeralQueue): Ephemeral[] {
   if (some.length === ephemerals.length) return [...ephemerals];
   const chosen = new Set(some);
-  return ephemerals.filter((one) => chosen.has(one));
+  return ephemerals.filter((ephemeral) => chosen.has(ephemeral));
 }
 
 /** Unless it says otherwise. Source: `ZkSessionManager` of ZooKeeper's own server, with the default tick of 2 s. */
@@ -65,20 +67,21 @@ const leastTimeoutMs = 4000;
  */
 function isPassedOn(all: readonly Ephemeral[]): boolean {
   if (standsTwice(all)) return false;
-  return all.some((one, at) => {
+  return all.some((ephemeral, at) => {
     const next = all[at + 1];
-    if (!next || next.session === one.session || one.toMs === undefined || one.end === 'unseen') return false;
+    if (!next || next.session === ephemeral.session || ephemeral.toMs === undefined || ephemeral.end === 'unseen')
+      return false;
     // An entry may be replaced by the client that created it, in its next session.
-    const isLeft = one.end === 'expired' || one.removedBy === next.session;
-    const heardMs = isLeft ? one.toMs - (one.timeoutMs ?? leastTimeoutMs) : one.toMs;
-    return (next.openedMs ?? -Infinity) < heardMs && one.fromMs !== -Infinity;
+    const isLeft = ephemeral.end === 'expired' || ephemeral.removedBy === next.session;
+    const heardMs = isLeft ? ephemeral.toMs - (ephemeral.timeoutMs ?? leastTimeoutMs) : ephemeral.toMs;
+    return (next.openedMs ?? -Infinity) < heardMs && ephemeral.fromMs !== -Infinity;
   });
 }
 
 function standsTwice(all: readonly Ephemeral[]): boolean {
-  return all.some((one, at) => {
+  return all.some((ephemeral, at) => {
     const next = all[at + 1];
-    return next !== undefined && next.token < (one.endZxid ?? Infinity);
+    return next !== undefined && next.token < (ephemeral.endZxid ?? Infinity);
   });
 }
 
@@ -99,20 +102,20 @@ function withSemaphores(lines: readonly EphemeralQueue[]): LockLocation[] {
 }
 
 function semaphore(line: EphemeralQueue, queue: EphemeralQueue): EphemeralQueue {
-  const turns = queue.ephemerals.map((one): Ephemeral => ({ ...one, kind: 'turn', heldFromMs: undefined }));
+  const turns = queue.ephemerals.map((ephemeral): Ephemeral => ({ ...ephemeral, kind: 'turn', heldFromMs: undefined }));
   const bySession = groupBy(turns, ({ session }) => session);
-  const leases = line.ephemerals.map((one): Ephemeral => {
+  const leases = line.ephemerals.map((ephemeral): Ephemeral => {
     // Its owner leaves the queue once it knows that this lease is not one too many.
-    const turn = bySession.get(one.session)?.find(({ fromMs, toMs = Infinity }) => {
-      return fromMs <= one.fromMs && toMs >= one.fromMs;
+    const turn = bySession.get(ephemeral.session)?.find(({ fromMs, toMs = Infinity }) => {
+      return fromMs <= ephemeral.fromMs && toMs >= ephemeral.fromMs;
     });
-    return { ...one, kind: 'lease', heldFromMs: turn ? turn.toMs : one.heldFromMs };
+    return { ...ephemeral, kind: 'lease', heldFromMs: turn ? turn.toMs : ephemeral.heldFromMs };
   });
   return { ...line, ephemerals: [...leases, ...turns], isWhole: line.isWhole && queue.isWhole };
 }
 
 function purposeOf({ path, ephemerals }: EphemeralQueue): Purpose {
-  const has = (kind: string) => ephemerals.some((one) => one.kind === kind);
+  const has = (kind: string) => ephemerals.some((ephemeral) => ephemeral.kind === kind);
   if (has('lease')) return 'semaphore';
   if (has('shared')) return 'readWriteLock';
   if (!has('exclusive')) return 'list';

@@ -13,8 +13,8 @@ export class Presence {
     return this.#all.length - this.#first - this.#gone;
   }
 
-  add(one: Ephemeral): void {
-    this.#all.push(one);
+  add(ephemeral: Ephemeral): void {
+    this.#all.push(ephemeral);
   }
 
   /** One of them has its end now. */

@@ -81,7 +81,7 @@ export function readClients(
 ): Matched {
   if (files.length === 0) return { witnesses: [], addresses: new Map(), notes: [], clocks: [], unmatched: [] };
   const opened = ephemerals.filter(({ openedMs }) => openedMs !== undefined);
-  const openedMs = new Map(opened.map((one) => [one.session, one.openedMs!]));
+  const openedMs = new Map(opened.map((ephemeral) => [ephemeral.session, ephemeral.openedMs!]));
   const expired = ephemerals.filter(({ end }) => end === 'expired');
   const expiredMs = new Map(expired.map(({ session, toMs }) => [session, toMs!]));
   const around = ephemerals
@@ -96,10 +96,10 @@ export function readClients(
 /** Every line of a log is compared with them. */
 function joined(stretches: { fromMs: number; toMs: number }[]) {
   const all: { fromMs: number; toMs: number }[] = [];
-  for (const one of stretches.sort((a, b) => a.fromMs - b.fromMs)) {
+  for (const stretch of stretches.sort((a, b) => a.fromMs - b.fromMs)) {
     const last = all.at(-1);
-    if (last && one.fromMs <= last.toMs) last.toMs = Math.max(last.toMs, one.toMs);
-    else all.push({ ...one });
+    if (last && stretch.fromMs <= last.toMs) last.toMs = Math.max(last.toMs, stretch.toMs);
+    else all.push({ ...stretch });
   }
   return all;
 }

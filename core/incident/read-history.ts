@@ -75,31 +75,32 @@ export function readHistory(
     onRead: (more) => (bytes += more),
     damaged: (note) => notes.push(note),
     discarded: () => discarded++,
-    shared: (one) => (confirmed = one),
+    shared: (transaction) => (confirmed = transaction),
   });
-  for (const one of all) {
-    const raw = one.atMs;
-    one.atMs = clock.steady(raw);
-    if (one.atMs > toMs) break;
-    const isGap = last && (!follows(one.zxid, last.zxid) || snapshots.hasBetween(last.zxid, one.zxid));
-    if (!last) fromMs = one.atMs;
-    if (last && isGap) gaps.push({ fromMs: last.atMs, toMs: one.atMs });
-    if (isGap || (!last && !firstEver.includes(one.zxid))) {
-      sinceZxid = one.zxid;
+  for (const transaction of all) {
+    const raw = transaction.atMs;
+    transaction.atMs = clock.steady(raw);
+    if (transaction.atMs > toMs) break;
+    const isGap = last && (!follows(transaction.zxid, last.zxid) || snapshots.hasBetween(last.zxid, transaction.zxid));
+    if (!last) fromMs = transaction.atMs;
+    if (last && isGap) gaps.push({ fromMs: last.atMs, toMs: transaction.atMs });
+    if (isGap || (!last && !firstEver.includes(transaction.zxid))) {
+      sinceZxid = transaction.zxid;
       lines.miss(last);
     }
-    const isNextLeader = last !== undefined && epochOf(one.zxid) > epochOf(last.zxid);
+    const isNextLeader = last !== undefined && epochOf(transaction.zxid) > epochOf(last.zxid);
     // The next leader has kept what its predecessor committed.
     if (isNextLeader) confirmed = last!;
-    const isRestart = last !== undefined && inFile < fewInFile && epochOf(one.zxid) === 0 && starts.has(one.zxid);
-    if (!isGap && (isNextLeader || isRestart)) outages.push({ fromMs: last!.atMs, toMs: one.atMs });
-    inFile = starts.has(one.zxid) ? 1 : inFile + 1;
+    const isRestart =
+      last !== undefined && inFile < fewInFile && epochOf(transaction.zxid) === 0 && starts.has(transaction.zxid);
+    if (!isGap && (isNextLeader || isRestart)) outages.push({ fromMs: last!.atMs, toMs: transaction.atMs });
+    inFile = starts.has(transaction.zxid) ? 1 : inFile + 1;
     if (lines.isUnsure) {
-      const standing = snapshots.between(sinceZxid, one.zxid);
+      const standing = snapshots.between(sinceZxid, transaction.zxid);
       if (standing) lines.settle(standing);
     }
-    lines.add(one);
-    last = one;
+    lines.add(transaction);
+    last = transaction;
     if (++transactions % progressEvery === 0) onProgress?.(bytes / totalBytes, raw);
   }
   if (discarded > 0)
@@ -211,11 +212,11 @@ function* transactionsOf({ logs }: ServerLogs, reading: CommittedReading): Gener
       else damaged(`${short} is damaged at byte ${atByte}${goesOn ? ', and was read from the next record on' : ''}`);
     };
     for (const some of transactionsIn(counted(pieces(), onRead), { data, onDamage, ...(decodeText && { decodeText }) }))
-      for (const one of some) {
+      for (const transaction of some) {
         // After a restart, the end of one file may be repeated in the next.
-        if (one.zxid <= last) continue;
-        last = one.zxid;
-        yield one;
+        if (transaction.zxid <= last) continue;
+        last = transaction.zxid;
+        yield transaction;
       }
     if (damages > mostDamages) damaged(`${short} is damaged in ${damages - mostDamages} more places`);
   }

@@ -92,12 +92,12 @@ export function historyOfTraces(
     isWanted,
   ).map((line) => ({
     ...line,
-    ephemerals: line.ephemerals.filter((one) => one.fromMs <= toMs),
+    ephemerals: line.ephemerals.filter((ephemeral) => ephemeral.fromMs <= toMs),
   }));
   return {
     lines,
-    fromMs: Math.min(...traces.map((one) => one.fromMs)),
-    toMs: Math.max(...traces.map((one) => one.toMs)),
+    fromMs: Math.min(...traces.map((trace) => trace.fromMs)),
+    toMs: Math.max(...traces.map((trace) => trace.toMs)),
     transactions: 0,
     gaps: [],
     notes: traces.flatMap(({ notes }) => notes),

@@ -106,7 +106,7 @@ function outageBefore(
   { outages = [] }: NarrationOptions,
 ): TimeRange | undefined {
   const { timeoutMs = 10_000 } = ephemeral;
-  const outage = outages.findLast((one) => one.toMs <= toMs);
+  const outage = outages.findLast((outage) => outage.toMs <= toMs);
   if (!outage || toMs - outage.toMs > 2 * timeoutMs) return undefined;
   return outage.toMs - outage.fromMs > timeoutMs / 3 ? outage : undefined;
 }

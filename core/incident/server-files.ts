@@ -65,7 +65,7 @@ export function serverFilesIn(files: readonly NamedFile[]): ServerFiles {
     else others.push(file);
   }
   const all = [...servers.values()];
-  for (const some of [snapshots, ...all.map(({ logs }) => logs)]) some.sort((one, other) => one.zxid - other.zxid);
+  for (const some of [snapshots, ...all.map(({ logs }) => logs)]) some.sort((a, b) => a.zxid - b.zxid);
   return { servers: all, snapshots, others };
 }
 

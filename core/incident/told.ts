@@ -30,7 +30,7 @@ export interface TellingOptions {
 
 /** @returns one for each place, the worst first. */
 export function tellAll(read: ServerHistory, { names: fromData, witnesses, sinceMs }: TellingOptions): NamedIncident[] {
-  const incidents = incidentsIn(read.lines).flatMap((one) => since(one, sinceMs) ?? []);
+  const incidents = incidentsIn(read.lines).flatMap((incident) => since(incident, sinceMs) ?? []);
   const names = new Map(fromData);
   const logs = new Map<string, ClientEvidence>();
   for (const witness of witnesses)
@@ -51,7 +51,7 @@ export function tellAll(read: ServerHistory, { names: fromData, witnesses, since
     return { incident, nameOf, sentence, harm, ...(late && { late }) };
   });
   // Those in which a client’s log proves harm come first.
-  return told.sort((one, other) => other.harm - one.harm);
+  return told.sort((a, b) => b.harm - a.harm);
 }
 
 /** Leaves out what had gone before; what was lost then is still known. */
@@ -89,14 +89,14 @@ interface Evidence {
 function holdsOf(incidents: readonly Incident[], logs: ReadonlyMap<string, ClientEvidence>): Evidence['holds'] {
   const holds = new Map<ClientEvidence, EphemeralHolding[]>();
   for (const { purpose, holdings } of logs.size === 0 ? [] : incidents)
-    for (const one of purpose === 'list' ? [] : holdings) {
-      const witness = logs.get(one.ephemeral.session);
+    for (const holding of purpose === 'list' ? [] : holdings) {
+      const witness = logs.get(holding.ephemeral.session);
       if (!witness) continue;
       const some = holds.get(witness);
-      if (some) some.push(one);
-      else holds.set(witness, [one]);
+      if (some) some.push(holding);
+      else holds.set(witness, [holding]);
     }
-  for (const all of holds.values()) all.sort((one, other) => one.fromMs - other.fromMs);
+  for (const all of holds.values()) all.sort((a, b) => a.fromMs - b.fromMs);
   return holds;
 }
 
@@ -109,15 +109,17 @@ function elsewhere(
   // The next holder was waiting meanwhile and writes to the same log: their lines cannot be told apart.
   if (log.isShared && heir && heir.ephemeral.fromMs < toMs && holds.includes(heir)) return { isBusy: true };
   return {
-    againMs: holds.find((one) => one.fromMs >= toMs)?.fromMs,
-    isBusy: holds.some((one) => one.fromMs < toMs && one.toMs > toMs && one.ephemeral.session !== ephemeral.session),
+    againMs: holds.find((hold) => hold.fromMs >= toMs)?.fromMs,
+    isBusy: holds.some(
+      (hold) => hold.fromMs < toMs && hold.toMs > toMs && hold.ephemeral.session !== ephemeral.session,
+    ),
   };
 }
 
 /** @returns the loss that did most harm by a client’s own log, or what that log says of the one that the incident has. */
 function worstOf({ losses, lost }: Incident, { logs, holds, sinceMs = -Infinity }: Evidence) {
   const compared = losses
-    .filter((one) => one.lost.toMs >= sinceMs && logs.has(one.lost.ephemeral.session))
+    .filter((loss) => loss.lost.toMs >= sinceMs && logs.has(loss.lost.ephemeral.session))
     .slice(-mostCompared)
     .flatMap((loss) => {
       const witness = logs.get(loss.lost.ephemeral.session)!;
@@ -128,7 +130,9 @@ function worstOf({ losses, lost }: Incident, { logs, holds, sinceMs = -Infinity 
       return late ? [{ ...loss, late, harm: harmOf(loss, late) }] : [];
     });
   const most = Math.max(...compared.map(({ harm }) => harm));
-  return most > 0 ? compared.findLast(({ harm }) => harm === most) : compared.find((one) => one.lost === lost);
+  return most > 0
+    ? compared.findLast(({ harm }) => harm === most)
+    : compared.find((candidate) => candidate.lost === lost);
 }
 
 /** Writes that came when somebody else held weigh most, then that two believed they held. */

@@ -92,25 +92,25 @@ export function heardBy({ actor }: ActorInstance, event: Typed, nowUs: number): 
 }
 
 /** Takes one step. The caller still has to set its timers. */
-export function stepActor(one: ActorInstance, event: Typed): Moved {
-  const { stepper, situation: before, actor } = one;
+export function stepActor(instance: ActorInstance, event: Typed): Moved {
+  const { stepper, situation: before, actor } = instance;
   const moved = before ? stepper.step(before, event) : stepper.begin(actor.input);
-  one.situation = moved;
+  instance.situation = moved;
   return moved;
 }
 
 /** Resets the machine for a new process: it is back before its first step, with what was on its disk. */
-export function beginAgain(one: ActorInstance): void {
-  const { actor, situation } = one;
-  one.situation = undefined;
+export function beginAgain(instance: ActorInstance): void {
+  const { actor, situation } = instance;
+  instance.situation = undefined;
   if (!actor.disk || !situation) return;
   const kept = Object.entries(situation.context).filter(([field]) => actor.disk!.includes(field));
-  one.actor = { ...actor, input: { ...actor.input, ...Object.fromEntries(kept) } };
+  instance.actor = { ...actor, input: { ...actor.input, ...Object.fromEntries(kept) } };
 }
 
 /** Syncs the agenda with the timers that a machine set and cancelled. @returns those timers, if any. */
 export function setTimers(
-  one: ActorInstance,
+  instance: ActorInstance,
   agenda: Agenda<Timer>,
   nowUs: number,
   commands: readonly TimerCommand[],
@@ -122,7 +122,7 @@ export function setTimers(
   let idle: AgendaEntry<Timer>[] | undefined;
   for (const command of commands) {
     const { timer } = command;
-    const pending = taken(one, timer);
+    const pending = taken(instance, timer);
     if (pending) {
       idle = idle ? [...idle, pending] : [pending];
       cancelled = cancelled ? [...cancelled, timer] : [timer];
@@ -133,7 +133,7 @@ export function setTimers(
     const dueUs = nowUs + Math.round(command.afterMs * 1000);
     const { event } = command;
     const again = idle && putOff(idle, agenda, dueUs, command);
-    one.timers.push(again ?? agenda.add(dueUs, { resident: one, timer, event }));
+    instance.timers.push(again ?? agenda.add(dueUs, { resident: instance, timer, event }));
     (set ??= {})[timer] = dueUs / 1000;
   }
   if (idle) for (const entry of idle) agenda.remove(entry);

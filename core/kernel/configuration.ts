@@ -65,7 +65,7 @@ export interface Leap {
 
 /** The state that stays active while everything below it is exited and entered; undefined if even the root is re-entered. */
 function domainOf({ source, target = [], reenter }: Leap): AnyStateNode | undefined {
-  if (!reenter && target.every((one) => one === source || isDescendant(one, source))) return source;
+  if (!reenter && target.every((node) => node === source || isDescendant(node, source))) return source;
   const all = [...target, source];
   const common = ancestors(all[0]!).find((above) => all.slice(1).every((node) => isDescendant(node, above)));
   return common ?? (reenter ? undefined : rootOf(source));
@@ -132,14 +132,14 @@ function addAbove(above: readonly AnyStateNode[], within: AnyStateNode | undefin
 /** Adds the regions in which nothing has been entered yet. */
 function addRegions(node: AnyStateNode, entered: Set<AnyStateNode>): void {
   for (const region of Object.values(node.states) as AnyStateNode[]) {
-    if ([...entered].some((one) => isDescendant(one, region))) continue;
+    if ([...entered].some((node) => isDescendant(node, region))) continue;
     entered.add(region);
     addBelow(region, entered);
   }
 }
 
 function intersect(a: ReadonlySet<AnyStateNode>, b: ReadonlySet<AnyStateNode>): boolean {
-  return [...a].some((one) => b.has(one));
+  return [...a].some((node) => b.has(node));
 }
 
 function rootOf(node: AnyStateNode): AnyStateNode {

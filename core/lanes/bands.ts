@@ -14,7 +14,7 @@ export function bothHold(names: readonly string[], label: string, short: string)
   return (lanes, arrows) => {
     const harms = arrows.flatMap(({ tone, arrivedMs }) => (tone === 'harm' ? [arrivedMs ?? Infinity] : []));
     const isHeld = ({ look, tone }: Span) => tone === 'holds' && (look === 'bar' || look === 'hatched');
-    const pairs = names.flatMap((one, at) => names.slice(at + 1).map((other): [string, string] => [one, other]));
+    const pairs = names.flatMap((name, at) => names.slice(at + 1).map((other): [string, string] => [name, other]));
     return pairs
       .flatMap((pair) => clashes(lanes, pair, (mine, yours) => isHeld(mine) && isHeld(yours), harms, { label, short }))
       .filter(({ fromMs, toMs, harmsFromMs }) => toMs - fromMs >= worthNamingMs || harmsFromMs !== undefined);
@@ -25,10 +25,10 @@ export function bothHold(names: readonly string[], label: string, short: string)
 const worthShowingMs = 100;
 
 /** Two servers have different values. It does harm once somebody has acted on the older. */
-export function disagree(one: string, other: string, label: string, short: string): BandOf {
+export function disagree(a: string, b: string, label: string, short: string): BandOf {
   return (lanes) => {
     const harms = lanes.flatMap(({ spans }) => spans.filter(({ tone }) => tone === 'harm').map(({ fromMs }) => fromMs));
-    const bands = clashes(lanes, [one, other], (mine, yours) => mine.says !== yours.says, harms, { label, short });
+    const bands = clashes(lanes, [a, b], (mine, yours) => mine.says !== yours.says, harms, { label, short });
     return bands.filter(({ fromMs, toMs }) => toMs - fromMs >= worthShowingMs);
   };
 }
@@ -92,8 +92,8 @@ export function nobodyGetsIt(between: [string, string], label: string, short: st
     const held = all.filter(({ look, tone }) => look === 'bar' && tone === 'holds');
     const waits = all.filter(({ look, tone }) => (look === 'thin' || look === 'hatched') && tone === 'waits');
     return held.flatMap(({ toMs: fromMs }): Band[] => {
-      if (!waits.some((one) => one.fromMs < fromMs && one.toMs > fromMs + soonMs)) return [];
-      const toMs = Math.min(endMs, ...held.filter((one) => one.fromMs >= fromMs).map((one) => one.fromMs));
+      if (!waits.some((wait) => wait.fromMs < fromMs && wait.toMs > fromMs + soonMs)) return [];
+      const toMs = Math.min(endMs, ...held.filter((span) => span.fromMs >= fromMs).map((span) => span.fromMs));
       if (toMs - fromMs < soonMs) return [];
       return [{ between, fromMs, toMs, label, short, ...(toMs === endMs && { harmsFromMs: fromMs }) }];
     });

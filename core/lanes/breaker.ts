@@ -109,7 +109,7 @@ export function countsOfBreaker(
     ...calls.flatMap(({ endedMs: atMs, ok }) => (atMs === null ? [] : [{ atMs, ok, to: null }])),
     ...moves.map(({ atMs, to }) => ({ atMs, ok: false, to })),
   ];
-  for (const { atMs, ok, to } of all.sort((one, other) => one.atMs - other.atMs)) {
+  for (const { atMs, ok, to } of all.sort((a, b) => a.atMs - b.atMs)) {
     // Calls that were under way when it opened may still end: they change nothing.
     if (to === null && state !== 'closed') continue;
     const call = { fires: 1, completed: 1, failures: ok ? 0 : 1, slow: 0 };

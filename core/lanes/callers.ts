@@ -24,7 +24,7 @@ export function callers(id: string, name: string): LaneOf {
       const tone = wastedMs.length > 0 ? 'harm' : 'waits';
       return { askedMs: calls[0]!.atMs, fromMs, toMs, wastedMs, waits: { tone, says: 'waits' } };
     });
-    all.sort((one, other) => (one.fromMs === other.fromMs ? 0 : one.fromMs - other.fromMs));
+    all.sort((a, b) => (a.fromMs === b.fromMs ? 0 : a.fromMs - b.fromMs));
     return { id, name, ...turns(all, 'is served'), counts: 'refused calls' };
   };
 }

@@ -50,9 +50,9 @@ function attempts(run: RunView, who: string, entry: string): Arrow[] {
     ({ request }) => request['id'] === 'register',
   );
   const first = tries.findIndex(({ answer }) => answer?.event['error'] === null);
-  return tries.slice(first + 1).map((one): Arrow => {
-    const arrow = arrowOf(one, who, entry);
-    const isThere = one.answer?.event['error'] === 'NodeExists';
+  return tries.slice(first + 1).map((interval): Arrow => {
+    const arrow = arrowOf(interval, who, entry);
+    const isThere = interval.answer?.event['error'] === 'NodeExists';
     return isThere ? { ...arrow, refused: true, label: 'already there', short: 'exists' } : arrow;
   });
 }

@@ -14,7 +14,7 @@ test('of a semaphore, as many hold as there are permits', () => {
   const { queue, cast } = indexTrace(...playedSet('gates', 'semaphore'));
   const turns = byZnodes(queue, cast.endMs);
   const most = Math.max(
-    ...turns.map(({ fromMs }) => turns.filter((one) => one.fromMs <= fromMs && one.toMs > fromMs).length),
+    ...turns.map(({ fromMs }) => turns.filter((turn) => turn.fromMs <= fromMs && turn.toMs > fromMs).length),
   );
   expect([queue.permits, most, turns.length]).toEqual([5, 5, 20]);
 });

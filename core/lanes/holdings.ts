@@ -20,10 +20,10 @@ export function holdingsOf({ index: { queue, header }, endMs }: RunView): Holdin
   const gone = new Map<string, number>();
   if (header.vantage === 'client')
     for (const { path, firedMs } of queue.watches) gone.set(path, Math.min(firedMs, gone.get(path) ?? Infinity));
-  const contenders = queue.contenders.map((one) => {
-    return { ...one, deletedMs: Math.min(one.deletedMs, gone.get(one.path) ?? Infinity) };
+  const contenders = queue.contenders.map((contender) => {
+    return { ...contender, deletedMs: Math.min(contender.deletedMs, gone.get(contender.path) ?? Infinity) };
   });
-  return byZnodes({ ...queue, contenders }, endMs).sort((one, other) => one.fromMs - other.fromMs);
+  return byZnodes({ ...queue, contenders }, endMs).sort((a, b) => a.fromMs - b.fromMs);
 }
 
 /** @returns who had a lease or a service's lock when, by the word of the server that grants it. */
@@ -43,7 +43,7 @@ export function leasesOf(run: RunView): Holding[] {
 export function fencingNumbersOf(run: RunView) {
   const held = resourceOf(run)?.checks ? effectsIn(stepsOf(run, 'lock'), 'held') : [];
   const given = held.map(({ effect, ...rest }) => ({ ...rest, token: numberOf(effect, 'token') ?? 0 }));
-  const tokens = [...new Set(given.map(({ token }) => token))].sort((one, other) => one - other);
+  const tokens = [...new Set(given.map(({ token }) => token))].sort((a, b) => a - b);
   const of = (token: number | null | undefined) => tokens.indexOf(token ?? NaN) + 1 || undefined;
   return {
     of,
@@ -59,9 +59,9 @@ export type HolderTurn = Interval & Pick<Holding, 'participant'>;
 /** @returns who had the lock when, as the znodes say: the first `permits` contenders in line. */
 export function byZnodes({ contenders, permits }: Queue, endMs: number): HolderTurn[] {
   const turns = contenders
-    .flatMap((one) => [
-      { atMs: one.createdMs, one, comes: true },
-      { atMs: one.deletedMs, one, comes: false },
+    .flatMap((contender) => [
+      { atMs: contender.createdMs, one: contender, comes: true },
+      { atMs: contender.deletedMs, one: contender, comes: false },
     ])
     .filter(({ atMs }) => atMs <= endMs)
     .sort((a, b) => a.atMs - b.atMs);
@@ -151,5 +151,5 @@ function turns(run: RunView): (who: string, atMs: number) => number {
     const [before, now] = [from ?? '', to].map((state) => wordsFor(run.words, actor, state));
     return now!.mark === 'holds' && !mayHold(before!);
   });
-  return (who, atMs) => taken.findLastIndex((one) => participantOf(one.actor) === who && one.atMs <= atMs) + 1;
+  return (who, atMs) => taken.findLastIndex((record) => participantOf(record.actor) === who && record.atMs <= atMs) + 1;
 }

@@ -22,7 +22,10 @@ export function inLine(who: string): LaneOf {
     const { spans = [], marks = [] } = lane;
     const { atMs: fromMs } = gaveUp;
     const left = run.index.queue.contenders
-      .filter((one) => one.participant === who && one.createdMs < fromMs && one.deletedMs > fromMs + soonMs)
+      .filter(
+        (contender) =>
+          contender.participant === who && contender.createdMs < fromMs && contender.deletedMs > fromMs + soonMs,
+      )
       .map(({ deletedMs }) => ({ fromMs, toMs: deletedMs }));
     const label = `${nameOf(who)}’s place, empty`;
     return {
@@ -48,13 +51,13 @@ export function waitingLine(id: string, name: string): LaneOf {
       const fromMs = steps.find(isHeld)?.atMs ?? Infinity;
       const toMs = steps.find((step) => step.atMs > fromMs && !isHeld(step))?.atMs ?? Infinity;
       const looks = steps.filter(({ effects }) =>
-        effects.some((one) => textOf(one['request'], 'op') === 'getChildren'),
+        effects.some((effect) => textOf(effect['request'], 'op') === 'getChildren'),
       );
       const wasted = looks.slice(1, fromMs < run.endMs ? -1 : undefined);
       const waits = { tone: 'waits', says: 'waits for the lock' } as const;
       return [{ askedMs: asked.atMs, fromMs, toMs, wastedMs: wasted.map(({ atMs }) => atMs), waits }];
     });
-    all.sort((one, other) => (one.fromMs === other.fromMs ? 0 : one.fromMs - other.fromMs));
+    all.sort((a, b) => (a.fromMs === b.fromMs ? 0 : a.fromMs - b.fromMs));
     return { id, name, ...turns(all, 'holds the lock'), counts: 'wasted looks' };
   };
 }

@@ -23,7 +23,9 @@ export function arrowsOf(
   lookOf: (message: Message) => Partial<Arrow> | undefined,
 ): Arrow[] {
   const ends = new Map(
-    records.flatMap((one) => (one.kind === 'arrive' || one.kind === 'step' ? [[one.cause, one] as const] : [])),
+    records.flatMap((record) =>
+      record.kind === 'arrive' || record.kind === 'step' ? [[record.cause, record] as const] : [],
+    ),
   );
   return records.flatMap((sent): Arrow[] => {
     if (sent.kind !== 'send') return [];

@@ -59,8 +59,8 @@ function listingsBy(looks: readonly Step[], run: RunView): Holding[] {
     found = session;
     const participant = run.index.sessions.owners.get(session ?? '') ?? '';
     const last = listings.at(-1);
-    const isTold = (one: Step) => participantOf(one.actor) === participant && one.atMs <= atMs;
-    const told = made.findLast((one) => isTold(one) && one.atMs > (last?.fromMs ?? 0));
+    const isTold = (record: Step) => participantOf(record.actor) === participant && record.atMs <= atMs;
+    const told = made.findLast((record) => isTold(record) && record.atMs > (last?.fromMs ?? 0));
     const fromMs = told?.atMs ?? atMs;
     if (last) last.toMs = Math.min(last.toMs, fromMs);
     if (session !== undefined) listings.push({ participant, session, fromMs, toMs: Infinity });

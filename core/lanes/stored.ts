@@ -28,7 +28,10 @@ export function stored(id: string, name: string, what: string): LaneOf {
       });
     const numbers = fencingNumbersOf(run);
     const arrows = writes.map((write, at): Arrow => {
-      const newest = Math.max(0, ...writes.slice(0, at).map((one) => (one.taken ? (numbers.of(one.token) ?? 0) : 0)));
+      const newest = Math.max(
+        0,
+        ...writes.slice(0, at).map((write) => (write.taken ? (numbers.of(write.token) ?? 0) : 0)),
+      );
       const arrow = writeArrow(run, id, write, numbers.of(write.token), newest);
       if (write.late) return { ...arrow, tone: 'harm', label: 'late write', short: 'late' };
       return write.loses ? { ...arrow, tone: 'harm', label: 'lost update', short: 'lost' } : arrow;

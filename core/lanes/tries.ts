@@ -43,5 +43,5 @@ function callsOf(run: RunView, address: string): Step[][] {
   const steps = stepsOf(run).filter(({ from, to }) => from !== to);
   const its = steps.filter(({ actor }) => actor === address || actor.startsWith(`${address}-`));
   const tried = [...new Set(its.map(({ actor }) => actor))].map((actor) => its.filter((step) => step.actor === actor));
-  return tried.filter((one) => one.some((step) => markOf(run, step) === 'calls'));
+  return tried.filter((steps) => steps.some((step) => markOf(run, step) === 'calls'));
 }

@@ -39,11 +39,15 @@ function once(text: string): Understood {
   const lines = normalizedLines(text);
   const understood = mistakes.length > 0 ? { told, mistakes } : { told, ...settle(told, stageOf) };
   if (understood.mistakes.length === 0) return understood;
-  if (mistakes.length === 0) understood.mistakes = understood.mistakes.map((one) => inOtherWords(one, lines, scene));
-  const gated = understood.mistakes.map((one) =>
-    checkSuggestion(one, one.isAll ? lines.join('\n') : lines[one.line - 1]!, scene),
+  if (mistakes.length === 0)
+    understood.mistakes = understood.mistakes.map((mistake) => inOtherWords(mistake, lines, scene));
+  const gated = understood.mistakes.map((mistake) =>
+    checkSuggestion(mistake, mistake.isAll ? lines.join('\n') : lines[mistake.line - 1]!, scene),
   );
-  return { ...understood, mistakes: gated.map((one) => asPayment(withCaveat(withExamples(one, scene), scene), lines)) };
+  return {
+    ...understood,
+    mistakes: gated.map((diagnostic) => asPayment(withCaveat(withExamples(diagnostic, scene), scene), lines)),
+  };
 }
 
 /** To its author, a frozen leader is none: without a word on that, “True” would mislead. */
@@ -109,7 +113,7 @@ function withOffersThatRun(text: string, { told, mistakes }: Understood): Diagno
   const { gone, runs } = withoutThose(lines, all.left);
   const isClaim = (line: number) => /^expect\b/i.test(lines[line - 1]!);
   const hasClaims = lines.some((_, at) => isClaim(at + 1) && !gone.has(at + 1));
-  const isApart = all.left.some((one) => one.isApart);
+  const isApart = all.left.some((diagnostic) => diagnostic.isApart);
   const offered = all.found.filter(({ line }) => !gone.has(line));
   const others = [...gone.values()].map((last) => {
     const one = all.found.find(({ line }) => line === last.line);
@@ -118,7 +122,7 @@ function withOffersThatRun(text: string, { told, mistakes }: Understood): Diagno
     const isSpare = runs && hasClaims && (isApart || isClaim(last.line));
     return isSpare ? { ...said, instead: '', note: 'Without this line, the rest runs' } : said;
   });
-  const found = [...offered, ...others].sort((one, other) => one.line - other.line);
+  const found = [...offered, ...others].sort((a, b) => a.line - b.line);
   return runs || told.casts.length > 0 || first?.isAbsent ? found : begun(found);
 }
 
@@ -127,7 +131,7 @@ function withoutThose(
   lines: readonly string[],
   left: readonly Diagnostic[],
 ): { gone: ReadonlyMap<number, Diagnostic>; runs: boolean } {
-  const gone = new Map(left.map((one) => [one.line, one]));
+  const gone = new Map(left.map((diagnostic) => [diagnostic.line, diagnostic]));
   const others = lines.map((line, at) => (gone.has(at + 1) ? '' : line));
   const rest = corrected(others, once(others.join('\n')).mistakes);
   const more = rest.left.filter(({ line }) => !gone.has(line));
@@ -143,7 +147,7 @@ function wholeThatRuns(mistake: Diagnostic, instead: string): Diagnostic {
   const lines = normalizedLines(instead);
   const { found, left } = corrected(lines, once(instead).mistakes);
   if (left.length > 0) return without(mistake);
-  for (const one of found) lines[one.line - 1] = one.instead!;
+  for (const diagnostic of found) lines[diagnostic.line - 1] = diagnostic.instead!;
   const notes = [mistake, ...found].flatMap(({ note }) => note ?? []);
   return { ...mistake, instead: lines.join('\n'), ...(notes.length > 0 && { note: notes.join('. ') }) };
 }
@@ -177,14 +181,14 @@ function corrected(
   const found = new Map<number, Diagnostic>();
   let left = mistakes;
   for (let round = 0; left.length > 0; round++) {
-    for (const one of left) found.set(one.line, together(found.get(one.line), one));
+    for (const diagnostic of left) found.set(diagnostic.line, together(found.get(diagnostic.line), diagnostic));
     const offered = left.filter(({ instead, isAll }) => instead !== undefined && !isAll);
     if (offered.length === 0 || round === mostRounds) break;
     for (const { line, instead } of offered) now[line - 1] = instead!;
     left = once(now.join('\n')).mistakes;
   }
-  const all = [...found.values()].map((one) => ({ ...one, instead: now[one.line - 1]! }));
-  return { found: all.sort((one, other) => one.line - other.line), left };
+  const all = [...found.values()].map((diagnostic) => ({ ...diagnostic, instead: now[diagnostic.line - 1]! }));
+  return { found: all.sort((a, b) => a.line - b.line), left };
 }
 
 /** What is said of a line on the way to what it should be: how it began, and all that has to be said with the offer. */

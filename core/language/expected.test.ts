@@ -90,7 +90,7 @@ const runs: Record<string, [claim: string, holds: boolean, says?: string][]> = {
     ],
 };
 
-const all = Object.entries(runs).flatMap(([text, claims]) => claims.map((one) => [text, ...one] as const));
+const all = Object.entries(runs).flatMap(([text, claims]) => claims.map((claim) => [text, ...claim] as const));
 
 test.each(all)('%s: %s is %s', (text, claim, holds, says) => {
   const { judged, mistakes } = play(`${text}\nexpect ${claim}`, simulate);

@@ -5,7 +5,7 @@ import { play } from './index.ts';
 /** The bars of a lane, each as its look, its tone and its words. */
 function laneOf(text: string, id: string): string[] {
   const { figure } = play(text, simulate);
-  const { spans } = figure!.lanes.find((one) => one.id === id)!;
+  const { spans } = figure!.lanes.find((lane) => lane.id === id)!;
   return spans.filter(({ look }) => look !== 'none').map(({ look, tone, says }) => `${look} ${tone}: ${says}`);
 }
 
@@ -35,7 +35,7 @@ test('a fault that changes nothing is on the axis', () => {
 
 test('a lost update is harm', () => {
   const text = 'ana and bo read the stock, take /lock, work 2 s, write the stock';
-  expect(laneOf(text, 'resource').map((one) => one.split(':')[0])).toEqual([
+  expect(laneOf(text, 'resource').map((line) => line.split(':')[0])).toEqual([
     'ground done',
     'ground done',
     'ground harm',

@@ -28,9 +28,9 @@ export function play(text: string, simulate: Simulate, { seed = 7, without = 0, 
 
 /** @returns the lines of faults that make no difference to the run: their author meant something else. */
 export function vainFaults(text: string, simulate: Simulate, { run, told }: Played): number[] {
-  const stepsIn = (one: RunView | undefined) =>
+  const stepsIn = (view: RunView | undefined) =>
     JSON.stringify(
-      one?.trace.records.flatMap((record) => (record.kind === 'step' ? [[record.actor, record.atMs, record.to]] : [])),
+      view?.trace.records.flatMap((record) => (record.kind === 'step' ? [[record.actor, record.atMs, record.to]] : [])),
     );
   const all = stepsIn(run);
   const lines = told.strikes.map(({ line }) => line);
@@ -39,7 +39,7 @@ export function vainFaults(text: string, simulate: Simulate, { run, told }: Play
 
 /** @returns when something was first so that can stand after `expect`: `bo holds the lock`, `a late write`. */
 export function happenedFirst(what: string, { told, run, stage }: Played): number | undefined {
-  const names = told.casts.flatMap((one) => one.names).concat(stage?.names ?? []);
+  const names = told.casts.flatMap((cast) => cast.names).concat(stage?.names ?? []);
   const { claim } = readExpected(`expect ${what}`, tokensOf(`expect ${what}`), names);
   if (!run || !stage) return undefined;
   if ('thing' in claim) return occurrences(claim.thing, run, stage)[0]?.atMs;

@@ -53,14 +53,18 @@ export function perform(told: Script, stage: Setup, simulate: Simulate, { seed =
       return [{ planned, fromMs: planned.strike.type === 'hang' ? workingFrom(atMs, planned, run) : atMs }];
     });
     // What comes first may keep the others from happening. Until then the run is the same as without it.
-    const [next] = due.sort((one, other) => one.fromMs - other.fromMs);
+    const [next] = due.sort((a, b) => a.fromMs - b.fromMs);
     if (!next) break;
     struck.push(next);
-    waiting = waiting.filter((one) => one !== next.planned);
+    waiting = waiting.filter((fault) => fault !== next.planned);
     run = runOf(told, stage, struck, simulate, seed);
   }
   const named = asWritten(stage.names);
-  const judged = told.expects.map((one) => ({ line: one.line, text: one.text, ...named(judge(one, run, stage)) }));
+  const judged = told.expects.map((expectation) => ({
+    line: expectation.line,
+    text: expectation.text,
+    ...named(judge(expectation, run, stage)),
+  }));
   const scenario = scenarioOf(told, stage, struck);
   return {
     told,
@@ -117,7 +121,7 @@ function scenarioOf({ settings, expects }: Script, stage: Setup, struck: readonl
     ...(asksZooKeeper && { ensemble: { tickTimeMs: 2000, servers: servers as 1 | 3 | 5 } }),
     // oxlint-disable-next-line typescript/no-useless-default-assignment -- false alarm: `cues` is optional
     script: [...(stage.cues ?? []), ...startCues(stage), ...done.flatMap(({ cues = [] }) => cues)].sort(
-      (one, other) => one.atMs - other.atMs,
+      (a, b) => a.atMs - b.atMs,
     ),
     faults: done.flatMap(({ faults = [] }) => faults),
     network: { latencyMs: [latencyMs / 2, (latencyMs * 3) / 2], loss: 0 },
@@ -145,7 +149,7 @@ export function faultsOf(
   const toMs = fromMs + (forMs ?? 600_000);
   const all = Array.from({ length: servers }, (_, at) => `server-${at + 1}`);
   return targets.flatMap((process): Fault[] => {
-    const others = all.filter((one) => one !== process);
+    const others = all.filter((other) => other !== process);
     switch (type) {
       case 'pause':
         return [{ type, process, fromMs, toMs }];
@@ -202,6 +206,6 @@ const stuckMs = 25_000;
 const steps = [100, 500, 1000, 5000, 10_000, 30_000, 60_000];
 
 function roundedUp(ms: number): number {
-  const step = steps.find((one) => ms / one <= 8) ?? 60_000;
+  const step = steps.find((step) => ms / step <= 8) ?? 60_000;
   return Math.ceil(ms / step) * step;
 }

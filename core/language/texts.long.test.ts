@@ -52,7 +52,7 @@ interface Guess {
 test.each(fixture<Guess>('guesses'))('guessed: $text', ({ text, pressed, verdict = '', says }) => {
   let played = play(text, simulate);
   if (says !== undefined) {
-    expect(played.mistakes.map((one) => one.says).join('\n')).toContain(says);
+    expect(played.mistakes.map((mistake) => mistake.says).join('\n')).toContain(says);
     return;
   }
   if (played.mistakes.length > 0) played = play(withOffers(text, played), simulate);

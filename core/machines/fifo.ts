@@ -19,10 +19,10 @@ export function fifoLength({ parts, left, last }: Fifo<unknown>): number {
   return parts.length * partLength - left + last.length;
 }
 
-export function enqueued<T>({ parts, left, last }: Fifo<T>, one: T): Fifo<T> {
+export function enqueued<T>({ parts, left, last }: Fifo<T>, item: T): Fifo<T> {
   return last.length < partLength
-    ? { parts, left, last: [...last, one] }
-    : { parts: [...parts, last], left, last: [one] };
+    ? { parts, left, last: [...last, item] }
+    : { parts: [...parts, last], left, last: [item] };
 }
 
 /** @returns the one at this place, from 0 at the front; undefined beyond the end. */

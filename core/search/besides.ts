@@ -12,7 +12,7 @@ export function besides(known: readonly string[], run: RunWithDecisions): RunWit
 
 /** More of the same is no other harm, nor is the same at another time: three charges instead of two. */
 export function isAmong(known: readonly string[], harm: string): boolean {
-  return known.some((one) => withoutAmounts(one) === withoutAmounts(harm));
+  return known.some((knownHarm) => withoutAmounts(knownHarm) === withoutAmounts(harm));
 }
 
 /** Plurals go with the numbers: `1 call`, `3 calls`. */

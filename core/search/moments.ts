@@ -25,7 +25,7 @@ interface Limits {
 export function momentsIn(records: readonly TraceRecord[], { sinceMs = 0, each, spares }: Limits): InjectionPoint[] {
   const found = new Map<string, InjectionPoint[]>();
   const typical = typicalIn(records);
-  const servers = [...new Set(records.flatMap((one) => (one.kind === 'session' ? [one.actor] : [])))].sort();
+  const servers = [...new Set(records.flatMap((record) => (record.kind === 'session' ? [record.actor] : [])))].sort();
   const isStruck = (who: string) => typical.has(who) && !spares.includes(who);
   const nameOf = messageNames();
 
@@ -81,7 +81,9 @@ export function momentsIn(records: readonly TraceRecord[], { sinceMs = 0, each, 
 
 /** @returns when an actor's process does or hears something: the moments that its freeze can come just before. */
 export function instantsOf(process: string, records: readonly TraceRecord[]): number[] {
-  return records.filter((one) => acts(one, []) && participantOf(one.actor) === process).map(({ atMs }) => atMs);
+  return records
+    .filter((record) => acts(record, []) && participantOf(record.actor) === process)
+    .map(({ atMs }) => atMs);
 }
 
 function acts({ kind, actor }: TraceRecord, servers: readonly string[]): boolean {
@@ -128,7 +130,7 @@ function thinned(list: readonly InjectionPoint[], most: number): InjectionPoint[
   const busy = list.filter(({ isIdle }) => !isIdle);
   const idle = list.filter(({ isIdle }) => isIdle);
   const kept = [...evenly(busy, most), ...evenly(idle, Math.max(0, most - busy.length))];
-  return kept.sort((one, other) => one.fromMs - other.fromMs);
+  return kept.sort((a, b) => a.fromMs - b.fromMs);
 }
 
 function evenly<T>(list: readonly T[], most: number): T[] {

@@ -7,7 +7,7 @@ import { bySize, decisionsOf, exact, type Trouble } from './trouble.ts';
 
 interface Limits {
   restartMs: number;
-  allows: (one: InjectionPoint) => boolean;
+  allows: (point: InjectionPoint) => boolean;
   spares: readonly string[];
   pairs: number;
 }
@@ -23,7 +23,7 @@ export function* pairs(
   limits: Limits,
 ): Generator<Counterexample | undefined, boolean> {
   const { allows, spares } = limits;
-  for (const first of attempts.firsts().sort((one, other) => bySize([one], [other]))) {
+  for (const first of attempts.firsts().sort((a, b) => bySize([a], [b]))) {
     const { records } = run(decisionsOf(first));
     const moments = momentsIn(records, { sinceMs: first.fromMs, each: 8, spares });
     for (const moment of inLeaps(moments.filter(allows))) {

@@ -21,7 +21,9 @@ const calm = Array.from({ length: 60 }, (_, at): TraceRecord => {
 });
 
 const pauseIn = (decisions: readonly Decision[]) =>
-  decisions.flatMap((one) => (one.type === 'strike' && one.fault.type === 'pause' ? [one.fault] : []));
+  decisions.flatMap((decision) =>
+    decision.type === 'strike' && decision.fault.type === 'pause' ? [decision.fault] : [],
+  );
 
 /** A run in which only freezes do harm, as said. */
 const harmedBy =

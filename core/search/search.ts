@@ -37,7 +37,7 @@ export interface Limits {
   /** Runs with two faults. */
   pairs: number;
   /** Which faults to try; all unless said. */
-  allows: (one: InjectionPoint) => boolean;
+  allows: (point: InjectionPoint) => boolean;
   /** Actors that no fault hits: people and observers. */
   spares: readonly string[];
 }
@@ -60,13 +60,13 @@ export function* search(run: RunWithDecisions, asked: Partial<Limits> = {}): Gen
   const limits = { ...usual, ...asked };
   const attempts = attemptsWith(run);
   const moments = momentsIn(attempts.calm.records, limits).filter(limits.allows);
-  const tried = kinds.map((kind) => ({ kind, moments: moments.filter((one) => one.kind === kind).length }));
+  const tried = kinds.map((kind) => ({ kind, moments: moments.filter((moment) => moment.kind === kind).length }));
   const best = new Map<TroubleKind | 'pair', Counterexample>();
   let isFirstPassDone = false;
 
   function report(isDone = false): SearchReport {
     const { runs, pairs, unknown, records } = attempts.count;
-    const found = [...best.values()].sort((one, other) => bySize(one.troubles, other.troubles));
+    const found = [...best.values()].sort((a, b) => bySize(a.troubles, b.troubles));
     return {
       calm: attempts.calm,
       found,

@@ -49,7 +49,7 @@ function searchFor(
   attempts: Attempts,
   { restartMs, longestMs }: Limits,
 ) {
-  const moments = all.filter((one) => one.kind === kind);
+  const moments = all.filter((point) => point.kind === kind);
   if (kind === 'lost') return lost(moments, attempts);
   return shortest(moments, attempts, kind === 'restarted' ? restartMs : 1, longestMs);
 }
@@ -60,5 +60,7 @@ export function plain(
   harmOf: (troubles: readonly Trouble[]) => string | undefined,
 ): Counterexample {
   const simple = troubles.map(({ first: _, ...one }) => one);
-  return troubles.some((one) => one.first) && harmOf(simple) === harm ? { troubles: simple, harm } : { troubles, harm };
+  return troubles.some((trouble) => trouble.first) && harmOf(simple) === harm
+    ? { troubles: simple, harm }
+    : { troubles, harm };
 }

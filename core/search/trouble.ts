@@ -44,10 +44,10 @@ export function decisionsOf({ kind, targets, message = '', fromMs, lastsMs, firs
 }
 
 /** Fewer faults are smaller; of equally many, those that last for less in all; of those, the more ordinary. */
-export function bySize(one: readonly Trouble[], other: readonly Trouble[]): number {
+export function bySize(a: readonly Trouble[], b: readonly Trouble[]): number {
   const lasts = (all: readonly Trouble[]) => all.reduce((sum, { lastsMs }) => sum + lastsMs, 0);
   const rank = (all: readonly Trouble[]) => Math.max(...all.map(({ kind }) => kinds.indexOf(kind)));
-  return one.length - other.length || lasts(one) - lasts(other) || rank(one) - rank(other);
+  return a.length - b.length || lasts(a) - lasts(b) || rank(a) - rank(b);
 }
 
 /** Runs count in microseconds. */

@@ -40,9 +40,9 @@ const fault = fc
 
 /** Two faults of a kind on one process must not overlap: it cannot be killed twice. */
 const faults = fc.array(fault, { maxLength: 6 }).map((all) =>
-  all.filter((one, at) => {
+  all.filter((fault, at) => {
     const before = all.slice(0, at);
-    return !before.some((other) => 'process' in one && 'process' in other && one.process === other.process);
+    return !before.some((other) => 'process' in fault && 'process' in other && fault.process === other.process);
   }),
 );
 const ask = fc.record({
@@ -154,7 +154,7 @@ function keepsItsWord(trace: Trace, plan: Plan): void {
     }
   }
   for (const name of names) {
-    const asked = plan.asked.map((one, at) => ({ ...one, id: `${at}` })).filter((one) => one.name === name);
+    const asked = plan.asked.map((request, at) => ({ ...request, id: `${at}` })).filter((other) => other.name === name);
     const inOrder = [...asked].sort((a, b) => a.atMs - b.atMs).map(({ id }) => id);
     const given = answers(trace, name);
     const created = inOrder.filter((id) => given.get(id)?.some(({ reply }) => reply['error'] === null));
@@ -167,7 +167,7 @@ function keepsItsWord(trace: Trace, plan: Plan): void {
     expect(
       zxids.map(({ id }) => id),
       `${name} writes in order`,
-    ).toEqual(inOrder.filter((id) => zxids.some((one) => one.id === id)));
+    ).toEqual(inOrder.filter((id) => zxids.some((zxid) => zxid.id === id)));
     for (const id of inOrder) expect(given.get(id), `one answer to ${id}`).toHaveLength(1);
   }
 }

@@ -66,7 +66,7 @@ describe.each(settings)('with a tick of $tickTimeMs ms and $timeoutMs ms asked f
   test.each(['gone', 'held'] as const)('%s as measured: the middle half in the band, and the median near', (what) => {
     // A few samples do not show a band to its ends, nor its median to the last percent.
     const [least, median, most] = setting[what];
-    const [, lower, middle, upper] = quartiles(over.map((one) => one[`${what}Ms`]));
+    const [, lower, middle, upper] = quartiles(over.map((run) => run[`${what}Ms`]));
     expect(lower).toBeGreaterThan(0.95 * least);
     expect(upper).toBeLessThan(1.05 * most);
     expect(Math.abs(middle - median)).toBeLessThan(0.15 * median);

@@ -10,7 +10,7 @@ export function lastingFaults() {
      */
     after<F extends Fault>(change: 'begins' | 'ends', fault: F): { now: F | undefined; overlaps: boolean } | undefined {
       if (change === 'ends' && !lasting.delete(fault)) return undefined;
-      const others = [...lasting].filter((one): one is F => isAlike(one, fault));
+      const others = [...lasting].filter((other): other is F => isAlike(other, fault));
       if (change === 'begins') lasting.add(fault);
       return { now: change === 'begins' ? fault : others.at(-1), overlaps: others.length > 0 };
     },
@@ -21,6 +21,6 @@ export function lastingFaults() {
   };
 }
 
-function isAlike(one: Fault, other: Fault): boolean {
-  return one.type === other.type && 'process' in one && 'process' in other && one.process === other.process;
+function isAlike(a: Fault, b: Fault): boolean {
+  return a.type === b.type && 'process' in a && 'process' in b && a.process === b.process;
 }

@@ -27,8 +27,8 @@ test.each([
   ['within another', pause(2500, 7500), pause(3500, 4500)],
   ['that begins before another ends', pause(2500, 5500), pause(4500, 7500)],
   ['as long as another', pause(2500, 7500), pause(2500, 7500)],
-])('a process is frozen until its last pause ends: one %s', (_, one, other) => {
-  const trace = run(one, other);
+])('a process is frozen until its last pause ends: one %s', (_, fault, other) => {
+  const trace = run(fault, other);
   expect(ticks(trace)).toEqual([1000, 2000, 7500, 8500, 9500]);
   expect(replay(trace, actors)).toEqual(trace);
 });

@@ -39,7 +39,7 @@ describe.skipIf(found?.kind !== 'java').each(['leader', 'follower'] as const)('t
 
   async function address(): Promise<string> {
     const leader = await ensemble.leader();
-    return (mode === 'leader' ? leader : ensemble.members.find((one) => one !== leader)!).hostPort;
+    return (mode === 'leader' ? leader : ensemble.members.find((member) => member !== leader)!).hostPort;
   }
 
   async function put(conversation: Conversation): Promise<Step[]> {

@@ -47,5 +47,5 @@ test('a run in parts is the same run, and rests after so many records', () => {
   const rests = [...simulateInParts(parts, { seed: header.seed, scenario }, 100)];
   expect(parts).toEqual(records);
   expect(rests).toHaveLength(Math.floor(records.length / 100));
-  expect(rests).toEqual(rests.toSorted((one, other) => one - other));
+  expect(rests).toEqual(rests.toSorted((a, b) => a - b));
 });

@@ -225,7 +225,9 @@ describe('B-6: a worker dies at work', () => {
 
   test('corrected, a resource can tell the second from the first: its token is larger', () => {
     const begun = toldByWorkers(dying(starved, taskRulesCorrected), 'begun').map(({ effect }) => effect);
-    const twice = begun.find((one, at) => begun.some((other, after) => after > at && other['task'] === one['task']))!;
+    const twice = begun.find((event, at) =>
+      begun.some((other, after) => after > at && other['task'] === event['task']),
+    )!;
     const tokens = begun.filter(({ task }) => task === twice['task']).map(({ token }) => Number(token));
     expect(tokens).toHaveLength(2);
     expect(tokens[1]).toBeGreaterThan(tokens[0]!);
@@ -305,9 +307,8 @@ describe('corrected, whatever breaks', () => {
     maxLength: 3,
   });
   const paused = (faults: readonly Fault[]) =>
-    faults.filter((one, at) => !faults.slice(0, at).some((other) => samePlace(one, other)));
-  const samePlace = (one: Fault, other: Fault) =>
-    'process' in one && 'process' in other && one.process === other.process;
+    faults.filter((fault, at) => !faults.slice(0, at).some((other) => samePlace(fault, other)));
+  const samePlace = (a: Fault, b: Fault) => 'process' in a && 'process' in b && a.process === b.process;
   const rules = fc.record({
     batch: fc.constantFrom(1, 3),
     watches: fc.boolean(),
@@ -340,7 +341,7 @@ describe('corrected, whatever breaks', () => {
         expect(new Set(finished.map(({ task }) => task)).size).toBe(finished.length);
         // Who stood still may begin with an old token after another with a newer one; it is the newest that finishes.
         for (const { task, token } of finished) {
-          const tokens = begun.filter((one) => one.task === task).map((one) => one.token);
+          const tokens = begun.filter((other) => other.task === task).map((claim) => claim.token);
           expect(token).toBe(Math.max(...tokens));
         }
       }),

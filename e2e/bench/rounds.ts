@@ -29,8 +29,8 @@ export async function interleaved<Name extends string>(
 }
 
 /** The median of the ratios within each round. */
-export function ratio(one: Measured, other: Measured): number {
-  return medianOf(one.rounds.map((value, round) => value / other.rounds[round]!));
+export function ratio(a: Measured, b: Measured): number {
+  return medianOf(a.rounds.map((value, round) => value / b.rounds[round]!));
 }
 
 export function measured(rounds: number[]): Measured {

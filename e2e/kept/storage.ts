@@ -33,7 +33,9 @@ export function storage(release: Release, tab: Tab): Probe[] {
 /** @returns everything that the finished page shows or tells a screen reader, with its `<details>` open. */
 export async function shownIn({ page, idle }: Tab): Promise<string> {
   await idle();
-  const closed = await page.$$eval('details:not([open])', (all) => all.map((one) => one.toggleAttribute('open')));
+  const closed = await page.$$eval('details:not([open])', (all) =>
+    all.map((element) => element.toggleAttribute('open')),
+  );
   if (closed.length > 0) await idle();
   return page.evaluate(() => {
     const controls = document.querySelectorAll('[aria-label], [aria-pressed], [aria-checked], [aria-selected], input');

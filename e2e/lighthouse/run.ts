@@ -72,9 +72,9 @@ async function measure(names: readonly string[], runs: number, site: string): Pr
   return found;
 }
 
-function said(one: Audit): string {
-  const { largestContentfulPaintMs, speedIndexMs } = one;
-  const graded = columns.map((measure) => `${bars[measure]!.title} ${one[measure]}`);
+function said(audit: Audit): string {
+  const { largestContentfulPaintMs, speedIndexMs } = audit;
+  const graded = columns.map((measure) => `${bars[measure]!.title} ${audit[measure]}`);
   return [...graded, `largest paint ${largestContentfulPaintMs}`, `speed index ${speedIndexMs}`].join(', ');
 }
 

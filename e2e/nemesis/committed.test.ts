@@ -9,7 +9,7 @@ const does = (session: string, change: LoggedChange, byServer = false) => ({ ses
 
 /** What came and went, by fencing token. */
 function lives(...asked: Pick<Transaction, 'session' | 'byServer' | 'changes'>[]): unknown[] {
-  return committed(asked.map((one, index) => ({ ...one, zxid: index + 1, atMs: index }))).map((entry) => {
+  return committed(asked.map((request, index) => ({ ...request, zxid: index + 1, atMs: index }))).map((entry) => {
     if (entry.is === 'created') return `${entry.token} created`;
     return entry.is === 'deleted' && `${entry.token} ${entry.how}`;
   });

@@ -25,14 +25,15 @@ export function committed(transactions: Iterable<Transaction>): Entry[] {
         const { path, siblings: count } = change;
         // ZooKeeper 3.8 may forget what a majority has logged, as long as it has told nobody (ZOOKEEPER-4712). The next znode
         // then gets the same number.
-        for (const one of here.values())
-          if (one.count === count && parentOf(one.path) === parentOf(path)) remove(one.path, 'byClient');
+        for (const ephemeral of here.values())
+          if (ephemeral.count === count && parentOf(ephemeral.path) === parentOf(path))
+            remove(ephemeral.path, 'byClient');
         here.set(path, { path, token: zxid, session, count });
         log.push({ atMs, is: 'created', path, token: zxid, session });
       } else if (change.type === 'deleted') remove(change.path, 'byClient');
       else if (change.type === 'sessionClosed')
-        for (const one of here.values())
-          if (one.session === session) remove(one.path, byServer ? 'sessionExpired' : 'sessionClosed');
+        for (const ephemeral of here.values())
+          if (ephemeral.session === session) remove(ephemeral.path, byServer ? 'sessionExpired' : 'sessionClosed');
   }
   return log;
 }

@@ -23,13 +23,13 @@ export function judge(log: readonly Entry[]): Violation[] {
     ...[takenInTurn, writesInOrder, certainInTime, toldOfRemoval],
     ...[nothingLeftBehind, everyoneGoesOn, everyoneListed, endedWell],
   ];
-  return checks.flatMap((check) => check(log)).sort((one, other) => one.atMs - other.atMs);
+  return checks.flatMap((check) => check(log)).sort((a, b) => a.atMs - b.atMs);
 }
 
 /** A holder was among the first of its line. So nobody gets past one who came earlier, and there are never too many. */
 function takenInTurn(log: readonly Entry[]): Violation[] {
   const readers = new Set(
-    log.flatMap((one) => (one.is === 'created' && one.path.includes('__rlock__') ? one.token : [])),
+    log.flatMap((entry) => (entry.is === 'created' && entry.path.includes('__rlock__') ? entry.token : [])),
   );
   const waiting = new Map<string, number[]>();
   const hadTurn = new Set<number>();

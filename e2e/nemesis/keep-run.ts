@@ -19,17 +19,17 @@ export function keepRun(folder: string, { log, violations }: Outcome, servers: r
   mkdirSync(folder, { recursive: true });
   servers.forEach((dataDir, index) => cpSync(dataDir, join(folder, `server-${index + 1}`), { recursive: true }));
   writeFileSync(join(folder, 'log.ndjson'), log.map((entry) => `${JSON.stringify(entry)}\n`).join(''));
-  const znodes = new Map(log.flatMap((one) => (one.is === 'created' ? [[one.token, one.path]] : [])));
-  for (const who of new Set(log.flatMap((one) => ('who' in one ? [one.who] : [])))) {
-    const own = log.filter((one) => 'who' in one && one.who === who);
-    writeFileSync(join(folder, `${who}.log`), own.map((one) => `${textOf(one, znodes)}\n`).join(''));
+  const znodes = new Map(log.flatMap((entry) => (entry.is === 'created' ? [[entry.token, entry.path]] : [])));
+  for (const who of new Set(log.flatMap((entry) => ('who' in entry ? [entry.who] : [])))) {
+    const own = log.filter((entry) => 'who' in entry && entry.who === who);
+    writeFileSync(join(folder, `${who}.log`), own.map((entry) => `${textOf(entry, znodes)}\n`).join(''));
   }
   const kept = `${folder} has the files of the servers and the logs of the clients`;
   const first = violations.find(({ line }) => line !== undefined);
   if (!first) return kept;
   const toMs = first.atMs + afterMs;
-  const holders = log.flatMap((one) =>
-    one.is === 'holds' && one.line === first.line && one.atMs < toMs ? [one.who] : [],
+  const holders = log.flatMap((entry) =>
+    entry.is === 'holds' && entry.line === first.line && entry.atMs < toMs ? [entry.who] : [],
   );
   const known = new Set([first.who, ...holders.slice(-mostHolders)]);
   const options = [

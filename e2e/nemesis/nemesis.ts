@@ -64,10 +64,10 @@ export async function nemesis({ programs, fenced, keep, ...settings }: Settings)
     await recovered(story, hosts, timeLimit(patienceMs, settings.signal));
     settings.signal?.throwIfAborted();
     story.note({ is: 'finishing' });
-    await Promise.all(contenders.map((one) => finish(one, story)));
+    await Promise.all(contenders.map((contender) => finish(contender, story)));
     const folders = ensemble.members.map(({ dataDir }) => dataDir);
     // The sort is stable: of the same time, what was committed comes first.
-    const log = [...committed(transactionsOf(folders)), ...story.entries].sort((one, other) => one.atMs - other.atMs);
+    const log = [...committed(transactionsOf(folders)), ...story.entries].sort((a, b) => a.atMs - b.atMs);
     const outcome = { log, violations: judge(log) };
     keep?.(outcome, folders);
     return outcome;
@@ -76,7 +76,7 @@ export async function nemesis({ programs, fenced, keep, ...settings }: Settings)
     settings.signal?.throwIfAborted();
     throw error;
   } finally {
-    await Promise.all(contenders.map((one) => one.stop()));
+    await Promise.all(contenders.map((contender) => contender.stop()));
     await ensemble.stop();
   }
 }

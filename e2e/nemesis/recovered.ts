@@ -19,7 +19,7 @@ export async function recovered(story: Journal, hosts: readonly string[], limit:
 }
 
 async function heldAgain({ entries, heard }: Journal, signal: AbortSignal): Promise<void> {
-  const left = new Set(entries.flatMap((one) => (one.is === 'asks' ? [`${one.who} ${one.line}`] : [])));
+  const left = new Set(entries.flatMap((entry) => (entry.is === 'asks' ? [`${entry.who} ${entry.line}`] : [])));
   for await (const said of heard(signal)) {
     if (said.is === 'holds') left.delete(`${said.who} ${said.line}`);
     if (left.size === 0) return;
@@ -29,9 +29,9 @@ async function heldAgain({ entries, heard }: Journal, signal: AbortSignal): Prom
 async function registered({ entries }: Journal, zk: ZooKeeper, signal: AbortSignal): Promise<void> {
   const isRegistered = async (who: string) => {
     const stat = await zk.exists(`${services}/${who}`).catch(() => null);
-    const last = entries.findLast((one) => one.is === 'connected' && one.who === who);
+    const last = entries.findLast((entry) => entry.is === 'connected' && entry.who === who);
     return last?.is === 'connected' && stat?.ephemeralOwner === last.session;
   };
-  for (const who of new Set(entries.flatMap((one) => (one.is === 'connected' ? [one.who] : []))))
+  for (const who of new Set(entries.flatMap((entry) => (entry.is === 'connected' ? [entry.who] : []))))
     while (!(await isRegistered(who))) await sleep(100, undefined, { signal });
 }

@@ -16,7 +16,7 @@ export async function strikeServer(
   signal: AbortSignal | undefined,
 ): Promise<void> {
   const leads = await leader().catch(() => undefined);
-  const others = members.filter((one) => one !== leads);
+  const others = members.filter((member) => member !== leads);
   const one = target === 'the leader' && leads ? leads : others[Math.floor(chance * others.length)]!;
   if (does === 'restart') for (const each of members) await restart(each, 'SIGTERM', forMs, signal);
   else if (does === 'kill') await restart(one, 'SIGKILL', forMs, signal);
@@ -29,15 +29,15 @@ export async function strikeServer(
 }
 
 async function restart(
-  one: Member,
+  member: Member,
   by: 'SIGTERM' | 'SIGKILL',
   afterMs: number,
   signal: AbortSignal | undefined,
 ): Promise<void> {
-  one.kill(by);
+  member.kill(by);
   await sleep(afterMs, undefined, { signal });
-  await one.start();
-  await one.serving(patienceMs);
+  await member.start();
+  await member.serving(patienceMs);
 }
 
 const delayMs = 200;
@@ -85,7 +85,7 @@ export async function strikeAsOperator(
   const name =
     place === services
       ? names[Math.floor(chance * names.length)]
-      : names.toSorted((one, other) => sequence(one).localeCompare(sequence(other)))[0];
+      : names.toSorted((a, b) => sequence(a).localeCompare(sequence(b)))[0];
   if (name === undefined) return;
   const path = `${place}/${name}`;
   // Answered in this order.

@@ -44,7 +44,7 @@ async function record(what: string): Promise<void> {
 }
 
 const asked = process.argv.slice(2);
-const isAsked = (what: string) => asked.some((one) => one === what || what.startsWith(`${one}/`));
-const named = asked.filter((one) => one.includes('/'));
+const isAsked = (what: string) => asked.some((candidate) => candidate === what || what.startsWith(`${candidate}/`));
+const named = asked.filter((name) => name.includes('/'));
 const wanted = asked.length === 0 ? recorded : new Set([...named, ...recorded.filter(isAsked)]);
 await Promise.all([...wanted].map(record));

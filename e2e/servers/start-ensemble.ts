@@ -101,7 +101,7 @@ export async function startEnsemble(start: EnsembleStart = {}, attempts = 3): Pr
 
   const members = ids.map(member);
   try {
-    await Promise.all(members.map((one) => one.serving()));
+    await Promise.all(members.map((member) => member.serving()));
   } catch (error) {
     await stop();
     // Another process took one of the ports before its server did.
@@ -112,7 +112,7 @@ export async function startEnsemble(start: EnsembleStart = {}, attempts = 3): Pr
     members,
     stop,
     async leader() {
-      for (const one of members) if (/leader|standalone/.test((await one.mode()) ?? '')) return one;
+      for (const member of members) if (/leader|standalone/.test((await member.mode()) ?? '')) return member;
       throw new Error('nobody leads');
     },
   };

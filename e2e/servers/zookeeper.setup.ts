@@ -14,11 +14,11 @@ declare module 'vitest' {
 export default async function setup(project: TestProject): Promise<(() => Promise<void>) | undefined> {
   const workers = Array.from({ length: project.config.maxWorkers });
   const started = await Promise.allSettled(workers.map(() => startZooKeeper({ tickTimeMs: 200 })));
-  const servers = started.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []));
+  const servers = started.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
   const stop = async () => {
     await Promise.all(servers.map((server) => server.stop()));
   };
-  const failed = started.find((one) => one.status === 'rejected');
+  const failed = started.find((result) => result.status === 'rejected');
   if (failed) {
     await stop();
     if (isCi()) throw failed.reason;

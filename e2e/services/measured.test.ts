@@ -50,9 +50,9 @@ describe('the machine has the order of every kept run, and its times within a se
 });
 
 test('every trial that can be run here has been recorded', () => {
-  const isKept = (one: (typeof cases)[number]) =>
-    entries.some(({ client, trouble }) => client === one.client && trouble === one.trouble);
-  expect(cases.filter((one) => one.client !== 'etcd-command' && !isKept(one))).toEqual([]);
+  const isKept = (trial: (typeof cases)[number]) =>
+    entries.some(({ client, trouble }) => client === trial.client && trouble === trial.trouble);
+  expect(cases.filter((trial) => trial.client !== 'etcd-command' && !isKept(trial))).toEqual([]);
 });
 
 test.each([

@@ -62,9 +62,9 @@ export async function runRealTrials(cases: readonly Case[], tools: Tools): Promi
     const rounds: Round[] = [];
     for (const group of groupsOf(cases)) rounds.push(await prepare(group, tools, keep));
     const played = await Promise.allSettled(rounds.map((round, at) => delay(apartMs * at).then(() => play(round))));
-    return played.flatMap((one) => {
-      if (one.status === 'rejected') throw one.reason;
-      return one.value;
+    return played.flatMap((result) => {
+      if (result.status === 'rejected') throw result.reason;
+      return result.value;
     });
   } finally {
     for (const thing of opened.reverse()) await thing.close();
@@ -74,8 +74,8 @@ export async function runRealTrials(cases: readonly Case[], tools: Tools): Promi
 const serverTroubleOf = ({ trouble }: Case) => (serverTroubles.includes(trouble) ? trouble : undefined);
 
 function groupsOf(cases: readonly Case[]): Case[][] {
-  const keyOf = (one: Case) => `${kindOf(one.client)} ${serverTroubleOf(one) ?? ''}`;
-  return [...new Set(cases.map(keyOf))].map((key) => cases.filter((one) => keyOf(one) === key));
+  const keyOf = (trial: Case) => `${kindOf(trial.client)} ${serverTroubleOf(trial) ?? ''}`;
+  return [...new Set(cases.map(keyOf))].map((key) => cases.filter((trial) => keyOf(trial) === key));
 }
 
 async function prepare(group: Case[], tools: Tools, keep: Keep): Promise<Round> {
@@ -90,12 +90,12 @@ async function prepare(group: Case[], tools: Tools, keep: Keep): Promise<Round> 
     return [player, lines];
   };
   const pairs: Pair[] = [];
-  for (const one of group) {
+  for (const trial of group) {
     const [[ana, anasLines], [bo, bosLines]] = await Promise.all([
-      join(one, anasWorkMs[one.trouble] ?? longMs),
-      join(one, longMs),
+      join(trial, anasWorkMs[trial.trouble] ?? longMs),
+      join(trial, longMs),
     ]);
-    pairs.push({ ...one, ana, bo, anasLines, bosLines });
+    pairs.push({ ...trial, ana, bo, anasLines, bosLines });
   }
   return { stage, pairs };
 }

@@ -29,9 +29,9 @@ function ordersOf(args: string[]): { chosen: Case[]; times: number; records: boo
   const known = new Set<string>([...cases.map(({ client }) => client), ...cases.map(({ trouble }) => trouble)]);
   const unknown = positionals.find((word) => !known.has(word));
   if (unknown !== undefined) throw new Error(`"${unknown}" can't be run here. These can: ${[...known].join(', ')}`);
-  const isChosen = (one: Case, key: keyof Case) =>
-    positionals.includes(one[key]) || !cases.some((other) => positionals.includes(other[key]));
-  const chosen = cases.filter((one) => isChosen(one, 'client') && isChosen(one, 'trouble'));
+  const isChosen = (trial: Case, key: keyof Case) =>
+    positionals.includes(trial[key]) || !cases.some((other) => positionals.includes(other[key]));
+  const chosen = cases.filter((trial) => isChosen(trial, 'client') && isChosen(trial, 'trouble'));
   if (chosen.length === 0) throw new Error(`"${positionals.join(' ')}" can't be run here: see docs/fidelity.md`);
   return { chosen, times, records: values.record === true };
 }

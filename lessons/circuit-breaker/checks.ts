@@ -23,7 +23,7 @@ export function opensOnlyWhenSick(share: number): Check {
       if (told) told.ok = ended.ok;
       if (from === 'closed' && to === 'open') {
         const known = [...calls.values()]
-          .filter((one) => one.ok !== null || atMs - one.atMs > silentMs)
+          .filter((call) => call.ok !== null || atMs - call.atMs > silentMs)
           .slice(-looksAt);
         const bad = known.filter(({ ok }) => !ok);
         const found = known.length > 0 ? bad.length / known.length : 0;
@@ -124,7 +124,7 @@ export function opensOnceHung(withinMs: number): Check {
     });
     const [first] = hung;
     if (!first) return didNotHappen(trace, 'the service does not hang in front of a breaker that is closed');
-    const { seq, opening, measured } = hung.find((one) => one.measured > withinMs) ?? first;
+    const { seq, opening, measured } = hung.find((candidate) => candidate.measured > withinMs) ?? first;
     if (!opening && !isComplete(trace)) return { verdict: 'unknown' };
     if (!opening) return { verdict: 'broken', why: 'it never opens', records: [seq] };
     const found = { measured, expected: withinMs, unit: 'ms' };

@@ -63,7 +63,7 @@ function writesTo(store: string, trace: Trace) {
   // A refused write isn't lost: its writer is told.
   const made = posted.filter(
     ({ type, id, replaces }) =>
-      type !== 'read' && !refusals.some((one) => one['id'] === id && one['replaces'] === replaces),
+      type !== 'read' && !refusals.some((refusal) => refusal['id'] === id && refusal['replaces'] === replaces),
   );
   const told = stepsOf(trace, store).flatMap(({ seq, effects }) =>
     effects

@@ -39,7 +39,7 @@ function lossesOf(trace: Trace): { who: string; seq: number }[] {
     );
     return next ? [{ who: place.who, seq: next.heard!.seq }] : [];
   });
-  return [...losses, ...usurped].sort((one, other) => one.seq - other.seq);
+  return [...losses, ...usurped].sort((a, b) => a.seq - b.seq);
 }
 
 /**

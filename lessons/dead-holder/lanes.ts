@@ -22,7 +22,7 @@ export const heartbeats: LaneOf = (run) => {
     ...marks.slice(1).map(({ atMs }) => ({ ...blank, atMs, says: 'keep coming' })),
     ...stops.map((atMs) => ({ ...blank, atMs, says: 'have stopped' })),
   ];
-  const spans = inTurn(changes.sort((one, other) => one.atMs - other.atMs));
+  const spans = inTurn(changes.sort((a, b) => a.atMs - b.atMs));
   return { id: 'heartbeats', name: 'Heartbeats', spans, marks };
 };
 

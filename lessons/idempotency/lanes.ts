@@ -81,7 +81,7 @@ function handlingIn(run: RunView): Step[] {
 /** Whose receipt it is: the key of the first request that got it. */
 function keyOf(steps: readonly Step[], { outcome }: Typed): unknown {
   const value = textOf(outcome, 'value');
-  const first = steps.flatMap(({ effects }) => effects).find((one) => textOf(one['outcome'], 'value') === value);
+  const first = steps.flatMap(({ effects }) => effects).find((event) => textOf(event['outcome'], 'value') === value);
   return steps.find(({ event }) => event.type === 'call' && event['call'] === first?.['call'])?.event['key'];
 }
 
@@ -102,7 +102,7 @@ export function storedKey(id: string, name: string): LaneOf {
     if (stepsOf(run, 'store').length === 0) return undefined;
     const changes = asked
       .filter(({ answer }) => answer)
-      .sort((one, other) => one.toMs - other.toMs)
+      .sort((a, b) => a.toMs - b.toMs)
       .flatMap(({ toMs, request: { request }, answer }) => {
         const result = textOf(answer?.event['result'], 'type') ?? '';
         const look = textOf(request, 'op') === 'release' ? undefined : looks[result];

@@ -189,6 +189,8 @@ export default lesson({
 
 /** A retry uses the key of the same order. */
 export function ordersIn({ records }: Trace): number {
-  const keys = records.map((one) => one.kind === 'step' && one.event['from'] === 'phone' && one.event['key']);
+  const keys = records.map(
+    (record) => record.kind === 'step' && record.event['from'] === 'phone' && record.event['key'],
+  );
   return new Set(keys.filter(Boolean)).size;
 }

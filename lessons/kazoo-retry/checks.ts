@@ -30,7 +30,7 @@ export function callsInTime(caller: string, knob: string, ending: Ending = 'anyt
       const counts = ending === 'anything' || outcome?.type === 'succeeded';
       return counts ? [{ seq: over.seq, tookMs: over.atMs - asked.atMs }] : [];
     });
-    const longest = calls.reduce((one, other) => (other.tookMs > one.tookMs ? other : one), { seq: 0, tookMs: 0 });
+    const longest = calls.reduce((a, b) => (b.tookMs > a.tookMs ? b : a), { seq: 0, tookMs: 0 });
     const found: Omit<Finding, 'verdict'> = { measured: Math.round(longest.tookMs), expected, unit: 'ms' };
     if (longest.tookMs <= expected) return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found };
     const why = `a call takes ${Math.round(longest.tookMs)} ms`;

@@ -29,7 +29,9 @@ test('a second try, like a call without a connection, waits until the network is
 
 test('the retry doesn’t try again after a timeout on the call', () => {
   const { records } = runOf(lesson, 'each');
-  const tries = records.filter((one) => one.kind === 'step' && one.actor === 'ana/call' && one.event.type === 'call');
+  const tries = records.filter(
+    (record) => record.kind === 'step' && record.actor === 'ana/call' && record.event.type === 'call',
+  );
   expect([tries.length, tookMs('each')]).toEqual([1, 500]);
 });
 

@@ -79,8 +79,8 @@ describe('which edition of a lesson a run is of', () => {
 /** What only stored links, traces and scripts name. */
 const earlier = [...lessons, ...sets].flatMap((lesson: Lesson) => lesson.earlier ?? []);
 const retired = allSets.filter((set) => !sets.includes(set));
-const variants = [...earlier, ...retired].flatMap((one: Lesson) =>
-  one.variants.map(({ id }) => [`${one.id}/${id}`, one, id] as const),
+const variants = [...earlier, ...retired].flatMap((lesson: Lesson) =>
+  lesson.variants.map(({ id }) => [`${lesson.id}/${id}`, lesson, id] as const),
 );
 
 test.each(variants)('%s still runs, has a figure, and keeps its claims', (_, lesson, id) => {

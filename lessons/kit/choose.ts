@@ -26,7 +26,8 @@ type Chosen = Pick<Lesson, 'id' | 'seed' | 'knobs'> & Partial<Pick<Lesson | Less
 /** @throws {ChoiceError} */
 export function findLesson<Named extends { id: string }>(lessons: readonly Named[], id: string): Named {
   const found = lessons.find((lesson) => lesson.id === id);
-  if (!found) throw new ChoiceError(`there is no lesson "${id}"; there is: ${lessons.map((one) => one.id).join(', ')}`);
+  if (!found)
+    throw new ChoiceError(`there is no lesson "${id}"; there is: ${lessons.map((lesson) => lesson.id).join(', ')}`);
   return found;
 }
 
@@ -39,9 +40,11 @@ export function choose<V extends Variant | VariantData>(
   { variant: id, seed, knobs: asked = [], decisions = [] }: RunRequest,
 ): Choices<V> {
   const { variants } = lesson;
-  const variant = id === undefined ? variants[0] : variants.find((one) => one.id === id);
+  const variant = id === undefined ? variants[0] : variants.find((variant) => variant.id === id);
   if (!variant)
-    throw new ChoiceError(`"${lesson.id}" has no variant "${id}"; it has: ${variants.map((one) => one.id).join(', ')}`);
+    throw new ChoiceError(
+      `"${lesson.id}" has no variant "${id}"; it has: ${variants.map((variant) => variant.id).join(', ')}`,
+    );
   const knobs = readKnobs(lesson, variant, asked);
   return {
     variant,
@@ -133,7 +136,7 @@ export function faultTargets({ scenario }: Pick<Variant, 'scenario'>, knobs: Kno
 export function strangerTo(cast: readonly string[], decision: Decision): string | undefined {
   if (decision.type !== 'strike') return undefined;
   const struck = 'between' in decision.fault ? decision.fault.between : [decision.fault.process];
-  return struck.find((one) => !cast.includes(one));
+  return struck.find((target) => !cast.includes(target));
 }
 
 /** A lesson as it was in a released version. */
@@ -153,10 +156,10 @@ interface Editions<L> extends Pick<Lesson, 'knobs'> {
 export function editionOf<L extends Editions<L>>(lesson: L, variant: string | undefined, knobs: readonly string[]): L {
   const { earlier } = lesson;
   if (!earlier) return lesson;
-  const has = (one: L) =>
-    (variant === undefined || one.variants.some(({ id }) => id === variant)) &&
-    knobs.every((id) => Object.hasOwn(one.knobs, id));
-  const isWhole = (one: L) => Object.keys(one.knobs).every((id) => knobs.includes(id));
+  const has = (edition: L) =>
+    (variant === undefined || edition.variants.some(({ id }) => id === variant)) &&
+    knobs.every((id) => Object.hasOwn(edition.knobs, id));
+  const isWhole = (edition: L) => Object.keys(edition.knobs).every((id) => knobs.includes(id));
   const isEarlier = has(earlier) && (!has(lesson) || (isWhole(earlier) && !isWhole(lesson)));
   return isEarlier ? editionOf(earlier, variant, knobs) : lesson;
 }

@@ -20,7 +20,9 @@ const nothing = { type: '' };
 
 /** @returns the edition of a lesson that has a run at full size, if any has. */
 export function withFullSize(today: Lesson): (Lesson & { fullSize: FullSize }) | undefined {
-  return [today, today.earlier].find((one): one is Lesson & { fullSize: FullSize } => one?.fullSize !== undefined);
+  return [today, today.earlier].find(
+    (lesson): lesson is Lesson & { fullSize: FullSize } => lesson?.fullSize !== undefined,
+  );
 }
 
 /**

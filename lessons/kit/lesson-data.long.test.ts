@@ -8,7 +8,9 @@ import { dataOf } from './lesson-data.ts';
 import type { Lesson, StoryLesson } from './lesson.ts';
 import { allSets } from '../extras/playground/sets.ts';
 
-const editions = [...lessons, ...allSets].flatMap((one: Lesson) => (one.earlier ? [one, one.earlier] : [one]));
+const editions = [...lessons, ...allSets].flatMap((lesson: Lesson) =>
+  lesson.earlier ? [lesson, lesson.earlier] : [lesson],
+);
 
 /** Names each machine by its id. It is replaced in the object that holds it, or its `toJSON` would write out all of it first. */
 function textOf(scenario: Scenario): string {
@@ -54,7 +56,10 @@ describe.each(editions.map((lesson) => ({ id: lesson.id, lesson, data: dataOf(le
         knobs[id] = Math.round(min + (max - min) * ((share * (1 + place)) % 1));
       for (const [place, variant] of lesson.variants.entries()) {
         const listed = new Set(data.variants[place]!.cast);
-        expect([variant.id, faultTargets(variant, knobs).filter((one) => !listed.has(one))]).toEqual([variant.id, []]);
+        expect([variant.id, faultTargets(variant, knobs).filter((target) => !listed.has(target))]).toEqual([
+          variant.id,
+          [],
+        ]);
       }
     });
   },

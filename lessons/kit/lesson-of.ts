@@ -26,11 +26,11 @@ export function lessonOf({ told, stage, scenario, figure }: Played): Lesson | un
         title,
         summary: '',
         scenario: () => scenario,
-        claims: told.expects.map((one) => ({
-          id: `line-${one.line}`,
-          statement: one.text,
+        claims: told.expects.map((expectation) => ({
+          id: `line-${expectation.line}`,
+          statement: expectation.text,
           check: () => (trace) => {
-            const { holds, says } = judge(one, runIn(trace, stage), stage);
+            const { holds, says } = judge(expectation, runIn(trace, stage), stage);
             return holds ? { verdict: 'holds' } : { verdict: 'broken', why: says };
           },
         })),

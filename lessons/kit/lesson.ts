@@ -73,7 +73,7 @@ export function variantOf<V extends { id: string }>(
   { id, variants }: { id: string; variants: readonly V[] },
   variant: string,
 ): V {
-  const found = variants.find((one) => one.id === variant);
+  const found = variants.find((candidate) => candidate.id === variant);
   if (!found) throw new RangeError(`"${id}" has no variant "${variant}"`);
   return found;
 }
@@ -239,7 +239,7 @@ function scenarioFrom<K extends string>(
   return {
     actors,
     ...(asksZooKeeper && { ensemble: { tickTimeMs: 2000, ...servers } }),
-    script: [...cues, ...(script?.(knobs) ?? [])].sort((one, other) => one.atMs - other.atMs),
+    script: [...cues, ...(script?.(knobs) ?? [])].sort((a, b) => a.atMs - b.atMs),
     faults: faults?.(knobs, place) ?? [],
     network: { latencyMs: [knobs.latencyMs / 2, (knobs.latencyMs * 3) / 2], loss: 0 },
     endMs,

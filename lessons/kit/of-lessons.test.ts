@@ -52,10 +52,10 @@ test.each(Object.entries(lanes))('%s says in sentences what it shows', (id, comp
   const endMs = Math.min(theirs.endMs, ours!.endMs);
   for (const lane of compared) {
     const [id, other = id] = lane.split('=');
-    const drawn = theirs.lanes.find((one) => one.id === id)!;
+    const drawn = theirs.lanes.find((lane) => lane.id === id)!;
     const their = barsOf(id === 'session' ? joined(drawn) : drawn, endMs);
     const our = barsOf(
-      ours!.lanes.find((one) => one.id === other)!,
+      ours!.lanes.find((lane) => lane.id === other)!,
       endMs,
     );
     const looks = (bars: typeof our) => bars.map((bar) => bar.slice(0, id === other ? 3 : 1));
@@ -74,7 +74,7 @@ test('orphan-lock draws Bo’s empty place in ZooKeeper’s lane, and its senten
   const ours = play(sentencesOf(lesson.id, defaultKnobs(lesson))!, simulate).figure!;
   const ghostsIn = ({ lanes }: Figure, id: string) =>
     barsOf(
-      lanes.find((one) => one.id === id)!,
+      lanes.find((lane) => lane.id === id)!,
       theirs.endMs,
     ).flatMap(([look, , , ...times]) => (look === 'ghost' ? times.map((ms) => Math.round(ms / 1000)) : []));
   expect([ghostsIn(theirs, 'place'), ghostsIn(ours, 'bo')]).toEqual([

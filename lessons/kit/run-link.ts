@@ -7,7 +7,7 @@ export const linkVersion = 1;
 /** @returns a run's query string. It names every knob, so that it opens the same run after a default changes. */
 export function queryOf(choices: Choices<{ id: string }>): string {
   const { seed, knobs, decisions } = askingFor(choices);
-  const all = [['v', String(linkVersion)], ['seed', seed], ...knobs, ...decisions.map((one) => ['do', one])];
+  const all = [['v', String(linkVersion)], ['seed', seed], ...knobs, ...decisions.map((decision) => ['do', decision])];
   return all.map(([key, value = '']) => `${key}=${encodeURIComponent(value)}`).join('&');
 }
 

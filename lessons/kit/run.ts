@@ -57,7 +57,7 @@ export function scenarioOf(
 export function decided(lesson: Pick<Lesson, 'turns'>, scenario: Scenario, decisions: readonly Decision[]): Scenario {
   if (decisions.length === 0) return scenario;
   const of = <T extends Decision['type']>(...types: T[]) =>
-    decisions.filter((one): one is Extract<Decision, { type: T }> => types.includes(one.type as T));
+    decisions.filter((decision): decision is Extract<Decision, { type: T }> => types.includes(decision.type as T));
   const cues = of('turn').flatMap(({ knob, value, atMs }) =>
     (lesson.turns?.[knob]?.(value) ?? []).map((cue) => ({ atMs, ...cue })),
   );
@@ -65,7 +65,7 @@ export function decided(lesson: Pick<Lesson, 'turns'>, scenario: Scenario, decis
   const healedMs = Math.max(...faults.map(({ toMs = 0 }) => toMs));
   return {
     ...scenario,
-    script: [...scenario.script, ...cues].sort((one, other) => one.atMs - other.atMs),
+    script: [...scenario.script, ...cues].sort((a, b) => a.atMs - b.atMs),
     faults: [...scenario.faults, ...faults],
     messageFaults: of('drop', 'delay', 'twice'),
     endMs: Math.max(scenario.endMs, healedMs + aftermathMs),

@@ -44,17 +44,17 @@ export function wordsFor(lesson: Lesson, choices: Choices) {
     happensWhen(trouble: Trouble): string {
       const { targets, fromMs } = trouble;
       const lane = lanes.find(({ id }) => id === targets[0]);
-      const span = lane?.spans.findLast((one) => one.fromMs <= fromMs && fromMs < one.toMs);
+      const span = lane?.spans.findLast((span) => span.fromMs <= fromMs && fromMs < span.toMs);
       const doing = span?.says && /[a-z]{3}/.test(span.says) ? ` (${span.says})` : '';
       return `${happens(trouble)} at ${durationOf(Math.round(fromMs / 10) * 10)}${doing}`;
     },
     /** What a check says is wrong, with names as the figure has them: `the report takes a write of Ana`. */
     harm: (why: string) =>
-      cast.reduce((text, one) => {
-        const lane = lanes.find(({ id }) => id === one)?.name ?? '';
-        const called = lane.startsWith('The ') ? `t${lane.slice(1)}` : whoIs(one);
+      cast.reduce((text, name) => {
+        const lane = lanes.find(({ id }) => id === name)?.name ?? '';
+        const called = lane.startsWith('The ') ? `t${lane.slice(1)}` : whoIs(name);
         // "A call" means any call, not the participant of that name.
-        return text.replaceAll(new RegExp(`(?<!\\b(?:an?|another) )\\b(?:the )?${one}\\b`, 'g'), called);
+        return text.replaceAll(new RegExp(`(?<!\\b(?:an?|another) )\\b(?:the )?${name}\\b`, 'g'), called);
       }, why),
   };
 }

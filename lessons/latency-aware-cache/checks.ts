@@ -17,7 +17,7 @@ function callsBy(trace: Trace, asker: string): Call[] {
     const { error } = (settled?.event['outcome'] ?? {}) as { error?: string };
     return { seq: (settled ?? asked).seq, tookMs: over.atMs - asked.atMs, error };
   });
-  return calls.sort((one, other) => one.seq - other.seq);
+  return calls.sort((a, b) => a.seq - b.seq);
 }
 
 /** What a caller is told that is turned away. */
@@ -28,7 +28,7 @@ export function answeredWithin(asker: string, withinMs: number): Check {
   return (trace) => {
     const calls = callsBy(trace, asker);
     if (calls.length === 0 || !isComplete(trace)) return { verdict: 'unknown' };
-    const slowest = calls.reduce((one, other) => (other.tookMs > one.tookMs ? other : one));
+    const slowest = calls.reduce((a, b) => (b.tookMs > a.tookMs ? b : a));
     const found = { measured: slowest.tookMs, expected: withinMs, unit: 'ms' };
     if (slowest.tookMs <= withinMs) return { verdict: 'holds', ...found };
     const late = calls.filter(({ tookMs }) => tookMs > withinMs);

@@ -51,7 +51,7 @@ export const nobodyLeads: BandOf = (lanes, _arrows, run) => {
   const led = lanes.filter(({ id }) => between.includes(id)).flatMap(({ spans }) => spans.filter(leads));
   return led.flatMap(({ toMs: fromMs }): Band[] => {
     if (fromMs >= overMs) return [];
-    const toMs = Math.min(run.endMs, ...led.filter((one) => one.toMs > fromMs).map((one) => one.fromMs));
+    const toMs = Math.min(run.endMs, ...led.filter((span) => span.toMs > fromMs).map((span) => span.fromMs));
     const tone = toMs - fromMs < seamlessMs ? 'done' : 'waits';
     return toMs > fromMs ? [{ between, fromMs, toMs, tone, label: 'nobody leads', short: 'no leader' }] : [];
   });

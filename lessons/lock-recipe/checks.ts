@@ -86,7 +86,7 @@ function wakingsIn(trace: Trace): Waking[] {
 
 function mostWoken(wakings: readonly Waking[]): number[] {
   const herds = wakings.map(({ woken }) => [...woken.values()]);
-  return herds.reduce((most, one) => (one.length > most.length ? one : most), []);
+  return herds.reduce((most, herd) => (herd.length > most.length ? herd : most), []);
 }
 
 /** Deleting a znode wakes at most this many locks. Measures the most that any znode woke. */
@@ -103,7 +103,7 @@ export function wokenAtOnce(most: number): Check {
 /** Deleting one znode wakes all of several waiters. Measures the most that any znode woke. */
 export const everyoneWakes: Check = (trace) => {
   const wakings = wakingsIn(trace);
-  const herd = mostWoken(wakings.filter(({ woken, waited }) => [...waited].every((one) => woken.has(one))));
+  const herd = mostWoken(wakings.filter(({ woken, waited }) => [...waited].every((waiter) => woken.has(waiter))));
   if (herd.length < 2)
     return didNotHappen(trace, 'no znode wakes all who wait', { measured: mostWoken(wakings).length });
   return { verdict: 'holds', records: herd.slice(0, 10), measured: herd.length };

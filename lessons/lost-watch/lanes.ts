@@ -48,7 +48,7 @@ function readsOnReturn(run: RunView): Price[] {
     .filter(({ to }, at) => to === 'following' && moves[at - 1]?.event.type === 'connected')
     .filter(({ event }) => event['id'] === 'read')
     .flatMap((step) => {
-      const read = known.findLast((one) => one.step.seq <= step.seq);
+      const read = known.findLast((price) => price.step.seq <= step.seq);
       return read ? [{ ...read, step }] : [];
     });
 }
@@ -91,7 +91,7 @@ function sessionSpans(run: RunView): Span[] {
 /** @returns when ZooKeeper ended a session or, if that is earlier or all that the trace has, when its client gave it up. */
 function expiryOf(run: RunView, id: unknown, sinceMs: number): number {
   const ended = run.trace.records.find(
-    (one) => one.kind === 'session' && one.change === 'expired' && one.session === id,
+    (record) => record.kind === 'session' && record.change === 'expired' && record.session === id,
   );
   const known = effectsIn(stepsOf(run, 'ana/session'), 'expired').find(({ atMs }) => atMs > sinceMs);
   return Math.min(ended?.atMs ?? Infinity, known?.atMs ?? Infinity);

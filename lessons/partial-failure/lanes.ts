@@ -58,7 +58,7 @@ export function stock(id: string, name: string): LaneOf {
     const lostMs = run.trace.records[lostAt ?? -1]?.atMs;
     if (lostMs !== undefined) changes.push({ atMs: lostMs, ...ground('harm', '0, and it’s on the shelf', '0') });
     // A lost message comes first, so that its label gets the best spot.
-    const arrows = arrowsOf(run, id, arrowOf).sort((one, other) => (one.arrivedMs ?? 0) - (other.arrivedMs ?? 0));
+    const arrows = arrowsOf(run, id, arrowOf).sort((a, b) => (a.arrivedMs ?? 0) - (b.arrivedMs ?? 0));
     return { id, name, spans: inTurn(changes), arrows: arrows.map(namingRetries) };
   };
 }

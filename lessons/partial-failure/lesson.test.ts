@@ -8,7 +8,7 @@ import lesson from './lesson.ts';
 
 /** The labels in a lane, each with its tone. */
 function lane(variant: string, id: string): string[] {
-  const { spans } = draw(lesson, runOf(lesson, variant)).lanes.find((one) => one.id === id)!;
+  const { spans } = draw(lesson, runOf(lesson, variant)).lanes.find((lane) => lane.id === id)!;
   return spans.flatMap(({ label, tone }) => (label ? [`${label}: ${tone}`] : []));
 }
 

@@ -99,7 +99,7 @@ function draw(strategy: RegistrarInput['strategy'], type: 'kill' | 'pause', forM
 /** A lane as text, in whole seconds: `6–14 ghost holds`. */
 function lane({ lanes }: Figure, id: string): string[] {
   const s = (ms: number) => Math.round(ms / 1000);
-  const spans = lanes.find((one) => one.id === id)?.spans ?? [];
+  const spans = lanes.find((lane) => lane.id === id)?.spans ?? [];
   const drawn = spans.filter(({ look, fromMs, toMs }) => look !== 'none' && toMs - fromMs > 100);
   return drawn.map(({ fromMs, toMs, look, tone, wrong }) =>
     [`${s(fromMs)}–${s(toMs)}`, look, tone, wrong && 'wrong'].filter(Boolean).join(' '),

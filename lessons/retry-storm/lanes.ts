@@ -43,7 +43,8 @@ export function load(id: string, name: string, server: string, users: string, se
       return { atMs, count: Math.round(recent.length / seconds) };
     });
     const changes = changesOf(run, server);
-    const capacityAt = (atMs: number) => 1000 / (changes.findLast((one) => one.atMs <= atMs)?.serviceMs ?? serviceMs);
+    const capacityAt = (atMs: number) =>
+      1000 / (changes.findLast((change) => change.atMs <= atMs)?.serviceMs ?? serviceMs);
     const spans = inTurn(stairs.map(({ atMs, count }) => ({ atMs, ...(count > capacityAt(atMs) ? tooMany : few) })));
     return { id, name, spans, stairs, limit: { count: 1000 / serviceMs, label: 'its capacity' } };
   };

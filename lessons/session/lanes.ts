@@ -27,15 +27,16 @@ export const anasSession: LaneOf = (run) => {
 /** @returns what ZooKeeper has noted of Ana's sessions. A recording has none of it. */
 function countsOf({ trace, index }: RunView): RecordOf<'session'>[] {
   return trace.records.filter(
-    (one): one is RecordOf<'session'> => one.kind === 'session' && index.sessions.owners.get(one.session) === 'ana',
+    (record): record is RecordOf<'session'> =>
+      record.kind === 'session' && index.sessions.owners.get(record.session) === 'ana',
   );
 }
 
 /** @returns her sessions after the first, whether or not she has an entry in them. */
 function laterSessionsOf(run: RunView): Interval[] {
   const counts = countsOf(run);
-  return [...new Set(counts.map((one) => one.session))].slice(1).map((id) => {
-    const own = counts.filter((one) => one.session === id);
+  return [...new Set(counts.map((count) => count.session))].slice(1).map((id) => {
+    const own = counts.filter((count) => count.session === id);
     return { fromMs: own[0]!.atMs, toMs: own.find(({ expiresMs }) => expiresMs === undefined)?.atMs ?? Infinity };
   });
 }

@@ -9,7 +9,7 @@ import type { LogReading } from '../kit/lesson.ts';
  */
 export function readLog(log: string): LogReading | undefined {
   const lines = log.split('\n');
-  const found = readClientLogs([{ name: 'client', lines: () => lines }]).flatMap((one) => diagnoseLoss(one) ?? []);
+  const found = readClientLogs([{ name: 'client', lines: () => lines }]).flatMap((log) => diagnoseLoss(log) ?? []);
   const worst = found.find(({ expired }) => expired) ?? found[0] ?? judgeWords(log);
   if (!worst) return undefined;
   const { text, whose, silentMs, timeoutMs, expired } = worst;

@@ -57,12 +57,12 @@ interface Change {
 }
 
 function readBegan(trace: Trace, { seq, actor }: RecordOf<'step'>): TraceRecord {
-  const own = trace.records.filter((one) => one.kind === 'step' && one.actor === actor && one.seq <= seq);
-  const asked = own.findLastIndex((one) => one.kind === 'step' && one.seq < seq && one.to === 'reading');
+  const own = trace.records.filter((record) => record.kind === 'step' && record.actor === actor && record.seq <= seq);
+  const asked = own.findLastIndex((record) => record.kind === 'step' && record.seq < seq && record.to === 'reading');
   const synced = own[asked];
   const isSynced = synced?.kind === 'step' && synced.from === 'syncing';
   const sync = isSynced
-    ? own.slice(0, asked).findLast((one) => one.kind === 'step' && one.to === 'syncing')
+    ? own.slice(0, asked).findLast((record) => record.kind === 'step' && record.to === 'syncing')
     : undefined;
   return sync ?? synced ?? own.at(-1)!;
 }
@@ -107,7 +107,7 @@ function judged(trace: Trace, does: string, useIn: (step: RecordOf<'step'>) => U
     const { began, version } = use;
     // A mark of their own is no newer value.
     const own = (record.event['body'] as { stat?: { mzxid: number } } | null | undefined)?.stat?.mzxid;
-    const newer = changes.find((one) => one.seq < began.seq && one.version > version && one.zxid !== own);
+    const newer = changes.find((change) => change.seq < began.seq && change.version > version && change.zxid !== own);
     if (!newer) continue;
     const why = `${participantOf(record.actor)} ${does} version ${version} after version ${newer.version} was confirmed`;
     return { verdict: 'broken', why, records: [record.seq], measured: began.atMs - newer.atMs, unit: 'ms' };

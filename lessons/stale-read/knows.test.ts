@@ -16,7 +16,7 @@ const corrected = draw(lesson, simulate('corrected'));
 function lane({ lanes }: Figure, id: string): string[] {
   const s = (ms: number) => (ms / 1000).toFixed(1);
   return lanes
-    .find((one) => one.id === id)!
+    .find((lane) => lane.id === id)!
     .spans.filter(({ fromMs, toMs }) => toMs - fromMs > 100)
     .map(({ fromMs, toMs, look, tone, wrong, label }) =>
       [`${s(fromMs)}–${s(toMs)}`, look, tone, wrong && 'wrong', label].filter(Boolean).join(' '),
@@ -31,7 +31,7 @@ test('a server that is cut off has the old value until it catches up, and the tw
 });
 
 test('it is marked when the server is cut off, and when it is back', () => {
-  const notes = asWritten.lanes.map((one) => one.notes?.map(({ atMs, text }) => `${text} ${atMs}`));
+  const notes = asWritten.lanes.map((lane) => lane.notes?.map(({ atMs, text }) => `${text} ${atMs}`));
   expect(notes).toEqual([undefined, undefined, ['cut off 1500', 'back 5500'], undefined]);
 });
 

@@ -55,12 +55,12 @@ export function knowledgeLane(actor: string, did = ''): LaneOf {
     const steps = stepsOf(run, actor);
     const states = steps.map(({ atMs, to }): LookChange => {
       const { mark, word } = wordsFor(run.words, actor, to);
-      const last = known.findLast((one) => one.atMs <= atMs);
+      const last = known.findLast((entry) => entry.atMs <= atMs);
       if (mark === 'waits' || mark === 'calls') return { atMs, look: 'thin', tone: mark, says: word };
       if (!last) return { atMs, ...blank };
       if (mark === 'done') return { atMs, ...acted(did, last.value, last.outdatedMs <= atMs) };
       if (machineOf(actor) === 'writer') return { atMs, ...blank, says: `wrote the ${last.value}` };
-      const label = steps.some((one) => one.to === 'marking' && one.atMs < atMs) ? 'packs again' : 'packs';
+      const label = steps.some((step) => step.to === 'marking' && step.atMs < atMs) ? 'packs again' : 'packs';
       return { atMs, look: 'bar', tone: 'holds', label, says: `packs for the ${last.value}` };
     });
     const outdated = known.map(({ atMs, outdatedMs }, i) => {
@@ -102,7 +102,7 @@ function readIn(run: RunView, { toMs, answer }: RequestInterval, who: string): A
   const arrival = records[records[answer?.cause ?? -1]?.cause ?? -1];
   const number = numberOf(fieldOf(answer?.event['body'], 'stat'), 'version');
   if (arrival?.kind !== 'arrive' || number === undefined) return [];
-  const known = knownValues(run).find((one) => one.who === who && one.atMs === toMs);
+  const known = knownValues(run).find((candidate) => candidate.who === who && candidate.atMs === toMs);
   const sentMs = records[arrival.cause ?? -1]?.atMs ?? toMs;
   const tone = known && known.outdatedMs <= toMs ? 'harm' : 'calls';
   return [
@@ -120,7 +120,7 @@ function readIn(run: RunView, { toMs, answer }: RequestInterval, who: string): A
 
 /** A write is drawn as what became of it at the leader, with the number of the version that a reader names. */
 function writeIn({ trace }: RunView, ask: RequestInterval, actor: string): Arrow[] {
-  const leader = trace.records.findLast((one) => one.kind === 'ensemble' && one.change === 'leading')?.actor;
+  const leader = trace.records.findLast((record) => record.kind === 'ensemble' && record.change === 'leading')?.actor;
   const error = ask.answer?.event['error'];
   if (!leader || (error !== null && error !== 'BadVersion')) return [];
   const arrow = arrowOf(ask, participantOf(actor), leader);
@@ -133,8 +133,8 @@ function writeIn({ trace }: RunView, ask: RequestInterval, actor: string): Arrow
 /** @returns what everybody knew, and when a newer value was confirmed: Infinity, never. */
 function knownValues({ trace }: RunView): (Known & { outdatedMs: number })[] {
   const known = knownIn(trace);
-  return known.map((one) => {
-    const newer = known.find(({ zxid, isConfirmation }) => isConfirmation && zxid > one.zxid);
-    return { ...one, outdatedMs: newer?.atMs ?? Infinity };
+  return known.map((other) => {
+    const newer = known.find(({ zxid, isConfirmation }) => isConfirmation && zxid > other.zxid);
+    return { ...other, outdatedMs: newer?.atMs ?? Infinity };
   });
 }

@@ -13,7 +13,7 @@ function announcing({ records }: Trace, effect: string, task?: string): RecordOf
   return records.filter(
     (record): record is RecordOf<'step'> =>
       record.kind === 'step' &&
-      record.effects.some((one) => one.type === effect && (task === undefined || one['task'] === task)),
+      record.effects.some((event) => event.type === effect && (task === undefined || event['task'] === task)),
   );
 }
 

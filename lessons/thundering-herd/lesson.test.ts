@@ -22,7 +22,7 @@ test('once workers are idle, requests queue up above the limit: about one for ea
 
 test('the more tasks are left, the fewer pages the shop loses', () => {
   const lost = [8, 12, 16, 20].map((longTasks) => shopIsServed(run('as-written', { longTasks })).measured!);
-  expect(lost).toEqual([...new Set(lost)].sort((one, other) => other - one));
+  expect(lost).toEqual([...new Set(lost)].sort((a, b) => b - a));
   expect(lost.at(-1)).toBe(0);
 });
 

@@ -19,7 +19,7 @@ export const noLateWrite: Check = (trace) => {
   if (harmed.length === 0) return fine(trace);
   const records = harmed.flatMap(({ writes }) => writes.filter(({ fate }) => fate === 'late').map(({ seq }) => seq));
   const why = `a report takes a write by an earlier holder after one by a later, with ${namesOf(harmed)}`;
-  return { verdict: 'broken', why, records: records.sort((one, other) => one - other) };
+  return { verdict: 'broken', why, records: records.sort((a, b) => a - b) };
 };
 
 export const nobodyStuck: Check = (trace) => {
@@ -31,7 +31,7 @@ export const nobodyStuck: Check = (trace) => {
 /** Of the locks in the run, it happens with these and with no other. */
 export function exactly(happens: (history: History) => boolean, ...expected: Service[]): Check {
   return (trace) => {
-    const odd = historiesOf(trace).filter((one) => happens(one) !== expected.includes(one.service));
+    const odd = historiesOf(trace).filter((history) => happens(history) !== expected.includes(history.service));
     return odd.length === 0 ? fine(trace) : didNotHappen(trace, `it is the other way round with ${namesOf(odd)}`);
   };
 }

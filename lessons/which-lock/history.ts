@@ -65,7 +65,7 @@ function writesOf(trace: Trace, { id }: ServiceLock, turns: readonly Turn[]): Wr
     .map(({ atMs, seq, event, effects }): Write => {
       const who = participantOf(String(event['from']));
       if (textOf(effects[0]?.['message'], 'type') !== 'written') return { who, atMs, seq, fate: 'refused' };
-      const turn = turns.findLastIndex((one) => one.who === who && one.fromMs <= atMs);
+      const turn = turns.findLastIndex((turn) => turn.who === who && turn.fromMs <= atMs);
       latest = Math.max(latest, turn);
       return { who, atMs, seq, fate: turn < latest ? 'late' : 'taken' };
     });

@@ -27,7 +27,7 @@ const blinkMs = 60;
 /** @param stretches a look can only change where one of these begins or ends. */
 function sampled(stretches: readonly Interval[], lookAt: (atMs: number) => Look): Span[] {
   const edges = stretches.flatMap(({ fromMs, toMs }) => [fromMs, toMs]).filter(Number.isFinite);
-  const lasting = edges.sort((one, other) => one - other).filter((atMs, i) => !(edges[i + 1]! - atMs < blinkMs));
+  const lasting = edges.sort((a, b) => a - b).filter((atMs, i) => !(edges[i + 1]! - atMs < blinkMs));
   return inTurn(lasting.map((atMs) => ({ ...lookAt(atMs), atMs })));
 }
 
@@ -64,7 +64,7 @@ export const bo: LaneOf = (run) => {
 /** Whose a lock is, why Bo waits for it, and what becomes of the writes under it. */
 export function lockLane({ id }: ServiceLock): LaneOf {
   return (run) => {
-    const history = historiesOf(run.trace).find((one) => one.id === id);
+    const history = historiesOf(run.trace).find((history) => history.id === id);
     if (!history) return undefined;
     const absences = absencesOf(run);
     const down = faultIntervals(run, 'kill', id);

@@ -19,7 +19,7 @@ test('no path is the front page; a lesson without more is its usual run', () => 
 });
 
 test('a lesson that is not loaded yet is coming; one that there is not is a problem', () => {
-  const others = lessons.filter((one) => one !== lesson);
+  const others = lessons.filter((other) => other !== lesson);
   expect(parseAddress('#/timing-not-load/lock?at=5', others, all)).toEqual({ page: 'coming', lesson: lesson.id });
   expect(parseAddress('#/timing-not-lode', others, all)).toMatchObject({
     sentence: `There is no lesson “timing-not-lode”; there is: ${all.map(({ id }) => id).join(', ')}.`,

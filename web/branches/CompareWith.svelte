@@ -23,7 +23,8 @@
       .filter((variant) => variant !== run.variant)
       .map((beside) => ({ name: beside.title, to: { ...run, beside } })),
   ]);
-  const keyOf = (one: RunAddress) => (one.beside === 'recorded' ? one.beside : runKey(besideOf(one) ?? one));
+  const keyOf = (address: RunAddress) =>
+    address.beside === 'recorded' ? address.beside : runKey(besideOf(address) ?? address);
   const chosen = $derived(run.beside ? others.findIndex(({ to }) => keyOf(to) === keyOf(run)) : 'none');
 </script>
 

@@ -61,10 +61,12 @@ function struckBy(fault: FaultDecision['fault']): string {
 
 /** @returns what the reader did last. To cut somebody off from everyone takes a decision for each of the others. */
 export function lastChange(decisions: readonly Decision[]): Decision[] {
-  const cutOf = (one: Decision | undefined) =>
-    one?.type === 'strike' && one.fault.type === 'partition' ? JSON.stringify(lastingOf([one])) : undefined;
+  const cutOf = (decision: Decision | undefined) =>
+    decision?.type === 'strike' && decision.fault.type === 'partition'
+      ? JSON.stringify(lastingOf([decision]))
+      : undefined;
   const cut = cutOf(decisions.at(-1));
-  return decisions.slice(cut === undefined ? -1 : decisions.findLastIndex((one) => cutOf(one) !== cut) + 1);
+  return decisions.slice(cut === undefined ? -1 : decisions.findLastIndex((decision) => cutOf(decision) !== cut) + 1);
 }
 
 /** @returns whom a change strikes and for how long; undefined unless it is a fault with an end. */
@@ -76,8 +78,10 @@ export function lastingOf([first]: readonly Decision[]): { who: string; fromMs: 
 /** @returns the same decisions, with another end to the last change. */
 export function endingAt(decisions: readonly Decision[], toMs: number): Decision[] {
   const change = lastChange(decisions);
-  return decisions.map((one) =>
-    one.type === 'strike' && change.includes(one) ? { ...one, fault: { ...one.fault, toMs } } : one,
+  return decisions.map((decision) =>
+    decision.type === 'strike' && change.includes(decision)
+      ? { ...decision, fault: { ...decision.fault, toMs } }
+      : decision,
   );
 }
 
@@ -129,14 +133,15 @@ function effectMs(decision: Decision, flights: Flights): number | undefined {
  * @param made decisions of the run that is left, whose messages `flights` are.
  */
 export function fork(made: readonly Decision[], next: Decision, flights: Flights): Decision[] {
-  return [...made.filter((one) => comesBefore(one, next, flights)), next];
+  return [...made.filter((decision) => comesBefore(decision, next, flights)), next];
 }
 
-function comesBefore(one: Decision, next: Decision, flights: Flights): boolean {
-  if ('message' in one && 'message' in next) return placeOf(one.message, flights) < placeOf(next.message, flights);
-  const [oneMs, nextMs] = [effectMs(one, flights) ?? Infinity, effectMs(next, flights) ?? 0];
+function comesBefore(decision: Decision, next: Decision, flights: Flights): boolean {
+  if ('message' in decision && 'message' in next)
+    return placeOf(decision.message, flights) < placeOf(next.message, flights);
+  const [oneMs, nextMs] = [effectMs(decision, flights) ?? Infinity, effectMs(next, flights) ?? 0];
   // A fault is the first thing to happen at its instant: what is sent then has another name with it than without.
-  return 'message' in one ? oneMs < nextMs : oneMs <= nextMs;
+  return 'message' in decision ? oneMs < nextMs : oneMs <= nextMs;
 }
 
 function placeOf(message: MessageName, flights: Flights): number {

@@ -33,7 +33,7 @@ type Placed = ChartLayout & { boxes: ChartBox[] };
 export function layoutOf(root: AnyStateNode, width: number): ChartLayout {
   const tries = shares.map((share) => packed(childrenOf(root), width, width * share));
   const fitting = tries.filter((each) => each.width <= width);
-  return (fitting.length > 0 ? fitting : tries).reduce((one, other) => (other.height < one.height ? other : one));
+  return (fitting.length > 0 ? fitting : tries).reduce((a, b) => (b.height < a.height ? b : a));
 }
 
 /**

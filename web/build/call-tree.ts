@@ -52,21 +52,23 @@ export function placed(calls: readonly TracedCall[]): Placed {
     .parentId(({ id }) => (id === calls[0]?.id ? null : id.slice(0, id.lastIndexOf('.'))));
   const place = tree<TracedCall>()
     .nodeSize([1, 1])
-    .separation((one, other) => (one.parent === other.parent ? 1 : 1.4));
+    .separation((a, b) => (a.parent === b.parent ? 1 : 1.4));
   return place(spelt([...calls]));
 }
 
 function rowsOf(root: Placed): Placed[][] {
-  return Array.from({ length: root.height + 1 }, (_, depth) => root.descendants().filter((one) => one.depth === depth));
+  return Array.from({ length: root.height + 1 }, (_, depth) =>
+    root.descendants().filter((placed) => placed.depth === depth),
+  );
 }
 
 /** @returns a row, cut where calls begin or cease to be for nobody. */
 function runsOf(row: readonly Placed[]): Placed[][] {
   const runs: Placed[][] = [];
-  for (const one of row) {
+  for (const placed of row) {
     const run = runs.at(-1);
-    if (run?.[0]!.data.isForNobody === one.data.isForNobody) run.push(one);
-    else runs.push([one]);
+    if (run?.[0]!.data.isForNobody === placed.data.isForNobody) run.push(placed);
+    else runs.push([placed]);
   }
   return runs;
 }

@@ -54,7 +54,7 @@ const shows: Record<TermId, string> = {
 /** @returns the variants that a beat draws: those that it lists, or else the story's own while it plays. */
 function variantsAt(lesson: string, beat: string): string[] {
   const story = readFileSync(new URL(`../../lessons/${lesson}/story.md`, import.meta.url), 'utf8');
-  const text = story.split(/^## /m).find((one) => new RegExp(`\\{#${beat}[ }]`).test(one)) ?? '';
+  const text = story.split(/^## /m).find((section) => new RegExp(`\\{#${beat}[ }]`).test(section)) ?? '';
   if (/^(compare|real|end):/.test(text)) return [...text.matchAll(/^- ([\w-]+)/gm)].map(([, variant]) => variant!);
   return /^until:/m.test(text) ? [/^run: (.+)$/m.exec(text)?.[1] ?? 'as-written'] : [];
 }

@@ -48,7 +48,7 @@ function mapPage(atlas: Atlas): Placeholders {
 }
 
 function mapsOfLesson(root: string, lesson: StoryLesson): Atlas {
-  const beat = makeStory(root, lesson).beats.find((one) => one.kind === 'remedies')!;
+  const beat = makeStory(root, lesson).beats.find((beat) => beat.kind === 'remedies')!;
   const map = lesson.story.map!;
   return cached(['maps', lesson.id, beat.number, beat.runs], lesson.id, () =>
     atlasOf(lesson, map, beat, (variant) => wholeSurvey(map, runsOf(lesson, map, variant), lesson.seed)),

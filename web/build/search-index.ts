@@ -42,8 +42,8 @@ function entriesOf(root: string): SearchEntry[] {
     return { kind: 'term', title: term, place: 'Glossary', href, keywords: also, text: says };
   });
   const ground = sets.map(({ id, title, summary, question, variants }): SearchEntry => {
-    const keywords = variants.map((one) => one.title).join(', ');
-    const text = [summary, question, ...variants.map((one) => one.summary)].join(' ');
+    const keywords = variants.map((variant) => variant.title).join(', ');
+    const text = [summary, question, ...variants.map((variant) => variant.summary)].join(' ');
     return { kind: 'set', title, place: 'Playground', href: `./explore.html#/${id}`, keywords, text };
   });
   const manual = manualEntries(root).map(({ title, href, text }): SearchEntry => {

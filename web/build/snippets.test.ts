@@ -21,7 +21,7 @@ describe.each(folders.filter((id) => readSnippets(root, id).length > 0))('%s', (
       expect(lines.length).toBeLessThanOrEqual(12);
       expect(lines.filter((line) => line.length > 64)).toEqual([]);
       expect(words.length).toBeLessThanOrEqual(170);
-      expect(ranWith.filter((one) => !/ \d/.test(one))).toEqual([]);
+      expect(ranWith.filter((library) => !/ \d/.test(library))).toEqual([]);
     },
   );
 });

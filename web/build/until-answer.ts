@@ -13,7 +13,7 @@ export function untilAnswer({ lanes, arrows, endMs }: Figure): { nowMs: number; 
     ...lanes.flatMap(({ id, spans }) =>
       spans.filter(({ tone }) => tone === 'harm').map(({ fromMs }) => ({ atMs: fromMs, lane: id })),
     ),
-  ].sort((one, other) => one.atMs - other.atMs);
+  ].sort((a, b) => a.atMs - b.atMs);
   const { atMs, lane } = harms[0] ?? { atMs: endMs * 0.8, lane: lanes.at(-1)!.id };
   return { nowMs: atMs - 1, ahead: [{ lanes: [lane], label: '?' }] };
 }

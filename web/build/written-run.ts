@@ -6,7 +6,7 @@ import { cached } from './generator/cache.ts';
 
 /** @returns the figure of an example on `write.html`. @param name as on its button. */
 export function writtenRun(name: string): Figure {
-  const text = beginnings.find((one) => one.name === name)?.text ?? '';
+  const text = beginnings.find((beginning) => beginning.name === name)?.text ?? '';
   const figure = cached(['text', text], undefined, () => play(text, simulate).figure);
   if (!figure) throw new Error(`there is no run of the text "${name}"`);
   return figure;

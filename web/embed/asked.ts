@@ -33,7 +33,7 @@ export function courseOf(
   const [beat, time] = [read('beat'), read('at')];
   if (beat !== null) {
     const at = stops.findIndex((stop) => [stop.beat, ...(stop.was ?? [])].map(String).includes(beat));
-    const there = beats.map((one) => one.beat).join(', ');
+    const there = beats.map((beat) => beat.beat).join(', ');
     if (at === -1) throw new RangeError(`"${id}" shows no beat "${beat}" here; it shows: ${there}`);
     return { stops, at };
   }

@@ -80,9 +80,9 @@ function elementOf(shape: Shape): string {
 /** As looks.ts, which needs a style sheet. */
 function inkOf(look: string): string {
   const words = look.split(' ');
-  const colour = words.map((word) => colours[word]).find((one) => one !== undefined) ?? 'currentColor';
-  const filled = words.map((word) => fills[word]).find((one) => one !== undefined);
-  const drawn = words.map((word) => strokes[word]).find((one) => one !== undefined);
+  const colour = words.map((word) => colours[word]).find((other) => other !== undefined) ?? 'currentColor';
+  const filled = words.map((word) => fills[word]).find((other) => other !== undefined);
+  const drawn = words.map((word) => strokes[word]).find((other) => other !== undefined);
   const fill = filled === undefined ? ' fill="none"' : ` fill="${colour}" fill-opacity="${filled}"`;
   return drawn === undefined ? fill : `${fill} stroke="${colour}" ${drawn}`;
 }

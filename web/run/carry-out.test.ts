@@ -122,7 +122,7 @@ describe('the run of a story, in the hands of its reader', () => {
       });
     const asWritten = strokes('as-written');
     const dangers = asWritten.map(({ danger }) => danger);
-    expect(dangers).toEqual([...dangers].sort((one, other) => one - other));
+    expect(dangers).toEqual([...dangers].sort((a, b) => a - b));
     expect(new Set(asWritten.map(({ outcome }) => outcome))).toEqual(new Set(['well', 'harm']));
     expect(asWritten[0]!.knobs).toHaveProperty('silenceMs', dangers[0]);
     expect(strokes('corrected').every(({ outcome }) => outcome === 'well')).toBe(true);

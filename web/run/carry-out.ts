@@ -71,7 +71,7 @@ function* atFullSize(today: Lesson): Generator<RunReply> {
 /** The page knows who may take part, not who does with these knobs: nothing befalls those who don't. */
 function choicesIn({ knobs, decisions }: RunJob, variant: Variant): Omit<Choices, 'seed'> {
   const cast = decisions.length > 0 ? faultTargets(variant, knobs) : [];
-  return { variant, knobs, decisions: decisions.filter((one) => strangerTo(cast, one) === undefined) };
+  return { variant, knobs, decisions: decisions.filter((decision) => strangerTo(cast, decision) === undefined) };
 }
 
 function find(job: RunJob, known: readonly Lesson[]): { lesson: Lesson; variant: Variant } {

@@ -36,8 +36,8 @@ function partedMoments(here: readonly Moment[], there: readonly Moment[]): Diver
   return { atMs, sentence: `${where}: “${told?.caption}” Not ${else_}.` };
 }
 
-function sameMoment(one: Moment, other: Moment): boolean {
-  return one.atMs === other.atMs && one.caption === other.caption;
+function sameMoment(a: Moment, b: Moment): boolean {
+  return a.atMs === b.atMs && a.caption === b.caption;
 }
 
 /** What keeps sessions alive is not on view, and may differ unseen. */
@@ -58,7 +58,7 @@ function partedFlights(here: Read, there: Read): Divergence | undefined {
   return { atMs: first.sentMs, sentence: `${capital(messageOf(first))} is sent only in ${where}.` };
 }
 
-function firstPair<T>(here: readonly T[], there: readonly T[], same: (one: T, other: T) => boolean) {
+function firstPair<T>(here: readonly T[], there: readonly T[], same: (a: T, b: T) => boolean) {
   for (let i = 0; i < Math.max(here.length, there.length); i++) {
     const [one, other] = [here[i], there[i]];
     if (one === undefined || other === undefined || !same(one, other)) return [one, other] as const;
@@ -66,12 +66,12 @@ function firstPair<T>(here: readonly T[], there: readonly T[], same: (one: T, ot
   return undefined;
 }
 
-function sameSend(one: Flight, other: Flight): boolean {
-  return one.sentMs === other.sentMs && one.from === other.from && one.to === other.to && one.label === other.label;
+function sameSend(a: Flight, b: Flight): boolean {
+  return a.sentMs === b.sentMs && a.from === b.from && a.to === b.to && a.label === b.label;
 }
 
-function alike(one: Flight, other: Flight): boolean {
-  return sameSend(one, other) && one.endMs === other.endMs && one.lost === other.lost;
+function alike(a: Flight, b: Flight): boolean {
+  return sameSend(a, b) && a.endMs === b.endMs && a.lost === b.lost;
 }
 
 function messageOf({ label, from, to, kind }: Flight): string {

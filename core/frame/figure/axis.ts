@@ -24,7 +24,7 @@ const steps = [1, 2, 5].flatMap((digit) => [1, 10, 100, 1000, 10_000].map((power
 const secondSteps = [
   15_000, 30_000, 60_000, 120_000, 300_000, 600_000, 1_800_000, 3_600_000, 10_800_000, 43_200_000, 86_400_000,
 ];
-const allSteps = [...steps.filter((step) => step <= 10_000), ...secondSteps].sort((one, other) => one - other);
+const allSteps = [...steps.filter((step) => step <= 10_000), ...secondSteps].sort((a, b) => a - b);
 
 /** @returns instants for the axis, as close together as `gap` pixels allow. */
 export function ticksOf({ fromMs, toMs, left, right, startedAtMs = 0 }: Axis, gap: number): number[] {

@@ -56,9 +56,7 @@ export function nameBands(sheet: Sheet, { bands, endMs }: Figure): void {
 }
 
 function bandBox(sheet: Sheet, { between, fromMs, toMs }: Band): Box | undefined {
-  const [upper, lower] = between
-    .map((id) => lanePosition(sheet, id))
-    .sort((one, other) => (one?.y ?? 0) - (other?.y ?? 0));
+  const [upper, lower] = between.map((id) => lanePosition(sheet, id)).sort((a, b) => (a?.y ?? 0) - (b?.y ?? 0));
   if (!upper || !lower || fromMs >= sheet.nowMs) return undefined;
   const [left, y] = [x(sheet, fromMs), upper.y + upper.height];
   return { x: left, y, width: x(sheet, Math.min(toMs, sheet.nowMs)) - left, height: lower.y - y };

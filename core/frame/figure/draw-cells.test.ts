@@ -54,7 +54,9 @@ describe.each([
 
 test('beside its name stands how many have got nothing so far', () => {
   const textsAt = (nowMs: number, ahead: Room['ahead'] = []) =>
-    shapesOf(figure, { width: 750, height: 650, nowMs, ahead }).flatMap((one) => (one.is === 'text' ? one.text : []));
+    shapesOf(figure, { width: 750, height: 650, nowMs, ahead }).flatMap((shape) =>
+      shape.is === 'text' ? shape.text : [],
+    );
   expect(textsAt(1015)).toContain('0 got nothing');
   expect(textsAt(1100)).toContain('9 got nothing');
   expect(textsAt(1015, [{ lanes: ['tries'], label: 'How many fail?' }])).not.toContain('0 got nothing');
@@ -63,6 +65,6 @@ test('beside its name stands how many have got nothing so far', () => {
 test('on a phone, a count that has no room above it has its name over its first steps', () => {
   const later: Lane = { ...counts, counts: 'failed', stairs: [{ atMs: 1050, count: 1520 }] };
   const shapes = shapesOf({ ...figure, lanes: [tries, later] }, { width: 320, height: 260 });
-  const texts = shapes.flatMap((one) => (one.is === 'text' ? one.text : []));
+  const texts = shapes.flatMap((shape) => (shape.is === 'text' ? shape.text : []));
   expect(texts).toEqual(expect.arrayContaining(['Count', '1,520 failed']));
 });

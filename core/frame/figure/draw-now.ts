@@ -26,10 +26,10 @@ function drawPill(sheet: Sheet, text: string, at: number, ...heights: number[]):
   const width = textWidth(text, 14, true) + 24;
   const left = Math.min(Math.max(0, at - width / 2), sheet.room.width - width);
   const after = sheet.taken.map((box) => box.x + box.width + 4).filter((x) => x > left && x < at + width / 2);
-  const lefts = [left, ...after.sort((one, other) => one - other)];
+  const lefts = [left, ...after.sort((a, b) => a - b)];
   const boxes = heights.flatMap((y) => lefts.map((x) => ({ x, y, width, height: 25 })));
   const space = { x: 0, y: 0, width: sheet.room.width, height: sheet.room.height };
-  const box = boxes.find((one) => isInside(one, space) && !sheet.taken.some((other) => touch(one, other)));
+  const box = boxes.find((box) => isInside(box, space) && !sheet.taken.some((other) => touch(box, other)));
   if (!box) return false;
   rect(sheet, 'fill ink', box, 12.5);
   placeText(sheet, 'strong onpill', text, 14, [box.x + width / 2, box.y + 17.5, 'middle']);

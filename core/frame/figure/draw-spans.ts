@@ -109,7 +109,7 @@ function drawNotes(sheet: Sheet, { lane, y }: LanePosition, size: number): void 
     // The longer label yields to its neighbours.
     const next = [
       ...lane.spans.flatMap(({ label, fromMs }) => (label ? [fromMs] : [])),
-      ...lane.notes!.map((one) => one.atMs),
+      ...lane.notes!.map((note) => note.atMs),
     ];
     const nextMs = Math.min(...next.filter((ms) => ms > atMs));
     const isRoomy = short === undefined || at + 5 + textWidth(text, size, true) + size < x(sheet, nextMs);
@@ -132,7 +132,7 @@ export function nameSpans(sheet: Sheet, place: LanePosition): void {
   drawNotes(sheet, place, size);
   const { spans } = place.lane;
   // Where not all labels fit, those of harm stay.
-  for (const span of [...spans.filter(isHarm), ...spans.filter((one) => !isHarm(one))]) {
+  for (const span of [...spans.filter(isHarm), ...spans.filter((span) => !isHarm(span))]) {
     if (span.fromMs >= sheet.nowMs || span.look === 'none') continue;
     const box = boxOf(sheet, place, span);
     const base = box.y + box.height / 2 + size * 0.36;
@@ -143,7 +143,7 @@ export function nameSpans(sheet: Sheet, place: LanePosition): void {
       const crossing = sheet.lines.filter((line) => touch(line, on)).map((line) => line.x + line.width + 4);
       const isMarked = place.lane.marks.some(({ atMs }) => Math.abs(x(sheet, atMs) - box.x) < 8);
       const first = isMarked ? [box.x + 14, box.x + 8] : [box.x + 8];
-      const spots = [...first, ...crossing.sort((one, other) => one - other)].map((at) => [at, base] as const);
+      const spots = [...first, ...crossing.sort((a, b) => a - b)].map((at) => [at, base] as const);
       const text = write(sheet, [span.label, span.short], spots, {
         size,
         look: `${span.look === 'ghost' ? 'halo onhatch ' : ''}${tone}`,
@@ -179,7 +179,7 @@ function nameRows(sheet: Sheet, place: LanePosition): void {
   const roomiest = new Map<string, { box: Box; span: Span }>();
   for (const [i, span] of named.entries()) {
     const { label = '', row: first = 0 } = span;
-    const together = named.slice(i, i + count).filter((one, at) => one.label === label && one.row === first + at);
+    const together = named.slice(i, i + count).filter((span, at) => span.label === label && span.row === first + at);
     if (together.length < count) continue;
     const left = x(sheet, Math.max(...together.map(({ fromMs }) => fromMs)));
     const right = x(sheet, Math.min(...together.map(({ toMs }) => toMs)));

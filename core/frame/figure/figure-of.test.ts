@@ -23,7 +23,7 @@ function draw([trace, words]: [Trace, Words]): Figure {
 /** A lane as a line of text: `12.0–21.1 ground Bo’s`, in seconds. */
 function lane({ lanes }: Figure, id: string): string[] {
   const s = (ms: number) => (ms / 1000).toFixed(1);
-  const { spans = [] } = lanes.find((one) => one.id === id) ?? {};
+  const { spans = [] } = lanes.find((lane) => lane.id === id) ?? {};
   return spans.map(({ fromMs, toMs, look, tone, wrong, label, number }) =>
     [`${s(fromMs)}–${s(toMs)}`, look, tone, wrong && 'wrong', label, number].filter(Boolean).join(' '),
   );
@@ -103,7 +103,7 @@ test('a killed holder keeps the lock as a ghost until its session ends', () => {
 test('a recording of a real run, which knows only what clients heard, gives the same picture', () => {
   const file = join(import.meta.dirname, '../../../lessons/two-holders/recorded/as-written.ndjson');
   const real = draw([readTrace(readFileSync(file, 'utf8')), holdersRun()[1]]);
-  expect(lane(real, 'lock').map((one) => one.replace(/^\S+ /, ''))).toEqual([
+  expect(lane(real, 'lock').map((line) => line.replace(/^\S+ /, ''))).toEqual([
     'ground holds Ana’s',
     'ground holds Bo’s',
     'gap done',

@@ -43,7 +43,7 @@ const lane = fc
     stairs: fc.array(fc.record({ atMs: instant, count: fc.integer({ min: 1, max: 5 }) }), { maxLength: 2 }),
   })
   .map(({ begun: unsorted, ...rest }) => {
-    const sorted = [...unsorted].sort((one, other) => one.fromMs - other.fromMs);
+    const sorted = [...unsorted].sort((a, b) => a.fromMs - b.fromMs);
     const spans = sorted.map((span, i): Span => {
       return { ...span, toMs: sorted[i + 1]?.fromMs ?? endMs, ...(rest.rows > 1 && { row: i }) };
     });
@@ -72,11 +72,11 @@ const figure = fc.array(lane, { minLength: 1, maxLength: 5 }).chain((lanes): fc.
   );
   return fc.record({
     endMs: fc.constant(endMs),
-    lanes: fc.constant(lanes.map((one, i): Lane => ({ ...one, id: String(i) }))),
+    lanes: fc.constant(lanes.map((lane, i): Lane => ({ ...lane, id: String(i) }))),
     bands: fc.array(band as fc.Arbitrary<Band>, { maxLength: 1 }),
     arrows: fc
       .array(arrow, { maxLength: 4 })
-      .map((all) => all.map((one): Arrow => ({ ...one, arrivedMs: one.sentMs + 500 }))),
+      .map((all) => all.map((arrow): Arrow => ({ ...arrow, arrivedMs: arrow.sentMs + 500 }))),
     told: fc.constant([]),
   });
 });
@@ -210,7 +210,10 @@ test('harm that lasts to the end has no length and no closing line', () => {
       { endMs: 20_000, lanes, bands: [band], arrows: [], told: [] },
       { width: 800, height: 400, nowMs },
     );
-    return [textsOf(shapes).at(-1)?.text, shapes.filter((one) => 'look' in one && one.look === 'line harm').length];
+    return [
+      textsOf(shapes).at(-1)?.text,
+      shapes.filter((shape) => 'look' in shape && shape.look === 'line harm').length,
+    ];
   };
   expect(drawn(15_000)).toEqual(['nobody works for 10 s', 2]);
   expect(drawn(20_000)).toEqual(['nobody works from here on', 1]);
@@ -313,7 +316,7 @@ describe('on a phone', () => {
 
   test('a name that an arrow crosses has a background', () => {
     const backdrops = (sentMs: number) =>
-      shapesWith([], [sent(sentMs)]).filter((one) => 'look' in one && one.look === 'backdrop').length;
+      shapesWith([], [sent(sentMs)]).filter((shape) => 'look' in shape && shape.look === 'backdrop').length;
     expect([backdrops(2000), backdrops(20_000)]).toEqual([1, 0]);
   });
 

@@ -42,7 +42,7 @@ export function shapesOf(figure: Figure, room: Room): Shape[] {
 
 /** Hides what a question asks about: any count still running in the lane, of time or of numbers. */
 function unasked(lane: Lane, { ahead = [] }: Room): Lane {
-  const asked = ahead.find((one) => one.lanes.includes(lane.id));
+  const asked = ahead.find((question) => question.lanes.includes(lane.id));
   // Stairs reveal a count's progress even without a label.
   if (!asked || (asked.fromMs === undefined && lane.stairs.length > 0)) return lane;
   const { fromMs = Infinity } = asked;

@@ -81,9 +81,9 @@ function colourOf({ ink, share = 100 }: Ink, sets: StyleRule['sets'], theme: The
 }
 
 /** Fewer programs support `color-mix` than plain colours. */
-function mixed(one: string, other: string, share: number): string {
+function mixed(color: string, other: string, share: number): string {
   const channels = [1, 3, 5].map((at) => {
-    const [a = 0, b = 0] = [one, other].map((colour) => parseInt(colour.slice(at, at + 2), 16));
+    const [a = 0, b = 0] = [color, other].map((colour) => parseInt(colour.slice(at, at + 2), 16));
     return Math.round(b + (a - b) * share)
       .toString(16)
       .padStart(2, '0');

@@ -28,7 +28,7 @@ export type Step = RecordOf<'step'>;
 /** @param of an address, or a machine name that many share: `lock`. Defaults to all actors. */
 export function stepsOf({ trace }: RunView, of?: string): Step[] {
   const isOurs = (actor: string) => of === undefined || actor === of || machineOf(actor) === of;
-  return trace.records.filter((one): one is Step => one.kind === 'step' && isOurs(one.actor));
+  return trace.records.filter((record): record is Step => record.kind === 'step' && isOurs(record.actor));
 }
 
 /** Something a machine did; the details are in the fields of `effect`. */

@@ -16,14 +16,14 @@ export interface Box {
   height: number;
 }
 
-export function touch(one: Box, other: Box): boolean {
-  const across = one.x < other.x + other.width && other.x < one.x + one.width;
-  return across && one.y < other.y + other.height && other.y < one.y + one.height;
+export function touch(a: Box, b: Box): boolean {
+  const across = a.x < b.x + b.width && b.x < a.x + a.width;
+  return across && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 
-export function isInside(one: Box, other: Box): boolean {
-  const across = one.x >= other.x - 0.01 && one.x + one.width <= other.x + other.width + 0.01;
-  return across && one.y >= other.y - 0.01 && one.y + one.height <= other.y + other.height + 0.01;
+export function isInside(a: Box, b: Box): boolean {
+  const across = a.x >= b.x - 0.01 && a.x + a.width <= b.x + b.width + 0.01;
+  return across && a.y >= b.y - 0.01 && a.y + a.height <= b.y + b.height + 0.01;
 }
 
 /** A tenth of a pixel is finer than any screen shows. */

@@ -28,8 +28,8 @@ export function inTurn(changes: readonly LookChange[]): Span[] {
   return kept.map(({ atMs, ...look }, i) => ({ ...look, fromMs: atMs, toMs: kept[i + 1]?.atMs ?? Infinity }));
 }
 
-function isAlike(one: Look | undefined, other: Look): boolean {
-  return (['look', 'tone', 'says', 'label', 'number', 'wrong'] as const).every((part) => one?.[part] === other[part]);
+function isAlike(a: Look | undefined, b: Look): boolean {
+  return (['look', 'tone', 'says', 'label', 'number', 'wrong'] as const).every((part) => a?.[part] === b[part]);
 }
 
 /** Changes how spans look where these stretches cover them; a function may leave some of them as they are. */

@@ -5,7 +5,7 @@ import { chainOf } from './why.ts';
 
 test('a moment is when its record is, and knows why it happened', () => {
   const [trace, words] = holdersRun();
-  const expiry = trace.records.find((one) => one.kind === 'session' && one.change === 'expired')!;
+  const expiry = trace.records.find((record) => record.kind === 'session' && record.change === 'expired')!;
   const told = [{ atMs: Math.round(expiry.atMs), text: 'ZooKeeper ends Ana’s session.', decisive: true }];
   const { moments, why } = toldIndexOf(trace, words, { endMs: 25_000, lanes: [], bands: [], arrows: [], told });
   expect(moments).toMatchObject([{ caption: 'ZooKeeper ends Ana’s session.', decisive: true }]);

@@ -143,8 +143,8 @@ function meanwhile(why: CauseIndex, seq: number): CauseLink[] {
   if (why.waited[seq] !== 1) return [];
   const [since, affected] = [why.causes[seq] ?? 0, [why.words[why.other[seq] ?? 0], why.words[why.who[seq] ?? 0]]];
   return why.news
-    .filter((one) => one.seq > since && one.seq < seq && one.affected.some((name) => affected.includes(name)))
-    .map((one) => linkOf(why, one.seq, 'meanwhile'));
+    .filter((news) => news.seq > since && news.seq < seq && news.affected.some((name) => affected.includes(name)))
+    .map((news) => linkOf(why, news.seq, 'meanwhile'));
 }
 
 /** The first records worth telling on every way that leads on from one. */

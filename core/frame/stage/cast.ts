@@ -35,7 +35,7 @@ export function castOf({ records }: Trace): Cast {
   }
   const service = services.find((each) => stepping.has(each) || speaking.has(each)) ?? null;
   const peers = [...stepping].filter((who) => who !== service);
-  peers.sort((one, other) => Number(busy.has(other)) - Number(busy.has(one)) || byName(one, other));
+  peers.sort((a, b) => Number(busy.has(b)) - Number(busy.has(a)) || byName(a, b));
   const isCalled = calling.size > 0 && service !== null;
   const callers = isCalled ? [...calling].sort(byName) : peers;
   const others = [...speaking, ...stepping].filter((who) => who !== service && !callers.includes(who));

@@ -12,7 +12,8 @@ function queueIn(trace: Trace) {
 
 function standing(trace: Trace, ...instants: number[]) {
   const { contenders } = queueIn(trace);
-  const isThere = (atMs: number) => contenders.filter((one) => one.createdMs <= atMs && one.deletedMs > atMs);
+  const isThere = (atMs: number) =>
+    contenders.filter((contender) => contender.createdMs <= atMs && contender.deletedMs > atMs);
   return instants.map((atMs) => isThere(atMs).map(({ participant }) => participant));
 }
 

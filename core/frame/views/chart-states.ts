@@ -18,8 +18,8 @@ export function chartStates(node: AnyStateNode): ChartState[] {
 function rowsOf(node: AnyStateNode): ChartRow[] {
   const byTarget = new Map<string, { row: Omit<ChartRow, 'says'>; events: Map<string, string[]> }>();
   for (const { transition, guard } of transitionsOf(node)) {
-    const targets = (transition.target ?? []).filter((one) => transition.reenter || one !== node);
-    const key = targets.map((one) => one.id).join(' ');
+    const targets = (transition.target ?? []).filter((other) => transition.reenter || other !== node);
+    const key = targets.map((target) => target.id).join(' ');
     const found = byTarget.get(key) ?? { row: rowTo(targets), events: new Map<string, string[]>() };
     byTarget.set(key, found);
     const delay = delayOf(String(transition.eventType));
@@ -32,7 +32,7 @@ function rowsOf(node: AnyStateNode): ChartRow[] {
 }
 
 function rowTo(targets: readonly AnyStateNode[]): Omit<ChartRow, 'says'> {
-  return { targets: targets.map((one) => one.path.join('.')), enters: targets.flatMap(innermost) };
+  return { targets: targets.map((target) => target.path.join('.')), enters: targets.flatMap(innermost) };
 }
 
 /** In the order in which the machine asks its guards. */

@@ -153,7 +153,7 @@ export function timersDueAt({ byActor }: Lives, atMs: number, who: string | null
     const running = waits.flatMap((wait) => waitAt(wait, atMs) ?? []);
     return running.map(({ timer, dueMs }) => ({ what: wordsOf(timer), who: participant, machine, actor, dueMs }));
   });
-  return found.sort((one, other) => one.dueMs - other.dueMs);
+  return found.sort((a, b) => a.dueMs - b.dueMs);
 }
 
 /** `pingInterval@connected.sending` → `ping interval`. */

@@ -3,7 +3,7 @@ import type { LostConnection } from './client-log.ts';
 
 /** @returns what became of a lost connection and its session, as sentences with a space before each; nothing if the log doesn't say. */
 export function afterwards({ atMs, attempts, tried, session, backMs, backWith, expiry }: LostConnection): string {
-  const all = (why: string) => attempts.every((one) => one.why === why);
+  const all = (why: string) => attempts.every((attempt) => attempt.why === why);
   const outcome = all('refused') ? 'was refused' : all('silent') ? 'no server answered' : 'failed';
   const times = tried === 1 ? 'once more' : `${tried} more times`;
   const ran = tried === 0 ? '' : ` Your process was running: it tried ${times}, and ${outcome}.`;

@@ -15,7 +15,7 @@ export function utcMs(year: number, month: number, day: number): number {
 export function withoutYear(month: number, day: number, nearMs: number | undefined): number {
   if (nearMs === undefined) return utcMs(2000, month, day);
   const year = 1970 + Math.floor(nearMs / dayMs / 365.2425);
-  const found = [year + 1, year, year - 1].map((one) => utcMs(one, month, day));
+  const found = [year + 1, year, year - 1].map((candidate) => utcMs(candidate, month, day));
   return found.find((atMs) => atMs < nearMs + 30 * dayMs) ?? found[1]!;
 }
 
@@ -40,7 +40,7 @@ export function inSomeOrder(
   if (nearMs === undefined) return found[0];
   const distance = (atMs: number) => Math.abs(atMs - nearMs);
   return found.reduce<number | undefined>(
-    (best, one) => (best === undefined || distance(one) < distance(best) - dayMs ? one : best),
+    (best, candidate) => (best === undefined || distance(candidate) < distance(best) - dayMs ? candidate : best),
     undefined,
   );
 }

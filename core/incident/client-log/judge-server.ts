@@ -7,13 +7,10 @@ const togetherMs = 3000;
 /** Says of a ZooKeeper server's own log why the last session ended in it. */
 export function judgeServer({ served, turnedAway, pauses }: ClientLog): LossDiagnosis | undefined {
   const ended = served.filter(({ expiredMs }) => expiredMs !== undefined);
-  const last = ended.reduce<Served | undefined>(
-    (one, other) => (one && one.expiredMs! >= other.expiredMs! ? one : other),
-    undefined,
-  );
+  const last = ended.reduce<Served | undefined>((a, b) => (a && a.expiredMs! >= b.expiredMs! ? a : b), undefined);
   if (!last) return ofRefusal(turnedAway.at(-1));
   const { session, address, timeoutMs, hungUpMs, expiredMs } = last;
-  const atOnce = ended.filter((one) => Math.abs(one.expiredMs! - expiredMs!) < togetherMs).length;
+  const atOnce = ended.filter((session) => Math.abs(session.expiredMs! - expiredMs!) < togetherMs).length;
   const silence = timeoutMs === undefined ? 'its whole session timeout' : lengthOf(timeoutMs);
   const who = `${session}${address === undefined ? '' : ` (${address})`}`;
   const verdict = `ZooKeeper ended session ${who} because it hadn’t heard from the client for ${silence}.`;

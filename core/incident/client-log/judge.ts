@@ -49,7 +49,7 @@ export function judgeWords(text: string): LossDiagnosis | undefined {
 function longest(losses: readonly LostConnection[]): LostConnection | undefined {
   const goneMs = ({ silentMs = 0, atMs, backMs = Infinity }: LostConnection) => silentMs + (backMs - atMs || 0);
   return losses.reduce<LostConnection | undefined>(
-    (best, one) => (best && goneMs(best) > goneMs(one) ? best : one),
+    (best, loss) => (best && goneMs(best) > goneMs(loss) ? best : loss),
     undefined,
   );
 }
@@ -231,10 +231,10 @@ function linesBefore({ atMs, session }: LostConnection, { covers, silences }: Cl
   const whole = (span: LogInterval) => span.toMs - span.fromMs;
   const lengthThen = (span: LogInterval) => Math.min(span.toMs, atMs) - Math.max(span.fromMs, fromMs);
   const longest = silences.reduce<LogInterval | undefined>(
-    (best, one) => (lengthThen(one) > (best ? lengthThen(best) : 0) ? one : best),
+    (best, silence) => (lengthThen(silence) > (best ? lengthThen(best) : 0) ? silence : best),
     undefined,
   );
   if (!longest || lengthThen(longest) < (atMs - fromMs) / 3) return cover.fromMs <= fromMs ? 'ran' : 'unknown';
-  const isUnusual = silences.every((one) => one === longest || whole(one) < whole(longest) / 3);
+  const isUnusual = silences.every((silence) => silence === longest || whole(silence) < whole(longest) / 3);
   return isUnusual && longest.fromMs - cover.fromMs > whole(longest) / 4 ? 'stood' : 'unknown';
 }

@@ -84,7 +84,7 @@ export function processReader(matters: (atMs: number) => boolean, file?: string)
       const said = says ? saidIn(text, lastMs) : undefined;
       if (failure && belongs && (!said || /^(?:fails|timesOut)$/.test(said.is))) return explain(failure, said, text);
       // An exception that is the verdict itself: no connection was lost here.
-      if (failure && belongs && said?.is === 'expires') log.said = log.said.filter((one) => one !== failure);
+      if (failure && belongs && said?.is === 'expires') log.said = log.said.filter((message) => message !== failure);
       failure = said?.is === 'fails' ? said : undefined;
       if (said) return addSaid(said);
       if (isMore.test(text) || Number.isNaN(lastMs) || isSkipped || isLibrary.test(text)) return;

@@ -93,7 +93,7 @@ function readFile({ lines, file }: LogFile, options: ReadOptions, offMs: number)
 }
 
 function clientLogOf(name: string, parts: readonly ProcessLog[], options: ReadOptions): ClientLog {
-  const inOrder = parts.toSorted((one, other) => one.span.fromMs - other.span.fromMs);
+  const inOrder = parts.toSorted((a, b) => a.span.fromMs - b.span.fromMs);
   const knownBy = inOrder.find((log) => log.knownBy !== 'none')?.knownBy ?? 'none';
   const { sessions } = retell(inOrder.flatMap(({ said }) => said));
   const clock = clockBy(sessions, knownBy, options) ?? { knownBy, offMs: 0 };
@@ -106,7 +106,7 @@ function clientLogOf(name: string, parts: readonly ProcessLog[], options: ReadOp
     clock,
     covers: logs.map(({ span }) => span).filter(({ fromMs }) => !Number.isNaN(fromMs)),
     silences: logs.flatMap(({ silences }) => silences),
-    entries: [...entries, ...workOnce(logs)].sort((one, other) => one.atMs - other.atMs),
+    entries: [...entries, ...workOnce(logs)].sort((a, b) => a.atMs - b.atMs),
     speaksOfWrites: logs.some(({ work }) => work.some(({ is }) => is === 'wrote')),
     served: servedIn(said),
     turnedAway: [...new Set(said.filter(({ is }) => is === 'turnsAway').map(({ text }) => text))],
@@ -119,13 +119,13 @@ function workOnce(logs: readonly ProcessLog[]): LogEntry[] {
   return logs.flatMap(({ work, span }, at) => {
     const before = logs.slice(0, at).filter((log) => log.span.toMs >= span.fromMs);
     const known = new Set(before.flatMap((log) => log.work.filter(({ atMs }) => atMs >= span.fromMs).map(keyOf)));
-    return known.size === 0 ? work : work.filter((one) => !known.has(keyOf(one)));
+    return known.size === 0 ? work : work.filter((entry) => !known.has(keyOf(entry)));
   });
 }
 
 function earlier({ span, silences, said, work, ...log }: ProcessLog, byMs: number): ProcessLog {
   const moved = ({ fromMs, toMs }: LogInterval) => ({ fromMs: fromMs - byMs, toMs: toMs - byMs });
-  const at = <T extends { atMs: number }>(one: T) => ({ ...one, atMs: one.atMs - byMs });
+  const at = <T extends { atMs: number }>(entry: T) => ({ ...entry, atMs: entry.atMs - byMs });
   return { ...log, span: moved(span), silences: silences.map(moved), said: said.map(at), work: work.map(at) };
 }
 

@@ -18,14 +18,14 @@ export function retell(
   /** The session this line belongs to: the one with its id, or else the latest one it could apply to. */
   function whose({ is, session }: LogMessage): ClientLife {
     const named = session !== undefined && session !== '0x0';
-    const known = named ? lives.findLast((one) => one.has(session)) : undefined;
+    const known = named ? lives.findLast((life) => life.has(session)) : undefined;
     if (known) return known;
-    const isFree = (one: ClientLife) => (is === 'connects' ? !one.isConnected() : one.isWithout());
+    const isFree = (client: ClientLife) => (is === 'connects' ? !client.isConnected() : client.isWithout());
     const opens = is === 'begins' || is === 'connects' || is === 'dials' || is === 'greets';
     const found =
       named || session === '0x0' || is === 'begins'
         ? lives.findLast(isFree)
-        : (lives.findLast((one) => !opens || !one.isConnected()) ?? lives.at(-1));
+        : (lives.findLast((life) => !opens || !life.isConnected()) ?? lives.at(-1));
     if (found) return found;
     lives.push(beginLife(records));
     return lives.at(-1)!;
@@ -48,7 +48,7 @@ export function retell(
         return life.tryTo(said.is === 'dials' ? 'dialling' : 'greeting');
       case 'connects':
         life.connect(said);
-        isShared ||= lives.filter((one) => one.isConnected()).length > 1;
+        isShared ||= lives.filter((life) => life.isConnected()).length > 1;
         return;
       case 'speaks':
         return life.speak(said);

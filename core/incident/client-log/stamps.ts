@@ -75,12 +75,12 @@ export function stampReader(near: Near): (line: string) => Timestamp | undefined
     const value = isJson || column === undefined || column > 1 ? field.exec(line) : null;
     const from = value ? value.index + value[0].length : 0;
     const text = line.slice(from, from + (column ?? 100) + 60);
-    for (const one of value ? [epochField, usual, ...forms] : [usual, ...forms]) {
-      const found = one.exec(text);
+    for (const pattern of value ? [epochField, usual, ...forms] : [usual, ...forms]) {
+      const found = pattern.exec(text);
       if (!found?.groups) continue;
       const at = from + found.index;
       if (!isJson && at > (column === undefined || column > 1 ? (column ?? 100) + 60 : 1)) return undefined;
-      if (one !== epochField) usual = one;
+      if (pattern !== epochField) usual = pattern;
       column ??= at;
       return { groups: found.groups, from: at, end: at + found[0].length };
     }

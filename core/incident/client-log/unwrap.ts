@@ -79,6 +79,6 @@ export function sourceOfJson(line: string): string | undefined {
 function asText(value: unknown): string {
   if (typeof value !== 'object' || value === null) return String(value);
   return Object.values(value)
-    .map((one) => asText(one))
+    .map((part) => asText(part))
     .join(' ');
 }

@@ -20,22 +20,22 @@ export function callStage(company: Participants): Setup {
   const { parts, things, forMs } = company;
   const [{ actions }] = parts as [Participant];
   const { target, everyMs } = actionOf(actions, 'call')!;
-  const rules = rulesOf(things.flatMap((one) => one.actions));
+  const rules = rulesOf(things.flatMap((thing) => thing.actions));
   if (rules) return behindOne(parts, served(target, things), forMs, rules);
   if (isLayered(parts) || (parts.length === 1 && everyMs === undefined)) return layerStage(company);
   const { stage, actors } = served(target, things);
   const [limitMs, tries] = [actionOf(actions, 'giveUp')?.ms ?? 0, triesOf(actions)];
-  const names = parts.map((one) => one.name);
+  const names = parts.map((part) => part.name);
   // Without a rate, each calls once.
   const gapMs = everyMs ?? 1;
   const count = everyMs === undefined ? 1 : Math.ceil(forMs / gapMs);
   const callsAtOnce = Math.min(count, Math.ceil(60_000 / gapMs));
-  const clients = names.map((one) => {
-    const input = { name: `${one}/calls`, gapMs, calls: count };
+  const clients = names.map((name) => {
+    const input = { name: `${name}/calls`, gapMs, calls: count };
     const limited =
       limitMs > 0 ? timeoutLayer(endpointLayer('service'), { totalMs: limitMs }) : endpointLayer('service');
     const layers = tries.totalCalls > 1 ? retryLayer(limited, { ...asWritten, ...tries }) : limited;
-    const below = stack(one, layers, { callsAtOnce, callers: [input.name] });
+    const below = stack(name, layers, { callsAtOnce, callers: [input.name] });
     return { [input.name]: { machine: arrivalsMachine, input, wires: { call: [Object.keys(below)[0]!] } }, ...below };
   });
   return {
@@ -45,7 +45,7 @@ export function callStage(company: Participants): Setup {
     starts: inTurns(parts, gapMs),
     lanes: [
       service(called(target), 'service', limitMs),
-      ...names.map((one) => calls(one, called(one), `${one}/calls`)),
+      ...names.map((name) => calls(name, called(name), `${name}/calls`)),
     ],
     bands: [],
   };
@@ -60,7 +60,7 @@ function behindOne(
   const [{ actions }] = parts as [Participant];
   const { everyMs = 1000 } = actionOf(actions, 'call')!;
   const limitMs = actionOf(actions, 'giveUp')?.ms ?? 0;
-  const names = parts.map((one) => one.name);
+  const names = parts.map((part) => part.name);
   return {
     ...stage,
     names: [...names, target, 'breaker'],

@@ -13,7 +13,7 @@ export function callingMs({ settings, strikes, casts, expects }: Script): number
   const openMs = Math.max(0, ...casts.flatMap(({ actions }) => actions.map(openFor)));
   const overMs = strikes.map(({ when, strike }) => ('atMs' in when ? when.atMs : when.byMs) + (strike.forMs ?? 0));
   const changesMs = casts.flatMap(({ atMs = 0, actions }) =>
-    actions.map((one) => atMs + (isPassing(one) ? one.forMs : 0)),
+    actions.map((action) => atMs + (isPassing(action) ? action.forMs : 0)),
   );
   const lastMs = Math.max(0, ...overMs, ...changesMs) + 2 * openMs + 5000;
   return Math.min(600_000, Math.max(60_000, lastMs, expectedMs({ expects })));

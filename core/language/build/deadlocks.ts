@@ -15,7 +15,7 @@ export function deadlocksIn(run: RunView, names: readonly string[], locks: Locks
   const waiting = names.flatMap((who): Waiting[] => {
     const last = stepsOf(run, `${who}/errand`).at(-1);
     const asked = last?.effects.find(({ type }) => type === 'acquire')?.['to'];
-    const path = locks.paths.find((one) => lockAddress(who, one, locks) === asked);
+    const path = locks.paths.find((path) => lockAddress(who, path, locks) === asked);
     return last && path !== undefined ? [{ who, path, sinceMs: last.atMs }] : [];
   });
   const blocker = ({ path }: Waiting) => {
@@ -46,7 +46,10 @@ export function crossingMs(parts: readonly Participant[]): number[] {
       next.set(path, new Set([...(next.get(path) ?? []), ...order.slice(at + 1)]));
   }
   const leadsTo = (path: string, goal: string, seen: readonly string[] = []): boolean =>
-    [...next.get(path)!].some((one) => one === goal || (!seen.includes(one) && leadsTo(one, goal, [...seen, one])));
+    [...next.get(path)!].some(
+      (successor) =>
+        successor === goal || (!seen.includes(successor) && leadsTo(successor, goal, [...seen, successor])),
+    );
   if (![...next.keys()].some((path) => leadsTo(path, path))) return [];
   return parts.map(({ actions }) => {
     const untilLast = actions.slice(

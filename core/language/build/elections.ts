@@ -15,7 +15,7 @@ export function electionStage({ parts, things, settings }: Participants): Setup 
   const gate = { path: '/leader', sessionTimeoutMs, servers };
   const isPlain = !asksMore({ parts, things }) && (client ?? 'kazoo') === 'kazoo';
   const checks = things.some(({ actions }) => actionOf(actions, 'check'));
-  const what = parts.map(({ actions }) => actionOf(actions, 'write')?.what).find((one) => one !== undefined);
+  const what = parts.map(({ actions }) => actionOf(actions, 'write')?.what).find((other) => other !== undefined);
   const actors = parts.map(({ name, actions }): Actors => {
     const [write, stopWhen] = [actionOf(actions, 'write'), actionOf(actions, 'stopWhen')];
     const termMs = actionOf(actions, 'stepDown')?.ms;

@@ -26,7 +26,8 @@ export function layerStage({ parts, things, forMs }: Participants): Setup {
   const asks = `${first.name}/${everyMs === undefined ? 'asker' : 'calls'}`;
   const below = stack('', layers, { callers: [asks], callsAtOnce: everyMs ? atOnce(row, everyMs) : 1 });
   const [top] = Object.keys(below) as [string];
-  const tried = (one: Participant) => tries(one.name, called(one.name), asks, `${one.name}/retry`);
+  const tried = (participant: Participant) =>
+    tries(participant.name, called(participant.name), asks, `${participant.name}/retry`);
   return {
     ...stage,
     names: [...row.map(({ name }) => name), target],

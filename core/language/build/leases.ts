@@ -16,7 +16,7 @@ export function leaseStage({ parts, things }: Participants): Setup {
   const { path, leaseMs: termMs = 0 } = parts.flatMap(({ actions }) => actionOf(actions, 'take') ?? [])[0]!;
   const isFree = isErrand(parts);
   const checks = things.some(({ actions }) => actionOf(actions, 'check'));
-  const what = parts.map(({ actions }) => actionOf(actions, 'write')?.what).find((one) => one !== undefined);
+  const what = parts.map(({ actions }) => actionOf(actions, 'write')?.what).find((other) => other !== undefined);
   const names = parts.map(({ name }) => name);
   const holders = parts.map(({ name, actions }): Actors => {
     const renews = actionOf(actions, 'renew');

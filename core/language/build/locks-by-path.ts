@@ -20,5 +20,5 @@ export function lockAddress(name: string, path: string, { paths, guard }: Locks)
 /** Who had one of several locks, in order. */
 export function holdingsAt({ index: { queue }, endMs }: RunView, lock: string): Holding[] {
   const contenders = queue.contenders.filter(({ path }) => path.startsWith(`${lock}/`));
-  return byZnodes({ ...queue, contenders, permits: 1 }, endMs).sort((one, other) => one.fromMs - other.fromMs);
+  return byZnodes({ ...queue, contenders, permits: 1 }, endMs).sort((a, b) => a.fromMs - b.fromMs);
 }

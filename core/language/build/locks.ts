@@ -23,7 +23,7 @@ export function lockStage({ parts, things, settings }: Participants): Setup {
   const path = actionOf(parts[0]!.actions, 'take')!.path;
   const permits =
     actionOf(things.find(({ name }) => name === path || `/${name}` === path)?.actions ?? [], 'permit')?.count ?? 1;
-  const what = parts.map(({ actions }) => actionOf(actions, 'write')?.what).find((one) => one !== undefined);
+  const what = parts.map(({ actions }) => actionOf(actions, 'write')?.what).find((other) => other !== undefined);
   const checks = things.some(({ actions }) => actionOf(actions, 'check'));
   const isPlain = !asksMore({ parts, things }) && (client ?? 'kazoo') === 'kazoo';
   const actors = parts.map(({ name, actions }): Actors => {

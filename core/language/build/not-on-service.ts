@@ -41,7 +41,7 @@ export function unfitFor(told: Script, id: PresetId): Diagnostic[] {
     ...expects.flatMap(({ line, claim }) => {
       const than = claim.bound && 'after' in claim.bound.than ? claim.bound.than.after : undefined;
       const events = ['happening' in claim ? claim.happening : undefined, than];
-      return at(line, events.some((one) => one?.does === 'expire') ? noSession : undefined);
+      return at(line, events.some((event) => event?.does === 'expire') ? noSession : undefined);
     }),
   ];
 }

@@ -10,7 +10,7 @@ export type Family = (typeof families)[number];
 
 /** An actor that reads and writes is in the same family as those that do so under a lock. */
 export function familyOf({ actions }: Participant): Family | undefined {
-  const own = actions.flatMap(({ does }) => families.filter((one) => one === does));
+  const own = actions.flatMap(({ does }) => families.filter((family) => family === does));
   return own[0] ?? (actionOf(actions, 'read') ? 'take' : undefined);
 }
 
@@ -26,7 +26,7 @@ export interface Participants {
 export function companyOf(told: Script): Participants {
   const { casts, settings } = told;
   const all = partsOf(casts).map((part) => timed(part, settings));
-  const [parts, things] = [all.filter(familyOf), all.filter((one) => !familyOf(one))];
+  const [parts, things] = [all.filter(familyOf), all.filter((participant) => !familyOf(participant))];
   return { parts, things, settings, forMs: callingMs(told) };
 }
 
@@ -77,13 +77,13 @@ export function asksMore({ parts, things }: Pick<Participants, 'parts' | 'things
 
 /** Whether a callee calls another in turn. */
 export function isLayered(parts: readonly Participant[]): boolean {
-  return parts.some(({ name }) => parts.some((one) => targetOf(one) === name));
+  return parts.some(({ name }) => parts.some((part) => targetOf(part) === name));
 }
 
 /** @returns those who call each other, from the first on; fewer than there are where they don’t stand in one row. */
 export function inOrder(parts: readonly Participant[]): Participant[] {
   const row: Participant[] = [];
-  let next = parts.find(({ name }) => !parts.some((one) => targetOf(one) === name));
+  let next = parts.find(({ name }) => !parts.some((part) => targetOf(part) === name));
   while (next && !row.includes(next)) {
     row.push(next);
     const target = targetOf(next);

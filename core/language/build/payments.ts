@@ -17,7 +17,7 @@ const usualMs = 100;
 export function paymentStage({ parts, things }: Participants): Setup {
   const { name, actions, atMs = 200 } = parts[0]!;
   const bank = actionOf(actions, 'pay')!.target;
-  const its = things.filter((one) => one.name === bank);
+  const its = things.filter((thing) => thing.name === bank);
   const key = actionOf(actions, 'useKey') ? 'order-17' : undefined;
   const tryTimeoutMs = actionOf(actions, 'giveUp')?.ms;
   const policy = {

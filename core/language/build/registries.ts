@@ -14,7 +14,7 @@ export function registryStage({ parts, settings }: Participants): Setup {
   const actors = parts.map(({ name, actions }): Actors => {
     const { path, again } = actionOf(actions, 'register')!;
     const strategy = actionOf(actions, 'waitForOld') ? 'ownEntry' : again ? 'everySession' : 'once';
-    const isShared = parts.some((one) => one.name !== name && actionOf(one.actions, 'register')!.path === path);
+    const isShared = parts.some((part) => part.name !== name && actionOf(part.actions, 'register')!.path === path);
     // Of several on one list, each has an entry of its own below it.
     const own = isShared ? `${path}/${name}` : path;
     const reader = parts.length === 1 ? 'a-client' : `a-client-of-${name}`;

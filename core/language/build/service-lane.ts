@@ -14,9 +14,9 @@ export function serviceLane(name: string): LaneOf {
       fromMs < toMs ? [{ ...blank, says: 'free', fromMs, toMs }] : [];
     let spans = [
       ...free(0, grants[0]?.fromMs),
-      ...grants.flatMap((one, at): Span[] => {
-        const { participant, fromMs, toMs } = one;
-        const held = { ...ground('holds', `${nameOf(participant)}’s`), fromMs, toMs, number: numbers.during(one) };
+      ...grants.flatMap((grant, at): Span[] => {
+        const { participant, fromMs, toMs } = grant;
+        const held = { ...ground('holds', `${nameOf(participant)}’s`), fromMs, toMs, number: numbers.during(grant) };
         return [held, ...free(toMs, grants[at + 1]?.fromMs)];
       }),
     ];
@@ -27,7 +27,7 @@ export function serviceLane(name: string): LaneOf {
       const away = { look: 'hatched', tone: 'done', label: says, short: says, says, number: undefined } as const;
       spans = during(spans, faultIntervals(run, type, serviceAddress), away);
     }
-    const jumps = run.trace.records.filter((one) => one.kind === 'fault' && one.fault.type === 'skew');
+    const jumps = run.trace.records.filter((record) => record.kind === 'fault' && record.fault.type === 'skew');
     const notes = jumps.map(({ atMs }) => ({ atMs, text: 'clock jumps', short: 'clock' }));
     return { id: serviceAddress, name, spans, notes };
   };

@@ -39,7 +39,7 @@ export function serviceStage({ parts, things, settings }: Participants): Setup {
   const isElection = familyOf(parts[0]!) === 'stand';
   const hasSteps = !isElection && isErrand(parts);
   const paths = pathsIn(parts);
-  const what = parts.map(({ actions }) => actionOf(actions, 'write')?.what).find((one) => one !== undefined);
+  const what = parts.map(({ actions }) => actionOf(actions, 'write')?.what).find((other) => other !== undefined);
   const names = parts.map(({ name }) => name);
   const holders = parts.map((part) => (hasSteps ? errand(part, rules, paths) : holder(part, rules)));
   const matter: Matter = {

@@ -105,7 +105,7 @@ export function partsOf(casts: readonly Declaration[]): Participant[] {
   const parts: Participant[] = [];
   for (const { names, ...cast } of casts)
     for (const name of names) {
-      const known = parts.find((one) => one.name === name);
+      const known = parts.find((part) => part.name === name);
       const adds = known && cast.atMs === undefined && !cast.actions.some(({ does }) => begins.includes(does));
       if (adds) known.actions = [...known.actions, ...cast.actions];
       else parts.push({ name, atMs: undefined, ...cast });
@@ -118,7 +118,7 @@ const begins: readonly Action['does'][] = ['take', 'stand', 'register', 'call', 
 
 /** @returns what somebody does of one kind, if they do it. */
 export function actionOf<Does extends Action['does']>(actions: readonly Action[], does: Does) {
-  return actions.find((one): one is Extract<Action, { does: Does }> => one.does === does);
+  return actions.find((action): action is Extract<Action, { does: Does }> => action.does === does);
 }
 
 /**
@@ -151,15 +151,15 @@ export function serviceChanges<Does extends Change['does']>(
   cueOf: (action?: Extract<Change, { does: Does }>) => Omit<Cue, 'atMs'>,
 ): Cue[] {
   const all = its.flatMap(({ actions, atMs = 0 }) => {
-    const action = actions.find((one): one is Extract<Change, { does: Does }> => one.does === does);
+    const action = actions.find((action): action is Extract<Change, { does: Does }> => action.does === does);
     return action ? [{ atMs, action, forMs: action.forMs }] : [];
   });
-  const lasting = all.filter(({ forMs }) => forMs === undefined).sort((one, other) => one.atMs - other.atMs);
+  const lasting = all.filter(({ forMs }) => forMs === undefined).sort((a, b) => a.atMs - b.atMs);
   return all.flatMap(({ atMs, action, forMs }) => {
     const cue = { atMs, ...cueOf(action) };
     if (forMs === undefined) return [cue];
     const endMs = atMs + forMs;
-    return [cue, { atMs: endMs, ...cueOf(lasting.findLast((one) => one.atMs <= endMs)?.action) }];
+    return [cue, { atMs: endMs, ...cueOf(lasting.findLast((change) => change.atMs <= endMs)?.action) }];
   });
 }
 

@@ -23,7 +23,7 @@ export function errandStage({ parts, things, settings }: Participants): Setup {
   const guard = paths.find((path) => writers.every(({ actions }) => takes(actions, path)));
   const locks: Locks = { paths, guard };
   const names = parts.map(({ name }) => name);
-  const what = parts.map(({ actions }) => actionOf(actions, 'write')?.what).find((one) => one !== undefined);
+  const what = parts.map(({ actions }) => actionOf(actions, 'write')?.what).find((other) => other !== undefined);
   const actors = parts.map(({ name, actions }): Actors => {
     const taken = paths.filter((path) => takes(actions, path));
     const [errand, its] = [`${name}/errand`, taken.map((path) => lockAddress(name, path, locks))];
@@ -61,7 +61,7 @@ export function errandStage({ parts, things, settings }: Participants): Setup {
     isRead: parts.some(({ actions }) => actionOf(actions, 'read')),
     permits: 1,
     holds: 'lock',
-    holdings: (run, path) => (path === undefined ? paths : [path]).flatMap((one) => holdingsAt(run, one)),
+    holdings: (run, path) => (path === undefined ? paths : [path]).flatMap((lockPath) => holdingsAt(run, lockPath)),
     jobs: (run) => errandsDone(run, parts),
     deadlocks: (run) => deadlocksIn(run, names, locks),
     noDeadlock: (run) => whyNoDeadlock(run, parts, starts),
@@ -88,10 +88,10 @@ const says = 'still thinks it has a lock';
 function merged(run: RunView, who: string, paths: readonly string[]): Holding[] {
   const all: Holding[] = [];
   const own = paths.flatMap((path) => holdingsAt(run, path)).filter(({ participant }) => participant === who);
-  for (const one of own.sort((a, b) => a.fromMs - b.fromMs)) {
+  for (const holding of own.sort((a, b) => a.fromMs - b.fromMs)) {
     const last = all.at(-1);
-    if (last && one.fromMs <= last.toMs) last.toMs = Math.max(last.toMs, one.toMs);
-    else all.push({ ...one });
+    if (last && holding.fromMs <= last.toMs) last.toMs = Math.max(last.toMs, holding.toMs);
+    else all.push({ ...holding });
   }
   return all;
 }

@@ -15,7 +15,7 @@ export function stepsOfActions(name: string, actions: Participant['actions'], lo
         return [{ does: 'take', lock: lockAddress(name, action.path, locks) }];
       case 'letGo': {
         const path = action.path ?? held.at(-1)!;
-        held = held.filter((one) => one !== path);
+        held = held.filter((other) => other !== path);
         return [letGo(path)];
       }
       case 'work':

@@ -20,7 +20,7 @@ export function strangers(
   function check(line: number, text: string, who: string): Diagnostic[] {
     if (all.includes(who)) return [];
     // `pauseana` is a space too few.
-    const near = meant(who, all) ?? all.find((one) => one.length > 2 && who.endsWith(one));
+    const near = meant(who, all) ?? all.find((name) => name.length > 2 && who.endsWith(name));
     const there =
       names.length > 6
         ? `${names.slice(0, 3).join(', ')} … ${names.at(-1)}`
@@ -60,7 +60,7 @@ export function strangers(
         return [{ line, says: `Here only ${cutOff} can be partitioned, which cuts off all who call it` }];
       const server = targets.find((who) => servers.includes(who)) ?? whole;
       if (!able.includes(type))
-        return [{ line, says: `Here one can ${able.flatMap((one) => words[one] ?? []).join(', ')}` }];
+        return [{ line, says: `Here one can ${able.flatMap((type) => words[type] ?? []).join(', ')}` }];
       if (isOfServer && !whole) return [{ line, says: `${targets[0]} is no server here` }];
       if (/failover/i.test(type) && servers.length === 1) return [{ line, says: 'A failover needs “3 servers”' }];
       if (server && !isOfServer && !['pause', 'kill', 'cut', 'partition'].includes(type))

@@ -43,7 +43,7 @@ export function settle(told: Script, stageOf: StageOf): { stage?: Setup; mistake
       : family === 'call' && isLayered(parts)
         ? wrongLayers(parts, things, told.strikes)
         : parts.flatMap((part, at) => wrongWith(part, parts.slice(0, at), family, service))),
-    ...things.flatMap((one) => wrongThing(one, parts, family)),
+    ...things.flatMap((thing) => wrongThing(thing, parts, family)),
     ...outOfBounds(told, all),
   ]);
   if (told.settings.ttlMs !== undefined && family !== 'take' && !service) {
@@ -91,7 +91,7 @@ function wrongLayers(
   const killed = strikes.filter(
     ({ strike }) => strike.type === 'kill' && row.some(({ name }) => strike.targets.includes(name)),
   );
-  const others = parts.filter((one) => !row.includes(one));
+  const others = parts.filter((part) => !row.includes(part));
   const breaker = things.find(({ actions }) => actionOf(actions, 'open') ?? actionOf(actions, 'openAt'));
   if (row.length === 0) return [{ line: parts[0]!.line, says: 'Here everybody is called by another. Who begins?' }];
   return [
@@ -113,14 +113,14 @@ const mostLayers = 5;
 /** Of those who go through steps of their own. */
 function wrongSteps(parts: readonly Participant[], things: readonly Participant[]): Diagnostic[] {
   const terms = new Set(
-    parts.flatMap(({ actions }) => actions.flatMap((one) => (one.does === 'take' ? [one.leaseMs] : []))),
+    parts.flatMap(({ actions }) => actions.flatMap((action) => (action.does === 'take' ? [action.leaseMs] : []))),
   );
   const ofLock: readonly Does[] = terms.has(undefined) ? ['giveUp'] : terms.size > 0 ? ['renew'] : [];
   const may: readonly Does[] = ['take', 'letGo', 'work', 'read', 'write', 'repeat', ...ofLock];
   const written = [
     ...new Set(
       parts.flatMap(({ actions }) =>
-        actions.flatMap((one) => (one.does === 'read' || one.does === 'write' ? [one.what] : [])),
+        actions.flatMap((action) => (action.does === 'read' || action.does === 'write' ? [action.what] : [])),
       ),
     ),
   ];
@@ -131,9 +131,9 @@ function wrongSteps(parts: readonly Participant[], things: readonly Participant[
     ...parts.flatMap(({ name, line, actions }, at): Diagnostic[] => {
       const wrong = (says: string) => [{ line, says }];
       const other = actions.find(
-        (one) => !may.includes(one.does) || (one.does === 'write' && one.everyMs !== undefined),
+        (action) => !may.includes(action.does) || (action.does === 'write' && action.everyMs !== undefined),
       );
-      if (parts.findIndex((one) => one.name === name) < at) return wrong(`${name} has a line already`);
+      if (parts.findIndex((part) => part.name === name) < at) return wrong(`${name} has a line already`);
       if (other) return wrong('That doesn’t go with steps in an order of their own, or with several locks');
       if (terms.size > 1) return wrong('All take the lock for the same time');
       if (!terms.has(undefined) && pathsIn(parts).length > 1)
@@ -172,14 +172,14 @@ function wrongWith(
   const [lead] = before;
   const all: readonly Does[] = [family, ...may];
   const other = actions.find(({ does }) => !all.includes(does));
-  if (before.some((one) => one.name === name)) return wrong(`${name} has a line already`);
+  if (before.some((participant) => participant.name === name)) return wrong(`${name} has a line already`);
   if (family === 'take' && other?.does === 'pay' && other !== actions[0])
     return wrong(
       'Nobody pays under a lock here, but can write: “write the payment”, and “expect a write without the lock” for one by somebody who has lost it',
     );
   if (other && other.does in families)
-    return wrong(`This text is about ${says}, and a text is about one thing`).map((one) => ({
-      ...one,
+    return wrong(`This text is about ${says}, and a text is about one thing`).map((diagnostic) => ({
+      ...diagnostic,
       ...(other === actions[0] && { isApart: true }),
     }));
   if (other) return wrong(other.does === 'useKey' ? needs('pay') : `That doesn’t go with ${says}`);
@@ -193,7 +193,7 @@ function wrongWith(
     return wrong('A lock of ZooKeeper lasts as long as its holder’s session; one with a TTL is renewed');
   if (!service && leaseMs !== undefined && (actionOf(actions, 'giveUp') ?? actionOf(actions, 'stay')))
     return wrong('That doesn’t go with a lock that has a TTL');
-  const what = before.map((one) => actionOf(one.actions, 'write')?.what).find(Boolean);
+  const what = before.map((participant) => actionOf(participant.actions, 'write')?.what).find(Boolean);
   if (write && what !== undefined && write.what !== what)
     return wrong(`All write the same thing, and here that is the ${what}`);
   if (family === 'take' && write?.everyMs)
@@ -218,7 +218,7 @@ function wrongThing(
     return [{ line, says: isPart ? `${name} needs ${says} first` : `That doesn’t go with ${says}` }];
   }
   // Only what has a number can contradict itself.
-  const numbered = actions.filter((one) => Object.keys(one).length > 1);
+  const numbered = actions.filter((action) => Object.keys(action).length > 1);
   if (new Set(numbered.map(({ does }) => does)).size < numbered.length)
     return [{ line, says: 'The same thing is said twice' }];
   if (atMs !== undefined && !actions.every(({ does }) => does === 'last' || does === 'fail'))
@@ -227,8 +227,8 @@ function wrongThing(
   if ((actionOf(actions, 'open') ?? actionOf(actions, 'openAt')) && tries)
     return [{ line: tries.line, says: 'Behind a breaker, nobody tries again here' }];
   const known = parts.flatMap(({ actions: all }) =>
-    all.flatMap((one) =>
-      'path' in one ? [one.path] : 'what' in one ? [one.what] : 'target' in one ? [one.target] : [],
+    all.flatMap((action) =>
+      'path' in action ? [action.path] : 'what' in action ? [action.what] : 'target' in action ? [action.target] : [],
     ),
   );
   const isIt = name === 'breaker' || known.includes(name) || (name === 'lock' && known.includes('/lock'));
@@ -236,5 +236,5 @@ function wrongThing(
 }
 
 function firstOfEachLine(mistakes: readonly Diagnostic[]): Diagnostic[] {
-  return mistakes.filter((one, at) => mistakes.findIndex(({ line }) => line === one.line) === at);
+  return mistakes.filter((mistake, at) => mistakes.findIndex(({ line }) => line === mistake.line) === at);
 }

@@ -9,7 +9,7 @@ export function asWritten(names: readonly string[]): <Said>(said: Said) => Said 
   const isMachine = (name: string) => /[-_\d]/.test(name);
   if (!names.some(isMachine)) return (said) => said;
   const told = new Map(names.map((name) => [nameOf(name), name]));
-  const longestFirst = [...told.keys()].sort((one, other) => other.length - one.length);
+  const longestFirst = [...told.keys()].sort((a, b) => b.length - a.length);
   const any = new RegExp(`(?<![\\w-])(${longestFirst.join('|')})(?![\\w-])`, 'giu');
   const put = (text: string) => text.replace(any, (found) => told.get(found) ?? told.get(found.toLowerCase()) ?? found);
   const inside = (said: unknown): unknown => {

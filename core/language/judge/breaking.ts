@@ -68,10 +68,10 @@ const clientFirst = (targets: readonly string[]) => (targets[0] === serviceAddre
 
 function subjectOf({ told, scenario, stage, run }: Played, simulate: Simulate): RunWithDecisions {
   return (decisions) => {
-    const faults = decisions.map((one) => {
-      if (one.type !== 'strike' || one.fault.type !== 'pause') return one;
-      const { first: _, ...fault } = one.fault;
-      return { ...one, fault };
+    const faults = decisions.map((decision) => {
+      if (decision.type !== 'strike' || decision.fault.type !== 'pause') return decision;
+      const { first: _, ...fault } = decision.fault;
+      return { ...decision, fault };
     });
     const trace = simulate({ header: run!.trace.header, scenario: decided({}, scenario!, faults) });
     const why = wrongIn(told, runIn(trace, stage!), stage!);
@@ -86,7 +86,7 @@ function subjectOf({ told, scenario, stage, run }: Played, simulate: Simulate): 
 /** Puts the faults into the text, with times as round as they can be. */
 function written(text: string, best: Counterexample, simulate: Simulate, known: readonly string[]): Said | undefined {
   for (const stepMs of [1000, 100, 10, 1]) {
-    const lines = best.troubles.map((one) => sentenceOf(one, stepMs));
+    const lines = best.troubles.map((trouble) => sentenceOf(trouble, stepMs));
     const withFaults = [text.trimEnd(), ...lines].join('\n');
     const { run, stage, told } = play(withFaults, simulate, { draws: false });
     const harm = run && wrongIn(told, run, stage!);
@@ -107,7 +107,8 @@ const verbs = { lost: '', late: '', cut: 'partition', frozen: 'pause', restarted
 
 /** @returns an expectation that isn't met; of a text that has none, harm. To believe something wrong does none by itself. */
 function wrongIn({ expects }: Played['told'], run: Played['run'] & object, stage: Setup): string | undefined {
-  if (expects.length > 0) return expects.map((one) => judge(one, run, stage)).find(({ holds }) => !holds)?.says;
+  if (expects.length > 0)
+    return expects.map((expectation) => judge(expectation, run, stage)).find(({ holds }) => !holds)?.says;
   const harm = harmIn(run, stage, ['lateWrite', 'lostUpdate', 'deadlock']);
   return (harm ?? (stage.holds === 'registrar' ? emptyHanded(run, stage) : undefined))?.says;
 }

@@ -45,7 +45,7 @@ function holdersAtOnce(run: RunView, stage: Setup, part: Interval): CountResult 
   const has = holds === 'election' ? 'leads' : permits > 1 ? 'has a permit' : 'has the lock';
   const most = (paths.length > 1 ? paths : [undefined])
     .map((path) => mostAtOnce(holdersOf(run, stage, path), part))
-    .reduce((one, other) => (other.length > one.length ? other : one));
+    .reduce((a, b) => (b.length > a.length ? b : a));
   const last = most.at(-1);
   if (!last) return { count: 0, says: `nobody ever ${has}` };
   const atMs = last.fromMs;
@@ -58,7 +58,7 @@ function holdersAtOnce(run: RunView, stage: Setup, part: Interval): CountResult 
   const [wrong] = wrongOf(run, stage);
   if (wrong) {
     const next = holdersOf(run, stage).find(
-      (one) => one.fromMs >= wrong.fromMs - 1000 && one.participant !== wrong.who,
+      (holder) => holder.fromMs >= wrong.fromMs - 1000 && holder.participant !== wrong.who,
     );
     const real = next
       ? `only ${nameOf(next.participant)} ${has} from ${durationOf(next.fromMs)} on`
@@ -69,7 +69,7 @@ function holdersAtOnce(run: RunView, stage: Setup, part: Interval): CountResult 
   const all = holdersOf(run, stage).filter(
     ({ participant }, at, { [at - 1]: before }) => participant !== before?.participant,
   );
-  const turns = all.slice(0, 3).map((one) => `${nameOf(one.participant)} from ${durationOf(one.fromMs)}`);
+  const turns = all.slice(0, 3).map((holding) => `${nameOf(holding.participant)} from ${durationOf(holding.fromMs)}`);
   const [stray] = holds === 'lock' && stage.isGuarded !== false ? strayWrites(run, stage) : [];
   const but = stray ? `. But ${nameOf(stray.who)} writes without it at ${durationOf(stray.atMs)}` : '';
   return {
@@ -82,7 +82,9 @@ function holdersAtOnce(run: RunView, stage: Setup, part: Interval): CountResult 
 
 /** The most who are in the middle of their work at the same time. */
 function workersAtOnce(run: RunView, { names }: Setup, part: Interval): CountResult {
-  const all = names.flatMap((who) => atWork(run, who).map((one) => ({ ...one, participant: who, session: '' })));
+  const all = names.flatMap((who) =>
+    atWork(run, who).map((interval) => ({ ...interval, participant: who, session: '' })),
+  );
   const most = mostAtOnce(all, part);
   const last = most.at(-1);
   if (!last) return { count: 0, says: 'nobody is at work' };
@@ -95,11 +97,11 @@ function workersAtOnce(run: RunView, { names }: Setup, part: Interval): CountRes
 
 function mostAtOnce(all: readonly Holding[], { fromMs, toMs }: Interval): readonly Holding[] {
   const holdings = all
-    .map((one) => ({ ...one, fromMs: Math.max(one.fromMs, fromMs), toMs: Math.min(one.toMs, toMs) }))
-    .filter((one) => one.fromMs < one.toMs);
+    .map((holding) => ({ ...holding, fromMs: Math.max(holding.fromMs, fromMs), toMs: Math.min(holding.toMs, toMs) }))
+    .filter((interval) => interval.fromMs < interval.toMs);
   return holdings
-    .map(({ fromMs }) => holdings.filter((one) => one.fromMs <= fromMs && fromMs < one.toMs))
-    .reduce((one, other) => (other.length > one.length ? other : one), []);
+    .map(({ fromMs }) => holdings.filter((holding) => holding.fromMs <= fromMs && fromMs < holding.toMs))
+    .reduce((a, b) => (b.length > a.length ? b : a), []);
 }
 
 function jobs(run: RunView, stage: Setup, { fromMs, toMs }: Interval): CountResult {
@@ -120,10 +122,10 @@ function failedCalls(run: RunView, { names }: Setup, { fromMs, toMs }: Interval)
   const refused = (breaker?.rejectedMs ?? []).map((atMs) => ({ atMs, failed: true })).filter(isIn);
   const ended = breaker?.calls.map(({ atMs, endedMs, ok }) => ({ atMs: endedMs ?? atMs, failed: !ok }));
   const made = [...(ended ?? names.flatMap((who) => callsOf(run, who))).filter(isIn), ...refused];
-  const failed = made.filter((one) => one.failed);
+  const failed = made.filter((call) => call.failed);
   if (failed.length === 0)
     return { count: 0, says: made.length === 1 ? 'the call is answered' : `all ${made.length} calls are answered` };
-  const atMs = Math.min(...failed.map((one) => one.atMs));
+  const atMs = Math.min(...failed.map((call) => call.atMs));
   const but = refused.length > 0 ? `; the breaker refuses ${refused.length} of them` : '';
   const of = made.length === 1 ? 'the call fails' : `${failed.length} of ${made.length} calls fail, the first`;
   return { count: failed.length, says: `${of} at ${durationOf(atMs)}${but}`, atMs };

@@ -19,8 +19,8 @@ export function timesOf(happening: ScriptEvent, run: RunView, stage: Setup): Tim
   if (count) return timesTogether(happening, count, run, stage);
   if (who === 'somebody')
     return stage.names
-      .flatMap((name) => timesOf({ ...happening, who: name }, run, stage).map((one) => ({ ...one, who: name })))
-      .sort((one, other) => one.fromMs - other.fromMs);
+      .flatMap((name) => timesOf({ ...happening, who: name }, run, stage).map((time) => ({ ...time, who: name })))
+      .sort((a, b) => a.fromMs - b.fromMs);
   const all = allTimesOf(happening, run, stage);
   // A breaker is closed before it ever opens: the first time that it closes, it is closed again.
   return isAgain && (does !== 'close' || isState) ? all.slice(1) : all;
@@ -39,10 +39,12 @@ function timesTogether(
     return isState ? own : own.slice(0, 1).map(({ fromMs }) => ({ fromMs, toMs: Infinity }));
   });
   const edges = times.flat().flatMap(({ fromMs, toMs }) => [fromMs, toMs]);
-  const moments = [...new Set([0, ...edges])].filter((atMs) => atMs <= run.endMs).sort((one, other) => one - other);
+  const moments = [...new Set([0, ...edges])].filter((atMs) => atMs <= run.endMs).sort((a, b) => a - b);
   const together: Interval[] = [];
   for (const [at, fromMs] of moments.entries()) {
-    const there = times.filter((own) => own.some((one) => one.fromMs <= fromMs && fromMs < one.toMs)).length;
+    const there = times.filter((own) =>
+      own.some((interval) => interval.fromMs <= fromMs && fromMs < interval.toMs),
+    ).length;
     if (there < Math.min(least, all.length) || there > most) continue;
     const last = together.at(-1);
     const toMs = moments[at + 1] ?? Infinity;
@@ -58,16 +60,16 @@ function allTimesOf({ who, does, path, isState, lasts }: ScriptEvent, run: RunVi
   switch (does) {
     case 'hold':
     case 'lead': {
-      const holders = holdersOf(run, stage, path).map((one) => (does === 'lead' ? whileAlive(one, run) : one));
+      const holders = holdersOf(run, stage, path).map((holder) => (does === 'lead' ? whileAlive(holder, run) : holder));
       return who === 'nobody' ? freeTimes(holders, run) : holders.filter(own);
     }
     case 'write':
       return at(...writesOf(run, stage).flatMap((write) => (write.who === who && write.taken ? [write.atMs] : [])));
     case 'expire':
       return at(
-        ...run.trace.records.flatMap((one) => {
-          const isOwn = one.kind === 'session' && run.index.sessions.owners.get(one.session) === who;
-          return isOwn && one.change === 'expired' ? [one.atMs] : [];
+        ...run.trace.records.flatMap((record) => {
+          const isOwn = record.kind === 'session' && run.index.sessions.owners.get(record.session) === who;
+          return isOwn && record.change === 'expired' ? [record.atMs] : [];
         }),
       );
     case 'giveUp':
@@ -77,7 +79,7 @@ function allTimesOf({ who, does, path, isState, lasts }: ScriptEvent, run: RunVi
     case 'letGo':
       return at(...lettingGo(run, who, holdersOf(run, stage).filter(own)));
     case 'done': {
-      const done = jobsDone(run, stage).filter((one) => one.who === who);
+      const done = jobsDone(run, stage).filter((other) => other.who === who);
       const ends = done.slice((stage.rounds?.[who] ?? 1) - 1);
       // Who is done stays so.
       return ends.map(({ atMs }) => ({ fromMs: atMs, toMs: isState ? Infinity : atMs }));
@@ -123,7 +125,7 @@ function lettingGo(run: RunView, who: string, holdings: readonly Interval[]): nu
 /** Who holds the lock or a permit, according to the grantor. */
 export function holdersOf(run: RunView, { permits, holdings }: Setup, path?: string): Holding[] {
   const all = holdings?.(run, path) ?? byZnodes({ ...run.index.queue, permits }, run.endMs);
-  return [...all].sort((one, other) => one.fromMs - other.fromMs);
+  return [...all].sort((a, b) => a.fromMs - b.fromMs);
 }
 
 export function writesOf(run: RunView, { written }: Setup) {
@@ -134,7 +136,7 @@ export function writesOf(run: RunView, { written }: Setup) {
 export function strayWrites(run: RunView, stage: Setup) {
   const holders = holdersOf(run, stage);
   const isHis = (who: string, atMs: number) =>
-    holders.some((one) => one.participant === who && one.fromMs <= atMs && atMs <= one.toMs);
+    holders.some((holder) => holder.participant === who && holder.fromMs <= atMs && atMs <= holder.toMs);
   return writesOf(run, stage).filter(({ who, atMs, taken }) => taken && !isHis(who, atMs));
 }
 
@@ -146,7 +148,7 @@ function settledOf(run: RunView, who: string, type: string): number[] {
     const ended = breaker.calls.flatMap(({ endedMs, ok }) =>
       endedMs !== null && ok === (type === 'succeeded') ? [endedMs] : [],
     );
-    return [...ended, ...(type === 'failed' ? breaker.rejectedMs : [])].sort((one, other) => one - other);
+    return [...ended, ...(type === 'failed' ? breaker.rejectedMs : [])].sort((a, b) => a - b);
   }
   const heard = ['asker', 'calls', 'client'].flatMap((machine) => stepsOf(run, `${who}/${machine}`));
   if (heard.length === 0)
@@ -173,9 +175,9 @@ function freeTimes(holdings: readonly Interval[], { trace, endMs }: RunView): In
   const untilMs = last?.kind === 'end' && last.why === 'quiet' ? Infinity : endMs;
   const free: Interval[] = [];
   let fromMs = 0;
-  for (const one of [...holdings, { fromMs: untilMs, toMs: untilMs }]) {
-    if (one.fromMs - fromMs > worthSayingMs) free.push({ fromMs, toMs: one.fromMs });
-    fromMs = Math.max(fromMs, one.toMs);
+  for (const holding of [...holdings, { fromMs: untilMs, toMs: untilMs }]) {
+    if (holding.fromMs - fromMs > worthSayingMs) free.push({ fromMs, toMs: holding.fromMs });
+    fromMs = Math.max(fromMs, holding.toMs);
   }
   return free;
 }
@@ -186,7 +188,9 @@ function freeTimes(holdings: readonly Interval[], { trace, endMs }: RunView): In
  */
 function switchedTo(run: RunView, to: string, isState = false, lasts = false): Interval[] {
   const all = breakerOf(run)?.moves ?? [];
-  const turned = lasts ? all.filter((one) => one.to === 'closed' || (one.to === 'open' && one.from === 'closed')) : all;
+  const turned = lasts
+    ? all.filter((change) => change.to === 'closed' || (change.to === 'open' && change.from === 'closed'))
+    : all;
   const moves = isState ? [{ atMs: 0, to: turned[0]?.from ?? 'closed' }, ...turned] : turned;
   return moves.flatMap((move, at) =>
     move.to === to ? [{ fromMs: move.atMs, toMs: moves[at + 1]?.atMs ?? Infinity }] : [],
@@ -205,9 +209,9 @@ export function wrongOf(
   return [...lanes, ...unseen].flatMap((lane) => {
     const read = lane(run);
     if (!read || !names.includes(participantOf(read.id))) return [];
-    const wrong = (read.spans ?? []).filter((one) => {
-      const isLong = Math.min(one.toMs, run.endMs) - one.fromMs > worthSayingMs;
-      return one.wrong && isLong && one.fromMs < part.toMs && one.toMs > part.fromMs;
+    const wrong = (read.spans ?? []).filter((span) => {
+      const isLong = Math.min(span.toMs, run.endMs) - span.fromMs > worthSayingMs;
+      return span.wrong && isLong && span.fromMs < part.toMs && span.toMs > part.fromMs;
     });
     return wrong.slice(0, 1).map(({ fromMs, toMs }) => ({ who: read.id, fromMs, toMs }));
   });

@@ -5,7 +5,7 @@ import type { Setup } from '../build/setup.ts';
 /** Who has come to the end of their work, and when, in order. */
 export function jobsDone(run: RunView, { jobs, names }: Setup): { who: string; atMs: number }[] {
   const all = jobs?.(run) ?? names.flatMap((who) => roundsOf(run, who));
-  return all.sort((one, other) => one.atMs - other.atMs);
+  return all.sort((a, b) => a.atMs - b.atMs);
 }
 
 /** A worker lets go after each round. */
@@ -28,7 +28,7 @@ export function atWork(run: RunView, who: string): Interval[] {
   }
   const kills = faultIntervals(run, 'kill', who);
   return all.map(({ fromMs, toMs }) => {
-    const killed = kills.find((one) => fromMs <= one.fromMs && one.fromMs < toMs);
+    const killed = kills.find((kill) => fromMs <= kill.fromMs && kill.fromMs < toMs);
     return { fromMs, toMs: killed?.fromMs ?? toMs };
   });
 }

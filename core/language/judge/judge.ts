@@ -50,8 +50,8 @@ function limitOf({ than }: Bound, run: RunView, stage: Setup): number | undefine
   return 'atMs' in than ? Math.min(than.atMs, run.endMs) : timesOf(than.after, run, stage)[0]?.fromMs;
 }
 
-const isIn = (part: Interval) => (one: Interval) =>
-  one.fromMs < part.toMs && (one.toMs > part.fromMs || one.fromMs >= part.fromMs);
+const isIn = (part: Interval) => (interval: Interval) =>
+  interval.fromMs < part.toMs && (interval.toMs > part.fromMs || interval.fromMs >= part.fromMs);
 
 function neverSaid(happening: ScriptEvent, run: RunView, stage: Setup): string {
   // Of several, one who doesn't says more.
@@ -110,18 +110,18 @@ function always(
   if (!first) return { holds: false, says: neverSaid(happening, run, stage) };
   const fromMs = bound?.is === 'after' ? part.fromMs : first.fromMs;
   const toMs = Math.min(part.toMs, run.endMs);
-  const holds = times.some((one) => one.fromMs <= fromMs && one.toMs >= toMs);
+  const holds = times.some((time) => time.fromMs <= fromMs && time.toMs >= toMs);
   const { does } = saying(happening, stage);
-  return { holds, says: `${does} ${listed(times.map((one) => stretch(one, run)))}.`, atMs: fromMs };
+  return { holds, says: `${does} ${listed(times.map((time) => stretch(time, run)))}.`, atMs: fromMs };
 }
 
 /** One takes over from another, which takes a moment. */
 function joined(times: readonly Interval[]): Interval[] {
   const all: Interval[] = [];
-  for (const one of times) {
+  for (const time of times) {
     const last = all.at(-1);
-    if (last && one.fromMs - last.toMs <= momentMs) last.toMs = Math.max(last.toMs, one.toMs);
-    else all.push({ ...one });
+    if (last && time.fromMs - last.toMs <= momentMs) last.toMs = Math.max(last.toMs, time.toMs);
+    else all.push({ ...time });
   }
   return all;
 }
@@ -204,7 +204,7 @@ function atTime(happening: ScriptEvent, atMs: number, run: RunView, stage: Setup
   const says =
     times.length === 0
       ? neverSaid({ ...happening, isState: true }, run, stage)
-      : `${lasting.does} ${times.map((one) => stretch(one, run)).join(' and ')}.`;
+      : `${lasting.does} ${times.map((time) => stretch(time, run)).join(' and ')}.`;
   return { holds: now !== undefined, says, atMs };
 }
 

@@ -34,7 +34,7 @@ export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, stage: Se
     case 'lateWrite': {
       const late = writes.filter((write, at) => write.taken && (write.late || isOutdated(at, run, stage)));
       return late.map(({ atMs, who }) => {
-        const last = writes.findLast((one) => one.atMs < atMs && one.taken && one.who !== who);
+        const last = writes.findLast((write) => write.atMs < atMs && write.taken && write.who !== who);
         return { atMs, says: `${nameOf(who)} writes${what} over ${nameOf(last?.who ?? 'somebody')}’s` };
       });
     }
@@ -101,12 +101,12 @@ export function insteadOf({ id }: Counter, run: RunView, stage: Setup): string {
   const refused = writes.find(({ taken }) => !taken);
   if ((id !== 'lateWrite' && id !== 'strayWrite') || writes.length === 0) return '';
   if (refused) return `: ${nameOf(refused.who)} is refused at ${clock(refused.atMs)}`;
-  const firsts = writes.filter(({ who }, at) => writes.findIndex((one) => one.who === who) === at).slice(0, 3);
+  const firsts = writes.filter(({ who }, at) => writes.findIndex((write) => write.who === who) === at).slice(0, 3);
   return `: ${firsts.map(({ who, atMs }, at) => `${nameOf(who)}${at === 0 ? ' writes' : ''} at ${clock(atMs)}`).join(', ')}`;
 }
 
 /** `Ana at 3 s, Bo at 6 s` */
 export function whoWrote(writes: ReturnType<typeof writesOf>, these: readonly Occurrence[]): string {
-  const all = writes.filter((one) => one.taken && these.some(({ atMs }) => atMs === one.atMs));
+  const all = writes.filter((write) => write.taken && these.some(({ atMs }) => atMs === write.atMs));
   return all.map(({ who, atMs }) => `${nameOf(who)} at ${clock(atMs)}`).join(', ');
 }

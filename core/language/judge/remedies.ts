@@ -6,10 +6,10 @@ import type { Expectation, Script } from '../parse/script.ts';
 
 /** @returns sentences that may help, and aren't there yet. */
 export function remediesFor({ casts, settings }: Script): string[] {
-  const has = (does: Action['does']) => casts.some(({ actions }) => actions.some((one) => one.does === does));
+  const has = (does: Action['does']) => casts.some(({ actions }) => actions.some((action) => action.does === does));
   const who = (...does: Action['does'][]) =>
-    casts.filter(({ actions }) => actions.some((one) => does.includes(one.does)));
-  const written = casts.flatMap(({ actions }) => actions).find((one) => one.does === 'write');
+    casts.filter(({ actions }) => actions.some((action) => does.includes(action.does)));
+  const written = casts.flatMap(({ actions }) => actions).find((action) => action.does === 'write');
   const working = [...new Set(who('take', 'stand').flatMap(({ names }) => names))];
   const paying = who('pay').flatMap(({ names }) => names);
   const id = presetOf(settings);

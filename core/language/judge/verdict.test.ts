@@ -46,6 +46,6 @@ test.each([
   '2 replicas register /search\n5 s: kill replica-2',
 ])('what is offered is true, and not without the fault: %j', (text) => {
   const { offer } = verdictOf(play(text, simulate))!;
-  const holds = (lines: string) => play(`${lines}\n${offer}`, simulate).judged?.map((one) => one.holds);
+  const holds = (lines: string) => play(`${lines}\n${offer}`, simulate).judged?.map((judgement) => judgement.holds);
   expect([holds(text), holds(text.split('\n')[0]!)]).toEqual([[true], [false]]);
 });

@@ -108,7 +108,7 @@ function lossIn(run: RunView, stage: Setup): Omit<Verdict, 'is'> | undefined {
   const losses = names.flatMap((who) =>
     timesOf({ who, does: 'lose' }, run, stage).map(({ fromMs }) => ({ who, fromMs })),
   );
-  const [first] = losses.sort((one, other) => one.fromMs - other.fromMs);
+  const [first] = losses.sort((a, b) => a.fromMs - b.fromMs);
   if (!first) return undefined;
   const next = holdersOf(run, stage).find(({ fromMs }) => fromMs >= first.fromMs);
   const [what, has] = holds === 'election' ? ['the lead', 'leads'] : ['the lock', 'has it'];
@@ -124,7 +124,7 @@ function lossIn(run: RunView, stage: Setup): Omit<Verdict, 'is'> | undefined {
 function unfinished(run: RunView, stage: Setup): Omit<Verdict, 'is'> | undefined {
   if (stage.holds !== 'lock') return undefined;
   const jobs = jobsDone(run, stage);
-  const who = stage.names.find((name) => !jobs.some((one) => one.who === name));
+  const who = stage.names.find((name) => !jobs.some((job) => job.who === name));
   const count = jobs.length === 1 ? 'once' : `${jobs.length} times`;
   return who === undefined
     ? undefined

@@ -58,7 +58,7 @@ export function clockBeside(atMs: number, limitMs: number): string {
 
 /** Somebody may be late only because they start late, which the text needn't have said: `, since Bo starts only at 1 s`. */
 export function lateStart({ who }: ScriptEvent, atMs: number, limitMs: number, { names, starts }: Setup): string {
-  const [last] = (names.includes(who) ? [who] : names).toSorted((one, other) => starts[other]! - starts[one]!);
+  const [last] = (names.includes(who) ? [who] : names).toSorted((a, b) => starts[b]! - starts[a]!);
   const startMs = starts[last!] ?? 0;
   const isWhy = atMs >= limitMs && startMs > 500 && startMs <= atMs && atMs - startMs < 300;
   return isWhy ? `, since ${called(last!)} starts only at ${clock(startMs)}` : '';

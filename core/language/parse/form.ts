@@ -112,7 +112,7 @@ function fits(part: string, { kind, text, value }: Token, isFirst: boolean): boo
 
 /** `is listed` → `are listed`, `holds the lock` → `hold the lock` */
 export function inPlural(does: string): string {
-  return does.replace(/^(?:is|has)\b/, (one) => (one === 'is' ? 'are' : 'have')).replace(/^(\w+[^s])s /, '$1 ');
+  return does.replace(/^(?:is|has)\b/, (verb) => (verb === 'is' ? 'are' : 'have')).replace(/^(\w+[^s])s /, '$1 ');
 }
 
 /** Whether `2` or `at least 2` is meant, and not `at most 1`. */

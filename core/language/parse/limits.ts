@@ -49,8 +49,7 @@ export function outOfBounds(told: Script, parts: readonly Participant[]): Diagno
   const tries = parts.flatMap(({ actions }) =>
     actionOf(actions, 'call') ? [actionOf(actions, 'try')?.times ?? 1] : [],
   );
-  const again =
-    Math.max(1, made) * (isLayered(parts) ? tries.reduce((one, other) => one * other, 1) : Math.max(1, ...tries));
+  const again = Math.max(1, made) * (isLayered(parts) ? tries.reduce((a, b) => a * b, 1) : Math.max(1, ...tries));
   if (calls > mostCalls || again > mostTries) {
     const [many, most] =
       calls > mostCalls

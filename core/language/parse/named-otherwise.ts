@@ -6,7 +6,7 @@ import type { Token } from './tokens.ts';
 export function namedOtherwise(line: string, tokens: readonly Token[]): Slip | undefined {
   const servers = tokens.findIndex(({ kind }, at) => kind === 'number' && tokens.slice(at + 1, at + 3).some(isServers));
   if (servers > 0) {
-    const last = tokens.findIndex((one, at) => at > servers && isServers(one));
+    const last = tokens.findIndex((token, at) => at > servers && isServers(token));
     const names = Array.from({ length: Math.min(5, tokens[servers]!.value) }, (_, at) => `server-${at + 1}`);
     return new Slip(
       `Servers have names: ${tokens[servers]!.value} of them are ${names.join(' and ')}`,

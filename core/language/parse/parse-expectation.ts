@@ -69,7 +69,7 @@ function ofSeveral(
   const does = rest
     .filter(({ text }) => text !== how)
     .map((token) => (token.text === 'are' ? { ...token, text: 'is' } : token));
-  if (rest.length === tokens.length || !happeningForms.some((one) => matched(one, does))) return undefined;
+  if (rest.length === tokens.length || !happeningForms.some((form) => matched(form, does))) return undefined;
   const who = isAll ? 'everybody' : cut(line, tokens.slice(0, -rest.length));
   const { isState, ...found } = happeningOf(line, [{ ...tokens[0]!, kind: 'word' }, ...does], names);
   const happening: ScriptEvent = { ...found, who, count: { least, most } };
@@ -185,10 +185,10 @@ function notCounted(line: string, all: readonly Token[], names: readonly string[
       const hits = words.filter((word) => own.includes(word) || meant(word, own) !== undefined).length;
       return { thing, score: 2 * hits + words.filter((word) => thing.like.includes(word)).length - own.length / 10 };
     });
-  const { thing, score } = scored.reduce((one, other) => (other.score > one.score ? other : one));
+  const { thing, score } = scored.reduce((a, b) => (b.score > a.score ? b : a));
   const number = all.find(({ kind }, at) => kind === 'number' && at > 0);
   // One leader is no false leader.
-  if (number && scored.some((one) => one.score > 1) && !thing.id.startsWith('false')) {
+  if (number && scored.some((candidate) => candidate.score > 1) && !thing.id.startsWith('false')) {
     const said = `${number.text} ${number.value === 1 ? thing.one : thing.many}`;
     return new Slip(whole, replaceTokens(line, all, said));
   }

@@ -44,7 +44,7 @@ export function readLine(line: string, names: readonly string[], faultMs?: numbe
   if (rest.length === 0) return { setting: { on } };
   const said = sentenceOf(line, rest, names, faultMs);
   if ('cast' in said) return { ...said, on };
-  const own = all.filter((one) => !rest.includes(one));
+  const own = all.filter((token) => !rest.includes(token));
   throw ownSentence(line, own, `on ${on}`);
 }
 
@@ -68,8 +68,8 @@ function sentenceOf(line: string, tokens: readonly Token[], names: readonly stri
 }
 
 function firstOf<Said>(forms: readonly Form<Said>[], tokens: readonly Token[]): Said | undefined {
-  for (const one of forms) {
-    const found = matched(one, tokens);
+  for (const form of forms) {
+    const found = matched(form, tokens);
     if (found) return found.said;
   }
   return undefined;
@@ -108,7 +108,12 @@ function castOf(line: string, all: readonly Token[], when: Trigger | undefined, 
   const tokens = withoutArticles(all);
   const { subjects, isCrowd, at } = subjectsOf(tokens);
   const verb = tokens[at];
-  if (subjects.length === 0 || subjects[0] === 'nobody' || !verb || !verbs.some((one) => isVerb(verb.text, one)))
+  if (
+    subjects.length === 0 ||
+    subjects[0] === 'nobody' ||
+    !verb ||
+    !verbs.some((candidate) => isVerb(verb.text, candidate))
+  )
     throw new Unread({ line, all, when, names });
   if (when && !('atMs' in when)) throw new Slip('Somebody begins at a time, not at an event', undefined);
   const clauses = clausesOf(tokens.slice(at));

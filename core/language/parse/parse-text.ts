@@ -15,7 +15,7 @@ export function readPlain(text: string): Script | undefined {
   const sentences = sentencesIn(lines);
   const [told, names] = [nothingTold(), namesIn(sentences)];
   try {
-    for (const one of sentences) add(told, one, names);
+    for (const sentence of sentences) add(told, sentence, names);
     return told;
   } catch (error) {
     if (error instanceof Slip) return undefined;
@@ -81,7 +81,7 @@ export function namesIn(sentences: readonly Written[]): string[] {
     const isOther =
       isFault || isWork.test(text) || settingForms.some((form) => matched(form, own)) || /^(#|expect)/i.test(text);
     const { subjects, at } = subjectsOf(own);
-    if (isOther || !verbs.some((one) => isVerb(own[at]?.text ?? '', one)) || otherWords.includes(subjects[0] ?? ''))
+    if (isOther || !verbs.some((verb) => isVerb(own[at]?.text ?? '', verb)) || otherWords.includes(subjects[0] ?? ''))
       return [];
     // Those who are called or paid take part as well. In `100 calls for 30 s`, nobody is called.
     const called = own.flatMap(({ text }, i) =>

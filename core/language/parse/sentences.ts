@@ -46,9 +46,9 @@ export function sentencesIn(lines: readonly string[]): Written[] {
     if (whole === '') return [];
     if (whole.startsWith('#')) return [{ line, text: whole, before: '', after: '' }];
     const found = whole.split(/(?<=[.;!?])\s+(?=[\p{L}\d/])/u);
-    return found.map((one, i) => ({
+    return found.map((sentence, i) => ({
       line,
-      text: one.replace(/\s*[.;!]+$/, ''),
+      text: sentence.replace(/\s*[.;!]+$/, ''),
       before: found
         .slice(0, i)
         .map((other) => `${other} `)

@@ -30,7 +30,9 @@ export const clientsOn = {
 export type Client = (typeof clientsOn)[LockHost][number];
 
 export function placeOfClient(client: string | undefined): LockHost | undefined {
-  return (Object.keys(clientsOn) as LockHost[]).find((place) => clientsOn[place].some((one) => one === client));
+  return (Object.keys(clientsOn) as LockHost[]).find((place) =>
+    clientsOn[place].some((candidate) => candidate === client),
+  );
 }
 
 /** @returns nothing for a text on ZooKeeper. A client implies its service. */

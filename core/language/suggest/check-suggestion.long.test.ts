@@ -48,7 +48,7 @@ const texts = ['texts', 'guesses'].flatMap(
 );
 
 /** `45000` and `45 s` begin alike. */
-const digitsIn = (text: string) => (text.match(/\d+(?:[.,]\d+)?/g) ?? []).map((one) => one.replace(/0+$/, ''));
+const digitsIn = (text: string) => (text.match(/\d+(?:[.,]\d+)?/g) ?? []).map((digits) => digits.replace(/0+$/, ''));
 
 test('whatever is offered for a line has all of its numbers, or speaks of them', () => {
   for (const { text } of texts)

@@ -24,8 +24,8 @@ export function checkSuggestion(mistake: Diagnostic, written: string, scene: Scr
   const reasons = [says, ...also];
   const numbers = valuesChanged(tokensIn(isAll ? written.replace(elsewhere, '') : written), tokensIn(instead));
   const changed = [...numbers.lost, ...numbers.added];
-  const telling = reasons.filter((reason) => changed.some((one) => tells(reason, one)));
-  const isUntold = (one: Token) => !telling.some((reason) => tells(reason, one));
+  const telling = reasons.filter((reason) => changed.some((token) => tells(reason, token)));
+  const isUntold = (token: Token) => !telling.some((reason) => tells(reason, token));
   const untold = { lost: numbers.lost.filter(isUntold), added: numbers.added.filter(isUntold) };
   const notes =
     instead === '' ? [] : isAll ? notesOnAll(written, untold) : notesOnLine(written, instead, untold, scene);
@@ -53,7 +53,7 @@ function notesOnLine(
   const examples = [...names.added, ...added.map(({ text }) => text)];
   // A claim or a fault is another with a word less, as all are with two, and an example in the place of something is no example.
   const isExact = /^expect\b|:/i.test(instead) || examples.length > 0 || words.length > 1;
-  if (words.length > 0 && (isExact || words.some((one) => one.startsWith('/') || isWeighty.test(one))))
+  if (words.length > 0 && (isExact || words.some((word) => word.startsWith('/') || isWeighty.test(word))))
     return undefined;
   return [
     ...(words.length > 0 ? [`This leaves out “${words.join(' ')}”`] : []),
@@ -66,7 +66,9 @@ function notesOnLine(
 function isInSeconds(written: readonly Token[], offered: readonly Token[]): boolean {
   const isAlone =
     written.length === offered.length &&
-    written.every((one, at) => one.text === offered[at]!.text.replace(/ s$/, '') || one.text === offered[at]!.text);
+    written.every(
+      (token, at) => token.text === offered[at]!.text.replace(/ s$/, '') || token.text === offered[at]!.text,
+    );
   if (isAlone) return false;
   const timesIn = (tokens: readonly Token[], ms: number) =>
     tokens.filter(({ kind, value }) => kind === 'time' && value === ms).length;
@@ -105,17 +107,17 @@ function ourWords(written: string, scene: ScriptContext): Token[] {
 /** Whether a reason speaks of a number or a name itself: what it only quotes, it doesn't account for. */
 function tells(reason: string, { kind, text, value }: Token): boolean {
   return tokensOf(reason.replace(/“[^”]*”/g, '')).some(
-    (one) => one.text === text || (kind !== 'word' && kind !== 'path' && isSame(one, { kind, value })),
+    (token) => token.text === text || (kind !== 'word' && kind !== 'path' && isSame(token, { kind, value })),
   );
 }
 
 const isNumber = ({ kind }: Pick<Token, 'kind'>) => kind === 'time' || kind === 'number' || kind === 'share';
 
 /** `4000` may be 4 s, and `20` is 20 s where a time was forgotten. */
-function isSame(one: Pick<Token, 'kind' | 'value'>, other: Pick<Token, 'kind' | 'value'>): boolean {
-  if (!isNumber(one) || !isNumber(other)) return false;
-  if (one.kind === other.kind) return Math.abs(one.value - other.value) < 1e-9;
-  const [plain, withUnit] = one.kind === 'number' ? [one, other] : [other, one];
+function isSame(a: Pick<Token, 'kind' | 'value'>, b: Pick<Token, 'kind' | 'value'>): boolean {
+  if (!isNumber(a) || !isNumber(b)) return false;
+  if (a.kind === b.kind) return Math.abs(a.value - b.value) < 1e-9;
+  const [plain, withUnit] = a.kind === 'number' ? [a, b] : [b, a];
   if (plain.kind !== 'number') return false;
   return withUnit.kind === 'share'
     ? plain.value === withUnit.value
@@ -125,11 +127,11 @@ function isSame(one: Pick<Token, 'kind' | 'value'>, other: Pick<Token, 'kind' | 
 /** Numbers with their units, by value. */
 function valuesChanged(written: readonly Token[], offered: readonly Token[]): { lost: Token[]; added: Token[] } {
   // `node 2` is server-2
-  const isThere = (one: Token, to: readonly Token[]) =>
-    to.some((other) => isSame(one, other) || (one.kind === 'number' && other.text.endsWith(`-${one.text}`)));
+  const isThere = (token: Token, to: readonly Token[]) =>
+    to.some((other) => isSame(token, other) || (token.kind === 'number' && other.text.endsWith(`-${token.text}`)));
   const missing = (from: readonly Token[], to: readonly Token[]) =>
     from.filter(
-      (one, at) => isNumber(one) && !isThere(one, to) && from.findIndex((other) => isSame(one, other)) === at,
+      (token, at) => isNumber(token) && !isThere(token, to) && from.findIndex((other) => isSame(token, other)) === at,
     );
   return { lost: missing(written, offered), added: missing(offered, written) };
 }
@@ -145,9 +147,9 @@ function namesChanged(
     const there = to.map(({ text }) => text);
     return [
       ...new Set(
-        from.flatMap((one) =>
-          isName(one) && !there.some((other) => other === one.text || meant(other, [one.text]) !== undefined)
-            ? [one.text]
+        from.flatMap((token) =>
+          isName(token) && !there.some((other) => other === token.text || meant(other, [token.text]) !== undefined)
+            ? [token.text]
             : [],
         ),
       ),
@@ -171,23 +173,24 @@ const small = new Set(
 /** What was written and neither stands in the offer, nor means the same as something in it. */
 function wordsLost(written: readonly Token[], offered: readonly Token[], { names }: ScriptContext): string[] {
   const there = offered.map(({ text }) => text);
-  const parts = there.flatMap((one) => one.split(/[-/:_]/));
-  const like = formsIn(there).flatMap((one) => one.like);
+  const parts = there.flatMap((word) => word.split(/[-/:_]/));
+  const like = formsIn(there).flatMap((form) => form.like);
   // `pauseana`
   const joined = there.join('');
   return written.flatMap(({ kind, text }, at) => {
     // `20 ss`
     if (written[at - 1]?.kind === 'number' && /^[sm]\w{0,2}$/.test(text)) return [];
-    if (kind === 'path') return there.some((one) => one === text || meant(text, [one]) !== undefined) ? [] : [text];
+    if (kind === 'path')
+      return there.some((other) => other === text || meant(text, [other]) !== undefined) ? [] : [text];
     if (kind !== 'word' || small.has(text) || names.includes(text)) return [];
     const isThere =
-      [...there, ...parts, ...like].some((one) => isAlike(text, one)) || (text.length > 5 && joined.includes(text));
+      [...there, ...parts, ...like].some((word) => isAlike(text, word)) || (text.length > 5 && joined.includes(text));
     return isThere || meant(text, there) !== undefined ? [] : [text];
   });
 }
 
 function isAlike(word: string, other: string): boolean {
-  const stem = (one: string) => one.replace(/(?:ed|ing|s)$/, '');
+  const stem = (word: string) => word.replace(/(?:ed|ing|s)$/, '');
   return (
     word === other || isVerb(word, other) || isVerb(other, word) || (word.length > 3 && stem(word) === stem(other))
   );
@@ -210,20 +213,22 @@ const meanings: readonly Meaning[] = [
 
 /** What an offer says: all of its words stand in it. */
 function formsIn(words: readonly string[]): Meaning[] {
-  return meanings.filter((one) => one.words.every((word) => words.some((other) => isVerb(other, word))));
+  return meanings.filter((meaning) => meaning.words.every((word) => words.some((other) => isVerb(other, word))));
 }
 
 /** Whether an offer speaks of something that nothing in the line leads to. */
 function isUngrounded(written: readonly Token[], offered: readonly Token[]): boolean {
   const words = written.map(({ text }) => text);
   const there = offered.map(({ text }) => text);
-  const leads = (word: string, one: string) =>
-    isAlike(word, one) || meant(word, [one]) !== undefined || (one.length > 3 && word.startsWith(one));
+  const leads = (word: string, candidate: string) =>
+    isAlike(word, candidate) ||
+    meant(word, [candidate]) !== undefined ||
+    (candidate.length > 3 && word.startsWith(candidate));
   const isGrounded = ({ words: own, like }: Meaning) =>
-    words.some((word) => [...own, ...like].some((one) => leads(word, one)));
+    words.some((word) => [...own, ...like].some((candidate) => leads(word, candidate)));
   const said = formsIn(there);
   return there.some((word) => {
-    const about = said.filter((one) => one.words.some((own) => isVerb(word, own)));
+    const about = said.filter((meaning) => meaning.words.some((own) => isVerb(word, own)));
     return about.length > 0 && !about.some(isGrounded);
   });
 }

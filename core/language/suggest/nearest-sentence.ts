@@ -17,7 +17,7 @@ export function explained(slip: Slip): Slip {
 function unknownAction({ line, all, when, names }: Unread['sentence'], clause: readonly Token[]): Slip {
   const slip = [missingComma, longName, retriesTypo, noPath, otherSubject]
     .map((find) => find(line, clause))
-    .find((one) => one !== undefined);
+    .find((slip) => slip !== undefined);
   if (slip) return slip;
   const { subjects, isCrowd } = subjectsOf(withoutArticles(all));
   const isOne = subjects.length === 1 && !isCrowd;
@@ -40,7 +40,7 @@ function unknownAction({ line, all, when, names }: Unread['sentence'], clause: r
 /** A line that begins like no sentence. */
 function unknown({ line, all, when, names }: Unread['sentence']): Slip {
   const tokens = withoutArticles(all);
-  const verb = tokens.findIndex(({ text }, at) => at > 0 && verbs.some((one) => isVerb(text, one)));
+  const verb = tokens.findIndex(({ text }, at) => at > 0 && verbs.some((verb) => isVerb(text, verb)));
   const name = tokens.slice(0, verb);
   const common = when ? undefined : commonSlip(line, all);
   if (common) return common;
@@ -64,7 +64,7 @@ function unknown({ line, all, when, names }: Unread['sentence']): Slip {
   const action = { text, score: subjects.length > 0 && clause.length > 0 ? does.score : -1, of: clause };
   const path = tokens.find(({ kind }) => kind === 'path');
   if (path && does.text?.startsWith('has ')) Object.assign(action, { text: `${path.text} ${does.text}`, of: all });
-  const best = [action, ...others].reduce((one, other) => (other.score > one.score ? other : one));
+  const best = [action, ...others].reduce((a, b) => (b.score > a.score ? b : a));
   if (best.score <= 0 || best.text === undefined) return new Slip(`“${cut(line, all)}” isn’t understood`);
   return new Slip(`“${cut(line, when ? all : best.of)}” isn’t understood`, replaceTokens(line, best.of, best.text));
 }

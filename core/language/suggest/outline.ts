@@ -15,7 +15,7 @@ const lasts = /^(session|sessions|timeout|ttl|expires|expired|expiry)$/;
  */
 export function outlineOf(text: readonly string[]): string {
   const lines = text.map((line) => withoutArticles(tokensOf(line)));
-  const has = (word: RegExp) => lines.some((tokens) => tokens.some((one) => word.test(one.text)));
+  const has = (word: RegExp) => lines.some((tokens) => tokens.some((token) => word.test(token.text)));
   const servers = serversStory(text.join(' '), lines);
   if (servers) return servers.join('\n');
   const story = has(/^breakers?$/)
@@ -39,7 +39,7 @@ function serversStory(text: string, lines: readonly Token[][]): string[] | undef
   );
   if (!isGone.test(text)) return undefined;
   const times = lines.flat().filter(({ kind, value }) => kind === 'time' && value >= 1000 && value <= 300_000);
-  const longest = times.sort((one, other) => other.value - one.value)[0]?.text ?? '20 s';
+  const longest = times.sort((a, b) => b.value - a.value)[0]?.text ?? '20 s';
   return [
     '3 servers',
     'ana and bo take /lock, work 10 s',
@@ -54,7 +54,7 @@ function lockStory(lines: readonly Token[][]): string[] {
   const placeOf = (word: RegExp) => tokens.findIndex(({ text }) => word.test(text));
   const [freeze, cut, death] = [placeOf(freezes), placeOf(isCutOff), placeOf(dies)];
   const fault = [freeze, death, cut].find((at) => at !== -1) ?? -1;
-  const names = [...new Set(tokens.filter(isName).map((one) => one.text))].sort((a, b) => (a < b ? -1 : 1));
+  const names = [...new Set(tokens.filter(isName).map((token) => token.text))].sort((a, b) => (a < b ? -1 : 1));
   // The fault's target held the lock.
   const who = tokens.slice(0, fault + 1).findLast(isName)?.text ?? names[0] ?? 'ana';
   const other = names.find((name) => name !== who) ?? (who === 'ana' ? 'bo' : 'another');
@@ -79,11 +79,11 @@ function electionStory(lines: readonly Token[][]): string[] {
       lines
         .flat()
         .filter(isName)
-        .map((one) => one.text),
+        .map((token) => token.text),
     ),
   ].sort((a, b) => (a < b ? -1 : 1));
   const [who = 'db-1', other = who === 'db-1' ? 'db-2' : 'another'] = names;
-  const has = (word: RegExp) => lines.some((tokens) => tokens.some((one) => word.test(one.text)));
+  const has = (word: RegExp) => lines.some((tokens) => tokens.some((token) => word.test(token.text)));
   const forMs = (word: RegExp) => timeNear(lines, word, 1000, 500_000) ?? onlyTime(lines) ?? '20 s';
   const what = has(freezes)
     ? `pause ${who} for ${forMs(freezes)}`

@@ -40,10 +40,10 @@ export function read(text: string): { told: Script; mistakes: Diagnostic[]; scen
     }
   }
   // Where nobody takes part, the whole text is about something else: one sentence says so.
-  const [foreign] = mistakes.filter((one) => one.rank !== undefined).sort((one, other) => one.rank! - other.rank!);
+  const [foreign] = mistakes.filter((mistake) => mistake.rank !== undefined).sort((a, b) => a.rank! - b.rank!);
   if (foreign && told.casts.length === 0) return { told, mistakes: [foreign], scene };
   // Of several sentences in a line, what can't be had at all says most.
-  mistakes.sort((one, other) => one.line - other.line || Number(other.isAbsent ?? 0) - Number(one.isAbsent ?? 0));
+  mistakes.sort((a, b) => a.line - b.line || Number(b.isAbsent ?? 0) - Number(a.isAbsent ?? 0));
   const isStory = !mistakes.some(({ rank }) => rank !== undefined) && tellsMore(mistakes, lines, told.casts.length > 0);
   if (isStory) return { told, mistakes: [storyOf(lines, mistakes[0]!)], scene };
   const tooLong = mistakes.length > 0 ? longerThanRuns(sentences, mistakes) : [];
@@ -92,13 +92,14 @@ function mistakeOf({ line, text, before, after }: Written, slip: Slip, scene: Sc
 /** No correction helps a run that would take too long. */
 function longerThanRuns(sentences: readonly Written[], mistakes: readonly Diagnostic[]): Diagnostic[] {
   const others = sentences.filter(
-    ({ line }) => !mistakes.some((one) => one.line === line && (one.isAbsent ?? one.instead === '')),
+    ({ line }) => !mistakes.some((mistake) => mistake.line === line && (mistake.isAbsent ?? mistake.instead === '')),
   );
   return others.flatMap(({ line, text }) => {
     const long = text.startsWith('#')
       ? undefined
       : tokensOf(text).find(
-          (one) => one.kind === 'time' && one.value > longestMs && /[a-z]$/i.test(text.slice(one.from, one.to)),
+          (token) =>
+            token.kind === 'time' && token.value > longestMs && /[a-z]$/i.test(text.slice(token.from, token.to)),
         );
     return long
       ? [{ line, says: `A run lasts 10 min at most, and ${long.text} is longer. Try it with shorter times` }]
@@ -123,7 +124,7 @@ function tellsMore(mistakes: readonly Diagnostic[], lines: readonly string[], ha
   return (
     kept.length > 0 &&
     (mistakes.length >= 3 || (!hasBegun && longest > 12)) &&
-    kept.reduce((sum, one) => sum + one, 0) / kept.length < 0.45
+    kept.reduce((sum, share) => sum + share, 0) / kept.length < 0.45
   );
 }
 
@@ -148,7 +149,7 @@ function repaired(sentence: string | undefined, names: readonly string[]): Repai
   for (let tries = 0; text !== undefined && tries < 8; tries++)
     try {
       // What is offered may be two sentences.
-      for (const one of sentencesIn([text])) readLine(one.text, names);
+      for (const sentence of sentencesIn([text])) readLine(sentence.text, names);
       return { text, also };
     } catch (error) {
       if (!(error instanceof Slip)) throw error;

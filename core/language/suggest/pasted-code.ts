@@ -56,7 +56,7 @@ export function code(lines: readonly string[]): Diagnostic | undefined {
       ? []
       : [isLock ? `write the ${what.toLowerCase()}` : `write the ${what.toLowerCase()} every 2 s`]),
   ];
-  const claims = lines.filter((one) => /^expect\b/i.test(one));
+  const claims = lines.filter((line) => /^expect\b/i.test(line));
   // Whether something is true depends on how long they work.
   if (isLock && workMs === undefined && claims.length > 0)
     return { line, says: `That’s a program. Say in a sentence how long it works, as in “${actions[0]}, work 5 s”` };

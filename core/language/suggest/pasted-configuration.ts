@@ -35,7 +35,7 @@ export function pastedConfiguration(lines: readonly string[]): Diagnostic | unde
   for (const { field, value } of found) if (isField(field) && value !== '') set[field] = value;
   const isOfIt = ({ field, value, line }: (typeof found)[number]) =>
     isField(field) || (value === '' && /^[\w.[\]-]+:$/.test(line)) || /resilience4j|circuitbreaker/i.test(line);
-  const others = found.map((one, at) => (at === first ? sentenceOf(set) : isOfIt(one) ? '' : one.line));
+  const others = found.map((match, at) => (at === first ? sentenceOf(set) : isOfIt(match) ? '' : match.line));
   return {
     line: first + 1,
     says: 'That’s a configuration of resilience4j, and this is what it says',
@@ -72,7 +72,7 @@ export function serverConfiguration(lines: readonly string[]): Diagnostic | unde
     return key === undefined ? [] : [{ line: at + 1, key: key.toLowerCase(), value: value! }];
   });
   if (found.length < 2) return undefined;
-  const number = (key: string) => Number(found.find((one) => one.key === key)?.value ?? NaN);
+  const number = (key: string) => Number(found.find((candidate) => candidate.key === key)?.value ?? NaN);
   const tickMs = number('ticktime') || 3000;
   const [leastMs, mostMs] = [number('minsessiontimeout') || 2 * tickMs, number('maxsessiontimeout') || 20 * tickMs];
   const servers = found.filter(({ key }) => key.startsWith('server.')).length;

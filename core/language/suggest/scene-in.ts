@@ -16,19 +16,22 @@ import { tokensOf } from '../parse/tokens.ts';
 
 /** What the text is about, as far as can be told before every line is understood. */
 export function sceneIn(sentences: readonly Written[]): ScriptContext {
-  const ours = sentences.map((one) => ({ ...one, text: actionsInOurWords(one.text, nowhere)?.text ?? one.text }));
+  const ours = sentences.map((sentence) => ({
+    ...sentence,
+    text: actionsInOurWords(sentence.text, nowhere)?.text ?? sentence.text,
+  }));
   const said = [...sentences, ...ours].flatMap(({ text }, at) => {
     if (/^(#|expect)/i.test(text) || (at >= sentences.length && text === sentences[at - sentences.length]!.text))
       return [];
-    return sentencesIn([text]).flatMap((one) => readOrNothing(one.text));
+    return sentencesIn([text]).flatMap((sentence) => readOrNothing(sentence.text));
   });
-  const casts = said.flatMap((one) => ('cast' in one ? [one.cast] : []));
-  const isLeased = said.some((one) => 'setting' in one && one.setting.ttlMs !== undefined);
-  const servers = said.find((one) => 'setting' in one && one.setting.servers !== undefined);
+  const casts = said.flatMap((sentence) => ('cast' in sentence ? [sentence.cast] : []));
+  const isLeased = said.some((sentence) => 'setting' in sentence && sentence.setting.ttlMs !== undefined);
+  const servers = said.find((sentence) => 'setting' in sentence && sentence.setting.servers !== undefined);
   const names = [...new Set([...namesIn(sentences), ...namesIn(ours)])];
-  const settings = said.flatMap((one) => ('setting' in one ? [one.setting] : []));
-  const sessionMs = settings.find((one) => one.sessionTimeoutMs !== undefined)?.sessionTimeoutMs;
-  const places = said.flatMap((one) => ('on' in one ? [{ on: one.on }] : []));
+  const settings = said.flatMap((sentence) => ('setting' in sentence ? [sentence.setting] : []));
+  const sessionMs = settings.find((setting) => setting.sessionTimeoutMs !== undefined)?.sessionTimeoutMs;
+  const places = said.flatMap((sentence) => ('on' in sentence ? [{ on: sentence.on }] : []));
   const service = [...places, ...settings].map(serviceOf).find(Boolean);
   const scene: ScriptContext = {
     ...(service && { service }),
@@ -40,7 +43,7 @@ export function sceneIn(sentences: readonly Written[]): ScriptContext {
     stepDownMs: Math.min(...casts.flatMap(({ actions }) => actionOf(actions, 'stepDown')?.ms ?? [])),
     ...(sessionMs !== undefined && { sessionMs }),
     // Any other setting may change how long it takes to get a free lock.
-    ...(!service && settings.every((one) => one.sessionTimeoutMs !== undefined) && { asking: askingIn(casts) }),
+    ...(!service && settings.every((setting) => setting.sessionTimeoutMs !== undefined) && { asking: askingIn(casts) }),
   };
   const { faults, planned } = faultsIn(sentences, scene);
   const faultMs = lastFaultMs(sentences) ?? lastFaultMs(faults);
@@ -48,8 +51,9 @@ export function sceneIn(sentences: readonly Written[]): ScriptContext {
   const overMs = planned.flatMap(({ when, strike }) =>
     'atMs' in when && strike.forMs !== undefined ? [when.atMs + strike.forMs] : [],
   );
-  const serversStruck = new Set(strikes.flatMap(({ targets }) => targets.filter((one) => /^server-\d$/.test(one))))
-    .size;
+  const serversStruck = new Set(
+    strikes.flatMap(({ targets }) => targets.filter((target) => /^server-\d$/.test(target))),
+  ).size;
   const [struck] = strikes.length === 1 ? strikes[0]!.targets : [];
   const known = struck !== undefined && names.includes(struck) ? { struck } : {};
   const counted = countedIn(sentences.map(({ text }) => text));
@@ -70,16 +74,16 @@ export function sceneIn(sentences: readonly Written[]): ScriptContext {
 function begunIn(sentences: readonly Written[]): Omit<Declaration, 'line'>[] {
   return sentences
     .flatMap(({ text }) => readOrNothing(text.split(',')[0]!))
-    .flatMap((one) => ('cast' in one ? [one.cast] : []));
+    .flatMap((sentence) => ('cast' in sentence ? [sentence.cast] : []));
 }
 
 /** In the order of the text: who “the leader” is depends on the faults before. */
 function faultsIn(sentences: readonly Written[], scene: ScriptContext) {
   const planned: NonNullable<ScriptContext['planned']>[number][] = [];
-  const faults = sentences.map((one) => {
-    const text = faultInOurWords(inNumbers(one.text).text, { ...scene, planned })?.text ?? one.text;
+  const faults = sentences.map((sentence) => {
+    const text = faultInOurWords(inNumbers(sentence.text).text, { ...scene, planned })?.text ?? sentence.text;
     planned.push(...readOrNothing(text).flatMap((said) => ('planned' in said ? [said.planned] : [])));
-    return { ...one, text };
+    return { ...sentence, text };
   });
   return { faults, planned };
 }

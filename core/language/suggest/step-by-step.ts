@@ -92,7 +92,7 @@ const msOf = (text: string) => tokensOf(text)[0]!.value;
 function faultIn(text: string, nowMs: number, scene: ScriptContext): Omit<Fault, 'line'> | undefined {
   const said = faultInOurWords(text, scene)?.text ?? text;
   const tokens = tokensOf(said);
-  const colon = tokens.findIndex((one) => one.text === ':');
+  const colon = tokens.findIndex((token) => token.text === ':');
   const strike = strikeForms.map((form) => matched(form, tokens.slice(colon + 1))?.said).find(Boolean);
   if (!strike || !['pause', 'kill', 'partition', 'cut'].includes(strike.type)) return undefined;
   const times = tokensOf(text).filter(({ kind }) => kind === 'time');

@@ -155,7 +155,7 @@ function sleep({ termMs, rate }: Lock, renewer: string): LeaseAsWrittenEffect {
 
 function renew(lock: Lock, { id: renewer }: EventOf<'worked'>): Doing {
   const id = `${lock.name}-${lock.asked + 1}`;
-  const { holder } = lock.renewers.find((one) => one.renewer === renewer)!;
+  const { holder } = lock.renewers.find((candidate) => candidate.renewer === renewer)!;
   return {
     change: { asked: lock.asked + 1, renewing: [...lock.renewing, { id, renewer }] },
     effects: [{ type: 'post', to: lock.grantor, message: { type: 'renew', id, holder } }],

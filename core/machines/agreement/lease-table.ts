@@ -45,7 +45,7 @@ export function decideLease(table: LeaseTable, request: LeaseRequest, nowMs: num
       if (isLeased && !isTheirs) return { table, answer: { type: 'refused', id, leftMs: table.untilMs - nowMs } };
       // The current holder gets it for longer.
       const token = isTheirs ? table.token : table.token + 1;
-      const by = isTheirs ? [...table.by.filter((one) => one !== id), id] : [id];
+      const by = isTheirs ? [...table.by.filter((other) => other !== id), id] : [id];
       return {
         table: { holder, by, token, untilMs: nowMs + termMs },
         answer: { type: 'granted', id, token, termMs },

@@ -106,7 +106,7 @@ describe('a client that asks again every 31 seconds', () => {
     expect(renewers).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]);
     // Each grant, and for each the renewals that its renewer has sent since: one every 0.7 of the term.
     const renewals = renewers.map((_, at) => Math.floor((lastMs - 31_000 * at) / (0.7 * termMs)));
-    expect(proposals(trace)).toHaveLength(times + renewals.reduce((sum, one) => sum + one));
+    expect(proposals(trace)).toHaveLength(times + renewals.reduce((sum, renewal) => sum + renewal));
     expect(proposals(trace)).toHaveLength(86);
   });
 

@@ -22,17 +22,17 @@ const wanting = names.flatMap((who, index) =>
   Array.from({ length: endMs / 250 }, (_, turn): Cue => acquires(250 * turn + 70 * index, who)),
 );
 const cue = fc.oneof(
-  fc.record({ name, at }).map((one): Cue => tells(one.at, `${one.name}/lease`, { type: 'release' })),
+  fc.record({ name, at }).map((drawn): Cue => tells(drawn.at, `${drawn.name}/lease`, { type: 'release' })),
   fc
     .record({ next: fc.integer({ min: 1, max: 8 }), at })
-    .map((one): Cue => tells(one.at, 'grantor', { type: 'fail', next: one.next })),
+    .map((drawn): Cue => tells(drawn.at, 'grantor', { type: 'fail', next: drawn.next })),
 );
 const silence = fc
   .record({ name, span })
-  .map((one): Fault => ({ type: 'partition', between: [one.name, 'grantor'], ...inSpan(one.span) }));
+  .map((drawn): Fault => ({ type: 'partition', between: [drawn.name, 'grantor'], ...inSpan(drawn.span) }));
 const pause = fc
   .record({ process: fc.oneof(name, fc.constant('grantor')), span })
-  .map((one): Fault => ({ type: 'pause', process: one.process, ...inSpan(one.span) }));
+  .map((drawn): Fault => ({ type: 'pause', process: drawn.process, ...inSpan(drawn.span) }));
 
 const runs = (...trouble: fc.Arbitrary<Fault>[]) =>
   fc.record({

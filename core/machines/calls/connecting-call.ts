@@ -89,7 +89,7 @@ function dial({ endpoint, dialling }: ConnectingCallContext, event: Clocked<Call
 /** There is a connection: the caller is told, and the call goes out. */
 function send(context: ConnectingCallContext, { call, nowMs }: Accepted): Step {
   const { name, endpoint, dialling, asking, tells = {} } = context;
-  const dialled = dialling.find((one) => one.call === call)!;
+  const dialled = dialling.find((clocked) => clocked.call === call)!;
   const { from, ...message } = forwardedCall(dialled, name, nowMs - dialled.nowMs);
   const told = (tells[dialled.from] ?? []).map((to) => ({ type: 'connected', call, to }) as const);
   return {
@@ -105,5 +105,5 @@ function awaitedOf({ dialling, asking }: ConnectingCallContext, event: Connectin
 }
 
 function without<One extends Asking>(calls: readonly One[], call: string): readonly One[] {
-  return calls.filter((one) => one.call !== call);
+  return calls.filter((other) => other.call !== call);
 }

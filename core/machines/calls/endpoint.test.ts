@@ -27,12 +27,12 @@ function paid(faults: Fault[] = []) {
   const network = { latencyMs: [10, 10], loss: 0 } as const;
   const { records } = simulate({ header: header('sim'), scenario: { actors, script, faults, network, endMs: 60_000 } });
   const said = (actor: string, type: string) =>
-    records.flatMap((one) =>
-      one.kind === 'step' && one.actor === actor ? one.effects.filter((effect) => effect.type === type) : [],
+    records.flatMap((record) =>
+      record.kind === 'step' && record.actor === actor ? record.effects.filter((effect) => effect.type === type) : [],
     );
   return {
     charges: said('bank/charges', 'charged').length,
-    hears: said('ana/call', 'settled').map((one) => one['outcome']),
+    hears: said('ana/call', 'settled').map((event) => event['outcome']),
   };
 }
 

@@ -30,10 +30,10 @@ function passOn({ name, serving }: EndpointContext, asked: Call): Step {
 }
 
 function answer({ serving }: EndpointContext, { call, outcome }: Settled): Step {
-  const served = serving.find((one) => one.call === call);
+  const served = serving.find((asking) => asking.call === call);
   if (!served) return nothing;
   return {
-    change: { serving: serving.filter((one) => one !== served) },
+    change: { serving: serving.filter((asking) => asking !== served) },
     effects: [{ type: 'post', to: served.from, message: toEndpointAnswer(call, outcome) }],
   };
 }

@@ -154,7 +154,7 @@ test('whatever happens, a call is settled once, and no copy is left behind', () 
         for (const { atMs, call } of made) {
           const answer = answers[Number(call.split('.')[1]) - 1];
           const isAnswered = answer !== undefined && atMs + answer.afterMs <= (endMs ?? Infinity);
-          const isTakenBack = cancelled.some((one) => one.call === call && one.atMs === endMs);
+          const isTakenBack = cancelled.some((candidate) => candidate.call === call && candidate.atMs === endMs);
           expect(isAnswered || isTakenBack || endMs === undefined).toBe(true);
           if (endMs !== undefined) expect(atMs).toBeLessThanOrEqual(endMs);
         }

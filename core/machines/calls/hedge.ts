@@ -154,7 +154,7 @@ function leaving(
   { call, outcome }: Settled,
 ): Pick<HedgeContext, 'underWay' | 'nextInMs' | 'most' | 'unsure'> {
   const failure = outcome as Failure;
-  const underWay = context.underWay.filter((one) => one !== call);
+  const underWay = context.underWay.filter((other) => other !== call);
   const most = stops(failure) ? context.copies : context.most;
   const nextInMs = context.copies < most ? (failure.retryAfterMs ?? 0) : Infinity;
   return { underWay, most, nextInMs, unsure: context.unsure || !failure.definite };
@@ -162,7 +162,7 @@ function leaving(
 
 /** The answer goes up; the other copies are cancelled. */
 function settled(context: HedgeContext, { call, outcome }: Settled): Planned {
-  const others = context.underWay.filter((one) => one !== call);
+  const others = context.underWay.filter((other) => other !== call);
   const isCertain = outcome.type === 'succeeded' || (outcome.definite && !context.unsure && others.length === 0);
   const told = isCertain ? outcome : { ...outcome, definite: false };
   const answer: Settled = { type: 'settled', call: context.call!.call, to: context.call!.from, outcome: told };

@@ -77,11 +77,11 @@ export const lanesMachine = setup({
 });
 
 function laneOf({ taken }: LanesContext, call: string): number {
-  return taken.findIndex((one) => one?.call === call);
+  return taken.findIndex((occupant) => occupant?.call === call);
 }
 
 function put({ taken }: LanesContext, lane: number, call: Call | null): LanesContext['taken'] {
-  return taken.map((one, index) => (index === lane ? call && { call: call.call, from: call.from } : one));
+  return taken.map((occupant, index) => (index === lane ? call && { call: call.call, from: call.from } : occupant));
 }
 
 function sent({ name, lanes }: LanesContext, lane: number, call: Call): Call & { to: string } {

@@ -72,10 +72,11 @@ test('vector: before, after and concurrent are exactly what could and could not 
   fc.assert(
     fc.property(acts, (list) => {
       const events = history(list);
-      events.forEach((one, i) => {
+      events.forEach((event, i) => {
         events.forEach((other, j) => {
-          const truth = i === j ? 'same' : other.causes.has(i) ? 'before' : one.causes.has(j) ? 'after' : 'concurrent';
-          expect(vectorOrder(one.vector, other.vector)).toBe(truth);
+          const truth =
+            i === j ? 'same' : other.causes.has(i) ? 'before' : event.causes.has(j) ? 'after' : 'concurrent';
+          expect(vectorOrder(event.vector, other.vector)).toBe(truth);
         });
       });
     }),

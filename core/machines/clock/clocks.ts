@@ -67,10 +67,10 @@ export function vectorReceive(clock: VectorClock, heard: VectorClock, node: stri
 }
 
 /** A node that a stamp does not name counts zero there. */
-export function vectorOrder(one: VectorClock, other: VectorClock): CausalOrder {
-  const nodes = [...Object.keys(one), ...Object.keys(other)];
-  const less = nodes.some((node) => (one[node] ?? 0) < (other[node] ?? 0));
-  const more = nodes.some((node) => (one[node] ?? 0) > (other[node] ?? 0));
+export function vectorOrder(a: VectorClock, b: VectorClock): CausalOrder {
+  const nodes = [...Object.keys(a), ...Object.keys(b)];
+  const less = nodes.some((node) => (a[node] ?? 0) < (b[node] ?? 0));
+  const more = nodes.some((node) => (a[node] ?? 0) > (b[node] ?? 0));
   if (less && more) return 'concurrent';
   if (less) return 'before';
   return more ? 'after' : 'same';

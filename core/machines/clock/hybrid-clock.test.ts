@@ -152,10 +152,10 @@ describe('as text', () => {
   test('the corrected text sorts as the times do', () => {
     const time = fc.record({ l: fc.maxSafeNat(), c: fc.maxSafeNat() });
     fc.assert(
-      fc.property(time, time, fc.boolean(), (one, two, sameL) => {
-        const other = sameL ? { ...two, l: one.l } : two;
-        const [a, b] = [hybridEncode(one), hybridEncode(other)];
-        expect(Math.sign(a < b ? -1 : Number(a > b))).toBe(Math.sign(hybridCompare(one, other)));
+      fc.property(time, time, fc.boolean(), (first, two, sameL) => {
+        const other = sameL ? { ...two, l: first.l } : two;
+        const [a, b] = [hybridEncode(first), hybridEncode(other)];
+        expect(Math.sign(a < b ? -1 : Number(a > b))).toBe(Math.sign(hybridCompare(first, other)));
       }),
     );
   });

@@ -47,8 +47,8 @@ export function hybridReceive(
   return { l, c: Math.max(countsHere ? here.c : 0, countsHeard ? heard.c : 0) + 1 };
 }
 
-export function hybridCompare(one: HybridTime, other: HybridTime): number {
-  return one.l - other.l || one.c - other.c;
+export function hybridCompare(a: HybridTime, b: HybridTime): number {
+  return a.l - b.l || a.c - b.c;
 }
 
 /**

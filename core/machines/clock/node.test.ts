@@ -47,7 +47,7 @@ function run(script: readonly Cue[], settings: Settings = {}): Trace {
 function stamps(trace: Trace): { node: string; id: string; stamp: Stamp }[] {
   const all = names.flatMap((node) => stepsOf(trace, node).map((step) => ({ node, ...step })));
   return all
-    .sort((one, other) => one.seq - other.seq)
+    .sort((a, b) => a.seq - b.seq)
     .flatMap(({ node, effects }) =>
       effects.filter(({ type }) => type === 'stamped').map((effect) => ({ node, effect })),
     )
@@ -64,7 +64,7 @@ const behind = [0, -5000, 0];
 
 test('wall clocks put the effect before its cause; the other three do not', () => {
   const list = stamps(run(chain, { offsets: behind, rules: { ...hybridCorrected, maxOffsetMs: Infinity } }));
-  const [first, second] = ['first', 'second'].map((id) => list.find((one) => one.id === id)!.stamp);
+  const [first, second] = ['first', 'second'].map((id) => list.find((candidate) => candidate.id === id)!.stamp);
   expect(second!.wallMs).toBeLessThan(first!.wallMs);
   expect(second!.lamport).toBeGreaterThan(first!.lamport);
   expect(vectorOrder(first!.vector, second!.vector)).toBe('before');
@@ -111,10 +111,10 @@ test('whatever is written and said, hybrid times respect what may have caused wh
         return { atMs, to: node, event: says && to !== node ? { type: 'say', id, to } : { type: 'write', id } };
       });
       const list = stamps(run(script, { offsets: [-100, 0, 100], seed }));
-      for (const one of list)
+      for (const stamp of list)
         for (const other of list)
-          if (vectorOrder(one.stamp.vector, other.stamp.vector) === 'before')
-            expect(hybridCompare(one.stamp.hybrid, other.stamp.hybrid)).toBeLessThan(0);
+          if (vectorOrder(stamp.stamp.vector, other.stamp.vector) === 'before')
+            expect(hybridCompare(stamp.stamp.hybrid, other.stamp.hybrid)).toBeLessThan(0);
       for (const { stamp } of list) expect(stamp.hybrid.l - stamp.wallMs).toBeLessThanOrEqual(200);
     }),
     { numRuns: 50 },

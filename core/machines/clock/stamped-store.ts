@@ -90,11 +90,11 @@ function decided(
   };
 }
 
-const orders: Record<DecidingClock, (one: Stamp, other: Stamp) => CausalOrder> = {
-  wall: (one, other) => orderOf(one.wallMs - other.wallMs),
-  lamport: (one, other) => orderOf(one.lamport - other.lamport),
-  hybrid: (one, other) => orderOf(hybridCompare(one.hybrid, other.hybrid)),
-  vector: (one, other) => vectorOrder(one.vector, other.vector),
+const orders: Record<DecidingClock, (a: Stamp, b: Stamp) => CausalOrder> = {
+  wall: (a, b) => orderOf(a.wallMs - b.wallMs),
+  lamport: (a, b) => orderOf(a.lamport - b.lamport),
+  hybrid: (a, b) => orderOf(hybridCompare(a.hybrid, b.hybrid)),
+  vector: (a, b) => vectorOrder(a.vector, b.vector),
 };
 
 function orderOf(difference: number): CausalOrder {

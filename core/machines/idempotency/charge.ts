@@ -84,7 +84,7 @@ function finish(context: ChargeContext, { id }: Worked): Step {
   if (!job) return nothing;
   const { key, payload = '', waiting } = job;
   if (context.decline > 0) {
-    const effects = waiting.map((one) => settled(one, declined));
+    const effects = waiting.map((asking) => settled(asking, declined));
     return { change: { serving, decline: context.decline - 1 }, effects };
   }
   const value = `ch_${context.charges + 1}`;
@@ -104,13 +104,13 @@ function finish(context: ChargeContext, { id }: Worked): Step {
 /** Reports a completed charge, unless the answer gets lost. */
 function answer({ lose }: ChargeContext, waiting: Job['waiting'], made: Outcome): Step {
   const outcome = lose > 0 ? lost : made;
-  return { change: { lose: Math.max(0, lose - 1) }, effects: waiting.map((one) => settled(one, outcome)) };
+  return { change: { lose: Math.max(0, lose - 1) }, effects: waiting.map((asking) => settled(asking, outcome)) };
 }
 
 /** Nobody waits any more; it goes on. */
 function leaveAlone(context: ChargeContext, { call }: Cancel): Step {
   const serving = Object.entries(context.serving).map(([id, job]) => {
-    return [id, { ...job, waiting: job.waiting.filter((one) => one.call !== call) }] as const;
+    return [id, { ...job, waiting: job.waiting.filter((asking) => asking.call !== call) }] as const;
   });
   return knows({ serving: Object.fromEntries(serving) });
 }

@@ -217,9 +217,9 @@ function forget(context: IdempotencyContext, { call }: Cancel): Step {
 
 function storeAgain(context: IdempotencyContext): Step {
   const unstored = Object.values(context.calls).filter((handling) => handling.unstored);
-  const calls = Object.fromEntries(unstored.map((one) => [one.call.call, { ...one, unstored: false }]));
+  const calls = Object.fromEntries(unstored.map((handling) => [handling.call.call, { ...handling, unstored: false }]));
   return {
     change: { calls: { ...context.calls, ...calls } },
-    effects: unstored.map((one) => consult(context, one, finishRequest(context, one))),
+    effects: unstored.map((handling) => consult(context, handling, finishRequest(context, handling))),
   };
 }

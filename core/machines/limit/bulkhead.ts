@@ -156,7 +156,7 @@ function leave(places: Places, { call: id, outcome, nowMs }: Clocked<Settled>): 
   const ours = places.inside.find(({ call }) => call === id);
   if (!ours) return knows({ nowMs });
   const known = learned(places, ours, outcome, nowMs);
-  const next = admitted({ ...places, ...known, nowMs, inside: places.inside.filter((one) => one !== ours) });
+  const next = admitted({ ...places, ...known, nowMs, inside: places.inside.filter((call) => call !== ours) });
   const answer: Settled = { type: 'settled', call: id, to: ours.from, outcome };
   return {
     change: { ...known, ...next.change },
@@ -206,7 +206,7 @@ function giveUpWaiting(places: Places, { nowMs }: Clocked<object>): Step {
   const isOver = ({ untilMs = Infinity }: Waiting) => untilMs <= nowMs + nothingMs;
   const over = places.waiting.filter(isOver);
   return {
-    change: { nowMs, waiting: places.waiting.filter((one) => !isOver(one)) },
+    change: { nowMs, waiting: places.waiting.filter((waiting) => !isOver(waiting)) },
     effects: over.map(({ asked }) => turnedAway(asked, 'full')),
   };
 }

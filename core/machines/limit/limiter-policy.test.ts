@@ -185,7 +185,7 @@ test('for any input, calls pass once each, in order, at the quota, and cancelled
       expect([...out.keys()].toSorted()).toEqual(came.map(({ id }) => id).toSorted());
       for (const from of ['ana', 'bo']) {
         const own = passes.filter(
-          ({ id }) => settings.per === 'all' || came.find((one) => one.id === id)?.from === from,
+          ({ id }) => settings.per === 'all' || came.find((candidate) => candidate.id === id)?.from === from,
         );
         const times = own.map(({ atMs }) => atMs);
         // A second's worth of any of these quotas, and what a boundary or a full bucket adds.
@@ -203,6 +203,8 @@ test('for any input, calls pass once each, in order, at the quota, and cancelled
 });
 
 /** When its wait is over, by what it knows. */
-function dueMs(one: Driven): number | undefined {
-  return one.waiting().includes('turn') ? (one.context()['waiting'] as { turnMs: number }[])[0]!.turnMs : undefined;
+function dueMs(driven: Driven): number | undefined {
+  return driven.waiting().includes('turn')
+    ? (driven.context()['waiting'] as { turnMs: number }[])[0]!.turnMs
+    : undefined;
 }

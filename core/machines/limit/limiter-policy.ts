@@ -134,13 +134,13 @@ function passOn(limiter: Limiter, { nowMs }: Clocked<Settled>): Step {
 }
 
 function pass(limiter: Limiter, ones: readonly Waiting[], nowMs: number): Step {
-  const passed = ones.reduce((before, one) => {
-    const whose = quotaOf(limiter, one);
-    const turn = book(limiter.quota, standing(limiter, before, whose), Math.max(nowMs, one.turnMs));
+  const passed = ones.reduce((before, waiting) => {
+    const whose = quotaOf(limiter, waiting);
+    const turn = book(limiter.quota, standing(limiter, before, whose), Math.max(nowMs, waiting.turnMs));
     return { ...before, [whose]: turn.after };
   }, limiter.passed);
   const calls = ones.flatMap(({ call }) => (call ? [{ call: call.call, from: call.from }] : []));
-  const effects = ones.map((one) => admission(limiter, one, nowMs));
+  const effects = ones.map((waiting) => admission(limiter, waiting, nowMs));
   return { change: { passed, inFlight: [...limiter.inFlight, ...calls] }, effects };
 }
 
@@ -154,11 +154,11 @@ function takeBack(limiter: Limiter, { call: id, nowMs }: Clocked<Cancel>): Step 
   let booked = limiter.passed;
   const waiting = limiter.waiting
     .filter(({ call }) => call?.call !== id)
-    .map((one) => {
-      const whose = quotaOf(limiter, one);
+    .map((waiting) => {
+      const whose = quotaOf(limiter, waiting);
       const turn = book(limiter.quota, standing(limiter, booked, whose), nowMs);
       booked = { ...booked, [whose]: turn.after };
-      return { ...one, turnMs: turn.atMs };
+      return { ...waiting, turnMs: turn.atMs };
     });
   return knows({ waiting: waiting.toSorted((a, b) => a.turnMs - b.turnMs), booked, nowMs });
 }
@@ -166,7 +166,7 @@ function takeBack(limiter: Limiter, { call: id, nowMs }: Clocked<Cancel>): Step 
 function answer(limiter: Limiter, { call: id, outcome }: Settled): Step {
   const ours = limiter.inFlight.find(({ call }) => call === id);
   if (!ours) return nothing;
-  const inFlight = limiter.inFlight.filter((one) => one !== ours);
+  const inFlight = limiter.inFlight.filter((other) => other !== ours);
   return { change: { inFlight }, effects: [settled(ours, outcome)] };
 }
 

@@ -65,7 +65,7 @@ export function acquire(ledger: Ledger, request: Received<LockRequest & { type: 
       granted,
     );
   const line = stillInLine(ledger, nowMs);
-  const place = line.findIndex((one) => one.id === id);
+  const place = line.findIndex((claimant) => claimant.id === id);
   const waiting = place === -1 ? [...line, asker] : line.with(place, asker);
   return {
     change: rules.waiters === 'count' ? {} : { line: waiting },
@@ -88,7 +88,7 @@ export function release(ledger: Ledger, { id, from: address, nowMs }: Received<L
   const type = letGo[id] ?? (owner?.id === id ? 'released' : 'notOwned');
   return inSequence(
     ledger,
-    () => knows({ letGo: { ...letGo, [id]: type }, line: line.filter((one) => one.id !== id) }),
+    () => knows({ letGo: { ...letGo, [id]: type }, line: line.filter((claimant) => claimant.id !== id) }),
     () => says(answer({ id, address }, { type })),
     (now) => (owner?.id === id ? passOn(now, 'released', nowMs) : nothing),
   );
@@ -152,7 +152,7 @@ function isOver({ untilMs = Infinity }: Claimant, nowMs: number): boolean {
 
 /** When keepalive closes a connection that is cut off. Until the cut, the client's kernel answered every probe, frozen or not. */
 function givenUpMs({ rules: { keepalive }, cutOff }: Ledger, { holder, askedMs }: Claimant): number {
-  const cut = cutOff.find((one) => one.holder === holder);
+  const cut = cutOff.find((candidate) => candidate.holder === holder);
   if (!cut || !keepalive) return Infinity;
   const lastProbeMs = cut.sinceMs - ((cut.sinceMs - askedMs) % keepalive.idleMs);
   return lastProbeMs + keepalive.idleMs + keepalive.probesMs;
@@ -161,7 +161,7 @@ function givenUpMs({ rules: { keepalive }, cutOff }: Ledger, { holder, askedMs }
 /** A waiter loses its place with its connection. Where a thread renews, it also has a term of its own. */
 function stillInLine(ledger: Ledger, nowMs: number): Claimant[] {
   const hasTerm = isRenewed(ledger) && ledger.rules.waiters === 'queue';
-  return ledger.line.filter((one) => givenUpMs(ledger, one) > nowMs && !(hasTerm && isOver(one, nowMs)));
+  return ledger.line.filter((claimant) => givenUpMs(ledger, claimant) > nowMs && !(hasTerm && isOver(claimant, nowMs)));
 }
 
 function vacate({ owner }: Ledger, why: ReleaseReason): LedgerUpdate {

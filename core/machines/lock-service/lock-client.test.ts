@@ -22,8 +22,8 @@ const withdrawing = [...sleeping, release];
 function after(preset: PresetId, inputs: Input[], more = {}): Driven {
   const input = { name: 'ana', service: 'service', rules: presets[preset], listens: true, ...more };
   return inputs.reduce(
-    (client: Driven, one) =>
-      typeof one === 'string' ? client.wait(one, { nowMs: 0 }) : client.hear({ nowMs: 0, ...one }),
+    (client: Driven, input) =>
+      typeof input === 'string' ? client.wait(input, { nowMs: 0 }) : client.hear({ nowMs: 0, ...input }),
     drive(lockClientMachine, input),
   );
 }

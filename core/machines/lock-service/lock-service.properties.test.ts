@@ -28,7 +28,7 @@ const fault = fc.oneof(
     .map(([rate, offsetMs, when]): Fault => ({ type: 'skew', process: 'service', rate, offsetMs, ...when })),
 );
 const latencyMs = fc.constantFrom<[number, number]>([0, 0], [1, 3], [1, 500], [500, 500]);
-const order = fc.tuple(at, who, fc.constantFrom('acquire', 'release')).map((one) => tells(...one));
+const order = fc.tuple(at, who, fc.constantFrom('acquire', 'release')).map((drawn) => tells(...drawn));
 
 /** When all has healed, Ana and Bo let go, and Cleo does and then asks anew. */
 const troubled = fc.record({
@@ -88,7 +88,7 @@ describe.each(Object.entries<LockRules>(presets))('%s', (_, rules) => {
       expectOneOwnerAtATime(trace);
       expectNumbersToGrow(trace, rules);
       // Without a term or a connection, nothing ends the lock of one who was killed.
-      const isKilled = setting.faults.some((one) => one.type === 'kill' && one.process !== 'service');
+      const isKilled = setting.faults.some((fault) => fault.type === 'kill' && fault.process !== 'service');
       if (rules.termMs !== undefined || rules.watches === 'connection' || !isKilled)
         expect(said(trace, 'cleo', 'held').at(-1)?.atMs).toBeGreaterThanOrEqual(healedMs + 10_000);
     });

@@ -32,8 +32,8 @@ const queued = [...taken, acquire('bo', 1000)];
 
 function after(preset: PresetId, inputs: Input[]): Driven {
   return inputs.reduce(
-    (service: Driven, one) =>
-      typeof one === 'number' ? service.wait('restOfTerm', { nowMs: one }) : service.hear(one),
+    (service: Driven, input) =>
+      typeof input === 'number' ? service.wait('restOfTerm', { nowMs: input }) : service.hear(input),
     drive(lockServiceMachine, { name: 'service', rules: presets[preset] }),
   );
 }

@@ -43,7 +43,7 @@ type Outcome = Plan<Server, LedgerEffect>;
 export function noticeFault(server: Server, news: FaultNews): Outcome {
   const { begins, fault, nowMs } = news;
   if (fault.type === 'skew' && fault.process === server.name) {
-    const isThis = (one: Fault) => JSON.stringify(one) === JSON.stringify(fault);
+    const isThis = (other: Fault) => JSON.stringify(other) === JSON.stringify(fault);
     return setClock(server, begins ? [...server.skews, fault] : withoutFirst(server.skews, isThis), nowMs);
   }
   if (server.rules.watches !== 'connection') return nothing;
@@ -70,7 +70,7 @@ function meetFate(server: Server, nowMs: number): Outcome {
   const fate = rules.after[outage ?? 'crash'];
   if (fate === 'kept') return nothing;
   if (fate === 'startsAgain')
-    return changed(server, (one) => ({ ...one, ...termFrom(server, nowMs + (rules.graceMs ?? 0)) }));
+    return changed(server, (claimant) => ({ ...claimant, ...termFrom(server, nowMs + (rules.graceMs ?? 0)) }));
   return inSequence(
     server,
     // The count is forgotten with the grant: the next holder gets the same number.
@@ -84,7 +84,7 @@ function noteConnections({ name, cutOff, closedMs }: Server, { begins, fault }: 
   if (begins && (type === 'kill' || type === 'disconnect'))
     return knows({ closedMs: { ...closedMs, [process]: fromMs } });
   if (type !== 'partition' || !between.includes(name)) return nothing;
-  const holder = between.find((one) => one !== name) ?? '';
+  const holder = between.find((other) => other !== name) ?? '';
   const isThis = (cut: { holder: string }) => cut.holder === holder;
   const cut = cutOff.find(isThis) ?? { holder, sinceMs: fromMs };
   return knows({ cutOff: begins ? [...cutOff, cut] : withoutFirst(cutOff, isThis) });
@@ -96,10 +96,11 @@ function noteConnections({ name, cutOff, closedMs }: Server, { begins, fault }: 
  */
 function dropClosed(server: Server, nowMs: number): Outcome {
   const { owner, line, cutOff } = server;
-  const isGone = (one: Claimant) => isClosed(server, one) && !cutOff.some(({ holder }) => holder === one.holder);
+  const isGone = (claimant: Claimant) =>
+    isClosed(server, claimant) && !cutOff.some(({ holder }) => holder === claimant.holder);
   return inSequence(
     server,
-    () => ({ change: { line: line.filter((one) => !isGone(one)) }, effects: line.filter(isGone).map(wake) }),
+    () => ({ change: { line: line.filter((claimant) => !isGone(claimant)) }, effects: line.filter(isGone).map(wake) }),
     (now) => (owner && isGone(owner) ? passOn(now, 'closed', nowMs) : nothing),
   );
 }
@@ -112,19 +113,19 @@ function setClock(server: Server, skews: readonly Fault[], nowMs: number): Outco
     server,
     () => knows({ skews, clock: { rate, offsetMs } }),
     (now) =>
-      changed(now, (one) => {
-        if (one.untilMs === undefined) return one;
-        const leftMs = (one.untilMs - nowMs) * server.clock.rate - jumpMs;
-        return { ...one, untilMs: nowMs + leftMs / rate };
+      changed(now, (claimant) => {
+        if (claimant.untilMs === undefined) return claimant;
+        const leftMs = (claimant.untilMs - nowMs) * server.clock.rate - jumpMs;
+        return { ...claimant, untilMs: nowMs + leftMs / rate };
       }),
   );
 }
 
-function changed({ owner, line }: Server, change: (one: Claimant) => Claimant): Outcome {
+function changed({ owner, line }: Server, change: (claimant: Claimant) => Claimant): Outcome {
   return knows({ owner: owner && change(owner), line: line.map(change) });
 }
 
-function withoutFirst<T>(list: readonly T[], matches: (one: T) => boolean): T[] {
+function withoutFirst<T>(list: readonly T[], matches: (item: T) => boolean): T[] {
   const at = list.findIndex(matches);
   return list.filter((_, place) => place !== at);
 }

@@ -128,7 +128,7 @@ test('whatever is cut off and killed, one leads at a time, under growing epochs'
       who: fc.constantFrom(...names),
       fromMs: fc.integer({ min: 0, max: 10_000 }),
       forMs: fc.integer({ min: 50, max: 8000 }),
-      kills: fc.integer({ min: 0, max: 9 }).map((one) => one === 0),
+      kills: fc.integer({ min: 0, max: 9 }).map((roll) => roll === 0),
     })
     .map(({ who, fromMs, forMs, kills }): Fault =>
       kills

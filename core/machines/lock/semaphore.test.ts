@@ -162,7 +162,7 @@ test('whatever is cut off and killed, no more than the leases are out, and none 
           if (record.change === 'deleted') out.delete(record.path.slice(8));
           else out.add(record.path.slice(8));
         }
-        const killed = faults.flatMap((one) => (one.type === 'kill' ? [one.process] : []));
+        const killed = faults.flatMap((fault) => (fault.type === 'kill' ? [fault.process] : []));
         const holders = names.filter((name) => last.get(name) === 'held' && !killed.includes(name));
         expect([...out].filter((name) => !killed.includes(name)).toSorted()).toEqual(holders);
         expect(stepsInto(trace, 'lock', 'failed').length).toBeLessThanOrEqual(turns.length + faults.length);

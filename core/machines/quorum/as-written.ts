@@ -77,7 +77,7 @@ export const quorumAsWrittenMachine = setup({
     timeOutTheRest: act((context) =>
       noted(
         context,
-        context.nodes.filter((node) => !context.results.some((one) => one.node === node)),
+        context.nodes.filter((node) => !context.results.some((result) => result.node === node)),
         'timeout',
       ),
     ),
@@ -119,7 +119,7 @@ export const quorumAsWrittenMachine = setup({
 });
 
 function nodesWith({ results }: Quorum, status: NodeResult['status']): string[] {
-  return results.filter((one) => one.status === status).map(({ node }) => node);
+  return results.filter((result) => result.status === status).map(({ node }) => node);
 }
 
 function noted({ results }: Quorum, nodes: readonly string[], status: NodeResult['status']): Doing {

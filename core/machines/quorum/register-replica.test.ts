@@ -14,11 +14,11 @@ test('in whatever order and however often it is told, it has the newest', () => 
   fc.assert(
     fc.property(fc.array(copy, { maxLength: 30 }), (copies) => {
       const node = drive(registerReplicaMachine, { reaction: 'answers' });
-      for (const one of copies) {
-        node.hear({ type: 'store', to: 'op', copy: one, from: 'ana/quorum' });
+      for (const copy of copies) {
+        node.hear({ type: 'store', to: 'op', copy: copy, from: 'ana/quorum' });
         expect(node.effects().at(-1)).toMatchObject({ message: { type: 'stored' } });
       }
-      const newest = copies.reduce((best, one) => (isNewer(one.version, best.version) ? one : best), unwritten);
+      const newest = copies.reduce((best, copy) => (isNewer(copy.version, best.version) ? copy : best), unwritten);
       expect(node.context()['copy']).toEqual(newest);
     }),
   );

@@ -23,8 +23,8 @@ export interface Version {
 
 export const noVersion: Version = { counter: 0, writer: '' };
 
-export function isNewer(one: Version, other: Version): boolean {
-  return one.counter > other.counter || (one.counter === other.counter && one.writer > other.writer);
+export function isNewer(a: Version, b: Version): boolean {
+  return a.counter > b.counter || (a.counter === b.counter && a.writer > b.writer);
 }
 
 /** A value, the operation that wrote it, and its version. */

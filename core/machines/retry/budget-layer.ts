@@ -96,11 +96,11 @@ function costOf({ budget, lastErrors }: RetryBudgetContext, event: RetryBudgetEv
 }
 
 function underWay(context: RetryBudgetContext, { call }: RetryBudgetEvent) {
-  return context.underWay.find((one) => one.call === call);
+  return context.underWay.find((candidate) => candidate.call === call);
 }
 
 function without({ underWay }: RetryBudgetContext, { call }: RetryBudgetEvent): RetryBudgetContext['underWay'] {
-  return underWay.filter((one) => one.call !== call);
+  return underWay.filter((other) => other.call !== call);
 }
 
 function noted(context: RetryBudgetContext, event: Clocked<Settled>): RetryBudgetContext['lastErrors'] {

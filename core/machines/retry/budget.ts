@@ -112,7 +112,7 @@ export function applyToBudget(
   if (budget.windowMs === undefined)
     return { tokens: Math.max(0, Math.min(budget.most, balance.tokens + change)), slices: [] };
   const slice = sliceOf(budget.windowMs, nowMs);
-  const kept = balance.slices.filter((one) => one.slice > slice - slicesPerWindow);
+  const kept = balance.slices.filter((other) => other.slice > slice - slicesPerWindow);
   const latest = kept.at(-1);
   if (latest?.slice !== slice) return { ...balance, slices: [...kept, { slice, change }] };
   return { ...balance, slices: [...kept.slice(0, -1), { slice, change: latest.change + change }] };

@@ -205,15 +205,17 @@ test('whatever is heard, a command is called no more often than it may be, and s
           script: [...idempotent, ...events],
         });
         for (const call of ['ana#1', 'ana#2']) {
-          const calls = made.filter((one) => one.call.startsWith(`${call}.`));
+          const calls = made.filter((effect) => effect.call.startsWith(`${call}.`));
           expect(calls.length).toBeLessThanOrEqual(given.max_tries);
           const coming = events.filter(
             ({ event }) => 'call' in event && event.type === 'call' && event.call === call,
           ).length;
-          expect(settled.filter((one) => one.call === call).length).toBeLessThanOrEqual(call === 'ana#1' ? 1 : coming);
+          expect(settled.filter((other) => other.call === call).length).toBeLessThanOrEqual(
+            call === 'ana#1' ? 1 : coming,
+          );
         }
         const isLeftAlone = events.every(({ event }) => event.type !== 'cancel');
-        if (isLeftAlone) expect(settled.filter((one) => one.call === 'ana#1')).toHaveLength(1);
+        if (isLeftAlone) expect(settled.filter((effect) => effect.call === 'ana#1')).toHaveLength(1);
       },
     ),
     { numRuns: 300 },

@@ -52,7 +52,7 @@ function ours({ options, interruptAt, calls, draws }: KazooScript): KazooRun {
   });
   const { atMs, outcome } = settled[0]!;
   return {
-    at: made.map((one) => one.atMs / 1000),
+    at: made.map((effect) => effect.atMs / 1000),
     endedAt: atMs / 1000,
     raised: outcome.type === 'failed' ? Object.keys(words).find((name) => words[name] === outcome.error)! : null,
   };

@@ -75,7 +75,7 @@ test('whatever happens, a call is made as often as it may be, in its time, and s
       expect(made.length).toBeLessThanOrEqual(policy.totalCalls);
       expect(made.every(({ atMs }) => atMs < deadlineMs)).toBe(true);
       expect(made.every(({ atMs, leftMs = 0 }) => atMs + leftMs <= deadlineMs + 1e-6)).toBe(true);
-      expect(new Set(made.map((one) => one.call)).size).toBe(made.length);
+      expect(new Set(made.map((effect) => effect.call)).size).toBe(made.length);
       expect(settled.length).toBeLessThanOrEqual(1);
       expect(settled.every(({ atMs }) => atMs <= deadlineMs + 0.001)).toBe(true);
       // Only a call that is neither answered nor bounded is waited for for ever.
@@ -85,7 +85,7 @@ test('whatever happens, a call is made as often as it may be, in its time, and s
       if (cancelAtMs !== undefined) expect(settled.every(({ atMs }) => atMs <= cancelAtMs)).toBe(true);
       if (cancelAtMs !== undefined) expect(made.every(({ atMs }) => atMs <= cancelAtMs)).toBe(true);
       // What was given up is not under way any more, and the next begins after it.
-      expect(cancelled.every(({ call }) => made.some((one) => one.call === call))).toBe(true);
+      expect(cancelled.every(({ call }) => made.some((candidate) => candidate.call === call))).toBe(true);
       const mayRepeat = policy.whenUnsure === 'always' || call.idempotent === true || call.key !== undefined;
       const unsure = made.slice(0, -1).filter((_, index) => {
         const outcome = answers[index]?.outcome;

@@ -10,7 +10,7 @@ import { rootPath } from '../../zk/paths.ts';
 export function chrooted<R extends Request>(request: R, chroot: string): R {
   if (chroot === '') return request;
   if ('path' in request) return { ...request, path: below(chroot, request.path) };
-  if ('ops' in request) return { ...request, ops: request.ops.map((one) => chrooted(one, chroot)) };
+  if ('ops' in request) return { ...request, ops: request.ops.map((op) => chrooted(op, chroot)) };
   if ('childWatches' in request) return { ...request, ...watchesBelow(chroot, request) };
   if ('prefix' in request) return { ...request, prefix: below(chroot, request.prefix || rootPath) };
   return request;

@@ -540,10 +540,10 @@ function begin(context: SessionContext): Step {
   const { auth, authPending, watches, lastZxid, queued } = context;
   const again = context.behaviour.watches === 'setAgain' ? catchUp(watches, lastZxid) : [];
   let nextXid = context.nextXid;
-  const pending = Array.from(fifoItems(queued), (one) => {
+  const pending = Array.from(fifoItems(queued), (request) => {
     const xid = nextXid;
     nextXid = xidAfter(xid);
-    return numbered(one, xid);
+    return numbered(request, xid);
   });
   const all = [...Array.from(again, (request): Pending => ({ id: ownId, xid: setWatchesXid, request })), ...pending];
   const shown = Array.from(auth, ({ scheme, auth }): SessionEffect => {

@@ -91,9 +91,9 @@ export function stacks(tops: Record<string, Layer>, options: StackOptions = {}):
     const owners = new Set(above.map(({ owner }) => owner));
     const owner = owners.size === 1 ? [...owners][0]! : '';
     const address = unused(owner === '' ? layer.name : `${owner}/${layer.name}`);
-    const callsAtOnce = above.reduce((sum, one) => sum + one.callsAtOnce, 0);
-    const hears = [...new Set(above.flatMap((one) => one.hears))];
-    for (const one of above) connect(actors, one, address);
+    const callsAtOnce = above.reduce((sum, above) => sum + above.callsAtOnce, 0);
+    const hears = [...new Set(above.flatMap((parent) => parent.hears))];
+    for (const other of above) connect(actors, other, address);
     if (layer.kind === 'shared') return add(layer, owner, address, hears, callsAtOnce);
     if (callsAtOnce === 1) return add(layer, owner, address, hears, 1);
     const lanes = Array.from({ length: callsAtOnce }, (_, index) => `${address}-${index + 1}`);
@@ -121,7 +121,7 @@ export function stacks(tops: Record<string, Layer>, options: StackOptions = {}):
     const above = waiting.get(layer)!;
     waiting.delete(layer);
     if (layer.kind === 'shared') place(layer, above);
-    else for (const one of above) place(layer, [one]);
+    else for (const other of above) place(layer, [other]);
   }
   tellOfConnections(actors, layerOf);
   return actors;
@@ -132,13 +132,13 @@ function tallest(waiting: ReadonlyMap<Layer, unknown>): Layer | undefined {
 }
 
 function heightOf({ below, branches = {} }: Layer): number {
-  return Math.max(0, ...[...(below ? [below] : []), ...Object.values(branches)].map((one) => 1 + heightOf(one)));
+  return Math.max(0, ...[...(below ? [below] : []), ...Object.values(branches)].map((layer) => 1 + heightOf(layer)));
 }
 
 /** Those who lie above call down; at the top they are somebody else's, and wire themselves. */
 function connect(actors: StackActors, { hears, branch }: Above, address: string): void {
-  for (const one of hears) {
-    const actor = actors[one];
+  for (const notice of hears) {
+    const actor = actors[notice];
     if (!actor) continue;
     const below = [...new Set([...(actor.wires['call'] ?? []), address])];
     Object.assign(actor.wires, { call: below, cancel: below.slice() });
@@ -147,11 +147,11 @@ function connect(actors: StackActors, { hears, branch }: Above, address: string)
 }
 
 /** One actor, heard by those of either. */
-function both(one: StackActor | undefined, other: StackActor): StackActor {
-  if (!one) return other;
-  const types = [...Object.keys(one.wires), ...Object.keys(other.wires)];
-  const hears = (type: string) => [...new Set([...(one.wires[type] ?? []), ...(other.wires[type] ?? [])])];
-  return { ...one, wires: Object.fromEntries(types.map((type) => [type, hears(type)])) };
+function both(a: StackActor | undefined, b: StackActor): StackActor {
+  if (!a) return b;
+  const types = [...Object.keys(a.wires), ...Object.keys(b.wires)];
+  const hears = (type: string) => [...new Set([...(a.wires[type] ?? []), ...(b.wires[type] ?? [])])];
+  return { ...a, wires: Object.fromEntries(types.map((type) => [type, hears(type)])) };
 }
 
 /** `ana/retry`, and for a second one in the same stack `ana/retry-2`. */

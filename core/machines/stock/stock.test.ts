@@ -5,7 +5,7 @@ import { stockMachine, type StockInput } from './stock.ts';
 /** @param messages `take ana, undo ana`. */
 function after(checks: StockInput['checks'], messages: string) {
   const stock = drive(stockMachine, { delivered: 1, checks });
-  for (const [type, order] of messages.split(', ').map((one) => one.split(' ')))
+  for (const [type, order] of messages.split(', ').map((message) => message.split(' ')))
     stock.hear({ type, order, from: order });
   return stock;
 }

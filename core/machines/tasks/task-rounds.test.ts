@@ -63,7 +63,7 @@ describe('one round: each of W workers picks one of T tasks', () => {
 
   test('the first of a drain wins as many', () => {
     const wins = Array.from({ length: 10 }, (_, seed) => drained({ tasks: W }, seed).won[0]!);
-    const mean = wins.reduce((sum, one) => sum + one, 0) / wins.length;
+    const mean = wins.reduce((sum, win) => sum + win, 0) / wins.length;
     expect(Math.abs(mean - expectedWins(W, W))).toBeLessThan((4 * spreadOfWins(W, W)) / Math.sqrt(wins.length));
   });
 });
@@ -129,7 +129,7 @@ describe('B-2: tasks that stay on the list are collected like coupons', () => {
     [1000, 7485.5, 40],
     [100_000, 1_209_014.6, 8],
   ])('%d of them take %d tries', (tasks, known, runs) => {
-    const mean = Array.from({ length: tasks }, (_, at) => tasks / (at + 1)).reduce((sum, one) => sum + one, 0);
+    const mean = Array.from({ length: tasks }, (_, at) => tasks / (at + 1)).reduce((sum, term) => sum + term, 0);
     const draw = streams(3)(`coupons ${tasks}`);
     let tried = 0;
     for (let run = 0; run < runs; run++) tried += unprunedClaims(tasks, draw) / runs;
@@ -168,7 +168,7 @@ test('whatever the form: every task is won once, and all else that was tried is 
         draw,
         ...(sharded && { shardOf: (task: number) => task % of.workers }),
       });
-      expect(won.reduce((sum, one) => sum + one, 0)).toBe(of.tasks);
+      expect(won.reduce((sum, count) => sum + count, 0)).toBe(of.tasks);
       expect(won).toHaveLength(rounds);
       expect(wasted).toBeGreaterThanOrEqual(0);
       if (of.workers === 1) expect(wasted).toBe(0);

@@ -32,9 +32,7 @@ const asked = (worker: Driven) =>
     if (type !== 'submit') return [];
     const { op, path, ops, mode } = request as { op: string; path: string; mode?: string; ops?: Typed[] };
     return [
-      ops
-        ? [op, ...ops.map((one) => `${String(one['op'])} ${String(one['path'])}`)]
-        : [op, path, ...(mode ? [mode] : [])],
+      ops ? [op, ...ops.map((op) => `${String(op['op'])} ${String(op['path'])}`)] : [op, path, ...(mode ? [mode] : [])],
     ];
   });
 const enlisted = () =>
@@ -143,7 +141,7 @@ describe('corrected', () => {
         .hear(drawn((at + 0.5) / 100))
         .state(),
     );
-    const count = (state: string) => states.filter((one) => one === state).length;
+    const count = (state: string) => states.filter((other) => other === state).length;
     expect(['claiming', 'backingOff.drawing', 'gone'].map(count)).toEqual([10, 10, 80]);
   });
 

@@ -105,7 +105,7 @@ export const flakyServiceMachine = setup({
       effects: serving.filter(({ call }) => call === id).map(answered),
     })),
     keep: act(({ serving, held }, { id }: Worked) => {
-      const done = serving.filter(({ call }) => call === id).map((one) => ({ ...one, isDone: true as const }));
+      const done = serving.filter(({ call }) => call === id).map((asking) => ({ ...asking, isDone: true as const }));
       return knows({ serving: serving.filter(({ call }) => call !== id), held: [...held, ...done] });
     }),
     drop: act(({ serving }) => ({ change: { serving: [] }, effects: serving.map(refused) })),
@@ -188,11 +188,13 @@ function answerHeld(context: FlakyServiceContext, calls: number): Does {
 
 /** Answers at once what takes no time, or is done. */
 function serve({ serviceMs, serving }: FlakyServiceContext, calls: readonly Held[]): Does {
-  const takesTime = (one: Held) => serviceMs > 0 && !one.isDone;
+  const takesTime = (held: Held) => serviceMs > 0 && !held.isDone;
   const begun = calls.filter(takesTime).map(({ call, from }) => ({ call, from }));
   return {
     change: { serving: [...serving, ...begun] },
-    effects: calls.map((one) => (takesTime(one) ? { type: 'work', id: one.call, forMs: serviceMs } : answered(one))),
+    effects: calls.map((call) =>
+      takesTime(call) ? { type: 'work', id: call.call, forMs: serviceMs } : answered(call),
+    ),
   };
 }
 

@@ -81,7 +81,7 @@ export const modelMachine = setup({
       return { type: 'post', to: from, message: { type: 'answered', call } };
     }),
     free: assign(({ context, event }) => ({
-      serving: context.serving.filter((one) => one !== served(context, event)),
+      serving: context.serving.filter((asking) => asking !== served(context, event)),
     })),
     slowDown: assign(({ event }) => ({ serviceMs: (event as Extract<ModelEvent, { type: 'slow' }>).serviceMs })),
   },

@@ -40,8 +40,10 @@ test.each(spreads)(
   (_name, spread) => {
     const draw = fc.integer({ min: 0, max: 2 ** 32 - 1 }).map((word) => word / 2 ** 32);
     fc.assert(
-      fc.property(fc.integer({ min: 1, max: 100_000 }), draw, draw, (meanMs, one, other) => {
-        const [short, long] = [Math.min(one, other), Math.max(one, other)].map((d) => serviceTimeMs(meanMs, spread, d));
+      fc.property(fc.integer({ min: 1, max: 100_000 }), draw, draw, (meanMs, first, other) => {
+        const [short, long] = [Math.min(first, other), Math.max(first, other)].map((d) =>
+          serviceTimeMs(meanMs, spread, d),
+        );
         expect(short).toBeGreaterThanOrEqual(0);
         expect(long).toBeGreaterThanOrEqual(short!);
         expect(long! * 1000).toBeCloseTo(Math.round(long! * 1000), 3);

@@ -20,7 +20,7 @@ export function checkPages(files: string[], options: Options): number {
     const checked = withProgress((bar) =>
       checkPage(file, options, (label, part) => bar.update(label, (at + part) / files.length)),
     );
-    return checked.map((one) => report(one, Number(seeds), { json, write }));
+    return checked.map((result) => report(result, Number(seeds), { json, write }));
   });
   if (json) process.stdout.write(`${JSON.stringify({ texts: results.map(({ said }) => said) })}\n`);
   else if (results.length === 0)
@@ -38,12 +38,12 @@ function checkPage(
   const lines = page.split('\n');
   const isPage = !file.toLowerCase().endsWith('.txt');
   const texts = isPage ? fencesIn(page) : [{ line: 1, text: page }];
-  const checked = texts.map((one, at): Checked => {
+  const checked = texts.map((text, at): Checked => {
     const onSeed = (done: number) =>
-      show(`${file}:${one.line} · seed ${done + 1} of ${seeds}`, (at + done / Number(seeds)) / texts.length);
-    const proof = prove(one.text, { seeds: Number(seeds), onSeed });
-    const verdict = 'before' in one && exitStatus(proof) === 0 ? verdictLine(lines, one, proof, site) : undefined;
-    return { ...one, file, proof, verdict };
+      show(`${file}:${text.line} · seed ${done + 1} of ${seeds}`, (at + done / Number(seeds)) / texts.length);
+    const proof = prove(text.text, { seeds: Number(seeds), onSeed });
+    const verdict = 'before' in text && exitStatus(proof) === 0 ? verdictLine(lines, text, proof, site) : undefined;
+    return { ...text, file, proof, verdict };
   });
   if (write) {
     const written = withVerdicts(
@@ -51,7 +51,7 @@ function checkPage(
       checked.flatMap(({ verdict }) => verdict ?? []),
     );
     const lineEnd = bytes.includes('\r\n') ? '\r\n' : '\n';
-    if (written.join('\n') !== page) saveText(file, written.map((one) => one + lineEnd).join(''));
+    if (written.join('\n') !== page) saveText(file, written.map((line) => line + lineEnd).join(''));
   }
   return checked;
 }

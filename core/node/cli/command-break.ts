@@ -72,7 +72,7 @@ function pageOf({ lesson, choices, report, known, words }: Answer): string {
   const rest = isDone ? '' : ' There is more to try.';
   const [best, ...others] = found;
   if (!best) return `Nothing ${known.length > 0 ? 'else ' : ''}broke it in ${tried} That’s no proof.${rest}\n`;
-  const faults = others.map((one) => one.troubles.map(words.happens).join(', '));
+  const faults = others.map((counterexample) => counterexample.troubles.map(words.happens).join(', '));
   const alternatives = faults.length > 0 ? `Or ${faults.join('; or ')}.\n` : '';
   return `${faultLines({ lesson, choices, words }, best)}${alternatives}Tried ${tried}${rest}\n`;
 }
@@ -106,12 +106,12 @@ function valueOf({ lesson, choices, report }: Answer) {
     knobs,
     goal: lesson.story.goalClaim,
     ...(calm.verdict === 'broken' && { withoutFault: calm.why ?? 'it goes wrong' }),
-    found: found.map((one) => ({
-      harm: one.harm,
-      decisions: decisionsFor(one),
-      lastsMs: one.troubles.reduce((sum, { lastsMs }) => sum + lastsMs, 0),
-      command: commandFor(lesson, choices, one),
-      link: linkTo(lesson, withFault(choices, one)),
+    found: found.map((counterexample) => ({
+      harm: counterexample.harm,
+      decisions: decisionsFor(counterexample),
+      lastsMs: counterexample.troubles.reduce((sum, { lastsMs }) => sum + lastsMs, 0),
+      command: commandFor(lesson, choices, counterexample),
+      link: linkTo(lesson, withFault(choices, counterexample)),
     })),
     runs,
     pairs,
@@ -133,6 +133,8 @@ function commandFor(lesson: StoryLesson, { variant, seed, knobs }: Choices, foun
     `zootrope run ${lesson.id}${variant === lesson.variants[0] ? '' : `/${variant.id}`}`,
     ...(seed === lesson.seed ? [] : [`--seed ${seed}`]),
     ...Object.entries(knobs).flatMap(([knob, value]) => (usually[knob] === value ? [] : [`--set ${knob}=${value}`])),
-    ...(found ? decisionsFor(found) : []).map((one) => `--decide ${one.includes('>') ? `'${one}'` : one}`),
+    ...(found ? decisionsFor(found) : []).map(
+      (decision) => `--decide ${decision.includes('>') ? `'${decision}'` : decision}`,
+    ),
   ].join(' ');
 }

@@ -15,8 +15,10 @@ export function listLessons(operands: string[], { json }: Options): number {
 function summary({ earlier, ...lesson }: Lesson) {
   const { id, title, question, path, vantage } = lesson;
   const editions = [lesson, ...(earlier ? [earlier] : [])];
-  const variants = unique(editions.flatMap((one) => one.variants));
-  const knobs = unique(editions.flatMap((one) => Object.entries(one.knobs).map(([id, knob]) => ({ id, ...knob }))));
+  const variants = unique(editions.flatMap((edition) => edition.variants));
+  const knobs = unique(
+    editions.flatMap((edition) => Object.entries(edition.knobs).map(([id, knob]) => ({ id, ...knob }))),
+  );
   const claims = unique(
     editions.flatMap(claimsOf).flatMap(({ id, was = [], statement }) => [id, ...was].map((id) => ({ id, statement }))),
   );
@@ -60,7 +62,7 @@ function claimsOf({ variants }: Pick<Lesson, 'variants'>) {
 }
 
 function unique<Named extends { id: string }>(all: readonly Named[]): Named[] {
-  return all.filter((one, index) => all.findIndex(({ id }) => id === one.id) === index);
+  return all.filter((named, index) => all.findIndex(({ id }) => id === named.id) === index);
 }
 
 function table(rows: string[][]): string[] {

@@ -73,11 +73,11 @@ function filesIn(paths: readonly string[], { client = [] }: Options): Opened {
     const shown = others.map((file) => (notOfServers.has(file) ? showing(file) : file));
     const found = foundIn(shown, (name) => paths.includes(name));
     for (const { file, ...named } of given)
-      for (const one of filesAt([file], note)
+      for (const other of filesAt([file], note)
         .filter(({ name }) => name === file)
         .map(showing))
-        if (isTrace(one)) found.traces.push(readClientTrace(one, named.name));
-        else found.clients.push({ ...named, file: lastPart(file), pieces: one.pieces });
+        if (isTrace(other)) found.traces.push(readClientTrace(other, named.name));
+        else found.clients.push({ ...named, file: lastPart(file), pieces: other.pieces });
     return { ...found, notes };
   });
 }

@@ -56,8 +56,8 @@ async function observe({ servers, chroot }: ConnectString, auth: ReturnType<type
       return { server, zk: await connect(`${hostPort(server)}${chroot}`, { auth, connectWithinMs }) };
     }),
   );
-  const observers = tried.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []));
-  const failure = tried.find((one) => one.status === 'rejected');
+  const observers = tried.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
+  const failure = tried.find((result) => result.status === 'rejected');
   if (observers.length === 0) throw failure!.reason;
   return observers;
 }

@@ -17,7 +17,10 @@ export function incidentJson(told: readonly NamedIncident[], read: ServerHistory
     shownMs = (ms: number) => ms,
   } = read;
   const isoOf = (atMs: number) => (Number.isFinite(atMs) ? new Date(shownMs(atMs)).toISOString() : null);
-  const stretch = (one: { fromMs: number; toMs: number }) => ({ from: isoOf(one.fromMs), to: isoOf(one.toMs) });
+  const stretch = (interval: { fromMs: number; toMs: number }) => ({
+    from: isoOf(interval.fromMs),
+    to: isoOf(interval.toMs),
+  });
   return {
     log: {
       ...stretch({ fromMs, toMs }),

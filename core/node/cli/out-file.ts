@@ -83,8 +83,8 @@ export function isStandardOutput(file: string): boolean {
   return there !== undefined && !there.isCharacterDevice() && isSame(there, fstatSync(standardOutput));
 }
 
-function isSame(one: Stats, other: Stats): boolean {
-  return one.dev === other.dev && one.ino === other.ino;
+function isSame(a: Stats, b: Stats): boolean {
+  return a.dev === b.dev && a.ino === b.ino;
 }
 
 const reasons: Record<string, string> = {

@@ -47,11 +47,13 @@ function failureOf(act: () => void): UsageError | undefined {
 /** @returns the lock that a claim is about, or else the one with the worst fate, as `zootrope open` draws it; undefined if there was none. */
 export function trialPage(trial: Trial): string | undefined {
   const { seen, guards, plan, ensemble } = trial;
-  const expired = new Set(plan.all.flatMap((one) => one.expired ?? []));
+  const expired = new Set(plan.all.flatMap((status) => status.expired ?? []));
   // Whose session a fault has ended was not silent before: there is no countdown to draw.
   const lines = seen.lines().map((line) => ({
     ...line,
-    ephemerals: line.ephemerals.map((one) => (expired.has(one.session) ? { ...one, timeoutMs: undefined } : one)),
+    ephemerals: line.ephemerals.map((ephemeral) =>
+      expired.has(ephemeral.session) ? { ...ephemeral, timeoutMs: undefined } : ephemeral,
+    ),
   }));
   const guarded = guards.find(({ intrusions }) => intrusions.length > 0) ?? guards[0];
   const incident = incidentsIn(lines).find(({ path }) => guarded === undefined || path === guarded.lock);
@@ -83,7 +85,7 @@ function lateIn({ path, lost }: Incident, { seen, guards }: Trial): Late | undef
   const writes = guards
     .filter(({ lock }) => lock === path)
     .flatMap(({ intrusions }) => intrusions)
-    .filter((one) => one.atMs >= lost.toMs && seen.nameOf(one.session) === name)
+    .filter((intrusion) => intrusion.atMs >= lost.toMs && seen.nameOf(intrusion.session) === name)
     .map(({ atMs }) => atMs);
   return writes.length === 0 ? undefined : { name, session, writes, believesUntilMs: writes.at(-1)!, clock: 'leader' };
 }

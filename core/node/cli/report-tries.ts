@@ -48,7 +48,7 @@ export function summaryOf(all: readonly Tried[], untried: readonly string[]): st
   if (all.length === 0) return ['Stopped before there was anything to report.'];
   const tried = all.filter(({ runs }) => runs > 0);
   const broke = tried.filter(({ broken }) => broken > 0).length;
-  const runs = tried.reduce((sum, one) => sum + one.runs, 0);
+  const runs = tried.reduce((sum, tried) => sum + tried.runs, 0);
   const faults = counted(tried.length, 'faults');
   const found =
     broke === 0 ? `No fault broke it: ${faults}, ${counted(runs, 'runs')}.` : `${broke} of ${faults} broke it.`;
@@ -62,11 +62,11 @@ export function summaryOf(all: readonly Tried[], untried: readonly string[]): st
 /** Between which lengths a pause gets too long. Where exactly differs from run to run. */
 function rangesIn(all: readonly Tried[]): string[] {
   const pauses = all
-    .map((one) => ({ ...one, ...readFault(one.fault, ['server-1']), moment: one.fault.split(': ')[0] }))
+    .map((tried) => ({ ...tried, ...readFault(tried.fault, ['server-1']), moment: tried.fault.split(': ')[0] }))
     .filter(({ type }) => type === 'pause');
   return pauses.flatMap((harmful) => {
-    const harmless = pauses.find((one) => {
-      return one.moment === harmful.moment && one.target === harmful.target && one.broken === 0;
+    const harmless = pauses.find((pause) => {
+      return pause.moment === harmful.moment && pause.target === harmful.target && pause.broken === 0;
     });
     if (harmful.broken === 0 || !harmless || harmless.forMs! >= harmful.forMs!) return [];
     const [from, to] = [harmless, harmful].map(({ forMs }) => durationOf(forMs!));

@@ -32,7 +32,7 @@ export async function runText(file: string, { seed, out, json, ...others }: Opti
   else {
     const { says, offer } = verdictOf(played)!;
     const vain = withProgress((bar) => vainFaults(text, simulateShowing(bar), played)).filter(
-      (line) => !proof.idle.some((one) => one.line === line),
+      (line) => !proof.idle.some((result) => result.line === line),
     );
     say([
       says,

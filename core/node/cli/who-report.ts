@@ -19,10 +19,10 @@ export function whoReport(path: string, sight: Sight, { connections, data, json 
   const all = sight.incident?.line.ephemerals ?? [];
   const nameOf = clientNamer(all, data ? namesFromData(all, decodeUtf8Loosely) : new Map());
   const holders = all.filter(({ heldFromMs }) => heldFromMs !== undefined);
-  const waiting = waitingIn(all).sort((one, other) => one.number - other.number);
+  const waiting = waitingIn(all).sort((a, b) => a.number - b.number);
   const { heldSinceMs, stat } = sight;
   if (json) {
-    const facts = (one: Ephemeral) => factsOf(one, nameOf, connections.get(one.session), heldSinceMs);
+    const facts = (ephemeral: Ephemeral) => factsOf(ephemeral, nameOf, connections.get(ephemeral.session), heldSinceMs);
     const exists = stat !== undefined;
     return JSON.stringify({ path, exists, holders: holders.map(facts), waiting: waiting.map(facts) });
   }
@@ -30,8 +30,11 @@ export function whoReport(path: string, sight: Sight, { connections, data, json 
   // The znode itself is what somebody has, or else there is a list in it.
   const isList = sight.incident?.purpose === 'list' && holders.some(({ path: at }) => at !== path);
   const rows = [
-    ...holders.map((one) => [isList ? baseName(one.path) : 'holds', ...cellsOf(one, nameOf, connections, heldSinceMs)]),
-    ...waiting.map((one) => ['waits', ...cellsOf(one, nameOf, connections, heldSinceMs)]),
+    ...holders.map((holder) => [
+      isList ? baseName(holder.path) : 'holds',
+      ...cellsOf(holder, nameOf, connections, heldSinceMs),
+    ]),
+    ...waiting.map((ephemeral) => ['waits', ...cellsOf(ephemeral, nameOf, connections, heldSinceMs)]),
   ];
   const lines = [
     isList ? `Registered at ${path}: ${holders.length}.` : summary(path, holders, waiting, nameOf),
@@ -105,18 +108,18 @@ function factsOf(
 }
 
 function cellsOf(
-  one: Ephemeral,
+  ephemeral: Ephemeral,
   nameOf: NameOf,
   connections: Known['connections'],
   heldSinceMs: Sight['heldSinceMs'],
 ): string[] {
-  const connection = connections.get(one.session);
-  const isSure = one.heldFromMs === undefined || heldSinceMs.has(one.session);
+  const connection = connections.get(ephemeral.session);
+  const isSure = ephemeral.heldFromMs === undefined || heldSinceMs.has(ephemeral.session);
   const cells = [
-    nameOf(one.session),
-    `${isSure ? 'since' : 'in line since'} ${timeText(one.fromMs)}`,
-    `token ${one.token}`,
-    `session ${one.session}`,
+    nameOf(ephemeral.session),
+    `${isSure ? 'since' : 'in line since'} ${timeText(ephemeral.fromMs)}`,
+    `token ${ephemeral.token}`,
+    `session ${ephemeral.session}`,
   ];
   if (connection) {
     const { address, timeoutMs, silentMs } = connection;

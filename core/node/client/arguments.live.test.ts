@@ -91,7 +91,7 @@ describe.skipIf(server === '')('a wrong argument', () => {
         () => 'taken',
         (error: unknown) => error,
       );
-      expect.soft(error, `${name} ${given.map((one) => typeof one).join()}`).toMatchObject({
+      expect.soft(error, `${name} ${given.map((argument) => typeof argument).join()}`).toMatchObject({
         name: expect.stringMatching(/^(BadArguments|MarshallingError|TypeError)$/) as string,
         message: expect.stringMatching(
           /must be|starts with \/|end with \/|at least one|empty name|relative|can have|not a 32-bit integer/,

@@ -85,18 +85,18 @@ function isRecord(given: unknown, names: readonly string[]): given is Record<str
 /** The valid name closest to a wrong one, such as `timeoutMs` for `sessionTimeout`. */
 function nearest(wrong: string, names: readonly string[]): string | undefined {
   const likely = names.map((name) => ({ name, likeness: likeness(plain(wrong), plain(name)) }));
-  const best = likely.reduce((best, one) => (one.likeness > best.likeness ? one : best));
+  const best = likely.reduce((best, candidate) => (candidate.likeness > best.likeness ? candidate : best));
   return best.likeness > 2 ? best.name : undefined;
 }
 
 const plain = (name: string) => name.toLowerCase().replace(/[^a-z]/g, '');
 
 /** The length of the longest common substring; a common prefix counts twice. */
-function likeness(one: string, other: string): number {
+function likeness(a: string, b: string): number {
   let [piece, beginning] = [0, 0];
-  for (let from = 0; from < one.length; from++)
-    while (from + piece < one.length && other.includes(one.slice(from, from + piece + 1))) piece++;
-  while (beginning < one.length && one[beginning] === other[beginning]) beginning++;
+  for (let from = 0; from < a.length; from++)
+    while (from + piece < a.length && b.includes(a.slice(from, from + piece + 1))) piece++;
+  while (beginning < a.length && a[beginning] === b[beginning]) beginning++;
   return Math.max(piece, 2 * beginning);
 }
 

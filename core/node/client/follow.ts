@@ -109,6 +109,6 @@ export function clientFollow(session: ClientSession, { getData, exists }: Operat
 }
 
 /** After a reconnection it may be read again though nothing has changed. */
-function isSame(one: Znode | null, other: Znode | null): boolean {
-  return one?.stat.mzxid === other?.stat.mzxid && one?.stat.mtimeMs === other?.stat.mtimeMs;
+function isSame(a: Znode | null, b: Znode | null): boolean {
+  return a?.stat.mzxid === b?.stat.mzxid && a?.stat.mtimeMs === b?.stat.mtimeMs;
 }

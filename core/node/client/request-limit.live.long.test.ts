@@ -72,7 +72,7 @@ describe.skipIf(zookeeper === null || process.env['ZK_CONNECT'] !== undefined)(
     beforeAll(async () => {
       [small, big] = await Promise.all([withLimit(100_000), withLimit(4_000_000)]);
     });
-    afterAll(() => Promise.all(started.map((one) => one.stop())));
+    afterAll(() => Promise.all(started.map((keeper) => keeper.stop())));
 
     test('more is taken when the client is told so', async () => {
       const zk = await client(big, { maxRequestBytes: 4_000_000 });

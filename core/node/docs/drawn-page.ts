@@ -17,5 +17,5 @@ export function drawnPage(page: string, file: string, onFence?: (line: number, p
     // The markup ends with an empty line, also in a quotation.
     lines[line - 2] = `${before}${figure}\n${before.replace(/[^>\s]/g, ' ').trimEnd()}`;
   }
-  return lines.filter((one) => one !== undefined).join('\n');
+  return lines.filter((line) => line !== undefined).join('\n');
 }

@@ -73,5 +73,5 @@ function isWriting(): boolean {
 function lineOf(text: string, { file, firstLine }: TextLocation): number {
   if (!existsSync(file)) return firstLine;
   const all = fencesIn(decoded(readFileSync(file)));
-  return all.find((one) => one.line >= firstLine && one.text.trim() === text.trim())?.line ?? firstLine;
+  return all.find((fence) => fence.line >= firstLine && fence.text.trim() === text.trim())?.line ?? firstLine;
 }

@@ -38,18 +38,18 @@ export function prove(text: string, { seed = 7, seeds = 1, simulate = simulateQu
   const played = play(text, simulate, { seed });
   if (played.mistakes.length > 0) return { played, expected: [], idle: [] };
   const isOpen = played.told.expects.length + played.told.strikes.length === 0;
-  const runs = seedsOf(seed, isOpen ? 1 : seeds).map((one, done) => {
+  const runs = seedsOf(seed, isOpen ? 1 : seeds).map((other, done) => {
     onSeed?.(done);
-    return { seed: one, ...(one === seed ? played : play(text, simulate, { seed: one, draws: false })) };
+    return { seed: other, ...(other === seed ? played : play(text, simulate, { seed: other, draws: false })) };
   });
   const expected = played.told.expects.map(({ line, text: claim }, at) => {
     const failed = runs.filter(({ judged }) => !judged![at]!.holds);
     // What went wrong says more than what was right in the first run.
     const { says } = (failed[0] ?? played).judged![at]!;
-    return { line, text: claim, holds: failed.length === 0, says, failed: failed.map((one) => one.seed) };
+    return { line, text: claim, holds: failed.length === 0, says, failed: failed.map((result) => result.seed) };
   });
   const idle = played.told.strikes.flatMap(({ line, text: fault }) => {
-    const failed = runs.filter((one) => one.idle!.some((planned) => planned.line === line)).map((one) => one.seed);
+    const failed = runs.filter((run) => run.idle!.some((planned) => planned.line === line)).map((run) => run.seed);
     const says = 'What it waits for never happens.';
     return failed.length === 0 ? [] : [{ line, text: fault, holds: false, says, failed }];
   });

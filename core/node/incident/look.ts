@@ -90,7 +90,7 @@ function incidentOf(path: string, ephemerals: readonly Znode[], data: boolean): 
   const seen = history({ path: () => true, data });
   seen.settle({ zxid: Infinity, sessions: new Map(), ephemerals });
   const incidents = incidentsIn(seen.lines());
-  const own = incidents.find((one) => lines.some((suffix) => one.path === path + suffix));
+  const own = incidents.find((incident) => lines.some((suffix) => incident.path === path + suffix));
   const [first] = incidents;
   if (own || !first) return own;
   // Each znode in it is a lock of its own.
@@ -98,7 +98,7 @@ function incidentOf(path: string, ephemerals: readonly Znode[], data: boolean): 
     ...first,
     path,
     purpose: 'list',
-    line: { ...first.line, ephemerals: incidents.flatMap((one) => one.line.ephemerals) },
+    line: { ...first.line, ephemerals: incidents.flatMap((incident) => incident.line.ephemerals) },
   };
 }
 

@@ -28,7 +28,7 @@ function simulated(scenario: Scenario): Promise<Trace> {
 /** The faults are done to processes; the trace does not tell of them. */
 async function live(scenario: Scenario): Promise<Trace> {
   const leader = await ensemble.leader();
-  const members = [...ensemble.members.filter((one) => one !== leader), leader];
+  const members = [...ensemble.members.filter((member) => member !== leader), leader];
   const timers = scenario.faults.flatMap((fault) => {
     const member = members[Number('process' in fault ? fault.process.slice(-1) : 0) - 1]!;
     const at = (atMs: number, what: () => unknown) => setTimeout(what, atMs);
@@ -44,7 +44,7 @@ async function live(scenario: Scenario): Promise<Trace> {
     });
   } finally {
     timers.forEach(clearTimeout);
-    await Promise.all(members.map((one) => one.serving()));
+    await Promise.all(members.map((member) => member.serving()));
   }
 }
 
@@ -69,9 +69,9 @@ const types = (trace: Trace, name: string) => told(trace, name).map(({ effect })
 
 function replies(trace: Trace, name: string): Map<string, { atMs: number; effect: Typed }[]> {
   const byId = new Map<string, { atMs: number; effect: Typed }[]>();
-  for (const one of toldBy(trace, name)) {
-    const id = String(one.effect['id']);
-    if (one.effect.type === 'replied') byId.set(id, [...(byId.get(id) ?? []), one]);
+  for (const effect of toldBy(trace, name)) {
+    const id = String(effect.effect['id']);
+    if (effect.effect.type === 'replied') byId.set(id, [...(byId.get(id) ?? []), effect]);
   }
   return byId;
 }

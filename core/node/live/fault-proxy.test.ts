@@ -103,7 +103,7 @@ test('lets nothing overtake what is delayed, when there is no delay any more', a
   proxy.delay(0);
   socket.write('second');
   await expect.poll(() => received.toString()).toBe('first second');
-  for (const one of [socket, later]) one.destroy();
+  for (const other of [socket, later]) other.destroy();
 });
 
 test('breaks off at once', async () => {

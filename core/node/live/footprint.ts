@@ -17,8 +17,8 @@ export function footprint() {
       const parent = parentOf(path) ?? path;
       births.set(parent, (births.get(parent) ?? 0) + by);
     }
-    for (const one of operationsIn(request))
-      if (one.op === 'setData') writes.set(one.path, (writes.get(one.path) ?? 0) + by);
+    for (const operation of operationsIn(request))
+      if (operation.op === 'setData') writes.set(operation.path, (writes.get(operation.path) ?? 0) + by);
   }
 
   async function isOursAlone(zk: ZooKeeper, path: string): Promise<boolean> {
@@ -77,8 +77,8 @@ export function footprint() {
 
 export type Footprint = ReturnType<typeof footprint>;
 
-function deepestFirst(one: string, other: string): number {
-  return other.split('/').length - one.split('/').length;
+function deepestFirst(a: string, b: string): number {
+  return b.split('/').length - a.split('/').length;
 }
 
 function isEphemeral({ mode }: Create): boolean {

@@ -66,11 +66,11 @@ export function guestLine(guest: Guest, server: ServerAddress, heard: Connection
       sessions.delete(sessionId);
       sessionId = message.sessionId;
       if (sessionId !== noSession) sessions.set(sessionId, message.password);
-      for (const one of auth)
+      for (const credential of auth)
         line.send({
           type: 'request',
           xid: authXid,
-          request: { op: 'auth', scheme: one.scheme, auth: base64(one.auth) },
+          request: { op: 'auth', scheme: credential.scheme, auth: base64(credential.auth) },
         });
       if (closing) ask(lastXid, { op: 'closeSession' });
       heard.received(message);

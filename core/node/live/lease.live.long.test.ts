@@ -87,7 +87,7 @@ describe.each(Object.entries(arms))('%s', (arm, run) => {
     };
     const trace = await inTime(() => run(what), asScripted, arm === 'live');
     const tokens = tokensIn(trace);
-    expect(tokens).toEqual([...new Set(tokens)].toSorted((one, other) => one - other));
+    expect(tokens).toEqual([...new Set(tokens)].toSorted((a, b) => a - b));
     expect(writeTrace(replay(trace, what.actors))).toBe(writeTrace(trace));
   });
 

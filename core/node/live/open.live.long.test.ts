@@ -25,7 +25,7 @@ async function compare(): Promise<{ exit: number | null; apartMs: number }> {
     const [, ...lines] = readFileSync(file, 'utf8').trim().split('\n');
     const records = lines.map((line) => JSON.parse(line) as Trace['records'][number]);
     const gotItMs = ['ana', 'bo'].map((name) => {
-      return records.find((one) => one.actor === `${name}/lock` && entered(one, 'lock', 'held'))!.atMs;
+      return records.find((record) => record.actor === `${name}/lock` && entered(record, 'lock', 'held'))!.atMs;
     });
 
     const { stdout } = await zootrope('open', ...ensemble.members.map(({ dataDir }) => dataDir), '--json');

@@ -48,7 +48,7 @@ const readersAndWriters = (path: string): Visit[] =>
       : { mark: 'read', lock: readLock({ path, contender }) }),
   }));
 
-const bothRead = (one: string, other: string) => isRead(one) && isRead(other);
+const bothRead = (a: string, b: string) => isRead(a) && isRead(b);
 
 interface Recipe {
   visits: (path: string) => Visit[];

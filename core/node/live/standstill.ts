@@ -47,6 +47,6 @@ export function standstill() {
 }
 
 /** The same in both directions. */
-function wayBetween(one: string, other: string): string {
-  return [one, other].sort().join(' and ');
+function wayBetween(a: string, b: string): string {
+  return [a, b].sort().join(' and ');
 }

@@ -69,17 +69,17 @@ describe.skipIf(!java)('on three servers', () => {
   type Finding = ReturnType<typeof verdicts>[number];
   const begun = new Map<string, ReturnType<typeof run>>();
 
-  async function run(one: (typeof runs)[number]): Promise<Finding[]> {
-    const { id, lesson } = one;
+  async function run(row: (typeof runs)[number]): Promise<Finding[]> {
+    const { id, lesson } = row;
     const knobs = (shorter[id] ?? shorter[lesson.id] ?? []).flatMap((knob) => ['--set', knob]);
     const on = `${hosts}/${id.replace('/', '-')}`;
     const { exit, stdout, stderr } = await zootrope('run', id, ...knobs, '--on', on, '--json');
     // A busy ensemble may not answer in time.
-    if (exit === 3) return run(one);
+    if (exit === 3) return run(row);
     expect(stderr).toBe('');
     const { claims } = JSON.parse(stdout) as { claims: Finding[] };
     // Those of the lesson's earlier edition are listed, too, and decide nothing.
-    const today = new Set(one.variant.claims.map(({ id }) => id));
+    const today = new Set(row.variant.claims.map(({ id }) => id));
     const missed = claims.filter(({ id, verdict }) => today.has(id) && verdict !== 'holds');
     expect(exit).toBe(missed.length === 0 ? 0 : 1);
     return missed;
@@ -89,10 +89,10 @@ describe.skipIf(!java)('on three servers', () => {
     ensemble = await startEnsemble();
     hosts = ensemble.members.map(({ hostPort }) => hostPort).join(',');
     const inTurn = queue(atOnce);
-    for (const one of runs)
+    for (const other of runs)
       begun.set(
-        one.id,
-        inTurn(() => run(one)),
+        other.id,
+        inTurn(() => run(other)),
       );
     // Each failure is reported by the test that awaits it, which may start later.
     void Promise.allSettled(begun.values());
@@ -101,14 +101,14 @@ describe.skipIf(!java)('on three servers', () => {
 
   test.concurrent.each(runs)(
     '$id: every claim holds',
-    async (one) => {
+    async (row) => {
       const next = () => {
-        const first = begun.get(one.id);
-        begun.delete(one.id);
-        return first ?? run(one);
+        const first = begun.get(row.id);
+        begun.delete(row.id);
+        return first ?? run(row);
       };
       const missed = await inTime(next, (missed) => expect(missed).toEqual([]));
-      if (one.variant.id === 'corrected') expect(missed.filter(({ id }) => always.includes(id))).toEqual([]);
+      if (row.variant.id === 'corrected') expect(missed.filter(({ id }) => always.includes(id))).toEqual([]);
     },
     // Some take more than a minute, and may have to be made again.
     900_000,

@@ -43,7 +43,7 @@ describe.runIf(server)('who', () => {
     expect(waiting).toMatchObject([{ name: 'ben', session: ben!.sessionId, sessionTimeoutMs: 3000 }]);
     expect(stdout).not.toContain('secret');
     // A server lists a closed session for a moment longer, and one that was left behind for four seconds.
-    const left = async () => (await sessions()).filter((one) => !before.includes(one));
+    const left = async () => (await sessions()).filter((session) => !before.includes(session));
     await vi.waitFor(async () => expect(await left()).toEqual([]), { timeout: 3000 });
   });
 
@@ -62,7 +62,7 @@ describe.runIf(server)('who', () => {
       const { holders } = JSON.parse((await zootrope('who', server!, `${path}/turns`, '--json')).stdout) as {
         holders: { heldSince: string | null; inLineSince: string }[];
       };
-      return holders.map((one) => one.heldSince === one.inLineSince);
+      return holders.map((holder) => holder.heldSince === holder.inLineSince);
     };
     await ana!.create(`${path}/turns`);
     const first = await ana!.create(`${path}/turns/a-lock-`, '', { mode: 'ephemeralSequential' });

@@ -33,7 +33,7 @@ function recording() {
   /** What the timeouts heard, after they came to be. */
   const heard = () =>
     trace.records
-      .filter((one): one is RecordOf<'step'> => one.kind === 'step' && one.from !== null)
+      .filter((record): record is RecordOf<'step'> => record.kind === 'step' && record.from !== null)
       .flatMap(({ actor, event }) =>
         actor.startsWith('timeout') ? [`${actor} ${event.type} ${String(event['call'])}`] : [],
       );
@@ -67,14 +67,14 @@ describe('a function that says when it is connected, under a timeout that waits 
     connected();
     calls[0]!.resolve('b');
     expect(await answer).toBe('b');
-    expect(heard().map((one) => one.split(' ')[1])).toEqual([
+    expect(heard().map((line) => line.split(' ')[1])).toEqual([
       'call',
       'progressed',
       'progressed',
       'connected',
       'settled',
     ]);
-    const waits = trace.records.flatMap((one) => (one.kind === 'step' ? Object.keys(one.set ?? {}) : []));
+    const waits = trace.records.flatMap((record) => (record.kind === 'step' ? Object.keys(record.set ?? {}) : []));
     expect(waits.map((wait) => wait.split('@')[0])).toEqual(['connectTimeout', 'readTimeout', 'readTimeout']);
   });
 

@@ -41,9 +41,9 @@ test('each session is known to all, and numbered by the server that it began wit
 
 test('one leads four that keep up with it, and of five three are a quorum', async () => {
   const said = await Promise.all(servers.map((server) => fourLetterWord(server, 'mntr')));
-  const leader = said.filter((one) => one.includes('\nzk_server_state\tleader\n'));
+  const leader = said.filter((reply) => reply.includes('\nzk_server_state\tleader\n'));
   expect(leader).toHaveLength(1);
-  expect(said.filter((one) => one.includes('\nzk_server_state\tfollower\n'))).toHaveLength(4);
+  expect(said.filter((reply) => reply.includes('\nzk_server_state\tfollower\n'))).toHaveLength(4);
   for (const line of ['zk_synced_followers\t4', 'zk_learners\t4', 'zk_quorum_size\t5', 'zk_pending_syncs\t0'])
     expect(leader[0]).toContain(`\n${line}\n`);
 });

@@ -35,11 +35,11 @@ async function served(): Promise<Three> {
   });
   const all = connectString.split(',');
   const said = await Promise.all(all.map((server) => fourLetterWord(server, 'srvr')));
-  return inTheirPlaces(all, all[said.findIndex((one) => one.includes('Mode: leader'))]!, stop);
+  return inTheirPlaces(all, all[said.findIndex((reply) => reply.includes('Mode: leader'))]!, stop);
 }
 
 function inTheirPlaces(all: readonly string[], leader: string, stop: Three['stop']): Three {
-  return { leader, follower: all.find((one) => one !== leader)!, stop };
+  return { leader, follower: all.find((other) => other !== leader)!, stop };
 }
 
 /** A session on each of the two stays; what is written is the same everywhere. */

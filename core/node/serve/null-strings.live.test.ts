@@ -38,7 +38,7 @@ const open = acl([['world', 'anyone']]);
 const paths =
   (...list: (string | null)[]): Write =>
   (jute) =>
-    jute.vector(list, (one) => jute.ustring(one));
+    jute.vector(list, (text) => jute.ustring(text));
 const header = (type: number, isLast = false): Write[] => [int(type), (jute) => jute.bool(isLast), int(-1)];
 const multi = (code: number, ...part: Write[]): Write[] => [...header(code), ...part, ...header(-1, true)];
 const relativeZxid: Write = (jute) => jute.long(1n);

@@ -167,7 +167,7 @@ describe.each(arms)('%s', (arm) => {
     // Others may write in between: a write has a zxid of its own, and a read after it has at least that one.
     const isInOrder = ({ zxid }: { zxid: bigint }, at: number) =>
       at === 0 || (at % 2 === 1 ? zxid > heard[at - 1]!.zxid : zxid >= heard[at - 1]!.zxid);
-    expect(heard.filter((one, at) => !isInOrder(one, at))).toEqual([]);
+    expect(heard.filter((message, at) => !isInOrder(message, at))).toEqual([]);
     talk.hangUp();
   });
 

@@ -56,12 +56,12 @@ export async function serve(
   { applied, asked }: Onlooker = {},
 ): Promise<Serving> {
   const ports: ServedPort[] = [];
-  const socketOf = (connection: string) => ports.map((one) => one.outletOf(connection)).find((found) => found);
+  const socketOf = (connection: string) => ports.map((port) => port.outletOf(connection)).find((found) => found);
   const network = clientNetwork(socketOf, asked);
   const ensemble = wallClockEnsemble({ servers, tickTimeMs }, network.outletOf, applied);
   const reached = network.before(ensemble);
   const stop = async () => {
-    await Promise.all(ports.map((one) => one.close()));
+    await Promise.all(ports.map((port) => port.close()));
     ensemble.stop();
   };
   for (let index = 0; index < servers; index++) {
@@ -77,6 +77,6 @@ export async function serve(
       throw new PortError(own, (error as NodeJS.ErrnoException).code ?? String(error));
     }
   }
-  const addresses = ports.map((one) => ({ host, port: one.port }));
+  const addresses = ports.map((port) => ({ host, port: port.port }));
   return { connectString: addresses.map(hostPort).join(','), servers: addresses, ensemble, network, stop };
 }

@@ -123,8 +123,8 @@ export function wallClockEnsemble(
     /** Instants in it are dates. */
     status(server: string): ServerStatus {
       const { sessions, servingSinceMs, ...status } = members.status(server);
-      const dated = sessions.map((one) =>
-        one.expiresMs === undefined ? one : { ...one, expiresMs: startedMs + one.expiresMs },
+      const dated = sessions.map((session) =>
+        session.expiresMs === undefined ? session : { ...session, expiresMs: startedMs + session.expiresMs },
       );
       return { ...status, sessions: dated, servingSinceMs: startedMs + servingSinceMs };
     },

@@ -125,7 +125,7 @@ export async function perAddress(servers: readonly ServerAddress[], withinMs: nu
 
 async function machinesOf({ host }: ServerAddress): Promise<number> {
   const found = await addressesOf(host);
-  const ofFamily = (family: number) => found.filter((one) => one.family === family).length;
+  const ofFamily = (family: number) => found.filter((address) => address.family === family).length;
   return Math.max(1, ofFamily(4), ofFamily(6));
 }
 

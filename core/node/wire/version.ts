@@ -8,5 +8,5 @@ export function version(): string {
 /** @returns a file of this package by its path there. The root is one folder further up for built code than for source. */
 export function packageFile(path: string): URL {
   const found = ['../../../', '../../../../'].map((root) => new URL(root + path, import.meta.url));
-  return found.find((one) => existsSync(one))!;
+  return found.find((path) => existsSync(path))!;
 }

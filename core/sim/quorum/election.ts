@@ -37,10 +37,10 @@ export function election(around: ElectionSurroundings) {
   let repeatMs = 0;
   let waitMs = 0;
 
-  function isBetter(one: Vote, other: Vote): boolean {
-    if (one.epoch !== other.epoch) return one.epoch > other.epoch;
-    if (one.zxid !== other.zxid) return one.zxid > other.zxid;
-    return servers.indexOf(one.leader) > servers.indexOf(other.leader);
+  function isBetter(a: Vote, b: Vote): boolean {
+    if (a.epoch !== b.epoch) return a.epoch > b.epoch;
+    if (a.zxid !== b.zxid) return a.zxid > b.zxid;
+    return servers.indexOf(a.leader) > servers.indexOf(b.leader);
   }
 
   function propose(vote: Vote): void {
@@ -129,8 +129,8 @@ export function election(around: ElectionSurroundings) {
 const only = ({ leader, zxid, epoch }: Vote): Vote => ({ leader, zxid, epoch });
 
 /** Source: `Vote.equals`: of two who are through, the log and the round no longer matter. */
-function agree(one: Heard, other: Heard): boolean {
-  const same = one.leader === other.leader && one.epoch === other.epoch;
-  if (one.state !== 'looking' && other.state !== 'looking') return same;
-  return same && one.zxid === other.zxid && one.round === other.round;
+function agree(a: Heard, b: Heard): boolean {
+  const same = a.leader === b.leader && a.epoch === b.epoch;
+  if (a.state !== 'looking' && b.state !== 'looking') return same;
+  return same && a.zxid === b.zxid && a.round === b.round;
 }

@@ -48,7 +48,7 @@ function fresh({ acceptedEpoch = 0, currentEpoch = 0 } = {}) {
       return said.splice(0);
     },
     until(atMs: number) {
-      const hasLeft = () => said.some((one) => one.startsWith('leaves'));
+      const hasLeft = () => said.some((line) => line.startsWith('leaves'));
       for (let next = leader.nextDeadlineMs()!; next <= atMs && !hasLeft(); next = leader.nextDeadlineMs()!) {
         nowMs = next;
         leader.wake();
@@ -125,7 +125,7 @@ test('without a quorum it gives up: after initLimit ticks at first, at a tick la
 test('it pings every half tick, and gives up on one that is silent for syncLimit ticks', () => {
   const leader = serving();
   const said = leader.until(500);
-  expect(said.filter((one) => one === 'a ← ping')).toHaveLength(9);
+  expect(said.filter((line) => line === 'a ← ping')).toHaveLength(9);
   expect(leader.until(510)).toEqual(['a ← hangUp', 'b ← hangUp', 'leaves: quorumLost']);
 });
 

@@ -114,8 +114,8 @@ export function leaderRole(
     for (const link of inPhase('inStep', 'synced')) tell(link, { type: 'commit', zxid });
     committedZxid = zxid;
     applier.committed(zxid);
-    const due = flushes.filter((one) => one.zxid <= zxid);
-    flushes = flushes.filter((one) => one.zxid > zxid);
+    const due = flushes.filter((flush) => flush.zxid <= zxid);
+    flushes = flushes.filter((flush) => flush.zxid > zxid);
     for (const { server, ticket } of due) flushed(server, ticket);
   }
 

@@ -25,7 +25,7 @@ export function standalone(around: RoleSurroundings): Role {
 
   function written(zxid: number): void {
     agreement.acked(zxid, name);
-    const due = flushes.filter((one) => one.zxid <= zxid);
+    const due = flushes.filter((flush) => flush.zxid <= zxid);
     if (due.length === 0) return;
     flushes = flushes.slice(due.length);
     for (const { ticket } of due) around.flushed(ticket);

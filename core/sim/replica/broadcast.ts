@@ -168,6 +168,6 @@ export function broadcast(around: BroadcastSurroundings) {
 export type Broadcast = ReturnType<typeof broadcast>;
 
 function namesVersions(ask: Submission['ask']): boolean {
-  const changes = (ask.op === 'multi' ? ask.ops : [ask]).filter((one) => one.op === 'setData');
+  const changes = (ask.op === 'multi' ? ask.ops : [ask]).filter((part) => part.op === 'setData');
   return changes.length > 0 && changes.every(({ version }) => version !== -1);
 }

@@ -12,6 +12,6 @@ test('who comes first is first, however many come and go', () => {
       array.shift();
     }
     expect(line.first()).toBe(array[0]);
-    expect(line.find((one) => one % 5 === 0)).toBe(array.find((one) => one % 5 === 0));
+    expect(line.find((item) => item % 5 === 0)).toBe(array.find((item) => item % 5 === 0));
   }
 });

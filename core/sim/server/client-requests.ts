@@ -26,17 +26,17 @@ export interface QueuedRequest extends Omit<RequestMessage, 'type'> {
 
 /** First come, first served: to take one costs the same however many wait, where an array would move all of them. */
 interface WaitingLine<T> {
-  push(one: T): void;
+  push(item: T): void;
   first(): T | undefined;
   take(): void;
-  find(is: (one: T) => boolean): T | undefined;
+  find(is: (item: T) => boolean): T | undefined;
 }
 
 export function requestQueue<T>(): WaitingLine<T> {
   let all: T[] = [];
   let gone = 0;
   return {
-    push: (one) => void all.push(one),
+    push: (item) => void all.push(item),
     first: () => all[gone],
     take() {
       gone++;

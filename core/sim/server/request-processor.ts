@@ -175,7 +175,7 @@ export function requestProcessor(around: ProcessorContext) {
 
   function settleFor(line: ConnectionQueue, ticket: number, { txn }: Proposal, result: TxnResult): void {
     if (txn.type === 'createSession') return attach(line, line.greeted!);
-    const asked = line.asked.find((one) => one.ticket === ticket);
+    const asked = line.asked.find((request) => request.ticket === ticket);
     if (asked) asked.settled = { outcome: replyToCommitted(asked.request, result) };
     answerAll(line);
   }
@@ -202,7 +202,7 @@ export function requestProcessor(around: ProcessorContext) {
     /** All that the leader had committed when it heard of this sync has been applied. */
     flushed(ticket: number): void {
       const line = redeem(ticket);
-      const asked = line?.asked.find((one) => one.ticket === ticket);
+      const asked = line?.asked.find((request) => request.ticket === ticket);
       if (!line || !asked) return;
       delete asked.ticket;
       answerAll(line);

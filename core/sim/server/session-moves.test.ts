@@ -4,9 +4,9 @@ import { create, exists } from '../fixtures/ensemble-runs.ts';
 
 const three = () => atOnce({ servers: 3 });
 const got = (heard: unknown[]) =>
-  heard.map((one) => {
-    if (one === 'closed') return one;
-    const { type, error, body } = one as { type: string; error?: string | null; body?: { op: string } | null };
+  heard.map((message) => {
+    if (message === 'closed') return message;
+    const { type, error, body } = message as { type: string; error?: string | null; body?: { op: string } | null };
     return type === 'reply' ? (error ?? body?.op) : type;
   });
 

@@ -39,8 +39,8 @@ function digestOf(auth: string | null): AuthInfo | undefined {
   return auth === null ? undefined : { scheme: 'digest', id: digestId(decodeUtf8Loosely(fromBase64(auth))) };
 }
 
-function isSame(one: AuthInfo, other: AuthInfo): boolean {
-  return one.scheme === other.scheme && one.id === other.id;
+function isSame(a: AuthInfo, b: AuthInfo): boolean {
+  return a.scheme === b.scheme && a.id === b.id;
 }
 
 /** The order of a `ConcurrentHashMap` of these, which starts with 16 buckets and has none to spare at 12. */

@@ -67,8 +67,8 @@ const java: Language = {
 const compiled = (file: string, folder: string) => join(folder, `${basename(file, '.ts')}.mjs`);
 
 const typeScript: Language = {
-  versions: Object.entries({ Node: parseInt(process.versions.node), ...manifest.dependencies }).map((one) =>
-    one.join(' '),
+  versions: Object.entries({ Node: parseInt(process.versions.node), ...manifest.dependencies }).map((entry) =>
+    entry.join(' '),
   ),
   defaults: here('defaults.ts'),
   compile(files, folder) {

@@ -59,7 +59,7 @@ export const timingNotLoad: Trial = async ({ expect, service, start }) => {
   let refused = 0;
   // The model starts work when all five slots are taken. Its first five calls fail, which must not cost a permit.
   service.behave((request, count) => {
-    const finish = () => slots.splice(0).forEach((one) => one.answer(count === 5 ? 500 : 200));
+    const finish = () => slots.splice(0).forEach((request) => request.answer(count === 5 ? 500 : 200));
     if (slots.length === 5) {
       refused++;
       request.answer(429);

@@ -134,9 +134,9 @@ describe.concurrent.each(snippets)('$library', ({ library, file, ranWith }) => {
   }
 
   test.skipIf(isMissing || !isDebian12)('the snippet names the versions that it runs with', () => {
-    const named = ranWith.map((one) => one.split(' ')[1]!);
+    const named = ranWith.map((library) => library.split(' ')[1]!);
     const versions = found.flatMap(({ version, client }) => [client?.version, version]);
-    expect(versions.map((one, at) => one?.slice(0, named[at]!.length))).toEqual(named);
+    expect(versions.map((version, at) => version?.slice(0, named[at]!.length))).toEqual(named);
   });
 
   test.skipIf(isMissing)('Bo gets the lock while Ana is frozen, and her late write is refused', async (context) => {

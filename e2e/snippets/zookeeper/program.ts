@@ -59,7 +59,7 @@ export async function startProgram(
     isAsking = false;
   }
   async function says(words: string, meanwhile?: () => void): Promise<string> {
-    const line = await until(() => said.find((one) => one.startsWith(words)) ?? meanwhile?.());
+    const line = await until(() => said.find((line) => line.startsWith(words)) ?? meanwhile?.());
     return String(line).slice(words.length).trim();
   }
   const session = () => [...between.sessions].at(-1) ?? 'none';

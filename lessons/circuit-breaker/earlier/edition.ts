@@ -137,7 +137,7 @@ function scenario(rules: (settings: Settings) => BreakerRules, day: (settings: S
         },
         service: { machine: flakyServiceMachine, input: { failing: failing / 1000 } },
       },
-      script: [...starts, ...script].sort((one, other) => one.atMs - other.atMs),
+      script: [...starts, ...script].sort((a, b) => a.atMs - b.atMs),
       faults: [],
       network: { latencyMs: [latencyMs / 2, (latencyMs * 3) / 2], loss: 0 },
       endMs: 3_600_000,

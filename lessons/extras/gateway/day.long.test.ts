@@ -54,7 +54,7 @@ describe('claims', () => {
 
   test('longer-line: while the model is slow, each step beyond a line of 10 makes more people give up', () => {
     const lost = [10, 20, 30].map((value) => {
-      const { orders } = played(movesOf('remedy').map((one) => (one.atMs === 130_000 ? { ...one, value } : one)));
+      const { orders } = played(movesOf('remedy').map((move) => (move.atMs === 130_000 ? { ...move, value } : move)));
       return orders.filter(({ cameMs, fate }) => cameMs >= 130_000 && cameMs < 180_000 && fate === 'lost').length;
     });
     expect(lost[1], lost.join()).toBeGreaterThan(lost[0]!);

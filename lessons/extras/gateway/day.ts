@@ -27,7 +27,7 @@ export function dayWith(moves: readonly KnobTurn[]): { seed: number; scenario: S
     .map(([at, to, event]) => ({ atMs: 1000 * at, to: to === 'model' ? model : people, event }));
   const changes = moves.flatMap((move) => changesOf(actors, move));
   const script = [{ atMs: 0, to: people, event: { type: 'start' } }, ...happens, ...changes];
-  script.sort((one, other) => one.atMs - other.atMs);
+  script.sort((a, b) => a.atMs - b.atMs);
   return { seed: 7, scenario: { actors, script, faults: [], network: { latencyMs: [0, 0], loss: 0 }, endMs } };
 }
 

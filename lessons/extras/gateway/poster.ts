@@ -50,7 +50,7 @@ export function dayFigure({ orders }: Tally, moves: readonly KnobTurn[], nowMs =
     told: [
       ...incidents.map(({ from, title, what }) => ({ atMs: 1000 * from, text: `${title} ${what}` })),
       ...moves.map((move) => ({ atMs: move.atMs, text: `You: ${textOf(move)}.` })),
-    ].sort((one, other) => one.atMs - other.atMs),
+    ].sort((a, b) => a.atMs - b.atMs),
   };
 }
 

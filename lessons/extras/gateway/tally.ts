@@ -84,6 +84,6 @@ export function worstOf(day: Tally, better: Tally): { incident: GameIncident; mi
       orders.filter(({ cameMs, fate }) => fate === 'served' && cameMs >= fromMs && cameMs < toMs).length;
     return { incident, missed: servedIn(better) - servedIn(day) };
   });
-  const worst = parts.reduce((one, other) => (other.missed > one.missed ? other : one));
+  const worst = parts.reduce((a, b) => (b.missed > a.missed ? b : a));
   return worst.missed > 0 ? worst : undefined;
 }

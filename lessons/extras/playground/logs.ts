@@ -40,7 +40,7 @@ const leading: Matter = {
 const decided: LaneOf = (run) => {
   const committed = effectsIn(stepsOf(run), 'committed').filter(({ effect }) => effect['command']);
   const first = new Map(committed.toReversed().map(({ atMs, effect }) => [effect['id'], atMs]));
-  const stairs = [...first.values()].sort((one, other) => one - other).map((atMs, i) => ({ atMs, count: i + 1 }));
+  const stairs = [...first.values()].sort((a, b) => a - b).map((atMs, i) => ({ atMs, count: i + 1 }));
   return { id: 'decided', name: 'Decided', stairs, counts: 'commands' };
 };
 

@@ -65,7 +65,7 @@ export function staged(knobs: Knobs, scenario: Omit<Scenario, 'faults' | 'networ
   const latencyMs = knobValue(knobs, 'latencyMs');
   return {
     ...scenario,
-    script: [...scenario.script].sort((one, other) => one.atMs - other.atMs),
+    script: [...scenario.script].sort((a, b) => a.atMs - b.atMs),
     faults: [],
     network: { latencyMs: [latencyMs / 2, (latencyMs * 3) / 2], loss: knobValue(knobs, 'loss') / 1000 },
   };

@@ -49,7 +49,7 @@ const watched = { clock: 'that runs out', thread: 'that renews the lock', connec
 function pricesOf(simulated: readonly Simulated[], client: ClientId): MapNote[] {
   const of = (trouble: TroubleId) => runsIn(simulated, client, trouble)!;
   const crash = fateCell(of('crash'), of('hung'));
-  const isLate = crash.tone === 'harm' && of('crash').trials.some((one) => one.isLate);
+  const isLate = crash.tone === 'harm' && of('crash').trials.some((trial) => trial.isLate);
   const { watches } = rulesOf(client);
   return [
     { about: 'watches', says: `a ${watches}`, more: watched[watches] },

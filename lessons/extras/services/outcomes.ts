@@ -13,7 +13,7 @@ export interface Simulated extends TrialRuns {
 }
 
 export function runsIn<R extends TrialRuns>(all: readonly R[], client: ClientId, trouble: TroubleId): R | undefined {
-  return all.find((one) => one.client === client && one.trouble === trouble);
+  return all.find((candidate) => candidate.client === client && candidate.trouble === trouble);
 }
 
 /** Runs every trial that has a text, except `killed-restart`, which has no column in the tables. */
@@ -34,8 +34,8 @@ function runsOf(client: ClientId, trouble: TroubleId): Simulated {
   return {
     client,
     trouble,
-    nextMs: runs.map((one) => one.nextMs),
-    toldMs: runs.map((one) => one.toldMs),
+    nextMs: runs.map((run) => run.nextMs),
+    toldMs: runs.map((run) => run.toldMs),
     trials: runs,
   };
 }

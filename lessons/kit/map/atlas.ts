@@ -93,10 +93,10 @@ function dotsOf(lesson: StoryLesson, map: DangerMap, variant: Variant, runs: num
   const shown = [begins[0], lasts[0], ...Object.keys(knobs)];
   if (!Object.keys(lesson.story.danger).every((knob) => shown.includes(knob))) return [];
   return [...strokesOf(lesson, variant, runs)]
-    .filter((one) => Object.entries(knobs).every(([id, value]) => (one.knobs[id] ?? value) === value))
-    .map((one) => {
-      const of = { ...defaultKnobs(lesson), ...one.knobs };
-      return { beginsMs: of[begins[0]]!, lastsMs: of[lasts[0]]!, outcome: one.outcome };
+    .filter((stroke) => Object.entries(knobs).every(([id, value]) => (stroke.knobs[id] ?? value) === value))
+    .map((stroke) => {
+      const of = { ...defaultKnobs(lesson), ...stroke.knobs };
+      return { beginsMs: of[begins[0]]!, lastsMs: of[lasts[0]]!, outcome: stroke.outcome };
     });
 }
 

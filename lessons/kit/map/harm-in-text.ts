@@ -30,7 +30,7 @@ export function harmOf({ expects }: Script): Harm {
   if (expects.length > 0)
     return {
       says: expects.map(saying).join(' or '),
-      isIn: (run, stage) => expects.some((one) => judge(one, run, stage).holds === isUnwanted(one)),
+      isIn: (run, stage) => expects.some((expectation) => judge(expectation, run, stage).holds === isUnwanted(expectation)),
       readsFaults: true,
     };
   return {
@@ -50,9 +50,9 @@ function happens(id: Counter['id'], run: RunView, stage: Setup): boolean {
   return occurrences({ id }, run, stage).length > (id === 'charge' ? 1 : 0);
 }
 
-function saying(one: Expectation): string {
-  const claim = one.text.replace(/^\W*expect\s+(that\s+)?/i, '');
-  return isUnwanted(one) ? claim : `not so: ${claim}`;
+function saying(expectation: Expectation): string {
+  const claim = expectation.text.replace(/^\W*expect\s+(that\s+)?/i, '');
+  return isUnwanted(expectation) ? claim : `not so: ${claim}`;
 }
 
 const unwantedThings: readonly Counter['id'][] = ['refusedWrite', 'refusedCall'];

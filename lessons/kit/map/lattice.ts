@@ -120,7 +120,8 @@ function agreedAround({ columns, rows, spots }: Lattice, at: number, wide: numbe
     place % wide === 0 || place - (place % wide) + wide >= most ? 0 : wide;
   const [right, up] = [reachOf(column, columns), reachOf(row, rows) * columns];
   const first = spots[corner]!;
-  const isLike = (one: CellResult) => one.harm === first.harm && (wide <= besideEachOther || one.story === first.story);
+  const isLike = (result: CellResult) =>
+    result.harm === first.harm && (wide <= besideEachOther || result.story === first.story);
   return isLike(spots[corner + right]!) && isLike(spots[corner + up]!) && isLike(spots[corner + up + right]!)
     ? first
     : undefined;

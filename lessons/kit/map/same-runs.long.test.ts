@@ -26,7 +26,7 @@ function ofText(name: string, text: string): [string, Sides, () => RunAt] {
 
 /** What the actors did and when, without the news of the fault itself. */
 function stepsIn(records: readonly TraceRecord[]): string {
-  const steps = records.flatMap((one) => (one.kind === 'step' && one.event.type !== 'fault' ? [one] : []));
+  const steps = records.flatMap((record) => (record.kind === 'step' && record.event.type !== 'fault' ? [record] : []));
   return JSON.stringify(steps.map(({ atMs, actor, event, to, effects }) => [atMs, actor, event, to, effects]));
 }
 

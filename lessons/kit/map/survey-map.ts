@@ -38,14 +38,14 @@ export function* surveyMap(map: Sides, runAt: RunAt, seed: number, finest = 1): 
     return ending;
   }
   function endingAt(column: number, row: number): CellResult {
-    const endings = seeds.map((one) => once(column, row, one));
+    const endings = seeds.map((seed) => once(column, row, seed));
     const harmed = endings.filter(({ isHarmed }) => isHarmed).length;
     return {
       harm: harmed === 0 ? 0 : harmed < endings.length ? 1 : 2,
       story: endings.reduce((story, { shape }) => Math.imul(story, 31) + shape, 0),
     };
   }
-  const isHarm = (spot: MapPoint) => seeds.some((one) => endingOf(spot, one).isHarmed);
+  const isHarm = (spot: MapPoint) => seeds.some((seed) => endingOf(spot, seed).isHarmed);
   const seen = (step: number, border: Border | undefined): Survey => {
     return { step, spots: digitsOf(lattice, step), runs, ...(border && { border }) };
   };

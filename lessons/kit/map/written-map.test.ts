@@ -7,7 +7,7 @@ import { harmOf } from './harm-in-text.ts';
 import { writtenAtlas } from './written-map.ts';
 import { writtenRunAt, writtenRuns } from './written-run.ts';
 
-const example = (name: string) => beginnings.find((one) => one.name === name)!.text;
+const example = (name: string) => beginnings.find((beginning) => beginning.name === name)!.text;
 const atlasOf = (...lines: string[]) => writtenAtlas(lines.join('\n'), simulate);
 
 describe.each(beginnings)('the map of “$name”', ({ text }) => {

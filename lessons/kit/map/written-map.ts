@@ -21,7 +21,9 @@ export function writtenAtlas(text: string, simulate: Simulate): Atlas | undefine
   if (beginsMs === undefined) return undefined;
   const { targets, type, forMs } = fault.strike;
   const words = lastingFaults[type];
-  const who = targets.map((one) => (one === 'server' ? 'The server' : (placeCalled(one) ?? nameOf(one)))).join(' and ');
+  const who = targets
+    .map((target) => (target === 'server' ? 'The server' : (placeCalled(target) ?? nameOf(target))))
+    .join(' and ');
   const many = targets.length > 1 ? 1 : 0;
   // A map that ends below the longer timeout would show it as a cure.
   const beyondMs = 1.5 * (longerTimeoutOf(told, calm) ?? 0);
@@ -74,7 +76,7 @@ function longerTimeoutOf({ settings: { sessionTimeoutMs = 10_000 } }: Script, { 
 
 /** A longer timeout moves borders, and others may remove them. */
 function remediesIn(text: string, told: Script, calm: Played): [title: string, text: string][] {
-  const names = told.casts.flatMap((one) => one.names);
+  const names = told.casts.flatMap((cast) => cast.names);
   const titled = (sentence: string) => {
     const named = sentence.replace(/[\w-]+/g, (word) => (names.includes(word) ? nameOf(word) : word));
     return named.charAt(0).toUpperCase() + named.slice(1);
@@ -86,7 +88,7 @@ function remediesIn(text: string, told: Script, calm: Played): [title: string, t
   const withLonger = replaced === text ? withSentence(text, told, longer) : replaced;
   return [
     ...(timeoutMs ? [[titled(longer), withLonger] as [string, string]] : []),
-    ...remediesFor(told).map((one): [string, string] => [titled(one), withSentence(text, told, one)]),
+    ...remediesFor(told).map((remedy): [string, string] => [titled(remedy), withSentence(text, told, remedy)]),
   ].filter(([, cured]) => cured !== text && understand(cured).mistakes.length === 0);
 }
 
@@ -96,6 +98,6 @@ const mostMs = 40_000;
 const steps = [50, 100, 500, 1000, 5000, 10_000];
 
 function roundedUp(ms: number): number {
-  const step = steps.find((one) => ms / one <= 10) ?? 30_000;
+  const step = steps.find((step) => ms / step <= 10) ?? 30_000;
   return Math.ceil(ms / step) * step;
 }

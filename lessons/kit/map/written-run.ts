@@ -19,7 +19,9 @@ interface Lasting extends ScheduledFault {
 
 /** @returns the fault that the map of a text is about. */
 export function lastingIn({ strikes }: Script): Lasting | undefined {
-  return strikes.find((one): one is Lasting => one.strike.forMs !== undefined && one.strike.type in lastingFaults);
+  return strikes.find(
+    (strike): strike is Lasting => strike.strike.forMs !== undefined && strike.strike.type in lastingFaults,
+  );
 }
 
 /** @returns how the text of a sheet runs with its fault at any spot. */
@@ -58,7 +60,7 @@ function struck(calm: Scenario, told: Script, stage: Setup, { beginsMs, lastsMs 
   return {
     ...calm,
     faults: [...calm.faults, ...faults],
-    script: [...calm.script, ...cues].sort((one, other) => one.atMs - other.atMs),
+    script: [...calm.script, ...cues].sort((a, b) => a.atMs - b.atMs),
     endMs: Math.max(calm.endMs, beginsMs + lastsMs + (stage.restMs ?? 0) + afterwardsMs),
   };
 }

@@ -28,7 +28,7 @@ export const writes: OutcomeReader = (trace) => {
   // “No harm done” would hide that the lock has failed.
   if (overlap(trace, 'Two holders', 'lock', 'held').is === 'open' && isComplete(trace))
     return [note('open', 'no', 'Two holders at once, but no late write this time.')];
-  const isAlone = last && answered('written').every((one) => writer(one) === writer(last));
+  const isAlone = last && answered('written').every((record) => writer(record) === writer(last));
   const heading = !last ? 'Nobody writes.' : isAlone ? `Only ${writer(last)} writes.` : `${writer(last)} writes last.`;
   return [no(trace, note, heading)];
 };
@@ -66,7 +66,7 @@ export const gaveUp: OutcomeReader = (trace) => {
 /** The longest time for which the lock was unused while somebody waited for it. */
 export const handover: OutcomeReader = (trace, { goal, inTime }) => {
   const note = topic('handover', 'Longest wait for an unused lock');
-  const [longest] = handoversOf(trace).toSorted((one, other) => other.freeMs - one.freeMs);
+  const [longest] = handoversOf(trace).toSorted((a, b) => b.freeMs - a.freeMs);
   if (!longest || longest.freeMs === 0) return [];
   const [name, length, { atMs }] = [who(longest.to.who), roughly(longest.freeMs), longest.to.heard!];
   if (inTime.verdict !== 'broken' || !inTime.records)

@@ -47,7 +47,8 @@ export function who(address: string): string {
 
 export function stepsWith({ records }: Trace, effect: string): RecordOf<'step'>[] {
   return records.filter(
-    (one): one is RecordOf<'step'> => one.kind === 'step' && one.effects.some(({ type }) => type === effect),
+    (record): record is RecordOf<'step'> =>
+      record.kind === 'step' && record.effects.some(({ type }) => type === effect),
   );
 }
 

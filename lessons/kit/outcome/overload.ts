@@ -39,8 +39,7 @@ export function calls(callers: RegExp, patience: number | string): OutcomeReader
   };
 }
 
-const longestOf = (made: readonly CallMade[]) =>
-  made.reduce((one, other) => (tookMs(other) > tookMs(one) ? other : one));
+const longestOf = (made: readonly CallMade[]) => made.reduce((a, b) => (tookMs(b) > tookMs(a) ? b : a));
 
 function waits(made: readonly CallMade[], patienceMs: number): OutcomeNote[] {
   const limit = `longer than ${durationOf(patienceMs)}`;

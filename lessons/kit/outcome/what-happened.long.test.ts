@@ -17,12 +17,14 @@ function ran(lesson: Lesson, variant: string, knobs: Knobs = {}, faults: readonl
   const decisions = faults.map((fault) => ({ type: 'strike', fault }) as const);
   const trace = play(lesson, { ...choicesOf(lesson, variantOf(lesson, variant), knobs), decisions });
   const outcome = whatHappened(lesson, trace);
-  const lane = (id: string) => draw(lesson, trace).lanes.find((one) => one.id === id)!;
+  const lane = (id: string) => draw(lesson, trace).lanes.find((lane) => lane.id === id)!;
   return { ...outcome, trace, lane, said: outcome.facts.map(({ says }) => says) };
 }
 
 const freeze = (process: string, fromMs: number): Fault => ({ type: 'pause', process, fromMs, toMs: fromMs + 20_000 });
-const editions = [...lessons, ...allSets].flatMap((one: Lesson) => (one.earlier ? [one, one.earlier] : [one]));
+const editions = [...lessons, ...allSets].flatMap((lesson: Lesson) =>
+  lesson.earlier ? [lesson, lesson.earlier] : [lesson],
+);
 
 test.each(editions)('every variant of $id says what happened, also from the evidence alone', (lesson) => {
   const { story } = lesson as Partial<StoryLesson>;

@@ -12,7 +12,7 @@ const find = (event: Event) => recordOf('it', { it: event }, trace);
 
 test('a check is run once for its event, however many records come first', () => {
   let calls = 0;
-  const counted = (one: Trace) => (calls++, writesInOrder(one));
+  const counted = (trace: Trace) => (calls++, writesInOrder(trace));
   const found = find(citedBy(counted));
   expect(found).toMatchObject({ actor: 'resource', event: { from: 'ana/caller' } });
   expect(found).toBe(find(writtenLate('ana', 'bo')));

@@ -42,9 +42,9 @@ export function recordOf(name: string, own: Readonly<Record<string, Event>>, tra
 
 function eventOf(name: string, own: Readonly<Record<string, Event>>): Event {
   if (Object.hasOwn(own, name)) return own[name]!;
-  const what = Object.keys(common).find((one) => name.endsWith(`-${one}`));
+  const what = Object.keys(common).find((suffix) => name.endsWith(`-${suffix}`));
   if (what !== undefined) return common[what]!(name.slice(0, -what.length - 1));
-  const known = [...Object.keys(own), ...Object.keys(common).map((one) => `NAME-${one}`)];
+  const known = [...Object.keys(own), ...Object.keys(common).map((suffix) => `NAME-${suffix}`)];
   throw new RangeError(`no event "${name}"; there are: ${known.join(', ')}`);
 }
 
@@ -61,7 +61,9 @@ function isLastHeard(name: string): Lookup {
 function sessionChanges(name: string, change: RecordOf<'session'>['change'], trace: Trace): TraceRecord[] {
   const effects = stepsOf(trace, `${name}/session`).flatMap((step) => step.effects);
   const own = new Set(effects.filter(({ type }) => type === 'connected').map(({ sessionId }) => sessionId));
-  return trace.records.filter((one) => one.kind === 'session' && one.change === change && own.has(one.session));
+  return trace.records.filter(
+    (record) => record.kind === 'session' && record.change === change && own.has(record.session),
+  );
 }
 
 function fault(type: Fault['type'], name: string, change: 'begins' | 'ends'): Match {

@@ -71,7 +71,7 @@ function beatIn([title, ...below]: Located[], place: number, report: ReportProbl
   const rest = below.slice(
     Math.max(
       0,
-      below.findIndex((one) => one.text.trim() !== ''),
+      below.findIndex((located) => located.text.trim() !== ''),
     ),
   );
   const [, named, heading = '', given] = /^## (?:([a-z]+(?: [a-z]+)?): )?(.*?)(?: \{(#[\d #]+)\})?$/.exec(text) ?? [];
@@ -83,11 +83,11 @@ function beatIn([title, ...below]: Located[], place: number, report: ReportProbl
   }
   const settings = settingsIn(rest, kind, report);
   const under = rest.slice(settings.length);
-  const firstItem = kinds[kind].items ? under.findIndex((one) => one.text.startsWith('- ')) : -1;
+  const firstItem = kinds[kind].items ? under.findIndex((located) => located.text.startsWith('- ')) : -1;
   const words = firstItem === -1 ? under : under.slice(0, firstItem);
   const body = {
     text: words
-      .map((one) => one.text)
+      .map((word) => word.text)
       .join('\n')
       .trim(),
     line: words[0]?.line ?? line,
@@ -124,7 +124,7 @@ function settingsIn(lines: readonly Located[], kind: BeatKind, report: ReportPro
 
 /** @returns a setting that occurs once in a beat. */
 export function settingOf({ settings }: Pick<BeatText, 'settings'>, key: string): BeatSetting | undefined {
-  return settings.find((one) => one.key === key);
+  return settings.find((setting) => setting.key === key);
 }
 
 /** A list item may continue on the following lines. */

@@ -96,7 +96,7 @@ function writerOf(lesson: StoryLesson, means: Means, report: ReportProblem) {
   function filled({ text, line }: Located, trace = runOf(baseline)): string {
     const lines = text
       .split('\n')
-      .map((one, at) => attempt(line + at, one, () => checked(fillIn(one, lesson, trace, runOf))));
+      .map((paragraph, at) => attempt(line + at, paragraph, () => checked(fillIn(paragraph, lesson, trace, runOf))));
     // Never break a line between a number and its unit.
     return lines.join('\n').replace(/(?<=\d) (?=m?s\b)/g, '\u00a0');
   }

@@ -150,9 +150,9 @@ export function replyToTry(
   trace: Trace,
   oneLess: () => Trace,
 ): { html: string; isSought: boolean } {
-  const answer = answers.find((one) => {
-    if (!isCalledFor(one, lesson, trace)) return false;
-    return !isWanted(one) || one.knobs !== undefined || !isCalledFor(one, lesson, oneLess());
+  const answer = answers.find((answer) => {
+    if (!isCalledFor(answer, lesson, trace)) return false;
+    return !isWanted(answer) || answer.knobs !== undefined || !isCalledFor(answer, lesson, oneLess());
   });
   if (!answer) return { html: '', isSought: false };
   return { html: fillIn(answer.html, lesson, trace, () => trace), isSought: isWanted(answer) };

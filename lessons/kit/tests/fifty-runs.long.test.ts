@@ -37,7 +37,7 @@ function rowsOf(id: string): Row[] {
 }
 
 const countOf = ({ strokes }: Row, wanted: RunGrade) => strokes.filter(({ outcome }) => outcome === wanted).length;
-const costsOf = ({ strokes }: Row) => strokes.map(({ cost }) => cost!.amount).sort((one, other) => one - other);
+const costsOf = ({ strokes }: Row) => strokes.map(({ cost }) => cost!.amount).sort((a, b) => a - b);
 const medianCostOf = (row: Row) => costsOf(row)[25]!;
 
 /** What each lesson's runs show, and for each remedy how many of them go well, are late, and do harm. */
@@ -269,7 +269,10 @@ test.each(['leader-election', 'stale-read'])('%s: the goal can judge every run',
 
 describe('what remedies cost', () => {
   test('idempotency: the bank’s key alone ships again in all fifty runs, and together with a claim in none', () => {
-    const shippedAgain = rowsOf('idempotency').map((row) => [row.remedy, costsOf(row).filter((one) => one > 1).length]);
+    const shippedAgain = rowsOf('idempotency').map((row) => [
+      row.remedy,
+      costsOf(row).filter((cost) => cost > 1).length,
+    ]);
     expect(Object.fromEntries(shippedAgain)).toMatchObject({ 'bank-only': 50, corrected: 0 });
   });
 

@@ -23,34 +23,37 @@ test('two-holders has recordings of its run, of the two ways to be careful, and 
   );
 });
 
-describe.each(found.map((one) => [`${one.lesson.id}/${one.file}`, one] as const))('%s', (_, { lesson, file, text }) => {
-  const trace = readTrace(text);
-  const { header, records } = trace;
-  const choices = choose(lesson, { variant: header.variant, seed: String(header.seed) });
+describe.each(found.map((recording) => [`${recording.lesson.id}/${recording.file}`, recording] as const))(
+  '%s',
+  (_, { lesson, file, text }) => {
+    const trace = readTrace(text);
+    const { header, records } = trace;
+    const choices = choose(lesson, { variant: header.variant, seed: String(header.seed) });
 
-  test('is a whole run of this variant, with the lesson’s own knobs, on a real ensemble', () => {
-    const { version: _, ...rest } = header;
-    expect(rest).toEqual({
-      schema: 'zootrope-trace',
-      world: 'live',
-      vantage: 'client',
-      servers: 1,
-      lesson: lesson.id,
-      variant: file.replace('.ndjson', ''),
-      seed: lesson.seed,
-      knobs: defaultKnobs(lesson, choices.variant),
-      ensemble: expect.stringMatching(/^Apache ZooKeeper \d+\.\d+\.\d+$/),
+    test('is a whole run of this variant, with the lesson’s own knobs, on a real ensemble', () => {
+      const { version: _, ...rest } = header;
+      expect(rest).toEqual({
+        schema: 'zootrope-trace',
+        world: 'live',
+        vantage: 'client',
+        servers: 1,
+        lesson: lesson.id,
+        variant: file.replace('.ndjson', ''),
+        seed: lesson.seed,
+        knobs: defaultKnobs(lesson, choices.variant),
+        ensemble: expect.stringMatching(/^Apache ZooKeeper \d+\.\d+\.\d+$/),
+      });
+      // A run whose clients stay connected ends with its time.
+      expect(records.at(-1)).toMatchObject({ kind: 'end', why: expect.stringMatching(/^(quiet|time)$/) });
     });
-    // A run whose clients stay connected ends with its time.
-    expect(records.at(-1)).toMatchObject({ kind: 'end', why: expect.stringMatching(/^(quiet|time)$/) });
-  });
 
-  test('keeps every claim (else: npm run record)', () => {
-    const broken = verdicts(choices.variant, trace).filter(({ verdict }) => verdict !== 'holds');
-    expect(broken).toEqual([]);
-  });
+    test('keeps every claim (else: npm run record)', () => {
+      const broken = verdicts(choices.variant, trace).filter(({ verdict }) => verdict !== 'holds');
+      expect(broken).toEqual([]);
+    });
 
-  test('replays to the byte with the machines as they are now (else: npm run record)', () => {
-    expect(writeTrace(replay(trace, scenarioOf(lesson, choices, header).actors))).toBe(text);
-  });
-});
+    test('replays to the byte with the machines as they are now (else: npm run record)', () => {
+      expect(writeTrace(replay(trace, scenarioOf(lesson, choices, header).actors))).toBe(text);
+    });
+  },
+);

@@ -22,13 +22,13 @@ interface Names {
 
 function namesOf({ id, variants, knobs, earlier }: Lesson): Names {
   const editions = [{ variants, knobs }, ...(earlier ? [earlier] : [])];
-  const all = editions.flatMap((one) => one.variants);
+  const all = editions.flatMap((edition) => edition.variants);
   const choices = Object.entries({ ...earlier?.knobs, ...knobs }).flatMap(([knob, { choices }]) =>
     choices ? [[knob, choices] as const] : [],
   );
   return {
     variants: unique(all.map((variant) => variant.id)),
-    knobs: unique(editions.flatMap((one) => Object.keys(one.knobs))),
+    knobs: unique(editions.flatMap((edition) => Object.keys(edition.knobs))),
     claims: unique(all.flatMap(({ claims }) => claims.flatMap((claim) => [claim.id, ...(claim.was ?? [])]))),
     choices: Object.fromEntries(choices),
     ...(id.includes('/') ? {} : storyNames(id)),
@@ -50,11 +50,11 @@ function storyNames(id: string): Pick<Names, 'beats' | 'answers'> {
 }
 
 function unique<T extends string | number>(all: readonly T[]): T[] {
-  return [...new Set(all)].sort((one, other) => (one < other ? -1 : 1));
+  return [...new Set(all)].sort((a, b) => (a < b ? -1 : 1));
 }
 
 const now: Record<string, Names> = {
-  ...Object.fromEntries([...lessons, ...allSets].map((one) => [one.id, namesOf(one)])),
+  ...Object.fromEntries([...lessons, ...allSets].map((lesson) => [lesson.id, namesOf(lesson)])),
   // Which of them are crossed out is kept by their places.
   fallacies: { variants: [], knobs: [], claims: [], choices: { bitten: fallacies.map(({ believed }) => believed) } },
   // Links name a client: `locks.html#etcd`.

@@ -37,6 +37,6 @@ describe.each(lessons.map(({ id, story }) => [id, story] as const))('%s', (id, {
     test('keeps the answers to its earlier question apart from today’s', () => {
       const before = earlierQuestionIn(readFileSync(earlier, 'utf8')).choices.map((choice) => choice.id);
       const today = beatOf(id, 'ask').items.map(({ key }) => choiceIn(key));
-      expect(today.filter((one) => before.includes(one.id ?? idOfChoice(one.answer ?? '')))).toEqual([]);
+      expect(today.filter((choice) => before.includes(choice.id ?? idOfChoice(choice.answer ?? '')))).toEqual([]);
     });
 });

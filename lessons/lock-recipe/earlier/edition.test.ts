@@ -13,7 +13,7 @@ test.each([2, 5, 20])(
   '%i workers: the herd’s requests grow with the square of the line, the others with its length',
   (n) => {
     const requests = (id: string, claim: string) =>
-      verdicts(variantOf(lesson, id), runOf(id, 7, { workers: n })).find((one) => one.id === claim)?.measured;
+      verdicts(variantOf(lesson, id), runOf(id, 7, { workers: n })).find((verdict) => verdict.id === claim)?.measured;
     expect(requests('as-written', 'many-requests')).toBe(n * n + 2 * n + 2);
     expect(requests('corrected', 'few-requests')).toBe(5 * n);
   },

@@ -30,7 +30,7 @@ export function heroHtml(): string {
 /** Groups what is animated together: an animation for each shape would keep a phone busy. */
 function inLayers(elements: readonly Element[]): string {
   return ['frame', 'bars', 'labels']
-    .map((layer) => element('g', { class: layer }, ...elements.filter((one) => layerOf(one) === layer)))
+    .map((layer) => element('g', { class: layer }, ...elements.filter((element) => layerOf(element) === layer)))
     .map(markupOf)
     .join('');
 }

@@ -71,11 +71,11 @@ function plain(token: Token): string {
 /** Reads the files again: an author may have changed them since the dev server started. */
 function manualPage(root: string, name: string): Placeholders {
   const pages = pagesIn(root);
-  const page = pages.find((one) => one.name === name)!;
+  const page = pages.find((page) => page.name === name)!;
   const { file, title, lead, markdown } = page;
   const { article, sections } = manualHtml(markdown, {
     file,
-    pages: new Map(pages.map((one) => [one.file, one.href])),
+    pages: new Map(pages.map((page) => [page.file, page.href])),
     source: process.env['SOURCE_URL'],
     inserts: { 'the figure': () => liveFigure, [listOfBeats]: () => beatsAndKnobs(root) },
   });

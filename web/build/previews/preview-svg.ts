@@ -56,7 +56,7 @@ function plainSvg(svg: string): string {
     return { selector: selector.trim(), declarations: declarationsIn(body) };
   });
   // A selector with an element in it is the stronger one.
-  rules.sort((one, other) => Number(one.selector.startsWith('text')) - Number(other.selector.startsWith('text')));
+  rules.sort((a, b) => Number(a.selector.startsWith('text')) - Number(b.selector.startsWith('text')));
   return svg.replace(sheet, '').replace(/<(\w+) data-look="([^"]*)"/g, (_, tag: string, look: string) => {
     const fitting = rules.filter(({ selector }) => fits(selector, tag, look.split(' ')));
     const style = new Map([root!, ...fitting].flatMap(({ declarations }) => declarations));
@@ -66,9 +66,9 @@ function plainSvg(svg: string): string {
 }
 
 function declarationsIn(body: string): [name: string, value: string][] {
-  return body.split(';').map((one) => {
-    const colon = one.indexOf(':');
-    return [one.slice(0, colon).trim(), one.slice(colon + 1).trim()];
+  return body.split(';').map((declaration) => {
+    const colon = declaration.indexOf(':');
+    return [declaration.slice(0, colon).trim(), declaration.slice(colon + 1).trim()];
   });
 }
 
@@ -80,14 +80,14 @@ function fits(selector: string, tag: string, look: readonly string[]): boolean {
 
 function resolved(value: string, style: ReadonlyMap<string, string>): string {
   const plain = value.replace(/var\((--[\w-]+)\)/g, (_, name: string) => resolved(style.get(name) ?? '', style));
-  return plain.replace(/color-mix\(in srgb,(#\w+) (\d+)%,(#\w+)\)/g, (_, one: string, part: string, other: string) =>
-    mixed(one, other, Number(part) / 100),
+  return plain.replace(/color-mix\(in srgb,(#\w+) (\d+)%,(#\w+)\)/g, (_, color: string, part: string, other: string) =>
+    mixed(color, other, Number(part) / 100),
   );
 }
 
-function mixed(one: string, other: string, part: number): string {
+function mixed(color: string, other: string, part: number): string {
   const channels = [1, 3, 5].map((at) => {
-    const [a, b] = [one, other].map((colour) => parseInt(colour.slice(at, at + 2), 16)) as [number, number];
+    const [a, b] = [color, other].map((colour) => parseInt(colour.slice(at, at + 2), 16)) as [number, number];
     return Math.round(a * part + b * (1 - part))
       .toString(16)
       .padStart(2, '0');

@@ -32,7 +32,7 @@ export function describeLength(steps: readonly CourseStep[], cards: readonly Car
   const noun = steps.every(({ to }) => stepKind(to) === 'lesson') ? 'lesson' : 'step';
   const count = steps.length === 1 ? `One ${noun}` : `${steps.length} ${noun}s`;
   const each = steps.map(({ to }) => cardForStep(to, cards)?.minutes ?? 0);
-  const minutes = each.reduce((sum, one) => sum + one, 0);
+  const minutes = each.reduce((sum, length) => sum + length, 0);
   return minutes === 0 ? `${count}.` : `${count}, ${each.includes(0) ? 'at least' : 'about'} ${minutes} minutes.`;
 }
 

@@ -12,7 +12,7 @@
   const most = 8;
   let wanted = $state('');
   const fitting = $derived(
-    places.map((one, at) => ({ ...one, at })).filter(({ path }) => path.includes(wanted.trim())),
+    places.map((place, at) => ({ ...place, at })).filter(({ path }) => path.includes(wanted.trim())),
   );
   const shown = $derived(fitting.slice(0, most));
 </script>

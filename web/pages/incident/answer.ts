@@ -73,10 +73,10 @@ export function openIncident(
     judged: [],
     leftOut: found.leftOut,
     unmatched,
-    places: told.map((one) => ({
-      path: one.incident.path,
-      when: incidentTime(one.incident, read),
-      outcome: shortOutcome(one),
+    places: told.map((named) => ({
+      path: named.incident.path,
+      when: incidentTime(named.incident, read),
+      outcome: shortOutcome(named),
     })),
     incidentAt(place) {
       const one = told[place]!;

@@ -40,7 +40,7 @@ async function filesIn(entry: FileSystemEntry, depth: number): Promise<Dropped[]
     if (some.length === 0) break;
     all.push(...some);
   }
-  return (await Promise.all(all.map((one) => filesIn(one, depth - 1)))).flat();
+  return (await Promise.all(all.map((entry) => filesIn(entry, depth - 1)))).flat();
 }
 
 /** @returns both. Two servers have folders of one name, and two clients have logs of one: the later ones get a number. */

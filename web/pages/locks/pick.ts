@@ -24,9 +24,9 @@ function pick(event: MouseEvent, { hash }: HTMLAnchorElement): void {
 function show(): void {
   const client = location.hash.slice(1);
   for (const link of links) link.ariaCurrent = link.hash === location.hash ? 'true' : null;
-  for (const one of all('[data-client]')) one.classList.toggle('picked', one.dataset['client'] === client);
+  for (const element of all('[data-client]')) element.classList.toggle('picked', element.dataset['client'] === client);
   const rank = (row: HTMLElement): number => (row.dataset['client'] === client ? 0 : 1);
-  for (const { body, rows } of bodies) body.append(...rows.toSorted((one, other) => rank(one) - rank(other)));
+  for (const { body, rows } of bodies) body.append(...rows.toSorted((a, b) => rank(a) - rank(b)));
 }
 
 function foldWith(button: HTMLButtonElement): void {

@@ -63,7 +63,7 @@
 
   async function save(): Promise<void> {
     const { mapsSvg: pictureOf } = await import('./picture.ts');
-    const now = { ...atlas, sheets: sheets.map((one) => ({ ...one, survey: maps.surveyOf(one.id) })) };
+    const now = { ...atlas, sheets: sheets.map((sheet) => ({ ...sheet, survey: maps.surveyOf(sheet.id) })) };
     download(`${lesson}-map.svg`, pictureOf(now), 'image/svg+xml');
   }
 </script>

@@ -41,7 +41,7 @@ describe('the address of a spot', () => {
 
 test('the address of a spot on the map of a text has the text, where other pages look for it', () => {
   const text = 'ana takes /lock?\n2 s: pause ana for 20 s';
-  const own = { ...atlas, sheets: atlas.sheets.map((one) => ({ ...one, text })) };
+  const own = { ...atlas, sheets: atlas.sheets.map((sheet) => ({ ...sheet, text })) };
   const place = { sheet: 'corrected', beginsMs: 2500, lastsMs: 43_000 };
   expect(textIn(formatPlace(place, own))).toBe(text);
   expect(parsePlace(formatPlace(place, own), own)).toEqual(place);

@@ -14,7 +14,7 @@ export function parsePlace(hash: string, atlas: Atlas): MapSelection {
   const timeIn = (knob: string, usual: number) =>
     /^\d+$/.test(asked.get(knob) ?? '') ? Number(asked.get(knob)) : usual;
   const spot = { beginsMs: timeIn(begins[0], told.beginsMs), lastsMs: timeIn(lasts[0], told.lastsMs) };
-  return { sheet: (sheets.find((one) => one.id === id) ?? sheets[0]!).id, ...onMap(atlas, spot) };
+  return { sheet: (sheets.find((sheet) => sheet.id === id) ?? sheets[0]!).id, ...onMap(atlas, spot) };
 }
 
 /**

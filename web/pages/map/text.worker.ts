@@ -29,10 +29,10 @@ async function surveyAll(sheets: readonly RemedyMap[], sides: Sides): Promise<vo
     going: surveyMap(sides, writtenRuns(text!, sides, simulate), seed),
   }));
   while (surveys.length > 0)
-    for (const one of surveys) {
-      const { value, done } = one.going.next();
-      if (done) surveys = surveys.filter((other) => other !== one);
-      else tell({ sheet: one.id, survey: value });
+    for (const survey of surveys) {
+      const { value, done } = survey.going.next();
+      if (done) surveys = surveys.filter((other) => other !== survey);
+      else tell({ sheet: survey.id, survey: value });
       await new Promise((resolve) => setTimeout(resolve));
     }
 }

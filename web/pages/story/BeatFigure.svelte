@@ -25,7 +25,7 @@
   }
   const { story, telling, question, trial, fifty, step, onpick }: Props = $props();
   const beat = $derived(telling.beat);
-  const compared = $derived(story.beats.find((one) => one.kind === 'compare')?.figures);
+  const compared = $derived(story.beats.find((beat) => beat.kind === 'compare')?.figures);
   /** The end shows what went wrong and what would have helped: its own two runs, or those that were compared. */
   const pair = $derived('figures' in beat ? (beat.figures.length > 0 ? beat.figures : compared) : null);
   const whole = $derived(beat.run?.figure ?? story.figure);

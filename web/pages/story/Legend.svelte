@@ -11,10 +11,12 @@
     beat.outcomes ?? { well: 'went well', late: 'late', harm: canBeLate ? 'wrong' : 'went wrong' },
   );
   const ends = $derived(
-    [strokes[0], strokes.at(-1)].map((one) => one && (danger.isTime ? durationOf(one.danger) : String(one.danger))),
+    [strokes[0], strokes.at(-1)].map(
+      (stroke) => stroke && (danger.isTime ? durationOf(stroke.danger) : String(stroke.danger)),
+    ),
   );
   const groups = $derived(
-    danger.groups?.map((name, value) => ({ name, count: strokes.filter((one) => one.danger === value).length })),
+    danger.groups?.map((name, value) => ({ name, count: strokes.filter((stroke) => stroke.danger === value).length })),
   );
 </script>
 

@@ -107,7 +107,7 @@ function unansweredSince({ lanes, arrows }: Figure, lane: string, nowMs: number)
   const lastMs = Math.max(0, ...answers.filter((atMs) => atMs <= nowMs));
   const waits = (id: string) =>
     lanes
-      .find((one) => one.id === id)
+      .find((lane) => lane.id === id)
       ?.spans.some(({ tone, fromMs, toMs }) => tone === 'waits' && fromMs < nowMs && toMs >= nowMs);
   return arrows.find(({ from, to, sentMs }) => to === lane && sentMs >= lastMs && sentMs < nowMs && waits(from))
     ?.sentMs;

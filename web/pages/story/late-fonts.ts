@@ -10,7 +10,7 @@ export function admitLateFonts(): void {
   // The rules of a style sheet that an extension added can't be read.
   const sheets = [...document.styleSheets].filter(({ href }) => href?.startsWith(location.origin) ?? true);
   for (const sheet of sheets)
-    for (const rule of [...sheet.cssRules].filter((one) => one instanceof CSSFontFaceRule))
+    for (const rule of [...sheet.cssRules].filter((rule) => rule instanceof CSSFontFaceRule))
       sheet.insertRule(rule.cssText.replace('optional', 'swap'), sheet.cssRules.length);
 }
 

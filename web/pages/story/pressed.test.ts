@@ -8,7 +8,7 @@ const kill = offer('Kill Ana', { fate: 1 });
 const hang = offer('Let her work hang', { fate: 2 });
 const start = { silenceMs: 0 };
 const untouched: Hand = { taken: [], knobs: start };
-const press = (hand: Hand, ...offers: Offer[]) => offers.reduce((now, one) => pressed(start, now, one), hand);
+const press = (hand: Hand, ...offers: Offer[]) => offers.reduce((now, offer) => pressed(start, now, offer), hand);
 
 test('offers about different things add up', () => {
   expect(press(untouched, freeze, kill)).toEqual({ taken: [freeze, kill], knobs: { silenceMs: 5000, fate: 1 } });

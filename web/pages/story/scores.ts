@@ -13,7 +13,7 @@ export function lateIn(strokes: readonly Stroke[], late = 'late'): string {
 
 /** @returns what the run in the middle took: `in 39 s`, `26 refused`; nothing unless every run was measured. */
 export function medianOf(strokes: readonly Stroke[]): string {
-  const costs = strokes.flatMap(({ cost }) => cost ?? []).sort((one, other) => one.amount - other.amount);
+  const costs = strokes.flatMap(({ cost }) => cost ?? []).sort((a, b) => a.amount - b.amount);
   const median = costs[Math.floor(costs.length / 2)];
   if (!median || costs.length < strokes.length) return '';
   return median.unit === 'ms' ? `in ${roughly(median.amount)}` : `${median.amount} ${median.unit}`;

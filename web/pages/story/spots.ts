@@ -46,7 +46,7 @@ export function besideArrow(
 ): Spot | undefined {
   const name = /^Lose the (.+)/.exec(words)?.[1];
   if (name === undefined) return undefined;
-  const inOrder = arrows.toSorted((one, other) => one.sentMs - other.sentMs);
+  const inOrder = arrows.toSorted((a, b) => a.sentMs - b.sentMs);
   const lost =
     inOrder.find(({ label }) => label === name || label === `${name} lost`) ??
     inOrder.find(({ from }) => from === lane);
@@ -55,9 +55,11 @@ export function besideArrow(
   const ends = ({ from, to }: Arrow) => [middles.get(from) ?? 0, middles.get(to) ?? 0] as const;
   const top = (ends(lost)[0] + ends(lost)[1]) / 2;
   const across = ({ sentMs, arrivedMs }: Arrow) => xOf(axis, (sentMs + (arrivedMs ?? sentMs)) / 2);
-  const crossing = arrows.filter((one) => Math.min(...ends(one)) < top && top < Math.max(...ends(one))).map(across);
+  const crossing = arrows
+    .filter((arrow) => Math.min(...ends(arrow)) < top && top < Math.max(...ends(arrow)))
+    .map(across);
   const [at, width] = [across(lost), widthOf(words)];
-  const later = crossing.filter((x) => x >= at).sort((one, other) => one - other);
+  const later = crossing.filter((x) => x >= at).sort((a, b) => a - b);
   const left = [Math.max(0, at - 10 - width), ...later.map((x) => x + 10)].find(
     (from) => from + width <= axis.right && !crossing.some((x) => x > from - 4 && x < from + width + 4),
   );
@@ -66,9 +68,10 @@ export function besideArrow(
 
 /** @returns the buttons, each moved down if it would cover the one before. */
 export function avoidOverlaps<T extends Spot & { words: string }>(buttons: readonly T[]): T[] {
-  return buttons.map((one, i) => {
+  return buttons.map((button, i) => {
     const last = buttons[i - 1];
-    const isAcross = last && one.left < last.left + widthOf(last.words) && last.left < one.left + widthOf(one.words);
-    return isAcross && Math.abs(one.top - last.top) < 40 ? { ...one, top: last.top + 40 } : one;
+    const isAcross =
+      last && button.left < last.left + widthOf(last.words) && last.left < button.left + widthOf(button.words);
+    return isAcross && Math.abs(button.top - last.top) < 40 ? { ...button, top: last.top + 40 } : button;
   });
 }

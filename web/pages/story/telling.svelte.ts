@@ -23,7 +23,7 @@ export function createTelling({ id, beats, figure }: Story, hash: string) {
 
   /** Where the run that is told stands once a beat rests. */
   function restsMs(index: number): number {
-    const last = beats.slice(0, index + 1).findLast((one) => one.kind === 'ask' || one.kind === 'watch');
+    const last = beats.slice(0, index + 1).findLast((beat) => beat.kind === 'ask' || beat.kind === 'watch');
     if (beats[index]?.kind === 'end') return figure.endMs;
     return last && 'restsMs' in last ? last.restsMs : 0;
   }

@@ -140,13 +140,13 @@ export function createTrial(story: Story, turn: ReaderTurn) {
         hand = pressed(
           turn.knobs,
           hand,
-          turn.offers.find((one) => one.grips.includes(offered))!,
+          turn.offers.find((offer) => offer.grips.includes(offered))!,
         );
       isFound = true;
       post({ kind: 'find', endMs: story.figure.endMs, answers: turn.answers, grip: offered });
     },
     moveTo(knob: string, atMs: number): void {
-      const grip = grips.find((one) => one.knob === knob);
+      const grip = grips.find((grip) => grip.knob === knob);
       if (!grip) return;
       [dragged, isFound, isDragging] = [grip, false, true];
       turnTo(knob, atMs - afterMs(grip));
@@ -174,10 +174,10 @@ export interface Hand {
  */
 export function pressed(start: Knobs, { taken, knobs }: Hand, offer: Offer): Hand {
   const isTaken = taken.includes(offer);
-  const gone = taken.filter((one) => Object.keys(one.knobs).some((id) => id in offer.knobs));
-  const kept = Object.entries(knobs).filter(([id]) => !gone.some((one) => id in one.knobs));
+  const gone = taken.filter((other) => Object.keys(other.knobs).some((id) => id in offer.knobs));
+  const kept = Object.entries(knobs).filter(([id]) => !gone.some((offer) => id in offer.knobs));
   return {
-    taken: [...taken.filter((one) => !gone.includes(one)), ...(isTaken ? [] : [offer])],
+    taken: [...taken.filter((offer) => !gone.includes(offer)), ...(isTaken ? [] : [offer])],
     knobs: { ...start, ...Object.fromEntries(kept), ...(isTaken ? {} : offer.knobs) },
   };
 }

@@ -81,7 +81,7 @@
   function store(): void {
     if (text === (textIn(location.hash) ?? opened)) return;
     history.replaceState(null, '', textFragment(text));
-    if (isEmpty || beginnings.some((one) => one.text === text)) return;
+    if (isEmpty || beginnings.some((beginning) => beginning.text === text)) return;
     own = text;
     writeStored('written', text);
   }

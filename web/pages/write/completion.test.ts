@@ -20,7 +20,7 @@ test.each([
   ['cy ta', ['takes /jobs']],
   ['cy and di ta', ['take /jobs']],
 ])('%j may go on', (line, says) => {
-  const found = completionsOf(before + line, before.length + line.length).map((one) => one.says);
+  const found = completionsOf(before + line, before.length + line.length).map((completion) => completion.says);
   expect(found.slice(0, says.length)).toEqual(says);
 });
 

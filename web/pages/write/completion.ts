@@ -37,7 +37,7 @@ export function completionsOf(text: string, caret: number): Completion[] {
     const written = line.slice(start);
     for (const says of phrases) {
       if (found.length === most) return found;
-      const isNew = written !== '' || !found.some((one) => firstWord(one.says) === firstWord(says));
+      const isNew = written !== '' || !found.some((completion) => firstWord(completion.says) === firstWord(says));
       if (isNew && goesOn(written, says) && isUnderstood(text, from, caret, line.slice(0, start) + says))
         found.push({ says, written });
     }
@@ -60,7 +60,7 @@ function goesOn(written: string, says: string): boolean {
 function isUnderstood(text: string, from: number, caret: number, line: string): boolean {
   const at = text.slice(0, from).split('\n').length;
   const { mistakes } = read(text.slice(0, from) + line + text.slice(caret));
-  return !mistakes.some((one) => one.isAll || one.line === at);
+  return !mistakes.some((mistake) => mistake.isAll || mistake.line === at);
 }
 
 /** What can be expected of several. */
@@ -72,9 +72,9 @@ const wholeClaims = [
 /** In the order in which they are offered. @param others the text without this line. */
 function phrasesFor(line: string, others: string): string[] {
   const { casts } = read(others).told;
-  const names = [...new Set(casts.flatMap((one) => one.names))].filter((name) => !name.startsWith('/')).slice(0, 4);
-  const actions = casts.flatMap((one) => one.actions);
-  const paths = actions.flatMap((one) => (one.does === 'take' ? [one.path] : []));
+  const names = [...new Set(casts.flatMap((cast) => cast.names))].filter((name) => !name.startsWith('/')).slice(0, 4);
+  const actions = casts.flatMap((cast) => cast.actions);
+  const paths = actions.flatMap((action) => (action.does === 'take' ? [action.path] : []));
   const whoever = (example: string) => (names.length > 0 ? names : ['ana']).map((who) => example.replace('ana', who));
   const happenings = happeningForms.flatMap(({ example }) => whoever(`ana ${example}`));
   if (/^expect\b/i.test(line)) {
@@ -82,17 +82,17 @@ function phrasesFor(line: string, others: string): string[] {
     return [...counted.flatMap(({ one }) => [`a ${one}`, `no ${one}`]), ...wholeClaims, ...happenings];
   }
   if (/^\s*(when|\d\S* ?m?s after) [^:]*$/.test(line))
-    return happenings.map((one) => `${one}: kill ${one.split(' ')[0]}`);
+    return happenings.map((happening) => `${happening}: kill ${happening.split(' ')[0]}`);
   if (line.includes(':')) return strikeForms.flatMap(({ example }) => whoever(example));
   const [verb, next] = Object.entries(followers).find(([one]) => new RegExp(`\\b${one}s? `).test(line)) ?? [];
   const isOne = /^(the )?[^\s\d,]+ (\w*|\w+s\b.*)$/.test(line);
   const said = actionForms
     .map(({ example }) => (paths[0] === undefined ? example : example.replace('/lock', paths[0])))
-    .filter((one) => verb === undefined || next!.includes(firstWord(one)))
-    .filter((one) => !new RegExp(`\\b${firstWord(one)}s? `).test(line))
-    .map((one) => (isOne ? third(one) : one));
+    .filter((phrase) => verb === undefined || next!.includes(firstWord(phrase)))
+    .filter((phrase) => !new RegExp(`\\b${firstWord(phrase)}s? `).test(line))
+    .map((phrase) => (isOne ? third(phrase) : phrase));
   if (verb !== undefined) return said;
-  const written = actions.flatMap((one) => (one.does === 'write' ? [`the ${one.what} checks tokens`] : []));
+  const written = actions.flatMap((action) => (action.does === 'write' ? [`the ${action.what} checks tokens`] : []));
   const permits = paths.map((path) => `${path} has 2 permits`);
   return [
     ...settingForms.map(({ example }) => example),

@@ -65,13 +65,13 @@ function rivals(text: string, { told, judged = [] }: Played): Cure[] {
 /** For a breaker: with how it is set changed a little, and then more. */
 function otherNumbers(text: string, { told, judged = [] }: Played): Cure[] {
   const breaker = told.casts.find(({ actions }) => actions.some(({ does }) => does === 'open' || does === 'openAt'));
-  const action = breaker?.actions.find((one) => one.does === 'open' || one.does === 'openAt');
+  const action = breaker?.actions.find((action) => action.does === 'open' || action.does === 'openAt');
   if (!breaker || !action || judged.every(({ holds }) => holds)) return [];
   const lines = text.split('\n');
   const before = lines[breaker.line - 1]!;
   const tokens = tokensOf(before);
   const withOther = (kind: string, value: number, other: number, put: string, says: string): Cure[] => {
-    const token = tokens.findLast((one) => one.kind === kind && one.value === value);
+    const token = tokens.findLast((token) => token.kind === kind && token.value === value);
     if (!token || other < 1) return [];
     const line = before.slice(0, token.from) + put + before.slice(token.to);
     return [{ label: `It’s true if the breaker opens ${says}`, text: lines.with(breaker.line - 1, line).join('\n') }];

@@ -14,7 +14,7 @@ export function firstParts(): { first: string; answer: string } {
   const { answer: first, more } = answerText(text, simulate);
   const answer = Object.assign({}, first, ...more) as TextAnswer;
   const figure = answer.figure!;
-  const said = escaped(figure.told.map((one) => one.text).join(' '));
+  const said = escaped(figure.told.map((entry) => entry.text).join(' '));
   const still = Object.entries(rooms).map(([name, room]) => {
     const box = `viewBox="0 0 ${room.width} ${room.height}"`;
     return `<svg class="${name}" ${box} role="img" aria-label="${said}">${svgContent(figure, room)}</svg>`;

@@ -11,5 +11,5 @@ export function chiefOf(moments: readonly Moment[], isHarm: (moment: Moment) => 
   const apart = all.filter((moment, i) => (all[i + 1]?.atMs ?? Infinity) - moment.atMs > 50);
   const ends = [moments.at(-1)!, moments[0]!];
   const byRank = new Set([...all.filter(isHarm), ...apart.slice(0, 3), ...apart.toReversed(), ...all, ...ends]);
-  return [...byRank].slice(0, most).sort((one, other) => one.atMs - other.atMs);
+  return [...byRank].slice(0, most).sort((a, b) => a.atMs - b.atMs);
 }

@@ -23,5 +23,5 @@ export function mainActor({ byActor }: Pick<Lives, 'byActor'>, lesson: string): 
     const named = lesson.replace('retries', 'retry').includes(machine) ? 2000 : machine === 'lock' ? 1000 : 0;
     return named || new Set(byActor.get(actor)?.states).size;
   };
-  return [...byActor.keys()].sort((one, other) => rank(other) - rank(one))[0] ?? '';
+  return [...byActor.keys()].sort((a, b) => rank(b) - rank(a))[0] ?? '';
 }

@@ -17,7 +17,7 @@
   let isPressed = false;
   function seek(input: HTMLInputElement): void {
     const away = ({ atMs }: Moment) => Math.abs(atMs - input.valueAsNumber);
-    const [nearest] = decisive.toSorted((one, other) => away(one) - away(other));
+    const [nearest] = decisive.toSorted((a, b) => away(a) - away(b));
     const snaps = isPressed && nearest !== undefined && away(nearest) < snap * endMs;
     if (snaps) input.valueAsNumber = nearest.atMs;
     player.halt(input.valueAsNumber);

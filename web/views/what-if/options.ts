@@ -74,7 +74,7 @@ function overtakerOf(flights: Flights, { seq, to, endMs }: Flight): Flight | und
   return flightsBetween(flights, until, until)
     .filter((other) => other.to === to && !other.lost && (other.endMs ?? 0) >= until)
     .filter((other) => other.seq !== seq && (other.endMs !== until || other.seq > seq))
-    .sort((one, other) => (one.endMs ?? 0) - (other.endMs ?? 0) || one.seq - other.seq)[0];
+    .sort((a, b) => (a.endMs ?? 0) - (b.endMs ?? 0) || a.seq - b.seq)[0];
 }
 
 /** By how much a message must be delayed to arrive after another: a microsecond later. */
@@ -197,7 +197,7 @@ export function timerRows(timers: readonly Due[], nowMs: number, onseek: (atMs: 
 
 /** @returns messages that are on their way, soonest first. */
 export function flightRows(flights: readonly Flight[], nowMs: number, onmessage: (seq: number) => void): NextRow[] {
-  const soonest = [...flights].sort((one, other) => (one.endMs ?? Infinity) - (other.endMs ?? Infinity));
+  const soonest = [...flights].sort((a, b) => (a.endMs ?? Infinity) - (b.endMs ?? Infinity));
   return soonest.map(({ seq, label, from, to, endMs }) => ({
     key: String(seq),
     what: label,

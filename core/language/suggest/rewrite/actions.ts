@@ -57,7 +57,7 @@ export function actionsInOurWords(sentence: string, scene: ScriptContext): Rewri
   );
   const { kept, settings, tells: more } = apart(text, scene);
   tells.push(...more);
-  const said = [kept, ...settings].filter((one) => one !== '').join('. ');
+  const said = [kept, ...settings].filter((part) => part !== '').join('. ');
   return `${moment}${said}` === sentence ? undefined : { text: `${moment}${said}`, tells };
 }
 
@@ -93,8 +93,8 @@ function apart(text: string, scene: ScriptContext): { kept: string; settings: st
   });
   return {
     kept: clauses.filter((_, at) => settings[at] === undefined).join(', '),
-    settings: settings.flatMap((one) => one?.text ?? []),
-    tells: settings.flatMap((one) => one?.tells ?? []),
+    settings: settings.flatMap((setting) => setting?.text ?? []),
+    tells: settings.flatMap((setting) => setting?.tells ?? []),
   };
 }
 

@@ -91,21 +91,21 @@ const ofRivals: readonly Rule[] = [
   ],
 ];
 
-const plural = (count: number, one: string) => `${count} ${one}${count === 1 ? '' : 's'}`;
+const plural = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 /** `only once`, `at most twice`, `never twice`. */
-function times(one: string, isNot: boolean, how = '', word = ''): Rewrite {
+function times(counter: string, isNot: boolean, how = '', word = ''): Rewrite {
   const count = valueOf(word);
   const said = (text: string, tells: readonly string[] = []) => ({ text, tells });
   if (isNot) {
     const most = /^more than/i.test(how) ? count : count - 1;
-    const text = most === 0 ? `no ${one}` : `at most ${plural(most, one)}`;
+    const text = most === 0 ? `no ${counter}` : `at most ${plural(most, counter)}`;
     return said(text, most === count ? [] : [`Never ${count} is ${text}`]);
   }
   if (/^more than/i.test(how))
-    return said(`at least ${plural(count + 1, one)}`, [`More than ${count} is at least ${count + 1}`]);
-  if (/^at least/i.test(how)) return said(`at least ${plural(count, one)}`);
-  return said(`${/most|no more|not more/i.test(how) ? 'at most ' : ''}${plural(count, one)}`);
+    return said(`at least ${plural(count + 1, counter)}`, [`More than ${count} is at least ${count + 1}`]);
+  if (/^at least/i.test(how)) return said(`at least ${plural(count, counter)}`);
+  return said(`${/most|no more|not more/i.test(how) ? 'at most ' : ''}${plural(count, counter)}`);
 }
 
 /** A waiter also writes once the lock is free, with or without a fault. */

@@ -54,7 +54,7 @@ function anyClaimInOurWords(sentence: string, scene: ScriptContext): Rewrite | u
 function orderInOurWords(claim: string, scene: ScriptContext): Rewrite | undefined {
   const name = String.raw`(?:the )?([\w-]+)(?:'s(?: (?!session)[\w-]+)?)?`;
   const known = (...names: (string | undefined)[]) =>
-    names.every((one) => one && scene.names.includes(one.toLowerCase()));
+    names.every((name) => name && scene.names.includes(name.toLowerCase()));
   const [, last, first] =
     new RegExp(`^${name} (?:overwrites|writes over|clobbers|replaces) ${name}$`, 'i').exec(claim) ?? [];
   if (known(last, first)) return { text: `${last} writes after ${first} writes`, tells: [] };

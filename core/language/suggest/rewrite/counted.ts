@@ -5,12 +5,12 @@ import type { Rewrite, ScriptContext } from './scene.ts';
 /** `the stock is 10`, and `till-1 and till-2 read the stock, write the stock minus 1`: @returns 8. */
 export function countedIn(sentences: readonly string[]): number | undefined {
   const start = sentences.flatMap(
-    (one) => /^(?:the )?[\w-]+ (?:is|=|starts? (?:at|with)) (\d+)$/i.exec(one)?.[1] ?? [],
+    (sentence) => /^(?:the )?[\w-]+ (?:is|=|starts? (?:at|with)) (\d+)$/i.exec(sentence)?.[1] ?? [],
   );
-  const changes = sentences.flatMap((one) => {
-    const [, sign = '', by] = /\bwrites? (?:the )?[\w-]+,? (\+|-|−|plus|minus) ?(\d+|one)$/i.exec(one) ?? [];
+  const changes = sentences.flatMap((sentence) => {
+    const [, sign = '', by] = /\bwrites? (?:the )?[\w-]+,? (\+|-|−|plus|minus) ?(\d+|one)$/i.exec(sentence) ?? [];
     if (by === undefined) return [];
-    const { subjects } = subjectsOf(tokensOf(one));
+    const { subjects } = subjectsOf(tokensOf(sentence));
     return [(/\+|plus/i.test(sign) ? 1 : -1) * tokensOf(by)[0]!.value * subjects.length];
   });
   return start.length === 1 && changes.length > 0 ? changes.reduce((sum, by) => sum + by, Number(start[0])) : undefined;

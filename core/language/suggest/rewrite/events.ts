@@ -99,8 +99,8 @@ export function eventFor(verb: string, who: string, scene: ScriptContext): strin
   if (/^(?:lock|mutex|lease|it)$/.test(what)) return about === 'stand' ? 'leads' : 'holds the lock';
   if (paths.includes(what)) return `holds ${what}`;
   // `the partition`, of /partition-0
-  const meant = paths.filter((one) =>
-    one
+  const meant = paths.filter((path) =>
+    path
       .toLowerCase()
       .split(/[/:_-]/)
       .includes(what.replace(/^\//, '')),

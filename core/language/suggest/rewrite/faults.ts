@@ -99,7 +99,7 @@ export function faultInOurWords(sentence: string, scene: ScriptContext): Rewrite
   const told = [...placed.tells, ...whole.tells];
   let text = withServers(timed(whole.text.toLowerCase()), scene, told);
   for (const [phrase, word] of phrases) text = text.replace(phrase, word);
-  const tokens = tokensOf(text).filter((one) => one.text !== ':' && one.text !== ',');
+  const tokens = tokensOf(text).filter((token) => token.text !== ':' && token.text !== ',');
   const found = new Set<FaultSentence['type']>();
   const targets: string[] = [];
   for (const { kind, text: word } of tokens) {
@@ -128,7 +128,7 @@ export function faultInOurWords(sentence: string, scene: ScriptContext): Rewrite
   if (when.untilMs !== undefined) told.push(`From ${inWords(atMs!)} to ${inWords(when.untilMs)} is ${inWords(forMs!)}`);
   const lasts = forMs !== undefined && type !== 'expire' ? ` for ${inWords(forMs)}` : '';
   const does = `${type} ${listed([...new Set(targets)])}${lasts}`;
-  const returns = tokens.some((one) => isEnd.test(one.text));
+  const returns = tokens.some((token) => isEnd.test(token.text));
   const example =
     lasts !== ''
       ? ''
@@ -156,7 +156,7 @@ function momentIn(sentence: string, scene: ScriptContext): { moment: string; res
   const [, head, , whose, doing] = after.exec(sentence) ?? [];
   if (head !== undefined)
     return momentIn(
-      `when ${whose ?? head.split(' ').find((one) => scene.names.includes(one.toLowerCase()))} ${doing}, ${head}`,
+      `when ${whose ?? head.split(' ').find((word) => scene.names.includes(word.toLowerCase()))} ${doing}, ${head}`,
       scene,
     );
   const [, when = '', who = '', verb = '', rest = ''] = event.exec(sentence) ?? [];
@@ -198,7 +198,7 @@ function timesIn(tokens: readonly Token[]): { atMs?: number; forMs?: number; unt
     const before = tokens[at - 1]?.text ?? '';
     const after = tokens[at + 1]?.text ?? '';
     const isUntil =
-      /^(to|until|till|-|–)$/.test(before) || (before === 'and' && tokens.some((one) => one.text === 'between'));
+      /^(to|until|till|-|–)$/.test(before) || (before === 'and' && tokens.some((token) => token.text === 'between'));
     const isStart =
       at === 0 ||
       /^(at|from|between)$/.test(before) ||
@@ -229,7 +229,8 @@ function divided(told: string, scene: ScriptContext): Rewrite {
   );
   const [all, first = '', second = ''] =
     /\bpartitions? (?:between )?(.+?) (?:from|and|vs\.?|\|) (.+?)(?= for \d|$)/i.exec(sentence) ?? [];
-  const named = (text: string) => tokensOf(text).flatMap((one) => (scene.names.includes(one.text) ? [one.text] : []));
+  const named = (text: string) =>
+    tokensOf(text).flatMap((token) => (scene.names.includes(token.text) ? [token.text] : []));
   const isSplit = /\bfrom\b|\|/.test(all ?? '');
   const [one, other] = isSplit ? [named(first), named(second)] : [[], []];
   if (!all || one.length === 0 || other.length === 0) return { text: sentence, tells: [] };

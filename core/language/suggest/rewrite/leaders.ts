@@ -19,8 +19,8 @@ export function leaderAt(atMs: number | undefined, scene: ScriptContext): string
     const { type, targets, forMs = Infinity } = strike;
     const isSilent = (type === 'pause' || type === 'partition') && forMs > sessionMs + tickMs;
     const isOver = type === 'expire' || ((type === 'kill' || isSilent) && when.atMs + sessionMs + tickMs < atMs);
-    if (!isOver || !targets.every((one) => names.includes(one))) return undefined;
+    if (!isOver || !targets.every((target) => names.includes(target))) return undefined;
     deposed.push(...targets);
   }
-  return names.find((one) => !deposed.includes(one));
+  return names.find((name) => !deposed.includes(name));
 }

@@ -61,18 +61,18 @@ export function sceneOf(
   servers = 1,
 ): ScriptContext {
   const parts = partsOf(casts.map((cast) => ({ line: 0, ...cast })));
-  const actions = parts.flatMap((one) => one.actions);
+  const actions = parts.flatMap((part) => part.actions);
   const about = actions.find(({ does }) => firsts.includes(does))?.does;
-  const isLeased = actions.some((one) => 'leaseMs' in one);
-  const written = actions.find((one) => one.does === 'write')?.what;
-  const slow = parts.find((one) => one.actions.some(({ does }) => does === 'last'))?.name;
-  const services = [...new Set(actions.flatMap((one) => ('target' in one ? [one.target] : [])))];
+  const isLeased = actions.some((action) => 'leaseMs' in action);
+  const written = actions.find((action) => action.does === 'write')?.what;
+  const slow = parts.find((part) => part.actions.some(({ does }) => does === 'last'))?.name;
+  const services = [...new Set(actions.flatMap((action) => ('target' in action ? [action.target] : [])))];
   const starts = startsOf(parts, 1600);
   return {
     names,
-    inLine: names.toSorted((one, other) => (starts[one] ?? 0) - (starts[other] ?? 0)),
+    inLine: names.toSorted((a, b) => (starts[a] ?? 0) - (starts[b] ?? 0)),
     services,
-    layers: services.filter((name) => parts.some((one) => one.name === name && actionOf(one.actions, 'call'))),
+    layers: services.filter((name) => parts.some((part) => part.name === name && actionOf(part.actions, 'call'))),
     hasPermits: actions.some(({ does }) => does === 'permit'),
     paths: pathsIn(parts),
     servers,

@@ -17,7 +17,7 @@ export function withServers(
     return text.replace(others, listed(names));
   }
   // Those who stand for leader may be nodes, too.
-  const own = about === 'stand' || known.some((one) => one.startsWith('node')) ? 'servers?' : 'servers?|nodes?';
+  const own = about === 'stand' || known.some((name) => name.startsWith('node')) ? 'servers?' : 'servers?|nodes?';
   const some = new RegExp(
     `\\b(\\d|one|two|three|four|five)(?: of the)?(?: \\d)? (?:(?:zookeeper|zk) (?:nodes?|servers?)|${own})\\b`,
   );

@@ -53,13 +53,13 @@ const ordinals = ['first', 'second', 'third', 'fourth', 'fifth'];
 
 /** @returns who it is about, and what they do: by name, by their place, or all of them. */
 export function subjectIn(event: string, scene: ScriptContext): Subject | undefined {
-  const asker = scene.services.length > 0 ? scene.names.find((one) => !scene.services.includes(one)) : undefined;
+  const asker = scene.services.length > 0 ? scene.names.find((name) => !scene.services.includes(name)) : undefined;
   const asked = /^(?:(?:the |a )?payment|the (?:call|request))(?= )/i;
   const { text, tells } = pointed(asker ? event.replace(asked, asker) : event, scene);
   const [who, verb] = partedAt(swapped(text).replace(/^no[- ]?one(?= )/i, 'nobody'), scene);
   const does = who === undefined ? undefined : eventFor(verb.toLowerCase(), who, scene);
   if (who !== undefined && does !== undefined) return { who, does, tells };
-  const members = scene.names.filter((one) => !scene.services.includes(one) && !/^\/|^breaker$/.test(one));
+  const members = scene.names.filter((name) => !scene.services.includes(name) && !/^\/|^breaker$/.test(name));
   const [, place = '', ofOne = ''] = /^(?:the )?(first|second|third|fourth|fifth|last) (.+)$/i.exec(event) ?? [];
   const one = place.toLowerCase() === 'last' ? members.at(-1) : members[ordinals.indexOf(place.toLowerCase())];
   if (one !== undefined) {
@@ -95,7 +95,7 @@ function verbIn(words: string, who: string, scene: ScriptContext): string | unde
   return [0, 1, 2]
     .filter((at) => at < rest.length)
     .map((at) => eventFor(rest.slice(at).join(' '), who, scene))
-    .find((one) => one !== undefined);
+    .find((other) => other !== undefined);
 }
 
 /** @returns who is named, and the rest. */

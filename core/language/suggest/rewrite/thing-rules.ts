@@ -85,7 +85,7 @@ export const wholeRules: readonly RewriteRule[] = [
     ),
     ([all, who], { names, services, about }) => {
       const isPaid = about === 'pay' && services.includes(who!.toLowerCase());
-      return isPaid ? `the ${names.find((one) => !services.includes(one))} uses a key` : all!;
+      return isPaid ? `the ${names.find((name) => !services.includes(name))} uses a key` : all!;
     },
   ],
   // `every try sends the same idempotency key`
@@ -94,7 +94,7 @@ export const wholeRules: readonly RewriteRule[] = [
       String.raw`^(?:every|each|all|the|both) (?:tr(?:y|ies)|attempts?|requests?|retr(?:y|ies)|calls?|charges?|payments?) (?:sends?|re-?uses?|uses?|carr(?:y|ies)|has|have|shares?|comes? with|includes?|contains?) (?:the same |an? |its |one |the )*(?:idempotency[- ]?|payment )?keys?$`,
     ),
     ([all], { names, services, about }) =>
-      about === 'pay' ? `the ${names.find((one) => !services.includes(one))} uses a key` : all!,
+      about === 'pay' ? `the ${names.find((name) => !services.includes(name))} uses a key` : all!,
   ],
   [
     i(

@@ -34,11 +34,11 @@ export function faultPlan({ ensemble, network }: Pick<Serving, 'ensemble' | 'net
     if (waiting.length === 0) return;
     const still: typeof waiting = [];
     const due: (() => void)[] = [];
-    for (const one of waiting) {
-      const { fault, planned } = one;
+    for (const pending of waiting) {
+      const { fault, planned } = pending;
       const who = fault.event?.who ?? anybody;
       const doer = doers(fault).find((session) => who === anybody || session === seen.sessionOf(who));
-      if (doer === undefined) still.push(one);
+      if (doer === undefined) still.push(pending);
       else if (fault.afterMs === 0) due.push(() => happen(fault, planned, doer));
       else setTimeout(happen, fault.afterMs, fault, planned, doer).unref();
     }
@@ -61,7 +61,7 @@ export function faultPlan({ ensemble, network }: Pick<Serving, 'ensemble' | 'net
       const { path, lock } = event;
       // To queue for a lock below the path is not to write there.
       const writes = pathsWrittenBy(request).some(
-        (one) => isWithin(one, path) && (lock === undefined || !isWithin(one, lock)),
+        (written) => isWithin(written, path) && (lock === undefined || !isWithin(written, lock)),
       );
       return writes && (lock === undefined || seen.holdersOf(lock).includes(session)) ? [session] : [];
     });

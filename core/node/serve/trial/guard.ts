@@ -69,8 +69,8 @@ export function guard(claim: string, seen: TransactionObserver): Guard {
       const changes = changesIn(txn).filter(isGuarded);
       if (changes.length === 0) return;
       // One transaction may write and let go, or get the lock and write.
-      const own = [...before, ...turns.holders()].find((one) => one.session === session);
-      const holder = own ?? before.find((one) => checksIn(txn).includes(one.path));
+      const own = [...before, ...turns.holders()].find((ephemeral) => ephemeral.session === session);
+      const holder = own ?? before.find((ephemeral) => checksIn(txn).includes(ephemeral.path));
       if (holder) {
         allowed++;
         const turn = turns.turnOf(holder.session)!;
@@ -129,9 +129,9 @@ function lockTurns(lock: string, seen: TransactionObserver) {
       const before = holders;
       holders = seen.holdingsOf(lock);
       for (const { path, session: holder } of holders)
-        if (!before.some((one) => one.path === path)) turns.set(holder, ++turn);
+        if (!before.some((ephemeral) => ephemeral.path === path)) turns.set(holder, ++turn);
       const hasExpired = txn.type === 'closeSession' && !asker;
-      if (hasExpired && before.some((one) => one.session === session)) lostTurn = turns.get(session);
+      if (hasExpired && before.some((ephemeral) => ephemeral.session === session)) lostTurn = turns.get(session);
     },
     /** The znodes of those who hold it at this moment. */
     holders: () => holders,

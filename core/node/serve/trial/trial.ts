@@ -32,7 +32,7 @@ export async function startTrial(
     asked: (session, request) => onlooker.asked(session, request),
     applied(proposal) {
       seen.add(proposal);
-      for (const one of guards) one.look(proposal);
+      for (const guard of guards) guard.look(proposal);
       onlooker.look();
       applied?.(proposal);
     },

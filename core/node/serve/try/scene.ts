@@ -43,7 +43,7 @@ export function onlooker() {
     scene({ seen, guards: [guard] }: Pick<Trial, 'seen' | 'guards'>): ObservedWork | undefined {
       const all = incidentsIn(seen.lines()).filter(({ path }) => guard === undefined || path === guard.lock);
       const locks = all.filter(({ purpose }) => purpose !== 'list');
-      const scenes = (locks.length > 0 ? locks : all).flatMap((one) => sceneAt(one, writes, guard) ?? []);
+      const scenes = (locks.length > 0 ? locks : all).flatMap((incident) => sceneAt(incident, writes, guard) ?? []);
       const found = scenes.find(({ path }) => path !== undefined) ?? scenes[0];
       if (found) return { ...found, timeoutMs };
       const [first] = writes;
@@ -65,8 +65,8 @@ function sceneAt(
 ): Omit<ObservedWork, 'timeoutMs'> | undefined {
   const isMeant = ({ path }: Write) => !isWithin(path, lock) && (!guard || isWithin(path, guard.path));
   const turns = holdings.map(({ ephemeral: { session }, fromMs, toMs }) => {
-    const write = writes.find((one) => {
-      return one.session === session && one.atMs >= fromMs && one.atMs <= toMs && isMeant(one);
+    const write = writes.find((write) => {
+      return write.session === session && write.atMs >= fromMs && write.atMs <= toMs && isMeant(write);
     });
     // Who never lets go has it for as long as the run lasts, which is of no use here.
     const untilMs = write?.atMs ?? (toMs === Infinity ? fromMs : toMs);

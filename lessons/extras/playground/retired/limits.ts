@@ -60,7 +60,7 @@ export const limits = setOf({
     none: {
       title: 'None',
       summary: 'Every call goes out at once.',
-      scenario: (knobs) => before(knobs, (one) => one),
+      scenario: (knobs) => before(knobs, (layer) => layer),
     },
     'fixed-window': {
       title: 'Fixed window',
