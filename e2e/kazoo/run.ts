@@ -34,7 +34,7 @@ async function main(args: string[]): Promise<number> {
   const server = hosts === undefined ? await startServe() : { hosts, stop: () => Promise.resolve() };
   try {
     const runs = await runAll(kazoo.found, server.hosts);
-    await secondTry(kazoo.found, server.hosts, runs);
+    await repeatRacingTests(kazoo.found, server.hosts, runs);
     if (values.report !== undefined) writeFileSync(values.report, JSON.stringify(runs.map(resultOf)));
     return report(kazoo.found, server.hosts, runs);
   } finally {
@@ -54,16 +54,22 @@ async function runAll(kazoo: Kazoo, hosts: string): Promise<FileRun[]> {
   return runs;
 }
 
-/**
- * The tests of the locking queue race against their own clock: one that fails alone, on a busy machine, has a second try, whose
- * outcome replaces the first.
- */
-async function secondTry(kazoo: Kazoo, hosts: string, runs: FileRun[]): Promise<void> {
-  const [lone, ...others] = runs.flatMap(({ outcomes }) => outcomes).filter(isFailure);
-  if (!lone || others.length > 0 || !lone.test.includes('LockingQueue')) return;
-  announce(`${lone.test} failed alone and is run once more: ${lone.why}`);
-  const [second] = await runTests(kazoo, lone.test, hosts);
-  Object.assign(lone, second);
+/** kazoo's tests that contain a race of their own, which a busy machine can lose against any server. */
+const racingTests = [
+  // They give a thread a fixed time to get an entry.
+  'LockingQueue',
+  // It queues a write and then a disconnect. If the test's thread is preempted between the two, the write succeeds.
+  'test_connection_dropped',
+];
+
+/** Repeats each failed racing test once. Its second outcome replaces the first. */
+async function repeatRacingTests(kazoo: Kazoo, hosts: string, runs: FileRun[]): Promise<void> {
+  for (const failed of runs.flatMap(({ outcomes }) => outcomes).filter(isFailure)) {
+    if (!racingTests.some((name) => failed.test.includes(name))) continue;
+    announce(`${failed.test} has a race of its own and is run once more: ${failed.why}`);
+    const [second] = await runTests(kazoo, failed.test, hosts);
+    Object.assign(failed, second);
+  }
 }
 
 function resultOf({ file, durationMs, outcomes }: FileRun): FileResult {
