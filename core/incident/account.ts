@@ -6,7 +6,7 @@ import { gapsIn, type FigureWindow } from './figure.ts';
 import type { Incident } from './incident.ts';
 import { capital } from './names.ts';
 import { removerOf } from './telling.ts';
-import { lengthOf } from '../frame/reading/length.ts';
+import { formatLongDuration } from '../text/duration.ts';
 
 /** Nobody reads a longer list. */
 const mostSentences = 60;
@@ -41,7 +41,7 @@ export function accountOf(incident: Incident, view: FigureWindow): Figure['told'
     told.push({ atMs: late.believesUntilMs, text: `${late.name} stops relying on it.` });
   if (late?.silence) {
     const why = late.silence.stoodStill ? ': the process stood still' : '';
-    const length = lengthOf(late.silence.toMs - late.silence.fromMs);
+    const length = formatLongDuration(late.silence.toMs - late.silence.fromMs);
     told.push({ atMs: late.silence.fromMs, text: `${late.name}’s log is silent for ${length}${why}.` });
   }
   return told
@@ -80,7 +80,7 @@ function lifeOf(
     return [...told, { atMs: ephemeral.toMs, text: `${who} is gone. Whether it had its turn is not in the log.` }];
   const lost = holding && !ephemeral.isDoubtful ? loses : 'is out of the queue';
   const silence =
-    ephemeral.timeoutMs === undefined ? '' : ` after ${lengthOf(ephemeral.timeoutMs)} without a heartbeat`;
+    ephemeral.timeoutMs === undefined ? '' : ` after ${formatLongDuration(ephemeral.timeoutMs)} without a heartbeat`;
   const ends = {
     released: `${who} ${holding ? releases : 'leaves the queue'}.`,
     closed: `${who} closes its session and ${lost}.`,

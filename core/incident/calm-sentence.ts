@@ -3,7 +3,7 @@ import type { Ephemeral } from './ephemeral.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';
 import { capital } from './names.ts';
 import { wallClockTime, removerOf, type Headline, type NarrationOptions } from './telling.ts';
-import { lengthOf } from '../frame/reading/length.ts';
+import { formatLongDuration } from '../text/duration.ts';
 import { dayAndTime } from './time-text.ts';
 
 export function calmSentence(incident: Incident, telling: NarrationOptions): Headline {
@@ -39,7 +39,7 @@ function nobodyThere({ path, holdings }: Incident, idle: EphemeralHolding, telli
   const next = holdings.find(({ fromMs }) => fromMs >= idle.toMs);
   const passed = next ? `, and ${nameOf(next.ephemeral.session)} got it` : '';
   const text =
-    `Nobody had ${path} for ${lengthOf(idle.toMs - idle.fromMs)}: ${nameOf(idle.ephemeral.session)} was next in line, but ` +
+    `Nobody had ${path} for ${formatLongDuration(idle.toMs - idle.fromMs)}: ${nameOf(idle.ephemeral.session)} was next in line, but ` +
     `ZooKeeper had not heard from it since before its turn. At ${wallClockTime(idle.toMs, telling)} its session expired${passed}.`;
   return { text, lesson: 'dead-holder' };
 }

@@ -1,6 +1,6 @@
 import type { Incident } from './incident.ts';
 import type { ServerHistory } from './read-history.ts';
-import { lengthOf } from '../frame/reading/length.ts';
+import { formatLongDuration } from '../text/duration.ts';
 import { isoOf } from './time-text.ts';
 
 /** Named one by one; the rest are counted. */
@@ -20,7 +20,7 @@ export function doubtsOf(
   ];
   if (gaps.length > mostGaps) {
     const missingMs = gaps.slice(mostGaps).reduce((sum, gap) => sum + gap.toMs - gap.fromMs, 0);
-    doubts.push(`So they are in ${gaps.length - mostGaps} more places, for ${lengthOf(missingMs)} in all.`);
+    doubts.push(`So they are in ${gaps.length - mostGaps} more places, for ${formatLongDuration(missingMs)} in all.`);
   }
   if (isMoment) doubts.push('There are only snapshots: what came before and after is in the transaction logs.');
   if (gaps.length > 0) doubts.push('Another server’s logs, or an older copy, may have them.');

@@ -3,7 +3,7 @@ import { zoneBy, zoneByEnd } from './client-log/clock.ts';
 import { baseName } from '../zk/paths.ts';
 import type { Ephemeral } from './ephemeral.ts';
 import { groupBy } from './grouped.ts';
-import { lengthOf } from '../frame/reading/length.ts';
+import { formatLongDuration } from '../text/duration.ts';
 import type { TimeRange } from './time-text.ts';
 import type { ClientEvidence } from './told.ts';
 
@@ -134,7 +134,7 @@ function putRight(log: ClientLog, openedMs: readonly number[], expiredMs: readon
 function doubtsAbout({ clock: { knownBy, strayMs } }: ClientLog, title: string): string[] {
   if (strayMs !== undefined)
     return [
-      `The times in ${title} are ${lengthOf(Math.abs(strayMs))} ${strayMs > 0 ? 'later' : 'earlier'} than ZooKeeper’s record of the ` +
+      `The times in ${title} are ${formatLongDuration(Math.abs(strayMs))} ${strayMs > 0 ? 'later' : 'earlier'} than ZooKeeper’s record of the ` +
         'same session. No time zone explains that, so what its client did after the loss is not known',
     ];
   return knownBy === 'local' ? [`${title} does not name its time zone, and was read as UTC`] : [];
@@ -148,7 +148,7 @@ function conversionOf({ clock: { offMs } }: ClientLog, title: string): string[] 
   const errorMs = offMs - zoneMs;
   const is = [
     ...(zoneMs === 0 ? [] : [`in UTC${zoneText(zoneMs)}`]),
-    ...(Math.abs(errorMs) < 1000 ? [] : [`${lengthOf(Math.abs(errorMs))} ${errorMs > 0 ? 'fast' : 'slow'}`]),
+    ...(Math.abs(errorMs) < 1000 ? [] : [`${formatLongDuration(Math.abs(errorMs))} ${errorMs > 0 ? 'fast' : 'slow'}`]),
   ];
   return is.length === 0 ? [] : [`${title} is ${is.join(' and ')}; its times have been converted`];
 }

@@ -8,7 +8,7 @@ import { history, type Wanted } from './history.ts';
 import { type Findings, merge } from './merge.ts';
 import type { DiskFile, ServerFiles, ServerLogs } from './server-files.ts';
 import { steadyClock } from './steady-clock.ts';
-import { lengthOf } from '../frame/reading/length.ts';
+import { formatLongDuration } from '../text/duration.ts';
 import { isoOf, type TimeRange } from './time-text.ts';
 
 export interface HistoryQuery extends Wanted {
@@ -111,7 +111,7 @@ export function readHistory(
     );
   for (const { lastMs, byMs } of clock.setBack())
     notes.push(
-      `The clock of ZooKeeper’s leader was set back by ${lengthOf(byMs)} at ${isoOf(clock.shown(lastMs))}: times before and after that ` +
+      `The clock of ZooKeeper’s leader was set back by ${formatLongDuration(byMs)} at ${isoOf(clock.shown(lastMs))}: times before and after that ` +
         'cannot be compared',
     );
   if (!last) return { ...alone(lines, snapshots), notes };

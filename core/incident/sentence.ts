@@ -4,7 +4,7 @@ import type { EphemeralHolding, Incident } from './incident.ts';
 import type { Late } from './late.ts';
 import { capital } from './names.ts';
 import { wallClockTime, removerOf, type Headline, type NarrationOptions } from './telling.ts';
-import { lengthOf } from '../frame/reading/length.ts';
+import { formatLongDuration } from '../text/duration.ts';
 import type { TimeRange } from './time-text.ts';
 
 export function sentenceOf(incident: Incident, telling: NarrationOptions): Headline {
@@ -19,7 +19,9 @@ function saying(incident: Incident, telling: NarrationOptions): Headline {
 
 function unlisted({ path, lost, heir }: Incident, telling: NarrationOptions): Headline {
   const by = heir?.ephemeral.session === lost!.ephemeral.session ? 'the same' : 'a new';
-  const back = heir ? ` It was registered again ${lengthOf(heir.fromMs - lost!.toMs)} later, by ${by} session.` : '';
+  const back = heir
+    ? ` It was registered again ${formatLongDuration(heir.fromMs - lost!.toMs)} later, by ${by} session.`
+    : '';
   const text = `${telling.nameOf(lost!.ephemeral.session)} disappeared from ${path}: ${reasonOf(lost!, telling)}.${back}`;
   return { text, lesson: 'registration' };
 }
@@ -47,7 +49,7 @@ function held({ path, purpose, lost, heir }: Incident, telling: NarrationOptions
     return { text: `Two clients believed they held ${what} for ${overlapText(bothMs)}.${harm} ${why}.`, lesson };
   }
   const gapMs = heir.fromMs - lost!.toMs;
-  const when = gapMs < 10 ? 'at once' : `${lengthOf(gapMs)} later`;
+  const when = gapMs < 10 ? 'at once' : `${formatLongDuration(gapMs)} later`;
   if (!isOther) {
     const again = heir.ephemeral.session === lost!.ephemeral.session ? '' : ', with a new session';
     return {
@@ -81,7 +83,7 @@ function doubtOf(lost: EphemeralHolding, who: string, telling: NarrationOptions)
 
 /** As the figure has it: in whole seconds from ten on. */
 function overlapText(ms: number): string {
-  return lengthOf(ms < 10_000 ? ms : 1000 * Math.round(ms / 1000));
+  return formatLongDuration(ms < 10_000 ? ms : 1000 * Math.round(ms / 1000));
 }
 
 /** @param who whose znode or session it was, unless that has just been said. */
@@ -96,7 +98,7 @@ function reasonOf(lost: EphemeralHolding, telling: NarrationOptions, who?: strin
       `${its} session expired right after ZooKeeper had restarted or changed its leader, and perhaps no client could reach it between ` +
       `${wallClockTime(outage.fromMs, telling)} and ${wallClockTime(outage.toMs, telling)}`
     );
-  const silence = timeoutMs === undefined ? 'its whole session timeout' : lengthOf(timeoutMs);
+  const silence = timeoutMs === undefined ? 'its whole session timeout' : formatLongDuration(timeoutMs);
   return `ZooKeeper had not heard from ${it} for ${silence} and ended its session`;
 }
 
@@ -118,7 +120,7 @@ function workOf(late: Late | undefined, telling: NarrationOptions): string {
   if (late.gaveUpMs !== undefined)
     return ` By its own log, ${name} had given it up at ${wallClockTime(late.gaveUpMs, telling)}.`;
   if (isBlind?.strayMs !== undefined)
-    return ` The times in ${name}’s log are ${lengthOf(Math.abs(isBlind.strayMs))} off, so they don’t say what it did then.`;
+    return ` The times in ${name}’s log are ${formatLongDuration(Math.abs(isBlind.strayMs))} off, so they don’t say what it did then.`;
   if (isBlind) {
     if (isBlind.endsMs === undefined) return ` ${name}’s log does not cover the time of the loss.`;
     return ` ${name}’s log ends before the loss, at ${wallClockTime(isBlind.endsMs, telling)}.`;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lengthOf } from '../frame/reading/length.ts';
+import { formatLongDuration } from '../text/duration.ts';
 import { isoOf } from './time-text.ts';
 
 test('dates are those of the Gregorian calendar', () => {
@@ -19,5 +19,5 @@ test.each([
   [32_400_000, '9 h'],
   [259_200_000, '3 days'],
 ])('%i ms are %s', (ms, text) => {
-  expect(lengthOf(ms)).toBe(text);
+  expect(formatLongDuration(ms)).toBe(text);
 });

@@ -1,4 +1,4 @@
-import { nameOf } from '../frame/reading/participant.ts';
+import { nameOf } from '../text/names.ts';
 import type { Span, Wedge } from '../frame/figure/figure.ts';
 import { faultIntervals, stepsOf, type LaneOf, type RunView } from '../frame/figure/run.ts';
 import { cutAt, during } from '../frame/figure/spans.ts';

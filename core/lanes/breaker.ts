@@ -6,7 +6,7 @@ import { during, inTurn, isIn, type Look } from '../frame/figure/spans.ts';
 import { type StateMark, wordsFor } from '../frame/reading/words.ts';
 import { added, type Counts, countsOf, emptyWindow, type Threshold } from '../machines/breaker/window.ts';
 import type { BreakerRules } from '../machines/breaker/rules.ts';
-import { counted } from '../frame/figure/counted.ts';
+import { counted } from '../text/count.ts';
 import { breakerLife } from '../check/breaker-life.ts';
 
 const looks: Readonly<Record<Switch, Look>> = {

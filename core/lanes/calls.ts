@@ -3,7 +3,7 @@ import { asksIn, isAnswered } from './messages.ts';
 import { stepsOf, type LaneOf } from '../frame/figure/run.ts';
 import { during, ground, inTurn, type Look } from '../frame/figure/spans.ts';
 import { stopAt, markOf, statesOf } from './states.ts';
-import { durationOf } from '../frame/reading/duration.ts';
+import { formatDuration } from '../text/duration.ts';
 import { numberOf, textOf } from '../frame/reading/fields.ts';
 import { type StateMark, wordsFor } from '../frame/reading/words.ts';
 
@@ -84,7 +84,7 @@ export function service(name: string, address = 'service', limitMs = 0): LaneOf 
 const well: Look = { look: 'ground', tone: 'holds', says: 'healthy' };
 /** How a service is that answers: too slow for its callers, or failing at half of the calls, it isn’t healthy. */
 function atWork(serviceMs: number, failing: number, limitMs: number): Look {
-  const takes = `takes ${durationOf(serviceMs)}`;
+  const takes = `takes ${formatDuration(serviceMs)}`;
   const fails = `fails ${Math.round(1000 * failing) / 10}% of calls`;
   if (limitMs > 0 && serviceMs >= limitMs) return { ...ground('done', takes), look: 'silent' };
   if (failing >= 0.5) return { ...ground('done', fails), look: 'ghost' };

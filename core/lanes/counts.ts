@@ -1,4 +1,4 @@
-import { counted } from '../frame/figure/counted.ts';
+import { counted } from '../text/count.ts';
 import type { Lane } from '../frame/figure/figure.ts';
 import { effectsIn, type LaneOf, type RunView, stepsOf } from '../frame/figure/run.ts';
 import { inTurn } from '../frame/figure/spans.ts';

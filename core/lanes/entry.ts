@@ -1,4 +1,4 @@
-import { nameOf } from '../frame/reading/participant.ts';
+import { nameOf } from '../text/names.ts';
 import type { Arrow } from '../frame/figure/figure.ts';
 import { arrowOf, asksIn } from './messages.ts';
 import { type LaneOf, type RunView, stepsOf } from '../frame/figure/run.ts';

@@ -1,6 +1,6 @@
 import type { RecordOf, Trace, TraceRecord } from '../trace/record.ts';
 import { numberOf } from '../frame/reading/fields.ts';
-import { nameOf } from '../frame/reading/participant.ts';
+import { nameOf } from '../text/names.ts';
 import type { Span, Wedge } from '../frame/figure/figure.ts';
 import { arrowsOf } from './messages.ts';
 import { stepsOf, type LaneOf, type RunView } from '../frame/figure/run.ts';

@@ -1,4 +1,4 @@
-import { nameOf } from '../frame/reading/participant.ts';
+import { nameOf } from '../text/names.ts';
 import { effectsIn, type LaneOf, stepsOf, type Step } from '../frame/figure/run.ts';
 import { during } from '../frame/figure/spans.ts';
 import { beliefs } from './beliefs.ts';

@@ -1,4 +1,4 @@
-import { nameOf } from '../frame/reading/participant.ts';
+import { nameOf } from '../text/names.ts';
 import { faultIntervals, type LaneOf, type RunView } from '../frame/figure/run.ts';
 import { fencingNumbersOf, type Holding, holdingsOf } from './holdings.ts';
 import { silencesOf } from './silences.ts';

@@ -1,4 +1,4 @@
-import { nameOf } from '../frame/reading/participant.ts';
+import { nameOf } from '../text/names.ts';
 import { resourceOf } from './holdings.ts';
 import type { Arrow } from '../frame/figure/figure.ts';
 import { effectsIn, type LaneOf, stepsOf } from '../frame/figure/run.ts';

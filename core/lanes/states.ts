@@ -2,7 +2,7 @@ import { type StateMark, wordsFor } from '../frame/reading/words.ts';
 import type { Mark, Span } from '../frame/figure/figure.ts';
 import { type LaneOf, type RunView, type Step, stepsOf } from '../frame/figure/run.ts';
 import { inTurn, blank, type Look } from '../frame/figure/spans.ts';
-import { nameOf } from '../frame/reading/participant.ts';
+import { nameOf } from '../text/names.ts';
 import { participantOf } from '../trace/participant-of.ts';
 
 /** @returns the mark of the state that a step leads to. Lanes never refer to a state by its name. */

@@ -1,4 +1,4 @@
-import { nameOf } from '../frame/reading/participant.ts';
+import { nameOf } from '../text/names.ts';
 import type { Arrow, Span } from '../frame/figure/figure.ts';
 import { arrowsOf } from './messages.ts';
 import { sentMs, type LaneOf, type RunView } from '../frame/figure/run.ts';

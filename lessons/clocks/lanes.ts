@@ -1,7 +1,7 @@
-import { nameOf } from '../../core/frame/reading/participant.ts';
+import { nameOf } from '../../core/text/names.ts';
 import { type LaneOf, type RunView, sentMs, stepsOf } from '../../core/frame/figure/run.ts';
 import { type LookChange, ground, inTurn, type Look, blank } from '../../core/frame/figure/spans.ts';
-import { durationOf } from '../../core/frame/reading/duration.ts';
+import { formatDuration } from '../../core/text/duration.ts';
 import type { Arrow } from '../../core/frame/figure/figure.ts';
 import { fieldOf, numberOf, textOf } from '../../core/frame/reading/fields.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
@@ -77,7 +77,12 @@ function arrowOf(write: StampedWrite, to: string): Arrow {
   if (replaces !== undefined) return { ...arrow, number: replaces };
   if (count !== undefined) return { ...arrow, number: count };
   if (stampedMs === undefined) return arrow;
-  return { ...arrow, arrivedMs: stampedMs, label: `stamped ${durationOf(stampedMs)}`, short: durationOf(stampedMs) };
+  return {
+    ...arrow,
+    arrivedMs: stampedMs,
+    label: `stamped ${formatDuration(stampedMs)}`,
+    short: formatDuration(stampedMs),
+  };
 }
 
 /** A write to a store that keeps the one with the later stamp. */

@@ -1,7 +1,7 @@
 import type { Span } from '../../core/frame/figure/figure.ts';
 import { faultIntervals, type LaneOf, stepsOf } from '../../core/frame/figure/run.ts';
 import { during, blank } from '../../core/frame/figure/spans.ts';
-import { durationOf } from '../../core/frame/reading/duration.ts';
+import { formatDuration } from '../../core/text/duration.ts';
 import { askerLane } from '../../core/lanes/calls.ts';
 import { asksIn, isAnswered } from '../../core/lanes/messages.ts';
 import { connection } from '../../core/lanes/session.ts';
@@ -32,7 +32,7 @@ export const call: LaneOf = (run) => {
   const deadlineMs = Number(run.trace.header.knobs['deadlineMs']);
   const asks = asksIn(stepsOf(run, shop), 'call', 'settled');
   const ends = asks.flatMap((ask) => {
-    const [took, what] = [durationOf(ask.toMs - ask.fromMs), isAnswered(ask) ? 'answer' : 'error'];
+    const [took, what] = [formatDuration(ask.toMs - ask.fromMs), isAnswered(ask) ? 'answer' : 'error'];
     return ask.toMs <= run.endMs ? [{ atMs: ask.toMs, text: `${what} after ${took}`, what }] : [];
   });
   const spans = asks.flatMap(({ fromMs, toMs }): Span[] => {

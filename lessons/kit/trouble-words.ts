@@ -1,5 +1,5 @@
-import { durationOf } from '../../core/frame/reading/duration.ts';
-import { whoIs } from '../../core/frame/reading/participant.ts';
+import { formatDuration } from '../../core/text/duration.ts';
+import { whoIs } from '../../core/text/names.ts';
 import type { Trouble } from '../../core/search/trouble.ts';
 import { faultTargets } from './choose.ts';
 import type { Lesson } from './lesson.ts';
@@ -22,7 +22,7 @@ export function wordsFor(lesson: Lesson, choices: Choices) {
   /** A fault without its time: `cut Ana off from ZooKeeper for 7.3 s`. */
   function happens(trouble: Trouble): string {
     const { kind, targets, message = '', lastsMs } = trouble;
-    const [who, other, lasts] = [whoIs(targets[0] ?? ''), otherIn(trouble), durationOf(lastsMs)];
+    const [who, other, lasts] = [whoIs(targets[0] ?? ''), otherIn(trouble), formatDuration(lastsMs)];
     const what = `the “${message.split(':')[1] ?? 'message'}” from ${who} to ${other}`;
     switch (kind) {
       case 'lost':
@@ -46,7 +46,7 @@ export function wordsFor(lesson: Lesson, choices: Choices) {
       const lane = lanes.find(({ id }) => id === targets[0]);
       const span = lane?.spans.findLast((span) => span.fromMs <= fromMs && fromMs < span.toMs);
       const doing = span?.says && /[a-z]{3}/.test(span.says) ? ` (${span.says})` : '';
-      return `${happens(trouble)} at ${durationOf(Math.round(fromMs / 10) * 10)}${doing}`;
+      return `${happens(trouble)} at ${formatDuration(Math.round(fromMs / 10) * 10)}${doing}`;
     },
     /** What a check says is wrong, with names as the figure has them: `the report takes a write of Ana`. */
     harm: (why: string) =>

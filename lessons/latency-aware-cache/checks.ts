@@ -1,4 +1,4 @@
-import { counted } from '../../core/frame/figure/counted.ts';
+import { counted } from '../../core/text/count.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { callsOf } from '../../core/check/calls-of.ts';
 import { isComplete, restarted, stepsOf } from '../../core/check/steps.ts';

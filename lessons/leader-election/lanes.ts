@@ -1,6 +1,6 @@
 import type { Band, Span } from '../../core/frame/figure/figure.ts';
 import { type BandOf, effectsIn, type LaneOf, stepsOf } from '../../core/frame/figure/run.ts';
-import { nameOf } from '../../core/frame/reading/participant.ts';
+import { nameOf } from '../../core/text/names.ts';
 import { bothHold, worthNamingMs } from '../../core/lanes/bands.ts';
 import { beliefs, leading } from '../../core/lanes/beliefs.ts';
 import { stopAt } from '../../core/lanes/states.ts';

@@ -1,4 +1,4 @@
-import { counted } from '../../core/frame/figure/counted.ts';
+import { counted } from '../../core/text/count.ts';
 import { endOf, placesOf } from '../../core/check/places.ts';
 import { isComplete, stepsInto, stepsOf } from '../../core/check/steps.ts';
 import { type Check, didNotHappen } from '../../core/check/verdict.ts';

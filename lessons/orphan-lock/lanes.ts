@@ -9,7 +9,7 @@ import {
 } from '../../core/frame/figure/run.ts';
 import { during, ground, type Look } from '../../core/frame/figure/spans.ts';
 import { textOf } from '../../core/frame/reading/fields.ts';
-import { nameOf } from '../../core/frame/reading/participant.ts';
+import { nameOf } from '../../core/text/names.ts';
 import { nobodyGetsIt } from '../../core/lanes/bands.ts';
 import { beliefs } from '../../core/lanes/beliefs.ts';
 import { statesOf } from '../../core/lanes/states.ts';

@@ -1,7 +1,7 @@
 import type { Arrow, Mark } from '../../core/frame/figure/figure.ts';
 import { effectsIn, type LaneOf, type RunView, type Step, stepsOf } from '../../core/frame/figure/run.ts';
 import { type LookChange, ground, inTurn, type Look, blank } from '../../core/frame/figure/spans.ts';
-import { nameOf } from '../../core/frame/reading/participant.ts';
+import { nameOf } from '../../core/text/names.ts';
 import { arrowsOf, type Message } from '../../core/lanes/messages.ts';
 import { bookLost, delivered } from './checks.ts';
 

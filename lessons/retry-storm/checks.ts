@@ -1,4 +1,4 @@
-import { counted } from '../../core/frame/figure/counted.ts';
+import { counted } from '../../core/text/count.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 import { outagesOf } from '../../core/check/outages.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';

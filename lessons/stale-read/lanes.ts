@@ -1,6 +1,6 @@
 import { type LaneOf, type RunView, stepsOf } from '../../core/frame/figure/run.ts';
 import { type LookChange, during, ground, inTurn, type Look, blank } from '../../core/frame/figure/spans.ts';
-import { nameOf } from '../../core/frame/reading/participant.ts';
+import { nameOf } from '../../core/text/names.ts';
 import { machineOf, participantOf } from '../../core/trace/participant-of.ts';
 import { wordsFor } from '../../core/frame/reading/words.ts';
 import { fieldOf, numberOf, textOf } from '../../core/frame/reading/fields.ts';

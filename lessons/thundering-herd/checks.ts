@@ -1,7 +1,7 @@
 import { callsOf } from '../../core/check/calls-of.ts';
 import { isComplete } from '../../core/check/steps.ts';
 import type { Check } from '../../core/check/verdict.ts';
-import { counted } from '../../core/frame/figure/counted.ts';
+import { counted } from '../../core/text/count.ts';
 import { textOf } from '../../core/frame/reading/fields.ts';
 import type { RecordOf, Trace } from '../../core/trace/record.ts';
 

@@ -1,4 +1,4 @@
-import { counted } from '../../core/frame/figure/counted.ts';
+import { counted } from '../../core/text/count.ts';
 import { isComplete, restarted, stepsInto, stepsOf } from '../../core/check/steps.ts';
 import { type Check, didNotHappen, type Finding } from '../../core/check/verdict.ts';
 import type { Trace } from '../../core/trace/record.ts';

@@ -1,7 +1,7 @@
 import type { Arrow, Span } from '../../core/frame/figure/figure.ts';
 import { faultIntervals, stepsOf, type LaneOf, type RunView } from '../../core/frame/figure/run.ts';
 import { ground, inTurn, isIn, blank, type Look, type Interval } from '../../core/frame/figure/spans.ts';
-import { nameOf } from '../../core/frame/reading/participant.ts';
+import { nameOf } from '../../core/text/names.ts';
 import { crossAt, statesOf } from '../../core/lanes/states.ts';
 import { inWords } from '../kit/outcome/note.ts';
 import type { ServiceLock } from './cast.ts';

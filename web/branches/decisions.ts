@@ -1,6 +1,6 @@
-import { durationOf } from '../../core/frame/reading/duration.ts';
+import { formatDuration } from '../../core/text/duration.ts';
 import { flightNamed, type Flight, type Flights } from '../../core/frame/stage/messages.ts';
-import { whoIs } from '../../core/frame/reading/participant.ts';
+import { whoIs } from '../../core/text/names.ts';
 import type { Decision, MessageName, FaultDecision } from '../../core/scenario/decision.ts';
 import type { LessonData } from '../../lessons/kit/lesson-data.ts';
 
@@ -23,7 +23,7 @@ export function describeDecision(
       return `delay ${messageOf(decision.message, flights)} by ${shortOf(decision.byMs)}`;
     case 'turn': {
       const { label = decision.knob, unit = '' } = lesson.knobs[decision.knob] ?? {};
-      const value = unit === 'ms' ? durationOf(decision.value) : `${decision.value} ${unit}`;
+      const value = unit === 'ms' ? formatDuration(decision.value) : `${decision.value} ${unit}`;
       return `${label}: ${value} ${fromOn(decision.atMs)}`;
     }
     case 'strike':
@@ -86,7 +86,7 @@ export function endingAt(decisions: readonly Decision[], toMs: number): Decision
 }
 
 function spanOf({ fromMs, toMs }: Pick<FaultDecision['fault'], 'fromMs' | 'toMs'>): string {
-  return `${toMs === undefined ? '' : ` for ${durationOf(toMs - fromMs)}`} ${fromOn(fromMs)}`;
+  return `${toMs === undefined ? '' : ` for ${formatDuration(toMs - fromMs)}`} ${fromOn(fromMs)}`;
 }
 
 function wordsOfStrike(fault: FaultDecision['fault']): string {
@@ -101,13 +101,13 @@ function wordsOfStrike(fault: FaultDecision['fault']): string {
     case 'skew':
       return `${whoIs(fault.process)}’s clock at ${fault.rate ?? 1}×${lasting}`;
     case 'slowDisk':
-      return `${whoIs(fault.process)}’s disk at ${durationOf(fault.fsyncMs)}${lasting}`;
+      return `${whoIs(fault.process)}’s disk at ${formatDuration(fault.fsyncMs)}${lasting}`;
   }
 }
 
 /** To let another message pass takes microseconds. */
 function shortOf(ms: number): string {
-  return ms < 1 ? `${Math.round(1000 * ms)} µs` : durationOf(ms);
+  return ms < 1 ? `${Math.round(1000 * ms)} µs` : formatDuration(ms);
 }
 
 function fromOn(atMs: number): string {

@@ -1,5 +1,5 @@
 import { untrack } from 'svelte';
-import { durationOf } from '../../core/frame/reading/duration.ts';
+import { formatDuration } from '../../core/text/duration.ts';
 import { askingFor, choose } from '../../lessons/kit/choose.ts';
 import { defaultKnobs, type Knob } from '../../lessons/kit/knobs.ts';
 import { familyKey, type RunAddress, usualRun } from '../address/address.ts';
@@ -25,7 +25,7 @@ export function describeChanges({ lesson, variant, knobs, seed }: RunAddress): s
 /** A time between a knob's steps was drawn by lot: its last digits mean nothing to a reader. */
 function roundedText(knob: Knob, value: number): string {
   const isDrawn = knob.unit === 'ms' && (value - knob.min) % (knob.step ?? 1) !== 0;
-  return isDrawn ? durationOf(value) : valueText(knob, value);
+  return isDrawn ? formatDuration(value) : valueText(knob, value);
 }
 
 /** The runs that a reader can go back to: the lesson's own, the one with their settings, and its branches. */

@@ -1,4 +1,4 @@
-import { nameOf } from '../../core/frame/reading/participant.ts';
+import { nameOf } from '../../core/text/names.ts';
 import { escaped } from '../../core/frame/figure/svg.ts';
 import type { EmbeddedFigure } from './figure.ts';
 

@@ -1,7 +1,8 @@
-import { durationOf } from '../reading/duration.ts';
+import { capitalize } from '../../text/sentence.ts';
+import { formatDuration } from '../../text/duration.ts';
 import type { Flight } from '../stage/messages.ts';
 import type { Moment } from '../narration/moments.ts';
-import { whoIs } from '../reading/participant.ts';
+import { whoIs } from '../../text/names.ts';
 import type { ToldIndex } from '../narration/moments.ts';
 
 export interface Divergence {
@@ -87,9 +88,9 @@ function messageFaultsOf(here: Flight, there: Flight): string {
 
 function fateOf({ lost, sentMs, endMs }: Flight): string {
   if (lost) return 'is lost';
-  return endMs === null ? 'does not arrive' : `takes ${durationOf(endMs - sentMs)}`;
+  return endMs === null ? 'does not arrive' : `takes ${formatDuration(endMs - sentMs)}`;
 }
 
 function capital(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
+  return capitalize(text);
 }

@@ -1,4 +1,4 @@
-import { roughly } from '../reading/duration.ts';
+import { formatRoughDuration } from '../../text/duration.ts';
 import type { Band, Figure } from './figure.ts';
 import type { Box } from './shape.ts';
 import { line, lanePosition, rect, write, x, type Sheet, type TextAnchor } from './sheet.ts';
@@ -28,7 +28,7 @@ export function nameBands(sheet: Sheet, { bands, endMs }: Figure): void {
     const box = bandBox(sheet, band);
     if (!box) continue;
     const isHarm = band.harmsFromMs !== undefined && band.harmsFromMs <= sheet.nowMs;
-    const length = roughly(Math.min(band.toMs, sheet.nowMs) - band.fromMs);
+    const length = formatRoughDuration(Math.min(band.toMs, sheet.nowMs) - band.fromMs);
     // The length of one that lasts would only be that of the picture.
     const lasts = band.toMs === endMs;
     const endings = !lasts ? [` for ${length}`] : isHarm && sheet.nowMs >= endMs ? [' from here on', ''] : [''];

@@ -1,4 +1,4 @@
-import { counted, formatCount } from './counted.ts';
+import { counted, formatCount } from '../../text/count.ts';
 import type { Lane } from './figure.ts';
 import { smallest, type LanePosition } from './plan.ts';
 import { px } from './shape.ts';

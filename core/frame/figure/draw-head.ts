@@ -1,5 +1,5 @@
 import { cellsAt } from './draw-cells.ts';
-import { counted } from './counted.ts';
+import { counted } from '../../text/count.ts';
 import type { Lane } from './figure.ts';
 import type { LanePosition } from './plan.ts';
 import { write, x, type Sheet, type TextAnchor } from './sheet.ts';

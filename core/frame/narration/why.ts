@@ -1,6 +1,7 @@
+import { capitalize } from '../../text/sentence.ts';
 import type { RecordKind, RecordOf, Trace, TraceRecord } from '../../trace/record.ts';
 import { textOf } from '../reading/fields.ts';
-import { whoIs } from '../reading/participant.ts';
+import { whoIs } from '../../text/names.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
 import { type Words, wordsFor } from '../reading/words.ts';
 import type { Sessions } from '../stage/sessions.ts';
@@ -168,7 +169,7 @@ function linkOf(why: CauseIndex, seq: number, by?: CauseLink['by']): CauseLink {
     who,
     atMs: why.atMs[seq] ?? 0,
     by: by ?? (why.waited[seq] === 1 ? 'waiting' : 'cause'),
-    says: says.charAt(0).toUpperCase() + says.slice(1),
+    says: capitalize(says),
   };
 }
 

@@ -1,8 +1,8 @@
 import type { RecordOf, Trace, TraceRecord } from '../../trace/record.ts';
 import type { Figure } from '../figure/figure.ts';
-import { durationOf } from '../reading/duration.ts';
+import { formatDuration } from '../../text/duration.ts';
 import { numberOf } from '../reading/fields.ts';
-import { nameOf, whoIs } from '../reading/participant.ts';
+import { nameOf, whoIs } from '../../text/names.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Sessions } from '../stage/sessions.ts';
 
@@ -15,7 +15,7 @@ export function worldEvents({ records }: Trace, { owners }: Sessions, shown: rea
       return [{ atMs, text: `ZooKeeper ends ${whose}’s session`, decisive: true }];
     }
     if (record.kind === 'step' && record.event.type === 'slow' && !shown.includes(participantOf(record.actor))) {
-      const takes = durationOf(numberOf(record.event, 'serviceMs') ?? 0);
+      const takes = formatDuration(numberOf(record.event, 'serviceMs') ?? 0);
       return [{ atMs, text: `a call to ${whoIs(participantOf(record.actor))} now takes ${takes}`, decisive: true }];
     }
     if (record.kind !== 'fault') return [];

@@ -1,5 +1,5 @@
 import type { Trace } from '../../trace/record.ts';
-import { byName } from '../reading/participant.ts';
+import { byName } from '../../text/names.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
 import { countUntil } from '../reading/timeline.ts';
 import type { Activity } from './activity.ts';

@@ -1,4 +1,4 @@
-import { lengthOf } from '../../frame/reading/length.ts';
+import { formatLongDuration } from '../../text/duration.ts';
 import type { LostConnection } from './client-log.ts';
 
 /** @returns what became of a lost connection and its session, as sentences with a space before each; nothing if the log doesn't say. */
@@ -7,7 +7,8 @@ export function afterwards({ atMs, attempts, tried, session, backMs, backWith, e
   const outcome = all('refused') ? 'was refused' : all('silent') ? 'no server answered' : 'failed';
   const times = tried === 1 ? 'once more' : `${tried} more times`;
   const ran = tried === 0 ? '' : ` Your process was running: it tried ${times}, and ${outcome}.`;
-  const later = (untilMs: number) => (untilMs > atMs ? `, ${lengthOf(untilMs - atMs)} after the connection broke` : '');
+  const later = (untilMs: number) =>
+    untilMs > atMs ? `, ${formatLongDuration(untilMs - atMs)} after the connection broke` : '';
   if (expiry?.by === 'client') return `${ran} ${ownVerdict(expiry.text, expiry.silentMs)}`;
   if (expiry) return `${ran} The session expired before it reached a server again${later(expiry.atMs)}.`;
   if (backMs !== undefined && backWith !== session) return `${ran} It went on with another session${later(backMs)}.`;

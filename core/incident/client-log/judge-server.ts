@@ -1,4 +1,4 @@
-import { lengthOf } from '../../frame/reading/length.ts';
+import { formatLongDuration } from '../../text/duration.ts';
 import type { ClientLog, LossDiagnosis, Served } from './client-log.ts';
 
 /** Sessions that end this close to each other have one cause. */
@@ -11,7 +11,7 @@ export function judgeServer({ served, turnedAway, pauses }: ClientLog): LossDiag
   if (!last) return ofRefusal(turnedAway.at(-1));
   const { session, address, timeoutMs, hungUpMs, expiredMs } = last;
   const atOnce = ended.filter((session) => Math.abs(session.expiredMs! - expiredMs!) < togetherMs).length;
-  const silence = timeoutMs === undefined ? 'its whole session timeout' : lengthOf(timeoutMs);
+  const silence = timeoutMs === undefined ? 'its whole session timeout' : formatLongDuration(timeoutMs);
   const who = `${session}${address === undefined ? '' : ` (${address})`}`;
   const verdict = `ZooKeeper ended session ${who} because it hadn’t heard from the client for ${silence}.`;
   const pause = pauses.find(
@@ -32,7 +32,7 @@ export function judgeServer({ served, turnedAway, pauses }: ClientLog): LossDiag
       text: `${verdict} So ended ${atOnce} sessions at once: the server or the network was the cause, not one client.`,
     };
   if (hungUpMs !== undefined && hungUpMs <= expiredMs!) {
-    const earlier = hungUpMs < expiredMs! ? `${lengthOf(expiredMs! - hungUpMs)} earlier` : 'before';
+    const earlier = hungUpMs < expiredMs! ? `${formatLongDuration(expiredMs! - hungUpMs)} earlier` : 'before';
     return {
       ...rest,
       whose: 'unknown',

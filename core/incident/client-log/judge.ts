@@ -1,4 +1,4 @@
-import { lengthOf } from '../../frame/reading/length.ts';
+import { formatLongDuration } from '../../text/duration.ts';
 import { afterwards, ownVerdict } from './afterwards.ts';
 import type { ClientLog, ConnectionFailure, LossDiagnosis, LostConnection, Pause, LogInterval } from './client-log.ts';
 import { judgeServer } from './judge-server.ts';
@@ -57,7 +57,7 @@ function longest(losses: readonly LostConnection[]): LostConnection | undefined 
 function causeOf(loss: LostConnection, log: ClientLog): Cause {
   const pause = pauseAt(loss, log.pauses);
   if (pause) {
-    const length = lengthOf(pause.toMs - pause.fromMs);
+    const length = formatLongDuration(pause.toMs - pause.fromMs);
     return { whose: 'client', text: `Your own process stood still for ${length}. Its log says so: “${pause.text}”` };
   }
   if (loss.phase !== 'connected') return ofAttempt(loss);
@@ -93,7 +93,7 @@ function ofMeasuredSilence(loss: LostConnection, silentMs: number): Cause {
   const isLate = silentMs - limitMs > toleratedMs(grantedMs === undefined ? 0 : limitMs);
   const after = afterwards(loss);
   if (grantedMs !== undefined) {
-    const yours = `two thirds of your session timeout of ${lengthOf(grantedMs)}`;
+    const yours = `two thirds of your session timeout of ${formatLongDuration(grantedMs)}`;
     if (isLate) return { whose: 'client', text: `${silentMs} ms is more than ${yours}. ${stoodStill}${after}` };
     const text = `${silentMs} ms is ${yours}: the server or the network was silent.`;
     return { whose: 'ensemble', text: `${text}${after || ` ${notYourProcess}`}` };
@@ -108,14 +108,15 @@ function ofMeasuredSilence(loss: LostConnection, silentMs: number): Cause {
     };
   return {
     whose: 'unknown',
-    text: `${silentMs} ms is two thirds of ${lengthOf(timeoutMs)}. If that’s your session timeout, the server or the network was silent. If yours is shorter, your own process stood still, or the client was still looking for a server.${after}`,
+    text: `${silentMs} ms is two thirds of ${formatLongDuration(timeoutMs)}. If that’s your session timeout, the server or the network was silent. If yours is shorter, your own process stood still, or the client was still looking for a server.${after}`,
   };
 }
 
 /** Of libraries that don't say for how long they had heard nothing. */
 function ofSilence(loss: LostConnection, log: ClientLog): Cause {
   const { lateMs, limitMs, text } = loss;
-  const timeout = limitMs === undefined ? 'its session timeout' : `its session timeout of ${lengthOf(1.5 * limitMs)}`;
+  const timeout =
+    limitMs === undefined ? 'its session timeout' : `its session timeout of ${formatLongDuration(1.5 * limitMs)}`;
   const heard = /heartbeat/.test(text)
     ? 'A heartbeat got no answer in time.'
     : /Operation timeout|Nothing is received/.test(text)
@@ -123,7 +124,10 @@ function ofSilence(loss: LostConnection, log: ClientLog): Cause {
       : `Your client heard nothing for two thirds of ${timeout}, and hung up.`;
   const after = afterwards(loss);
   if (lateMs !== undefined && lateMs > toleratedMs(limitMs))
-    return { whose: 'client', text: `${heard} It noticed that ${lengthOf(lateMs)} late. ${stoodStill}${after}` };
+    return {
+      whose: 'client',
+      text: `${heard} It noticed that ${formatLongDuration(lateMs)} late. ${stoodStill}${after}`,
+    };
   // Nobody answered for long after that, either.
   if (loss.tried > 0) return { whose: 'ensemble', text: `${heard}${after}` };
   const proof = lateMs !== undefined ? 'was on time' : linesBefore(loss, log) === 'ran' ? 'went on logging' : undefined;
@@ -149,7 +153,7 @@ function ofAttempt(loss: LostConnection): Cause {
   const { why, silentMs, session } = loss;
   const within = `The client was trying to connect, and a server didn’t answer within ${silentMs} ms.`;
   const share = session?.timeoutMs
-    ? ` While it connects, each server gets only a share of your session timeout of ${lengthOf(session.timeoutMs)}.`
+    ? ` While it connects, each server gets only a share of your session timeout of ${formatLongDuration(session.timeoutMs)}.`
     : '';
   const text = silentMs === undefined ? refusals[why] : `${within}${share}`;
   const rest = afterwards(loss) || (why === 'denied' || why === 'tooLarge' ? '' : ` ${itWasRunning}`);
@@ -202,7 +206,7 @@ const suddenMs = ({ session }: LostConnection) => (session?.timeoutMs ?? 4500) /
  * @param sinceMs from the end of the connection to the news that the session was over; NaN if the lines have no times.
  */
 function ofSuddenEnd(loss: LostConnection, sinceMs: number, log: ClientLog): Cause {
-  const soon = sinceMs > 0 ? ` ${lengthOf(sinceMs)} later` : '';
+  const soon = sinceMs > 0 ? ` ${formatLongDuration(sinceMs)} later` : '';
   const expired = `The connection broke, and${soon} the session had already expired.`;
   if (sinceMs > suddenMs(loss))
     return { whose: 'unknown', text: `The connection was lost.${afterwards(loss)} ${cannotTell}` };

@@ -1,5 +1,5 @@
 import { type RunView, stepsOf } from '../../frame/figure/run.ts';
-import { nameOf } from '../../frame/reading/participant.ts';
+import { nameOf } from '../../text/names.ts';
 import { pathsIn } from './participants.ts';
 import { holdingsAt, lockAddress, type Locks } from './locks-by-path.ts';
 import type { Participant } from './setup.ts';

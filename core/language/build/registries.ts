@@ -1,4 +1,4 @@
-import { nameOf } from '../../frame/reading/participant.ts';
+import { nameOf } from '../../text/names.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { lookup, registered } from '../../cast/registries.ts';
 import { harms } from '../../lanes/bands.ts';

@@ -1,7 +1,7 @@
 import type { Span } from '../../frame/figure/figure.ts';
 import { faultIntervals, type LaneOf } from '../../frame/figure/run.ts';
 import { during, ground, blank } from '../../frame/figure/spans.ts';
-import { nameOf } from '../../frame/reading/participant.ts';
+import { nameOf } from '../../text/names.ts';
 import { fencingNumbersOf, leasesOf } from '../../lanes/holdings.ts';
 import { serviceAddress } from './setup.ts';
 

@@ -1,5 +1,6 @@
+import { capitalize } from '../../text/sentence.ts';
 import type { BandOf, LaneOf, RunView } from '../../frame/figure/run.ts';
-import { nameOf } from '../../frame/reading/participant.ts';
+import { nameOf } from '../../text/names.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import type { Fault } from '../../scenario/faults.ts';
 import type { Cue, EnsembleSettings } from '../../scenario/scenario.ts';
@@ -166,7 +167,7 @@ export function serviceChanges<Does extends Change['does']>(
 /** Somebody or something that takes part: `The bank`, `Payments`. */
 export function called(name: string): string {
   const known = nameOf(name);
-  return known === name ? titled(name) : known.charAt(0).toUpperCase() + known.slice(1);
+  return known === name ? titled(name) : capitalize(known);
 }
 
 /** `report` → `The report`; a path stays what it is. */

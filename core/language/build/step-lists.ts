@@ -1,5 +1,5 @@
 import type { RunView, LaneOf } from '../../frame/figure/run.ts';
-import { nameOf } from '../../frame/reading/participant.ts';
+import { nameOf } from '../../text/names.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { errandMachine } from '../../machines/lock/errand.ts';
 import { lockMachine } from '../../machines/lock/lock.ts';

@@ -1,3 +1,4 @@
+import { capitalize } from '../../text/sentence.ts';
 import { asksMore, companyOf, familyOf, inOrder, isErrand, isLayered, pathsIn } from './participants.ts';
 import type { Family, StageOf } from './participants.ts';
 import type { Action } from '../parse/actions.ts';
@@ -183,8 +184,7 @@ function wrongWith(
       ...(other === actions[0] && { isApart: true }),
     }));
   if (other) return wrong(other.does === 'useKey' ? needs('pay') : `That doesn’t go with ${says}`);
-  if (actions[0]!.does !== family)
-    return wrong(`${says.charAt(0).toUpperCase()}${says.slice(1)} comes first, and then the rest`);
+  if (actions[0]!.does !== family) return wrong(`${capitalize(says)} comes first, and then the rest`);
   if (new Set(actions.map(({ does }) => does)).size < actions.length) return wrong('The same thing is said twice');
   const write = actionOf(actions, 'write');
   const leaseMs = actionOf(actions, 'take')?.leaseMs;

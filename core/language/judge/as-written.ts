@@ -1,4 +1,4 @@
-import { nameOf } from '../../frame/reading/participant.ts';
+import { nameOf } from '../../text/names.ts';
 
 /**
  * Lanes name an actor like a person: `Ana`, `billing 2`. But an author who wrote `billing-2` looks for that spelling.

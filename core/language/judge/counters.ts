@@ -1,5 +1,5 @@
-import { nameOf } from '../../frame/reading/participant.ts';
-import { durationOf } from '../../frame/reading/duration.ts';
+import { nameOf } from '../../text/names.ts';
+import { formatDuration } from '../../text/duration.ts';
 import { stepsOf, type RunView } from '../../frame/figure/run.ts';
 import type { Interval } from '../../frame/figure/spans.ts';
 import { breakerOf } from '../../lanes/breaker.ts';
@@ -53,7 +53,7 @@ function holdersAtOnce(run: RunView, stage: Setup, part: Interval): CountResult 
     const all = most.map(({ participant }) => nameOf(participant));
     const have = holds === 'election' ? 'lead' : permits > 1 ? 'have a permit' : 'have the lock';
     const who = all.length > 3 ? `${all.length}, from ${all[0]} to ${all.at(-1)},` : listed(all);
-    return { count: most.length, says: `${who} ${have} at ${durationOf(atMs)}`, atMs };
+    return { count: most.length, says: `${who} ${have} at ${formatDuration(atMs)}`, atMs };
   }
   const [wrong] = wrongOf(run, stage);
   if (wrong) {
@@ -61,7 +61,7 @@ function holdersAtOnce(run: RunView, stage: Setup, part: Interval): CountResult 
       (holder) => holder.fromMs >= wrong.fromMs - 1000 && holder.participant !== wrong.who,
     );
     const real = next
-      ? `only ${nameOf(next.participant)} ${has} from ${durationOf(next.fromMs)} on`
+      ? `only ${nameOf(next.participant)} ${has} from ${formatDuration(next.fromMs)} on`
       : `nobody else ${has}`;
     const says = `${real}: ${nameOf(wrong.who)} has lost it and doesn’t know that`;
     return { count: 1, says, atMs: wrong.fromMs, isClose: true };
@@ -69,9 +69,11 @@ function holdersAtOnce(run: RunView, stage: Setup, part: Interval): CountResult 
   const all = holdersOf(run, stage).filter(
     ({ participant }, at, { [at - 1]: before }) => participant !== before?.participant,
   );
-  const turns = all.slice(0, 3).map((holding) => `${nameOf(holding.participant)} from ${durationOf(holding.fromMs)}`);
+  const turns = all
+    .slice(0, 3)
+    .map((holding) => `${nameOf(holding.participant)} from ${formatDuration(holding.fromMs)}`);
   const [stray] = holds === 'lock' && stage.isGuarded !== false ? strayWrites(run, stage) : [];
-  const but = stray ? `. But ${nameOf(stray.who)} writes without it at ${durationOf(stray.atMs)}` : '';
+  const but = stray ? `. But ${nameOf(stray.who)} writes without it at ${formatDuration(stray.atMs)}` : '';
   return {
     count: 1,
     says: `only one at a time ${has}: ${turns.join(', ')}${but}`,
@@ -88,7 +90,7 @@ function workersAtOnce(run: RunView, { names }: Setup, part: Interval): CountRes
   const most = mostAtOnce(all, part);
   const last = most.at(-1);
   if (!last) return { count: 0, says: 'nobody is at work' };
-  const at = durationOf(last.fromMs);
+  const at = formatDuration(last.fromMs);
   const who = most.length > 3 ? `${most.length} of them` : listed(most.map(({ participant }) => nameOf(participant)));
   return most.length === 1
     ? { count: 1, says: 'only one at a time is at work' }
@@ -109,7 +111,7 @@ function jobs(run: RunView, stage: Setup, { fromMs, toMs }: Interval): CountResu
   const [first] = all;
   if (!first) return { count: 0, says: 'nobody comes to the end of the work' };
   const shown = all.slice(0, 3).map(({ who, atMs }, at) => {
-    return `${nameOf(who)} ${at === 0 ? 'has done the work ' : ''}at ${durationOf(atMs)}`;
+    return `${nameOf(who)} ${at === 0 ? 'has done the work ' : ''}at ${formatDuration(atMs)}`;
   });
   const more = all.length > 3 ? [`and ${all.length - 3} more`] : [];
   return { count: all.length, says: [...shown, ...more].join(', '), atMs: first.atMs };
@@ -128,7 +130,7 @@ function failedCalls(run: RunView, { names }: Setup, { fromMs, toMs }: Interval)
   const atMs = Math.min(...failed.map((call) => call.atMs));
   const but = refused.length > 0 ? `; the breaker refuses ${refused.length} of them` : '';
   const of = made.length === 1 ? 'the call fails' : `${failed.length} of ${made.length} calls fail, the first`;
-  return { count: failed.length, says: `${of} at ${durationOf(atMs)}${but}`, atMs };
+  return { count: failed.length, says: `${of} at ${formatDuration(atMs)}${but}`, atMs };
 }
 
 interface Asked {

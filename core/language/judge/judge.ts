@@ -1,3 +1,4 @@
+import { capitalize } from '../../text/sentence.ts';
 import type { RunView } from '../../frame/figure/run.ts';
 import type { Interval } from '../../frame/figure/spans.ts';
 import { holdersOf, timesOf, writesOf } from './happened.ts';
@@ -20,7 +21,7 @@ export interface Judgement {
 
 export function judge({ claim }: Pick<Expectation, 'claim'>, run: RunView, stage: Setup): Judgement {
   const { says, ...judgement } = judgementOf(claim, run, stage);
-  return { ...judgement, says: says.charAt(0).toUpperCase() + says.slice(1) };
+  return { ...judgement, says: capitalize(says) };
 }
 
 function judgementOf(claim: Assertion, run: RunView, stage: Setup): Judgement {

@@ -1,4 +1,4 @@
-import { nameOf } from '../../frame/reading/participant.ts';
+import { nameOf } from '../../text/names.ts';
 import { stepsOf, type RunView } from '../../frame/figure/run.ts';
 import type { Interval } from '../../frame/figure/spans.ts';
 import { breakerOf } from '../../lanes/breaker.ts';

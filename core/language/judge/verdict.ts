@@ -1,4 +1,5 @@
-import { nameOf } from '../../frame/reading/participant.ts';
+import { capitalize } from '../../text/sentence.ts';
+import { nameOf } from '../../text/names.ts';
 import { asWritten } from './as-written.ts';
 import { holdersOf, timesOf } from './happened.ts';
 import { things, type Counter } from '../parse/events.ts';
@@ -134,7 +135,7 @@ function unfinished(run: RunView, stage: Setup): Omit<Verdict, 'is'> | undefined
       };
 }
 
-const sentence = (says: string) => `${says.charAt(0).toUpperCase()}${says.slice(1)}.`;
+const sentence = (says: string) => `${capitalize(says)}.`;
 
 /** @returns what went wrong, in a sentence, and the claim that it does. */
 export function harmIn(

@@ -1,4 +1,5 @@
-import { durationOf } from '../../frame/reading/duration.ts';
+import { capitalize } from '../../text/sentence.ts';
+import { formatDuration } from '../../text/duration.ts';
 import type { RunView } from '../../frame/figure/run.ts';
 import type { Interval } from '../../frame/figure/spans.ts';
 import { inPlural, isPlural } from '../parse/form.ts';
@@ -16,7 +17,7 @@ export function saying(
   { who, does, path, isAgain, isState, count }: ScriptEvent,
   stage: Setup,
 ): { does: string; never: string } {
-  const name = count || who === 'somebody' ? who.charAt(0).toUpperCase() + who.slice(1) : called(who);
+  const name = count || who === 'somebody' ? capitalize(who) : called(who);
   const what = stage.written ? ` the ${stage.written.name}`.replace('the /', '/') : '';
   const words = {
     hold: stage.permits > 1 ? 'has a permit' : `has ${path ?? 'the lock'}`,
@@ -48,7 +49,7 @@ export function stretch({ fromMs, toMs }: Interval, { endMs }: RunView): string 
 
 /** An instant of the run: `22 s`, `850 ms`. */
 export function clock(atMs: number): string {
-  return durationOf(atMs);
+  return formatDuration(atMs);
 }
 
 /** An instant that is compared with a limit. Rounded, it might read like the limit, or like one on its other side. */

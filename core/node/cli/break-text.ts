@@ -2,7 +2,7 @@ import { breaking, type Broken } from '../../language/judge/breaking.ts';
 import { serviceOf } from '../../language/parse/services.ts';
 import { play } from '../../language/index.ts';
 import { verdictOf } from '../../language/judge/verdict.ts';
-import { formatCount } from '../../frame/figure/counted.ts';
+import { formatCount } from '../../text/count.ts';
 import { simulate } from '../../sim/simulate.ts';
 import { mistakeLines } from '../docs/report.ts';
 import { nameOfText, readText } from '../docs/text-file.ts';

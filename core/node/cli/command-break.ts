@@ -1,3 +1,4 @@
+import { capitalize } from '../../text/sentence.ts';
 import { findLesson } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
@@ -6,7 +7,7 @@ import type { Choices } from '../../../lessons/kit/run.ts';
 import { linkTo } from '../../../lessons/kit/run-link.ts';
 import { calmRun, subjectOf } from '../../../lessons/kit/subject.ts';
 import { wordsFor } from '../../../lessons/kit/trouble-words.ts';
-import { formatCount } from '../../frame/figure/counted.ts';
+import { formatCount } from '../../text/count.ts';
 import { formatDecision } from '../../scenario/decision.ts';
 import type { RunWithDecisions } from '../../search/attempts.ts';
 import { besides } from '../../search/besides.ts';
@@ -81,7 +82,7 @@ function pageOf({ lesson, choices, report, known, words }: Answer): string {
 function faultLines({ lesson, choices, words }: Omit<Answer, 'report' | 'known'>, found: Counterexample): string {
   const fault = found.troubles.map(words.happensWhen).join(', then ');
   return [
-    `${fault.charAt(0).toUpperCase()}${fault.slice(1)}: ${words.harm(found.harm)}.`,
+    `${capitalize(fault)}: ${words.harm(found.harm)}.`,
     `  ${commandFor(lesson, choices, found)}`,
     `  ${linkTo(lesson, withFault(choices, found))}\n`,
   ].join('\n');

@@ -1,4 +1,4 @@
-import { durationOf } from '../../frame/reading/duration.ts';
+import { formatDuration } from '../../text/duration.ts';
 import { timeIn } from '../../trace/time-in.ts';
 import { readClaim } from '../serve/trial/guard.ts';
 import { attempt, brokenIn, attemptHarm, type ProgramRun, type ProgramUnderTest } from '../serve/try/attempt.ts';
@@ -55,7 +55,7 @@ async function tryFaults(subject: ProgramUnderTest, limitMs: number, { json, out
   note('running it without faults');
   const { calm, action, faults } = await waitingFor('the first run', firstRun(subject, limitMs));
   const { tookMs } = calm.ended;
-  if (action !== undefined) note(`it took ${durationOf(tookMs)}, and ${action}`);
+  if (action !== undefined) note(`it took ${formatDuration(tookMs)}, and ${action}`);
   if (faults.length > 0) note(`running it with ${faults.length} faults, ${times} times each`);
 
   const tried: Tried[] = [];

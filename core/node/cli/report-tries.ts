@@ -1,6 +1,6 @@
 import { styleText } from 'node:util';
-import { counted } from '../../frame/figure/counted.ts';
-import { durationOf } from '../../frame/reading/duration.ts';
+import { counted } from '../../text/count.ts';
+import { formatDuration } from '../../text/duration.ts';
 import { readFault } from '../serve/trial/served-fault.ts';
 import { attemptHarm, type ProgramRun } from '../serve/try/attempt.ts';
 
@@ -69,7 +69,7 @@ function rangesIn(all: readonly Tried[]): string[] {
       return pause.moment === harmful.moment && pause.target === harmful.target && pause.broken === 0;
     });
     if (harmful.broken === 0 || !harmless || harmless.forMs! >= harmful.forMs!) return [];
-    const [from, to] = [harmless, harmful].map(({ forMs }) => durationOf(forMs!));
+    const [from, to] = [harmless, harmful].map(({ forMs }) => formatDuration(forMs!));
     return [`A pause gets too long somewhere between ${from} and ${to}.`];
   });
 }

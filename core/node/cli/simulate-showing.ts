@@ -1,5 +1,5 @@
 import type { Simulate } from '../../language/index.ts';
-import { formatCount } from '../../frame/figure/counted.ts';
+import { formatCount } from '../../text/count.ts';
 import { simulateInParts } from '../../sim/simulate-in-parts.ts';
 import type { Trace } from '../../trace/record.ts';
 import type { Progress } from './progress.ts';

@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import { formatCount } from '../../frame/figure/counted.ts';
+import { formatCount } from '../../text/count.ts';
 import { progress } from './progress.ts';
 
 /** How far a search is. */

@@ -1,4 +1,4 @@
-import { durationOf } from '../../frame/reading/duration.ts';
+import { formatDuration } from '../../text/duration.ts';
 import type { Ephemeral } from '../../incident/ephemeral.ts';
 import { capital, type NameOf, namesFromData, clientNamer } from '../../incident/names.ts';
 import { waitingIn } from '../../incident/calm-sentence.ts';
@@ -123,7 +123,7 @@ function cellsOf(
   ];
   if (connection) {
     const { address, timeoutMs, silentMs } = connection;
-    cells.push(`timeout ${durationOf(timeoutMs)}`, address, `last heard from ${durationOf(silentMs)} ago`);
+    cells.push(`timeout ${formatDuration(timeoutMs)}`, address, `last heard from ${formatDuration(silentMs)} ago`);
   } else if (connections.size > 0) cells.push('not connected to the servers given');
   return cells;
 }

@@ -4,7 +4,7 @@ import { reached } from '../../../core/check/verdict.ts';
 import type { Span } from '../../../core/frame/figure/figure.ts';
 import type { LaneOf } from '../../../core/frame/figure/run.ts';
 import { during } from '../../../core/frame/figure/spans.ts';
-import { durationOf } from '../../../core/frame/reading/duration.ts';
+import { formatDuration } from '../../../core/text/duration.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { pollerMachine } from '../../../core/machines/workload/poller.ts';
 import { kazoo28 } from '../../../core/machines/retry/kazoo-presets.ts';
@@ -126,7 +126,7 @@ function timedCalls(id: string, name: string, caller: string, knob: string): Lan
       const call = states[at - 1];
       if (call?.tone !== 'calls') return { ...span, says: '' };
       const what = span.tone === 'holds' ? 'answer' : 'error';
-      const took = durationOf(call.toMs - call.fromMs);
+      const took = formatDuration(call.toMs - call.fromMs);
       // One answer after another goes without saying.
       if (span.tone === 'holds' && states[at - 2]?.tone === 'holds') return span;
       return { ...span, label: `${what} after ${took}`, short: took };

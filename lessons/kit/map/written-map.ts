@@ -1,4 +1,5 @@
-import { nameOf } from '../../../core/frame/reading/participant.ts';
+import { capitalize } from '../../../core/text/sentence.ts';
+import { nameOf } from '../../../core/text/names.ts';
 import { timesOf } from '../../../core/language/judge/happened.ts';
 import { placeCalled } from '../../../core/language/parse/services.ts';
 import { play, type Played, type Simulate } from '../../../core/language/index.ts';
@@ -79,7 +80,7 @@ function remediesIn(text: string, told: Script, calm: Played): [title: string, t
   const names = told.casts.flatMap((cast) => cast.names);
   const titled = (sentence: string) => {
     const named = sentence.replace(/[\w-]+/g, (word) => (names.includes(word) ? nameOf(word) : word));
-    return named.charAt(0).toUpperCase() + named.slice(1);
+    return capitalize(named);
   };
   const timeoutMs = longerTimeoutOf(told, calm);
   const time = `${(timeoutMs ?? 0) / 1000} s`;

@@ -2,8 +2,8 @@
 
 import { toldOfCharge } from '../../../core/check/charged-once.ts';
 import { isComplete, stepsOf } from '../../../core/check/steps.ts';
-import { counted } from '../../../core/frame/figure/counted.ts';
-import { durationOf } from '../../../core/frame/reading/duration.ts';
+import { counted } from '../../../core/text/count.ts';
+import { formatDuration } from '../../../core/text/duration.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { lastWriteKept } from '../../clocks/checks.ts';
 import { told as serversAsTold } from '../../partial-failure/earlier/edition.ts';
@@ -113,6 +113,7 @@ export const lastWrite: OutcomeReader = (trace) => {
   if (goal.verdict === 'holds') return [note('well', 'yes', `${what} is kept.`)];
   if (goal.verdict === 'unknown') return [note('open', 'nothing is stored', 'Nothing is stored.')];
   if (goal.didNotOccur) return [note('harm', 'no, it never arrives', `${what} never reaches the store.`)];
-  const older = goal.unit === 'ms' && goal.measured ? `looks ${durationOf(goal.measured)} older` : 'doesn’t look newer';
+  const older =
+    goal.unit === 'ms' && goal.measured ? `looks ${formatDuration(goal.measured)} older` : 'doesn’t look newer';
   return [note('harm', `no, its stamp ${older}`, `${what} is written last, but it’s lost.`, timeOf(trace, goal))];
 };

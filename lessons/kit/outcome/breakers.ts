@@ -2,8 +2,8 @@
 
 import { breakerLife } from '../../../core/check/breaker-life.ts';
 import { outagesOf } from '../../../core/check/outages.ts';
-import { counted, formatCount } from '../../../core/frame/figure/counted.ts';
-import { durationOf } from '../../../core/frame/reading/duration.ts';
+import { counted, formatCount } from '../../../core/text/count.ts';
+import { formatDuration } from '../../../core/text/duration.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { closedWhileHung, opensOnlyWhenSick, stuckHalfOpen } from '../../circuit-breaker/checks.ts';
 import { at, timeOf, times, topic, type LessonFindings, type OutcomeNote, type OutcomeReader } from './note.ts';
@@ -29,7 +29,7 @@ export const breaker: OutcomeReader = (trace, judged) => {
 
 function stuck(trace: Trace): OutcomeNote[] {
   const { verdict, measured = 0 } = stuckHalfOpen(noticesMs)(trace);
-  const answer = `yes, ${durationOf(measured)} after the service is back`;
+  const answer = `yes, ${formatDuration(measured)} after the service is back`;
   const heading = 'The service is back, but the breaker stays half-open for good.';
   return verdict === 'holds' ? [topic('stuck', 'Still half-open')('harm', answer, heading)] : [];
 }
@@ -52,9 +52,9 @@ function deaf(trace: Trace, { goal }: LessonFindings): OutcomeNote[] {
   const note = topic('deaf', 'Outage noticed');
   const hung = closedWhileHung(noticesMs)(trace);
   const atMs = outagesOf(trace, 'service')[0]?.fromMs;
-  const closed = `The service hangs for ${durationOf(hung.measured ?? 0)} without the breaker opening.`;
+  const closed = `The service hangs for ${formatDuration(hung.measured ?? 0)} without the breaker opening.`;
   if (hung.verdict === 'holds') return [note('harm', 'no', closed, timeOf(trace, hung))];
-  const after = goal.measured === undefined ? undefined : durationOf(goal.measured);
+  const after = goal.measured === undefined ? undefined : formatDuration(goal.measured);
   if (goal.verdict !== 'broken') return after && goal.measured! > 0 ? [note('well', `after ${after}`)] : [];
   if (after) return [note('harm', `only after ${after}`, `The breaker takes ${after} to notice the outage.`, atMs)];
   const isOutage = !breakerLife(trace).some(({ seq, to }) => seq === goal.records?.[0] && to === 'open');

@@ -4,8 +4,8 @@ import { handedOn, handoversOf, heldWhileHung } from '../../../core/check/handed
 import { endOf, placesOf } from '../../../core/check/places.ts';
 import { isComplete, stepsInto, stepsOf } from '../../../core/check/steps.ts';
 import { lateWritesIn } from '../../../core/check/writes-in-order.ts';
-import { counted, formatCount } from '../../../core/frame/figure/counted.ts';
-import { roughly } from '../../../core/frame/reading/duration.ts';
+import { counted, formatCount } from '../../../core/text/count.ts';
+import { formatRoughDuration } from '../../../core/text/duration.ts';
 import type { RecordOf } from '../../../core/trace/record.ts';
 import { keptWhileAlive } from '../../dead-holder/checks.ts';
 import { lostUpdatesIn, requestsATurn, wokenAtOnce } from '../../lock-recipe/checks.ts';
@@ -68,7 +68,7 @@ export const handover: OutcomeReader = (trace, { goal, inTime }) => {
   const note = topic('handover', 'Longest wait for an unused lock');
   const [longest] = handoversOf(trace).toSorted((a, b) => b.freeMs - a.freeMs);
   if (!longest || longest.freeMs === 0) return [];
-  const [name, length, { atMs }] = [who(longest.to.who), roughly(longest.freeMs), longest.to.heard!];
+  const [name, length, { atMs }] = [who(longest.to.who), formatRoughDuration(longest.freeMs), longest.to.heard!];
   if (inTime.verdict !== 'broken' || !inTime.records)
     return [note('well', length, `The lock passes to ${name} in ${length}.`, atMs)];
   const isTooLong = goal.verdict === 'broken' && goal.records?.[0] === longest.to.heard!.seq;

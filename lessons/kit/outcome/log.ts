@@ -1,5 +1,5 @@
 import { stepsOf } from '../../../core/check/steps.ts';
-import { counted } from '../../../core/frame/figure/counted.ts';
+import { counted } from '../../../core/text/count.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { at, inWords, share, stepsWith, topic, who, type OutcomeNote, type OutcomeReader } from './note.ts';

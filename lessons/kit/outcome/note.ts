@@ -1,8 +1,9 @@
+import { capitalize } from '../../../core/text/sentence.ts';
 import { isComplete } from '../../../core/check/steps.ts';
 import type { Finding } from '../../../core/check/verdict.ts';
-import { counted, formatCount } from '../../../core/frame/figure/counted.ts';
-import { durationOf } from '../../../core/frame/reading/duration.ts';
-import { whoIs } from '../../../core/frame/reading/participant.ts';
+import { counted, formatCount } from '../../../core/text/count.ts';
+import { formatDuration } from '../../../core/text/duration.ts';
+import { whoIs } from '../../../core/text/names.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { RecordOf, Trace } from '../../../core/trace/record.ts';
 import type { OutcomeFact } from './outcome.ts';
@@ -24,14 +25,14 @@ export function topic(id: string, label: string) {
     id,
     says: `${label}: ${answer}`,
     is,
-    ...(heading !== undefined && { heading: heading.charAt(0).toUpperCase() + heading.slice(1) }),
+    ...(heading !== undefined && { heading: capitalize(heading) }),
     ...(atMs !== undefined && { atMs: Math.round(atMs) }),
   });
 }
 
 /** @returns `at 22 s`. */
 export function at(atMs: number): string {
-  return `at ${durationOf(atMs)}`;
+  return `at ${formatDuration(atMs)}`;
 }
 
 /** @returns the time of the first record that shows a finding. A trace may have gaps, so `seq` is no index. */

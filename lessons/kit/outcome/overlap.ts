@@ -1,6 +1,6 @@
 import { killed } from '../../../core/check/steps.ts';
 import type { Interval } from '../../../core/frame/figure/spans.ts';
-import { roughly } from '../../../core/frame/reading/duration.ts';
+import { formatRoughDuration } from '../../../core/text/duration.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { worthNamingMs } from '../../../core/lanes/bands.ts';
 import { no, times, topic, type OutcomeNote } from './note.ts';
@@ -18,7 +18,7 @@ export function overlap(trace: Trace, label: string, machine: string, state: str
   const shown = all.filter(({ fromMs, toMs }) => toMs - fromMs >= worthNamingMs);
   const [first] = shown;
   if (!first) return all[0] ? note('plain', 'only for a moment', undefined, all[0].fromMs) : no(trace, note);
-  const longest = roughly(Math.max(...shown.map(({ fromMs, toMs }) => toMs - fromMs)));
+  const longest = formatRoughDuration(Math.max(...shown.map(({ fromMs, toMs }) => toMs - fromMs)));
   const answer = shown.length === 1 ? `yes, for ${longest}` : `${times(shown.length)}, for up to ${longest}`;
   return note('open', answer, undefined, first.fromMs);
 }

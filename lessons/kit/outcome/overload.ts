@@ -2,8 +2,8 @@
 
 import { callsOf, type CallMade } from '../../../core/check/calls-of.ts';
 import { stepsInto, stepsOf } from '../../../core/check/steps.ts';
-import { counted, formatCount } from '../../../core/frame/figure/counted.ts';
-import { durationOf } from '../../../core/frame/reading/duration.ts';
+import { counted, formatCount } from '../../../core/text/count.ts';
+import { formatDuration } from '../../../core/text/duration.ts';
 import { callsForOne, noneForNobody } from '../../retry-storm/checks.ts';
 import { neverThrottled } from '../../timing-not-load/checks.ts';
 import { at, share, stepsWith, timeOf, times, topic, type OutcomeNote, type OutcomeReader } from './note.ts';
@@ -42,11 +42,11 @@ export function calls(callers: RegExp, patience: number | string): OutcomeReader
 const longestOf = (made: readonly CallMade[]) => made.reduce((a, b) => (tookMs(b) > tookMs(a) ? b : a));
 
 function waits(made: readonly CallMade[], patienceMs: number): OutcomeNote[] {
-  const limit = `longer than ${durationOf(patienceMs)}`;
+  const limit = `longer than ${formatDuration(patienceMs)}`;
   const note = topic('late', `Waited ${limit}`);
   const late = made.filter((call) => tookMs(call) > patienceMs);
   const slowest = longestOf(made);
-  const length = `${durationOf(tookMs(slowest))}${slowest.settled ? '' : ', and no answer'}`;
+  const length = `${formatDuration(tookMs(slowest))}${slowest.settled ? '' : ', and no answer'}`;
   const longest = topic('longest', 'Longest wait')('plain', length);
   if (late.length === 0) return [note('well', 'nobody'), longest];
   const firstMs = late.reduce((first, { asked }) => Math.min(first, asked.atMs), Infinity) + patienceMs;
@@ -61,11 +61,11 @@ function overdue(made: readonly CallMade[], deadlineMs: number): OutcomeNote[] {
   const note = topic('late', 'Deadline missed');
   const late = made.filter((call) => tookMs(call) > deadlineMs + graceMs);
   const slowest = longestOf(made);
-  const length = durationOf(tookMs(slowest));
+  const length = formatDuration(tookMs(slowest));
   const longest = topic('longest', 'Longest call')('plain', length);
   if (late.length === 0) return [note('well', 'no', 'Every call returns by its deadline.'), longest];
   const what = slowest.settled ? `takes ${length}` : `hasn’t returned after ${length}`;
-  const heading = `A call with a deadline of ${durationOf(deadlineMs)} ${what}.`;
+  const heading = `A call with a deadline of ${formatDuration(deadlineMs)} ${what}.`;
   return [note('harm', times(late.length), heading, late[0]!.asked.atMs + deadlineMs), longest];
 }
 
@@ -130,7 +130,7 @@ export const neighbours: OutcomeReader = (trace, { goal, inTime }) => {
       : pages('well', 'none', 'The shop serves every page.');
   if (inTime.measured === undefined) return [served];
   const task = topic('new-task', 'The new task waits');
-  const length = durationOf(inTime.measured);
+  const length = formatDuration(inTime.measured);
   if (inTime.verdict === 'holds') return [served, task('plain', length)];
   return [served, task('open', `at least ${length}`, `The new task waits for at least ${length}.`)];
 };

@@ -3,7 +3,7 @@
 import { registeredInVain } from '../../../core/check/found-in-the-end.ts';
 import { stepsInto } from '../../../core/check/steps.ts';
 import type { Trace } from '../../../core/trace/record.ts';
-import { durationOf } from '../../../core/frame/reading/duration.ts';
+import { formatDuration } from '../../../core/text/duration.ts';
 import { at, inWords, no, stepsWith, timeOf, topic, who, type OutcomeReader } from './note.ts';
 
 /** By ZooKeeper's records where the trace has them: a client may be told much later, or never. */
@@ -47,7 +47,7 @@ export const found: OutcomeReader = (trace, { goal }) => {
   if (atMs === undefined) return [note('harm', 'no, she was never listed', 'Nobody ever finds Ana.')];
   const isUnaware = registeredInVain(trace).verdict === 'holds';
   const heading = isUnaware
-    ? `Ana is running, but nobody finds her after ${durationOf(atMs)}.`
+    ? `Ana is running, but nobody finds her after ${formatDuration(atMs)}.`
     : `Ana drops off the list ${at(atMs)}, for good.`;
   return [note('harm', `no, her entry is deleted ${at(atMs)}`, heading, atMs)];
 };

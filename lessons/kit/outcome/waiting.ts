@@ -1,7 +1,7 @@
 /** What became of Bo, who waited for somebody that hung. */
 
 import { stepsInto } from '../../../core/check/steps.ts';
-import { roughly } from '../../../core/frame/reading/duration.ts';
+import { formatRoughDuration } from '../../../core/text/duration.ts';
 import { boGetsHisTurn, patienceMs } from '../../dead-holder/checks.ts';
 import { at, topic, type OutcomeReader } from './note.ts';
 
@@ -12,7 +12,14 @@ export const turnSpoiled: OutcomeReader = (trace, { goal }) => {
   if (!got || goal.verdict !== 'broken' || verdict !== 'broken') return [];
   const note = topic('turn', 'Bo’s turn');
   if (measured <= patienceMs) return [note('harm', 'cut short', 'Bo gets the lock, but doesn’t finish his work.')];
-  return [note('harm', `after ${roughly(measured)}`, `Bo waits ${roughly(measured)} for the lock.`, got.atMs)];
+  return [
+    note(
+      'harm',
+      `after ${formatRoughDuration(measured)}`,
+      `Bo waits ${formatRoughDuration(measured)} for the lock.`,
+      got.atMs,
+    ),
+  ];
 };
 
 export const customerLeaves: OutcomeReader = (trace) =>

@@ -1,6 +1,6 @@
 /** Whether a program that follows a setting has its latest value. */
 
-import { durationOf } from '../../../core/frame/reading/duration.ts';
+import { formatDuration } from '../../../core/text/duration.ts';
 import { at, timeOf, topic, type OutcomeReader } from './note.ts';
 
 export const latestPrice: OutcomeReader = (trace, { goal, inTime }) => {
@@ -12,6 +12,6 @@ export const latestPrice: OutcomeReader = (trace, { goal, inTime }) => {
   const atMs = timeOf(trace, inTime);
   if (atMs === undefined) return [note('open', 'the run doesn’t show it', 'The run doesn’t show Ana a new price.')];
   if (inTime.verdict === 'holds') return [note('well', `yes, ${at(atMs)}`, 'Ana has the new price.', atMs)];
-  const late = `${durationOf(inTime.measured ?? 0)} late`;
+  const late = `${formatDuration(inTime.measured ?? 0)} late`;
   return [note('open', `yes, ${late}`, `Ana learns the new price ${late}.`, atMs)];
 };

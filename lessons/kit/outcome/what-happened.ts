@@ -1,6 +1,6 @@
 import { isComplete, stepsOf } from '../../../core/check/steps.ts';
 import type { Finding } from '../../../core/check/verdict.ts';
-import { counted, formatCount } from '../../../core/frame/figure/counted.ts';
+import { counted, formatCount } from '../../../core/text/count.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { ordersIn } from '../../idempotency/lesson.ts';
 import type { Lesson, StoryLesson } from '../lesson.ts';

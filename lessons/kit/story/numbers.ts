@@ -9,7 +9,7 @@
  *     {~ bo-takes-the-lock}                   rounded to whole seconds
  *     {danger/perSecond}                      between which values the fifty runs differ: 2 to 6 calls a second
  */
-import { formatCount, withUnit } from '../../../core/frame/figure/counted.ts';
+import { formatCount, withUnit } from '../../../core/text/count.ts';
 
 import type { Trace } from '../../../core/trace/record.ts';
 import { recordOf } from './events.ts';

@@ -1,4 +1,4 @@
-import { counted } from '../../../core/frame/figure/counted.ts';
+import { counted } from '../../../core/text/count.ts';
 import { isComplete, oncePerTrace } from '../../../core/check/steps.ts';
 import type { Check } from '../../../core/check/verdict.ts';
 import type { Typed } from '../../../core/trace/record.ts';

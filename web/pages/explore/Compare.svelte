@@ -1,7 +1,7 @@
 <!-- Two runs on one time axis, and where they part: two variants, a branch and the run that it left, a run and a recorded real one. -->
 <script lang="ts">
   import { divergenceOf } from '../../../core/frame/branches/divergence.ts';
-  import { clockText } from '../../../core/frame/reading/duration.ts';
+  import { formatClock } from '../../../core/text/duration.ts';
   import type { TraceIndex } from '../../../core/frame/trace-index.ts';
   import { besideOf, type RunAddress } from '../../address/address.ts';
   import { wordsOfAll } from '../../branches/decisions.ts';
@@ -59,7 +59,7 @@
   <div class="parting">
     {#if divergence}
       {@const { atMs, sentence } = divergence}
-      <p><b>They part at {clockText(atMs, atMs)}.</b> {sentence}</p>
+      <p><b>They part at {formatClock(atMs, atMs)}.</b> {sentence}</p>
       <button type="button" disabled={nowMs === atMs} onclick={() => onseek(atMs)}>Go there</button>
     {:else if other}
       <p>Both are the same from beginning to end.</p>

@@ -1,6 +1,6 @@
 <!-- What came of the run, and in a line below it what the reader did or can do. -->
 <script lang="ts">
-  import { durationOf } from '../../../core/frame/reading/duration.ts';
+  import { formatDuration } from '../../../core/text/duration.ts';
   import { isSet } from '../../../lessons/extras/playground/set.ts';
   import type { RunAddress } from '../../address/address.ts';
   import { actionText, lastChange, lastingOf } from '../../branches/decisions.ts';
@@ -50,7 +50,7 @@
   {:else if found}
     <p class="hint no-print">
       {#if visit.isCut}
-        The run up to {durationOf(player.atMs)}.
+        The run up to {formatDuration(player.atMs)}.
         <button type="button" onclick={() => andBack(visit.showAll)}>Show all of it</button>
       {:else if run.beside}
         Two runs on one axis.

@@ -1,6 +1,6 @@
 <!-- What happens in the run at the chosen spot, in a sentence and as its figure. -->
 <script lang="ts">
-  import { durationOf } from '../../../core/frame/reading/duration.ts';
+  import { formatDuration } from '../../../core/text/duration.ts';
   import type { Atlas } from '../../../lessons/kit/map/atlas.ts';
   import { knobsAt } from '../../../lessons/kit/map/danger-map.ts';
   import { harmAt, type Survey } from '../../../lessons/kit/map/survey.ts';
@@ -16,7 +16,7 @@
 
   function sayOf({ spot }: SelectedRun): string {
     const knobs = knobsAt(atlas, spot);
-    return atlas.spot.replace(/\{(\w+)\}/g, (_, knob: string) => durationOf(knobs[knob]!));
+    return atlas.spot.replace(/\{(\w+)\}/g, (_, knob: string) => formatDuration(knobs[knob]!));
   }
 
   function endingOf({ isHarmed, sheet, spot }: SelectedRun): string {

@@ -1,6 +1,6 @@
 <!-- Above the strokes: what their colours mean, what differs from left to right, and that they can be pressed. -->
 <script lang="ts">
-  import { durationOf } from '../../../core/frame/reading/duration.ts';
+  import { formatDuration } from '../../../core/text/duration.ts';
   import type { Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
   import type { RemediesBeat } from '../../../lessons/kit/story/story.ts';
 
@@ -12,7 +12,7 @@
   );
   const ends = $derived(
     [strokes[0], strokes.at(-1)].map(
-      (stroke) => stroke && (danger.isTime ? durationOf(stroke.danger) : String(stroke.danger)),
+      (stroke) => stroke && (danger.isTime ? formatDuration(stroke.danger) : String(stroke.danger)),
     ),
   );
   const groups = $derived(

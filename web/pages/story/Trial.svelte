@@ -2,7 +2,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { planOf } from '../../../core/frame/figure/plan.ts';
-  import { durationOf } from '../../../core/frame/reading/duration.ts';
+  import { formatDuration } from '../../../core/text/duration.ts';
   import type { Offer } from '../../../lessons/kit/story/story.ts';
   import Figure from '../../figure/Figure.svelte';
   import { settingText } from '../../views/knobs/setting-text.ts';
@@ -18,7 +18,7 @@
 
   const grips = $derived(
     trial.grips.map((grip, _, all) => {
-      const label = durationOf(grip.valueMs);
+      const label = formatDuration(grip.valueMs);
       const named = all.length > 1 ? { named: settingText(grip.label, label) } : {};
       return { ...grip, id: grip.knob, name: grip.label, label, ...named };
     }),

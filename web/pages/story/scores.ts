@@ -1,4 +1,4 @@
-import { roughly } from '../../../core/frame/reading/duration.ts';
+import { formatRoughDuration } from '../../../core/text/duration.ts';
 import type { Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
 
 export function wellIn(strokes: readonly Stroke[]): number {
@@ -16,7 +16,7 @@ export function medianOf(strokes: readonly Stroke[]): string {
   const costs = strokes.flatMap(({ cost }) => cost ?? []).sort((a, b) => a.amount - b.amount);
   const median = costs[Math.floor(costs.length / 2)];
   if (!median || costs.length < strokes.length) return '';
-  return median.unit === 'ms' ? `in ${roughly(median.amount)}` : `${median.amount} ${median.unit}`;
+  return median.unit === 'ms' ? `in ${formatRoughDuration(median.amount)}` : `${median.amount} ${median.unit}`;
 }
 
 /** @returns how long a late run took, where the lesson measures that. */

@@ -1,5 +1,5 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
-import { durationOf } from '../../../core/frame/reading/duration.ts';
+import { formatDuration } from '../../../core/text/duration.ts';
 import { isWanted, type KnobGrip, type Offer, type Story, type ReaderTurn } from '../../../lessons/kit/story/story.ts';
 import type { RunJob } from '../../run/job.ts';
 import { createStandingWorker } from '../../run/standing-worker.ts';
@@ -158,8 +158,8 @@ export function createTrial(story: Story, turn: ReaderTurn) {
 /** @returns how the reader's own try differs from what was found, as a sentence to append. */
 function compared(ownMs: number | undefined, foundMs: number): string {
   if (ownMs === undefined || ownMs === foundMs) return '';
-  const by = durationOf(Math.abs(ownMs - foundMs));
-  return ` Your ${durationOf(ownMs)} was ${by} ${ownMs > foundMs ? 'more than it takes' : 'short'}.`;
+  const by = formatDuration(Math.abs(ownMs - foundMs));
+  return ` Your ${formatDuration(ownMs)} was ${by} ${ownMs > foundMs ? 'more than it takes' : 'short'}.`;
 }
 
 /** The offers that a reader has taken, and where the knobs stand. */

@@ -1,7 +1,7 @@
 <!-- Looks for the smallest fault that breaks the reader’s run, and puts the run with it in its place. -->
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { formatCount } from '../../../core/frame/figure/counted.ts';
+  import { formatCount } from '../../../core/text/count.ts';
   import type { Sought } from './look-through.ts';
 
   interface Props {

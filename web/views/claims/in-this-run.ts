@@ -1,5 +1,5 @@
-import { withUnit } from '../../../core/frame/figure/counted.ts';
-import { durationOf } from '../../../core/frame/reading/duration.ts';
+import { withUnit } from '../../../core/text/count.ts';
+import { formatDuration } from '../../../core/text/duration.ts';
 import type { ClaimFinding } from '../../run/job.ts';
 
 const words = { holds: 'So it was', broken: 'Not so', unknown: 'It can’t be told' };
@@ -13,5 +13,5 @@ export function inThisRun({ verdict, didNotOccur, measured, expected, unit }: Cl
 
 function amount(value: number, unit = ''): string {
   const maximumFractionDigits = value < 10 ? 2 : 0;
-  return unit === 'ms' ? durationOf(value) : withUnit(value.toLocaleString('en', { maximumFractionDigits }), unit);
+  return unit === 'ms' ? formatDuration(value) : withUnit(value.toLocaleString('en', { maximumFractionDigits }), unit);
 }

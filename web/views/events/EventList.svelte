@@ -1,6 +1,6 @@
 <!-- The run in sentences: the source of truth, of which the figure is the picture. -->
 <script lang="ts">
-  import { clockText } from '../../../core/frame/reading/duration.ts';
+  import { formatClock } from '../../../core/text/duration.ts';
   import type { Moment } from '../../../core/frame/narration/moments.ts';
   import type { Chain } from '../../../core/frame/narration/why.ts';
   import Why from '../why/Why.svelte';
@@ -27,7 +27,7 @@
   const shown = $derived(isFull ? moments : chiefOf(moments, isHarm));
   const current = $derived(nowMs === null ? undefined : shown.findLast(({ atMs }) => atMs <= nowMs));
   const timeOf = (atMs: number) =>
-    isFull || atMs < 1000 ? clockText(atMs, moments.at(-1)?.atMs) : `${Number((atMs / 1000).toFixed(1))} s`;
+    isFull || atMs < 1000 ? formatClock(atMs, moments.at(-1)?.atMs) : `${Number((atMs / 1000).toFixed(1))} s`;
 
   /** Keeps the current row on view, and one on either side of it; the page stays where it is. */
   function keepOnView({ offsetTop: top, offsetHeight: height, parentElement: list }: HTMLElement): void {

@@ -1,4 +1,4 @@
-import { withUnit } from '../../../core/frame/figure/counted.ts';
+import { withUnit } from '../../../core/text/count.ts';
 import type { Knob } from '../../../lessons/kit/knobs.ts';
 
 /** @returns the unit in which a knob is shown, and how many of its own make one: long times are in seconds. */

@@ -1,7 +1,7 @@
 <!-- A lane for each who takes part, and the messages between them, over one stretch of the run. -->
 <script lang="ts">
-  import { clockText } from '../../../core/frame/reading/duration.ts';
-  import { nameOf } from '../../../core/frame/reading/participant.ts';
+  import { formatClock } from '../../../core/text/duration.ts';
+  import { nameOf } from '../../../core/text/names.ts';
   import { windowOf } from '../../../core/frame/views/lanes.ts';
   import type { ViewProps } from '../registry.ts';
   import { gesturesOn } from './gestures.ts';
@@ -50,7 +50,7 @@
     width={placing.width}
     height={placing.height}
     role="img"
-    aria-label="Messages between lanes, from {clockText(view.fromMs)} to {clockText(view.toMs)}"
+    aria-label="Messages between lanes, from {formatClock(view.fromMs)} to {formatClock(view.toMs)}"
     onclick={seek}
     onpointermove={point}
     onpointerleave={() => (pointer = null)}
@@ -71,7 +71,7 @@
       <path d={line(placing.x(nowMs))} class="now" />
     </g>
   </svg>
-  <span class="pill" style:left="{Math.min(placing.width - 36, Math.max(36, now))}px">{clockText(nowMs)}</span>
+  <span class="pill" style:left="{Math.min(placing.width - 36, Math.max(36, now))}px">{formatClock(nowMs)}</span>
   <ul aria-label="Lanes">
     {#each rows as row, i (row)}
       <li class:above={!placing.isWide} style:top="{placing.across(i) - (placing.isWide ? 20 : 44)}px" data-node={row}>

@@ -1,7 +1,7 @@
 <!-- Who said what to whom around now, and what each did meanwhile. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { nameOf } from '../../../core/frame/reading/participant.ts';
+  import { nameOf } from '../../../core/text/names.ts';
   import type { ViewProps } from '../registry.ts';
   import Lanes from './Lanes.svelte';
   import { stretchAround, type TimeWindow } from './placing.ts';

@@ -1,7 +1,7 @@
 <!-- One machine of the participant that is selected: its states as boxes, what it may hear as rows. -->
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
-  import { byName, nameOf } from '../../../core/frame/reading/participant.ts';
+  import { byName, nameOf } from '../../../core/text/names.ts';
   import { machineOf, participantOf } from '../../../core/trace/participant-of.ts';
   import { chartAt, eventWord, leavesOf, type Chart, type RowNow } from '../../../core/frame/views/statechart.ts';
   import { lifeAt, nextInto } from '../../../core/frame/views/statechart-life.ts';

@@ -1,6 +1,6 @@
 <!-- What a machine may hear now and where that would lead; a wait fills. A row in hand previews the state that it leads to. -->
 <script lang="ts">
-  import { durationOf } from '../../../core/frame/reading/duration.ts';
+  import { formatDuration } from '../../../core/text/duration.ts';
   import type { ChartNow, RowNow } from '../../../core/frame/views/statechart.ts';
   import { fit } from './fit.ts';
   import { plainly } from './plainly.ts';
@@ -45,7 +45,7 @@
           <span class="unseen">leads to</span><span aria-hidden="true">→</span>
           {targetOf(each)}
           {#if each.dueMs !== null}
-            <small>{each.dueMs > nowMs ? `in ${durationOf(each.dueMs - nowMs)}` : 'due'}</small>
+            <small>{each.dueMs > nowMs ? `in ${formatDuration(each.dueMs - nowMs)}` : 'due'}</small>
           {/if}
         </span>
         {#if each.part !== null}

@@ -1,6 +1,6 @@
 <!-- The run as a bar to be scrubbed, with its decisive moments. -->
 <script lang="ts">
-  import { clockText } from '../../../core/frame/reading/duration.ts';
+  import { formatClock } from '../../../core/text/duration.ts';
   import type { Moment } from '../../../core/frame/narration/moments.ts';
   import type { Player } from '../../play/player.svelte.ts';
 
@@ -8,7 +8,7 @@
 
   const endMs = $derived(Math.max(1, player.endMs));
   const part = (atMs: number) => `${(100 * atMs) / endMs}%`;
-  const spoken = $derived(`${clockText(player.atMs)}${player.moment ? `: ${player.moment.caption}` : ''}`);
+  const spoken = $derived(`${formatClock(player.atMs)}${player.moment ? `: ${player.moment.caption}` : ''}`);
   const decisive = $derived(moments.filter((moment) => moment.decisive));
 
   /** As near as this to a decisive moment, as a part of the bar, a press means that very moment. */

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Moment } from '../../../core/frame/narration/moments.ts';
   import type { Player } from '../../play/player.svelte.ts';
-  import { clockText } from '../../../core/frame/reading/duration.ts';
+  import { formatClock } from '../../../core/text/duration.ts';
   import Scrubber from './Scrubber.svelte';
   import Steps from './Steps.svelte';
 
@@ -19,7 +19,7 @@
   <Steps {player} />
   <Scrubber {player} {moments} />
   <button type="button" class="what-if" title="What may happen next (w)" onclick={onwhatif}>What if …</button>
-  <output class="time mono" aria-label="Time">{clockText(player.atMs, player.endMs)}</output>
+  <output class="time mono" aria-label="Time">{formatClock(player.atMs, player.endMs)}</output>
 </div>
 <p aria-hidden="true">{player.moment?.caption ?? 'Nobody has begun.'}</p>
 

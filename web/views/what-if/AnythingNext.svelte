@@ -3,7 +3,7 @@
   import type { Cast } from '../../../core/frame/stage/cast.ts';
   import type { Flight } from '../../../core/frame/stage/messages.ts';
   import type { Due } from '../../../core/frame/views/statechart-life.ts';
-  import { whoIs } from '../../../core/frame/reading/participant.ts';
+  import { whoIs } from '../../../core/text/names.ts';
   import NextRows from './NextRows.svelte';
   import { flightRows, timerRows } from './options.ts';
 

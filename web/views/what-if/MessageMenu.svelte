@@ -1,9 +1,9 @@
 <!-- What may become of one message. -->
 <script lang="ts">
-  import { durationOf } from '../../../core/frame/reading/duration.ts';
+  import { formatDuration } from '../../../core/text/duration.ts';
   import type { Flight, Flights } from '../../../core/frame/stage/messages.ts';
   import type { Decision } from '../../../core/scenario/decision.ts';
-  import { whoIs } from '../../../core/frame/reading/participant.ts';
+  import { whoIs } from '../../../core/text/names.ts';
   import Amount from './Amount.svelte';
   import { messageOptions } from './options.ts';
   import OptionRow from './OptionRow.svelte';
@@ -21,9 +21,9 @@
   const when = $derived.by(() => {
     const { sentMs, endMs, lost } = flight;
     if (lost) return 'lost on its way';
-    if (endMs === null) return `sent ${durationOf(nowMs - sentMs)} ago`;
-    if (endMs <= nowMs) return `arrived ${durationOf(nowMs - endMs)} ago`;
-    return `arrives in ${durationOf(endMs - nowMs)}`;
+    if (endMs === null) return `sent ${formatDuration(nowMs - sentMs)} ago`;
+    if (endMs <= nowMs) return `arrived ${formatDuration(nowMs - endMs)} ago`;
+    return `arrives in ${formatDuration(endMs - nowMs)}`;
   });
 </script>
 

@@ -1,7 +1,7 @@
 <!-- The three things that a press on somebody's bar offers. -->
 <script lang="ts">
-  import { durationOf } from '../../../core/frame/reading/duration.ts';
-  import { whoIs } from '../../../core/frame/reading/participant.ts';
+  import { formatDuration } from '../../../core/text/duration.ts';
+  import { whoIs } from '../../../core/text/names.ts';
   import type { FaultDecision } from '../../../core/scenario/decision.ts';
   import { type FaultSettings, nodeOptions } from './options.ts';
 
@@ -37,7 +37,7 @@
   }
 </script>
 
-<h2 id="what-if"><b>{whoIs(name)}</b> at {durationOf(chosen.fromMs)}</h2>
+<h2 id="what-if"><b>{whoIs(name)}</b> at {formatDuration(chosen.fromMs)}</h2>
 <div role="menu" tabindex="-1" aria-labelledby="what-if" {onkeydown}>
   {#each items as { text, more, decisions }, i (text)}
     <button type="button" role="menuitem" onclick={() => ondecide(decisions)}>

@@ -1,8 +1,8 @@
 import { type Flight, type Flights, flightsBetween } from '../../../core/frame/stage/messages.ts';
 import type { MessageFault, FaultDecision } from '../../../core/scenario/decision.ts';
 import { wordsOfMessage } from '../../branches/decisions.ts';
-import { byName, whoIs } from '../../../core/frame/reading/participant.ts';
-import { durationOf } from '../../../core/frame/reading/duration.ts';
+import { byName, whoIs } from '../../../core/text/names.ts';
+import { formatDuration } from '../../../core/text/duration.ts';
 import type { Due } from '../../../core/frame/views/statechart-life.ts';
 import type { TraceIndex } from '../../../core/frame/trace-index.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
@@ -189,7 +189,7 @@ export function timerRows(timers: readonly Due[], nowMs: number, onseek: (atMs: 
     what,
     // What has one machine needs no name for it.
     whose: machine === who ? `of ${whoIs(who)}` : `${whoIs(who)}’s ${machine}`,
-    when: dueMs > nowMs ? `in ${durationOf(dueMs - nowMs)}` : 'overdue',
+    when: dueMs > nowMs ? `in ${formatDuration(dueMs - nowMs)}` : 'overdue',
     disabled: dueMs <= nowMs,
     onpress: () => onseek(dueMs),
   }));
@@ -202,7 +202,7 @@ export function flightRows(flights: readonly Flight[], nowMs: number, onmessage:
     key: String(seq),
     what: label,
     whose: `${whoIs(from)} → ${whoIs(to)}`,
-    when: endMs === null ? '' : `in ${durationOf(Math.max(0, endMs - nowMs))}`,
+    when: endMs === null ? '' : `in ${formatDuration(Math.max(0, endMs - nowMs))}`,
     onpress: () => onmessage(seq),
   }));
 }

@@ -1,6 +1,6 @@
 <!-- What brought a record about, from its first cause on, and what it brought about next. Each line goes to its instant. -->
 <script lang="ts">
-  import { durationOf } from '../../../core/frame/reading/duration.ts';
+  import { formatDuration } from '../../../core/text/duration.ts';
   import type { Chain, CauseLink } from '../../../core/frame/narration/why.ts';
 
   interface Props {
@@ -21,7 +21,7 @@
   /** For how long nothing came, whatever happened to others meanwhile. */
   const lagOf = (i: number) => {
     const before = chain.links.slice(0, i).findLast(({ by }) => by !== 'meanwhile');
-    return durationOf((chain.links[i]?.atMs ?? 0) - (before?.atMs ?? 0));
+    return formatDuration((chain.links[i]?.atMs ?? 0) - (before?.atMs ?? 0));
   };
   const intoView = (box: HTMLElement) => box.scrollIntoView({ block: 'nearest' });
   const words: Record<CauseLink['by'], string> = { cause: 'then', waiting: 'nothing came for', meanwhile: 'meanwhile' };

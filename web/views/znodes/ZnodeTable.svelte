@@ -1,6 +1,6 @@
 <!-- A column of the tree: a row a znode. Its owner's name selects the owner. -->
 <script lang="ts">
-  import { nameOf } from '../../../core/frame/reading/participant.ts';
+  import { nameOf } from '../../../core/text/names.ts';
   import type { ZnodeNow } from '../../../core/frame/views/znode-tree.ts';
   import Lasting from './Lasting.svelte';
 

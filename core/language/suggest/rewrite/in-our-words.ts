@@ -1,3 +1,4 @@
+import { capitalize } from '../../../text/sentence.ts';
 import { claimInOurWords } from './claims.ts';
 import { rewriteUncounted } from './counted.ts';
 import { actionsInOurWords } from './actions.ts';
@@ -63,7 +64,7 @@ export function inNumbers(sentence: string): Rewrite {
   const text = sentence.replace(words, (all, before: string, length: string) => {
     const number = lengths[length.toLowerCase()];
     if (number === undefined) return all;
-    tells.push(`${length.charAt(0).toUpperCase()}${length.slice(1)} is ${number}`);
+    tells.push(`${capitalize(length)} is ${number}`);
     return `${before} ${number}`;
   });
   // `half of the calls`

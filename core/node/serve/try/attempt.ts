@@ -1,4 +1,4 @@
-import { durationOf } from '../../../frame/reading/duration.ts';
+import { formatDuration } from '../../../text/duration.ts';
 import { trialOutcome } from '../trial/outcome.ts';
 import { readFault } from '../trial/served-fault.ts';
 import { startTrial, type Trial } from '../trial/trial.ts';
@@ -64,6 +64,6 @@ export function attemptHarm(run: ProgramRun): string | undefined {
 /** @returns how a program ended, to follow its name. */
 export function describeExit({ exit, signal, isLate, tookMs, lastWords }: Ended): string {
   const early = exit === null ? `was ended by ${signal}` : `ended with status ${exit}`;
-  const end = isLate ? `was still running after ${durationOf(tookMs)}` : early;
+  const end = isLate ? `was still running after ${formatDuration(tookMs)}` : early;
   return lastWords === '' ? `${end}, and printed nothing` : `${end}; its last words: ${lastWords}`;
 }

@@ -1,4 +1,4 @@
-import { durationOf } from '../../../frame/reading/duration.ts';
+import { formatDuration } from '../../../text/duration.ts';
 import { anybody, roles } from '../trial/served-fault.ts';
 import type { ObservedWork } from './scene.ts';
 
@@ -11,13 +11,13 @@ const most = 10;
  * @returns lines as `readFault` takes them, those first that do most harm.
  */
 export function faultsFor({ lock, path, workMs, isContended, timeoutMs }: Omit<ObservedWork, 'session'>): string[] {
-  const [long, short] = [durationOf(2 * timeoutMs), durationOf(timeoutMs / 2)];
+  const [long, short] = [formatDuration(2 * timeoutMs), formatDuration(timeoutMs / 2)];
   const { doer, next } = roles;
   const taking = lock === undefined ? undefined : `when ${anybody} holds ${lock}`;
   const under = lock === undefined ? '' : ` under ${lock}`;
   const writing = path === undefined ? undefined : `when ${anybody} writes ${path}${under}`;
   // More digits would only look exact.
-  const halfWay = durationOf(Math.max(1, Number((workMs / 2).toPrecision(2))));
+  const halfWay = formatDuration(Math.max(1, Number((workMs / 2).toPrecision(2))));
   const working = lock === undefined ? writing : `${halfWay} after ${anybody} holds ${lock}`;
   const all = [
     [working, `pause ${doer} for ${long}`],

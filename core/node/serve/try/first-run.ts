@@ -1,4 +1,4 @@
-import { durationOf } from '../../../frame/reading/duration.ts';
+import { formatDuration } from '../../../text/duration.ts';
 import { trialOutcome } from '../trial/outcome.ts';
 import type { TransactionObserver } from '../trial/witness.ts';
 import { UsageError } from '../../wire/usage-error.ts';
@@ -46,5 +46,5 @@ function actionIn({ session, lock, path, workMs }: ObservedWork, { nameOf }: Tra
   if (lock === undefined) return `${who} wrote ${path} without a lock`;
   return path === undefined
     ? `${who} held ${lock}`
-    : `${who} held ${lock} and wrote ${path} after ${durationOf(workMs)}`;
+    : `${who} held ${lock} and wrote ${path} after ${formatDuration(workMs)}`;
 }

@@ -1,7 +1,7 @@
 /** Nodes that write and tell each other, and stamp all of it with four clocks: wall, Lamport, vector and hybrid. */
 
 import { stepsOf, type LaneOf } from '../../../../core/frame/figure/run.ts';
-import { nameOf } from '../../../../core/frame/reading/participant.ts';
+import { nameOf } from '../../../../core/text/names.ts';
 import type { Actors } from '../../../../core/kernel/actor.ts';
 import { clockNodeMachine } from '../../../../core/machines/clock/node.ts';
 import { hybridAsWritten, hybridCorrected, type HybridRules } from '../../../../core/machines/clock/hybrid-clock.ts';

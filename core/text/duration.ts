@@ -1,5 +1,5 @@
 /** @returns a stretch of time as a reader says it: `340 ms`, `1.2 s`, `50 s`. */
-export function durationOf(ms: number): string {
+export function formatDuration(ms: number): string {
   if (ms < 10) return `${trim(ms.toFixed(1))} ms`;
   // 999.9 ms are read as 1 s, not as 1000 ms.
   if (ms < 999.5) return `${ms.toFixed(0)} ms`;
@@ -7,8 +7,8 @@ export function durationOf(ms: number): string {
 }
 
 /** @returns a length as the bands of a figure give it: `600 ms`, `2.7 s`, and whole seconds from ten on. */
-export function roughly(ms: number): string {
-  return ms < 10_000 ? durationOf(ms) : `${Math.round(ms / 1000)} s`;
+export function formatRoughDuration(ms: number): string {
+  return ms < 10_000 ? formatDuration(ms) : `${Math.round(ms / 1000)} s`;
 }
 
 function trim(digits: string): string {
@@ -16,6 +16,18 @@ function trim(digits: string): string {
 }
 
 /** @returns an instant as a clock shows it: `2.40 s`; in a run that is over in a blink, `206.4 ms`. */
-export function clockText(atMs: number, runMs = Infinity): string {
+export function formatClock(atMs: number, runMs = Infinity): string {
   return runMs < 400 ? `${atMs.toFixed(runMs < 60 ? 1 : 0)} ms` : `${(atMs / 1000).toFixed(2)} s`;
+}
+
+const units = [
+  ['days', 86_400_000],
+  ['h', 3_600_000],
+  ['min', 60_000],
+] as const;
+
+/** @returns a stretch of time in real life, which may be long: `340 ms`, `50 s`, `25 min`, `9 h`, `3 days`. */
+export function formatLongDuration(ms: number): string {
+  const found = units.find(([, each]) => ms >= 2 * each);
+  return found ? `${Math.round(ms / found[1])} ${found[0]}` : formatDuration(ms);
 }

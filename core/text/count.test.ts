@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { counted, formatCount } from './counted.ts';
+import { counted, formatCount } from './count.ts';
 
 test('one of them is singular', () => {
   const all = ['tries', 'failures', 'refused'].flatMap((counts) => [counted(1, counts), counted(2, counts)]);

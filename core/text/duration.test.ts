@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { durationOf, roughly } from './duration.ts';
+import { formatDuration, formatRoughDuration } from './duration.ts';
 
 test.each([
   [0, '0 ms'],
@@ -10,9 +10,9 @@ test.each([
   [1240, '1.2 s'],
   [50_312, '50 s'],
 ])('%d ms reads %s', (ms, text) => {
-  expect(durationOf(ms)).toBe(text);
+  expect(formatDuration(ms)).toBe(text);
 });
 
 test('a rough length has one decimal below ten seconds, unless it is whole', () => {
-  expect([600, 2700, 3010, 9960, 12_400].map(roughly)).toEqual(['600 ms', '2.7 s', '3 s', '10 s', '12 s']);
+  expect([600, 2700, 3010, 9960, 12_400].map(formatRoughDuration)).toEqual(['600 ms', '2.7 s', '3 s', '10 s', '12 s']);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { byName, nameOf } from './participant.ts';
+import { byName, nameOf } from './names.ts';
 
 test('a participant is called as a reader would', () => {
   expect(['caller-3', 'ana', 'model'].map(nameOf)).toEqual(['caller 3', 'Ana', 'model']);

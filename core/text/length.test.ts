@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lengthOf } from './length.ts';
+import { formatLongDuration } from './duration.ts';
 
 test.each([
   [340, '340 ms'],
@@ -9,5 +9,5 @@ test.each([
   [32_400_000, '9 h'],
   [259_200_000, '3 days'],
 ])('%i ms: %s', (ms, text) => {
-  expect(lengthOf(ms)).toBe(text);
+  expect(formatLongDuration(ms)).toBe(text);
 });

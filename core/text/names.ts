@@ -1,7 +1,9 @@
+import { capitalize } from './sentence.ts';
+
 /** @returns a participant as a reader calls it: `caller-3` → `caller 3`, `ana` → `Ana`. */
 export function nameOf(participant: string): string {
   if (/-|^$|^etcd$/.test(participant) || things.has(participant)) return participant.replaceAll('-', ' ');
-  return participant.charAt(0).toUpperCase() + participant.slice(1);
+  return capitalize(participant);
 }
 
 /** @returns a participant as it stands in a sentence: `caller 3`, `Ana`, `the model`. */
