@@ -34,7 +34,7 @@ declare module 'zootrope:figures' {
   /** What only some figures need. */
   export const parts: {
     sentences: () => Promise<{ written: typeof import('./embed/written.ts').written }>;
-    names: () => Promise<{ renamed: typeof import('./embed/renamed.ts').renameParticipants }>;
+    names: () => Promise<{ renamed: typeof import('./embed/renamed.ts').renamed }>;
   };
 }
 

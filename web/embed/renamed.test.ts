@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { EmbeddedFigure } from './figure.ts';
-import { renameParticipants } from './renamed.ts';
+import { renamed } from './renamed.ts';
 
 const lane = (id: string, name: string): Figure['lanes'][number] => {
   return { id, name, rows: 1, marks: [], wedges: [], stairs: [], spans: [] };
@@ -18,7 +18,7 @@ const attempt = () => Promise.resolve({ figure, html: '<em>Ana</em> wins' });
 const shown: EmbeddedFigure = { title: 'Two', figure, stops: [], at: 0, href: '/Ana', turn: { ...turn, attempt } };
 
 test('actors get the names that the page gives them, and nothing else changes', async () => {
-  const { figure, turn, href } = renameParticipants('ana=a&b-1, worker-1 = night job', shown);
+  const { figure, turn, href } = renamed('ana=a&b-1, worker-1 = night job', shown);
   expect(figure.lanes.map(({ id, name }) => [id, name])).toEqual([
     ['ana', 'a&b-1'],
     ['worker-1', 'night job'],
@@ -32,5 +32,5 @@ test.each([
   ['zed=x', 'nobody in this figure is called "Zed"'],
   ['ana', '"names" takes who is called what, such as ana=scheduler-a, not "ana"'],
 ])('%s is answered in a sentence', (names, problem) => {
-  expect(() => renameParticipants(names, shown)).toThrow(problem);
+  expect(() => renamed(names, shown)).toThrow(problem);
 });

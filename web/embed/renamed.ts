@@ -8,7 +8,7 @@ import type { EmbeddedFigure } from './figure.ts';
  * @param names `ana=scheduler-a, bo=scheduler-b`
  * @throws {RangeError} for somebody who is not there.
  */
-export function renameParticipants(names: string, shown: EmbeddedFigure): EmbeddedFigure {
+export function renamed(names: string, shown: EmbeddedFigure): EmbeddedFigure {
   const pairs = names.split(/,|\s+(?=[\w-]+=)/).flatMap((pair) => {
     const [, from = '', to = ''] = /^\s*([^=]*?)\s*=\s*(.*?)\s*$/s.exec(pair) ?? [];
     return to === '' ? [] : [[nameOf(from), to] as const];
