@@ -25,14 +25,20 @@ export interface Gate {
   servers: number;
 }
 
-/** A client's session at `name/session`. Its effects go to `hearers`, except those that are wired elsewhere. */
+/** A client's session at `name/session`. Its effects go to `subscribers`, except those that are wired elsewhere. */
 export function sessionActor(
   name: string,
   input: SessionInput,
-  hearers: string[],
+  subscribers: string[],
   others: Record<string, string[]> = {},
 ): Actors {
-  const news = { connected: hearers, suspended: hearers, expired: hearers, replied: hearers, notified: hearers };
+  const news = {
+    connected: subscribers,
+    suspended: subscribers,
+    expired: subscribers,
+    replied: subscribers,
+    notified: subscribers,
+  };
   const wires = { ...news, closed: [], authFailed: [], ...others };
   return { [`${name}/session`]: { machine: sessionMachine, input, wires } };
 }

@@ -63,7 +63,7 @@ export interface ActorInstance {
   actor: Actor;
   readonly stepper: Stepper;
   /** The recipients of each type of effect: the actor's wires, once resolved. */
-  readonly hearers: Map<string, readonly ActorInstance[]>;
+  readonly subscribers: Map<string, readonly ActorInstance[]>;
   /** Undefined before its first step. */
   situation: Situation | undefined;
   readonly timers: AgendaEntry<Timer>[];
@@ -78,7 +78,7 @@ export interface Timer {
 type TimersOfStep = Pick<StepRecord, 'set' | 'cancelled'>;
 
 export function resident(address: string, actor: Actor, stepper: Stepper): ActorInstance {
-  return { address, actor, stepper, hearers: new Map(), situation: undefined, timers: [] };
+  return { address, actor, stepper, subscribers: new Map(), situation: undefined, timers: [] };
 }
 
 /** An event as its machine receives it: a clocked actor also gets the time. */

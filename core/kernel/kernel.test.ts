@@ -57,7 +57,7 @@ const echo = setup({
   on: { ask: { actions: emit(({ event }) => ({ type: 'told', to: event.from, nowMs: event.nowMs })) } },
 });
 
-test('an effect that names its hearer is heard by that one alone', () => {
+test('an effect that names its recipient is delivered only there', () => {
   const machines = new Kernel({
     echo: { machine: echo, input: {}, wires: { told: ['ana/eye', 'ana/lamp'] } },
     'ana/eye': actor,
