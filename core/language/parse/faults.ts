@@ -1,3 +1,4 @@
+import type { Fault } from '../../scenario/faults.ts';
 import type { ServerFailure } from '../../machines/lock-service/rules.ts';
 import { form, type Form } from './form.ts';
 
@@ -107,3 +108,45 @@ export const strikeForms: readonly Form<FaultSentence>[] = [
   jump('ahead', 1),
   jump('back', -1),
 ];
+
+/** What a strike is among clients of ZooKeeper. */
+export function faultsOf({ type, targets, forMs, byMs = 0 }: FaultSentence, atMs: number, servers: number): Fault[] {
+  // What is done to a process comes after whatever it was that called for it.
+  const fromMs = type === 'loseReply' || type === 'loseRequest' ? atMs : atMs + 0.001;
+  const lasts = forMs === undefined ? {} : { toMs: fromMs + forMs };
+  const toMs = fromMs + (forMs ?? 600_000);
+  const all = Array.from({ length: servers }, (_, at) => `server-${at + 1}`);
+  return targets.flatMap((process): Fault[] => {
+    const others = all.filter((other) => other !== process);
+    switch (type) {
+      case 'pause':
+        return [{ type, process, fromMs, toMs }];
+      // Neither kazoo nor Curator closes its session on SIGTERM by itself.
+      case 'terminate':
+      case 'kill':
+        return [{ type: 'kill', process, fromMs, ...lasts }];
+      // A server has every write on its disk, however it goes down.
+      case 'restart':
+      case 'crash':
+        return all.map((server) => ({ type: 'kill', process: server, fromMs, toMs }));
+      // The last server wins the first election, and none that lacks a committed write can win the next.
+      case 'failover':
+      case 'staleFailover':
+        return [{ type: 'kill', process: all.at(-1)!, fromMs, toMs }];
+      case 'jump':
+        return all.map((server) => ({ type: 'skew', process: server, offsetMs: byMs, fromMs }));
+      case 'hang':
+        return [];
+      case 'expire':
+        return [{ type, process, fromMs }];
+      case 'cut':
+        return [{ type: 'disconnect', process, fromMs, ...lasts }];
+      case 'partition':
+        return others.map((server) => ({ type, between: [process, server], fromMs, toMs }));
+      case 'loseReply':
+        return [{ type: 'cut', between: [process, 'server-1'], fromMs, toMs }];
+      case 'loseRequest':
+        return [{ type: 'cut', between: ['server-1', process], fromMs, toMs }];
+    }
+  });
+}
