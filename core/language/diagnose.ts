@@ -12,67 +12,78 @@ import { needs } from './build/unanswerable.ts';
 
 /** A text with its sentences taken together: who takes part, or what is wrong. */
 export interface Understood {
-  told: Script;
-  stage?: Setup;
-  mistakes: readonly Diagnostic[];
+  script: Script;
+  setup?: Setup;
+  diagnostics: readonly Diagnostic[];
 }
 
 /** Reads a text. What is offered for its mistakes has been read as well: with all of it, the text runs. */
 export function understand(text: string): Understood {
-  const told = readQuickly(text);
-  const settled = told && { told, ...settle(told, stageOf) };
-  if (settled?.mistakes.length === 0) return settled;
+  const script = readQuickly(text);
+  const settled = script && { script, ...settle(script, stageOf) };
+  if (settled?.diagnostics.length === 0) return settled;
   const first = once(text);
-  return first.mistakes.length === 0 ? first : { ...first, mistakes: withOffersThatRun(text, first).map(withNote) };
+  return first.diagnostics.length === 0
+    ? first
+    : { ...first, diagnostics: withOffersThatRun(text, first).map(withNote) };
 }
 
 /** What has to be said with an offer is part of what is said. */
-function withNote(mistake: Diagnostic): Diagnostic {
-  const { says, note } = mistake;
+function withNote(diagnostic: Diagnostic): Diagnostic {
+  const { message, note } = diagnostic;
   return note === undefined
-    ? mistake
-    : { ...mistake, says: note.startsWith(says) ? note : `${says}${/[?.]$/.test(says) ? '' : '.'} ${note}` };
+    ? diagnostic
+    : {
+        ...diagnostic,
+        message: note.startsWith(message) ? note : `${message}${/[?.]$/.test(message) ? '' : '.'} ${note}`,
+      };
 }
 
 function once(text: string): Understood {
-  const { told, mistakes, scene } = read(text);
+  const { script, diagnostics, scene } = read(text);
   const lines = normalizedLines(text);
-  const understood = mistakes.length > 0 ? { told, mistakes } : { told, ...settle(told, stageOf) };
-  if (understood.mistakes.length === 0) return understood;
-  if (mistakes.length === 0)
-    understood.mistakes = understood.mistakes.map((mistake) => inOtherWords(mistake, lines, scene));
-  const gated = understood.mistakes.map((mistake) =>
-    checkSuggestion(mistake, mistake.isAll ? lines.join('\n') : lines[mistake.line - 1]!, scene),
+  const understood = diagnostics.length > 0 ? { script, diagnostics } : { script, ...settle(script, stageOf) };
+  if (understood.diagnostics.length === 0) return understood;
+  if (diagnostics.length === 0)
+    understood.diagnostics = understood.diagnostics.map((diagnostic) => inOtherWords(diagnostic, lines, scene));
+  const gated = understood.diagnostics.map((diagnostic) =>
+    checkSuggestion(diagnostic, diagnostic.isAll ? lines.join('\n') : lines[diagnostic.line - 1]!, scene),
   );
   return {
     ...understood,
-    mistakes: gated.map((diagnostic) => asPayment(withCaveat(withExamples(diagnostic, scene), scene), lines)),
+    diagnostics: gated.map((diagnostic) => asPayment(withCaveat(withExamples(diagnostic, scene), scene), lines)),
   };
 }
 
 /** To its author, a frozen leader is none: without a word on that, “True” would mislead. */
-function withCaveat(mistake: Diagnostic, { planned = [], names }: ScriptContext): Diagnostic {
+function withCaveat(diagnostic: Diagnostic, { planned = [], names }: ScriptContext): Diagnostic {
   const isSilent = planned.some(({ strike }) => strike.type === 'pause' || strike.type === 'partition');
-  if (!isSilent || !/^expect somebody always leads\b/.test(mistake.instead ?? '')) return mistake;
+  if (!isSilent || !/^expect somebody always leads\b/.test(diagnostic.suggestion ?? '')) return diagnostic;
   const note = `A leader that is frozen or cut off counts until its session ends. To see when the next takes over, write “expect ${names[1] ?? 'bo'} leads”`;
-  return { ...mistake, note: mistake.note === undefined ? note : `${mistake.note}. ${note}` };
+  return { ...diagnostic, note: diagnostic.note === undefined ? note : `${diagnostic.note}. ${note}` };
 }
 
 /** Keys and charges belong to payments: a single call that has them was meant as one. */
-function asPayment(mistake: Diagnostic, lines: readonly string[]): Diagnostic {
+function asPayment(diagnostic: Diagnostic, lines: readonly string[]): Diagnostic {
   const calls = lines.filter((line) => /^(?!#|expect)(?:the )?[\w-]+ calls /i.test(line));
   const isSingle = calls.length === 1 && / calls (?:the )?[\w-]+(?:,|$)/.test(calls[0]!);
-  if (mistake.says !== needs('pay') || !isSingle) return mistake;
+  if (diagnostic.message !== needs('pay') || !isSingle) return diagnostic;
   const note = 'Only a payment has charges and keys';
-  return { line: lines.indexOf(calls[0]!) + 1, says: note, note, instead: calls[0]!.replace(' calls ', ' pays ') };
+  return {
+    line: lines.indexOf(calls[0]!) + 1,
+    message: note,
+    note,
+    suggestion: calls[0]!.replace(' calls ', ' pays '),
+  };
 }
 
 /** What else could be expected, where nothing is offered. */
 function withExamples(
-  mistake: Diagnostic,
+  diagnostic: Diagnostic,
   { names, services, about = 'take', written, paths }: ScriptContext,
 ): Diagnostic {
-  if (mistake.instead !== undefined || !/ nothing that happens$| can’t be checked$/.test(mistake.says)) return mistake;
+  if (diagnostic.suggestion !== undefined || !/ nothing that happens$| can’t be checked$/.test(diagnostic.message))
+    return diagnostic;
   const [who = 'ana', next = who] = names.filter((name) => !services.includes(name) && name !== 'breaker');
   const examples: Partial<Record<typeof about, string[]>> = {
     take:
@@ -86,29 +97,33 @@ function withExamples(
   };
   const [one, other] = examples[about] ?? examples.take!;
   return {
-    ...mistake,
-    says: `${mistake.says}. What can be expected is, for example, “expect ${one}” or “expect ${other}”`,
+    ...diagnostic,
+    message: `${diagnostic.message}. What can be expected is, for example, “expect ${one}” or “expect ${other}”`,
   };
 }
 
 /** `kill zookeeper` is a sentence, but it isn't about somebody who takes part. */
-function inOtherWords(mistake: Diagnostic, lines: readonly string[], scene: ScriptContext): Diagnostic {
-  if (mistake.instead !== undefined || mistake.isAbsent) return mistake;
-  const line = lines[mistake.line - 1]!;
+function inOtherWords(diagnostic: Diagnostic, lines: readonly string[], scene: ScriptContext): Diagnostic {
+  if (diagnostic.suggestion !== undefined || diagnostic.isAbsent) return diagnostic;
+  const line = lines[diagnostic.line - 1]!;
   const said = inOurWords(line, scene);
-  if (said) return { ...mistake, instead: said.text, also: said.tells };
+  if (said) return { ...diagnostic, suggestion: said.text, also: said.tells };
   const absent = whyAbsent(line, scene);
-  if (!absent) return mistake;
-  return { line: mistake.line, says: absent.says, ...(absent.isDispensable ? { instead: '' } : { isAbsent: true }) };
+  if (!absent) return diagnostic;
+  return {
+    line: diagnostic.line,
+    message: absent.says,
+    ...(absent.isDispensable ? { suggestion: '' } : { isAbsent: true }),
+  };
 }
 
-function withOffersThatRun(text: string, { told, mistakes }: Understood): Diagnostic[] {
-  const [first] = mistakes;
-  if (first?.isAll && first.instead !== undefined) return [wholeThatRuns(first, first.instead)];
+function withOffersThatRun(text: string, { script, diagnostics }: Understood): Diagnostic[] {
+  const [first] = diagnostics;
+  if (first?.isAll && first.suggestion !== undefined) return [wholeThatRuns(first, first.suggestion)];
   const lines = normalizedLines(text);
-  const all = corrected(lines, mistakes);
+  const all = corrected(lines, diagnostics);
   // What was wrong only because of another line is right as it stands.
-  if (all.left.length === 0) return all.found.filter(({ line, instead }) => instead !== lines[line - 1]);
+  if (all.left.length === 0) return all.found.filter(({ line, suggestion }) => suggestion !== lines[line - 1]);
   // Something in it can't be put right. What else is offered still is, and that line's removal, if the rest runs without it.
   const { gone, runs } = withoutThose(lines, all.left);
   const isClaim = (line: number) => /^expect\b/i.test(lines[line - 1]!);
@@ -120,10 +135,10 @@ function withOffersThatRun(text: string, { told, mistakes }: Understood): Diagno
     // What is wrong in the end says more than what was corrected on the way.
     const said = without(one?.isAbsent ? one : last);
     const isSpare = runs && hasClaims && (isApart || isClaim(last.line));
-    return isSpare ? { ...said, instead: '', note: 'Without this line, the rest runs' } : said;
+    return isSpare ? { ...said, suggestion: '', note: 'Without this line, the rest runs' } : said;
   });
   const found = [...offered, ...others].sort((a, b) => a.line - b.line);
-  return runs || told.casts.length > 0 || first?.isAbsent ? found : begun(found);
+  return runs || script.declarations.length > 0 || first?.isAbsent ? found : begun(found);
 }
 
 /** Leaves out what can't be put right. Where that is about another thing, all that belongs to it goes as well. */
@@ -133,7 +148,7 @@ function withoutThose(
 ): { gone: ReadonlyMap<number, Diagnostic>; runs: boolean } {
   const gone = new Map(left.map((diagnostic) => [diagnostic.line, diagnostic]));
   const others = lines.map((line, at) => (gone.has(at + 1) ? '' : line));
-  const rest = corrected(others, once(others.join('\n')).mistakes);
+  const rest = corrected(others, once(others.join('\n')).diagnostics);
   const more = rest.left.filter(({ line }) => !gone.has(line));
   if (more.length > 0 && left.some(({ isApart }) => isApart)) {
     const all = withoutThose(lines, [...left, ...more]);
@@ -143,30 +158,30 @@ function withoutThose(
 }
 
 /** Of a pasted program or configuration, other lines stay as they were, and may have mistakes of their own. */
-function wholeThatRuns(mistake: Diagnostic, instead: string): Diagnostic {
-  const lines = normalizedLines(instead);
-  const { found, left } = corrected(lines, once(instead).mistakes);
-  if (left.length > 0) return without(mistake);
-  for (const diagnostic of found) lines[diagnostic.line - 1] = diagnostic.instead!;
-  const notes = [mistake, ...found].flatMap(({ note }) => note ?? []);
-  return { ...mistake, instead: lines.join('\n'), ...(notes.length > 0 && { note: notes.join('. ') }) };
+function wholeThatRuns(diagnostic: Diagnostic, suggestion: string): Diagnostic {
+  const lines = normalizedLines(suggestion);
+  const { found, left } = corrected(lines, once(suggestion).diagnostics);
+  if (left.length > 0) return without(diagnostic);
+  for (const diagnostic of found) lines[diagnostic.line - 1] = diagnostic.suggestion!;
+  const notes = [diagnostic, ...found].flatMap(({ note }) => note ?? []);
+  return { ...diagnostic, suggestion: lines.join('\n'), ...(notes.length > 0 && { note: notes.join('. ') }) };
 }
 
 /** Of a text in which nobody takes part yet, the first mistake says how to begin. */
 function begun([first, ...more]: readonly Diagnostic[]): Diagnostic[] {
-  if (!first || more.some(({ instead }) => instead !== undefined)) return first ? [first, ...more] : [];
+  if (!first || more.some(({ suggestion }) => suggestion !== undefined)) return first ? [first, ...more] : [];
   const hint = `A text begins with who does what, as in “${example}”`;
   return [
-    first.says.includes(example)
+    first.message.includes(example)
       ? first
-      : { ...first, says: `${first.says}${/[?.]$/.test(first.says) ? '' : '.'} ${hint}` },
+      : { ...first, message: `${first.message}${/[?.]$/.test(first.message) ? '' : '.'} ${hint}` },
     ...more,
   ];
 }
 
 /** What can be said instead, where only what was written is known to be wrong. */
-function without({ line, says }: Diagnostic): Diagnostic {
-  return { line, says };
+function without({ line, message }: Diagnostic): Diagnostic {
+  return { line, message };
 }
 
 /** More than so many mistakes in a row, each of which shows only once the last is corrected, are no text. */
@@ -175,19 +190,19 @@ const mostRounds = 6;
 /** Takes all that is offered, and what is offered then. @returns what was found on the way, and what is left at the end. */
 function corrected(
   lines: readonly string[],
-  mistakes: readonly Diagnostic[],
+  diagnostics: readonly Diagnostic[],
 ): { found: Diagnostic[]; left: readonly Diagnostic[] } {
   const now = [...lines];
   const found = new Map<number, Diagnostic>();
-  let left = mistakes;
+  let left = diagnostics;
   for (let round = 0; left.length > 0; round++) {
     for (const diagnostic of left) found.set(diagnostic.line, together(found.get(diagnostic.line), diagnostic));
-    const offered = left.filter(({ instead, isAll }) => instead !== undefined && !isAll);
+    const offered = left.filter(({ suggestion, isAll }) => suggestion !== undefined && !isAll);
     if (offered.length === 0 || round === mostRounds) break;
-    for (const { line, instead } of offered) now[line - 1] = instead!;
-    left = once(now.join('\n')).mistakes;
+    for (const { line, suggestion } of offered) now[line - 1] = suggestion!;
+    left = once(now.join('\n')).diagnostics;
   }
-  const all = [...found.values()].map((diagnostic) => ({ ...diagnostic, instead: now[diagnostic.line - 1]! }));
+  const all = [...found.values()].map((diagnostic) => ({ ...diagnostic, suggestion: now[diagnostic.line - 1]! }));
   return { found: all.sort((a, b) => a.line - b.line), left };
 }
 

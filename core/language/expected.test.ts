@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { simulate } from '../sim/simulate.ts';
-import { play } from './index.ts';
+import { run } from './index.ts';
 
 /** Runs, and of each what can be expected, whether it's true, and what is said of it. */
 const runs: Record<string, [claim: string, holds: boolean, says?: string][]> = {
@@ -93,7 +92,7 @@ const runs: Record<string, [claim: string, holds: boolean, says?: string][]> = {
 const all = Object.entries(runs).flatMap(([text, claims]) => claims.map((claim) => [text, ...claim] as const));
 
 test.each(all)('%s: %s is %s', (text, claim, holds, says) => {
-  const { judged, mistakes } = play(`${text}\nexpect ${claim}`, simulate);
-  expect([mistakes, judged?.[0]?.holds]).toEqual([[], holds]);
+  const { judged, diagnostics } = run(`${text}\nexpect ${claim}`);
+  expect([diagnostics, judged?.[0]?.holds]).toEqual([[], holds]);
   if (says !== undefined) expect(judged![0]!.says).toBe(says);
 });

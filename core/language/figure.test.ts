@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest';
-import { simulate } from '../sim/simulate.ts';
-import { play } from './index.ts';
+import { run } from './index.ts';
 
 /** The bars of a lane, each as its look, its tone and its words. */
 function laneOf(text: string, id: string): string[] {
-  const { figure } = play(text, simulate);
+  const { figure } = run(text);
   const { spans } = figure!.lanes.find((lane) => lane.id === id)!;
   return spans.filter(({ look }) => look !== 'none').map(({ look, tone, says }) => `${look} ${tone}: ${says}`);
 }
@@ -30,7 +29,7 @@ test('and once half of its calls fail', () => {
 
 test('a fault that changes nothing is on the axis', () => {
   const text = 'ana and bo stand for leader\nsession timeout 15 s\n10 s: partition ana for 4 s';
-  expect(play(text, simulate).figure!.endMs).toBeGreaterThan(14_000);
+  expect(run(text).figure!.endMs).toBeGreaterThan(14_000);
 });
 
 test('a lost update is harm', () => {
@@ -46,6 +45,6 @@ test('a layer that is called again while it is still trying has a row for each c
   const text = `app calls api, gives up after 2 s, tries 3 times
 api calls the model, gives up after 1 s, tries 3 times
 pause the model for 60 s`;
-  const { figure } = play(text, simulate);
+  const { figure } = run(text);
   expect(figure!.lanes.map(({ id, rows }) => `${id}: ${rows}`)).toEqual(['app: 1', 'api: 2', 'service: 1']);
 });

@@ -4,6 +4,7 @@ import type { RunView } from '../frame/figure/run.ts';
 import { indexRun } from '../frame/run-index.ts';
 import { faultsOf } from './parse/faults.ts';
 import type { Cue, Scenario } from '../scenario/scenario.ts';
+import { simulate as simulateQuietly } from '../sim/simulate.ts';
 import { traceVersion, type Trace, type TraceHeader } from '../trace/record.ts';
 import { firstOfEach } from '../cast/starts.ts';
 import { wordsOf } from '../cast/words.ts';
@@ -15,14 +16,21 @@ import { judge, type Judgement } from './judge/judge.ts';
 import { serviceAddress, type Setup } from './build/setup.ts';
 import type { Expectation, Diagnostic, ScheduledFault, Script } from './parse/script.ts';
 
-/** Whatever runs a scenario: lessons have no simulator of their own. */
-export type Simulate = (run: { header: TraceHeader; scenario: Scenario }) => Trace;
+export type Simulate = typeof simulateQuietly;
 
-export interface Played {
-  mistakes: readonly Diagnostic[];
-  told: Script;
+export interface RunOptions {
+  seed?: number;
+  /** False to skip the figure, which takes longer than the run. */
+  draws?: boolean;
+  /** Replaces the simulator, for example with one that shows its progress. */
+  simulate?: Simulate;
+}
+
+export interface TextRun {
+  diagnostics: readonly Diagnostic[];
+  script: Script;
   figure?: Figure;
-  stage?: Setup;
+  setup?: Setup;
   /** With its faults, each at its time. */
   scenario?: Scenario;
   run?: RunView;
@@ -39,15 +47,19 @@ interface Struck {
 }
 
 /** Runs what a text tells, with its faults when they are due, and judges what it expects. */
-export function perform(told: Script, stage: Setup, simulate: Simulate, { seed = 7, draws = true } = {}): Played {
-  const struck: Struck[] = told.strikes.flatMap((planned) =>
+export function perform(
+  script: Script,
+  setup: Setup,
+  { seed = 7, draws = true, simulate = simulateQuietly }: RunOptions = {},
+): TextRun {
+  const struck: Struck[] = script.faults.flatMap((planned) =>
     'atMs' in planned.when ? [{ planned, fromMs: planned.when.atMs }] : [],
   );
-  let waiting = told.strikes.filter(({ when }) => 'after' in when);
-  let run = runOf(told, stage, struck, simulate, seed);
+  let waiting = script.faults.filter(({ when }) => 'after' in when);
+  let run = runOf(script, setup, struck, simulate, seed);
   while (waiting.length > 0) {
     const due = waiting.flatMap((planned) => {
-      const first = 'after' in planned.when ? timesOf(planned.when.after, run, stage)[0] : undefined;
+      const first = 'after' in planned.when ? timesOf(planned.when.after, run, setup)[0] : undefined;
       if (!first) return [];
       const atMs = first.fromMs + ('byMs' in planned.when ? planned.when.byMs : 0);
       return [{ planned, fromMs: planned.strike.type === 'hang' ? workingFrom(atMs, planned, run) : atMs }];
@@ -57,24 +69,24 @@ export function perform(told: Script, stage: Setup, simulate: Simulate, { seed =
     if (!next) break;
     struck.push(next);
     waiting = waiting.filter((fault) => fault !== next.planned);
-    run = runOf(told, stage, struck, simulate, seed);
+    run = runOf(script, setup, struck, simulate, seed);
   }
-  const named = asWritten(stage.names);
-  const judged = told.expects.map((expectation) => ({
+  const named = asWritten(setup.names);
+  const judged = script.expects.map((expectation) => ({
     line: expectation.line,
     text: expectation.text,
-    ...named(judge(expectation, run, stage)),
+    ...named(judge(expectation, run, setup)),
   }));
-  const scenario = scenarioOf(told, stage, struck);
+  const scenario = scenarioOf(script, setup, struck);
   return {
-    told,
-    mistakes: [],
-    stage,
+    script,
+    diagnostics: [],
+    setup,
     scenario,
     run,
     judged,
     idle: waiting,
-    ...(draws && { figure: named(drawn(told, stage, run, struck)) }),
+    ...(draws && { figure: named(drawn(script, setup, run, struck)) }),
   };
 }
 
@@ -90,8 +102,8 @@ export function runIn(trace: Trace, { actors }: Setup): RunView {
   return { trace, index, words, endMs: index.cast.endMs };
 }
 
-function runOf(told: Script, stage: Setup, struck: readonly Struck[], simulate: Simulate, seed: number): RunView {
-  const scenario = scenarioOf(told, stage, struck);
+function runOf(script: Script, setup: Setup, struck: readonly Struck[], simulate: Simulate, seed: number): RunView {
+  const scenario = scenarioOf(script, setup, struck);
   const header: TraceHeader = {
     schema: 'zootrope-trace',
     version: traceVersion,
@@ -102,30 +114,30 @@ function runOf(told: Script, stage: Setup, struck: readonly Struck[], simulate: 
     world: 'sim',
     vantage: 'omniscient',
   };
-  return runIn(simulate({ header, scenario }), stage);
+  return runIn(simulate({ header, scenario }), setup);
 }
 
-function scenarioOf({ settings, expects }: Script, stage: Setup, struck: readonly Struck[]): Scenario {
+function scenarioOf({ settings, expects }: Script, setup: Setup, struck: readonly Struck[]): Scenario {
   const { latencyMs = 10, servers = 1, showMs } = settings;
-  const asksZooKeeper = Object.keys(stage.actors).some((address) => address.endsWith('/session'));
+  const asksZooKeeper = Object.keys(setup.actors).some((address) => address.endsWith('/session'));
   const done = struck.map(({ planned: { strike }, fromMs }) => {
     const hangs = strike.type === 'hang' ? strike.targets : [];
     const cues = hangs.map((who) => ({ atMs: fromMs + 0.001, to: `${who}/caller`, event: { type: 'hang' } }));
-    return { cues, ...(stage.strike?.(strike, fromMs) ?? { faults: faultsOf(strike, fromMs, servers) }) };
+    return { cues, ...(setup.strike?.(strike, fromMs) ?? { faults: faultsOf(strike, fromMs, servers) }) };
   });
   const lastMs = Math.max(0, ...struck.map(({ planned, fromMs }) => fromMs + (planned.strike.forMs ?? 0)));
   const endMs =
-    stage.restMs === undefined ? 600_000 : Math.max(20_000, lastMs + stage.restMs + expiryMs, expectedMs({ expects }));
+    setup.restMs === undefined ? 600_000 : Math.max(20_000, lastMs + setup.restMs + expiryMs, expectedMs({ expects }));
   return {
-    actors: stage.actors,
+    actors: setup.actors,
     ...(asksZooKeeper && { ensemble: { tickTimeMs: 2000, servers: servers as 1 | 3 | 5 } }),
     // oxlint-disable-next-line typescript/no-useless-default-assignment -- false alarm: `cues` is optional
-    script: [...(stage.cues ?? []), ...startCues(stage), ...done.flatMap(({ cues = [] }) => cues)].sort(
+    script: [...(setup.cues ?? []), ...startCues(setup), ...done.flatMap(({ cues = [] }) => cues)].sort(
       (a, b) => a.atMs - b.atMs,
     ),
     faults: done.flatMap(({ faults = [] }) => faults),
     network: { latencyMs: [latencyMs / 2, (latencyMs * 3) / 2], loss: 0 },
-    endMs: showMs === undefined ? endMs : Math.max(showMs, stage.restMs === undefined ? 600_000 : 0),
+    endMs: showMs === undefined ? endMs : Math.max(showMs, setup.restMs === undefined ? 600_000 : 0),
   };
 }
 
@@ -138,20 +150,20 @@ function startCues({ actors, starts }: Setup): Cue[] {
 }
 
 /** The time axis ends a little after the last change that it shows, or the last fault: that nothing comes of one is worth seeing. */
-function drawn({ settings }: Script, stage: Setup, run: RunView, struck: readonly Struck[]): Figure {
-  const whole = figureOf(run.trace, { lanes: stage.lanes, bands: stage.bands, words: run.words });
+function drawn({ settings }: Script, setup: Setup, run: RunView, struck: readonly Struck[]): Figure {
+  const whole = figureOf(run.trace, { lanes: setup.lanes, bands: setup.bands, words: run.words });
   const edges = whole.lanes.flatMap(({ spans, marks }) => [
     ...spans.flatMap(({ look, fromMs, toMs }) => (look === 'none' ? [] : [fromMs, toMs])),
     ...marks.map(({ atMs }) => atMs),
   ]);
   const faults = struck.map(({ planned, fromMs }) => fromMs + (planned.strike.forMs ?? 0));
   const lastMs = Math.max(1000, ...[...edges, ...faults].filter((atMs) => atMs < whole.endMs - 1));
-  const mayBeStuck = serviceAddress in stage.actors || struck.some(({ planned }) => planned.strike.type === 'hang');
+  const mayBeStuck = serviceAddress in setup.actors || struck.some(({ planned }) => planned.strike.type === 'hang');
   const isStuck =
     mayBeStuck &&
     whole.lanes.some(({ spans }) => spans.some(({ tone, toMs }) => tone === 'waits' && toMs >= whole.endMs));
   const endMs = settings.showMs ?? roundedUp(Math.max(lastMs * 1.08, isStuck ? Math.max(0, ...faults) + stuckMs : 0));
-  return figureOf(run.trace, { lanes: stage.lanes, bands: stage.bands, words: run.words, endMs });
+  return figureOf(run.trace, { lanes: setup.lanes, bands: setup.bands, words: run.words, endMs });
 }
 
 /** Long enough to see that a wait outlasts any usual timeout. */

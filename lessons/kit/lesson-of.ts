@@ -1,14 +1,14 @@
 import type { Lesson } from './lesson.ts';
 import { judge } from '../../core/language/judge/judge.ts';
-import { runIn, type Played } from '../../core/language/index.ts';
+import { runIn, type TextRun } from '../../core/language/index.ts';
 
 /**
  * @returns a text as a lesson that tells nothing: what readers can do to a lesson’s run they can do to this one. Nothing for a text that
  * doesn’t run.
  */
-export function lessonOf({ told, stage, scenario, figure }: Played): Lesson | undefined {
-  if (!stage || !scenario || !figure) return undefined;
-  const title = told.title ?? 'Your own run';
+export function lessonOf({ script, setup, scenario, figure }: TextRun): Lesson | undefined {
+  if (!setup || !scenario || !figure) return undefined;
+  const title = script.title ?? 'Your own run';
   return {
     id: 'text',
     title,
@@ -19,18 +19,18 @@ export function lessonOf({ told, stage, scenario, figure }: Played): Lesson | un
     vantage: 'omniscient',
     knobs: {},
     sources: [],
-    figure: { lanes: stage.lanes, bands: stage.bands, endMs: figure.endMs },
+    figure: { lanes: setup.lanes, bands: setup.bands, endMs: figure.endMs },
     variants: [
       {
         id: 'as-written',
         title,
         summary: '',
         scenario: () => scenario,
-        claims: told.expects.map((expectation) => ({
+        claims: script.expects.map((expectation) => ({
           id: `line-${expectation.line}`,
           statement: expectation.text,
           check: () => (trace) => {
-            const { holds, says } = judge(expectation, runIn(trace, stage), stage);
+            const { holds, says } = judge(expectation, runIn(trace, setup), setup);
             return holds ? { verdict: 'holds' } : { verdict: 'broken', why: says };
           },
         })),

@@ -7,7 +7,7 @@ import { lessons } from '../index.ts';
 import { defaultKnobs } from './knobs.ts';
 import { headerOf, scenarioOf, draw } from './run.ts';
 import { sentencesOf } from './of-lessons.ts';
-import { play } from '../../core/language/index.ts';
+import { run } from '../../core/language/index.ts';
 
 /** Of a lesson's lanes, those that its sentences draw as well; `theirs=ours` where those have another name, and another tone. */
 const lanes: Record<string, string[]> = {
@@ -47,8 +47,8 @@ test.each(Object.entries(lanes))('%s says in sentences what it shows', (id, comp
   const choices = choose(lesson, { knobs: Object.entries(knobs[id] ?? {}) });
   const header = headerOf(lesson, choices, { world: 'sim' });
   const theirs = draw(lesson, simulate({ header, scenario: scenarioOf(lesson, choices, header) }));
-  const { figure: ours, judged = [], mistakes } = play(sentencesOf(id, choices.knobs)!, simulate);
-  expect([mistakes, judged.map(({ holds }) => holds)]).toEqual([[], [true]]);
+  const { figure: ours, judged = [], diagnostics } = run(sentencesOf(id, choices.knobs)!);
+  expect([diagnostics, judged.map(({ holds }) => holds)]).toEqual([[], [true]]);
   const endMs = Math.min(theirs.endMs, ours!.endMs);
   for (const lane of compared) {
     const [id, other = id] = lane.split('=');
@@ -71,7 +71,7 @@ test.each(Object.entries(lanes))('%s says in sentences what it shows', (id, comp
 test('orphan-lock draws Bo’s empty place in ZooKeeper’s lane, and its sentences draw it in his own', () => {
   const lesson = findLesson(lessons, 'orphan-lock');
   const theirs = draw(lesson, runOf(lesson, 'as-written'));
-  const ours = play(sentencesOf(lesson.id, defaultKnobs(lesson))!, simulate).figure!;
+  const ours = run(sentencesOf(lesson.id, defaultKnobs(lesson))!).figure!;
   const ghostsIn = ({ lanes }: Figure, id: string) =>
     barsOf(
       lanes.find((lane) => lane.id === id)!,

@@ -1,4 +1,3 @@
-import { simulate } from '../../core/sim/simulate.ts';
 import { beginnings } from '../../lessons/extras/example-texts.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { StoryLesson } from '../../lessons/kit/lesson.ts';
@@ -56,9 +55,9 @@ function mapsOfLesson(root: string, lesson: StoryLesson): Atlas {
 }
 
 function mapsOfExample(): Atlas {
-  const atlas = writtenAtlas(beginnings[0]!.text, simulate)!;
+  const atlas = writtenAtlas(beginnings[0]!.text)!;
   const sheets = atlas.sheets.map((sheet) => {
-    return { ...sheet, survey: wholeSurvey(atlas, writtenRuns(sheet.text!, atlas, simulate), 7) };
+    return { ...sheet, survey: wholeSurvey(atlas, writtenRuns(sheet.text!, atlas), 7) };
   });
   return { ...atlas, sheets };
 }

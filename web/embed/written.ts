@@ -1,5 +1,4 @@
-import { simulate } from '../../core/sim/simulate.ts';
-import { play } from '../../core/language/index.ts';
+import { run } from '../../core/language/index.ts';
 import { verdictOf } from '../../core/language/judge/verdict.ts';
 import { courseOf, type AttributeReader } from './asked.ts';
 import type { EmbeddedFigure } from './figure.ts';
@@ -9,24 +8,24 @@ import type { EmbeddedFigure } from './figure.ts';
  * @throws with what is not understood, and what would be.
  */
 export function written(text: string, read: AttributeReader): EmbeddedFigure {
-  const played = play(text, simulate);
-  const [mistake] = played.mistakes;
-  if (mistake) {
-    const { line, says, instead } = mistake;
-    throw new Error(`line ${line}: ${says}${instead === undefined ? '' : `. Try: ${instead}`}`);
+  const played = run(text);
+  const [diagnostic] = played.diagnostics;
+  if (diagnostic) {
+    const { line, message, suggestion } = diagnostic;
+    throw new Error(`line ${line}: ${message}${suggestion === undefined ? '' : `. Try: ${suggestion}`}`);
   }
   const { says } = verdictOf(played)!;
-  const run = { id: 'text', title: says, knobs: {}, figure: played.figure! };
-  const caption = read('caption') ?? played.told.title;
+  const variant = { id: 'text', title: says, knobs: {}, figure: played.figure! };
+  const caption = read('caption') ?? played.script.title;
   // It has no story: its events are told, and at its end the verdict.
   const course = courseOf(
     read,
-    { id: 'text', title: says, seed: 7, told: { ...run, figure: { ...run.figure } }, beats: [] },
-    run,
+    { id: 'text', title: says, seed: 7, told: { ...variant, figure: { ...variant.figure } }, beats: [] },
+    variant,
   );
   return {
     ...course,
-    figure: run.figure,
+    figure: variant.figure,
     title: caption ?? says,
     href: null,
     ...(caption !== undefined && { caption }),

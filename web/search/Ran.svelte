@@ -10,13 +10,15 @@
   const worker = new Worker(new URL('../pages/write/play.worker.ts', import.meta.url), { type: 'module' });
   // Later messages about the same text only add offers, which aren't shown here.
   worker.addEventListener('message', ({ data }: MessageEvent<Partial<TextAnswer>>) => {
-    if (data.mistakes) answer = data as TextAnswer;
+    if (data.diagnostics) answer = data as TextAnswer;
   });
   $effect(() => worker.postMessage(text));
   onDestroy(() => worker.terminate());
 
-  const mistake = $derived(answer?.mistakes[0]);
-  const says = $derived(mistake ? `Line ${mistake.line}: ${mistake.says}.` : (answer?.verdict?.says ?? 'Running it…'));
+  const mistake = $derived(answer?.diagnostics[0]);
+  const says = $derived(
+    mistake ? `Line ${mistake.line}: ${mistake.message}.` : (answer?.verdict?.says ?? 'Running it…'),
+  );
 </script>
 
 <p role="status">{says}</p>

@@ -23,7 +23,7 @@ export function callStage(company: Participants): Setup {
   const rules = rulesOf(things.flatMap((thing) => thing.actions));
   if (rules) return behindOne(parts, served(target, things), forMs, rules);
   if (isLayered(parts) || (parts.length === 1 && everyMs === undefined)) return layerStage(company);
-  const { stage, actors } = served(target, things);
+  const { setup, actors } = served(target, things);
   const [limitMs, tries] = [actionOf(actions, 'giveUp')?.ms ?? 0, triesOf(actions)];
   const names = parts.map((part) => part.name);
   // Without a rate, each calls once.
@@ -39,7 +39,7 @@ export function callStage(company: Participants): Setup {
     return { [input.name]: { machine: arrivalsMachine, input, wires: { call: [Object.keys(below)[0]!] } }, ...below };
   });
   return {
-    ...stage,
+    ...setup,
     names: [...names, target],
     actors: Object.assign({}, ...clients, actors) as Setup['actors'],
     starts: inTurns(parts, gapMs),
@@ -53,7 +53,7 @@ export function callStage(company: Participants): Setup {
 
 function behindOne(
   parts: readonly Participant[],
-  { target, stage }: ReturnType<typeof served>,
+  { target, setup }: ReturnType<typeof served>,
   forMs: number,
   rules: BreakerRules,
 ): Setup {
@@ -62,7 +62,7 @@ function behindOne(
   const limitMs = actionOf(actions, 'giveUp')?.ms ?? 0;
   const names = parts.map((part) => part.name);
   return {
-    ...stage,
+    ...setup,
     names: [...names, target, 'breaker'],
     actors: behindBreaker(names, rules, { perSecond: (1000 * names.length) / everyMs, forMs, failing: 0, limitMs }),
     starts: inTurns(parts, everyMs),

@@ -8,11 +8,11 @@ export function expectedMs({ expects }: Pick<Script, 'expects'>): number {
 }
 
 /** How long calls go on: until a breaker has closed again after the last fault, and a minute at least. */
-export function callingMs({ settings, strikes, casts, expects }: Script): number {
+export function callingMs({ settings, faults: strikes, declarations, expects }: Script): number {
   if (settings.showMs !== undefined) return settings.showMs;
-  const openMs = Math.max(0, ...casts.flatMap(({ actions }) => actions.map(openFor)));
+  const openMs = Math.max(0, ...declarations.flatMap(({ actions }) => actions.map(openFor)));
   const overMs = strikes.map(({ when, strike }) => ('atMs' in when ? when.atMs : when.byMs) + (strike.forMs ?? 0));
-  const changesMs = casts.flatMap(({ atMs = 0, actions }) =>
+  const changesMs = declarations.flatMap(({ atMs = 0, actions }) =>
     actions.map((action) => atMs + (isPassing(action) ? action.forMs : 0)),
   );
   const lastMs = Math.max(0, ...overMs, ...changesMs) + 2 * openMs + 5000;

@@ -16,7 +16,7 @@ import { triesOf } from './tries-of.ts';
 export function layerStage({ parts, things, forMs }: Participants): Setup {
   const row = inOrder(parts);
   const [first, last] = [row[0]!, row.at(-1)!];
-  const { target, stage, actors } = served(targetOf(last)!, things);
+  const { target, setup, actors } = served(targetOf(last)!, things);
   const { everyMs } = actionOf(first.actions, 'call')!;
   const [limitMs, times] = patienceOf(first);
   // Who asks once and tries once only waits.
@@ -29,7 +29,7 @@ export function layerStage({ parts, things, forMs }: Participants): Setup {
   const tried = (participant: Participant) =>
     tries(participant.name, called(participant.name), asks, `${participant.name}/retry`);
   return {
-    ...stage,
+    ...setup,
     names: [...row.map(({ name }) => name), target],
     actors: {
       ...(everyMs === undefined

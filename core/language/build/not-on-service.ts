@@ -4,14 +4,14 @@ import { companyOf, pathsIn } from './participants.ts';
 import type { Diagnostic, Script } from '../parse/script.ts';
 
 /** What a text says that its service, or its client, doesn't have. */
-export function unfitFor(told: Script, id: PresetId): Diagnostic[] {
+export function unfitFor(script: Script, id: PresetId): Diagnostic[] {
   const { service } = presets[id];
-  const { casts, settings, lines, strikes, expects } = told;
-  const { parts } = companyOf(told);
-  const at = (line: number | undefined, says: string | undefined, instead?: string): Diagnostic[] =>
-    line === undefined || says === undefined
+  const { declarations, settings, lines, faults: strikes, expects } = script;
+  const { parts } = companyOf(script);
+  const at = (line: number | undefined, message: string | undefined, suggestion?: string): Diagnostic[] =>
+    line === undefined || message === undefined
       ? []
-      : [{ line, says, ...(instead === undefined ? { isAbsent: true } : { instead }) }];
+      : [{ line, message, ...(suggestion === undefined ? { isAbsent: true } : { suggestion }) }];
   const noSession = `Only ZooKeeper’s sessions expire. On ${service}, somebody “loses the lock”`;
   const locks = pathsIn(parts).length + Number(parts.some(({ actions }) => actions[0]!.does === 'stand'));
   return [
@@ -23,7 +23,7 @@ export function unfitFor(told: Script, id: PresetId): Diagnostic[] {
     ),
     ...at(lines.servers, `The servers of ${service} count as one here, which can “fail over for 2 s”`, ''),
     ...at(lines.ttlMs, whyNoTerm(id, settings.ttlMs)),
-    ...casts.flatMap(({ line, text = '', actions }) =>
+    ...declarations.flatMap(({ line, text = '', actions }) =>
       actions.flatMap((action) =>
         action.does === 'stopWhen' && action.news === 'disconnected'
           ? at(

@@ -23,11 +23,11 @@ export interface Participants {
   forMs: number;
 }
 
-export function companyOf(told: Script): Participants {
-  const { casts, settings } = told;
-  const all = partsOf(casts).map((part) => timed(part, settings));
+export function companyOf(script: Script): Participants {
+  const { declarations, settings } = script;
+  const all = partsOf(declarations).map((part) => timed(part, settings));
   const [parts, things] = [all.filter(familyOf), all.filter((participant) => !familyOf(participant))];
-  return { parts, things, settings, forMs: callingMs(told) };
+  return { parts, things, settings, forMs: callingMs(script) };
 }
 
 /** Said once, how long a lock lasts is true of all who take it. */

@@ -7,7 +7,7 @@ import { serviceChanges, type Participant, type Setup } from './setup.ts';
 export function served(target: string, things: readonly Participant[]) {
   const actors: Actors = { service: { machine: flakyServiceMachine, input: { failing: 0 } } };
   const its = things.filter(({ name }) => name === target);
-  const stage: Pick<Setup, 'permits' | 'holds' | 'served' | 'cues' | 'strikes' | 'strike' | 'cutOff'> = {
+  const setup: Pick<Setup, 'permits' | 'holds' | 'served' | 'cues' | 'strikes' | 'strike' | 'cutOff'> = {
     permits: 1,
     holds: undefined,
     served: 'service',
@@ -29,5 +29,5 @@ export function served(target: string, things: readonly Participant[]) {
       return { cues: outageCues(type === 'kill' ? 'broke' : 'hung', fromMs, fromMs + (forMs ?? Infinity)) };
     },
   };
-  return { target, actors, stage };
+  return { target, actors, setup };
 }

@@ -66,7 +66,7 @@ export function serviceStage({ parts, things, settings }: Participants): Setup {
       ...serverStrikes,
     ],
     strike: (strike, atMs) => (strike.type === 'hang' ? undefined : troubleOf(strike, atMs + 0.001, names)),
-    unfit: (told) => unfitFor(told, id),
+    unfit: (script) => unfitFor(script, id),
     actors: {
       ...lockService(serviceAddress, rules),
       ...(Object.assign({}, ...holders) as Actors),

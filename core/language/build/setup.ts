@@ -34,7 +34,7 @@ export interface Setup {
   /** What a strike is in this family, where it isn't what it is among clients of ZooKeeper. */
   strike?: (strike: FaultSentence, fromMs: number) => { faults?: Fault[]; cues?: Cue[] } | undefined;
   /** What a text says that doesn't go with this family. */
-  unfit?: (told: Script) => Diagnostic[];
+  unfit?: (script: Script) => Diagnostic[];
   /** How long a lock of a service lasts without a renewal, if there is a limit. */
   termMs?: number;
   /** What a belief is about: `holds the lock`. */
@@ -102,9 +102,9 @@ export interface Participant {
 }
 
 /** A later sentence can add to an earlier one: `the shop uses a key`. */
-export function partsOf(casts: readonly Declaration[]): Participant[] {
+export function partsOf(declarations: readonly Declaration[]): Participant[] {
   const parts: Participant[] = [];
-  for (const { names, ...cast } of casts)
+  for (const { names, ...cast } of declarations)
     for (const name of names) {
       const known = parts.find((part) => part.name === name);
       const adds = known && cast.atMs === undefined && !cast.actions.some(({ does }) => begins.includes(does));

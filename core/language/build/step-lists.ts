@@ -27,8 +27,8 @@ export function errandStage({ parts, things, settings }: Participants): Setup {
   const actors = parts.map(({ name, actions }): Actors => {
     const taken = paths.filter((path) => takes(actions, path));
     const [errand, its] = [`${name}/errand`, taken.map((path) => lockAddress(name, path, locks))];
-    const told = { held: [errand], failed: [errand], released: [errand], queued: [], doubted: [], lost: [] };
-    const wires = { submit: [`${name}/session`], ...told };
+    const script = { held: [errand], failed: [errand], released: [errand], queued: [], doubted: [], lost: [] };
+    const wires = { submit: [`${name}/session`], ...script };
     return {
       [errand]: {
         machine: errandMachine,

@@ -53,25 +53,25 @@ const ofLocks = ['hold', 'letGo', 'lose', 'falseHolder'];
 
 /** What is expected, waited for or set where it can't be: a claim that nothing could break says nothing. */
 export function unanswerable(
-  { strikes, expects, settings, lines }: Script,
-  stage: Setup,
+  { faults: strikes, expects, settings, lines }: Script,
+  setup: Setup,
   family: Family,
 ): Diagnostic[] {
   const why = (what: ScriptEvent['does'] | Counter['id']): string | undefined => {
-    if (/write|refuse$/i.test(what) && of[what]!.includes(family) && !stage.written)
+    if (/write|refuse$/i.test(what) && of[what]!.includes(family) && !setup.written)
       return 'Nobody writes anything here: add “write the report” to what they do';
-    if ((what === 'lateWrite' || what === 'strayWrite') && stage.isGuarded === false)
+    if ((what === 'lateWrite' || what === 'strayWrite') && setup.isGuarded === false)
       return 'Nobody writes late or without the lock here: there is no lock that all take who write';
-    if (what === 'lostUpdate' && !stage.isRead)
-      return `An update is lost by somebody who read before: add “read the ${stage.written?.name ?? 'report'}” to what they do, or expect a late write`;
-    if (stage.paths?.length === 0 && [...ofLocks, 'deadlock'].includes(what)) return 'There is no lock here';
+    if (what === 'lostUpdate' && !setup.isRead)
+      return `An update is lost by somebody who read before: add “read the ${setup.written?.name ?? 'report'}” to what they do, or expect a late write`;
+    if (setup.paths?.length === 0 && [...ofLocks, 'deadlock'].includes(what)) return 'There is no lock here';
     return of[what]!.includes(family) ? undefined : needs(of[what]![0]!);
   };
   const wrong = (line: number, what: ScriptEvent['does'] | Counter['id']): Diagnostic[] => {
-    const says = why(what);
-    return says === undefined ? [] : [{ line, says }];
+    const message = why(what);
+    return message === undefined ? [] : [{ line, message }];
   };
-  const hasSessions = Object.keys(stage.actors).some((address) => address.endsWith('/session'));
+  const hasSessions = Object.keys(setup.actors).some((address) => address.endsWith('/session'));
   return [
     ...strikes.flatMap(({ line, when }) => ('after' in when ? wrong(line, when.after.does) : [])),
     ...expects.flatMap(({ line, claim }) => [
@@ -80,12 +80,12 @@ export function unanswerable(
     ]),
     ...(hasSessions || settings.sessionTimeoutMs === undefined
       ? []
-      : [{ line: lines.sessionTimeoutMs!, says: 'Nobody has a session here' }]),
+      : [{ line: lines.sessionTimeoutMs!, message: 'Nobody has a session here' }]),
     ...(hasSessions || settings.servers === undefined
       ? []
-      : [{ line: lines.servers!, says: 'Nobody asks ZooKeeper here' }]),
+      : [{ line: lines.servers!, message: 'Nobody asks ZooKeeper here' }]),
     ...(hasSessions || settings.client === undefined || serviceOf(settings)
       ? []
-      : [{ line: lines.client!, says: 'Nobody is a client of ZooKeeper here' }]),
+      : [{ line: lines.client!, message: 'Nobody is a client of ZooKeeper here' }]),
   ];
 }

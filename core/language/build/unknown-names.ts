@@ -7,7 +7,7 @@ import type { Diagnostic, Script } from '../parse/script.ts';
 
 /** Names that nobody has, and what can't be done to those who have one. */
 export function strangers(
-  { strikes, expects, settings }: Script,
+  { faults: strikes, expects, settings }: Script,
   { names, actors, strikes: able, cutOff, paths = [], holds }: Setup,
 ): Diagnostic[] {
   const asks = Object.keys(actors).some((address) => address.endsWith('/session'));
@@ -25,24 +25,28 @@ export function strangers(
       names.length > 6
         ? `${names.slice(0, 3).join(', ')} … ${names.at(-1)}`
         : [...all, ...(service ? ['the server'] : [])].join(', ');
-    const says = `Nobody is called ${who}; there is ${there}`;
-    if (near === undefined) return [{ line, says }];
-    return [{ line, says, instead: text.replace(new RegExp(`(?<![\\w-])${who}(?![\\w-])`, 'iu'), near) }];
+    const message = `Nobody is called ${who}; there is ${there}`;
+    if (near === undefined) return [{ line, message }];
+    return [{ line, message, suggestion: text.replace(new RegExp(`(?<![\\w-])${who}(?![\\w-])`, 'iu'), near) }];
   }
   function inEvent(line: number, text: string, event: ScriptEvent | undefined): Diagnostic[] {
     if (!event) return [];
     const isGroup = event.count !== undefined || event.who === 'somebody';
     // Among those who call are some who are called.
-    if (isGroup && holds === undefined) return [{ line, says: `Who? There is ${names.join(', ')}` }];
+    if (isGroup && holds === undefined) return [{ line, message: `Who? There is ${names.join(', ')}` }];
     const unknown = isGroup || event.who === 'nobody' ? [] : check(line, text, event.who);
     if (unknown.length > 0 || event.does !== 'hold') return unknown;
     if (event.path === undefined && paths.length > 1)
-      return [{ line, says: `Which lock? There is ${paths.join(', ')}` }];
+      return [{ line, message: `Which lock? There is ${paths.join(', ')}` }];
     if (event.path === undefined || paths.includes(event.path)) return [];
     const near = meant(event.path, paths);
-    const instead = near && text.replace(event.path, near);
+    const suggestion = near && text.replace(event.path, near);
     return [
-      { line, says: `There is no ${event.path} here; there is ${paths.join(', ')}`, ...(instead && { instead }) },
+      {
+        line,
+        message: `There is no ${event.path} here; there is ${paths.join(', ')}`,
+        ...(suggestion && { suggestion }),
+      },
     ];
   }
 
@@ -57,22 +61,22 @@ export function strangers(
       ];
       if (unknown.length > 0) return unknown;
       if (type === 'partition' && cutOff !== undefined && targets.some((who) => who !== cutOff))
-        return [{ line, says: `Here only ${cutOff} can be partitioned, which cuts off all who call it` }];
+        return [{ line, message: `Here only ${cutOff} can be partitioned, which cuts off all who call it` }];
       const server = targets.find((who) => servers.includes(who)) ?? whole;
       if (!able.includes(type))
-        return [{ line, says: `Here one can ${able.flatMap((type) => words[type] ?? []).join(', ')}` }];
-      if (isOfServer && !whole) return [{ line, says: `${targets[0]} is no server here` }];
-      if (/failover/i.test(type) && servers.length === 1) return [{ line, says: 'A failover needs “3 servers”' }];
+        return [{ line, message: `Here one can ${able.flatMap((type) => words[type] ?? []).join(', ')}` }];
+      if (isOfServer && !whole) return [{ line, message: `${targets[0]} is no server here` }];
+      if (/failover/i.test(type) && servers.length === 1) return [{ line, message: 'A failover needs “3 servers”' }];
       if (server && !isOfServer && !['pause', 'kill', 'cut', 'partition'].includes(type))
         return [
           {
             line,
-            says: `${server === whole ? 'A server' : `${server} is a server: it`} can be paused, killed, cut or partitioned`,
+            message: `${server === whole ? 'A server' : `${server} is a server: it`} can be paused, killed, cut or partitioned`,
           },
         ];
       const isTold = type === 'loseReply' || type === 'loseRequest';
       if (isTold && servers.length > 1)
-        return [{ line, says: 'With several servers, a single message can’t be lost yet' }];
+        return [{ line, message: 'With several servers, a single message can’t be lost yet' }];
       return [];
     }),
     ...expects.flatMap(({ line, text, claim }) => {

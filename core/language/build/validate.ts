@@ -14,55 +14,59 @@ type Does = Action['does'];
 /** Actions that go together: an actor begins with the first, and the rest may follow. */
 const families = {
   take: {
-    says: 'a lock',
+    message: 'a lock',
     may: ['work', 'write', 'giveUp', 'stopWhen', 'goOn', 'repeat', 'stay', 'renew'],
     things: ['permit', 'check'],
   },
-  stand: { says: 'an election', may: ['write', 'stepDown', 'stopWhen', 'goOn'], things: ['check'] },
-  register: { says: 'a registration', may: ['waitForOld'], things: [] },
-  call: { says: 'calls', may: ['giveUp', 'try', 'wait'], things: ['last', 'fail', 'open', 'openAt'] },
-  pay: { says: 'a payment', may: ['giveUp', 'try', 'wait', 'useKey'], things: ['last'] },
-} as const satisfies Record<Family, { says: string; may: readonly Does[]; things: readonly Does[] }>;
+  stand: { message: 'an election', may: ['write', 'stepDown', 'stopWhen', 'goOn'], things: ['check'] },
+  register: { message: 'a registration', may: ['waitForOld'], things: [] },
+  call: { message: 'calls', may: ['giveUp', 'try', 'wait'], things: ['last', 'fail', 'open', 'openAt'] },
+  pay: { message: 'a payment', may: ['giveUp', 'try', 'wait', 'useKey'], things: ['last'] },
+} as const satisfies Record<Family, { message: string; may: readonly Does[]; things: readonly Does[] }>;
 
 /** @returns who takes part; or what is wrong with sentences that are right each by itself. */
-export function settle(told: Script, stageOf: StageOf): { stage?: Setup; mistakes: Diagnostic[] } {
-  const company = companyOf(told);
+export function settle(script: Script, stageOf: StageOf): { setup?: Setup; diagnostics: Diagnostic[] } {
+  const company = companyOf(script);
   const { parts, things } = company;
   const all = [...parts, ...things];
   const [lead] = parts;
   if (!lead) {
-    const says = `Who takes part, and what do they do? As in “${example}”`;
-    return { mistakes: [{ line: all[0]?.line ?? 1, says }] };
+    const message = `Who takes part, and what do they do? As in “${example}”`;
+    return { diagnostics: [{ line: all[0]?.line ?? 1, message }] };
   }
   const family = familyOf(lead)!;
   const isSteps = family === 'take' && isErrand(parts);
-  const service = serviceOf(told.settings);
-  const mistakes = firstOfEachLine([
-    ...wrongPlace(told, family),
+  const service = serviceOf(script.settings);
+  const diagnostics = firstOfEachLine([
+    ...wrongPlace(script, family),
     ...(isSteps
       ? wrongSteps(parts, things)
       : family === 'call' && isLayered(parts)
-        ? wrongLayers(parts, things, told.strikes)
+        ? wrongLayers(parts, things, script.faults)
         : parts.flatMap((part, at) => wrongWith(part, parts.slice(0, at), family, service))),
     ...things.flatMap((thing) => wrongThing(thing, parts, family)),
-    ...outOfBounds(told, all),
+    ...outOfBounds(script, all),
   ]);
-  if (told.settings.ttlMs !== undefined && family !== 'take' && !service) {
-    const instead = `session timeout ${told.settings.ttlMs / 1000} s`;
-    mistakes.push({ line: told.lines.ttlMs!, says: 'A lock has a TTL; here it is the session that ends', instead });
-  }
-  if (told.settings.client === 'kazoo' && asksMore(company))
-    mistakes.push({
-      line: told.lines.client!,
-      says: 'kazoo’s locks have no tokens and no permits, and tell no bad news',
+  if (script.settings.ttlMs !== undefined && family !== 'take' && !service) {
+    const suggestion = `session timeout ${script.settings.ttlMs / 1000} s`;
+    diagnostics.push({
+      line: script.lines.ttlMs!,
+      message: 'A lock has a TTL; here it is the session that ends',
+      suggestion,
     });
-  if (mistakes.length > 0) return { mistakes };
+  }
+  if (script.settings.client === 'kazoo' && asksMore(company))
+    diagnostics.push({
+      line: script.lines.client!,
+      message: 'kazoo’s locks have no tokens and no permits, and tell no bad news',
+    });
+  if (diagnostics.length > 0) return { diagnostics };
   const rounds = parts.map(({ name, actions }) => [name, actionOf(actions, 'repeat')?.times ?? 1] as const);
-  const stage = { ...stageOf(company), rounds: Object.fromEntries(rounds) };
-  const unfit = stage.unfit?.(told) ?? [];
+  const setup = { ...stageOf(company), rounds: Object.fromEntries(rounds) };
+  const unfit = setup.unfit?.(script) ?? [];
   return {
-    stage,
-    mistakes: firstOfEachLine([...unfit, ...strangers(told, stage), ...unanswerable(told, stage, family)]),
+    setup,
+    diagnostics: firstOfEachLine([...unfit, ...strangers(script, setup), ...unanswerable(script, setup, family)]),
   };
 }
 
@@ -73,9 +77,9 @@ function wrongPlace({ settings, lines }: Script, family: Family): Diagnostic[] {
   const { on, client } = settings;
   const [service, own] = [serviceOf(settings), placeOfClient(client)];
   if (on && own && own !== on)
-    return [{ line: lines.client!, says: `${client} is a client of ${own}, not of ${on}`, isAbsent: true }];
+    return [{ line: lines.client!, message: `${client} is a client of ${own}, not of ${on}`, isAbsent: true }];
   if (!service || family === 'take' || family === 'stand') return [];
-  return [{ line: lines.on ?? lines.client!, says: `Only locks and elections run on ${service}`, isAbsent: true }];
+  return [{ line: lines.on ?? lines.client!, message: `Only locks and elections run on ${service}`, isAbsent: true }];
 }
 
 /** Each has two lanes. */
@@ -85,26 +89,26 @@ const mostListed = 4;
 function wrongLayers(
   parts: readonly Participant[],
   things: readonly Participant[],
-  strikes: Script['strikes'],
+  faults: Script['faults'],
 ): Diagnostic[] {
   const row = inOrder(parts);
   // Their callers would have to be told that nobody is there.
-  const killed = strikes.filter(
+  const killed = faults.filter(
     ({ strike }) => strike.type === 'kill' && row.some(({ name }) => strike.targets.includes(name)),
   );
   const others = parts.filter((part) => !row.includes(part));
   const breaker = things.find(({ actions }) => actionOf(actions, 'open') ?? actionOf(actions, 'openAt'));
-  if (row.length === 0) return [{ line: parts[0]!.line, says: 'Here everybody is called by another. Who begins?' }];
+  if (row.length === 0) return [{ line: parts[0]!.line, message: 'Here everybody is called by another. Who begins?' }];
   return [
     ...parts.flatMap((part) => wrongWith(part, [], 'call')),
-    ...others.map(({ name, line }) => ({ line, says: `Here one calls the next, and ${name} isn’t among them` })),
+    ...others.map(({ name, line }) => ({ line, message: `Here one calls the next, and ${name} isn’t among them` })),
     ...row.slice(1).flatMap(({ name, line, actions }) => {
       const isOften = actionOf(actions, 'call')?.everyMs !== undefined;
-      return isOften ? [{ line, says: `${name} calls whenever it is called` }] : [];
+      return isOften ? [{ line, message: `${name} calls whenever it is called` }] : [];
     }),
-    ...(row.length > mostLayers ? [{ line: row.at(-1)!.line, says: `At most ${mostLayers} call each other` }] : []),
-    ...killed.map(({ line }) => ({ line, says: 'Of those who call each other, only the last can be killed' })),
-    ...(breaker ? [{ line: breaker.line, says: 'A breaker stands before one service, and not among several' }] : []),
+    ...(row.length > mostLayers ? [{ line: row.at(-1)!.line, message: `At most ${mostLayers} call each other` }] : []),
+    ...killed.map(({ line }) => ({ line, message: 'Of those who call each other, only the last can be killed' })),
+    ...(breaker ? [{ line: breaker.line, message: 'A breaker stands before one service, and not among several' }] : []),
   ];
 }
 
@@ -128,9 +132,9 @@ function wrongSteps(parts: readonly Participant[], things: readonly Participant[
   return [
     ...things
       .filter(({ actions }) => !actionOf(actions, 'check') || pathsIn(parts).length !== 1)
-      .map(({ line }) => ({ line, says: 'That doesn’t go with several locks, or with steps in another order' })),
+      .map(({ line }) => ({ line, message: 'That doesn’t go with several locks, or with steps in another order' })),
     ...parts.flatMap(({ name, line, actions }, at): Diagnostic[] => {
-      const wrong = (says: string) => [{ line, says }];
+      const wrong = (message: string) => [{ line, message }];
       const other = actions.find(
         (action) => !may.includes(action.does) || (action.does === 'write' && action.everyMs !== undefined),
       );
@@ -143,7 +147,7 @@ function wrongSteps(parts: readonly Participant[], things: readonly Participant[
       return pathsIn(parts).length > mostLocks ? wrong(`At most ${mostLocks} locks in a text`) : [];
     }),
     ...(written.length > 1
-      ? [{ line: parts.at(-1)!.line, says: `All read and write the same thing, and here that is the ${written[0]}` }]
+      ? [{ line: parts.at(-1)!.line, message: `All read and write the same thing, and here that is the ${written[0]}` }]
       : []),
   ];
 }
@@ -168,8 +172,10 @@ function wrongWith(
   family: Family,
   service?: string,
 ): Diagnostic[] {
-  const { says, may } = families[family];
-  const wrong = (why: string, instead?: string): Diagnostic[] => [{ line, says: why, ...(instead && { instead }) }];
+  const { message, may } = families[family];
+  const wrong = (why: string, suggestion?: string): Diagnostic[] => [
+    { line, message: why, ...(suggestion && { suggestion }) },
+  ];
   const [lead] = before;
   const all: readonly Does[] = [family, ...may];
   const other = actions.find(({ does }) => !all.includes(does));
@@ -179,12 +185,12 @@ function wrongWith(
       'Nobody pays under a lock here, but can write: “write the payment”, and “expect a write without the lock” for one by somebody who has lost it',
     );
   if (other && other.does in families)
-    return wrong(`This text is about ${says}, and a text is about one thing`).map((diagnostic) => ({
+    return wrong(`This text is about ${message}, and a text is about one thing`).map((diagnostic) => ({
       ...diagnostic,
       ...(other === actions[0] && { isApart: true }),
     }));
-  if (other) return wrong(other.does === 'useKey' ? needs('pay') : `That doesn’t go with ${says}`);
-  if (actions[0]!.does !== family) return wrong(`${capitalize(says)} comes first, and then the rest`);
+  if (other) return wrong(other.does === 'useKey' ? needs('pay') : `That doesn’t go with ${message}`);
+  if (actions[0]!.does !== family) return wrong(`${capitalize(message)} comes first, and then the rest`);
   if (new Set(actions.map(({ does }) => does)).size < actions.length) return wrong('The same thing is said twice');
   const write = actionOf(actions, 'write');
   const leaseMs = actionOf(actions, 'take')?.leaseMs;
@@ -212,29 +218,29 @@ function wrongThing(
   parts: readonly Participant[],
   family: Family,
 ): Diagnostic[] {
-  const { says, things } = families[family];
+  const { message, things } = families[family];
   if (actions.some(({ does }) => !(things as readonly Does[]).includes(does))) {
     const isPart = actions.some(({ does }) => ['work', 'write', 'giveUp', 'try'].includes(does));
-    return [{ line, says: isPart ? `${name} needs ${says} first` : `That doesn’t go with ${says}` }];
+    return [{ line, message: isPart ? `${name} needs ${message} first` : `That doesn’t go with ${message}` }];
   }
   // Only what has a number can contradict itself.
   const numbered = actions.filter((action) => Object.keys(action).length > 1);
   if (new Set(numbered.map(({ does }) => does)).size < numbered.length)
-    return [{ line, says: 'The same thing is said twice' }];
+    return [{ line, message: 'The same thing is said twice' }];
   if (atMs !== undefined && !actions.every(({ does }) => does === 'last' || does === 'fail'))
-    return [{ line, says: 'That is so from the beginning, and needs no time' }];
+    return [{ line, message: 'That is so from the beginning, and needs no time' }];
   const tries = parts.find((part) => actionOf(part.actions, 'try'));
   if ((actionOf(actions, 'open') ?? actionOf(actions, 'openAt')) && tries)
-    return [{ line: tries.line, says: 'Behind a breaker, nobody tries again here' }];
+    return [{ line: tries.line, message: 'Behind a breaker, nobody tries again here' }];
   const known = parts.flatMap(({ actions: all }) =>
     all.flatMap((action) =>
       'path' in action ? [action.path] : 'what' in action ? [action.what] : 'target' in action ? [action.target] : [],
     ),
   );
   const isIt = name === 'breaker' || known.includes(name) || (name === 'lock' && known.includes('/lock'));
-  return isIt ? [] : [{ line, says: `There is no ${name} here; there is ${[...new Set(known)].join(', ')}` }];
+  return isIt ? [] : [{ line, message: `There is no ${name} here; there is ${[...new Set(known)].join(', ')}` }];
 }
 
-function firstOfEachLine(mistakes: readonly Diagnostic[]): Diagnostic[] {
-  return mistakes.filter((mistake, at) => mistakes.findIndex(({ line }) => line === mistake.line) === at);
+function firstOfEachLine(diagnostics: readonly Diagnostic[]): Diagnostic[] {
+  return diagnostics.filter((diagnostic, at) => diagnostics.findIndex(({ line }) => line === diagnostic.line) === at);
 }

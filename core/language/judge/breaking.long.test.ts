@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/simulate.ts';
 import { breaking, type Broken } from './breaking.ts';
-import { play } from '../index.ts';
+import { run } from '../index.ts';
 
 function broken(...lines: string[]): Broken | undefined {
-  const looking = breaking(lines.join('\n'), simulate);
+  const looking = breaking(lines.join('\n'));
   for (;;) {
     const { value, done } = looking.next();
     if (done) return value;
@@ -14,11 +13,11 @@ function broken(...lines: string[]): Broken | undefined {
 test('a text without faults gets the sentence that breaks it', () => {
   const { text = '', harm, lines } = broken('ana and bo take /report-lock, work 4.5 s, write the report')!;
   expect([lines, harm]).toEqual([['3 s: pause ana for 14 s'], 'Ana writes the report over Bo’s.']);
-  expect(play(`${text}\nexpect a late write`, simulate).judged).toMatchObject([{ holds: true }]);
+  expect(run(`${text}\nexpect a late write`).judged).toMatchObject([{ holds: true }]);
 });
 
 test('whoever stops early has the best so far', () => {
-  const all = [...breaking('shop pays stripe, gives up after 2 s, tries 3 times\nexpect 1 charge', simulate)];
+  const all = [...breaking('shop pays stripe, gives up after 2 s, tries 3 times\nexpect 1 charge')];
   expect(all[Math.floor(all.length / 2)]).toMatchObject({ isDone: false, lines: [expect.any(String)] });
 });
 
@@ -51,7 +50,7 @@ test.each(['Redis', 'etcd', 'Kubernetes'])(
   (on) => {
     const { text = '', harm, lines } = broken(`ana and bo take the lock on ${on}, work 4.5 s, write the report`)!;
     expect([lines, harm]).toEqual([[expect.stringContaining('pause ana')], 'Ana writes the report over Bo’s.']);
-    const fenced = play(`${text}\nthe report checks tokens\nexpect no late write`, simulate);
+    const fenced = run(`${text}\nthe report checks tokens\nexpect no late write`);
     expect(fenced.judged).toMatchObject([{ holds: true }]);
   },
 );

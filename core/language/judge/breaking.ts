@@ -5,9 +5,10 @@ import { search } from '../../search/search.ts';
 import type { Counterexample } from '../../search/shortest.ts';
 import type { Trouble } from '../../search/trouble.ts';
 import { decided } from '../../../lessons/kit/run.ts';
+import { simulate } from '../../sim/simulate.ts';
 import { serviceAddress, type Setup } from '../build/setup.ts';
 import { judge } from './judge.ts';
-import { play, runIn, type Played, type Simulate } from '../index.ts';
+import { run, runIn, type TextRun } from '../index.ts';
 import { emptyHanded, harmIn } from './verdict.ts';
 
 /** What a search for trouble has come to. */
@@ -33,21 +34,17 @@ type Said = Pick<Broken, 'text' | 'harm' | 'lines'>;
  * @param known harm that doesn't count.
  * @returns undefined for a text that has mistakes, or is broken already.
  */
-export function* breaking(
-  text: string,
-  simulate: Simulate,
-  known: readonly string[] = [],
-): Generator<Broken, Broken | undefined> {
-  const played = play(text, simulate, { draws: false });
-  if (!played.run || wrongIn(played.told, played.run, played.stage!) !== undefined) return undefined;
-  const run = besides(known, subjectOf(played, simulate));
-  const looking = search(run, { allows: canBeSaid(played.stage!), records: 1_000_000 });
+export function* breaking(text: string, known: readonly string[] = []): Generator<Broken, Broken | undefined> {
+  const played = run(text, { draws: false });
+  if (!played.run || wrongIn(played.script, played.run, played.setup!) !== undefined) return undefined;
+  const subject = besides(known, subjectOf(played));
+  const looking = search(subject, { allows: canBeSaid(played.setup!), records: 1_000_000 });
   let best: Counterexample | undefined;
   let said: Said | undefined;
   for (;;) {
     const { value, done } = looking.next();
     const { runs, part, isFirstPassDone, isDone, found } = value;
-    if (found[0] && found[0] !== best) said = written(text, (best = found[0]), simulate, known) ?? said;
+    if (found[0] && found[0] !== best) said = written(text, (best = found[0]), known) ?? said;
     const broken = { runs, part, isFirstPassDone, isDone, ...said };
     if (done) return broken;
     yield broken;
@@ -66,7 +63,7 @@ const canBeSaid =
 
 const clientFirst = (targets: readonly string[]) => (targets[0] === serviceAddress ? targets.toReversed() : targets);
 
-function subjectOf({ told, scenario, stage, run }: Played, simulate: Simulate): RunWithDecisions {
+function subjectOf({ script, scenario, setup, run }: TextRun): RunWithDecisions {
   return (decisions) => {
     const faults = decisions.map((decision) => {
       if (decision.type !== 'strike' || decision.fault.type !== 'pause') return decision;
@@ -74,7 +71,7 @@ function subjectOf({ told, scenario, stage, run }: Played, simulate: Simulate): 
       return { ...decision, fault };
     });
     const trace = simulate({ header: run!.trace.header, scenario: decided({}, scenario!, faults) });
-    const why = wrongIn(told, runIn(trace, stage!), stage!);
+    const why = wrongIn(script, runIn(trace, setup!), setup!);
     return {
       verdict: why === undefined ? 'holds' : 'broken',
       ...(why !== undefined && { why }),
@@ -84,12 +81,12 @@ function subjectOf({ told, scenario, stage, run }: Played, simulate: Simulate): 
 }
 
 /** Puts the faults into the text, with times as round as they can be. */
-function written(text: string, best: Counterexample, simulate: Simulate, known: readonly string[]): Said | undefined {
+function written(text: string, best: Counterexample, known: readonly string[]): Said | undefined {
   for (const stepMs of [1000, 100, 10, 1]) {
     const lines = best.troubles.map((trouble) => sentenceOf(trouble, stepMs));
     const withFaults = [text.trimEnd(), ...lines].join('\n');
-    const { run, stage, told } = play(withFaults, simulate, { draws: false });
-    const harm = run && wrongIn(told, run, stage!);
+    const { run: view, setup, script } = run(withFaults, { draws: false });
+    const harm = view && wrongIn(script, view, setup!);
     if (harm !== undefined && !isAmong(known, harm)) return { text: withFaults, harm, lines };
   }
   return undefined;
@@ -106,9 +103,9 @@ function sentenceOf({ kind, targets, fromMs, lastsMs }: Trouble, stepMs: number)
 const verbs = { lost: '', late: '', cut: 'partition', frozen: 'pause', restarted: 'kill' };
 
 /** @returns an expectation that isn't met; of a text that has none, harm. To believe something wrong does none by itself. */
-function wrongIn({ expects }: Played['told'], run: Played['run'] & object, stage: Setup): string | undefined {
+function wrongIn({ expects }: TextRun['script'], run: TextRun['run'] & object, setup: Setup): string | undefined {
   if (expects.length > 0)
-    return expects.map((expectation) => judge(expectation, run, stage)).find(({ holds }) => !holds)?.says;
-  const harm = harmIn(run, stage, ['lateWrite', 'lostUpdate', 'deadlock']);
-  return (harm ?? (stage.holds === 'registrar' ? emptyHanded(run, stage) : undefined))?.says;
+    return expects.map((expectation) => judge(expectation, run, setup)).find(({ holds }) => !holds)?.says;
+  const harm = harmIn(run, setup, ['lateWrite', 'lostUpdate', 'deadlock']);
+  return (harm ?? (setup.holds === 'registrar' ? emptyHanded(run, setup) : undefined))?.says;
 }

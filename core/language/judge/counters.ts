@@ -33,18 +33,18 @@ const tallies = {
 export function tallyOf(
   id: Counter['id'],
   run: RunView,
-  stage: Setup,
+  setup: Setup,
   part: Interval = { fromMs: 0, toMs: Infinity },
 ): CountResult | undefined {
-  return id in tallies ? tallies[id as keyof typeof tallies](run, stage, part) : undefined;
+  return id in tallies ? tallies[id as keyof typeof tallies](run, setup, part) : undefined;
 }
 
 /** The most holders of one lock at the same time, according to the grantor. */
-function holdersAtOnce(run: RunView, stage: Setup, part: Interval): CountResult {
-  const { paths = [], permits, holds } = stage;
+function holdersAtOnce(run: RunView, setup: Setup, part: Interval): CountResult {
+  const { paths = [], permits, holds } = setup;
   const has = holds === 'election' ? 'leads' : permits > 1 ? 'has a permit' : 'has the lock';
   const most = (paths.length > 1 ? paths : [undefined])
-    .map((path) => mostAtOnce(holdersOf(run, stage, path), part))
+    .map((path) => mostAtOnce(holdersOf(run, setup, path), part))
     .reduce((a, b) => (b.length > a.length ? b : a));
   const last = most.at(-1);
   if (!last) return { count: 0, says: `nobody ever ${has}` };
@@ -55,9 +55,9 @@ function holdersAtOnce(run: RunView, stage: Setup, part: Interval): CountResult 
     const who = all.length > 3 ? `${all.length}, from ${all[0]} to ${all.at(-1)},` : listed(all);
     return { count: most.length, says: `${who} ${have} at ${formatDuration(atMs)}`, atMs };
   }
-  const [wrong] = wrongOf(run, stage);
+  const [wrong] = wrongOf(run, setup);
   if (wrong) {
-    const next = holdersOf(run, stage).find(
+    const next = holdersOf(run, setup).find(
       (holder) => holder.fromMs >= wrong.fromMs - 1000 && holder.participant !== wrong.who,
     );
     const real = next
@@ -66,13 +66,13 @@ function holdersAtOnce(run: RunView, stage: Setup, part: Interval): CountResult 
     const says = `${real}: ${nameOf(wrong.who)} has lost it and doesn’t know that`;
     return { count: 1, says, atMs: wrong.fromMs, isClose: true };
   }
-  const all = holdersOf(run, stage).filter(
+  const all = holdersOf(run, setup).filter(
     ({ participant }, at, { [at - 1]: before }) => participant !== before?.participant,
   );
   const turns = all
     .slice(0, 3)
     .map((holding) => `${nameOf(holding.participant)} from ${formatDuration(holding.fromMs)}`);
-  const [stray] = holds === 'lock' && stage.isGuarded !== false ? strayWrites(run, stage) : [];
+  const [stray] = holds === 'lock' && setup.isGuarded !== false ? strayWrites(run, setup) : [];
   const but = stray ? `. But ${nameOf(stray.who)} writes without it at ${formatDuration(stray.atMs)}` : '';
   return {
     count: 1,
@@ -106,8 +106,8 @@ function mostAtOnce(all: readonly Holding[], { fromMs, toMs }: Interval): readon
     .reduce((a, b) => (b.length > a.length ? b : a), []);
 }
 
-function jobs(run: RunView, stage: Setup, { fromMs, toMs }: Interval): CountResult {
-  const all = jobsDone(run, stage).filter(({ atMs }) => fromMs <= atMs && atMs < toMs);
+function jobs(run: RunView, setup: Setup, { fromMs, toMs }: Interval): CountResult {
+  const all = jobsDone(run, setup).filter(({ atMs }) => fromMs <= atMs && atMs < toMs);
   const [first] = all;
   if (!first) return { count: 0, says: 'nobody comes to the end of the work' };
   const shown = all.slice(0, 3).map(({ who, atMs }, at) => {

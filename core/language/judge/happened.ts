@@ -14,14 +14,14 @@ interface Time extends Interval {
 }
 
 /** @returns when this happened or was true, according to the authority on it, not to what an actor believes. */
-export function timesOf(happening: ScriptEvent, run: RunView, stage: Setup): Time[] {
+export function timesOf(happening: ScriptEvent, run: RunView, setup: Setup): Time[] {
   const { who, count, isAgain, does, isState } = happening;
-  if (count) return timesTogether(happening, count, run, stage);
+  if (count) return timesTogether(happening, count, run, setup);
   if (who === 'somebody')
-    return stage.names
-      .flatMap((name) => timesOf({ ...happening, who: name }, run, stage).map((time) => ({ ...time, who: name })))
+    return setup.names
+      .flatMap((name) => timesOf({ ...happening, who: name }, run, setup).map((time) => ({ ...time, who: name })))
       .sort((a, b) => a.fromMs - b.fromMs);
-  const all = allTimesOf(happening, run, stage);
+  const all = allTimesOf(happening, run, setup);
   // A breaker is closed before it ever opens: the first time that it closes, it is closed again.
   return isAgain && (does !== 'close' || isState) ? all.slice(1) : all;
 }
@@ -31,11 +31,11 @@ function timesTogether(
   { count: _, ...happening }: ScriptEvent,
   { least, most }: { least: number; most: number },
   run: RunView,
-  stage: Setup,
+  setup: Setup,
 ): Interval[] {
-  const [all, isState] = [stage.names, happening.isState];
+  const [all, isState] = [setup.names, happening.isState];
   const times = all.map((who) => {
-    const own = timesOf({ ...happening, who }, run, stage);
+    const own = timesOf({ ...happening, who }, run, setup);
     return isState ? own : own.slice(0, 1).map(({ fromMs }) => ({ fromMs, toMs: Infinity }));
   });
   const edges = times.flat().flatMap(({ fromMs, toMs }) => [fromMs, toMs]);
@@ -54,17 +54,17 @@ function timesTogether(
   return together;
 }
 
-function allTimesOf({ who, does, path, isState, lasts }: ScriptEvent, run: RunView, stage: Setup): Interval[] {
+function allTimesOf({ who, does, path, isState, lasts }: ScriptEvent, run: RunView, setup: Setup): Interval[] {
   const at = (...instants: number[]) => instants.map((atMs) => ({ fromMs: atMs, toMs: atMs }));
   const own = ({ participant }: { participant: string }) => participant === who;
   switch (does) {
     case 'hold':
     case 'lead': {
-      const holders = holdersOf(run, stage, path).map((holder) => (does === 'lead' ? whileAlive(holder, run) : holder));
+      const holders = holdersOf(run, setup, path).map((holder) => (does === 'lead' ? whileAlive(holder, run) : holder));
       return who === 'nobody' ? freeTimes(holders, run) : holders.filter(own);
     }
     case 'write':
-      return at(...writesOf(run, stage).flatMap((write) => (write.who === who && write.taken ? [write.atMs] : [])));
+      return at(...writesOf(run, setup).flatMap((write) => (write.who === who && write.taken ? [write.atMs] : [])));
     case 'expire':
       return at(
         ...run.trace.records.flatMap((record) => {
@@ -77,17 +77,17 @@ function allTimesOf({ who, does, path, isState, lasts }: ScriptEvent, run: RunVi
     case 'succeed':
       return at(...settledOf(run, who, 'succeeded'));
     case 'letGo':
-      return at(...lettingGo(run, who, holdersOf(run, stage).filter(own)));
+      return at(...lettingGo(run, who, holdersOf(run, setup).filter(own)));
     case 'done': {
-      const done = jobsDone(run, stage).filter((other) => other.who === who);
-      const ends = done.slice((stage.rounds?.[who] ?? 1) - 1);
+      const done = jobsDone(run, setup).filter((other) => other.who === who);
+      const ends = done.slice((setup.rounds?.[who] ?? 1) - 1);
       // Who is done stays so.
       return ends.map(({ atMs }) => ({ fromMs: atMs, toMs: isState ? Infinity : atMs }));
     }
     case 'refuse':
-      return at(...writesOf(run, stage).flatMap((write) => (write.who === who && !write.taken ? [write.atMs] : [])));
+      return at(...writesOf(run, setup).flatMap((write) => (write.who === who && !write.taken ? [write.atMs] : [])));
     case 'lose': {
-      const own = holdersOf(run, stage).filter(({ participant }) => participant === who);
+      const own = holdersOf(run, setup).filter(({ participant }) => participant === who);
       const letGo = lettingGo(run, who, own);
       return at(...own.flatMap(({ toMs }) => (toMs >= run.endMs || letGo.includes(toMs) ? [] : [toMs])));
     }
@@ -133,11 +133,11 @@ export function writesOf(run: RunView, { written }: Setup) {
 }
 
 /** By those who don't have the lock any more. */
-export function strayWrites(run: RunView, stage: Setup) {
-  const holders = holdersOf(run, stage);
+export function strayWrites(run: RunView, setup: Setup) {
+  const holders = holdersOf(run, setup);
   const isHis = (who: string, atMs: number) =>
     holders.some((holder) => holder.participant === who && holder.fromMs <= atMs && atMs <= holder.toMs);
-  return writesOf(run, stage).filter(({ who, atMs, taken }) => taken && !isHis(who, atMs));
+  return writesOf(run, setup).filter(({ who, atMs, taken }) => taken && !isHis(who, atMs));
 }
 
 /** When the caller learned the outcome, or left. */

@@ -19,55 +19,55 @@ export interface Judgement {
   isClose?: boolean;
 }
 
-export function judge({ claim }: Pick<Expectation, 'claim'>, run: RunView, stage: Setup): Judgement {
-  const { says, ...judgement } = judgementOf(claim, run, stage);
+export function judge({ claim }: Pick<Expectation, 'claim'>, run: RunView, setup: Setup): Judgement {
+  const { says, ...judgement } = judgementOf(claim, run, setup);
   return { ...judgement, says: capitalize(says) };
 }
 
-function judgementOf(claim: Assertion, run: RunView, stage: Setup): Judgement {
+function judgementOf(claim: Assertion, run: RunView, setup: Setup): Judgement {
   const { bound } = claim;
   if ('how' in claim && (claim.how === 'ever' || bound?.is === 'at')) {
-    const judged = bound ? inTime(claim.happening, bound, run, stage) : ever(claim.happening, run, stage);
+    const judged = bound ? inTime(claim.happening, bound, run, setup) : ever(claim.happening, run, setup);
     return claim.how === 'never' ? { ...judged, holds: !judged.holds } : judged;
   }
-  const part = partOf(bound, run, stage);
-  if (!part) return { holds: false, says: neverSaid((bound!.than as { after: ScriptEvent }).after, run, stage) };
-  if ('thing' in claim) return counted(claim, part, run, stage);
-  if ('least' in claim) return often(claim, part, run, stage);
-  return claim.how === 'never' ? never(claim.happening, part, run, stage) : always(claim, part, run, stage);
+  const part = partOf(bound, run, setup);
+  if (!part) return { holds: false, says: neverSaid((bound!.than as { after: ScriptEvent }).after, run, setup) };
+  if ('thing' in claim) return counted(claim, part, run, setup);
+  if ('least' in claim) return often(claim, part, run, setup);
+  return claim.how === 'never' ? never(claim.happening, part, run, setup) : always(claim, part, run, setup);
 }
 
 /** @returns undefined if what it is measured by never happens. */
-function partOf(bound: Bound | undefined, run: RunView, stage: Setup): Interval | undefined {
+function partOf(bound: Bound | undefined, run: RunView, setup: Setup): Interval | undefined {
   if (!bound) return whole;
-  const limitMs = limitOf(bound, run, stage);
+  const limitMs = limitOf(bound, run, setup);
   if (limitMs === undefined) return undefined;
   // An author who was told “at 22 s” may write just that.
   if (bound.is === 'at') return { fromMs: limitMs - 500, toMs: limitMs + 500 };
   return { fromMs: bound.is === 'before' ? 0 : limitMs, toMs: bound.is === 'after' ? Infinity : limitMs };
 }
 
-function limitOf({ than }: Bound, run: RunView, stage: Setup): number | undefined {
-  return 'atMs' in than ? Math.min(than.atMs, run.endMs) : timesOf(than.after, run, stage)[0]?.fromMs;
+function limitOf({ than }: Bound, run: RunView, setup: Setup): number | undefined {
+  return 'atMs' in than ? Math.min(than.atMs, run.endMs) : timesOf(than.after, run, setup)[0]?.fromMs;
 }
 
 const isIn = (part: Interval) => (interval: Interval) =>
   interval.fromMs < part.toMs && (interval.toMs > part.fromMs || interval.fromMs >= part.fromMs);
 
-function neverSaid(happening: ScriptEvent, run: RunView, stage: Setup): string {
+function neverSaid(happening: ScriptEvent, run: RunView, setup: Setup): string {
   // Of several, one who doesn't says more.
   const one = happening.count
-    ? stage.names.find((who) => timesOf(alone(happening, who), run, stage).length === 0)
+    ? setup.names.find((who) => timesOf(alone(happening, who), run, setup).length === 0)
     : undefined;
-  return `${saying(one === undefined ? happening : alone(happening, one), stage).never}${upToTheEnd(run)}.`;
+  return `${saying(one === undefined ? happening : alone(happening, one), setup).never}${upToTheEnd(run)}.`;
 }
 
 const alone = ({ count: _, ...happening }: ScriptEvent, who: string): ScriptEvent => ({ ...happening, who });
 
-function ever(happening: ScriptEvent, run: RunView, stage: Setup): Judgement {
-  const [first] = timesOf(happening, run, stage);
-  if (!first) return { holds: false, says: neverSaid(happening, run, stage) };
-  const { does } = saying(whose(happening, first), stage);
+function ever(happening: ScriptEvent, run: RunView, setup: Setup): Judgement {
+  const [first] = timesOf(happening, run, setup);
+  if (!first) return { holds: false, says: neverSaid(happening, run, setup) };
+  const { does } = saying(whose(happening, first), setup);
   // How long something is missing says more than when that begins.
   const isLong = happening.isState && ['missing', 'findable', 'open'].includes(happening.does);
   return {
@@ -81,16 +81,16 @@ function ever(happening: ScriptEvent, run: RunView, stage: Setup): Judgement {
 const whose = (happening: ScriptEvent, { who }: { who?: string }): ScriptEvent =>
   happening.who === 'somebody' && who !== undefined ? { ...happening, who } : happening;
 
-function never(happening: ScriptEvent, part: Interval, run: RunView, stage: Setup): Judgement {
-  const times = timesOf(happening, run, stage);
+function never(happening: ScriptEvent, part: Interval, run: RunView, setup: Setup): Judgement {
+  const times = timesOf(happening, run, setup);
   const had = happening.does === 'close' ? 'open' : happening.does === 'lose' ? 'hold' : undefined;
   // Who never opens has nothing to close, and who never has the lock can't lose it.
-  if (had && times.length === 0 && timesOf({ who: happening.who, does: had }, run, stage).length === 0)
-    return { holds: false, says: neverSaid({ who: happening.who, does: had }, run, stage) };
+  if (had && times.length === 0 && timesOf({ who: happening.who, does: had }, run, setup).length === 0)
+    return { holds: false, says: neverSaid({ who: happening.who, does: had }, run, setup) };
   const found = times.find(isIn(part));
   const told = found ?? times.at(part.fromMs > 0 ? -1 : 0);
-  if (!told) return { holds: true, says: neverSaid(happening, run, stage) };
-  const { does } = saying(whose(happening, told), stage);
+  if (!told) return { holds: true, says: neverSaid(happening, run, setup) };
+  const { does } = saying(whose(happening, told), setup);
   const isLong = part.fromMs > 0 && happening.isState;
   return {
     holds: !found,
@@ -104,15 +104,15 @@ function always(
   { happening, bound }: Extract<Assertion, { happening: ScriptEvent }>,
   part: Interval,
   run: RunView,
-  stage: Setup,
+  setup: Setup,
 ): Judgement {
-  const times = joined(timesOf(happening, run, stage));
+  const times = joined(timesOf(happening, run, setup));
   const [first] = times;
-  if (!first) return { holds: false, says: neverSaid(happening, run, stage) };
+  if (!first) return { holds: false, says: neverSaid(happening, run, setup) };
   const fromMs = bound?.is === 'after' ? part.fromMs : first.fromMs;
   const toMs = Math.min(part.toMs, run.endMs);
   const holds = times.some((time) => time.fromMs <= fromMs && time.toMs >= toMs);
-  const { does } = saying(happening, stage);
+  const { does } = saying(happening, setup);
   return { holds, says: `${does} ${listed(times.map((time) => stretch(time, run)))}.`, atMs: fromMs };
 }
 
@@ -133,30 +133,30 @@ function often(
   { happening, least, most }: { happening: ScriptEvent; least: number; most: number },
   part: Interval,
   run: RunView,
-  stage: Setup,
+  setup: Setup,
 ): Judgement {
-  const times = timesOf(happening, run, stage).filter(isIn(part));
+  const times = timesOf(happening, run, setup).filter(isIn(part));
   const [first] = times;
   const holds = times.length >= least && times.length <= most;
-  if (!first) return { holds, says: neverSaid(happening, run, stage) };
+  if (!first) return { holds, says: neverSaid(happening, run, setup) };
   const all = times.slice(0, 3).map(({ fromMs }) => clock(fromMs));
   const more = times.length > 3 ? ` and ${times.length - 3} times more` : '';
-  return { holds, says: `${saying(happening, stage).does} at ${listed(all)}${more}.`, atMs: first.fromMs };
+  return { holds, says: `${saying(happening, setup).does} at ${listed(all)}${more}.`, atMs: first.fromMs };
 }
 
 /** Before or after a time or something else, or at a time. */
-function inTime(happening: ScriptEvent, bound: Bound, run: RunView, stage: Setup): Judgement {
+function inTime(happening: ScriptEvent, bound: Bound, run: RunView, setup: Setup): Judgement {
   const { is, than } = bound;
-  const times = timesOf(happening, run, stage);
-  const words = saying(whose(happening, times[0] ?? {}), stage);
-  const limitMs = limitOf(bound, run, stage);
-  if (is === 'at' && limitMs !== undefined) return atTime(happening, limitMs, run, stage);
+  const times = timesOf(happening, run, setup);
+  const words = saying(whose(happening, times[0] ?? {}), setup);
+  const limitMs = limitOf(bound, run, setup);
+  if (is === 'at' && limitMs !== undefined) return atTime(happening, limitMs, run, setup);
   // A breaker that starts closed only “closes” after it has been open.
   const isShut = is === 'before' && happening.does === 'close' && times.length > 1 && times[0]!.fromMs === 0;
   const first = times[isShut ? 1 : 0]?.fromMs;
-  if (first === undefined) return { holds: false, says: neverSaid(happening, run, stage) };
+  if (first === undefined) return { holds: false, says: neverSaid(happening, run, setup) };
   const other = 'after' in than ? than.after : undefined;
-  if (limitMs === undefined) return { holds: false, says: neverSaid(other!, run, stage) };
+  if (limitMs === undefined) return { holds: false, says: neverSaid(other!, run, setup) };
   // What has begun before is still so after that.
   const lasting = happening.isState && is === 'after' ? times.find(({ toMs }) => toMs > limitMs) : undefined;
   if (lasting && first < limitMs)
@@ -166,14 +166,14 @@ function inTime(happening: ScriptEvent, bound: Bound, run: RunView, stage: Setup
   // Nobody can tell two writes apart that come so soon after each other.
   const isClose = !holds && apartMs < 500 && happening.does === 'write' && other?.does === 'write';
   const by = isClose ? `, ${clock(apartMs)} ${first < limitMs ? 'before' : 'after'}` : '';
-  const beside = other ? saying(other, stage).does.replace(/^The /, 'the ') : '';
+  const beside = other ? saying(other, setup).does.replace(/^The /, 'the ') : '';
   const next = isClose
     ? `${by} ${called(other.who)}`
     : other
       ? `, ${beside} at ${clock(limitMs)}`
       : holds
         ? ''
-        : lateStart(happening, first, limitMs, stage);
+        : lateStart(happening, first, limitMs, setup);
   return {
     holds,
     says: `${words.does} at ${clockBeside(first, 'atMs' in than ? than.atMs : limitMs)}${next}.`,
@@ -182,29 +182,29 @@ function inTime(happening: ScriptEvent, bound: Bound, run: RunView, stage: Setup
   };
 }
 
-function atTime(happening: ScriptEvent, atMs: number, run: RunView, stage: Setup): Judgement {
-  const times = timesOf(happening, run, stage);
+function atTime(happening: ScriptEvent, atMs: number, run: RunView, setup: Setup): Judgement {
+  const times = timesOf(happening, run, setup);
   // An author who was told “at 22 s” may write just that.
   const now = times.find(({ fromMs, toMs }) => {
     return (fromMs <= atMs && atMs <= toMs) || clock(fromMs) === clock(atMs);
   });
   if (happening.who === 'nobody' && !now) {
-    const has = holdersOf(run, stage, happening.path).find(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs);
+    const has = holdersOf(run, setup, happening.path).find(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs);
     if (has) {
-      const { does } = saying({ ...happening, who: has.participant }, stage);
+      const { does } = saying({ ...happening, who: has.participant }, setup);
       return { holds: false, says: `${does} at ${clock(atMs)}.`, atMs };
     }
   }
   if (now && happening.who === 'somebody') {
-    const { does } = saying(whose({ ...happening, isState: true }, now), stage);
+    const { does } = saying(whose({ ...happening, isState: true }, now), setup);
     return { holds: true, says: `${does} ${stretch(now, run)}.`, atMs };
   }
   const [end] = happening.lasts && !now && times.length > 0 ? [times.at(-1)!.toMs] : [];
   if (end !== undefined) return { holds: false, says: `${called(happening.who)} closes at ${clock(end)}.`, atMs: end };
-  const lasting = saying({ ...happening, isState: true }, stage);
+  const lasting = saying({ ...happening, isState: true }, setup);
   const says =
     times.length === 0
-      ? neverSaid({ ...happening, isState: true }, run, stage)
+      ? neverSaid({ ...happening, isState: true }, run, setup)
       : `${lasting.does} ${times.map((time) => stretch(time, run)).join(' and ')}.`;
   return { holds: now !== undefined, says, atMs };
 }
@@ -213,11 +213,11 @@ function counted(
   { thing, least, most, bound }: Extract<Assertion, { thing: Counter }>,
   part: Interval,
   run: RunView,
-  stage: Setup,
+  setup: Setup,
 ): Judgement {
   const isSo = (count: number) => count >= least && count <= most;
-  const when = bound ? `${bound.is} ${measure(bound, part, stage)}, ` : '';
-  const tally = tallyOf(thing.id, run, stage, part);
+  const when = bound ? `${bound.is} ${measure(bound, part, setup)}, ` : '';
+  const tally = tallyOf(thing.id, run, setup, part);
   if (tally) {
     const { count, says, isClose = false, atMs } = tally;
     const holds = isSo(count);
@@ -228,23 +228,23 @@ function counted(
       ...(isClose && !holds && { isClose }),
     };
   }
-  const all = occurrences(thing, run, stage, part).filter(({ atMs, toMs = atMs }) =>
+  const all = occurrences(thing, run, setup, part).filter(({ atMs, toMs = atMs }) =>
     isIn(part)({ fromMs: atMs, toMs }),
   );
   const holds = isSo(all.length);
   const [first] = all;
-  const close = first || bound ? undefined : nearly(thing, run, stage);
+  const close = first || bound ? undefined : nearly(thing, run, setup);
   if (close) return { holds, isClose: true, ...close };
-  if (!first) return { holds, says: `${when}there is no ${thing.one}${bound ? '' : insteadOf(thing, run, stage)}.` };
+  if (!first) return { holds, says: `${when}there is no ${thing.one}${bound ? '' : insteadOf(thing, run, setup)}.` };
   if (all.length === 1) return { holds, says: `${first.says}, at ${clock(first.atMs)}.`, atMs: first.atMs };
   // Each writes in turn: that there are two says nothing of what went wrong, but who wrote last may.
   const isTold = thing.id === 'write' && all.length < 4;
-  const each = isTold ? `: ${whoWrote(writesOf(run, stage), all)}` : `, the first at ${clock(first.atMs)}`;
+  const each = isTold ? `: ${whoWrote(writesOf(run, setup), all)}` : `, the first at ${clock(first.atMs)}`;
   return { holds, says: `${when}there are ${all.length} ${thing.many}${each}.`, atMs: first.atMs };
 }
 
 /** `30 s`, or what happens then. */
-function measure({ is, than }: Bound, part: Interval, stage: Setup): string {
+function measure({ is, than }: Bound, part: Interval, setup: Setup): string {
   const atMs = is === 'before' ? part.toMs : is === 'at' ? part.fromMs + 500 : part.fromMs;
-  return 'after' in than ? `${saying(than.after, stage).does} at ${clock(atMs)}` : clock(atMs);
+  return 'after' in than ? `${saying(than.after, setup).does} at ${clock(atMs)}` : clock(atMs);
 }

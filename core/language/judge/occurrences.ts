@@ -18,11 +18,11 @@ interface Occurrence {
 }
 
 /** What there is of a thing in a run, in order. */
-export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, stage: Setup, part = whole): Occurrence[] {
-  const tally = tallyOf(id, run, stage);
+export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, setup: Setup, part = whole): Occurrence[] {
+  const tally = tallyOf(id, run, setup);
   if (tally) return tally.count > 0 ? [{ atMs: tally.atMs ?? 0, says: tally.says }] : [];
-  const what = stage.written ? ` the ${stage.written.name}`.replace('the /', '/') : '';
-  const writes = writesOf(run, stage);
+  const what = setup.written ? ` the ${setup.written.name}`.replace('the /', '/') : '';
+  const writes = writesOf(run, setup);
   const told = (all: typeof writes, how: string) =>
     all.map(({ atMs, who }) => ({ atMs, says: `${nameOf(who)} ${how}` }));
   switch (id) {
@@ -32,7 +32,7 @@ export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, stage: Se
         `writes${what}`,
       );
     case 'lateWrite': {
-      const late = writes.filter((write, at) => write.taken && (write.late || isOutdated(at, run, stage)));
+      const late = writes.filter((write, at) => write.taken && (write.late || isOutdated(at, run, setup)));
       return late.map(({ atMs, who }) => {
         const last = writes.findLast((write) => write.atMs < atMs && write.taken && write.who !== who);
         return { atMs, says: `${nameOf(who)} writes${what} over ${nameOf(last?.who ?? 'somebody')}’s` };
@@ -52,23 +52,23 @@ export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, stage: Se
         'is refused, since the token is too old',
       );
     case 'strayWrite':
-      return told(strayWrites(run, stage), `writes${what} without the lock`);
+      return told(strayWrites(run, setup), `writes${what} without the lock`);
     case 'falseHolder':
     case 'falseLeader':
-      return wrongOf(run, stage, part).map(({ who, fromMs, toMs }) => {
+      return wrongOf(run, setup, part).map(({ who, fromMs, toMs }) => {
         const lost = id === 'falseLeader' ? 'no longer leads' : 'has lost the lock';
         return { atMs: fromMs, toMs, says: `${nameOf(who)} ${lost} and doesn’t know it` };
       });
     case 'charge':
-      return timesOf({ who: participant(stage.served), does: 'charge' }, run, stage).map(({ fromMs }) => {
-        return { atMs: fromMs, says: `${called(participant(stage.served))} charges` };
+      return timesOf({ who: participant(setup.served), does: 'charge' }, run, setup).map(({ fromMs }) => {
+        return { atMs: fromMs, says: `${called(participant(setup.served))} charges` };
       });
     case 'call':
-      return stepsOf(run, stage.served)
+      return stepsOf(run, setup.served)
         .filter(({ event }) => event.type === 'call')
         .map(({ atMs }) => ({ atMs, says: 'a call comes' }));
     case 'deadlock':
-      return stage.deadlocks?.(run) ?? [];
+      return setup.deadlocks?.(run) ?? [];
     case 'refusedCall':
       return (breakerOf(run)?.rejectedMs ?? []).map((atMs) => ({ atMs, says: 'the breaker refuses a call' }));
     default:
@@ -77,27 +77,27 @@ export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, stage: Se
 }
 
 /** What an earlier leader says, once there is another. */
-function isOutdated(at: number, run: RunView, stage: Setup): boolean {
-  if (stage.holds !== 'election') return false;
-  const { atMs, who } = writesOf(run, stage)[at]!;
-  return holdersOf(run, stage).findLast(({ fromMs }) => fromMs <= atMs)?.participant !== who;
+function isOutdated(at: number, run: RunView, setup: Setup): boolean {
+  if (setup.holds !== 'election') return false;
+  const { atMs, who } = writesOf(run, setup)[at]!;
+  return holdersOf(run, setup).findLast(({ fromMs }) => fromMs <= atMs)?.participant !== who;
 }
 
 const participant = (address = '') => address.replace(/\/.*/, '');
 
 /** A write without the lock does no harm if nobody has written since: until the next pause. */
-export function nearly({ id }: Counter, run: RunView, stage: Setup): Occurrence | undefined {
-  if (id !== 'lateWrite' || stage.holds !== 'lock' || writesOf(run, stage).some(({ taken }) => !taken))
+export function nearly({ id }: Counter, run: RunView, setup: Setup): Occurrence | undefined {
+  if (id !== 'lateWrite' || setup.holds !== 'lock' || writesOf(run, setup).some(({ taken }) => !taken))
     return undefined;
-  const [stray] = occurrences({ id: 'strayWrite' }, run, stage);
+  const [stray] = occurrences({ id: 'strayWrite' }, run, setup);
   return stray && { ...stray, says: `${stray.says}, at ${clock(stray.atMs)}, but overwrites nothing newer.` };
 }
 
 /** Why there is none, or what became of the writes instead: `: Ana is refused at 22 s`. */
-export function insteadOf({ id }: Counter, run: RunView, stage: Setup): string {
-  const why = id === 'deadlock' ? stage.noDeadlock?.(run) : undefined;
+export function insteadOf({ id }: Counter, run: RunView, setup: Setup): string {
+  const why = id === 'deadlock' ? setup.noDeadlock?.(run) : undefined;
   if (why !== undefined) return `: ${why}`;
-  const writes = writesOf(run, stage);
+  const writes = writesOf(run, setup);
   const refused = writes.find(({ taken }) => !taken);
   if ((id !== 'lateWrite' && id !== 'strayWrite') || writes.length === 0) return '';
   if (refused) return `: ${nameOf(refused.who)} is refused at ${clock(refused.atMs)}`;

@@ -5,11 +5,12 @@ import { presetOf } from '../build/preset-of.ts';
 import type { Expectation, Script } from '../parse/script.ts';
 
 /** @returns sentences that may help, and aren't there yet. */
-export function remediesFor({ casts, settings }: Script): string[] {
-  const has = (does: Action['does']) => casts.some(({ actions }) => actions.some((action) => action.does === does));
+export function remediesFor({ declarations, settings }: Script): string[] {
+  const has = (does: Action['does']) =>
+    declarations.some(({ actions }) => actions.some((action) => action.does === does));
   const who = (...does: Action['does'][]) =>
-    casts.filter(({ actions }) => actions.some((action) => does.includes(action.does)));
-  const written = casts.flatMap(({ actions }) => actions).find((action) => action.does === 'write');
+    declarations.filter(({ actions }) => actions.some((action) => does.includes(action.does)));
+  const written = declarations.flatMap(({ actions }) => actions).find((action) => action.does === 'write');
   const working = [...new Set(who('take', 'stand').flatMap(({ names }) => names))];
   const paying = who('pay').flatMap(({ names }) => names);
   const id = presetOf(settings);
@@ -28,10 +29,10 @@ export function remediesFor({ casts, settings }: Script): string[] {
 }
 
 /** @returns a text with one more sentence about those who take part. */
-export function withSentence(text: string, { casts }: Script, sentence: string): string {
+export function withSentence(text: string, { declarations }: Script, sentence: string): string {
   return text
     .split('\n')
-    .toSpliced(Math.max(...casts.map(({ line }) => line)), 0, sentence)
+    .toSpliced(Math.max(...declarations.map(({ line }) => line)), 0, sentence)
     .join('\n');
 }
 

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/simulate.ts';
-import { play } from '../index.ts';
+import { run } from '../index.ts';
 import { verdictOf } from './verdict.ts';
 
 const lucky = `ana and bo take /lock, work 6 s, write the index
@@ -35,7 +34,7 @@ test.each([
   ['ana and bo take /lock, work 5 s\n2 s: kill ana', 'Ana loses the lock at 12 s, and Bo has it from 12 s to 17.1 s.'],
   ['2 replicas register /search\n5 s: kill replica-2 for 20 s', 'replica-2 is missing from 14 s to 25 s.'],
 ])('%s', (text, says) => {
-  expect(verdictOf(play(text, simulate))?.says).toBe(says);
+  expect(verdictOf(run(text))?.says).toBe(says);
 });
 
 test.each([
@@ -45,7 +44,7 @@ test.each([
   'shop pays the bank, gives up after 2 s\n0 s: pause the bank for 5 s',
   '2 replicas register /search\n5 s: kill replica-2',
 ])('what is offered is true, and not without the fault: %j', (text) => {
-  const { offer } = verdictOf(play(text, simulate))!;
-  const holds = (lines: string) => play(`${lines}\n${offer}`, simulate).judged?.map((judgement) => judgement.holds);
+  const { offer } = verdictOf(run(text))!;
+  const holds = (lines: string) => run(`${lines}\n${offer}`).judged?.map((judgement) => judgement.holds);
   expect([holds(text), holds(text.split('\n')[0]!)]).toEqual([[true], [false]]);
 });

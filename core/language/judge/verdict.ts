@@ -6,7 +6,7 @@ import { things, type Counter } from '../parse/events.ts';
 import { jobsDone } from './jobs.ts';
 import { occurrences } from './occurrences.ts';
 import { clock, stretch } from './wording.ts';
-import type { Played } from '../index.ts';
+import type { TextRun } from '../index.ts';
 import type { RunView } from '../../frame/figure/run.ts';
 import type { Interval } from '../../frame/figure/spans.ts';
 import { called, type Setup } from '../build/setup.ts';
@@ -24,13 +24,13 @@ export interface Verdict {
 }
 
 /** @returns nothing for a text with mistakes, which speak for themselves. Names are as they were written. */
-export function verdictOf(played: Played): Verdict | undefined {
-  return played.stage && asWritten(played.stage.names)(plainVerdictOf(played));
+export function verdictOf(played: TextRun): Verdict | undefined {
+  return played.setup && asWritten(played.setup.names)(plainVerdictOf(played));
 }
 
-function plainVerdictOf(played: Played): Verdict | undefined {
-  const { judged, idle = [], run, stage } = played;
-  if (!judged || !run || !stage) return undefined;
+function plainVerdictOf(played: TextRun): Verdict | undefined {
+  const { judged, idle = [], run, setup } = played;
+  if (!judged || !run || !setup) return undefined;
   const [late] = idle;
   if (late) return { is: 'untrue', says: `Line ${late.line} never happens: there is no such moment in this run.` };
   const wrong = judged.find(({ holds }) => !holds);
@@ -43,7 +43,7 @@ function plainVerdictOf(played: Played): Verdict | undefined {
   return {
     is: 'true',
     says: `True. ${told.says}`,
-    isWell: !harmIn(run, stage) && !emptyHanded(run, stage) && !failures(run, stage),
+    isWell: !harmIn(run, setup) && !emptyHanded(run, setup) && !failures(run, setup),
   };
 }
 
@@ -57,44 +57,44 @@ const harms: readonly Counter['id'][] = [
   'refusedCall',
 ];
 
-function openOf(played: Played): Verdict {
-  const { run, stage } = played;
-  const isWritten = stage!.written !== undefined;
+function openOf(played: TextRun): Verdict {
+  const { run, setup } = played;
+  const isWritten = setup!.written !== undefined;
   const well = { isWell: true, says: 'Nothing goes wrong.', ...(isWritten && { offer: 'expect no late write' }) };
-  return { is: 'open', ...(troubleIn(run!, stage!) ?? doneBefore(played) ?? well) };
+  return { is: 'open', ...(troubleIn(run!, setup!) ?? doneBefore(played) ?? well) };
 }
 
 /** That nothing comes of a fault says little if all are done before it. */
-function doneBefore({ told, run, stage }: Played): Omit<Verdict, 'is'> | undefined {
-  const firstMs = Math.min(...told.strikes.map(({ when }) => ('atMs' in when ? when.atMs : 0)));
-  if (stage!.holds !== 'lock' || told.strikes.length === 0) return undefined;
-  const lastMs = Math.max(...jobsDone(run!, stage!).map(({ atMs }) => atMs));
+function doneBefore({ script: told, run, setup }: TextRun): Omit<Verdict, 'is'> | undefined {
+  const firstMs = Math.min(...told.faults.map(({ when }) => ('atMs' in when ? when.atMs : 0)));
+  if (setup!.holds !== 'lock' || told.faults.length === 0) return undefined;
+  const lastMs = Math.max(...jobsDone(run!, setup!).map(({ atMs }) => atMs));
   return lastMs < firstMs ? { says: `Everybody is done at ${clock(lastMs)}, before anything breaks.` } : undefined;
 }
 
 /** @returns what didn't go well, in a sentence, and a claim that would not be true without it. */
-function troubleIn(run: RunView, stage: Setup): Omit<Verdict, 'is'> | undefined {
+function troubleIn(run: RunView, setup: Setup): Omit<Verdict, 'is'> | undefined {
   return (
-    failures(run, stage) ??
-    harmIn(run, stage) ??
-    emptyHanded(run, stage) ??
-    lossIn(run, stage) ??
-    unfinished(run, stage)
+    failures(run, setup) ??
+    harmIn(run, setup) ??
+    emptyHanded(run, setup) ??
+    lossIn(run, setup) ??
+    unfinished(run, setup)
   );
 }
 
 /** Calls and payments of which somebody hears that they failed. */
-function failures(run: RunView, stage: Setup): Omit<Verdict, 'is'> | undefined {
-  const { names, holds, served } = stage;
+function failures(run: RunView, setup: Setup): Omit<Verdict, 'is'> | undefined {
+  const { names, holds, served } = setup;
   if (holds !== undefined || served === undefined) return undefined;
-  const calls = tallyOf('failedCall', run, stage)!;
+  const calls = tallyOf('failedCall', run, setup)!;
   if (calls.count > 0) {
-    const isRefused = occurrences({ id: 'refusedCall' }, run, stage).length > 0;
+    const isRefused = occurrences({ id: 'refusedCall' }, run, setup).length > 0;
     return { says: sentence(calls.says), offer: `expect a ${isRefused ? 'refused' : 'failed'} call` };
   }
   const [who = ''] = names;
-  const [failed] = timesOf({ who, does: 'giveUp' }, run, stage);
-  const charges = occurrences({ id: 'charge' }, run, stage);
+  const [failed] = timesOf({ who, does: 'giveUp' }, run, setup);
+  const charges = occurrences({ id: 'charge' }, run, setup);
   if (!failed || charges.length > 1) return undefined;
   const charged = charges[0] ? `, and is charged at ${clock(charges[0].atMs)}` : ', and isn’t charged';
   const though = served === 'service' ? '' : charged;
@@ -102,16 +102,16 @@ function failures(run: RunView, stage: Setup): Omit<Verdict, 'is'> | undefined {
 }
 
 /** Somebody lost what they had before they let go of it: who has it then? */
-function lossIn(run: RunView, stage: Setup): Omit<Verdict, 'is'> | undefined {
-  const { names, holds, permits } = stage;
-  if (holds === 'registrar') return absence(run, stage);
+function lossIn(run: RunView, setup: Setup): Omit<Verdict, 'is'> | undefined {
+  const { names, holds, permits } = setup;
+  if (holds === 'registrar') return absence(run, setup);
   if (holds === undefined || permits > 1) return undefined;
   const losses = names.flatMap((who) =>
-    timesOf({ who, does: 'lose' }, run, stage).map(({ fromMs }) => ({ who, fromMs })),
+    timesOf({ who, does: 'lose' }, run, setup).map(({ fromMs }) => ({ who, fromMs })),
   );
   const [first] = losses.sort((a, b) => a.fromMs - b.fromMs);
   if (!first) return undefined;
-  const next = holdersOf(run, stage).find(({ fromMs }) => fromMs >= first.fromMs);
+  const next = holdersOf(run, setup).find(({ fromMs }) => fromMs >= first.fromMs);
   const [what, has] = holds === 'election' ? ['the lead', 'leads'] : ['the lock', 'has it'];
   const then = next ? `${nameOf(next.participant)} ${has} ${stretch(next, run)}` : `nobody ${has} after that`;
   const offer = next && holds === 'election' ? `${next.participant} leads` : `${first.who} loses the lock`;
@@ -122,10 +122,10 @@ function lossIn(run: RunView, stage: Setup): Omit<Verdict, 'is'> | undefined {
 }
 
 /** Somebody who had the lock, and didn't come to the end of the work. */
-function unfinished(run: RunView, stage: Setup): Omit<Verdict, 'is'> | undefined {
-  if (stage.holds !== 'lock') return undefined;
-  const jobs = jobsDone(run, stage);
-  const who = stage.names.find((name) => !jobs.some((job) => job.who === name));
+function unfinished(run: RunView, setup: Setup): Omit<Verdict, 'is'> | undefined {
+  if (setup.holds !== 'lock') return undefined;
+  const jobs = jobsDone(run, setup);
+  const who = setup.names.find((name) => !jobs.some((job) => job.who === name));
   const count = jobs.length === 1 ? 'once' : `${jobs.length} times`;
   return who === undefined
     ? undefined
@@ -140,36 +140,36 @@ const sentence = (says: string) => `${capitalize(says)}.`;
 /** @returns what went wrong, in a sentence, and the claim that it does. */
 export function harmIn(
   run: RunView,
-  stage: Setup,
+  setup: Setup,
   ids: readonly Counter['id'][] = harms,
 ): Omit<Verdict, 'is'> | undefined {
   for (const thing of things) {
-    const all = occurrences(thing, run, stage);
+    const all = occurrences(thing, run, setup);
     const [first, second] = all;
     if (thing.id === 'charge' && second)
       return { says: `The same is paid ${all.length} times.`, offer: `expect ${all.length} ${thing.many}` };
-    if (!first || !ids.includes(thing.id) || !canBe(thing.id, stage)) continue;
+    if (!first || !ids.includes(thing.id) || !canBe(thing.id, setup)) continue;
     return { says: sentence(first.says), offer: `expect a ${thing.one}` };
   }
   return undefined;
 }
 
 /** @returns who never gets the lock, or is on no list in the end. */
-export function emptyHanded(run: RunView, stage: Setup): Omit<Verdict, 'is'> | undefined {
-  const { names, holds } = stage;
+export function emptyHanded(run: RunView, setup: Setup): Omit<Verdict, 'is'> | undefined {
+  const { names, holds } = setup;
   const without =
     names.length > 6 || holds !== 'lock'
       ? undefined
-      : names.find((who) => timesOf({ who, does: 'hold' }, run, stage).length === 0);
+      : names.find((who) => timesOf({ who, does: 'hold' }, run, setup).length === 0);
   if (without)
     return { says: `${nameOf(without)} never gets the lock.`, offer: `expect ${without} never holds the lock` };
-  return holds === 'registrar' ? absence(run, stage, ({ toMs }) => toMs === Infinity) : undefined;
+  return holds === 'registrar' ? absence(run, setup, ({ toMs }) => toMs === Infinity) : undefined;
 }
 
 /** Who was on the list, and isn't any more. */
-function absence(run: RunView, stage: Setup, counts: (gap: Interval) => boolean = () => true) {
-  const gaps = stage.names.flatMap((who) =>
-    timesOf({ who, does: 'missing' }, run, stage).map((gap) => ({ who, ...gap })),
+function absence(run: RunView, setup: Setup, counts: (gap: Interval) => boolean = () => true) {
+  const gaps = setup.names.flatMap((who) =>
+    timesOf({ who, does: 'missing' }, run, setup).map((gap) => ({ who, ...gap })),
   );
   const missing = gaps.find(counts);
   if (!missing) return undefined;

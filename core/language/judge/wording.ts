@@ -15,12 +15,12 @@ export function upToTheEnd({ trace, endMs }: RunView): string {
 /** A happening as a sentence without its end, and the one that says it never was. */
 export function saying(
   { who, does, path, isAgain, isState, count }: ScriptEvent,
-  stage: Setup,
+  setup: Setup,
 ): { does: string; never: string } {
   const name = count || who === 'somebody' ? capitalize(who) : called(who);
-  const what = stage.written ? ` the ${stage.written.name}`.replace('the /', '/') : '';
+  const what = setup.written ? ` the ${setup.written.name}`.replace('the /', '/') : '';
   const words = {
-    hold: stage.permits > 1 ? 'has a permit' : `has ${path ?? 'the lock'}`,
+    hold: setup.permits > 1 ? 'has a permit' : `has ${path ?? 'the lock'}`,
     write: `writes${what}`,
     lead: 'leads',
     lose: 'loses the lock',

@@ -28,21 +28,22 @@ export function checkSetting(setting: Settings): void {
 }
 
 /** The same for what is seen only once all is read. */
-export function outOfBounds(told: Script, parts: readonly Participant[]): Diagnostic[] {
-  const { casts, strikes } = told;
-  const mistakes: Diagnostic[] = [];
-  const forMs = callingMs(told);
-  if (parts.length > mostParts) mistakes.push({ line: casts[0]!.line, says: `At most ${mostParts} can take part` });
+export function outOfBounds(script: Script, parts: readonly Participant[]): Diagnostic[] {
+  const { declarations, faults: strikes } = script;
+  const diagnostics: Diagnostic[] = [];
+  const forMs = callingMs(script);
+  if (parts.length > mostParts)
+    diagnostics.push({ line: declarations[0]!.line, message: `At most ${mostParts} can take part` });
   for (const { line, when, strike } of strikes) {
     const atMs = 'atMs' in when ? when.atMs : when.byMs;
-    if (atMs + (strike.forMs ?? 0) > longestMs) mistakes.push({ line, says: 'A run lasts 10 min at most' });
+    if (atMs + (strike.forMs ?? 0) > longestMs) diagnostics.push({ line, message: 'A run lasts 10 min at most' });
   }
-  for (const { line, actions } of casts)
+  for (const { line, actions } of declarations)
     if (actions.some((action) => 'ms' in action && action.ms > longestMs))
-      mistakes.push({ line, says: 'A run lasts 10 min at most' });
+      diagnostics.push({ line, message: 'A run lasts 10 min at most' });
   const oftenMs = Math.min(...parts.map(({ actions }) => actionOf(actions, 'write')?.everyMs ?? Infinity));
   if (forMs / oftenMs > mostCalls)
-    mistakes.push({ line: parts[0]!.line, says: `At most ${mostCalls} writes in ${forMs / 1000} s` });
+    diagnostics.push({ line: parts[0]!.line, message: `At most ${mostCalls} writes in ${forMs / 1000} s` });
   const callers = parts.flatMap(({ actions }) => actionOf(actions, 'call') ?? []);
   const made = callers.reduce((sum, { everyMs }) => (everyMs === undefined ? sum : sum + forMs / everyMs), 0);
   const calls = isLayered(parts) ? made * callers.length : made;
@@ -55,7 +56,7 @@ export function outOfBounds(told: Script, parts: readonly Participant[]): Diagno
       calls > mostCalls
         ? [`${Math.round(calls)} calls`, mostCalls]
         : [`up to ${Math.round(again)} calls, as they are tried again`, mostTries];
-    mistakes.push(
+    diagnostics.push(
       tooOften(
         parts,
         `${many} in ${forMs / 1000} s; ${most} are the most`,
@@ -63,16 +64,20 @@ export function outOfBounds(told: Script, parts: readonly Participant[]): Diagno
       ),
     );
   }
-  return mistakes;
+  return diagnostics;
 }
 
 /** @param times how many times too often they call. */
-function tooOften(parts: readonly Participant[], says: string, times: number): Diagnostic {
+function tooOften(parts: readonly Participant[], message: string, times: number): Diagnostic {
   const caller = parts.find(({ actions }) => actionOf(actions, 'call')?.everyMs !== undefined) ?? parts[0]!;
   const [rate] = /\b(?:\d+(?:\.\d+)? times (?:a|per) second|every \d\S* ?m?s)\b/i.exec(caller.text ?? '') ?? [];
   const perSecond = Math.floor(1000 / (actionOf(caller.actions, 'call')?.everyMs ?? Infinity) / times);
   const { line, text = '' } = caller;
-  if (rate === undefined || perSecond < 1) return { line, says: `That’s ${says}` };
+  if (rate === undefined || perSecond < 1) return { line, message: `That’s ${message}` };
   const slower = `${perSecond} times a second`;
-  return { line, says: `To call ${rate} makes ${says}. It runs with ${slower}`, instead: text.replace(rate, slower) };
+  return {
+    line,
+    message: `To call ${rate} makes ${message}. It runs with ${slower}`,
+    suggestion: text.replace(rate, slower),
+  };
 }

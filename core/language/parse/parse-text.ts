@@ -13,10 +13,10 @@ export function readPlain(text: string): Script | undefined {
   const lines = normalizedLines(text.slice(0, 2 * textLimits.characters));
   if (text.length > textLimits.characters || lines.length > textLimits.lines) return undefined;
   const sentences = sentencesIn(lines);
-  const [told, names] = [nothingTold(), namesIn(sentences)];
+  const [script, names] = [nothingTold(), namesIn(sentences)];
   try {
-    for (const sentence of sentences) add(told, sentence, names);
-    return told;
+    for (const sentence of sentences) add(script, sentence, names);
+    return script;
   } catch (error) {
     if (error instanceof Slip) return undefined;
     throw error;
@@ -25,24 +25,24 @@ export function readPlain(text: string): Script | undefined {
 
 /** A text as far as it has been read. */
 interface Telling extends Script {
-  casts: Declaration[];
-  strikes: ScheduledFault[];
+  declarations: Declaration[];
+  faults: ScheduledFault[];
   expects: Expectation[];
 }
 
-export const nothingTold = (): Telling => ({ casts: [], settings: {}, lines: {}, strikes: [], expects: [] });
+export const nothingTold = (): Telling => ({ declarations: [], settings: {}, lines: {}, faults: [], expects: [] });
 
 /** Adds what a sentence says. @throws {Slip} with the sentence that would be right. */
 export function add(
-  told: Telling,
+  script: Telling,
   { line, text, before, after }: Written,
   names: readonly string[],
   faultMs?: number,
 ): void {
-  const { casts, settings, lines, strikes, expects } = told;
+  const { declarations, settings, lines, faults, expects } = script;
   if (text.startsWith('#')) {
-    if (told.title === undefined && casts.length + strikes.length + expects.length === 0)
-      told.title = text.replace(/^[\s#]+/, '').trim();
+    if (script.title === undefined && declarations.length + faults.length + expects.length === 0)
+      script.title = text.replace(/^[\s#]+/, '').trim();
     return;
   }
   const said = readLine(text, names, faultMs);
@@ -51,8 +51,8 @@ export function add(
     if ((settings.on ??= on) !== on) throw new Slip(`A text runs on one service, and this one is on ${settings.on}`);
     lines.on ??= line;
   }
-  if ('cast' in said) casts.push({ line, text: `${before}${text}${after && `.${after}`}`, ...said.cast });
-  else if ('planned' in said) strikes.push({ line, ...said.planned });
+  if ('cast' in said) declarations.push({ line, text: `${before}${text}${after && `.${after}`}`, ...said.cast });
+  else if ('planned' in said) faults.push({ line, ...said.planned });
   else if ('expected' in said) expects.push({ line, ...said.expected });
   else if (!on) {
     const [key] = Object.keys(said.setting) as (keyof Settings)[];

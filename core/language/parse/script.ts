@@ -6,11 +6,11 @@ import type { FaultSentence } from './faults.ts';
 /** What a text says, once every line of it is understood. */
 export interface Script {
   title?: string;
-  casts: readonly Declaration[];
+  declarations: readonly Declaration[];
   settings: Settings;
   /** In which line each setting stands. */
   lines: Partial<Record<keyof Settings, number>>;
-  strikes: readonly ScheduledFault[];
+  faults: readonly ScheduledFault[];
   expects: readonly Expectation[];
 }
 
@@ -59,9 +59,9 @@ export interface Bound {
 export interface Diagnostic {
   /** From 1. */
   line: number;
-  says: string;
+  message: string;
   /** The whole line, as it would be understood. */
-  instead?: string;
+  suggestion?: string;
   /** That is to take the place of the whole text. */
   isAll?: boolean;
   /** It asks for something that a text can't have. */
@@ -78,9 +78,9 @@ export interface Diagnostic {
 
 /** Thrown while a line is read. */
 export class Slip extends Error {
-  readonly instead?: string;
-  constructor(says: string, instead?: string) {
-    super(says);
-    if (instead !== undefined) this.instead = instead;
+  readonly suggestion?: string;
+  constructor(message: string, suggestion?: string) {
+    super(message);
+    if (suggestion !== undefined) this.suggestion = suggestion;
   }
 }

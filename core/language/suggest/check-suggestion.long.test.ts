@@ -6,8 +6,8 @@ import { normalizedLines } from '../parse/sentences.ts';
 import { understand } from '../diagnose.ts';
 
 const scene = { ...nowhere, names: ['ana', 'bo'], services: ['search'], paths: ['/lock'], about: 'take' } as const;
-const offer = (written: string, instead: string, says = 'That isn’t understood') =>
-  checkSuggestion({ line: 1, says, instead }, written, scene);
+const offer = (written: string, suggestion: string, says = 'That isn’t understood') =>
+  checkSuggestion({ line: 1, message: says, suggestion }, written, scene);
 
 test.each([
   ['another name', '5 s: kill zookeeper for 8 s', '5 s: kill ana for 8 s'],
@@ -18,8 +18,8 @@ test.each([
   ['a claim with a word less', 'expect ana holds the lock again', 'expect ana holds the lock'],
   ['the opposite', 'ana and bo never take /lock', 'ana and bo take /lock'],
   ['something that nobody spoke of', 'ana and bo hum', 'ana and bo take /lock'],
-])('%s is never offered', (_how, written, instead) => {
-  expect(offer(written, instead)).not.toHaveProperty('instead');
+])('%s is never offered', (_how, written, suggestion) => {
+  expect(offer(written, suggestion)).not.toHaveProperty('suggestion');
 });
 
 test.each([
@@ -28,16 +28,16 @@ test.each([
   ['kill ana at 2', '2 s: kill ana', 'A number without a unit is in seconds'],
   ['ana and bo take /lock fairly', 'ana and bo take /lock', 'This leaves out “fairly”'],
   ['2 s: pause ana', '2 s: pause ana for 20 s', '20 s is an example'],
-])('%j may become %j', (written, instead, note) => {
-  expect(offer(written, instead)).toMatchObject({ instead, ...(note !== undefined && { note }) });
-  expect(offer(written, instead).note).toBe(note);
+])('%j may become %j', (written, suggestion, note) => {
+  expect(offer(written, suggestion)).toMatchObject({ suggestion, ...(note !== undefined && { note }) });
+  expect(offer(written, suggestion).note).toBe(note);
 });
 
 test('a number may change where the reason says so, and not where it only quotes the line', () => {
-  const [written, instead] = ['session timeout 45 s', 'session timeout 40 s'];
-  expect(offer(written, instead, '“session timeout 45 s” isn’t understood')).not.toHaveProperty('instead');
+  const [written, suggestion] = ['session timeout 45 s', 'session timeout 40 s'];
+  expect(offer(written, suggestion, '“session timeout 45 s” isn’t understood')).not.toHaveProperty('suggestion');
   const reason = 'ZooKeeper gives sessions of 4 s to 40 s, and not 45 s';
-  expect(offer(written, instead, reason)).toMatchObject({ instead, note: reason });
+  expect(offer(written, suggestion, reason)).toMatchObject({ suggestion, note: reason });
 });
 
 const texts = ['texts', 'guesses'].flatMap(
@@ -52,11 +52,11 @@ const digitsIn = (text: string) => (text.match(/\d+(?:[.,]\d+)?/g) ?? []).map((d
 
 test('whatever is offered for a line has all of its numbers, or speaks of them', () => {
   for (const { text } of texts)
-    for (const { line, says, instead, isAll } of understand(text).mistakes) {
+    for (const { line, message: says, suggestion, isAll } of understand(text).diagnostics) {
       // Where a whole line is left out, that is what is said.
-      if (instead === undefined || instead === '' || isAll) continue;
-      const there = digitsIn(`${instead} ${says.replace(/“[^”]*”/g, '')}`);
+      if (suggestion === undefined || suggestion === '' || isAll) continue;
+      const there = digitsIn(`${suggestion} ${says.replace(/“[^”]*”/g, '')}`);
       const written = normalizedLines(text)[line - 1]!.replace(/\b\d:\d\d\b/g, '');
-      for (const digits of digitsIn(written)) expect(there, `${text}\n→ ${instead}`).toContain(digits);
+      for (const digits of digitsIn(written)) expect(there, `${text}\n→ ${suggestion}`).toContain(digits);
     }
 });

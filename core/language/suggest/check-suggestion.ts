@@ -11,27 +11,27 @@ import type { Diagnostic } from '../parse/script.ts';
 import { tokensOf, type Token } from '../parse/tokens.ts';
 
 /**
- * The gate for all that is offered: an offer keeps everything that was written, or says in words what it leaves out. It never changes a
+ * The gate for all that is offered: an offer keeps everything that was written, or message in words what it leaves out. It never changes a
  * number, a name or the meaning.
  *
  * @param written the line, or the whole text, that the offer would take the place of.
  * @returns the mistake with all that has to be said beside its offer; without the offer if that would be something else.
  */
-export function checkSuggestion(mistake: Diagnostic, written: string, scene: ScriptContext): Diagnostic {
-  const { line, says, instead, isAll, isAbsent, also = [], note } = mistake;
-  if (instead === undefined) return mistake;
-  const apart = { line, says, ...(isAbsent && { isAbsent }) };
-  const reasons = [says, ...also];
-  const numbers = valuesChanged(tokensIn(isAll ? written.replace(elsewhere, '') : written), tokensIn(instead));
+export function checkSuggestion(diagnostic: Diagnostic, written: string, scene: ScriptContext): Diagnostic {
+  const { line, message, suggestion, isAll, isAbsent, also = [], note } = diagnostic;
+  if (suggestion === undefined) return diagnostic;
+  const apart = { line, message, ...(isAbsent && { isAbsent }) };
+  const reasons = [message, ...also];
+  const numbers = valuesChanged(tokensIn(isAll ? written.replace(elsewhere, '') : written), tokensIn(suggestion));
   const changed = [...numbers.lost, ...numbers.added];
   const telling = reasons.filter((reason) => changed.some((token) => tells(reason, token)));
   const isUntold = (token: Token) => !telling.some((reason) => tells(reason, token));
   const untold = { lost: numbers.lost.filter(isUntold), added: numbers.added.filter(isUntold) };
   const notes =
-    instead === '' ? [] : isAll ? notesOnAll(written, untold) : notesOnLine(written, instead, untold, scene);
+    suggestion === '' ? [] : isAll ? notesOnAll(written, untold) : notesOnLine(written, suggestion, untold, scene);
   if (!notes) return apart;
   const all = [...new Set([...(note === undefined ? [] : [note]), ...telling, ...notes])];
-  return { ...apart, instead, ...(isAll && { isAll }), ...(all.length > 0 && { note: all.join('. ') }) };
+  return { ...apart, suggestion, ...(isAll && { isAll }), ...(all.length > 0 && { note: all.join('. ') }) };
 }
 
 interface Changed {
@@ -42,17 +42,17 @@ interface Changed {
 /** @returns what has to be said with the offer for a line; nothing if it says something else. */
 function notesOnLine(
   written: string,
-  instead: string,
+  suggestion: string,
   { lost, added }: Changed,
   scene: ScriptContext,
 ): string[] | undefined {
-  const [ours, offered] = [ourWords(written, scene), tokensIn(instead)];
+  const [ours, offered] = [ourWords(written, scene), tokensIn(suggestion)];
   const names = namesChanged(ours, offered, scene);
   if (lost.length > 0 || names.lost.length > 0 || isUngrounded(ours, offered)) return undefined;
   const words = wordsLost(ours, offered, scene);
   const examples = [...names.added, ...added.map(({ text }) => text)];
   // A claim or a fault is another with a word less, as all are with two, and an example in the place of something is no example.
-  const isExact = /^expect\b|:/i.test(instead) || examples.length > 0 || words.length > 1;
+  const isExact = /^expect\b|:/i.test(suggestion) || examples.length > 0 || words.length > 1;
   if (words.length > 0 && (isExact || words.some((word) => word.startsWith('/') || isWeighty.test(word))))
     return undefined;
   return [

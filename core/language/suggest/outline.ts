@@ -172,8 +172,8 @@ export function pastedLog(lines: readonly string[]): Diagnostic | undefined {
   const [workS, cutS] = [(3 * timeoutS) / 2, 2 * timeoutS];
   return {
     line: 1,
-    says: `That’s the log of a client. It gives its server up after two thirds of its session timeout, and ${silent} ms are two thirds of ${timeoutS} s`,
-    instead: `app-1 and app-2 take /lock, work ${workS} s, write the report
+    message: `That’s the log of a client. It gives its server up after two thirds of its session timeout, and ${silent} ms are two thirds of ${timeoutS} s`,
+    suggestion: `app-1 and app-2 take /lock, work ${workS} s, write the report
 session timeout ${timeoutS} s
 5 s: partition app-1 for ${cutS} s
 expect a write without the lock`,

@@ -10,15 +10,15 @@ expect a late write`;
 
 /** Without the places and words of the text itself. */
 function said(text: string): unknown {
-  const { told, mistakes } = read(text);
-  expect(mistakes).toEqual([]);
+  const { script, diagnostics } = read(text);
+  expect(diagnostics).toEqual([]);
   return JSON.parse(
-    JSON.stringify(told, (key, value: unknown) => (['line', 'lines', 'text'].includes(key) ? 0 : value)),
+    JSON.stringify(script, (key, value: unknown) => (['line', 'lines', 'text'].includes(key) ? 0 : value)),
   );
 }
 
 test('a text without mistakes is read quickly, with the same result; any other is left to `read`', () => {
-  expect(readQuickly(clean)).toEqual(read(clean).told);
+  expect(readQuickly(clean)).toEqual(read(clean).script);
   expect(readQuickly(`${clean}\nwait 10 s`)).toBeUndefined();
 });
 
@@ -57,15 +57,17 @@ test.each([
     'r4j.failure-rate-threshold=40\nr4j.sliding-window-type=TIME_BASED\nr4j.sliding-window-size=60\nr4j.minimum-number-of-calls=20\nr4j.wait-duration-in-open-state=10000',
   ],
 ])('a breaker’s configuration as %s is offered as a sentence', (_form, text) => {
-  const [mistake] = read(`web calls payments 10 times a second\n${text}`).mistakes;
-  expect(mistake?.instead).toBe(
+  const [diagnostic] = read(`web calls payments 10 times a second\n${text}`).diagnostics;
+  expect(diagnostic?.suggestion).toBe(
     'web calls payments 10 times a second\nthe breaker opens at 40 % of at least 20 calls in 60 s for 10 s',
   );
 });
 
 test('a text that is too long gets one line, at once', () => {
   const long = 'ana takes /lock\n'.repeat(100_000);
-  expect(read(long).mistakes).toEqual([{ line: textLimits.lines + 1, says: expect.stringContaining('40 lines') }]);
+  expect(read(long).diagnostics).toEqual([
+    { line: textLimits.lines + 1, message: expect.stringContaining('40 lines') },
+  ]);
   const wide = `${'ana and '.repeat(100_000)}bo take /lock`;
-  expect(read(wide).mistakes).toEqual([{ line: 1, says: expect.stringContaining('4000 characters') }]);
+  expect(read(wide).diagnostics).toEqual([{ line: 1, message: expect.stringContaining('4000 characters') }]);
 });

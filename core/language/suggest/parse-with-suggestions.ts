@@ -16,46 +16,52 @@ import { Slip, type Diagnostic, type Script } from '../parse/script.ts';
 import { tokensOf } from '../parse/tokens.ts';
 
 /** Reads a text, a sentence at a time. Nothing in it is passed over: what isn't understood is a mistake. */
-export function read(text: string): { told: Script; mistakes: Diagnostic[]; scene: ScriptContext } {
-  const told = nothingTold();
+export function read(text: string): { script: Script; diagnostics: Diagnostic[]; scene: ScriptContext } {
+  const script = nothingTold();
   const lines = normalizedLines(text.slice(0, 2 * textLimits.characters));
   if (text.length > textLimits.characters || lines.length > textLimits.lines) {
     const says = `That’s too long: a text has at most ${textLimits.lines} lines and ${textLimits.characters} characters`;
-    return { told, mistakes: [{ line: Math.min(lines.length, textLimits.lines + 1), says }], scene: nowhere };
+    return {
+      script,
+      diagnostics: [{ line: Math.min(lines.length, textLimits.lines + 1), message: says }],
+      scene: nowhere,
+    };
   }
   const pasted = pastedIn(lines);
-  if (pasted) return { told, mistakes: [pasted], scene: nowhere };
+  if (pasted) return { script, diagnostics: [pasted], scene: nowhere };
 
   const sentences = sentencesIn(lines);
   const scene = sceneIn(sentences);
   const steps = stepByStep(lines, scene);
-  if (steps) return { told, mistakes: [steps], scene };
-  const mistakes: Diagnostic[] = [];
+  if (steps) return { script, diagnostics: [steps], scene };
+  const diagnostics: Diagnostic[] = [];
   for (const written of sentences) {
     try {
-      add(told, written, scene.names, scene.faultMs);
+      add(script, written, scene.names, scene.faultMs);
     } catch (error) {
       if (!(error instanceof Slip)) throw error;
-      mistakes.push(mistakeOf(written, explained(error), scene));
+      diagnostics.push(mistakeOf(written, explained(error), scene));
     }
   }
   // Where nobody takes part, the whole text is about something else: one sentence says so.
-  const [foreign] = mistakes.filter((mistake) => mistake.rank !== undefined).sort((a, b) => a.rank! - b.rank!);
-  if (foreign && told.casts.length === 0) return { told, mistakes: [foreign], scene };
+  const [foreign] = diagnostics.filter((diagnostic) => diagnostic.rank !== undefined).sort((a, b) => a.rank! - b.rank!);
+  if (foreign && script.declarations.length === 0) return { script, diagnostics: [foreign], scene };
   // Of several sentences in a line, what can't be had at all says most.
-  mistakes.sort((a, b) => a.line - b.line || Number(b.isAbsent ?? 0) - Number(a.isAbsent ?? 0));
-  const isStory = !mistakes.some(({ rank }) => rank !== undefined) && tellsMore(mistakes, lines, told.casts.length > 0);
-  if (isStory) return { told, mistakes: [storyOf(lines, mistakes[0]!)], scene };
-  const tooLong = mistakes.length > 0 ? longerThanRuns(sentences, mistakes) : [];
-  return { told, mistakes: tooLong.length > 0 ? tooLong : mistakes, scene };
+  diagnostics.sort((a, b) => a.line - b.line || Number(b.isAbsent ?? 0) - Number(a.isAbsent ?? 0));
+  const isStory =
+    !diagnostics.some(({ rank }) => rank !== undefined) &&
+    tellsMore(diagnostics, lines, script.declarations.length > 0);
+  if (isStory) return { script, diagnostics: [storyOf(lines, diagnostics[0]!)], scene };
+  const tooLong = diagnostics.length > 0 ? longerThanRuns(sentences, diagnostics) : [];
+  return { script, diagnostics: tooLong.length > 0 ? tooLong : diagnostics, scene };
 }
 
 /** @returns what `read` does, for a text that needs no help; otherwise undefined. Many times faster, since it works out no scene. */
 export function readQuickly(text: string): Script | undefined {
-  const told = readPlain(text);
-  if (!told) return undefined;
+  const script = readPlain(text);
+  if (!script) return undefined;
   const lines = normalizedLines(text);
-  return pastedIn(lines) || mayHaveSteps(lines) ? undefined : told;
+  return pastedIn(lines) || mayHaveSteps(lines) ? undefined : script;
 }
 
 function pastedIn(lines: readonly string[]): Diagnostic | undefined {
@@ -66,33 +72,36 @@ function pastedIn(lines: readonly string[]): Diagnostic | undefined {
 
 function mistakeOf({ line, text, before, after }: Written, slip: Slip, scene: ScriptContext): Diagnostic {
   const offer = ({ text: right, also }: Repaired): Diagnostic => {
-    const instead = `${before}${right}${after === '' ? '' : `.${after}`}`;
+    const suggestion = `${before}${right}${after === '' ? '' : `.${after}`}`;
     // What is wrong with a line shows from what is right: a slip that leads elsewhere speaks of something else.
     const isPlain = / isn’t understood$| nothing that happens$|be checked$/.test(slip.message);
-    const isIt = isPlain || slip.instead === undefined || (slip.instead === right && also.length === 0);
+    const isIt = isPlain || slip.suggestion === undefined || (slip.suggestion === right && also.length === 0);
     return {
       line,
-      says: isIt ? slip.message : `“${text}” isn’t understood`,
-      instead,
+      message: isIt ? slip.message : `“${text}” isn’t understood`,
+      suggestion,
       ...(also.length > 0 && { also }),
     };
   };
-  if (/^(?:\/\/|--)/.test(text)) return { line, says: 'A comment begins with #' };
+  if (/^(?:\/\/|--)/.test(text)) return { line, message: 'A comment begins with #' };
   const said = inOurWords(text, scene);
   const ours = said && repaired(said.text, scene.names);
   if (ours?.text === said?.text && ours) return offer({ ...ours, also: said.tells });
   const absent = whyAbsent(text, scene);
-  if (absent?.isDispensable) return { line, says: absent.says, instead: `${before}${after}`.trim() };
+  if (absent?.isDispensable) return { line, message: absent.says, suggestion: `${before}${after}`.trim() };
   if (absent)
-    return { line, says: absent.says, isAbsent: true, ...(absent.rank !== undefined && { rank: absent.rank }) };
-  const found = ours ? { ...ours, also: [...said.tells, ...ours.also] } : repaired(slip.instead, scene.names);
-  return found ? offer(found) : { line, says: slip.message };
+    return { line, message: absent.says, isAbsent: true, ...(absent.rank !== undefined && { rank: absent.rank }) };
+  const found = ours ? { ...ours, also: [...said.tells, ...ours.also] } : repaired(slip.suggestion, scene.names);
+  return found ? offer(found) : { line, message: slip.message };
 }
 
 /** No correction helps a run that would take too long. */
-function longerThanRuns(sentences: readonly Written[], mistakes: readonly Diagnostic[]): Diagnostic[] {
+function longerThanRuns(sentences: readonly Written[], diagnostics: readonly Diagnostic[]): Diagnostic[] {
   const others = sentences.filter(
-    ({ line }) => !mistakes.some((mistake) => mistake.line === line && (mistake.isAbsent ?? mistake.instead === '')),
+    ({ line }) =>
+      !diagnostics.some(
+        (diagnostic) => diagnostic.line === line && (diagnostic.isAbsent ?? diagnostic.suggestion === ''),
+      ),
   );
   return others.flatMap(({ line, text }) => {
     const long = text.startsWith('#')
@@ -102,28 +111,28 @@ function longerThanRuns(sentences: readonly Written[], mistakes: readonly Diagno
             token.kind === 'time' && token.value > longestMs && /[a-z]$/i.test(text.slice(token.from, token.to)),
         );
     return long
-      ? [{ line, says: `A run lasts 10 min at most, and ${long.text} is longer. Try it with shorter times` }]
+      ? [{ line, message: `A run lasts 10 min at most, and ${long.text} is longer. Try it with shorter times` }]
       : [];
   });
 }
 
 /** Somebody has pasted what happened to them: to correct every line of that would help nobody. */
-function tellsMore(mistakes: readonly Diagnostic[], lines: readonly string[], hasBegun: boolean): boolean {
-  const claims = [...lines, ...mistakes.map(({ instead = '' }) => instead)];
-  if (mistakes.length === 0 || claims.some((line) => isClaim.test(line))) return false;
+function tellsMore(diagnostics: readonly Diagnostic[], lines: readonly string[], hasBegun: boolean): boolean {
+  const claims = [...lines, ...diagnostics.map(({ suggestion: suggestion = '' }) => suggestion)];
+  if (diagnostics.length === 0 || claims.some((line) => isClaim.test(line))) return false;
   // What says nothing new can go, and tells no story.
-  const kept = mistakes.flatMap(({ line, instead }) => {
-    if (instead === '') return [];
+  const kept = diagnostics.flatMap(({ line, suggestion }) => {
+    if (suggestion === '') return [];
     const words = lines[line - 1]!.toLowerCase().split(/\W+/).filter(Boolean);
-    const now = (instead ?? '').toLowerCase().split(/\W+/);
+    const now = (suggestion ?? '').toLowerCase().split(/\W+/);
     return words.filter((word) => now.includes(word)).length / words.length;
   });
   if (!hasBegun && lines.some((line) => line.split(' ').length > 7 && line.endsWith('?'))) return true;
-  const longest = Math.max(...mistakes.map(({ line }) => lines[line - 1]!.split(/\s+/).length));
+  const longest = Math.max(...diagnostics.map(({ line }) => lines[line - 1]!.split(/\s+/).length));
   if (longest > 24) return true;
   return (
     kept.length > 0 &&
-    (mistakes.length >= 3 || (!hasBegun && longest > 12)) &&
+    (diagnostics.length >= 3 || (!hasBegun && longest > 12)) &&
     kept.reduce((sum, share) => sum + share, 0) / kept.length < 0.45
   );
 }
@@ -133,7 +142,7 @@ const isClaim = /^(expect|assert|verify)\b/i;
 
 function storyOf(lines: readonly string[], { line }: Diagnostic): Diagnostic {
   const says = 'This tells a story, and a sentence says one thing';
-  return { line, says, instead: outlineOf(lines), isAll: true };
+  return { line, message: says, suggestion: outlineOf(lines), isAll: true };
 }
 
 interface Repaired {
@@ -155,7 +164,7 @@ function repaired(sentence: string | undefined, names: readonly string[]): Repai
       if (!(error instanceof Slip)) throw error;
       const slip = explained(error);
       also.push(slip.message);
-      text = slip.instead;
+      text = slip.suggestion;
     }
   return undefined;
 }

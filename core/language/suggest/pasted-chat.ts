@@ -9,8 +9,8 @@ export function chat(lines: readonly string[]): Diagnostic | undefined {
   if (speakers.includes(undefined) || new Set(speakers).size === speakers.length) return undefined;
   return {
     line: lines.indexOf(written[0]!) + 1,
-    says: 'It makes no difference who wrote a line',
-    instead: lines.map((line) => line.replace(speaker, '')).join('\n'),
+    message: 'It makes no difference who wrote a line',
+    suggestion: lines.map((line) => line.replace(speaker, '')).join('\n'),
     isAll: true,
   };
 }

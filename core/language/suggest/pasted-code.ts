@@ -34,7 +34,7 @@ export function code(lines: readonly string[]): Diagnostic | undefined {
   const isRedis = isCommand || /redis|redlock|jedis|redisson|setnx|setIfAbsent|\bnx\b/i.test(text);
   const leaseMs = termMs ?? (isRedis ? msIn(/\btimeout\s*=\s*([\d.]+)/.exec(text), 1000) : undefined);
   const does = leader !== undefined ? 'stand for leader' : takes(path ?? (isRedis ? key : undefined), leaseMs, isRedis);
-  if (does === undefined) return { line, says: 'That’s a program, and a text says in sentences who does what' };
+  if (does === undefined) return { line, message: 'That’s a program, and a text says in sentences who does what' };
   const [, what] = /(\w+)\.(?:write|save|update|append|store|publish)\w*\(/.exec(text) ?? [];
   const workMs = msIn(/Thread\.sleep\((\d+)/.exec(text), 1) ?? msIn(/\bsleep\(([\d.]+)/.exec(text), 1000);
   const patienceMs = isRedis
@@ -59,8 +59,8 @@ export function code(lines: readonly string[]): Diagnostic | undefined {
   const claims = lines.filter((line) => /^expect\b/i.test(line));
   // Whether something is true depends on how long they work.
   if (isLock && workMs === undefined && claims.length > 0)
-    return { line, says: `That’s a program. Say in a sentence how long it works, as in “${actions[0]}, work 5 s”` };
-  const instead = [
+    return { line, message: `That’s a program. Say in a sentence how long it works, as in “${actions[0]}, work 5 s”` };
+  const suggestion = [
     ...(client === undefined || isRedis ? [] : [`client ${client}`]),
     actions.join(', '),
     ...(sessionMs === undefined ? [] : [`session timeout ${sessionMs / 1000} s`]),
@@ -68,9 +68,9 @@ export function code(lines: readonly string[]): Diagnostic | undefined {
   ];
   return {
     line,
-    says: 'That’s a program',
+    message: 'That’s a program',
     note: 'This is what two who run it do',
-    instead: instead.join('\n'),
+    suggestion: suggestion.join('\n'),
     isAll: true,
   };
 }

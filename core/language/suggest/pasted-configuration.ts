@@ -38,8 +38,8 @@ export function pastedConfiguration(lines: readonly string[]): Diagnostic | unde
   const others = found.map((match, at) => (at === first ? sentenceOf(set) : isOfIt(match) ? '' : match.line));
   return {
     line: first + 1,
-    says: 'That’s a configuration of resilience4j, and this is what it says',
-    instead: others.filter((line) => line !== '').join('\n'),
+    message: 'That’s a configuration of resilience4j, and this is what it says',
+    suggestion: others.filter((line) => line !== '').join('\n'),
     isAll: true,
   };
 }
@@ -80,9 +80,9 @@ export function serverConfiguration(lines: readonly string[]): Diagnostic | unde
   const others = lines.filter((line) => line !== '' && !serverKeys.test(line));
   // Without anybody who takes part there is nothing to run.
   const isText = others.some((line) => !/^(#|expect)/i.test(line));
-  if (!isText) return { line: found[0]!.line, says, isAbsent: true };
+  if (!isText) return { line: found[0]!.line, message: says, isAbsent: true };
   const count = [1, 3, 5].includes(servers) ? [`${servers} servers`] : [];
-  return { line: found[0]!.line, says, instead: [...count, ...others].join('\n'), isAll: true };
+  return { line: found[0]!.line, message: says, suggestion: [...count, ...others].join('\n'), isAll: true };
 }
 
 /** Somebody has pasted nothing but `key: value`. @returns what of it a text can say. */
@@ -95,6 +95,6 @@ export function otherConfiguration(lines: readonly string[]): Diagnostic | undef
   const means = said.length === 0 ? '' : `. What it says here is “${said.join('” and “')}”`;
   return {
     line: lines.indexOf(written[0]!) + 1,
-    says: `That’s a configuration, and a text says who does what${means}`,
+    message: `That’s a configuration, and a text says who does what${means}`,
   };
 }

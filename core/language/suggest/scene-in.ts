@@ -25,7 +25,7 @@ export function sceneIn(sentences: readonly Written[]): ScriptContext {
       return [];
     return sentencesIn([text]).flatMap((sentence) => readOrNothing(sentence.text));
   });
-  const casts = said.flatMap((sentence) => ('cast' in sentence ? [sentence.cast] : []));
+  const declarations = said.flatMap((sentence) => ('cast' in sentence ? [sentence.cast] : []));
   const isLeased = said.some((sentence) => 'setting' in sentence && sentence.setting.ttlMs !== undefined);
   const servers = said.find((sentence) => 'setting' in sentence && sentence.setting.servers !== undefined);
   const names = [...new Set([...namesIn(sentences), ...namesIn(ours)])];
@@ -36,25 +36,25 @@ export function sceneIn(sentences: readonly Written[]): ScriptContext {
   const scene: ScriptContext = {
     ...(service && { service }),
     ...sceneOf(
-      casts.length > 0 ? casts : begunIn(ours),
+      declarations.length > 0 ? declarations : begunIn(ours),
       names,
       servers && 'setting' in servers ? servers.setting.servers : 1,
     ),
-    stepDownMs: Math.min(...casts.flatMap(({ actions }) => actionOf(actions, 'stepDown')?.ms ?? [])),
+    stepDownMs: Math.min(...declarations.flatMap(({ actions }) => actionOf(actions, 'stepDown')?.ms ?? [])),
     ...(sessionMs !== undefined && { sessionMs }),
     // Any other setting may change how long it takes to get a free lock.
-    ...(!service && settings.every((setting) => setting.sessionTimeoutMs !== undefined) && { asking: askingIn(casts) }),
+    ...(!service &&
+      settings.every((setting) => setting.sessionTimeoutMs !== undefined) && { asking: askingIn(declarations) }),
   };
   const { faults, planned } = faultsIn(sentences, scene);
   const faultMs = lastFaultMs(sentences) ?? lastFaultMs(faults);
-  const strikes = planned.map(({ strike }) => strike);
+  const parsed = planned.map(({ strike }) => strike);
   const overMs = planned.flatMap(({ when, strike }) =>
     'atMs' in when && strike.forMs !== undefined ? [when.atMs + strike.forMs] : [],
   );
-  const serversStruck = new Set(
-    strikes.flatMap(({ targets }) => targets.filter((target) => /^server-\d$/.test(target))),
-  ).size;
-  const [struck] = strikes.length === 1 ? strikes[0]!.targets : [];
+  const serversStruck = new Set(parsed.flatMap(({ targets }) => targets.filter((target) => /^server-\d$/.test(target))))
+    .size;
+  const [struck] = parsed.length === 1 ? parsed[0]!.targets : [];
   const known = struck !== undefined && names.includes(struck) ? { struck } : {};
   const counted = countedIn(sentences.map(({ text }) => text));
   return {
@@ -62,7 +62,7 @@ export function sceneIn(sentences: readonly Written[]): ScriptContext {
     ...known,
     ...(counted !== undefined && { counted }),
     isLeased: isLeased || scene.isLeased === true,
-    faults: strikes.length,
+    faults: parsed.length,
     planned,
     serversStruck,
     ...(faultMs !== undefined && { faultMs }),

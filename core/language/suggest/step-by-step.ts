@@ -79,8 +79,8 @@ export function stepByStep(lines: readonly string[], scene: ScriptContext): Diag
   }
   return {
     line: first + 1,
-    says: 'A fault says when it begins and how long it lasts',
-    instead: now.filter((text) => text !== '').join('\n'),
+    message: 'A fault says when it begins and how long it lasts',
+    suggestion: now.filter((text) => text !== '').join('\n'),
     isAll: true,
     also,
   };

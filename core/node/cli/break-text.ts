@@ -1,9 +1,8 @@
 import { breaking, type Broken } from '../../language/judge/breaking.ts';
 import { serviceOf } from '../../language/parse/services.ts';
-import { play } from '../../language/index.ts';
+import { run } from '../../language/index.ts';
 import { verdictOf } from '../../language/judge/verdict.ts';
 import { formatCount } from '../../text/count.ts';
-import { simulate } from '../../sim/simulate.ts';
 import { mistakeLines } from '../docs/report.ts';
 import { nameOfText, readText } from '../docs/text-file.ts';
 import { UsageError } from '../wire/usage-error.ts';
@@ -18,16 +17,16 @@ export async function breakText(file: string, { json, another = [], ...others }:
   const [stray] = Object.keys(others);
   if (stray !== undefined) throw new UsageError(`--${stray} goes with a lesson; in a text, write a line for it`);
   const text = await readText(file);
-  const played = withProgress((bar) => play(text, simulateShowing(bar)));
+  const played = withProgress((bar) => run(text, { simulate: simulateShowing(bar) }));
   const place = { file: nameOfText(file), firstLine: 1 };
-  if (played.mistakes.length > 0) {
+  if (played.diagnostics.length > 0) {
     process.stderr.write(`${mistakeLines({ played, expected: [], idle: [] }, place).join('\n')}\n`);
     return 2;
   }
   const known: string[] = [];
   const early = earlyAnswer();
   const look = () =>
-    untilStopped(breaking(text, simulate, known), {
+    untilStopped(breaking(text, known), {
       best: ({ lines }) => lines?.join(', '),
       answer: json || known.length < another.length ? undefined : (found) => early.show(faultLines(found)),
     });
@@ -41,7 +40,7 @@ export async function breakText(file: string, { json, another = [], ...others }:
   if (json) process.stdout.write(`${JSON.stringify({ harm: harm ?? null, add: lines, link, runs, isDone })}\n`);
   else
     early.finish(
-      broken ? pageOf(broken, known, serviceOf(played.told.settings)) : `It goes wrong as it stands: ${harm}\n`,
+      broken ? pageOf(broken, known, serviceOf(played.script.settings)) : `It goes wrong as it stands: ${harm}\n`,
     );
   return harm === undefined ? 0 : 1;
 }

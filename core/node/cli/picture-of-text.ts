@@ -11,7 +11,7 @@ import { mistakeLines } from '../docs/report.ts';
 export async function pictureOfText(file: string, at: string | undefined): Promise<TitledFigure | undefined> {
   const text = await readText(file);
   const proof = withProgress((bar) => prove(text, { simulate: simulateShowing(bar) }));
-  const { figure, told } = proof.played;
+  const { figure, script: told } = proof.played;
   if (!figure) {
     process.stderr.write(`${mistakeLines(proof, { file: nameOfText(file), firstLine: 1 }).join('\n')}\n`);
     return undefined;

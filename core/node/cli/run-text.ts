@@ -28,10 +28,10 @@ export async function runText(file: string, { seed, out, json, ...others }: Opti
   const output = process[out !== undefined && isStandardOutput(out) ? 'stderr' : 'stdout'];
   const say = (lines: readonly string[]) => output.write(lines.map((line) => `${line}\n`).join(''));
   if (json) say([JSON.stringify(jsonReport(proof, text))]);
-  else if (played.mistakes.length > 0) process.stderr.write(`${mistakeLines(proof, place).join('\n')}\n`);
+  else if (played.diagnostics.length > 0) process.stderr.write(`${mistakeLines(proof, place).join('\n')}\n`);
   else {
     const { says, offer } = verdictOf(played)!;
-    const vain = withProgress((bar) => vainFaults(text, simulateShowing(bar), played)).filter(
+    const vain = withProgress((bar) => vainFaults(text, played, { simulate: simulateShowing(bar) })).filter(
       (line) => !proof.idle.some((result) => result.line === line),
     );
     say([

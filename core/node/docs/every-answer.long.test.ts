@@ -13,7 +13,7 @@ const inDocs = readdirSync(docs)
 test.each([...beginnings, ...inDocs])('$name: $text', ({ text }) => {
   const seeds = 20;
   const { played, expected, idle } = prove(text, { seeds });
-  expect([played.mistakes, idle]).toEqual([[], []]);
+  expect([played.diagnostics, idle]).toEqual([[], []]);
   for (const { text: claim, failed } of expected)
     expect([0, seeds], `${claim}: seeds ${failed.join()}`).toContain(failed.length);
 });

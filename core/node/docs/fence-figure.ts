@@ -45,7 +45,7 @@ export function fenceFigure(text: string, at: TextLocation, options: FenceOption
   const problem = wrong.length > 0 ? [asWritten(wrong.join('\n'), { role: 'alert' })] : [];
   if (!played.figure) return element('figure', around, ...problem, inWords);
   const { says } = verdictOf(played)!;
-  const { title } = played.told;
+  const { title } = played.script;
   const caption = title === undefined ? says : `${title}${/[.?!…]$/.test(title) ? '' : '.'} ${says}`;
   const drawings = inPage(played.figure, title ?? says, theme);
   return element('figure', around, ...drawings, element('figcaption', {}, caption), ...problem, inWords);

@@ -1,5 +1,4 @@
-import { play, type Played, type Simulate } from '../../language/index.ts';
-import { simulate as simulateQuietly } from '../../sim/simulate.ts';
+import { run, type TextRun, type Simulate } from '../../language/index.ts';
 
 /** Whether a line of a text is true, and why. */
 export interface LineResult {
@@ -14,7 +13,7 @@ export interface LineResult {
 
 export interface Proof {
   /** The first run, which is the one to be shown. */
-  played: Played;
+  played: TextRun;
   /** For each `expect`, in order; none for a text with mistakes. */
   expected: readonly LineResult[];
   /** Faults that wait for something that never happens. */
@@ -34,21 +33,21 @@ interface Proving {
 }
 
 /** Runs a text. */
-export function prove(text: string, { seed = 7, seeds = 1, simulate = simulateQuietly, onSeed }: Proving = {}): Proof {
-  const played = play(text, simulate, { seed });
-  if (played.mistakes.length > 0) return { played, expected: [], idle: [] };
-  const isOpen = played.told.expects.length + played.told.strikes.length === 0;
+export function prove(text: string, { seed = 7, seeds = 1, onSeed, ...options }: Proving = {}): Proof {
+  const played = run(text, { ...options, seed });
+  if (played.diagnostics.length > 0) return { played, expected: [], idle: [] };
+  const isOpen = played.script.expects.length + played.script.faults.length === 0;
   const runs = seedsOf(seed, isOpen ? 1 : seeds).map((other, done) => {
     onSeed?.(done);
-    return { seed: other, ...(other === seed ? played : play(text, simulate, { seed: other, draws: false })) };
+    return { seed: other, ...(other === seed ? played : run(text, { ...options, seed: other, draws: false })) };
   });
-  const expected = played.told.expects.map(({ line, text: claim }, at) => {
+  const expected = played.script.expects.map(({ line, text: claim }, at) => {
     const failed = runs.filter(({ judged }) => !judged![at]!.holds);
     // What went wrong says more than what was right in the first run.
     const { says } = (failed[0] ?? played).judged![at]!;
     return { line, text: claim, holds: failed.length === 0, says, failed: failed.map((result) => result.seed) };
   });
-  const idle = played.told.strikes.flatMap(({ line, text: fault }) => {
+  const idle = played.script.faults.flatMap(({ line, text: fault }) => {
     const failed = runs.filter((run) => run.idle!.some((planned) => planned.line === line)).map((run) => run.seed);
     const says = 'What it waits for never happens.';
     return failed.length === 0 ? [] : [{ line, text: fault, holds: false, says, failed }];

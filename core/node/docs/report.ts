@@ -12,13 +12,13 @@ export interface TextLocation {
 
 /** @returns the exit status of a text: 2 for one that isn't understood, 1 if something isn't as it says. */
 export function exitStatus({ played, expected, idle }: Proof): 0 | 1 | 2 {
-  if (played.mistakes.length > 0) return 2;
+  if (played.diagnostics.length > 0) return 2;
   return idle.length === 0 && expected.every(({ holds }) => holds) ? 0 : 1;
 }
 
 /** @returns what is wrong with a text, with places that editors and terminals can open, and how it would be right. */
 export function mistakeLines({ played }: Proof, { file, firstLine }: TextLocation): string[] {
-  return played.mistakes.map(({ line, says, instead, isAll }) => {
+  return played.diagnostics.map(({ line, message: says, suggestion: instead, isAll }) => {
     const [offer = '', ...more] = instead?.split('\n') ?? [];
     const what = isAll ? 'try this for all of it' : 'try';
     const tip = more.length === 0 ? offer : ['', offer, ...more].join('\n    ');
@@ -52,12 +52,15 @@ function findingLine(
 /** @returns what `--json` says of a text: of each `expect` whether it is true, or null when the text could not be run. */
 export function jsonReport({ played, expected, idle }: Proof, text: string, firstLine = 1) {
   const untried = text.split('\n').flatMap((line) => (/^\s*expect\b/i.test(line) ? [null] : []));
-  const said = ({ line, says, instead }: Diagnostic) => {
-    return { line: line + firstLine - 1, says, ...(instead !== undefined && { instead }) };
-  };
+  // `mistakes`, `says` and `instead` are released field names.
+  const toJson = ({ line, message, suggestion }: Diagnostic) => ({
+    line: line + firstLine - 1,
+    says: message,
+    ...(suggestion !== undefined && { instead: suggestion }),
+  });
   return {
-    expect: played.mistakes.length > 0 ? untried : expected.map(({ holds }) => holds),
-    mistakes: played.mistakes.map(said),
-    ...(idle.length > 0 && { idle: idle.map(said) }),
+    expect: played.diagnostics.length > 0 ? untried : expected.map(({ holds }) => holds),
+    mistakes: played.diagnostics.map(toJson),
+    ...(idle.length > 0 && { idle: idle.map(({ line, says }) => ({ line: line + firstLine - 1, says })) }),
   };
 }

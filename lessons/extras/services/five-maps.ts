@@ -1,4 +1,3 @@
-import { simulate } from '../../../core/sim/simulate.ts';
 import type { Atlas, MapNote } from '../../kit/map/atlas.ts';
 import { wholeSurvey } from '../../kit/map/survey-map.ts';
 import { writtenAtlas } from '../../kit/map/written-map.ts';
@@ -21,7 +20,7 @@ expect a late write`;
 export function fiveMaps(simulated: readonly Simulated[]): Atlas {
   const settings = `Timeouts: ${timeoutOf('kazoo')}, Kubernetes ${timeoutOf('client-go')}.`;
   const atlas: Atlas = {
-    ...writtenAtlas(textOn('ZooKeeper'), simulate)!,
+    ...writtenAtlas(textOn('ZooKeeper'))!,
     title: `Across: freeze starts at. Up: freeze lasts. ${settings}`,
     point: 'Ana holds the lock and freezes. Bo waits.',
     begins: ['fromMs', 0, workMs],
@@ -36,7 +35,7 @@ export function fiveMaps(simulated: readonly Simulated[]): Atlas {
   };
   const sheets = serviceNotes.map(({ name, usual }) => {
     const text = textOn(name);
-    const survey = wholeSurvey(atlas, writtenRuns(text, atlas, simulate), 7);
+    const survey = wholeSurvey(atlas, writtenRuns(text, atlas), 7);
     return { id: usual, title: name, text, knobs: {}, dots: [], survey, notes: pricesOf(simulated, usual) };
   });
   return { ...atlas, sheets };

@@ -76,5 +76,5 @@ test.each<[ClientId, TroubleId[]]>([
 test('every trial is a text without mistakes, except for the failovers of Redlock', () => {
   const texts = clients.flatMap((client) => troubles.map((trouble) => trialText(client, trouble)));
   expect(texts.filter((text) => text === undefined)).toHaveLength(4);
-  expect(texts.flatMap((text) => (text === undefined ? [] : understand(text).mistakes))).toEqual([]);
+  expect(texts.flatMap((text) => (text === undefined ? [] : understand(text).diagnostics))).toEqual([]);
 });

@@ -4,11 +4,10 @@ import { effectsIn, faultIntervals, stepsOf, type RunView } from '../../../core/
 import { textOf } from '../../../core/frame/reading/fields.ts';
 import type { Discovery } from '../../../core/machines/lock-service/lock-client.ts';
 import { presets, usualPreset, type PresetId } from '../../../core/machines/lock-service/presets.ts';
-import { simulate } from '../../../core/sim/simulate.ts';
 import { statesOf } from '../../../core/lanes/states.ts';
 import { timesOf } from '../../../core/language/judge/happened.ts';
 import { occurrences } from '../../../core/language/judge/occurrences.ts';
-import { play } from '../../../core/language/index.ts';
+import { run } from '../../../core/language/index.ts';
 
 export type ClientId = PresetId | 'kazoo' | 'curator';
 
@@ -95,22 +94,22 @@ export function trialText(client: ClientId, trouble: TroubleId): string | undefi
 
 /** @throws for a trial that has no text. */
 export function runTrial(client: ClientId, trouble: TroubleId, seed: number): ServiceTrial {
-  const { run, stage } = play(trialText(client, trouble) ?? '', simulate, { seed, draws: false });
-  if (!run || !stage) throw new Error(`${client} has no trial "${trouble}"`);
-  const fromMs = timesOf({ who: 'ana', does: 'hold' }, run, stage)[0]!.fromMs + heldMs;
+  const { run: view, setup } = run(trialText(client, trouble) ?? '', { seed, draws: false });
+  if (!view || !setup) throw new Error(`${client} has no trial "${trouble}"`);
+  const fromMs = timesOf({ who: 'ana', does: 'hold' }, view, setup)[0]!.fromMs + heldMs;
   const untilMs = fromMs + watchedMs;
   const watched = <T extends { atMs: number }>(all: T[]) => all.find(({ atMs }) => atMs <= untilMs);
-  const next = watched(effectsIn(stepsOf(run, 'bo/lock'), 'held'));
-  const told = watched(newsOf(run));
-  const warned = watched(effectsIn(stepsOf(run, 'ana/session'), 'suspended'));
-  const bothUntilMs = Math.min(untilMs, believesUntilMs(run, 'ana'), believesUntilMs(run, 'bo'));
+  const next = watched(effectsIn(stepsOf(view, 'bo/lock'), 'held'));
+  const told = watched(newsOf(view));
+  const warned = watched(effectsIn(stepsOf(view, 'ana/session'), 'suspended'));
+  const bothUntilMs = Math.min(untilMs, believesUntilMs(view, 'ana'), believesUntilMs(view, 'bo'));
   return {
     nextMs: next ? Math.round(next.atMs - fromMs) : null,
     toldMs: told ? Math.round(told.atMs - fromMs) : null,
     how: told?.how ?? null,
     warnedMs: warned ? Math.round(warned.atMs - fromMs) : null,
     overlapMs: next ? Math.round(Math.max(0, bothUntilMs - next.atMs)) : 0,
-    isLate: watched(occurrences({ id: 'lateWrite' }, run, stage)) !== undefined,
+    isLate: watched(occurrences({ id: 'lateWrite' }, view, setup)) !== undefined,
   };
 }
 

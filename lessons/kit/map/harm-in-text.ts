@@ -10,7 +10,7 @@ import { emptyHanded } from '../../../core/language/judge/verdict.ts';
 /** What orange means on the map of a text. */
 interface Harm {
   says: string;
-  isIn: (run: RunView, stage: Setup) => boolean;
+  isIn: (run: RunView, setup: Setup) => boolean;
   /** Whether it may depend on when a fault began, and not only on what the actors did. */
   readsFaults: boolean;
 }
@@ -23,31 +23,32 @@ export function harmOf({ expects }: Script): Harm {
       says: [...new Set(feared.map(({ id, one }) => (id === 'charge' ? 'more than one charge' : `a ${one}`)))].join(
         ' or ',
       ),
-      isIn: (run, stage) => feared.some(({ id }) => happens(id, run, stage)),
+      isIn: (run, setup) => feared.some(({ id }) => happens(id, run, setup)),
       // These are read from lanes, whose spans a freeze splits.
       readsFaults: feared.some(({ id }) => id === 'falseHolder' || id === 'falseLeader'),
     };
   if (expects.length > 0)
     return {
       says: expects.map(saying).join(' or '),
-      isIn: (run, stage) => expects.some((expectation) => judge(expectation, run, stage).holds === isUnwanted(expectation)),
+      isIn: (run, setup) =>
+        expects.some((expectation) => judge(expectation, run, setup).holds === isUnwanted(expectation)),
       readsFaults: true,
     };
   return {
     says: 'something goes wrong',
-    isIn: (run, stage) =>
+    isIn: (run, setup) =>
       // Where nobody takes a lock, one write over another is no news.
-      (stage.isGuarded !== false && happens('lateWrite', run, stage)) ||
-      others.some((id) => happens(id, run, stage)) ||
-      (stage.holds === 'registrar' && emptyHanded(run, stage) !== undefined),
+      (setup.isGuarded !== false && happens('lateWrite', run, setup)) ||
+      others.some((id) => happens(id, run, setup)) ||
+      (setup.holds === 'registrar' && emptyHanded(run, setup) !== undefined),
     readsFaults: false,
   };
 }
 
 const others = ['lostUpdate', 'deadlock', 'charge'] as const;
 
-function happens(id: Counter['id'], run: RunView, stage: Setup): boolean {
-  return occurrences({ id }, run, stage).length > (id === 'charge' ? 1 : 0);
+function happens(id: Counter['id'], run: RunView, setup: Setup): boolean {
+  return occurrences({ id }, run, setup).length > (id === 'charge' ? 1 : 0);
 }
 
 function saying(expectation: Expectation): string {

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../../core/sim/simulate.ts';
 import type { TraceRecord } from '../../../core/trace/record.ts';
 import leaderElection from '../../leader-election/lesson.ts';
 import { type StoryLesson, variantOf } from '../lesson.ts';
@@ -21,7 +20,7 @@ function ofLesson(lesson: StoryLesson, variant: string): [string, Sides, () => R
 }
 
 function ofText(name: string, text: string): [string, Sides, () => RunAt] {
-  return [name, sides, () => writtenRuns(text, sides, simulate)];
+  return [name, sides, () => writtenRuns(text, sides)];
 }
 
 /** What the actors did and when, without the news of the fault itself. */
@@ -68,6 +67,6 @@ describe.each([
 test.each(['expect a false holder', 'expect bo holds the lock before 5 s'])(
   'no run is skipped for “%s”, which may depend on when the freeze begins',
   (expected) => {
-    expect(writtenRuns(textOn('Redis', expected), sides, simulate).keyOf).toBeUndefined();
+    expect(writtenRuns(textOn('Redis', expected), sides).keyOf).toBeUndefined();
   },
 );

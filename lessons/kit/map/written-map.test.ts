@@ -1,17 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../../core/sim/simulate.ts';
 import { beginnings } from '../../extras/example-texts.ts';
-import { play } from '../../../core/language/index.ts';
+import { run } from '../../../core/language/index.ts';
 import { mapLink } from './lasting-faults.ts';
 import { harmOf } from './harm-in-text.ts';
 import { writtenAtlas } from './written-map.ts';
 import { writtenRunAt, writtenRuns } from './written-run.ts';
 
 const example = (name: string) => beginnings.find((beginning) => beginning.name === name)!.text;
-const atlasOf = (...lines: string[]) => writtenAtlas(lines.join('\n'), simulate);
+const atlasOf = (...lines: string[]) => writtenAtlas(lines.join('\n'));
 
 describe.each(beginnings)('the map of “$name”', ({ text }) => {
-  const atlas = writtenAtlas(text, simulate);
+  const atlas = writtenAtlas(text);
 
   test('is offered if there is one', () => {
     expect(mapLink(text)).toBe(atlas?.link);
@@ -19,18 +18,18 @@ describe.each(beginnings)('the map of “$name”', ({ text }) => {
 
   test.runIf(atlas)('has the run of the text, and says of each spot what its text would do', () => {
     const { told, sheets, begins, lasts } = atlas!;
-    const { run, stage, told: said } = play(text, simulate);
+    const { run: view, setup, script } = run(text);
     for (const [at, { text: one = '' }] of sheets.entries()) {
-      const runAt = writtenRuns(one, atlas!, simulate);
-      if (at === 0) expect(runAt(told, 7).isHarmed).toBe(harmOf(said).isIn(run!, stage!));
+      const runAt = writtenRuns(one, atlas!);
+      if (at === 0) expect(runAt(told, 7).isHarmed).toBe(harmOf(script).isIn(view!, setup!));
       const spot = { beginsMs: begins[2] / 3, lastsMs: lasts[2] };
-      expect(runAt(spot, 7).isHarmed).toBe(writtenRunAt(one, atlas!, spot, simulate).isHarmed);
+      expect(runAt(spot, 7).isHarmed).toBe(writtenRunAt(one, atlas!, spot).isHarmed);
     }
   });
 });
 
 test('beside the text are others with what may help', () => {
-  expect(writtenAtlas(example('A frozen holder'), simulate)).toMatchObject({
+  expect(writtenAtlas(example('A frozen holder'))).toMatchObject({
     point: 'Which freezes do harm?',
     fault: 'Ana freezes',
     harm: 'a late write',
@@ -51,7 +50,7 @@ test.each([[[]], [['session timeout 4 s']]])(
     const atlas = atlasOf('ana and bo take /lock, work 5 s, write the report', '2 s: pause ana for 1 s', ...more)!;
     const { title, text = '' } = atlas.sheets[1]!;
     expect(title).toMatch(/^Session timeout/);
-    expect(writtenRuns(text, atlas, simulate)({ beginsMs: 2000, lastsMs: atlas.lasts[2] }, 7).isHarmed).toBe(true);
+    expect(writtenRuns(text, atlas)({ beginsMs: 2000, lastsMs: atlas.lasts[2] }, 7).isHarmed).toBe(true);
   },
 );
 
@@ -61,7 +60,7 @@ test('a fault that waits for something begins when it did', () => {
     '1 s after ana holds the lock: pause ana for 20 s',
   )!;
   expect(atlas.told.beginsMs).toBeGreaterThan(1200);
-  expect(writtenRunAt(atlas.sheets[0]!.text!, atlas, { beginsMs: 3000, lastsMs: 8000 }, simulate)).toMatchObject({
+  expect(writtenRunAt(atlas.sheets[0]!.text!, atlas, { beginsMs: 3000, lastsMs: 8000 })).toMatchObject({
     text: expect.stringMatching(/^3 s: pause ana for 8 s$/m),
     isHarmed: false,
   });
@@ -74,7 +73,7 @@ test.each([
   ['it never comes', 'ana takes /lock, works 5 s\nwhen ana expires: pause ana for 20 s'],
   ['there is no text', ''],
 ])('there is none where %s', (_, text) => {
-  expect(writtenAtlas(text, simulate)).toBeUndefined();
+  expect(writtenAtlas(text)).toBeUndefined();
 });
 
 test.each([
@@ -102,7 +101,7 @@ describe('on a service', () => {
     expect(atlas.sheets.slice(1).map(({ title }) => title)).toEqual(titles);
     const spot = { beginsMs: 2000, lastsMs: 35_000 };
     const sheets = atlas.sheets.slice(0, 3);
-    expect(sheets.map(({ text }) => writtenRuns(text!, atlas, simulate)(spot, 7).isHarmed)).toEqual(harmed);
+    expect(sheets.map(({ text }) => writtenRuns(text!, atlas)(spot, 7).isHarmed)).toEqual(harmed);
   });
 
   test('a TTL is made longer where it stands', () => {
@@ -115,7 +114,7 @@ describe('on a service', () => {
       'ana and bo take the lock on Postgres, work 9 s\n2 s: restart the server for 2 s\nexpect a false holder';
     const atlas = atlasOf(text)!;
     expect([atlas.fault, mapLink(text)]).toEqual(['The server restarts', atlas.link]);
-    const at = (beginsMs: number) => writtenRunAt(text, atlas, { beginsMs, lastsMs: 1000 }, simulate).isHarmed;
+    const at = (beginsMs: number) => writtenRunAt(text, atlas, { beginsMs, lastsMs: 1000 }).isHarmed;
     expect([at(3000), at(20_000)]).toEqual([true, false]);
   });
 });

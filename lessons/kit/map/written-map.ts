@@ -2,7 +2,7 @@ import { capitalize } from '../../../core/text/sentence.ts';
 import { nameOf } from '../../../core/text/names.ts';
 import { timesOf } from '../../../core/language/judge/happened.ts';
 import { placeCalled } from '../../../core/language/parse/services.ts';
-import { play, type Played, type Simulate } from '../../../core/language/index.ts';
+import { run, type TextRun } from '../../../core/language/index.ts';
 import { remediesFor, withSentence } from '../../../core/language/judge/remedies.ts';
 import type { ScheduledFault, Script } from '../../../core/language/parse/script.ts';
 import { understand } from '../../../core/language/diagnose.ts';
@@ -13,11 +13,11 @@ import { unsurveyed } from './survey.ts';
 import { lastingIn } from './written-run.ts';
 
 /** @returns the maps of a text's first fault that lasts, before any run; nothing for a text that doesn't run, or has no such fault. */
-export function writtenAtlas(text: string, simulate: Simulate): Atlas | undefined {
-  const { told, mistakes } = understand(text);
-  const fault = mistakes.length > 0 ? undefined : lastingIn(told);
+export function writtenAtlas(text: string): Atlas | undefined {
+  const { script: told, diagnostics } = understand(text);
+  const fault = diagnostics.length > 0 ? undefined : lastingIn(told);
   if (!fault) return undefined;
-  const calm = play(text, simulate, { without: fault.line });
+  const calm = run(text, { without: fault.line });
   const beginsMs = momentOf(fault, calm);
   if (beginsMs === undefined) return undefined;
   const { targets, type, forMs } = fault.strike;
@@ -53,44 +53,44 @@ function sheetOf(id: string, title: string, text: string): RemedyMap {
 }
 
 /** @param calm the run without the fault, which is the same until it begins. */
-function momentOf({ when }: ScheduledFault, { run, stage }: Played): number | undefined {
+function momentOf({ when }: ScheduledFault, { run, setup }: TextRun): number | undefined {
   if ('atMs' in when) return when.atMs;
-  const first = run && stage && timesOf(when.after, run, stage)[0];
+  const first = run && setup && timesOf(when.after, run, setup)[0];
   return first && Math.round(first.fromMs + when.byMs);
 }
 
 /** After how long others give somebody up who is silent, where they do. */
-function termOf({ settings }: Script, { stage }: Played): number {
+function termOf({ settings }: Script, { setup }: TextRun): number {
   const { ttlMs, sessionTimeoutMs = 10_000 } = settings;
-  return stage?.termMs ?? ttlMs ?? (hasSessions(stage) ? sessionTimeoutMs : 0);
+  return setup?.termMs ?? ttlMs ?? (hasSessions(setup) ? sessionTimeoutMs : 0);
 }
 
-function hasSessions(stage: Played['stage']): boolean {
-  return Object.keys(stage?.actors ?? {}).some((address) => address.endsWith('/session'));
+function hasSessions(setup: TextRun['setup']): boolean {
+  return Object.keys(setup?.actors ?? {}).some((address) => address.endsWith('/session'));
 }
 
 /** @returns nothing where there is no session or service's TTL, or it is long already. */
-function longerTimeoutOf({ settings: { sessionTimeoutMs = 10_000 } }: Script, { stage }: Played): number | undefined {
-  const termMs = hasSessions(stage) ? sessionTimeoutMs : (stage?.termMs ?? Infinity);
+function longerTimeoutOf({ settings: { sessionTimeoutMs = 10_000 } }: Script, { setup }: TextRun): number | undefined {
+  const termMs = hasSessions(setup) ? sessionTimeoutMs : (setup?.termMs ?? Infinity);
   return termMs < mostMs ? Math.min(mostMs, 4 * termMs) : undefined;
 }
 
 /** A longer timeout moves borders, and others may remove them. */
-function remediesIn(text: string, told: Script, calm: Played): [title: string, text: string][] {
-  const names = told.casts.flatMap((cast) => cast.names);
+function remediesIn(text: string, told: Script, calm: TextRun): [title: string, text: string][] {
+  const names = told.declarations.flatMap((cast) => cast.names);
   const titled = (sentence: string) => {
     const named = sentence.replace(/[\w-]+/g, (word) => (names.includes(word) ? nameOf(word) : word));
     return capitalize(named);
   };
   const timeoutMs = longerTimeoutOf(told, calm);
   const time = `${(timeoutMs ?? 0) / 1000} s`;
-  const longer = `${hasSessions(calm.stage) ? 'session timeout' : 'TTL'} ${time}`;
+  const longer = `${hasSessions(calm.setup) ? 'session timeout' : 'TTL'} ${time}`;
   const replaced = text.replace(/^(?!\s*#)(.*\b(?:session timeout|ttl(?: of)?))\s+[\d.,]+\s*\w+/gim, `$1 ${time}`);
   const withLonger = replaced === text ? withSentence(text, told, longer) : replaced;
   return [
     ...(timeoutMs ? [[titled(longer), withLonger] as [string, string]] : []),
     ...remediesFor(told).map((remedy): [string, string] => [titled(remedy), withSentence(text, told, remedy)]),
-  ].filter(([, cured]) => cured !== text && understand(cured).mistakes.length === 0);
+  ].filter(([, cured]) => cured !== text && understand(cured).diagnostics.length === 0);
 }
 
 /** ZooKeeper grants no longer session than twenty ticks. A longer TTL stops there too, so that their maps compare. */

@@ -3,8 +3,8 @@ import type { Figure } from '../../../core/frame/figure/figure.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
 import { runKeys } from '../../../core/search/run-keys.ts';
 import { faultsOf } from '../../../core/language/parse/faults.ts';
-import type { Simulate } from '../../../core/language/run.ts';
-import { play } from '../../../core/language/index.ts';
+import { simulate } from '../../../core/sim/simulate.ts';
+import { run } from '../../../core/language/index.ts';
 import type { Setup } from '../../../core/language/build/setup.ts';
 import type { ScheduledFault, Script } from '../../../core/language/parse/script.ts';
 import { understand } from '../../../core/language/diagnose.ts';
@@ -19,30 +19,30 @@ interface Lasting extends ScheduledFault {
 }
 
 /** @returns the fault that the map of a text is about. */
-export function lastingIn({ strikes }: Script): Lasting | undefined {
+export function lastingIn({ faults: strikes }: Script): Lasting | undefined {
   return strikes.find(
     (strike): strike is Lasting => strike.strike.forMs !== undefined && strike.strike.type in lastingFaults,
   );
 }
 
 /** @returns how the text of a sheet runs with its fault at any spot. */
-export function writtenRuns(text: string, sides: Sides, simulate: Simulate): RunAt {
-  const { told } = understand(text);
-  const fault = lastingIn(told)!;
-  const harm = harmOf(told);
-  const calm = play(text, simulate, { without: fault.line, draws: false });
+export function writtenRuns(text: string, sides: Sides): RunAt {
+  const { script } = understand(text);
+  const fault = lastingIn(script)!;
+  const harm = harmOf(script);
+  const calm = run(text, { without: fault.line, draws: false });
   const last = { beginsMs: sides.begins[2], lastsMs: sides.lasts[2] };
   // Those who call do so until the last fault is over: here, until the last on the map.
-  const stage = understand(textWith(text, fault, last)).stage!;
-  const words = wordsOf(stage.actors);
+  const setup = understand(textWith(text, fault, last)).setup!;
+  const words = wordsOf(setup.actors);
   const scenarioAt = (spot: MapPoint) =>
-    struck({ ...calm.scenario!, actors: stage.actors }, told, stage, onMap(sides, spot));
+    struck({ ...calm.scenario!, actors: setup.actors }, script, setup, onMap(sides, spot));
   const traceOf = (scenario: Scenario, seed: number) =>
     simulate({ header: { ...calm.run!.trace.header, seed }, scenario });
   const runAt: RunAt = (spot, seed) => {
     const trace = traceOf(scenarioAt(spot), seed);
     const run = { trace, index: indexRun(trace), words, endMs: trace.records.at(-1)!.atMs };
-    return { isHarmed: harm.isIn(run, stage), records: trace.records };
+    return { isHarmed: harm.isIn(run, setup), records: trace.records };
   };
   if (harm.readsFaults) return runAt;
   const longestCalm = { ...scenarioAt({ beginsMs: 0, lastsMs: 0 }), endMs: scenarioAt(last).endMs };
@@ -52,17 +52,17 @@ export function writtenRuns(text: string, sides: Sides, simulate: Simulate): Run
 }
 
 /** @returns the scenario with the text's lasting fault at a spot. */
-function struck(calm: Scenario, told: Script, stage: Setup, { beginsMs, lastsMs }: MapPoint): Scenario {
-  const strike = { ...lastingIn(told)!.strike, forMs: lastsMs };
+function struck(calm: Scenario, script: Script, setup: Setup, { beginsMs, lastsMs }: MapPoint): Scenario {
+  const strike = { ...lastingIn(script)!.strike, forMs: lastsMs };
   const { faults = [], cues = [] } =
     lastsMs === 0
       ? {}
-      : (stage.strike?.(strike, beginsMs) ?? { faults: faultsOf(strike, beginsMs, told.settings.servers ?? 1) });
+      : (setup.strike?.(strike, beginsMs) ?? { faults: faultsOf(strike, beginsMs, script.settings.servers ?? 1) });
   return {
     ...calm,
     faults: [...calm.faults, ...faults],
     script: [...calm.script, ...cues].sort((a, b) => a.atMs - b.atMs),
-    endMs: Math.max(calm.endMs, beginsMs + lastsMs + (stage.restMs ?? 0) + afterwardsMs),
+    endMs: Math.max(calm.endMs, beginsMs + lastsMs + (setup.restMs ?? 0) + afterwardsMs),
   };
 }
 
@@ -76,11 +76,11 @@ export interface WrittenRun {
   isHarmed: boolean;
 }
 
-export function writtenRunAt(text: string, sides: Sides, spot: MapPoint, simulate: Simulate): WrittenRun {
-  const { told } = understand(text);
-  const there = textWith(text, lastingIn(told)!, onMap(sides, spot));
-  const { figure, run, stage } = play(there, simulate);
-  return { text: there, figure: figure!, isHarmed: harmOf(told).isIn(run!, stage!) };
+export function writtenRunAt(text: string, sides: Sides, spot: MapPoint): WrittenRun {
+  const { script } = understand(text);
+  const there = textWith(text, lastingIn(script)!, onMap(sides, spot));
+  const { figure, run: view, setup } = run(there);
+  return { text: there, figure: figure!, isHarmed: harmOf(script).isIn(view!, setup!) };
 }
 
 /** A fault of no length is none. */

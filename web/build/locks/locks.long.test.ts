@@ -44,7 +44,7 @@ test('every link to a run has a text without mistakes', () => {
   const html = tables + summariesHtml(simulated) + servicesHtml();
   const hashes = new Set([...html.matchAll(/href="\.\/write\.html(#[^"]+)"/g)].map(([, hash]) => hash!));
   expect(hashes.size).toBe(simulated.length);
-  for (const hash of hashes) expect(understand(textIn(hash)!).mistakes, hash).toEqual([]);
+  for (const hash of hashes) expect(understand(textIn(hash)!).diagnostics, hash).toEqual([]);
 });
 
 test('real servers kept or lost the lock wherever the simulated ones do', () => {

@@ -2,8 +2,7 @@ import { posix } from 'node:path';
 import { Marked, Renderer, type Tokens } from 'marked';
 import { inPage } from '../../../core/frame/figure/in-page.ts';
 import { escaped, markupOf } from '../../../core/frame/figure/svg.ts';
-import { simulate } from '../../../core/sim/simulate.ts';
-import { play } from '../../../core/language/index.ts';
+import { run } from '../../../core/language/index.ts';
 import { verdictOf } from '../../../core/language/judge/verdict.ts';
 import { cached } from '../generator/cache.ts';
 
@@ -87,9 +86,9 @@ function codeHtml({ text, lang = '' }: Tokens.Code): string {
 
 function figureHtml(text: string): string {
   return cached(['figure of the manual', text], undefined, () => {
-    const played = play(text, simulate);
+    const played = run(text);
     if (!played.figure) return '';
-    const title = played.told.title ?? verdictOf(played)!.says;
+    const title = played.script.title ?? verdictOf(played)!.says;
     return `<figure>${inPage(played.figure, title).map(markupOf).join('')}</figure>\n`;
   });
 }

@@ -1,4 +1,3 @@
-import { simulate } from '../../../core/sim/simulate.ts';
 import type { Atlas, RemedyMap } from '../../../lessons/kit/map/atlas.ts';
 import type { Sides, MapPoint } from '../../../lessons/kit/map/danger-map.ts';
 import type { Survey } from '../../../lessons/kit/map/survey.ts';
@@ -15,8 +14,8 @@ export type TextJob =
 export type MapWorkerReply = { atlas: Atlas | undefined } | { sheet: string; survey: Survey } | { ran: WrittenRun };
 
 addEventListener('message', ({ data }: MessageEvent<TextJob>) => {
-  if (data.task === 'run') return tell({ ran: writtenRunAt(data.text, data.sides, data.spot, simulate) });
-  const atlas = writtenAtlas(data.text, simulate);
+  if (data.task === 'run') return tell({ ran: writtenRunAt(data.text, data.sides, data.spot) });
+  const atlas = writtenAtlas(data.text);
   tell({ atlas });
   const own = atlas?.sheets.filter((_, at) => at % data.workers === data.index);
   if (own) void surveyAll(own, atlas!);
@@ -26,7 +25,7 @@ addEventListener('message', ({ data }: MessageEvent<TextJob>) => {
 async function surveyAll(sheets: readonly RemedyMap[], sides: Sides): Promise<void> {
   let surveys = sheets.map(({ id, text }) => ({
     id,
-    going: surveyMap(sides, writtenRuns(text!, sides, simulate), seed),
+    going: surveyMap(sides, writtenRuns(text!, sides), seed),
   }));
   while (surveys.length > 0)
     for (const survey of surveys) {

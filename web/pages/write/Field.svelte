@@ -9,10 +9,10 @@
   import { correctionOf } from './correction.ts';
   import { caretIn, keepLines, rewrite, fieldText } from './field-text.ts';
 
-  interface Props extends Pick<TextAnswer, 'mistakes' | 'judged' | 'vain'> {
+  interface Props extends Pick<TextAnswer, 'diagnostics' | 'judged' | 'vain'> {
     text: string;
     /** The mistake that stands under the text, and needs no words at its line. */
-    named: TextAnswer['mistakes'][number] | undefined;
+    named: TextAnswer['diagnostics'][number] | undefined;
     /** Shown in grey while the field is empty. */
     example: string;
     /** The line at the caret isn’t corrected until the reader pauses. */
@@ -25,7 +25,7 @@
     text = $bindable(),
     isWriting = $bindable(),
     field = $bindable(),
-    mistakes,
+    diagnostics,
     named,
     judged,
     vain,
@@ -113,7 +113,7 @@
     aria-label="Your text, one sentence per line"
     aria-describedby="how"
     aria-placeholder={example}
-    aria-invalid={mistakes.length > 0 && !isWriting}
+    aria-invalid={diagnostics.length > 0 && !isWriting}
     tabindex="0"
     contenteditable="plaintext-only"
     spellcheck="false"
@@ -132,18 +132,18 @@
       <div class="line example" aria-hidden="true">{one}</div>
     {/each}
     {#each text === '' ? [] : lines as one, at (at)}
-      {@const mistake = mistakes.find((each) => each.line === at + 1 && !each.isAll)}
+      {@const mistake = diagnostics.find((each) => each.line === at + 1 && !each.isAll)}
       {@const isShown = mistake && !(isWriting && line === at + 1)}
       {@const judgement = judged.find((each) => each.line === at + 1)}
       <div class="line" class:mistaken={isShown} class:blank={one.trim() === ''}>
-        {#if isShown && mistake.instead !== undefined}
-          {@const { before, wrong, right } = correctionOf(one, mistake.instead)}
+        {#if isShown && mistake.suggestion !== undefined}
+          {@const { before, wrong, right } = correctionOf(one, mistake.suggestion)}
           <span aria-hidden="true">{before}</span><span class="wrong"
             ><span aria-hidden="true">{wrong}</span><button
               type="button"
-              title="{mistake.says}."
+              title="{mistake.message}."
               onpointerdown={(event) => event.preventDefault()}
-              onclick={() => put(at + 1, mistake.instead!)}
+              onclick={() => put(at + 1, mistake.suggestion!)}
               {@attach keepInside(text, width)}
               >{right || 'leave out'}<span class="unseen"> instead of “{wrong}” in line {at + 1}</span></button
             ></span
@@ -166,7 +166,7 @@
           <span aria-hidden="true">{one || '\u200b'}</span>
           {#if isShown && mistake !== named}
             <!-- There is room for one sentence. -->
-            <p class="breaks" title="{mistake.says}.">{mistake.says.split('. ')[0]}.</p>
+            <p class="breaks" title="{mistake.message}.">{mistake.message.split('. ')[0]}.</p>
           {:else if vain.includes(at + 1)}
             <p>changes nothing in this run</p>
           {:else if judgement && judged.length > 1}

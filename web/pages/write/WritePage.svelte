@@ -40,11 +40,15 @@
   const current = $derived(answer?.text === text ? answer : undefined);
   const isEmpty = $derived(text.trim() === '');
   /** Until this text has its answer, what the last one said of lines that are the same. */
-  const mistakes = $derived(isEmpty || !answer ? [] : answer.mistakes.filter(({ line }) => isSame(line, answer!.text)));
-  const saying = $derived(isWriting && mistakes.length > 0 ? undefined : sayingOf(current ?? { text, mistakes: [] }));
+  const diagnostics = $derived(
+    isEmpty || !answer ? [] : answer.diagnostics.filter(({ line }) => isSame(line, answer!.text)),
+  );
+  const saying = $derived(
+    isWriting && diagnostics.length > 0 ? undefined : sayingOf(current ?? { text, diagnostics: [] }),
+  );
   const isOther = $derived(isEmpty || (answer !== undefined && !answer.figure));
   /** Whose figure is shown, faded, while this text has none. */
-  const before = $derived(isEmpty ? first : mistakes.some(({ isAll }) => isAll) ? undefined : drawn);
+  const before = $derived(isEmpty ? first : diagnostics.some(({ isAll }) => isAll) ? undefined : drawn);
   const figure = $derived((isOther ? before : drawn)?.figure);
   const title = $derived(answer?.title);
 
@@ -164,8 +168,8 @@
       bind:isWriting
       bind:field
       onput={keepFocus}
-      {mistakes}
-      named={saying?.is === 'mistaken' ? mistakes[0] : undefined}
+      {diagnostics}
+      named={saying?.is === 'mistaken' ? diagnostics[0] : undefined}
       judged={current?.judged ?? []}
       vain={current?.vain ?? []}
       example={beginnings[0]!.text}

@@ -1,28 +1,27 @@
 import { expect, test } from 'vitest';
-import { simulate } from '../../../core/sim/simulate.ts';
 import { answerText, type TextAnswer } from './answer.ts';
 
 const text = 'ana and bo take /lock, work 4.5 s, write the report\n2 s: pause ana for 20 s\nexpect a late write';
 
 /** All that takes longer to find out. */
-const moreOf = (text: string) => Object.assign({}, ...answerText(text, simulate).more) as Partial<TextAnswer>;
+const moreOf = (text: string) => Object.assign({}, ...answerText(text).more) as Partial<TextAnswer>;
 
 test('a text has a figure and a verdict, and is data that a worker can send', () => {
-  const { answer } = answerText(text, simulate);
-  expect(answer).toMatchObject({ mistakes: [], verdict: { is: 'true' }, judged: [{ line: 3, holds: true }] });
+  const { answer } = answerText(text);
+  expect(answer).toMatchObject({ diagnostics: [], verdict: { is: 'true' }, judged: [{ line: 3, holds: true }] });
   expect(answer.figure?.lanes.length).toBeGreaterThan(2);
   expect(structuredClone(answer)).toEqual(answer);
 });
 
 test('what was probably meant is a text that runs', () => {
-  const { answer } = answerText(text.replace('pause', 'freeze').replace('expect a', 'expct a'), simulate);
+  const { answer } = answerText(text.replace('pause', 'freeze').replace('expect a', 'expct a'));
   expect(answer.figure).toBeUndefined();
   expect(answer.meant).toBe(text);
 });
 
 test('a text that can’t be put right has nothing that was meant', () => {
-  const { answer } = answerText(`${text}\nbo pays the bank`, simulate);
-  expect(answer.mistakes.map(({ line }) => line)).toEqual([4]);
+  const { answer } = answerText(`${text}\nbo pays the bank`);
+  expect(answer.diagnostics.map(({ line }) => line)).toEqual([4]);
   expect(answer.meant).toBeUndefined();
 });
 
@@ -31,11 +30,11 @@ test('a fault that changes nothing is found', () => {
 });
 
 test('a claim that isn’t understood hides nothing of the run', () => {
-  const { answer } = answerText(`${text}\nexpect a rainy day`, simulate);
-  expect(answer.mistakes.map(({ line }) => line)).toEqual([4]);
+  const { answer } = answerText(`${text}\nexpect a rainy day`);
+  expect(answer.diagnostics.map(({ line }) => line)).toEqual([4]);
   expect(answer).toMatchObject({
     judged: [{ line: 3, holds: true }],
-    figure: answerText(text, simulate).answer.figure,
+    figure: answerText(text).answer.figure,
   });
 });
 
@@ -56,7 +55,7 @@ test.each([
 ])('%j is prevented by “%s”', (harmful, sentence) => {
   const { cure } = moreOf(harmful);
   expect(cure?.text.split('\n')).toContain(sentence);
-  expect(answerText(cure!.text, simulate).answer.verdict?.is).toBe('true');
+  expect(answerText(cure!.text).answer.verdict?.is).toBe('true');
   expect(moreOf(cure!.text)).not.toHaveProperty('cure');
 });
 
@@ -67,19 +66,16 @@ the breaker opens after 5 failures for 30 s
 expect the breaker closes before 40 s`;
   const { cure } = moreOf(text);
   expect(cure?.label).toBe('It’s true if the breaker opens for 15 s');
-  expect(answerText(cure!.text, simulate).answer.verdict?.is).toBe('true');
+  expect(answerText(cure!.text).answer.verdict?.is).toBe('true');
 });
 
 test('who expects two holders is led to the one who only believes it', () => {
-  const { answer } = answerText(text.replace('a late write', 'two holders'), simulate);
+  const { answer } = answerText(text.replace('a late write', 'two holders'));
   expect(answer.verdict?.says).toMatch(/^Not quite\. Only Bo has the lock/);
   expect(moreOf(answer.text).cure?.text).toBe(text.replace('a late write', 'a false holder'));
 });
 
 test('names are as somebody wrote them', () => {
-  const { answer } = answerText(
-    'api-1 and api-2 take /lock, work 4.5 s, write the report\n2 s: pause api-1 for 20 s',
-    simulate,
-  );
+  const { answer } = answerText('api-1 and api-2 take /lock, work 4.5 s, write the report\n2 s: pause api-1 for 20 s');
   expect(answer.verdict?.says).toBe('api-1 writes the report over api-2’s.');
 });

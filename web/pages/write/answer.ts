@@ -1,5 +1,5 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
-import { play, vainFaults, type Played, type Simulate } from '../../../core/language/index.ts';
+import { run, vainFaults, type TextRun } from '../../../core/language/index.ts';
 import type { Diagnostic } from '../../../core/language/parse/script.ts';
 import type { Verdict } from '../../../core/language/judge/verdict.ts';
 import { cureFor, type Cure } from './cure.ts';
@@ -9,7 +9,7 @@ import { answerOf } from './first-answer.ts';
 export interface TextAnswer {
   text: string;
   title?: string;
-  mistakes: readonly Diagnostic[];
+  diagnostics: readonly Diagnostic[];
   /** The text with all corrections, if it runs that way. */
   meant?: string;
   /** Also there if all that isn’t understood is something expected. */
@@ -24,48 +24,40 @@ export interface TextAnswer {
 }
 
 /** @returns the answer, and what takes more runs to find out and is sent later: it rests after every few of them. */
-export function answerText(
-  text: string,
-  simulate: Simulate,
-): { answer: TextAnswer; more: Generator<Partial<TextAnswer>> } {
-  const read = play(text, simulate);
-  const { mistakes } = read;
-  const played = mistakes.length > 0 ? withoutClaims(text, mistakes, simulate) : read;
-  const meant = mistakes.length > 0 ? meantBy(text, mistakes, simulate) : undefined;
-  const answer = { ...answerOf(text, played), mistakes, ...(meant !== undefined && { meant }) };
-  return { answer, more: moreOf(text, played, simulate, mistakes.length > 0) };
+export function answerText(text: string): { answer: TextAnswer; more: Generator<Partial<TextAnswer>> } {
+  const read = run(text);
+  const { diagnostics } = read;
+  const played = diagnostics.length > 0 ? withoutClaims(text, diagnostics) : read;
+  const meant = diagnostics.length > 0 ? meantBy(text, diagnostics) : undefined;
+  const answer = { ...answerOf(text, played), diagnostics, ...(meant !== undefined && { meant }) };
+  return { answer, more: moreOf(text, played, diagnostics.length > 0) };
 }
 
-function* moreOf(
-  text: string,
-  played: Played,
-  simulate: Simulate,
-  isMistaken: boolean,
-): Generator<Partial<TextAnswer>> {
+function* moreOf(text: string, played: TextRun, isMistaken: boolean): Generator<Partial<TextAnswer>> {
   if (isMistaken) return;
-  const vain = played.told.strikes.length > 0 ? vainFaults(text, simulate, played) : [];
+  const vain = played.script.faults.length > 0 ? vainFaults(text, played) : [];
   yield vain.length > 0 ? { vain } : {};
-  const looking = cureFor(text, played, simulate);
+  const looking = cureFor(text, played);
   let next = looking.next();
   for (; !next.done; next = looking.next()) yield {};
   if (next.value) yield { cure: next.value };
 }
 
 /** Runs what is left of a text without what it expects in words that aren’t understood, if that is all that’s wrong. */
-function withoutClaims(text: string, mistakes: readonly Diagnostic[], simulate: Simulate): Played {
+function withoutClaims(text: string, diagnostics: readonly Diagnostic[]): TextRun {
   const lines = text.split('\n');
   const isClaim = ({ line, isAll }: Diagnostic) => !isAll && /^\W*expect/i.test(lines[line - 1] ?? '');
-  for (const { line } of mistakes.filter(isClaim)) lines[line - 1] = '';
-  return play(lines.join('\n'), simulate);
+  for (const { line } of diagnostics.filter(isClaim)) lines[line - 1] = '';
+  return run(lines.join('\n'));
 }
 
 /** Conflicts between sentences show only once each sentence is right by itself: hence a second look. */
-function meantBy(text: string, mistakes: readonly Diagnostic[], simulate: Simulate, looks = 2): string | undefined {
-  if (looks === 0 || mistakes.some(({ instead }) => instead === undefined)) return undefined;
-  const whole = mistakes.find(({ isAll }) => isAll)?.instead;
+function meantBy(text: string, diagnostics: readonly Diagnostic[], looks = 2): string | undefined {
+  if (looks === 0 || diagnostics.some(({ suggestion }) => suggestion === undefined)) return undefined;
+  const whole = diagnostics.find(({ isAll }) => isAll)?.suggestion;
   const lines = text.split('\n');
-  for (const { line, instead } of mistakes) lines[line - 1] = instead!;
+  for (const { line, suggestion } of diagnostics) lines[line - 1] = suggestion!;
   const mended = whole ?? lines.join('\n');
-  const again = play(mended, simulate);
-  return again.figure ? mended : meantBy(mended, again.mistakes, simulate, looks - 1);
+  const again = run(mended);
+  return again.figure ? mended : meantBy(mended, again.diagnostics, looks - 1);
 }

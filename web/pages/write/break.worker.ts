@@ -1,5 +1,4 @@
-import { simulate } from '../../../core/sim/simulate.ts';
 import { breaking } from '../../../core/language/judge/breaking.ts';
 import { lookThrough } from './look-through.ts';
 
-addEventListener('message', ({ data: text }: MessageEvent<string>) => lookThrough(breaking(text, simulate)));
+addEventListener('message', ({ data: text }: MessageEvent<string>) => lookThrough(breaking(text)));

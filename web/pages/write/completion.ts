@@ -59,8 +59,8 @@ function goesOn(written: string, says: string): boolean {
 
 function isUnderstood(text: string, from: number, caret: number, line: string): boolean {
   const at = text.slice(0, from).split('\n').length;
-  const { mistakes } = read(text.slice(0, from) + line + text.slice(caret));
-  return !mistakes.some((mistake) => mistake.isAll || mistake.line === at);
+  const { diagnostics } = read(text.slice(0, from) + line + text.slice(caret));
+  return !diagnostics.some((diagnostic) => diagnostic.isAll || diagnostic.line === at);
 }
 
 /** What can be expected of several. */
@@ -71,9 +71,11 @@ const wholeClaims = [
 
 /** In the order in which they are offered. @param others the text without this line. */
 function phrasesFor(line: string, others: string): string[] {
-  const { casts } = read(others).told;
-  const names = [...new Set(casts.flatMap((cast) => cast.names))].filter((name) => !name.startsWith('/')).slice(0, 4);
-  const actions = casts.flatMap((cast) => cast.actions);
+  const { declarations } = read(others).script;
+  const names = [...new Set(declarations.flatMap((cast) => cast.names))]
+    .filter((name) => !name.startsWith('/'))
+    .slice(0, 4);
+  const actions = declarations.flatMap((cast) => cast.actions);
   const paths = actions.flatMap((action) => (action.does === 'take' ? [action.path] : []));
   const whoever = (example: string) => (names.length > 0 ? names : ['ana']).map((who) => example.replace('ana', who));
   const happenings = happeningForms.flatMap(({ example }) => whoever(`ana ${example}`));

@@ -7,8 +7,8 @@ test.each([
   ['expect late write', 'expect a late write', 'late', 'a late'],
   ['pause ana 20 s', 'pause ana for 20 s', '20', 'for 20'],
   ['10 secs', 'session timeout 10 s', '10 secs', 'session timeout 10 s'],
-])('%j → %j', (line, instead, wrong, right) => {
-  const correction = correctionOf(line, instead);
+])('%j → %j', (line, suggestion, wrong, right) => {
+  const correction = correctionOf(line, suggestion);
   expect(correction).toMatchObject({ wrong, right });
   expect(line.startsWith(correction.before + wrong)).toBe(true);
 });

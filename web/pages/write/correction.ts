@@ -6,8 +6,8 @@ export interface Correction {
 }
 
 /** @returns the shortest stretch of whole words in which two lines differ. */
-export function correctionOf(line: string, instead: string): Correction {
-  const [old, now] = [line.split(/(?<= )/), instead.split(/(?<= )/)];
+export function correctionOf(line: string, suggestion: string): Correction {
+  const [old, now] = [line.split(/(?<= )/), suggestion.split(/(?<= )/)];
   const isSame = (a?: string, b?: string) => a !== undefined && a.trim() === b?.trim();
   let from = 0;
   while (from < old.length - 1 && isSame(old[from], now[from])) from++;

@@ -1,4 +1,4 @@
-import { play, type Played, type Simulate } from '../../../core/language/index.ts';
+import { run, type TextRun } from '../../../core/language/index.ts';
 import type { Counter } from '../../../core/language/parse/events.ts';
 import { inWords } from '../../../core/language/suggest/rewrite/scene.ts';
 import { isHarm, remediesFor, withSentence } from '../../../core/language/judge/remedies.ts';
@@ -16,8 +16,8 @@ export interface Cure {
  *
  * @returns nothing if all is well, or no such text is true.
  */
-export function* cureFor(text: string, played: Played, simulate: Simulate): Generator<void, Cure | undefined> {
-  const isTrue = (cured: string) => play(cured, simulate).judged?.every(({ holds }) => holds);
+export function* cureFor(text: string, played: TextRun): Generator<void, Cure | undefined> {
+  const isTrue = (cured: string) => run(cured).judged?.every(({ holds }) => holds);
   for (const cure of [...preventions(text, played), ...rivals(text, played), ...otherNumbers(text, played)]) {
     if (isTrue(cure.text)) return cure;
     yield;
@@ -26,8 +26,8 @@ export function* cureFor(text: string, played: Played, simulate: Simulate): Gene
 }
 
 /** With a sentence that prevents the harm. */
-function preventions(text: string, { told, judged = [] }: Played): Cure[] {
-  const harms = told.expects.filter(({ claim }, at) => isHarm(claim, judged[at]?.holds ?? false));
+function preventions(text: string, { script, judged = [] }: TextRun): Cure[] {
+  const harms = script.expects.filter(({ claim }, at) => isHarm(claim, judged[at]?.holds ?? false));
   if (harms.length === 0) return [];
   const lines = text.split('\n');
   // What was expected to go wrong is now expected not to.
@@ -36,14 +36,17 @@ function preventions(text: string, { told, judged = [] }: Played): Cure[] {
     lines[line - 1] = lines[line - 1]!.replace(said, id === 'charge' ? 'expect 1 charge' : `expect no ${one}`);
   }
   const expected = lines.join('\n');
-  const all = [inOrder(lines, told), ...remediesFor(told).map((sentence) => withSentence(expected, told, sentence))];
+  const all = [
+    inOrder(lines, script),
+    ...remediesFor(script).map((sentence) => withSentence(expected, script, sentence)),
+  ];
   return all.map((cured) => ({ label: 'What would prevent it?', text: cured }));
 }
 
 /** All take their locks in the same order, and before they read. */
-function inOrder(lines: readonly string[], { casts }: Script): string {
+function inOrder(lines: readonly string[], { declarations }: Script): string {
   const cured = [...lines];
-  for (const { line } of casts) {
+  for (const { line } of declarations) {
     const text = cured[line - 1]!.replace(/(\breads? [^,]+), ((?:then )?takes? [^,]+)/i, '$2, $1');
     const paths = [...text.matchAll(/(?<=\btakes? )\/[^\s,]+/gi)].map(([path]) => path).sort();
     cured[line - 1] = text.replace(/(?<=\btakes? )\/[^\s,]+/gi, () => paths.shift()!);
@@ -52,8 +55,8 @@ function inOrder(lines: readonly string[], { casts }: Script): string {
 }
 
 /** Who expects two holders may think of one who only believes it. */
-function rivals(text: string, { told, judged = [] }: Played): Cure[] {
-  return told.expects.flatMap(({ line, text: said, claim }, at) => {
+function rivals(text: string, { script, judged = [] }: TextRun): Cure[] {
+  return script.expects.flatMap(({ line, text: said, claim }, at) => {
     const rival = 'thing' in claim && judged[at]?.isClose ? claim.thing.one : '';
     if (rival !== 'holder' && rival !== 'leader') return [];
     const lines = text.split('\n');
@@ -63,8 +66,10 @@ function rivals(text: string, { told, judged = [] }: Played): Cure[] {
 }
 
 /** For a breaker: with how it is set changed a little, and then more. */
-function otherNumbers(text: string, { told, judged = [] }: Played): Cure[] {
-  const breaker = told.casts.find(({ actions }) => actions.some(({ does }) => does === 'open' || does === 'openAt'));
+function otherNumbers(text: string, { script, judged = [] }: TextRun): Cure[] {
+  const breaker = script.declarations.find(({ actions }) =>
+    actions.some(({ does }) => does === 'open' || does === 'openAt'),
+  );
   const action = breaker?.actions.find((action) => action.does === 'open' || action.does === 'openAt');
   if (!breaker || !action || judged.every(({ holds }) => holds)) return [];
   const lines = text.split('\n');

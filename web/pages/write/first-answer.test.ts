@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { simulate } from '../../../core/sim/simulate.ts';
 import { beginnings } from '../../../lessons/extras/example-texts.ts';
 import { answerText } from './answer.ts';
 import { firstAnswer } from './first-answer.ts';
@@ -11,7 +10,7 @@ const others = [
 ];
 
 test.each([...beginnings.map(({ text }) => text), ...others])('the first answer is the whole one: %j', async (text) => {
-  expect(await firstAnswer(text)).toEqual(answerText(text, simulate).answer);
+  expect(await firstAnswer(text)).toEqual(answerText(text).answer);
 });
 
 test.each(['ana and bo tke /lock', 'ana takes /lock\nana pays the bank', 'expect a rainy day', ''])(

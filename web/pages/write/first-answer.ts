@@ -1,6 +1,5 @@
-import { simulate } from '../../../core/sim/simulate.ts';
 import { companyOf, runKindOf, type RunKind, type StageOf } from '../../../core/language/build/participants.ts';
-import { perform, type Played } from '../../../core/language/run.ts';
+import { perform, type TextRun } from '../../../core/language/run.ts';
 import { readPlain } from '../../../core/language/parse/parse-text.ts';
 import { settle } from '../../../core/language/build/validate.ts';
 import { verdictOf } from '../../../core/language/judge/verdict.ts';
@@ -24,23 +23,23 @@ const stages: Readonly<Record<RunKind, () => Promise<StageOf>>> = {
  * @returns undefined for any other text.
  */
 export async function firstAnswer(text: string): Promise<TextAnswer | undefined> {
-  const told = readPlain(text);
-  const company = told && companyOf(told);
+  const script = readPlain(text);
+  const company = script && companyOf(script);
   if (!company?.parts.length) return undefined;
-  const { stage, mistakes } = settle(told!, await stages[runKindOf(company)]());
-  return stage && mistakes.length === 0 ? answerOf(text, perform(told!, stage, simulate)) : undefined;
+  const { setup, diagnostics } = settle(script!, await stages[runKindOf(company)]());
+  return setup && diagnostics.length === 0 ? answerOf(text, perform(script!, setup)) : undefined;
 }
 
 /** What the page shows of a run. */
-export function answerOf(text: string, played: Played): TextAnswer {
-  const { figure, judged = [], told } = played;
+export function answerOf(text: string, played: TextRun): TextAnswer {
+  const { figure, judged = [], script } = played;
   const verdict = verdictOf(played);
   return {
     text,
-    mistakes: [],
+    diagnostics: [],
     judged: judged.map(({ line, holds, says }) => ({ line, holds, says })),
     vain: [],
-    ...(told.title !== undefined && { title: told.title }),
+    ...(script.title !== undefined && { title: script.title }),
     ...(figure && { figure }),
     ...(verdict && { verdict }),
   };

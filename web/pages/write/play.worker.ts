@@ -1,4 +1,3 @@
-import { simulate } from '../../../core/sim/simulate.ts';
 import type { TextAnswer } from './answer.ts';
 import { firstAnswer } from './first-answer.ts';
 
@@ -21,7 +20,7 @@ async function answer(text: string): Promise<void> {
   }
   // There is a newer text by now.
   if (own !== next) return;
-  const { answer, more } = whole.answerText(text, simulate);
+  const { answer, more } = whole.answerText(text);
   send(answer);
   const goOn = () => {
     const found = more.next();

@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest';
-import { simulate } from '../../../core/sim/simulate.ts';
 import { answerText, type TextAnswer } from './answer.ts';
 import { sayingOf } from './saying.ts';
 
 function sayingFor(text: string) {
-  const { answer, more } = answerText(text, simulate);
+  const { answer, more } = answerText(text);
   return sayingOf(Object.assign(answer, ...more) as TextAnswer);
 }
 const late = 'ana and bo take /lock, work 4.5 s, write the report\n2 s: pause ana for 20 s';

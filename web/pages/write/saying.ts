@@ -19,15 +19,15 @@ export interface StatusLine {
 /** @returns undefined for a text without mistakes that hasn’t run yet. */
 export function sayingOf({
   text,
-  mistakes,
+  diagnostics,
   meant,
   verdict,
   cure,
 }: Omit<TextAnswer, 'judged' | 'vain'>): StatusLine | undefined {
   if (text.trim() === '') return { is: 'empty', says: 'Write who does what, or start with an example.' };
-  const [first, ...others] = mistakes;
+  const [first, ...others] = diagnostics;
   // What the corrections leave out, add or had to reckon.
-  const notes = mistakes.flatMap(({ note }) => (note === undefined ? [] : [` ${note}.`])).join('');
+  const notes = diagnostics.flatMap(({ note }) => (note === undefined ? [] : [` ${note}.`])).join('');
   if (first?.isAll && meant !== undefined) {
     const offer = { label: 'Use these sentences', text: meant };
     return { is: 'mistaken', says: `Was it like this?${notes}`, offer, sentences: meant };
@@ -37,7 +37,7 @@ export function sayingOf({
     const where = text.trim().includes('\n') ? `Line ${first.line}: ` : '';
     return {
       is: 'mistaken',
-      says: meant === undefined ? `${where}${first.says}.` : `Did you mean this?${notes}`,
+      says: meant === undefined ? `${where}${first.message}.` : `Did you mean this?${notes}`,
       ...(meant !== undefined && { offer: { label, text: meant } }),
     };
   }

@@ -56,11 +56,11 @@ export interface Rewrite {
 export const nowhere: ScriptContext = { names: [], services: [], paths: [], servers: 1, faults: 0 };
 
 export function sceneOf(
-  casts: readonly Omit<Declaration, 'line'>[],
+  declarations: readonly Omit<Declaration, 'line'>[],
   names: readonly string[],
   servers = 1,
 ): ScriptContext {
-  const parts = partsOf(casts.map((cast) => ({ line: 0, ...cast })));
+  const parts = partsOf(declarations.map((cast) => ({ line: 0, ...cast })));
   const actions = parts.flatMap((part) => part.actions);
   const about = actions.find(({ does }) => firsts.includes(does))?.does;
   const isLeased = actions.some((action) => 'leaseMs' in action);

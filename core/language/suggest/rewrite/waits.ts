@@ -6,8 +6,8 @@ import { inWords, type Rewrite, type ScriptContext } from './scene.ts';
 const takingMs = 300;
 
 /** When each asks for which lock. Known only if all of them take one lock and then work once. */
-export function askingIn(casts: readonly Omit<Declaration, 'line'>[]): NonNullable<ScriptContext['asking']> {
-  const parts = partsOf(casts.map((cast) => ({ line: 0, ...cast }))).filter(({ name }) => !name.startsWith('/'));
+export function askingIn(declarations: readonly Omit<Declaration, 'line'>[]): NonNullable<ScriptContext['asking']> {
+  const parts = partsOf(declarations.map((cast) => ({ line: 0, ...cast }))).filter(({ name }) => !name.startsWith('/'));
   const isPlain = parts.every(({ actions }) =>
     /^take work(?: write)?$/.test(actions.map(({ does }) => does).join(' ')),
   );
