@@ -1,6 +1,9 @@
-import type { Trace } from '../../core/trace/record.ts';
 import { entered, isComplete, stepsOf } from '../../core/check/steps.ts';
-import { type Check, didNotHappen, type Finding } from '../../core/check/verdict.ts';
+import { didNotHappen, type Check, type Finding } from '../../core/check/verdict.ts';
+import { formatDuration } from '../../core/text/duration.ts';
+import type { Trace } from '../../core/trace/record.ts';
+import { stepsWith, timeOf, topic } from '../kit/outcome/note.ts';
+import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 /**
  * Of all writes to a store that keeps the later stamp, the one that was made last is there in the end. Measures how much older
@@ -77,3 +80,25 @@ function writesTo(store: string, trace: Trace) {
 function olderBy(winner: Outcome, loser: Outcome): Pick<Finding, 'measured' | 'unit'> {
   return { measured: Number(winner.time) - Number(loser.time), unit: loser.clock === 'lamport' ? '' : 'ms' };
 }
+
+/** Says something only if the parcel can't leave. */
+export const heldParcel: OutcomeReader = (trace) => {
+  const held = stepsOf(trace, 'warehouse').find(({ to }) => to === 'undecided');
+  const heading = 'Both addresses are kept, and the parcel waits until somebody picks one.';
+  return held ? [topic('parcel', 'Parcel sent')('open', 'no, there are two addresses', heading, held.atMs)] : [];
+};
+
+export const lastWrite: OutcomeReader = (trace) => {
+  const goal = lastWriteKept('store')(trace);
+  const note = topic('last-write', 'Last write kept');
+  const last = stepsWith(trace, 'post')
+    .flatMap(({ effects }) => effects.filter(({ type, to }) => type === 'post' && to === 'store'))
+    .findLast(({ message }) => (message as { type: string }).type !== 'read');
+  const what = `The ${(last?.['message'] as { id?: string } | undefined)?.id ?? 'last write'}`;
+  if (goal.verdict === 'holds') return [note('well', 'yes', `${what} is kept.`)];
+  if (goal.verdict === 'unknown') return [note('open', 'nothing is stored', 'Nothing is stored.')];
+  if (goal.didNotOccur) return [note('harm', 'no, it never arrives', `${what} never reaches the store.`)];
+  const older =
+    goal.unit === 'ms' && goal.measured ? `looks ${formatDuration(goal.measured)} older` : 'doesn’t look newer';
+  return [note('harm', `no, its stamp ${older}`, `${what} is written last, but it’s lost.`, timeOf(trace, goal))];
+};

@@ -11,7 +11,7 @@ import { choice, count, ms } from '../kit/knobs.ts';
 import { lesson, type StoryLesson } from '../kit/lesson.ts';
 import { enters, type Match, withKnobs } from '../kit/story/events.ts';
 import { parcel, saved, stampedValue } from './lanes.ts';
-import { lastWriteKept, replacedBy, ships } from './checks.ts';
+import { lastWriteKept, replacedBy, ships, heldParcel, lastWrite } from './checks.ts';
 import { earlierOf } from './earlier/edition.ts';
 
 const [store, warehouse] = ['store', 'warehouse'];
@@ -178,6 +178,7 @@ const today = lesson({
     bosWrites: [0, 20],
   },
   calm: { stampedMs: 7000, writesAtMs: 7000 },
+  outcome: [lastWrite, heldParcel],
   goal: 'correction-kept',
   inTime: ships(warehouse),
   claims: {

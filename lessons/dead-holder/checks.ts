@@ -1,8 +1,12 @@
 import { getsTheLock, handoversOf } from '../../core/check/handed-on.ts';
 import { endOf, hadTheLock, isRobbed, placesOf, seesZnodes } from '../../core/check/places.ts';
-import { isComplete, killed, stepsOf } from '../../core/check/steps.ts';
+import { isComplete, killed, stepsInto, stepsOf } from '../../core/check/steps.ts';
 import { didNotHappen, type Finding } from '../../core/check/verdict.ts';
+import { formatRoughDuration } from '../../core/text/duration.ts';
 import type { Trace } from '../../core/trace/record.ts';
+import { stuckInLine } from '../kit/outcome/locks.ts';
+import { at, no, timeOf, topic, who } from '../kit/outcome/note.ts';
+import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 import { hears } from '../kit/story/events.ts';
 
 /** Waiting longer than this for the lock is harm. */
@@ -61,3 +65,35 @@ export function staysWithTheDead(trace: Trace): Finding {
   if (stayedMs >= timeoutMs / 2 && stayedMs <= timeoutMs * 2) return { verdict: 'holds', ...found };
   return { verdict: 'broken', why: `it stays for ${found.measured} ms`, records: [end.seq], ...found };
 }
+
+export const lostAlive: OutcomeReader = (trace, { goal }) => {
+  const note = topic('lost-alive', 'Lock taken from a live holder');
+  const found = keptWhileAlive(trace);
+  const atMs = timeOf(trace, found);
+  if (atMs !== undefined) {
+    const place = placesOf(trace).find(({ gone }) => gone?.seq === found.records?.[0]);
+    const name = place ? who(place.who) : 'the holder';
+    return [note('harm', `yes, ${at(atMs)}`, `${name} is alive, but loses the lock ${at(atMs)}.`, atMs)];
+  }
+  const hasHeld = stepsInto(trace, 'bo/lock', 'held').length > 0;
+  const isOut = goal.verdict === 'broken' && !hasHeld && stuckInLine(trace, { goal, inTime: goal })[0]!.is !== 'harm';
+  const never = topic('next', 'Bo gets the lock')('harm', 'never', 'Bo never gets the lock.');
+  return [no(trace, note), ...(isOut ? [never] : [])];
+};
+
+/** He got the lock, but too late, or couldn't finish under it. */
+export const turnSpoiled: OutcomeReader = (trace, { goal }) => {
+  const [got] = stepsInto(trace, 'bo/lock', 'held');
+  const { verdict, measured = 0 } = boGetsHisTurn(trace);
+  if (!got || goal.verdict !== 'broken' || verdict !== 'broken') return [];
+  const note = topic('turn', 'Bo’s turn');
+  if (measured <= patienceMs) return [note('harm', 'cut short', 'Bo gets the lock, but doesn’t finish his work.')];
+  return [
+    note(
+      'harm',
+      `after ${formatRoughDuration(measured)}`,
+      `Bo waits ${formatRoughDuration(measured)} for the lock.`,
+      got.atMs,
+    ),
+  ];
+};

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { runOf } from '../kit/fixtures/means.ts';
 import { variantOf } from '../kit/lesson.ts';
 import { draw, verdicts } from '../kit/run.ts';
-import { whatHappened } from '../kit/outcome/what-happened.ts';
+import { whatHappened } from '../kit/outcome/outcome.ts';
 import { keptWhileAlive } from './checks.ts';
 import lesson from './lesson.ts';
 import { type Line, story } from '../../core/check/fixtures/story.ts';

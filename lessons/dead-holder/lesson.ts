@@ -5,7 +5,8 @@ import { ms } from '../kit/knobs.ts';
 import { lock } from '../../core/lanes/lock.ts';
 import { lesson } from '../kit/lesson.ts';
 import { hears } from '../kit/story/events.ts';
-import { boFinishes, boGetsHisTurn, keptWhileAlive } from './checks.ts';
+import { handover, stuckInLine } from '../kit/outcome/locks.ts';
+import { boFinishes, boGetsHisTurn, keptWhileAlive, turnSpoiled, lostAlive } from './checks.ts';
 import { claimsOf } from './claims.ts';
 import { earlier } from './earlier/edition.ts';
 import { closesSession, crashes, fates, faults, hangs, isLeftAlone, isToldToStop, kill, script } from './fates.ts';
@@ -98,6 +99,7 @@ export default lesson({
   },
   danger: { workMs: [2000, 18_000], atMs: [1500, 10_000], killedAfterMs: [0, 0] },
   calm: { fate: isLeftAlone },
+  outcome: [lostAlive, stuckInLine, turnSpoiled, handover],
   goal: 'work-goes-on',
   inTime: handedOn(1000),
   claims: {

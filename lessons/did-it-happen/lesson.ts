@@ -1,20 +1,24 @@
-import { all } from '../../core/check/verdict.ts';
+import { asker, bank } from '../../core/cast/calls.ts';
 import { chargedAgain, chargedOnce, toldItFailed, toldOfCharge } from '../../core/check/charged-once.ts';
+import { stepsOf as stepsInTrace } from '../../core/check/steps.ts';
+import { all } from '../../core/check/verdict.ts';
 import type { Arrow } from '../../core/frame/figure/figure.ts';
-import { type LaneOf, stepsOf } from '../../core/frame/figure/run.ts';
+import { stepsOf, type LaneOf } from '../../core/frame/figure/run.ts';
 import { textOf } from '../../core/frame/reading/fields.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
+import type { Message } from '../../core/lanes/messages.ts';
+import { attemptsLane, charges } from '../../core/lanes/payments.ts';
 import { askFirstMachine } from '../../core/machines/idempotency/ask-first.ts';
 import { statementMachine } from '../../core/machines/idempotency/statement.ts';
 import { corrected, type RetryPolicy } from '../../core/machines/retry/policy.ts';
 import { endpointLayer, retryLayer } from '../../core/machines/stack/layers.ts';
-import { type Layer, stack } from '../../core/machines/stack/stack.ts';
-import { asker, bank } from '../../core/cast/calls.ts';
+import { stack, type Layer } from '../../core/machines/stack/stack.ts';
 import { choice, count, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
-import { enters, last, emits } from '../kit/story/events.ts';
-import type { Message } from '../../core/lanes/messages.ts';
-import { attemptsLane, charges } from '../../core/lanes/payments.ts';
+import { at, topic } from '../kit/outcome/note.ts';
+import type { OutcomeReader } from '../kit/outcome/outcome.ts';
+import { emits, enters, last } from '../kit/story/events.ts';
+import { chargeCount } from '../kit/outcome/calls.ts';
 
 const knobs = {
   network: choice('On the network', ['nothing lost', 'request lost', 'answer lost']),
@@ -82,6 +86,23 @@ const theBank: LaneOf = (run) => {
 
 /** Three reasons for the same silence: one try is enough to see them. */
 const silence = (knobs: Partial<Knobs>) => ({ knobs: { tries: 1, serviceMs: 1000, ...knobs }, axisMs: 5000 });
+
+/** What the payer hears, and whether it's true. */
+function toldOfPayment(payer: string, bank: string): OutcomeReader {
+  return (trace) => {
+    const note = topic('told', 'Ana is told');
+    const told = stepsInTrace(trace, payer).find(({ event }) => event.type === 'settled');
+    if (!told) return [note('open', 'nothing', 'Ana never hears how it ended.')];
+    const hasWorked = (told.event['outcome'] as { type: string }).type === 'succeeded';
+    const answer = `it ${hasWorked ? 'worked' : 'failed'}, ${at(told.atMs)}`;
+    if (toldOfCharge(payer, bank)(trace).verdict !== 'broken')
+      return [note(hasWorked ? 'well' : 'plain', answer, undefined, told.atMs)];
+    const heading = hasWorked
+      ? 'Ana is told it worked, but she hasn’t paid.'
+      : 'Ana is told it failed, but she has paid.';
+    return [note('harm', answer, heading, told.atMs)];
+  };
+}
 
 export default lesson({
   id: 'did-it-happen',
@@ -161,6 +182,7 @@ export default lesson({
   danger: { network: [0, 2], serviceMs: [100, 6000, 'low'] },
   calm: { network: 0, serviceMs: 1000 },
   onlookers: ['ana'],
+  outcome: [chargeCount(() => 1), toldOfPayment('ana/asker', 'bank/charges')],
   goal: 'pays-once',
   claims: {
     'paid-again': {

@@ -11,6 +11,7 @@ import { bank } from '../../core/cast/calls.ts';
 import { choice, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { hears, last, emits } from '../kit/story/events.ts';
+import { chargeCount } from '../kit/outcome/calls.ts';
 import { shipsOnce } from './checks.ts';
 import { oneRequest, storedKey } from './lanes.ts';
 
@@ -159,6 +160,7 @@ export default lesson({
   danger: { trouble: [0, 2], apartMs: [1, 10_000, 'low'] },
   calm: { trouble: 0, apartMs: 3000 },
   onlookers: ['phone'],
+  outcome: [chargeCount(ordersIn)],
   goal: 'pays-once',
   takes: shipsOnce,
   claims: {
@@ -188,7 +190,7 @@ export default lesson({
 });
 
 /** A retry uses the key of the same order. */
-export function ordersIn({ records }: Trace): number {
+function ordersIn({ records }: Trace): number {
   const keys = records.map(
     (record) => record.kind === 'step' && record.event['from'] === 'phone' && record.event['key'],
   );

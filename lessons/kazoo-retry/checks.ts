@@ -2,6 +2,8 @@ import { callsOf } from '../../core/check/calls-of.ts';
 import { isComplete, stepsInto } from '../../core/check/steps.ts';
 import type { Check, Finding } from '../../core/check/verdict.ts';
 import type { Trace } from '../../core/trace/record.ts';
+import { at, topic } from '../kit/outcome/note.ts';
+import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 /** Bo gets his page before he leaves. */
 export function boGetsThePage(trace: Trace): Finding {
@@ -37,3 +39,8 @@ export function callsInTime(caller: string, knob: string, ending: Ending = 'anyt
     return { verdict: 'broken', why, records: [longest.seq], ...found };
   };
 }
+
+export const customerLeaves: OutcomeReader = (trace) =>
+  stepsInto(trace, 'asker', 'gone').map(({ atMs }) =>
+    topic('left', 'Bo leaves')('harm', at(atMs), `Bo leaves ${at(atMs)}, without his page.`, atMs),
+  );

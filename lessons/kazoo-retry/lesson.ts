@@ -8,7 +8,8 @@ import { ms } from '../kit/knobs.ts';
 import { network } from '../../core/lanes/network.ts';
 import { lesson } from '../kit/lesson.ts';
 import { enters, hears, type Match, emits, withKnobs } from '../kit/story/events.ts';
-import { boGetsThePage, callsInTime } from './checks.ts';
+import { callOutcomes } from '../kit/outcome/calls.ts';
+import { boGetsThePage, callsInTime, customerLeaves } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 import { call, customer, kazoo, shop } from './lanes.ts';
 import { patient, read, withDeadline } from './layers.ts';
@@ -111,6 +112,7 @@ export default lesson({
   danger: { outageMs: [50, 30_000, 'low'], downMs: [0, 10_000] },
   calm: { outageMs: 0 },
   onlookers: ['bo'],
+  outcome: [callOutcomes(/^ana\/(fallback|poller)$/, 'deadlineMs'), customerLeaves],
   goal: 'gets-the-page',
   inTime,
   claims: {

@@ -140,7 +140,7 @@ export function strangerTo(cast: readonly string[], decision: Decision): string 
 }
 
 /** A lesson as it was in a released version. */
-export type Edition = Pick<Lesson, 'knobs' | 'variants'> & Partial<Pick<Lesson, 'figure' | 'fullSize'>>;
+export type Edition = Pick<Lesson, 'knobs' | 'variants'> & Partial<Pick<Lesson, 'figure' | 'fullSize' | 'outcome'>>;
 
 interface Editions<L> extends Pick<Lesson, 'knobs'> {
   variants: readonly { id: string }[];

@@ -19,6 +19,7 @@ export function lessonOf({ script, setup, scenario, figure }: TextRun): Lesson |
     vantage: 'omniscient',
     knobs: {},
     sources: [],
+    outcome: [],
     figure: { lanes: setup.lanes, bands: setup.bands, endMs: figure.endMs },
     variants: [
       {

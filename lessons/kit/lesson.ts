@@ -13,6 +13,8 @@ import type { Danger } from './story/fifty-runs.ts';
 import type { Event } from './story/events.ts';
 import type { DangerMap } from './map/danger-map.ts';
 import type { Outcomes } from './story/story.ts';
+import { byGoal } from './outcome/note.ts';
+import type { OutcomeReader } from './outcome/outcome.ts';
 
 /** One statement of the lesson, and the check that decides it on any trace. */
 export interface Claim {
@@ -59,6 +61,8 @@ export interface Lesson {
   /** For a lesson that explains a reader's own log. Returns undefined for lines it doesn't recognize. */
   readLog?: (log: string) => LogReading | undefined;
   figure: Omit<FigureSpec, 'words'>;
+  /** Put what happened in a run into words. Among equals, the first fact makes the heading. */
+  outcome: readonly OutcomeReader[];
   /** The first is the one a reader meets. */
   variants: readonly Variant[];
   /** The lesson as it was released, if runs were stored then that today's lesson can't open: see `editionOf`. */
@@ -125,6 +129,8 @@ interface Parts<K extends string, C extends string = string>
   small?: Partial<Settings<NoInfer<K>>>;
   /** The claim that holds if a run went well: the fifty runs of each remedy are judged by it, and a search for faults tries to break it. */
   goal: NoInfer<C>;
+  /** What Explore and `zootrope run` say about a run. Defaults to whether the goal holds. */
+  outcome?: Lesson['outcome'];
   /** Whether it also ended in time. A harmless run that did not counts as late. */
   inTime?: Check;
   /** What the page calls the three ways in which a run can end, where “late” and “wrong” would mislead. */
@@ -176,7 +182,8 @@ export function lesson<K extends string, C extends string>(parts: Parts<K, C>): 
   const [startMs, endMs] = typeof parts.axisMs === 'object' ? parts.axisMs : [undefined, parts.axisMs];
   const variants = Object.entries(changes).map(([variant, change]) => variantFrom(parts, variant, change));
   const figure = { lanes: parts.lanes, bands: parts.bands ?? [] };
-  const about = { id, title, question, path, seed, sources, minutes: 6, vantage: parts.vantage ?? 'client', figure };
+  const { vantage = 'client', outcome = [byGoal(parts.claims[parts.goal].says)] } = parts;
+  const about = { id, title, question, path, seed, sources, minutes: 6, vantage, figure, outcome };
   const claims: Parts<K>['claims'] = parts.claims;
   return {
     ...about,

@@ -13,6 +13,7 @@ import { resource } from '../../core/cast/zookeeper.ts';
 import { count, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { refused, emits, writtenLate } from '../kit/story/events.ts';
+import { twoHolders, lateWrite } from '../kit/outcome/locks.ts';
 
 const knobs = {
   termMs: ms('The lease lasts', 10_000, { min: 4000, max: 30_000, step: 1000 }),
@@ -122,6 +123,7 @@ export default lesson({
   },
   danger: { lateMs: [0, 4000], lost: [0, 4], workMs: [1000, 4000] },
   calm: { lateMs: 0, lost: 0, frozenMs: 0 },
+  outcome: [twoHolders, lateWrite],
   goal: 'no-late-write',
   claims: {
     'two-believe': {

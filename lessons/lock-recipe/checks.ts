@@ -1,9 +1,11 @@
-import { counted } from '../../core/text/count.ts';
 import { endOf, placesOf } from '../../core/check/places.ts';
 import { isComplete, stepsInto, stepsOf } from '../../core/check/steps.ts';
-import { type Check, didNotHappen } from '../../core/check/verdict.ts';
+import { didNotHappen, type Check } from '../../core/check/verdict.ts';
+import { counted, formatCount } from '../../core/text/count.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace } from '../../core/trace/record.ts';
+import { at, no, topic, who } from '../kit/outcome/note.ts';
+import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 /** A write by `who`, who had read before `over` wrote. */
 interface LostUpdate {
@@ -107,4 +109,29 @@ export const everyoneWakes: Check = (trace) => {
   if (herd.length < 2)
     return didNotHappen(trace, 'no znode wakes all who wait', { measured: mostWoken(wakings).length });
   return { verdict: 'holds', records: herd.slice(0, 10), measured: herd.length };
+};
+
+/** Only where somebody reads before they write. */
+export const lostUpdate: OutcomeReader = (trace) => {
+  if (!stepsOf(trace, 'resource').some(({ event }) => event.type === 'read')) return [];
+  const note = topic('lost-update', 'Lost update');
+  const [lost] = lostUpdatesIn(trace);
+  if (!lost) return [no(trace, note, 'Every sale counts.')];
+  const heading = `${who(lost.who)} writes over ${who(lost.over)}, ${at(lost.atMs)}.`;
+  return [note('harm', `yes, ${at(lost.atMs)}`, heading, lost.atMs)];
+};
+
+/** What it costs ZooKeeper to hand a lock from one to the next. */
+export const requestsPerTurn: OutcomeReader = (trace) => {
+  const { verdict, measured: total = 0 } = requestsATurn(10)(trace);
+  const turns = stepsInto(trace, 'lock', 'held').length;
+  const note = topic('requests', 'Requests to ZooKeeper');
+  if (turns === 0) return [note('open', formatCount(total), 'Nobody gets the lock.')];
+  const is = verdict === 'broken' ? 'open' : 'plain';
+  const heading = `${counted(turns, 'turns')} ${turns === 1 ? 'costs' : 'cost'} ${counted(total, 'requests')}.`;
+  const woken = wokenAtOnce(Infinity)(trace).measured ?? 0;
+  return [
+    note(is, `${formatCount(total)}, or ${Math.round(total / turns)} per turn`, heading),
+    topic('woken', 'Woken by one release')('plain', ['nobody', 'one worker'][woken] ?? `up to ${woken} workers`),
+  ];
 };

@@ -11,8 +11,9 @@ import { choice, count, ms } from '../kit/knobs.ts';
 import { waitingLine } from '../../core/lanes/line.ts';
 import { lesson } from '../kit/lesson.ts';
 import { citedBy, hears } from '../kit/story/events.ts';
+import { twoHolders, handover } from '../kit/outcome/locks.ts';
 import { crowding, homemadeLock, type How, namesOf } from './cast.ts';
-import { everyoneWakes, noLostUpdate, requestsATurn, wokenAtOnce } from './checks.ts';
+import { everyoneWakes, noLostUpdate, requestsATurn, wokenAtOnce, requestsPerTurn, lostUpdate } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 import { bothWork, contender, stock } from './lanes.ts';
 
@@ -136,6 +137,7 @@ export default lesson({
   },
   danger: { leaves: [0, 1], leaver: [0, 2], leavesAtMs: [2500, 4000], contenders: [4, 4] },
   calm: { contenders: 2, leaver: nobody },
+  outcome: [lostUpdate, twoHolders, requestsPerTurn, handover],
   goal: 'no-lost-update',
   inTime: handedOn(500),
   claims: {

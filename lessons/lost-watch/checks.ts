@@ -1,6 +1,9 @@
 import { deathOf, isComplete, stepsOf } from '../../core/check/steps.ts';
 import { didNotHappen, type Check } from '../../core/check/verdict.ts';
+import { formatDuration } from '../../core/text/duration.ts';
 import type { RecordOf, Trace } from '../../core/trace/record.ts';
+import { at, timeOf, topic } from '../kit/outcome/note.ts';
+import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 export const [writer, follower] = ['bo/writer', 'ana/follower'];
 
@@ -44,4 +47,17 @@ export const hearsPromptly: Check = (trace) => {
   const measured = Math.max(0, read.step.atMs - Math.max(set.step.atMs, back?.atMs ?? 0));
   const found = { measured, unit: 'ms', records: [read.step.seq] };
   return measured <= promptMs ? { verdict: 'holds', ...found } : { verdict: 'broken', why: 'ana hears late', ...found };
+};
+
+export const latestPrice: OutcomeReader = (trace, { goal, inTime }) => {
+  const note = topic('price', 'Ana learns the new price');
+  if (goal.verdict === 'broken') {
+    const atMs = timeOf(trace, goal) ?? 0;
+    return [note('harm', 'never', `The price changes ${at(atMs)}, and Ana never hears of it.`, atMs)];
+  }
+  const atMs = timeOf(trace, inTime);
+  if (atMs === undefined) return [note('open', 'the run doesn’t show it', 'The run doesn’t show Ana a new price.')];
+  if (inTime.verdict === 'holds') return [note('well', `yes, ${at(atMs)}`, 'Ana has the new price.', atMs)];
+  const late = `${formatDuration(inTime.measured ?? 0)} late`;
+  return [note('open', `yes, ${late}`, `Ana learns the new price ${late}.`, atMs)];
 };

@@ -10,7 +10,9 @@ import { ms } from '../kit/knobs.ts';
 import { outage } from '../../core/lanes/bands.ts';
 import { lesson } from '../kit/lesson.ts';
 import { last, emits } from '../kit/story/events.ts';
-import { catchesUp, follower, hearsPromptly, writer } from './checks.ts';
+import { expiredSessions } from '../kit/outcome/sessions.ts';
+import { aside } from '../kit/outcome/note.ts';
+import { catchesUp, follower, hearsPromptly, writer, latestPrice } from './checks.ts';
 import * as lanes from './lanes.ts';
 
 const path = '/price';
@@ -108,6 +110,7 @@ export default lesson({
   danger: { outageMs: [1000, 50_000], saleEndsMs: [8000, 60_000] },
   calm: { outageMs: 0 },
   onlookers: ['bo'],
+  outcome: [latestPrice, aside(expiredSessions)],
   goal: 'catches-up',
   inTime: hearsPromptly,
   claims: {

@@ -7,6 +7,7 @@ import { kazooLockHolder } from '../../core/cast/kazoo.ts';
 import { choice, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { beliefs } from '../../core/lanes/beliefs.ts';
+import { stuckInLine, handover } from '../kit/outcome/locks.ts';
 import { place, stuckBehind, waiter, withRestart } from './lanes.ts';
 
 const knobs = {
@@ -92,6 +93,7 @@ export default lesson({
   // Close to the moment at which he gives up: any earlier, and a heartbeat may be lost in place of the request.
   danger: { cutFromMs: [5600, 6300], cutForMs: [1000, 1000] },
   calm: { cutForMs: 0 },
+  outcome: [stuckInLine, handover],
   goal: 'somebody-gets-it',
   inTime: handedOn(1000),
   claims: {

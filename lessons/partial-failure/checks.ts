@@ -1,6 +1,8 @@
 import { entered, isComplete, stepsOf } from '../../core/check/steps.ts';
-import { type Check, didNotHappen, type Finding } from '../../core/check/verdict.ts';
+import { didNotHappen, type Check, type Finding } from '../../core/check/verdict.ts';
 import type { Trace } from '../../core/trace/record.ts';
+import { at, timeOf, times, topic } from '../kit/outcome/note.ts';
+import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 /** How many copies of the book there are. */
 export const delivered = 1;
@@ -38,4 +40,15 @@ export const bookLost: Check = (trace) => {
   const { sales, count } = booksIn(trace);
   const isLost = isComplete(trace) && sales.length + count < delivered;
   return isLost ? { ...booksAddUp(trace), verdict: 'holds' } : didNotHappen(trace, 'no book is lost');
+};
+
+export const lastBook: OutcomeReader = (trace, { goal }) => {
+  const note = topic('sold', 'The book is sold');
+  const { verdict, measured: sold = 0, why = '' } = goal;
+  const answer = sold === 0 ? 'to nobody' : times(sold);
+  if (verdict === 'unknown') return [note('open', `${answer} so far`)];
+  if (verdict === 'holds')
+    return [note('well', answer, sold === 0 ? 'The book is in stock.' : 'The book is sold once.')];
+  const atMs = timeOf(trace, goal)!;
+  return [note('harm', answer, sold > 1 ? `Two people pay for one book, ${at(atMs)}.` : `${why}.`, atMs)];
 };

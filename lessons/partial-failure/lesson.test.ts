@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { claimed, played } from '../../core/check/fixtures/played.ts';
 import { runOf } from '../kit/fixtures/means.ts';
-import { whatHappened } from '../kit/outcome/what-happened.ts';
+import { whatHappened } from '../kit/outcome/outcome.ts';
 import { draw } from '../kit/run.ts';
 import { booksAddUp } from './checks.ts';
 import lesson from './lesson.ts';

@@ -5,7 +5,7 @@ import type { Fault } from '../../core/scenario/faults.ts';
 import { choice, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { enters, type Event, hears, last, withKnobs } from '../kit/story/events.ts';
-import { bookLost, booksAddUp, delivered, oversold } from './checks.ts';
+import { bookLost, booksAddUp, delivered, oversold, lastBook } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 import { order, stock } from './lanes.ts';
 
@@ -123,6 +123,7 @@ export default lesson({
   },
   danger: { lost: [0, losses.indexOf('undo’s answer')], boOrdersAtMs: [1000, 5500] },
   calm: { lost: losses.indexOf('nothing') },
+  outcome: [lastBook],
   goal: 'books-add-up',
   claims: {
     oversold: { says: 'Two people pay for one book.', check: oversold, of: ['as-written', 'confirmed', 'order-lost'] },

@@ -10,6 +10,8 @@ import { lesson } from '../kit/lesson.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 import { seesZnodes } from '../../core/check/places.ts';
 import { entry } from '../../core/lanes/entry.ts';
+import { expiredSessions, stillListed } from '../kit/outcome/sessions.ts';
+import { aside } from '../kit/outcome/note.ts';
 import { ana, notFound } from './lanes.ts';
 
 const path = '/services/ana';
@@ -88,6 +90,7 @@ export default lesson({
   },
   calm: { goneMs: 0 },
   onlookers: ['a-client'],
+  outcome: [stillListed, aside(expiredSessions)],
   goal: 'found-again',
   claims: {
     'takes-another': {

@@ -1,9 +1,11 @@
-import { counted } from '../../core/text/count.ts';
-import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 import { outagesOf } from '../../core/check/outages.ts';
-import { participantOf } from '../../core/trace/participant-of.ts';
-import { deathOf, isComplete, stepsOf } from '../../core/check/steps.ts';
+import { deathOf, isComplete, stepsInto, stepsOf } from '../../core/check/steps.ts';
 import type { Check } from '../../core/check/verdict.ts';
+import { counted, formatCount } from '../../core/text/count.ts';
+import { participantOf } from '../../core/trace/participant-of.ts';
+import type { Trace, TraceRecord } from '../../core/trace/record.ts';
+import { timeOf, topic } from '../kit/outcome/note.ts';
+import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 /** Callers expect an answer in this time. */
 const inTimeMs = 5000;
@@ -98,3 +100,22 @@ export function noneForNobody(server: string, asker: string): Check {
     };
   };
 }
+
+export const storm: OutcomeReader = (trace, { goal }) => {
+  const { measured: most = 0 } = callsForOne('the-model', 0)(trace);
+  const heading = most === 0 ? 'No call reaches the model.' : `One question makes ${counted(most, 'calls')}.`;
+  const hasLeft = stepsInto(trace, 'ana/asker', 'gone').length > 0;
+  const isAll = !hasLeft && goal.measured === undefined && most !== 1;
+  const each = topic('calls', 'Most calls for one question')(isAll ? 'open' : 'plain', formatCount(most), heading);
+  const found = noneForNobody('the-model', 'ana/asker')(trace);
+  const { measured: wasted = 0 } = found;
+  const late = topic('for-nobody', 'Calls after Ana has left');
+  const forNobody = `The model gets ${counted(wasted, 'calls')} for Ana after she has left.`;
+  const left = wasted > 0 ? [late('harm', formatCount(wasted), forNobody, timeOf(trace, found))] : [];
+  const notes = [...(hasLeft && wasted === 0 ? [late('well', 'none')] : left), each];
+  if (goal.measured === undefined) return notes;
+  const again = topic('recovers', 'Answered once the model has been well for 30 s');
+  const answer = `${goal.measured}% of questions`;
+  if (goal.verdict === 'holds') return [again('well', answer, 'The model recovers.'), ...notes];
+  return [again('harm', answer, 'The model is well again, but most questions still get no answer.'), ...notes];
+};

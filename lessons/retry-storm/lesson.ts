@@ -8,7 +8,7 @@ import { lesson } from '../kit/lesson.ts';
 import { enters, hears, last, emits } from '../kit/story/events.ts';
 import { tries } from '../../core/lanes/tries.ts';
 import { load, slowness } from './lanes.ts';
-import { answersAgain, callsForOne, noneForNobody, repeatsAtMost } from './checks.ts';
+import { answersAgain, callsForOne, noneForNobody, repeatsAtMost, storm } from './checks.ts';
 
 const knobs = {
   tries: count('Tries of each layer', 3, { min: 1, max: 4 }, 'tries'),
@@ -130,6 +130,7 @@ export default lesson({
   danger: { stumbleMs: [500, 19_000, 'low'], stumbleFromMs: [10_000, 10_000], perSecond: [2, 2] },
   calm: { stumbleMs: 0, perSecond: 2, stumbleFromMs: 10_000 },
   onlookers: ['ana', 'users'],
+  outcome: [storm],
   goal: 'gets-up',
   claims: {
     multiply: {

@@ -2,6 +2,8 @@ import { isComplete } from '../../core/check/steps.ts';
 import type { Check } from '../../core/check/verdict.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace } from '../../core/trace/record.ts';
+import { no, share, timeOf, topic } from '../kit/outcome/note.ts';
+import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 export const customers = 4;
 
@@ -38,4 +40,20 @@ export const nobodyLeftOut: Check = (trace) => {
   if (measured === 0) return { verdict: 'holds' };
   if (!isComplete(trace)) return { verdict: 'unknown' };
   return { verdict: 'broken', why: 'a customer never gets a bill', measured, unit: 'customers' };
+};
+
+export const billedTwice: OutcomeReader = (trace) => {
+  const note = topic('twice', 'Billed twice');
+  const found = nobodyTwice(trace);
+  if (found.measured === undefined) return [no(trace, note, 'Every customer gets one bill.')];
+  const heading = `${share(found.measured, customers, 'customers', ['gets', 'get'])} two bills.`;
+  return [note('harm', `${found.measured} of ${customers}`, heading, timeOf(trace, found))];
+};
+
+export const leftOut: OutcomeReader = (trace) => {
+  const note = topic('left-out', 'Never billed');
+  const { measured } = nobodyLeftOut(trace);
+  if (measured === undefined) return [no(trace, note)];
+  const heading = `${share(measured, customers, 'customers', ['gets', 'get'])} no bill.`;
+  return [note('harm', `${measured} of ${customers}`, heading)];
 };

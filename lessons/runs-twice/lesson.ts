@@ -11,7 +11,7 @@ import { choice, ms } from '../kit/knobs.ts';
 import { lock } from '../../core/lanes/lock.ts';
 import { lesson } from '../kit/lesson.ts';
 import { hears } from '../kit/story/events.ts';
-import { customers, nobodyLeftOut, nobodyTwice } from './checks.ts';
+import { customers, nobodyLeftOut, nobodyTwice, billedTwice, leftOut } from './checks.ts';
 import { billed, note, replica } from './lanes.ts';
 
 const [path, notePath] = ['/billing-lock', '/billed-03-01'];
@@ -120,6 +120,7 @@ export default lesson({
   },
   danger: { lateMs: [0, 60_000, 'low'], fate: [0, 1], crashMs: [0, 20_000] },
   calm: { ifTaken: 1, fate: 0 },
+  outcome: [billedTwice, leftOut],
   goal: 'billed-once',
   claims: {
     'one-at-a-time': {

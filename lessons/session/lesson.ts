@@ -12,6 +12,8 @@ import { ana, anasSession } from './lanes.ts';
 import { listing } from './listing.ts';
 import { readLog } from './read-log.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
+import { expiredSessions, lostConnections, stillListed } from '../kit/outcome/sessions.ts';
+import { aside } from '../kit/outcome/note.ts';
 
 const path = '/services/ana';
 const { zooKeeper38, zooKeeper393 } = clientPresets;
@@ -101,6 +103,7 @@ export default lesson({
   },
   calm: { silenceMs: 0 },
   onlookers: ['a-client'],
+  outcome: [stillListed, aside(expiredSessions), lostConnections],
   goal: 'back-on-the-list',
   claims: {
     'gone-for-good': {

@@ -1,8 +1,10 @@
-import type { RecordOf, Trace, TraceRecord } from '../../core/trace/record.ts';
 import { seesZnodes } from '../../core/check/places.ts';
+import { askedPath, isComplete, oncePerTrace, znodeChanges } from '../../core/check/steps.ts';
+import { didNotHappen, type Check, type Finding } from '../../core/check/verdict.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
-import { askedPath, znodeChanges, isComplete, oncePerTrace } from '../../core/check/steps.ts';
-import { type Check, didNotHappen, type Finding } from '../../core/check/verdict.ts';
+import type { RecordOf, Trace, TraceRecord } from '../../core/trace/record.ts';
+import { at, no, stepsWith, timeOf, topic } from '../kit/outcome/note.ts';
+import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 /**
  * A read that begins after a change gives the changed value, or a newer one. Where the reader asked its server to catch up first, the
@@ -116,3 +118,18 @@ function judged(trace: Trace, does: string, useIn: (step: RecordOf<'step'>) => U
   if (uses === 0 && hasReader) return didNotHappen(trace, `nobody ${does} a value`);
   return { verdict: isComplete(trace) && uses > 0 ? 'holds' : 'unknown' };
 }
+
+export const parcelAddress: OutcomeReader = (trace, { goal }) => {
+  const [note, read] = [topic('parcel', 'The parcel goes to'), topic('stale-read', 'Stale read')];
+  const staleMs = timeOf(trace, readsLatest(trace));
+  const stale = staleMs === undefined ? no(trace, read) : read('open', `yes, ${at(staleMs)}`, undefined, staleMs);
+  const atMs = timeOf(trace, goal);
+  if (atMs !== undefined)
+    return [note('harm', 'the old address', `Bo ships to the old address, ${at(atMs)}.`, atMs), stale];
+  const sent = stepsWith(trace, 'acts')[0];
+  if (sent) return [note('well', 'the latest address', 'Bo ships to the latest address.', sent.atMs), stale];
+  return [
+    topic('parcel', 'Parcel sent')(goal.verdict === 'broken' ? 'harm' : 'open', 'no', 'Bo never ships the parcel.'),
+    stale,
+  ];
+};

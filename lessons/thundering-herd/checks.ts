@@ -1,9 +1,12 @@
 import { callsOf } from '../../core/check/calls-of.ts';
 import { isComplete } from '../../core/check/steps.ts';
 import type { Check } from '../../core/check/verdict.ts';
-import { counted } from '../../core/text/count.ts';
 import { textOf } from '../../core/frame/reading/fields.ts';
+import { counted, formatCount } from '../../core/text/count.ts';
+import { formatDuration } from '../../core/text/duration.ts';
 import type { RecordOf, Trace } from '../../core/trace/record.ts';
+import { stepsWith, timeOf, topic } from '../kit/outcome/note.ts';
+import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 export const shop = 'shop/poller';
 /** The task that is added while the workers are idle. */
@@ -55,3 +58,31 @@ export function newTaskTaken(withinMs: number): Check {
     return { verdict: 'broken', why: `the new task waits for ${found.measured} ms`, records: [end.seq], ...found };
   };
 }
+
+export const taskClaims: OutcomeReader = (trace) => {
+  const [claimed, missed] = [stepsWith(trace, 'claimed').length, stepsWith(trace, 'missed').length];
+  const note = topic('failed-claims', 'Failed claims');
+  const tasks = topic('claimed', 'Tasks claimed');
+  if (claimed === 0) return [tasks('open', 'none', 'Nobody claims a task.')];
+  const heading = `${counted(missed, 'claims')} ${missed === 1 ? 'fails' : 'fail'} for ${counted(claimed, 'tasks')}.`;
+  return [
+    missed === 0 ? note('well', 'none', 'No claim fails.') : note('plain', formatCount(missed), heading),
+    tasks('plain', formatCount(claimed)),
+  ];
+};
+
+/** A shop that shares its ZooKeeper with a pool of workers, and the task that comes while they are idle. */
+export const neighbours: OutcomeReader = (trace, { goal, inTime }) => {
+  if (goal.measured === undefined) return [];
+  const pages = topic('pages', 'Pages that time out');
+  const heading = `The shop times out on ${counted(goal.measured, 'pages')}.`;
+  const served =
+    goal.measured > 0
+      ? pages('harm', formatCount(goal.measured), heading, timeOf(trace, goal))
+      : pages('well', 'none', 'The shop serves every page.');
+  if (inTime.measured === undefined) return [served];
+  const task = topic('new-task', 'The new task waits');
+  const length = formatDuration(inTime.measured);
+  if (inTime.verdict === 'holds') return [served, task('plain', length)];
+  return [served, task('open', `at least ${length}`, `The new task waits for at least ${length}.`)];
+};

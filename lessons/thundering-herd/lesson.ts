@@ -4,7 +4,7 @@ import { count, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { citedBy } from '../kit/story/events.ts';
 import { allBusyMs, endMs, type Idling, pool, starts, tasks } from './cast.ts';
-import { fewClaimsFail, newTaskTaken, shopIsServed } from './checks.ts';
+import { fewClaimsFail, newTaskTaken, shopIsServed, neighbours, taskClaims } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 import { load, shopFront, workers } from './lanes.ts';
 
@@ -64,6 +64,7 @@ export default lesson({
   },
   danger: { poolSize: [16, 30], longTasks: [2, 14], newTaskAtMs: [17_000, 20_000] },
   calm: { poolSize: 4, longTasks: 3 },
+  outcome: [neighbours, taskClaims],
   goal: 'shop-is-served',
   inTime: newTaskTaken(3000),
   claims: {

@@ -1,7 +1,9 @@
-import { counted } from '../../core/text/count.ts';
 import { isComplete, restarted, stepsInto, stepsOf } from '../../core/check/steps.ts';
-import { type Check, didNotHappen, type Finding } from '../../core/check/verdict.ts';
+import { didNotHappen, type Check, type Finding } from '../../core/check/verdict.ts';
+import { counted, formatCount } from '../../core/text/count.ts';
 import type { Trace } from '../../core/trace/record.ts';
+import { at, share, timeOf, topic } from '../kit/outcome/note.ts';
+import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 /**
  * All `count` callers have their answer, and the last comes between `fromMs` and `toMs` after the first call
@@ -98,3 +100,22 @@ export function callsInRounds(callers: number, limit: number): Check {
     return { verdict: 'broken', why: `the model was called ${calls} times`, ...found };
   };
 }
+
+export const throttled: OutcomeReader = (trace) => {
+  const note = topic('refused', 'Calls refused');
+  const found = neverThrottled(trace);
+  const { measured: refused = 0 } = found;
+  const callers = new Set(trace.records.map(({ actor }) => actor).filter((actor) => actor.endsWith('/caller'))).size;
+  const done = stepsInto(trace, 'caller', 'done');
+  const lastMs = stepsOf(trace, 'model').findLast(({ event }) => event.type === 'worked')?.atMs;
+  const served = topic('served', 'Callers served');
+  const some = `${formatCount(done.length)} of ${formatCount(callers)}`;
+  return [
+    refused > 0
+      ? note('harm', formatCount(refused), `The model refuses ${counted(refused, 'calls')}.`, timeOf(trace, found))
+      : note('well', 'none', 'The model refuses no calls.'),
+    done.length < callers || lastMs === undefined
+      ? served('open', some, `${share(callers - done.length, callers, 'callers', ['gets', 'get'])} no answer.`)
+      : served('plain', `${some}, the last ${at(lastMs)}`, undefined, lastMs),
+  ];
+};

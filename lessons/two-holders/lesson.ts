@@ -13,6 +13,7 @@ import { kazooLockHolder, kazooPlace } from '../../core/cast/kazoo.ts';
 import { ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { refused, writtenLate } from '../kit/story/events.ts';
+import { twoHolders, lateWrite } from '../kit/outcome/locks.ts';
 import { toldOnlyAfter } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 
@@ -124,6 +125,7 @@ export default lesson({
     harm: 'Ana writes over Bo',
   },
   calm: { silenceMs: 0 },
+  outcome: [twoHolders, lateWrite],
   goal: 'no-late-write',
   claims: {
     'two-believe': {

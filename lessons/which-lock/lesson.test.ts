@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { runOf } from '../kit/fixtures/means.ts';
 import { variantOf } from '../kit/lesson.ts';
-import { whatHappened } from '../kit/outcome/what-happened.ts';
+import { whatHappened } from '../kit/outcome/outcome.ts';
 import { draw, verdicts } from '../kit/run.ts';
 import { momentOf } from '../kit/story/numbers.ts';
 import { locks, trouble } from './cast.ts';

@@ -1,7 +1,7 @@
 import { lesson } from '../kit/lesson.ts';
 import { citedBy, hears, emits } from '../kit/story/events.ts';
 import { knobs, locks, only, otherStarts, starts, trouble, troubleOf, workers } from './cast.ts';
-import { exactly, isStuck, isWrittenLate, nobodyStuck, noLateWrite } from './checks.ts';
+import { exactly, isStuck, isWrittenLate, nobodyStuck, noLateWrite, eachLock } from './checks.ts';
 import { ana, bo, lockLane } from './lanes.ts';
 
 const holdWithinMs = 10_000;
@@ -79,6 +79,7 @@ export default lesson({
     troubleFromMs: [1000, 3500],
   },
   calm: { trouble: trouble('nothing') },
+  outcome: [eachLock],
   goal: 'no-late-write',
   inTime: nobodyStuck,
   outcomes: { well: 'safe', late: 'stuck', harm: 'late write' },

@@ -10,7 +10,7 @@ import { faultTargets, editionOf, strangerTo } from '../../lessons/kit/choose.ts
 import { playKeeping, withFullSize } from '../../lessons/kit/full-size.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { Lesson, StoryLesson, Variant } from '../../lessons/kit/lesson.ts';
-import { whatHappened } from '../../lessons/kit/outcome/what-happened.ts';
+import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';
 import { actorsIn, type Choices, choicesOf, draw, play, scenarioOf, verdicts } from '../../lessons/kit/run.ts';
 import { wordsOf } from '../../core/cast/words.ts';
 import { strokesOf } from '../../lessons/kit/story/fifty-runs.ts';

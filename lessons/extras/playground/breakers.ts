@@ -14,6 +14,7 @@ import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { behindBreaker, outageCues } from '../../../core/cast/breaker.ts';
 import { choice } from '../../kit/knobs.ts';
+import { breakerOutcome } from '../../circuit-breaker/outcome.ts';
 import { named, networkKnobs, setOf, staged, startCue, knobValue } from './set.ts';
 
 const rulesOf = {
@@ -72,6 +73,7 @@ export const breakers = setOf({
   question: 'The service hangs. Which breaker notices?',
   summary: 'Three callers, a breaker as written, corrected or by a library’s rules, and a service that fails at times.',
   path: 'Overload',
+  outcome: [breakerOutcome],
   figure: {
     lanes: [
       service('The service'),

@@ -7,6 +7,7 @@ import { latch, lockAroundFunction, selector, type ElectionInput } from '../../.
 import type { EnsembleSettings, Scenario } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { elector, kazooElector } from '../../../core/cast/elections.ts';
+import { leaders } from '../../kit/outcome/locks.ts';
 import { networkKnobs, setOf, staged, startCue, knobValue } from './set.ts';
 
 const names = ['ana', 'bo', 'cleo', 'dan', 'eve'];
@@ -33,6 +34,7 @@ export const elections = setOf({
   question: 'Cut the leader off from the servers. Who leads, and in whose eyes?',
   summary: 'Up to five candidates who compete for a lock in ZooKeeper, on one server or three.',
   path: 'Locks and sessions',
+  outcome: [leaders],
   figure: {
     lanes: names.map((name) => beliefs(name, leading)),
     bands: [bothHold(names, 'both lead', 'two lead')],

@@ -11,6 +11,7 @@ import type { Knobs } from '../../../core/trace/record.ts';
 import { limiter, lockedCaller, model, plainCaller, type Gate } from '../../../core/cast/zookeeper.ts';
 import { named, networkKnobs, setOf, staged, startCue, knobValue } from './set.ts';
 import { queueLockPath, semaphoreMachine } from '../../../core/machines/lock/semaphore.ts';
+import { throttled } from '../../timing-not-load/checks.ts';
 
 type Make = (input: CallerInput) => Actors;
 
@@ -63,6 +64,7 @@ export const gates = setOf({
   question: 'Slow the model down while they wait. Which gate still keeps it from throttling?',
   summary: 'Callers, a rate limiter, a lock or a semaphore in ZooKeeper, and a model with a concurrency limit.',
   path: 'Overload',
+  outcome: [throttled],
   figure: { lanes: [limit('The limit'), callers('callers', 'The callers')] },
   knobs: {
     callers: { label: 'Callers', unit: 'callers', value: 20, min: 1, max: 200 },

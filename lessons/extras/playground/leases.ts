@@ -16,6 +16,7 @@ import type { Knobs } from '../../../core/trace/record.ts';
 import { resource, sessionActor } from '../../../core/cast/zookeeper.ts';
 import { logNodes, tablesOf } from './logs.ts';
 import { choice } from '../../kit/knobs.ts';
+import { twoHolders, lateWrite } from '../../kit/outcome/locks.ts';
 import { networkKnobs, setOf, staged, knobValue } from './set.ts';
 
 const names = ['ana', 'bo', 'cleo', 'dan'];
@@ -115,6 +116,7 @@ export const leases = setOf({
   summary:
     'Two to four who want one lease of a grantor, of ZooKeeper or of a replicated log, and a resource they write to.',
   path: 'Agreement and time',
+  outcome: [twoHolders, lateWrite],
   figure: {
     lanes: [
       lease('grantor', 'The lease'),

@@ -1,17 +1,21 @@
 /** Some who work under one lock and write to what it protects: by whichever lock, and whatever they make of bad news. */
 
+import { kazooLockHolder } from '../../../core/cast/kazoo.ts';
+import { lockHolder, resource, type Gate } from '../../../core/cast/zookeeper.ts';
+import { stepsInto } from '../../../core/check/steps.ts';
+import type { Actors } from '../../../core/kernel/actor.ts';
 import { bothHold } from '../../../core/lanes/bands.ts';
 import { beliefs } from '../../../core/lanes/beliefs.ts';
 import { lock } from '../../../core/lanes/lock.ts';
 import { stored } from '../../../core/lanes/stored.ts';
-import type { Actors } from '../../../core/kernel/actor.ts';
 import type { LockHolderInput } from '../../../core/machines/lock/holder.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
-import { lockHolder, resource, type Gate } from '../../../core/cast/zookeeper.ts';
-import { kazooLockHolder } from '../../../core/cast/kazoo.ts';
 import { choice } from '../../kit/knobs.ts';
-import { networkKnobs, setOf, staged, startCue, knobValue } from './set.ts';
+import { inWords, topic, who } from '../../kit/outcome/note.ts';
+import type { OutcomeReader } from '../../kit/outcome/outcome.ts';
+import { twoHolders, stuckInLine, lateWrite } from '../../kit/outcome/locks.ts';
+import { knobValue, networkKnobs, setOf, staged, startCue } from './set.ts';
 
 const names = ['ana', 'bo', 'cleo', 'dan', 'eve', 'finn', 'gil', 'hana'];
 const reasons = ['nothing', 'loss', 'doubt'] as const;
@@ -40,12 +44,19 @@ function holding(knobs: Knobs, servers: number, make: Make): Scenario {
   });
 }
 
+const gaveUp: OutcomeReader = (trace) => {
+  const steps = stepsInto(trace, 'caller', 'refused');
+  const names = inWords([...new Set(steps.map(({ actor }) => who(actor)))]);
+  return steps[0] ? [topic('gave-up', 'Gave up waiting')('open', names, undefined, steps[0].atMs)] : [];
+};
+
 export const locks = setOf({
   id: 'locks',
   title: 'Locks and their holders',
   question: 'Freeze the holder for 20 s, longer than its session lasts. Whose write wins?',
   summary: 'Up to eight workers who share a lock in ZooKeeper, and a resource that may check fencing tokens.',
   path: 'Locks and sessions',
+  outcome: [twoHolders, lateWrite, stuckInLine, gaveUp],
   figure: {
     lanes: [lock('The lock'), ...names.map((name) => beliefs(name)), stored('resource', 'The resource', 'numbers')],
     bands: [bothHold(names, 'both think they hold it', 'two holders')],

@@ -11,7 +11,7 @@ import { workerQueueMachine, type WorkerQueueInput } from '../../../core/machine
 import type { Scenario } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { choice } from '../../kit/knobs.ts';
-import { named, networkKnobs, setOf, type SetParts, startCue, knobValue } from './set.ts';
+import { named, networkKnobs, setOf, type SetParts, startCue, knobValue, callerOutcomes } from './set.ts';
 import { callLanes } from './stacks.ts';
 
 const rules = [aimd, vegas, gradient2];
@@ -121,6 +121,7 @@ export const queues = setOf({
   question: 'Nine calls a second for ten places a second: how long is the line?',
   summary: 'Poisson calls, one queue, a few servers; with a waiting room, deadlines or shedding in front.',
   path: 'Overload',
+  outcome: [callerOutcomes],
   figure: { lanes: [queueLength('queue', 'The queue', 'gateway/queue'), ...callLanes] },
   knobs,
   turns: { serviceMs: (serviceMs) => [{ to: 'gateway/queue', event: { type: 'slow', serviceMs } }] },

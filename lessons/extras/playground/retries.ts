@@ -18,7 +18,7 @@ import type { Scenario } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { choice } from '../../kit/knobs.ts';
 import { serviceKnobs, unwell } from './breakers.ts';
-import { networkKnobs, setOf, knobValue } from './set.ts';
+import { networkKnobs, setOf, knobValue, callerOutcomes } from './set.ts';
 import { callKnobs, callLanes, stacked } from './stacks.ts';
 
 const retryOn = [...transientErrors, 'broken'];
@@ -73,6 +73,7 @@ export const retries = setOf({
   question: 'The service hangs. Who waits for it, and who asks it again and again?',
   summary: 'Callers with a retry, a budget, a timeout or a hedge, and a service that fails or hangs at times.',
   path: 'Overload',
+  outcome: [callerOutcomes],
   figure: { lanes: [service('The service'), ...callLanes] },
   knobs: {
     ...callKnobs,

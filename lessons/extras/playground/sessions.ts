@@ -6,6 +6,7 @@ import { clientPresets, type ClientPreset } from '../../../core/machines/session
 import type { Cue, EnsembleSettings, Scenario } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { sessionActor } from '../../../core/cast/zookeeper.ts';
+import { expiredSessions, lostConnections } from '../../kit/outcome/sessions.ts';
 import { networkKnobs, setOf, staged, knobValue } from './set.ts';
 
 const names = ['ana', 'bo', 'cleo', 'dan', 'eve'];
@@ -62,6 +63,7 @@ export const sessions = setOf({
   question: 'Kill the leader, or cut a client off. Which sessions end, and who says so?',
   summary: 'Clients that behave as well-known libraries do, on one, three or five servers.',
   path: 'Locks and sessions',
+  outcome: [expiredSessions, lostConnections],
   figure: { lanes: names.map((name) => connection(name)) },
   knobs: {
     clients: { label: 'Clients', unit: '', value: 2, min: 1, max: 5 },

@@ -1,7 +1,11 @@
-import type { Lesson, Variant } from '../../kit/lesson.ts';
 import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
-import type { Knobs } from '../../../core/trace/record.ts';
+import { counted, formatCount } from '../../../core/text/count.ts';
+import type { Knobs, Trace } from '../../../core/trace/record.ts';
 import type { Knob } from '../../kit/knobs.ts';
+import type { Lesson, Variant } from '../../kit/lesson.ts';
+import { topic } from '../../kit/outcome/note.ts';
+import type { OutcomeReader } from '../../kit/outcome/outcome.ts';
+import { callOutcomes } from '../../kit/outcome/calls.ts';
 
 /** Machines on stage without a story: what a reader may put there, with its knobs, in place of a lesson. */
 export interface PlaygroundSet extends Lesson {
@@ -11,7 +15,7 @@ export interface PlaygroundSet extends Lesson {
 /** What a set says of itself: no claims, no story. */
 export type SetParts = Pick<
   PlaygroundSet,
-  'id' | 'title' | 'question' | 'summary' | 'path' | 'knobs' | 'turns' | 'figure'
+  'id' | 'title' | 'question' | 'summary' | 'path' | 'knobs' | 'turns' | 'figure' | 'outcome'
 > & {
   /** By id. The first is the one a reader meets. */
   variants: Readonly<Record<string, SetVariant>>;
@@ -79,3 +83,25 @@ export function named(word: string, count: number): string[] {
 export function startCue(atMs: number, to: string): Cue {
   return { atMs, to, event: { type: 'start' } };
 }
+
+/** For sets that only count something. @param lead the heading up to the count: `The source gets`. */
+export function tally(
+  label: string,
+  lead: string,
+  things: string,
+  find: (trace: Trace) => readonly unknown[],
+): OutcomeReader {
+  return (trace) => {
+    const total = find(trace).length;
+    return [
+      topic('count', label)(
+        'plain',
+        formatCount(total),
+        `${lead} ${total === 0 ? `no ${things}` : counted(total, things)}.`,
+      ),
+    ];
+  };
+}
+
+/** For sets whose callers are `caller-1`, `caller-2`, … */
+export const callerOutcomes = callOutcomes(/^caller-\d+\/calls$/, 2000);

@@ -12,7 +12,7 @@ import type { Knobs } from '../../../core/trace/record.ts';
 import { type Knob, choice } from '../../kit/knobs.ts';
 import { model } from '../../../core/cast/zookeeper.ts';
 import { serviceKnobs, unwell } from './breakers.ts';
-import { named, networkKnobs, setOf, staged, startCue, knobValue } from './set.ts';
+import { named, networkKnobs, setOf, staged, startCue, knobValue, callerOutcomes } from './set.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { arrivalsMachine } from '../../../core/machines/workload/arrivals.ts';
 import { exponential } from '../../../core/machines/workload/service-time.ts';
@@ -136,6 +136,7 @@ export const stacks = setOf({
   summary:
     'Callers with any of nine policies on top of each other, before a service that fails or a model that throttles.',
   path: 'Overload',
+  outcome: [callerOutcomes],
   figure: { lanes: [service('The service'), ...callLanes] },
   knobs: {
     ...callKnobs,

@@ -2,19 +2,18 @@
 
 import { handedOn, handoversOf, heldWhileHung } from '../../../core/check/handed-on.ts';
 import { endOf, placesOf } from '../../../core/check/places.ts';
-import { isComplete, stepsInto, stepsOf } from '../../../core/check/steps.ts';
+import { isComplete, killed, stepsOf } from '../../../core/check/steps.ts';
 import { lateWritesIn } from '../../../core/check/writes-in-order.ts';
-import { counted, formatCount } from '../../../core/text/count.ts';
+import type { Interval } from '../../../core/frame/figure/spans.ts';
+import { worthNamingMs } from '../../../core/lanes/bands.ts';
 import { formatRoughDuration } from '../../../core/text/duration.ts';
-import type { RecordOf } from '../../../core/trace/record.ts';
-import { keptWhileAlive } from '../../dead-holder/checks.ts';
-import { lostUpdatesIn, requestsATurn, wokenAtOnce } from '../../lock-recipe/checks.ts';
-import { at, inWords, no, stepsWith, timeOf, times, topic, who, type OutcomeReader } from './note.ts';
-import { overlap } from './overlap.ts';
+import type { RecordOf, Trace } from '../../../core/trace/record.ts';
+import { at, no, stepsWith, times, topic, who } from './note.ts';
+import type { OutcomeNote, OutcomeReader } from './outcome.ts';
 
 export const twoHolders: OutcomeReader = (trace) => [overlap(trace, 'Two holders', 'lock', 'held')];
 
-export const writes: OutcomeReader = (trace) => {
+export const lateWrite: OutcomeReader = (trace) => {
   const note = topic('late-write', 'Late write');
   const [late] = lateWritesIn(trace, ({ actor }) => actor === 'resource').late;
   if (late) {
@@ -44,7 +43,7 @@ function writer({ event }: RecordOf<'step'>): string {
 }
 
 /** Somebody is still waiting when the run ends, and will wait forever. */
-export const stuck: OutcomeReader = (trace) => {
+export const stuckInLine: OutcomeReader = (trace) => {
   const note = topic('stuck', 'Stuck in line');
   const open = placesOf(trace).filter((place) => !endOf(place));
   const [waiting, holding] = [open.find(({ heard }) => !heard), open.find(({ heard }) => heard)];
@@ -57,12 +56,6 @@ export const stuck: OutcomeReader = (trace) => {
   return [note('open', `${name}, when the run ends`, `${name} is still waiting when the run ends.`)];
 };
 
-export const gaveUp: OutcomeReader = (trace) => {
-  const steps = stepsInto(trace, 'caller', 'refused');
-  const names = inWords([...new Set(steps.map(({ actor }) => who(actor)))]);
-  return steps[0] ? [topic('gave-up', 'Gave up waiting')('open', names, undefined, steps[0].atMs)] : [];
-};
-
 /** The longest time for which the lock was unused while somebody waited for it. */
 export const handover: OutcomeReader = (trace, { goal, inTime }) => {
   const note = topic('handover', 'Longest wait for an unused lock');
@@ -73,46 +66,6 @@ export const handover: OutcomeReader = (trace, { goal, inTime }) => {
     return [note('well', length, `The lock passes to ${name} in ${length}.`, atMs)];
   const isTooLong = goal.verdict === 'broken' && goal.records?.[0] === longest.to.heard!.seq;
   return [note(isTooLong ? 'harm' : 'open', length, `${name} waits ${length} for a lock that nobody is using.`, atMs)];
-};
-
-export const lostAlive: OutcomeReader = (trace, { goal }) => {
-  const note = topic('lost-alive', 'Lock taken from a live holder');
-  const found = keptWhileAlive(trace);
-  const atMs = timeOf(trace, found);
-  if (atMs !== undefined) {
-    const place = placesOf(trace).find(({ gone }) => gone?.seq === found.records?.[0]);
-    const name = place ? who(place.who) : 'the holder';
-    return [note('harm', `yes, ${at(atMs)}`, `${name} is alive, but loses the lock ${at(atMs)}.`, atMs)];
-  }
-  const hasHeld = stepsInto(trace, 'bo/lock', 'held').length > 0;
-  const isOut = goal.verdict === 'broken' && !hasHeld && stuck(trace, { goal, inTime: goal })[0]!.is !== 'harm';
-  const never = topic('next', 'Bo gets the lock')('harm', 'never', 'Bo never gets the lock.');
-  return [no(trace, note), ...(isOut ? [never] : [])];
-};
-
-/** Only where somebody reads before they write. */
-export const lostUpdate: OutcomeReader = (trace) => {
-  if (!stepsOf(trace, 'resource').some(({ event }) => event.type === 'read')) return [];
-  const note = topic('lost-update', 'Lost update');
-  const [lost] = lostUpdatesIn(trace);
-  if (!lost) return [no(trace, note, 'Every sale counts.')];
-  const heading = `${who(lost.who)} writes over ${who(lost.over)}, ${at(lost.atMs)}.`;
-  return [note('harm', `yes, ${at(lost.atMs)}`, heading, lost.atMs)];
-};
-
-/** What it costs ZooKeeper to hand a lock from one to the next. */
-export const requests: OutcomeReader = (trace) => {
-  const { verdict, measured: total = 0 } = requestsATurn(10)(trace);
-  const turns = stepsInto(trace, 'lock', 'held').length;
-  const note = topic('requests', 'Requests to ZooKeeper');
-  if (turns === 0) return [note('open', formatCount(total), 'Nobody gets the lock.')];
-  const is = verdict === 'broken' ? 'open' : 'plain';
-  const heading = `${counted(turns, 'turns')} ${turns === 1 ? 'costs' : 'cost'} ${counted(total, 'requests')}.`;
-  const woken = wokenAtOnce(Infinity)(trace).measured ?? 0;
-  return [
-    note(is, `${formatCount(total)}, or ${Math.round(total / turns)} per turn`, heading),
-    topic('woken', 'Woken by one release')('plain', ['nobody', 'one worker'][woken] ?? `up to ${woken} workers`),
-  ];
 };
 
 export const leaders: OutcomeReader = (trace) => {
@@ -128,13 +81,36 @@ export const leaders: OutcomeReader = (trace) => {
   return [two, note('plain', `${name}, ${at(last.atMs)}`, heading, last.atMs)];
 };
 
-export const orders: OutcomeReader = (trace) => {
-  const note = topic('old-order', 'Old leader obeyed');
-  // Order number 0 only says who leads.
-  const { late } = lateWritesIn(trace, ({ event }) => !String(event['write']).endsWith('#0'));
-  const [first] = late;
-  if (!first) return [no(trace, note)];
-  const { atMs, actor } = first.taken;
-  const heading = `${who(actor)} still obeys ${who(first.who)} after ${who(first.after)} has taken over.`;
-  return [note('harm', `${times(late.length)}, ${late.length > 1 ? 'first ' : ''}${at(atMs)}`, heading, atMs)];
-};
+/**
+ * Whether two believed at the same time what can be true of only one. By itself, that does no harm. The lengths are those of the
+ * figure's bands.
+ *
+ * @param machine the end of their addresses: `lock`.
+ * @param state in which it believes, substates included.
+ */
+export function overlap(trace: Trace, label: string, machine: string, state: string): OutcomeNote {
+  const note = topic('two-believe', label);
+  const all = overlapsIn(trace, machine, state);
+  const shown = all.filter(({ fromMs, toMs }) => toMs - fromMs >= worthNamingMs);
+  const [first] = shown;
+  if (!first) return all[0] ? note('plain', 'only for a moment', undefined, all[0].fromMs) : no(trace, note);
+  const longest = formatRoughDuration(Math.max(...shown.map(({ fromMs, toMs }) => toMs - fromMs)));
+  const answer = shown.length === 1 ? `yes, for ${longest}` : `${times(shown.length)}, for up to ${longest}`;
+  return note('open', answer, undefined, first.fromMs);
+}
+
+function overlapsIn({ records }: Trace, machine: string, state: string): Interval[] {
+  const believers = new Set<string>();
+  const stretches: Interval[] = [];
+  let ongoing: Interval | undefined;
+  for (const record of records) {
+    const { actor, atMs } = record;
+    if (ongoing) ongoing.toMs = atMs;
+    believers.delete(`${killed(record) ?? ''}/${machine}`);
+    if (record.kind === 'step' && actor.endsWith(`/${machine}`))
+      believers[`${record.to}.`.startsWith(`${state}.`) ? 'add' : 'delete'](actor);
+    if (believers.size < 2) ongoing = undefined;
+    else if (!ongoing) stretches.push((ongoing = { fromMs: atMs, toMs: atMs }));
+  }
+  return stretches.filter(({ fromMs, toMs }) => toMs > fromMs);
+}

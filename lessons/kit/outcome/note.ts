@@ -1,23 +1,12 @@
-import { capitalize } from '../../../core/text/sentence.ts';
 import { isComplete } from '../../../core/check/steps.ts';
 import type { Finding } from '../../../core/check/verdict.ts';
 import { counted, formatCount } from '../../../core/text/count.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import { whoIs } from '../../../core/text/names.ts';
+import { capitalize } from '../../../core/text/sentence.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { RecordOf, Trace } from '../../../core/trace/record.ts';
-import type { OutcomeFact } from './outcome.ts';
-
-/** A fact, with the sentence that heads the outcome if no other fact matters more. */
-export interface OutcomeNote extends OutcomeFact {
-  heading?: string;
-}
-
-/** What a lesson's own checks found; `unknown` where it has none. */
-export type LessonFindings = Record<'goal' | 'inTime', Finding>;
-
-/** Reads the facts of one subject from a trace. Like a check, it may use only the records that `isEvidence` keeps. */
-export type OutcomeReader = (trace: Trace, judged: LessonFindings) => OutcomeNote[];
+import type { OutcomeFact, OutcomeNote, OutcomeReader } from './outcome.ts';
 
 /** @returns a function that words the possible answers to one question, such as `Late write`. */
 export function topic(id: string, label: string) {
@@ -77,3 +66,17 @@ export function share(count: number, total: number, things: string, [one, many]:
   if (count === total) return `all ${counted(total, things)} ${many}`;
   return `${formatCount(count)} of ${counted(total, things)} ${count === 1 ? one : many}`;
 }
+
+/** The same facts, as background: they never make the heading. */
+export function aside(read: OutcomeReader): OutcomeReader {
+  return (trace, judged) => read(trace, judged).map(({ heading: _, ...fact }) => fact);
+}
+
+/** A lesson without readers of its own, such as a new one, is described by its goal. */
+export const byGoal =
+  (statement: string): OutcomeReader =>
+  (_trace, { goal: { verdict, why = 'the run goes wrong' } }) => {
+    const note = topic('goal', statement.replace(/\.$/, ''));
+    if (verdict === 'broken') return [note('harm', 'no', `${why}.`)];
+    return [verdict === 'holds' ? note('well', 'yes') : note('open', 'the run can’t tell')];
+  };

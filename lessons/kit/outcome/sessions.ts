@@ -4,7 +4,8 @@ import { registeredInVain } from '../../../core/check/found-in-the-end.ts';
 import { stepsInto } from '../../../core/check/steps.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
-import { at, inWords, no, stepsWith, timeOf, topic, who, type OutcomeReader } from './note.ts';
+import { at, inWords, no, stepsWith, timeOf, topic, who } from './note.ts';
+import type { OutcomeReader } from './outcome.ts';
 
 /** By ZooKeeper's records where the trace has them: a client may be told much later, or never. */
 function expiriesIn(trace: Trace): { name: string; atMs: number }[] {
@@ -19,7 +20,7 @@ function expiriesIn(trace: Trace): { name: string; atMs: number }[] {
   return all.map(({ actor, atMs }) => ({ name: who(actor), atMs }));
 }
 
-export const sessions: OutcomeReader = (trace) => {
+export const expiredSessions: OutcomeReader = (trace) => {
   const note = topic('expired', 'Session expired');
   const expiries = expiriesIn(trace);
   const [first] = expiries;
@@ -30,7 +31,7 @@ export const sessions: OutcomeReader = (trace) => {
   return [note('open', `${inWords(whose)}, ${when}`, heading, first.atMs)];
 };
 
-export const connections: OutcomeReader = (trace) => {
+export const lostConnections: OutcomeReader = (trace) => {
   const note = topic('disconnected', 'Connection lost');
   const lost = stepsInto(trace, 'session', 'suspended');
   const [first] = lost;
@@ -39,7 +40,7 @@ export const connections: OutcomeReader = (trace) => {
   return [note('plain', `${names}, ${lost.length > 1 ? 'first ' : ''}${at(first.atMs)}`, undefined, first.atMs)];
 };
 
-export const found: OutcomeReader = (trace, { goal }) => {
+export const stillListed: OutcomeReader = (trace, { goal }) => {
   const note = topic('found', 'Clients find Ana in the end');
   if (goal.verdict === 'holds') return [note('well', 'yes', 'Clients find Ana in the end.')];
   if (goal.verdict === 'unknown') return [note('open', 'unknown', 'The run doesn’t show whether clients find Ana.')];

@@ -1,18 +1,21 @@
-import { reached } from '../../../core/check/verdict.ts';
-import { askerLane } from '../../../core/lanes/calls.ts';
-import type { Actors } from '../../../core/kernel/actor.ts';
-import { type QuorumForm, quorumOf } from '../../../core/machines/quorum/quorum-of.ts';
-import type { Fault } from '../../../core/scenario/faults.ts';
 import { asker } from '../../../core/cast/calls.ts';
+import { stepsOf as stepsInTrace } from '../../../core/check/steps.ts';
+import { reached } from '../../../core/check/verdict.ts';
+import type { Arrow, Span } from '../../../core/frame/figure/figure.ts';
+import { effectsIn, stepsOf, type LaneOf } from '../../../core/frame/figure/run.ts';
+import { during, ground, inTurn, type Look } from '../../../core/frame/figure/spans.ts';
+import { fieldOf, textOf } from '../../../core/frame/reading/fields.ts';
+import type { Actors } from '../../../core/kernel/actor.ts';
+import { askerLane } from '../../../core/lanes/calls.ts';
+import { arrowsOf, type Message } from '../../../core/lanes/messages.ts';
+import { quorumOf, type QuorumForm } from '../../../core/machines/quorum/quorum-of.ts';
+import type { Fault } from '../../../core/scenario/faults.ts';
 import type { Edition } from '../../kit/choose.ts';
 import { choice, ms } from '../../kit/knobs.ts';
 import { lesson } from '../../kit/lesson.ts';
+import { at, timeOf, topic } from '../../kit/outcome/note.ts';
+import type { OutcomeReader } from '../../kit/outcome/outcome.ts';
 import { asTold } from './checks.ts';
-import { fieldOf, textOf } from '../../../core/frame/reading/fields.ts';
-import type { Arrow, Span } from '../../../core/frame/figure/figure.ts';
-import { arrowsOf, type Message } from '../../../core/lanes/messages.ts';
-import { effectsIn, type LaneOf, stepsOf } from '../../../core/frame/figure/run.ts';
-import { during, ground, inTurn, type Look } from '../../../core/frame/figure/spans.ts';
 
 const fates = ['yes', 'no', 'answer lost', 'cut off'] as const;
 type Fate = (typeof fates)[number];
@@ -61,8 +64,30 @@ function changing(form: QuorumForm, quorum = 2) {
   };
 }
 
-export const told = asTold('ana/asker', servers);
+const told = asTold('ana/asker', servers);
 const answerLost = { second: fates.indexOf('answer lost') };
+
+/** For a change on three servers. */
+const toldOfChange: OutcomeReader = (trace) => {
+  const goal = told(trace);
+  const note = topic('told', 'Ana is told');
+  const settled = stepsInTrace(trace, 'ana/asker').find(({ event }) => event.type === 'settled');
+  if (!settled) return [note(goal.verdict === 'broken' ? 'harm' : 'open', 'nothing', 'Ana never hears how it ended.')];
+  const { type, error } = settled.event['outcome'] as { type: string; error?: string };
+  const word = type === 'succeeded' ? 'it worked' : error === 'unknown' ? 'the result is unknown' : 'it failed';
+  const heard = note('plain', `${word}, ${at(settled.atMs)}`, undefined, settled.atMs);
+  if (goal.measured === undefined) return [heard];
+  const servers = topic('servers', 'Servers with the change');
+  const { measured: count } = goal;
+  const have = `${['no server', 'one server', 'two servers'][count] ?? 'all three'} ${count > 1 ? 'have' : 'has'} the change`;
+  const answer = count === 0 ? 'none' : String(count);
+  if (goal.verdict === 'holds') return [heard, servers('well', answer, `Ana is told ${word}, and ${have}.`)];
+  const atMs = timeOf(trace, goal)!;
+  if (goal.records?.[0] === settled.seq) return [heard, servers('harm', answer, `Ana is told ${word}, but ${have}.`)];
+  const undone = topic('undone', 'Undo of a change that was never made');
+  const heading = `A server undoes a change it never made, ${at(atMs)}.`;
+  return [undone('harm', `yes, ${at(atMs)}`, heading, atMs), heard, servers('plain', answer)];
+};
 
 /** The lesson as it was released: a change on three servers, which is rolled back. */
 export const released = lesson({
@@ -135,7 +160,12 @@ export const released = lesson({
   sources: [],
 });
 
-export const earlier: Edition = { knobs: released.knobs, variants: released.variants, figure: released.figure };
+export const earlier: Edition = {
+  knobs: released.knobs,
+  variants: released.variants,
+  figure: released.figure,
+  outcome: [toldOfChange],
+};
 
 /**
  * What one server has: a counter that a change takes from 0 to 1, with what it is asked and answers. It does harm below 0, and

@@ -15,8 +15,9 @@ import { endpointCallMachine } from '../../../../core/machines/calls/endpoint-ca
 import { flakyServiceMachine } from '../../../../core/machines/workload/flaky-service.ts';
 import type { Cue, Scenario } from '../../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../../core/trace/record.ts';
-import { named, networkKnobs, setOf, staged, knobValue } from '../set.ts';
+import { named, networkKnobs, setOf, staged, knobValue, tally } from '../set.ts';
 import { activityLane } from '../../../../core/lanes/states.ts';
+import { stepsOf } from '../../../../core/check/steps.ts';
 
 /** The reader of a key asks the cache; what it asks of store and source goes over the network. */
 function cached(knobs: Knobs, rules: CacheRules, guarded: boolean): Scenario {
@@ -94,6 +95,11 @@ export const caches = setOf({
   question: 'The store hangs. Who still asks it, and what does the source get?',
   summary: 'A cache over a store that may hang and a source; corrected, with a breaker and a bulkhead below it.',
   path: 'Overload',
+  outcome: [
+    tally('Calls to the source', 'The source gets', 'calls', (trace) =>
+      stepsOf(trace, 'source').filter(({ event }) => event.type === 'call'),
+    ),
+  ],
   figure: { lanes: [activityLane('cache/breaker', 'breaker'), activityLane('store'), activityLane('source')] },
   knobs: {
     reads: { label: 'Reads', unit: 'reads', value: 60, min: 1, max: 1000 },

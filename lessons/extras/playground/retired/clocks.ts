@@ -10,7 +10,8 @@ import type { Cue, Scenario } from '../../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../../core/trace/record.ts';
 import { arrowsOf } from '../../../../core/lanes/messages.ts';
 import { choice } from '../../../kit/knobs.ts';
-import { named, networkKnobs, setOf, staged, knobValue } from '../set.ts';
+import { named, networkKnobs, setOf, staged, knobValue, tally } from '../set.ts';
+import { stepsWith } from '../../../kit/outcome/note.ts';
 
 /** A node with a dot for each write, and what it tells the others. */
 function telling(name: string): LaneOf {
@@ -71,6 +72,7 @@ export const clocks = setOf({
   question: 'Node 2 is five seconds behind. Which clock still puts the cause before its effect?',
   summary: 'Nodes with wall clocks that are wrong, which stamp what they do and hear with four clocks at once.',
   path: 'Agreement and time',
+  outcome: [tally('Events stamped', 'The clocks stamp', 'events', (trace) => stepsWith(trace, 'stamped'))],
   figure: { lanes: named('node', 8).map(telling), startMs: 9500 },
   knobs: {
     nodes: { label: 'Nodes', unit: '', value: 3, min: 3, max: 8 },

@@ -12,7 +12,7 @@ import type { Layer } from '../../../../core/machines/stack/stack.ts';
 import type { Scenario } from '../../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../../core/trace/record.ts';
 import { model } from '../../../../core/cast/zookeeper.ts';
-import { networkKnobs, setOf, knobValue } from '../set.ts';
+import { networkKnobs, setOf, knobValue, callerOutcomes } from '../set.ts';
 import { callKnobs, callLanes, stacked } from '../stacks.ts';
 
 function before(knobs: Knobs, layers: (below: Layer) => Layer): Scenario {
@@ -40,6 +40,7 @@ export const limits = setOf({
   question: 'Make each call twice as slow. Which limit finds out by itself?',
   summary: 'Callers with a rate limit, a bulkhead or an adaptive limit of their own, and a model that throttles.',
   path: 'Overload',
+  outcome: [callerOutcomes],
   figure: { lanes: callLanes },
   knobs: {
     ...callKnobs,

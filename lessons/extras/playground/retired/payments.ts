@@ -10,6 +10,7 @@ import type { Knobs } from '../../../../core/trace/record.ts';
 import { choice } from '../../../kit/knobs.ts';
 import { named, networkKnobs, setOf, staged, knobValue } from '../set.ts';
 import { activityLane } from '../../../../core/lanes/states.ts';
+import { chargeCount } from '../../../kit/outcome/calls.ts';
 
 type Form = 'content' | 'given' | 'corrected';
 
@@ -72,6 +73,7 @@ export const payments = setOf({
   question: 'The same request three times at once. How many charges?',
   summary: 'Handlers that share a store, a bank that charges, and requests that come more than once.',
   path: 'Overload',
+  outcome: [chargeCount(({ header }) => header.knobs['purchases'] ?? 1)],
   figure: { lanes: [...named('counter', 4).map((name) => activityLane(name)), activityLane('bank')] },
   knobs: {
     purchases: { label: 'Purchases, all of the same thing', unit: '', value: 2, min: 1, max: 20 },

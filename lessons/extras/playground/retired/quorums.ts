@@ -10,8 +10,9 @@ import { sagaMachine } from '../../../../core/machines/quorum/saga.ts';
 import type { Cue, Scenario } from '../../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../../core/trace/record.ts';
 import { choice } from '../../../kit/knobs.ts';
-import { named, networkKnobs, setOf, staged, knobValue } from '../set.ts';
+import { named, networkKnobs, setOf, staged, knobValue, tally } from '../set.ts';
 import { activityLane } from '../../../../core/lanes/states.ts';
+import { stepsWith } from '../../../kit/outcome/note.ts';
 
 const machines = {
   asWritten: { coordinator: quorumAsWrittenMachine, replica: quorumReplicaMachine },
@@ -66,6 +67,7 @@ export const quorums = setOf({
   question: 'Drop one answer on its way back. What does each node have in the end?',
   summary: 'Two coordinators, three to seven nodes, and operations that want a quorum of them.',
   path: 'Agreement and time',
+  outcome: [tally('Operations ended', 'The clients finish', 'operations', (trace) => stepsWith(trace, 'settled'))],
   figure: {
     lanes: [
       ...coordinators.map((name) => activityLane(`${name}/quorum`)),

@@ -12,6 +12,7 @@ import type { Knobs } from '../../../../core/trace/record.ts';
 import { fillPool, poolFiller, taskWorker } from '../../../../core/cast/task-pool.ts';
 import { named, networkKnobs, setOf, staged, startCue, knobValue } from '../set.ts';
 import { activityLane } from '../../../../core/lanes/states.ts';
+import { taskClaims } from '../../../thundering-herd/checks.ts';
 
 const path = '/tasks';
 function pool(knobs: Knobs, rules: TaskRules, servers: number): Scenario {
@@ -41,6 +42,7 @@ export const tasks = setOf({
   question: 'More workers than tasks: how many claims are wasted? Kill one who works: who does its task?',
   summary: 'Workers that claim tasks in ZooKeeper, one by one, by turns, or in a transaction.',
   path: 'Locks and sessions',
+  outcome: [taskClaims],
   figure: { lanes: named('worker', 8).map((name) => activityLane(`${name}/worker`)) },
   knobs: {
     workers: { label: 'Workers', unit: '', value: 4, min: 1, max: 120 },

@@ -9,7 +9,7 @@ import { locks } from '../../extras/playground/locks.ts';
 import { logs } from '../../extras/playground/logs.ts';
 import { allSets } from '../../extras/playground/sets.ts';
 import twoHolders from '../../two-holders/lesson.ts';
-import { whatHappened } from './what-happened.ts';
+import { whatHappened } from './outcome.ts';
 
 type Fault = FaultDecision['fault'];
 

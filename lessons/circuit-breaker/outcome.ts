@@ -1,17 +1,18 @@
 /** When a circuit breaker opened, and whether it had a reason to. */
 
-import { breakerLife } from '../../../core/check/breaker-life.ts';
-import { outagesOf } from '../../../core/check/outages.ts';
-import { counted, formatCount } from '../../../core/text/count.ts';
-import { formatDuration } from '../../../core/text/duration.ts';
-import type { Trace } from '../../../core/trace/record.ts';
-import { closedWhileHung, opensOnlyWhenSick, stuckHalfOpen } from '../../circuit-breaker/checks.ts';
-import { at, timeOf, times, topic, type LessonFindings, type OutcomeNote, type OutcomeReader } from './note.ts';
+import { breakerLife } from '../../core/check/breaker-life.ts';
+import { outagesOf } from '../../core/check/outages.ts';
+import { counted, formatCount } from '../../core/text/count.ts';
+import { formatDuration } from '../../core/text/duration.ts';
+import type { Trace } from '../../core/trace/record.ts';
+import { at, timeOf, times, topic } from '../kit/outcome/note.ts';
+import type { LessonFindings, OutcomeNote, OutcomeReader } from '../kit/outcome/outcome.ts';
+import { closedWhileHung, opensOnlyWhenSick, stuckHalfOpen } from './checks.ts';
 
 /** How long a breaker may take to notice an outage, or the end of one. */
 const noticesMs = 10_000;
 
-export const breaker: OutcomeReader = (trace, judged) => {
+export const breakerOutcome: OutcomeReader = (trace, judged) => {
   const openings = breakerLife(trace).filter(({ from, to }) => from !== 'open' && to === 'open');
   const [first] = openings;
   const opened = topic('opened', 'The breaker opens');

@@ -1,0 +1,92 @@
+/** What became of calls: answered, late, refused or charged. */
+
+import { callsOf, type CallMade } from '../../../core/check/calls-of.ts';
+import { isComplete } from '../../../core/check/steps.ts';
+import { counted, formatCount } from '../../../core/text/count.ts';
+import { formatDuration } from '../../../core/text/duration.ts';
+import type { Trace } from '../../../core/trace/record.ts';
+import { share, stepsWith, times, topic } from './note.ts';
+import type { OutcomeNote, OutcomeReader } from './outcome.ts';
+
+const tookMs = ({ asked, over }: CallMade) => over.atMs - asked.atMs;
+
+const isAnswered = ({ settled }: CallMade) =>
+  (settled?.event['outcome'] as { type?: string } | undefined)?.type === 'succeeded';
+
+/**
+ * @param callers matches their addresses.
+ * @param patience how long a call may take, in milliseconds, or the knob that has its deadline. Taking longer is harm.
+ */
+export function callOutcomes(callers: RegExp, patience: number | string): OutcomeReader {
+  return (trace) => {
+    const addresses = new Set(trace.records.map(({ actor }) => actor).filter((actor) => callers.test(actor)));
+    const made = [...addresses].flatMap((address) => callsOf(trace, address));
+    if (made.length === 0) return [topic('answered', 'Calls')('plain', 'none', 'Nobody makes a call.')];
+    const answered = made.filter(isAnswered).length;
+    const heading = `${share(answered, made.length, 'calls', ['is answered', 'are answered'])}.`;
+    const failed = made.filter((call) => call.settled && !isAnswered(call)).length;
+    const fail = `${share(failed, made.length, 'calls', ['fails or is turned away', 'fail or are turned away'])}.`;
+    // Against a deadline, an error in time is what the caller asked for.
+    const failures = topic('failed', 'Failed or turned away')(
+      'open',
+      counted(failed, 'calls'),
+      typeof patience === 'number' ? fail : undefined,
+    );
+    return [
+      ...(typeof patience === 'number' ? waits(made, patience) : overdue(made, trace.header.knobs[patience]!)),
+      topic('answered', 'Answered')('plain', `${formatCount(answered)} of ${counted(made.length, 'calls')}`, heading),
+      ...(failed > 0 ? [failures] : []),
+    ];
+  };
+}
+
+const longestOf = (made: readonly CallMade[]) => made.reduce((a, b) => (tookMs(b) > tookMs(a) ? b : a));
+
+function waits(made: readonly CallMade[], patienceMs: number): OutcomeNote[] {
+  const limit = `longer than ${formatDuration(patienceMs)}`;
+  const note = topic('late', `Waited ${limit}`);
+  const late = made.filter((call) => tookMs(call) > patienceMs);
+  const slowest = longestOf(made);
+  const length = `${formatDuration(tookMs(slowest))}${slowest.settled ? '' : ', and no answer'}`;
+  const longest = topic('longest', 'Longest wait')('plain', length);
+  if (late.length === 0) return [note('well', 'nobody'), longest];
+  const firstMs = late.reduce((first, { asked }) => Math.min(first, asked.atMs), Infinity) + patienceMs;
+  const heading = `${share(late.length, made.length, 'calls', ['waits', 'wait'])} ${limit}.`;
+  return [note('harm', counted(late.length, 'calls'), heading, firstMs), longest];
+}
+
+/** A call that ends this soon after its deadline is on time. */
+const graceMs = 100;
+
+function overdue(made: readonly CallMade[], deadlineMs: number): OutcomeNote[] {
+  const note = topic('late', 'Deadline missed');
+  const late = made.filter((call) => tookMs(call) > deadlineMs + graceMs);
+  const slowest = longestOf(made);
+  const length = formatDuration(tookMs(slowest));
+  const longest = topic('longest', 'Longest call')('plain', length);
+  if (late.length === 0) return [note('well', 'no', 'Every call returns by its deadline.'), longest];
+  const what = slowest.settled ? `takes ${length}` : `hasn’t returned after ${length}`;
+  const heading = `A call with a deadline of ${formatDuration(deadlineMs)} ${what}.`;
+  return [note('harm', times(late.length), heading, late[0]!.asked.atMs + deadlineMs), longest];
+}
+
+/** @param ordersIn how many charges there should be. */
+export function chargeCount(ordersIn: (trace: Trace) => number): OutcomeReader {
+  return (trace) => {
+    const note = topic('charges', 'Charges');
+    const [made, orders] = [stepsWith(trace, 'charged'), ordersIn(trace)];
+    const answer = `${made.length} for ${counted(orders, 'orders')}`;
+    const paid =
+      orders === 1
+        ? `The order is charged ${times(made.length)}.`
+        : `There are ${answer.replace(' for', ' charges for')}.`;
+    if (made.length > orders) return [note('harm', answer, paid, made[orders]!.atMs)];
+    if (made.length === orders)
+      return [
+        note('well', answer, orders === 0 ? 'No order arrives.' : orders === 1 ? paid : 'Every order is charged once.'),
+      ];
+    const left = share(orders - made.length, orders, 'orders', ['is', 'are']);
+    const unpaid = orders === 1 ? 'The order is never paid.' : `${left} never paid.`;
+    return [isComplete(trace) ? note('harm', answer, unpaid) : note('open', `${answer} so far`)];
+  };
+}
