@@ -2,9 +2,8 @@
 import type { Ephemeral } from './ephemeral.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';
 import { capital } from './names.ts';
-import { wallClockTime, removerOf, type Headline, type NarrationOptions } from './telling.ts';
+import { wallClockTime, removerOf, type Headline, type NarrationOptions, dayAndTime } from './telling.ts';
 import { formatLongDuration } from '../text/duration.ts';
-import { dayAndTime } from './time-text.ts';
 
 export function calmSentence(incident: Incident, telling: NarrationOptions): Headline {
   const { purpose, absent, doubtful } = incident;

@@ -1,9 +1,13 @@
 import type { Figure } from '../frame/figure/figure.ts';
-import { accountOf } from './account.ts';
-import { incidentFigure, type FigureWindow, incidentWindow } from './figure.ts';
+import { incidentFigure, type FigureWindow, incidentWindow, gapsIn } from './figure.ts';
 import type { ServerHistory } from './read-history.ts';
-import { dayOf } from './time-text.ts';
+import { dayOf, removerOf } from './telling.ts';
 import type { NamedIncident } from './told.ts';
+import type { LogEntry } from './client-log/client-log.ts';
+import type { Ephemeral } from './ephemeral.ts';
+import type { Incident } from './incident.ts';
+import { capital } from './names.ts';
+import { formatLongDuration } from '../text/duration.ts';
 
 /** An incident's figure, and what it takes to show it. */
 export interface IncidentDrawing {
@@ -57,3 +61,97 @@ function viewOf({ incident, nameOf, late }: NamedIncident, read: ServerHistory):
     ...(toldBy && { toldBy }),
   };
 }
+
+/** What happened, a sentence each, in order. */
+
+/** Nobody reads a longer list. */
+const mostSentences = 60;
+
+/** Times are as in the logs. */
+export function accountOf(incident: Incident, view: FigureWindow): Figure['told'] {
+  const { fromMs, toMs, late, gaps, outages = [] } = view;
+  const holdings = new Map(incident.holdings.map((holding) => [holding.ephemeral, holding]));
+  const near = incident.line.ephemerals.filter(
+    (ephemeral) => ephemeral.fromMs <= toMs && (ephemeral.toMs ?? Infinity) >= fromMs,
+  );
+  const told = near.flatMap((ephemeral) => lifeOf(ephemeral, holdings.get(ephemeral), incident, view));
+  for (const gap of gaps) told.push({ atMs: gap.fromMs, text: 'From here on, transactions are missing.' });
+  for (const outage of outages) {
+    told.push({
+      atMs: outage.fromMs,
+      text: 'The last that ZooKeeper logged before it restarted or chose a new leader.',
+    });
+    told.push({ atMs: outage.toMs, text: 'ZooKeeper is known to work again.' });
+  }
+  const [first, ...more] = late?.writes ?? [];
+  if (late && first !== undefined) {
+    told.push({
+      atMs: first,
+      text: `${late.name} still writes${late.firstWrite ? `: ${quoteOf(late.firstWrite)}` : ''}.`,
+    });
+    if (more.length > 0) told.push({ atMs: more.at(-1)!, text: `${late.name} writes for the last time.` });
+  }
+  for (const entry of late?.work?.slice(0, 5) ?? [])
+    told.push({ atMs: entry.atMs, text: `${late!.name} logs ${quoteOf(entry)}.` });
+  if (late && !late.writes && !late.work && !late.isBlind)
+    told.push({ atMs: late.believesUntilMs, text: `${late.name} stops relying on it.` });
+  if (late?.silence) {
+    const why = late.silence.stoodStill ? ': the process stood still' : '';
+    const length = formatLongDuration(late.silence.toMs - late.silence.fromMs);
+    told.push({ atMs: late.silence.fromMs, text: `${late.name}’s log is silent for ${length}${why}.` });
+  }
+  return told
+    .filter(({ atMs }) => atMs >= fromMs && atMs <= toMs)
+    .sort((a, b) => a.atMs - b.atMs)
+    .slice(-mostSentences)
+    .map(({ atMs, text }) => ({ atMs, text: capital(text) }));
+}
+
+/** A line of a client’s log, and the file that it is in. */
+function quoteOf({ text, file }: LogEntry): string {
+  return `“${text.trim().slice(0, 100)}”${file === undefined ? '' : ` (${file})`}`;
+}
+
+function lifeOf(
+  ephemeral: Ephemeral,
+  holding: Incident['holdings'][number] | undefined,
+  { purpose }: Incident,
+  view: FigureWindow,
+): Figure['told'] {
+  if (ephemeral.kind === 'turn') return [];
+  const who = view.nameOf(ephemeral.session);
+  const told: Figure['told'] = [];
+  const [gets, releases, loses] = words[purpose];
+  if (holding?.fromMs !== ephemeral.fromMs) told.push({ atMs: ephemeral.fromMs, text: `${who} joins the queue.` });
+  const token = purpose === 'list' || ephemeral.token === 0 ? '' : `, with fencing token ${ephemeral.token}`;
+  const perhaps = ephemeral.isDoubtful ? ', unless the log is missing somebody before it' : '';
+  if (holding) {
+    const isUnseen =
+      view.gaps.some((gap) => gap.fromMs === holding.fromMs) && (ephemeral.token === 0 || ephemeral.isDoubtful);
+    const later = isUnseen ? ', at some time after this' : '';
+    told.push({ atMs: holding.fromMs, text: `${who} ${gets}${token}${later}${perhaps}.` });
+  }
+  if (ephemeral.toMs === undefined || !ephemeral.end) return told;
+  if (!holding && gapsIn(ephemeral, view).length > 0)
+    return [...told, { atMs: ephemeral.toMs, text: `${who} is gone. Whether it had its turn is not in the log.` }];
+  const lost = holding && !ephemeral.isDoubtful ? loses : 'is out of the queue';
+  const silence =
+    ephemeral.timeoutMs === undefined ? '' : ` after ${formatLongDuration(ephemeral.timeoutMs)} without a heartbeat`;
+  const ends = {
+    released: `${who} ${holding ? releases : 'leaves the queue'}.`,
+    closed: `${who} closes its session and ${lost}.`,
+    removed: `${removerOf(ephemeral)} deletes ${who}’s znode, and ${who} ${lost}.`,
+    expired: `${who}’s session expires${silence}, and ${who} ${lost}.`,
+    unseen: `${who} ${lost} at some time after this; the log does not say when.`,
+  };
+  told.push({ atMs: ephemeral.toMs, text: ends[ephemeral.end] });
+  return told;
+}
+
+const words = {
+  lock: ['gets the lock', 'releases the lock', 'loses the lock'],
+  readWriteLock: ['gets the lock', 'releases the lock', 'loses the lock'],
+  election: ['becomes leader', 'resigns', 'is no longer leader'],
+  semaphore: ['gets a lease', 'returns its lease', 'loses its lease'],
+  list: ['registers', 'unregisters', 'is no longer registered'],
+} as const satisfies Record<Incident['purpose'], readonly [string, string, string]>;

@@ -13,7 +13,7 @@ import type { Ephemeral, EphemeralKind } from './ephemeral.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';
 import type { Late } from './late.ts';
 import { capital, type NameOf } from './names.ts';
-import type { TimeRange } from './time-text.ts';
+import type { TimeRange } from './telling.ts';
 
 /** What to draw, and what is known about it. */
 export interface FigureWindow {

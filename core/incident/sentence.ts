@@ -3,9 +3,8 @@ import { calmSentence } from './calm-sentence.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';
 import type { Late } from './late.ts';
 import { capital } from './names.ts';
-import { wallClockTime, removerOf, type Headline, type NarrationOptions } from './telling.ts';
+import { wallClockTime, removerOf, type Headline, type NarrationOptions, type TimeRange } from './telling.ts';
 import { formatLongDuration } from '../text/duration.ts';
-import type { TimeRange } from './time-text.ts';
 
 export function sentenceOf(incident: Incident, telling: NarrationOptions): Headline {
   const { text, lesson } = saying(incident, telling);

@@ -1,6 +1,7 @@
 /** Tells the files of ZooKeeper servers from others, and one server's from another's. */
 import { fileHeaderBytes, isTransactionLog } from '../zk/disk/log-record.ts';
 import { isSnapshot } from '../zk/disk/snapshot.ts';
+import { decodeUtf8Loosely } from '../zk/utf8.ts';
 
 /** A file, wherever it is: on a disk, or dropped on a page. */
 export interface NamedFile {
@@ -73,4 +74,35 @@ function zxidAt(bytes: Uint8Array, at: number): number {
   if (bytes.length < at + 8) return 0;
   const view = new DataView(bytes.buffer, bytes.byteOffset);
   return view.getUint32(at) * 2 ** 32 + view.getUint32(at + 4);
+}
+
+const [newline, carriageReturn] = [10, 13];
+
+/** @param pieces of a text; one may reuse the memory of the one before. @returns its lines. */
+export function* linesIn(pieces: Iterable<Uint8Array>): Generator<string> {
+  let rest = new Uint8Array();
+  for (const piece of pieces) {
+    // No other character has these bytes in it.
+    const end = piece.lastIndexOf(piece.includes(newline) ? newline : carriageReturn);
+    if (end >= 0) yield* linesOf(joined(rest, piece.subarray(0, end)));
+    rest = joined(end >= 0 ? new Uint8Array() : rest, piece.subarray(end + 1));
+  }
+  if (rest.length > 0) yield* linesOf(rest);
+}
+
+function linesOf(bytes: Uint8Array<ArrayBuffer>): string[] {
+  const text = decodeUtf8Loosely(bytes);
+  return text.includes('\r') ? text.replace(/\r$/, '').split(/\r\n?|\n/) : text.split('\n');
+}
+
+function joined(a: Uint8Array, b: Uint8Array): Uint8Array<ArrayBuffer> {
+  const both = new Uint8Array(a.length + b.length);
+  both.set(a);
+  both.set(b, a.length);
+  return both;
+}
+
+/** Nothing can be told of these files: one line that also says what would be right. */
+export class Unreadable extends Error {
+  override name = 'Unreadable';
 }

@@ -1,5 +1,283 @@
 import type { ConnectionFailure } from './client-log.ts';
-import { reasons, type MessagePattern, sayings } from './sayings-table.ts';
+
+/**
+ * What libraries write when something becomes of their connection or session, and ZooKeeper's servers of their clients.
+ *
+ * Sources: `ClientCnxn` and `ClientCnxnSocket*` of Apache ZooKeeper 3.4.14 to 3.9.5, `zookeeper.c` of its C client, and `ZooKeeperServer`,
+ * `NIOServerCnxn` and `FileTxnLog`; Curator 5.4 (`ConnectionState`, `ConnectionStateManager`, `LeaderLatch`); kazoo 1.0 to 2.11
+ * (`connection.py`, `client.py`); `conn.go` of go-zookeeper; `State.js` of node-zookeeper-client; `ZooKeeperImpl.cpp` of ClickHouse;
+ * `ZooKeeperClient.scala` of Kafka and the zkclient before it.
+ */
+
+export interface MessagePattern {
+  /**
+   *   begins    a client is made                            pauses      the process stood still
+   *   dials     it tries to reach a server                  creates     it made an ephemeral znode
+   *   greets    it has reached one, and asks for a session  speaks      only a connected client says this
+   *   connects  it has a session
+   *   fails     a connection or an attempt failed           serves      a server has a client
+   *   timesOut  Java heard nothing for too long             hangsUp     a server lost or closed a connection
+   *   expires   the session is over                         ends        a server ended a session for want of a heartbeat
+   *   gaveUp    it is over by the client's own clock        turnsAway   a server refuses a client
+   *   closes    the client closed it
+   */
+  is:
+    | 'begins'
+    | 'dials'
+    | 'greets'
+    | 'connects'
+    | 'fails'
+    | 'expires'
+    | 'timesOut'
+    | 'gaveUp'
+    | 'closes'
+    | 'pauses'
+    | 'creates'
+    | 'speaks'
+    | 'serves'
+    | 'hangsUp'
+    | 'ends'
+    | 'turnsAway';
+  /** Its named groups are the facts. */
+  words: RegExp;
+  why?: ConnectionFailure['why'];
+  /** Only a running process can notice this: nothing came although it looked in time. */
+  isOnTime?: true;
+  /** What of `pausedMs` is as it should be, unless the line has it as `usualMs`. */
+  usualMs?: number;
+  /** It had no connection at that time. */
+  isAttempt?: true;
+  /** Written by the application or a wrapper, perhaps long after it happened: counts only where the library itself is silent. */
+  isHearsay?: true;
+}
+
+const id = String.raw`(?<session>0x[0-9a-fA-F]+)`;
+const serverOf = String.raw`(?:client |address = )\/?(?<address>[^\s,]+:\d+)`;
+
+const inWords = (...parts: (RegExp | string)[]) =>
+  new RegExp(parts.map((part) => (typeof part === 'string' ? part : part.source)).join(''));
+
+export const sayings: readonly MessagePattern[] = [
+  // The Java client, up to 3.9.2 and since.
+  {
+    is: 'fails',
+    why: 'silent',
+    words: inWords(
+      /Client connection timed out, have not heard from server in (?<silentMs>\d+)\s*ms for session ?id /,
+      id,
+    ),
+  },
+  {
+    is: 'timesOut',
+    words: inWords(
+      /Client session timed out, have not heard from server in (?<silentMs>\d+)\s*ms(?: for session ?id )?/,
+      `(?:${id})?`,
+    ),
+  },
+  {
+    is: 'connects',
+    words: inWords(
+      /[Ss]ession establishment complete on server .*?session ?[Ii]d ?= ?/,
+      id,
+      /, negotiated timeout ?= ?(?<timeoutMs>\d+)/,
+    ),
+  },
+  { is: 'connects', words: /[Ss]ession establishment complete(?:.*negotiated timeout ?= ?(?<timeoutMs>\d+))?/ },
+  { is: 'expires', words: inWords(/Unable to reconnect to ZooKeeper service, session /, id, / has expired/) },
+  { is: 'fails', words: inWords(/Unable to read additional data from server session ?id /, id), why: 'hungUp' },
+  { is: 'fails', words: inWords(/channel for session ?id /, id, / is lost/), why: 'hungUp' },
+  {
+    is: 'fails',
+    words: inWords(/Session /, id, / for server .*(?:[Cc]losing socket connection|unexpected error)/),
+  },
+  { is: 'fails', words: /Socket error occurred: / },
+  {
+    is: 'begins',
+    words: /Initiating client connection, (?:connectString|host)=(?<servers>\S+) sessionTimeout=(?<askedMs>\d+)/,
+  },
+  { is: 'dials', words: /Opening socket connection to server/ },
+  { is: 'greets', words: /Socket connection established(?:,| to )/ },
+  {
+    is: 'fails',
+    words: /SASL authentication (?:with Zookeeper Quorum member )?failed|KeeperErrorCode = AuthFailed/,
+    isAttempt: true,
+  },
+  { is: 'closes', words: inWords(/Session: /, id, / closed/) },
+  {
+    is: 'creates',
+    words: inWords(
+      /Reading reply session ?id: ?/,
+      id,
+      /, packet:: .*header:: \d+,(?:1|15) .*,[13] +response:: '(?<path>\/[^\s,]+)/,
+    ),
+  },
+  { is: 'speaks', words: inWords(/(?:Reading reply|Got ping response for|Got notification) session ?id: ?/, id) },
+  // What people copy of these lines.
+  { is: 'timesOut', words: /not heard from server in (?<silentMs>\d+)\s*ms/ },
+  { is: 'fails', words: /likely server has closed socket/, why: 'hungUp' },
+  // Curator.
+  {
+    is: 'gaveUp',
+    words:
+      /Session timeout has elapsed while SUSPENDED.*Elapsed ms: (?<silentMs>\d+).*session timeout ms: (?<timeoutMs>\d+)/,
+  },
+  { is: 'gaveUp', words: /Session timeout has elapsed while SUSPENDED/ },
+  { is: 'expires', words: /Session expired event received/ },
+  { is: 'fails', words: /State change: SUSPENDED/ },
+  { is: 'expires', words: /State change: LOST/ },
+  { is: 'connects', words: /State change: (?:RE)?CONNECTED/ },
+  {
+    is: 'fails',
+    why: 'silent',
+    words:
+      /Connection attempt unsuccessful after|Connection timed out for connection string|Timed out waiting (?:for connection while in state|to connect to ZooKeeper)|KazooTimeoutError: Connection time-out|zk: (?:could not connect to a server|no server)/,
+    isAttempt: true,
+    isHearsay: true,
+  },
+  { is: 'creates', words: /setNode with id: .*newValue: (?<path>\/\S+)/ },
+  // kazoo.
+  {
+    is: 'fails',
+    words: /[Cc]onnection dropped: outstanding heartbeat ping not received/,
+    why: 'silent',
+    isOnTime: true,
+  },
+  { is: 'fails', words: /[Cc]onnection dropped: socket connection broken/, why: 'hungUp' },
+  { is: 'fails', words: /Connection dropped: (?:socket |invalid server)|kazoo.*Connection dropped/ },
+  { is: 'fails', words: /Connection time-out: /, why: 'silent', isAttempt: true },
+  { is: 'fails', words: /Zookeeper connection lost/ },
+  { is: 'connects', words: /Zookeeper connection established, state: CONNECTED/ },
+  { is: 'expires', words: /kazoo.*Session has expired\s*$|state: EXPIRED_SESSION/ },
+  { is: 'expires', words: /^\W*(?:WARN(?:ING)?\W+)?Session has expired\s*$/, isHearsay: true },
+  { is: 'closes', words: /Zookeeper session (?:closed|lost), state: CLOSED/ },
+  { is: 'fails', words: /AUTH_FAILED closing|state: AUTH_FAILED/, isAttempt: true },
+  { is: 'dials', words: /\bConnecting to \S+\(\S+\):\d+|kazoo.*Connecting to / },
+  { is: 'speaks', words: /[Ss]ession created, session_id: (?<session>-?\d{9,19})/ },
+  { is: 'speaks', words: /negotiated session timeout: (?<timeoutMs>\d+)/ },
+  { is: 'creates', words: /Received response\(xid=\d+\): u?'(?<path>\/[^']+)'/ },
+  // The C client, and what is built on it.
+  { is: 'fails', words: /connection to \S+ timed out \(exceeded timeout by (?<lateMs>\d+)ms\)/, why: 'silent' },
+  { is: 'expires', words: inWords(/sessionId=/, id, / has expired/) },
+  { is: 'fails', words: /zk retcode=-?\d+|ZOO_ERROR@handle_socket_error_msg/ },
+  { is: 'greets', words: /initiated connection to server/ },
+  { is: 'dials', words: /Initiated connection to server/ },
+  { is: 'pauses', words: /Exceeded deadline by (?<pausedMs>\d+)ms/ },
+  { is: 'closes', words: inWords(/Closing zookeeper sessionId=/, id) },
+  // go-zookeeper.
+  { is: 'connects', words: /[Aa]uthenticated: id=(?<session>-?\d+), timeout=(?<timeoutMs>\d+)/ },
+  {
+    is: 'expires',
+    words: /authentication (?:failed|expired): .*session has been expired|session has been expired by the server/,
+  },
+  { is: 'fails', words: /[Rr]ecv loop terminated: / },
+  {
+    is: 'fails',
+    words: /[Ff]ailed to connect to \S+:\d+: dial|[Aa]uthentication failed: (?:zk: |EOF|read |write )/,
+    isAttempt: true,
+  },
+  // ClickHouse, which never takes up a session again.
+  { is: 'connects', words: /Connected to ZooKeeper at \S+ with session_id (?<session>-?\d+)/ },
+  {
+    is: 'fails',
+    why: 'silent',
+    isOnTime: true,
+    words:
+      /(?:Operation timeout \(no response(?: in (?<silentMs>\d+) ms)?\)|Nothing is received in session timeout(?: of (?<timeoutMs>\d+) ms)?)/,
+  },
+  { is: 'fails', words: /All connection tries failed while connecting to ZooKeeper/, isAttempt: true },
+  { is: 'expires', words: /ZooKeeper session has expired\. Switching/ },
+  // Those that pass on what the library told them: ZooKeeper's own event, zkclient, Kafka, Go's and node's states, exceptions.
+  {
+    is: 'connects',
+    words: /state:SyncConnected type:None|state changed \(SyncConnected\)|StateHasSession\b|\bSYNC_CONNECTED\b/,
+    isHearsay: true,
+  },
+  {
+    is: 'fails',
+    words:
+      /state:Disconnected type:None|state changed \(Disconnected\)|StateDisconnected\b|Lost connection to ZooKeeper|(?:[Zz]oo[Kk]eeper|\bzk\b|[Cc]urator|[Cc]lient|[Cc]onnection)\b.{0,60}\b(?:DISCONNECTED|SUSPENDED)\b/,
+    isHearsay: true,
+  },
+  {
+    is: 'expires',
+    words:
+      /state:Expired type:None|state changed \(Expired\)|StateExpired\b|(?:[Zz]oo[Kk]eeper|\bzk\b|[Cc]urator|[Cc]lient state|[Cc]onnection state)\b.{0,60}\b(?:EXPIRED|LOST)\b|ZooKeeperClient.*Session expired|[Zz]oo[Kk]eeper session (?:has been )?expired|KeeperErrorCode = Session expired|SessionExpired(?:Error|Exception:)|SESSION_EXPIRED\[-112\]|Coordination::Exception: Session expired/,
+    isHearsay: true,
+  },
+  {
+    is: 'fails',
+    words:
+      /KeeperErrorCode = ConnectionLoss|exceptions\.ConnectionLoss|CONNECTION_LOSS\[-4\]|zk: connection closed|Coordination::Exception: Connection loss/,
+    isHearsay: true,
+  },
+  // Anybody who notices that time has passed: JVM, Hadoop, HBase, HikariCP, Akka.
+  { is: 'pauses', words: /Detected pause in JVM or host machine.*pause of approximately (?<pausedMs>\d+)\s*ms/ },
+  { is: 'pauses', words: /We slept (?<pausedMs>\d+)\s*ms instead of (?<usualMs>\d+)\s*ms/ },
+  {
+    is: 'pauses',
+    usualMs: 30_000,
+    words:
+      /clock leap detected \(housekeeper delta=(?:(?<pausedMin>\d+)m)?(?:(?<pausedS>\d+)s)?(?:(?<pausedMs>\d+)ms)?/,
+  },
+  { is: 'pauses', words: /application threads were stopped: (?<pausedS>\d+[.,]\d+) seconds/ },
+  { is: 'pauses', words: /\bGC\(\d+\) Pause .* (?<pausedMs>\d+[.,]\d+)ms/ },
+  { is: 'pauses', words: /\[(?:Full )?GC .*real=(?<pausedS>\d+[.,]\d+) secs/ },
+  {
+    is: 'pauses',
+    words:
+      /heartbeat was delayed\. Previous heartbeat was sent \[(?<pausedMs>\d+)\] ms ago(?:, expected interval is \[(?<usualMs>\d+)\])?/,
+  },
+  // ZooKeeper's servers.
+  { is: 'ends', words: inWords(/Expiring session /, id, /, timeout of (?<timeoutMs>\d+)ms exceeded/) },
+  {
+    is: 'serves',
+    words: inWords(/Established session /, id, / with negotiated timeout (?<timeoutMs>\d+) for /, serverOf),
+  },
+  {
+    is: 'serves',
+    words: inWords(
+      /Client attempting to (?:establish new|renew) session: session = /,
+      id,
+      /, .*timeout = (?<timeoutMs>\d+), /,
+      serverOf,
+    ),
+  },
+  { is: 'serves', words: inWords(/Client attempting to renew session /, id, / at \/?(?<address>\S+:\d+)/) },
+  {
+    is: 'hangsUp',
+    words: inWords(
+      /Unable to read additional data from client, .*address = \/?(?<address>[^\s,]+:\d+), session = /,
+      id,
+    ),
+  },
+  { is: 'hangsUp', words: inWords(/Unable to read additional data from client session ?id /, id) },
+  {
+    is: 'turnsAway',
+    words:
+      /Too many connections from \S+ - max is \d+|ZooKeeper ?[Ss]erver (?:is )?not running|Refusing session request for client/,
+  },
+  { is: 'hangsUp', words: inWords(/Closed socket connection for /, serverOf, / which had session ?id /, id) },
+  { is: 'pauses', words: /fsync-ing the write ahead log in .* took (?<pausedMs>\d+)\s*ms/ },
+];
+
+/** Why a connection failed, in the line that says so or in the exception below it. */
+export const reasons: readonly (readonly [RegExp, ConnectionFailure['why']])[] = [
+  [
+    /SSLHandshake|SSLException|NotSslRecord|certificate|SaslException|AuthFailed|AUTH_FAILED|auth(?:entication)? failed\b(?!: (?:read|write|EOF|dial))/i,
+    'denied',
+  ],
+  [/Packet len ?\d+ is out of range|Len error|jute\.maxbuffer/, 'tooLarge'],
+  [/[Cc]onnection refused|ECONNREFUSED|errno=111\b|refused to accept/, 'refused'],
+  [
+    /[Nn]o route to host|[Nn]etwork (?:is )?unreachable|UnknownHost|UnresolvedAddress|[Nn]o such host|ENOTFOUND|EHOSTUNREACH|Name or service not known|errno=11[03]\b(?!\(Connection timed out)/,
+    'unreachable',
+  ],
+  [/have not heard from server|i\/o timeout|[Tt]imed out\b|SocketTimeout|time-?out during/, 'silent'],
+  [
+    /server has closed socket|[Cc]onnection reset|[Bb]roken pipe|\bEOF\b|is lost|failed while (?:receiving|flushing)|connection broken/,
+    'hungUp',
+  ],
+];
 
 /** What a library said, and when. */
 export interface LogMessage {

@@ -10,20 +10,18 @@ import {
   readFound,
   tellFound,
   whyNothing,
+  nothingIn,
 } from '../../incident/found.ts';
-import { nothingIn } from '../../incident/nothing-in.ts';
-import { clientOf, judgeClients, lastPart } from '../../incident/read-clients.ts';
+import { clientOf, judgeClients, lastPart } from '../../incident/match.ts';
 import type { HistoryQuery, ServerHistory } from '../../incident/read-history.ts';
-import { isTrace, readClientTrace } from '../../incident/read-trace.ts';
+import { isTrace, readClientTrace } from '../../incident/client-trace.ts';
 import { shortOutcome, reportLines, reportOf, incidentTime } from '../../incident/report.ts';
-import { type NamedFile, serverFilesIn } from '../../incident/server-files.ts';
+import { type NamedFile, serverFilesIn, Unreadable } from '../../incident/server-files.ts';
 import type { NamedIncident } from '../../incident/told.ts';
-import { Unreadable } from '../../incident/unreadable.ts';
 import { filesAt } from '../incident/find-files.ts';
 import { fastText, useNative } from '../wire/native.ts';
 import { UsageError } from '../wire/usage-error.ts';
-import { incidentJson } from './incident-json.ts';
-import { incidentPage, incidentPicture, whyLine } from './incident-page.ts';
+import { incidentJson, incidentPage, incidentPicture, whyLine } from './incident-page.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';
 import { progress, withProgress } from './progress.ts';

@@ -6,8 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, expect, test } from 'vitest';
-import { serveSite } from './serve-site.ts';
-import { siteCommand } from './command-site.ts';
+import { serveSite, siteCommand } from './command-site.ts';
 
 const around = mkdtempSync(join(tmpdir(), 'zootrope-site-'));
 const folder = join(around, 'site');

@@ -1,4 +1,19 @@
-/** The types that users see, kept apart from the implementation so that the client's types depend on no other package. */
+/**
+ * The client's locks: `zk.lock()`, `zk.readLock()` and `zk.semaphore()` all end in `acquireLock`.
+ *
+ * The protocol itself (queueing, watching the predecessor, doubt and loss) is the state machine in
+ * core/machines/lock/lock.ts, which the lessons run too. This file runs that machine on a real session and wraps it in
+ * a promise and a `Lock`.
+ *
+ * Functions whose signatures name the machine's types are left out of the published declarations, which must not depend
+ * on xstate.
+ */
+import { type LockEffect, type LockInput, type WhyFailed, lockMachine } from '../../machines/lock/lock.ts';
+import type { Intruder, Recipe } from '../../machines/lock/line.ts';
+import type { ErrorName } from '../../zk/errors.ts';
+import { runRecipe, whenAborted } from './run-recipe.ts';
+import type { RecipeSession } from './session.ts';
+import { ZooKeeperError } from './zookeeper-error.ts';
 
 /**
  * `doubtful`: another client may already have the lock, because the session is suspended or because its library doesn't
@@ -28,4 +43,154 @@ export interface Term {
   token: number;
   /** Aborts once the client is no longer certain that it leads. */
   signal: AbortSignal;
+}
+
+const effects = ['submit', 'queued', 'held', 'doubted', 'lost', 'released', 'intruded', 'puzzled', 'failed'] as const;
+const wires = Object.fromEntries(effects.map((type) => [type, []]));
+
+/**
+ * Runs a lock machine on the session until it has the lock, and then until the lock is released or lost. A lock that is
+ * released at once is never watched: it would be gone before a reply could report its loss.
+ *
+ * @internal
+ */
+export function acquireLock(session: RecipeSession, input: LockInput, { signal }: LockOptions): Promise<Lock> {
+  return new Promise((resolve, reject) => {
+    signal?.throwIfAborted();
+    let state: LockState = 'held';
+    let isIntruded = false;
+    let leaveUnwatched = () => {};
+    /** The state it entered when it was no longer certainly held. */
+    let ended: Exclude<LockState, 'held'> | undefined;
+    /** Created lazily: few callers want the signal, and creating it takes longer than taking the lock. */
+    let certain: AbortController | undefined;
+    let released: Promise<void> | undefined;
+    let confirm = () => {};
+    const actors = { lock: { machine: lockMachine, input, wires } };
+    const { tell, leave } = runRecipe(session, actors, ({ effects }) => (effects as LockEffect[]).forEach(hear));
+    const stopWaiting = whenAborted(signal, () => tell('lock', { type: 'cancel' }));
+
+    function hear(heard: LockEffect): void {
+      switch (heard.type) {
+        case 'held':
+          stopWaiting();
+          leaveUnwatched = session.soon(() => tell('lock', { type: 'attend' }));
+          state = isIntruded ? 'doubtful' : 'held';
+          return resolve(new Acquired(heard.token, release, now, signalOf));
+        case 'doubted':
+          return become('doubtful');
+        case 'lost':
+          leave();
+          return become('lost');
+        case 'released':
+          leave();
+          return confirm();
+        case 'failed':
+          stopWaiting();
+          leave();
+          return reject(heard.why === 'cancelled' ? (signal!.reason as Error) : refusal(heard, input.path));
+        case 'intruded':
+          if (isIntruded) return;
+          isIntruded = true;
+          process.emitWarning(refusal({ why: 'intruded', by: heard.by }, input.path).message);
+          return become('doubtful');
+        case 'puzzled':
+          return warnOf(heard.name, input.path);
+        case 'submit':
+        case 'queued':
+        case 'unwelcome':
+      }
+    }
+
+    function become(next: Exclude<LockState, 'held'>): void {
+      state = next;
+      leaveUnwatched();
+      end(next);
+    }
+
+    function end(next: Exclude<LockState, 'held'>): void {
+      ended ??= next;
+      certain?.abort(new Error(`the lock on ${input.path} is ${ended}`));
+    }
+
+    /** A process that was paused doesn't know yet that its session was suspended. */
+    function now(): LockState {
+      return state === 'held' && session.now().state !== 'connected' ? 'doubtful' : state;
+    }
+
+    function release(): Promise<void> {
+      released ??= new Promise((resolve) => {
+        confirm = resolve;
+        become('released');
+        tell('lock', { type: 'release' });
+      });
+      return released;
+    }
+
+    function signalOf(): AbortSignal {
+      certain ??= new AbortController();
+      if (now() === 'doubtful') end('doubtful');
+      else if (ended) end(ended);
+      return certain.signal;
+    }
+
+    tell('lock', { type: 'acquire' });
+  });
+}
+
+/** A class, because the engine keeps per-object accessors until its next full garbage collection. */
+class Acquired implements Lock {
+  readonly token: number;
+  readonly release: () => Promise<void>;
+  readonly #state: () => LockState;
+  readonly #signal: () => AbortSignal;
+
+  constructor(token: number, release: () => Promise<void>, state: () => LockState, signal: () => AbortSignal) {
+    this.token = token;
+    this.release = release;
+    this.#state = state;
+    this.#signal = signal;
+  }
+
+  get state(): LockState {
+    return this.#state();
+  }
+
+  get signal(): AbortSignal {
+    return this.#signal();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.release();
+  }
+}
+
+const calls: Record<Recipe, string> = {
+  lock: 'zk.lock(path)',
+  readLock: 'zk.readLock(path)',
+  semaphore: 'zk.semaphore(path, 1)',
+};
+
+/** @internal */
+export function refusal({ why, by }: { why: WhyFailed; by?: Intruder }, path: string): ZooKeeperError {
+  if (by) {
+    const instead = by.instead ? `${calls[by.instead]} or another path` : 'another path';
+    const what = `${by.who} is in use on ${path}, and both could hold it at the same time: use ${instead}`;
+    return new ZooKeeperError('BadArguments', what, { definite: true });
+  }
+  const name = why === 'expired' ? 'SessionExpired' : (why as ErrorName);
+  return new ZooKeeperError(name, `lock ${path}`, { definite: true });
+}
+
+const warnedOf = new Set<string>();
+
+/**
+ * Warns about a contender from an unknown lock library, once per path.
+ *
+ * @internal
+ */
+export function warnOf(name: string, path: string): void {
+  if (warnedOf.has(path)) return;
+  warnedOf.add(path);
+  process.emitWarning(`"${name}" on ${path} is of an unknown kind of lock, and both may hold it at the same time`);
 }

@@ -1,10 +1,9 @@
 import type { LockInput } from '../../machines/lock/lock.ts';
 import { kazooKinds, readLock, writeLock } from '../../machines/lock/read-write-lock.ts';
 import type { Recipe } from '../../machines/lock/line.ts';
-import { acquireLock } from './acquire-lock.ts';
+import { acquireLock, type Lock, type LockOptions, type Term } from './lock.ts';
 import { aTurnLater, type Data, validData, validFunction, validPath, validSignal, WrongArgument } from './arguments.ts';
 import { lead } from './lead.ts';
-import type { Lock, LockOptions, Term } from './lock.ts';
 import { register, type Registration } from './register.ts';
 import type { SubmitRequest } from './requests.ts';
 import type { ClientSession, RecipeSession } from './session.ts';

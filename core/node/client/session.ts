@@ -18,7 +18,7 @@ import {
 import type { TraceKeeper } from './keep-trace.ts';
 import { sessionLease } from './lease.ts';
 import { alarm, clock, soon } from '../wire/clock.ts';
-import { zkLines } from '../wire/zk-lines.ts';
+import { zkLines } from '../wire/zk-connection.ts';
 import { described, ZooKeeperError } from './zookeeper-error.ts';
 
 /** A top-level state of the session machine. */

@@ -1,11 +1,8 @@
 import { type IncidentDrawing, drawIncident } from '../../../core/incident/drawing.ts';
-import { foundIn, hasHistory, readFound, tellFound, whyNothing } from '../../../core/incident/found.ts';
-import type { Unmatched } from '../../../core/incident/match.ts';
-import { nothingIn } from '../../../core/incident/nothing-in.ts';
-import { judgeClients, type DiagnosedClient } from '../../../core/incident/read-clients.ts';
+import { foundIn, hasHistory, readFound, tellFound, whyNothing, nothingIn } from '../../../core/incident/found.ts';
+import { type Unmatched, judgeClients, type DiagnosedClient } from '../../../core/incident/match.ts';
 import { shortOutcome, type IncidentReport, reportOf, incidentTime } from '../../../core/incident/report.ts';
-import type { NamedFile } from '../../../core/incident/server-files.ts';
-import { Unreadable } from '../../../core/incident/unreadable.ts';
+import { type NamedFile, Unreadable } from '../../../core/incident/server-files.ts';
 
 /** What pasted lines are called, and the client that wrote them. */
 export const pasted = 'client (pasted)';
