@@ -2,7 +2,7 @@
 import type { Ephemeral } from './ephemeral.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';
 import { capital } from './names.ts';
-import { wallClockTime, removerOf, type Headline, type NarrationOptions, dayAndTime } from './telling.ts';
+import { wallClockTime, removerOf, type Headline, type NarrationOptions, dayAndTime } from './wording.ts';
 import { formatLongDuration } from '../text/duration.ts';
 
 export function calmSentence(incident: Incident, telling: NarrationOptions): Headline {

@@ -2,12 +2,12 @@
 import type { TraceRecord, Typed } from '../trace/record.ts';
 import { baseName } from '../zk/paths.ts';
 import type { End, Ephemeral, EphemeralQueue } from './ephemeral.ts';
-import { groupBy } from './grouped.ts';
-import type { Sureness } from './late.ts';
-import { queuePosition } from './place.ts';
-import { stampReader } from './client-log/stamps.ts';
+import { groupBy } from './group-by.ts';
+import type { Sureness } from './aftermath.ts';
+import { queuePosition } from './znode-paths.ts';
+import { stampReader } from './client-log/timestamps.ts';
 import { isCutShort, readHeader, readRecord, TraceError } from '../trace/ndjson.ts';
-import { linesIn, type NamedFile, Unreadable } from './server-files.ts';
+import { linesIn, type NamedFile, Unreadable } from './files.ts';
 import type { HistoryQuery, ServerHistory } from './read-history.ts';
 
 /** A client's trace, when it was written, and what is wrong with the file. */

@@ -1,8 +1,8 @@
 import type { Figure } from '../frame/figure/figure.ts';
 import { incidentFigure, type FigureWindow, incidentWindow, gapsIn } from './figure.ts';
 import type { ServerHistory } from './read-history.ts';
-import { dayOf, removerOf } from './telling.ts';
-import type { NamedIncident } from './told.ts';
+import { dayOf, removerOf } from './wording.ts';
+import type { NamedIncident } from './explain.ts';
 import type { LogEntry } from './client-log/client-log.ts';
 import type { Ephemeral } from './ephemeral.ts';
 import type { Incident } from './incident.ts';

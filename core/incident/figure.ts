@@ -11,9 +11,9 @@ import {
 import { cutAt } from '../frame/figure/spans.ts';
 import type { Ephemeral, EphemeralKind } from './ephemeral.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';
-import type { Late } from './late.ts';
+import type { Late } from './aftermath.ts';
 import { capital, type NameOf } from './names.ts';
-import type { TimeRange } from './telling.ts';
+import type { TimeRange } from './wording.ts';
 
 /** What to draw, and what is known about it. */
 export interface FigureWindow {

@@ -1,7 +1,7 @@
 /** What became of a lock: who held it, and who lost it. */
 import type { Ephemeral, EphemeralQueue } from './ephemeral.ts';
-import { groupBy } from './grouped.ts';
-import { type LockLocation, placesIn, type Purpose } from './places.ts';
+import { groupBy } from './group-by.ts';
+import { type LockLocation, placesIn, type Purpose } from './locations.ts';
 
 /** Who held, by the ensemble's word. What clients believed is another matter. */
 export interface EphemeralHolding {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Transaction } from '../zk/disk/transaction.ts';
 import { merge } from './merge.ts';
-import { Unreadable } from './server-files.ts';
+import { Unreadable } from './files.ts';
 
 const epoch = 2 ** 32;
 

@@ -5,7 +5,7 @@
  */
 import type { Transaction } from '../zk/disk/transaction.ts';
 import { epochOf, isFirstOfEpoch } from '../zk/disk/zxid.ts';
-import { Unreadable } from './server-files.ts';
+import { Unreadable } from './files.ts';
 
 export interface Findings {
   /** This was never committed. */

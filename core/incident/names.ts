@@ -1,5 +1,5 @@
 import type { Ephemeral } from './ephemeral.ts';
-import { groupBy } from './grouped.ts';
+import { groupBy } from './group-by.ts';
 
 /** @returns what to call a client in a sentence. */
 export type NameOf = (session: string) => string;

@@ -4,11 +4,11 @@ import { readSnapshot, type SnapshotState } from '../zk/disk/snapshot-file.ts';
 import type { Reading, Transaction } from '../zk/disk/transaction.ts';
 import { epochOf, follows } from '../zk/disk/zxid.ts';
 import type { EphemeralQueue } from './ephemeral.ts';
-import { history, type Wanted } from './history.ts';
+import { history, type Wanted } from './ephemeral-tracker.ts';
 import { type Findings, merge } from './merge.ts';
-import type { DiskFile, ServerFiles, ServerLogs } from './server-files.ts';
+import type { DiskFile, ServerFiles, ServerLogs } from './files.ts';
 import { formatLongDuration } from '../text/duration.ts';
-import { isoOf, type TimeRange } from './telling.ts';
+import { isoOf, type TimeRange } from './wording.ts';
 
 export interface HistoryQuery extends Wanted {
   toMs?: number;

@@ -1,11 +1,11 @@
 import { timeOfDay } from '../frame/figure/axis.ts';
 import { figureNarration } from './drawing.ts';
-import { groupBy } from './grouped.ts';
+import { groupBy } from './group-by.ts';
 import { type Incident, lastMs } from './incident.ts';
-import { knownAt } from './place.ts';
+import { knownAt } from './znode-paths.ts';
 import type { ServerHistory } from './read-history.ts';
-import { dayAndTime, isoOf } from './telling.ts';
-import type { NamedIncident } from './told.ts';
+import { dayAndTime, isoOf } from './wording.ts';
+import type { NamedIncident } from './explain.ts';
 import { formatLongDuration } from '../text/duration.ts';
 
 /** What to say where people talk about an incident. All times are in UTC. */

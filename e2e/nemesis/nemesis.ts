@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { clientPresets, connect } from '../../core/node/client.ts';
 import { committedIn } from '../../core/incident/read-history.ts';
-import { serverFilesIn } from '../../core/incident/server-files.ts';
+import { serverFilesIn } from '../../core/incident/files.ts';
 import { filesAt } from '../../core/node/incident/find-files.ts';
 import { streams } from '../../core/sim/server/streams.ts';
 import type { Transaction } from '../../core/zk/disk/transaction.ts';

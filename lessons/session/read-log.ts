@@ -1,4 +1,4 @@
-import { diagnoseLoss, judgeWords } from '../../core/incident/client-log/judge.ts';
+import { diagnoseLoss, judgeWords } from '../../core/incident/client-log/diagnose.ts';
 import { readClientLogs } from '../../core/incident/client-log/read-client-logs.ts';
 import type { LogReading } from '../kit/lesson.ts';
 

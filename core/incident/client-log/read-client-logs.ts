@@ -1,8 +1,8 @@
 import type { ClientLog, LogEntry, LogFile, ReadOptions, Served, LogInterval, ClockCorrection } from './client-log.ts';
-import { clockBy } from './clock.ts';
-import { retell } from './retell.ts';
-import { type LogMessage, maySay, quoted, reasonIn, saidIn } from './said.ts';
-import { stampReader, type Timestamp } from './stamps.ts';
+import { clockBy } from './clock-offset.ts';
+import { retell } from './sessions.ts';
+import { type LogMessage, maySay, quoted, reasonIn, saidIn } from './messages.ts';
+import { stampReader, type Timestamp } from './timestamps.ts';
 import { headingOf, sourceOfJson, unwrap, unwrapMore, wholeRecords, textOfJson } from './unwrap.ts';
 import { mayBeWork, workIn } from './work.ts';
 

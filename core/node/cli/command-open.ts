@@ -11,17 +11,17 @@ import {
   tellFound,
   whyNothing,
   nothingIn,
-} from '../../incident/found.ts';
-import { clientOf, judgeClients, lastPart } from '../../incident/match.ts';
+} from '../../incident/sources.ts';
+import { clientOf, judgeClients, lastPart } from '../../incident/match-clients.ts';
 import type { HistoryQuery, ServerHistory } from '../../incident/read-history.ts';
 import { isTrace, readClientTrace } from '../../incident/client-trace.ts';
 import { shortOutcome, reportLines, reportOf, incidentTime } from '../../incident/report.ts';
-import { type NamedFile, serverFilesIn, Unreadable } from '../../incident/server-files.ts';
-import type { NamedIncident } from '../../incident/told.ts';
+import { type NamedFile, serverFilesIn, Unreadable } from '../../incident/files.ts';
+import type { NamedIncident } from '../../incident/explain.ts';
 import { filesAt } from '../incident/find-files.ts';
 import { fastText, useNative } from '../wire/native.ts';
 import { UsageError } from '../wire/usage-error.ts';
-import { incidentJson, incidentPage, incidentPicture, whyLine } from './incident-page.ts';
+import { incidentJson, incidentPage, incidentPicture, whyLine } from './incident-output.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';
 import { progress, withProgress } from './progress.ts';

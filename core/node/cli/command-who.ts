@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { validatePath, baseName } from '../../zk/paths.ts';
 import { connect, Unreachable, type ZooKeeper, ZooKeeperError } from '../client.ts';
-import { type Connection, connectionsOf, look, type Sight } from '../incident/look.ts';
+import { type Connection, connectionsOf, look, type Sight } from '../incident/inspect-lock.ts';
 import { type ConnectString, hostPort, readConnectString, type ServerAddress } from '../wire/servers.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { type Options, readAuth } from './options.ts';

@@ -1,5 +1,5 @@
 import type { parseArgs } from 'node:util';
-import type { GuestCredential } from '../live/visit.ts';
+import type { GuestCredential } from '../live/ensemble-sandbox.ts';
 import { UsageError } from '../wire/usage-error.ts';
 
 /** Every option of every command; a command refuses those that are not its own. */

@@ -2,14 +2,14 @@ import { trialOutcome } from '../serve/trial/outcome.ts';
 import type { Trial } from '../serve/trial/trial.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { type Incident, incidentsIn } from '../../incident/incident.ts';
-import type { Late } from '../../incident/late.ts';
+import type { Late } from '../../incident/aftermath.ts';
 import { capital, type NameOf } from '../../incident/names.ts';
-import { sentenceOf } from '../../incident/sentence.ts';
-import type { Headline } from '../../incident/telling.ts';
+import { sentenceOf } from '../../incident/headline.ts';
+import type { Headline } from '../../incident/wording.ts';
 import { claimLine } from './report.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';
-import { incidentPage } from './incident-page.ts';
+import { incidentPage } from './incident-output.ts';
 
 /**
  * Says how a trial ended, and draws it with `--out`.

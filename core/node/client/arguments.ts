@@ -5,7 +5,7 @@ import { isAnyArrayBuffer } from 'node:util/types';
 import { createFlags } from '../../zk/wire-codes.ts';
 import { inspect } from 'node:util';
 import { setImmediate } from 'node:timers/promises';
-import type { Watcher } from './audience.ts';
+import type { Watcher } from './listeners.ts';
 import { ZooKeeperError } from './zookeeper-error.ts';
 
 /** @param sequential the server will append a number. Below a chroot, the ensemble would take a malformed path for another. */

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { connect, type ClientOptions, type ZooKeeper } from '../client.ts';
-import type { WatchedEvent } from './audience.ts';
+import type { WatchedEvent } from './listeners.ts';
 import { Unreachable } from '../wire/reach.ts';
 import { ZooKeeperError } from './zookeeper-error.ts';
 

@@ -4,7 +4,7 @@ import { editingRelay, type EditingRelay } from '../../../e2e/servers/editing-re
 import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { clientPresets } from '../../machines/session/behaviour.ts';
 import { connect, type ClientOptions, type ZooKeeper } from '../client.ts';
-import type { SessionEvents, WatchedEvent } from './audience.ts';
+import type { SessionEvents, WatchedEvent } from './listeners.ts';
 import { faultProxy, type FaultProxy } from '../live/fault-proxy.ts';
 import { serve } from '../serve/serve.ts';
 import { readConnectString } from '../wire/servers.ts';

@@ -2,7 +2,7 @@ import type { Stat } from '../../zk/messages.ts';
 import { validFunction, validPath } from './arguments.ts';
 import type { Operations } from './operations.ts';
 import type { ClientSession } from './session.ts';
-import type { WatchedEvent } from './audience.ts';
+import type { WatchedEvent } from './listeners.ts';
 import { ZooKeeperError } from './zookeeper-error.ts';
 
 /** What a znode held when it was read. */

@@ -27,7 +27,7 @@ import {
   WrongArgument,
 } from './arguments.ts';
 import type { SendRequest } from './requests.ts';
-import type { Watcher } from './audience.ts';
+import type { Watcher } from './listeners.ts';
 import { described, ZooKeeperError } from './zookeeper-error.ts';
 
 export { base64, type Data, type Operation };

@@ -3,7 +3,7 @@ import type { ErrorName } from '../../zk/errors.ts';
 import type { Op, ReplyBody, Request } from '../../zk/messages.ts';
 import { WireError } from '../../zk/wire-error.ts';
 import { described, ZooKeeperError } from './zookeeper-error.ts';
-import type { Watcher } from './audience.ts';
+import type { Watcher } from './listeners.ts';
 
 /** The body of the reply to an operation. */
 export type ReplyTo<O extends Op> = ReplyBody extends infer B

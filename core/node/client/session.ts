@@ -6,7 +6,7 @@ import { sessionMachine } from '../../machines/session/session.ts';
 import type { TraceRecord, Typed } from '../../trace/record.ts';
 import type { ErrorName } from '../../zk/errors.ts';
 import { noSession, type ClientMessage, type Request } from '../../zk/messages.ts';
-import { clientAudience, isSessionEvent, sessionEventNames } from './audience.ts';
+import { clientAudience, isSessionEvent, sessionEventNames } from './listeners.ts';
 import {
   askingOldServers,
   requestLimit,
@@ -15,7 +15,7 @@ import {
   type AskMore,
   type ReplyTo,
 } from './requests.ts';
-import type { TraceKeeper } from './keep-trace.ts';
+import type { TraceKeeper } from './trace-writer.ts';
 import { sessionLease } from './lease.ts';
 import { alarm, clock, soon } from '../wire/clock.ts';
 import { zkLines } from '../wire/zk-connection.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { serverFilesIn } from '../../incident/server-files.ts';
+import { serverFilesIn } from '../../incident/files.ts';
 import { filesAt } from './find-files.ts';
 
 const log = join(import.meta.dirname, '../fixtures/two-jobs/log.1');

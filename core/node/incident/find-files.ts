@@ -1,7 +1,7 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync, type Stats, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { constants, gunzipSync } from 'node:zlib';
-import type { NamedFile } from '../../incident/server-files.ts';
+import type { NamedFile } from '../../incident/files.ts';
 import { unpackedSnappy } from '../../zk/disk/snappy.ts';
 import { UsageError } from '../wire/usage-error.ts';
 

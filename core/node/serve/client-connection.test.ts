@@ -6,7 +6,7 @@ import { encodeClientMessage } from '../../zk/encode.ts';
 import { splitFrames } from '../../zk/frames.ts';
 import { noPassword, noSession, type ClientMessage } from '../../zk/messages.ts';
 import { attend, type ClientConnection } from './client-connection.ts';
-import { traffic } from './ledger.ts';
+import { traffic } from './connection-stats.ts';
 
 const greeting = {
   type: 'connect',

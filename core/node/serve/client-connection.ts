@@ -6,7 +6,7 @@ import type { ClientMessage, ServerMessage } from '../../zk/messages.ts';
 import { WireError } from '../../zk/wire-error.ts';
 import { inboundFrames } from '../wire/inbound-frames.ts';
 import { useNative } from '../wire/native.ts';
-import { ledger, type TrafficCounters } from './ledger.ts';
+import { ledger, type TrafficCounters } from './connection-stats.ts';
 
 useNative();
 

@@ -1,6 +1,6 @@
 import { defaultSettings } from '../../sim/ensemble.ts';
 import type { ServerStatus } from '../../sim/quorum/status.ts';
-import { type Account, averageMs, reset, type TrafficCounters } from './ledger.ts';
+import { type Account, averageMs, reset, type TrafficCounters } from './connection-stats.ts';
 import type { Op } from '../../zk/messages.ts';
 
 /** What a server can be asked about by four-letter words. */

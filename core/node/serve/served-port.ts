@@ -5,7 +5,7 @@ import { arch, freemem, homedir, hostname, release, totalmem, type, userInfo } f
 import { version as ownVersion } from '../wire/version.ts';
 import { attend, type ClientConnection } from './client-connection.ts';
 import { fourLetterWord, type ServerConfig } from './four-letter-words.ts';
-import { traffic } from './ledger.ts';
+import { traffic } from './connection-stats.ts';
 import type { Outlet, WallClockEnsemble } from './wall-clock-ensemble.ts';
 
 export interface PortSettings extends ServerConfig {

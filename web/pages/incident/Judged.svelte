@@ -1,6 +1,6 @@
 <!-- There are only clients’ logs: why they lost their sessions, and what to add. -->
 <script lang="ts">
-  import type { DiagnosedClient } from '../../../core/incident/match.ts';
+  import type { DiagnosedClient } from '../../../core/incident/match-clients.ts';
   import type { FileSelection } from './dropped.ts';
   import OpenFiles from './OpenFiles.svelte';
 

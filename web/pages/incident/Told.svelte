@@ -1,6 +1,6 @@
 <!-- What happened to one lock: the answer, the figure, a short timeline, and what isn’t known. -->
 <script lang="ts">
-  import type { Unmatched } from '../../../core/incident/match.ts';
+  import type { Unmatched } from '../../../core/incident/match-clients.ts';
   import { incidentSvg } from '../../../core/incident/picture.ts';
   import { reportLines } from '../../../core/incident/report.ts';
   import type { Card } from '../../../lessons/kit/lesson-data.ts';

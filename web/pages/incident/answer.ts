@@ -1,8 +1,8 @@
 import { type IncidentDrawing, drawIncident } from '../../../core/incident/drawing.ts';
-import { foundIn, hasHistory, readFound, tellFound, whyNothing, nothingIn } from '../../../core/incident/found.ts';
-import { type Unmatched, judgeClients, type DiagnosedClient } from '../../../core/incident/match.ts';
+import { foundIn, hasHistory, readFound, tellFound, whyNothing, nothingIn } from '../../../core/incident/sources.ts';
+import { type Unmatched, judgeClients, type DiagnosedClient } from '../../../core/incident/match-clients.ts';
 import { shortOutcome, type IncidentReport, reportOf, incidentTime } from '../../../core/incident/report.ts';
-import { type NamedFile, Unreadable } from '../../../core/incident/server-files.ts';
+import { type NamedFile, Unreadable } from '../../../core/incident/files.ts';
 
 /** What pasted lines are called, and the client that wrote them. */
 export const pasted = 'client (pasted)';

@@ -1,6 +1,6 @@
 /** Reads what somebody dropped, off the main thread: a gigabyte of log takes seconds. Nothing is sent anywhere. */
-import { Unreadable } from '../../../core/incident/server-files.ts';
-import type { DiagnosedClient, Unmatched } from '../../../core/incident/match.ts';
+import { Unreadable } from '../../../core/incident/files.ts';
+import type { DiagnosedClient, Unmatched } from '../../../core/incident/match-clients.ts';
 import { useNativeUtf8 } from '../../../core/zk/utf8.ts';
 import { type IncidentAnswer, openIncident, type IncidentView, type LocationSummary } from './answer.ts';
 import { type Dropped, openedFile } from './opened-file.ts';

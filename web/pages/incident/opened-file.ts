@@ -1,4 +1,4 @@
-import type { NamedFile } from '../../../core/incident/server-files.ts';
+import type { NamedFile } from '../../../core/incident/files.ts';
 import { unpackedSnappy } from '../../../core/zk/disk/snappy.ts';
 
 /** A file that somebody dropped or chose, or pasted lines. */

@@ -1,5 +1,5 @@
 import type { Ephemeral } from '../../../incident/ephemeral.ts';
-import { history } from '../../../incident/history.ts';
+import { history } from '../../../incident/ephemeral-tracker.ts';
 import { incidentsIn } from '../../../incident/incident.ts';
 import type { Proposal } from '../../../sim/changes/proposal.ts';
 import type { Txn } from '../../../sim/tree/txn.ts';

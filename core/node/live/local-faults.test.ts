@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { standstill } from './standstill.ts';
+import { standstill } from './local-faults.ts';
 
 test('what reaches a participant that is stopped waits for it, in order, and nobody else waits', () => {
   const still = standstill();

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { LossDiagnosis } from './client-log.ts';
-import { diagnoseLoss } from './judge.ts';
+import { diagnoseLoss } from './diagnose.ts';
 import { readClientLogs } from './read-client-logs.ts';
 
 const read = (text: string) => readClientLogs([{ name: 'app', lines: () => text.split('\n') }]);

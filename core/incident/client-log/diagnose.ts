@@ -8,7 +8,7 @@ import type {
   LogInterval,
   Served,
 } from './client-log.ts';
-import { reasonIn } from './said.ts';
+import { reasonIn } from './messages.ts';
 
 type Cause = Pick<LossDiagnosis, 'text' | 'whose'>;
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clientWatchers, type Watcher } from './audience.ts';
+import { clientWatchers, type Watcher } from './listeners.ts';
 
 const ana: Watcher = () => undefined;
 const bo: Watcher = () => undefined;

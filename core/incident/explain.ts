@@ -1,11 +1,11 @@
 /** Puts together what the servers recorded and what clients logged, and says it. */
 import type { ClientLog } from './client-log/client-log.ts';
 import { type EphemeralHolding, type Incident, incidentsIn, type LockLoss } from './incident.ts';
-import { type Elsewhere, type Late, lateByLog, lateByTrace, type Sureness } from './late.ts';
+import { type Elsewhere, type Late, lateByLog, lateByTrace, type Sureness } from './aftermath.ts';
 import { type NameOf, clientNamer } from './names.ts';
 import type { ServerHistory } from './read-history.ts';
-import { sentenceOf } from './sentence.ts';
-import type { Headline } from './telling.ts';
+import { sentenceOf } from './headline.ts';
+import type { Headline } from './wording.ts';
 
 /** An incident with the names that its clients have. */
 export interface NamedIncident {

@@ -1,7 +1,7 @@
 /** How things are said. */
 import { timeOfDay } from '../frame/figure/axis.ts';
 import type { Ephemeral } from './ephemeral.ts';
-import type { Late } from './late.ts';
+import type { Late } from './aftermath.ts';
 import type { NameOf } from './names.ts';
 
 /** What to say first, and the id of the lesson that explains it. */

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../zk/utf8.ts';
 import { serverLog } from './fixtures/server-log.ts';
-import { foundIn, readFound, tellFound } from './found.ts';
-import type { NamedFile } from './server-files.ts';
+import { foundIn, readFound, tellFound } from './sources.ts';
+import type { NamedFile } from './files.ts';
 
 const servers = serverLog(`
   02:00:00 ana opens 10 s

@@ -5,8 +5,8 @@
 import type { SnapshotState } from '../zk/disk/snapshot-file.ts';
 import type { LoggedChange, Transaction } from '../zk/disk/transaction.ts';
 import type { End, Ephemeral, EphemeralQueue } from './ephemeral.ts';
-import { LineLog, Presence } from './line-log.ts';
-import { queuePosition } from './place.ts';
+import { LineLog, Presence } from './queue-log.ts';
+import { queuePosition } from './znode-paths.ts';
 
 export interface Wanted {
   /** Whether to follow the ephemeral at this path. */

@@ -7,14 +7,14 @@ import {
   isClientLog,
   lastPart,
   readClients,
-} from './match.ts';
+} from './match-clients.ts';
 import { namesFromData } from './names.ts';
 import { decodeUtf8Loosely } from '../zk/utf8.ts';
 import { type HistoryQuery, type ServerHistory, readHistory } from './read-history.ts';
 import { historyOfTraces, isTrace, readClientTraces, type ClientTraceFile } from './client-trace.ts';
-import { type NamedFile, type ServerFiles, serverFilesIn } from './server-files.ts';
-import { isoOf } from './telling.ts';
-import { type NamedIncident, tellAll } from './told.ts';
+import { type NamedFile, type ServerFiles, serverFilesIn } from './files.ts';
+import { isoOf } from './wording.ts';
+import { type NamedIncident, tellAll } from './explain.ts';
 import { isTransactionLog } from '../zk/disk/log-record.ts';
 
 export interface IncidentSources {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { formatLongDuration } from '../text/duration.ts';
-import { isoOf } from './telling.ts';
+import { isoOf } from './wording.ts';
 
 test('dates are those of the Gregorian calendar', () => {
   const hourMs = 3_600_000;

@@ -1,14 +1,14 @@
 import type { ClientLog, LossDiagnosis, LogFile } from './client-log/client-log.ts';
-import { zoneBy, zoneByEnd } from './client-log/clock.ts';
+import { zoneBy, zoneByEnd } from './client-log/clock-offset.ts';
 import { baseName } from '../zk/paths.ts';
 import type { Ephemeral } from './ephemeral.ts';
-import { groupBy } from './grouped.ts';
+import { groupBy } from './group-by.ts';
 import { formatLongDuration } from '../text/duration.ts';
-import type { TimeRange } from './telling.ts';
-import type { ClientEvidence } from './told.ts';
-import { diagnoseLoss } from './client-log/judge.ts';
+import type { TimeRange } from './wording.ts';
+import type { ClientEvidence } from './explain.ts';
+import { diagnoseLoss } from './client-log/diagnose.ts';
 import { readClientLogs } from './client-log/read-client-logs.ts';
-import { linesIn, type NamedFile } from './server-files.ts';
+import { linesIn, type NamedFile } from './files.ts';
 
 /** A client's log, as it was given. Several with one name are one client's. */
 export interface ClientFile extends Pick<NamedFile, 'pieces'> {

@@ -1,4 +1,4 @@
-import { history } from '../../incident/history.ts';
+import { history } from '../../incident/ephemeral-tracker.ts';
 import { type Incident, incidentsIn } from '../../incident/incident.ts';
 import type { SnapshotState } from '../../zk/disk/snapshot-file.ts';
 import { joinPath, parentOf } from '../../zk/paths.ts';

@@ -1,7 +1,7 @@
 import { appendFileSync } from 'node:fs';
 import { append } from '../../trace/append.ts';
 import { traceVersion, type Draft, type TraceHeader, type TraceRecord } from '../../trace/record.ts';
-import type { SessionEvents } from './audience.ts';
+import type { SessionEvents } from './listeners.ts';
 
 /**
  * Records what a client's recipes do, for `zootrope open` to draw.

@@ -1,9 +1,9 @@
 /** What to say first. Each clause is what the ensemble recorded, what a client's own log says, or marked as possible. */
 import { calmSentence } from './calm-sentence.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';
-import type { Late } from './late.ts';
+import type { Late } from './aftermath.ts';
 import { capital } from './names.ts';
-import { wallClockTime, removerOf, type Headline, type NarrationOptions, type TimeRange } from './telling.ts';
+import { wallClockTime, removerOf, type Headline, type NarrationOptions, type TimeRange } from './wording.ts';
 import { formatLongDuration } from '../text/duration.ts';
 
 export function sentenceOf(incident: Incident, telling: NarrationOptions): Headline {

@@ -6,8 +6,8 @@ import { drawIncident } from '../../incident/drawing.ts';
 import type { Incident, EphemeralHolding } from '../../incident/incident.ts';
 import { incidentSvg } from '../../incident/picture.ts';
 import type { ServerHistory } from '../../incident/read-history.ts';
-import type { Headline } from '../../incident/telling.ts';
-import type { NamedIncident } from '../../incident/told.ts';
+import type { Headline } from '../../incident/wording.ts';
+import type { NamedIncident } from '../../incident/explain.ts';
 import { figurePage } from './figure-page.ts';
 import { waitingIn } from '../../incident/calm-sentence.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { stampReader } from './stamps.ts';
+import { stampReader } from './timestamps.ts';
 
 const at = '2026-12-17T21:40:05.123Z';
 const nearMs = Date.parse('2026-12-23T08:00:00Z');

@@ -3,8 +3,8 @@
  * side is a list of registrations. Names decide only where a place has seen too little.
  */
 import type { Ephemeral, EphemeralQueue } from './ephemeral.ts';
-import { groupBy } from './grouped.ts';
-import { knownAt, isCalledLock } from './place.ts';
+import { groupBy } from './group-by.ts';
+import { knownAt, isCalledLock } from './znode-paths.ts';
 
 export type Purpose = 'lock' | 'election' | 'readWriteLock' | 'semaphore' | 'list';
 

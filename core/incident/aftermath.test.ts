@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Ephemeral } from './ephemeral.ts';
 import { readClientLogs } from './client-log/read-client-logs.ts';
-import { lateByLog } from './late.ts';
+import { lateByLog } from './aftermath.ts';
 
 const timeoutMs = 6000;
 /** Held from 10 s on, and lost at 20 s. */

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readTrace } from '../../trace/ndjson.ts';
 import type { Draft } from '../../trace/record.ts';
-import { keepTrace } from './keep-trace.ts';
+import { keepTrace } from './trace-writer.ts';
 
 const step: Draft = {
   atMs: 0,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { LoggedChange, Transaction } from '../zk/disk/transaction.ts';
 import type { EphemeralQueue } from './ephemeral.ts';
-import { history } from './history.ts';
+import { history } from './ephemeral-tracker.ts';
 import { incidentsIn } from './incident.ts';
 
 const all = { path: () => true };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { queuePosition } from './place.ts';
+import { queuePosition } from './znode-paths.ts';
 
 const uuid = 'da93a85619bf4a2b8d2f56e57ddb4e69';
 

@@ -1,5 +1,5 @@
 import type { ClientLog, LogEntry, Expiry, ConnectionFailure, LostConnection, OwnSession } from './client-log.ts';
-import type { LogMessage } from './said.ts';
+import type { LogMessage } from './messages.ts';
 
 /** Puts together what libraries said line by line: the sessions that a process had, and how it lost its connections. */
 export function retell(

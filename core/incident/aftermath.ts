@@ -2,7 +2,7 @@
  * What a client's own log adds. The servers know when a lock was gone; only the client knows what it did after that.
  */
 import type { ClientLog, LogEntry, LossDiagnosis, LogInterval } from './client-log/client-log.ts';
-import { diagnoseLoss } from './client-log/judge.ts';
+import { diagnoseLoss } from './client-log/diagnose.ts';
 import { baseName } from '../zk/paths.ts';
 import type { EphemeralHolding } from './incident.ts';
 

@@ -4,8 +4,8 @@ import { decodeUtf8Loosely } from '../zk/utf8.ts';
 import { serverLog } from './fixtures/server-log.ts';
 import { namesFromData } from './names.ts';
 import { readHistory } from './read-history.ts';
-import { type NamedFile, serverFilesIn } from './server-files.ts';
-import { tellAll } from './told.ts';
+import { type NamedFile, serverFilesIn } from './files.ts';
+import { tellAll } from './explain.ts';
 
 function tell(files: readonly NamedFile[], sinceMs?: number) {
   const read = readHistory(serverFilesIn(files), { path: () => true, data: true });
