@@ -1,5 +1,5 @@
 import type { RecordOf, Trace } from '../trace/record.ts';
-import { isComplete, stepsOf } from './steps.ts';
+import { isComplete, stepsOf } from '../facts/steps.ts';
 import { type Check, didNotHappen } from './verdict.ts';
 
 /**

@@ -1,7 +1,7 @@
 import type { Trace, TraceRecord } from '../trace/record.ts';
-import { seesZnodes } from './places.ts';
+import { seesZnodes } from '../facts/lock-queue.ts';
 import { participantOf } from '../trace/participant-of.ts';
-import { askedPath, znodeChanges, deathOf, entered, isComplete } from './steps.ts';
+import { askedPath, znodeChanges, deathOf, entered, isComplete } from '../facts/steps.ts';
 import { type Check, didNotHappen, type Finding } from './verdict.ts';
 
 /**

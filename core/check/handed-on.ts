@@ -1,6 +1,6 @@
 import type { Trace } from '../trace/record.ts';
-import { endOf, hadTheLock, type QueueEntry, placesOf } from './places.ts';
-import { entered, isComplete, stepsOf } from './steps.ts';
+import { endOf, hadTheLock, type QueueEntry, placesOf } from '../facts/lock-queue.ts';
+import { entered, isComplete, stepsOf } from '../facts/steps.ts';
 import { type Check, didNotHappen, type Finding } from './verdict.ts';
 
 const tickMs = 2000;

@@ -1,5 +1,5 @@
 import { participantOf } from '../trace/participant-of.ts';
-import { isComplete, killed } from './steps.ts';
+import { isComplete, killed } from '../facts/steps.ts';
 import type { Check, Finding } from './verdict.ts';
 
 /**

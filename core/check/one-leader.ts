@@ -2,7 +2,7 @@ import type { Trace } from '../trace/record.ts';
 import { beliefsApart } from './mutual-exclusion.ts';
 import { grantsOf } from './grants.ts';
 import { participantOf } from '../trace/participant-of.ts';
-import { stepsOf } from './steps.ts';
+import { stepsOf } from '../facts/steps.ts';
 import { type Check, didNotHappen } from './verdict.ts';
 
 export const oneLeaderAtATime = beliefsApart('election', 'leading');

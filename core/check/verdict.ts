@@ -1,5 +1,5 @@
 import type { Trace } from '../trace/record.ts';
-import { isComplete } from './steps.ts';
+import { isComplete } from '../facts/steps.ts';
 
 /** What a check found in one trace. `unknown`: the trace cannot tell (cut short, or seen from the wrong vantage). */
 export interface Finding {

@@ -1,6 +1,6 @@
 import type { RecordOf, Trace } from '../trace/record.ts';
 import { participantOf } from '../trace/participant-of.ts';
-import { isComplete, stepsOf } from './steps.ts';
+import { isComplete, stepsOf } from '../facts/steps.ts';
 import type { Check } from './verdict.ts';
 import { grantsOf } from './grants.ts';
 

@@ -1,7 +1,7 @@
 import type { Trace, TraceHeader } from '../trace/record.ts';
 import { type Cast, castOf } from './stage/cast.ts';
-import { queueOf, type Queue } from './stage/queue.ts';
-import { sessionsOf, type Sessions } from './stage/sessions.ts';
+import { queueOf, type Queue } from '../facts/holdings.ts';
+import { sessionsOf, type Sessions } from '../facts/sessions.ts';
 import { znodesOf, type Znodes } from './views/znode-tree.ts';
 
 /** What lanes look up in a trace. It's apart from `TraceIndex`, so that a page that only draws figures loads no more. */

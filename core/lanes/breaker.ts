@@ -7,7 +7,7 @@ import { type StateMark, wordsFor } from '../frame/reading/words.ts';
 import { added, type Counts, countsOf, emptyWindow, type Threshold } from '../machines/breaker/window.ts';
 import type { BreakerRules } from '../machines/breaker/rules.ts';
 import { counted } from '../text/count.ts';
-import { breakerLife } from '../check/breaker-life.ts';
+import { breakerLife } from '../facts/breaker.ts';
 
 const looks: Readonly<Record<Switch, Look>> = {
   closed: { look: 'bar', tone: 'holds', says: 'closed' },

@@ -3,7 +3,7 @@ import { type LaneOf, type LaneRead, stepsOf } from '../frame/figure/run.ts';
 import { asksIn } from './messages.ts';
 import { markOf } from './states.ts';
 import type { Mark, Span } from '../frame/figure/figure.ts';
-import { textOf } from '../frame/reading/fields.ts';
+import { textOf } from '../trace/fields.ts';
 import { type LookChange, ground, inTurn } from '../frame/figure/spans.ts';
 
 /**

@@ -4,7 +4,7 @@ import { stepsOf, type LaneOf } from '../frame/figure/run.ts';
 import { during, ground, inTurn, type Look } from '../frame/figure/spans.ts';
 import { stopAt, markOf, statesOf } from './states.ts';
 import { formatDuration } from '../text/duration.ts';
-import { numberOf, textOf } from '../frame/reading/fields.ts';
+import { numberOf, textOf } from '../trace/fields.ts';
 import { type StateMark, wordsFor } from '../frame/reading/words.ts';
 
 const late = { look: 'bar', tone: 'harm', label: 'waiting too long', says: 'waits too long' } as const;

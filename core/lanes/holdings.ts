@@ -1,7 +1,7 @@
-import { numberOf, textOf } from '../frame/reading/fields.ts';
+import { numberOf, textOf } from '../trace/fields.ts';
 import { effectsIn, type RunView, stepsOf } from '../frame/figure/run.ts';
 import type { Interval } from '../frame/figure/spans.ts';
-import type { Contender, Queue } from '../frame/stage/queue.ts';
+import type { Contender, Queue } from '../facts/holdings.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import { mayHold, wordsFor } from '../frame/reading/words.ts';
 import { markOf } from './states.ts';

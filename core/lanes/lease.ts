@@ -1,5 +1,5 @@
 import type { RecordOf, Trace, TraceRecord } from '../trace/record.ts';
-import { numberOf } from '../frame/reading/fields.ts';
+import { numberOf } from '../trace/fields.ts';
 import { nameOf } from '../text/names.ts';
 import type { Span, Wedge } from '../frame/figure/figure.ts';
 import { arrowsOf } from './messages.ts';

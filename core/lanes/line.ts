@@ -3,7 +3,7 @@ import { effectsIn, type LaneOf, stepsOf, type Step } from '../frame/figure/run.
 import { during } from '../frame/figure/spans.ts';
 import { beliefs } from './beliefs.ts';
 import { stopAt, markOf } from './states.ts';
-import { textOf } from '../frame/reading/fields.ts';
+import { textOf } from '../trace/fields.ts';
 import { type CallerTurn, turns } from './callers.ts';
 
 /** A place that is cleared within this time is not worth showing. */

@@ -2,7 +2,7 @@ import type { RecordOf, Typed } from '../trace/record.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Arrow } from '../frame/figure/figure.ts';
 import type { RunView, Step } from '../frame/figure/run.ts';
-import { textOf } from '../frame/reading/fields.ts';
+import { textOf } from '../trace/fields.ts';
 import type { Interval } from '../frame/figure/spans.ts';
 
 /** A message on its way, and the step that it led to. */

@@ -1,4 +1,4 @@
-import { textOf } from '../frame/reading/fields.ts';
+import { textOf } from '../trace/fields.ts';
 import { effectsIn, type LaneOf, stepsOf } from '../frame/figure/run.ts';
 import { type LookChange, ground, inTurn, blank } from '../frame/figure/spans.ts';
 import { stopAt, markOf } from './states.ts';

@@ -4,7 +4,7 @@ import { owned } from './lock.ts';
 import { silencesOf } from './silences.ts';
 import { beliefs } from './beliefs.ts';
 import { stopAt, markOf } from './states.ts';
-import { fieldOf, textOf } from '../frame/reading/fields.ts';
+import { fieldOf, textOf } from '../trace/fields.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Holding } from './holdings.ts';
 

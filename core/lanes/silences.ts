@@ -1,4 +1,4 @@
-import { fieldOf, textOf } from '../frame/reading/fields.ts';
+import { fieldOf, textOf } from '../trace/fields.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Wedge } from '../frame/figure/figure.ts';
 import type { RunView } from '../frame/figure/run.ts';

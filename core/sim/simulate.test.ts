@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { assign, emit, setup } from 'xstate';
 import { lockedCaller, model } from '../cast/zookeeper.ts';
 import { mutualExclusion } from '../check/mutual-exclusion.ts';
-import { stepsInto, stepsOf } from '../check/steps.ts';
+import { stepsInto, stepsOf } from '../facts/steps.ts';
 import { replay } from '../kernel/replay.ts';
 import type { MessageFault } from '../scenario/decision.ts';
 import type { Fault } from '../scenario/faults.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { stepsOf } from '../check/steps.ts';
+import { stepsOf } from '../facts/steps.ts';
 import { replay } from '../kernel/replay.ts';
 import { header } from '../machines/fixtures/sessions.ts';
 import { taskName, taskPool, toldByWorkers, type Pool } from '../machines/fixtures/tasks.ts';

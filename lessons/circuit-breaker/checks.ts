@@ -1,6 +1,6 @@
-import { breakerLife } from '../../core/check/breaker-life.ts';
-import { outagesOf } from '../../core/check/outages.ts';
-import { deathOf, isComplete } from '../../core/check/steps.ts';
+import { breakerLife } from '../../core/facts/breaker.ts';
+import { outagesOf } from '../../core/facts/faults.ts';
+import { deathOf, isComplete } from '../../core/facts/steps.ts';
 import { type Check, didNotHappen, type Finding } from '../../core/check/verdict.ts';
 
 /** How many calls it looks at, and how long one may go without an answer before that is as bad as a failure. */

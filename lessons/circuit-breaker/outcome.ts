@@ -1,7 +1,7 @@
 /** When a circuit breaker opened, and whether it had a reason to. */
 
-import { breakerLife } from '../../core/check/breaker-life.ts';
-import { outagesOf } from '../../core/check/outages.ts';
+import { breakerLife } from '../../core/facts/breaker.ts';
+import { outagesOf } from '../../core/facts/faults.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import type { Trace } from '../../core/trace/record.ts';

@@ -1,4 +1,4 @@
-import { entered, isComplete, stepsOf } from '../../core/check/steps.ts';
+import { entered, isComplete, stepsOf } from '../../core/facts/steps.ts';
 import { didNotHappen, type Check, type Finding } from '../../core/check/verdict.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import type { Trace } from '../../core/trace/record.ts';

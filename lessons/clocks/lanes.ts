@@ -3,7 +3,7 @@ import { type LaneOf, type RunView, sentMs, stepsOf } from '../../core/frame/fig
 import { type LookChange, ground, inTurn, type Look, blank } from '../../core/frame/figure/spans.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import type { Arrow } from '../../core/frame/figure/figure.ts';
-import { fieldOf, numberOf, textOf } from '../../core/frame/reading/fields.ts';
+import { fieldOf, numberOf, textOf } from '../../core/trace/fields.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 
 /** What somebody has seen or saved in a store that keeps the later stamp, until it is replaced; or what they think they have. */

@@ -1,6 +1,6 @@
 import { getsTheLock, handoversOf } from '../../core/check/handed-on.ts';
-import { endOf, hadTheLock, isRobbed, placesOf, seesZnodes } from '../../core/check/places.ts';
-import { isComplete, killed, stepsInto, stepsOf } from '../../core/check/steps.ts';
+import { endOf, hadTheLock, isRobbed, placesOf, seesZnodes } from '../../core/facts/lock-queue.ts';
+import { isComplete, killed, stepsInto, stepsOf } from '../../core/facts/steps.ts';
 import { didNotHappen, type Finding } from '../../core/check/verdict.ts';
 import { formatRoughDuration } from '../../core/text/duration.ts';
 import type { Trace } from '../../core/trace/record.ts';

@@ -1,7 +1,7 @@
 import type { Band, Mark } from '../../core/frame/figure/figure.ts';
 import { type BandOf, effectsIn, faultIntervals, type LaneOf, stepsOf } from '../../core/frame/figure/run.ts';
 import { cutAt, during, inTurn, blank } from '../../core/frame/figure/spans.ts';
-import { fieldOf, textOf } from '../../core/frame/reading/fields.ts';
+import { fieldOf, textOf } from '../../core/trace/fields.ts';
 import { nobodyGetsIt } from '../../core/lanes/bands.ts';
 import { beliefs } from '../../core/lanes/beliefs.ts';
 import { markOf, stopAt } from '../../core/lanes/states.ts';

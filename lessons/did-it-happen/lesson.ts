@@ -1,10 +1,10 @@
 import { asker, bank } from '../../core/cast/calls.ts';
 import { chargedAgain, chargedOnce, toldItFailed, toldOfCharge } from '../../core/check/charged-once.ts';
-import { stepsOf as stepsInTrace } from '../../core/check/steps.ts';
+import { stepsOf as stepsInTrace } from '../../core/facts/steps.ts';
 import { all } from '../../core/check/verdict.ts';
 import type { Arrow } from '../../core/frame/figure/figure.ts';
 import { stepsOf, type LaneOf } from '../../core/frame/figure/run.ts';
-import { textOf } from '../../core/frame/reading/fields.ts';
+import { textOf } from '../../core/trace/fields.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Message } from '../../core/lanes/messages.ts';
 import { attemptsLane, charges } from '../../core/lanes/payments.ts';

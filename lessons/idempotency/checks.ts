@@ -1,7 +1,7 @@
 import type { RecordOf, Trace } from '../../core/trace/record.ts';
-import { isComplete } from '../../core/check/steps.ts';
+import { isComplete } from '../../core/facts/steps.ts';
 import type { Check } from '../../core/check/verdict.ts';
-import { textOf } from '../../core/frame/reading/fields.ts';
+import { textOf } from '../../core/trace/fields.ts';
 
 /** The steps in which a server of the shop hears the bank say yes. That's when it ships. */
 export function shipmentsIn({ records }: Trace): RecordOf<'step'>[] {

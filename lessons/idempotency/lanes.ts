@@ -1,4 +1,4 @@
-import { fieldOf, numberOf, textOf } from '../../core/frame/reading/fields.ts';
+import { fieldOf, numberOf, textOf } from '../../core/trace/fields.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Typed } from '../../core/trace/record.ts';
 import type { Mark } from '../../core/frame/figure/figure.ts';

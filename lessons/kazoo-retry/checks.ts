@@ -1,5 +1,5 @@
-import { callsOf } from '../../core/check/calls-of.ts';
-import { isComplete, stepsInto } from '../../core/check/steps.ts';
+import { callsOf } from '../../core/facts/calls.ts';
+import { isComplete, stepsInto } from '../../core/facts/steps.ts';
 import type { Check, Finding } from '../../core/check/verdict.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { at, topic } from '../kit/outcome/note.ts';

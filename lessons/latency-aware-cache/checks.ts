@@ -1,7 +1,7 @@
 import { counted } from '../../core/text/count.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { callsOf } from '../../core/check/calls-of.ts';
-import { isComplete, restarted, stepsOf } from '../../core/check/steps.ts';
+import { callsOf } from '../../core/facts/calls.ts';
+import { isComplete, restarted, stepsOf } from '../../core/facts/steps.ts';
 import { type Check, didNotHappen } from '../../core/check/verdict.ts';
 
 interface Call {

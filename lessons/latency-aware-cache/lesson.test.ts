@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { callsOf } from '../../core/check/calls-of.ts';
+import { callsOf } from '../../core/facts/calls.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { variantOf } from '../kit/lesson.ts';
 import { draw, verdicts } from '../kit/run.ts';

@@ -1,5 +1,5 @@
-import { endOf, placesOf } from '../../core/check/places.ts';
-import { isComplete, stepsInto, stepsOf } from '../../core/check/steps.ts';
+import { endOf, placesOf } from '../../core/facts/lock-queue.ts';
+import { isComplete, stepsInto, stepsOf } from '../../core/facts/steps.ts';
 import { didNotHappen, type Check } from '../../core/check/verdict.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';

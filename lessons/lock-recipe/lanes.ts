@@ -1,7 +1,7 @@
 import type { Arrow, Span } from '../../core/frame/figure/figure.ts';
 import { type BandOf, effectsIn, type LaneOf, type RunView, stepsOf } from '../../core/frame/figure/run.ts';
 import { type LookChange, during, ground, inTurn } from '../../core/frame/figure/spans.ts';
-import { textOf } from '../../core/frame/reading/fields.ts';
+import { textOf } from '../../core/trace/fields.ts';
 import { nameOf } from '../../core/text/names.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import { bothHold } from '../../core/lanes/bands.ts';

@@ -1,4 +1,4 @@
-import { deathOf, isComplete, stepsOf } from '../../core/check/steps.ts';
+import { deathOf, isComplete, stepsOf } from '../../core/facts/steps.ts';
 import { didNotHappen, type Check } from '../../core/check/verdict.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import type { RecordOf, Trace } from '../../core/trace/record.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { stepsInto } from '../../core/check/steps.ts';
+import { stepsInto } from '../../core/facts/steps.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { gradeRun } from '../kit/story/fifty-runs.ts';
 import lesson from './lesson.ts';

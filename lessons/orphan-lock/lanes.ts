@@ -8,7 +8,7 @@ import {
   stepsOf,
 } from '../../core/frame/figure/run.ts';
 import { during, ground, type Look } from '../../core/frame/figure/spans.ts';
-import { textOf } from '../../core/frame/reading/fields.ts';
+import { textOf } from '../../core/trace/fields.ts';
 import { nameOf } from '../../core/text/names.ts';
 import { nobodyGetsIt } from '../../core/lanes/bands.ts';
 import { beliefs } from '../../core/lanes/beliefs.ts';

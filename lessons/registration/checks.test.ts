@@ -3,7 +3,7 @@ import { entry, registration } from '../../core/lanes/entry.ts';
 import { registersOwnEntry } from './lesson.ts';
 import { type Line, story } from '../../core/check/fixtures/story.ts';
 import { foundInTheEnd } from '../../core/check/found-in-the-end.ts';
-import { stepsInto } from '../../core/check/steps.ts';
+import { stepsInto } from '../../core/facts/steps.ts';
 import { claimed, played } from '../../core/check/fixtures/played.ts';
 import { harms } from '../../core/lanes/bands.ts';
 import type { RegistrarInput } from '../../core/machines/registry/registrar.ts';

@@ -1,14 +1,14 @@
 import { participantOf } from '../../core/trace/participant-of.ts';
 import { foundInTheEnd, registeredInVain } from '../../core/check/found-in-the-end.ts';
 import { reached, type Finding } from '../../core/check/verdict.ts';
-import { entered, isComplete, askedPath, znodeChanges } from '../../core/check/steps.ts';
+import { entered, isComplete, askedPath, znodeChanges } from '../../core/facts/steps.ts';
 import type { RegistrarInput } from '../../core/machines/registry/registrar.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
 import { lookup, registered } from '../../core/cast/registries.ts';
 import { choice, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
-import { seesZnodes } from '../../core/check/places.ts';
+import { seesZnodes } from '../../core/facts/lock-queue.ts';
 import { entry } from '../../core/lanes/entry.ts';
 import { expiredSessions, stillListed } from '../kit/outcome/sessions.ts';
 import { aside } from '../kit/outcome/note.ts';

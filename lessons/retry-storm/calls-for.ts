@@ -1,4 +1,4 @@
-import { stepsOf } from '../../core/check/steps.ts';
+import { stepsOf } from '../../core/facts/steps.ts';
 import type { Trace } from '../../core/trace/record.ts';
 
 /** A question, or a try of some layer to have it answered. */

@@ -1,5 +1,5 @@
-import { outagesOf } from '../../core/check/outages.ts';
-import { deathOf, isComplete, stepsInto, stepsOf } from '../../core/check/steps.ts';
+import { outagesOf } from '../../core/facts/faults.ts';
+import { deathOf, isComplete, stepsInto, stepsOf } from '../../core/facts/steps.ts';
 import type { Check } from '../../core/check/verdict.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';

@@ -1,4 +1,4 @@
-import { numberOf } from '../../core/frame/reading/fields.ts';
+import { numberOf } from '../../core/trace/fields.ts';
 import { type LaneOf, type RunView, stepsOf } from '../../core/frame/figure/run.ts';
 import { ground, inTurn } from '../../core/frame/figure/spans.ts';
 

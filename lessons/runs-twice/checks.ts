@@ -1,4 +1,4 @@
-import { isComplete } from '../../core/check/steps.ts';
+import { isComplete } from '../../core/facts/steps.ts';
 import type { Check } from '../../core/check/verdict.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace } from '../../core/trace/record.ts';

@@ -1,4 +1,4 @@
-import { isComplete } from '../../core/check/steps.ts';
+import { isComplete } from '../../core/facts/steps.ts';
 import type { Arrow } from '../../core/frame/figure/figure.ts';
 import { effectsIn, faultIntervals, stepsOf, type LaneOf } from '../../core/frame/figure/run.ts';
 import { ground, inTurn, type LookChange } from '../../core/frame/figure/spans.ts';

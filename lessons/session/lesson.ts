@@ -1,6 +1,6 @@
 import { foundInTheEnd, registeredInVain } from '../../core/check/found-in-the-end.ts';
 import { reached, didNotHappen, type Check } from '../../core/check/verdict.ts';
-import { entered, isComplete, stepsOf } from '../../core/check/steps.ts';
+import { entered, isComplete, stepsOf } from '../../core/facts/steps.ts';
 import { network } from '../../core/lanes/network.ts';
 import type { RegistrarInput } from '../../core/machines/registry/registrar.ts';
 import { clientPresets } from '../../core/machines/session/behaviour.ts';

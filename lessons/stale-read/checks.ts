@@ -1,5 +1,5 @@
-import { seesZnodes } from '../../core/check/places.ts';
-import { askedPath, isComplete, oncePerTrace, znodeChanges } from '../../core/check/steps.ts';
+import { seesZnodes } from '../../core/facts/lock-queue.ts';
+import { askedPath, isComplete, oncePerTrace, znodeChanges } from '../../core/facts/steps.ts';
 import { didNotHappen, type Check, type Finding } from '../../core/check/verdict.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { RecordOf, Trace, TraceRecord } from '../../core/trace/record.ts';

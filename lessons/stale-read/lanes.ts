@@ -3,7 +3,7 @@ import { type LookChange, during, ground, inTurn, type Look, blank } from '../..
 import { nameOf } from '../../core/text/names.ts';
 import { machineOf, participantOf } from '../../core/trace/participant-of.ts';
 import { wordsFor } from '../../core/frame/reading/words.ts';
-import { fieldOf, numberOf, textOf } from '../../core/frame/reading/fields.ts';
+import { fieldOf, numberOf, textOf } from '../../core/trace/fields.ts';
 import type { Arrow } from '../../core/frame/figure/figure.ts';
 import { arrowOf, arrowsOf, type RequestInterval, asksIn } from '../../core/lanes/messages.ts';
 import { type Known, knownIn } from './checks.ts';

@@ -1,7 +1,7 @@
-import { callsOf } from '../../core/check/calls-of.ts';
-import { isComplete } from '../../core/check/steps.ts';
+import { callsOf } from '../../core/facts/calls.ts';
+import { isComplete } from '../../core/facts/steps.ts';
 import type { Check } from '../../core/check/verdict.ts';
-import { textOf } from '../../core/frame/reading/fields.ts';
+import { textOf } from '../../core/trace/fields.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import type { RecordOf, Trace } from '../../core/trace/record.ts';

@@ -1,7 +1,7 @@
 import type { Mark, Span } from '../../core/frame/figure/figure.ts';
 import { effectsIn, type LaneOf, type RunView, stepsOf } from '../../core/frame/figure/run.ts';
 import { during, ground, inTurn } from '../../core/frame/figure/spans.ts';
-import { textOf } from '../../core/frame/reading/fields.ts';
+import { textOf } from '../../core/trace/fields.ts';
 import { asksIn, isAnswered } from '../../core/lanes/messages.ts';
 import { statesOf } from '../../core/lanes/states.ts';
 import { shop } from './checks.ts';

@@ -1,4 +1,4 @@
-import { entered } from '../../core/check/steps.ts';
+import { entered } from '../../core/facts/steps.ts';
 import { reached } from '../../core/check/verdict.ts';
 import { count, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';

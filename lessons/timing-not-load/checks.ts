@@ -1,4 +1,4 @@
-import { isComplete, restarted, stepsInto, stepsOf } from '../../core/check/steps.ts';
+import { isComplete, restarted, stepsInto, stepsOf } from '../../core/facts/steps.ts';
 import { didNotHappen, type Check, type Finding } from '../../core/check/verdict.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import type { Trace } from '../../core/trace/record.ts';

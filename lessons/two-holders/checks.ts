@@ -1,6 +1,6 @@
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
-import { endOf, isRobbed, placesOf } from '../../core/check/places.ts';
-import { entered } from '../../core/check/steps.ts';
+import { endOf, isRobbed, placesOf } from '../../core/facts/lock-queue.ts';
+import { entered } from '../../core/facts/steps.ts';
 import { type Check, didNotHappen } from '../../core/check/verdict.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { isComplete } from '../../core/check/steps.ts';
+import { isComplete } from '../../core/facts/steps.ts';
 import { didNotHappen, type Check } from '../../core/check/verdict.ts';
 import type { Service } from '../../core/machines/lock-service/presets.ts';
 import type { Trace } from '../../core/trace/record.ts';

@@ -1,6 +1,6 @@
-import { entered, killed, oncePerTrace, stepsOf } from '../../core/check/steps.ts';
+import { entered, killed, oncePerTrace, stepsOf } from '../../core/facts/steps.ts';
 import type { Interval } from '../../core/frame/figure/spans.ts';
-import { textOf } from '../../core/frame/reading/fields.ts';
+import { textOf } from '../../core/trace/fields.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { locks, type ServiceLock } from './cast.ts';

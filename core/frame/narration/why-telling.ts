@@ -1,5 +1,5 @@
 import type { RecordOf, TraceRecord } from '../../trace/record.ts';
-import { isHandshake, operationOf, textOf } from '../reading/fields.ts';
+import { isHandshake, operationOf, textOf } from '../../trace/fields.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
 import { faultWords } from './world-events.ts';
 import { spaced, wordsFor, type Words } from '../reading/words.ts';

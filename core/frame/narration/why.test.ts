@@ -4,7 +4,7 @@ import type { Draft, Trace } from '../../trace/record.ts';
 import { holdersRun } from '../fixtures/holders-run.ts';
 import { lockRun } from '../fixtures/lock-run.ts';
 import type { Words } from '../reading/words.ts';
-import { sessionsOf } from '../stage/sessions.ts';
+import { sessionsOf } from '../../facts/sessions.ts';
 import { indexTrace } from '../trace-index.ts';
 import { livesOf } from '../views/statechart-life.ts';
 import { chainOf, knotsOf, lastOf, whyOf } from './why.ts';

@@ -1,10 +1,10 @@
 import { capitalize } from '../../text/sentence.ts';
 import type { RecordKind, RecordOf, Trace, TraceRecord } from '../../trace/record.ts';
-import { textOf } from '../reading/fields.ts';
+import { textOf } from '../../trace/fields.ts';
 import { whoIs } from '../../text/names.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
 import { type Words, wordsFor } from '../reading/words.ts';
-import type { Sessions } from '../stage/sessions.ts';
+import type { Sessions } from '../../facts/sessions.ts';
 import type { Lives } from '../views/statechart-life.ts';
 import { countUntil } from '../reading/timeline.ts';
 import { isNarrated, tellingOf } from './why-telling.ts';

@@ -1,10 +1,10 @@
 import type { RecordOf, Trace, TraceRecord } from '../../trace/record.ts';
 import type { Figure } from '../figure/figure.ts';
 import { formatDuration } from '../../text/duration.ts';
-import { numberOf } from '../reading/fields.ts';
+import { numberOf } from '../../trace/fields.ts';
 import { nameOf, whoIs } from '../../text/names.ts';
 import { participantOf } from '../../trace/participant-of.ts';
-import type { Sessions } from '../stage/sessions.ts';
+import type { Sessions } from '../../facts/sessions.ts';
 
 /** What happens to those who aren’t in the picture, and what ZooKeeper decides. @param shown ids of the lanes. */
 export function worldEvents({ records }: Trace, { owners }: Sessions, shown: readonly string[]): Figure['told'] {

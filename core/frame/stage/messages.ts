@@ -1,7 +1,7 @@
 import { messageNames } from '../../trace/message-names.ts';
 import type { Trace, TraceRecord, Typed } from '../../trace/record.ts';
 import type { Cast } from './cast.ts';
-import { isHandshake, numberOf, operationOf } from '../reading/fields.ts';
+import { isHandshake, numberOf, operationOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { countUntil } from '../reading/timeline.ts';
 

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import type { Draft } from '../../trace/record.ts';
 import { append } from '../../trace/append.ts';
 import { asClientsSawIt, gatePath, lockRun } from '../fixtures/lock-run.ts';
-import { queueOf } from '../stage/queue.ts';
-import { sessionsOf } from '../stage/sessions.ts';
+import { queueOf } from '../../facts/holdings.ts';
+import { sessionsOf } from '../../facts/sessions.ts';
 import { treeAt, znodesOf } from './znode-tree.ts';
 
 function treeOf(trace = lockRun()) {

@@ -1,7 +1,7 @@
 import type { Trace, TraceRecord, Typed } from '../../trace/record.ts';
-import type { Sessions, Watching } from '../stage/sessions.ts';
+import type { Sessions, Watching } from '../../facts/sessions.ts';
 import { countUntil } from '../reading/timeline.ts';
-import { fieldOf, numberOf, textOf } from '../reading/fields.ts';
+import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
 
 /** One znode, from its creation to its deletion. */

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { fencingTokensGrow } from '../../check/grants.ts';
 import { mutualExclusion } from '../../check/mutual-exclusion.ts';
-import { stepsInto, stepsOf } from '../../check/steps.ts';
+import { stepsInto, stepsOf } from '../../facts/steps.ts';
 import { writesInOrder } from '../../check/writes-in-order.ts';
 import type { Fault } from '../../scenario/faults.ts';
 import type { Trace } from '../../trace/record.ts';

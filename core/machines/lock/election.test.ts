@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { elector, kazooElector } from '../../cast/elections.ts';
 import type { KazooGate } from '../../cast/kazoo.ts';
 import { oneLeader } from '../../check/fixtures/one-leader.ts';
-import { stepsInto, stepsOf } from '../../check/steps.ts';
+import { stepsInto, stepsOf } from '../../facts/steps.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import type { Fault } from '../../scenario/faults.ts';
 import type { Cue } from '../../scenario/scenario.ts';

@@ -5,7 +5,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { lockedCaller, model } from '../../cast/zookeeper.ts';
-import { stepsOf } from '../../check/steps.ts';
+import { stepsOf } from '../../facts/steps.ts';
 import type { Fault } from '../../scenario/faults.ts';
 import { simulate } from '../../sim/simulate.ts';
 import { traceVersion, type Trace } from '../../trace/record.ts';

@@ -5,7 +5,7 @@ import { fencingTokensGrow } from '../../check/grants.ts';
 import { fifo } from '../../check/fixtures/fifo.ts';
 import { mutualExclusion } from '../../check/mutual-exclusion.ts';
 import { writesInOrder } from '../../check/writes-in-order.ts';
-import { stepsOf } from '../../check/steps.ts';
+import { stepsOf } from '../../facts/steps.ts';
 import type { Fault } from '../../scenario/faults.ts';
 import type { Trace } from '../../trace/record.ts';
 import { drive } from '../fixtures/drive.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { mutualExclusion } from '../../check/mutual-exclusion.ts';
-import { stepsInto } from '../../check/steps.ts';
+import { stepsInto } from '../../facts/steps.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import type { Fault } from '../../scenario/faults.ts';
 import type { Cue } from '../../scenario/scenario.ts';

@@ -5,7 +5,7 @@ import { choose } from '../../../lessons/kit/choose.ts';
 import lesson from '../../../lessons/dead-holder/lesson.ts';
 import { headerOf, scenarioOf } from '../../../lessons/kit/run.ts';
 import { handedOn } from '../../check/handed-on.ts';
-import { stepsOf } from '../../check/steps.ts';
+import { stepsOf } from '../../facts/steps.ts';
 import { readConnectString } from '../wire/servers.ts';
 import { runLive } from './run-live.ts';
 

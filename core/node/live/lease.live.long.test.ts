@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { inTime } from '../../../e2e/servers/in-time.ts';
 import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { beliefsApart } from '../../check/mutual-exclusion.ts';
-import { entered } from '../../check/steps.ts';
+import { entered } from '../../facts/steps.ts';
 import { replay } from '../../kernel/replay.ts';
 import { fenced, znodeHolder } from '../../machines/fixtures/lease-znode-runs.ts';
 import { closes, header } from '../../machines/fixtures/sessions.ts';

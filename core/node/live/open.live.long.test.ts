@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { findZooKeeper } from '../../../e2e/servers/find-zookeeper.ts';
 import { inTime } from '../../../e2e/servers/in-time.ts';
 import { startEnsemble } from '../../../e2e/servers/start-ensemble.ts';
-import { entered } from '../../check/steps.ts';
+import { entered } from '../../facts/steps.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
 import type { Trace } from '../../trace/record.ts';
 

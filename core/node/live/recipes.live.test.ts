@@ -6,7 +6,7 @@ import { fifo } from '../../check/fixtures/fifo.ts';
 import { mutualExclusion } from '../../check/mutual-exclusion.ts';
 import { oneLeader } from '../../check/fixtures/one-leader.ts';
 import { isRead, readWriteExclusion } from '../../check/fixtures/read-write-exclusion.ts';
-import { stepsInto } from '../../check/steps.ts';
+import { stepsInto } from '../../facts/steps.ts';
 import type { Check } from '../../check/verdict.ts';
 import { replay } from '../../kernel/replay.ts';
 import { header } from '../../machines/fixtures/sessions.ts';

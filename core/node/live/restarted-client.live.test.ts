@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { inTime } from '../../../e2e/servers/in-time.ts';
 import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { lookup, registered } from '../../cast/registries.ts';
-import { stepsOf } from '../../check/steps.ts';
+import { stepsOf } from '../../facts/steps.ts';
 import { replay } from '../../kernel/replay.ts';
 import { header, toldBy } from '../../machines/fixtures/sessions.ts';
 import type { Scenario } from '../../scenario/scenario.ts';

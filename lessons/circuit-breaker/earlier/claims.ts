@@ -2,8 +2,8 @@ import { opensAtFailure, opensOnlyWhenSick } from '../checks.ts';
 import { reached, type Check, type Finding } from '../../../core/check/verdict.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import type { Claim } from '../../kit/lesson.ts';
-import { breakerLife, type BreakerStep } from '../../../core/check/breaker-life.ts';
-import { isComplete, stepsOf } from '../../../core/check/steps.ts';
+import { breakerLife, type BreakerStep } from '../../../core/facts/breaker.ts';
+import { isComplete, stepsOf } from '../../../core/facts/steps.ts';
 
 /** How many calls a breaker of this edition needs to close again. */
 export const trials = 3;

@@ -2,7 +2,7 @@
 
 import { kazooLockHolder } from '../../../core/cast/kazoo.ts';
 import { lockHolder, resource, type Gate } from '../../../core/cast/zookeeper.ts';
-import { stepsInto } from '../../../core/check/steps.ts';
+import { stepsInto } from '../../../core/facts/steps.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { bothHold } from '../../../core/lanes/bands.ts';
 import { beliefs } from '../../../core/lanes/beliefs.ts';

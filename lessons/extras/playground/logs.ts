@@ -1,6 +1,6 @@
 /** Nodes that agree on one sequence of commands, and somebody who proposes them. */
 
-import { stepsOf as stepsInTrace } from '../../../core/check/steps.ts';
+import { stepsOf as stepsInTrace } from '../../../core/facts/steps.ts';
 import { effectsIn, stepsOf, type LaneOf } from '../../../core/frame/figure/run.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { bothHold } from '../../../core/lanes/bands.ts';

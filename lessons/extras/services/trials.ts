@@ -1,7 +1,7 @@
 /** One trial for every client, written in sentences: Ana has had the lock for 2 s, Bo waits, and something goes wrong. */
 
 import { effectsIn, faultIntervals, stepsOf, type RunView } from '../../../core/frame/figure/run.ts';
-import { textOf } from '../../../core/frame/reading/fields.ts';
+import { textOf } from '../../../core/trace/fields.ts';
 import type { Discovery } from '../../../core/machines/lock-service/lock-client.ts';
 import { presets, usualPreset, type PresetId } from '../../../core/machines/lock-service/presets.ts';
 import { statesOf } from '../../../core/lanes/states.ts';

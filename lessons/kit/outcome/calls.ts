@@ -1,7 +1,7 @@
 /** What became of calls: answered, late, refused or charged. */
 
-import { callsOf, type CallMade } from '../../../core/check/calls-of.ts';
-import { isComplete } from '../../../core/check/steps.ts';
+import { callsOf, type CallMade } from '../../../core/facts/calls.ts';
+import { isComplete } from '../../../core/facts/steps.ts';
 import { counted, formatCount } from '../../../core/text/count.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import type { Trace } from '../../../core/trace/record.ts';

@@ -1,8 +1,8 @@
 /** Who held a lock or led, and what that did to the resource. */
 
 import { handedOn, handoversOf, heldWhileHung } from '../../../core/check/handed-on.ts';
-import { endOf, placesOf } from '../../../core/check/places.ts';
-import { isComplete, killed, stepsOf } from '../../../core/check/steps.ts';
+import { endOf, placesOf } from '../../../core/facts/lock-queue.ts';
+import { isComplete, killed, stepsOf } from '../../../core/facts/steps.ts';
 import { lateWritesIn } from '../../../core/check/writes-in-order.ts';
 import type { Interval } from '../../../core/frame/figure/spans.ts';
 import { worthNamingMs } from '../../../core/lanes/bands.ts';

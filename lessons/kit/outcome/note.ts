@@ -1,4 +1,4 @@
-import { isComplete } from '../../../core/check/steps.ts';
+import { isComplete } from '../../../core/facts/steps.ts';
 import type { Finding } from '../../../core/check/verdict.ts';
 import { counted, formatCount } from '../../../core/text/count.ts';
 import { formatDuration } from '../../../core/text/duration.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { isEvidence } from '../../../core/check/steps.ts';
+import { isEvidence } from '../../../core/facts/steps.ts';
 import type { FaultDecision } from '../../../core/scenario/decision.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { lessons } from '../../index.ts';

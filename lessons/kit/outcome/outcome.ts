@@ -1,4 +1,4 @@
-import { isComplete } from '../../../core/check/steps.ts';
+import { isComplete } from '../../../core/facts/steps.ts';
 import type { Check, Finding } from '../../../core/check/verdict.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 

@@ -1,7 +1,7 @@
 /** Whose session ended, and whether a service can still be found. */
 
 import { registeredInVain } from '../../../core/check/found-in-the-end.ts';
-import { stepsInto } from '../../../core/check/steps.ts';
+import { stepsInto } from '../../../core/facts/steps.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import { at, inWords, no, stepsWith, timeOf, topic, who } from './note.ts';

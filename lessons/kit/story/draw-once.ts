@@ -1,4 +1,4 @@
-import { oncePerTrace } from '../../../core/check/steps.ts';
+import { oncePerTrace } from '../../../core/facts/steps.ts';
 import type { Figure } from '../../../core/frame/figure/figure.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import type { Lesson } from '../lesson.ts';

@@ -1,6 +1,6 @@
 import type { Fault } from '../../../core/scenario/faults.ts';
 import type { Knobs, RecordOf, Trace, TraceRecord } from '../../../core/trace/record.ts';
-import { entered, stepsOf } from '../../../core/check/steps.ts';
+import { entered, stepsOf } from '../../../core/facts/steps.ts';
 import type { Check } from '../../../core/check/verdict.ts';
 
 /** Something that a story can wait for: `ana-freezes`, `late-write`. */

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { isEvidence } from '../../../core/check/steps.ts';
+import { isEvidence } from '../../../core/facts/steps.ts';
 import { replay } from '../../../core/kernel/replay.ts';
 import { writeTrace } from '../../../core/trace/ndjson.ts';
 import type { Trace } from '../../../core/trace/record.ts';

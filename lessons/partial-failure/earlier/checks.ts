@@ -1,4 +1,4 @@
-import { isComplete, restarted, stepsOf } from '../../../core/check/steps.ts';
+import { isComplete, restarted, stepsOf } from '../../../core/facts/steps.ts';
 import { type Check, didNotHappen, type Finding } from '../../../core/check/verdict.ts';
 
 /**

@@ -1,10 +1,10 @@
 import { asker } from '../../../core/cast/calls.ts';
-import { stepsOf as stepsInTrace } from '../../../core/check/steps.ts';
+import { stepsOf as stepsInTrace } from '../../../core/facts/steps.ts';
 import { reached } from '../../../core/check/verdict.ts';
 import type { Arrow, Span } from '../../../core/frame/figure/figure.ts';
 import { effectsIn, stepsOf, type LaneOf } from '../../../core/frame/figure/run.ts';
 import { during, ground, inTurn, type Look } from '../../../core/frame/figure/spans.ts';
-import { fieldOf, textOf } from '../../../core/frame/reading/fields.ts';
+import { fieldOf, textOf } from '../../../core/trace/fields.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { askerLane } from '../../../core/lanes/calls.ts';
 import { arrowsOf, type Message } from '../../../core/lanes/messages.ts';

@@ -1,5 +1,5 @@
 import { counted } from '../../../core/text/count.ts';
-import { isComplete, oncePerTrace } from '../../../core/check/steps.ts';
+import { isComplete, oncePerTrace } from '../../../core/facts/steps.ts';
 import type { Check } from '../../../core/check/verdict.ts';
 import type { Typed } from '../../../core/trace/record.ts';
 import type { Cells } from '../../../core/frame/figure/figure.ts';

@@ -17,7 +17,7 @@ import type { Cue, Scenario } from '../../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../../core/trace/record.ts';
 import { named, networkKnobs, setOf, staged, knobValue, tally } from '../set.ts';
 import { activityLane } from '../../../../core/lanes/states.ts';
-import { stepsOf } from '../../../../core/check/steps.ts';
+import { stepsOf } from '../../../../core/facts/steps.ts';
 
 /** The reader of a key asks the cache; what it asks of store and source goes over the network. */
 function cached(knobs: Knobs, rules: CacheRules, guarded: boolean): Scenario {

@@ -1,5 +1,5 @@
-import type { Trace } from '../../trace/record.ts';
-import type { Znodes } from '../views/znode-tree.ts';
+import type { Trace } from '../trace/record.ts';
+import type { Znodes } from '../frame/views/znode-tree.ts';
 import { watchesOf, type Sessions, type Watching } from './sessions.ts';
 
 /** A contender's znode, from its creation to its deletion. */

@@ -1,6 +1,6 @@
-import type { Trace, Typed } from '../../trace/record.ts';
-import { fieldOf, numberOf, textOf } from '../reading/fields.ts';
-import { machineOf, participantOf } from '../../trace/participant-of.ts';
+import type { Trace, Typed } from '../trace/record.ts';
+import { fieldOf, numberOf, textOf } from '../trace/fields.ts';
+import { machineOf, participantOf } from '../trace/participant-of.ts';
 
 export interface Sessions {
   /** Whose a session id is. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Trace } from '../../trace/record.ts';
-import { asClientsSawIt, gatePath, lockRun } from '../fixtures/lock-run.ts';
-import { znodesOf } from '../views/znode-tree.ts';
-import { queueOf } from './queue.ts';
+import type { Trace } from '../trace/record.ts';
+import { asClientsSawIt, gatePath, lockRun } from '../frame/fixtures/lock-run.ts';
+import { znodesOf } from '../frame/views/znode-tree.ts';
+import { queueOf } from './holdings.ts';
 import { sessionsOf } from './sessions.ts';
 
 function queueIn(trace: Trace) {

@@ -1,4 +1,4 @@
-import type { Typed } from '../../trace/record.ts';
+import type { Typed } from './record.ts';
 
 /** Readers of fields that a trace does not promise: a field of another type is a field that is not there. */
 export function textOf(value: unknown, field: string): string | undefined {
