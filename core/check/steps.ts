@@ -1,0 +1,1 @@
+export { isComplete } from '../facts/steps.ts';
