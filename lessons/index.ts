@@ -16,14 +16,14 @@ import retryStorm from './retry-storm/lesson.ts';
 import runsTwice from './runs-twice/lesson.ts';
 import session from './session/lesson.ts';
 import staleRead from './stale-read/lesson.ts';
-import type { StoryLesson } from './kit/lesson.ts';
+import type { Lesson } from './kit/lesson.ts';
 import thunderingHerd from './thundering-herd/lesson.ts';
 import timingNotLoad from './timing-not-load/lesson.ts';
 import twoHolders from './two-holders/lesson.ts';
 import whichLock from './which-lock/lesson.ts';
 
 /** All lessons, in the order in which the site lists them. */
-export const lessons: readonly StoryLesson[] = [
+export const lessons: readonly Lesson[] = [
   session,
   registration,
   lostWatch,

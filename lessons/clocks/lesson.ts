@@ -8,7 +8,7 @@ import { versionedStoreMachine } from '../../core/machines/clock/versioned-store
 import { warehouseMachine } from '../../core/machines/clock/warehouse.ts';
 import type { Cue } from '../../core/scenario/scenario.ts';
 import { choice, count, ms } from '../kit/knobs.ts';
-import { lesson, type StoryLesson } from '../kit/lesson.ts';
+import { lesson, type Lesson } from '../kit/lesson.ts';
 import { enters, type Match, withKnobs } from '../kit/story/events.ts';
 import { parcel, saved, stampedValue } from './lanes.ts';
 import { lastWriteKept, replacedBy, ships, heldParcel, lastWrite } from './checks.ts';
@@ -200,4 +200,4 @@ const today = lesson({
   ],
 });
 
-export default { ...today, earlier: earlierOf(today) } satisfies StoryLesson;
+export default { ...today, earlier: earlierOf(today) } satisfies Lesson;

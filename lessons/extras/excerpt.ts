@@ -2,7 +2,7 @@ import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import { choose, findLesson } from '../kit/choose.ts';
 import { lessons } from '../index.ts';
-import type { Lesson } from '../kit/lesson.ts';
+import type { Model } from '../kit/model.ts';
 import type { Choices } from '../kit/run.ts';
 import { sets } from './playground/sets.ts';
 
@@ -21,8 +21,8 @@ export interface Excerpt {
 }
 
 /** @throws {ChoiceError} for a lesson, variant, knob or decision that doesn't exist. */
-export function chosenBy({ lesson: id, variant, knobs = {}, decisions = [] }: Excerpt): [Lesson, Choices] {
-  const lesson = findLesson<Lesson>([...lessons, ...sets], id);
+export function chosenBy({ lesson: id, variant, knobs = {}, decisions = [] }: Excerpt): [Model, Choices] {
+  const lesson = findLesson<Model>([...lessons, ...sets], id);
   const turned = Object.entries(knobs).map(([knob, value]): [string, string] => [knob, String(value)]);
   return [lesson, choose(lesson, { variant, knobs: turned, decisions })];
 }

@@ -3,7 +3,7 @@ import { askingFor, ChoiceError, choose, editionOf, findLesson } from './choose.
 import { lessons } from '../index.ts';
 import { draw, play, verdicts } from './run.ts';
 import { allSets, sets } from '../extras/playground/sets.ts';
-import type { Lesson } from './lesson.ts';
+import type { Model } from './model.ts';
 
 const lesson = findLesson(lessons, 'timing-not-load');
 
@@ -55,7 +55,7 @@ describe('decisions', () => {
   });
 });
 
-const twoHolders: Lesson = lessons.find(({ id }) => id === 'two-holders')!;
+const twoHolders: Model = lessons.find(({ id }) => id === 'two-holders')!;
 
 describe('which edition of a lesson a run is of', () => {
   const before = ['sessionTimeoutMs', 'silenceMs', 'workMs', 'latencyMs'];
@@ -70,16 +70,16 @@ describe('which edition of a lesson a run is of', () => {
   });
 
   test('one whose variant only the earlier one has', () => {
-    const breaker: Lesson = lessons.find(({ id }) => id === 'circuit-breaker')!;
+    const breaker: Model = lessons.find(({ id }) => id === 'circuit-breaker')!;
     expect(editionOf(breaker, 'cockatiel', [])).toBe(breaker.earlier);
     expect(editionOf(breaker, 'limit', [])).toBe(breaker);
   });
 });
 
 /** What only stored links, traces and scripts name. */
-const earlier = [...lessons, ...sets].flatMap((lesson: Lesson) => lesson.earlier ?? []);
+const earlier = [...lessons, ...sets].flatMap((lesson: Model) => lesson.earlier ?? []);
 const retired = allSets.filter((set) => !sets.includes(set));
-const variants = [...earlier, ...retired].flatMap((lesson: Lesson) =>
+const variants = [...earlier, ...retired].flatMap((lesson: Model) =>
   lesson.variants.map(({ id }) => [`${lesson.id}/${id}`, lesson, id] as const),
 );
 

@@ -2,7 +2,7 @@ import type { Knobs } from '../../core/trace/record.ts';
 import { formatDecision, parseDecision, type Decision } from '../../core/scenario/decision.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { LessonData, VariantData } from './lesson-data.ts';
-import type { Lesson, Variant } from './lesson.ts';
+import type { Model, Variant } from './model.ts';
 import { defaultKnobs, type Knob } from './knobs.ts';
 import type { Choices } from './run.ts';
 
@@ -21,7 +21,7 @@ export interface RunRequest {
 }
 
 /** The parts of a lesson, or of a page's data about it, that a choice is checked against. */
-type Chosen = Pick<Lesson, 'id' | 'seed' | 'knobs'> & Partial<Pick<Lesson | LessonData, 'turns'>>;
+type Chosen = Pick<Model, 'id' | 'seed' | 'knobs'> & Partial<Pick<Model | LessonData, 'turns'>>;
 
 /** @throws {ChoiceError} */
 export function findLesson<Named extends { id: string }>(lessons: readonly Named[], id: string): Named {
@@ -140,9 +140,9 @@ export function strangerTo(cast: readonly string[], decision: Decision): string 
 }
 
 /** A lesson as it was in a released version. */
-export type Edition = Pick<Lesson, 'knobs' | 'variants'> & Partial<Pick<Lesson, 'figure' | 'fullSize' | 'outcome'>>;
+export type Edition = Pick<Model, 'knobs' | 'variants'> & Partial<Pick<Model, 'figure' | 'fullSize' | 'outcome'>>;
 
-interface Editions<L> extends Pick<Lesson, 'knobs'> {
+interface Editions<L> extends Pick<Model, 'knobs'> {
   variants: readonly { id: string }[];
   earlier?: L;
 }

@@ -1,7 +1,7 @@
 import { simulateInParts } from '../../core/sim/simulate-in-parts.ts';
 import type { Sink } from '../../core/trace/append.ts';
 import type { Knobs, Trace, TraceRecord } from '../../core/trace/record.ts';
-import type { Claim, Lesson } from './lesson.ts';
+import type { Claim, Model } from './model.ts';
 import { type Choices, headerOf, scenarioOf } from './run.ts';
 
 /** A run with too many records to keep. */
@@ -19,9 +19,9 @@ export interface FullSize {
 const nothing = { type: '' };
 
 /** @returns the edition of a lesson that has a run at full size, if any has. */
-export function withFullSize(today: Lesson): (Lesson & { fullSize: FullSize }) | undefined {
+export function withFullSize(today: Model): (Model & { fullSize: FullSize }) | undefined {
   return [today, today.earlier].find(
-    (lesson): lesson is Lesson & { fullSize: FullSize } => lesson?.fullSize !== undefined,
+    (lesson): lesson is Model & { fullSize: FullSize } => lesson?.fullSize !== undefined,
   );
 }
 
@@ -31,7 +31,7 @@ export function withFullSize(today: Lesson): (Lesson & { fullSize: FullSize }) |
  * @param part the number of records between two yields.
  */
 export function* playKeeping(
-  lesson: Lesson,
+  lesson: Model,
   choices: Choices,
   keeps: FullSize['keeps'],
   part = 400_000,

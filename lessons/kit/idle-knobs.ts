@@ -1,13 +1,13 @@
 import type { Scenario } from '../../core/scenario/scenario.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import { defaultKnobs } from './knobs.ts';
-import type { Lesson, Variant } from './lesson.ts';
+import type { Model, Variant } from './model.ts';
 
 /**
  * @returns the knobs that do nothing in a variant: its scenario is the same at both ends of their range. A knob that matters
  * only once another is turned, such as the settings of a layer that is switched off, is not idle.
  */
-export function idleKnobsOf(lesson: Lesson, variant: Variant): string[] {
+export function idleKnobsOf(lesson: Model, variant: Variant): string[] {
   const own = defaultKnobs(lesson, variant);
   const knobs = Object.entries(lesson.knobs);
   const turned = knobs.flatMap(([id, { min, max, choices }]) => {

@@ -1,5 +1,5 @@
 import type { Knobs } from '../../core/trace/record.ts';
-import type { Variant, Lesson } from './lesson.ts';
+import type { Model, Variant } from './model.ts';
 
 export interface Knob {
   label: string;
@@ -22,7 +22,7 @@ export interface Knob {
  * @returns the knobs at their defaults, in the order in which the lesson lists them; with a variant, at the variant's
  * defaults.
  */
-export function defaultKnobs(lesson: Pick<Lesson, 'knobs'>, variant?: Pick<Variant, 'knobs'>): Knobs {
+export function defaultKnobs(lesson: Pick<Model, 'knobs'>, variant?: Pick<Variant, 'knobs'>): Knobs {
   const values = Object.fromEntries(Object.entries(lesson.knobs).map(([id, knob]) => [id, knob.value]));
   return { ...values, ...variant?.knobs };
 }

@@ -5,10 +5,11 @@ import { faultTargets } from './choose.ts';
 import { lessons } from '../index.ts';
 import { defaultKnobs, type Knob } from './knobs.ts';
 import { dataOf } from './lesson-data.ts';
-import type { Lesson, StoryLesson } from './lesson.ts';
+import type { Lesson } from './lesson.ts';
+import type { Model } from './model.ts';
 import { allSets } from '../extras/playground/sets.ts';
 
-const editions = [...lessons, ...allSets].flatMap((lesson: Lesson) =>
+const editions = [...lessons, ...allSets].flatMap((lesson: Model) =>
   lesson.earlier ? [lesson, lesson.earlier] : [lesson],
 );
 
@@ -31,7 +32,7 @@ describe.each(editions.map((lesson) => ({ id: lesson.id, lesson, data: dataOf(le
 
     test('offers no knob that is without effect on the scenario', () => {
       for (const [place, variant] of lesson.variants.entries()) {
-        const own = { ...defaultKnobs(lesson, variant), ...(lesson as Partial<StoryLesson>).story?.small };
+        const own = { ...defaultKnobs(lesson, variant), ...(lesson as Partial<Lesson>).story?.small };
         const knobs = Object.entries(lesson.knobs);
         const next = (id: string, { min, max }: Knob) => (own[id]! < max ? Math.min(max, own[id]! + 1) : min);
         const written = (settings: Knobs) => textOf(variant.scenario(settings, { servers: 1 }));

@@ -1,14 +1,14 @@
 import type { Scenario } from '../../core/scenario/scenario.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import { faultTargets } from './choose.ts';
-import type { Claim, Lesson, Variant } from './lesson.ts';
+import type { Claim, Model, Variant } from './model.ts';
 import { withFullSize } from './full-size.ts';
 import { idleKnobsOf } from './idle-knobs.ts';
 import { defaultKnobs } from './knobs.ts';
 
 /** What a page shows of a lesson, and what a reader can choose there: plain data. The runs are made in its worker. */
 export interface LessonData extends Pick<
-  Lesson,
+  Model,
   'id' | 'title' | 'question' | 'path' | 'minutes' | 'seed' | 'knobs' | 'sources' | 'readLog'
 > {
   /** Neither a set of the playground nor an earlier edition. */
@@ -30,7 +30,7 @@ export interface VariantData extends Pick<Variant, 'id' | 'title' | 'summary' | 
 }
 
 /** @returns a lesson without its machines and checks. All of it can be written as JSON except `readLog`. */
-export function dataOf(lesson: Lesson): LessonData {
+export function dataOf(lesson: Model): LessonData {
   const { id, title, question, path, minutes, seed, knobs, sources, readLog, turns = {}, variants, earlier } = lesson;
   const heardBy = Object.entries(turns).map(([knob, cues]) => [knob, cues(knobs[knob]!.value).map(({ to }) => to)]);
   const fullSize = withFullSize(lesson)?.fullSize.says;
@@ -52,7 +52,7 @@ export function dataOf(lesson: Lesson): LessonData {
   };
 }
 
-function variantDataOf(lesson: Lesson, variant: Variant): VariantData {
+function variantDataOf(lesson: Model, variant: Variant): VariantData {
   const { id, title, summary, knobs, claims } = variant;
   const shared = { ...variant, scenario: onceEach(variant.scenario) };
   const cast = new Set<string>();
@@ -79,7 +79,7 @@ function onceEach(scenario: Variant['scenario']): Variant['scenario'] {
 }
 
 /** @returns the variant's own knobs, then copies with each knob in turn, and all together, at either end of its range. */
-function settingsOf(lesson: Lesson, variant: Variant): Knobs[] {
+function settingsOf(lesson: Model, variant: Variant): Knobs[] {
   const own = defaultKnobs(lesson, variant);
   const ends = (['min', 'max'] as const).map((end) =>
     Object.fromEntries(Object.entries(lesson.knobs).map(([id, knob]) => [id, knob[end]])),
@@ -89,15 +89,15 @@ function settingsOf(lesson: Lesson, variant: Variant): Knobs[] {
 }
 
 /** A lesson's summary, shown in the list of lessons and above its question while it loads. */
-export interface Card extends Pick<Lesson, 'id' | 'title' | 'question' | 'path' | 'minutes'> {
+export interface Card extends Pick<Model, 'id' | 'title' | 'question' | 'path' | 'minutes'> {
   variants: readonly Pick<Variant, 'id' | 'title'>[];
 }
 
-export function cardOf({ id, title, question, path, minutes, variants }: Lesson): Card {
+export function cardOf({ id, title, question, path, minutes, variants }: Model): Card {
   return { id, title, question, path, minutes, variants: variants.map(({ id, title }) => ({ id, title })) };
 }
 
-export interface CourseCard extends Pick<Lesson, 'question'> {
+export interface CourseCard extends Pick<Model, 'question'> {
   /** A lesson's id, or the address of another page: `gateway.html`. */
   id: string;
   /** The heading it's listed under. */

@@ -1,4 +1,4 @@
-import type { Lesson } from './lesson.ts';
+import type { Model } from './model.ts';
 import { judge } from '../../core/language/judge/judge.ts';
 import { runIn, type TextRun } from '../../core/language/index.ts';
 
@@ -6,7 +6,7 @@ import { runIn, type TextRun } from '../../core/language/index.ts';
  * @returns a text as a lesson that tells nothing: what readers can do to a lesson’s run they can do to this one. Nothing for a text that
  * doesn’t run.
  */
-export function lessonOf({ script, setup, scenario, figure }: TextRun): Lesson | undefined {
+export function lessonOf({ script, setup, scenario, figure }: TextRun): Model | undefined {
   if (!setup || !scenario || !figure) return undefined;
   const title = script.title ?? 'Your own run';
   return {

@@ -1,89 +1,18 @@
-import type { Check } from '../../core/check/verdict.ts';
-import type { FigureSpec } from '../../core/frame/figure/figure-of.ts';
-import type { Cue, EnsembleSettings, Scenario } from '../../core/scenario/scenario.ts';
-import type { Knobs, Vantage } from '../../core/trace/record.ts';
-import type { Knob } from './knobs.ts';
 import { firstOfEach } from '../../core/cast/starts.ts';
+import type { Check } from '../../core/check/verdict.ts';
 import type { BandOf, LaneOf } from '../../core/frame/figure/run.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
+import type { Cue, EnsembleSettings, Scenario } from '../../core/scenario/scenario.ts';
+import type { Knobs } from '../../core/trace/record.ts';
 import type { Edition } from './choose.ts';
-import type { FullSize } from './full-size.ts';
-import type { Danger } from './story/fifty-runs.ts';
-import type { Event } from './story/events.ts';
+import type { Knob } from './knobs.ts';
 import type { DangerMap } from './map/danger-map.ts';
-import type { Outcomes } from './story/story.ts';
+import { baseline, type Claim, type Model, type Variant } from './model.ts';
 import { byGoal } from './outcome/note.ts';
-import type { OutcomeReader } from './outcome/outcome.ts';
-
-/** One statement of the lesson, and the check that decides it on any trace. */
-export interface Claim {
-  id: string;
-  /** Its former ids, which scripts may still look for. */
-  was?: readonly string[] | undefined;
-  statement: string;
-  check: (knobs: Knobs) => Check;
-}
-
-export interface Variant {
-  id: string;
-  title: string;
-  /** One line under the title: what is different here. */
-  summary: string;
-  /** The knobs that differ from the lesson's defaults. */
-  knobs?: Readonly<Record<string, number>> | undefined;
-  /** Where its figure's time axis ends, if that differs from the lesson's. */
-  axisMs?: number | undefined;
-  scenario: (knobs: Knobs, place: { servers: number }) => Scenario;
-  claims: readonly Claim[];
-}
-
-/** What the lines of a reader's own log mean, and which run of the lesson resembles it. */
-export interface LogReading {
-  says: string;
-  variant: string;
-  /** The knobs that differ from the variant's. */
-  knobs: Knobs;
-}
-
-export interface Lesson {
-  id: string;
-  title: string;
-  question: string;
-  path: 'Locks and sessions' | 'Overload' | 'Agreement and time';
-  minutes: number;
-  vantage: Vantage;
-  /** Shown to the reader; the claims are checked under many others. */
-  seed: number;
-  knobs: Record<string, Knob>;
-  /** For knobs that can be turned during a run: the events to send, and their recipients. */
-  turns?: Record<string, (value: number) => readonly Pick<Cue, 'to' | 'event'>[]>;
-  /** For a lesson that explains a reader's own log. Returns undefined for lines it doesn't recognize. */
-  readLog?: (log: string) => LogReading | undefined;
-  figure: Omit<FigureSpec, 'words'>;
-  /** Put what happened in a run into words. Among equals, the first fact makes the heading. */
-  outcome: readonly OutcomeReader[];
-  /** The first is the one a reader meets. */
-  variants: readonly Variant[];
-  /** The lesson as it was released, if runs were stored then that today's lesson can't open: see `editionOf`. */
-  earlier?: Lesson;
-  /** Its run at full size, for Explore and `zootrope run --full-size`. */
-  fullSize?: FullSize;
-  sources: readonly string[];
-}
-
-/** @returns a variant of a lesson by its id. @throws {RangeError} when the lesson has none of that name. */
-export function variantOf<V extends { id: string }>(
-  { id, variants }: { id: string; variants: readonly V[] },
-  variant: string,
-): V {
-  const found = variants.find((candidate) => candidate.id === variant);
-  if (!found) throw new RangeError(`"${id}" has no variant "${variant}"`);
-  return found;
-}
-
-/** The run that the story tells, and that remedies are compared with. */
-export const baseline = 'as-written';
+import type { Event } from './story/events.ts';
+import type { Danger } from './story/fifty-runs.ts';
+import type { Outcomes } from './story/story.ts';
 
 type Settings<K extends string> = Readonly<Record<K | 'latencyMs', number>>;
 type Place = { servers: number };
@@ -109,10 +38,10 @@ interface Change<K extends string> extends Partial<Run<K>> {
 }
 
 interface Parts<K extends string, C extends string = string>
-  extends Run<NoInfer<K>>, Pick<Lesson, 'id' | 'title' | 'question' | 'path' | 'turns' | 'readLog'> {
+  extends Run<NoInfer<K>>, Pick<Model, 'id' | 'title' | 'question' | 'path' | 'turns' | 'readLog'> {
   knobs: Record<K, Knob>;
   /** `omniscient` if the run does something that can't be done to a real ensemble; otherwise `client`. */
-  vantage?: Lesson['vantage'];
+  vantage?: Model['vantage'];
   /** Defaults to one server with a 2 s tick, or to none if no actor has a session. */
   ensemble?: EnsembleSettings | ((knobs: Settings<NoInfer<K>>) => EnsembleSettings);
   endMs?: number;
@@ -130,7 +59,7 @@ interface Parts<K extends string, C extends string = string>
   /** The claim that holds if a run went well: the fifty runs of each remedy are judged by it, and a search for faults tries to break it. */
   goal: NoInfer<C>;
   /** What Explore and `zootrope run` say about a run. Defaults to whether the goal holds. */
-  outcome?: Lesson['outcome'];
+  outcome?: Model['outcome'];
   /** Whether it also ended in time. A harmless run that did not counts as late. */
   inTime?: Check;
   /** What the page calls the three ways in which a run can end, where “late” and “wrong” would mislead. */
@@ -155,7 +84,7 @@ interface Parts<K extends string, C extends string = string>
   earlier?: Edition;
 }
 
-export interface StoryLesson extends Lesson {
+export interface Lesson extends Model {
   story: {
     events: Readonly<Record<string, Event>>;
     goal: Check;
@@ -175,7 +104,7 @@ export interface StoryLesson extends Lesson {
 }
 
 /** Builds a lesson from the definition in its `lesson.ts`; the words are in its `story.md`. */
-export function lesson<K extends string, C extends string>(parts: Parts<K, C>): StoryLesson {
+export function lesson<K extends string, C extends string>(parts: Parts<K, C>): Lesson {
   const { id, title, question, path, remedies, variants: others = {}, sources, seed = 7 } = parts;
   const asWritten: Change<K> = { title: 'The code as it is', summary: 'Costs nothing, and doesn’t help.' };
   const changes: Record<string, Change<K>> = { [baseline]: asWritten, ...remedies, ...others };

@@ -5,20 +5,20 @@ import { describe, expect, test } from 'vitest';
 import { meansFor, runOf } from './fixtures/means.ts';
 import { verdicts } from './run.ts';
 import { begun, listed, newLesson } from './new-lesson.ts';
-import type { StoryLesson } from './lesson.ts';
+import type { Lesson } from './lesson.ts';
 import { storyOf } from './story/story-of.ts';
 
 const asked = { id: 'did-it-happen', question: 'The payment call timed out. Did it happen?' };
 const index = readFileSync(new URL('../index.ts', import.meta.url), 'utf8');
 
 /** The lesson that the text makes, from anywhere. */
-async function loaded(text: string): Promise<StoryLesson> {
+async function loaded(text: string): Promise<Lesson> {
   const folder = mkdtempSync(join(tmpdir(), 'zootrope-lesson-'));
   try {
     const file = join(folder, 'lesson.ts');
     const there = text.replaceAll("'../../../", `'${join(import.meta.dirname, '../..')}/`);
     writeFileSync(file, there.replaceAll("'../../", `'${import.meta.dirname}/`));
-    return ((await import(/* @vite-ignore */ file)) as { default: StoryLesson }).default;
+    return ((await import(/* @vite-ignore */ file)) as { default: Lesson }).default;
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -5,7 +5,7 @@ import type { Scenario } from '../../core/scenario/scenario.ts';
 import { simulate } from '../../core/sim/simulate.ts';
 import { defaultKnobs } from './knobs.ts';
 import { traceVersion, type Knobs, type Trace, type TraceHeader } from '../../core/trace/record.ts';
-import { type Claim, type Lesson, type Variant, variantOf } from './lesson.ts';
+import { variantOf, type Claim, type Model, type Variant } from './model.ts';
 import { figureOf } from '../../core/frame/figure/figure-of.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import { wordsOf } from '../../core/cast/words.ts';
@@ -20,7 +20,7 @@ export interface Choices<V = Variant> {
 }
 
 /** @returns a variant's default choices, overridden by the given knobs. */
-export function choicesOf(lesson: Lesson, variant: Variant, changed: Knobs = {}, seed = lesson.seed): Choices {
+export function choicesOf(lesson: Model, variant: Variant, changed: Knobs = {}, seed = lesson.seed): Choices {
   return { variant, seed, knobs: { ...defaultKnobs(lesson, variant), ...changed }, decisions: [] };
 }
 
@@ -28,7 +28,7 @@ export function choicesOf(lesson: Lesson, variant: Variant, changed: Knobs = {},
 export type Environment = Pick<TraceHeader, 'world' | 'servers' | 'startedAt'>;
 
 /** @returns the first line of the trace this run will leave. */
-export function headerOf(lesson: Lesson, choices: Choices, { world, ...place }: Environment): TraceHeader {
+export function headerOf(lesson: Model, choices: Choices, { world, ...place }: Environment): TraceHeader {
   const { variant, seed, knobs, decisions } = choices;
   return {
     schema: 'zootrope-trace',
@@ -46,7 +46,7 @@ export function headerOf(lesson: Lesson, choices: Choices, { world, ...place }: 
 
 /** @returns who takes part in this run and what happens to them, in the place that its header names. */
 export function scenarioOf(
-  lesson: Lesson,
+  lesson: Model,
   { variant, knobs, decisions }: Choices,
   { servers = 1 }: Pick<TraceHeader, 'servers'> = {},
 ): Scenario {
@@ -54,7 +54,7 @@ export function scenarioOf(
 }
 
 /** @returns the scenario with a reader's decisions applied. */
-export function decided(lesson: Pick<Lesson, 'turns'>, scenario: Scenario, decisions: readonly Decision[]): Scenario {
+export function decided(lesson: Pick<Model, 'turns'>, scenario: Scenario, decisions: readonly Decision[]): Scenario {
   if (decisions.length === 0) return scenario;
   const of = <T extends Decision['type']>(...types: T[]) =>
     decisions.filter((decision): decision is Extract<Decision, { type: T }> => types.includes(decision.type as T));
@@ -79,7 +79,7 @@ const aftermathMs = 120_000;
  * Runs a lesson with a reader's choices, in simulation. @param scenario the scenario for these choices, if the caller
  * already has it.
  */
-export function play(lesson: Lesson, choices: Choices, scenario = scenarioOf(lesson, choices)): Trace {
+export function play(lesson: Model, choices: Choices, scenario = scenarioOf(lesson, choices)): Trace {
   return simulate({ header: headerOf(lesson, choices, { world: 'sim' }), scenario });
 }
 
@@ -92,7 +92,7 @@ export function verdicts({ claims }: Pick<Variant, 'claims'>, trace: Trace): (Fi
   });
 }
 
-export function actorsIn(lesson: Lesson, { header: { variant, knobs, servers = 1 } }: Trace): Actors {
+export function actorsIn(lesson: Model, { header: { variant, knobs, servers = 1 } }: Trace): Actors {
   return variantOf(lesson, variant).scenario(knobs, { servers }).actors;
 }
 
@@ -101,7 +101,7 @@ export function actorsIn(lesson: Lesson, { header: { variant, knobs, servers = 1
  * @param words if the caller already has them.
  * @returns the lesson's figure for any of its runs.
  */
-export function draw(lesson: Lesson, trace: Trace, axisMs?: number, words = wordsOf(actorsIn(lesson, trace))): Figure {
+export function draw(lesson: Model, trace: Trace, axisMs?: number, words = wordsOf(actorsIn(lesson, trace))): Figure {
   const endMs = axisMs ?? variantOf(lesson, trace.header.variant).axisMs ?? lesson.figure.endMs;
   return figureOf(trace, { ...lesson.figure, words, ...(endMs !== undefined && { endMs }) });
 }

@@ -1,17 +1,17 @@
 import type { RunWithDecisions } from '../../core/search/attempts.ts';
 import { simulate } from '../../core/sim/simulate.ts';
 import { choose, type RunRequest } from './choose.ts';
-import type { StoryLesson } from './lesson.ts';
+import type { Lesson } from './lesson.ts';
 import { type Choices, decided, headerOf, scenarioOf } from './run.ts';
 
 /** @returns a run without its lesson's own fault, from which to search for others. */
-export function calmRun(lesson: StoryLesson, { knobs = [], ...asked }: RunRequest): Choices {
+export function calmRun(lesson: Lesson, { knobs = [], ...asked }: RunRequest): Choices {
   const calm = Object.entries(lesson.story.calm).map(([knob, value]) => [knob, String(value)] as const);
   return choose(lesson, { ...asked, knobs: [...calm, ...knobs] });
 }
 
 /** @returns a subject that repeats a run with more decisions, and judges it by its lesson's goal. */
-export function subjectOf(lesson: StoryLesson, choices: Choices): RunWithDecisions {
+export function subjectOf(lesson: Lesson, choices: Choices): RunWithDecisions {
   const header = headerOf(lesson, choices, { world: 'sim' });
   // The same for every run: only the decisions differ.
   const scenario = scenarioOf(lesson, { ...choices, decisions: [] });

@@ -2,11 +2,11 @@ import { formatDuration } from '../../core/text/duration.ts';
 import { whoIs } from '../../core/text/names.ts';
 import type { Trouble } from '../../core/search/trouble.ts';
 import { faultTargets } from './choose.ts';
-import type { Lesson } from './lesson.ts';
+import type { Model } from './model.ts';
 import { type Choices, draw, play } from './run.ts';
 
 /** @returns functions that describe faults, and the harm they do to a run. */
-export function wordsFor(lesson: Lesson, choices: Choices) {
+export function wordsFor(lesson: Model, choices: Choices) {
   const { variant, knobs } = choices;
   const { lanes } = draw(lesson, play(lesson, choices));
   const cast = faultTargets(variant, knobs);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { callsOf } from '../../core/facts/calls.ts';
 import { runOf } from '../kit/fixtures/means.ts';
-import { variantOf } from '../kit/lesson.ts';
+import { variantOf } from '../kit/model.ts';
 import { draw, verdicts } from '../kit/run.ts';
 import lesson from './lesson.ts';
 import { type Line, story } from '../../core/check/fixtures/story.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { getsTheLock } from '../../core/check/handed-on.ts';
 import { runOf } from '../kit/fixtures/means.ts';
-import { variantOf } from '../kit/lesson.ts';
+import { variantOf } from '../kit/model.ts';
 import { draw, verdicts } from '../kit/run.ts';
 import lesson from './lesson.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { runOf } from '../kit/fixtures/means.ts';
-import { variantOf } from '../kit/lesson.ts';
+import { variantOf } from '../kit/model.ts';
 import { draw, verdicts } from '../kit/run.ts';
 import lesson from './lesson.ts';
 

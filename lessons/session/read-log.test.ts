@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { variantOf } from '../kit/lesson.ts';
+import { variantOf } from '../kit/model.ts';
 import { choicesOf, play } from '../kit/run.ts';
 import lesson, { loggedInTime, logsSilence } from './lesson.ts';
 import { readLog } from './read-log.ts';

@@ -1,6 +1,6 @@
 import { diagnoseLoss, judgeWords } from '../../core/incident/client-log/diagnose.ts';
 import { readClientLogs } from '../../core/incident/client-log/read-client-logs.ts';
-import type { LogReading } from '../kit/lesson.ts';
+import type { LogReading } from '../kit/model.ts';
 
 /**
  * Reads lines that a ZooKeeper client or server wrote, and finds the run that shows the same.

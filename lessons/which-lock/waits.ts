@@ -4,7 +4,7 @@ import { toldOf } from '../../core/frame/figure/figure-of.ts';
 import { emptyLane, type Figure, type Lane } from '../../core/frame/figure/figure.ts';
 import { ground } from '../../core/frame/figure/spans.ts';
 import { usualPreset } from '../../core/machines/lock-service/presets.ts';
-import { baseline, variantOf } from '../kit/lesson.ts';
+import { baseline, variantOf } from '../kit/model.ts';
 import { choicesOf, play } from '../kit/run.ts';
 import measured from '../extras/services/measured.json' with { type: 'json' };
 import { knobs, locks, type ServiceLock } from './cast.ts';

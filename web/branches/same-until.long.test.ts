@@ -5,16 +5,16 @@ import { toldIndexOf, type ToldIndex } from '../../core/frame/narration/moments.
 import { choose } from '../../lessons/kit/choose.ts';
 import { lessons } from '../../lessons/index.ts';
 import { draw, play, scenarioOf } from '../../lessons/kit/run.ts';
-import type { StoryLesson } from '../../lessons/kit/lesson.ts';
+import type { Lesson } from '../../lessons/kit/lesson.ts';
 import { wordsOf } from '../../core/cast/words.ts';
 
 /** A run of a few actors: every variant is run some ten times, and each run is kept to be compared. */
-function smallKnobs(lesson: StoryLesson): [id: string, value: string][] {
+function smallKnobs(lesson: Lesson): [id: string, value: string][] {
   const small = { callers: 6, ...lesson.story.small };
   return Object.entries(small).flatMap(([id, value]) => (id in lesson.knobs ? [[id, String(value)]] : []));
 }
 
-function indexOf(lesson: StoryLesson, variant: string, decisions: readonly string[]): ToldIndex {
+function indexOf(lesson: Lesson, variant: string, decisions: readonly string[]): ToldIndex {
   const choices = choose(lesson, { variant, knobs: smallKnobs(lesson), decisions });
   const scenario = scenarioOf(lesson, choices);
   const trace = play(lesson, choices, scenario);

@@ -3,7 +3,7 @@ import { findLesson } from '../../lessons/kit/choose.ts';
 import { game } from '../../lessons/extras/gateway/incidents.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { CourseCard } from '../../lessons/kit/lesson-data.ts';
-import { variantOf } from '../../lessons/kit/lesson.ts';
+import { variantOf } from '../../lessons/kit/model.ts';
 import { locks } from '../../lessons/extras/playground/locks.ts';
 import { beatsOf, idleDay, svgHtml } from './home/gallery.ts';
 import { posterOf } from './run-of.ts';

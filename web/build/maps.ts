@@ -1,6 +1,6 @@
 import { beginnings } from '../../lessons/extras/example-texts.ts';
 import { lessons } from '../../lessons/index.ts';
-import type { StoryLesson } from '../../lessons/kit/lesson.ts';
+import type { Lesson } from '../../lessons/kit/lesson.ts';
 import { type Atlas, atlasOf, runsOf } from '../../lessons/kit/map/atlas.ts';
 import { wholeSurvey } from '../../lessons/kit/map/survey-map.ts';
 import { writtenAtlas } from '../../lessons/kit/map/written-map.ts';
@@ -46,7 +46,7 @@ function mapPage(atlas: Atlas): Placeholders {
   return { head, id, atlas: dataIn(atlas) };
 }
 
-function mapsOfLesson(root: string, lesson: StoryLesson): Atlas {
+function mapsOfLesson(root: string, lesson: Lesson): Atlas {
   const beat = makeStory(root, lesson).beats.find((beat) => beat.kind === 'remedies')!;
   const map = lesson.story.map!;
   return cached(['maps', lesson.id, beat.number, beat.runs], lesson.id, () =>

@@ -1,7 +1,7 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
 import { lessons } from '../../lessons/index.ts';
-import type { Lesson, Variant } from '../../lessons/kit/lesson.ts';
+import type { Model, Variant } from '../../lessons/kit/model.ts';
 import { choicesOf, play } from '../../lessons/kit/run.ts';
 import { drawOnce } from '../../lessons/kit/story/draw-once.ts';
 import { cached } from './generator/cache.ts';
@@ -11,7 +11,7 @@ import { type Targets, targetsFor } from './target.ts';
 let recent = { lesson: '', runs: new Map<string, Trace>() };
 
 /** @returns a run as readers meet it, made once: pages, texts and pictures show the same ones. @param changed other than its own knobs. */
-export function runOf(lesson: Lesson, variant: Variant, changed: Knobs = {}): Trace {
+export function runOf(lesson: Model, variant: Variant, changed: Knobs = {}): Trace {
   if (recent.lesson !== lesson.id) recent = { lesson: lesson.id, runs: new Map() };
   const choices = choicesOf(lesson, variant, changed);
   const key = JSON.stringify([variant.id, choices.knobs]);
@@ -21,12 +21,12 @@ export function runOf(lesson: Lesson, variant: Variant, changed: Knobs = {}): Tr
 }
 
 /** @returns a variant of a lesson as a figure, all of it: the first one is what stands for the lesson. */
-export function posterOf(lesson: Lesson, variant: Variant | undefined = lesson.variants[0]): Figure {
+export function posterOf(lesson: Model, variant: Variant | undefined = lesson.variants[0]): Figure {
   if (!variant) throw new Error(`"${lesson.id}" has nothing to draw`);
   return cached(['poster', lesson.id, variant.id], lesson.id, () => drawOnce(lesson, runOf(lesson, variant)));
 }
 
-export const posterStep = ({ id }: Lesson): string => `poster/${id}`;
+export const posterStep = ({ id }: Model): string => `poster/${id}`;
 
 export function posterTargets(): Targets {
   return targetsFor(lessons, (lesson) => ({

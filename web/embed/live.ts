@@ -1,14 +1,15 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import { choose, editionOf } from '../../lessons/kit/choose.ts';
-import { type Lesson, type StoryLesson, variantOf } from '../../lessons/kit/lesson.ts';
+import type { Lesson } from '../../lessons/kit/lesson.ts';
+import { variantOf, type Model } from '../../lessons/kit/model.ts';
 import { draw, play } from '../../lessons/kit/run.ts';
 import { tried } from '../run/by-hand.ts';
 import type { FigureRun, LessonFigures, FigureTurn } from '../build/figures.ts';
 import { wordsIn } from './asked.ts';
 
 /** Runs a lesson in the page: somebody else's may not have our worker. What `embed/LESSON-live.js` exports. */
-export function live(lesson: StoryLesson) {
+export function live(lesson: Lesson) {
   return {
     /** The told run as the reader has changed it. @returns its figure, and what is said to the try, as HTML. */
     attempt({ id }: FigureRun, { knob, stepMs, knobs, answers }: FigureTurn, valueMs: number, endMs: number) {
@@ -26,7 +27,7 @@ export function live(lesson: StoryLesson) {
     run(read: (attribute: string) => string | null): FigureRun {
       const knobs = wordsIn(read('knobs')).map((word) => word.split('=', 2) as [string, string]);
       const variant = read('variant') ?? undefined;
-      const edition = editionOf<Lesson>(lesson, variant, [...new Map(knobs).keys()]);
+      const edition = editionOf<Model>(lesson, variant, [...new Map(knobs).keys()]);
       const choices = choose(edition, {
         variant,
         seed: read('seed') ?? undefined,

@@ -1,5 +1,6 @@
 import type { Knobs, Trace } from '../../core/trace/record.ts';
-import type { Lesson, StoryLesson, Variant } from '../../lessons/kit/lesson.ts';
+import type { Lesson } from '../../lessons/kit/lesson.ts';
+import type { Model, Variant } from '../../lessons/kit/model.ts';
 import { replyToTry, isCalledFor } from '../../lessons/kit/story/turn.ts';
 import { choicesOf, draw, play } from '../../lessons/kit/run.ts';
 import type { RunReply, RunJob } from './job.ts';
@@ -8,7 +9,7 @@ import { isWanted } from '../../lessons/kit/story/story.ts';
 type Task<Kind> = RunJob['task'] & { kind: Kind };
 
 /** The run of a story as its reader has changed it. */
-export function tried(lesson: Lesson, variant: Variant, changed: Knobs, task: Task<'try'>): RunReply {
+export function tried(lesson: Model, variant: Variant, changed: Knobs, task: Task<'try'>): RunReply {
   const told = storyLesson(lesson);
   const run = (knobs: Knobs): Trace => play(told, choicesOf(told, variant, knobs));
   const trace = run(changed);
@@ -23,7 +24,7 @@ export function tried(lesson: Lesson, variant: Variant, changed: Knobs, task: Ta
 
 /** Turns a knob up, step by step, until the run is the one that a reader is asked to find: the first for which there is a “just”. */
 export function findByTurning(
-  lesson: Lesson,
+  lesson: Model,
   variant: Variant,
   changed: Knobs,
   { grip, ...task }: Task<'find'>,
@@ -39,7 +40,7 @@ export function findByTurning(
 }
 
 /** @throws {RangeError} when the lesson is not told as a story. */
-export function storyLesson(lesson: Lesson): StoryLesson {
-  if ('story' in lesson) return lesson as StoryLesson;
+export function storyLesson(lesson: Model): Lesson {
+  if ('story' in lesson) return lesson as Lesson;
   throw new RangeError(`"${lesson.id}" is not told as a story`);
 }

@@ -9,7 +9,8 @@ import type { Trace } from '../../core/trace/record.ts';
 import { faultTargets, editionOf, strangerTo } from '../../lessons/kit/choose.ts';
 import { playKeeping, withFullSize } from '../../lessons/kit/full-size.ts';
 import { lessons } from '../../lessons/index.ts';
-import type { Lesson, StoryLesson, Variant } from '../../lessons/kit/lesson.ts';
+import type { Lesson } from '../../lessons/kit/lesson.ts';
+import type { Model, Variant } from '../../lessons/kit/model.ts';
 import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';
 import { actorsIn, type Choices, choicesOf, draw, play, scenarioOf, verdicts } from '../../lessons/kit/run.ts';
 import { wordsOf } from '../../core/cast/words.ts';
@@ -18,7 +19,7 @@ import { findByTurning, storyLesson, tried } from './by-hand.ts';
 import type { RunReply, RunJob, RunResult } from './job.ts';
 
 /** Carries out a job, answering as it goes: once for a run or its file, once a seed for a check. */
-export function* runJob(job: RunJob, known: readonly Lesson[] = lessons): Generator<RunReply> {
+export function* runJob(job: RunJob, known: readonly Model[] = lessons): Generator<RunReply> {
   const { task } = job;
   try {
     const { lesson, variant } = find(job, known);
@@ -55,7 +56,7 @@ export function* runJob(job: RunJob, known: readonly Lesson[] = lessons): Genera
   }
 }
 
-function* atFullSize(today: Lesson): Generator<RunReply> {
+function* atFullSize(today: Model): Generator<RunReply> {
   const lesson = withFullSize(today);
   if (!lesson) throw new RangeError(`"${today.id}" has no run at full size`);
   const { knobs, keeps, claims } = lesson.fullSize;
@@ -74,8 +75,8 @@ function choicesIn({ knobs, decisions }: RunJob, variant: Variant): Omit<Choices
   return { variant, knobs, decisions: decisions.filter((decision) => strangerTo(cast, decision) === undefined) };
 }
 
-function find(job: RunJob, known: readonly Lesson[]): { lesson: Lesson; variant: Variant } {
-  const today: Lesson | undefined = known.find(({ id }) => id === job.lesson);
+function find(job: RunJob, known: readonly Model[]): { lesson: Model; variant: Variant } {
+  const today: Model | undefined = known.find(({ id }) => id === job.lesson);
   const lesson = today && editionOf(today, job.variant, Object.keys(job.knobs));
   const variant = lesson?.variants.find(({ id }) => id === job.variant);
   if (!lesson || !variant) throw new Error(`there is no lesson ${job.lesson}/${job.variant}`);
@@ -83,7 +84,7 @@ function find(job: RunJob, known: readonly Lesson[]): { lesson: Lesson; variant:
 }
 
 /** @param trace simulated or recorded. */
-function runOf(lesson: Lesson, variant: Variant, trace: Trace, actors: Actors): RunResult {
+function runOf(lesson: Model, variant: Variant, trace: Trace, actors: Actors): RunResult {
   const words = wordsOf(actors);
   const figure = wholeFigure(lesson, trace, words);
   return {
@@ -93,12 +94,12 @@ function runOf(lesson: Lesson, variant: Variant, trace: Trace, actors: Actors): 
     machines: Object.fromEntries(Object.entries(actors).map(([address, { machine }]) => [address, machine.id])),
     findings: verdicts(variant, trace),
     outcome: whatHappened(lesson, trace),
-    isWell: (lesson as Partial<StoryLesson>).story?.goal(trace).verdict === 'holds',
+    isWell: (lesson as Partial<Lesson>).story?.goal(trace).verdict === 'holds',
   };
 }
 
 /** Up to the last event: what a reader changed may have effects after the story ends. */
-function wholeFigure(lesson: Lesson, trace: Trace, words: Words): Figure {
+function wholeFigure(lesson: Model, trace: Trace, words: Words): Figure {
   // A state that begins at the very end of the axis would not be drawn.
   const endMs = (trace.records.at(-1)?.atMs ?? 0) + 1;
   const whole = draw(lesson, trace, endMs, words);

@@ -2,7 +2,7 @@ import { capitalize } from '../../text/sentence.ts';
 import { findLesson } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
-import type { StoryLesson } from '../../../lessons/kit/lesson.ts';
+import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import type { Choices } from '../../../lessons/kit/run.ts';
 import { linkTo } from '../../../lessons/kit/run-link.ts';
 import { calmRun, subjectOf } from '../../../lessons/kit/subject.ts';
@@ -28,7 +28,7 @@ export async function breakRun([what, ...more]: string[], options: Options): Pro
     throw new UsageError('"break" takes one lesson: zootrope break LESSON[/VARIANT]');
   if (isText(what)) return (await import('./break-text.ts')).breakText(what, options);
   const [id = '', variant] = what.split('/', 2);
-  const lesson = findLesson<StoryLesson>(lessons, id);
+  const lesson = findLesson<Lesson>(lessons, id);
   const choices = calmRun(lesson, { variant, seed: options.seed, knobs: (options.set ?? []).map(readSetting) });
   const words = wordsFor(lesson, choices);
   const known: string[] = [];
@@ -55,7 +55,7 @@ export async function breakRun([what, ...more]: string[], options: Options): Pro
 }
 
 interface Answer {
-  lesson: StoryLesson;
+  lesson: Lesson;
   choices: Choices;
   report: SearchReport;
   /** Harm that was told of before. */
@@ -128,7 +128,7 @@ const withFault = (choices: Choices, { troubles }: Counterexample) => ({
 });
 const decisionsFor = ({ troubles }: Counterexample) => troubles.flatMap(decisionsOf).map(formatDecision);
 
-function commandFor(lesson: StoryLesson, { variant, seed, knobs }: Choices, found?: Counterexample): string {
+function commandFor(lesson: Lesson, { variant, seed, knobs }: Choices, found?: Counterexample): string {
   const usually = defaultKnobs(lesson, variant);
   return [
     `zootrope run ${lesson.id}${variant === lesson.variants[0] ? '' : `/${variant.id}`}`,

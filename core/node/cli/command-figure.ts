@@ -3,7 +3,7 @@ import { choose, findLesson } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { draw, headerOf, scenarioOf } from '../../../lessons/kit/run.ts';
 import { namedBy } from '../../../lessons/extras/playground/set.ts';
-import type { StoryLesson } from '../../../lessons/kit/lesson.ts';
+import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import { restOf } from '../../../lessons/kit/story/numbers.ts';
 import { timeIn } from '../../trace/time-in.ts';
 import type { Figure } from '../../frame/figure/figure.ts';
@@ -73,7 +73,7 @@ export function timeUpTo(endMs: number, at: string): number | undefined {
   throw new UsageError(`--at ${at} is after the end of the figure, which is at ${endMs} ms`);
 }
 
-function restAt(at: string, lesson: StoryLesson, trace: Trace): number {
+function restAt(at: string, lesson: Lesson, trace: Trace): number {
   if (!/^\d+$/.test(at)) throw new UsageError(`--at takes a time, such as 12s, or the number of a beat, not "${at}"`);
   const story = readFileSync(packageFile(`lessons/${lesson.id}/story.md`), 'utf8');
   try {

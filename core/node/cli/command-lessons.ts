@@ -1,5 +1,5 @@
 import { lessons } from '../../../lessons/index.ts';
-import type { Lesson } from '../../../lessons/kit/lesson.ts';
+import type { Model } from '../../../lessons/kit/model.ts';
 import type { Options } from './options.ts';
 import { UsageError } from '../wire/usage-error.ts';
 
@@ -12,7 +12,7 @@ export function listLessons(operands: string[], { json }: Options): number {
 }
 
 /** With what only its earlier edition has: `run` takes those names as well. */
-function summary({ earlier, ...lesson }: Lesson) {
+function summary({ earlier, ...lesson }: Model) {
   const { id, title, question, path, vantage } = lesson;
   const editions = [lesson, ...(earlier ? [earlier] : [])];
   const variants = unique(editions.flatMap((edition) => edition.variants));
@@ -34,7 +34,7 @@ function summary({ earlier, ...lesson }: Lesson) {
   };
 }
 
-function page(lesson: Lesson): string {
+function page(lesson: Model): string {
   const { id, title, question, path, minutes, vantage, seed, variants, knobs } = lesson;
   return [
     `${id}: ${title}`,
@@ -57,7 +57,7 @@ function page(lesson: Lesson): string {
 }
 
 /** Each claim once, though several variants may make it. */
-function claimsOf({ variants }: Pick<Lesson, 'variants'>) {
+function claimsOf({ variants }: Pick<Model, 'variants'>) {
   return unique(variants.flatMap((variant) => variant.claims));
 }
 

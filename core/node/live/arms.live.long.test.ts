@@ -3,7 +3,7 @@ import { inTime } from '../../../e2e/servers/in-time.ts';
 import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { choose, findLesson } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
-import type { Lesson } from '../../../lessons/kit/lesson.ts';
+import type { Model } from '../../../lessons/kit/model.ts';
 import { headerOf, scenarioOf, verdicts, type Choices } from '../../../lessons/kit/run.ts';
 import { replay } from '../../kernel/replay.ts';
 import { simulate } from '../../sim/simulate.ts';
@@ -31,7 +31,7 @@ const played: readonly Played[] = [
   ['two-holders', 'corrected', silent],
 ];
 
-function chosen([id, variant, set]: Played): { lesson: Lesson; choices: Choices } {
+function chosen([id, variant, set]: Played): { lesson: Model; choices: Choices } {
   const lesson = findLesson(lessons, id);
   return { lesson, choices: choose(lesson, { variant, knobs: Object.entries(set).map(([k, v]) => [k, String(v)]) }) };
 }

@@ -4,7 +4,7 @@ import { findZooKeeper } from '../../../e2e/servers/find-zookeeper.ts';
 import { inTime } from '../../../e2e/servers/in-time.ts';
 import { startEnsemble, type RunningEnsemble } from '../../../e2e/servers/start-ensemble.ts';
 import { lessons } from '../../../lessons/index.ts';
-import type { Lesson } from '../../../lessons/kit/lesson.ts';
+import type { Model } from '../../../lessons/kit/model.ts';
 import type { verdicts } from '../../../lessons/kit/run.ts';
 import { connect } from '../client.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
@@ -38,10 +38,8 @@ const shorter: Record<string, readonly string[]> = {
 const tooLong = ['dead-holder/hung', 'dead-holder/impatient'];
 
 const runs = lessons
-  .filter((lesson: Lesson) => lesson.vantage === 'client')
-  .flatMap((lesson: Lesson) =>
-    lesson.variants.map((variant) => ({ id: `${lesson.id}/${variant.id}`, lesson, variant })),
-  )
+  .filter((lesson: Model) => lesson.vantage === 'client')
+  .flatMap((lesson: Model) => lesson.variants.map((variant) => ({ id: `${lesson.id}/${variant.id}`, lesson, variant })))
   .filter(({ id }) => !tooLong.includes(id));
 
 /** The runs mostly wait. Many more at a time would delay each other whenever they start together. */

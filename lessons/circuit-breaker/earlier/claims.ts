@@ -1,7 +1,7 @@
 import { opensAtFailure, opensOnlyWhenSick } from '../checks.ts';
 import { reached, type Check, type Finding } from '../../../core/check/verdict.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
-import type { Claim } from '../../kit/lesson.ts';
+import type { Claim } from '../../kit/model.ts';
 import { breakerLife, type BreakerStep } from '../../../core/facts/breaker.ts';
 import { isComplete, stepsOf } from '../../../core/facts/steps.ts';
 

@@ -18,7 +18,7 @@ import type { Edition } from '../../kit/choose.ts';
 import { harms } from '../../../core/lanes/bands.ts';
 import { breaker, countsOfBreaker } from '../../../core/lanes/breaker.ts';
 import { service } from '../../../core/lanes/calls.ts';
-import type { Variant } from '../../kit/lesson.ts';
+import type { Variant } from '../../kit/model.ts';
 import { count, ms } from '../../kit/knobs.ts';
 import { claims, trials } from './claims.ts';
 

@@ -1,4 +1,5 @@
-import type { Lesson, StoryLesson, Variant } from '../../kit/lesson.ts';
+import type { Lesson } from '../../kit/lesson.ts';
+import type { Model, Variant } from '../../kit/model.ts';
 
 const released = [
   'as-written',
@@ -12,7 +13,7 @@ const released = [
 ];
 
 /** The lesson as it was released: the same writes, but no parcel. */
-export function earlierOf({ story: _, ...today }: StoryLesson): Lesson {
+export function earlierOf({ story: _, ...today }: Lesson): Model {
   const knobs = Object.fromEntries(Object.entries(today.knobs).filter(([id]) => id !== 'shipsAfterMs'));
   return { ...today, knobs, variants: today.variants.filter(({ id }) => released.includes(id)).map(withoutParcel) };
 }

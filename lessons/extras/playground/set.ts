@@ -2,13 +2,13 @@ import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
 import { counted, formatCount } from '../../../core/text/count.ts';
 import type { Knobs, Trace } from '../../../core/trace/record.ts';
 import type { Knob } from '../../kit/knobs.ts';
-import type { Lesson, Variant } from '../../kit/lesson.ts';
+import type { Model, Variant } from '../../kit/model.ts';
 import { topic } from '../../kit/outcome/note.ts';
 import type { OutcomeReader } from '../../kit/outcome/outcome.ts';
 import { callOutcomes } from '../../kit/outcome/calls.ts';
 
 /** Machines on stage without a story: what a reader may put there, with its knobs, in place of a lesson. */
-export interface PlaygroundSet extends Lesson {
+export interface PlaygroundSet extends Model {
   summary: string;
 }
 
@@ -20,7 +20,7 @@ export type SetParts = Pick<
   /** By id. The first is the one a reader meets. */
   variants: Readonly<Record<string, SetVariant>>;
   /** As a released version had them. */
-  earlier?: Pick<Lesson, 'knobs'> & Pick<SetParts, 'variants'>;
+  earlier?: Pick<Model, 'knobs'> & Pick<SetParts, 'variants'>;
 };
 
 type SetVariant = Pick<Variant, 'title' | 'summary' | 'scenario'>;
@@ -28,7 +28,7 @@ type SetVariant = Pick<Variant, 'title' | 'summary' | 'scenario'>;
 /** What the ids of all sets begin with, in links, in traces and in the worker's jobs. */
 const ground = 'playground/';
 
-export function isSet({ id }: Pick<Lesson, 'id'>): boolean {
+export function isSet({ id }: Pick<Model, 'id'>): boolean {
   return id.startsWith(ground);
 }
 

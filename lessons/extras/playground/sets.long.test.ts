@@ -6,7 +6,7 @@ import { participantOf } from '../../../core/trace/participant-of.ts';
 import { replay } from '../../../core/kernel/replay.ts';
 import { readTrace, writeTrace } from '../../../core/trace/ndjson.ts';
 import { lessons } from '../../index.ts';
-import type { Lesson } from '../../kit/lesson.ts';
+import type { Model } from '../../kit/model.ts';
 import { choose } from '../../kit/choose.ts';
 import { draw, play, scenarioOf } from '../../kit/run.ts';
 import { isSet, namedBy } from './set.ts';
@@ -86,7 +86,7 @@ test('every machine of docs/systems.md stands on stage somewhere, in a lesson or
   const stacks = sets.find(({ id }) => id === 'playground/stacks')!;
   const all = ['hedge', 'bulkhead', 'adaptive', 'limiter', 'budget', 'gate'].map((id) => [id, '1'] as const);
   const scenarios = [
-    ...[...lessons, ...lessons.flatMap(({ earlier }) => earlier ?? []), ...sets].flatMap((set: Lesson) =>
+    ...[...lessons, ...lessons.flatMap(({ earlier }) => earlier ?? []), ...sets].flatMap((set: Model) =>
       set.variants.map(({ id }) => scenarioOf(set, choose(set, { variant: id }))),
     ),
     scenarioOf(stacks, choose(stacks, { knobs: all })),

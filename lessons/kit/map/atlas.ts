@@ -2,7 +2,8 @@ import type { Scenario } from '../../../core/scenario/scenario.ts';
 import { runKeys } from '../../../core/search/run-keys.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { defaultKnobs } from '../knobs.ts';
-import { type StoryLesson, type Variant, variantOf } from '../lesson.ts';
+import type { Lesson } from '../lesson.ts';
+import { variantOf, type Variant } from '../model.ts';
 import { choicesOf, play, scenarioOf } from '../run.ts';
 import { type RunGrade, strokesOf } from '../story/fifty-runs.ts';
 import { type DangerMap, knobsAt, type MapPoint, toldSpot } from './danger-map.ts';
@@ -67,7 +68,7 @@ export interface Dot extends MapPoint {
 
 /** @param beat with the fifty runs of each remedy. @param surveyOf makes the map of a variant. */
 export function atlasOf(
-  lesson: StoryLesson,
+  lesson: Lesson,
   map: DangerMap,
   beat: { number: number; runs: number },
   surveyOf: (variant: Variant) => Survey,
@@ -88,7 +89,7 @@ export function atlasOf(
 }
 
 /** @returns those of a remedy's runs that have the fault of the map; none where they differ in more than it shows. */
-function dotsOf(lesson: StoryLesson, map: DangerMap, variant: Variant, runs: number): Dot[] {
+function dotsOf(lesson: Lesson, map: DangerMap, variant: Variant, runs: number): Dot[] {
   const { begins, lasts, knobs = {} } = map;
   const shown = [begins[0], lasts[0], ...Object.keys(knobs)];
   if (!Object.keys(lesson.story.danger).every((knob) => shown.includes(knob))) return [];
@@ -101,7 +102,7 @@ function dotsOf(lesson: StoryLesson, map: DangerMap, variant: Variant, runs: num
 }
 
 /** @returns how a variant is run at a spot of its map. */
-export function runsOf(lesson: StoryLesson, map: DangerMap, variant: Variant): RunAt {
+export function runsOf(lesson: Lesson, map: DangerMap, variant: Variant): RunAt {
   const choicesAt = (spot: MapPoint, seed: number) => choicesOf(lesson, variant, knobsAt(map, spot, variant), seed);
   // A spot's key and its run need the same scenario.
   const scenarios = new WeakMap<MapPoint, Scenario>();

@@ -1,6 +1,7 @@
 import type { Knobs } from '../../../core/trace/record.ts';
 import { defaultKnobs } from '../knobs.ts';
-import type { StoryLesson, Variant } from '../lesson.ts';
+import type { Lesson } from '../lesson.ts';
+import type { Variant } from '../model.ts';
 
 /** A knob that is a time, and between which values the map shows it. */
 export type Side<K extends string = string> = readonly [knob: K, leastMs: number, mostMs: number];
@@ -34,7 +35,7 @@ export interface MapPoint {
 }
 
 /** @returns the spot of the run that the lesson tells. */
-export function toldSpot(lesson: StoryLesson, { begins: [begins], lasts: [lasts] }: DangerMap): MapPoint {
+export function toldSpot(lesson: Lesson, { begins: [begins], lasts: [lasts] }: DangerMap): MapPoint {
   const knobs = defaultKnobs(lesson);
   return { beginsMs: knobs[begins]!, lastsMs: knobs[lasts]! };
 }

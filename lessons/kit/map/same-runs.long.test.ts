@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { TraceRecord } from '../../../core/trace/record.ts';
 import leaderElection from '../../leader-election/lesson.ts';
-import { type StoryLesson, variantOf } from '../lesson.ts';
+import type { Lesson } from '../lesson.ts';
+import { variantOf } from '../model.ts';
 import twoHolders from '../../two-holders/lesson.ts';
 import { runsOf } from './atlas.ts';
 import type { Sides, MapPoint } from './danger-map.ts';
@@ -14,7 +15,7 @@ const textOn = (service: string, ...more: string[]) =>
     '\n',
   );
 
-function ofLesson(lesson: StoryLesson, variant: string): [string, Sides, () => RunAt] {
+function ofLesson(lesson: Lesson, variant: string): [string, Sides, () => RunAt] {
   const map = lesson.story.map!;
   return [`${lesson.id}/${variant}`, map, () => runsOf(lesson, map, variantOf(lesson, variant))];
 }

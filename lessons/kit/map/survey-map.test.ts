@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { choose } from '../choose.ts';
 import { lessons } from '../../index.ts';
-import { type StoryLesson, variantOf } from '../lesson.ts';
+import type { Lesson } from '../lesson.ts';
+import { variantOf } from '../model.ts';
 import registration from '../../registration/lesson.ts';
 import twoHolders from '../../two-holders/lesson.ts';
 import { runsOf } from './atlas.ts';
@@ -10,7 +11,7 @@ import { harmsIn, sizeOf, spotAt } from './survey.ts';
 import { surveyMap } from './survey-map.ts';
 
 /** Every survey of a variant, the coarsest first. */
-const surveysOf = (lesson: StoryLesson, id: string, finest: number) => {
+const surveysOf = (lesson: Lesson, id: string, finest: number) => {
   const map = lesson.story.map!;
   return [...surveyMap(map, runsOf(lesson, map, variantOf(lesson, id)), lesson.seed, finest)];
 };

@@ -3,7 +3,8 @@ import { isEvidence } from '../../../core/facts/steps.ts';
 import type { FaultDecision } from '../../../core/scenario/decision.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { lessons } from '../../index.ts';
-import { variantOf, type Lesson, type StoryLesson } from '../lesson.ts';
+import type { Lesson } from '../lesson.ts';
+import { variantOf, type Model } from '../model.ts';
 import { choicesOf, draw, play } from '../run.ts';
 import { locks } from '../../extras/playground/locks.ts';
 import { logs } from '../../extras/playground/logs.ts';
@@ -13,7 +14,7 @@ import { whatHappened } from './outcome.ts';
 
 type Fault = FaultDecision['fault'];
 
-function ran(lesson: Lesson, variant: string, knobs: Knobs = {}, faults: readonly Fault[] = []) {
+function ran(lesson: Model, variant: string, knobs: Knobs = {}, faults: readonly Fault[] = []) {
   const decisions = faults.map((fault) => ({ type: 'strike', fault }) as const);
   const trace = play(lesson, { ...choicesOf(lesson, variantOf(lesson, variant), knobs), decisions });
   const outcome = whatHappened(lesson, trace);
@@ -22,12 +23,12 @@ function ran(lesson: Lesson, variant: string, knobs: Knobs = {}, faults: readonl
 }
 
 const freeze = (process: string, fromMs: number): Fault => ({ type: 'pause', process, fromMs, toMs: fromMs + 20_000 });
-const editions = [...lessons, ...allSets].flatMap((lesson: Lesson) =>
+const editions = [...lessons, ...allSets].flatMap((lesson: Model) =>
   lesson.earlier ? [lesson, lesson.earlier] : [lesson],
 );
 
 test.each(editions)('every variant of $id says what happened, also from the evidence alone', (lesson) => {
-  const { story } = lesson as Partial<StoryLesson>;
+  const { story } = lesson as Partial<Lesson>;
   for (const { id } of lesson.variants) {
     const { trace, says, isHarmed, facts, said } = ran(lesson, id, story?.small);
     expect(says).toMatch(/^[A-Z\d].*\.$/);

@@ -1,13 +1,13 @@
 import { oncePerTrace } from '../../../core/facts/steps.ts';
 import type { Figure } from '../../../core/frame/figure/figure.ts';
 import type { Trace } from '../../../core/trace/record.ts';
-import type { Lesson } from '../lesson.ts';
+import type { Model } from '../model.ts';
 import { draw } from '../run.ts';
 
-const figuresOf = oncePerTrace(() => new Map<Lesson, Figure>());
+const figuresOf = oncePerTrace(() => new Map<Model, Figure>());
 
 /** A story, its text and its poster show the same runs. @returns the run's figure, which callers must not change. */
-export function drawOnce(lesson: Lesson, trace: Trace): Figure {
+export function drawOnce(lesson: Model, trace: Trace): Figure {
   const figures = figuresOf(trace);
   const figure = figures.get(lesson) ?? draw(lesson, trace);
   figures.set(lesson, figure);

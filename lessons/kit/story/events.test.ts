@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { writesInOrder } from '../../../core/check/writes-in-order.ts';
 import type { Trace } from '../../../core/trace/record.ts';
-import { baseline, variantOf } from '../lesson.ts';
+import { baseline, variantOf } from '../model.ts';
 import { choicesOf, play } from '../run.ts';
 import session from '../../session/lesson.ts';
 import twoHolders from '../../two-holders/lesson.ts';

@@ -1,6 +1,7 @@
 import { streams } from '../../../core/sim/server/streams.ts';
 import type { Knobs, Trace } from '../../../core/trace/record.ts';
-import type { StoryLesson, Variant } from '../lesson.ts';
+import type { Lesson } from '../lesson.ts';
+import type { Variant } from '../model.ts';
 import { choicesOf, play } from '../run.ts';
 
 /**
@@ -27,12 +28,12 @@ function drawDanger(danger: Danger<string>, draw: () => number): Knobs {
 /** How one of the fifty runs ended. `late`: nobody was harmed, but it took longer than it should. */
 export type RunGrade = 'well' | 'late' | 'harm';
 
-export function gradeRun(lesson: StoryLesson, trace: Trace): RunGrade {
+export function gradeRun(lesson: Lesson, trace: Trace): RunGrade {
   return endingOf(lesson, trace).outcome;
 }
 
 /** @returns how a run ended, and the instant that decided it: where it went wrong, else its end. */
-export function endingOf({ story: { goal, inTime } }: StoryLesson, trace: Trace): { outcome: RunGrade; atMs: number } {
+export function endingOf({ story: { goal, inTime } }: Lesson, trace: Trace): { outcome: RunGrade; atMs: number } {
   const found = goal(trace);
   const late = found.verdict === 'holds' ? inTime?.(trace) : undefined;
   const outcome = found.verdict !== 'holds' ? 'harm' : late && late.verdict !== 'holds' ? 'late' : 'well';
@@ -55,7 +56,7 @@ export interface Stroke {
 }
 
 /** Runs a variant many times, each with its own danger, least dangerous first. */
-export function* strokesOf(lesson: StoryLesson, variant: Variant, runs: number): Generator<Stroke> {
+export function* strokesOf(lesson: Lesson, variant: Variant, runs: number): Generator<Stroke> {
   const names = Object.keys(lesson.story.danger);
   const dangers = Array.from({ length: runs }, (_, i) => {
     return { seed: i + 1, danger: drawDanger(lesson.story.danger, streams(i + 1)('danger')) };
@@ -71,7 +72,7 @@ export function* strokesOf(lesson: StoryLesson, variant: Variant, runs: number):
   }
 }
 
-function costOf({ story }: StoryLesson, trace: Trace): Stroke['cost'] {
+function costOf({ story }: Lesson, trace: Trace): Stroke['cost'] {
   const { measured, unit = '' } = story.takes?.(trace) ?? {};
   return measured === undefined ? undefined : { amount: measured, unit };
 }

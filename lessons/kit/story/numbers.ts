@@ -13,7 +13,7 @@ import { formatCount, withUnit } from '../../../core/text/count.ts';
 
 import type { Trace } from '../../../core/trace/record.ts';
 import { recordOf } from './events.ts';
-import type { StoryLesson } from '../lesson.ts';
+import type { Lesson } from '../lesson.ts';
 import { drawOnce } from './draw-once.ts';
 import { beatsIn, settingOf } from './markdown.ts';
 
@@ -21,7 +21,7 @@ import { beatsIn, settingOf } from './markdown.ts';
 export type RunOf = (name: string) => Trace;
 
 /** @throws {RangeError} with a one-line message, for a name that is not an event of the run, a knob or a claim. */
-export function fillIn(text: string, lesson: StoryLesson, trace: Trace, runOf: RunOf): string {
+export function fillIn(text: string, lesson: Lesson, trace: Trace, runOf: RunOf): string {
   return text.replace(/\{(~?)\s*([^{}]+?)\s*\}/g, (_, rounded: string, names: string) => {
     if (names.startsWith('danger/')) return rangeOf(names.slice('danger/'.length), lesson);
     const [value, less] = names.split(' - ').map((name) => {
@@ -33,7 +33,7 @@ export function fillIn(text: string, lesson: StoryLesson, trace: Trace, runOf: R
   });
 }
 
-function quantity(name: string, lesson: StoryLesson, trace: Trace): { amount: number; unit: string } {
+function quantity(name: string, lesson: Lesson, trace: Trace): { amount: number; unit: string } {
   const knob = Object.hasOwn(lesson.knobs, name) ? lesson.knobs[name] : undefined;
   if (knob) return { amount: trace.header.knobs[name]!, unit: knob.unit };
   const claim = claimOf(name, lesson);
@@ -43,19 +43,19 @@ function quantity(name: string, lesson: StoryLesson, trace: Trace): { amount: nu
   return { amount: measured, unit };
 }
 
-function rangeOf(knob: string, { story: { danger }, knobs }: StoryLesson): string {
+function rangeOf(knob: string, { story: { danger }, knobs }: Lesson): string {
   const range = Object.hasOwn(danger, knob) ? danger[knob] : undefined;
   if (!range) throw new RangeError(`"${knob}" is no danger; there are: ${Object.keys(danger).join(', ')}`);
   const { unit } = knobs[knob]!;
   return `${amountOf(range[0], unit === 'ms' ? unit : '')} to ${amountOf(range[1], unit)}`;
 }
 
-export function claimOf(id: string, { variants }: StoryLesson) {
+export function claimOf(id: string, { variants }: Lesson) {
   return variants.flatMap(({ claims }) => claims).find((claim) => claim.id === id);
 }
 
 /** @returns when an event happens for the first time. @throws {RangeError} when there is no such event, or it never does. */
-export function momentOf(event: string, { story, id }: StoryLesson, trace: Trace): number {
+export function momentOf(event: string, { story, id }: Lesson, trace: Trace): number {
   const record = recordOf(event, story.events, trace);
   if (!record) throw new RangeError(`"${event}" never happens in ${id}/${trace.header.variant}`);
   return record.atMs;
@@ -69,7 +69,7 @@ export function amountOf(amount: number, unit: string): string {
 }
 
 /** `bo-takes-the-lock`, `1 s before bo-takes-the-lock`, `3 s after bo-takes-the-lock`, `the end`. */
-export function momentIn(text: string, lesson: StoryLesson, trace: Trace): number {
+export function momentIn(text: string, lesson: Lesson, trace: Trace): number {
   if (text === 'the end') return drawOnce(lesson, trace).endMs;
   const [, seconds = '0', side, event = text] = /^([\d.]+) s (before|after) (.+)$/.exec(text) ?? [];
   return momentOf(event, lesson, trace) + (side === 'before' ? -1000 : 1000) * Number(seconds);
@@ -80,7 +80,7 @@ export function momentIn(text: string, lesson: StoryLesson, trace: Trace): numbe
  * @returns the instant of a run at which the figure rests there. Beats that play nothing show all of it.
  * @throws {RangeError} when there is no such beat, or this run never gets there.
  */
-export function restOf(lesson: StoryLesson, markdown: string, trace: Trace, beat: number): number {
+export function restOf(lesson: Lesson, markdown: string, trace: Trace, beat: number): number {
   const beats = beatsIn(markdown, () => undefined);
   const found = beats.find(({ number, was }) => number === beat || was.includes(beat));
   if (!found)

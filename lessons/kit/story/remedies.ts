@@ -1,4 +1,5 @@
-import { type StoryLesson, variantOf } from '../lesson.ts';
+import type { Lesson } from '../lesson.ts';
+import { variantOf } from '../model.ts';
 import type { BeatText, Located, ReportProblem } from './markdown.ts';
 import type { DangerLabel, RemediesBeat, Remedy } from './story.ts';
 
@@ -12,7 +13,7 @@ type Remedies = Pick<RemediesBeat, 'remedies' | 'runs' | 'danger' | 'canBeLate' 
  */
 export function remediesIn(
   { items }: BeatText,
-  lesson: StoryLesson,
+  lesson: Lesson,
   html: (text: Located) => string,
   report: ReportProblem,
 ): Remedies {
@@ -35,7 +36,7 @@ export function remediesIn(
 }
 
 /** The first danger: the runs are sorted by it. */
-function dangerOf({ story, knobs }: StoryLesson): DangerLabel {
+function dangerOf({ story, knobs }: Lesson): DangerLabel {
   const knob = knobs[Object.keys(story.danger)[0] ?? ''];
   const groups = knob?.headings ?? knob?.choices;
   return { label: knob?.label ?? '', isTime: knob?.unit === 'ms', ...(groups && { groups }) };

@@ -2,7 +2,8 @@ import type { Figure } from '../../../core/frame/figure/figure.ts';
 import type { Knobs, Trace } from '../../../core/trace/record.ts';
 import { isTerm } from './glossary.ts';
 import { defaultKnobs } from '../knobs.ts';
-import { type Lesson, type StoryLesson, baseline, variantOf } from '../lesson.ts';
+import type { Lesson } from '../lesson.ts';
+import { baseline, variantOf, type Model } from '../model.ts';
 import type { TurnReply, Beat, Choice, Offer, Story, ReaderTurn } from './story.ts';
 import { drawOnce } from './draw-once.ts';
 import {
@@ -33,7 +34,7 @@ export interface Means {
   tree: (call: string, trace: Trace, lanes: Figure['lanes']) => string;
   /** Figures that are not of one run, by the name under which a story shows them. */
   charts: Readonly<Record<string, () => Figure>>;
-  next: Pick<Lesson, 'id' | 'question'>;
+  next: Pick<Model, 'id' | 'question'>;
   /** The text of `lesson.ts`. */
   code: string;
 }
@@ -44,7 +45,7 @@ class StoryError extends Error {
 }
 
 /** @throws {StoryError} when the words do not fit the lesson. */
-export function storyOf(lesson: StoryLesson, markdown: string, means: Means): Story {
+export function storyOf(lesson: Lesson, markdown: string, means: Means): Story {
   const problems = uncheckedClaims(lesson, means.code);
   const report: ReportProblem = (line, problem) => problems.push(`lessons/${lesson.id}/story.md:${line}: ${problem}`);
   const beats = beatsIn(markdown.replace(/(?<=\w)'(?=\w)/g, '’'), report);
@@ -67,7 +68,7 @@ export function storyOf(lesson: StoryLesson, markdown: string, means: Means): St
   return story;
 }
 
-function writerOf(lesson: StoryLesson, means: Means, report: ReportProblem) {
+function writerOf(lesson: Lesson, means: Means, report: ReportProblem) {
   const traces = new Map<string, Trace>();
 
   /** @param name a variant, `recorded`, or `recorded/VARIANT`. */

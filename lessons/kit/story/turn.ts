@@ -26,7 +26,7 @@ import {
   type ReaderTurn,
   type Turned,
 } from './story.ts';
-import type { StoryLesson } from '../lesson.ts';
+import type { Lesson } from '../lesson.ts';
 import type { Attempt, BeatSetting } from './markdown.ts';
 import { amountOf, claimOf, fillIn, momentOf } from './numbers.ts';
 import { drawOnce } from './draw-once.ts';
@@ -37,7 +37,7 @@ import { recordOf } from './events.ts';
 /** @param trace the run that is told. */
 export function turnIn(
   settings: readonly BeatSetting[],
-  lesson: StoryLesson,
+  lesson: Lesson,
   lanes: readonly string[],
   trace: Trace,
   attempt: Attempt,
@@ -84,7 +84,7 @@ export function setBy(offer: Offer | undefined): Knobs | undefined {
   return set.length > 0 ? Object.fromEntries(set) : undefined;
 }
 
-function gripIn(text: string, lane: string, lesson: StoryLesson, trace: Trace): KnobGrip {
+function gripIn(text: string, lane: string, lesson: Lesson, trace: Trace): KnobGrip {
   const [, knob = '', from, to, after] = /^(\w+)(?: from (.+?) to (.+?))?(?: after (\S+))?$/.exec(text) ?? [];
   const times = Object.keys(lesson.knobs).filter((id) => lesson.knobs[id]!.unit === 'ms');
   if (!times.includes(knob))
@@ -97,7 +97,7 @@ function gripIn(text: string, lane: string, lesson: StoryLesson, trace: Trace): 
 }
 
 /** @param text `perSecond 10, 50, 100`. @throws {RangeError} when the text is not in that form. */
-function steppedIn(text: string, lesson: StoryLesson): SteppedKnob {
+function steppedIn(text: string, lesson: Lesson): SteppedKnob {
   const [, knob = '', values = ''] = /^(\w+) (.+, .+)$/.exec(text) ?? [];
   const found = Object.hasOwn(lesson.knobs, knob) ? lesson.knobs[knob] : undefined;
   if (!found) throw new RangeError(`"steps:" takes "KNOB 1, 2, 3"; knobs are: ${Object.keys(lesson.knobs).join(', ')}`);
@@ -111,7 +111,7 @@ function steppedIn(text: string, lesson: StoryLesson): SteppedKnob {
 /** A run for each of a knob's values, for a reader who should not have to wait for long runs. */
 export function runsPerStep(
   text: string,
-  lesson: StoryLesson,
+  lesson: Lesson,
   answers: readonly TurnReply[],
   simulate: (knobs: Knobs) => Trace,
 ): Steps {
@@ -133,7 +133,7 @@ export function runsPerStep(
  * @returns that knob with its value. @throws {RangeError} when the lesson has no such knob, or the value is out of
  * range.
  */
-function valueIn(text: string, lesson: StoryLesson): Knobs {
+function valueIn(text: string, lesson: Lesson): Knobs {
   const [, id = text, value = ''] = /^(\w+) (.+)$/.exec(text) ?? [];
   const { knobs } = choose(lesson, { knobs: [[id, String(timeIn(value) ?? value)]] });
   return { [id]: knobs[id]! };
@@ -145,7 +145,7 @@ function valueIn(text: string, lesson: StoryLesson): Knobs {
  * @param oneLess makes the run with the dragged knob one step lower: "just" asks whether that run is spared.
  */
 export function replyToTry(
-  lesson: StoryLesson,
+  lesson: Lesson,
   answers: readonly TurnReply[],
   trace: Trace,
   oneLess: () => Trace,
@@ -159,7 +159,7 @@ export function replyToTry(
 }
 
 /** Whether the offer was taken, the event happens, or the claim holds. @throws {RangeError} when it is none of these. */
-export function isCalledFor({ when, knobs }: TurnReply, lesson: StoryLesson, trace: Trace): boolean {
+export function isCalledFor({ when, knobs }: TurnReply, lesson: Lesson, trace: Trace): boolean {
   if (knobs) return Object.entries(knobs).every(([id, value]) => trace.header.knobs[id] === value);
   const what = when.replace(/^just /, '');
   if (what === 'else') return true;

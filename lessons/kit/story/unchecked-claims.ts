@@ -1,11 +1,11 @@
-import type { StoryLesson } from '../lesson.ts';
+import type { Lesson } from '../lesson.ts';
 
 /**
  * Claims that nothing would check, because they apply to no variant or to an unknown one. The goal is always checked.
  *
  * @param code the source of the lesson's `lesson.ts`, for line numbers.
  */
-export function uncheckedClaims({ id, variants, story }: StoryLesson, code: string): string[] {
+export function uncheckedClaims({ id, variants, story }: Lesson, code: string): string[] {
   const known = variants.map((variant) => variant.id);
   return Object.entries(story.claims).flatMap(([claim, made]) => {
     const stranger = made.find((variant) => !known.includes(variant));

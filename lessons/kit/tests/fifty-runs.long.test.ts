@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import type { Trace } from '../../../core/trace/record.ts';
 import { findLesson } from '../choose.ts';
 import { lessons } from '../../index.ts';
-import { type StoryLesson, variantOf } from '../lesson.ts';
+import type { Lesson } from '../lesson.ts';
+import { variantOf } from '../model.ts';
 import { type RunGrade, type Stroke, strokesOf } from '../story/fifty-runs.ts';
 import { beatsIn } from '../story/markdown.ts';
 
@@ -15,7 +16,7 @@ interface Row {
   unknown: number;
 }
 
-function rowOf(lesson: StoryLesson, remedy: string): Row {
+function rowOf(lesson: Lesson, remedy: string): Row {
   let unknown = 0;
   const goal = (trace: Trace) => {
     const finding = lesson.story.goal(trace);
@@ -30,7 +31,7 @@ const rowsByLesson = new Map<string, Row[]>();
 
 /** @returns the same runs as on the lesson's page, made once for all tests. */
 function rowsOf(id: string): Row[] {
-  const lesson = findLesson<StoryLesson>(lessons, id);
+  const lesson = findLesson<Lesson>(lessons, id);
   const rows = rowsByLesson.get(id) ?? lesson.story.remedies.map((remedy) => rowOf(lesson, remedy));
   rowsByLesson.set(id, rows);
   return rows;

@@ -7,11 +7,11 @@ import { expect, test } from 'vitest';
 import { svgContent } from '../../../core/frame/figure/svg.ts';
 import { writeTrace } from '../../../core/trace/ndjson.ts';
 import { lessons } from '../../index.ts';
-import type { Lesson } from '../lesson.ts';
+import type { Model } from '../model.ts';
 import { choicesOf, draw, play } from '../run.ts';
 import { allSets } from '../../extras/playground/sets.ts';
 
-function editionsOf(lesson: Lesson, name = lesson.id): { name: string; lesson: Lesson }[] {
+function editionsOf(lesson: Model, name = lesson.id): { name: string; lesson: Model }[] {
   return [{ name, lesson }, ...(lesson.earlier ? editionsOf(lesson.earlier, `${name}/earlier`) : [])];
 }
 

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { fallacies } from '../../extras/fallacies.ts';
 import { lessons } from '../../index.ts';
-import type { Lesson } from '../lesson.ts';
+import type { Model } from '../model.ts';
 import { allSets } from '../../extras/playground/sets.ts';
 import { clients } from '../../extras/services/trials.ts';
 import { beatsIn, idOfChoice } from '../story/markdown.ts';
@@ -20,7 +20,7 @@ interface Names {
   answers?: string[];
 }
 
-function namesOf({ id, variants, knobs, earlier }: Lesson): Names {
+function namesOf({ id, variants, knobs, earlier }: Model): Names {
   const editions = [{ variants, knobs }, ...(earlier ? [earlier] : [])];
   const all = editions.flatMap((edition) => edition.variants);
   const choices = Object.entries({ ...earlier?.knobs, ...knobs }).flatMap(([knob, { choices }]) =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { variantOf } from '../../kit/lesson.ts';
+import { variantOf } from '../../kit/model.ts';
 import { choicesOf, play, draw, verdicts } from '../../kit/run.ts';
 import today from '../lesson.ts';
 import { type Line, story } from '../../../core/check/fixtures/story.ts';

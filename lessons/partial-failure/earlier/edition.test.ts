@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { meansFor, runOf } from '../../kit/fixtures/means.ts';
-import { variantOf } from '../../kit/lesson.ts';
+import { variantOf } from '../../kit/model.ts';
 import { draw, verdicts } from '../../kit/run.ts';
 import { released as lesson } from './edition.ts';
 import { type Line, story } from '../../../core/check/fixtures/story.ts';

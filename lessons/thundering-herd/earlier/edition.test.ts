@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { failedClaimsATask, firstTriesLost, firstTriesOf, longestSession, tasksDone } from './checks.ts';
-import { variantOf } from '../../kit/lesson.ts';
+import { variantOf } from '../../kit/model.ts';
 import { playKeeping } from '../../kit/full-size.ts';
 import today from '../lesson.ts';
 import { type Line, story } from '../../../core/check/fixtures/story.ts';

@@ -6,7 +6,8 @@ import type { Actors } from '../../../core/kernel/actor.ts';
 import { taskRulesAsWritten, expectedWins, type TaskRules } from '../../../core/machines/tasks/task-rules.ts';
 import type { Edition } from '../../kit/choose.ts';
 import { count, ms } from '../../kit/knobs.ts';
-import { lesson, variantOf } from '../../kit/lesson.ts';
+import { lesson } from '../../kit/lesson.ts';
+import { variantOf } from '../../kit/model.ts';
 import { fillPool, poolFiller, taskWorker } from '../../../core/cast/task-pool.ts';
 import { failedClaimsATask, firstTries, firstTriesLost, longestSession, tasksDone } from './checks.ts';
 

@@ -12,7 +12,7 @@ import type { Knobs } from '../../../core/trace/record.ts';
 import { lockHolder, resource } from '../../../core/cast/zookeeper.ts';
 import { kazooLockHolder } from '../../../core/cast/kazoo.ts';
 import type { Edition } from '../../kit/choose.ts';
-import type { Claim, Variant } from '../../kit/lesson.ts';
+import type { Claim, Variant } from '../../kit/model.ts';
 import { ms } from '../../kit/knobs.ts';
 
 const knobs = {

@@ -1,6 +1,6 @@
 import { findLesson } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
-import { variantOf } from '../../../lessons/kit/lesson.ts';
+import { variantOf } from '../../../lessons/kit/model.ts';
 import { posterOf } from '../run-of.ts';
 import { svgHtml } from './gallery.ts';
 

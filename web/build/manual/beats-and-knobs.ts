@@ -1,7 +1,7 @@
 import { escaped } from '../../../core/frame/figure/svg.ts';
 import { lessons } from '../../../lessons/index.ts';
 import type { Knob } from '../../../lessons/kit/knobs.ts';
-import type { StoryLesson } from '../../../lessons/kit/lesson.ts';
+import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import { lessonFigures } from '../figures.ts';
 import { makeStory } from '../stories.ts';
 import { scrolling } from './manual-html.ts';
@@ -11,7 +11,7 @@ export function beatsAndKnobs(root: string): string {
   return lessons.map((lesson) => tablesOf(root, lesson)).join('\n');
 }
 
-function tablesOf(root: string, lesson: StoryLesson): string {
+function tablesOf(root: string, lesson: Lesson): string {
   const { id, title, variants } = lesson;
   const { beats, told } = lessonFigures(lesson, makeStory(root, lesson));
   const knobs = Object.entries<Knob>(lesson.knobs).filter(([, { isIdle }]) => !isIdle);

@@ -1,6 +1,6 @@
 import { glossary } from '../../../lessons/kit/story/glossary.ts';
 import { lessons } from '../../../lessons/index.ts';
-import type { StoryLesson } from '../../../lessons/kit/lesson.ts';
+import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import { makeStory, storyStep } from '../stories.ts';
 import { type Targets, targetsFor } from '../target.ts';
 import type { Beat, Snippet, Story } from '../../../lessons/kit/story/story.ts';
@@ -34,7 +34,7 @@ export interface LessonText {
 }
 
 /** @returns the words of a lesson with the numbers of its runs. @param root the repository. */
-export function lessonText(root: string, lesson: StoryLesson): LessonText {
+export function lessonText(root: string, lesson: Lesson): LessonText {
   const story = makeStory(root, lesson, 'markdown');
   return { description: story.description, markdown: storyText(story) };
 }

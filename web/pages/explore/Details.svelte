@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
-  import { type LogReading, variantOf } from '../../../lessons/kit/lesson.ts';
+  import { variantOf, type LogReading } from '../../../lessons/kit/model.ts';
   import { type RunAddress, runKey } from '../../address/address.ts';
   import { writeStored, readStored } from '../../storage/kept.ts';
   import Claims from '../../views/claims/Claims.svelte';

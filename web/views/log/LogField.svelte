@@ -1,6 +1,6 @@
 <!-- A field for lines of the reader's own log. What is pasted stays on the page. -->
 <script lang="ts">
-  import type { LogReading } from '../../../lessons/kit/lesson.ts';
+  import type { LogReading } from '../../../lessons/kit/model.ts';
 
   interface Props {
     read: (log: string) => LogReading | undefined;
