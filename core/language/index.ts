@@ -18,7 +18,7 @@ export { runIn, type TextRun, type Simulate } from './run.ts';
 export function run(text: string, { without, ...options }: RunOptions & { without?: number } = {}): TextRun {
   const { script: whole, diagnostics } = understand(text);
   if (diagnostics.length > 0) return { script: whole, diagnostics };
-  const script = { ...whole, strikes: whole.faults.filter(({ line }) => line !== without) };
+  const script = { ...whole, faults: whole.faults.filter(({ line }) => line !== without) };
   const settled = settle(script, stageOf);
   const { setup } = settled;
   if (!setup || settled.diagnostics.length > 0) return { script, diagnostics: settled.diagnostics };
