@@ -18,7 +18,7 @@ export interface Understood {
 }
 
 /** Reads a text. What is offered for its mistakes has been read as well: with all of it, the text runs. */
-export function understand(text: string): Understood {
+export function parse(text: string): Understood {
   const script = readQuickly(text);
   const settled = script && { script, ...settle(script, stageOf) };
   if (settled?.diagnostics.length === 0) return settled;
@@ -47,7 +47,7 @@ function once(text: string): Understood {
   if (diagnostics.length === 0)
     understood.diagnostics = understood.diagnostics.map((diagnostic) => inOtherWords(diagnostic, lines, scene));
   const gated = understood.diagnostics.map((diagnostic) =>
-    checkSuggestion(diagnostic, diagnostic.isAll ? lines.join('\n') : lines[diagnostic.line - 1]!, scene),
+    checkSuggestion(diagnostic, diagnostic.replacesText ? lines.join('\n') : lines[diagnostic.line - 1]!, scene),
   );
   return {
     ...understood,
@@ -57,7 +57,7 @@ function once(text: string): Understood {
 
 /** To its author, a frozen leader is none: without a word on that, “True” would mislead. */
 function withCaveat(diagnostic: Diagnostic, { planned = [], names }: ScriptContext): Diagnostic {
-  const isSilent = planned.some(({ strike }) => strike.type === 'pause' || strike.type === 'partition');
+  const isSilent = planned.some(({ fault: strike }) => strike.type === 'pause' || strike.type === 'partition');
   if (!isSilent || !/^expect somebody always leads\b/.test(diagnostic.suggestion ?? '')) return diagnostic;
   const note = `A leader that is frozen or cut off counts until its session ends. To see when the next takes over, write “expect ${names[1] ?? 'bo'} leads”`;
   return { ...diagnostic, note: diagnostic.note === undefined ? note : `${diagnostic.note}. ${note}` };
@@ -119,7 +119,7 @@ function inOtherWords(diagnostic: Diagnostic, lines: readonly string[], scene: S
 
 function withOffersThatRun(text: string, { script, diagnostics }: Understood): Diagnostic[] {
   const [first] = diagnostics;
-  if (first?.isAll && first.suggestion !== undefined) return [wholeThatRuns(first, first.suggestion)];
+  if (first?.replacesText && first.suggestion !== undefined) return [wholeThatRuns(first, first.suggestion)];
   const lines = normalizedLines(text);
   const all = corrected(lines, diagnostics);
   // What was wrong only because of another line is right as it stands.
@@ -197,7 +197,7 @@ function corrected(
   let left = diagnostics;
   for (let round = 0; left.length > 0; round++) {
     for (const diagnostic of left) found.set(diagnostic.line, together(found.get(diagnostic.line), diagnostic));
-    const offered = left.filter(({ suggestion, isAll }) => suggestion !== undefined && !isAll);
+    const offered = left.filter(({ suggestion, replacesText: isAll }) => suggestion !== undefined && !isAll);
     if (offered.length === 0 || round === mostRounds) break;
     for (const { line, suggestion } of offered) now[line - 1] = suggestion!;
     left = once(now.join('\n')).diagnostics;

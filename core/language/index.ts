@@ -2,12 +2,13 @@ import type { RunView } from '../frame/figure/run.ts';
 import { timesOf } from './judge/happened.ts';
 import { occurrences } from './judge/occurrences.ts';
 import { readExpected } from './parse/parse-expectation.ts';
-import { perform, type RunOptions, type TextRun } from './run.ts';
+import { runScript, type RunOptions, type TextRun } from './run.ts';
 import { settle } from './build/validate.ts';
 import { stageOf } from './build/setups.ts';
-import { tokensOf } from './parse/tokens.ts';
-import { understand } from './diagnose.ts';
+import { tokenize } from './parse/tokens.ts';
+import { parse } from './diagnose.ts';
 
+export { parse };
 export { runIn, type TextRun, type Simulate } from './run.ts';
 
 /**
@@ -16,17 +17,17 @@ export { runIn, type TextRun, type Simulate } from './run.ts';
  * @param without the line of a fault that is left out.
  */
 export function run(text: string, { without, ...options }: RunOptions & { without?: number } = {}): TextRun {
-  const { script: whole, diagnostics } = understand(text);
+  const { script: whole, diagnostics } = parse(text);
   if (diagnostics.length > 0) return { script: whole, diagnostics };
   const script = { ...whole, faults: whole.faults.filter(({ line }) => line !== without) };
   const settled = settle(script, stageOf);
   const { setup } = settled;
   if (!setup || settled.diagnostics.length > 0) return { script, diagnostics: settled.diagnostics };
-  return perform(script, setup, options);
+  return runScript(script, setup, options);
 }
 
 /** @returns the lines of faults that make no difference to the run: their author meant something else. */
-export function vainFaults(text: string, { run: whole, script }: TextRun, options: RunOptions = {}): number[] {
+export function ineffectiveFaults(text: string, { run: whole, script }: TextRun, options: RunOptions = {}): number[] {
   const stepsIn = (view: RunView | undefined) =>
     JSON.stringify(
       view?.trace.records.flatMap((record) => (record.kind === 'step' ? [[record.actor, record.atMs, record.to]] : [])),
@@ -39,8 +40,8 @@ export function vainFaults(text: string, { run: whole, script }: TextRun, option
 /** @returns when something was first so that can stand after `expect`: `bo holds the lock`, `a late write`. */
 export function happenedFirst(what: string, { script, run: view, setup }: TextRun): number | undefined {
   const names = script.declarations.flatMap((cast) => cast.names).concat(setup?.names ?? []);
-  const { claim } = readExpected(`expect ${what}`, tokensOf(`expect ${what}`), names);
+  const { claim } = readExpected(`expect ${what}`, tokenize(`expect ${what}`), names);
   if (!view || !setup) return undefined;
-  if ('thing' in claim) return occurrences(claim.thing, view, setup)[0]?.atMs;
-  return timesOf(claim.happening, view, setup)[0]?.fromMs;
+  if ('counter' in claim) return occurrences(claim.counter, view, setup)[0]?.atMs;
+  return timesOf(claim.event, view, setup)[0]?.fromMs;
 }

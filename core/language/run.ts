@@ -47,7 +47,7 @@ interface Struck {
 }
 
 /** Runs what a text tells, with its faults when they are due, and judges what it expects. */
-export function perform(
+export function runScript(
   script: Script,
   setup: Setup,
   { seed = 7, draws = true, simulate = simulateQuietly }: RunOptions = {},
@@ -62,7 +62,7 @@ export function perform(
       const first = 'after' in planned.when ? timesOf(planned.when.after, run, setup)[0] : undefined;
       if (!first) return [];
       const atMs = first.fromMs + ('byMs' in planned.when ? planned.when.byMs : 0);
-      return [{ planned, fromMs: planned.strike.type === 'hang' ? workingFrom(atMs, planned, run) : atMs }];
+      return [{ planned, fromMs: planned.fault.type === 'hang' ? workingFrom(atMs, planned, run) : atMs }];
     });
     // What comes first may keep the others from happening. Until then the run is the same as without it.
     const [next] = due.sort((a, b) => a.fromMs - b.fromMs);
@@ -91,7 +91,7 @@ export function perform(
 }
 
 /** Work can only hang once it has begun, and that is a moment after the lock was granted. */
-function workingFrom(atMs: number, { strike }: ScheduledFault, run: RunView): number {
+function workingFrom(atMs: number, { fault: strike }: ScheduledFault, run: RunView): number {
   return Math.max(atMs, atWork(run, strike.targets[0]!).find(({ toMs }) => toMs > atMs)?.fromMs ?? 0);
 }
 
@@ -120,12 +120,12 @@ function runOf(script: Script, setup: Setup, struck: readonly Struck[], simulate
 function scenarioOf({ settings, expects }: Script, setup: Setup, struck: readonly Struck[]): Scenario {
   const { latencyMs = 10, servers = 1, showMs } = settings;
   const asksZooKeeper = Object.keys(setup.actors).some((address) => address.endsWith('/session'));
-  const done = struck.map(({ planned: { strike }, fromMs }) => {
+  const done = struck.map(({ planned: { fault: strike }, fromMs }) => {
     const hangs = strike.type === 'hang' ? strike.targets : [];
     const cues = hangs.map((who) => ({ atMs: fromMs + 0.001, to: `${who}/caller`, event: { type: 'hang' } }));
-    return { cues, ...(setup.strike?.(strike, fromMs) ?? { faults: faultsOf(strike, fromMs, servers) }) };
+    return { cues, ...(setup.inject?.(strike, fromMs) ?? { faults: faultsOf(strike, fromMs, servers) }) };
   });
-  const lastMs = Math.max(0, ...struck.map(({ planned, fromMs }) => fromMs + (planned.strike.forMs ?? 0)));
+  const lastMs = Math.max(0, ...struck.map(({ planned, fromMs }) => fromMs + (planned.fault.forMs ?? 0)));
   const endMs =
     setup.restMs === undefined ? 600_000 : Math.max(20_000, lastMs + setup.restMs + expiryMs, expectedMs({ expects }));
   return {
@@ -156,9 +156,9 @@ function drawn({ settings }: Script, setup: Setup, run: RunView, struck: readonl
     ...spans.flatMap(({ look, fromMs, toMs }) => (look === 'none' ? [] : [fromMs, toMs])),
     ...marks.map(({ atMs }) => atMs),
   ]);
-  const faults = struck.map(({ planned, fromMs }) => fromMs + (planned.strike.forMs ?? 0));
+  const faults = struck.map(({ planned, fromMs }) => fromMs + (planned.fault.forMs ?? 0));
   const lastMs = Math.max(1000, ...[...edges, ...faults].filter((atMs) => atMs < whole.endMs - 1));
-  const mayBeStuck = serviceAddress in setup.actors || struck.some(({ planned }) => planned.strike.type === 'hang');
+  const mayBeStuck = serviceAddress in setup.actors || struck.some(({ planned }) => planned.fault.type === 'hang');
   const isStuck =
     mayBeStuck &&
     whole.lanes.some(({ spans }) => spans.some(({ tone, toMs }) => tone === 'waits' && toMs >= whole.endMs));

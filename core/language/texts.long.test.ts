@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { happenedFirst, run, type TextRun } from './index.ts';
 import { normalizedLines } from './parse/sentences.ts';
-import { understand } from './diagnose.ts';
+import { parse } from './diagnose.ts';
 import { verdictOf } from './judge/verdict.ts';
 
 interface Text {
@@ -69,38 +69,36 @@ test.each([
 });
 
 test('one line that can’t be put right leaves the offers for the others', () => {
-  const { diagnostics } = understand(
-    'ana and bo take /lock, pay the bank\nat 2s freeze ana for 20s\nexpect a late write',
-  );
+  const { diagnostics } = parse('ana and bo take /lock, pay the bank\nat 2s freeze ana for 20s\nexpect a late write');
   expect(diagnostics.map(({ suggestion }) => suggestion)).toEqual([undefined, '2 s: pause ana for 20 s']);
 });
 
 test('the offer for “always a leader” says that a frozen leader counts', () => {
-  const { diagnostics } = understand(
+  const { diagnostics } = parse(
     'ana and bo stand for leader\n4 s: pause ana for 20 s\nexpect there is always a leader',
   );
   expect(diagnostics[0]!.message).toContain('counts until its session ends');
 });
 
 test('a text about calls gets no examples about locks, even if its only call isn’t understood', () => {
-  const { diagnostics } = understand('web calls db, tries 3 times with backoff\nexpect happiness');
+  const { diagnostics } = parse('web calls db, tries 3 times with backoff\nexpect happiness');
   expect(diagnostics[1]!.message).toContain('expect no failed call');
 });
 
 function withOffers(text: string, { diagnostics }: TextRun): string {
   const [first] = diagnostics;
-  if (first?.isAll) return first.suggestion!;
+  if (first?.replacesText) return first.suggestion!;
   const lines = normalizedLines(text);
   for (const { line, suggestion } of diagnostics) lines[line - 1] = suggestion!;
   return lines.join('\n');
 }
 
 test('“the leader” is the one who stood first, not the one who is named first', () => {
-  const { diagnostics } = understand('3 s: ana stands for leader\nbo stands for leader\n8 s: kill the leader');
+  const { diagnostics } = parse('3 s: ana stands for leader\nbo stands for leader\n8 s: kill the leader');
   expect(diagnostics.map(({ suggestion }) => suggestion)).toEqual(['8 s: kill bo']);
 });
 
 test('to increment is to read and to write', () => {
-  const { diagnostics } = understand('ana and bo take /lock, increment the counter');
+  const { diagnostics } = parse('ana and bo take /lock, increment the counter');
   expect(diagnostics[0]!.suggestion).toBe('ana and bo take /lock, read the counter, write the counter');
 });

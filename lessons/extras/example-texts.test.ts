@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { run } from '../../core/language/index.ts';
 import { verdictOf } from '../../core/language/judge/verdict.ts';
-import { beginnings } from './example-texts.ts';
+import { exampleTexts } from './example-texts.ts';
 
 test('texts to begin with are played, and some expect what isn’t so', () => {
-  const verdicts = beginnings.map(({ name, text }) => {
+  const verdicts = exampleTexts.map(({ name, text }) => {
     const played = run(text);
     expect(played.diagnostics, name).toEqual([]);
     return verdictOf(played)?.is;

@@ -1,5 +1,5 @@
 /** The examples on `write.html`. They cover what readers ask for first; the first one is part of the built page. */
-export const beginnings: readonly { name: string; text: string }[] = [
+export const exampleTexts: readonly { name: string; text: string }[] = [
   {
     name: 'A frozen holder',
     text: `ana and bo take /report-lock, work 4.5 s, write the report

@@ -1,4 +1,4 @@
-import { beginnings } from '../../lessons/extras/example-texts.ts';
+import { exampleTexts } from '../../lessons/extras/example-texts.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
 import { type Atlas, atlasOf, runsOf } from '../../lessons/kit/map/atlas.ts';
@@ -55,7 +55,7 @@ function mapsOfLesson(root: string, lesson: Lesson): Atlas {
 }
 
 function mapsOfExample(): Atlas {
-  const atlas = writtenAtlas(beginnings[0]!.text)!;
+  const atlas = writtenAtlas(exampleTexts[0]!.text)!;
   const sheets = atlas.sheets.map((sheet) => {
     return { ...sheet, survey: wholeSurvey(atlas, writtenRuns(sheet.text!, atlas), 7) };
   });

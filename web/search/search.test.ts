@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { beginnings } from '../../lessons/extras/example-texts.ts';
+import { exampleTexts } from '../../lessons/extras/example-texts.ts';
 import { createGenerator } from '../build/generator/generator.ts';
 import type { SearchEntry } from '../build/search-index.ts';
 import queries from './fixtures/queries.json' with { type: 'json' };
@@ -60,7 +60,7 @@ test.each(['', 'the', '?!', 'xqzzyk'])('“%s” finds nothing', (query) => {
 });
 
 test('every example of the page for sentences is taken for a run, and no query is', () => {
-  expect(beginnings.filter(({ text }) => queryKind(text) !== 'run')).toEqual([]);
+  expect(exampleTexts.filter(({ text }) => queryKind(text) !== 'run')).toEqual([]);
   const typed = [...Object.values(queries).flat(), 'failover takes 30 s', 'customer pays twice', 'api calls take 5 s'];
   expect(typed.filter((query) => queryKind(query) === 'run')).toEqual([]);
 });

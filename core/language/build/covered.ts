@@ -11,7 +11,9 @@ export function expectedMs({ expects }: Pick<Script, 'expects'>): number {
 export function callingMs({ settings, faults: strikes, declarations, expects }: Script): number {
   if (settings.showMs !== undefined) return settings.showMs;
   const openMs = Math.max(0, ...declarations.flatMap(({ actions }) => actions.map(openFor)));
-  const overMs = strikes.map(({ when, strike }) => ('atMs' in when ? when.atMs : when.byMs) + (strike.forMs ?? 0));
+  const overMs = strikes.map(
+    ({ when, fault: strike }) => ('atMs' in when ? when.atMs : when.byMs) + (strike.forMs ?? 0),
+  );
   const changesMs = declarations.flatMap(({ atMs = 0, actions }) =>
     actions.map((action) => atMs + (isPassing(action) ? action.forMs : 0)),
   );

@@ -7,7 +7,7 @@ import { bothHold } from '../../lanes/bands.ts';
 import { beliefs, leading } from '../../lanes/beliefs.ts';
 import { obeys } from '../../lanes/orders.ts';
 import { asksMore, type Participants } from './participants.ts';
-import { behaviours, clientStrikes, actionOf, startsOf, titled, type Setup } from './setup.ts';
+import { behaviours, zooKeeperFaultTypes, actionOf, startsOf, titled, type Setup } from './setup.ts';
 
 /** Some who stand for leader, and write something now and then while they lead. */
 export function electionStage({ parts, things, settings }: Participants): Setup {
@@ -36,7 +36,7 @@ export function electionStage({ parts, things, settings }: Participants): Setup 
     names,
     permits: 1,
     holds: 'election',
-    strikes: clientStrikes,
+    faultTypes: zooKeeperFaultTypes,
     restMs: sessionTimeoutMs,
     actors: {
       ...(Object.assign({}, ...actors) as Actors),

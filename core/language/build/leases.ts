@@ -49,8 +49,8 @@ export function leaseStage({ parts, things }: Participants): Setup {
     holds: 'lock',
     holdings: leased.holdings,
     ...(isFree && { jobs: (run) => errandsDone(run, parts) }),
-    strikes: ['pause', 'kill', 'partition'],
-    strike({ type, targets, forMs }, fromMs) {
+    faultTypes: ['pause', 'kill', 'partition'],
+    inject({ type, targets, forMs }, fromMs) {
       const [toMs, lasts] = [fromMs + (forMs ?? 600_000), forMs === undefined ? {} : { toMs: fromMs + forMs }];
       return {
         faults: targets.flatMap((process): Fault[] => {

@@ -12,7 +12,7 @@ import { stopAt } from '../../lanes/states.ts';
 import { stored } from '../../lanes/stored.ts';
 import { total } from '../../lanes/counts.ts';
 import { asksMore, type Participants } from './participants.ts';
-import { behaviours, clientStrikes, actionOf, startsOf, titled, type Participant, type Setup } from './setup.ts';
+import { behaviours, zooKeeperFaultTypes, actionOf, startsOf, titled, type Participant, type Setup } from './setup.ts';
 
 /** More than so many share one lane. */
 const mostLanes = 6;
@@ -61,7 +61,7 @@ export function lockStage({ parts, things, settings }: Participants): Setup {
     lanes,
     ...(isCrowd && { unseen: names.map(one) }),
     holds: 'lock',
-    strikes: [...clientStrikes, 'hang'],
+    faultTypes: [...zooKeeperFaultTypes, 'hang'],
     ...(parts.some(({ actions }) => actionOf(actions, 'stay')) && { restMs: 2 * sessionTimeoutMs + totalMs(parts) }),
     actors: { ...(Object.assign({}, ...actors) as Actors), ...resource({ checks }) },
     // Without work, they still start far enough apart that the network can't change their order.

@@ -34,13 +34,13 @@ export function unfitFor(script: Script, id: PresetId): Diagnostic[] {
           : at(line, whyNot(action, id)),
       ),
     ),
-    ...strikes.flatMap(({ line, when, strike: { type } }) => [
+    ...strikes.flatMap(({ line, when, fault: { type } }) => [
       ...at(line, type === 'expire' || ('after' in when && when.after.does === 'expire') ? noSession : undefined),
       ...at(line, isRedlock(id) && /failover/i.test(type) ? 'Redlock’s servers have no replicas' : undefined),
     ]),
     ...expects.flatMap(({ line, claim }) => {
       const than = claim.bound && 'after' in claim.bound.than ? claim.bound.than.after : undefined;
-      const events = ['happening' in claim ? claim.happening : undefined, than];
+      const events = ['event' in claim ? claim.event : undefined, than];
       return at(line, events.some((event) => event?.does === 'expire') ? noSession : undefined);
     }),
   ];

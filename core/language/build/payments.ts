@@ -49,13 +49,13 @@ export function paymentStage({ parts, things }: Participants): Setup {
       to: charging,
       event: { type: 'slow', serviceMs: action?.ms ?? usualMs },
     })),
-    strikes: ['pause', 'kill', 'partition', 'loseReply', 'loseRequest'],
+    faultTypes: ['pause', 'kill', 'partition', 'loseReply', 'loseRequest'],
     lanes: [
       attemptsLane(name, called(name), `${name}/retry`, { succeeded: 'Thank you', failed: 'Payment failed' }),
       charges(called(bank), charging),
     ],
     bands: [],
-    strike({ type, forMs }, fromMs) {
+    inject({ type, forMs }, fromMs) {
       // A cut takes one message: the first that the second sends to the first.
       const toMs = fromMs + (forMs ?? 600_000);
       if (type === 'loseReply') return { faults: [{ type: 'cut', between: [name, bank], fromMs, toMs }] };

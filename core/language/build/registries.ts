@@ -4,7 +4,7 @@ import { lookup, registered } from '../../cast/registries.ts';
 import { harms } from '../../lanes/bands.ts';
 import { entry, registration } from '../../lanes/entry.ts';
 import type { Participants } from './participants.ts';
-import { behaviours, clientStrikes, actionOf, type Setup } from './setup.ts';
+import { behaviours, zooKeeperFaultTypes, actionOf, type Setup } from './setup.ts';
 
 /** Services that put themselves on a list, and somebody who looks each of them up there. */
 export function registryStage({ parts, settings }: Participants): Setup {
@@ -24,7 +24,7 @@ export function registryStage({ parts, settings }: Participants): Setup {
     names,
     permits: 1,
     holds: 'registrar',
-    strikes: clientStrikes,
+    faultTypes: zooKeeperFaultTypes,
     restMs: 2 * timeoutMs,
     actors: Object.assign({}, ...actors) as Actors,
     starts: Object.fromEntries(parts.flatMap(({ name, atMs }) => (atMs === undefined ? [] : [[name, atMs]]))),

@@ -7,7 +7,7 @@ import { serviceChanges, type Participant, type Setup } from './setup.ts';
 export function served(target: string, things: readonly Participant[]) {
   const actors: Actors = { service: { machine: flakyServiceMachine, input: { failing: 0 } } };
   const its = things.filter(({ name }) => name === target);
-  const setup: Pick<Setup, 'permits' | 'holds' | 'served' | 'cues' | 'strikes' | 'strike' | 'cutOff'> = {
+  const setup: Pick<Setup, 'permits' | 'holds' | 'served' | 'cues' | 'faultTypes' | 'inject' | 'cutOff'> = {
     permits: 1,
     holds: undefined,
     served: 'service',
@@ -21,9 +21,9 @@ export function served(target: string, things: readonly Participant[]) {
         event: { type: 'fails', failing: action ? action.calls / action.of : 0 },
       })),
     ],
-    strikes: ['pause', 'kill', 'partition'],
+    faultTypes: ['pause', 'kill', 'partition'],
     cutOff: target,
-    strike({ type, targets: struck, forMs }, fromMs) {
+    inject({ type, targets: struck, forMs }, fromMs) {
       if (!struck.includes(target)) return undefined;
       // Its callers hear nothing either way.
       return { cues: outageCues(type === 'kill' ? 'broke' : 'hung', fromMs, fromMs + (forMs ?? Infinity)) };

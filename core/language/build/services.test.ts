@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { replay } from '../../kernel/replay.ts';
 import { presets, type PresetId } from '../../machines/lock-service/presets.ts';
-import { placeOfClient } from '../parse/services.ts';
+import { hostOfClient } from '../parse/services.ts';
 import { run } from '../index.ts';
 
 const ids = Object.keys(presets) as PresetId[];
@@ -9,7 +9,7 @@ const runLines = (lines: string[], seed = 7) => run(lines.join('\n'), { seed });
 const workers = 'ana, bo and cy take the lock, work 2 s, write the report, repeat 2 times';
 
 test('every preset can be named, and implies its service', () => {
-  expect(ids.map(placeOfClient)).toEqual(ids.map((id) => presets[id].service));
+  expect(ids.map(hostOfClient)).toEqual(ids.map((id) => presets[id].service));
 });
 
 test.each(ids)('with %s and no fault, all take turns, and the run replays', (id) => {

@@ -23,7 +23,7 @@ import { longestMs } from '../parse/limits.ts';
 import { unfitFor } from './not-on-service.ts';
 import { presetOf } from './preset-of.ts';
 import { serviceLane } from './service-lane.ts';
-import { actionOf, serverStrikes, serviceAddress, startsOf, titled, type Participant, type Setup } from './setup.ts';
+import { actionOf, serverFaultTypes, serviceAddress, startsOf, titled, type Participant, type Setup } from './setup.ts';
 import type { FaultSentence } from '../parse/faults.ts';
 
 /** Some who work under a lock of Redis, etcd, Kubernetes or PostgreSQL, or lead while they have it, and write. */
@@ -56,16 +56,16 @@ export function serviceStage({ parts, things, settings }: Participants): Setup {
     isGuarded: isElection || parts.every(({ actions }) => actionOf(actions, 'take') ?? !actionOf(actions, 'write')),
     holdings: leasesOf,
     ...(hasSteps && { jobs: (run) => errandsDone(run, parts) }),
-    strikes: [
+    faultTypes: [
       'pause',
       'kill',
       'terminate',
       'cut',
       'partition',
       ...(hasSteps ? [] : ['hang' as const]),
-      ...serverStrikes,
+      ...serverFaultTypes,
     ],
-    strike: (strike, atMs) => (strike.type === 'hang' ? undefined : troubleOf(strike, atMs + 0.001, names)),
+    inject: (strike, atMs) => (strike.type === 'hang' ? undefined : troubleOf(strike, atMs + 0.001, names)),
     unfit: (script) => unfitFor(script, id),
     actors: {
       ...lockService(serviceAddress, rules),

@@ -28,11 +28,11 @@ export interface Setup {
   /** Who can be struck, beside servers. */
   names: readonly string[];
   /** What can be done to them. */
-  strikes: readonly FaultSentence['type'][];
+  faultTypes: readonly FaultSentence['type'][];
   /** The only one who can be partitioned, if not all can. */
   cutOff?: string;
   /** What a strike is in this family, where it isn't what it is among clients of ZooKeeper. */
-  strike?: (strike: FaultSentence, fromMs: number) => { faults?: Fault[]; cues?: Cue[] } | undefined;
+  inject?: (strike: FaultSentence, fromMs: number) => { faults?: Fault[]; cues?: Cue[] } | undefined;
   /** What a text says that doesn't go with this family. */
   unfit?: (script: Script) => Diagnostic[];
   /** How long a lock of a service lasts without a renewal, if there is a limit. */
@@ -67,10 +67,10 @@ export interface Setup {
 export const serviceAddress = 'lock-service';
 
 /** What is done to a service as a whole. */
-export const serverStrikes: Setup['strikes'] = ['restart', 'crash', 'failover', 'staleFailover', 'jump'];
+export const serverFaultTypes: Setup['faultTypes'] = ['restart', 'crash', 'failover', 'staleFailover', 'jump'];
 
 /** What can be done to ZooKeeper and its clients. */
-export const clientStrikes: Setup['strikes'] = [
+export const zooKeeperFaultTypes: Setup['faultTypes'] = [
   'pause',
   'kill',
   'terminate',
@@ -79,7 +79,7 @@ export const clientStrikes: Setup['strikes'] = [
   'expire',
   'loseReply',
   'loseRequest',
-  ...serverStrikes,
+  ...serverFaultTypes,
 ];
 
 /** How each client deals with its session. */

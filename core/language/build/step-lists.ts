@@ -12,7 +12,7 @@ import { pathsIn, type Participants } from './participants.ts';
 import { crossingMs, deadlocksIn, whyNoDeadlock } from './deadlocks.ts';
 import { errandsDone, stepsOfActions } from './steps.ts';
 import { holdingsAt, lockAddress, takes, type Locks } from './locks-by-path.ts';
-import { behaviours, clientStrikes, actionOf, startsOf, titled, type Setup } from './setup.ts';
+import { behaviours, zooKeeperFaultTypes, actionOf, startsOf, titled, type Setup } from './setup.ts';
 
 /** Some who go through steps of their own, with one lock or several. */
 export function errandStage({ parts, things, settings }: Participants): Setup {
@@ -65,7 +65,7 @@ export function errandStage({ parts, things, settings }: Participants): Setup {
     jobs: (run) => errandsDone(run, parts),
     deadlocks: (run) => deadlocksIn(run, names, locks),
     noDeadlock: (run) => whyNoDeadlock(run, parts, starts),
-    strikes: clientStrikes,
+    faultTypes: zooKeeperFaultTypes,
     restMs: lastingMs.reduce((sum, ms) => sum + ms, 0) + timeoutMs,
     actors: {
       ...(Object.assign({}, ...actors) as Actors),

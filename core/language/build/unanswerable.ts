@@ -75,7 +75,7 @@ export function unanswerable(
   return [
     ...strikes.flatMap(({ line, when }) => ('after' in when ? wrong(line, when.after.does) : [])),
     ...expects.flatMap(({ line, claim }) => [
-      ...wrong(line, 'thing' in claim ? claim.thing.id : claim.happening.does),
+      ...wrong(line, 'counter' in claim ? claim.counter.id : claim.event.does),
       ...(claim.bound && 'after' in claim.bound.than ? wrong(line, claim.bound.than.after.does) : []),
     ]),
     ...(hasSessions || settings.sessionTimeoutMs === undefined

@@ -1,21 +1,21 @@
 import type { ScriptEvent } from '../parse/events.ts';
 import { meant } from '../parse/nearest.ts';
-import { placeCalled, serviceOf } from '../parse/services.ts';
-import { serverStrikes, type Setup } from './setup.ts';
+import { hostNamed, serviceOf } from '../parse/services.ts';
+import { serverFaultTypes, type Setup } from './setup.ts';
 import type { FaultSentence } from '../parse/faults.ts';
 import type { Diagnostic, Script } from '../parse/script.ts';
 
 /** Names that nobody has, and what can't be done to those who have one. */
 export function strangers(
   { faults: strikes, expects, settings }: Script,
-  { names, actors, strikes: able, cutOff, paths = [], holds }: Setup,
+  { names, actors, faultTypes: able, cutOff, paths = [], holds }: Setup,
 ): Diagnostic[] {
   const asks = Object.keys(actors).some((address) => address.endsWith('/session'));
   const servers = asks ? Array.from({ length: settings.servers ?? 1 }, (_, at) => `server-${at + 1}`) : [];
   const service = serviceOf(settings);
   const all = [...names, ...servers];
   const isWhole = (who: string) =>
-    !names.includes(who) && (who === 'server' || placeCalled(who) === (service ?? 'ZooKeeper'));
+    !names.includes(who) && (who === 'server' || hostNamed(who) === (service ?? 'ZooKeeper'));
 
   function check(line: number, text: string, who: string): Diagnostic[] {
     if (all.includes(who)) return [];
@@ -51,9 +51,9 @@ export function strangers(
   }
 
   return [
-    ...strikes.flatMap(({ line, text, when, strike }): Diagnostic[] => {
+    ...strikes.flatMap(({ line, text, when, fault: strike }): Diagnostic[] => {
       const { type, targets } = strike;
-      const isOfServer = serverStrikes.includes(type);
+      const isOfServer = serverFaultTypes.includes(type);
       const whole = service || isOfServer ? targets.find(isWhole) : undefined;
       const unknown = [
         ...targets.flatMap((who) => (who === whole ? [] : check(line, text, who))),
@@ -81,7 +81,7 @@ export function strangers(
     }),
     ...expects.flatMap(({ line, text, claim }) => {
       const than = claim.bound && 'after' in claim.bound.than ? claim.bound.than.after : undefined;
-      return [...inEvent(line, text, 'thing' in claim ? undefined : claim.happening), ...inEvent(line, text, than)];
+      return [...inEvent(line, text, 'counter' in claim ? undefined : claim.event), ...inEvent(line, text, than)];
     }),
   ];
 }

@@ -3,7 +3,7 @@ import { asksMore, companyOf, familyOf, inOrder, isErrand, isLayered, pathsIn } 
 import type { Family, StageOf } from './participants.ts';
 import type { Action } from '../parse/actions.ts';
 import { outOfBounds } from '../parse/limits.ts';
-import { placeOfClient, serviceOf } from '../parse/services.ts';
+import { hostOfClient, serviceOf } from '../parse/services.ts';
 import { actionOf, type Participant, type Setup } from './setup.ts';
 import { strangers } from './unknown-names.ts';
 import type { Diagnostic, Script } from '../parse/script.ts';
@@ -75,7 +75,7 @@ export const example = 'ana and bo take /lock, work 5 s, write the report';
 
 function wrongPlace({ settings, lines }: Script, family: Family): Diagnostic[] {
   const { on, client } = settings;
-  const [service, own] = [serviceOf(settings), placeOfClient(client)];
+  const [service, own] = [serviceOf(settings), hostOfClient(client)];
   if (on && own && own !== on)
     return [{ line: lines.client!, message: `${client} is a client of ${own}, not of ${on}`, isAbsent: true }];
   if (!service || family === 'take' || family === 'stand') return [];
@@ -94,7 +94,7 @@ function wrongLayers(
   const row = inOrder(parts);
   // Their callers would have to be told that nobody is there.
   const killed = faults.filter(
-    ({ strike }) => strike.type === 'kill' && row.some(({ name }) => strike.targets.includes(name)),
+    ({ fault: strike }) => strike.type === 'kill' && row.some(({ name }) => strike.targets.includes(name)),
   );
   const others = parts.filter((part) => !row.includes(part));
   const breaker = things.find(({ actions }) => actionOf(actions, 'open') ?? actionOf(actions, 'openAt'));

@@ -1,3 +1,4 @@
+import { formatList } from '../../text/sentence.ts';
 import { nameOf } from '../../text/names.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { stepsOf, type RunView } from '../../frame/figure/run.ts';
@@ -8,7 +9,6 @@ import { asksIn, isAnswered } from '../../lanes/messages.ts';
 import { holdersOf, strayWrites, wrongOf } from './happened.ts';
 import type { Counter } from '../parse/events.ts';
 import { atWork, jobsDone } from './jobs.ts';
-import { listed } from '../suggest/rewrite/scene.ts';
 import type { Setup } from '../build/setup.ts';
 
 /** How many there are of something, and who and when: a number alone would say too little of it. */
@@ -52,7 +52,7 @@ function holdersAtOnce(run: RunView, setup: Setup, part: Interval): CountResult 
   if (most.length > 1) {
     const all = most.map(({ participant }) => nameOf(participant));
     const have = holds === 'election' ? 'lead' : permits > 1 ? 'have a permit' : 'have the lock';
-    const who = all.length > 3 ? `${all.length}, from ${all[0]} to ${all.at(-1)},` : listed(all);
+    const who = all.length > 3 ? `${all.length}, from ${all[0]} to ${all.at(-1)},` : formatList(all);
     return { count: most.length, says: `${who} ${have} at ${formatDuration(atMs)}`, atMs };
   }
   const [wrong] = wrongOf(run, setup);
@@ -91,7 +91,8 @@ function workersAtOnce(run: RunView, { names }: Setup, part: Interval): CountRes
   const last = most.at(-1);
   if (!last) return { count: 0, says: 'nobody is at work' };
   const at = formatDuration(last.fromMs);
-  const who = most.length > 3 ? `${most.length} of them` : listed(most.map(({ participant }) => nameOf(participant)));
+  const who =
+    most.length > 3 ? `${most.length} of them` : formatList(most.map(({ participant }) => nameOf(participant)));
   return most.length === 1
     ? { count: 1, says: 'only one at a time is at work' }
     : { count: most.length, says: `${who} are at work at ${at}`, atMs: last.fromMs };

@@ -14,28 +14,28 @@ interface Time extends Interval {
 }
 
 /** @returns when this happened or was true, according to the authority on it, not to what an actor believes. */
-export function timesOf(happening: ScriptEvent, run: RunView, setup: Setup): Time[] {
-  const { who, count, isAgain, does, isState } = happening;
-  if (count) return timesTogether(happening, count, run, setup);
+export function timesOf(event: ScriptEvent, run: RunView, setup: Setup): Time[] {
+  const { who, count, isAgain, does, isState } = event;
+  if (count) return timesTogether(event, count, run, setup);
   if (who === 'somebody')
     return setup.names
-      .flatMap((name) => timesOf({ ...happening, who: name }, run, setup).map((time) => ({ ...time, who: name })))
+      .flatMap((name) => timesOf({ ...event, who: name }, run, setup).map((time) => ({ ...time, who: name })))
       .sort((a, b) => a.fromMs - b.fromMs);
-  const all = allTimesOf(happening, run, setup);
+  const all = allTimesOf(event, run, setup);
   // A breaker is closed before it ever opens: the first time that it closes, it is closed again.
   return isAgain && (does !== 'close' || isState) ? all.slice(1) : all;
 }
 
 /** When so many are in a state at the same time; or, of what isn't one, when so many have done it. */
 function timesTogether(
-  { count: _, ...happening }: ScriptEvent,
+  { count: _, ...event }: ScriptEvent,
   { least, most }: { least: number; most: number },
   run: RunView,
   setup: Setup,
 ): Interval[] {
-  const [all, isState] = [setup.names, happening.isState];
+  const [all, isState] = [setup.names, event.isState];
   const times = all.map((who) => {
-    const own = timesOf({ ...happening, who }, run, setup);
+    const own = timesOf({ ...event, who }, run, setup);
     return isState ? own : own.slice(0, 1).map(({ fromMs }) => ({ fromMs, toMs: Infinity }));
   });
   const edges = times.flat().flatMap(({ fromMs, toMs }) => [fromMs, toMs]);

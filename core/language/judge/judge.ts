@@ -1,10 +1,9 @@
-import { capitalize } from '../../text/sentence.ts';
+import { capitalize, formatList } from '../../text/sentence.ts';
 import type { RunView } from '../../frame/figure/run.ts';
 import type { Interval } from '../../frame/figure/spans.ts';
 import { holdersOf, timesOf, writesOf } from './happened.ts';
 import type { ScriptEvent, Counter } from '../parse/events.ts';
 import { insteadOf, nearly, occurrences, whole, whoWrote } from './occurrences.ts';
-import { listed } from '../suggest/rewrite/scene.ts';
 import { clock, lateStart, clockBeside, saying, stretch, upToTheEnd } from './wording.ts';
 import { called, type Setup } from '../build/setup.ts';
 import { tallyOf } from './counters.ts';
@@ -27,14 +26,14 @@ export function judge({ claim }: Pick<Expectation, 'claim'>, run: RunView, setup
 function judgementOf(claim: Assertion, run: RunView, setup: Setup): Judgement {
   const { bound } = claim;
   if ('how' in claim && (claim.how === 'ever' || bound?.is === 'at')) {
-    const judged = bound ? inTime(claim.happening, bound, run, setup) : ever(claim.happening, run, setup);
+    const judged = bound ? inTime(claim.event, bound, run, setup) : ever(claim.event, run, setup);
     return claim.how === 'never' ? { ...judged, holds: !judged.holds } : judged;
   }
   const part = partOf(bound, run, setup);
   if (!part) return { holds: false, says: neverSaid((bound!.than as { after: ScriptEvent }).after, run, setup) };
-  if ('thing' in claim) return counted(claim, part, run, setup);
+  if ('counter' in claim) return counted(claim, part, run, setup);
   if ('least' in claim) return often(claim, part, run, setup);
-  return claim.how === 'never' ? never(claim.happening, part, run, setup) : always(claim, part, run, setup);
+  return claim.how === 'never' ? never(claim.event, part, run, setup) : always(claim, part, run, setup);
 }
 
 /** @returns undefined if what it is measured by never happens. */
@@ -54,22 +53,20 @@ function limitOf({ than }: Bound, run: RunView, setup: Setup): number | undefine
 const isIn = (part: Interval) => (interval: Interval) =>
   interval.fromMs < part.toMs && (interval.toMs > part.fromMs || interval.fromMs >= part.fromMs);
 
-function neverSaid(happening: ScriptEvent, run: RunView, setup: Setup): string {
+function neverSaid(event: ScriptEvent, run: RunView, setup: Setup): string {
   // Of several, one who doesn't says more.
-  const one = happening.count
-    ? setup.names.find((who) => timesOf(alone(happening, who), run, setup).length === 0)
-    : undefined;
-  return `${saying(one === undefined ? happening : alone(happening, one), setup).never}${upToTheEnd(run)}.`;
+  const one = event.count ? setup.names.find((who) => timesOf(alone(event, who), run, setup).length === 0) : undefined;
+  return `${saying(one === undefined ? event : alone(event, one), setup).never}${upToTheEnd(run)}.`;
 }
 
-const alone = ({ count: _, ...happening }: ScriptEvent, who: string): ScriptEvent => ({ ...happening, who });
+const alone = ({ count: _, ...event }: ScriptEvent, who: string): ScriptEvent => ({ ...event, who });
 
-function ever(happening: ScriptEvent, run: RunView, setup: Setup): Judgement {
-  const [first] = timesOf(happening, run, setup);
-  if (!first) return { holds: false, says: neverSaid(happening, run, setup) };
-  const { does } = saying(whose(happening, first), setup);
+function ever(event: ScriptEvent, run: RunView, setup: Setup): Judgement {
+  const [first] = timesOf(event, run, setup);
+  if (!first) return { holds: false, says: neverSaid(event, run, setup) };
+  const { does } = saying(whose(event, first), setup);
   // How long something is missing says more than when that begins.
-  const isLong = happening.isState && ['missing', 'findable', 'open'].includes(happening.does);
+  const isLong = event.isState && ['missing', 'findable', 'open'].includes(event.does);
   return {
     holds: true,
     says: `${does} ${isLong ? stretch(first, run) : `at ${clock(first.fromMs)}`}.`,
@@ -78,20 +75,20 @@ function ever(happening: ScriptEvent, run: RunView, setup: Setup): Judgement {
 }
 
 /** Of somebody, who it was. */
-const whose = (happening: ScriptEvent, { who }: { who?: string }): ScriptEvent =>
-  happening.who === 'somebody' && who !== undefined ? { ...happening, who } : happening;
+const whose = (event: ScriptEvent, { who }: { who?: string }): ScriptEvent =>
+  event.who === 'somebody' && who !== undefined ? { ...event, who } : event;
 
-function never(happening: ScriptEvent, part: Interval, run: RunView, setup: Setup): Judgement {
-  const times = timesOf(happening, run, setup);
-  const had = happening.does === 'close' ? 'open' : happening.does === 'lose' ? 'hold' : undefined;
+function never(event: ScriptEvent, part: Interval, run: RunView, setup: Setup): Judgement {
+  const times = timesOf(event, run, setup);
+  const had = event.does === 'close' ? 'open' : event.does === 'lose' ? 'hold' : undefined;
   // Who never opens has nothing to close, and who never has the lock can't lose it.
-  if (had && times.length === 0 && timesOf({ who: happening.who, does: had }, run, setup).length === 0)
-    return { holds: false, says: neverSaid({ who: happening.who, does: had }, run, setup) };
+  if (had && times.length === 0 && timesOf({ who: event.who, does: had }, run, setup).length === 0)
+    return { holds: false, says: neverSaid({ who: event.who, does: had }, run, setup) };
   const found = times.find(isIn(part));
   const told = found ?? times.at(part.fromMs > 0 ? -1 : 0);
-  if (!told) return { holds: true, says: neverSaid(happening, run, setup) };
-  const { does } = saying(whose(happening, told), setup);
-  const isLong = part.fromMs > 0 && happening.isState;
+  if (!told) return { holds: true, says: neverSaid(event, run, setup) };
+  const { does } = saying(whose(event, told), setup);
+  const isLong = part.fromMs > 0 && event.isState;
   return {
     holds: !found,
     says: `${does} ${isLong ? stretch(told, run) : `at ${clock(told.fromMs)}`}.`,
@@ -101,19 +98,19 @@ function never(happening: ScriptEvent, part: Interval, run: RunView, setup: Setu
 
 /** From the first time on, unless said. */
 function always(
-  { happening, bound }: Extract<Assertion, { happening: ScriptEvent }>,
+  { event, bound }: Extract<Assertion, { event: ScriptEvent }>,
   part: Interval,
   run: RunView,
   setup: Setup,
 ): Judgement {
-  const times = joined(timesOf(happening, run, setup));
+  const times = joined(timesOf(event, run, setup));
   const [first] = times;
-  if (!first) return { holds: false, says: neverSaid(happening, run, setup) };
+  if (!first) return { holds: false, says: neverSaid(event, run, setup) };
   const fromMs = bound?.is === 'after' ? part.fromMs : first.fromMs;
   const toMs = Math.min(part.toMs, run.endMs);
   const holds = times.some((time) => time.fromMs <= fromMs && time.toMs >= toMs);
-  const { does } = saying(happening, setup);
-  return { holds, says: `${does} ${listed(times.map((time) => stretch(time, run)))}.`, atMs: fromMs };
+  const { does } = saying(event, setup);
+  return { holds, says: `${does} ${formatList(times.map((time) => stretch(time, run)))}.`, atMs: fromMs };
 }
 
 /** One takes over from another, which takes a moment. */
@@ -130,41 +127,41 @@ function joined(times: readonly Interval[]): Interval[] {
 const momentMs = 100;
 
 function often(
-  { happening, least, most }: { happening: ScriptEvent; least: number; most: number },
+  { event, least, most }: { event: ScriptEvent; least: number; most: number },
   part: Interval,
   run: RunView,
   setup: Setup,
 ): Judgement {
-  const times = timesOf(happening, run, setup).filter(isIn(part));
+  const times = timesOf(event, run, setup).filter(isIn(part));
   const [first] = times;
   const holds = times.length >= least && times.length <= most;
-  if (!first) return { holds, says: neverSaid(happening, run, setup) };
+  if (!first) return { holds, says: neverSaid(event, run, setup) };
   const all = times.slice(0, 3).map(({ fromMs }) => clock(fromMs));
   const more = times.length > 3 ? ` and ${times.length - 3} times more` : '';
-  return { holds, says: `${saying(happening, setup).does} at ${listed(all)}${more}.`, atMs: first.fromMs };
+  return { holds, says: `${saying(event, setup).does} at ${formatList(all)}${more}.`, atMs: first.fromMs };
 }
 
 /** Before or after a time or something else, or at a time. */
-function inTime(happening: ScriptEvent, bound: Bound, run: RunView, setup: Setup): Judgement {
+function inTime(event: ScriptEvent, bound: Bound, run: RunView, setup: Setup): Judgement {
   const { is, than } = bound;
-  const times = timesOf(happening, run, setup);
-  const words = saying(whose(happening, times[0] ?? {}), setup);
+  const times = timesOf(event, run, setup);
+  const words = saying(whose(event, times[0] ?? {}), setup);
   const limitMs = limitOf(bound, run, setup);
-  if (is === 'at' && limitMs !== undefined) return atTime(happening, limitMs, run, setup);
+  if (is === 'at' && limitMs !== undefined) return atTime(event, limitMs, run, setup);
   // A breaker that starts closed only “closes” after it has been open.
-  const isShut = is === 'before' && happening.does === 'close' && times.length > 1 && times[0]!.fromMs === 0;
+  const isShut = is === 'before' && event.does === 'close' && times.length > 1 && times[0]!.fromMs === 0;
   const first = times[isShut ? 1 : 0]?.fromMs;
-  if (first === undefined) return { holds: false, says: neverSaid(happening, run, setup) };
+  if (first === undefined) return { holds: false, says: neverSaid(event, run, setup) };
   const other = 'after' in than ? than.after : undefined;
   if (limitMs === undefined) return { holds: false, says: neverSaid(other!, run, setup) };
   // What has begun before is still so after that.
-  const lasting = happening.isState && is === 'after' ? times.find(({ toMs }) => toMs > limitMs) : undefined;
+  const lasting = event.isState && is === 'after' ? times.find(({ toMs }) => toMs > limitMs) : undefined;
   if (lasting && first < limitMs)
     return { holds: true, says: `${words.does} ${stretch(lasting, run)}.`, atMs: lasting.fromMs };
   const holds = is === 'before' ? first < limitMs : lasting !== undefined || first >= limitMs;
   const apartMs = Math.round(Math.abs(first - limitMs));
   // Nobody can tell two writes apart that come so soon after each other.
-  const isClose = !holds && apartMs < 500 && happening.does === 'write' && other?.does === 'write';
+  const isClose = !holds && apartMs < 500 && event.does === 'write' && other?.does === 'write';
   const by = isClose ? `, ${clock(apartMs)} ${first < limitMs ? 'before' : 'after'}` : '';
   const beside = other ? saying(other, setup).does.replace(/^The /, 'the ') : '';
   const next = isClose
@@ -173,7 +170,7 @@ function inTime(happening: ScriptEvent, bound: Bound, run: RunView, setup: Setup
       ? `, ${beside} at ${clock(limitMs)}`
       : holds
         ? ''
-        : lateStart(happening, first, limitMs, setup);
+        : lateStart(event, first, limitMs, setup);
   return {
     holds,
     says: `${words.does} at ${clockBeside(first, 'atMs' in than ? than.atMs : limitMs)}${next}.`,
@@ -182,42 +179,42 @@ function inTime(happening: ScriptEvent, bound: Bound, run: RunView, setup: Setup
   };
 }
 
-function atTime(happening: ScriptEvent, atMs: number, run: RunView, setup: Setup): Judgement {
-  const times = timesOf(happening, run, setup);
+function atTime(event: ScriptEvent, atMs: number, run: RunView, setup: Setup): Judgement {
+  const times = timesOf(event, run, setup);
   // An author who was told “at 22 s” may write just that.
   const now = times.find(({ fromMs, toMs }) => {
     return (fromMs <= atMs && atMs <= toMs) || clock(fromMs) === clock(atMs);
   });
-  if (happening.who === 'nobody' && !now) {
-    const has = holdersOf(run, setup, happening.path).find(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs);
+  if (event.who === 'nobody' && !now) {
+    const has = holdersOf(run, setup, event.path).find(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs);
     if (has) {
-      const { does } = saying({ ...happening, who: has.participant }, setup);
+      const { does } = saying({ ...event, who: has.participant }, setup);
       return { holds: false, says: `${does} at ${clock(atMs)}.`, atMs };
     }
   }
-  if (now && happening.who === 'somebody') {
-    const { does } = saying(whose({ ...happening, isState: true }, now), setup);
+  if (now && event.who === 'somebody') {
+    const { does } = saying(whose({ ...event, isState: true }, now), setup);
     return { holds: true, says: `${does} ${stretch(now, run)}.`, atMs };
   }
-  const [end] = happening.lasts && !now && times.length > 0 ? [times.at(-1)!.toMs] : [];
-  if (end !== undefined) return { holds: false, says: `${called(happening.who)} closes at ${clock(end)}.`, atMs: end };
-  const lasting = saying({ ...happening, isState: true }, setup);
+  const [end] = event.lasts && !now && times.length > 0 ? [times.at(-1)!.toMs] : [];
+  if (end !== undefined) return { holds: false, says: `${called(event.who)} closes at ${clock(end)}.`, atMs: end };
+  const lasting = saying({ ...event, isState: true }, setup);
   const says =
     times.length === 0
-      ? neverSaid({ ...happening, isState: true }, run, setup)
+      ? neverSaid({ ...event, isState: true }, run, setup)
       : `${lasting.does} ${times.map((time) => stretch(time, run)).join(' and ')}.`;
   return { holds: now !== undefined, says, atMs };
 }
 
 function counted(
-  { thing, least, most, bound }: Extract<Assertion, { thing: Counter }>,
+  { counter, least, most, bound }: Extract<Assertion, { counter: Counter }>,
   part: Interval,
   run: RunView,
   setup: Setup,
 ): Judgement {
   const isSo = (count: number) => count >= least && count <= most;
   const when = bound ? `${bound.is} ${measure(bound, part, setup)}, ` : '';
-  const tally = tallyOf(thing.id, run, setup, part);
+  const tally = tallyOf(counter.id, run, setup, part);
   if (tally) {
     const { count, says, isClose = false, atMs } = tally;
     const holds = isSo(count);
@@ -228,19 +225,20 @@ function counted(
       ...(isClose && !holds && { isClose }),
     };
   }
-  const all = occurrences(thing, run, setup, part).filter(({ atMs, toMs = atMs }) =>
+  const all = occurrences(counter, run, setup, part).filter(({ atMs, toMs = atMs }) =>
     isIn(part)({ fromMs: atMs, toMs }),
   );
   const holds = isSo(all.length);
   const [first] = all;
-  const close = first || bound ? undefined : nearly(thing, run, setup);
+  const close = first || bound ? undefined : nearly(counter, run, setup);
   if (close) return { holds, isClose: true, ...close };
-  if (!first) return { holds, says: `${when}there is no ${thing.one}${bound ? '' : insteadOf(thing, run, setup)}.` };
+  if (!first)
+    return { holds, says: `${when}there is no ${counter.singular}${bound ? '' : insteadOf(counter, run, setup)}.` };
   if (all.length === 1) return { holds, says: `${first.says}, at ${clock(first.atMs)}.`, atMs: first.atMs };
   // Each writes in turn: that there are two says nothing of what went wrong, but who wrote last may.
-  const isTold = thing.id === 'write' && all.length < 4;
+  const isTold = counter.id === 'write' && all.length < 4;
   const each = isTold ? `: ${whoWrote(writesOf(run, setup), all)}` : `, the first at ${clock(first.atMs)}`;
-  return { holds, says: `${when}there are ${all.length} ${thing.many}${each}.`, atMs: first.atMs };
+  return { holds, says: `${when}there are ${all.length} ${counter.plural}${each}.`, atMs: first.atMs };
 }
 
 /** `30 s`, or what happens then. */

@@ -39,17 +39,17 @@ export function withSentence(text: string, { declarations }: Script, sentence: s
 /** Whether something went wrong, be it expected or not. @param holds whether it is as expected. */
 export function isHarm(claim: Expectation['claim'], holds: boolean): boolean {
   if (!isAboutHarm(claim)) return false;
-  const { thing, least, most } = claim;
-  if (thing.id === 'charge') return holds ? least > 1 : most === 1;
+  const { counter, least, most } = claim;
+  if (counter.id === 'charge') return holds ? least > 1 : most === 1;
   return holds ? least > 0 : most === 0;
 }
 
 /** Whether something is counted that nobody wants to have. */
-export function isAboutHarm(claim: Expectation['claim']): claim is Extract<Expectation['claim'], { thing: Counter }> {
+export function isAboutHarm(claim: Expectation['claim']): claim is Extract<Expectation['claim'], { counter: Counter }> {
   return (
-    'thing' in claim &&
+    'counter' in claim &&
     ['lateWrite', 'lostUpdate', 'strayWrite', 'falseHolder', 'falseLeader', 'deadlock', 'charge'].includes(
-      claim.thing.id,
+      claim.counter.id,
     )
   );
 }

@@ -2,7 +2,7 @@ import { capitalize } from '../../text/sentence.ts';
 import { nameOf } from '../../text/names.ts';
 import { asWritten } from './as-written.ts';
 import { holdersOf, timesOf } from './happened.ts';
-import { things, type Counter } from '../parse/events.ts';
+import { counters, type Counter } from '../parse/events.ts';
 import { jobsDone } from './jobs.ts';
 import { occurrences } from './occurrences.ts';
 import { clock, stretch } from './wording.ts';
@@ -143,13 +143,13 @@ export function harmIn(
   setup: Setup,
   ids: readonly Counter['id'][] = harms,
 ): Omit<Verdict, 'is'> | undefined {
-  for (const thing of things) {
-    const all = occurrences(thing, run, setup);
+  for (const counter of counters) {
+    const all = occurrences(counter, run, setup);
     const [first, second] = all;
-    if (thing.id === 'charge' && second)
-      return { says: `The same is paid ${all.length} times.`, offer: `expect ${all.length} ${thing.many}` };
-    if (!first || !ids.includes(thing.id) || !canBe(thing.id, setup)) continue;
-    return { says: sentence(first.says), offer: `expect a ${thing.one}` };
+    if (counter.id === 'charge' && second)
+      return { says: `The same is paid ${all.length} times.`, offer: `expect ${all.length} ${counter.plural}` };
+    if (!first || !ids.includes(counter.id) || !canBe(counter.id, setup)) continue;
+    return { says: sentence(first.says), offer: `expect a ${counter.singular}` };
   }
   return undefined;
 }

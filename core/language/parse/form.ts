@@ -1,4 +1,4 @@
-import { placeCalled } from './services.ts';
+import { hostNamed } from './services.ts';
 import type { Token } from './tokens.ts';
 
 /**
@@ -9,12 +9,12 @@ import type { Token } from './tokens.ts';
  *   {server} server, or Redis
  */
 export interface Form<Said> {
-  says: string;
+  pattern: string;
   /** The same with values, for those who have written none. */
   example: string;
   /** What others may write for its words: never taken, but it leads to the right sentence. */
-  like: readonly string[];
-  read: (values: readonly Value[]) => Said;
+  synonyms: readonly string[];
+  build: (values: readonly Value[]) => Said;
 }
 
 export interface Value {
@@ -30,7 +30,7 @@ export function form<Said>(
   like: string,
   read: (values: readonly Value[]) => Said,
 ): Form<Said> {
-  return { says, example, like: like.split(' ').filter(Boolean), read };
+  return { pattern: says, example, synonyms: like.split(' ').filter(Boolean), build: read };
 }
 
 const articles = ['the', 'a', 'an', 'its', 'their'];
@@ -55,7 +55,10 @@ export function isVerb(word: string, verb: string): boolean {
 }
 
 /** @returns what the tokens say in this form; undefined if they are of another. Nothing may be left over. */
-export function matched<Said>({ says, read }: Form<Said>, tokens: readonly Token[]): { said: Said } | undefined {
+export function matchForm<Said>(
+  { pattern: says, build: read }: Form<Said>,
+  tokens: readonly Token[],
+): { said: Said } | undefined {
   const values = valuesIn(says.split(' '), withoutArticles(tokens), true);
   return values && { said: read(values) };
 }
@@ -102,7 +105,7 @@ function fits(part: string, { kind, text, value }: Token, isFirst: boolean): boo
     case '{word}':
       return kind === 'word';
     case '{server}':
-      return text === 'server' || placeCalled(text) !== undefined;
+      return text === 'server' || hostNamed(text) !== undefined;
     case '{thing}':
       return kind === 'word' || kind === 'path';
     default:

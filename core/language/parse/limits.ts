@@ -1,8 +1,8 @@
+import { formatTime } from './tokens.ts';
 import { type Participant, actionOf } from '../build/setup.ts';
 import { callingMs } from '../build/covered.ts';
 import { isLayered } from '../build/participants.ts';
 import { meant } from './nearest.ts';
-import { inWords } from '../suggest/rewrite/scene.ts';
 import { clientsOn } from './services.ts';
 import type { Settings } from './settings.ts';
 import { Slip, type Diagnostic, type Script } from './script.ts';
@@ -17,13 +17,13 @@ export function checkSetting(setting: Settings): void {
   const clients = Object.values(clientsOn).flat();
   if (!clients.includes(client))
     throw new Slip(`The clients are ${clients.join(', ')}`, `client ${meant(client, clients) ?? 'zookeeper'}`);
-  const sessions = `ZooKeeper gives sessions of 4 s to 40 s, and not ${inWords(sessionTimeoutMs)}`;
+  const sessions = `ZooKeeper gives sessions of 4 s to 40 s, and not ${formatTime(sessionTimeoutMs)}`;
   if (sessionTimeoutMs < 4000) throw new Slip(sessions, 'session timeout 4 s');
   if (sessionTimeoutMs > 40_000) throw new Slip(sessions, 'session timeout 40 s');
   if (![1, 3, 5].includes(servers))
     throw new Slip(`There are 1, 3 or 5 servers, and not ${servers}`, `${servers > 4 ? 5 : 3} servers`);
   if (latencyMs > 1000)
-    throw new Slip(`A message takes 1 s at most, and not ${inWords(latencyMs)}`, 'network delay 1 s');
+    throw new Slip(`A message takes 1 s at most, and not ${formatTime(latencyMs)}`, 'network delay 1 s');
   if (showMs > longestMs) throw new Slip('A run lasts 10 min at most', 'show 10 min');
 }
 
@@ -34,7 +34,7 @@ export function outOfBounds(script: Script, parts: readonly Participant[]): Diag
   const forMs = callingMs(script);
   if (parts.length > mostParts)
     diagnostics.push({ line: declarations[0]!.line, message: `At most ${mostParts} can take part` });
-  for (const { line, when, strike } of strikes) {
+  for (const { line, when, fault: strike } of strikes) {
     const atMs = 'atMs' in when ? when.atMs : when.byMs;
     if (atMs + (strike.forMs ?? 0) > longestMs) diagnostics.push({ line, message: 'A run lasts 10 min at most' });
   }

@@ -1,9 +1,9 @@
-import { isVerb, matched, withoutArticles } from './form.ts';
-import { happeningForms, things, type ScriptEvent, type Counter } from './events.ts';
+import { isVerb, matchForm, withoutArticles } from './form.ts';
+import { eventForms, counters, type ScriptEvent, type Counter } from './events.ts';
 import { meant } from './nearest.ts';
 import { cut, happeningOf, replaceTokens } from './parse-line.ts';
 import { Slip, type Bound, type Assertion, type Expectation } from './script.ts';
-import { tokensOf, type Token } from './tokens.ts';
+import { tokenize, type Token } from './tokens.ts';
 
 /** `expect a late write`, `expect at most 3 calls`, `expect bo never holds the lock`, `expect no failed call after 30 s`. */
 export function readExpected(
@@ -20,16 +20,16 @@ export function readExpected(
   const is = tokens[at]?.text as Bound['is'] | undefined;
   if (withoutArticles(own).length === 0) throw new Slip('Expect what?', 'expect no late write');
   const counted = jobIn(own, names) ?? amountOf(own);
-  const thing = thingOf(counted);
-  const claim: Assertion = thing
-    ? { thing, least: counted.least, most: counted.most }
+  const counter = thingOf(counted);
+  const claim: Assertion = counter
+    ? { counter, least: counted.least, most: counted.most }
     : (ofSeveral(line, own, names, is) ?? ofOne(line, own, names, is));
   return { text, claim: within(claim, is && boundOf(line, tokens.slice(at), names, claim)) };
 }
 
 /** How many have done something by some time shows only then. */
 function within(claim: Assertion, bound: Bound | undefined): Assertion {
-  const most = 'happening' in claim ? claim.happening.count?.most : undefined;
+  const most = 'event' in claim ? claim.event.count?.most : undefined;
   const isTally = most !== undefined && most < Infinity && 'how' in claim && claim.how === 'ever';
   if (isTally && bound?.is !== 'after')
     return { ...claim, bound: { is: 'at', than: bound?.than ?? { atMs: Infinity } } };
@@ -46,14 +46,14 @@ function ofOne(
   const [who] = withoutArticles(tokens);
   if (!names.includes(who!.text) && !isAnybody(who!.text)) throw notCounted(line, tokens, names);
   const often = timesIn(tokens);
-  if (often) return { happening: happeningOf(line, often.rest, names), least: often.least, most: often.most };
+  if (often) return { event: happeningOf(line, often.rest, names), least: often.least, most: often.most };
   const how = howIn(tokens);
   const does = tokens.filter(({ text }, at) => at === 0 || (text !== how && !(is === 'at' && text === 'still')));
-  const happening = happeningOf(line, does, names);
+  const event = happeningOf(line, does, names);
   // At a time, a lock may be nobody's.
-  const isFree = is === 'at' && (happening.does === 'hold' || happening.does === 'lead');
-  if (who!.text === 'nobody' && !isFree) return { happening: { ...happening, who: 'somebody' }, how: 'never' };
-  return how === 'ever' && is === undefined ? ofAll(happening) : { happening, how };
+  const isFree = is === 'at' && (event.does === 'hold' || event.does === 'lead');
+  if (who!.text === 'nobody' && !isFree) return { event: { ...event, who: 'somebody' }, how: 'never' };
+  return how === 'ever' && is === undefined ? ofAll(event) : { event, how };
 }
 
 /** `everybody is done`, `at least 2 are always listed`: of several, a state is one that they are in at the same time. */
@@ -69,13 +69,13 @@ function ofSeveral(
   const does = rest
     .filter(({ text }) => text !== how)
     .map((token) => (token.text === 'are' ? { ...token, text: 'is' } : token));
-  if (rest.length === tokens.length || !happeningForms.some((form) => matched(form, does))) return undefined;
+  if (rest.length === tokens.length || !eventForms.some((form) => matchForm(form, does))) return undefined;
   const who = isAll ? 'everybody' : cut(line, tokens.slice(0, -rest.length));
   const { isState, ...found } = happeningOf(line, [{ ...tokens[0]!, kind: 'word' }, ...does], names);
-  const happening: ScriptEvent = { ...found, who, count: { least, most } };
+  const event: ScriptEvent = { ...found, who, count: { least, most } };
   // By some time, each has been in it.
-  if (how === 'ever' && (!isState || is === 'before' || (is === undefined && isAll))) return { happening, how };
-  return { happening: { ...happening, isState: true }, how: is === 'at' ? 'ever' : how === 'never' ? how : 'always' };
+  if (how === 'ever' && (!isState || is === 'before' || (is === undefined && isAll))) return { event, how };
+  return { event: { ...event, isState: true }, how: is === 'at' ? 'ever' : how === 'never' ? how : 'always' };
 }
 
 const isEverybody = (word?: string) => word === 'everybody' || word === 'everyone';
@@ -95,8 +95,8 @@ function boundOf(line: string, tokens: readonly Token[], names: readonly string[
   const [only, ...more] = withoutArticles(than);
   if (is === 'at' && more.length === 0 && only?.text === 'end') return { is, than: { atMs: Infinity } };
   // `bo holds the lock before cy`
-  if (is !== 'at' && more.length === 0 && only && names.includes(only.text) && 'happening' in claim)
-    return { is, than: { after: { ...claim.happening, who: only.text } } };
+  if (is !== 'at' && more.length === 0 && only && names.includes(only.text) && 'event' in claim)
+    return { is, than: { after: { ...claim.event, who: only.text } } };
   if (is === 'at' || than.length === 0 || than[0]!.kind === 'number') {
     const time = than[0]?.kind === 'number' ? `${than[0].text} s` : '15 s';
     throw new Slip(
@@ -108,11 +108,11 @@ function boundOf(line: string, tokens: readonly Token[], names: readonly string[
 }
 
 /** Without a time. What stays as it is, is so at the end. */
-function ofAll(happening: ScriptEvent): Assertion {
-  if (!happening.lasts) return { happening, how: 'ever' };
-  return happening.does === 'close'
-    ? { happening: { who: happening.who, does: 'open' }, how: 'never' }
-    : { happening, how: 'ever', bound: { is: 'at', than: { atMs: Infinity } } };
+function ofAll(event: ScriptEvent): Assertion {
+  if (!event.lasts) return { event, how: 'ever' };
+  return event.does === 'close'
+    ? { event: { who: event.who, does: 'open' }, how: 'never' }
+    : { event, how: 'ever', bound: { is: 'at', than: { atMs: Infinity } } };
 }
 
 const isLimit = (word: string) => ['by', 'within', 'until', 'till', 'in'].includes(word);
@@ -139,7 +139,7 @@ function jobIn(tokens: readonly Token[], names: readonly string[]): Amount | und
   const [job, runs, ...more] = often ? withoutArticles(often.rest) : [];
   const isJob =
     job?.kind === 'word' && !names.includes(job.text) && isVerb(runs?.text ?? '', 'run') && more.length === 0;
-  return often && isJob ? { ...often, rest: tokensOf('run of the job') } : undefined;
+  return often && isJob ? { ...often, rest: tokenize('run of the job') } : undefined;
 }
 
 /** `… at most twice`, `… exactly 3 times`. */
@@ -168,28 +168,32 @@ function amountOf(tokens: readonly Token[]): Amount {
 
 function thingOf({ rest, least, most }: Amount): Counter | undefined {
   const said = rest.map(({ text }) => text).join(' ');
-  const thing = things.find(({ one, many }) => said === one || said === many);
+  const counter = counters.find(({ singular: one, plural: many }) => said === one || said === many);
   // According to ZooKeeper there is never more than one, so an author who expects one means those that believe they are.
-  const isRival = (thing?.id === 'holder' || thing?.id === 'leader') && least < 2 && (most < 2 || most === Infinity);
-  return isRival ? undefined : thing;
+  const isRival =
+    (counter?.id === 'holder' || counter?.id === 'leader') && least < 2 && (most < 2 || most === Infinity);
+  return isRival ? undefined : counter;
 }
 
 function notCounted(line: string, all: readonly Token[], names: readonly string[]): Slip {
   const tokens = (jobIn(all, names) ?? amountOf(all)).rest;
   const whole = `“${line.trim().replace(/^\S+ /, '')}” can’t be checked`;
   const words = tokens.map(({ text }) => text);
-  const scored = things
+  const scored = counters
     .filter(({ id }) => !['holder', 'leader', 'job', 'worker'].includes(id))
-    .map((thing) => {
-      const own = thing.one.split(' ').filter((word) => word !== 'the' && word !== 'lock');
+    .map((counter) => {
+      const own = counter.singular.split(' ').filter((word) => word !== 'the' && word !== 'lock');
       const hits = words.filter((word) => own.includes(word) || meant(word, own) !== undefined).length;
-      return { thing, score: 2 * hits + words.filter((word) => thing.like.includes(word)).length - own.length / 10 };
+      return {
+        counter,
+        score: 2 * hits + words.filter((word) => counter.synonyms.includes(word)).length - own.length / 10,
+      };
     });
-  const { thing, score } = scored.reduce((a, b) => (b.score > a.score ? b : a));
+  const { counter, score } = scored.reduce((a, b) => (b.score > a.score ? b : a));
   const number = all.find(({ kind }, at) => kind === 'number' && at > 0);
   // One leader is no false leader.
-  if (number && scored.some((candidate) => candidate.score > 1) && !thing.id.startsWith('false')) {
-    const said = `${number.text} ${number.value === 1 ? thing.one : thing.many}`;
+  if (number && scored.some((candidate) => candidate.score > 1) && !counter.id.startsWith('false')) {
+    const said = `${number.text} ${number.value === 1 ? counter.singular : counter.plural}`;
     return new Slip(whole, replaceTokens(line, all, said));
   }
   const isCount = all.length > tokens.length;
@@ -202,11 +206,11 @@ function notCounted(line: string, all: readonly Token[], names: readonly string[
   const isNo = words.some((word) => ['no', 'not', 'never', 'without', 'one', 'only', '1'].includes(word));
   const amount = all.length > tokens.length ? cut(line, all.slice(0, all.length - tokens.length)) : isNo ? 'no' : 'a';
   const count = /^\d|^a$|^an$|^no$|^at /.test(amount) ? amount : 'a';
-  const noun = /\d/.test(count) && !/ 1$|^1$/.test(count) ? thing.many : thing.one;
-  if (thing.id === 'charge' && words.some((word) => /^(double|twice|duplicate)/.test(word)))
+  const noun = /\d/.test(count) && !/ 1$|^1$/.test(count) ? counter.plural : counter.singular;
+  if (counter.id === 'charge' && words.some((word) => /^(double|twice|duplicate)/.test(word)))
     return new Slip(whole, replaceTokens(line, all, 'at least 2 charges'));
   // A write, a charge or a call there is in nearly every run: to expect one would check nothing.
-  const saysNothing = count === 'a' && ['write', 'charge', 'call'].includes(thing.id);
+  const saysNothing = count === 'a' && ['write', 'charge', 'call'].includes(counter.id);
   if (score <= 0 || saysNothing) return new Slip(whole);
   return new Slip(whole, replaceTokens(line, all, `${count} ${noun}`));
 }

@@ -1,15 +1,15 @@
 import { actionForms, type Action } from './actions.ts';
-import { isVerb, matched, withoutArticles, type Form } from './form.ts';
-import { happeningForms, type ScriptEvent } from './events.ts';
+import { isVerb, matchForm, withoutArticles, type Form } from './form.ts';
+import { eventForms, type ScriptEvent } from './events.ts';
 import { meant, nearest } from './nearest.ts';
 import { settingForms, type Settings } from './settings.ts';
-import { placeIn, type LockHost } from './services.ts';
+import { findHost, type LockHost } from './services.ts';
 import { strikeForms } from './faults.ts';
 import { readExpected } from './parse-expectation.ts';
 import { checkSetting } from './limits.ts';
 import { namedOtherwise } from './named-otherwise.ts';
 import { Slip, type Declaration, type Expectation, type Trigger, type ScheduledFault } from './script.ts';
-import { tokensOf, type Token } from './tokens.ts';
+import { tokenize, type Token } from './tokens.ts';
 
 export type Sentence =
   | { cast: Omit<Declaration, 'line'>; on?: LockHost }
@@ -28,7 +28,7 @@ export class Unread extends Slip {
   }
 }
 
-export const verbs = [...new Set(actionForms.map(({ says }) => says.split(' ')[0]!))];
+export const verbs = [...new Set(actionForms.map(({ pattern: says }) => says.split(' ')[0]!))];
 
 /**
  * Reads one sentence.
@@ -38,8 +38,8 @@ export const verbs = [...new Set(actionForms.map(({ says }) => says.split(' ')[0
  * @throws {Slip} with the sentence that would be right.
  */
 export function readLine(line: string, names: readonly string[], faultMs?: number): Sentence {
-  const all = tokensOf(line);
-  const { on, rest } = placeIn(all);
+  const all = tokenize(line);
+  const { on, rest } = findHost(all);
   if (!on) return sentenceOf(line, all, names, faultMs);
   if (rest.length === 0) return { setting: { on } };
   const said = sentenceOf(line, rest, names, faultMs);
@@ -58,7 +58,7 @@ function sentenceOf(line: string, tokens: readonly Token[], names: readonly stri
   const what = tokens.slice(colon + 1);
   if (what.length === 0) throw new Slip('What happens then?', `${line.trim()} pause ${names[0] ?? 'ana'} for 20 s`);
   const strike = firstOf(strikeForms, what);
-  if (strike) return { planned: { text: line.trim(), when: when ?? { atMs: 200 }, strike } };
+  if (strike) return { planned: { text: line.trim(), when: when ?? { atMs: 200 }, fault: strike } };
   const setting = when ? undefined : firstOf(settingForms, what);
   if (setting) {
     checkSetting(setting);
@@ -69,7 +69,7 @@ function sentenceOf(line: string, tokens: readonly Token[], names: readonly stri
 
 function firstOf<Said>(forms: readonly Form<Said>[], tokens: readonly Token[]): Said | undefined {
   for (const form of forms) {
-    const found = matched(form, tokens);
+    const found = matchForm(form, tokens);
     if (found) return found.said;
   }
   return undefined;
@@ -94,11 +94,11 @@ export function happeningOf(line: string, tokens: readonly Token[], names: reado
   const [who, ...words] = withoutArticles(tokens);
   const isAgain = words.at(-1)?.text === 'again';
   const does = isAgain ? words.slice(0, -1) : words;
-  const found = who?.kind === 'word' ? firstOf(happeningForms, does) : undefined;
+  const found = who?.kind === 'word' ? firstOf(eventForms, does) : undefined;
   if (found) return { who: who!.text, ...found, ...(isAgain && { isAgain }) };
   if (tokens.length === 0) throw new Slip('After what?', undefined);
   const name = names.includes(who?.text ?? '') ? who!.text : (meant(who?.text ?? '', names) ?? names[0] ?? 'ana');
-  const { text, score } = nearest(happeningForms, does, names);
+  const { text, score } = nearest(eventForms, does, names);
   const why = `“${cut(line, tokens)}” is nothing that happens`;
   throw new Slip(why, text === undefined || score <= 0 ? undefined : replaceTokens(line, tokens, `${name} ${text}`));
 }

@@ -1,12 +1,12 @@
 import { actionForms } from './actions.ts';
-import { isVerb, matched, withoutArticles } from './form.ts';
-import { placeIn } from './services.ts';
+import { isVerb, matchForm, withoutArticles } from './form.ts';
+import { findHost } from './services.ts';
 import { readLine, subjectsOf } from './parse-line.ts';
 import { textLimits, normalizedLines, sentencesIn, type Written } from './sentences.ts';
 import { settingForms, type Settings } from './settings.ts';
 import { commonStrikeForms, strikeForms } from './faults.ts';
 import { Slip, type Declaration, type Expectation, type ScheduledFault, type Script } from './script.ts';
-import { tokensOf } from './tokens.ts';
+import { tokenize } from './tokens.ts';
 
 /** @returns what a text tells that has no mistakes; undefined for any other, which `read` puts right. Most texts are opened, not written. */
 export function readPlain(text: string): Script | undefined {
@@ -64,22 +64,22 @@ export function add(
 
 /** Words that begin other sentences than those about who takes part. */
 const otherWords = [...commonStrikeForms, ...settingForms]
-  .flatMap(({ says, like }) => [says.split(' ')[0]!, ...like])
+  .flatMap(({ pattern: says, synonyms: like }) => [says.split(' ')[0]!, ...like])
   // Many are called that.
   .filter((word) => word !== 'client');
 
 /** What somebody does, in the words of the language and in those of others. */
-const verbs = actionForms.flatMap(({ says, like }) => [says.split(' ')[0]!, ...like]);
+const verbs = actionForms.flatMap(({ pattern: says, synonyms: like }) => [says.split(' ')[0]!, ...like]);
 
 /** Who takes part, as far as can be told before every line is understood. */
 export function namesIn(sentences: readonly Written[]): string[] {
   const found = sentences.flatMap(({ text }) => {
-    const tokens = withoutArticles(placeIn(tokensOf(text)).rest);
+    const tokens = withoutArticles(findHost(tokenize(text)).rest);
     const colon = tokens.findIndex(({ text }) => text === ':');
     const own = tokens.slice(colon + 1);
-    const isFault = strikeForms.some((form) => matched(form, own));
+    const isFault = strikeForms.some((form) => matchForm(form, own));
     const isOther =
-      isFault || isWork.test(text) || settingForms.some((form) => matched(form, own)) || /^(#|expect)/i.test(text);
+      isFault || isWork.test(text) || settingForms.some((form) => matchForm(form, own)) || /^(#|expect)/i.test(text);
     const { subjects, at } = subjectsOf(own);
     if (isOther || !verbs.some((verb) => isVerb(own[at]?.text ?? '', verb)) || otherWords.includes(subjects[0] ?? ''))
       return [];

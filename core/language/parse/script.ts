@@ -33,7 +33,7 @@ export interface ScheduledFault {
   line: number;
   text: string;
   when: Trigger;
-  strike: FaultSentence;
+  fault: FaultSentence;
 }
 
 export interface Expectation {
@@ -44,9 +44,9 @@ export interface Expectation {
 
 /** So many of a thing; so many times; or that something happens, never does, or is so all the time. */
 export type Assertion = (
-  | { thing: Counter; least: number; most: number }
-  | { happening: ScriptEvent; least: number; most: number }
-  | { happening: ScriptEvent; how: 'ever' | 'never' | 'always' }
+  | { counter: Counter; least: number; most: number }
+  | { event: ScriptEvent; least: number; most: number }
+  | { event: ScriptEvent; how: 'ever' | 'never' | 'always' }
 ) & { bound?: Bound };
 
 /** What part of the run a claim is about. */
@@ -63,7 +63,7 @@ export interface Diagnostic {
   /** The whole line, as it would be understood. */
   suggestion?: string;
   /** That is to take the place of the whole text. */
-  isAll?: boolean;
+  replacesText?: boolean;
   /** It asks for something that a text can't have. */
   isAbsent?: boolean;
   /** Somebody does something else than the others, and has nothing to do with them. */

@@ -14,9 +14,9 @@ const places = new Map<string, LockHost>([
   ['postgresql', 'PostgreSQL'],
 ]);
 
-export const placeWords = [...places.keys()];
+export const hostWords = [...places.keys()];
 
-export const placeCalled = (word = ''): LockHost | undefined => places.get(word.toLowerCase());
+export const hostNamed = (word = ''): LockHost | undefined => places.get(word.toLowerCase());
 
 /** Repeats what the presets say, which a page loads only for a text that needs them. */
 export const clientsOn = {
@@ -29,7 +29,7 @@ export const clientsOn = {
 
 export type Client = (typeof clientsOn)[LockHost][number];
 
-export function placeOfClient(client: string | undefined): LockHost | undefined {
+export function hostOfClient(client: string | undefined): LockHost | undefined {
   return (Object.keys(clientsOn) as LockHost[]).find((place) =>
     clientsOn[place].some((candidate) => candidate === client),
   );
@@ -37,7 +37,7 @@ export function placeOfClient(client: string | undefined): LockHost | undefined 
 
 /** @returns nothing for a text on ZooKeeper. A client implies its service. */
 export function serviceOf({ on, client }: { on?: LockHost; client?: Client }): Service | undefined {
-  const place = on ?? placeOfClient(client);
+  const place = on ?? hostOfClient(client);
   return place === 'ZooKeeper' ? undefined : place;
 }
 
@@ -46,11 +46,11 @@ export function serviceOf({ on, client }: { on?: LockHost; client?: Client }): S
  *
  * @returns the place, and the sentence without it.
  */
-export function placeIn(tokens: readonly Token[]): { on?: LockHost; rest: readonly Token[] } {
-  const at = tokens.findIndex(({ text }, i) => text === 'on' && placeCalled(tokens[i + 1]?.text));
+export function findHost(tokens: readonly Token[]): { on?: LockHost; rest: readonly Token[] } {
+  const at = tokens.findIndex(({ text }, i) => text === 'on' && hostNamed(tokens[i + 1]?.text));
   const before = tokens[at - 1];
   if (at === -1 || (before?.kind === 'word' && !/^(lock|leader)$/.test(before.text))) return { rest: tokens };
   const hasMark = at === 0 && tokens[2]?.kind === 'mark';
   const rest = tokens.toSpliced(at, hasMark ? 3 : 2);
-  return { on: placeCalled(tokens[at + 1]!.text)!, rest: rest.at(-1)?.text === ',' ? rest.slice(0, -1) : rest };
+  return { on: hostNamed(tokens[at + 1]!.text)!, rest: rest.at(-1)?.text === ',' ? rest.slice(0, -1) : rest };
 }

@@ -39,7 +39,7 @@ const pattern = new RegExp(
 );
 
 /** Cuts a line up; whatever it is, no character is left out. */
-export function tokensOf(line: string): Token[] {
+export function tokenize(line: string): Token[] {
   const tokens: Token[] = [];
   pattern.lastIndex = 0;
   for (let found = pattern.exec(line); found; found = pattern.exec(line)) {
@@ -89,4 +89,10 @@ function wordOf(word: string, place: Pick<Token, 'from' | 'to'>): Token[] {
     { kind: 'number', text: String(times), value: times, ...place },
     { kind: 'word', text: 'times', value: 0, from: place.to, to: place.to },
   ];
+}
+
+/** Writes a time so that `tokenize` reads back the same value: `20 s`, `500 ms`, `2 min`. */
+export function formatTime(ms: number): string {
+  if (ms >= 60_000 && ms % 60_000 === 0) return `${ms / 60_000} min`;
+  return ms >= 1000 || ms === 0 ? `${ms / 1000} s` : `${ms} ms`;
 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { checkSuggestion } from './check-suggestion.ts';
 import { nowhere } from './rewrite/scene.ts';
 import { normalizedLines } from '../parse/sentences.ts';
-import { understand } from '../diagnose.ts';
+import { parse } from '../diagnose.ts';
 
 const scene = { ...nowhere, names: ['ana', 'bo'], services: ['search'], paths: ['/lock'], about: 'take' } as const;
 const offer = (written: string, suggestion: string, says = 'That isn’t understood') =>
@@ -52,7 +52,7 @@ const digitsIn = (text: string) => (text.match(/\d+(?:[.,]\d+)?/g) ?? []).map((d
 
 test('whatever is offered for a line has all of its numbers, or speaks of them', () => {
   for (const { text } of texts)
-    for (const { line, message: says, suggestion, isAll } of understand(text).diagnostics) {
+    for (const { line, message: says, suggestion, replacesText: isAll } of parse(text).diagnostics) {
       // Where a whole line is left out, that is what is said.
       if (suggestion === undefined || suggestion === '' || isAll) continue;
       const there = digitsIn(`${suggestion} ${says.replace(/“[^”]*”/g, '')}`);

@@ -1,14 +1,15 @@
+import { formatList } from '../../text/sentence.ts';
 import { actionForms } from '../parse/actions.ts';
 import { isVerb, type Form } from '../parse/form.ts';
-import { happeningForms, things } from '../parse/events.ts';
+import { eventForms, counters } from '../parse/events.ts';
 import { meant } from '../parse/nearest.ts';
 import { inOurWords } from './rewrite/in-our-words.ts';
-import { listed, type ScriptContext } from './rewrite/scene.ts';
+import { type ScriptContext } from './rewrite/scene.ts';
 import { sentencesIn } from '../parse/sentences.ts';
 import { settingForms } from '../parse/settings.ts';
 import { commonStrikeForms } from '../parse/faults.ts';
 import type { Diagnostic } from '../parse/script.ts';
-import { tokensOf, type Token } from '../parse/tokens.ts';
+import { tokenize, type Token } from '../parse/tokens.ts';
 
 /**
  * The gate for all that is offered: an offer keeps everything that was written, or message in words what it leaves out. It never changes a
@@ -18,7 +19,7 @@ import { tokensOf, type Token } from '../parse/tokens.ts';
  * @returns the mistake with all that has to be said beside its offer; without the offer if that would be something else.
  */
 export function checkSuggestion(diagnostic: Diagnostic, written: string, scene: ScriptContext): Diagnostic {
-  const { line, message, suggestion, isAll, isAbsent, also = [], note } = diagnostic;
+  const { line, message, suggestion, replacesText: isAll, isAbsent, also = [], note } = diagnostic;
   if (suggestion === undefined) return diagnostic;
   const apart = { line, message, ...(isAbsent && { isAbsent }) };
   const reasons = [message, ...also];
@@ -31,7 +32,12 @@ export function checkSuggestion(diagnostic: Diagnostic, written: string, scene: 
     suggestion === '' ? [] : isAll ? notesOnAll(written, untold) : notesOnLine(written, suggestion, untold, scene);
   if (!notes) return apart;
   const all = [...new Set([...(note === undefined ? [] : [note]), ...telling, ...notes])];
-  return { ...apart, suggestion, ...(isAll && { isAll }), ...(all.length > 0 && { note: all.join('. ') }) };
+  return {
+    ...apart,
+    suggestion,
+    ...(isAll && { replacesText: isAll }),
+    ...(all.length > 0 && { note: all.join('. ') }),
+  };
 }
 
 interface Changed {
@@ -83,30 +89,32 @@ function notesOnAll(written: string, { lost, added }: Changed): string[] | undef
   const longestMs = Math.max(0, ...times);
   if (lost.some(({ kind, value }) => kind === 'time' && value === longestMs)) return undefined;
   return [
-    ...(lost.length > 0 ? [`This leaves out ${listed(lost.map(({ text }) => text))}`] : []),
+    ...(lost.length > 0 ? [`This leaves out ${formatList(lost.map(({ text }) => text))}`] : []),
     ...exampleNote(added.map(({ text }) => text)),
   ];
 }
 
 function exampleNote(examples: readonly string[]): string[] {
-  return examples.length === 0 ? [] : [`${listed(examples)} ${examples.length > 1 ? 'are examples' : 'is an example'}`];
+  return examples.length === 0
+    ? []
+    : [`${formatList(examples)} ${examples.length > 1 ? 'are examples' : 'is an example'}`];
 }
 
 /** The time of a day, a date and an address say nothing of a run. */
 const elsewhere =
   /\b\d{1,2}:\d\d(?::\d\d(?:[.,]\d{3,})?)?\b|(?<=\w):\d{4,5}\b|\b\d{4}-\d\d-\d\d\b|\b\d+(?:\.\d+){3}(?::\d+)?\b|\blocalhost:\d+\b/g;
 
-const tokensIn = (text: string) => text.split('\n').flatMap((line) => (line.startsWith('#') ? [] : tokensOf(line)));
+const tokensIn = (text: string) => text.split('\n').flatMap((line) => (line.startsWith('#') ? [] : tokenize(line)));
 
 /** A line as far as it can be said in the words of the language. */
 function ourWords(written: string, scene: ScriptContext): Token[] {
   const said = sentencesIn(written.split('\n')).map(({ text }) => inOurWords(text, scene)?.text ?? text);
-  return said.flatMap(tokensOf);
+  return said.flatMap(tokenize);
 }
 
 /** Whether a reason speaks of a number or a name itself: what it only quotes, it doesn't account for. */
 function tells(reason: string, { kind, text, value }: Token): boolean {
-  return tokensOf(reason.replace(/“[^”]*”/g, '')).some(
+  return tokenize(reason.replace(/“[^”]*”/g, '')).some(
     (token) => token.text === text || (kind !== 'word' && kind !== 'path' && isSame(token, { kind, value })),
   );
 }
@@ -201,14 +209,17 @@ interface Meaning {
   like: readonly string[];
 }
 
-const meaningOf = ({ says, like }: Form<unknown>): Meaning => ({
+const meaningOf = ({ pattern: says, synonyms: like }: Form<unknown>): Meaning => ({
   words: says.split(' ').filter((part) => !part.startsWith('{') && part !== 'is' && part !== 'it'),
   like,
 });
 
 const meanings: readonly Meaning[] = [
-  ...[...actionForms, ...commonStrikeForms, ...settingForms, ...happeningForms].map(meaningOf),
-  ...things.map(({ one, like }) => ({ words: one.split(' ').filter((word) => word !== 'the'), like })),
+  ...[...actionForms, ...commonStrikeForms, ...settingForms, ...eventForms].map(meaningOf),
+  ...counters.map(({ singular: one, synonyms: like }) => ({
+    words: one.split(' ').filter((word) => word !== 'the'),
+    like,
+  })),
 ];
 
 /** What an offer says: all of its words stand in it. */

@@ -69,7 +69,7 @@ function unknown({ line, all, when, names }: Unread['sentence']): Slip {
   return new Slip(`“${cut(line, when ? all : best.of)}” isn’t understood`, replaceTokens(line, best.of, best.text));
 }
 
-const settingWords = settingForms.map(({ says }) => says.split(' ')[0]!);
+const settingWords = settingForms.map(({ pattern: says }) => says.split(' ')[0]!);
 
 /** Whether a line is about one of those who take part, and not about a `sesion timeout`. */
 function isSomebody(name: string | undefined, names: readonly string[]): boolean {

@@ -1,6 +1,6 @@
 import { withoutArticles } from '../parse/form.ts';
 import type { Diagnostic } from '../parse/script.ts';
-import { tokensOf, type Token } from '../parse/tokens.ts';
+import { tokenize, type Token } from '../parse/tokens.ts';
 
 const freezes =
   /^(gc|pauses?|paused|fr[eo]e?zes?|frozen|froze|stalls?|stalled|hangs?|hung|migrated|migration|suspended|sleep|slept|softlockup|heartbeats?)$/;
@@ -14,7 +14,7 @@ const lasts = /^(session|sessions|timeout|ttl|expires|expired|expiry)$/;
  * @returns that as sentences, as far as its names, its lock and its times tell: to begin with, and to be corrected.
  */
 export function outlineOf(text: readonly string[]): string {
-  const lines = text.map((line) => withoutArticles(tokensOf(line)));
+  const lines = text.map((line) => withoutArticles(tokenize(line)));
   const has = (word: RegExp) => lines.some((tokens) => tokens.some((token) => word.test(token.text)));
   const servers = serversStory(text.join(' '), lines);
   if (servers) return servers.join('\n');
@@ -177,6 +177,6 @@ export function pastedLog(lines: readonly string[]): Diagnostic | undefined {
 session timeout ${timeoutS} s
 5 s: partition app-1 for ${cutS} s
 expect a write without the lock`,
-    isAll: true,
+    replacesText: true,
   };
 }

@@ -13,7 +13,7 @@ import { sceneIn } from './scene-in.ts';
 import { textLimits, normalizedLines, sentencesIn, type Written } from '../parse/sentences.ts';
 import { mayHaveSteps, stepByStep } from './step-by-step.ts';
 import { Slip, type Diagnostic, type Script } from '../parse/script.ts';
-import { tokensOf } from '../parse/tokens.ts';
+import { tokenize } from '../parse/tokens.ts';
 
 /** Reads a text, a sentence at a time. Nothing in it is passed over: what isn't understood is a mistake. */
 export function read(text: string): { script: Script; diagnostics: Diagnostic[]; scene: ScriptContext } {
@@ -106,7 +106,7 @@ function longerThanRuns(sentences: readonly Written[], diagnostics: readonly Dia
   return others.flatMap(({ line, text }) => {
     const long = text.startsWith('#')
       ? undefined
-      : tokensOf(text).find(
+      : tokenize(text).find(
           (token) =>
             token.kind === 'time' && token.value > longestMs && /[a-z]$/i.test(text.slice(token.from, token.to)),
         );
@@ -142,7 +142,7 @@ const isClaim = /^(expect|assert|verify)\b/i;
 
 function storyOf(lines: readonly string[], { line }: Diagnostic): Diagnostic {
   const says = 'This tells a story, and a sentence says one thing';
-  return { line, message: says, suggestion: outlineOf(lines), isAll: true };
+  return { line, message: says, suggestion: outlineOf(lines), replacesText: true };
 }
 
 interface Repaired {

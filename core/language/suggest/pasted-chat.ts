@@ -11,6 +11,6 @@ export function chat(lines: readonly string[]): Diagnostic | undefined {
     line: lines.indexOf(written[0]!) + 1,
     message: 'It makes no difference who wrote a line',
     suggestion: lines.map((line) => line.replace(speaker, '')).join('\n'),
-    isAll: true,
+    replacesText: true,
   };
 }

@@ -71,7 +71,7 @@ export function code(lines: readonly string[]): Diagnostic | undefined {
     message: 'That’s a program',
     note: 'This is what two who run it do',
     suggestion: suggestion.join('\n'),
-    isAll: true,
+    replacesText: true,
   };
 }
 

@@ -40,7 +40,7 @@ export function pastedConfiguration(lines: readonly string[]): Diagnostic | unde
     line: first + 1,
     message: 'That’s a configuration of resilience4j, and this is what it says',
     suggestion: others.filter((line) => line !== '').join('\n'),
-    isAll: true,
+    replacesText: true,
   };
 }
 
@@ -82,7 +82,7 @@ export function serverConfiguration(lines: readonly string[]): Diagnostic | unde
   const isText = others.some((line) => !/^(#|expect)/i.test(line));
   if (!isText) return { line: found[0]!.line, message: says, isAbsent: true };
   const count = [1, 3, 5].includes(servers) ? [`${servers} servers`] : [];
-  return { line: found[0]!.line, message: says, suggestion: [...count, ...others].join('\n'), isAll: true };
+  return { line: found[0]!.line, message: says, suggestion: [...count, ...others].join('\n'), replacesText: true };
 }
 
 /** Somebody has pasted nothing but `key: value`. @returns what of it a text can say. */

@@ -1,4 +1,4 @@
-import { matched } from '../parse/form.ts';
+import { matchForm } from '../parse/form.ts';
 import { actionsInOurWords } from './rewrite/actions.ts';
 import { countedIn } from './rewrite/counted.ts';
 import { faultInOurWords } from './rewrite/faults.ts';
@@ -12,7 +12,7 @@ import { sentencesIn, type Written } from '../parse/sentences.ts';
 import { actionOf } from '../build/setup.ts';
 import { strikeForms } from '../parse/faults.ts';
 import { Slip, type Declaration } from '../parse/script.ts';
-import { tokensOf } from '../parse/tokens.ts';
+import { tokenize } from '../parse/tokens.ts';
 
 /** What the text is about, as far as can be told before every line is understood. */
 export function sceneIn(sentences: readonly Written[]): ScriptContext {
@@ -48,8 +48,8 @@ export function sceneIn(sentences: readonly Written[]): ScriptContext {
   };
   const { faults, planned } = faultsIn(sentences, scene);
   const faultMs = lastFaultMs(sentences) ?? lastFaultMs(faults);
-  const parsed = planned.map(({ strike }) => strike);
-  const overMs = planned.flatMap(({ when, strike }) =>
+  const parsed = planned.map(({ fault: strike }) => strike);
+  const overMs = planned.flatMap(({ when, fault: strike }) =>
     'atMs' in when && strike.forMs !== undefined ? [when.atMs + strike.forMs] : [],
   );
   const serversStruck = new Set(parsed.flatMap(({ targets }) => targets.filter((target) => /^server-\d$/.test(target))))
@@ -100,8 +100,8 @@ function readOrNothing(sentence: string): Sentence[] {
 /** `10 s: kill ana` */
 function lastFaultMs(sentences: readonly Written[]): number | undefined {
   const times = sentences.flatMap(({ text }) => {
-    const [time, colon, ...what] = tokensOf(text);
-    const isFault = time?.kind === 'time' && colon?.text === ':' && strikeForms.some((form) => matched(form, what));
+    const [time, colon, ...what] = tokenize(text);
+    const isFault = time?.kind === 'time' && colon?.text === ':' && strikeForms.some((form) => matchForm(form, what));
     return isFault ? [time.value] : [];
   });
   return times.length === 0 ? undefined : Math.max(...times);

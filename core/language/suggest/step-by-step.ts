@@ -1,9 +1,10 @@
+import { formatList } from '../../text/sentence.ts';
 import { faultInOurWords } from './rewrite/faults.ts';
-import { inWords, listed, time, type ScriptContext } from './rewrite/scene.ts';
+import { time, type ScriptContext } from './rewrite/scene.ts';
 import { strikeForms, type FaultSentence } from '../parse/faults.ts';
-import { matched } from '../parse/form.ts';
+import { matchForm } from '../parse/form.ts';
 import type { Diagnostic } from '../parse/script.ts';
-import { tokensOf } from '../parse/tokens.ts';
+import { formatTime, tokenize } from '../parse/tokens.ts';
 
 const waits = new RegExp(`^(?:then |and )*(?:wait|sleep)s?(?: for)? (${time})$`, 'i');
 const ends = new RegExp(
@@ -52,7 +53,7 @@ export function stepByStep(lines: readonly string[], scene: ScriptContext): Diag
     // Without a time, it would strike before anybody has begun.
     const fault = open ? undefined : faultIn(text, atMs || 2000, scene);
     if (fault) {
-      if (waited.length > 1 && fault.atMs === atMs) also.push(`After ${listed(waited)} it is ${inWords(atMs)}`);
+      if (waited.length > 1 && fault.atMs === atMs) also.push(`After ${formatList(waited)} it is ${formatTime(atMs)}`);
       faults.push({ line, ...fault });
       atMs = fault.atMs;
     }
@@ -67,35 +68,35 @@ export function stepByStep(lines: readonly string[], scene: ScriptContext): Diag
     if (lasts !== undefined) atMs = open.atMs + msOf(lasts);
     else if (after !== undefined) {
       atMs = msOf(after);
-      also.push(`From ${inWords(open.atMs)} to ${inWords(atMs)} is ${inWords(atMs - open.atMs)}`);
+      also.push(`From ${formatTime(open.atMs)} to ${formatTime(atMs)} is ${formatTime(atMs - open.atMs)}`);
     }
     if (atMs <= open.atMs) return undefined;
     open.strike = { ...open.strike, forMs: atMs - open.atMs };
   }
   if (first === undefined || faults.length === 0) return undefined;
   for (const { line, atMs: fromMs, strike } of faults) {
-    const lasts = strike.forMs === undefined ? '' : ` for ${inWords(strike.forMs)}`;
-    now[line] = `${inWords(fromMs)}: ${strike.type} ${listed(strike.targets)}${lasts}`;
+    const lasts = strike.forMs === undefined ? '' : ` for ${formatTime(strike.forMs)}`;
+    now[line] = `${formatTime(fromMs)}: ${strike.type} ${formatList(strike.targets)}${lasts}`;
   }
   return {
     line: first + 1,
     message: 'A fault says when it begins and how long it lasts',
     suggestion: now.filter((text) => text !== '').join('\n'),
-    isAll: true,
+    replacesText: true,
     also,
   };
 }
 
-const msOf = (text: string) => tokensOf(text)[0]!.value;
+const msOf = (text: string) => tokenize(text)[0]!.value;
 
 /** @returns what a line breaks, and when: unless it says so, after all that was waited for. */
 function faultIn(text: string, nowMs: number, scene: ScriptContext): Omit<Fault, 'line'> | undefined {
   const said = faultInOurWords(text, scene)?.text ?? text;
-  const tokens = tokensOf(said);
+  const tokens = tokenize(said);
   const colon = tokens.findIndex((token) => token.text === ':');
-  const strike = strikeForms.map((form) => matched(form, tokens.slice(colon + 1))?.said).find(Boolean);
+  const strike = strikeForms.map((form) => matchForm(form, tokens.slice(colon + 1))?.said).find(Boolean);
   if (!strike || !['pause', 'kill', 'partition', 'cut'].includes(strike.type)) return undefined;
-  const times = tokensOf(text).filter(({ kind }) => kind === 'time');
+  const times = tokenize(text).filter(({ kind }) => kind === 'time');
   const isExample = strike.forMs !== undefined && !times.some(({ value }) => value === strike.forMs);
   const { forMs, ...open } = strike;
   const start = tokens[0]!;

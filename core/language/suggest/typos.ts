@@ -1,5 +1,5 @@
 import { actionForms } from '../parse/actions.ts';
-import { isVerb, matched } from '../parse/form.ts';
+import { isVerb, matchForm } from '../parse/form.ts';
 import { meant, nearest } from '../parse/nearest.ts';
 import { cut, ownSentence, replaceTokens, third } from '../parse/parse-line.ts';
 import { Slip } from '../parse/script.ts';
@@ -49,12 +49,12 @@ function misplacedTime(line: string, tokens: readonly Token[]): Slip | undefined
 
 /** `take /lock work 5 s`: two of what somebody does, and nothing between them. */
 export function missingComma(line: string, clause: readonly Token[]): Slip | undefined {
-  const isAction = (tokens: readonly Token[]) => actionForms.some((form) => matched(form, tokens));
+  const isAction = (tokens: readonly Token[]) => actionForms.some((form) => matchForm(form, tokens));
   const at = clause.findIndex(({ kind, text }, i) => {
     return (
       i > 0 &&
       kind === 'word' &&
-      actionForms.some(({ says }) => isVerb(text, says.split(' ')[0]!)) &&
+      actionForms.some(({ pattern: says }) => isVerb(text, says.split(' ')[0]!)) &&
       isAction(clause.slice(0, i))
     );
   });
@@ -100,6 +100,6 @@ export function otherSubject(line: string, clause: readonly Token[]): Slip | und
   const [who, verb] = clause;
   if (who?.kind !== 'word' || verb?.kind !== 'word' || clause.length < 3) return undefined;
   const does = nearest(actionForms, clause.slice(1), []);
-  const isAction = actionForms.some(({ says }) => isVerb(verb.text, says.split(' ')[0]!));
+  const isAction = actionForms.some(({ pattern: says }) => isVerb(verb.text, says.split(' ')[0]!));
   return isAction && does.text !== undefined ? ownSentence(line, clause, `${who.text} ${third(does.text)}`) : undefined;
 }

@@ -1,5 +1,5 @@
 import type { ScriptContext } from './rewrite/scene.ts';
-import { placeCalled } from '../parse/services.ts';
+import { hostNamed } from '../parse/services.ts';
 
 type Reason = readonly [words: RegExp, why: string];
 
@@ -194,7 +194,7 @@ export function whyAbsent(sentence: string, { names, about, isLeased, service }:
     .toLowerCase()
     .replace(/\/\S+/g, '')
     .replace(/[\p{L}\d_-]+/gu, (word) =>
-      names.includes(word) || (service && placeCalled(word) === service) ? '' : word,
+      names.includes(word) || (service && hostNamed(word) === service) ? '' : word,
     );
   // A line that says more than that is still needed.
   const without = /, (?=[a-z])/i.test(sentence) ? undefined : dispensable.find(([words]) => words.test(written));

@@ -1,5 +1,5 @@
 import { readSeed } from '../../../lessons/kit/choose.ts';
-import { vainFaults } from '../../language/index.ts';
+import { ineffectiveFaults } from '../../language/index.ts';
 import { verdictOf } from '../../language/judge/verdict.ts';
 import { prove } from '../docs/prove.ts';
 import { nameOfText, readText } from '../docs/text-file.ts';
@@ -31,7 +31,7 @@ export async function runText(file: string, { seed, out, json, ...others }: Opti
   else if (played.diagnostics.length > 0) process.stderr.write(`${mistakeLines(proof, place).join('\n')}\n`);
   else {
     const { says, offer } = verdictOf(played)!;
-    const vain = withProgress((bar) => vainFaults(text, played, { simulate: simulateShowing(bar) })).filter(
+    const vain = withProgress((bar) => ineffectiveFaults(text, played, { simulate: simulateShowing(bar) })).filter(
       (line) => !proof.idle.some((result) => result.line === line),
     );
     say([

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { beginnings } from '../../../lessons/extras/example-texts.ts';
+import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
 import { fencesIn } from './fences.ts';
 import { prove } from './prove.ts';
 
@@ -10,7 +10,7 @@ const inDocs = readdirSync(docs)
   .flatMap((name) => fencesIn(readFileSync(new URL(name, docs), 'utf8')).map(({ text }) => ({ name, text })));
 
 /** What is true in one run and not in another teaches nobody anything. */
-test.each([...beginnings, ...inDocs])('$name: $text', ({ text }) => {
+test.each([...exampleTexts, ...inDocs])('$name: $text', ({ text }) => {
   const seeds = 20;
   const { played, expected, idle } = prove(text, { seeds });
   expect([played.diagnostics, idle]).toEqual([[], []]);

@@ -18,7 +18,7 @@ export function exitStatus({ played, expected, idle }: Proof): 0 | 1 | 2 {
 
 /** @returns what is wrong with a text, with places that editors and terminals can open, and how it would be right. */
 export function mistakeLines({ played }: Proof, { file, firstLine }: TextLocation): string[] {
-  return played.diagnostics.map(({ line, message: says, suggestion: instead, isAll }) => {
+  return played.diagnostics.map(({ line, message: says, suggestion: instead, replacesText: isAll }) => {
     const [offer = '', ...more] = instead?.split('\n') ?? [];
     const what = isAll ? 'try this for all of it' : 'try';
     const tip = more.length === 0 ? offer : ['', offer, ...more].join('\n    ');

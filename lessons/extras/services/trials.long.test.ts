@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { understand } from '../../../core/language/diagnose.ts';
+import { parse } from '../../../core/language/index.ts';
 import { clients, runTrial, trialText, troubles, type ClientId, type ServiceTrial, type TroubleId } from './trials.ts';
 
 const seeds = [1, 2, 3, 4, 5];
@@ -76,5 +76,5 @@ test.each<[ClientId, TroubleId[]]>([
 test('every trial is a text without mistakes, except for the failovers of Redlock', () => {
   const texts = clients.flatMap((client) => troubles.map((trouble) => trialText(client, trouble)));
   expect(texts.filter((text) => text === undefined)).toHaveLength(4);
-  expect(texts.flatMap((text) => (text === undefined ? [] : understand(text).diagnostics))).toEqual([]);
+  expect(texts.flatMap((text) => (text === undefined ? [] : parse(text).diagnostics))).toEqual([]);
 });

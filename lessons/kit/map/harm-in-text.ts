@@ -17,12 +17,12 @@ interface Harm {
 
 /** What a text expects says what it's afraid of, whether it expects that or the opposite. */
 export function harmOf({ expects }: Script): Harm {
-  const feared = expects.flatMap(({ claim }) => (isAboutHarm(claim) ? [claim.thing] : []));
+  const feared = expects.flatMap(({ claim }) => (isAboutHarm(claim) ? [claim.counter] : []));
   if (feared.length > 0)
     return {
-      says: [...new Set(feared.map(({ id, one }) => (id === 'charge' ? 'more than one charge' : `a ${one}`)))].join(
-        ' or ',
-      ),
+      says: [
+        ...new Set(feared.map(({ id, singular: one }) => (id === 'charge' ? 'more than one charge' : `a ${one}`))),
+      ].join(' or '),
       isIn: (run, setup) => feared.some(({ id }) => happens(id, run, setup)),
       // These are read from lanes, whose spans a freeze splits.
       readsFaults: feared.some(({ id }) => id === 'falseHolder' || id === 'falseLeader'),
@@ -61,12 +61,12 @@ const unwanted: readonly ScriptEvent['does'][] = ['lose', 'expire', 'giveUp', 'm
 
 /** Nobody wants a breaker to open, or a lock never to be had, or late. */
 function isUnwanted({ claim }: Expectation): boolean {
-  if ('thing' in claim) return unwantedThings.includes(claim.thing.id) && claim.least > 0;
-  return unwanted.includes(claim.happening.does) !== isOpposite(claim);
+  if ('counter' in claim) return unwantedThings.includes(claim.counter.id) && claim.least > 0;
+  return unwanted.includes(claim.event.does) !== isOpposite(claim);
 }
 
 /** Whether it's wanted that something doesn't happen, or not soon. */
-function isOpposite(claim: Exclude<Expectation['claim'], { thing: Counter }>): boolean {
+function isOpposite(claim: Exclude<Expectation['claim'], { counter: Counter }>): boolean {
   if ('most' in claim) return claim.most === 0;
   return claim.how === 'never' || (claim.bound?.is === 'after' && 'atMs' in claim.bound.than);
 }

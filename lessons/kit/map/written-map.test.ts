@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { beginnings } from '../../extras/example-texts.ts';
+import { exampleTexts } from '../../extras/example-texts.ts';
 import { run } from '../../../core/language/index.ts';
 import { mapLink } from './lasting-faults.ts';
 import { harmOf } from './harm-in-text.ts';
 import { writtenAtlas } from './written-map.ts';
 import { writtenRunAt, writtenRuns } from './written-run.ts';
 
-const example = (name: string) => beginnings.find((beginning) => beginning.name === name)!.text;
+const example = (name: string) => exampleTexts.find((beginning) => beginning.name === name)!.text;
 const atlasOf = (...lines: string[]) => writtenAtlas(lines.join('\n'));
 
-describe.each(beginnings)('the map of “$name”', ({ text }) => {
+describe.each(exampleTexts)('the map of “$name”', ({ text }) => {
   const atlas = writtenAtlas(text);
 
   test('is offered if there is one', () => {

@@ -1,11 +1,10 @@
 import { capitalize } from '../../../core/text/sentence.ts';
 import { nameOf } from '../../../core/text/names.ts';
 import { timesOf } from '../../../core/language/judge/happened.ts';
-import { placeCalled } from '../../../core/language/parse/services.ts';
-import { run, type TextRun } from '../../../core/language/index.ts';
+import { hostNamed } from '../../../core/language/parse/services.ts';
+import { parse, run, type TextRun } from '../../../core/language/index.ts';
 import { remediesFor, withSentence } from '../../../core/language/judge/remedies.ts';
 import type { ScheduledFault, Script } from '../../../core/language/parse/script.ts';
-import { understand } from '../../../core/language/diagnose.ts';
 import type { Atlas, RemedyMap } from './atlas.ts';
 import { harmOf } from './harm-in-text.ts';
 import { lastingFaults } from './lasting-faults.ts';
@@ -14,16 +13,16 @@ import { lastingIn } from './written-run.ts';
 
 /** @returns the maps of a text's first fault that lasts, before any run; nothing for a text that doesn't run, or has no such fault. */
 export function writtenAtlas(text: string): Atlas | undefined {
-  const { script: told, diagnostics } = understand(text);
+  const { script: told, diagnostics } = parse(text);
   const fault = diagnostics.length > 0 ? undefined : lastingIn(told);
   if (!fault) return undefined;
   const calm = run(text, { without: fault.line });
   const beginsMs = momentOf(fault, calm);
   if (beginsMs === undefined) return undefined;
-  const { targets, type, forMs } = fault.strike;
+  const { targets, type, forMs } = fault.fault;
   const words = lastingFaults[type];
   const who = targets
-    .map((target) => (target === 'server' ? 'The server' : (placeCalled(target) ?? nameOf(target))))
+    .map((target) => (target === 'server' ? 'The server' : (hostNamed(target) ?? nameOf(target))))
     .join(' and ');
   const many = targets.length > 1 ? 1 : 0;
   // A map that ends below the longer timeout would show it as a cure.
@@ -90,7 +89,7 @@ function remediesIn(text: string, told: Script, calm: TextRun): [title: string, 
   return [
     ...(timeoutMs ? [[titled(longer), withLonger] as [string, string]] : []),
     ...remediesFor(told).map((remedy): [string, string] => [titled(remedy), withSentence(text, told, remedy)]),
-  ].filter(([, cured]) => cured !== text && understand(cured).diagnostics.length === 0);
+  ].filter(([, cured]) => cured !== text && parse(cured).diagnostics.length === 0);
 }
 
 /** ZooKeeper grants no longer session than twenty ticks. A longer TTL stops there too, so that their maps compare. */

@@ -4,10 +4,9 @@ import type { Scenario } from '../../../core/scenario/scenario.ts';
 import { runKeys } from '../../../core/search/run-keys.ts';
 import { faultsOf } from '../../../core/language/parse/faults.ts';
 import { simulate } from '../../../core/sim/simulate.ts';
-import { run } from '../../../core/language/index.ts';
+import { parse, run } from '../../../core/language/index.ts';
 import type { Setup } from '../../../core/language/build/setup.ts';
 import type { ScheduledFault, Script } from '../../../core/language/parse/script.ts';
-import { understand } from '../../../core/language/diagnose.ts';
 import { wordsOf } from '../../../core/cast/words.ts';
 import { onMap, type Sides, type MapPoint } from './danger-map.ts';
 import { harmOf } from './harm-in-text.ts';
@@ -15,25 +14,25 @@ import { type LastingFault, lastingFaults } from './lasting-faults.ts';
 import type { RunAt } from './survey-map.ts';
 
 interface Lasting extends ScheduledFault {
-  strike: ScheduledFault['strike'] & { type: LastingFault; forMs: number };
+  fault: ScheduledFault['fault'] & { type: LastingFault; forMs: number };
 }
 
 /** @returns the fault that the map of a text is about. */
 export function lastingIn({ faults: strikes }: Script): Lasting | undefined {
   return strikes.find(
-    (strike): strike is Lasting => strike.strike.forMs !== undefined && strike.strike.type in lastingFaults,
+    (strike): strike is Lasting => strike.fault.forMs !== undefined && strike.fault.type in lastingFaults,
   );
 }
 
 /** @returns how the text of a sheet runs with its fault at any spot. */
 export function writtenRuns(text: string, sides: Sides): RunAt {
-  const { script } = understand(text);
+  const { script } = parse(text);
   const fault = lastingIn(script)!;
   const harm = harmOf(script);
   const calm = run(text, { without: fault.line, draws: false });
   const last = { beginsMs: sides.begins[2], lastsMs: sides.lasts[2] };
   // Those who call do so until the last fault is over: here, until the last on the map.
-  const setup = understand(textWith(text, fault, last)).setup!;
+  const setup = parse(textWith(text, fault, last)).setup!;
   const words = wordsOf(setup.actors);
   const scenarioAt = (spot: MapPoint) =>
     struck({ ...calm.scenario!, actors: setup.actors }, script, setup, onMap(sides, spot));
@@ -53,11 +52,11 @@ export function writtenRuns(text: string, sides: Sides): RunAt {
 
 /** @returns the scenario with the text's lasting fault at a spot. */
 function struck(calm: Scenario, script: Script, setup: Setup, { beginsMs, lastsMs }: MapPoint): Scenario {
-  const strike = { ...lastingIn(script)!.strike, forMs: lastsMs };
+  const strike = { ...lastingIn(script)!.fault, forMs: lastsMs };
   const { faults = [], cues = [] } =
     lastsMs === 0
       ? {}
-      : (setup.strike?.(strike, beginsMs) ?? { faults: faultsOf(strike, beginsMs, script.settings.servers ?? 1) });
+      : (setup.inject?.(strike, beginsMs) ?? { faults: faultsOf(strike, beginsMs, script.settings.servers ?? 1) });
   return {
     ...calm,
     faults: [...calm.faults, ...faults],
@@ -77,14 +76,14 @@ export interface WrittenRun {
 }
 
 export function writtenRunAt(text: string, sides: Sides, spot: MapPoint): WrittenRun {
-  const { script } = understand(text);
+  const { script } = parse(text);
   const there = textWith(text, lastingIn(script)!, onMap(sides, spot));
   const { figure, run: view, setup } = run(there);
   return { text: there, figure: figure!, isHarmed: harmOf(script).isIn(view!, setup!) };
 }
 
 /** A fault of no length is none. */
-function textWith(text: string, { line, text: said, strike }: Lasting, { beginsMs, lastsMs }: MapPoint): string {
+function textWith(text: string, { line, text: said, fault: strike }: Lasting, { beginsMs, lastsMs }: MapPoint): string {
   const sentence = `${beginsMs / 1000} s: ${strike.type} ${strike.targets.join(' and ')} for ${lastsMs / 1000} s`;
   const lines = text.split('\n');
   const own = lines[line - 1]!;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { textIn } from '../../address/written.ts';
-import { understand } from '../../../core/language/diagnose.ts';
+import { parse } from '../../../core/language/index.ts';
 import { fateCell } from '../../../lessons/extras/services/cells.ts';
 import { runsIn, simulateTrials } from '../../../lessons/extras/services/outcomes.ts';
 import { clients, runTrial } from '../../../lessons/extras/services/trials.ts';
@@ -44,7 +44,7 @@ test('every link to a run has a text without mistakes', () => {
   const html = tables + summariesHtml(simulated) + servicesHtml();
   const hashes = new Set([...html.matchAll(/href="\.\/write\.html(#[^"]+)"/g)].map(([, hash]) => hash!));
   expect(hashes.size).toBe(simulated.length);
-  for (const hash of hashes) expect(understand(textIn(hash)!).diagnostics, hash).toEqual([]);
+  for (const hash of hashes) expect(parse(textIn(hash)!).diagnostics, hash).toEqual([]);
 });
 
 test('real servers kept or lost the lock wherever the simulated ones do', () => {

@@ -12,7 +12,7 @@ acceptFiles();
 showProgress();
 
 async function typeExample(): Promise<void> {
-  const { beginnings } = await import('../../../lessons/extras/example-texts.ts');
+  const { exampleTexts: beginnings } = await import('../../../lessons/extras/example-texts.ts');
   field.value = beginnings[0]!.text.replace(/^#.*\n/, '');
   field.dispatchEvent(new Event('input'));
   field.focus();

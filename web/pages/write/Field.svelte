@@ -132,7 +132,7 @@
       <div class="line example" aria-hidden="true">{one}</div>
     {/each}
     {#each text === '' ? [] : lines as one, at (at)}
-      {@const mistake = diagnostics.find((each) => each.line === at + 1 && !each.isAll)}
+      {@const mistake = diagnostics.find((each) => each.line === at + 1 && !each.replacesText)}
       {@const isShown = mistake && !(isWriting && line === at + 1)}
       {@const judgement = judged.find((each) => each.line === at + 1)}
       <div class="line" class:mistaken={isShown} class:blank={one.trim() === ''}>

@@ -1,7 +1,7 @@
 <!-- The reader’s own run: sentences on the left, the figure on the right, the verdict under the text. -->
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
-  import { beginnings } from '../../../lessons/extras/example-texts.ts';
+  import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
   import { textFragment, textIn } from '../../address/written.ts';
   import Figure from '../../figure/Figure.svelte';
   import { writeStored, readStored } from '../../storage/kept.ts';
@@ -48,7 +48,7 @@
   );
   const isOther = $derived(isEmpty || (answer !== undefined && !answer.figure));
   /** Whose figure is shown, faded, while this text has none. */
-  const before = $derived(isEmpty ? first : diagnostics.some(({ isAll }) => isAll) ? undefined : drawn);
+  const before = $derived(isEmpty ? first : diagnostics.some(({ replacesText: isAll }) => isAll) ? undefined : drawn);
   const figure = $derived((isOther ? before : drawn)?.figure);
   const title = $derived(answer?.title);
 
@@ -85,7 +85,7 @@
   function store(): void {
     if (text === (textIn(location.hash) ?? opened)) return;
     history.replaceState(null, '', textFragment(text));
-    if (isEmpty || beginnings.some((beginning) => beginning.text === text)) return;
+    if (isEmpty || exampleTexts.some((beginning) => beginning.text === text)) return;
     own = text;
     writeStored('written', text);
   }
@@ -172,7 +172,7 @@
       named={saying?.is === 'mistaken' ? diagnostics[0] : undefined}
       judged={current?.judged ?? []}
       vain={current?.vain ?? []}
-      example={beginnings[0]!.text}
+      example={exampleTexts[0]!.text}
     />
   </div>
   <Saying
@@ -197,7 +197,7 @@
   <nav aria-label="Examples">
     <h2>Start with</h2>
     <ul>
-      {#each beginnings as one (one.name)}
+      {#each exampleTexts as one (one.name)}
         <li>
           <button type="button" aria-pressed={text === one.text} onclick={() => put(one.text)}>{one.name}</button>
         </li>

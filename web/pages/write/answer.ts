@@ -1,5 +1,5 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
-import { run, vainFaults, type TextRun } from '../../../core/language/index.ts';
+import { run, ineffectiveFaults, type TextRun } from '../../../core/language/index.ts';
 import type { Diagnostic } from '../../../core/language/parse/script.ts';
 import type { Verdict } from '../../../core/language/judge/verdict.ts';
 import { cureFor, type Cure } from './cure.ts';
@@ -35,7 +35,7 @@ export function answerText(text: string): { answer: TextAnswer; more: Generator<
 
 function* moreOf(text: string, played: TextRun, isMistaken: boolean): Generator<Partial<TextAnswer>> {
   if (isMistaken) return;
-  const vain = played.script.faults.length > 0 ? vainFaults(text, played) : [];
+  const vain = played.script.faults.length > 0 ? ineffectiveFaults(text, played) : [];
   yield vain.length > 0 ? { vain } : {};
   const looking = cureFor(text, played);
   let next = looking.next();
@@ -46,7 +46,7 @@ function* moreOf(text: string, played: TextRun, isMistaken: boolean): Generator<
 /** Runs what is left of a text without what it expects in words that aren’t understood, if that is all that’s wrong. */
 function withoutClaims(text: string, diagnostics: readonly Diagnostic[]): TextRun {
   const lines = text.split('\n');
-  const isClaim = ({ line, isAll }: Diagnostic) => !isAll && /^\W*expect/i.test(lines[line - 1] ?? '');
+  const isClaim = ({ line, replacesText: isAll }: Diagnostic) => !isAll && /^\W*expect/i.test(lines[line - 1] ?? '');
   for (const { line } of diagnostics.filter(isClaim)) lines[line - 1] = '';
   return run(lines.join('\n'));
 }
@@ -54,7 +54,7 @@ function withoutClaims(text: string, diagnostics: readonly Diagnostic[]): TextRu
 /** Conflicts between sentences show only once each sentence is right by itself: hence a second look. */
 function meantBy(text: string, diagnostics: readonly Diagnostic[], looks = 2): string | undefined {
   if (looks === 0 || diagnostics.some(({ suggestion }) => suggestion === undefined)) return undefined;
-  const whole = diagnostics.find(({ isAll }) => isAll)?.suggestion;
+  const whole = diagnostics.find(({ replacesText: isAll }) => isAll)?.suggestion;
   const lines = text.split('\n');
   for (const { line, suggestion } of diagnostics) lines[line - 1] = suggestion!;
   const mended = whole ?? lines.join('\n');

@@ -1,5 +1,5 @@
 import { actionForms } from '../../../core/language/parse/actions.ts';
-import { happeningForms, things } from '../../../core/language/parse/events.ts';
+import { eventForms, counters } from '../../../core/language/parse/events.ts';
 import { third } from '../../../core/language/parse/parse-line.ts';
 import { read } from '../../../core/language/suggest/parse-with-suggestions.ts';
 import { settingForms } from '../../../core/language/parse/settings.ts';
@@ -60,7 +60,7 @@ function goesOn(written: string, says: string): boolean {
 function isUnderstood(text: string, from: number, caret: number, line: string): boolean {
   const at = text.slice(0, from).split('\n').length;
   const { diagnostics } = read(text.slice(0, from) + line + text.slice(caret));
-  return !diagnostics.some((diagnostic) => diagnostic.isAll || diagnostic.line === at);
+  return !diagnostics.some((diagnostic) => diagnostic.replacesText || diagnostic.line === at);
 }
 
 /** What can be expected of several. */
@@ -78,10 +78,10 @@ function phrasesFor(line: string, others: string): string[] {
   const actions = declarations.flatMap((cast) => cast.actions);
   const paths = actions.flatMap((action) => (action.does === 'take' ? [action.path] : []));
   const whoever = (example: string) => (names.length > 0 ? names : ['ana']).map((who) => example.replace('ana', who));
-  const happenings = happeningForms.flatMap(({ example }) => whoever(`ana ${example}`));
+  const happenings = eventForms.flatMap(({ example }) => whoever(`ana ${example}`));
   if (/^expect\b/i.test(line)) {
-    const counted = things.filter(({ id }) => id !== 'job' && id !== 'worker');
-    return [...counted.flatMap(({ one }) => [`a ${one}`, `no ${one}`]), ...wholeClaims, ...happenings];
+    const counted = counters.filter(({ id }) => id !== 'job' && id !== 'worker');
+    return [...counted.flatMap(({ singular: one }) => [`a ${one}`, `no ${one}`]), ...wholeClaims, ...happenings];
   }
   if (/^\s*(when|\d\S* ?m?s after) [^:]*$/.test(line))
     return happenings.map((happening) => `${happening}: kill ${happening.split(' ')[0]}`);

@@ -1,9 +1,8 @@
 import { run, type TextRun } from '../../../core/language/index.ts';
 import type { Counter } from '../../../core/language/parse/events.ts';
-import { inWords } from '../../../core/language/suggest/rewrite/scene.ts';
 import { isHarm, remediesFor, withSentence } from '../../../core/language/judge/remedies.ts';
 import type { Script } from '../../../core/language/parse/script.ts';
-import { tokensOf } from '../../../core/language/parse/tokens.ts';
+import { formatTime, tokenize } from '../../../core/language/parse/tokens.ts';
 
 /** Another text, in which what was wrong is right. */
 export interface Cure {
@@ -32,7 +31,7 @@ function preventions(text: string, { script, judged = [] }: TextRun): Cure[] {
   const lines = text.split('\n');
   // What was expected to go wrong is now expected not to.
   for (const { line, text: said, claim } of harms) {
-    const { id, one } = (claim as { thing: Counter }).thing;
+    const { id, singular: one } = (claim as { counter: Counter }).counter;
     lines[line - 1] = lines[line - 1]!.replace(said, id === 'charge' ? 'expect 1 charge' : `expect no ${one}`);
   }
   const expected = lines.join('\n');
@@ -57,7 +56,7 @@ function inOrder(lines: readonly string[], { declarations }: Script): string {
 /** Who expects two holders may think of one who only believes it. */
 function rivals(text: string, { script, judged = [] }: TextRun): Cure[] {
   return script.expects.flatMap(({ line, text: said, claim }, at) => {
-    const rival = 'thing' in claim && judged[at]?.isClose ? claim.thing.one : '';
+    const rival = 'counter' in claim && judged[at]?.isClose ? claim.counter.singular : '';
     if (rival !== 'holder' && rival !== 'leader') return [];
     const lines = text.split('\n');
     lines[line - 1] = lines[line - 1]!.replace(said, `expect a false ${rival}`);
@@ -74,7 +73,7 @@ function otherNumbers(text: string, { script, judged = [] }: TextRun): Cure[] {
   if (!breaker || !action || judged.every(({ holds }) => holds)) return [];
   const lines = text.split('\n');
   const before = lines[breaker.line - 1]!;
-  const tokens = tokensOf(before);
+  const tokens = tokenize(before);
   const withOther = (kind: string, value: number, other: number, put: string, says: string): Cure[] => {
     const token = tokens.findLast((token) => token.kind === kind && token.value === value);
     if (!token || other < 1) return [];
@@ -85,7 +84,9 @@ function otherNumbers(text: string, { script, judged = [] }: TextRun): Cure[] {
   const times = [1 / 2, 2, 1 / 3, 3, 1 / 6, 6].map(seconds).filter((ms) => ms !== action.forMs);
   const counts = action.does === 'open' ? [2, 4, 10, 40].map((factor) => factor * action.failures) : [];
   return [
-    ...[...new Set(times)].flatMap((ms) => withOther('time', action.forMs, ms, inWords(ms), `for ${inWords(ms)}`)),
+    ...[...new Set(times)].flatMap((ms) =>
+      withOther('time', action.forMs, ms, formatTime(ms), `for ${formatTime(ms)}`),
+    ),
     ...counts.flatMap((n) =>
       withOther('number', 'failures' in action ? action.failures : 0, n, String(n), `after ${n} failures`),
     ),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { beginnings } from '../../../lessons/extras/example-texts.ts';
+import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
 import { answerText } from './answer.ts';
 import { firstAnswer } from './first-answer.ts';
 
@@ -9,9 +9,12 @@ const others = [
   'ana and bo take /lock with a TTL of 10 s, work 15 s, write the order',
 ];
 
-test.each([...beginnings.map(({ text }) => text), ...others])('the first answer is the whole one: %j', async (text) => {
-  expect(await firstAnswer(text)).toEqual(answerText(text).answer);
-});
+test.each([...exampleTexts.map(({ text }) => text), ...others])(
+  'the first answer is the whole one: %j',
+  async (text) => {
+    expect(await firstAnswer(text)).toEqual(answerText(text).answer);
+  },
+);
 
 test.each(['ana and bo tke /lock', 'ana takes /lock\nana pays the bank', 'expect a rainy day', ''])(
   'a text with mistakes waits for the corrections: %j',

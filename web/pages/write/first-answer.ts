@@ -1,5 +1,5 @@
 import { companyOf, runKindOf, type RunKind, type StageOf } from '../../../core/language/build/participants.ts';
-import { perform, type TextRun } from '../../../core/language/run.ts';
+import { runScript, type TextRun } from '../../../core/language/run.ts';
 import { readPlain } from '../../../core/language/parse/parse-text.ts';
 import { settle } from '../../../core/language/build/validate.ts';
 import { verdictOf } from '../../../core/language/judge/verdict.ts';
@@ -27,7 +27,7 @@ export async function firstAnswer(text: string): Promise<TextAnswer | undefined>
   const company = script && companyOf(script);
   if (!company?.parts.length) return undefined;
   const { setup, diagnostics } = settle(script!, await stages[runKindOf(company)]());
-  return setup && diagnostics.length === 0 ? answerOf(text, perform(script!, setup)) : undefined;
+  return setup && diagnostics.length === 0 ? answerOf(text, runScript(script!, setup)) : undefined;
 }
 
 /** What the page shows of a run. */

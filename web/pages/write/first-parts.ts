@@ -1,6 +1,6 @@
 import { render } from 'svelte/server';
 import { svgContent, escaped } from '../../../core/frame/figure/svg.ts';
-import { beginnings } from '../../../lessons/extras/example-texts.ts';
+import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
 import { type TextAnswer, answerText } from './answer.ts';
 import WritePage from './WritePage.svelte';
 
@@ -9,7 +9,7 @@ const rooms = { wide: { width: 614, height: 716 }, small: { width: 328, height: 
 
 /** @returns the page as it opens, with the first example, as HTML; and its answer as data. */
 export function firstParts(): { first: string; answer: string } {
-  const { text } = beginnings[0]!;
+  const { text } = exampleTexts[0]!;
   const { answer: first, more } = answerText(text);
   const answer = Object.assign({}, first, ...more) as TextAnswer;
   const figure = answer.figure!;

@@ -1,5 +1,5 @@
 import { mount } from 'svelte';
-import { beginnings } from '../../../lessons/extras/example-texts.ts';
+import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
 import { textIn } from '../../address/written.ts';
 import { readStored } from '../../storage/kept.ts';
 import type { TextAnswer } from './answer.ts';
@@ -12,7 +12,7 @@ if (!target) throw new Error('write.html has no #app');
 // The built page has a field already, and someone may have started typing.
 const field = target.querySelector<HTMLElement>('[contenteditable]');
 const caret = field && caretIn(field);
-const opened = field ? fieldText(field) : (textIn(location.hash) ?? readStored('written') ?? beginnings[0]!.text);
+const opened = field ? fieldText(field) : (textIn(location.hash) ?? readStored('written') ?? exampleTexts[0]!.text);
 const first = data?.textContent.trim().startsWith('{"') ? (JSON.parse(data.textContent) as TextAnswer) : undefined;
 // Nothing is painted in between, and what comes stands where this stood.
 target.replaceChildren();

@@ -28,7 +28,7 @@ export function sayingOf({
   const [first, ...others] = diagnostics;
   // What the corrections leave out, add or had to reckon.
   const notes = diagnostics.flatMap(({ note }) => (note === undefined ? [] : [` ${note}.`])).join('');
-  if (first?.isAll && meant !== undefined) {
+  if (first?.replacesText && meant !== undefined) {
     const offer = { label: 'Use these sentences', text: meant };
     return { is: 'mistaken', says: `Was it like this?${notes}`, offer, sentences: meant };
   }

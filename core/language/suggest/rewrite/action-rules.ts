@@ -1,3 +1,4 @@
+import { formatTime } from '../../parse/tokens.ts';
 import {
   each,
   requestsPattern,
@@ -11,7 +12,7 @@ import {
   numberValue,
   type RewriteRule,
 } from './rule.ts';
-import { inWords, path, time } from './scene.ts';
+import { path, time } from './scene.ts';
 
 /**
  * What somebody does, as others say it. `S` stands for the ending of a verb after one name. Each rule keeps the meaning, and all that
@@ -120,7 +121,7 @@ export const actionRules: readonly RewriteRule[] = [
   ],
   [
     i(String.raw`,? (?:and )?(?:with (?:an? )?|has (?:an? )?)?(?:px|pexpire) (\d+)\b`),
-    ([, ms]) => `, ttl ${inWords(Number(ms))}`,
+    ([, ms]) => `, ttl ${formatTime(Number(ms))}`,
   ],
   [
     i(

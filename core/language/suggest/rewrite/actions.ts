@@ -1,13 +1,14 @@
+import { formatList } from '../../../text/sentence.ts';
 import { actionForms } from '../../parse/actions.ts';
 import { isVerb, withoutArticles } from '../../parse/form.ts';
 import { isWork } from '../../parse/parse-text.ts';
-import { tokensOf } from '../../parse/tokens.ts';
+import { tokenize } from '../../parse/tokens.ts';
 import { faultInOurWords } from './faults.ts';
 import { settingInOurWords } from './settings.ts';
 import { actionRules } from './action-rules.ts';
 import type { RewriteRule } from './rule.ts';
 import { wholeRules } from './thing-rules.ts';
-import { listed, time, type Rewrite, type ScriptContext } from './scene.ts';
+import { time, type Rewrite, type ScriptContext } from './scene.ts';
 
 /** Who does it. What they are called is never read as something that they do: `store pays visa`. */
 const subject =
@@ -23,7 +24,7 @@ export function actionsInOurWords(sentence: string, scene: ScriptContext): Rewri
     /^(\d\S* ?\w*:\s+)(.*)$/.exec(begunAt(sentence.replace(startsAt, '$2: $1 '))) ?? [];
   let text = rest.replace(
     /^(?:both|all(?: of them)?|everyone|everybody|they|each(?: of them)?)(?= )/i,
-    () => listed(scene.names) || 'both',
+    () => formatList(scene.names) || 'both',
   );
   const tells: string[] = [];
   const told = (part: string, all: readonly RewriteRule[]) =>
@@ -74,7 +75,7 @@ function begunAt(sentence: string): string {
 
 /** Puts in the endings that verbs have after the names before them. */
 function conjugated(text: string): string {
-  const tokens = withoutArticles(tokensOf(text));
+  const tokens = withoutArticles(tokenize(text));
   const isOne =
     tokens[0]?.kind === 'path' ||
     (tokens[0]?.kind === 'word' && ![',', 'and', '&', '+'].includes(tokens[1]?.text ?? ''));
@@ -98,5 +99,5 @@ function apart(text: string, scene: ScriptContext): { kept: string; settings: st
   };
 }
 
-const verbs = actionForms.map(({ says }) => says.split(' ')[0]!);
+const verbs = actionForms.map(({ pattern: says }) => says.split(' ')[0]!);
 const isAction = (clause: string) => verbs.some((verb) => isVerb(clause.split(' ')[0]!.toLowerCase(), verb));

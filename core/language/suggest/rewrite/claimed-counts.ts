@@ -1,4 +1,4 @@
-import { tokensOf } from '../../parse/tokens.ts';
+import { tokenize } from '../../parse/tokens.ts';
 import { type Rewrite, type ScriptContext } from './scene.ts';
 
 /** What is counted as others say it, and in our words. A rule that gives nothing leaves it to the next. */
@@ -18,7 +18,7 @@ const atOnce = String.raw`(?: (?:${together}|ever|holds? the lock|hold it|leads?
 const isDenied = /\b(?:never|not|no|don't|doesn't|isn't|aren't|can't|cannot|won't)\b/i;
 
 const rivalOf = ({ about }: ScriptContext) => (about === 'stand' ? 'false leader' : 'false holder');
-const valueOf = (word: string) => tokensOf(word)[0]!.value || 1;
+const valueOf = (word: string) => tokenize(word)[0]!.value || 1;
 
 const isOfHolding = /\b(?:hold\w*|has|have|own\w*|locks?|permits?|split|brain|think\w*|believe\w*)\b/i;
 
@@ -110,7 +110,7 @@ function times(counter: string, isNot: boolean, how = '', word = ''): Rewrite {
 
 /** A waiter also writes once the lock is free, with or without a fault. */
 function writes({ text, tells: told }: Rewrite, { about, names, faults }: ScriptContext): Rewrite {
-  const { value = 0 } = tokensOf(text).find(({ kind }) => kind === 'number') ?? {};
+  const { value = 0 } = tokenize(text).find(({ kind }) => kind === 'number') ?? {};
   const isAlways = about === 'take' && faults > 0 && value > 1 && value === names.length && !/^at/.test(text);
   return {
     text,

@@ -1,11 +1,11 @@
-import { inWords, time, type Rewrite, type ScriptContext } from './scene.ts';
+import { time, type Rewrite, type ScriptContext } from './scene.ts';
 import { rewriteCount } from './claimed-counts.ts';
 import { eventFor } from './events.ts';
 import { questionInOurWords } from './questions.ts';
 import { subjectIn } from './subjects.ts';
 import { waitInOurWords } from './waits.ts';
 import { inPlural, isPlural } from '../../parse/form.ts';
-import { tokensOf } from '../../parse/tokens.ts';
+import { formatTime, tokenize } from '../../parse/tokens.ts';
 
 const leads =
   /^(?:and |then |so )*(?:i |we |you )?(?:expect(?:s|ed|ing)?|assert|assume|ensure|verify|claim|check|test|prove|make sure)\b:?(?: that| to see| there(?:'s| is| are| will be| should be))?\s+/i;
@@ -19,7 +19,7 @@ const firstTime = new RegExp(`^(at|after|before|by|within) (${time}),? (.+)$`, '
 export function claimInOurWords(sentence: string, scene: ScriptContext): Rewrite | undefined {
   const said = anyClaimInOurWords(sentence, scene);
   // Calls are counted where they end, so their number says nothing of a layer on the way.
-  const isOfLayer = tokensOf(sentence).some(({ text }) => scene.layers?.includes(text));
+  const isOfLayer = tokenize(sentence).some(({ text }) => scene.layers?.includes(text));
   return isOfLayer && /\bcalls?\b/.test(said?.text ?? '') ? undefined : said;
 }
 
@@ -213,7 +213,7 @@ function soonInOurWords(claim: string, { faultMs, overMs }: ScriptContext): Rewr
   const tells: string[] = [];
   const woken = /,? (?:when|once|after) (?:s?he|it|they) (?:wakes?(?: up)?|is back|comes? back|recovers?|returns?)$/i;
   if (overMs !== undefined && woken.test(claim))
-    return { text: claim.replace(woken, ` at ${inWords(overMs)}`), tells: [`That is at ${inWords(overMs)}`] };
+    return { text: claim.replace(woken, ` at ${formatTime(overMs)}`), tells: [`That is at ${formatTime(overMs)}`] };
   const text = claim.replace(
     /,? (?:as soon as|right after|directly after|immediately after|straight after|just after) (.+)$/i,
     (all, what: string) => {
@@ -223,8 +223,8 @@ function soonInOurWords(claim: string, { faultMs, overMs }: ScriptContext): Rewr
       );
       const atMs = isOver ? overMs : isFault ? faultMs : undefined;
       if (atMs === undefined) return all;
-      tells.push(`That is at ${inWords(atMs)}, and ${inWords(atMs + 1000)} is a second later`);
-      return ` before ${inWords(atMs + 1000)}`;
+      tells.push(`That is at ${formatTime(atMs)}, and ${formatTime(atMs + 1000)} is a second later`);
+      return ` before ${formatTime(atMs + 1000)}`;
     },
   );
   return { text, tells };
@@ -242,9 +242,9 @@ function withinOf(who: string, does: string, limit: string, scene: ScriptContext
         (does === 'is listed' || (struck === names[0] && /^(?:leads|holds(?!.* again).*)$/.test(does)));
   if (wasSo || (faults > 1 && /^somebody$|breaker$/i.test(who))) return undefined;
   const next = who === 'somebody' && struck === names[0] && /^(?:leads|holds)/.test(does) ? names[1] : undefined;
-  const endMs = faultMs + tokensOf(limit)[0]!.value;
+  const endMs = faultMs + tokenize(limit)[0]!.value;
   const tells = [
-    `Times count from the beginning of the run: ${limit} after what happens at ${inWords(faultMs)} is ${inWords(endMs)}`,
+    `Times count from the beginning of the run: ${limit} after what happens at ${formatTime(faultMs)} is ${formatTime(endMs)}`,
   ];
-  return { text: `${sentenceOf(next ?? who, does)} before ${inWords(endMs)}`, tells };
+  return { text: `${sentenceOf(next ?? who, does)} before ${formatTime(endMs)}`, tells };
 }

@@ -1,5 +1,5 @@
 import { subjectsOf } from '../../parse/parse-line.ts';
-import { tokensOf } from '../../parse/tokens.ts';
+import { tokenize } from '../../parse/tokens.ts';
 import type { Rewrite, ScriptContext } from './scene.ts';
 
 /** `the stock is 10`, and `till-1 and till-2 read the stock, write the stock minus 1`: @returns 8. */
@@ -10,8 +10,8 @@ export function countedIn(sentences: readonly string[]): number | undefined {
   const changes = sentences.flatMap((sentence) => {
     const [, sign = '', by] = /\bwrites? (?:the )?[\w-]+,? (\+|-|−|plus|minus) ?(\d+|one)$/i.exec(sentence) ?? [];
     if (by === undefined) return [];
-    const { subjects } = subjectsOf(tokensOf(sentence));
-    return [(/\+|plus/i.test(sign) ? 1 : -1) * tokensOf(by)[0]!.value * subjects.length];
+    const { subjects } = subjectsOf(tokenize(sentence));
+    return [(/\+|plus/i.test(sign) ? 1 : -1) * tokenize(by)[0]!.value * subjects.length];
   });
   return start.length === 1 && changes.length > 0 ? changes.reduce((sum, by) => sum + by, Number(start[0])) : undefined;
 }

@@ -1,7 +1,8 @@
+import { formatList } from '../../../text/sentence.ts';
 import type { FaultSentence } from '../../parse/faults.ts';
-import { tokensOf, type Token } from '../../parse/tokens.ts';
+import { formatTime, tokenize, type Token } from '../../parse/tokens.ts';
 import { eventFor } from './events.ts';
-import { inWords, listed, type Rewrite, type ScriptContext } from './scene.ts';
+import { type Rewrite, type ScriptContext } from './scene.ts';
 import { leaderAt } from './leaders.ts';
 import { lossInOurWords } from './losses.ts';
 import { placedIn } from './places.ts';
@@ -99,7 +100,7 @@ export function faultInOurWords(sentence: string, scene: ScriptContext): Rewrite
   const told = [...placed.tells, ...whole.tells];
   let text = withServers(timed(whole.text.toLowerCase()), scene, told);
   for (const [phrase, word] of phrases) text = text.replace(phrase, word);
-  const tokens = tokensOf(text).filter((token) => token.text !== ':' && token.text !== ',');
+  const tokens = tokenize(text).filter((token) => token.text !== ':' && token.text !== ',');
   const found = new Set<FaultSentence['type']>();
   const targets: string[] = [];
   for (const { kind, text: word } of tokens) {
@@ -125,9 +126,10 @@ export function faultInOurWords(sentence: string, scene: ScriptContext): Rewrite
   const when = timesIn(tokens);
   if (!when) return undefined;
   const { atMs, forMs } = when;
-  if (when.untilMs !== undefined) told.push(`From ${inWords(atMs!)} to ${inWords(when.untilMs)} is ${inWords(forMs!)}`);
-  const lasts = forMs !== undefined && type !== 'expire' ? ` for ${inWords(forMs)}` : '';
-  const does = `${type} ${listed([...new Set(targets)])}${lasts}`;
+  if (when.untilMs !== undefined)
+    told.push(`From ${formatTime(atMs!)} to ${formatTime(when.untilMs)} is ${formatTime(forMs!)}`);
+  const lasts = forMs !== undefined && type !== 'expire' ? ` for ${formatTime(forMs)}` : '';
+  const does = `${type} ${formatList([...new Set(targets)])}${lasts}`;
   const returns = tokens.some((token) => isEnd.test(token.text));
   const example =
     lasts !== ''
@@ -139,7 +141,7 @@ export function faultInOurWords(sentence: string, scene: ScriptContext): Rewrite
           : '';
   const [code] = /\b5\d\d\b/.exec(rest) ?? [];
   if (code !== undefined) told.push(`${code} means that it fails`);
-  const start = moment !== '' ? `${moment}: ` : `${inWords(atMs ?? (isState.test(rest) ? 0 : 2000))}: `;
+  const start = moment !== '' ? `${moment}: ` : `${formatTime(atMs ?? (isState.test(rest) ? 0 : 2000))}: `;
   if (atMs === undefined && isState.test(rest)) told.push('What is so from the beginning is so from 0 s on');
   return { text: `${start}${does}${example}`, tells: told };
 }
@@ -230,13 +232,13 @@ function divided(told: string, scene: ScriptContext): Rewrite {
   const [all, first = '', second = ''] =
     /\bpartitions? (?:between )?(.+?) (?:from|and|vs\.?|\|) (.+?)(?= for \d|$)/i.exec(sentence) ?? [];
   const named = (text: string) =>
-    tokensOf(text).flatMap((token) => (scene.names.includes(token.text) ? [token.text] : []));
+    tokenize(text).flatMap((token) => (scene.names.includes(token.text) ? [token.text] : []));
   const isSplit = /\bfrom\b|\|/.test(all ?? '');
   const [one, other] = isSplit ? [named(first), named(second)] : [[], []];
   if (!all || one.length === 0 || other.length === 0) return { text: sentence, tells: [] };
   const cut = one.length <= other.length ? one : other;
   const tells = [
-    `Clients talk to ${scene.service ?? 'ZooKeeper'} alone, and not to each other: this cuts off ${listed(cut)}, and ${listed(cut === one ? other : one)} can reach it`,
+    `Clients talk to ${scene.service ?? 'ZooKeeper'} alone, and not to each other: this cuts off ${formatList(cut)}, and ${formatList(cut === one ? other : one)} can reach it`,
   ];
-  return { text: sentence.replace(all, `partition ${listed(cut)}`), tells };
+  return { text: sentence.replace(all, `partition ${formatList(cut)}`), tells };
 }

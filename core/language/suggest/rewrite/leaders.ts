@@ -13,7 +13,7 @@ export function leaderAt(atMs: number | undefined, scene: ScriptContext): string
   if (atMs === undefined) return faults > 1 ? undefined : names[0];
   if (atMs >= stepDownMs) return undefined;
   const deposed: string[] = [];
-  for (const { when, strike } of planned) {
+  for (const { when, fault: strike } of planned) {
     if (!('atMs' in when)) return undefined;
     if (when.atMs >= atMs) continue;
     const { type, targets, forMs = Infinity } = strike;

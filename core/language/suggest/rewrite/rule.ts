@@ -1,5 +1,5 @@
-import { tokensOf } from '../../parse/tokens.ts';
-import { inWords, type ScriptContext } from './scene.ts';
+import { formatTime, tokenize } from '../../parse/tokens.ts';
+import { type ScriptContext } from './scene.ts';
 
 export type RewriteRule = readonly [
   words: RegExp,
@@ -21,12 +21,12 @@ export function pathTold([all]: readonly string[]): string | undefined {
 const tries = (number: number) => `tryS ${number} time${number === 1 ? '' : 's'}`;
 export const triesTold = ([, n]: readonly string[]) =>
   `One try and ${numberValue(n!)} more are ${numberValue(n!) + 1} tries`;
-export const numberValue = (number: string) => tokensOf(number)[0]!.value;
+export const numberValue = (number: string) => tokenize(number)[0]!.value;
 export const retriesAsTries = (number: string) => tries(numberValue(number) + 1);
 
 export function rateOf(number: string, unit: string): string {
   const value = numberValue(number);
-  return unit.startsWith('m') ? `every ${inWords(Math.round(60_000 / value))}` : `${value} times a second`;
+  return unit.startsWith('m') ? `every ${formatTime(Math.round(60_000 / value))}` : `${value} times a second`;
 }
 
 /** A lock is written as a path: a key of Redis may look otherwise. */

@@ -39,7 +39,7 @@ export interface ScriptContext {
   struck?: string;
   faults: number;
   /** The faults, as far as they are understood. */
-  planned?: readonly Pick<ScheduledFault, 'when' | 'strike'>[];
+  planned?: readonly Pick<ScheduledFault, 'when' | 'fault'>[];
   sessionMs?: number;
   /** When the first leader steps down, at the earliest. */
   stepDownMs?: number;
@@ -85,17 +85,6 @@ export function sceneOf(
 }
 
 const firsts: readonly Action['does'][] = ['take', 'stand', 'register', 'call', 'pay'];
-
-/** `ana`, `ana and bo`, `ana, bo and cy`. */
-export function listed(names: readonly string[]): string {
-  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
-}
-
-/** `20 s`, `500 ms`, `2 min`. */
-export function inWords(ms: number): string {
-  if (ms >= 60_000 && ms % 60_000 === 0) return `${ms / 60_000} min`;
-  return ms >= 1000 || ms === 0 ? `${ms / 1000} s` : `${ms} ms`;
-}
 
 /** Pieces of patterns. */
 export const time = String.raw`(?:\d+(?:[.,]\d+)?|an?|one|two|three|five|ten) ?-?(?:ms|msecs?|millis|milliseconds?|s|secs?|seconds?|m|mins?|minutes?|h|hrs?|hours?)\b(?!-)`;

@@ -1,5 +1,6 @@
-import { tokensOf } from '../../parse/tokens.ts';
-import { listed, type ScriptContext } from './scene.ts';
+import { formatList } from '../../../text/sentence.ts';
+import { tokenize } from '../../parse/tokens.ts';
+import { type ScriptContext } from './scene.ts';
 
 /** `zookeeper node 2` is server-2, and `2 zookeeper nodes` are server-1 and server-2. */
 export function withServers(
@@ -10,11 +11,11 @@ export function withServers(
   const [others, more = ''] =
     /\b(?:(\d|one|two) (?:more|other|further)|another) (?:zookeeper |zk )?(?:servers?|nodes?)\b/.exec(text) ?? [];
   if (others !== undefined && struck > 0) {
-    const count = more === '' ? 1 : tokensOf(more)[0]!.value;
+    const count = more === '' ? 1 : tokenize(more)[0]!.value;
     if (struck + count > servers) return text;
     const names = Array.from({ length: count }, (_, at) => `server-${struck + at + 1}`);
-    told.push(`Servers have names: ${count} more ${count === 1 ? 'is' : 'are'} ${listed(names)}`);
-    return text.replace(others, listed(names));
+    told.push(`Servers have names: ${count} more ${count === 1 ? 'is' : 'are'} ${formatList(names)}`);
+    return text.replace(others, formatList(names));
   }
   // Those who stand for leader may be nodes, too.
   const own = about === 'stand' || known.some((name) => name.startsWith('node')) ? 'servers?' : 'servers?|nodes?';
@@ -23,10 +24,10 @@ export function withServers(
   );
   const [several, number] = /\b(?:all|whole)\b/.test(text) ? [] : (some.exec(text) ?? []);
   if (several !== undefined) {
-    const count = tokensOf(number!)[0]!.value;
+    const count = tokenize(number!)[0]!.value;
     const names = Array.from({ length: Math.min(5, count) }, (_, at) => `server-${at + 1}`);
-    told.push(`Servers have names: ${count} of them are ${listed(names)}`);
-    return text.replace(several, listed(names));
+    told.push(`Servers have names: ${count} of them are ${formatList(names)}`);
+    return text.replace(several, formatList(names));
   }
   const node =
     servers > 1

@@ -1,5 +1,5 @@
 import { meant } from '../../parse/nearest.ts';
-import { placeCalled, placeOfClient, placeWords } from '../../parse/services.ts';
+import { hostNamed, hostOfClient, hostWords } from '../../parse/services.ts';
 import type { Rewrite, ScriptContext } from './scene.ts';
 
 const time = String.raw`\d+(?:\.\d+)? ?[a-z]+`;
@@ -32,7 +32,7 @@ export function placeApart(sentence: string): { rest: string; on: string } | und
       .replace(all, '')
       .replace(/^\W+/, '')
       .replace(/^(?!expect)([^:]*) lead(s?)(?=,|$)/i, '$1 stand$2 for leader');
-  return rest ? { rest, on: `on ${placeCalled(first ?? second)}` } : undefined;
+  return rest ? { rest, on: `on ${hostNamed(first ?? second)}` } : undefined;
 }
 
 function placeIn(sentence: string): string | undefined {
@@ -41,10 +41,10 @@ function placeIn(sentence: string): string | undefined {
       sentence,
     ) ?? [];
   const word = written.toLowerCase();
-  const place = placeCalled(/^on $/i.test(how) ? meant(word, placeWords) : word);
-  if (/client/i.test(how) && placeOfClient(word)) return undefined;
+  const place = hostNamed(/^on $/i.test(how) ? meant(word, hostWords) : word);
+  if (/client/i.test(how) && hostOfClient(word)) return undefined;
   if (place) return `on ${place}`;
-  return (placeOfClient(word) ?? 'ZooKeeper') === 'ZooKeeper' ? undefined : `client ${word}`;
+  return (hostOfClient(word) ?? 'ZooKeeper') === 'ZooKeeper' ? undefined : `client ${word}`;
 }
 
 function faultIn(sentence: string, { service, names }: ScriptContext): string | undefined {

@@ -1,5 +1,6 @@
-import { inWords, listed, type Rewrite, type ScriptContext } from './scene.ts';
-import { tokensOf } from '../../parse/tokens.ts';
+import { formatList } from '../../../text/sentence.ts';
+import { type Rewrite, type ScriptContext } from './scene.ts';
+import { formatTime, tokenize } from '../../parse/tokens.ts';
 
 const amount = String.raw`\s*(?:[:=]|is|of|to|at|=>)?\s*(\d+(?:[.,]\d+)?)\s*([a-zµ]*)`;
 
@@ -30,7 +31,7 @@ export function settingInOurWords(sentence: string, { about, names, service }: S
   const [, deadline] = /^renew[ _-]?deadline(?:seconds)?\s*[:=]?\s*(\d+)/i.exec(sentence) ?? [];
   if (deadline !== undefined && about === 'stand')
     return {
-      text: `${listed(names)} ${names.length > 1 ? 'stop' : 'stops'} when disconnected`,
+      text: `${formatList(names)} ${names.length > 1 ? 'stop' : 'stops'} when disconnected`,
       tells: [
         `A renew deadline can’t be set: whoever is disconnected stops after two thirds of the session timeout, and not after ${deadline} s`,
       ],
@@ -46,9 +47,9 @@ export function settingInOurWords(sentence: string, { about, names, service }: S
     if (number === undefined) continue;
     // A plain number of a thousand or more is in milliseconds wherever it stands.
     const plain = Number(number) >= 1000 ? 'ms' : unit;
-    const [time] = tokensOf(`${number} ${own === '' ? plain : own}`);
+    const [time] = tokenize(`${number} ${own === '' ? plain : own}`);
     return time?.kind === 'time'
-      ? { text: `${service ? 'ttl' : 'session timeout'} ${inWords(time.value)}`, tells: [] }
+      ? { text: `${service ? 'ttl' : 'session timeout'} ${formatTime(time.value)}`, tells: [] }
       : undefined;
   }
   const [, delay] =
@@ -71,7 +72,7 @@ export function settingInOurWords(sentence: string, { about, names, service }: S
       sentence,
     ) ?? [];
   const size = own ?? (/zookeeper|zk|ensemble/i.test(sentence) ? servers : undefined);
-  if (size !== undefined) return { text: `${tokensOf(size)[0]!.value} servers`, tells: [] };
+  if (size !== undefined) return { text: `${tokenize(size)[0]!.value} servers`, tells: [] };
   const [, client] =
     /^(?:with |using |via |through |they use |both use |use |uses )+(?:the )?(?:apache )?(kazoo|curator)(?: client| recipes?| library)?$/i.exec(
       sentence,

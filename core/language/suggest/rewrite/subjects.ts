@@ -1,4 +1,4 @@
-import { tokensOf } from '../../parse/tokens.ts';
+import { tokenize } from '../../parse/tokens.ts';
 import { eventFor } from './events.ts';
 import type { Rewrite, ScriptContext } from './scene.ts';
 
@@ -76,7 +76,7 @@ export function subjectIn(event: string, scene: ScriptContext): Subject | undefi
     ) ?? [];
   const all = count === '' ? undefined : verbIn(ofAll, 'everybody', scene);
   if (all === undefined) return undefined;
-  const number = tokensOf(count).find(({ kind }) => kind === 'number')?.value;
+  const number = tokenize(count).find(({ kind }) => kind === 'number')?.value;
   const isExact = /^(?:only|exactly|just|\d|one|two|three|four|five)/i.test(count) && number !== members.length;
   const isPart = isExact || /^at /i.test(count);
   // `both`, of three

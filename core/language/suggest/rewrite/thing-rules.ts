@@ -1,6 +1,7 @@
+import { formatList } from '../../../text/sentence.ts';
 import { isWork } from '../../parse/parse-text.ts';
 import { countPattern, i, numberValue, begins, type RewriteRule } from './rule.ts';
-import { listed, path, time } from './scene.ts';
+import { path, time } from './scene.ts';
 
 /** About a thing, or with a mark in the place of the verb. */
 export const wholeRules: readonly RewriteRule[] = [
@@ -20,7 +21,7 @@ export const wholeRules: readonly RewriteRule[] = [
         { length: Math.max(0, Math.min(60, count)) },
         (_, at) => `${name}${dash}${Number(first) + at}`,
       );
-      return names.length > 1 ? `${listed(names)} ` : all!;
+      return names.length > 1 ? `${formatList(names)} ` : all!;
     },
   ],
   // `two workers w1 and w2 take /a`
@@ -41,7 +42,7 @@ export const wholeRules: readonly RewriteRule[] = [
     ([, who]) => `Whoever is named first comes first: ${who}`,
   ],
   // `the job runs for 2 min`
-  [isWork, ([all, forTime], { names, about }) => (about === 'take' ? `${listed(names)} workS ${forTime}` : all!)],
+  [isWork, ([all, forTime], { names, about }) => (about === 'take' ? `${formatList(names)} workS ${forTime}` : all!)],
   // `whoever loses the connection to zookeeper stops writing`
   [
     i(
@@ -50,7 +51,7 @@ export const wholeRules: readonly RewriteRule[] = [
     ([all, what], { names }) =>
       names.length === 0
         ? all!
-        : `${listed(names)} stopS when ${/^(?:session|lock|lease|lead)/i.test(what!) ? 'expired' : 'disconnected'}`,
+        : `${formatList(names)} stopS when ${/^(?:session|lock|lease|lead)/i.test(what!) ? 'expired' : 'disconnected'}`,
   ],
   // `3 client want /a`
   [

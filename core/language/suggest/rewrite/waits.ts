@@ -1,6 +1,7 @@
+import { formatTime } from '../../parse/tokens.ts';
 import { actionOf, partsOf, startsOf } from '../../build/setup.ts';
 import type { Declaration } from '../../parse/script.ts';
-import { inWords, type Rewrite, type ScriptContext } from './scene.ts';
+import { type Rewrite, type ScriptContext } from './scene.ts';
 
 /** Time enough to connect and take a free lock, at the usual network delay. */
 const takingMs = 300;
@@ -30,9 +31,9 @@ export function waitInOurWords(
   const asks = asking[who];
   if (!asks || !/^(?:does not|doesn't|never|won't|not) (?:(?:have|has|needs?) (?:to )?)?(?:wait|block)s?$/.test(how))
     return undefined;
-  const limit = inWords(asks.atMs + takingMs);
+  const limit = formatTime(asks.atMs + takingMs);
   return {
     text: `${who} holds ${paths.length > 1 ? asks.path : 'the lock'} before ${limit}`,
-    tells: [`Without waiting, ${who} starts at ${inWords(asks.atMs)} and has the lock before ${limit}`],
+    tells: [`Without waiting, ${who} starts at ${formatTime(asks.atMs)} and has the lock before ${limit}`],
   };
 }
