@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Ephemeral } from './ephemeral.ts';
 import { readClientLogs } from './client-log/read-client-logs.ts';
-import { lateByLog } from './aftermath.ts';
+import { aftermathFromLog } from './aftermath.ts';
 
 const timeoutMs = 6000;
 /** Held from 10 s on, and lost at 20 s. */
@@ -12,7 +12,7 @@ const lost = {
 };
 
 /** At each second, from 10 s on: w(rote), c(onnected), d(isconnected), e(xpired), x: both at once, r(eleased), or nothing. */
-function late(letters: string, againMs?: number) {
+function aftermath(letters: string, againMs?: number) {
   const lines: Record<string, string[]> = {
     w: ['INFO report writing a line'],
     c: ['INFO kazoo.client Zookeeper connection established, state: CONNECTED'],
@@ -25,23 +25,23 @@ function late(letters: string, againMs?: number) {
     (lines[letter] ?? []).map((line) => `1970-01-01 00:00:${10 + i},000Z ${line}`),
   );
   const [log] = readClientLogs([{ name: 'ana', lines: () => text }], { around: [{ fromMs: 0, toMs: 60_000 }] });
-  const { writes, believesUntilMs, silence, isBlind } = lateByLog(log!, lost, { againMs });
-  return { writes: writes?.length, untilS: believesUntilMs / 1000, stoodStill: silence?.stoodStill, isBlind };
+  const { writes, believesUntilMs, silence, isBlind } = aftermathFromLog(log!, lost, { againMs });
+  return { writes: writes?.length, untilS: believesUntilMs / 1000, wasPaused: silence?.wasPaused, isBlind };
 }
 
 test.each([
   [
     'a process that stood still believes until its last write',
     'cwww........xww',
-    { writes: 2, untilS: 24, stoodStill: true },
+    { writes: 2, untilS: 24, wasPaused: true },
   ],
   [
     'without a write, it believes until it learns of the loss',
     'cwww........x..',
-    { writes: 0, untilS: 22, stoodStill: true },
+    { writes: 0, untilS: 22, wasPaused: true },
   ],
   ['a running one that lost its connection believes nothing any more', 'cwww....d.....e', { writes: 0, untilS: 20 }],
-  ['what it writes after a release is other work', 'cwwwwwwwwwwwrww', { writes: 1, untilS: 21, stoodStill: undefined }],
+  ['what it writes after a release is other work', 'cwwwwwwwwwwwrww', { writes: 1, untilS: 21, wasPaused: undefined }],
   ['what it writes after it has given up is other work', 'cwwwwwwrwwwwwww', { writes: 0, untilS: 20 }],
   [
     'a log that ends before the loss proves nothing',
@@ -51,22 +51,22 @@ test.each([
   [
     'one that only says that the session is over does not say why',
     'cwww........e',
-    { writes: 0, untilS: 22, stoodStill: false },
+    { writes: 0, untilS: 22, wasPaused: false },
   ],
 ])('%s', (_claim, entries, expected) => {
-  expect(late(entries)).toEqual({ stoodStill: undefined, isBlind: undefined, ...expected });
+  expect(aftermath(entries)).toEqual({ wasPaused: undefined, isBlind: undefined, ...expected });
 });
 
 test('what it writes when it has the lock again is no harm', () => {
-  expect(late('cwwwwwwwwwwwwww', 22_500)).toMatchObject({ writes: 2, untilS: 22 });
+  expect(aftermath('cwwwwwwwwwwwwww', 22_500)).toMatchObject({ writes: 2, untilS: 22 });
 });
 
 test('what it writes while it holds another lock with another session may belong to that', () => {
   const text = ['wrote a', 'wrote b'].map((line, i) => `1970-01-01 00:00:${19 + 2 * i}Z INFO report ${line}`);
   const [log] = readClientLogs([{ name: 'ana', lines: () => text }], { around: [{ fromMs: 0, toMs: 60_000 }] });
-  const { writes, work } = lateByLog(log!, lost, { isBusy: true });
+  const { writes, work } = aftermathFromLog(log!, lost, { isBusy: true });
   expect({ writes, work }).toMatchObject({
     writes: undefined,
-    work: [{ is: 'mayWrite', text: 'INFO report wrote b' }],
+    work: [{ kind: 'mayWrite', text: 'INFO report wrote b' }],
   });
 });

@@ -6,7 +6,7 @@ import { diagnoseLoss } from './client-log/diagnose.ts';
 import { baseName } from '../zk/paths.ts';
 import type { EphemeralHolding } from './incident.ts';
 
-export interface Late {
+export interface Aftermath {
   name: string;
   session: string;
   /** Its writes after the lock was gone; absent if its log says nothing of writes. */
@@ -20,7 +20,7 @@ export interface Late {
   /** Whose clock its writes are dated by; its own unless given. */
   clock?: 'leader';
   /** A long silence in its log, around the time when the session expired. */
-  silence?: { fromMs: number; toMs: number; stoodStill: boolean };
+  silence?: { fromMs: number; toMs: number; wasPaused: boolean };
   /** Whose silence cost the session, by its log. */
   whose?: LossDiagnosis['whose'];
   /** Since when it knew that it may lose it, if that was before it did. */
@@ -34,13 +34,16 @@ export interface Late {
 }
 
 /** What our own client's trace says of its locks. */
-export interface Sureness {
+export interface CertaintyLog {
   name: string;
   /** By the name of a znode, until when the client was sure of the lock that it held with it. */
   sureUntilMs: ReadonlyMap<string, number>;
 }
 
-export function lateByTrace({ name, sureUntilMs }: Sureness, { ephemeral, toMs }: EphemeralHolding): Late | undefined {
+export function aftermathFromTrace(
+  { name, sureUntilMs }: CertaintyLog,
+  { ephemeral, toMs }: EphemeralHolding,
+): Aftermath | undefined {
   const untilMs = sureUntilMs.get(baseName(ephemeral.path));
   return untilMs === undefined
     ? undefined
@@ -58,11 +61,11 @@ export interface Elsewhere {
 /** A log that begins within this time after the loss may be about the same work: it was rotated, or its first lines are missing. */
 const soonMs = 3_600_000;
 
-export function lateByLog(
+export function aftermathFromLog(
   log: ClientLog,
   { ephemeral, fromMs, toMs }: EphemeralHolding,
   { againMs = Infinity, isBusy = false }: Elsewhere = {},
-): Late {
+): Aftermath {
   const { name, covers, silences } = log;
   const { session, timeoutMs = 10_000, path } = ephemeral;
   const { strayMs } = log.clock;
@@ -72,15 +75,17 @@ export function lateByLog(
   const entries = log.entries
     .slice(indexAfter(log.entries, fromMs - 1), indexAfter(log.entries, againMs))
     .filter(isOwn);
-  const releases = entries.filter(({ is, text }) => is === 'released' && mayBeAbout(text, path));
+  const releases = entries.filter(({ kind, text }) => kind === 'released' && mayBeAbout(text, path));
   const releasedMs = releases.find(({ atMs }) => atMs >= toMs)?.atMs ?? Infinity;
   const gaveUpMs = gaveUpIn(entries, { fromMs, toMs }, releases);
   const untilMs = gaveUpMs === undefined ? Math.min(releasedMs, againMs) : toMs;
   const ownUntilMs = isBusy ? toMs : restartIn(log, session, fromMs);
   const after = entries
     .filter(({ atMs }) => atMs > toMs && atMs < untilMs)
-    .map((entry): LogEntry => (entry.is === 'wrote' && entry.atMs > ownUntilMs ? { ...entry, is: 'mayWrite' } : entry));
-  const lastWriteMs = after.findLast(({ is }) => is === 'wrote')?.atMs ?? toMs;
+    .map((entry): LogEntry =>
+      entry.kind === 'wrote' && entry.atMs > ownUntilMs ? { ...entry, kind: 'mayWrite' } : entry,
+    );
+  const lastWriteMs = after.findLast(({ kind }) => kind === 'wrote')?.atMs ?? toMs;
   const [doubted, noticedMs] = newsOf(log.isShared ? entries : log.entries, toMs);
   const covered = covers.find((cover) => cover.fromMs <= toMs && cover.toMs > toMs);
   // If its time zone is a guess, lines from after the loss may be from before it; and those from much later are about other work.
@@ -92,9 +97,9 @@ export function lateByLog(
   return {
     name,
     session,
-    ...(isSeen && workOf(after, { isBusy, speaksOfWrites: log.speaksOfWrites })),
+    ...(isSeen && workOf(after, { isBusy, mentionsWrites: log.mentionsWrites })),
     believesUntilMs: isSeen ? Math.max(lastWriteMs, Math.min(noticedMs, untilMs)) : toMs,
-    ...(silence && { silence: { ...silence, stoodStill: whose === 'client' } }),
+    ...(silence && { silence: { ...silence, wasPaused: whose === 'client' } }),
     ...(whose && { whose }),
     ...(gaveUpMs !== undefined && { gaveUpMs }),
     ...(doubted && { doubtedMs: doubted.atMs }),
@@ -113,11 +118,11 @@ function restartIn({ sessions }: ClientLog, session: string, heldFromMs: number)
 /** What it did after the loss. Without a word on writes, other work may be one. */
 function workOf(
   after: readonly LogEntry[],
-  { isBusy, speaksOfWrites }: { isBusy: boolean; speaksOfWrites: boolean },
-): Pick<Late, 'writes' | 'firstWrite' | 'work'> {
-  const written = after.filter(({ is }) => is === 'wrote');
-  const work = after.filter(({ is }) => is === 'mayWrite' || is === 'refused' || is === 'skipped');
-  const isSilent = work.length > 0 && (isBusy || !speaksOfWrites);
+  { isBusy, mentionsWrites }: { isBusy: boolean; mentionsWrites: boolean },
+): Pick<Aftermath, 'writes' | 'firstWrite' | 'work'> {
+  const written = after.filter(({ kind }) => kind === 'wrote');
+  const work = after.filter(({ kind }) => kind === 'mayWrite' || kind === 'refused' || kind === 'skipped');
+  const isSilent = work.length > 0 && (isBusy || !mentionsWrites);
   return {
     ...(!isSilent && { writes: written.map(({ atMs }) => atMs) }),
     ...(written[0] && { firstWrite: written[0] }),
@@ -138,13 +143,13 @@ function gaveUpIn(
   releases: readonly LogEntry[],
 ): number | undefined {
   const last = releases.findLast(({ atMs }) => atMs > fromMs && atMs < toMs);
-  const isBack = last && entries.some(({ atMs, is }) => is === 'acquired' && atMs >= last.atMs && atMs < toMs);
+  const isBack = last && entries.some(({ atMs, kind }) => kind === 'acquired' && atMs >= last.atMs && atMs < toMs);
   return isBack ? undefined : last?.atMs;
 }
 
 /** @returns what gave it doubts before the loss, and when it learned of it; `lostMs` if it had doubts, or if its log does not say. */
 function newsOf(entries: readonly LogEntry[], lostMs: number): [LogEntry | undefined, number] {
-  const isNews = ({ is }: LogEntry) => is === 'connected' || is === 'disconnected' || is === 'expired';
+  const isNews = ({ kind }: LogEntry) => kind === 'connected' || kind === 'disconnected' || kind === 'expired';
   const nearest = (from: number, step: number) => {
     let at = from;
     while (entries[at] && !isNews(entries[at]!)) at += step;
@@ -152,7 +157,7 @@ function newsOf(entries: readonly LogEntry[], lostMs: number): [LogEntry | undef
   };
   const after = indexAfter(entries, lostMs);
   const last = nearest(after - 1, -1);
-  if (last && last.is !== 'connected' && last.atMs <= lostMs) return [last, lostMs];
+  if (last && last.kind !== 'connected' && last.atMs <= lostMs) return [last, lostMs];
   return [undefined, nearest(after, 1)?.atMs ?? lostMs];
 }
 
@@ -182,7 +187,7 @@ const longPart = 0.5;
 function silenceIn(
   silences: readonly LogInterval[],
   held: LogInterval & { timeoutMs: number },
-  stoodStill: boolean,
+  wasPaused: boolean,
 ): LogInterval | undefined {
   const lengthMs = ({ fromMs, toMs }: LogInterval) => toMs - fromMs;
   const found = silences.find((silence) => {
@@ -192,5 +197,5 @@ function silenceIn(
     );
   });
   const isUsual = found && silences.some((silence) => silence !== found && lengthMs(silence) > lengthMs(found) / 2);
-  return isUsual && !stoodStill ? undefined : found;
+  return isUsual && !wasPaused ? undefined : found;
 }

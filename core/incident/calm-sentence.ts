@@ -1,51 +1,55 @@
 /** What to say of a place where nobody is known to have lost anything. */
 import type { Ephemeral } from './ephemeral.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';
-import { capital } from './names.ts';
-import { wallClockTime, removerOf, type Headline, type NarrationOptions, dayAndTime } from './wording.ts';
+import { capitalizeName } from './names.ts';
+import { wallClockTime, removerOf, type Headline, type NarrationOptions, formatDayAndTime } from './wording.ts';
 import { formatLongDuration } from '../text/duration.ts';
 
-export function calmSentence(incident: Incident, telling: NarrationOptions): Headline {
+export function calmSentence(incident: Incident, options: NarrationOptions): Headline {
   const { purpose, absent, doubtful } = incident;
-  if (purpose === 'list') return calmList(incident, telling);
+  if (purpose === 'list') return calmList(incident, options);
   const maybe = doubtful.at(-1);
-  if (maybe) return perhaps(incident, maybe, telling);
+  if (maybe) return perhaps(incident, maybe, options);
   const idle = absent.findLast((holding) => holding.toMs - holding.fromMs >= noticeableMs);
-  const { text, lesson } = idle ? nobodyThere(incident, idle, telling) : calm(incident, telling);
-  return { text: `${text}${displaced(incident, telling)}`, lesson };
+  const { text, lesson } = idle ? nobodyThere(incident, idle, options) : calm(incident, options);
+  return { text: `${text}${displaced(incident, options)}`, lesson };
 }
 
 /** A waiter whose znode another client has deleted may wait forever. */
-function displaced({ line }: Incident, telling: NarrationOptions): string {
+function displaced({ queue: line }: Incident, options: NarrationOptions): string {
   const one = line.ephemerals.findLast(({ end, heldFromMs }) => end === 'removed' && heldFromMs === undefined);
   if (!one) return '';
-  const who = telling.nameOf(one.session);
-  return ` ${capital(removerOf(one))} deleted the znode with which ${who} was in line, at ${wallClockTime(one.toMs!, telling)}.`;
+  const who = options.nameOf(one.session);
+  return ` ${capitalizeName(removerOf(one))} deleted the znode with which ${who} was in line, at ${wallClockTime(one.toMs!, options)}.`;
 }
 
 const noticeableMs = 1000;
 
-function perhaps({ path, line }: Incident, { ephemeral, toMs }: EphemeralHolding, telling: NarrationOptions): Headline {
-  const who = telling.nameOf(ephemeral.session);
+function perhaps(
+  { path, queue: line }: Incident,
+  { ephemeral, toMs }: EphemeralHolding,
+  options: NarrationOptions,
+): Headline {
+  const who = options.nameOf(ephemeral.session);
   const end = ephemeral.end === 'removed' ? 'znode was deleted by another client' : 'session expired';
   const before = (line.missedAt ?? [0]).includes(0) ? ': they begin too late' : ', which are not complete';
-  const text = `${who}’s ${end} at ${wallClockTime(toMs, telling)} while it was in line for ${path}. Whether it held it is not in these logs${before}.`;
+  const text = `${who}’s ${end} at ${wallClockTime(toMs, options)} while it was in line for ${path}. Whether it held it is not in these logs${before}.`;
   return { text, lesson: 'dead-holder' };
 }
 
-function nobodyThere({ path, holdings }: Incident, idle: EphemeralHolding, telling: NarrationOptions): Headline {
-  const { nameOf } = telling;
+function nobodyThere({ path, holdings }: Incident, idle: EphemeralHolding, options: NarrationOptions): Headline {
+  const { nameOf } = options;
   const next = holdings.find(({ fromMs }) => fromMs >= idle.toMs);
   const passed = next ? `, and ${nameOf(next.ephemeral.session)} got it` : '';
   const text =
     `Nobody had ${path} for ${formatLongDuration(idle.toMs - idle.fromMs)}: ${nameOf(idle.ephemeral.session)} was next in line, but ` +
-    `ZooKeeper had not heard from it since before its turn. At ${wallClockTime(idle.toMs, telling)} its session expired${passed}.`;
+    `ZooKeeper had not heard from it since before its turn. At ${wallClockTime(idle.toMs, options)} its session expired${passed}.`;
   return { text, lesson: 'dead-holder' };
 }
 
-function calmList({ path, line }: Incident, { sinceMs }: NarrationOptions): Headline {
+function calmList({ path, queue: line }: Incident, { sinceMs }: NarrationOptions): Headline {
   const isKnown = line.isWhole && !line.ephemerals.some(({ end }) => end === 'unseen');
-  const since = sinceMs === undefined ? '' : ` after ${dayAndTime(sinceMs)}`;
+  const since = sinceMs === undefined ? '' : ` after ${formatDayAndTime(sinceMs)}`;
   return {
     text: `${isKnown ? 'No' : 'As far as these logs tell, no'} session in ${path} expired${since}.`,
     lesson: 'registration',
@@ -53,56 +57,56 @@ function calmList({ path, line }: Incident, { sinceMs }: NarrationOptions): Head
 }
 
 /** Nobody is known to have lost it. */
-function calm(incident: Incident, telling: NarrationOptions): Headline {
-  const { path, purpose, holdings, line, losses } = incident;
-  const { nameOf, sinceMs } = telling;
+function calm(incident: Incident, options: NarrationOptions): Headline {
+  const { path, purpose, holdings, queue: line, losses } = incident;
+  const { nameOf, sinceMs } = options;
   const lesson = purpose === 'election' ? 'leader-election' : 'lock-recipe';
   const last = holdings.at(-1);
   const isKnown = line.isWhole && !line.ephemerals.some(({ end }) => end === 'unseen');
   const nobody = isKnown ? 'Nobody' : 'As far as these logs tell, nobody';
   if (!last) return { text: `${nobody} got ${path}.`, lesson };
-  if (last.toMs === Infinity) return stillHeld(incident, last, telling, lesson);
+  if (last.toMs === Infinity) return stillHeld(incident, last, options, lesson);
   const unseen = holdings.findLast(({ ephemeral }) => ephemeral.end === 'unseen');
   if (unseen) {
     const who = nameOf(unseen.ephemeral.session);
-    const text = `${who} held ${path} at ${wallClockTime(unseen.toMs, telling)}. Whether it lost or released it after that is not in these logs: part of its history is missing.`;
+    const text = `${who} held ${path} at ${wallClockTime(unseen.toMs, options)}. Whether it lost or released it after that is not in these logs: part of its history is missing.`;
     return { text, lesson };
   }
   if (!isKnown) return { text: `${nobody} lost ${path}, but part of its history is missing.`, lesson };
   if (sinceMs !== undefined) {
     const earlier = losses.at(-1)?.lost;
     const before = earlier
-      ? ` Before that, ${nameOf(earlier.ephemeral.session)} lost it at ${wallClockTime(earlier.toMs, telling)}.`
+      ? ` Before that, ${nameOf(earlier.ephemeral.session)} lost it at ${wallClockTime(earlier.toMs, options)}.`
       : '';
-    return { text: `Nobody lost ${path} after ${dayAndTime(sinceMs)}.${before}`, lesson };
+    return { text: `Nobody lost ${path} after ${formatDayAndTime(sinceMs)}.${before}`, lesson };
   }
   const isQuiet = !line.ephemerals.some(({ end }) => end === 'expired');
   return { text: `Every holder of ${path} released it; no ${isQuiet ? '' : 'holder’s '}session expired.`, lesson };
 }
 
 function stillHeld(
-  { path, line, holdings }: Incident,
+  { path, queue: line, holdings }: Incident,
   last: EphemeralHolding,
-  telling: NarrationOptions,
+  options: NarrationOptions,
   calmLesson: string,
 ): Headline {
-  const { nameOf, sinceMs, isMoment } = telling;
+  const { nameOf, sinceMs, isMoment } = options;
   const { session } = last.ephemeral;
   const who = nameOf(session);
   const waiting = waitingIn(line.ephemerals);
   const itself = waiting.find((ephemeral) => ephemeral.session === session);
   const others = waitText(
     waiting.filter((ephemeral) => ephemeral.session !== session),
-    telling,
+    options,
   );
   if (itself) {
     const text =
-      `${who} has two znodes in line for ${path}: the first holds it, and since ${wallClockTime(itself.fromMs, telling)} the second ` +
+      `${who} has two znodes in line for ${path}: the first holds it, and since ${wallClockTime(itself.fromMs, options)} the second ` +
       `has been waiting for the first.${others} The first may be left over from an attempt that failed, or belong to another thread.`;
     return { text, lesson: 'orphan-lock' };
   }
   const isKnown = line.isWhole && !holdings.some(({ ephemeral }) => ephemeral.end === 'unseen');
-  const since = sinceMs === undefined ? '' : ` after ${dayAndTime(sinceMs)}`;
+  const since = sinceMs === undefined ? '' : ` after ${formatDayAndTime(sinceMs)}`;
   const calmly = isKnown ? `No holder’s session expired${since}.` : 'Part of its history is missing.';
   return {
     text: isMoment
@@ -115,17 +119,17 @@ function stillHeld(
 /** Nobody reads a longer list. */
 const mostNames = 3;
 
-function waitText(waiting: readonly Ephemeral[], telling: NarrationOptions): string {
+function waitText(waiting: readonly Ephemeral[], options: NarrationOptions): string {
   const [first] = waiting;
   if (!first) return '';
-  const since = wallClockTime(first.fromMs, telling);
-  const who = capital(telling.nameOf(first.session));
+  const since = wallClockTime(first.fromMs, options);
+  const who = capitalizeName(options.nameOf(first.session));
   if (waiting.length === 1) return ` ${who} has been waiting for it since ${since}.`;
-  const names = waiting.slice(0, mostNames).map((ephemeral) => telling.nameOf(ephemeral.session));
+  const names = waiting.slice(0, mostNames).map((ephemeral) => options.nameOf(ephemeral.session));
   const all =
     waiting.length > mostNames
       ? `${who} and ${waiting.length - 1} others`
-      : capital(`${names.slice(0, -1).join(', ')} and ${names.at(-1)}`);
+      : capitalizeName(`${names.slice(0, -1).join(', ')} and ${names.at(-1)}`);
   return ` ${all} have been waiting for it, the first since ${since}.`;
 }
 

@@ -3,9 +3,9 @@ import type { TraceRecord, Typed } from '../trace/record.ts';
 import { baseName } from '../zk/paths.ts';
 import type { End, Ephemeral, EphemeralQueue } from './ephemeral.ts';
 import { groupBy } from './group-by.ts';
-import type { Sureness } from './aftermath.ts';
+import type { CertaintyLog } from './aftermath.ts';
 import { queuePosition } from './znode-paths.ts';
-import { stampReader } from './client-log/timestamps.ts';
+import { timestampReader } from './client-log/timestamps.ts';
 import { isCutShort, readHeader, readRecord, TraceError } from '../trace/ndjson.ts';
 import { linesIn, type NamedFile, Unreadable } from './files.ts';
 import type { HistoryQuery, ServerHistory } from './read-history.ts';
@@ -80,7 +80,7 @@ const shortOf = (file: string) => file.replace(/^.*[/\\]/s, '');
 
 function startOf(file: string, line: string): number {
   const { lesson, startedAt } = readHeader(line);
-  if (lesson === '' && startedAt !== undefined) return stampReader({})(startedAt)!.atMs;
+  if (lesson === '' && startedAt !== undefined) return timestampReader({})(startedAt)!.atMs;
   throw new Unreadable(
     `${file} is a run of the lesson "${lesson}"; zootrope check takes it, and zootrope figure draws the lesson`,
   );
@@ -99,17 +99,17 @@ export function historyOfTraces(
     ephemerals: line.ephemerals.filter((ephemeral) => ephemeral.fromMs <= toMs),
   }));
   return {
-    lines,
+    queues: lines,
     fromMs: Math.min(...traces.map((trace) => trace.fromMs)),
     toMs: Math.max(...traces.map((trace) => trace.toMs)),
     transactions: 0,
     gaps: [],
     notes: traces.flatMap(({ notes }) => notes),
-    toldBy: 'clients',
+    source: 'clients',
   };
 }
 
-export interface ClientTrace extends Sureness {
+export interface ClientTrace extends CertaintyLog {
   sureUntilMs: Map<string, number>;
   sessions: Set<string>;
   /** Its own znodes, as far as it knew of them. */
@@ -218,7 +218,7 @@ export function linesOfTraces(traces: readonly ClientTrace[], isWanted: (path: s
   for (const { gone } of traces)
     for (const [path, atMs] of gone) goneMs.set(path, Math.min(atMs, goneMs.get(path) ?? Infinity));
   const wanted = traces.flatMap(({ ephemerals }) => ephemerals).filter(({ path }) => isWanted(path));
-  return [...groupBy(wanted, ({ path }) => queuePosition(path).line)].map(([path, all]): EphemeralQueue => {
+  return [...groupBy(wanted, ({ path }) => queuePosition(path).parent)].map(([path, all]): EphemeralQueue => {
     const nextMs = nextHolders(all);
     const ephemerals = all
       .sort((a, b) => a.fromMs - b.fromMs)
@@ -226,7 +226,7 @@ export function linesOfTraces(traces: readonly ClientTrace[], isWanted: (path: s
         withEnd(ephemeral, Math.min(goneMs.get(ephemeral.path) ?? Infinity, nextMs.get(ephemeral) ?? Infinity)),
       );
     // Clients that keep no trace may have been there, too.
-    return { path, ephemerals, count: ephemerals.length, isWhole: false, isTold: true };
+    return { path, ephemerals, count: ephemerals.length, isWhole: false, recordsHolders: true };
   });
 }
 

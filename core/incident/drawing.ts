@@ -1,12 +1,12 @@
 import type { Figure } from '../frame/figure/figure.ts';
 import { incidentFigure, type FigureWindow, incidentWindow, gapsIn } from './figure.ts';
 import type { ServerHistory } from './read-history.ts';
-import { dayOf, removerOf } from './wording.ts';
+import { formatDay, removerOf } from './wording.ts';
 import type { NamedIncident } from './explain.ts';
 import type { LogEntry } from './client-log/client-log.ts';
 import type { Ephemeral } from './ephemeral.ts';
 import type { Incident } from './incident.ts';
-import { capital } from './names.ts';
+import { capitalizeName } from './names.ts';
 import { formatLongDuration } from '../text/duration.ts';
 
 /** An incident's figure, and what it takes to show it. */
@@ -25,40 +25,40 @@ export function drawIncident(named: NamedIncident, read: ServerHistory): Inciden
   const view = viewOf(named, read);
   const { fromMs, toMs } = view;
   const before = figureNarration(named, read).filter(({ atMs }) => atMs < fromMs);
-  const told = [...before, ...accountOf(incident, view)].map(({ atMs, text }) => ({ atMs: atMs - fromMs, text }));
+  const told = [...before, ...narrate(incident, view)].map(({ atMs, text }) => ({ atMs: atMs - fromMs, text }));
   const figure = { ...incidentFigure(incident, view), startedAtMs: shownMs(fromMs), told };
-  const title = `${incident.path}, ${dayOf(shownMs(incident.lost?.toMs ?? toMs))}`;
+  const title = `${incident.path}, ${formatDay(shownMs(incident.lost?.toMs ?? toMs))}`;
   return { figure, toMs, title, height: 70 + 72 * figure.lanes.length };
 }
 
 /** From when one of the sessions involved got the lock until the other no longer had it; or else everything worth a look. */
 export function figureNarration(told: NamedIncident, read: ServerHistory): Figure['told'] {
-  const { incident, late } = told;
-  const { lost, heir, line } = incident;
+  const { incident, aftermath } = told;
+  const { lost, successor, queue: line } = incident;
   const view = viewOf(told, read);
-  if (!lost) return accountOf(incident, view);
-  const ephemerals = [lost, ...(heir ? [heir] : [])].map(({ ephemeral }) => ephemeral);
-  return accountOf(
-    { ...incident, line: { ...line, ephemerals } },
+  if (!lost) return narrate(incident, view);
+  const ephemerals = [lost, ...(successor ? [successor] : [])].map(({ ephemeral }) => ephemeral);
+  return narrate(
+    { ...incident, queue: { ...line, ephemerals } },
     {
       ...view,
       fromMs: Math.max(lost.ephemeral.fromMs, read.fromMs),
-      toMs: Math.max(heir?.fromMs ?? 0, late?.believesUntilMs ?? 0, lost.toMs),
+      toMs: Math.max(successor?.fromMs ?? 0, aftermath?.believesUntilMs ?? 0, lost.toMs),
     },
   );
 }
 
 /** What is worth a look, and what is known about it. */
-function viewOf({ incident, nameOf, late }: NamedIncident, read: ServerHistory): FigureWindow {
-  const { gaps, unconfirmedFromMs, toldBy, outages } = read;
+function viewOf({ incident, nameOf, aftermath }: NamedIncident, read: ServerHistory): FigureWindow {
+  const { gaps, unconfirmedFromMs, source, outages } = read;
   return {
-    ...incidentWindow(incident, read, late),
+    ...incidentWindow(incident, read, aftermath),
     gaps,
     nameOf,
     ...(unconfirmedFromMs !== undefined && { unconfirmedFromMs }),
-    ...(late && { late }),
+    ...(aftermath && { aftermath }),
     ...(outages && { outages }),
-    ...(toldBy && { toldBy }),
+    ...(source && { source }),
   };
 }
 
@@ -68,10 +68,10 @@ function viewOf({ incident, nameOf, late }: NamedIncident, read: ServerHistory):
 const mostSentences = 60;
 
 /** Times are as in the logs. */
-export function accountOf(incident: Incident, view: FigureWindow): Figure['told'] {
-  const { fromMs, toMs, late, gaps, outages = [] } = view;
+export function narrate(incident: Incident, view: FigureWindow): Figure['told'] {
+  const { fromMs, toMs, aftermath, gaps, outages = [] } = view;
   const holdings = new Map(incident.holdings.map((holding) => [holding.ephemeral, holding]));
-  const near = incident.line.ephemerals.filter(
+  const near = incident.queue.ephemerals.filter(
     (ephemeral) => ephemeral.fromMs <= toMs && (ephemeral.toMs ?? Infinity) >= fromMs,
   );
   const told = near.flatMap((ephemeral) => lifeOf(ephemeral, holdings.get(ephemeral), incident, view));
@@ -83,28 +83,28 @@ export function accountOf(incident: Incident, view: FigureWindow): Figure['told'
     });
     told.push({ atMs: outage.toMs, text: 'ZooKeeper is known to work again.' });
   }
-  const [first, ...more] = late?.writes ?? [];
-  if (late && first !== undefined) {
+  const [first, ...more] = aftermath?.writes ?? [];
+  if (aftermath && first !== undefined) {
     told.push({
       atMs: first,
-      text: `${late.name} still writes${late.firstWrite ? `: ${quoteOf(late.firstWrite)}` : ''}.`,
+      text: `${aftermath.name} still writes${aftermath.firstWrite ? `: ${quoteOf(aftermath.firstWrite)}` : ''}.`,
     });
-    if (more.length > 0) told.push({ atMs: more.at(-1)!, text: `${late.name} writes for the last time.` });
+    if (more.length > 0) told.push({ atMs: more.at(-1)!, text: `${aftermath.name} writes for the last time.` });
   }
-  for (const entry of late?.work?.slice(0, 5) ?? [])
-    told.push({ atMs: entry.atMs, text: `${late!.name} logs ${quoteOf(entry)}.` });
-  if (late && !late.writes && !late.work && !late.isBlind)
-    told.push({ atMs: late.believesUntilMs, text: `${late.name} stops relying on it.` });
-  if (late?.silence) {
-    const why = late.silence.stoodStill ? ': the process stood still' : '';
-    const length = formatLongDuration(late.silence.toMs - late.silence.fromMs);
-    told.push({ atMs: late.silence.fromMs, text: `${late.name}’s log is silent for ${length}${why}.` });
+  for (const entry of aftermath?.work?.slice(0, 5) ?? [])
+    told.push({ atMs: entry.atMs, text: `${aftermath!.name} logs ${quoteOf(entry)}.` });
+  if (aftermath && !aftermath.writes && !aftermath.work && !aftermath.isBlind)
+    told.push({ atMs: aftermath.believesUntilMs, text: `${aftermath.name} stops relying on it.` });
+  if (aftermath?.silence) {
+    const why = aftermath.silence.wasPaused ? ': the process stood still' : '';
+    const length = formatLongDuration(aftermath.silence.toMs - aftermath.silence.fromMs);
+    told.push({ atMs: aftermath.silence.fromMs, text: `${aftermath.name}’s log is silent for ${length}${why}.` });
   }
   return told
     .filter(({ atMs }) => atMs >= fromMs && atMs <= toMs)
     .sort((a, b) => a.atMs - b.atMs)
     .slice(-mostSentences)
-    .map(({ atMs, text }) => ({ atMs, text: capital(text) }));
+    .map(({ atMs, text }) => ({ atMs, text: capitalizeName(text) }));
 }
 
 /** A line of a client’s log, and the file that it is in. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { LoggedChange, Transaction } from '../zk/disk/transaction.ts';
 import type { EphemeralQueue } from './ephemeral.ts';
-import { history } from './ephemeral-tracker.ts';
+import { ephemeralTracker } from './ephemeral-tracker.ts';
 import { incidentsIn } from './incident.ts';
 
 const all = { path: () => true };
@@ -35,7 +35,7 @@ function holders(line: EphemeralQueue | undefined): string[] {
 }
 
 function read(transactions: readonly Transaction[]): EphemeralQueue[] {
-  const seen = history(all);
+  const seen = ephemeralTracker(all);
   for (const transaction of transactions) seen.add(transaction);
   return seen.lines();
 }
@@ -95,7 +95,7 @@ test('a session that is first and second in line does not hold twice when it end
 });
 
 test('a line is whole while nothing is missed, or if it began after that', () => {
-  const seen = history(all);
+  const seen = ephemeralTracker(all);
   seen.miss();
   for (const transaction of log(['a', creates(place(7), 8)], ['b', creates('/other/b-lock-0000000000', 1)]))
     seen.add(transaction);
@@ -106,7 +106,7 @@ test('a line is whole while nothing is missed, or if it began after that', () =>
 });
 
 test('a snapshot says who came before the log, and who went where it has a gap', () => {
-  const seen = history(all);
+  const seen = ephemeralTracker(all);
   const [first, second, third] = log(['a', creates(place(0))], ['b', creates(place(2))], ['c', creates(place(3))]);
   seen.add(first!);
   seen.add(second!);
@@ -121,7 +121,7 @@ test('a snapshot says who came before the log, and who went where it has a gap',
 });
 
 test('a session that existed before an unfilled gap may be gone', () => {
-  const seen = history(all);
+  const seen = ephemeralTracker(all);
   for (const transaction of log(['a', creates(place(0))])) seen.add(transaction);
   seen.miss({ zxid: 1, atMs: 5000 });
   seen.add({ ...log(['b', creates(place(7))])[0]!, zxid: 3, atMs: 9000 });
@@ -131,7 +131,7 @@ test('a session that existed before an unfilled gap may be gone', () => {
 });
 
 test('memory does not grow with the log, and the last lost holder is kept', () => {
-  const seen = history({ ...all, most: 40 });
+  const seen = ephemeralTracker({ ...all, most: 40 });
   const step = (zxid: number, session: string, ...changes: LoggedChange[]) =>
     seen.add({ zxid, atMs: zxid, session, byServer: changes.includes(closes) && session === 'lost', changes });
   for (let turn = 0; turn < 10_000; turn++) {

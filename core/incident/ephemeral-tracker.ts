@@ -5,7 +5,7 @@
 import type { SnapshotState } from '../zk/disk/snapshot-file.ts';
 import type { LoggedChange, Transaction } from '../zk/disk/transaction.ts';
 import type { End, Ephemeral, EphemeralQueue } from './ephemeral.ts';
-import { LineLog, Presence } from './queue-log.ts';
+import { QueueLog, Presence } from './queue-log.ts';
 import { queuePosition } from './znode-paths.ts';
 
 export interface Wanted {
@@ -38,23 +38,23 @@ interface Session {
 /** An ephemeral that exists. */
 interface Held {
   is: Ephemeral;
-  line: LineLog;
+  line: QueueLog;
   owner: Session;
 }
 
-export function history({ path: isWanted, data: keepsData = false, most = mostGone }: Wanted) {
-  const lines = new Map<string, LineLog>();
+export function ephemeralTracker({ path: isWanted, data: keepsData = false, most = mostGone }: Wanted) {
+  const lines = new Map<string, QueueLog>();
   const here = new Map<string, Held>();
   const sessions = new Map<string, Session>();
   let isUnsure = false;
   let missed = { zxid: 0, atMs: -Infinity };
   let [gone, keptEach, goneAtNextTrim, linesAtNextLook] = [0, most, most, mostLines];
 
-  function lineAt(path: string): LineLog {
+  function lineAt(path: string): QueueLog {
     let line = lines.get(path);
     if (line) return line;
     if (lines.size >= linesAtNextLook) forget();
-    lines.set(path, (line = new LineLog(path, !isUnsure)));
+    lines.set(path, (line = new QueueLog(path, !isUnsure)));
     return line;
   }
 
@@ -95,9 +95,9 @@ export function history({ path: isWanted, data: keepsData = false, most = mostGo
     path: string,
     { session, token, fromMs }: Pick<Ephemeral, 'session' | 'token' | 'fromMs'>,
     data: Uint8Array | null = null,
-  ): LineLog | undefined {
+  ): QueueLog | undefined {
     if (!isWanted(path)) return undefined;
-    const { line: parent, kind, number = -1, leases } = queuePosition(path);
+    const { parent, kind, number = -1, leases } = queuePosition(path);
     const owner = sessionOf(session);
     // All fields from the start: engines are slow with objects that grow, and a log has millions.
     const is: Ephemeral = {

@@ -70,5 +70,5 @@ export interface EphemeralQueue {
   /** When ZooKeeper itself deleted the znode above them, a container or one with a time to live, and nobody made it again. */
   sweptMs?: number | undefined;
   /** The log itself records the holder, and `heldFromMs` comes from there. */
-  isTold?: boolean;
+  recordsHolders?: boolean;
 }

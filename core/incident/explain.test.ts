@@ -5,16 +5,20 @@ import { serverLog } from './fixtures/server-log.ts';
 import { namesFromData } from './names.ts';
 import { readHistory } from './read-history.ts';
 import { type NamedFile, serverFilesIn } from './files.ts';
-import { tellAll } from './explain.ts';
+import { explainIncidents } from './explain.ts';
 
 function tell(files: readonly NamedFile[], sinceMs?: number) {
   const read = readHistory(serverFilesIn(files), { path: () => true, data: true });
-  const ephemerals = read.lines.flatMap((line) => line.ephemerals);
-  const told = tellAll(read, { names: namesFromData(ephemerals, decodeUtf8Loosely), witnesses: [], sinceMs });
-  return { notes: read.notes, says: told.map(({ sentence }) => sentence.text), purposes: told.map(purposeOf) };
+  const ephemerals = read.queues.flatMap((line) => line.ephemerals);
+  const told = explainIncidents(read, { names: namesFromData(ephemerals, decodeUtf8Loosely), evidence: [], sinceMs });
+  return {
+    notes: read.notes,
+    says: told.map(({ headline: sentence }) => sentence.text),
+    purposes: told.map(purposeOf),
+  };
 }
 
-const purposeOf = ({ incident }: ReturnType<typeof tellAll>[number]) => `${incident.purpose} ${incident.path}`;
+const purposeOf = ({ incident }: ReturnType<typeof explainIncidents>[number]) => `${incident.purpose} ${incident.path}`;
 
 const three = `
   02:00:00 ana opens 10 s
@@ -246,6 +250,6 @@ test('of two that waited before the log began, the second has it only when the f
     ),
     { path: () => true },
   );
-  const [told] = tellAll(read, { names: new Map(), witnesses: [] });
+  const [told] = explainIncidents(read, { names: new Map(), evidence: [] });
   expect(told!.incident.lost!.fromMs).toBe(Date.parse('2026-12-17T02:09Z'));
 });

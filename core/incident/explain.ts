@@ -1,54 +1,70 @@
 /** Puts together what the servers recorded and what clients logged, and says it. */
 import type { ClientLog } from './client-log/client-log.ts';
 import { type EphemeralHolding, type Incident, incidentsIn, type LockLoss } from './incident.ts';
-import { type Elsewhere, type Late, lateByLog, lateByTrace, type Sureness } from './aftermath.ts';
+import {
+  type Elsewhere,
+  type Aftermath,
+  aftermathFromLog,
+  aftermathFromTrace,
+  type CertaintyLog,
+} from './aftermath.ts';
 import { type NameOf, clientNamer } from './names.ts';
 import type { ServerHistory } from './read-history.ts';
-import { sentenceOf } from './headline.ts';
+import { incidentHeadline } from './headline.ts';
 import type { Headline } from './wording.ts';
 
 /** An incident with the names that its clients have. */
 export interface NamedIncident {
   incident: Incident;
   nameOf: NameOf;
-  sentence: Headline;
-  late?: Late;
+  headline: Headline;
+  aftermath?: Aftermath;
 }
 
 /** A client’s own log or trace, and the sessions that are its own. */
 export interface ClientEvidence {
   sessions: ReadonlySet<string>;
-  log: ClientLog | Sureness;
+  log: ClientLog | CertaintyLog;
 }
 
-export interface TellingOptions {
+export interface ExplainOptions {
   /** From the data of znodes, by session. */
   names: ReadonlyMap<string, string>;
-  witnesses: readonly ClientEvidence[];
+  evidence: readonly ClientEvidence[];
   sinceMs?: number | undefined;
 }
 
 /** @returns one for each place, the worst first. */
-export function tellAll(read: ServerHistory, { names: fromData, witnesses, sinceMs }: TellingOptions): NamedIncident[] {
-  const incidents = incidentsIn(read.lines).flatMap((incident) => since(incident, sinceMs) ?? []);
+export function explainIncidents(
+  read: ServerHistory,
+  { names: fromData, evidence, sinceMs }: ExplainOptions,
+): NamedIncident[] {
+  const incidents = incidentsIn(read.queues).flatMap((incident) => since(incident, sinceMs) ?? []);
   const names = new Map(fromData);
   const logs = new Map<string, ClientEvidence>();
-  for (const witness of witnesses)
+  for (const witness of evidence)
     for (const session of witness.sessions) {
       names.set(session, witness.log.name);
       logs.set(session, witness);
     }
   const nameOf = clientNamer(
-    incidents.flatMap(({ line }) => line.ephemerals),
+    incidents.flatMap(({ queue: line }) => line.ephemerals),
     names,
   );
   const { outages = [], shownMs, isMoment } = read;
   const holds = holdsOf(incidents, logs);
   const told = incidents.map((whole): NamedIncident & { harm: number } => {
-    const { late, harm = 0, ...worst } = worstOf(whole, { logs, holds, sinceMs }) ?? {};
+    const { aftermath, harm = 0, ...worst } = worstOf(whole, { logs, holds, sinceMs }) ?? {};
     const incident = { ...whole, ...worst };
-    const sentence = sentenceOf(incident, { nameOf, late, outages, sinceMs, isMoment, ...(shownMs && { shownMs }) });
-    return { incident, nameOf, sentence, harm, ...(late && { late }) };
+    const sentence = incidentHeadline(incident, {
+      nameOf,
+      aftermath,
+      outages,
+      sinceMs,
+      isMoment,
+      ...(shownMs && { shownMs }),
+    });
+    return { incident, nameOf, headline: sentence, harm, ...(aftermath && { aftermath }) };
   });
   // Those in which a client’s log proves harm come first.
   return told.sort((a, b) => b.harm - a.harm);
@@ -58,13 +74,13 @@ export function tellAll(read: ServerHistory, { names: fromData, witnesses, since
 function since(incident: Incident, sinceMs = -Infinity): Incident | undefined {
   if (sinceMs === -Infinity) return incident;
   const isLater = ({ toMs }: { toMs?: number | undefined }) => (toMs ?? Infinity) >= sinceMs;
-  const ephemerals = incident.line.ephemerals.filter(isLater);
+  const ephemerals = incident.queue.ephemerals.filter(isLater);
   if (ephemerals.length === 0) return undefined;
   const worst = worstLoss(incident.losses.filter(({ lost }) => isLater(lost)));
-  const { lost: _lost, heir: _heir, ...rest } = incident;
+  const { lost: _lost, successor: _heir, ...rest } = incident;
   return {
     ...rest,
-    line: { ...incident.line, ephemerals },
+    queue: { ...incident.queue, ephemerals },
     holdings: incident.holdings.filter(isLater),
     absent: incident.absent.filter(isLater),
     doubtful: incident.doubtful.filter(isLater),
@@ -73,7 +89,7 @@ function since(incident: Incident, sinceMs = -Infinity): Incident | undefined {
 }
 
 function worstLoss(losses: readonly LockLoss[]): LockLoss | undefined {
-  return losses.findLast(({ heir }) => heir) ?? losses.at(-1);
+  return losses.findLast(({ successor }) => successor) ?? losses.at(-1);
 }
 
 /** So many are compared with clients' logs, the latest first. */
@@ -102,12 +118,13 @@ function holdsOf(incidents: readonly Incident[], logs: ReadonlyMap<string, Clien
 
 /** What a client writes under another lock says nothing of the one that it lost. */
 function elsewhere(
-  { lost: { ephemeral, toMs }, heir }: LockLoss,
+  { lost: { ephemeral, toMs }, successor }: LockLoss,
   log: ClientLog,
   holds: readonly EphemeralHolding[] = [],
 ): Elsewhere {
   // The next holder was waiting meanwhile and writes to the same log: their lines cannot be told apart.
-  if (log.isShared && heir && heir.ephemeral.fromMs < toMs && holds.includes(heir)) return { isBusy: true };
+  if (log.isShared && successor && successor.ephemeral.fromMs < toMs && holds.includes(successor))
+    return { isBusy: true };
   return {
     againMs: holds.find((hold) => hold.fromMs >= toMs)?.fromMs,
     isBusy: holds.some(
@@ -123,11 +140,11 @@ function worstOf({ losses, lost }: Incident, { logs, holds, sinceMs = -Infinity 
     .slice(-mostCompared)
     .flatMap((loss) => {
       const witness = logs.get(loss.lost.ephemeral.session)!;
-      const late =
+      const aftermath =
         'sureUntilMs' in witness.log
-          ? lateByTrace(witness.log, loss.lost)
-          : lateByLog(witness.log, loss.lost, elsewhere(loss, witness.log, holds.get(witness)));
-      return late ? [{ ...loss, late, harm: harmOf(loss, late) }] : [];
+          ? aftermathFromTrace(witness.log, loss.lost)
+          : aftermathFromLog(witness.log, loss.lost, elsewhere(loss, witness.log, holds.get(witness)));
+      return aftermath ? [{ ...loss, aftermath, harm: harmOf(loss, aftermath) }] : [];
     });
   const most = Math.max(...compared.map(({ harm }) => harm));
   return most > 0
@@ -136,8 +153,8 @@ function worstOf({ losses, lost }: Incident, { logs, holds, sinceMs = -Infinity 
 }
 
 /** Writes that came when somebody else held weigh most, then that two believed they held. */
-function harmOf({ heir }: LockLoss, { writes = [], believesUntilMs }: Late): number {
-  if (!heir) return 0;
-  if (writes.some((atMs) => atMs >= heir.fromMs)) return 2;
-  return believesUntilMs > heir.fromMs ? 1 : 0;
+function harmOf({ successor }: LockLoss, { writes = [], believesUntilMs }: Aftermath): number {
+  if (!successor) return 0;
+  if (writes.some((atMs) => atMs >= successor.fromMs)) return 2;
+  return believesUntilMs > successor.fromMs ? 1 : 0;
 }

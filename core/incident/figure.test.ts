@@ -24,7 +24,7 @@ function one(session: string, heldFromMs: number | undefined, fromMs: number, to
 }
 
 function draw(ephemerals: Ephemeral[], more: Partial<FigureWindow>) {
-  const [incident] = incidentsIn([{ path: '/report', ephemerals, count: 2, isWhole: true, isTold: true }]);
+  const [incident] = incidentsIn([{ path: '/report', ephemerals, count: 2, isWhole: true, recordsHolders: true }]);
   const view: FigureWindow = { fromMs: 0, toMs: 20_000, gaps: [], nameOf: (session) => session, ...more };
   const { lanes, bands } = incidentFigure(incident!, view);
   const spans = lanes.map(({ name, spans: all }) => [
@@ -53,8 +53,8 @@ test('a session that held before and after a gap held throughout', () => {
 test('two believe only if the log of the one who lost it says that it went on', () => {
   const both = [one('1', 0, 0, 8000, 'expired'), one('2', 8000, 2000, 18_000, 'released')];
   expect(draw(both, {}).bands).toEqual([]);
-  const late = { name: 'ana', session: '1', writes: [9000, 12_000], believesUntilMs: 12_000 };
-  const { spans, bands } = draw(both, { late });
+  const aftermath = { name: 'ana', session: '1', writes: [9000, 12_000], believesUntilMs: 12_000 };
+  const { spans, bands } = draw(both, { aftermath });
   expect(spans[1]).toEqual(['1', '0-8 believes it holds the lock', '8-12 still believes it']);
   expect(bands).toMatchObject([{ between: ['1', '2'], fromMs: 8000, toMs: 12_000, harmsFromMs: 9000 }]);
 });
@@ -65,12 +65,14 @@ test.each([
 ])('%s fills much of the figure, and what goes on beyond it is torn', (_what, timeoutMs, harmMs) => {
   const lostMs = 3_600_000;
   const both = [{ ...one('1', 0, 0, lostMs, 'expired'), timeoutMs }, one('2', lostMs, 2000, 2 * lostMs, 'released')];
-  const [incident] = incidentsIn([{ path: '/report', ephemerals: both, count: 2, isWhole: true, isTold: true }]);
+  const [incident] = incidentsIn([
+    { path: '/report', ephemerals: both, count: 2, isWhole: true, recordsHolders: true },
+  ]);
   const untilMs = lostMs + harmMs;
-  const late = { name: 'ana', session: '1', writes: [untilMs], believesUntilMs: untilMs };
-  const view = incidentWindow(incident!, { fromMs: 0, toMs: 2 * lostMs }, late);
+  const aftermath = { name: 'ana', session: '1', writes: [untilMs], believesUntilMs: untilMs };
+  const view = incidentWindow(incident!, { fromMs: 0, toMs: 2 * lostMs }, aftermath);
   expect(harmMs / (view.toMs - view.fromMs)).toBeGreaterThan(0.33);
-  const { lanes } = incidentFigure(incident!, { ...view, gaps: [], nameOf: (session) => session, late });
+  const { lanes } = incidentFigure(incident!, { ...view, gaps: [], nameOf: (session) => session, aftermath });
   expect(lanes[0]!.spans).toMatchObject([{ isTorn: { from: true, to: false } }, { isTorn: { from: false, to: true } }]);
   expect(lanes[1]!.notes).toMatchObject([{ text: 'ana writes' }]);
 });

@@ -11,8 +11,8 @@ import {
 import { cutAt } from '../frame/figure/spans.ts';
 import type { Ephemeral, EphemeralKind } from './ephemeral.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';
-import type { Late } from './aftermath.ts';
-import { capital, type NameOf } from './names.ts';
+import type { Aftermath } from './aftermath.ts';
+import { capitalizeName, type NameOf } from './names.ts';
 import type { TimeRange } from './wording.ts';
 
 /** What to draw, and what is known about it. */
@@ -24,11 +24,11 @@ export interface FigureWindow {
   /** What is later may never have been committed. */
   unconfirmedFromMs?: number;
   nameOf: NameOf;
-  late?: Late;
+  aftermath?: Aftermath;
   /** When no client could reach the ensemble, as far as its logs tell. */
   outages?: readonly TimeRange[];
   /** Whose word it is; the servers' unless said. Only clients tell what they believed. */
-  toldBy?: 'clients';
+  source?: 'clients';
 }
 
 /** As many as a reader can follow. */
@@ -51,13 +51,13 @@ export function incidentFigure(incident: Incident, view: FigureWindow): Figure {
 }
 
 /** Sessions in order of appearance: those involved in the incident, then those present longest. */
-function clientsIn({ line, lost, heir }: Incident, { fromMs, toMs }: FigureWindow): string[] {
+function clientsIn({ queue: line, lost, successor }: Incident, { fromMs, toMs }: FigureWindow): string[] {
   const lengths = new Map<string, number>();
   for (const { session, ...one } of line.ephemerals) {
     const lengthMs = Math.min(one.toMs ?? toMs, toMs) - Math.max(one.fromMs, fromMs);
     if (lengthMs > 0) lengths.set(session, (lengths.get(session) ?? 0) + lengthMs);
   }
-  for (const holding of [lost, heir]) if (holding) lengths.set(holding.ephemeral.session, Infinity);
+  for (const holding of [lost, successor]) if (holding) lengths.set(holding.ephemeral.session, Infinity);
   const longest = [...lengths].sort(([, one], [, other]) => (one === other ? 0 : other - one)).slice(0, mostClients);
   const chosen = new Set(longest.map(([session]) => session));
   return [...lengths.keys()].filter((session) => chosen.has(session));
@@ -97,7 +97,7 @@ function countdownOf({ ephemeral: { timeoutMs, end }, toMs }: EphemeralHolding):
 }
 
 function clientLane(
-  { line, holdings, lost }: Incident,
+  { queue: line, holdings, lost }: Incident,
   view: FigureWindow,
   session: string,
   isExclusive: boolean,
@@ -110,21 +110,23 @@ function clientLane(
     if (other.session !== session || toMs <= other.fromMs) return [];
     return [{ fromMs: other.fromMs, toMs, look: 'thin', tone: 'waits', says: 'waits' }];
   });
-  const late = view.late?.session === session ? view.late : undefined;
+  const aftermath = view.aftermath?.session === session ? view.aftermath : undefined;
   const has = held.flatMap((holding): Span[] => {
-    if (late && holding === lost) return believed(lost, late);
+    if (aftermath && holding === lost) return believed(lost, aftermath);
     const { label, short, ...held } = heldSpan(holding, view);
-    const span: Omit<Span, 'says'> = view.toldBy === 'clients' ? { ...held, look: 'bar' } : held;
+    const span: Omit<Span, 'says'> = view.source === 'clients' ? { ...held, look: 'bar' } : held;
     const says = words[holding.ephemeral.kind];
     return [isExclusive ? { ...span, says } : { ...span, label: says, says }];
   });
   return {
     ...emptyLane,
     id: session,
-    name: capital(view.nameOf(session)),
+    name: capitalizeName(view.nameOf(session)),
     spans: [...waits, ...has].sort((a, b) => a.fromMs - b.fromMs),
-    marks: (late?.writes ?? []).map((atMs): Mark => ({ atMs, look: 'dot', tone: 'harm' })),
-    notes: (late?.writes ?? []).slice(0, 1).map((atMs) => ({ atMs, text: `${late!.name} writes`, short: 'writes' })),
+    marks: (aftermath?.writes ?? []).map((atMs): Mark => ({ atMs, look: 'dot', tone: 'harm' })),
+    notes: (aftermath?.writes ?? [])
+      .slice(0, 1)
+      .map((atMs) => ({ atMs, text: `${aftermath!.name} writes`, short: 'writes' })),
     wedges: isExclusive ? [] : held.filter(({ ephemeral }) => ephemeral.end === 'expired').flatMap(countdownOf),
   };
 }
@@ -146,7 +148,7 @@ const words = {
 } as const satisfies Record<EphemeralKind, string>;
 
 /** What the client took for true, by its own log. */
-function believed({ fromMs, toMs }: EphemeralHolding, { believesUntilMs, silence }: Late): Span[] {
+function believed({ fromMs, toMs }: EphemeralHolding, { believesUntilMs, silence }: Aftermath): Span[] {
   const whole: Span = { fromMs, toMs: believesUntilMs, look: 'bar', tone: 'holds', says: 'believes it holds the lock' };
   return cutAt(whole, [toMs, ...(silence ? [silence.fromMs, silence.toMs] : [])]).map((part) => {
     const isSilent = silence && part.fromMs >= silence.fromMs && part.toMs <= silence.toMs;
@@ -160,15 +162,15 @@ function believed({ fromMs, toMs }: EphemeralHolding, { believesUntilMs, silence
 }
 
 /** That both believed is certain only with the log of the one who lost it. */
-function bandsOf({ lost, heir }: Incident, { late, fromMs }: FigureWindow): Band[] {
-  if (!late || !lost || !heir) return [];
-  const endMs = Math.min(late.believesUntilMs, heir.toMs);
-  if (endMs <= heir.fromMs) return [];
-  const harmMs = late.writes?.find((atMs) => atMs >= heir.fromMs);
+function bandsOf({ lost, successor }: Incident, { aftermath, fromMs }: FigureWindow): Band[] {
+  if (!aftermath || !lost || !successor) return [];
+  const endMs = Math.min(aftermath.believesUntilMs, successor.toMs);
+  if (endMs <= successor.fromMs) return [];
+  const harmMs = aftermath.writes?.find((atMs) => atMs >= successor.fromMs);
   return [
     {
-      between: [late.session, heir.ephemeral.session],
-      fromMs: heir.fromMs - fromMs,
+      between: [aftermath.session, successor.ephemeral.session],
+      fromMs: successor.fromMs - fromMs,
       toMs: endMs - fromMs,
       label: 'both believe they hold it',
       short: 'two holders',
@@ -209,7 +211,11 @@ const lastHolders = 6;
 const marginPart = 0.04;
 
 /** @param log the time that the log covers. @returns the time to draw. */
-export function incidentWindow({ lost, heir, holdings, line }: Incident, log: TimeRange, late?: Late): TimeRange {
+export function incidentWindow(
+  { lost, successor, holdings, queue: line }: Incident,
+  log: TimeRange,
+  aftermath?: Aftermath,
+): TimeRange {
   const { fromMs, toMs } = lost ? aroundLoss() : lastOnes();
   const marginMs = Math.max(200, (toMs - fromMs) * marginPart);
   return { fromMs: Math.floor(fromMs - marginMs), toMs: Math.ceil(toMs + marginMs) };
@@ -218,15 +224,15 @@ export function incidentWindow({ lost, heir, holdings, line }: Incident, log: Ti
     const { ephemeral, fromMs, toMs } = lost!;
     const timeoutMs = ephemeral.timeoutMs ?? 10_000;
     const heldMs = Math.max(fromMs, ephemeral.fromMs);
-    if (heir && late && late.believesUntilMs > heir.fromMs) {
-      const silentMs = Math.min(toMs - timeoutMs, late.silence?.fromMs ?? toMs);
-      const harmMs = late.believesUntilMs - toMs;
-      return { fromMs: Math.max(heldMs, silentMs, toMs - mostBefore * harmMs), toMs: late.believesUntilMs };
+    if (successor && aftermath && aftermath.believesUntilMs > successor.fromMs) {
+      const silentMs = Math.min(toMs - timeoutMs, aftermath.silence?.fromMs ?? toMs);
+      const harmMs = aftermath.believesUntilMs - toMs;
+      return { fromMs: Math.max(heldMs, silentMs, toMs - mostBefore * harmMs), toMs: aftermath.believesUntilMs };
     }
-    const nextMs = heir ? Math.min(heir.toMs, heir.fromMs + reach * timeoutMs) : toMs + timeoutMs;
+    const nextMs = successor ? Math.min(successor.toMs, successor.fromMs + reach * timeoutMs) : toMs + timeoutMs;
     return {
       fromMs: Math.max(heldMs, toMs - reach * timeoutMs),
-      toMs: Math.max(toMs, Math.min(nextMs, log.toMs), late?.believesUntilMs ?? toMs),
+      toMs: Math.max(toMs, Math.min(nextMs, log.toMs), aftermath?.believesUntilMs ?? toMs),
     };
   }
 

@@ -1,7 +1,7 @@
 /** What became of a lock: who held it, and who lost it. */
 import type { Ephemeral, EphemeralQueue } from './ephemeral.ts';
 import { groupBy } from './group-by.ts';
-import { type LockLocation, placesIn, type Purpose } from './locations.ts';
+import { type LockLocation, locationsIn, type Purpose } from './locations.ts';
 
 /** Who held, by the ensemble's word. What clients believed is another matter. */
 export interface EphemeralHolding {
@@ -15,7 +15,7 @@ export interface EphemeralHolding {
 export interface LockLoss {
   lost: EphemeralHolding;
   /** Who got it then. */
-  heir?: EphemeralHolding;
+  successor?: EphemeralHolding;
 }
 
 export interface Incident extends LockLocation {
@@ -25,7 +25,7 @@ export interface Incident extends LockLocation {
   losses: LockLoss[];
   /** The loss to tell first: the last one that somebody else profited from. */
   lost?: EphemeralHolding;
-  heir?: EphemeralHolding;
+  successor?: EphemeralHolding;
   /** They were silent when their turn came, and until their sessions expired nobody could have it. */
   absent: EphemeralHolding[];
   /** Their sessions expired or their znodes were deleted, but they may only have waited. */
@@ -34,28 +34,30 @@ export interface Incident extends LockLocation {
 
 /** @returns one for each place, the worst first. */
 export function incidentsIn(lines: readonly EphemeralQueue[]): Incident[] {
-  return placesIn(lines)
-    .filter(({ line }) => line.ephemerals.length > 0)
+  return locationsIn(lines)
+    .filter(({ queue: line }) => line.ephemerals.length > 0)
     .map(incidentAt)
     .sort((a, b) => weightOf(b) - weightOf(a) || lastMs(b) - lastMs(a));
 }
 
 function incidentAt(place: LockLocation): Incident {
-  const all = holdingsOf(place.line).filter((holding, at, every) => !wasSwept(holding, every[at - 1]));
+  const all = holdingsOf(place.queue).filter((holding, at, every) => !wasSwept(holding, every[at - 1]));
   // A trace records who held the lock.
-  const absent = new Set(place.line.isTold ? [] : all.filter((holding, at) => wasAbsent(holding, all[at - 1])));
+  const absent = new Set(
+    place.queue.recordsHolders ? [] : all.filter((holding, at) => wasAbsent(holding, all[at - 1])),
+  );
   const holdings = all.filter((holding) => !absent.has(holding));
   const ended = holdings.filter(({ ephemeral: { end } }) => end === 'expired' || end === 'removed');
   const doubtful = ended.filter(({ ephemeral }) => ephemeral.isDoubtful);
   const heirOf = heirsIn(holdings, place.purpose);
   const losses = ended.flatMap((lost): LockLoss[] => {
     if (lost.ephemeral.isDoubtful) return [];
-    const heir = heirOf(lost);
+    const successor = heirOf(lost);
     // An entry that its owner's next session replaces was not lost.
-    if (place.purpose === 'list' && heir && lost.ephemeral.removedBy === heir.ephemeral.session) return [];
-    return [heir ? { lost, heir } : { lost }];
+    if (place.purpose === 'list' && successor && lost.ephemeral.removedBy === successor.ephemeral.session) return [];
+    return [successor ? { lost, successor } : { lost }];
   });
-  const worst = losses.findLast(({ heir }) => heir) ?? losses.at(-1);
+  const worst = losses.findLast(({ successor }) => successor) ?? losses.at(-1);
   return { ...place, holdings, losses, absent: [...absent], doubtful, ...worst };
 }
 
@@ -112,10 +114,10 @@ function heirsIn(
 }
 
 /** A lost lock matters most, then one that nobody could use, then a lock more than a list. */
-function weightOf({ purpose, lost, heir, line, absent, doubtful }: Incident): number {
+function weightOf({ purpose, lost, successor, queue: line, absent, doubtful }: Incident): number {
   const waited = line.ephemerals.length > 1 ? 1 : 0;
   const isStuck = absent.length + doubtful.length > 0;
-  return (lost ? 16 : 0) + (purpose === 'list' ? 0 : 8) + (isStuck ? 4 : 0) + (heir ? 2 : 0) + waited;
+  return (lost ? 16 : 0) + (purpose === 'list' ? 0 : 8) + (isStuck ? 4 : 0) + (successor ? 2 : 0) + waited;
 }
 
 /** @returns when it happened: the loss, or else when somebody last got it; -Infinity if that was before the log. */
@@ -124,13 +126,13 @@ export function lastMs({ lost, doubtful, holdings }: Incident): number {
 }
 
 /** @returns who held, in order. */
-function holdingsOf({ ephemerals, isTold }: EphemeralQueue): EphemeralHolding[] {
+function holdingsOf({ ephemerals, recordsHolders }: EphemeralQueue): EphemeralHolding[] {
   return ephemerals
     .flatMap((ephemeral): EphemeralHolding[] => {
       const { heldFromMs: fromMs, toMs = Infinity } = ephemeral;
       // Not those who were first for a moment, while all znodes of their session were deleted.
       // A trace says that its client held, even if that took less than a millisecond.
-      const hasHeld = fromMs !== undefined && (fromMs < toMs || (isTold === true && fromMs === toMs));
+      const hasHeld = fromMs !== undefined && (fromMs < toMs || (recordsHolders === true && fromMs === toMs));
       return hasHeld ? [{ ephemeral, fromMs, toMs }] : [];
     })
     .sort((a, b) => a.fromMs - b.fromMs || a.ephemeral.token - b.ephemeral.token);

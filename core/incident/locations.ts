@@ -13,16 +13,16 @@ export interface LockLocation {
   path: string;
   purpose: Purpose;
   /** Its ephemerals say since when they held. */
-  line: EphemeralQueue;
+  queue: EphemeralQueue;
 }
 
-export function placesIn(lines: readonly EphemeralQueue[]): LockLocation[] {
-  return withSemaphores(lines.flatMap(split).map((line) => ({ ...line, ephemerals: withHolds(line) })));
+export function locationsIn(lines: readonly EphemeralQueue[]): LockLocation[] {
+  return withSemaphores(lines.flatMap(split).map((line) => ({ ...line, ephemerals: withHolders(line) })));
 }
 
 /** Below one znode, there may be several locks, each a znode of its own, and a list. */
 function split(line: EphemeralQueue): EphemeralQueue[] {
-  if (line.isTold) return [line];
+  if (line.recordsHolders) return [line];
   const queue = line.ephemerals.filter(({ kind }) => kind !== 'entry');
   const found: EphemeralQueue[] = queue.length > 0 ? [{ ...line, ephemerals: queue }] : [];
   const entries: Ephemeral[] = [];
@@ -92,11 +92,11 @@ function withSemaphores(lines: readonly EphemeralQueue[]): LockLocation[] {
     const curator = /^(.+)\/leases$/.exec(path)?.[1];
     const queue = byPath.get(curator === undefined ? `${path}-__lock__` : `${curator}/locks`);
     const purpose = purposeOf(line);
-    if (!queue) return { path: purpose === 'semaphore' ? (curator ?? path) : path, purpose, line };
+    if (!queue) return { path: purpose === 'semaphore' ? (curator ?? path) : path, purpose, queue: line };
     queues.add(queue);
-    return { path: curator ?? path, purpose: 'semaphore', line: semaphore(line, queue) };
+    return { path: curator ?? path, purpose: 'semaphore', queue: semaphore(line, queue) };
   });
-  return places.filter(({ line }) => !queues.has(line));
+  return places.filter(({ queue: line }) => !queues.has(line));
 }
 
 function semaphore(line: EphemeralQueue, queue: EphemeralQueue): EphemeralQueue {
@@ -136,14 +136,14 @@ interface Step {
  * The first in line holds, or all readers before the first writer, or as many as there are leases. All that one transaction does
  * happens at once: a session that is first and second in line does not hold twice when it ends.
  */
-export function withHolds({
+export function withHolders({
   ephemerals,
   isWhole,
   missedAt = isWhole ? [] : [0],
   cutAt = 0,
-  isTold,
+  recordsHolders,
 }: EphemeralQueue): Ephemeral[] {
-  if (isTold) return [...ephemerals];
+  if (recordsHolders) return [...ephemerals];
   const all = ephemerals.map((ephemeral): Ephemeral => {
     if (!waits(ephemeral)) return { ...ephemeral, heldFromMs: ephemeral.fromMs };
     return { ...ephemeral, heldFromMs: cutAt > 0 && ephemeral.token <= cutAt ? ephemeral.heldFromMs : undefined };

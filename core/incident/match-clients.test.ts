@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../zk/utf8.ts';
 import { serverLog } from './fixtures/server-log.ts';
-import { foundIn, readFound, tellFound } from './sources.ts';
+import { classifyFiles, readSources, explainSources } from './sources.ts';
 import type { NamedFile } from './files.ts';
 
 const servers = serverLog(`
@@ -35,11 +35,11 @@ function logOf(aheadMs: number, isNamed = true): NamedFile {
 }
 
 function tell(log: NamedFile, session?: string) {
-  const found = foundIn([...servers, log], () => true);
+  const found = classifyFiles([...servers, log], () => true);
   if (session !== undefined) found.clients[0]!.session = session;
-  const read = readFound(found, { path: () => true });
-  const { told } = tellFound(found, read, { howToTell: () => 'say which one' });
-  return { says: told[0]!.sentence.text, notes: read.notes.join(' '), asides: read.asides };
+  const read = readSources(found, { path: () => true });
+  const { told } = explainSources(found, read, { sessionHint: () => 'say which one' });
+  return { says: told[0]!.headline.text, notes: read.notes.join(' '), asides: read.asides };
 }
 
 const [minuteMs, hourMs] = [60_000, 3_600_000];
@@ -74,7 +74,7 @@ test('nor does it if somebody says whose it is', () => {
 test('what is no log is named, and what every server has is not', () => {
   const png = { ...textFile('incident/shot.png', ''), bytes: 9, head: Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 13, 10) };
   const others = [png, textFile('incident/notes.md', 'Ana says …'), textFile('incident/myid', '1')];
-  const { leftOut } = foundIn([...servers, ...others], () => false);
+  const { leftOut } = classifyFiles([...servers, ...others], () => false);
   expect(leftOut).toEqual([
     'Left out, as neither a server nor a client wrote them: incident/shot.png (a picture), incident/notes.md',
   ]);
@@ -93,8 +93,12 @@ const recordOf = (line: string) => ({
 });
 
 function saysOf(texts: Record<string, string>): string {
-  const found = foundIn([...servers, ...Object.entries(texts).map(([name, text]) => textFile(name, text))], () => true);
-  return tellFound(found, readFound(found, { path: () => true }), { howToTell: () => '' }).told[0]!.sentence.text;
+  const found = classifyFiles(
+    [...servers, ...Object.entries(texts).map(([name, text]) => textFile(name, text))],
+    () => true,
+  );
+  return explainSources(found, readSources(found, { path: () => true }), { sessionHint: () => '' }).told[0]!.headline
+    .text;
 }
 
 test.each<[string, Record<string, string>]>([
@@ -135,5 +139,7 @@ test('a log that the next holder writes to as well neither clears nor accuses', 
 });
 
 test.each(['incident.tgz', 'ana.log.2.zst'])('%s is called an archive', (name) => {
-  expect(foundIn([...servers, textFile(name, 'packed')], () => true).leftOut[0]).toContain(`${name} (an archive)`);
+  expect(classifyFiles([...servers, textFile(name, 'packed')], () => true).leftOut[0]).toContain(
+    `${name} (an archive)`,
+  );
 });

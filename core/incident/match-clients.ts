@@ -35,7 +35,7 @@ const date = /(?<=.)[-_.]\d{4}[-_]?\d\d[-_]?\d\d([-_T.]\d+)*$/;
 
 /** `worker-3` for `logs/worker-3.log.1` and `logs/worker-3-2026-12-17.log`. */
 export function clientOf(file: string): string {
-  return lastPart(file).replace(ending, '').replace(date, '');
+  return fileName(file).replace(ending, '').replace(date, '');
 }
 
 /**
@@ -62,7 +62,7 @@ export function clientNames(files: readonly string[]): string[] {
 }
 
 /** @returns the name of a file without its folders. */
-export function lastPart(path: string): string {
+export function fileName(path: string): string {
   return path.replace(/^.*[/\\]/s, '');
 }
 
@@ -82,7 +82,7 @@ export function readClients(
   ephemerals: readonly Ephemeral[],
   hints: Omit<Hints, 'told' | 'files'>,
 ): Matched {
-  if (files.length === 0) return { witnesses: [], addresses: new Map(), notes: [], clocks: [], unmatched: [] };
+  if (files.length === 0) return { evidence: [], addresses: new Map(), notes: [], clocks: [], unmatched: [] };
   const opened = ephemerals.filter(({ openedMs }) => openedMs !== undefined);
   const openedMs = new Map(opened.map((ephemeral) => [ephemeral.session, ephemeral.openedMs!]));
   const expired = ephemerals.filter(({ end }) => end === 'expired');
@@ -93,7 +93,7 @@ export function readClients(
   const logs = readClientLogs(files.map(logOf), { openedMs, expiredMs, around: joined(around), aheadMs });
   const told = new Map(files.flatMap(({ name, session }) => (session === undefined ? [] : [[name, session]])));
   const named = new Map(files.flatMap(({ name, file }) => (file === undefined ? [] : [[name, file]])));
-  return match(logs, ephemerals, { ...hints, told, files: named });
+  return matchLogsToSessions(logs, ephemerals, { ...hints, told, files: named });
 }
 
 /** Every line of a log is compared with them. */
@@ -112,7 +112,7 @@ function logOf({ name, file, pieces }: ClientFile): LogFile {
 }
 
 /** @returns what each log says by itself; nothing of files without a loss and without a time, which are no logs. */
-export function judgeClients(files: readonly ClientFile[]): DiagnosedClient[] {
+export function diagnoseClients(files: readonly ClientFile[]): DiagnosedClient[] {
   return readClientLogs(files.map(logOf), { aheadMs }).flatMap((log): DiagnosedClient[] => {
     const judgement = diagnoseLoss(log);
     if (judgement) return [{ name: log.name, judgement }];
@@ -127,7 +127,7 @@ export interface Unmatched {
 }
 
 export interface Matched {
-  witnesses: ClientEvidence[];
+  evidence: ClientEvidence[];
   /** Clients' addresses by session, from the servers' own logs. */
   addresses: Map<string, string>;
   /** Why the others are of no use here, a sentence each. */
@@ -146,17 +146,17 @@ export interface Hints {
   /** Names by session, as znodes hold them. */
   fromData: ReadonlyMap<string, string>;
   /** How to say which session a log belongs to. */
-  howToTell: (session: string) => string;
+  sessionHint: (session: string) => string;
 }
 
 /**
  * Finds out which sessions are whose: a client's log names its own sessions or a znode that it created, or the znode holds the client's name.
  * What a log merely mentions does not count.
  */
-export function match(
+export function matchLogsToSessions(
   logs: readonly ClientLog[],
   ephemerals: readonly Ephemeral[],
-  { told, files, fromData, howToTell }: Hints,
+  { told, files, fromData, sessionHint }: Hints,
 ): Matched {
   const titleOf = ({ name }: ClientLog) => files.get(name) ?? `${name}’s log`;
   const served = logs.flatMap((log) => log.served);
@@ -184,7 +184,7 @@ export function match(
     const sessions = new Set(own.length > 0 ? own : named.get(log.name));
     if (sessions.size === 0) {
       const offered = offeredTo(log, titleOf(log), ephemerals);
-      notes.push(offered ? `${offered.says}: ${howToTell(offered.sessions[0]!)}` : whyUnknown(log, titleOf(log)));
+      notes.push(offered ? `${offered.says}: ${sessionHint(offered.sessions[0]!)}` : whyUnknown(log, titleOf(log)));
       if (offered) unmatched.push({ name: log.name, sessions: offered.sessions });
     } else {
       log = putRight(
@@ -197,17 +197,17 @@ export function match(
     }
     return [...sessions].map((session) => ({ session, log }));
   });
-  const witnesses = new Map<ClientLog, Set<string>>();
+  const evidence = new Map<ClientLog, Set<string>>();
   for (const [session, all] of groupBy(claims, (claim) => claim.session)) {
     const [{ log }] = all as [(typeof all)[number]];
     if (all.length > 1)
       notes.push(
         `The logs of ${all.map((claimant) => claimant.log.name).join(' and ')} both claim session ${session}, so neither counts`,
       );
-    else witnesses.set(log, (witnesses.get(log) ?? new Set<string>()).add(session));
+    else evidence.set(log, (evidence.get(log) ?? new Set<string>()).add(session));
   }
   return {
-    witnesses: [...witnesses].map(([log, sessions]) => ({ log, sessions })),
+    evidence: [...evidence].map(([log, sessions]) => ({ log, sessions })),
     addresses,
     notes,
     clocks,

@@ -106,6 +106,6 @@ function inJson(text: string): string | undefined {
 }
 
 /** For the beginning of a sentence. Names that people gave stay as they are. */
-export function capital(text: string): string {
+export function capitalizeName(text: string): string {
   return text.replace(/^(client|somebody|another client)\b/, (word) => word[0]!.toUpperCase() + word.slice(1));
 }

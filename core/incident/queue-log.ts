@@ -1,7 +1,7 @@
 import type { Ephemeral, EphemeralQueue } from './ephemeral.ts';
 
 /** Records one line: who is in it, and who was there last. Those who lost something are kept longest. */
-export class LineLog {
+export class QueueLog {
   readonly path: string;
   isWhole: boolean;
   sweptMs: number | undefined;

@@ -4,11 +4,11 @@ import { readSnapshot, type SnapshotState } from '../zk/disk/snapshot-file.ts';
 import type { Reading, Transaction } from '../zk/disk/transaction.ts';
 import { epochOf, follows } from '../zk/disk/zxid.ts';
 import type { EphemeralQueue } from './ephemeral.ts';
-import { history, type Wanted } from './ephemeral-tracker.ts';
+import { ephemeralTracker, type Wanted } from './ephemeral-tracker.ts';
 import { type Findings, merge } from './merge.ts';
 import type { DiskFile, ServerFiles, ServerLogs } from './files.ts';
 import { formatLongDuration } from '../text/duration.ts';
-import { isoOf, type TimeRange } from './wording.ts';
+import { formatIsoTime, type TimeRange } from './wording.ts';
 
 export interface HistoryQuery extends Wanted {
   toMs?: number;
@@ -19,7 +19,7 @@ export interface HistoryQuery extends Wanted {
 }
 
 export interface ServerHistory {
-  lines: EphemeralQueue[];
+  queues: EphemeralQueue[];
   /** Of the first and the last transaction. */
   fromMs: number;
   toMs: number;
@@ -33,7 +33,7 @@ export interface ServerHistory {
   /** Which files were left out, and whose times were converted, a sentence each. */
   asides?: string[];
   /** The servers unless said. */
-  toldBy?: 'clients';
+  source?: 'clients';
   /** Between the last transaction before a restart or a new leader, and the first after it. */
   outages?: TimeRange[];
   /** There is no log, only what a snapshot says of one moment. */
@@ -56,7 +56,7 @@ export function readHistory(
   files: ServerFiles,
   { toMs = Infinity, onProgress, ...wanted }: HistoryQuery,
 ): ServerHistory {
-  const lines = history(wanted);
+  const lines = ephemeralTracker(wanted);
   const notes: string[] = [];
   const gaps: TimeRange[] = [];
   const outages: TimeRange[] = [];
@@ -110,14 +110,14 @@ export function readHistory(
     );
   for (const { lastMs, byMs } of clock.setBack())
     notes.push(
-      `The clock of ZooKeeper’s leader was set back by ${formatLongDuration(byMs)} at ${isoOf(clock.shown(lastMs))}: times before and after that ` +
+      `The clock of ZooKeeper’s leader was set back by ${formatLongDuration(byMs)} at ${formatIsoTime(clock.shown(lastMs))}: times before and after that ` +
         'cannot be compared',
     );
   if (!last) return { ...alone(lines, snapshots), notes };
   const isOpen = epochOf(last.zxid) > 0 && last.zxid > Math.max(confirmed.zxid, snapshots.newest);
   const unconfirmedFromMs = Math.max(confirmed.atMs, last.atMs - loneLeaderMs);
   return {
-    lines: lines.lines(),
+    queues: lines.lines(),
     fromMs,
     toMs: last.atMs,
     transactions,
@@ -131,14 +131,14 @@ export function readHistory(
 
 /** There is no log: the last snapshot says who held at that time. */
 function alone(
-  lines: ReturnType<typeof history>,
+  lines: ReturnType<typeof ephemeralTracker>,
   snapshots: ReturnType<typeof snapshotsOf>,
 ): Omit<ServerHistory, 'notes'> {
   lines.miss();
   const standing = snapshots.last();
   if (standing) lines.settle(standing);
   const atMs = standing?.atMs ?? NaN;
-  return { lines: standing ? lines.lines() : [], fromMs: atMs, toMs: atMs, transactions: 0, gaps: [], isMoment: true };
+  return { queues: standing ? lines.lines() : [], fromMs: atMs, toMs: atMs, transactions: 0, gaps: [], isMoment: true };
 }
 
 /** The snapshots of all servers, read only when they are needed. */

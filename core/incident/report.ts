@@ -4,7 +4,7 @@ import { groupBy } from './group-by.ts';
 import { type Incident, lastMs } from './incident.ts';
 import { knownAt } from './znode-paths.ts';
 import type { ServerHistory } from './read-history.ts';
-import { dayAndTime, isoOf } from './wording.ts';
+import { formatDayAndTime, formatIsoTime } from './wording.ts';
 import type { NamedIncident } from './explain.ts';
 import { formatLongDuration } from '../text/duration.ts';
 
@@ -28,7 +28,7 @@ const mostEvents = 8;
 const mostLosses = 8;
 
 export function reportOf(told: NamedIncident, read: ServerHistory): IncidentReport {
-  const { incident, sentence } = told;
+  const { incident, headline: sentence } = told;
   return {
     says: sentence.text,
     when: incidentTime(incident, read),
@@ -42,7 +42,7 @@ export function reportOf(told: NamedIncident, read: ServerHistory): IncidentRepo
 /** Until when it matters whether the logs are right. */
 function toldUntilMs({ losses }: Incident): number {
   const last = losses.at(-1);
-  return last ? Math.max(last.lost.toMs, last.heir?.fromMs ?? 0) : Infinity;
+  return last ? Math.max(last.lost.toMs, last.successor?.fromMs ?? 0) : Infinity;
 }
 
 /** @returns the report as text, to be pasted. @param why a line that names the lesson. */
@@ -59,10 +59,10 @@ function timeline(told: NamedIncident, read: ServerHistory): IncidentReport['eve
 
 /** @returns the sessions involved in the incident. The servers’ own logs map them to client addresses. */
 export function sessionsInvolved(
-  { incident: { lost, heir, holdings }, nameOf }: NamedIncident,
+  { incident: { lost, successor, holdings }, nameOf }: NamedIncident,
   { addresses }: ServerHistory,
 ): string[] {
-  const about = lost ? [lost, ...(heir ? [heir] : [])] : holdings.slice(-1);
+  const about = lost ? [lost, ...(successor ? [successor] : [])] : holdings.slice(-1);
   const known = about.map(({ ephemeral }) => ephemeral.session).filter((session) => session.startsWith('0x'));
   const byName = groupBy(new Set(known), nameOf);
   const texts = [...byName].map(([name, sessions]) => {
@@ -86,9 +86,9 @@ const causes = {
 };
 
 /** Whose fault it was that ZooKeeper heard nothing. */
-function causeOf({ incident: { lost }, late }: NamedIncident): string[] {
-  if (!late?.whose || late.whose === 'unknown' || lost?.ephemeral.end !== 'expired') return [];
-  return [causes[late.whose](late.name)];
+function causeOf({ incident: { lost }, aftermath }: NamedIncident): string[] {
+  if (!aftermath?.whose || aftermath.whose === 'unknown' || lost?.ephemeral.end !== 'expired') return [];
+  return [causes[aftermath.whose](aftermath.name)];
 }
 
 function productOf({ path }: Incident): string[] {
@@ -101,7 +101,7 @@ function otherLosses({ incident, nameOf }: NamedIncident, { shownMs = (ms) => ms
   const others = incident.losses.filter(({ lost }) => lost !== incident.lost);
   if (others.length === 0) return [];
   const lines = others.slice(-mostLosses).map(({ lost: { ephemeral, toMs } }) => {
-    return `  ${dayAndTime(shownMs(toMs))}  by ${nameOf(ephemeral.session)}${ephemeral.end === 'removed' ? ', whose znode another client deleted' : ''}`;
+    return `  ${formatDayAndTime(shownMs(toMs))}  by ${nameOf(ephemeral.session)}${ephemeral.end === 'removed' ? ', whose znode another client deleted' : ''}`;
   });
   const more = others.length > mostLosses ? `; the last ${mostLosses} times` : '';
   return [`Also lost ${others.length === 1 ? 'once' : `${others.length} times`}${more}:`, ...lines];
@@ -115,7 +115,7 @@ export function shortOutcome({ incident: { lost }, nameOf }: NamedIncident): str
 /** To the second, in UTC. */
 export function incidentTime(incident: Incident, { shownMs = (ms) => ms }: Pick<ServerHistory, 'shownMs'>): string {
   const atMs = lastMs(incident);
-  return Number.isFinite(atMs) ? dayAndTime(shownMs(atMs)) : 'before these logs';
+  return Number.isFinite(atMs) ? formatDayAndTime(shownMs(atMs)) : 'before these logs';
 }
 
 /** Named one by one; the rest are counted. */
@@ -123,15 +123,15 @@ const mostGaps = 3;
 
 /** What the logs do not tell, and how to find out, a sentence each. @param toMs how much of them matters. */
 export function doubtsOf(
-  { notes, gaps, unconfirmedFromMs, toldBy, fromMs, isMoment }: ServerHistory,
-  { line, purpose }: Incident,
+  { notes, gaps, unconfirmedFromMs, source, fromMs, isMoment }: ServerHistory,
+  { queue: line, purpose }: Incident,
   toMs: number,
 ): string[] {
   const doubts = [
     ...notes.map((note) => `${note}.`),
     ...gaps
       .slice(0, mostGaps)
-      .map((gap) => `Transactions are missing between ${isoOf(gap.fromMs)} and ${isoOf(gap.toMs)}.`),
+      .map((gap) => `Transactions are missing between ${formatIsoTime(gap.fromMs)} and ${formatIsoTime(gap.toMs)}.`),
   ];
   if (gaps.length > mostGaps) {
     const missingMs = gaps.slice(mostGaps).reduce((sum, gap) => sum + gap.toMs - gap.fromMs, 0);
@@ -139,14 +139,14 @@ export function doubtsOf(
   }
   if (isMoment) doubts.push('There are only snapshots: what came before and after is in the transaction logs.');
   if (gaps.length > 0) doubts.push('Another server’s logs, or an older copy, may have them.');
-  if (toldBy === 'clients') doubts.push('Clients that kept no trace are not shown.');
+  if (source === 'clients') doubts.push('Clients that kept no trace are not shown.');
   else if (!line.isWhole && purpose !== 'list' && (line.missedAt ?? [0]).includes(0))
     doubts.push(
-      `There may have been others at ${line.path}: these logs begin at ${isoOf(fromMs)}, and the snapshot from before that would tell.`,
+      `There may have been others at ${line.path}: these logs begin at ${formatIsoTime(fromMs)}, and the snapshot from before that would tell.`,
     );
   if (unconfirmedFromMs !== undefined && unconfirmedFromMs < toMs)
     doubts.push(
-      `Changes after ${isoOf(unconfirmedFromMs)} are only in one server’s log and may never have been committed: add the other servers’ logs.`,
+      `Changes after ${formatIsoTime(unconfirmedFromMs)} are only in one server’s log and may never have been committed: add the other servers’ logs.`,
     );
   return doubts;
 }

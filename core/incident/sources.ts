@@ -5,7 +5,7 @@ import {
   type ClientFile,
   clientNames,
   isClientLog,
-  lastPart,
+  fileName,
   readClients,
 } from './match-clients.ts';
 import { namesFromData } from './names.ts';
@@ -13,8 +13,8 @@ import { decodeUtf8Loosely } from '../zk/utf8.ts';
 import { type HistoryQuery, type ServerHistory, readHistory } from './read-history.ts';
 import { historyOfTraces, isTrace, readClientTraces, type ClientTraceFile } from './client-trace.ts';
 import { type NamedFile, type ServerFiles, serverFilesIn } from './files.ts';
-import { isoOf } from './wording.ts';
-import { type NamedIncident, tellAll } from './explain.ts';
+import { formatIsoTime } from './wording.ts';
+import { type NamedIncident, explainIncidents } from './explain.ts';
 import { isTransactionLog } from '../zk/disk/log-record.ts';
 
 export interface IncidentSources {
@@ -33,7 +33,7 @@ export const mostOthers = 8;
  * @param isNamed whether somebody named this very file, and not only a folder that it is in.
  * @throws {Unreadable}
  */
-export function foundIn(files: readonly NamedFile[], isNamed: (name: string) => boolean): IncidentSources {
+export function classifyFiles(files: readonly NamedFile[], isNamed: (name: string) => boolean): IncidentSources {
   const servers = serverFilesIn(files);
   const traces = servers.others.filter(isTrace);
   const isLog = (file: NamedFile) => !isTrace(file) && !unusableFileKind(file) && isClientLog(file, isNamed(file.name));
@@ -42,8 +42,8 @@ export function foundIn(files: readonly NamedFile[], isNamed: (name: string) => 
   return {
     servers,
     traces: readClientTraces(traces),
-    clients: logs.map(({ name, pieces }, at) => ({ name: names[at]!, file: lastPart(name), pieces })),
-    leftOut: leftOut(servers.others.filter((file) => !isTrace(file) && !isLog(file))),
+    clients: logs.map(({ name, pieces }, at) => ({ name: names[at]!, file: fileName(name), pieces })),
+    leftOut: describeIgnoredFiles(servers.others.filter((file) => !isTrace(file) && !isLog(file))),
   };
 }
 
@@ -53,45 +53,45 @@ export function hasHistory({ servers, traces }: IncidentSources): boolean {
 }
 
 /** @throws {Unreadable} */
-export function readFound({ servers, traces }: IncidentSources, asked: HistoryQuery): ServerHistory {
+export function readSources({ servers, traces }: IncidentSources, asked: HistoryQuery): ServerHistory {
   return servers.servers.length + servers.snapshots.length > 0
     ? readHistory(servers, asked)
     : historyOfTraces(traces, asked);
 }
 
-export interface IncidentOptions extends Pick<Hints, 'howToTell'> {
+export interface IncidentOptions extends Pick<Hints, 'sessionHint'> {
   sinceMs?: number | undefined;
   /** Clients are called by what their znodes hold. */
   data?: boolean;
 }
 
-export function tellFound(
+export function explainSources(
   found: IncidentSources,
   read: ServerHistory,
   options: IncidentOptions,
 ): { told: NamedIncident[]; unmatched: Unmatched[] } {
-  const ephemerals = read.lines.flatMap((line) => line.ephemerals);
+  const ephemerals = read.queues.flatMap((line) => line.ephemerals);
   const fromData = namesFromData(ephemerals, decodeUtf8Loosely);
-  const clients = readClients(found.clients, ephemerals, { fromData, howToTell: options.howToTell });
+  const clients = readClients(found.clients, ephemerals, { fromData, sessionHint: options.sessionHint });
   read.notes.push(...clients.notes);
   read.asides = [...clients.clocks, ...found.leftOut];
   read.addresses = clients.addresses;
   const traces = found.traces.map(({ trace }) => ({ log: trace, sessions: trace.sessions }));
-  const told = tellAll(read, {
+  const told = explainIncidents(read, {
     names: options.data ? fromData : new Map(),
-    witnesses: [...traces, ...clients.witnesses],
+    evidence: [...traces, ...clients.evidence],
     sinceMs: options.sinceMs,
   });
   return { told, unmatched: clients.unmatched };
 }
 
 /** @returns why there is nothing to tell. @param whole all that there is in these logs, if only a part was asked for. */
-export function whyNothing(read: ServerHistory, whole?: ServerHistory): string {
-  const told = whole ? tellAll(whole, { names: new Map(), witnesses: [] }) : [];
+export function whyNoIncidents(read: ServerHistory, whole?: ServerHistory): string {
+  const told = whole ? explainIncidents(whole, { names: new Map(), evidence: [] }) : [];
   const there = [...new Set(told.map(({ incident }) => incident.path))];
   const named = there.slice(0, mostOthers).join(', ');
   const { fromMs, toMs } = whole ?? read;
-  const covers = Number.isFinite(fromMs) ? `, from ${isoOf(fromMs)} to ${isoOf(toMs)}` : '';
+  const covers = Number.isFinite(fromMs) ? `, from ${formatIsoTime(fromMs)} to ${formatIsoTime(toMs)}` : '';
   return [
     `these logs have no lock, election, semaphore or registration${whole ? ' in that place and time' : ''}${covers}`,
     there.length === 0
@@ -102,7 +102,7 @@ export function whyNothing(read: ServerHistory, whole?: ServerHistory): string {
 }
 
 /** @returns why there is nothing to read in these files. */
-export function nothingIn(paths: readonly string[], files: readonly NamedFile[]): string {
+export function whyNoHistory(paths: readonly string[], files: readonly NamedFile[]): string {
   const archive = files.find((file) => unusableFileKind(file) === 'an archive');
   if (archive) return `${archive.name} is an archive: unpack it, and open the folder`;
   const blank = files.find(({ bytes }) => bytes === 0);
@@ -141,7 +141,7 @@ const usual =
 const mostNames = 5;
 
 /** @param others files that nobody could use. @returns a sentence that names those which somebody may miss. */
-export function leftOut(others: readonly NamedFile[]): string[] {
+export function describeIgnoredFiles(others: readonly NamedFile[]): string[] {
   const missed = others.filter(({ name, bytes, head }) => {
     return bytes > 0 && !isTransactionLog(head) && !usual.test(name.slice(name.lastIndexOf('/') + 1));
   });

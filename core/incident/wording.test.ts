@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { formatLongDuration } from '../text/duration.ts';
-import { isoOf } from './wording.ts';
+import { formatIsoTime } from './wording.ts';
 
 test('dates are those of the Gregorian calendar', () => {
   const hourMs = 3_600_000;
   const wrong: string[] = [];
   for (let atMs = Date.UTC(1999, 11, 1); atMs < Date.UTC(2101, 3, 1); atMs += 23 * hourMs + 1) {
-    const [ours, right] = [isoOf(atMs), new Date(atMs).toISOString()];
+    const [ours, right] = [formatIsoTime(atMs), new Date(atMs).toISOString()];
     if (ours !== right) wrong.push(`${ours} for ${right}`);
   }
   expect(wrong).toEqual([]);

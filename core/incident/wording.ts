@@ -1,7 +1,7 @@
 /** How things are said. */
 import { timeOfDay } from '../frame/figure/axis.ts';
 import type { Ephemeral } from './ephemeral.ts';
-import type { Late } from './aftermath.ts';
+import type { Aftermath } from './aftermath.ts';
 import type { NameOf } from './names.ts';
 
 /** What to say first, and the id of the lesson that explains it. */
@@ -12,7 +12,7 @@ export interface Headline {
 
 export interface NarrationOptions {
   nameOf: NameOf;
-  late?: Late | undefined;
+  aftermath?: Aftermath | undefined;
   /** When no client could reach the ensemble, as far as its logs tell. */
   outages?: readonly TimeRange[];
   /** Only a snapshot tells, of one moment. */
@@ -43,7 +43,7 @@ export interface TimeRange {
 const dayMs = 86_400_000;
 
 /** @returns `2026-12-17`. */
-export function dayOf(atMs: number): string {
+export function formatDay(atMs: number): string {
   // Years that begin in March end with the leap day; 400 of them have 146,097 days.
   const days = Math.floor(atMs / dayMs) + 719_468;
   const era = Math.floor(days / 146_097);
@@ -60,11 +60,11 @@ export function dayOf(atMs: number): string {
 }
 
 /** @returns `2026-12-17T21:27:52.568Z`. */
-export function isoOf(atMs: number): string {
-  return `${dayOf(atMs)}T${timeOfDay(atMs)}Z`;
+export function formatIsoTime(atMs: number): string {
+  return `${formatDay(atMs)}T${timeOfDay(atMs)}Z`;
 }
 
 /** @returns `2026-12-17 21:27:52 UTC`. */
-export function dayAndTime(atMs: number): string {
-  return `${dayOf(atMs)} ${timeOfDay(atMs).slice(0, 8)} UTC`;
+export function formatDayAndTime(atMs: number): string {
+  return `${formatDay(atMs)} ${timeOfDay(atMs).slice(0, 8)} UTC`;
 }

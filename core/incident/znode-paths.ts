@@ -10,7 +10,7 @@ import type { EphemeralKind } from './ephemeral.ts';
 
 export interface QueuePosition {
   /** The path above it. */
-  line: string;
+  parent: string;
   kind: EphemeralKind;
   /** Its sequence number, if its name has one. */
   number?: number;
@@ -33,14 +33,14 @@ export function queuePosition(path: string): QueuePosition {
   const name = baseName(path);
   const line = parentOf(path) ?? '/';
   const digits = digitsAtEnd(name);
-  if (digits === 0) return { line, kind: 'entry' };
+  if (digits === 0) return { parent: line, kind: 'entry' };
   const prefix = name.slice(0, -digits);
   // After 2^31 children the number wraps to a negative one.
   const number = Number(name.slice(-digits)) >>> 0;
   const leases = prefix.includes('-lease-of-') ? leaseOfMany.exec(prefix)?.[1] : undefined;
-  if (leases !== undefined) return { line, kind: 'lease', number, leases: Number(leases) };
+  if (leases !== undefined) return { parent: line, kind: 'lease', number, leases: Number(leases) };
   const kind = numbered.find(([names]) => names.test(prefix))?.[1];
-  return { line, kind: kind ?? (isCalledQueue(line) && !ofMany.test(prefix) ? 'exclusive' : 'entry'), number };
+  return { parent: line, kind: kind ?? (isCalledQueue(line) && !ofMany.test(prefix) ? 'exclusive' : 'entry'), number };
 }
 
 /** What people call a znode that only one client can have, or the znode above several of them. */

@@ -1,4 +1,4 @@
-import { diagnoseLoss, judgeWords } from '../../core/incident/client-log/diagnose.ts';
+import { diagnoseLoss, diagnosePhrase } from '../../core/incident/client-log/diagnose.ts';
 import { readClientLogs } from '../../core/incident/client-log/read-client-logs.ts';
 import type { LogReading } from '../kit/model.ts';
 
@@ -10,7 +10,7 @@ import type { LogReading } from '../kit/model.ts';
 export function readLog(log: string): LogReading | undefined {
   const lines = log.split('\n');
   const found = readClientLogs([{ name: 'client', lines: () => lines }]).flatMap((log) => diagnoseLoss(log) ?? []);
-  const worst = found.find(({ expired }) => expired) ?? found[0] ?? judgeWords(log);
+  const worst = found.find(({ expired }) => expired) ?? found[0] ?? diagnosePhrase(log);
   if (!worst) return undefined;
   const { text, whose, silentMs, timeoutMs, expired } = worst;
   if (whose === 'client')

@@ -30,11 +30,11 @@ export interface ClientLog {
   /** What it knew of its session and its lock, and its writes; in order. */
   entries: LogEntry[];
   /** Whether any of them is a write: otherwise, the program has other words for it. */
-  speaksOfWrites: boolean;
+  mentionsWrites: boolean;
   /** What a ZooKeeper server's own log says of its clients. Empty in a client's log. */
   served: Served[];
   /** How that server put it when it turned clients away. */
-  turnedAway: string[];
+  refusals: string[];
 }
 
 export interface LogInterval {
@@ -96,7 +96,7 @@ export interface ConnectionFailure {
   /** The line that tells of it, to be quoted. */
   text: string;
   /** Whether the application passed it on, perhaps late, and its library is silent. */
-  isHearsay: boolean;
+  isSecondhand: boolean;
 }
 
 /** A connection that was lost, and what became of the session. If all that the log says is that it expired, `why` is `unsaid`. */
@@ -137,7 +137,7 @@ export interface LogEntry {
    *   acquired       it says that it has a lock or leads       skipped    a write that it didn't try
    *   released       it says that it has given it up
    */
-  is: 'connected' | 'disconnected' | 'expired' | WorkEvent;
+  kind: 'connected' | 'disconnected' | 'expired' | WorkEvent;
   /** The line without its time, to be quoted. */
   text: string;
   /** The session that it learned something of. */

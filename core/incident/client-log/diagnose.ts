@@ -12,7 +12,7 @@ import { reasonIn } from './messages.ts';
 
 type Cause = Pick<LossDiagnosis, 'text' | 'whose'>;
 
-const stoodStill =
+const wasPaused =
   'Your own process stood still and looked at the clock late: a garbage collection, a virtual machine on the move, a debugger.';
 const notYourProcess = 'Nothing says that your own process stood still: look at the server’s log and at the network.';
 const itWasRunning = 'Your own process was running: look at the servers and at the network.';
@@ -28,7 +28,7 @@ const cannotTell =
  * @returns nothing if the log tells of no failure.
  */
 export function diagnoseLoss(log: ClientLog): LossDiagnosis | undefined {
-  if (log.losses.length === 0) return judgeServer(log);
+  if (log.losses.length === 0) return diagnoseServerLog(log);
   const expired = log.losses.filter(({ expiry }) => expiry);
   const loss = expired.at(-1) ?? longest(log.losses);
   if (!loss) return undefined;
@@ -45,11 +45,11 @@ export function diagnoseLoss(log: ClientLog): LossDiagnosis | undefined {
 }
 
 /** Says what a few words mean, such as `Connection refused`, if they are known to be about ZooKeeper. */
-export function judgeWords(text: string): LossDiagnosis | undefined {
+export function diagnosePhrase(text: string): LossDiagnosis | undefined {
   const why = reasonIn(text);
   if (why === 'unsaid') return undefined;
   const [atMs, silentMs, timeoutMs] = [undefined, undefined, undefined];
-  return { text: refusals[why], whose: 'ensemble', expired: false, atMs, silentMs, timeoutMs };
+  return { text: failureTexts[why], whose: 'ensemble', expired: false, atMs, silentMs, timeoutMs };
 }
 
 function longest(losses: readonly LostConnection[]): LostConnection | undefined {
@@ -100,7 +100,7 @@ function ofMeasuredSilence(loss: LostConnection, silentMs: number): Cause {
   const after = afterwards(loss);
   if (grantedMs !== undefined) {
     const yours = `two thirds of your session timeout of ${formatLongDuration(grantedMs)}`;
-    if (isLate) return { whose: 'client', text: `${silentMs} ms is more than ${yours}. ${stoodStill}${after}` };
+    if (isLate) return { whose: 'client', text: `${silentMs} ms is more than ${yours}. ${wasPaused}${after}` };
     const text = `${silentMs} ms is ${yours}: the server or the network was silent.`;
     return { whose: 'ensemble', text: `${text}${after || ` ${notYourProcess}`}` };
   }
@@ -110,7 +110,7 @@ function ofMeasuredSilence(loss: LostConnection, silentMs: number): Cause {
   if (isLate)
     return {
       whose: 'client',
-      text: `${silentMs} ms is more than two thirds of any usual session timeout. ${stoodStill}${unless}${after}`,
+      text: `${silentMs} ms is more than two thirds of any usual session timeout. ${wasPaused}${unless}${after}`,
     };
   return {
     whose: 'unknown',
@@ -132,7 +132,7 @@ function ofSilence(loss: LostConnection, log: ClientLog): Cause {
   if (lateMs !== undefined && lateMs > toleratedMs(limitMs))
     return {
       whose: 'client',
-      text: `${heard} It noticed that ${formatLongDuration(lateMs)} late. ${stoodStill}${after}`,
+      text: `${heard} It noticed that ${formatLongDuration(lateMs)} late. ${wasPaused}${after}`,
     };
   // Nobody answered for long after that, either.
   if (loss.tried > 0) return { whose: 'ensemble', text: `${heard}${after}` };
@@ -144,7 +144,7 @@ function ofSilence(loss: LostConnection, log: ClientLog): Cause {
   };
 }
 
-const refusals: Record<ConnectionFailure['why'], string> = {
+const failureTexts: Record<ConnectionFailure['why'], string> = {
   refused: 'The server refused the connection: it was down, or nobody listens at that address.',
   unreachable: 'No way led to the server: its name is unknown, or the network was down.',
   hungUp: 'The server hung up before it gave the client a session: it was starting, full, or had lost the others.',
@@ -161,7 +161,7 @@ function ofAttempt(loss: LostConnection): Cause {
   const share = session?.timeoutMs
     ? ` While it connects, each server gets only a share of your session timeout of ${formatLongDuration(session.timeoutMs)}.`
     : '';
-  const text = silentMs === undefined ? refusals[why] : `${within}${share}`;
+  const text = silentMs === undefined ? failureTexts[why] : `${within}${share}`;
   const rest = afterwards(loss) || (why === 'denied' || why === 'tooLarge' ? '' : ` ${itWasRunning}`);
   return { whose: 'ensemble', text: `${text}${rest}` };
 }
@@ -173,7 +173,7 @@ function ofLostConnection(loss: LostConnection): Cause {
     return { whose: 'ensemble', text: `${text}${after || ' The session goes on if you’re back in time.'}` };
   }
   if (loss.why === 'denied' || loss.why === 'tooLarge')
-    return { whose: 'ensemble', text: `${refusals[loss.why]}${after}` };
+    return { whose: 'ensemble', text: `${failureTexts[loss.why]}${after}` };
   const text = after || ', and the session may still be alive. The line before it says why.';
   return { whose: 'unknown', text: `The connection was lost${after ? '.' : ''}${text}` };
 }
@@ -217,7 +217,7 @@ function ofSuddenEnd(loss: LostConnection, sinceMs: number, log: ClientLog): Cau
   if (sinceMs > suddenMs(loss))
     return { whose: 'unknown', text: `The connection was lost.${afterwards(loss)} ${cannotTell}` };
   // Some clients don't notice silence by themselves, and an application may tell of it late.
-  if (loss.isHearsay) return { whose: 'unknown', text: `${expired} ${cannotTell}` };
+  if (loss.isSecondhand) return { whose: 'unknown', text: `${expired} ${cannotTell}` };
   const before = linesBefore(loss, log);
   if (before === 'ran')
     return {
@@ -226,10 +226,10 @@ function ofSuddenEnd(loss: LostConnection, sinceMs: number, log: ClientLog): Cau
     };
   const noticed = `${expired} A running client would have noticed long before.`;
   if (before === 'stood')
-    return { whose: 'client', text: `${noticed} ${stoodStill} Its log is silent before that, too.` };
+    return { whose: 'client', text: `${noticed} ${wasPaused} Its log is silent before that, too.` };
   return {
     whose: 'client',
-    text: `${noticed} ${stoodStill} Unless its server had lost the others: then the servers’ logs say so.`,
+    text: `${noticed} ${wasPaused} Unless its server had lost the others: then the servers’ logs say so.`,
   };
 }
 
@@ -275,10 +275,10 @@ export function ownVerdict(text: string, silentMs: number | undefined): string {
 const togetherMs = 3000;
 
 /** Says of a ZooKeeper server's own log why the last session ended in it. */
-export function judgeServer({ served, turnedAway, pauses }: ClientLog): LossDiagnosis | undefined {
+export function diagnoseServerLog({ served, refusals, pauses }: ClientLog): LossDiagnosis | undefined {
   const ended = served.filter(({ expiredMs }) => expiredMs !== undefined);
   const last = ended.reduce<Served | undefined>((a, b) => (a && a.expiredMs! >= b.expiredMs! ? a : b), undefined);
-  if (!last) return ofRefusal(turnedAway.at(-1));
+  if (!last) return ofRefusal(refusals.at(-1));
   const { session, address, timeoutMs, hungUpMs, expiredMs } = last;
   const atOnce = ended.filter((session) => Math.abs(session.expiredMs! - expiredMs!) < togetherMs).length;
   const silence = timeoutMs === undefined ? 'its whole session timeout' : formatLongDuration(timeoutMs);

@@ -21,7 +21,7 @@ export interface MessagePattern {
    *   gaveUp    it is over by the client's own clock        turnsAway   a server refuses a client
    *   closes    the client closed it
    */
-  is:
+  kind:
     | 'begins'
     | 'dials'
     | 'greets'
@@ -48,7 +48,7 @@ export interface MessagePattern {
   /** It had no connection at that time. */
   isAttempt?: true;
   /** Written by the application or a wrapper, perhaps long after it happened: counts only where the library itself is silent. */
-  isHearsay?: true;
+  isSecondhand?: true;
 }
 
 const id = String.raw`(?<session>0x[0-9a-fA-F]+)`;
@@ -57,10 +57,10 @@ const serverOf = String.raw`(?:client |address = )\/?(?<address>[^\s,]+:\d+)`;
 const inWords = (...parts: (RegExp | string)[]) =>
   new RegExp(parts.map((part) => (typeof part === 'string' ? part : part.source)).join(''));
 
-export const sayings: readonly MessagePattern[] = [
+export const patterns: readonly MessagePattern[] = [
   // The Java client, up to 3.9.2 and since.
   {
-    is: 'fails',
+    kind: 'fails',
     why: 'silent',
     words: inWords(
       /Client connection timed out, have not heard from server in (?<silentMs>\d+)\s*ms for session ?id /,
@@ -68,173 +68,173 @@ export const sayings: readonly MessagePattern[] = [
     ),
   },
   {
-    is: 'timesOut',
+    kind: 'timesOut',
     words: inWords(
       /Client session timed out, have not heard from server in (?<silentMs>\d+)\s*ms(?: for session ?id )?/,
       `(?:${id})?`,
     ),
   },
   {
-    is: 'connects',
+    kind: 'connects',
     words: inWords(
       /[Ss]ession establishment complete on server .*?session ?[Ii]d ?= ?/,
       id,
       /, negotiated timeout ?= ?(?<timeoutMs>\d+)/,
     ),
   },
-  { is: 'connects', words: /[Ss]ession establishment complete(?:.*negotiated timeout ?= ?(?<timeoutMs>\d+))?/ },
-  { is: 'expires', words: inWords(/Unable to reconnect to ZooKeeper service, session /, id, / has expired/) },
-  { is: 'fails', words: inWords(/Unable to read additional data from server session ?id /, id), why: 'hungUp' },
-  { is: 'fails', words: inWords(/channel for session ?id /, id, / is lost/), why: 'hungUp' },
+  { kind: 'connects', words: /[Ss]ession establishment complete(?:.*negotiated timeout ?= ?(?<timeoutMs>\d+))?/ },
+  { kind: 'expires', words: inWords(/Unable to reconnect to ZooKeeper service, session /, id, / has expired/) },
+  { kind: 'fails', words: inWords(/Unable to read additional data from server session ?id /, id), why: 'hungUp' },
+  { kind: 'fails', words: inWords(/channel for session ?id /, id, / is lost/), why: 'hungUp' },
   {
-    is: 'fails',
+    kind: 'fails',
     words: inWords(/Session /, id, / for server .*(?:[Cc]losing socket connection|unexpected error)/),
   },
-  { is: 'fails', words: /Socket error occurred: / },
+  { kind: 'fails', words: /Socket error occurred: / },
   {
-    is: 'begins',
+    kind: 'begins',
     words: /Initiating client connection, (?:connectString|host)=(?<servers>\S+) sessionTimeout=(?<askedMs>\d+)/,
   },
-  { is: 'dials', words: /Opening socket connection to server/ },
-  { is: 'greets', words: /Socket connection established(?:,| to )/ },
+  { kind: 'dials', words: /Opening socket connection to server/ },
+  { kind: 'greets', words: /Socket connection established(?:,| to )/ },
   {
-    is: 'fails',
+    kind: 'fails',
     words: /SASL authentication (?:with Zookeeper Quorum member )?failed|KeeperErrorCode = AuthFailed/,
     isAttempt: true,
   },
-  { is: 'closes', words: inWords(/Session: /, id, / closed/) },
+  { kind: 'closes', words: inWords(/Session: /, id, / closed/) },
   {
-    is: 'creates',
+    kind: 'creates',
     words: inWords(
       /Reading reply session ?id: ?/,
       id,
       /, packet:: .*header:: \d+,(?:1|15) .*,[13] +response:: '(?<path>\/[^\s,]+)/,
     ),
   },
-  { is: 'speaks', words: inWords(/(?:Reading reply|Got ping response for|Got notification) session ?id: ?/, id) },
+  { kind: 'speaks', words: inWords(/(?:Reading reply|Got ping response for|Got notification) session ?id: ?/, id) },
   // What people copy of these lines.
-  { is: 'timesOut', words: /not heard from server in (?<silentMs>\d+)\s*ms/ },
-  { is: 'fails', words: /likely server has closed socket/, why: 'hungUp' },
+  { kind: 'timesOut', words: /not heard from server in (?<silentMs>\d+)\s*ms/ },
+  { kind: 'fails', words: /likely server has closed socket/, why: 'hungUp' },
   // Curator.
   {
-    is: 'gaveUp',
+    kind: 'gaveUp',
     words:
       /Session timeout has elapsed while SUSPENDED.*Elapsed ms: (?<silentMs>\d+).*session timeout ms: (?<timeoutMs>\d+)/,
   },
-  { is: 'gaveUp', words: /Session timeout has elapsed while SUSPENDED/ },
-  { is: 'expires', words: /Session expired event received/ },
-  { is: 'fails', words: /State change: SUSPENDED/ },
-  { is: 'expires', words: /State change: LOST/ },
-  { is: 'connects', words: /State change: (?:RE)?CONNECTED/ },
+  { kind: 'gaveUp', words: /Session timeout has elapsed while SUSPENDED/ },
+  { kind: 'expires', words: /Session expired event received/ },
+  { kind: 'fails', words: /State change: SUSPENDED/ },
+  { kind: 'expires', words: /State change: LOST/ },
+  { kind: 'connects', words: /State change: (?:RE)?CONNECTED/ },
   {
-    is: 'fails',
+    kind: 'fails',
     why: 'silent',
     words:
       /Connection attempt unsuccessful after|Connection timed out for connection string|Timed out waiting (?:for connection while in state|to connect to ZooKeeper)|KazooTimeoutError: Connection time-out|zk: (?:could not connect to a server|no server)/,
     isAttempt: true,
-    isHearsay: true,
+    isSecondhand: true,
   },
-  { is: 'creates', words: /setNode with id: .*newValue: (?<path>\/\S+)/ },
+  { kind: 'creates', words: /setNode with id: .*newValue: (?<path>\/\S+)/ },
   // kazoo.
   {
-    is: 'fails',
+    kind: 'fails',
     words: /[Cc]onnection dropped: outstanding heartbeat ping not received/,
     why: 'silent',
     isOnTime: true,
   },
-  { is: 'fails', words: /[Cc]onnection dropped: socket connection broken/, why: 'hungUp' },
-  { is: 'fails', words: /Connection dropped: (?:socket |invalid server)|kazoo.*Connection dropped/ },
-  { is: 'fails', words: /Connection time-out: /, why: 'silent', isAttempt: true },
-  { is: 'fails', words: /Zookeeper connection lost/ },
-  { is: 'connects', words: /Zookeeper connection established, state: CONNECTED/ },
-  { is: 'expires', words: /kazoo.*Session has expired\s*$|state: EXPIRED_SESSION/ },
-  { is: 'expires', words: /^\W*(?:WARN(?:ING)?\W+)?Session has expired\s*$/, isHearsay: true },
-  { is: 'closes', words: /Zookeeper session (?:closed|lost), state: CLOSED/ },
-  { is: 'fails', words: /AUTH_FAILED closing|state: AUTH_FAILED/, isAttempt: true },
-  { is: 'dials', words: /\bConnecting to \S+\(\S+\):\d+|kazoo.*Connecting to / },
-  { is: 'speaks', words: /[Ss]ession created, session_id: (?<session>-?\d{9,19})/ },
-  { is: 'speaks', words: /negotiated session timeout: (?<timeoutMs>\d+)/ },
-  { is: 'creates', words: /Received response\(xid=\d+\): u?'(?<path>\/[^']+)'/ },
+  { kind: 'fails', words: /[Cc]onnection dropped: socket connection broken/, why: 'hungUp' },
+  { kind: 'fails', words: /Connection dropped: (?:socket |invalid server)|kazoo.*Connection dropped/ },
+  { kind: 'fails', words: /Connection time-out: /, why: 'silent', isAttempt: true },
+  { kind: 'fails', words: /Zookeeper connection lost/ },
+  { kind: 'connects', words: /Zookeeper connection established, state: CONNECTED/ },
+  { kind: 'expires', words: /kazoo.*Session has expired\s*$|state: EXPIRED_SESSION/ },
+  { kind: 'expires', words: /^\W*(?:WARN(?:ING)?\W+)?Session has expired\s*$/, isSecondhand: true },
+  { kind: 'closes', words: /Zookeeper session (?:closed|lost), state: CLOSED/ },
+  { kind: 'fails', words: /AUTH_FAILED closing|state: AUTH_FAILED/, isAttempt: true },
+  { kind: 'dials', words: /\bConnecting to \S+\(\S+\):\d+|kazoo.*Connecting to / },
+  { kind: 'speaks', words: /[Ss]ession created, session_id: (?<session>-?\d{9,19})/ },
+  { kind: 'speaks', words: /negotiated session timeout: (?<timeoutMs>\d+)/ },
+  { kind: 'creates', words: /Received response\(xid=\d+\): u?'(?<path>\/[^']+)'/ },
   // The C client, and what is built on it.
-  { is: 'fails', words: /connection to \S+ timed out \(exceeded timeout by (?<lateMs>\d+)ms\)/, why: 'silent' },
-  { is: 'expires', words: inWords(/sessionId=/, id, / has expired/) },
-  { is: 'fails', words: /zk retcode=-?\d+|ZOO_ERROR@handle_socket_error_msg/ },
-  { is: 'greets', words: /initiated connection to server/ },
-  { is: 'dials', words: /Initiated connection to server/ },
-  { is: 'pauses', words: /Exceeded deadline by (?<pausedMs>\d+)ms/ },
-  { is: 'closes', words: inWords(/Closing zookeeper sessionId=/, id) },
+  { kind: 'fails', words: /connection to \S+ timed out \(exceeded timeout by (?<lateMs>\d+)ms\)/, why: 'silent' },
+  { kind: 'expires', words: inWords(/sessionId=/, id, / has expired/) },
+  { kind: 'fails', words: /zk retcode=-?\d+|ZOO_ERROR@handle_socket_error_msg/ },
+  { kind: 'greets', words: /initiated connection to server/ },
+  { kind: 'dials', words: /Initiated connection to server/ },
+  { kind: 'pauses', words: /Exceeded deadline by (?<pausedMs>\d+)ms/ },
+  { kind: 'closes', words: inWords(/Closing zookeeper sessionId=/, id) },
   // go-zookeeper.
-  { is: 'connects', words: /[Aa]uthenticated: id=(?<session>-?\d+), timeout=(?<timeoutMs>\d+)/ },
+  { kind: 'connects', words: /[Aa]uthenticated: id=(?<session>-?\d+), timeout=(?<timeoutMs>\d+)/ },
   {
-    is: 'expires',
+    kind: 'expires',
     words: /authentication (?:failed|expired): .*session has been expired|session has been expired by the server/,
   },
-  { is: 'fails', words: /[Rr]ecv loop terminated: / },
+  { kind: 'fails', words: /[Rr]ecv loop terminated: / },
   {
-    is: 'fails',
+    kind: 'fails',
     words: /[Ff]ailed to connect to \S+:\d+: dial|[Aa]uthentication failed: (?:zk: |EOF|read |write )/,
     isAttempt: true,
   },
   // ClickHouse, which never takes up a session again.
-  { is: 'connects', words: /Connected to ZooKeeper at \S+ with session_id (?<session>-?\d+)/ },
+  { kind: 'connects', words: /Connected to ZooKeeper at \S+ with session_id (?<session>-?\d+)/ },
   {
-    is: 'fails',
+    kind: 'fails',
     why: 'silent',
     isOnTime: true,
     words:
       /(?:Operation timeout \(no response(?: in (?<silentMs>\d+) ms)?\)|Nothing is received in session timeout(?: of (?<timeoutMs>\d+) ms)?)/,
   },
-  { is: 'fails', words: /All connection tries failed while connecting to ZooKeeper/, isAttempt: true },
-  { is: 'expires', words: /ZooKeeper session has expired\. Switching/ },
+  { kind: 'fails', words: /All connection tries failed while connecting to ZooKeeper/, isAttempt: true },
+  { kind: 'expires', words: /ZooKeeper session has expired\. Switching/ },
   // Those that pass on what the library told them: ZooKeeper's own event, zkclient, Kafka, Go's and node's states, exceptions.
   {
-    is: 'connects',
+    kind: 'connects',
     words: /state:SyncConnected type:None|state changed \(SyncConnected\)|StateHasSession\b|\bSYNC_CONNECTED\b/,
-    isHearsay: true,
+    isSecondhand: true,
   },
   {
-    is: 'fails',
+    kind: 'fails',
     words:
       /state:Disconnected type:None|state changed \(Disconnected\)|StateDisconnected\b|Lost connection to ZooKeeper|(?:[Zz]oo[Kk]eeper|\bzk\b|[Cc]urator|[Cc]lient|[Cc]onnection)\b.{0,60}\b(?:DISCONNECTED|SUSPENDED)\b/,
-    isHearsay: true,
+    isSecondhand: true,
   },
   {
-    is: 'expires',
+    kind: 'expires',
     words:
       /state:Expired type:None|state changed \(Expired\)|StateExpired\b|(?:[Zz]oo[Kk]eeper|\bzk\b|[Cc]urator|[Cc]lient state|[Cc]onnection state)\b.{0,60}\b(?:EXPIRED|LOST)\b|ZooKeeperClient.*Session expired|[Zz]oo[Kk]eeper session (?:has been )?expired|KeeperErrorCode = Session expired|SessionExpired(?:Error|Exception:)|SESSION_EXPIRED\[-112\]|Coordination::Exception: Session expired/,
-    isHearsay: true,
+    isSecondhand: true,
   },
   {
-    is: 'fails',
+    kind: 'fails',
     words:
       /KeeperErrorCode = ConnectionLoss|exceptions\.ConnectionLoss|CONNECTION_LOSS\[-4\]|zk: connection closed|Coordination::Exception: Connection loss/,
-    isHearsay: true,
+    isSecondhand: true,
   },
   // Anybody who notices that time has passed: JVM, Hadoop, HBase, HikariCP, Akka.
-  { is: 'pauses', words: /Detected pause in JVM or host machine.*pause of approximately (?<pausedMs>\d+)\s*ms/ },
-  { is: 'pauses', words: /We slept (?<pausedMs>\d+)\s*ms instead of (?<usualMs>\d+)\s*ms/ },
+  { kind: 'pauses', words: /Detected pause in JVM or host machine.*pause of approximately (?<pausedMs>\d+)\s*ms/ },
+  { kind: 'pauses', words: /We slept (?<pausedMs>\d+)\s*ms instead of (?<usualMs>\d+)\s*ms/ },
   {
-    is: 'pauses',
+    kind: 'pauses',
     usualMs: 30_000,
     words:
       /clock leap detected \(housekeeper delta=(?:(?<pausedMin>\d+)m)?(?:(?<pausedS>\d+)s)?(?:(?<pausedMs>\d+)ms)?/,
   },
-  { is: 'pauses', words: /application threads were stopped: (?<pausedS>\d+[.,]\d+) seconds/ },
-  { is: 'pauses', words: /\bGC\(\d+\) Pause .* (?<pausedMs>\d+[.,]\d+)ms/ },
-  { is: 'pauses', words: /\[(?:Full )?GC .*real=(?<pausedS>\d+[.,]\d+) secs/ },
+  { kind: 'pauses', words: /application threads were stopped: (?<pausedS>\d+[.,]\d+) seconds/ },
+  { kind: 'pauses', words: /\bGC\(\d+\) Pause .* (?<pausedMs>\d+[.,]\d+)ms/ },
+  { kind: 'pauses', words: /\[(?:Full )?GC .*real=(?<pausedS>\d+[.,]\d+) secs/ },
   {
-    is: 'pauses',
+    kind: 'pauses',
     words:
       /heartbeat was delayed\. Previous heartbeat was sent \[(?<pausedMs>\d+)\] ms ago(?:, expected interval is \[(?<usualMs>\d+)\])?/,
   },
   // ZooKeeper's servers.
-  { is: 'ends', words: inWords(/Expiring session /, id, /, timeout of (?<timeoutMs>\d+)ms exceeded/) },
+  { kind: 'ends', words: inWords(/Expiring session /, id, /, timeout of (?<timeoutMs>\d+)ms exceeded/) },
   {
-    is: 'serves',
+    kind: 'serves',
     words: inWords(/Established session /, id, / with negotiated timeout (?<timeoutMs>\d+) for /, serverOf),
   },
   {
-    is: 'serves',
+    kind: 'serves',
     words: inWords(
       /Client attempting to (?:establish new|renew) session: session = /,
       id,
@@ -242,22 +242,22 @@ export const sayings: readonly MessagePattern[] = [
       serverOf,
     ),
   },
-  { is: 'serves', words: inWords(/Client attempting to renew session /, id, / at \/?(?<address>\S+:\d+)/) },
+  { kind: 'serves', words: inWords(/Client attempting to renew session /, id, / at \/?(?<address>\S+:\d+)/) },
   {
-    is: 'hangsUp',
+    kind: 'hangsUp',
     words: inWords(
       /Unable to read additional data from client, .*address = \/?(?<address>[^\s,]+:\d+), session = /,
       id,
     ),
   },
-  { is: 'hangsUp', words: inWords(/Unable to read additional data from client session ?id /, id) },
+  { kind: 'hangsUp', words: inWords(/Unable to read additional data from client session ?id /, id) },
   {
-    is: 'turnsAway',
+    kind: 'turnsAway',
     words:
       /Too many connections from \S+ - max is \d+|ZooKeeper ?[Ss]erver (?:is )?not running|Refusing session request for client/,
   },
-  { is: 'hangsUp', words: inWords(/Closed socket connection for /, serverOf, / which had session ?id /, id) },
-  { is: 'pauses', words: /fsync-ing the write ahead log in .* took (?<pausedMs>\d+)\s*ms/ },
+  { kind: 'hangsUp', words: inWords(/Closed socket connection for /, serverOf, / which had session ?id /, id) },
+  { kind: 'pauses', words: /fsync-ing the write ahead log in .* took (?<pausedMs>\d+)\s*ms/ },
 ];
 
 /** Why a connection failed, in the line that says so or in the exception below it. */
@@ -282,8 +282,8 @@ export const reasons: readonly (readonly [RegExp, ConnectionFailure['why']])[] =
 /** What a library said, and when. */
 export interface LogMessage {
   atMs: number;
-  is: MessagePattern['is'];
-  isHearsay: boolean;
+  kind: MessagePattern['kind'];
+  isSecondhand: boolean;
   isAttempt: boolean;
   /** The line without its time, to be quoted. */
   text: string;
@@ -301,20 +301,20 @@ export interface LogMessage {
 }
 
 const nameless = (words: RegExp) => words.source.replace(/\(\?<\w+>/g, '(?:');
-const anySaying = new RegExp(sayings.map(({ words }) => nameless(words)).join('|'));
+const anySaying = new RegExp(patterns.map(({ words }) => nameless(words)).join('|'));
 /** Every saying has one of these in it, and most lines have none: they are found much faster. */
 const hints =
   /ession|onnect|heard from|retcode|ZOO_E|CONNECT|SESSION|[Ss]tate\b|State[A-Z]|ocket|with id|xid|deadline|uthentic|terminated|[Tt]ime-?out|[Pp]ause|slept|clock leap|were stopped|GC |was delayed|fsync-ing|SUSPENDED|EXPIRED|LOST|running|Too many|zk: /;
 /** @returns whether `saidIn` finds something in this text. */
-export const maySay = (text: string) => hints.test(text) && anySaying.test(text);
+export const mayBeMessage = (text: string) => hints.test(text) && anySaying.test(text);
 const mostQuoted = 300;
 
 /** A copy: a part of a string would keep the whole piece of the file in memory. */
 export const quoted = (text: string) => ` ${text.trim().slice(0, mostQuoted)}`.slice(1);
 
 /** @param text a line without its time. */
-export function saidIn(text: string, atMs: number): LogMessage | undefined {
-  for (const { is, words, why, isOnTime, usualMs = 0, isAttempt = false, isHearsay = false } of sayings) {
+export function parseMessage(text: string, atMs: number): LogMessage | undefined {
+  for (const { kind, words, why, isOnTime, usualMs = 0, isAttempt = false, isSecondhand = false } of patterns) {
     const groups = words.exec(text);
     if (!groups) continue;
     const facts: Record<string, string | undefined> = groups.groups ?? {};
@@ -323,8 +323,8 @@ export function saidIn(text: string, atMs: number): LogMessage | undefined {
     const pausedMs = 60_000 * minutes + 1000 * seconds + ms - (number('usualMs') ?? usualMs);
     return {
       atMs,
-      is,
-      isHearsay,
+      kind,
+      isSecondhand,
       isAttempt,
       text: quoted(text),
       why: why ?? reasonIn(text),
@@ -332,7 +332,7 @@ export function saidIn(text: string, atMs: number): LogMessage | undefined {
       timeoutMs: number('timeoutMs') ?? number('askedMs'),
       silentMs: number('silentMs'),
       lateMs: isOnTime ? 0 : number('lateMs'),
-      pausedMs: is === 'pauses' ? pausedMs : undefined,
+      pausedMs: kind === 'pauses' ? pausedMs : undefined,
       servers: facts['servers']?.split(',').length,
       address: facts['address'] === undefined ? undefined : quoted(facts['address']),
       path: facts['path'] === undefined ? undefined : quoted(facts['path']),

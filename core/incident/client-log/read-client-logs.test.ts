@@ -120,8 +120,8 @@ Dec 17 02:11:06 host-1 report[812]: INFO a - got the lock`,
   test('each has its own lines', () => {
     const [one, other] = read(`[pod/a-x2x/etl] 2026-05-11T02:00:00Z INFO a - writing page 1
 [pod/a-q8q/etl] 2026-05-11T02:00:01Z INFO a - got the lock`);
-    expect(one!.entries.map(({ is }) => is)).toEqual(['wrote']);
-    expect(other!.entries).toMatchObject([{ is: 'acquired', text: 'INFO a - got the lock' }]);
+    expect(one!.entries.map(({ kind }) => kind)).toEqual(['wrote']);
+    expect(other!.entries).toMatchObject([{ kind: 'acquired', text: 'INFO a - got the lock' }]);
   });
 });
 
@@ -136,7 +136,7 @@ test('a log that was rotated is one log, in whichever order its files are given'
     ['02:00:00', '02:10:48'],
     ['02:11:05', '02:11:08'],
   ]);
-  expect(logs[0]!.entries.map(({ is }) => is)).toEqual(['connected', 'wrote', 'wrote', 'disconnected', 'expired']);
+  expect(logs[0]!.entries.map(({ kind }) => kind)).toEqual(['connected', 'wrote', 'wrote', 'disconnected', 'expired']);
 });
 
 describe('files that were put into one', () => {
@@ -166,7 +166,7 @@ test.each([
   ['a line of its own for the time', 'Dec 17, 2026 2:11:04 AM com.acme.Report run\nINFO: writing page 3'],
   ['lines that were only printed', '2026-12-17 02:11:04 INFO a - starts\nwriting page 3'],
 ])('%s: work is found all the same', (_, log) => {
-  expect(only(log).entries).toMatchObject([{ is: 'wrote', atMs: ms('02:11:04') }]);
+  expect(only(log).entries).toMatchObject([{ kind: 'wrote', atMs: ms('02:11:04') }]);
 });
 
 test('a stack trace is no work', () => {
@@ -196,7 +196,7 @@ test('UTF-16 and Windows line ends are read', () => {
   const text = `${established('2026-12-17T02:00:00.060Z')}\r\n2026-12-17T02:10:48.000Z INFO a - writing page 2\r\n`;
   const utf16 = Buffer.concat([Buffer.from([0xff, 0xfe]), Buffer.from(text, 'utf16le')]).toString('utf8');
   expect(only(utf16).sessions[0]!.id).toBe('0x1000');
-  expect(only(utf16).entries.map(({ is }) => is)).toEqual(['connected', 'wrote']);
+  expect(only(utf16).entries.map(({ kind }) => kind)).toEqual(['connected', 'wrote']);
 });
 
 test('of a long log, the work of the times that matter is kept, by the ensemble’s clock', () => {

@@ -1,8 +1,8 @@
 import type { ClientLog, LogEntry, LogFile, ReadOptions, Served, LogInterval, ClockCorrection } from './client-log.ts';
 import { clockBy } from './clock-offset.ts';
-import { retell } from './sessions.ts';
-import { type LogMessage, maySay, quoted, reasonIn, saidIn } from './messages.ts';
-import { stampReader, type Timestamp } from './timestamps.ts';
+import { reconstructSessions } from './sessions.ts';
+import { type LogMessage, mayBeMessage, quoted, reasonIn, parseMessage } from './messages.ts';
+import { timestampReader, type Timestamp } from './timestamps.ts';
 import { headingOf, sourceOfJson, unwrap, unwrapMore, wholeRecords, textOfJson } from './unwrap.ts';
 import { mayBeWork, workIn } from './work.ts';
 
@@ -63,7 +63,7 @@ function readFile({ lines, file }: LogFile, options: ReadOptions, offMs: number)
   const nearMs = around.at(-1)?.toMs ?? (openedMs?.size ? Math.max(...openedMs.values()) : options.nearMs);
   const near = { nearMs, aheadMs: options.aheadMs };
   const matters = (atMs: number) => around.some(({ fromMs, toMs }) => atMs - offMs >= fromMs && atMs - offMs <= toMs);
-  const stampReaders = new Map<string, ReturnType<typeof stampReader>>();
+  const stampReaders = new Map<string, ReturnType<typeof timestampReader>>();
   const readers = new Map<string, ReturnType<typeof processReader>>();
   const found = new Map<string, ProcessLog[]>();
   let last = '';
@@ -73,7 +73,7 @@ function readFile({ lines, file }: LogFile, options: ReadOptions, offMs: number)
     const next = headingOf(line);
     heading = next ?? heading;
     if (line === '' || next !== undefined) continue;
-    const stampIn = stampReaders.get(pod ?? '') ?? stampReader(near);
+    const stampIn = stampReaders.get(pod ?? '') ?? timestampReader(near);
     if (!stampReaders.has(pod ?? '')) stampReaders.set(pod ?? '', stampIn);
     const stamp = stampIn(line);
     const isJson = line.startsWith('{');
@@ -94,11 +94,11 @@ function readFile({ lines, file }: LogFile, options: ReadOptions, offMs: number)
 function clientLogOf(name: string, parts: readonly ProcessLog[], options: ReadOptions): ClientLog {
   const inOrder = parts.toSorted((a, b) => a.span.fromMs - b.span.fromMs);
   const knownBy = inOrder.find((log) => log.knownBy !== 'none')?.knownBy ?? 'none';
-  const { sessions } = retell(inOrder.flatMap(({ said }) => said));
+  const { sessions } = reconstructSessions(inOrder.flatMap(({ said }) => said));
   const clock = clockBy(sessions, knownBy, options) ?? { knownBy, offMs: 0 };
   const logs = clock.offMs === 0 ? inOrder : inOrder.map((log) => earlier(log, clock.offMs));
   const said = logs.flatMap((log) => log.said);
-  const { entries, ...told } = retell(said);
+  const { entries, ...told } = reconstructSessions(said);
   return {
     ...told,
     name,
@@ -106,9 +106,9 @@ function clientLogOf(name: string, parts: readonly ProcessLog[], options: ReadOp
     covers: logs.map(({ span }) => span).filter(({ fromMs }) => !Number.isNaN(fromMs)),
     silences: logs.flatMap(({ silences }) => silences),
     entries: [...entries, ...workOnce(logs)].sort((a, b) => a.atMs - b.atMs),
-    speaksOfWrites: logs.some(({ work }) => work.some(({ is }) => is === 'wrote')),
+    mentionsWrites: logs.some(({ work }) => work.some(({ kind }) => kind === 'wrote')),
     served: servedIn(said),
-    turnedAway: [...new Set(said.filter(({ is }) => is === 'turnsAway').map(({ text }) => text))],
+    refusals: [...new Set(said.filter(({ kind }) => kind === 'turnsAway').map(({ text }) => text))],
   };
 }
 
@@ -130,13 +130,13 @@ function earlier({ span, silences, said, work, ...log }: ProcessLog, byMs: numbe
 
 function servedIn(said: readonly LogMessage[]): Served[] {
   const served = new Map<string, Served>();
-  for (const { is, session, address, timeoutMs, atMs } of said) {
-    if (session === undefined || (is !== 'serves' && is !== 'hangsUp' && is !== 'ends')) continue;
+  for (const { kind, session, address, timeoutMs, atMs } of said) {
+    if (session === undefined || (kind !== 'serves' && kind !== 'hangsUp' && kind !== 'ends')) continue;
     const one = served.get(session) ?? { session, address, timeoutMs, hungUpMs: undefined, expiredMs: undefined };
     one.address ??= address;
     one.timeoutMs ??= timeoutMs;
-    if (is === 'hangsUp') one.hungUpMs = atMs;
-    if (is === 'ends') one.expiredMs = atMs;
+    if (kind === 'hangsUp') one.hungUpMs = atMs;
+    if (kind === 'ends') one.expiredMs = atMs;
     served.set(session, one);
   }
   return [...served.values()];
@@ -201,11 +201,11 @@ export function processReader(matters: (atMs: number) => boolean, file?: string)
 
   function addSaid(said: LogMessage): void {
     const last = log.said.at(-1);
-    if (said.is === 'speaks' && last?.is === 'speaks' && last.session === said.session) return;
-    if (said.is === 'pauses' && said.pausedMs! < shortestPauseMs) return;
-    row = said.is === 'fails' || said.is === 'dials' || said.is === 'greets' ? row + 1 : 0;
+    if (said.kind === 'speaks' && last?.kind === 'speaks' && last.session === said.session) return;
+    if (said.kind === 'pauses' && said.pausedMs! < shortestPauseMs) return;
+    row = said.kind === 'fails' || said.kind === 'dials' || said.kind === 'greets' ? row + 1 : 0;
     if (row <= mostInRow) log.said.push(said);
-    else if (said.is === 'fails') log.said.findLast(({ is }) => is === 'fails')!.more++;
+    else if (said.kind === 'fails') log.said.findLast(({ kind }) => kind === 'fails')!.more++;
   }
 
   return {
@@ -215,26 +215,26 @@ export function processReader(matters: (atMs: number) => boolean, file?: string)
       if (stamp) pass(stamp);
       const isSkipped = ++count > manyLines && !matters(lastMs);
       log.isPartial ||= isSkipped;
-      const says = maySay(line);
+      const says = mayBeMessage(line);
       if (!says && !failure && (isSkipped || !mayBeWork.test(line))) return;
       const text = line.startsWith('{') ? textOfJson(line) : line;
       const belongs = isMore.test(text) || (!stamp && !Number.isNaN(lastMs) && !isMessage.test(text));
-      const said = says ? saidIn(text, lastMs) : undefined;
-      if (failure && belongs && (!said || /^(?:fails|timesOut)$/.test(said.is))) return explain(failure, said, text);
+      const said = says ? parseMessage(text, lastMs) : undefined;
+      if (failure && belongs && (!said || /^(?:fails|timesOut)$/.test(said.kind))) return explain(failure, said, text);
       // An exception that is the verdict itself: no connection was lost here.
-      if (failure && belongs && said?.is === 'expires') log.said = log.said.filter((message) => message !== failure);
-      failure = said?.is === 'fails' ? said : undefined;
+      if (failure && belongs && said?.kind === 'expires') log.said = log.said.filter((message) => message !== failure);
+      failure = said?.kind === 'fails' ? said : undefined;
       if (said) return addSaid(said);
       if (isMore.test(text) || Number.isNaN(lastMs) || isSkipped || isLibrary.test(text)) return;
-      const is = workIn(text);
-      if (is) log.work.push({ atMs: lastMs, is, text: log.work.length < manyQuotes ? quoted(text) : '', file });
+      const kind = workIn(text);
+      if (kind) log.work.push({ atMs: lastMs, kind, text: log.work.length < manyQuotes ? quoted(text) : '', file });
     },
   };
 }
 
 /** The exception below a failure says more about it. */
 function explain(failure: LogMessage, said: LogMessage | undefined, text: string): void {
-  if (failure.why === 'unsaid') failure.why = said?.is === 'timesOut' ? 'silent' : (said?.why ?? reasonIn(text));
+  if (failure.why === 'unsaid') failure.why = said?.kind === 'timesOut' ? 'silent' : (said?.why ?? reasonIn(text));
   failure.silentMs ??= said?.silentMs;
-  if (said?.is === 'fails') failure.text = said.text;
+  if (said?.kind === 'fails') failure.text = said.text;
 }

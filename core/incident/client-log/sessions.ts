@@ -2,7 +2,7 @@ import type { ClientLog, LogEntry, Expiry, ConnectionFailure, LostConnection, Ow
 import type { LogMessage } from './messages.ts';
 
 /** Puts together what libraries said line by line: the sessions that a process had, and how it lost its connections. */
-export function retell(
+export function reconstructSessions(
   all: readonly LogMessage[],
 ): Pick<ClientLog, 'sessions' | 'isShared' | 'losses' | 'entries' | 'pauses' | 'created'> {
   const records: Pick<ClientLog, 'sessions' | 'losses' | 'entries'> = { sessions: [], losses: [], entries: [] };
@@ -10,19 +10,19 @@ export function retell(
   let isShared = false;
   // Since 3.9.3, Java's client says "session timed out" only when it gives up its session.
   const isSince393 = all.some(({ text }) => /Client connection timed out|or SessionTimeoutException/.test(text));
-  const kindOf = (is: LogMessage['is']): LogMessage['is'] =>
-    is === 'timesOut' ? 'fails' : is === 'gaveUp' ? 'expires' : is;
-  const firsthand = new Set(all.flatMap(({ is, isHearsay }) => (isHearsay ? [] : [kindOf(is)])));
+  const kindOf = (kind: LogMessage['kind']): LogMessage['kind'] =>
+    kind === 'timesOut' ? 'fails' : kind === 'gaveUp' ? 'expires' : kind;
+  const firsthand = new Set(all.flatMap(({ kind, isSecondhand }) => (isSecondhand ? [] : [kindOf(kind)])));
 
   /** The session this line belongs to: the one with its id, or else the latest one it could apply to. */
-  function whose({ is, session }: LogMessage): ClientLife {
+  function whose({ kind, session }: LogMessage): ClientLife {
     const named = session !== undefined && session !== '0x0';
     const known = named ? lives.findLast((life) => life.has(session)) : undefined;
     if (known) return known;
-    const isFree = (client: ClientLife) => (is === 'connects' ? !client.isConnected() : client.isWithout());
-    const opens = is === 'begins' || is === 'connects' || is === 'dials' || is === 'greets';
+    const isFree = (client: ClientLife) => (kind === 'connects' ? !client.isConnected() : client.isWithout());
+    const opens = kind === 'begins' || kind === 'connects' || kind === 'dials' || kind === 'greets';
     const found =
-      named || session === '0x0' || is === 'begins'
+      named || session === '0x0' || kind === 'begins'
         ? lives.findLast(isFree)
         : (lives.findLast((life) => !opens || !life.isConnected()) ?? lives.at(-1));
     if (found) return found;
@@ -31,7 +31,7 @@ export function retell(
   }
 
   function timeOut(life: ClientLife, said: LogMessage): void {
-    if (life.isTold(said)) return;
+    if (life.isRepeat(said)) return;
     const givesUp = said.session !== '0x0' && (isSince393 || life.isLong(said));
     if (!life.isLost() || !givesUp) life.fail({ ...said, why: 'silent' });
     if (givesUp) life.expire(said, 'client');
@@ -39,12 +39,12 @@ export function retell(
 
   function hear(said: LogMessage): void {
     const life = whose(said);
-    switch (said.is) {
+    switch (said.kind) {
       case 'begins':
         return life.begin(said);
       case 'dials':
       case 'greets':
-        return life.tryTo(said.is === 'dials' ? 'dialling' : 'greeting');
+        return life.tryTo(said.kind === 'dials' ? 'dialling' : 'greeting');
       case 'connects':
         life.connect(said);
         isShared ||= lives.filter((life) => life.isConnected()).length > 1;
@@ -57,21 +57,21 @@ export function retell(
         return life.fail(said);
       case 'gaveUp':
       case 'expires':
-        return life.expire(said, said.is === 'gaveUp' ? 'client' : 'server');
+        return life.expire(said, said.kind === 'gaveUp' ? 'client' : 'server');
       case 'closes':
         return life.close(said);
       default:
     }
   }
 
-  for (const said of all) if (!said.isHearsay || said.isAttempt || !firsthand.has(said.is)) hear(said);
+  for (const said of all) if (!said.isSecondhand || said.isAttempt || !firsthand.has(said.kind)) hear(said);
   return {
     ...records,
     isShared,
     pauses: all.flatMap(({ atMs, pausedMs, text }) =>
       pausedMs === undefined ? [] : [{ fromMs: atMs - pausedMs, toMs: atMs, text }],
     ),
-    created: all.flatMap(({ is, path }) => (is === 'creates' ? [path!] : [])),
+    created: all.flatMap(({ kind, path }) => (kind === 'creates' ? [path!] : [])),
   };
 }
 
@@ -102,8 +102,8 @@ export function beginLife(records: Records) {
   /** The failure that further lines may be about. */
   let recent: ConnectionFailure | undefined;
 
-  function enter({ atMs, text }: LogMessage, is: LogEntry['is']): void {
-    records.entries.push({ atMs, is, text, session });
+  function enter({ atMs, text }: LogMessage, kind: LogEntry['kind']): void {
+    records.entries.push({ atMs, kind, text, session });
   }
 
   function open({ session: id, atMs, timeoutMs }: LogMessage, opened: boolean): OwnSession {
@@ -134,10 +134,10 @@ export function beginLife(records: Records) {
   }
 
   function failureOf(
-    { atMs, why, silentMs, lateMs, text, isHearsay }: LogMessage,
+    { atMs, why, silentMs, lateMs, text, isSecondhand }: LogMessage,
     phase: ConnectionFailure['phase'],
   ): ConnectionFailure {
-    return { atMs, phase, why, silentMs, limitMs: limitIn(phase), lateMs, text, isHearsay };
+    return { atMs, phase, why, silentMs, limitMs: limitIn(phase), lateMs, text, isSecondhand };
   }
 
   function lose(failure: ConnectionFailure, said: LogMessage): void {
@@ -195,7 +195,7 @@ export function beginLife(records: Records) {
       if (session?.end && (loss ?? id === session.id)) return;
       if (session?.end) session = undefined;
       // An exception may be logged when it is no longer true.
-      if (said.isHearsay && said.isAttempt && state === 'connected') return;
+      if (said.isSecondhand && said.isAttempt && state === 'connected') return;
       isRestarted = false;
       const phase = phaseOf(said);
       if (session && id !== '0x0') session.id ??= id;
@@ -228,7 +228,7 @@ export function beginLife(records: Records) {
     },
 
     /** Whether this silence is that of the last failure, told again. */
-    isTold: ({ silentMs }: LogMessage) => recent?.silentMs !== undefined && recent.silentMs === silentMs,
+    isRepeat: ({ silentMs }: LogMessage) => recent?.silentMs !== undefined && recent.silentMs === silentMs,
     /** Whether it has been without a server for longer than any attempt takes. */
     isLong: ({ silentMs = 0 }: LogMessage) => loss !== undefined && silentMs > 1.2 * (session?.timeoutMs ?? Infinity),
     isLost: () => loss !== undefined,

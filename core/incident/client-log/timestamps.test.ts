@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { stampReader } from './timestamps.ts';
+import { timestampReader } from './timestamps.ts';
 
 const at = '2026-12-17T21:40:05.123Z';
 const nearMs = Date.parse('2026-12-23T08:00:00Z');
-const read = (line: string) => stampReader({ nearMs })(line);
+const read = (line: string) => timestampReader({ nearMs })(line);
 const text = (atMs: number | undefined) => new Date(atMs ?? NaN).toISOString();
 
 describe('a time is read as loggers write it', () => {
@@ -66,20 +66,20 @@ test.each([
   ['no time here'],
   ['until 2026-12-18 03:00:00 there is nothing to do'],
 ])('a line that belongs to the one before has no time: %s', (line) => {
-  const next = stampReader({ nearMs });
+  const next = timestampReader({ nearMs });
   next('2026-12-17 21:40:05,123 INFO x');
   expect(next(line)).toBeUndefined();
 });
 
 test('lines of one minute are read alike, with and without what they share', () => {
   const lines = ['05,123', '05,9', '59', '07,123456', 'xx'].map((rest) => `2026-12-17 21:40:${rest} +0100 INFO`);
-  const next = stampReader({ nearMs });
+  const next = timestampReader({ nearMs });
   expect(lines.map((line) => next(line)?.atMs)).toEqual(lines.map((line) => read(line)?.atMs));
   expect(next('2026-12-17 21:40:09 INFO')?.knownBy).toBe('local');
 });
 
 test('without a date, the day goes on at midnight', () => {
-  const next = stampReader({ nearMs });
+  const next = timestampReader({ nearMs });
   const [before, after] = ['23:59:59.900 x', '00:00:01.100 x'].map((line) => next(line)!);
   expect(after!.atMs - before!.atMs).toBe(1200);
   expect(after!.knownBy).toBe('none');
@@ -87,13 +87,13 @@ test('without a date, the day goes on at midnight', () => {
 
 test('a log of last May that is read in December is not of next May', () => {
   expect(text(read('May 30 21:40:05 host app: x')?.atMs)).toBe('2026-05-30T21:40:05.000Z');
-  expect(text(stampReader({ nearMs: Date.parse('2027-01-02') })('Dec 31 21:40:05 host x')?.atMs)).toMatch(
+  expect(text(timestampReader({ nearMs: Date.parse('2027-01-02') })('Dec 31 21:40:05 host x')?.atMs)).toMatch(
     /^2026-12-31/,
   );
 });
 
 test('a local time is in the zone that is given', () => {
-  const next = stampReader({ aheadMs: () => 3_600_000 });
+  const next = timestampReader({ aheadMs: () => 3_600_000 });
   expect(next('2026-12-17 22:40:05,123 x')).toMatchObject({ atMs: Date.parse(at), knownBy: 'local' });
   expect(next('2026-12-17 21:40:05,123Z x')).toMatchObject({ atMs: Date.parse(at), knownBy: 'zone' });
 });

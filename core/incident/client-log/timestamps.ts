@@ -58,7 +58,7 @@ type Groups = Record<string, string | undefined>;
 type Near = Pick<ReadOptions, 'aheadMs' | 'nearMs'>;
 
 /** @returns what reads the time of one line after another; those that belong to the line before have none. */
-export function stampReader(near: Near): (line: string) => Timestamp | undefined {
+export function timestampReader(near: Near): (line: string) => Timestamp | undefined {
   /** Where the first time stood. One far behind it belongs to the message. */
   let column: number | undefined;
   let usual = forms[0]!;

@@ -4,15 +4,15 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import {
   type IncidentSources,
-  foundIn,
+  classifyFiles,
   hasHistory,
   mostOthers,
-  readFound,
-  tellFound,
-  whyNothing,
-  nothingIn,
+  readSources,
+  explainSources,
+  whyNoIncidents,
+  whyNoHistory,
 } from '../../incident/sources.ts';
-import { clientOf, judgeClients, lastPart } from '../../incident/match-clients.ts';
+import { clientOf, diagnoseClients, fileName } from '../../incident/match-clients.ts';
 import type { HistoryQuery, ServerHistory } from '../../incident/read-history.ts';
 import { isTrace, readClientTrace } from '../../incident/client-trace.ts';
 import { shortOutcome, reportLines, reportOf, incidentTime } from '../../incident/report.ts';
@@ -40,13 +40,13 @@ export function openCommand(paths: string[], options: Options): number {
   if (!hasHistory(found)) return alone(found, paths, options);
   const asked = askedBy(options, found.clients.length > 0);
   const read = readAll(found, asked);
-  const { told } = tellFound(found, read, {
+  const { told } = explainSources(found, read, {
     sinceMs: asked.fromMs,
     data: options.data ?? false,
-    howToTell: (session) => `give the right one in place of the name, as in --client ${session}=FILE`,
+    sessionHint: (session) => `give the right one in place of the name, as in --client ${session}=FILE`,
   });
   const [first] = told;
-  if (!first) throw new UsageError(whyNothing(read, readAll(found, { ...asked, path: () => true })));
+  if (!first) throw new UsageError(whyNoIncidents(read, readAll(found, { ...asked, path: () => true })));
   if (options.json) {
     if (options.out !== undefined) savePicture(options.out, first, read);
     process.stdout.write(`${JSON.stringify(incidentJson(told, read))}\n`);
@@ -69,13 +69,13 @@ function filesIn(paths: readonly string[], { client = [] }: Options): Opened {
   return orUsage(() => {
     const notOfServers = new Set(serverFilesIn(others).others);
     const shown = others.map((file) => (notOfServers.has(file) ? showing(file) : file));
-    const found = foundIn(shown, (name) => paths.includes(name));
+    const found = classifyFiles(shown, (name) => paths.includes(name));
     for (const { file, ...named } of given)
       for (const other of filesAt([file], note)
         .filter(({ name }) => name === file)
         .map(showing))
         if (isTrace(other)) found.traces.push(readClientTrace(other, named.name));
-        else found.clients.push({ ...named, file: lastPart(file), pieces: other.pieces });
+        else found.clients.push({ ...named, file: fileName(file), pieces: other.pieces });
     return { ...found, notes };
   });
 }
@@ -87,7 +87,7 @@ function showing(file: NamedFile): NamedFile {
     let bytes = 0;
     try {
       for (const piece of file.pieces()) {
-        bar.update(`reading ${lastPart(file.name)}`, bytes / file.bytes);
+        bar.update(`reading ${fileName(file.name)}`, bytes / file.bytes);
         bytes += piece.length;
         yield piece;
       }
@@ -117,13 +117,13 @@ function readClientOption(given: string): { name: string; file: string; session?
 
 /** There are only clients' logs: they may still say why a session was lost. */
 function alone({ clients, servers, notes }: Opened, paths: readonly string[], { json = false }: Options): number {
-  const logs = judgeClients(clients);
+  const logs = diagnoseClients(clients);
   const judged = logs.flatMap(({ name, judgement }) => (judgement ? [{ name, judgement }] : []));
   if (judged.length === 0) {
     const why =
       logs.length > 0
         ? `no session or connection was lost in ${logs.map(({ name }) => name).join(', ')}; who held a lock is in the server’s files: add its version-2 folder`
-        : nothingIn(paths, servers.others);
+        : whyNoHistory(paths, servers.others);
     throw new UsageError([why, ...notes].join('; '));
   }
   if (json) process.stdout.write(`${JSON.stringify({ clients: judged })}\n`);
@@ -163,7 +163,7 @@ function readAll(found: Opened, asked: HistoryQuery): ServerHistory {
   return withProgress((bar) => {
     const onProgress = (part: number, atMs: number) =>
       bar.update(`${Math.round(100 * part)} %, ${new Date(atMs).toISOString()}`, part);
-    const read = orUsage(() => readFound(found, { ...asked, decodeText: fastText(), onProgress }));
+    const read = orUsage(() => readSources(found, { ...asked, decodeText: fastText(), onProgress }));
     return { ...read, notes: [...found.notes, ...read.notes] };
   });
 }

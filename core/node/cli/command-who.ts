@@ -1,14 +1,14 @@
 import { once } from 'node:events';
 import { validatePath, baseName } from '../../zk/paths.ts';
 import { connect, Unreachable, type ZooKeeper, ZooKeeperError } from '../client.ts';
-import { type Connection, connectionsOf, look, type Sight } from '../incident/inspect-lock.ts';
+import { type Connection, connectionsOf, inspectLock, type LockSnapshot } from '../incident/inspect-lock.ts';
 import { type ConnectString, hostPort, readConnectString, type ServerAddress } from '../wire/servers.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { type Options, readAuth } from './options.ts';
 import { waitingFor } from './progress.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Ephemeral } from '../../incident/ephemeral.ts';
-import { capital, type NameOf, namesFromData, clientNamer } from '../../incident/names.ts';
+import { capitalizeName, type NameOf, namesFromData, clientNamer } from '../../incident/names.ts';
 import { waitingIn } from '../../incident/calm-sentence.ts';
 import { decodeUtf8Loosely } from '../../zk/utf8.ts';
 
@@ -81,7 +81,7 @@ async function follow(
     const changed = new Promise<'changed'>((resolve) => (tell = () => resolve('changed')));
     try {
       const connections = await connectionsOfAll(observers);
-      const sight = await look(zk, path, { data, ...(stopped && { onChange }) });
+      const sight = await inspectLock(zk, path, { data, ...(stopped && { onChange }) });
       process.stdout.write(`${whoReport(path, sight, { connections, data, json })}\n`);
     } catch (error) {
       if (!(error instanceof ZooKeeperError)) throw error;
@@ -117,8 +117,8 @@ interface Known {
 }
 
 /** @returns who holds and who waits, for people or as one line of JSON. */
-export function whoReport(path: string, sight: Sight, { connections, data, json }: Known): string {
-  const all = sight.incident?.line.ephemerals ?? [];
+export function whoReport(path: string, sight: LockSnapshot, { connections, data, json }: Known): string {
+  const all = sight.incident?.queue.ephemerals ?? [];
   const nameOf = clientNamer(all, data ? namesFromData(all, decodeUtf8Loosely) : new Map());
   const holders = all.filter(({ heldFromMs }) => heldFromMs !== undefined);
   const waiting = waitingIn(all).sort((a, b) => a.number - b.number);
@@ -151,7 +151,7 @@ export function whoReport(path: string, sight: Sight, { connections, data, json 
 const mostNames = 8;
 
 /** A lock that is free and one that is not there look the same from afar, and somebody may start a second job because of it. */
-function nobody(path: string, { stat, nearest, below }: Sight): string {
+function nobody(path: string, { stat, nearest, below }: LockSnapshot): string {
   if (!stat) {
     if (nearest?.path === '') return `There is no ${path}, and the root that HOST/CHROOT names is not there, either.`;
     const { path: above, names } = nearest!;
@@ -180,7 +180,7 @@ function summary(
   { length }: readonly Ephemeral[],
   nameOf: NameOf,
 ): string {
-  const who = holders.length === 1 ? `${capital(nameOf(holders[0]!.session))} holds` : `${holders.length} hold`;
+  const who = holders.length === 1 ? `${capitalizeName(nameOf(holders[0]!.session))} holds` : `${holders.length} hold`;
   return `${who} ${path}; ${length === 0 ? 'nobody waits' : length === 1 ? '1 waits' : `${length} wait`}.`;
 }
 
@@ -192,7 +192,7 @@ function factsOf(
   { session, token, fromMs, path, heldFromMs }: Ephemeral,
   nameOf: NameOf,
   connection: Connection | undefined,
-  heldSinceMs: Sight['heldSinceMs'],
+  heldSinceMs: LockSnapshot['heldSinceMs'],
 ) {
   const since = heldFromMs === undefined ? undefined : heldSinceMs.get(session);
   return {
@@ -213,7 +213,7 @@ function cellsOf(
   ephemeral: Ephemeral,
   nameOf: NameOf,
   connections: Known['connections'],
-  heldSinceMs: Sight['heldSinceMs'],
+  heldSinceMs: LockSnapshot['heldSinceMs'],
 ): string[] {
   const connection = connections.get(ephemeral.session);
   const isSure = ephemeral.heldFromMs === undefined || heldSinceMs.has(ephemeral.session);

@@ -13,12 +13,13 @@ import { waitingIn } from '../../incident/calm-sentence.ts';
 
 /** @returns the page to attach to a report: a sentence, the figure, and what happened. */
 export function incidentPage(told: NamedIncident, read: ServerHistory): string {
-  const { incident, sentence, late } = told;
+  const { incident, headline: sentence, aftermath } = told;
   const { figure, toMs, title, height } = drawIncident(told, read);
   const { why, title: question, href } = lessonOf(sentence, incident);
   const lesson = `“${escaped(question)}”`;
-  const own = late && late.clock !== 'leader' ? `; those of ${late.name}’s log are by its own clock` : '';
-  const whose = read.toldBy === 'clients' ? 'each client’s own clock' : `the clock of ZooKeeper’s leader${own}`;
+  const own =
+    aftermath && aftermath.clock !== 'leader' ? `; those of ${aftermath.name}’s log are by its own clock` : '';
+  const whose = read.source === 'clients' ? 'each client’s own clock' : `the clock of ZooKeeper’s leader${own}`;
   return figurePage({
     title,
     lead: sentence.text,
@@ -35,11 +36,11 @@ export function incidentPage(told: NamedIncident, read: ServerHistory): string {
 /** @returns the picture alone, with the answer in it. */
 export function incidentPicture(told: NamedIncident, read: ServerHistory): string {
   const { figure, title, height } = drawIncident(told, read);
-  return incidentSvg(figure, { title, lead: told.sentence.text, height });
+  return incidentSvg(figure, { title, lead: told.headline.text, height });
 }
 
 /** @returns the last line of a report. */
-export function whyLine({ sentence, incident }: NamedIncident): string {
+export function whyLine({ headline: sentence, incident }: NamedIncident): string {
   const { why, title, href } = lessonOf(sentence, incident);
   return `${why}: ${href ?? `lesson “${title}” (zootrope figure ${sentence.lesson} --out lesson.html)`}`;
 }
@@ -79,8 +80,8 @@ export function incidentJson(told: readonly NamedIncident[], read: ServerHistory
       restarts: outages.map(stretch),
     },
     ...(unconfirmedFromMs !== undefined && { unconfirmedFrom: isoOf(unconfirmedFromMs) }),
-    incidents: told.map(({ incident, nameOf, sentence }) => {
-      const { path, purpose, line, holdings, losses } = incident;
+    incidents: told.map(({ incident, nameOf, headline: sentence }) => {
+      const { path, purpose, queue: line, holdings, losses } = incident;
       const person = ({ ephemeral: { session } }: EphemeralHolding) => ({ session, name: nameOf(session) });
       return {
         path,
@@ -89,12 +90,12 @@ export function incidentJson(told: readonly NamedIncident[], read: ServerHistory
         lesson: sentence.lesson,
         isWhole: line.isWhole,
         count: line.count,
-        losses: losses.map(({ lost, heir }) => ({
+        losses: losses.map(({ lost, successor }) => ({
           at: isoOf(lost.toMs),
           ...person(lost),
           end: lost.ephemeral.end ?? null,
           deletedBy: lost.ephemeral.removedBy ?? null,
-          next: heir ? { ...person(heir), from: isoOf(heir.fromMs) } : null,
+          next: successor ? { ...person(successor), from: isoOf(successor.fromMs) } : null,
         })),
         holdings: holdings.map(({ ephemeral, ...held }) => ({
           session: ephemeral.session,

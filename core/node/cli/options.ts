@@ -1,5 +1,5 @@
 import type { parseArgs } from 'node:util';
-import type { GuestCredential } from '../live/ensemble-sandbox.ts';
+import type { PlainCredential } from '../live/ensemble-sandbox.ts';
 import { UsageError } from '../wire/usage-error.ts';
 
 /** Every option of every command; a command refuses those that are not its own. */
@@ -43,7 +43,7 @@ export type Options = ReturnType<typeof parseArgs<{ options: typeof options; all
  * Reads `SCHEME:CREDENTIAL`, such as `digest:ana:secret`, from `--auth` or, unless that is given, `$ZOOTROPE_AUTH`.
  * @throws {UsageError} without repeating what it was given, which may be a password.
  */
-export function readAuth(option: string | undefined): GuestCredential[] {
+export function readAuth(option: string | undefined): PlainCredential[] {
   // Other users of this machine can read the command line in a list of processes.
   if (option !== undefined) process.title = 'zootrope';
   const text = option ?? process.env['ZOOTROPE_AUTH'] ?? '';

@@ -2,9 +2,9 @@ import { trialOutcome } from '../serve/trial/outcome.ts';
 import type { Trial } from '../serve/trial/trial.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { type Incident, incidentsIn } from '../../incident/incident.ts';
-import type { Late } from '../../incident/aftermath.ts';
-import { capital, type NameOf } from '../../incident/names.ts';
-import { sentenceOf } from '../../incident/headline.ts';
+import type { Aftermath } from '../../incident/aftermath.ts';
+import { capitalizeName, type NameOf } from '../../incident/names.ts';
+import { incidentHeadline } from '../../incident/headline.ts';
 import type { Headline } from '../../incident/wording.ts';
 import { claimLine } from './report.ts';
 import type { Options } from './options.ts';
@@ -58,26 +58,28 @@ export function trialPage(trial: Trial): string | undefined {
   const guarded = guards.find(({ intrusions }) => intrusions.length > 0) ?? guards[0];
   const incident = incidentsIn(lines).find(({ path }) => guarded === undefined || path === guarded.lock);
   if (!incident) return undefined;
-  const late = lateIn(incident, trial);
-  const isForced = !late && incident.lost !== undefined && expired.has(incident.lost.ephemeral.session);
-  const sentence = isForced ? forcedExpiry(incident, seen.nameOf) : sentenceOf(incident, { nameOf: seen.nameOf, late });
+  const aftermath = lateIn(incident, trial);
+  const isForced = !aftermath && incident.lost !== undefined && expired.has(incident.lost.ephemeral.session);
+  const sentence = isForced
+    ? forcedExpiry(incident, seen.nameOf)
+    : incidentHeadline(incident, { nameOf: seen.nameOf, aftermath });
   const notes = plan.all.flatMap(({ fault, atMs }) =>
     atMs === undefined ? [] : [`Fault at ${new Date(atMs).toISOString().slice(11, 23)}: ${fault}`],
   );
   return incidentPage(
-    { incident, nameOf: seen.nameOf, sentence, ...(late && { late }) },
-    { lines, fromMs: 0, toMs: ensemble.dateMs(), transactions: 0, gaps: [], notes },
+    { incident, nameOf: seen.nameOf, headline: sentence, ...(aftermath && { aftermath }) },
+    { queues: lines, fromMs: 0, toMs: ensemble.dateMs(), transactions: 0, gaps: [], notes },
   );
 }
 
-function forcedExpiry({ path, lost, heir }: Incident, nameOf: NameOf): Headline {
-  const passed = heir ? ` ${capital(nameOf(heir.ephemeral.session))} got it after that.` : '';
-  const text = `${capital(nameOf(lost!.ephemeral.session))} lost ${path} while holding it: a fault ended its session.${passed}`;
-  return { text, lesson: heir ? 'two-holders' : 'dead-holder' };
+function forcedExpiry({ path, lost, successor }: Incident, nameOf: NameOf): Headline {
+  const passed = successor ? ` ${capitalizeName(nameOf(successor.ephemeral.session))} got it after that.` : '';
+  const text = `${capitalizeName(nameOf(lost!.ephemeral.session))} lost ${path} while holding it: a fault ended its session.${passed}`;
+  return { text, lesson: successor ? 'two-holders' : 'dead-holder' };
 }
 
 /** Who writes when the lock has passed to another still believes that it holds it. */
-function lateIn({ path, lost }: Incident, { seen, guards }: Trial): Late | undefined {
+function lateIn({ path, lost }: Incident, { seen, guards }: Trial): Aftermath | undefined {
   if (!lost) return undefined;
   const { session } = lost.ephemeral;
   // The same client, though on a new session.

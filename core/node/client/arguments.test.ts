@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { rejecting, WrongArgument } from './arguments.ts';
+import { rejecting, ArgumentError } from './arguments.ts';
 
 const { sing } = rejecting({
   sing(): Promise<void> {
-    throw new WrongArgument('a song must be text');
+    throw new ArgumentError('a song must be text');
   },
 });
 

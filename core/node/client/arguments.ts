@@ -10,31 +10,32 @@ import { ZooKeeperError } from './zookeeper-error.ts';
 
 /** @param sequential the server will append a number. Below a chroot, the ensemble would take a malformed path for another. */
 export function validPath(path: unknown, sequential = false): string {
-  if (typeof path !== 'string') throw new WrongArgument(`a path must be text such as '/jobs', not ${shown(path)}`);
+  if (typeof path !== 'string')
+    throw new ArgumentError(`a path must be text such as '/jobs', not ${formatValue(path)}`);
   const wrong = validatePath(path, { sequential });
-  if (wrong !== undefined) throw new WrongArgument(`${shown(path)}: ${wrong}`);
+  if (wrong !== undefined) throw new ArgumentError(`${formatValue(path)}: ${wrong}`);
   return path;
 }
 
 export function validText(text: unknown, what: string): string {
-  if (typeof text !== 'string') throw new WrongArgument(`${what} must be text, not ${shown(text)}`);
+  if (typeof text !== 'string') throw new ArgumentError(`${what} must be text, not ${formatValue(text)}`);
   return text;
 }
 
 /** The codec checks whether the protocol can encode it. */
 export function validNumber(number: unknown, what: string): number {
-  if (typeof number !== 'number') throw new WrongArgument(`${what} must be a number, not ${shown(number)}`);
+  if (typeof number !== 'number') throw new ArgumentError(`${what} must be a number, not ${formatValue(number)}`);
   return number;
 }
 
 /** @param table its keys are the valid words. */
 export function validWord<Word extends string>(word: unknown, table: Record<Word, unknown>, what: string): Word {
   if (typeof word === 'string' && Object.hasOwn(table, word)) return word as Word;
-  throw new WrongArgument(`${what} must be one of ${Object.keys(table).join(', ')}, not ${shown(word)}`);
+  throw new ArgumentError(`${what} must be one of ${Object.keys(table).join(', ')}, not ${formatValue(word)}`);
 }
 
 export function validFunction<F>(given: F, what: string): F {
-  if (typeof given !== 'function') throw new WrongArgument(`${what} must be a function, not ${shown(given)}`);
+  if (typeof given !== 'function') throw new ArgumentError(`${what} must be a function, not ${formatValue(given)}`);
   return given;
 }
 
@@ -50,13 +51,13 @@ export function validSignal(options: { signal?: AbortSignal | null | undefined }
   const { signal } = options;
   if (signal === undefined || signal === null) return {};
   if (typeof signal.throwIfAborted === 'function') return { signal };
-  throw new WrongArgument(`signal must be an AbortSignal, not ${shown(signal)}`);
+  throw new ArgumentError(`signal must be an AbortSignal, not ${formatValue(signal)}`);
 }
 
 export function validAcl(acl: unknown): RequestedAcl[] {
   if (!Array.isArray(acl))
-    throw new WrongArgument(
-      `an ACL must be a list such as [{ perms: 31, scheme: 'world', id: 'anyone' }], not ${shown(acl)}`,
+    throw new ArgumentError(
+      `an ACL must be a list such as [{ perms: 31, scheme: 'world', id: 'anyone' }], not ${formatValue(acl)}`,
     );
   return Array.from(acl, (entry: unknown) => {
     validOptions(entry, ['perms', 'scheme', 'id'], 'an entry of an ACL');
@@ -69,10 +70,13 @@ export function validAcl(acl: unknown): RequestedAcl[] {
 
 /** @throws {WrongArgument} for anything but an object with these fields: an ignored option would only be noticed much later. */
 export function validOptions(given: unknown, names: readonly string[], what = 'options'): void {
-  if (!isRecord(given, names)) throw new WrongArgument(`${what} must be { ${names.join(', ')} }, not ${shown(given)}`);
+  if (!isRecord(given, names))
+    throw new ArgumentError(`${what} must be { ${names.join(', ')} }, not ${formatValue(given)}`);
   for (const name of Object.keys(given)) {
     if (names.includes(name) || given[name] === undefined) continue;
-    throw new WrongArgument(`${what} can have ${nearest(name, names) ?? names.join(', ')}, but not ${shown(name)}`);
+    throw new ArgumentError(
+      `${what} can have ${nearest(name, names) ?? names.join(', ')}, but not ${formatValue(name)}`,
+    );
   }
 }
 
@@ -110,7 +114,7 @@ export function isData(data: unknown): data is Data {
 /** @throws {WrongArgument} without echoing the value, which may be a password. */
 export function validData(data: unknown): Data {
   if (isData(data)) return data;
-  throw new WrongArgument(`data must be text, bytes or null, not of the type ${typeof data}`);
+  throw new ArgumentError(`data must be text, bytes or null, not of the type ${typeof data}`);
 }
 
 /** Encodes data for a message. @throws {WrongArgument} */
@@ -185,7 +189,7 @@ function isSequential(mode: CreateMode): boolean {
  * A caller passed an invalid argument. JavaScript lets callers pass anything, and a bad value in a request would fail
  * inside a socket callback, where no caller can catch it.
  */
-export class WrongArgument extends TypeError {}
+export class ArgumentError extends TypeError {}
 
 /** Makes each function fail as its callers expect: with a rejected promise and an error that names the call. */
 export function rejecting<Calls extends object>(calls: Calls): Calls {
@@ -198,15 +202,15 @@ function rejectingOne(name: string, call: (...given: unknown[]) => Promise<unkno
     try {
       return call(...given);
     } catch (error) {
-      const isOurs = error instanceof WrongArgument;
+      const isOurs = error instanceof ArgumentError;
       const failure = isOurs ? new ZooKeeperError('BadArguments', `${name}: ${error.message}`) : error;
-      return aTurnLater(failure);
+      return rejectNextTurn(failure);
     }
   };
 }
 
 /** A value for an error message: `42`, `'/a'`, `[Array]`. An object's contents may be secret. */
-export function shown(value: unknown): string {
+export function formatValue(value: unknown): string {
   return inspect(value, { depth: -1, maxStringLength: 100 });
 }
 
@@ -214,7 +218,7 @@ export function shown(value: unknown): string {
  * Rejects with this error on a later turn of the event loop. Otherwise a program that retries immediately would starve
  * its own timers, sockets and signals.
  */
-export async function aTurnLater(error: unknown): Promise<never> {
+export async function rejectNextTurn(error: unknown): Promise<never> {
   await setImmediate();
   throw error;
 }

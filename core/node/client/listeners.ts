@@ -21,7 +21,7 @@ export function isSessionEvent(effect: SessionEffect): effect is Extract<Session
 }
 
 /** A session's listeners and znode watchers. */
-export function clientAudience() {
+export function sessionListeners() {
   const watchers = clientWatchers();
   const listeners = Object.fromEntries(sessionEventNames.map((type) => [type, new Set()])) as {
     [K in Told]: Set<(event: never) => void>;

@@ -14,7 +14,7 @@ import {
   base64,
   type Data,
   type Operation,
-  shown,
+  formatValue,
   validAcl,
   validNumber,
   validOperation,
@@ -24,11 +24,11 @@ import {
   validWatcher,
   validWord,
   validZnode,
-  WrongArgument,
+  ArgumentError,
 } from './arguments.ts';
 import type { SendRequest } from './requests.ts';
 import type { Watcher } from './listeners.ts';
-import { described, ZooKeeperError } from './zookeeper-error.ts';
+import { describeRequest, ZooKeeperError } from './zookeeper-error.ts';
 
 export { base64, type Data, type Operation };
 
@@ -120,7 +120,8 @@ export function clientOperations(ask: SendRequest): Operations {
     },
     sync: (path) => ask({ op: 'sync', path: validPath(path) }, nothing),
     multi: (operations) => {
-      if (!Array.isArray(operations)) throw new WrongArgument(`operations must be a list, not ${shown(operations)}`);
+      if (!Array.isArray(operations))
+        throw new ArgumentError(`operations must be a list, not ${formatValue(operations)}`);
       const ops = Array.from(operations as Operation[], validOperation);
       return ask({ op: 'multi', ops }, ({ results }) => {
         const wrong = results.findIndex((result) => result.op === 'error' && result.error !== null);
@@ -164,5 +165,5 @@ function newZnode(path: string, data: Data = '', options: CreateOptions = {}) {
 
 function failedMulti(operations: readonly MultiOp[], results: MultiResult[], at: number): ZooKeeperError {
   const { error } = results[at] as { error: ErrorName };
-  return new ZooKeeperError(error, `multi: ${described(operations[at]!, error)}`, { results });
+  return new ZooKeeperError(error, `multi: ${describeRequest(operations[at]!, error)}`, { results });
 }

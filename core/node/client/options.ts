@@ -1,7 +1,7 @@
 import { clientPresets, type ClientBehaviour } from '../../machines/session/behaviour.ts';
 import type { Credential } from '../../machines/session/events.ts';
 import { maxFrameBytes } from '../../zk/frames.ts';
-import { base64, type Data, isData, shown, validOptions } from './arguments.ts';
+import { base64, type Data, isData, formatValue, validOptions } from './arguments.ts';
 import { requestLimit } from './requests.ts';
 
 export interface ClientOptions {
@@ -55,7 +55,7 @@ export function readOptions(options: ClientOptions): Settings {
     throw new TypeError(`${name} must be a whole number of ${unit} from 1 to ${most}, not ${String(value)}`);
   }
   if (trace !== undefined && typeof trace !== 'string' && !((trace as unknown) instanceof URL))
-    throw new TypeError(`trace must be the name of a file, not ${shown(trace)}`);
+    throw new TypeError(`trace must be the name of a file, not ${formatValue(trace)}`);
   if (!isBehaviour(behaviour)) throw new TypeError('behaviour must be one of clientPresets, or have all its fields');
   const limits = { timeoutMs, connectWithinMs, closeWithinMs, maxRequestBytes };
   return { ...limits, auth: readAuth(auth, maxRequestBytes), behaviour };

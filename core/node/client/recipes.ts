@@ -2,7 +2,15 @@ import type { LockInput } from '../../machines/lock/lock.ts';
 import { kazooKinds, readLock, writeLock } from '../../machines/lock/read-write-lock.ts';
 import type { Recipe } from '../../machines/lock/line.ts';
 import { acquireLock, type Lock, type LockOptions, type Term } from './lock.ts';
-import { aTurnLater, type Data, validData, validFunction, validPath, validSignal, WrongArgument } from './arguments.ts';
+import {
+  rejectNextTurn,
+  type Data,
+  validData,
+  validFunction,
+  validPath,
+  validSignal,
+  ArgumentError,
+} from './arguments.ts';
 import { lead } from './lead.ts';
 import { register, type Registration } from './register.ts';
 import type { SubmitRequest } from './requests.ts';
@@ -78,7 +86,7 @@ export function clientRecipes(session: ClientSession, makeRoot: () => Promise<vo
       return call((session) => lead(session, input, work, waiting));
     },
     register(path, data = '', ...more: unknown[]) {
-      if (more[0] !== undefined) throw new WrongArgument('a registration can have no options');
+      if (more[0] !== undefined) throw new ArgumentError('a registration can have no options');
       const entry = [validPath(path), validData(data)] as const;
       return call((session) => register(session, ...entry));
     },
@@ -115,8 +123,8 @@ async function callRecipe<T>(
   try {
     return await run(ours);
   } catch (error) {
-    if (!isOurs(error)) return aTurnLater(error);
-    if (failure!.name !== 'NoNode') return aTurnLater(failure!.name === 'MarshallingError' ? failure : error);
+    if (!isOurs(error)) return rejectNextTurn(error);
+    if (failure!.name !== 'NoNode') return rejectNextTurn(failure!.name === 'MarshallingError' ? failure : error);
   }
   await makeRoot();
   return run(ours);

@@ -2,7 +2,7 @@ import { encodeClientMessage } from '../../zk/encode.ts';
 import type { ErrorName } from '../../zk/errors.ts';
 import type { Op, ReplyBody, Request } from '../../zk/messages.ts';
 import { WireError } from '../../zk/wire-error.ts';
-import { described, ZooKeeperError } from './zookeeper-error.ts';
+import { describeRequest, ZooKeeperError } from './zookeeper-error.ts';
 import type { Watcher } from './listeners.ts';
 
 /** The body of the reply to an operation. */
@@ -18,10 +18,10 @@ export type ReplyTo<O extends Op> = ReplyBody extends infer B
 export type SendRequest = <R extends Request, T>(
   request: R,
   reads: (body: ReplyTo<R['op']>) => T | ZooKeeperError,
-  more?: AskMore,
+  more?: RequestOptions,
 ) => Promise<T>;
 
-export interface AskMore {
+export interface RequestOptions {
   /** The watcher for the watch that this request sets. */
   watcher?: Watcher | undefined;
   /** An error that counts as an answer, and yields null. */
@@ -32,7 +32,7 @@ export interface AskMore {
  * Sends a request, and passes on the reply's body synchronously, in the middle of the session's step. A `null` body
  * stands for the error that counts as an answer.
  */
-export type SubmitRequest = (request: Request, more: AskMore, answered: ReplyCallback) => void;
+export type SubmitRequest = (request: Request, more: RequestOptions, answered: ReplyCallback) => void;
 
 export type ReplyCallback = (failure: ZooKeeperError | null, body: ReplyBody | null) => void;
 
@@ -73,7 +73,7 @@ export function requestLimit(mostBytes: number) {
       const limit = `a server takes ${mostBytes} (maxRequestBytes, its jute.maxbuffer)`;
       throw new ZooKeeperError(
         'MarshallingError',
-        `${described(request)}: the request has ${bytes} bytes, and ${limit}`,
+        `${describeRequest(request)}: the request has ${bytes} bytes, and ${limit}`,
       );
     },
     connected(): void {
@@ -96,7 +96,7 @@ export function requestLimit(mostBytes: number) {
       }
       if (breaks < mostBreaks || bytes < suspectBytes) return undefined;
       const why = `${breaks} connections in a row broke under requests of this size, ${bytes} bytes`;
-      const what = `${described(request)}: ${why}; the server’s jute.maxbuffer may be smaller`;
+      const what = `${describeRequest(request)}: ${why}; the server’s jute.maxbuffer may be smaller`;
       return new ZooKeeperError('MarshallingError', what, { definite: false });
     },
   };
@@ -130,7 +130,7 @@ function bytesOf(request: Request): number {
     return encodeClientMessage({ type: 'request', xid: 1, request }).length - 4;
   } catch (error) {
     if (error instanceof WireError)
-      throw new ZooKeeperError('MarshallingError', `${described(request)}: ${error.message}`);
+      throw new ZooKeeperError('MarshallingError', `${describeRequest(request)}: ${error.message}`);
     throw error;
   }
 }
@@ -141,7 +141,7 @@ type Create2 = Extract<Request, { op: 'create' | 'create2' }>;
  * Lets a client ask ZooKeeper 3.4 for create2, which came with 3.5: after the first refusal, it creates the znode and then asks for
  * its stat. Locks need that, since its czxid is their fencing token.
  */
-export function askingOldServers(submit: SubmitRequest): SubmitRequest {
+export function withCreate2Fallback(submit: SubmitRequest): SubmitRequest {
   let isOld = false;
 
   return (request, more, answered) => {

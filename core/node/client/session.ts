@@ -6,20 +6,20 @@ import { sessionMachine } from '../../machines/session/session.ts';
 import type { TraceRecord, Typed } from '../../trace/record.ts';
 import type { ErrorName } from '../../zk/errors.ts';
 import { noSession, type ClientMessage, type Request } from '../../zk/messages.ts';
-import { clientAudience, isSessionEvent, sessionEventNames } from './listeners.ts';
+import { sessionListeners, isSessionEvent, sessionEventNames } from './listeners.ts';
 import {
-  askingOldServers,
+  withCreate2Fallback,
   requestLimit,
   type ReplyCallback,
   type SendRequest,
-  type AskMore,
+  type RequestOptions,
   type ReplyTo,
 } from './requests.ts';
-import type { TraceKeeper } from './trace-writer.ts';
+import type { TraceWriter } from './trace-writer.ts';
 import { sessionLease } from './lease.ts';
 import { alarm, clock, soon } from '../wire/clock.ts';
-import { zkLines } from '../wire/zk-connection.ts';
-import { described, ZooKeeperError } from './zookeeper-error.ts';
+import { actorConnections } from '../wire/zk-connection.ts';
+import { describeRequest, ZooKeeperError } from './zookeeper-error.ts';
 
 /** A top-level state of the session machine. */
 export type SessionState = 'connecting' | 'connected' | 'suspended' | 'closing' | 'expired' | 'authFailed' | 'closed';
@@ -50,7 +50,7 @@ export function clientSession(
   servers: readonly ServerAddress[],
   input: SessionInput,
   { closeWithinMs, maxRequestBytes }: { closeWithinMs: number; maxRequestBytes: number },
-  trace?: TraceKeeper,
+  trace?: TraceWriter,
 ) {
   const machines = new Kernel({ [address]: { machine: sessionMachine, input, wires } });
   const now = clock();
@@ -58,7 +58,7 @@ export function clientSession(
     const nowMs = now();
     take(nowMs, machines.wake(nowMs));
   });
-  const lines = zkLines({
+  const lines = actorConnections({
     now,
     tell(_actor, event, why) {
       if (why !== undefined) trouble = why;
@@ -67,7 +67,7 @@ export function clientSession(
     },
   });
   const certain = sessionLease(now);
-  const audience = clientAudience();
+  const audience = sessionListeners();
   const limit = requestLimit(maxRequestBytes);
   const later = soon();
   const asked = new Map<string, Asked>();
@@ -125,13 +125,13 @@ export function clientSession(
     if (tooLarge !== undefined) return answered(tooLarge, null);
     if (error !== 'ConnectionLoss' && error !== 'SessionExpired') limit.answered(bytes);
     if (error === null || error === one.nullFor) return answered(null, body);
-    const failure = new ZooKeeperError(error, described(request, error), { neverSent: !sent });
+    const failure = new ZooKeeperError(error, describeRequest(request, error), { neverSent: !sent });
     if (one.isNew) setImmediate(answered, failure, null);
     else answered(failure, null);
   }
 
   take(now(), machines.start(now()));
-  const submit = askingOldServers((request, { watcher, nullFor }, answered) => {
+  const submit = withCreate2Fallback((request, { watcher, nullFor }, answered) => {
     later.now();
     let bytes: number;
     try {
@@ -151,7 +151,7 @@ export function clientSession(
   const ask: SendRequest = <R extends Request, T>(
     request: R,
     reads: (body: ReplyTo<R['op']>) => T | ZooKeeperError,
-    more: AskMore = {},
+    more: RequestOptions = {},
   ) =>
     new Promise<T>((resolve, reject) =>
       submit(request, more, (failure, body) => {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readTrace } from '../../trace/ndjson.ts';
 import type { Draft } from '../../trace/record.ts';
-import { keepTrace } from './trace-writer.ts';
+import { traceWriter } from './trace-writer.ts';
 
 const step: Draft = {
   atMs: 0,
@@ -24,7 +24,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 test('what a client keeps is a trace, in which each recipe has an address of its own', () => {
   const file = join(folder, 'ana.ndjson');
-  const trace = keepTrace(file);
+  const trace = traceWriter(file);
   trace.connected({ sessionId: '0x1', timeoutMs: 4000 });
   trace.recipe()([step, { ...step, cause: 0 }]);
   trace.recipe()([step]);
@@ -39,7 +39,7 @@ test('what a client keeps is a trace, in which each recipe has an address of its
 
 test('a trace that cannot be written any more ends with a warning, and the client goes on', async () => {
   const file = join(folder, 'ana.ndjson');
-  const record = keepTrace(file).recipe();
+  const record = traceWriter(file).recipe();
   rmSync(file);
   mkdirSync(file);
   const warned = once(process, 'warning');

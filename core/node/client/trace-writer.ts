@@ -11,7 +11,7 @@ import type { SessionEvents } from './listeners.ts';
  *
  * @throws when the file cannot be written.
  */
-export function keepTrace(file: string) {
+export function traceWriter(file: string) {
   const startedAtMs = Date.now();
   const header: TraceHeader = {
     schema: 'zootrope-trace',
@@ -70,4 +70,4 @@ export function keepTrace(file: string) {
   };
 }
 
-export type TraceKeeper = ReturnType<typeof keepTrace>;
+export type TraceWriter = ReturnType<typeof traceWriter>;

@@ -35,7 +35,7 @@ export class ZooKeeperError extends Error {
 const mostLetters = 300;
 
 /** What a request wanted, such as `getData /a`, and what was missing for it. */
-export function described(request: Request, error?: ErrorName | null): string {
+export function describeRequest(request: Request, error?: ErrorName | null): string {
   const what = 'path' in request ? `${request.op} ${short(request.path)}` : request.op;
   if (error === 'Unimplemented')
     return request.op === 'createTTL'

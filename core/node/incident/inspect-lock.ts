@@ -1,4 +1,4 @@
-import { history } from '../../incident/ephemeral-tracker.ts';
+import { ephemeralTracker } from '../../incident/ephemeral-tracker.ts';
 import { type Incident, incidentsIn } from '../../incident/incident.ts';
 import type { SnapshotState } from '../../zk/disk/snapshot-file.ts';
 import { joinPath, parentOf } from '../../zk/paths.ts';
@@ -20,7 +20,7 @@ interface Looking {
 }
 
 /** What there is at a path at this moment. */
-export interface Sight {
+export interface LockSnapshot {
   /** Who contends for it, if anybody does. */
   incident?: Incident;
   /** Since when somebody has held it, as far as the znodes tell: by session. */
@@ -36,7 +36,7 @@ export interface Sight {
 /** The most znodes below a path that are inspected. */
 const mostBelow = 50;
 
-export async function look(zk: ZooKeeper, path: string, { data, onChange }: Looking): Promise<Sight> {
+export async function inspectLock(zk: ZooKeeper, path: string, { data, onChange }: Looking): Promise<LockSnapshot> {
   /** By path of the line, the zxid of the last that came or went. */
   const lastCame = new Map<string, number>();
 
@@ -87,7 +87,7 @@ export async function look(zk: ZooKeeper, path: string, { data, onChange }: Look
 }
 
 function incidentOf(path: string, ephemerals: readonly Znode[], data: boolean): Incident | undefined {
-  const seen = history({ path: () => true, data });
+  const seen = ephemeralTracker({ path: () => true, data });
   seen.settle({ zxid: Infinity, sessions: new Map(), ephemerals });
   const incidents = incidentsIn(seen.lines());
   const own = incidents.find((incident) => lines.some((suffix) => incident.path === path + suffix));
@@ -98,7 +98,7 @@ function incidentOf(path: string, ephemerals: readonly Znode[], data: boolean): 
     ...first,
     path,
     purpose: 'list',
-    line: { ...first.line, ephemerals: incidents.flatMap((incident) => incident.line.ephemerals) },
+    queue: { ...first.queue, ephemerals: incidents.flatMap((incident) => incident.queue.ephemerals) },
   };
 }
 
@@ -106,7 +106,7 @@ function incidentOf(path: string, ephemerals: readonly Znode[], data: boolean): 
  * A znode does not say since when it has been first in line. Without a number, or with the number 0, it never waited; and if nobody has gone
  * since it came, nobody was before it.
  */
-function heldSince({ line }: Incident, lastCame: ReadonlyMap<string, number>): Map<string, number> {
+function heldSince({ queue: line }: Incident, lastCame: ReadonlyMap<string, number>): Map<string, number> {
   const since = new Map<string, number>();
   for (const { heldFromMs, number, kind, fromMs, session, path, token } of line.ephemerals) {
     if (heldFromMs === undefined) continue;

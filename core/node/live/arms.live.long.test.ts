@@ -9,7 +9,7 @@ import { replay } from '../../kernel/replay.ts';
 import { simulate } from '../../sim/simulate.ts';
 import { readTrace, writeTrace } from '../../trace/ndjson.ts';
 import type { Trace } from '../../trace/record.ts';
-import { reach } from '../wire/reach.ts';
+import { checkReachable } from '../wire/reach.ts';
 import { runLive } from './run-live.ts';
 import { readConnectString } from '../wire/servers.ts';
 
@@ -54,7 +54,7 @@ async function live(what: Played): Promise<Trace> {
   });
   // Connections that were closed when it was over have said so by the time that another has been made.
   const { length } = trace.records;
-  await reach(servers, 4000);
+  await checkReachable(servers, 4000);
   expect(trace.records.slice(length)).toEqual([]);
   return trace;
 }

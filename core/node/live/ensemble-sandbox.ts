@@ -14,7 +14,7 @@ import { base64 } from '../client/operations.ts';
  * A run's stay on an ensemble that is not ours: below a znode, with credentials, and leaving nothing behind. The machines
  * know none of that, so it isn't in the trace either.
  */
-export interface EnsembleVisit {
+export interface EnsembleSandbox {
   dial: typeof dial;
   /** Creates the chroot where it is missing. @throws {Unreachable} */
   arrive(): Promise<void>;
@@ -25,7 +25,7 @@ export interface EnsembleVisit {
 }
 
 interface VisitSettings extends ConnectString {
-  auth: readonly GuestCredential[];
+  auth: readonly PlainCredential[];
   /** Hears that the ensemble forbids what the run does. */
   denied: (error: Unreachable) => void;
 }
@@ -33,7 +33,7 @@ interface VisitSettings extends ConnectString {
 /** How long to wait for an answer at the end before the next way is tried. */
 const answerWithinMs = 3000;
 
-export function visit({ servers, chroot, auth, denied }: VisitSettings): EnsembleVisit {
+export function ensembleSandbox({ servers, chroot, auth, denied }: VisitSettings): EnsembleSandbox {
   const sessions = new Map<string, string>();
   const left = footprint();
   const lines = new Set<GuestLine>();
@@ -102,7 +102,7 @@ function refusal(error: string, what: string): Unreachable {
 export interface Guest {
   /** The znode that the run takes for the root; empty for the real one. */
   chroot: string;
-  auth: readonly GuestCredential[];
+  auth: readonly PlainCredential[];
   /** Passwords of the sessions that are open, by session id. */
   sessions: Map<string, string>;
   left: Footprint;
@@ -123,7 +123,7 @@ const refusals: ReadonlySet<ErrorName> = new Set<ErrorName>([
 ]);
 
 /** Such as `digest` and `name:password`. */
-export interface GuestCredential {
+export interface PlainCredential {
   scheme: string;
   auth: string;
 }

@@ -24,7 +24,7 @@ const tooManyRequests = 429;
  *
  * Starts the endpoint on a free port of the loopback interface.
  */
-export async function httpPost(heard: Heard) {
+export async function httpEndpoint(heard: Heard) {
   const open = new Map<string, ServerResponse>();
   const agent = new Agent({ keepAlive: true });
 

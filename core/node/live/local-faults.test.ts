@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { standstill } from './local-faults.ts';
+import { localFaults } from './local-faults.ts';
 
 test('what reaches a participant that is stopped waits for it, in order, and nobody else waits', () => {
-  const still = standstill();
+  const still = localFaults();
   const done: string[] = [];
   const pause = { type: 'pause', process: 'ana', fromMs: 0, toMs: 1 } as const;
   still.begin(pause);
@@ -16,7 +16,7 @@ test('what reaches a participant that is stopped waits for it, in order, and nob
 });
 
 test('a participant that was killed hears nothing any more, not even what had waited for it', () => {
-  const still = standstill();
+  const still = localFaults();
   const done: string[] = [];
   const pause = { type: 'pause', process: 'ana', fromMs: 0, toMs: 2 } as const;
   still.begin(pause);
@@ -29,7 +29,7 @@ test('a participant that was killed hears nothing any more, not even what had wa
 });
 
 test('a blocked way is blocked in both directions, and only between those two', () => {
-  const still = standstill();
+  const still = localFaults();
   const done: string[] = [];
   const partition = { type: 'partition', between: ['ana', 'resource'], fromMs: 0, toMs: 1 } as const;
   still.begin(partition);

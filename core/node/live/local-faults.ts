@@ -5,7 +5,7 @@ import { participantOf } from '../../trace/participant-of.ts';
  * What stands still within this process: participants that are stopped, and ways between them that are blocked. What
  * comes for either waits, in order, until that is over. What comes for a participant that was killed is dropped.
  */
-export function standstill() {
+export function localFaults() {
   const dead = new Set<string>();
   const stopped = new Map<string, (() => void)[]>();
   const blocked = new Map<string, (() => void)[]>();

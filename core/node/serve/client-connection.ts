@@ -6,12 +6,12 @@ import type { ClientMessage, ServerMessage } from '../../zk/messages.ts';
 import { WireError } from '../../zk/wire-error.ts';
 import { inboundFrames } from '../wire/inbound-frames.ts';
 import { useNative } from '../wire/native.ts';
-import { ledger, type TrafficCounters } from './connection-stats.ts';
+import { connectionStats, type TrafficCounters } from './connection-stats.ts';
 
 useNative();
 
 /** The server that a connection belongs to. */
-export interface AroundConnection {
+export interface ConnectionServer {
   receive(message: ClientMessage): void;
   /** The connection is gone; said once. */
   ended(): void;
@@ -44,10 +44,10 @@ const limits = {
  * A server's end of one TCP connection: a four-letter word or a handshake first, then requests, as many at a time as the client
  * reads answers to.
  */
-export function attend(socket: Socket, around: AroundConnection) {
+export function clientConnection(socket: Socket, around: ConnectionServer) {
   const inbound = inboundFrames();
   const peer = `${socket.remoteAddress ?? ''}:${socket.remotePort ?? 0}`;
-  const books = ledger(peer, around.nowMs, () => socket.writableLength, around.traffic);
+  const books = connectionStats(peer, around.nowMs, () => socket.writableLength, around.traffic);
   let phase: 'fresh' | 'greeted' | 'over' = 'fresh';
   let readOnlyByte = false;
   let reading = false;
@@ -183,4 +183,4 @@ export function attend(socket: Socket, around: AroundConnection) {
   return { send, close, account: books.account };
 }
 
-export type ClientConnection = ReturnType<typeof attend>;
+export type ClientConnection = ReturnType<typeof clientConnection>;

@@ -1,7 +1,7 @@
 import { noSession, type Op, type ServerMessage } from '../../zk/messages.ts';
 
 /** What the four-letter words say of a connection. */
-export interface Account {
+export interface ConnectionStats {
   /** `127.0.0.1:40312` */
   readonly peer: string;
   readonly sinceMs: number;
@@ -17,12 +17,12 @@ export interface Account {
  *
  * @param total of all the connections of a server.
  */
-export function ledger(peer: string, nowMs: () => number, unreadBytes: () => number, total: TrafficCounters) {
+export function connectionStats(peer: string, nowMs: () => number, unreadBytes: () => number, total: TrafficCounters) {
   const own = traffic();
   const books = [own, total];
   /** In the order in which they came, which is that of the answers. */
   const waiting: { op: Op; atMs: number }[] = [];
-  const account: Account = {
+  const account: ConnectionStats = {
     peer,
     sinceMs: nowMs(),
     traffic: own,

@@ -1,13 +1,13 @@
 import { defaultSettings } from '../../sim/ensemble.ts';
 import type { ServerStatus } from '../../sim/quorum/status.ts';
-import { type Account, averageMs, reset, type TrafficCounters } from './connection-stats.ts';
+import { type ConnectionStats, averageMs, reset, type TrafficCounters } from './connection-stats.ts';
 import type { Op } from '../../zk/messages.ts';
 
 /** What a server can be asked about by four-letter words. */
 export interface ServerReport {
   status: ServerStatus;
   traffic: TrafficCounters;
-  connections: readonly Account[];
+  connections: readonly ConnectionStats[];
   config: ServerConfig;
   /** As in `3.8.0-zootrope-0.1.0, built on 2024-12-29 17:54 UTC`. */
   version: string;
@@ -199,11 +199,11 @@ function monitored(asked: ServerReport): Record<string, string | number> {
 }
 
 /** A connection as `stat` shows it. Source: `ServerCnxn.dumpConnectionInfo`. */
-export function connectionSummary(account: Account): string {
+export function connectionSummary(account: ConnectionStats): string {
   return `${address(account)}(${packets(account)})`;
 }
 
-export function connectionLine(account: Account): string {
+export function connectionLine(account: ConnectionStats): string {
   const { session, last, traffic, sinceMs } = account;
   if (!session) return connectionSummary(account);
   const { lastMs, minMs, maxMs } = traffic.latency;
@@ -224,11 +224,11 @@ export function connectionLine(account: Account): string {
 }
 
 /** In brackets, what ZooKeeper would wait for on the socket: 1 to read, 4 to write, 0 for a word such as this. */
-function address({ peer, session, unreadBytes }: Account): string {
+function address({ peer, session, unreadBytes }: ConnectionStats): string {
   return ` /${peer}[${session ? 1 + (unreadBytes > 0 ? 4 : 0) : 0}]`;
 }
 
-function packets({ traffic }: Account): string {
+function packets({ traffic }: ConnectionStats): string {
   return `queued=${traffic.outstanding},recved=${traffic.received},sent=${traffic.sent}`;
 }
 
@@ -267,7 +267,7 @@ const operations: Partial<Record<Op, string>> = {
 };
 
 /** Sessions, their ephemerals and their connections. Source: `DumpCommand`, `SessionTrackerImpl.dumpSessions`. */
-export function dump(status: ServerStatus, connections: readonly Account[]): string[] {
+export function dump(status: ServerStatus, connections: readonly ConnectionStats[]): string[] {
   const { ephemerals } = status;
   return [
     'SessionTracker dump:',
@@ -319,12 +319,12 @@ function expirySets<Item>(
 /** A connection without a session is given this long, and looked at as often. Source: `NIOServerCnxnFactory`. */
 const sessionlessTimeoutMs = 10_000;
 
-function connectionExpiresMs({ session, last, sinceMs }: Account): number {
+function connectionExpiresMs({ session, last, sinceMs }: ConnectionStats): number {
   const endsMs = (last?.atMs ?? sinceMs) + (session?.timeoutMs ?? sessionlessTimeoutMs);
   return (Math.floor(endsMs / sessionlessTimeoutMs) + 1) * sessionlessTimeoutMs;
 }
 
-function connectionAddress({ peer, session }: Account): string {
+function connectionAddress({ peer, session }: ConnectionStats): string {
   return `ip: /${peer} sessionId: ${session?.id ?? '0x0'}`;
 }
 

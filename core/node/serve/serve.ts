@@ -26,9 +26,9 @@ export interface Serving {
 }
 
 /** Sees what clients do, and may have something fail at that moment. */
-export interface Onlooker {
+export interface ServeObserver {
   /** Called with each request of a session, before the ensemble has it. */
-  asked?: (session: string, request: Request) => void;
+  onRequest?: (session: string, request: Request) => void;
   /** Called with each transaction, before clients are told of it. */
   applied?: EnsembleEnvironment['applied'];
 }
@@ -53,7 +53,7 @@ export class PortError extends Error {
  */
 export async function serve(
   { host, port, servers, tickTimeMs, maxConnections }: ServeSettings,
-  { applied, asked }: Onlooker = {},
+  { applied, onRequest: asked }: ServeObserver = {},
 ): Promise<Serving> {
   const ports: ServedPort[] = [];
   const socketOf = (connection: string) => ports.map((port) => port.outletOf(connection)).find((found) => found);

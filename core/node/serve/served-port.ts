@@ -3,7 +3,7 @@ import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { arch, freemem, homedir, hostname, release, totalmem, type, userInfo } from 'node:os';
 import { version as ownVersion } from '../wire/version.ts';
-import { attend, type ClientConnection } from './client-connection.ts';
+import { clientConnection, type ClientConnection } from './client-connection.ts';
 import { fourLetterWord, type ServerConfig } from './four-letter-words.ts';
 import { traffic } from './connection-stats.ts';
 import type { Outlet, WallClockEnsemble } from './wall-clock-ensemble.ts';
@@ -47,7 +47,7 @@ export async function servedPort(settings: PortSettings, ensemble: WallClockEnse
     }
     perAddress.set(address, others + 1);
     const id = `${server}/${++accepted}`;
-    const connection = attend(socket, {
+    const connection = clientConnection(socket, {
       receive: (message) => ensemble.receive(server, id, message),
       ended() {
         open.delete(id);

@@ -6,7 +6,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { connect } from '../client.ts';
 import { faultProxy, type FaultProxy } from '../live/fault-proxy.ts';
-import { reach } from './reach.ts';
+import { checkReachable } from './reach.ts';
 import { readConnectString } from './servers.ts';
 
 const server = zookeeper?.split(',')[0] ?? '';
@@ -51,7 +51,7 @@ describe.skipIf(server === '')('of a name with several addresses', () => {
     const clients = await Promise.all(Array.from({ length: 8 }, () => connect(`zk.test:${port}`, options)));
     for (const count of taken) expect(count()).toBeLessThanOrEqual(clients.length);
     await Promise.all(clients.map((zk) => zk.close()));
-    await reach([{ host: 'zk.test', port }], 1500);
+    await checkReachable([{ host: 'zk.test', port }], 1500);
   });
 
   test('the new ones are used when they change', async () => {

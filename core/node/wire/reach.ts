@@ -17,7 +17,7 @@ interface Session {
  * @param timeoutMs for all of them together.
  * @throws {Unreachable}
  */
-export async function reach(servers: readonly ServerAddress[], timeoutMs: number): Promise<void> {
+export async function checkReachable(servers: readonly ServerAddress[], timeoutMs: number): Promise<void> {
   await closeSession(servers, { sessionId: noSession, password: noPassword }, timeoutMs);
 }
 

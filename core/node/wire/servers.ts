@@ -22,7 +22,7 @@ export interface ConnectString {
 }
 
 /** What `--on` takes in place of `sim`. @throws {UsageError} */
-export function readPlace(text: string): ConnectString {
+export function readOnOption(text: string): ConnectString {
   try {
     return readConnectString(text);
   } catch (error) {

@@ -113,7 +113,7 @@ export function dial(server: ServerAddress, heard: ConnectionListener) {
 }
 
 /** What the lines need of the program around them. `why`: of an end that the actor did not ask for. */
-export interface AroundLines {
+export interface ConnectionsContext {
   now: Clock;
   tell(actor: string, event: ConnectionEvent, why?: string): void;
   /** Opens a connection; plainly unless given. */
@@ -121,7 +121,7 @@ export interface AroundLines {
 }
 
 /** The TCP connections of actors that are ZooKeeper clients, one each at a time: carries out what they ask of the world. */
-export function zkLines({ now, tell, dial: dialServer = dial }: AroundLines) {
+export function actorConnections({ now, tell, dial: dialServer = dial }: ConnectionsContext) {
   const open = new Map<string, ZkConnection>();
   const ending = new Map<string, NodeJS.Immediate>();
   const heardMs = new Map<string, number>();

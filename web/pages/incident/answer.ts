@@ -1,6 +1,13 @@
 import { type IncidentDrawing, drawIncident } from '../../../core/incident/drawing.ts';
-import { foundIn, hasHistory, readFound, tellFound, whyNothing, nothingIn } from '../../../core/incident/sources.ts';
-import { type Unmatched, judgeClients, type DiagnosedClient } from '../../../core/incident/match-clients.ts';
+import {
+  classifyFiles,
+  hasHistory,
+  readSources,
+  explainSources,
+  whyNoIncidents,
+  whyNoHistory,
+} from '../../../core/incident/sources.ts';
+import { type Unmatched, diagnoseClients, type DiagnosedClient } from '../../../core/incident/match-clients.ts';
 import { shortOutcome, type IncidentReport, reportOf, incidentTime } from '../../../core/incident/report.ts';
 import { type NamedFile, Unreadable } from '../../../core/incident/files.ts';
 
@@ -51,21 +58,21 @@ export function openIncident(
   isNamed: (name: string) => boolean,
   sessions: Readonly<Record<string, string>> = {},
 ): IncidentAnswer {
-  const found = foundIn(files, isNamed);
+  const found = classifyFiles(files, isNamed);
   if (!hasHistory(found)) {
-    const judged = judgeClients(found.clients);
+    const judged = diagnoseClients(found.clients);
     if (judged.length > 0) return { judged, leftOut: found.leftOut, places: [], unmatched: [], incidentAt: noPlace };
     throw new Unreadable(whyNone(files, found.clients.length === files.length));
   }
   // Clients are also recognised by what their znodes hold.
-  const read = readFound(found, { path: () => true, data: found.clients.length > 0 });
+  const read = readSources(found, { path: () => true, data: found.clients.length > 0 });
   for (const client of found.clients) {
     const session = sessions[client.name];
     if (session !== undefined) client.session = session;
     if (client.name === pasted) delete client.file;
   }
-  const { told, unmatched } = tellFound(found, read, { howToTell: () => 'say which one' });
-  if (told.length === 0) throw new Unreadable(whyNothing(read));
+  const { told, unmatched } = explainSources(found, read, { sessionHint: () => 'say which one' });
+  if (told.length === 0) throw new Unreadable(whyNoIncidents(read));
   return {
     judged: [],
     leftOut: found.leftOut,
@@ -80,9 +87,9 @@ export function openIncident(
       return {
         report: reportOf(one, read),
         drawing: drawIncident(one, read),
-        lesson: one.sentence.lesson,
+        lesson: one.headline.lesson,
         isLoss: one.incident.lost !== undefined,
-        needsLog: one.incident.lost !== undefined && one.incident.purpose !== 'list' && !one.late,
+        needsLog: one.incident.lost !== undefined && one.incident.purpose !== 'list' && !one.aftermath,
       };
     },
   };
@@ -100,5 +107,5 @@ function whyNone(files: readonly NamedFile[], areLogs: boolean): string {
       'before it went wrong'
     );
   const tops = [...new Set(files.map(({ name }) => name.split('/')[0]!))];
-  return nothingIn(tops, files);
+  return whyNoHistory(tops, files);
 }

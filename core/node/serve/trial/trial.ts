@@ -1,4 +1,4 @@
-import { type Onlooker, serve, type ServeSettings, type Serving } from '../serve.ts';
+import { type ServeObserver, serve, type ServeSettings, type Serving } from '../serve.ts';
 import { faultPlan, type FaultPlan } from './fault-plan.ts';
 import { guard, type Guard } from './guard.ts';
 import type { ServedFault } from './served-fault.ts';
@@ -16,7 +16,7 @@ interface TrialOptions {
   /** Such as `/report under /lock`. */
   claims?: readonly string[];
   /** Sees each transaction, too. */
-  applied?: Onlooker['applied'];
+  applied?: ServeObserver['applied'];
 }
 
 /** @throws {RangeError} for what is not a claim, and what `serve` throws. */
@@ -29,7 +29,7 @@ export async function startTrial(
   // A client may be there before the last server listens.
   let onlooker: Pick<FaultPlan, 'asked' | 'look'> = { asked() {}, look() {} };
   const serving = await serve(settings, {
-    asked: (session, request) => onlooker.asked(session, request),
+    onRequest: (session, request) => onlooker.asked(session, request),
     applied(proposal) {
       seen.add(proposal);
       for (const guard of guards) guard.look(proposal);

@@ -1,5 +1,5 @@
 import type { Ephemeral } from '../../../incident/ephemeral.ts';
-import { history } from '../../../incident/ephemeral-tracker.ts';
+import { ephemeralTracker } from '../../../incident/ephemeral-tracker.ts';
 import { incidentsIn } from '../../../incident/incident.ts';
 import type { Proposal } from '../../../sim/changes/proposal.ts';
 import type { Txn } from '../../../sim/tree/txn.ts';
@@ -13,7 +13,7 @@ export type TransactionObserver = ReturnType<typeof witness>;
 const longestName = 40;
 
 export function witness() {
-  const log = history({ path: () => true, data: true, most: 1000 });
+  const log = ephemeralTracker({ path: () => true, data: true, most: 1000 });
   /** In the order in which they were opened. */
   const sessions: string[] = [];
   const names = new Map<string, string>();
@@ -60,7 +60,7 @@ export function witness() {
     nextInLine: (lock: string) =>
       incidentsIn(log.lines())
         .find(({ path }) => path === lock)
-        ?.line.ephemerals.find(({ heldFromMs, toMs }) => heldFromMs === undefined && toMs === undefined)?.session,
+        ?.queue.ephemerals.find(({ heldFromMs, toMs }) => heldFromMs === undefined && toMs === undefined)?.session,
     holdersOf: (lock: string) => holdingsOf(lock).map(({ session }) => session),
     holdingsOf,
     lines: () => log.lines(),

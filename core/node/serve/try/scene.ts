@@ -59,7 +59,7 @@ function withoutNumber(path: string): string {
 }
 
 function sceneAt(
-  { path: lock, holdings, line }: Incident,
+  { path: lock, holdings, queue: line }: Incident,
   writes: readonly Write[],
   guard?: Guard,
 ): Omit<ObservedWork, 'timeoutMs'> | undefined {
