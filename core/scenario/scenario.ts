@@ -1,4 +1,5 @@
 import type { Actors } from '../kernel/actor.ts';
+import { participantOf } from '../trace/participant-of.ts';
 import type { Typed } from '../trace/record.ts';
 import type { MessageFault } from './decision.ts';
 import type { Fault } from './faults.ts';
@@ -54,4 +55,14 @@ export interface NetworkSettings {
   latencyMs: readonly [number, number];
   /** Probability that a message is lost. A lost ZooKeeper message takes its connection with it, as with TCP. */
   loss: number;
+}
+
+/** @returns by name the machine that is told to start: the first of each participant that has several. */
+export function firstOfEach(actors: Actors): Map<string, string> {
+  const first = new Map<string, string>();
+  for (const address of Object.keys(actors)) {
+    const name = participantOf(address);
+    if (name !== address && !first.has(name)) first.set(name, address);
+  }
+  return first;
 }

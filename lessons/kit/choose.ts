@@ -1,9 +1,8 @@
-import type { Knobs } from '../../core/trace/record.ts';
 import { formatDecision, parseDecision, type Decision } from '../../core/scenario/decision.ts';
-import { participantOf } from '../../core/trace/participant-of.ts';
-import type { LessonData, VariantData } from './lesson-data.ts';
-import type { Model, Variant } from './model.ts';
+import type { Knobs } from '../../core/trace/record.ts';
 import { defaultKnobs, type Knob } from './knobs.ts';
+import type { LessonData, VariantData } from './lesson-data.ts';
+import { faultTargets, type Model, type Variant } from './model.ts';
 import type { Choices } from './run.ts';
 
 /** What is wrong with a choice, in one line that also says what was expected. */
@@ -125,22 +124,12 @@ function parsed(text: string): Decision {
   }
 }
 
-/** @returns the possible targets of faults: participants and servers. */
-export function faultTargets({ scenario }: Pick<Variant, 'scenario'>, knobs: Knobs): string[] {
-  const { actors, ensemble } = scenario(knobs, { servers: 1 });
-  const servers = Array.from({ length: ensemble ? (ensemble.servers ?? 1) : 0 }, (_, index) => `server-${index + 1}`);
-  return [...new Set(Object.keys(actors).map(participantOf)), ...servers];
-}
-
 /** @returns a target of the decision that is not in the cast, or undefined. */
 export function strangerTo(cast: readonly string[], decision: Decision): string | undefined {
   if (decision.type !== 'strike') return undefined;
   const struck = 'between' in decision.fault ? decision.fault.between : [decision.fault.process];
   return struck.find((target) => !cast.includes(target));
 }
-
-/** A lesson as it was in a released version. */
-export type Edition = Pick<Model, 'knobs' | 'variants'> & Partial<Pick<Model, 'figure' | 'fullSize' | 'outcome'>>;
 
 interface Editions<L> extends Pick<Model, 'knobs'> {
   variants: readonly { id: string }[];
@@ -162,4 +151,19 @@ export function editionOf<L extends Editions<L>>(lesson: L, variant: string | un
   const isWhole = (edition: L) => Object.keys(edition.knobs).every((id) => knobs.includes(id));
   const isEarlier = has(earlier) && (!has(lesson) || (isWhole(earlier) && !isWhole(lesson)));
   return isEarlier ? editionOf(earlier, variant, knobs) : lesson;
+}
+
+/** The version of the link format, not of the lessons. */
+export const linkVersion = 1;
+
+/** @returns a run's query string. It names every knob, so that it opens the same run after a default changes. */
+export function queryOf(choices: Choices<{ id: string }>): string {
+  const { seed, knobs, decisions } = askingFor(choices);
+  const all = [['v', String(linkVersion)], ['seed', seed], ...knobs, ...decisions.map((decision) => ['do', decision])];
+  return all.map(([key, value = '']) => `${key}=${encodeURIComponent(value)}`).join('&');
+}
+
+/** @returns the page on which a run can be explored, within the site. */
+export function linkTo(lesson: { id: string }, choices: Choices<{ id: string }>): string {
+  return `explore.html#/${lesson.id}/${choices.variant.id}?${queryOf(choices)}`;
 }

@@ -41,3 +41,9 @@ export function count(label: string, value: number, limits: Limits, unit = ''): 
 export function choice(label: string, choices: readonly [string, string, ...string[]]): Knob {
   return { label, unit: '', value: 0, min: 0, max: choices.length - 1, choices };
 }
+
+/**
+ * The range from which each knob is drawn for the fifty runs of a remedy: uniformly, or `mostly` near the minimum, with
+ * half of the values in the lowest eighth.
+ */
+export type Danger<K extends string> = Partial<Record<K, readonly [least: number, most: number, mostly?: 'low']>>;

@@ -1,12 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../core/scenario/scenario.ts';
 import type { Knobs } from '../../core/trace/record.ts';
-import { faultTargets } from './choose.ts';
+import { faultTargets, type Model } from './model.ts';
 import { lessons } from '../index.ts';
 import { defaultKnobs, type Knob } from './knobs.ts';
 import { dataOf } from './lesson-data.ts';
 import type { Lesson } from './lesson.ts';
-import type { Model } from './model.ts';
 import { allSets } from '../extras/playground/sets.ts';
 
 const editions = [...lessons, ...allSets].flatMap((lesson: Model) =>

@@ -1,17 +1,14 @@
-import { firstOfEach } from '../../core/cast/starts.ts';
+import { firstOfEach, type Cue, type EnsembleSettings, type Scenario } from '../../core/scenario/scenario.ts';
+import { baseline, type Claim, type Edition, type Model, type Variant } from './model.ts';
+import type { Danger, Knob } from './knobs.ts';
 import type { Check } from '../../core/check/verdict.ts';
 import type { BandOf, LaneOf } from '../../core/frame/figure/run.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
-import type { Cue, EnsembleSettings, Scenario } from '../../core/scenario/scenario.ts';
 import type { Knobs } from '../../core/trace/record.ts';
-import type { Edition } from './choose.ts';
-import type { Knob } from './knobs.ts';
 import type { DangerMap } from './map/danger-map.ts';
-import { baseline, type Claim, type Model, type Variant } from './model.ts';
 import { byGoal } from './outcome/note.ts';
 import type { Event } from './story/events.ts';
-import type { Danger } from './story/fifty-runs.ts';
 import type { Outcomes } from './story/story.ts';
 
 type Settings<K extends string> = Readonly<Record<K | 'latencyMs', number>>;

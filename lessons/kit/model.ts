@@ -1,8 +1,8 @@
 import type { Check } from '../../core/check/verdict.ts';
 import type { FigureSpec } from '../../core/frame/figure/figure-of.ts';
 import type { Cue, Scenario } from '../../core/scenario/scenario.ts';
+import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Knobs, Vantage } from '../../core/trace/record.ts';
-import type { FullSize } from './full-size.ts';
 import type { Knob } from './knobs.ts';
 import type { OutcomeReader } from './outcome/outcome.ts';
 
@@ -74,3 +74,32 @@ export function variantOf<V extends { id: string }>(
 
 /** The run that the story tells, and that remedies are compared with. */
 export const baseline = 'as-written';
+
+/** A run with too many records to keep. */
+export interface FullSize {
+  /** What it is, in a sentence. */
+  says: string;
+  knobs: Knobs;
+  claims: readonly Claim[];
+  /** The effects that its claims need. */
+  keeps: readonly string[];
+  /** Its progress: one of those effects, how often it comes in the whole run, and what it counts. */
+  work: { effect: string; count: number; unit: string };
+}
+
+/** @returns the edition of a lesson that has a run at full size, if any has. */
+export function withFullSize(today: Model): (Model & { fullSize: FullSize }) | undefined {
+  return [today, today.earlier].find(
+    (lesson): lesson is Model & { fullSize: FullSize } => lesson?.fullSize !== undefined,
+  );
+}
+
+/** @returns the possible targets of faults: participants and servers. */
+export function faultTargets({ scenario }: Pick<Variant, 'scenario'>, knobs: Knobs): string[] {
+  const { actors, ensemble } = scenario(knobs, { servers: 1 });
+  const servers = Array.from({ length: ensemble ? (ensemble.servers ?? 1) : 0 }, (_, index) => `server-${index + 1}`);
+  return [...new Set(Object.keys(actors).map(participantOf)), ...servers];
+}
+
+/** A lesson as it was in a released version. */
+export type Edition = Pick<Model, 'knobs' | 'variants'> & Partial<Pick<Model, 'figure' | 'fullSize' | 'outcome'>>;

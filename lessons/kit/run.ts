@@ -1,14 +1,16 @@
+import { wordsOf } from '../../core/cast/words.ts';
 import type { Finding } from '../../core/check/verdict.ts';
+import { figureOf } from '../../core/frame/figure/figure-of.ts';
+import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { formatDecision, type Decision } from '../../core/scenario/decision.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
+import { simulateInParts } from '../../core/sim/simulate-in-parts.ts';
 import { simulate } from '../../core/sim/simulate.ts';
+import type { Sink } from '../../core/trace/append.ts';
+import { traceVersion, type Knobs, type Trace, type TraceHeader, type TraceRecord } from '../../core/trace/record.ts';
 import { defaultKnobs } from './knobs.ts';
-import { traceVersion, type Knobs, type Trace, type TraceHeader } from '../../core/trace/record.ts';
-import { variantOf, type Claim, type Model, type Variant } from './model.ts';
-import { figureOf } from '../../core/frame/figure/figure-of.ts';
-import type { Figure } from '../../core/frame/figure/figure.ts';
-import { wordsOf } from '../../core/cast/words.ts';
+import { variantOf, type Claim, type FullSize, type Model, type Variant } from './model.ts';
 
 /** Identifies a run of a lesson: everything needed to reproduce it byte for byte. */
 export interface Choices<V = Variant> {
@@ -104,4 +106,42 @@ export function actorsIn(lesson: Model, { header: { variant, knobs, servers = 1 
 export function draw(lesson: Model, trace: Trace, axisMs?: number, words = wordsOf(actorsIn(lesson, trace))): Figure {
   const endMs = axisMs ?? variantOf(lesson, trace.header.variant).axisMs ?? lesson.figure.endMs;
   return figureOf(trace, { ...lesson.figure, words, ...(endMs !== undefined && { endMs }) });
+}
+
+const nothing = { type: '' };
+
+/**
+ * Yields the run so far after each part; the last is the whole run. It has only its end, and the steps with one of the effects in `keeps`.
+ *
+ * @param part the number of records between two yields.
+ */
+export function* playKeeping(
+  lesson: Model,
+  choices: Choices,
+  keeps: FullSize['keeps'],
+  part = 400_000,
+): Generator<Trace> {
+  const trace: Trace = { header: headerOf(lesson, choices, { world: 'sim' }), records: [] };
+  const run = { seed: choices.seed, scenario: scenarioOf(lesson, choices) };
+  const parts = simulateInParts(keeping(keeps, trace.records), run, part);
+  while (!parts.next().done) yield trace;
+  yield trace;
+}
+
+/** Counts all records, so that those it keeps have their numbers. */
+function keeping(wanted: readonly string[], records: TraceRecord[]): Sink {
+  let length = 0;
+  return {
+    get length() {
+      return length;
+    },
+    push(record) {
+      length++;
+      if (record.kind === 'end') records.push(record);
+      if (record.kind !== 'step') return;
+      const { seq, atMs, actor, kind, from, to } = record;
+      const effects = record.effects.filter(({ type }) => wanted.includes(type));
+      if (effects.length > 0) records.push({ seq, atMs, actor, kind, cause: null, event: nothing, from, to, effects });
+    },
+  };
 }

@@ -1,8 +1,7 @@
 import { formatDuration } from '../../core/text/duration.ts';
 import { whoIs } from '../../core/text/names.ts';
 import type { Trouble } from '../../core/search/trouble.ts';
-import { faultTargets } from './choose.ts';
-import type { Model } from './model.ts';
+import { faultTargets, type Model } from './model.ts';
 import { type Choices, draw, play } from './run.ts';
 
 /** @returns functions that describe faults, and the harm they do to a run. */

@@ -1,10 +1,9 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import { svgContent, escaped } from '../../core/frame/figure/svg.ts';
-import { findLesson } from '../../lessons/kit/choose.ts';
+import { findLesson, linkTo } from '../../lessons/kit/choose.ts';
 import { chosenBy } from '../../lessons/extras/excerpt.ts';
 import { fallacies, type Fallacy } from '../../lessons/extras/fallacies.ts';
 import { lessons } from '../../lessons/index.ts';
-import { linkTo } from '../../lessons/kit/run-link.ts';
 import { fillIn } from '../../lessons/kit/story/numbers.ts';
 import { excerptOf } from './excerpt-of.ts';
 import { cached } from './generator/cache.ts';

@@ -2,7 +2,7 @@ import type { Figure } from '../../core/frame/figure/figure.ts';
 import { svgContent } from '../../core/frame/figure/svg.ts';
 import { chosenBy } from '../../lessons/extras/excerpt.ts';
 import { examples, type GlossaryExample } from '../../lessons/extras/glossary-runs.ts';
-import { linkTo } from '../../lessons/kit/run-link.ts';
+import { linkTo } from '../../lessons/kit/choose.ts';
 import { excerptOf } from './excerpt-of.ts';
 import { type Targets, targetsFor } from './target.ts';
 

@@ -6,13 +6,21 @@ import { toldIndexOf } from '../../core/frame/narration/moments.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { readTrace, writeTrace } from '../../core/trace/ndjson.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { faultTargets, editionOf, strangerTo } from '../../lessons/kit/choose.ts';
-import { playKeeping, withFullSize } from '../../lessons/kit/full-size.ts';
+import { editionOf, strangerTo } from '../../lessons/kit/choose.ts';
+import { faultTargets, withFullSize, type Model, type Variant } from '../../lessons/kit/model.ts';
+import {
+  actorsIn,
+  choicesOf,
+  draw,
+  play,
+  playKeeping,
+  scenarioOf,
+  verdicts,
+  type Choices,
+} from '../../lessons/kit/run.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
-import type { Model, Variant } from '../../lessons/kit/model.ts';
 import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';
-import { actorsIn, type Choices, choicesOf, draw, play, scenarioOf, verdicts } from '../../lessons/kit/run.ts';
 import { wordsOf } from '../../core/cast/words.ts';
 import { strokesOf } from '../../lessons/kit/story/fifty-runs.ts';
 import { findByTurning, storyLesson, tried } from './by-hand.ts';

@@ -1,10 +1,9 @@
 import { capitalize } from '../../text/sentence.ts';
-import { findLesson } from '../../../lessons/kit/choose.ts';
+import { findLesson, linkTo } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import type { Choices } from '../../../lessons/kit/run.ts';
-import { linkTo } from '../../../lessons/kit/run-link.ts';
 import { calmRun, subjectOf } from '../../../lessons/kit/subject.ts';
 import { wordsFor } from '../../../lessons/kit/trouble-words.ts';
 import { formatCount } from '../../text/count.ts';

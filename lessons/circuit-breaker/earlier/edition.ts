@@ -14,11 +14,10 @@ import { arrivalsMachine } from '../../../core/machines/workload/arrivals.ts';
 import { flakyServiceMachine } from '../../../core/machines/workload/flaky-service.ts';
 import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
-import type { Edition } from '../../kit/choose.ts';
+import type { Edition, Variant } from '../../kit/model.ts';
 import { harms } from '../../../core/lanes/bands.ts';
 import { breaker, countsOfBreaker } from '../../../core/lanes/breaker.ts';
 import { service } from '../../../core/lanes/calls.ts';
-import type { Variant } from '../../kit/model.ts';
 import { count, ms } from '../../kit/knobs.ts';
 import { claims, trials } from './claims.ts';
 

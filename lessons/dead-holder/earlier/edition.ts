@@ -1,7 +1,7 @@
 /** The lesson when its story was a crash: Ana has a minute of work, and Bo ten seconds. */
 
 import { lockHolder, resource } from '../../../core/cast/zookeeper.ts';
-import type { Edition } from '../../kit/choose.ts';
+import type { Edition } from '../../kit/model.ts';
 import { nobodyGetsIt } from '../../../core/lanes/bands.ts';
 import { beliefs } from '../../../core/lanes/beliefs.ts';
 import { lock } from '../../../core/lanes/lock.ts';

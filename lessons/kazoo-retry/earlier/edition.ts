@@ -10,7 +10,7 @@ import { pollerMachine } from '../../../core/machines/workload/poller.ts';
 import { kazoo28 } from '../../../core/machines/retry/kazoo-presets.ts';
 import { kazooRetryLayer } from '../../../core/machines/stack/layers.ts';
 import { type Layer, stack } from '../../../core/machines/stack/stack.ts';
-import type { Edition } from '../../kit/choose.ts';
+import type { Edition } from '../../kit/model.ts';
 import { ms } from '../../kit/knobs.ts';
 import { network } from '../../../core/lanes/network.ts';
 import { connection } from '../../../core/lanes/session.ts';

@@ -1,14 +1,9 @@
 import { streams } from '../../../core/sim/server/streams.ts';
 import type { Knobs, Trace } from '../../../core/trace/record.ts';
+import type { Danger } from '../knobs.ts';
 import type { Lesson } from '../lesson.ts';
 import type { Variant } from '../model.ts';
 import { choicesOf, play } from '../run.ts';
-
-/**
- * The range from which each knob is drawn for the fifty runs of a remedy: uniformly, or `mostly` near the minimum, with
- * half of the values in the lowest eighth.
- */
-export type Danger<K extends string> = Partial<Record<K, readonly [least: number, most: number, mostly?: 'low']>>;
 
 /**
  * @param draw gives numbers in [0, 1): the randomness of one run.

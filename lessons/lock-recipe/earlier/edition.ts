@@ -5,7 +5,7 @@ import { total } from '../../../core/lanes/counts.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import type { LockHolderInput } from '../../../core/machines/lock/holder.ts';
 import { type Gate, holding, lockHolder, resource } from '../../../core/cast/zookeeper.ts';
-import type { Edition } from '../../kit/choose.ts';
+import type { Edition } from '../../kit/model.ts';
 import { crowding, homemadeLock, namesOf } from '../cast.ts';
 import { count, ms } from '../../kit/knobs.ts';
 import { lesson } from '../../kit/lesson.ts';

@@ -10,7 +10,7 @@ import { askerLane } from '../../../core/lanes/calls.ts';
 import { arrowsOf, type Message } from '../../../core/lanes/messages.ts';
 import { quorumOf, type QuorumForm } from '../../../core/machines/quorum/quorum-of.ts';
 import type { Fault } from '../../../core/scenario/faults.ts';
-import type { Edition } from '../../kit/choose.ts';
+import type { Edition } from '../../kit/model.ts';
 import { choice, ms } from '../../kit/knobs.ts';
 import { lesson } from '../../kit/lesson.ts';
 import { at, timeOf, topic } from '../../kit/outcome/note.ts';

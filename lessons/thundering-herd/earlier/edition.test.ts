@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest';
 import { failedClaimsATask, firstTriesLost, firstTriesOf, longestSession, tasksDone } from './checks.ts';
 import { variantOf } from '../../kit/model.ts';
-import { playKeeping } from '../../kit/full-size.ts';
+import { choicesOf, draw, play, playKeeping, verdicts } from '../../kit/run.ts';
 import today from '../lesson.ts';
 import { type Line, story } from '../../../core/check/fixtures/story.ts';
-import { choicesOf, play, draw, verdicts } from '../../kit/run.ts';
 
 const lesson = today.earlier!;
 const runOf = (id: string, seed: number, knobs = {}) =>

@@ -4,10 +4,9 @@ import { type Check, reached } from '../../../core/check/verdict.ts';
 import { total } from '../../../core/lanes/counts.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { taskRulesAsWritten, expectedWins, type TaskRules } from '../../../core/machines/tasks/task-rules.ts';
-import type { Edition } from '../../kit/choose.ts';
+import { variantOf, type Edition } from '../../kit/model.ts';
 import { count, ms } from '../../kit/knobs.ts';
 import { lesson } from '../../kit/lesson.ts';
-import { variantOf } from '../../kit/model.ts';
 import { fillPool, poolFiller, taskWorker } from '../../../core/cast/task-pool.ts';
 import { failedClaimsATask, firstTries, firstTriesLost, longestSession, tasksDone } from './checks.ts';
 

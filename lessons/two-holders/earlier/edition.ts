@@ -11,8 +11,7 @@ import type { Scenario } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { lockHolder, resource } from '../../../core/cast/zookeeper.ts';
 import { kazooLockHolder } from '../../../core/cast/kazoo.ts';
-import type { Edition } from '../../kit/choose.ts';
-import type { Claim, Variant } from '../../kit/model.ts';
+import type { Claim, Edition, Variant } from '../../kit/model.ts';
 import { ms } from '../../kit/knobs.ts';
 
 const knobs = {

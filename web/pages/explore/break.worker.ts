@@ -1,8 +1,7 @@
 import { search } from '../../../core/search/search.ts';
 import { decisionsOf } from '../../../core/search/trouble.ts';
-import { type RunRequest, choose, findLesson } from '../../../lessons/kit/choose.ts';
+import { choose, findLesson, linkTo, type RunRequest } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
-import { linkTo } from '../../../lessons/kit/run-link.ts';
 import { subjectOf } from '../../../lessons/kit/subject.ts';
 import { type SearchProgress, lookThrough } from '../write/look-through.ts';
 
