@@ -158,10 +158,14 @@ test('a search that is stopped gives the best so far', async ({ page }) => {
     window.Worker = class extends Worker {
       constructor(...all: ConstructorParameters<typeof Worker>) {
         super(...all);
-        this.addEventListener('message', (event: MessageEvent<{ isOver?: boolean; broken?: { text?: string } }>) => {
-          if (event.data.isOver) event.stopImmediatePropagation();
-          else if (event.data.broken?.text) document.body.dataset['found'] = '';
-        });
+        this.addEventListener(
+          'message',
+          (event: MessageEvent<{ kind: string; reply?: { runs?: number; text?: string } }>) => {
+            const { kind, reply } = event.data;
+            if (kind === 'done') event.stopImmediatePropagation();
+            else if (reply?.runs && reply.text) document.body.dataset['found'] = '';
+          },
+        );
       }
     };
   });

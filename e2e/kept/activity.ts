@@ -67,7 +67,8 @@ function trackTimersAndWorkers(): void {
   class TrackedWorker extends Worker {
     constructor(url: string | URL, options?: WorkerOptions) {
       super(url, options);
-      this.addEventListener('message', () => this.count(-1));
+      // A job counts until its first reply. The message that ends it must not count for another job.
+      this.addEventListener('message', ({ data }) => data?.kind === 'done' || this.count(-1));
       this.addEventListener('error', () => jobs.delete(this));
     }
     count(change: number): void {

@@ -26,7 +26,7 @@
     const controller = new AbortController();
     void untrack(() => requestFigure(missing!.address, controller.signal))
       .catch(() => null)
-      .then((figure) => figures.set(key, figure));
+      .then((figure) => controller.signal.aborted || figures.set(key, figure));
     return () => controller.abort();
   });
 

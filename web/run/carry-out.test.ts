@@ -20,18 +20,14 @@ test('a run comes with its index, its machines and its verdicts', () => {
   expect(answer.run.index.moments.some(({ decisive }) => decisive)).toBe(true);
 });
 
-test('what the worker answers can be sent to the page', () => {
+test('replies can be cloned', () => {
   for (const answer of runJob({ ...job, variant: 'lock', task: { kind: 'run', seed: 7 } }))
     expect(structuredClone(answer)).toEqual(answer);
 });
 
-test('a check answers once a seed, and says when it is through', () => {
+test('a check replies once per seed', () => {
   const answers = [...runJob({ ...job, task: { kind: 'check', seeds: [1, 2, 3] } })];
-  expect(answers.map((answer) => answer.kind === 'checked' && [answer.seed, answer.last])).toEqual([
-    [1, false],
-    [2, false],
-    [3, true],
-  ]);
+  expect(answers.map((answer) => answer.kind === 'checked' && answer.seed)).toEqual([1, 2, 3]);
 });
 
 test('a saved run is the file that the command line would write', () => {
@@ -42,16 +38,16 @@ test('a saved run is the file that the command line would write', () => {
   expect(trace.header).toMatchObject({ lesson: 'timing-not-load', variant: 'burst', seed: 7 });
 });
 
-test('who is killed and does not take part is left out', () => {
+test('killing a process that isn’t in the run changes nothing', () => {
   const task = { kind: 'save', seed: 7 } as const;
   const kill = (process: string) => [...runJob({ ...job, decisions: [parseDecision(`kill:${process}@5`)], task })];
   expect(kill('caller-9')).toEqual([...runJob({ ...job, task })]);
   expect(kill('caller-8')).not.toEqual([...runJob({ ...job, task })]);
 });
 
-test('what cannot be run is said, not thrown', () => {
+test('an unknown lesson is an error', () => {
   const job: RunJob = { lesson: 'no-such', variant: 'x', knobs: {}, decisions: [], task: { kind: 'run', seed: 1 } };
-  expect([...runJob(job)]).toEqual([{ kind: 'failed', why: 'there is no lesson no-such/x' }]);
+  expect(() => [...runJob(job)]).toThrow('there is no lesson no-such/x');
 });
 
 test('the run of a lesson comes with its figure, past the end of the run, and its events are decisive', () => {
@@ -67,7 +63,7 @@ test('the run of a lesson comes with its figure, past the end of the run, and it
   expect(index.moments.find(({ caption }) => caption.startsWith('Ana: late write.'))?.decisive).toBe(true);
 });
 
-test('a recording that is read is the run that was recorded; what is none says so in one line', () => {
+test('a recording gives the recorded run, and any other file is an error', () => {
   const [run] = runJob({ ...job, task: { kind: 'run', seed: 7 } });
   const [saved] = runJob({ ...job, task: { kind: 'save', seed: 7 } });
   if (run?.kind !== 'run' || saved?.kind !== 'saved') throw new Error('neither run nor file');
@@ -75,11 +71,11 @@ test('a recording that is read is the run that was recorded; what is none says s
   if (read?.kind !== 'run') throw new Error(JSON.stringify(read));
   expect(read.run.index.moments).toEqual(run.run.index.moments);
   expect(read.run.findings).toEqual(run.run.findings);
-  const [failed] = runJob({ ...job, task: { kind: 'read', ndjson: '<!doctype html>' } });
-  expect(failed).toMatchObject({ kind: 'failed', why: expect.stringMatching(/^line 1: this is not a trace/) });
+  const html = { kind: 'read', ndjson: '<!doctype html>' } as const;
+  expect(() => [...runJob({ ...job, task: html })]).toThrow(/^line 1: this is not a trace/);
 });
 
-describe('the run of a story, in the hands of its reader', () => {
+describe('a story’s run, changed by the reader', () => {
   const turned = (silenceMs: number): RunJob => {
     const answers = [
       { when: 'just late-write', html: 'shortest' },
@@ -136,6 +132,6 @@ describe('the run of a story, in the hands of its reader', () => {
   test('a set of the playground is not told as a story, and says so', () => {
     const task = { kind: 'strokes', runs: 1 } as const;
     const inGround = { lesson: 'playground/locks', variant: 'lock', knobs: {}, decisions: [], task };
-    expect([...runJob(inGround, sets)]).toEqual([{ kind: 'failed', why: '"playground/locks" is not told as a story' }]);
+    expect(() => [...runJob(inGround, sets)]).toThrow('"playground/locks" is not told as a story');
   });
 });

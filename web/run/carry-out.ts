@@ -26,41 +26,34 @@ import { strokesOf } from '../../lessons/kit/story/fifty-runs.ts';
 import { findByTurning, storyLesson, tried } from './by-hand.ts';
 import type { RunReply, RunJob, RunResult } from './job.ts';
 
-/** Carries out a job, answering as it goes: once for a run or its file, once a seed for a check. */
+/** Runs a job and yields its replies. @throws when the lesson doesn't exist or can't be run that way. */
 export function* runJob(job: RunJob, known: readonly Model[] = lessons): Generator<RunReply> {
   const { task } = job;
-  try {
-    const { lesson, variant } = find(job, known);
-    const chosen = choicesIn(job, variant);
-    const run = (seed: number) => play(lesson, { ...chosen, seed });
-    if (task.kind === 'run') {
-      const choices = { ...chosen, seed: task.seed };
-      const scenario = scenarioOf(lesson, choices);
-      yield { kind: 'run', run: runOf(lesson, variant, play(lesson, choices, scenario), scenario.actors) };
-    } else if (task.kind === 'read') {
-      const trace = readTrace(task.ndjson);
-      yield { kind: 'run', run: runOf(lesson, variant, trace, actorsIn(lesson, trace)) };
-    } else if (task.kind === 'check') {
-      for (const [i, seed] of task.seeds.entries()) {
-        const findings = verdicts(variant, run(seed)).map(withoutRecords);
-        yield { kind: 'checked', seed, findings, last: i === task.seeds.length - 1 };
-      }
-    } else if (task.kind === 'try') {
-      yield tried(lesson, variant, job.knobs, task);
-    } else if (task.kind === 'find') {
-      yield findByTurning(lesson, variant, job.knobs, task);
-    } else if (task.kind === 'draw') {
-      yield { kind: 'drawn', figure: draw(lesson, run(task.seed)) };
-    } else if (task.kind === 'full-size') {
-      yield* atFullSize(lesson);
-    } else if (task.kind === 'strokes') {
-      for (const stroke of strokesOf(storyLesson(lesson), variant, task.runs))
-        yield { kind: 'stroke', variant: variant.id, stroke };
-    } else {
-      yield { kind: 'saved', ndjson: writeTrace(run(task.seed)) };
-    }
-  } catch (error) {
-    yield { kind: 'failed', why: error instanceof Error ? error.message : String(error) };
+  const { lesson, variant } = find(job, known);
+  const chosen = choicesIn(job, variant);
+  const run = (seed: number) => play(lesson, { ...chosen, seed });
+  if (task.kind === 'run') {
+    const choices = { ...chosen, seed: task.seed };
+    const scenario = scenarioOf(lesson, choices);
+    yield { kind: 'run', run: runOf(lesson, variant, play(lesson, choices, scenario), scenario.actors) };
+  } else if (task.kind === 'read') {
+    const trace = readTrace(task.ndjson);
+    yield { kind: 'run', run: runOf(lesson, variant, trace, actorsIn(lesson, trace)) };
+  } else if (task.kind === 'check') {
+    for (const seed of task.seeds)
+      yield { kind: 'checked', seed, findings: verdicts(variant, run(seed)).map(withoutRecords) };
+  } else if (task.kind === 'try') {
+    yield tried(lesson, variant, job.knobs, task);
+  } else if (task.kind === 'find') {
+    yield findByTurning(lesson, variant, job.knobs, task);
+  } else if (task.kind === 'draw') {
+    yield { kind: 'drawn', figure: draw(lesson, run(task.seed)) };
+  } else if (task.kind === 'full-size') {
+    yield* atFullSize(lesson);
+  } else if (task.kind === 'strokes') {
+    for (const stroke of strokesOf(storyLesson(lesson), variant, task.runs)) yield { kind: 'stroke', stroke };
+  } else {
+    yield { kind: 'saved', ndjson: writeTrace(run(task.seed)) };
   }
 }
 
@@ -72,8 +65,7 @@ function* atFullSize(today: Model): Generator<RunReply> {
     const { kind, atMs = 0 } = trace.records.at(-1) ?? {};
     // Nobody is put into words: there are too many.
     const figure = figureOf(trace, { ...lesson.figure, words: {}, endMs: Math.max(atMs, lesson.figure.endMs ?? 0) });
-    const last = kind === 'end';
-    yield { kind: 'part', figure, findings: last ? verdicts({ claims }, trace).map(withoutRecords) : [], last };
+    yield { kind: 'part', figure, findings: kind === 'end' ? verdicts({ claims }, trace).map(withoutRecords) : [] };
   }
 }
 

@@ -6,32 +6,35 @@ import type { Knobs } from '../../core/trace/record.ts';
 import type { RunOutcome } from '../../lessons/kit/outcome/outcome.ts';
 import type { KnobGrip, ReaderTurn } from '../../lessons/kit/story/story.ts';
 import type { Stroke } from '../../lessons/kit/story/fifty-runs.ts';
+import { createWorker, type LazyWorker } from '../worker.ts';
 
-/** What the page asks of its worker. Lessons hold functions, so both sides look them up by id. */
-export interface RunJob {
+/** A job for `run.worker.ts`. Lessons contain functions, so both sides look them up by id. */
+export interface RunJob<Kind extends RunTask['kind'] = RunTask['kind']> {
   lesson: string;
   variant: string;
   knobs: Knobs;
   decisions: readonly Decision[];
-  /** One seed is a run to look at, or to save; `read` is one that was recorded; `check` runs many, and only decides the claims. */
-  task:
-    | { kind: 'run' | 'save'; seed: number }
-    /** The figure of one run. */
-    | { kind: 'draw'; seed: number }
-    | { kind: 'read'; ndjson: string }
-    | { kind: 'check'; seeds: readonly number[] }
-    /**
-     * For a story: the reader has changed its run. The figure ends at `endMs`, so that the axis stays as it is.
-     * `oneLess` has the knob that was turned one step lower.
-     */
-    | { kind: 'try'; endMs: number; answers: ReaderTurn['answers']; oneLess: Knobs }
-    /** For a story: what its reader is looking for. */
-    | { kind: 'find'; endMs: number; answers: ReaderTurn['answers']; grip: KnobGrip }
-    /** The lesson's run at full size, with an answer for each part of it. */
-    | { kind: 'full-size' }
-    /** For a story: this many runs of a variant, the least dangerous first. */
-    | { kind: 'strokes'; runs: number };
+  task: RunTask & { kind: Kind };
 }
+
+export type RunTask =
+  /** One run: to explore it, to save its trace, or only for its figure. */
+  | { kind: 'run' | 'save' | 'draw'; seed: number }
+  /** A recorded run. */
+  | { kind: 'read'; ndjson: string }
+  /** Checks the claims, with one reply per seed. */
+  | { kind: 'check'; seeds: readonly number[] }
+  /**
+   * A story's run as the reader has changed it. The figure ends at `endMs`, so that the axis doesn't move.
+   * `oneLess` has the knob that was turned one step lower.
+   */
+  | { kind: 'try'; endMs: number; answers: ReaderTurn['answers']; oneLess: Knobs }
+  /** Finds the knob value that a story asks its reader to look for. */
+  | { kind: 'find'; endMs: number; answers: ReaderTurn['answers']; grip: KnobGrip }
+  /** The lesson's run at full size, with one reply per part. */
+  | { kind: 'full-size' }
+  /** This many runs of a variant, the least dangerous first, with one reply each. */
+  | { kind: 'strokes'; runs: number };
 
 export type ClaimFinding = Finding & { id: string; statement: string };
 
@@ -42,16 +45,26 @@ export interface RunResult {
   figure: Figure;
   findings: ClaimFinding[];
   outcome: RunOutcome;
-  /** It reaches its lesson's goal: there is something to break. */
+  /** The run reaches its lesson's goal, so a fault could break it. */
   isWell: boolean;
 }
 
-export type RunReply =
-  | { kind: 'run'; run: RunResult }
-  | { kind: 'saved'; ndjson: string }
-  | { kind: 'drawn'; figure: Figure }
-  | { kind: 'checked'; seed: number; findings: ClaimFinding[]; last: boolean }
-  | { kind: 'tried'; figure: Figure; html: string; isSought: boolean; isHarmed: boolean; knobs: Knobs }
-  | { kind: 'part'; figure: Figure; findings: ClaimFinding[]; last: boolean }
-  | { kind: 'stroke'; variant: string; stroke: Stroke }
-  | { kind: 'failed'; why: string };
+/** The reply to each kind of task. */
+export interface RunReplies {
+  run: { kind: 'run'; run: RunResult };
+  read: RunReplies['run'];
+  save: { kind: 'saved'; ndjson: string };
+  draw: { kind: 'drawn'; figure: Figure };
+  check: { kind: 'checked'; seed: number; findings: ClaimFinding[] };
+  try: { kind: 'tried'; figure: Figure; html: string; isSought: boolean; isHarmed: boolean; knobs: Knobs };
+  find: RunReplies['try'];
+  'full-size': { kind: 'part'; figure: Figure; findings: ClaimFinding[] };
+  strokes: { kind: 'stroke'; stroke: Stroke };
+}
+
+export type RunReply = RunReplies[RunTask['kind']];
+
+/** @returns a worker for these kinds of task. */
+export function createRunWorker<Kind extends RunTask['kind']>(): LazyWorker<RunJob<Kind>, RunReplies[Kind]> {
+  return createWorker(() => new Worker(new URL('./run.worker.ts', import.meta.url), { type: 'module' }));
+}

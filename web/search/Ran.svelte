@@ -4,16 +4,25 @@
   import { textFragment } from '../address/written.ts';
   import Figure from '../figure/Figure.svelte';
   import type { TextAnswer } from '../pages/write/answer.ts';
+  import { ask, createWorker, failureMessage } from '../worker.ts';
 
   const { text }: { text: string } = $props();
   let answer = $state.raw<TextAnswer>();
-  const worker = new Worker(new URL('../pages/write/play.worker.ts', import.meta.url), { type: 'module' });
-  // Later messages about the same text only add offers, which aren't shown here.
-  worker.addEventListener('message', ({ data }: MessageEvent<Partial<TextAnswer>>) => {
-    if (data.diagnostics) answer = data as TextAnswer;
-  });
-  $effect(() => worker.postMessage(text));
-  onDestroy(() => worker.terminate());
+  let failure = $state('');
+  const worker = createWorker<string, Partial<TextAnswer>>(
+    () => new Worker(new URL('../pages/write/play.worker.ts', import.meta.url), { type: 'module' }),
+  );
+  $effect(() => void run(text));
+  onDestroy(worker.stop);
+
+  async function run(source: string): Promise<void> {
+    try {
+      // Later replies only add suggestions, which aren't shown here.
+      for await (const reply of ask(worker, source)) if (reply.mistakes) [answer, failure] = [reply as TextAnswer, ''];
+    } catch (error) {
+      [answer, failure] = [undefined, failureMessage(error)];
+    }
+  }
 
   const mistake = $derived(answer?.diagnostics[0]);
   const says = $derived(
@@ -21,7 +30,7 @@
   );
 </script>
 
-<p role="status">{says}</p>
+<p role="status">{failure ? `The run failed: ${failure}.` : says}</p>
 {#if answer?.figure}<div class="run"><Figure figure={answer.figure} title="Your run" /></div>{/if}
 <a href="./write.html{textFragment(text)}">{mistake ? 'Correct it on the page for sentences' : 'Open this run'}</a>
 

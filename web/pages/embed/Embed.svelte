@@ -41,7 +41,7 @@
     {#if isElement}
       <zootrope-figure {...Object.fromEntries(attributesOf(run))} href={`./${formatAddress(run)}`}></zootrope-figure>
     {:else}
-      {#await runOnce(run, new AbortController().signal)}
+      {#await runOnce(run)}
         <p role="status">Running it…</p>
       {:then found}
         <FramedRun {run} {found} {view} />

@@ -8,6 +8,7 @@
   import Poster from './Poster.svelte';
   import type { RunResult } from '../../run/job.ts';
   import { readRecorded, runOnce } from '../../run/runner.ts';
+  import { failureMessage } from '../../worker.ts';
 
   interface Props {
     run: RunAddress;
@@ -42,13 +43,10 @@
     const load = isReal ? readRecorded(run, controller.signal) : beside && runOnce(beside, controller.signal);
     load?.then(
       (loaded) => {
-        if (controller.signal.aborted) return;
         other = loaded;
         onend(loaded.index.endMs);
       },
-      (error: unknown) => {
-        if (!controller.signal.aborted) problem = error instanceof Error ? error.message : String(error);
-      },
+      (error: unknown) => (problem = failureMessage(error)),
     );
     return () => controller.abort();
   });

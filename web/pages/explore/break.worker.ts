@@ -3,9 +3,9 @@ import { decisionsOf } from '../../../core/search/trouble.ts';
 import { choose, findLesson, linkTo, type RunRequest } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { subjectOf } from '../../../lessons/kit/subject.ts';
-import { type SearchProgress, lookThrough } from '../write/look-through.ts';
+import { type SearchProgress, serveSearch } from '../write/look-through.ts';
 
-addEventListener('message', ({ data }: MessageEvent<string>) => lookThrough(breaking(data)));
+serveSearch(breaking);
 
 /** Looks for the smallest fault that breaks a run of a lesson. @returns the link to the run with it. */
 function* breaking(run: string): Generator<SearchProgress, SearchProgress> {

@@ -5,6 +5,7 @@ import type { Location } from '../../address/location.svelte.ts';
 import { createPlayer } from '../../play/player.svelte.ts';
 import type { RunResult } from '../../run/job.ts';
 import { runOnce } from '../../run/runner.ts';
+import { failureMessage } from '../../worker.ts';
 
 /** Which of the three columns a phone shows. */
 export type PhoneColumn = 'change' | 'events' | 'if';
@@ -45,7 +46,7 @@ export function createVisit(runOf: () => RunAddress, here: Location) {
       problem = '';
       runOnce(run, controller.signal).then(
         (next) => show(next, wanted),
-        (error: unknown) => (problem = error instanceof Error ? error.message : String(error)),
+        (error: unknown) => (problem = failureMessage(error)),
       );
     });
     return () => controller.abort();

@@ -20,11 +20,9 @@
   import Counts from './Counts.svelte';
   import Dials from './Dials.svelte';
   import { createGame } from './game.svelte.ts';
-  import { createRunDay } from './run-day.ts';
   import Result from './Result.svelte';
 
-  const runDay = createRunDay();
-  const game = createGame(runDay, location.hash.slice(1));
+  const game = createGame(location.hash.slice(1));
   const isNarrow = new MediaQuery('max-width: 700px');
   /** The figure grows by half a pixel; with less motion, a column at a time. */
   const stepMs = $derived(prefersReducedMotion.current ? 10_000 : 500);
@@ -66,13 +64,21 @@
 <svelte:window onkeydown={pressKey} />
 
 <div class="game" class:closed={game.nowMs === 0 && !game.isGoing} {@attach () => keepTime(game.tick)}>
-  <section class="day" class:unknown={game.isOver && game.isRunning} aria-label="The day" aria-busy={game.isRunning}>
+  <section
+    class="day"
+    class:unknown={game.failure || (game.isOver && game.isRunning)}
+    aria-label="The day"
+    aria-busy={game.isRunning}
+  >
     <Counts tally={game.tally} {nowMs} />
     <div><Figure title="Black Friday" {figure} {nowMs} showsNow={!isNarrow.current} /></div>
   </section>
   <section class="told" class:over={game.isOver} aria-live="polite">
-    {#if game.isOver && !game.isRunning}
-      <Result tally={game.tally} moves={game.moves} isShared={game.isShared} {runDay} />
+    {#if game.failure}
+      <h1>{card.question}</h1>
+      <p role="alert">The simulation failed: {game.failure}.</p>
+    {:else if game.isOver && !game.isRunning}
+      <Result tally={game.tally} moves={game.moves} isShared={game.isShared} />
     {:else if game.isOver}
       <h1>Can you beat this day?</h1>
       <p>Running it again, to see how many were served …</p>

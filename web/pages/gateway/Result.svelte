@@ -1,30 +1,28 @@
 <!-- What the day came to, what cost most, and what other settings would have come to. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
   import type { KnobTurn } from '../../../core/scenario/decision.ts';
   import { movesOf } from '../../../lessons/extras/gateway/moves.ts';
   import { dayFigure } from '../../../lessons/extras/gateway/poster.ts';
   import { scoreOf, type Tally, worstOf } from '../../../lessons/extras/gateway/tally.ts';
   import Figure from '../../figure/Figure.svelte';
-  import { bestScore, keepBetter } from './game.svelte.ts';
-  import type { RunDay } from './run-day.ts';
+  import { bestScore, keepBetter, runDay } from './game.svelte.ts';
 
   interface Props {
     tally: Tally;
     moves: readonly KnobTurn[];
     /** From a link: its reader may not have played yet. */
     isShared: boolean;
-    runDay: RunDay;
   }
-  const { tally, moves, isShared, runDay }: Props = $props();
+  const { tally, moves, isShared }: Props = $props();
   const score = $derived(scoreOf(tally));
-  const before = untrack(() => bestScore(runDay));
+  const before = bestScore();
 
   $effect(() => {
     if (isShared) return;
     // By the time the best day has been run, another one may have begun.
     const day = [score, moves] as const;
-    void before.then((best) => keepBetter(...day, best));
+    // A failure is shown below, and leaves the stored best day as it is.
+    before.then((best) => keepBetter(...day, best)).catch(() => undefined);
   });
 
   const inWords = (count: number) => count.toLocaleString('en');
@@ -61,6 +59,8 @@
     <figcaption class="small">Your colleague’s day: {inWords(scoreOf(advised))} served.</figcaption>
     <div><Figure title="The day as your colleague would have it" figure={ordersOf(advised)} isCard /></div>
   </figure>
+{:catch error}
+  <p role="alert">The comparison with other days failed: {error.message}.</p>
 {/await}
 
 <style>

@@ -3,7 +3,14 @@ import { formatMoves, parseMoves, type GameSetting } from '../../../lessons/extr
 import { endMs, scoreOf, type Tally } from '../../../lessons/extras/gateway/tally.ts';
 import type { KnobTurn } from '../../../core/scenario/decision.ts';
 import { writeStored, readStored } from '../../storage/kept.ts';
-import type { RunDay } from './run-day.ts';
+import { askOnce, createWorker, failureMessage } from '../../worker.ts';
+
+const worker = createWorker<readonly KnobTurn[], Tally>(
+  () => new Worker(new URL('./day.worker.ts', import.meta.url), { type: 'module' }),
+);
+
+/** Simulates the whole day with these moves. Results come in the order of the calls. */
+export const runDay = (moves: readonly KnobTurn[]): Promise<Tally> => askOnce(worker, moves);
 
 /** How many seconds of the day pass in one of the player's. */
 const pace = 5;
@@ -16,7 +23,7 @@ const longestTickMs = 1000;
  *
  * @param link what somebody else did, to be seen first.
  */
-export function createGame(runDay: RunDay, link: string) {
+export function createGame(link: string) {
   const shared = parseMoves(link);
   let isShared = $state(shared !== undefined);
   let moves = $state.raw(shared ?? []);
@@ -24,12 +31,17 @@ export function createGame(runDay: RunDay, link: string) {
   let isGoing = $state(false);
   let tally = $state.raw<Tally>({ orders: [], chargedAgainMs: [] });
   let running = $state(0);
+  let failure = $state('');
 
   async function run(): Promise<void> {
     running++;
-    const next = await runDay(moves);
+    try {
+      const next = await runDay(moves);
+      if (running === 1) [tally, failure] = [next, ''];
+    } catch (error) {
+      [failure, isGoing] = [failureMessage(error), false];
+    }
     running--;
-    if (running === 0) tally = next;
   }
   void run();
 
@@ -53,6 +65,10 @@ export function createGame(runDay: RunDay, link: string) {
     get isRunning() {
       return running > 0;
     },
+    /** Why the last run failed. The tally is then out of date. */
+    get failure() {
+      return failure;
+    },
     get tally() {
       return tally;
     },
@@ -61,6 +77,7 @@ export function createGame(runDay: RunDay, link: string) {
       return incidents.findLast(({ from }) => 1000 * from <= nowMs);
     },
     go(): void {
+      if (failure) void run();
       isGoing = true;
     },
     pause(): void {
@@ -91,7 +108,7 @@ export function createGame(runDay: RunDay, link: string) {
 const [scoreKey, movesKey] = ['gateway', 'gateway-moves'];
 
 /** @returns what the reader's best day comes to by today's rules, or 0. Earlier versions kept its score alone. */
-export async function bestScore(runDay: RunDay): Promise<number> {
+export async function bestScore(): Promise<number> {
   const moves = parseMoves(readStored(movesKey) ?? '');
   return moves ? scoreOf(await runDay(moves)) : Number(readStored(scoreKey) ?? 0);
 }

@@ -20,8 +20,7 @@
     dropped?: FileSelection;
   }
   const { example, lessons = [], still = '', dropped }: Props = $props();
-  const startWorker = () => new Worker(new URL('./open.worker.ts', import.meta.url), { type: 'module' });
-  const reading = createReading(startWorker, show);
+  const reading = createReading(show);
   /** As this entry of the browser’s history has it. */
   let answered = $state.raw<IncidentResult>();
   let isOver = $state(false);

@@ -1,67 +1,66 @@
-/** Reads what somebody dropped, off the main thread: a gigabyte of log takes seconds. Nothing is sent anywhere. */
+/** Reads dropped files off the main thread: a gigabyte of log takes seconds. Nothing leaves the browser. */
 import { Unreadable } from '../../../core/incident/files.ts';
 import type { DiagnosedClient, Unmatched } from '../../../core/incident/match-clients.ts';
 import { useNativeUtf8 } from '../../../core/zk/utf8.ts';
+import { onJob } from '../../worker.ts';
 import { type IncidentAnswer, openIncident, type IncidentView, type LocationSummary } from './answer.ts';
 import { type Dropped, openedFile } from './opened-file.ts';
 
-/** Files to read, or the number of a place in those that were read last. */
+/** Files to read, or the index of a location in the files that were read last. */
 export type OpenJob =
   | { files: readonly Dropped[]; chosen: readonly string[]; sessions: Readonly<Record<string, string>> }
   | { place: number };
 
-export type News =
+export type OpenReply =
   | { is: 'reading'; part: number }
   | { is: 'told'; places: LocationSummary[]; place: number; incident: IncidentView; unmatched: Unmatched[] }
-  | { is: 'judged'; judged: DiagnosedClient[]; leftOut: string[] }
-  | { is: 'failed'; why: string };
+  | { is: 'judged'; judged: DiagnosedClient[]; leftOut: string[] };
 
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 useNativeUtf8((bytes, from, to) => decoder.decode(bytes.subarray(from, to)));
 
-/** As often as an eye can follow. */
+/** The shortest time between two progress reports. */
 const progressMs = 100;
 
 let answer: IncidentAnswer | undefined;
 
-addEventListener('message', ({ data }: MessageEvent<OpenJob>) => {
-  take(data).catch((error: unknown) => tell({ is: 'failed', why: whyNot(error) }));
+onJob<OpenJob, OpenReply>(async (job, reply) => {
+  try {
+    reply('place' in job ? incidentAt(job.place) : await open(job, (part) => reply({ is: 'reading', part })));
+  } catch (error) {
+    throw new Error(explain(error), { cause: error });
+  }
 });
 
-async function take(job: OpenJob): Promise<void> {
-  if ('place' in job) return show(job.place);
-  const onRead = progress(job.files);
+async function open(job: Extract<OpenJob, { files: unknown }>, onProgress: (part: number) => void): Promise<OpenReply> {
+  const onRead = trackProgress(job.files, onProgress);
   const files = await Promise.all(job.files.map((file) => openedFile(file, onRead)));
   answer = openIncident(files, (name) => job.chosen.includes(name), job.sessions);
   const { judged, leftOut } = answer;
-  if (judged.length > 0) tell({ is: 'judged', judged, leftOut });
-  else show(0);
+  return judged.length > 0 ? { is: 'judged', judged, leftOut } : incidentAt(0);
 }
 
-function show(place: number): void {
-  const { places, unmatched, incidentAt } = answer!;
-  tell({ is: 'told', places, place, incident: incidentAt(place), unmatched });
+function incidentAt(place: number): OpenReply {
+  // After a crash, a new worker starts without the files.
+  if (!answer) throw new Unreadable('the files are no longer open; open them again');
+  return { is: 'told', places: answer.places, place, incident: answer.incidentAt(place), unmatched: answer.unmatched };
 }
 
-function tell(news: News): void {
-  postMessage(news);
-}
-
-/** Some files are read twice: their beginnings, and logs in another time zone. */
-function progress(files: readonly Dropped[]): (bytes: number) => void {
+/** The total can be exceeded: the start of each file is read twice, and so are logs in another time zone. */
+function trackProgress(files: readonly Dropped[], onProgress: (part: number) => void): (bytes: number) => void {
   const total = files.reduce((sum, { blob }) => sum + blob.size, 0);
-  let [read, toldMs] = [0, performance.now()];
+  let [read, reportedMs] = [0, performance.now()];
   return (bytes) => {
     read += bytes;
-    if (performance.now() - toldMs < progressMs) return;
-    toldMs = performance.now();
-    tell({ is: 'reading', part: Math.min(1, read / total) });
+    if (performance.now() - reportedMs < progressMs) return;
+    reportedMs = performance.now();
+    onProgress(Math.min(1, read / total));
   };
 }
 
-function whyNot(error: unknown): string {
+function explain(error: unknown): string {
   if (error instanceof Unreadable) return error.message;
-  // A server that runs goes on writing to its log.
+  // A running server keeps writing to its log.
   if (error instanceof DOMException) return 'a file has changed since you chose it; copy the folder, and open the copy';
   return `these files could not be read: ${String(error)}`;
 }

@@ -1,9 +1,10 @@
+import { ask, askOnce, createWorker, failureMessage, type LazyWorker } from '../../worker.ts';
 import { type FileSelection, together } from './dropped.ts';
-import type { OpenJob, News } from './open.worker.ts';
+import type { OpenJob, OpenReply } from './open.worker.ts';
 
 /** Plain data, so that the browser’s history can keep it. */
 export interface IncidentResult {
-  found: Extract<News, { is: 'told' | 'judged' }>;
+  found: Extract<OpenReply, { is: 'told' | 'judged' }>;
   /** Of the files that gave this answer. */
   names: readonly string[];
   isExample: boolean;
@@ -11,12 +12,10 @@ export interface IncidentResult {
   openedAtMs: number;
 }
 
-/**
- * Files that are being read, and those that gave the last answer.
- *
- * @param startWorker starts one that does a `Job`.
- */
-export function createReading(startWorker: () => Worker, onanswer: (answered: IncidentResult) => void) {
+const startWorker = () => new Worker(new URL('./open.worker.ts', import.meta.url), { type: 'module' });
+
+/** The files that are being read, and those that gave the last answer. Each set of files has its own worker, which keeps them open. */
+export function createReading(onanswer: (answered: IncidentResult) => void) {
   let chosen: FileSelection = { files: [], names: [] };
   let openedAtMs = $state(0);
   let why = $state('');
@@ -24,45 +23,39 @@ export function createReading(startWorker: () => Worker, onanswer: (answered: In
   let sessions: Readonly<Record<string, string>> = {};
   /** How much has been read, from 0 to 1. */
   let part = $state<number>();
-  let [answering, reading]: (Worker | undefined)[] = [];
+  let [answering, reading]: (LazyWorker<OpenJob, OpenReply> | undefined)[] = [];
 
   function stop(): void {
-    reading?.terminate();
+    reading?.stop();
     reading = undefined;
     part = undefined;
     why = '';
   }
 
-  function read(files: FileSelection): void {
+  async function read(files: FileSelection): Promise<void> {
     stop();
     part = 0;
-    const worker = startWorker();
+    const worker = createWorker<OpenJob, OpenReply>(startWorker);
     reading = worker;
-    worker.addEventListener('message', ({ data }: MessageEvent<News>) => hear(data, worker, files));
-    worker.addEventListener('error', ({ message }) =>
-      hear({ is: 'failed', why: `these files could not be read: ${message}` }, worker, files),
-    );
-    worker.postMessage({ files: files.files, chosen: files.names, sessions } satisfies OpenJob);
-  }
-
-  function hear(news: News, worker: Worker, files: FileSelection): void {
-    if (news.is === 'reading') {
-      part = news.part;
+    let found: OpenReply | undefined;
+    try {
+      for await (found of ask(worker, { files: files.files, chosen: files.names, sessions }))
+        if (found.is === 'reading') part = found.part;
+    } catch (error) {
+      if (worker !== reading) return;
+      stop();
+      why = failureMessage(error);
       return;
     }
-    if (worker === reading) {
-      part = undefined;
-      reading = undefined;
-      if (news.is === 'failed') worker.terminate();
-      else {
-        answering?.terminate();
-        answering = worker;
-        chosen = files;
-        openedAtMs = Date.now();
-      }
-    }
-    if (news.is === 'failed') why = news.why;
-    else onanswer({ found: news, names: chosen.names, isExample: chosen.isExample ?? false, openedAtMs });
+    answering?.stop();
+    [answering, reading, part] = [worker, undefined, undefined];
+    [chosen, openedAtMs] = [files, Date.now()];
+    show(found!);
+  }
+
+  function show(found: OpenReply): void {
+    if (found.is !== 'reading')
+      onanswer({ found, names: chosen.names, isExample: chosen.isExample ?? false, openedAtMs });
   }
 
   return {
@@ -80,20 +73,20 @@ export function createReading(startWorker: () => Worker, onanswer: (answered: In
     /** @param isMore they belong to those that are open. */
     open(more: FileSelection, isMore: boolean): void {
       if (!isMore) sessions = {};
-      read(isMore ? together(chosen, more) : more);
+      void read(isMore ? together(chosen, more) : more);
     },
     /** The reader says whose log it is. */
     match(client: string, session: string): void {
       sessions = { ...sessions, [client]: session };
-      read(chosen);
+      void read(chosen);
     },
     show(place: number): void {
-      answering?.postMessage({ place } satisfies OpenJob);
+      if (answering) askOnce(answering, { place }).then(show, (error: unknown) => (why = failureMessage(error)));
     },
     stop,
     close(): void {
       stop();
-      answering?.terminate();
+      answering?.stop();
     },
   };
 }

@@ -9,7 +9,6 @@
   import RunBelow from '../map/RunBelow.svelte';
   import Sheet from '../map/Sheet.svelte';
   import Swatch from '../map/Swatch.svelte';
-  import { startWorker } from '../map/text-workers.ts';
 
   const props: { atlas: Atlas } = $props();
   const { atlas } = untrack(() => props);
@@ -26,7 +25,7 @@
 
   function choose(sheet: Mapped, spot: MapPoint): void {
     [open, chosen] = [sheet.id, onMap(atlas, spot)];
-    run ??= createRun(atlas, startWorker());
+    run ??= createRun(atlas);
     run.show(sheet, chosen);
   }
 
@@ -81,7 +80,12 @@
   {/each}
   {#if run}
     <div class="run" data-row={row} bind:this={below}>
-      <RunBelow {atlas} shown={run.shown} surveyOf={(id) => sheets.find((one) => one.id === id)!.survey} />
+      <RunBelow
+        {atlas}
+        shown={run.shown}
+        failure={run.failure}
+        surveyOf={(id) => sheets.find((one) => one.id === id)!.survey}
+      />
     </div>
   {/if}
 </div>

@@ -12,27 +12,26 @@
   import { createRun } from './run.svelte.ts';
   import RunBelow from './RunBelow.svelte';
   import Sheet from './Sheet.svelte';
-  import { createSheets } from './sheets.svelte.ts';
+  import type { TextSurveys } from './sheets.svelte.ts';
   import Swatch from './Swatch.svelte';
-  import type { TextWorker } from './text-workers.ts';
 
   interface Props {
     atlas: Atlas;
     /** For the maps of a reader's text. */
-    workers?: readonly TextWorker[];
+    live?: TextSurveys;
   }
   const props: Props = $props();
   // The page shows the maps of one lesson or text for as long as it is open.
-  const { atlas, workers = [] } = untrack(() => props);
+  const { atlas, live } = untrack(() => props);
   const { lesson, sheets, harm, fault, point } = atlas;
   const { text } = sheets[0]!;
-  const maps = createSheets(atlas, workers);
-  const run = createRun(atlas, workers[0]);
+  const surveyOf = (id: string) => live?.surveys[id] ?? sheets.find((sheet) => sheet.id === id)!.survey;
+  const run = createRun(atlas, live?.worker);
 
   const first = parsePlace(location.hash, atlas);
   let place = $state.raw(first);
   let shared = $state('Share');
-  const surveys = $derived(sheets.map(({ id }) => maps.surveyOf(id)));
+  const surveys = $derived(sheets.map(({ id }) => surveyOf(id)));
   const hasLuck = $derived(surveys.some((survey) => harmsIn(survey).includes(1)));
   show(first);
 
@@ -63,7 +62,7 @@
 
   async function save(): Promise<void> {
     const { mapsSvg: pictureOf } = await import('./picture.ts');
-    const now = { ...atlas, sheets: sheets.map((sheet) => ({ ...sheet, survey: maps.surveyOf(sheet.id) })) };
+    const now = { ...atlas, sheets: sheets.map((sheet) => ({ ...sheet, survey: surveyOf(sheet.id) })) };
     download(`${lesson}-map.svg`, pictureOf(now), 'image/svg+xml');
   }
 </script>
@@ -95,12 +94,13 @@
     <button type="button" class="quiet" onclick={share}><span aria-live="polite">{shared}</span></button>
     <button type="button" class="quiet" onclick={save}>Save the picture</button>
   </p>
+  {#if live?.failure}<p role="alert">These maps are incomplete: {live.failure}.</p>{/if}
   <div class="maps" style:--sheets={sheets.length}>
     {#each sheets as { id, title, dots } (id)}
       <Sheet
         {title}
         map={atlas}
-        survey={maps.surveyOf(id)}
+        survey={surveyOf(id)}
         {dots}
         told={atlas.told}
         chosen={place}
@@ -109,7 +109,7 @@
       />
     {/each}
   </div>
-  <RunBelow {atlas} shown={run.shown} surveyOf={maps.surveyOf} />
+  <RunBelow {atlas} shown={run.shown} failure={run.failure} {surveyOf} />
   <p class="runs">
     {sum(surveys, ({ runs }) => runs).toLocaleString('en')} runs, all with one kind of fault. Where a map is empty, another
     kind may still do harm.

@@ -2,14 +2,18 @@
 <script lang="ts">
   import { textFragment } from '../../address/written.ts';
 
-  const { text }: { text: string } = $props();
+  const { text, failure }: { text: string; failure: string } = $props();
 </script>
 
 <h1>There is no map of this text</h1>
-<p>
-  A map shows every start and length of a fault that lasts, such as “2 s: pause ana for 20 s”.
-  <a href="./write.html{textFragment(text)}">Add one to your text</a>
-</p>
+{#if failure}
+  <p role="alert">The runs failed: {failure}. <a href="./write.html{textFragment(text)}">Back to your text</a></p>
+{:else}
+  <p>
+    A map shows every start and length of a fault that lasts, such as “2 s: pause ana for 20 s”.
+    <a href="./write.html{textFragment(text)}">Add one to your text</a>
+  </p>
+{/if}
 
 <style>
   h1 {

@@ -10,9 +10,10 @@
   interface Props {
     atlas: Atlas;
     shown: SelectedRun | undefined;
+    failure: string;
     surveyOf: (sheet: string) => Survey;
   }
-  const { atlas, shown, surveyOf }: Props = $props();
+  const { atlas, shown, failure, surveyOf }: Props = $props();
 
   function sayOf({ spot }: SelectedRun): string {
     const knobs = knobsAt(atlas, spot);
@@ -30,6 +31,8 @@
     {#if shown}
       <strong>{shown.sheet.title}.</strong>
       {sayOf(shown)}: <b class:harmed={shown.isHarmed}>{endingOf(shown)}</b>
+    {:else if failure}
+      <span role="alert">The run failed: {failure}.</span>
     {/if}
   </p>
   {#if shown}

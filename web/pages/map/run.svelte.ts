@@ -2,79 +2,80 @@ import type { Figure } from '../../../core/frame/figure/figure.ts';
 import type { Atlas, RemedyMap } from '../../../lessons/kit/map/atlas.ts';
 import { knobsAt, type MapPoint } from '../../../lessons/kit/map/danger-map.ts';
 import { textFragment } from '../../address/written.ts';
-import type { RunJob } from '../../run/job.ts';
-import { createStandingWorker } from '../../run/standing-worker.ts';
+import { createRunWorker } from '../../run/job.ts';
+import { askOnce, createWorker, failureMessage, type LazyWorker } from '../../worker.ts';
 import { exploreLink } from '../course/course.ts';
-import type { TextWorker } from './text-workers.ts';
+import type { MapWorkerReply, TextJob } from './text.worker.ts';
 
-interface Asked {
+interface Selection {
   sheet: RemedyMap;
   spot: MapPoint;
 }
 
-interface Ran {
+export interface SelectedRun extends Selection {
   figure: Figure;
   isHarmed: boolean;
-  /** Opens this run, to be looked at closely or changed. */
+  /** Opens this run in Explore or as text. */
   href: string;
 }
 
-export type SelectedRun = Asked & Ran;
+export type TextWorker = LazyWorker<TextJob, MapWorkerReply>;
 
-/** The run at the chosen spot. @param worker runs a reader's text. */
-export function createRun(atlas: Atlas, worker?: TextWorker) {
+export const createTextWorker = (): TextWorker =>
+  createWorker(() => new Worker(new URL('./text.worker.ts', import.meta.url), { type: 'module' }));
+
+/** How long the figure continues after the fault. */
+const aftermathMs = 5000;
+
+/** The run at the selected spot. Only the worker that the atlas needs is ever started. */
+export function createRun(atlas: Atlas, textWorker: TextWorker = createTextWorker()) {
+  const lessonWorker = createRunWorker<'try'>();
   let shown = $state.raw<SelectedRun>();
-  /** One run at a time; of those wanted meanwhile only the last is made. */
-  let running: Asked | undefined;
-  let next: Asked | undefined;
-  const ask = worker ? inText(atlas, worker, hear) : inLesson(atlas, hear);
+  let failure = $state('');
+  /** One run at a time. Of the spots selected meanwhile, only the last is run. */
+  let isRunning = false;
+  let next: Selection | undefined;
 
-  function hear(ran?: Ran): void {
-    if (ran) shown = { ...running!, ...ran };
-    running = undefined;
-    if (next) run(next);
+  async function runLesson({ sheet, spot }: Selection): Promise<SelectedRun> {
+    const endMs = Math.max(atlas.axisMs, spot.beginsMs + spot.lastsMs + aftermathMs);
+    const knobs = knobsAt(atlas, spot, sheet);
+    const task = { kind: 'try' as const, endMs, answers: [], oneLess: {} };
+    const job = { lesson: atlas.lesson, variant: sheet.id, knobs, decisions: [], task };
+    const { figure, isHarmed } = await askOnce(lessonWorker, job);
+    const href = exploreLink(atlas.lesson, sheet.id, endMs, { ...knobs, beat: atlas.beat });
+    return { sheet, spot, figure, isHarmed, href };
   }
 
-  function run(asked: Asked): void {
-    [running, next] = [asked, undefined];
-    ask(asked);
+  async function runText({ sheet, spot }: Selection): Promise<SelectedRun> {
+    const sides = { begins: atlas.begins, lasts: atlas.lasts };
+    const reply = await askOnce(textWorker, { task: 'run', text: sheet.text!, sides, spot });
+    const { ran } = reply as Extract<MapWorkerReply, { ran: unknown }>;
+    return { sheet, spot, ...ran, href: `./write.html${textFragment(ran.text)}` };
+  }
+
+  async function run(selection: Selection): Promise<void> {
+    [isRunning, next] = [true, undefined];
+    try {
+      shown = await (selection.sheet.text === undefined ? runLesson(selection) : runText(selection));
+      failure = '';
+    } catch (error) {
+      [shown, failure] = [undefined, failureMessage(error)];
+    }
+    isRunning = false;
+    if (next) void run(next);
   }
 
   return {
-    /** What is shown is of one run, also while the next is made. */
+    /** Stays complete while the next run is being simulated. */
     get shown() {
       return shown;
     },
+    get failure() {
+      return failure;
+    },
     show(sheet: RemedyMap, { beginsMs, lastsMs }: MapPoint): void {
-      const asked = { sheet, spot: { beginsMs, lastsMs } };
-      if (running) next = asked;
-      else run(asked);
+      next = { sheet, spot: { beginsMs, lastsMs } };
+      if (!isRunning) void run(next);
     },
   };
-}
-
-type Ask = (asked: Asked) => void;
-
-/** After the fault, time to see what comes of it. */
-const aftermathMs = 5000;
-
-function inLesson(atlas: Atlas, hear: (ran?: Ran) => void): Ask {
-  let href = '';
-  const ask = createStandingWorker((answer) => {
-    hear(answer.kind === 'tried' ? { figure: answer.figure, isHarmed: answer.isHarmed, href } : undefined);
-  });
-  return ({ sheet, spot }) => {
-    const endMs = Math.max(atlas.axisMs, spot.beginsMs + spot.lastsMs + aftermathMs);
-    const knobs = knobsAt(atlas, spot, sheet);
-    href = exploreLink(atlas.lesson, sheet.id, endMs, { ...knobs, beat: atlas.beat });
-    const task: RunJob['task'] = { kind: 'try', endMs, answers: [], oneLess: {} };
-    ask({ lesson: atlas.lesson, variant: sheet.id, knobs, decisions: [], task });
-  };
-}
-
-function inText({ begins, lasts }: Atlas, worker: TextWorker, hear: (ran: Ran) => void): Ask {
-  worker.hear((answer) => {
-    if ('ran' in answer) hear({ ...answer.ran, href: `./write.html${textFragment(answer.ran.text)}` });
-  });
-  return ({ sheet, spot }) => worker.ask({ task: 'run', text: sheet.text!, sides: { begins, lasts }, spot });
 }

@@ -24,7 +24,7 @@
 {/snippet}
 
 <div role="status">
-  {#if failure}<p>The runs could not be made: {failure}</p>{/if}
+  {#if failure}<p role="alert">The runs failed: {failure}.</p>{/if}
   {#if picked && picked.id !== winner?.id}{@render verdict(picked)}{/if}
   {#if winner}{@render verdict(winner)}{/if}
 </div>

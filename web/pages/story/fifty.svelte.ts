@@ -1,7 +1,8 @@
 import type { Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
 import type { RemediesBeat, Remedy } from '../../../lessons/kit/story/story.ts';
 import { keepInTab, keptInTab } from '../../storage/in-tab.ts';
-import { createStandingWorker } from '../../run/standing-worker.ts';
+import { createRunWorker } from '../../run/job.ts';
+import { ask, failureMessage } from '../../worker.ts';
 
 export type Fifty = ReturnType<typeof createFifty>;
 
@@ -19,17 +20,19 @@ export function createFifty(lesson: string, beat: RemediesBeat) {
   const strokes = $state<Results['strokes']>({});
   let picked = $state<Results['picked']>(null);
   let failure = $state('');
-  const ask = createStandingWorker((answer) => {
-    if (answer.kind === 'failed') failure = answer.why;
-    if (answer.kind === 'stroke' && strokes[answer.variant]?.push(answer.stroke) === runs) save();
-  });
+  const worker = createRunWorker<'strokes'>();
   const isDone = ({ id }: Remedy) => strokes[id]?.length === runs;
   const save = () => keepInTab(key, beat, { strokes, picked });
 
-  function run({ id }: Remedy): void {
+  async function run({ id }: Remedy): Promise<void> {
     if (strokes[id]) return;
     strokes[id] = [];
-    ask({ lesson, variant: id, knobs: {}, decisions: [], task: { kind: 'strokes', runs } });
+    const job = { lesson, variant: id, knobs: {}, decisions: [], task: { kind: 'strokes', runs } } as const;
+    try {
+      for await (const { stroke } of ask(worker, job)) if (strokes[id].push(stroke) === runs) save();
+    } catch (error) {
+      failure = failureMessage(error);
+    }
   }
 
   return {
@@ -60,16 +63,16 @@ export function createFifty(lesson: string, beat: RemediesBeat) {
       for (const remedy of remedies) {
         const had = left?.strokes[remedy.id];
         if (had?.length === runs) strokes[remedy.id] = had;
-        else if (had || remedy === baseline) run(remedy);
+        else if (had || remedy === baseline) void run(remedy);
       }
     },
     pick(remedy: Remedy): void {
       picked = remedy.id;
-      run(remedy);
+      void run(remedy);
       save();
     },
     runRest(): void {
-      for (const remedy of choices) run(remedy);
+      for (const remedy of choices) void run(remedy);
       save();
     },
   };

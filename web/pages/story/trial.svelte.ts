@@ -1,8 +1,8 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import { isWanted, type KnobGrip, type Offer, type Story, type ReaderTurn } from '../../../lessons/kit/story/story.ts';
-import type { RunJob } from '../../run/job.ts';
-import { createStandingWorker } from '../../run/standing-worker.ts';
+import { createRunWorker, type RunJob } from '../../run/job.ts';
+import { askOnce, failureMessage } from '../../worker.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 
 export type TurnState = ReturnType<typeof createTrial>;
@@ -29,15 +29,22 @@ export function createTrial(story: Story, turn: ReaderTurn) {
   let ownMs: number | undefined;
   /** One run at a time; of those wanted meanwhile only the last is made. */
   let [isRunning, isStale] = [false, false];
-  const ask = createStandingWorker((answer) => {
-    isRunning = false;
-    if (answer.kind === 'tried') {
-      tried = isFound ? { ...answer, html: answer.html + compared(ownMs, answer.knobs[offered!.knob]!) } : answer;
-      if (isFound) hand = { ...hand, knobs: answer.knobs };
+  let failure = $state('');
+  const worker = createRunWorker<'try' | 'find'>();
+
+  async function post(task: RunJob<'try' | 'find'>['task']): Promise<void> {
+    try {
+      const reply = await askOnce(worker, { lesson: story.id, variant: 'as-written', knobs, decisions: [], task });
+      tried = isFound ? { ...reply, html: reply.html + compared(ownMs, reply.knobs[offered!.knob]!) } : reply;
+      if (isFound) hand = { ...hand, knobs: reply.knobs };
+      failure = '';
+    } catch (error) {
+      failure = failureMessage(error);
     }
+    isRunning = false;
     if (isStale) run();
     noteRest();
-  });
+  }
 
   function noteRest(): void {
     if (!isDragging && !isRunning && tried?.isSought) hasSeenIt = true;
@@ -49,7 +56,6 @@ export function createTrial(story: Story, turn: ReaderTurn) {
 
   /** What is said to a try. Nothing is said of a run that nobody has touched, unless there is something to drag from the start. */
   const spoken = () => (taken.length + turn.grips.length > 0 || stepped !== undefined ? turn.answers : []);
-  const post = (task: RunJob['task']) => ask({ lesson: story.id, variant: 'as-written', knobs, decisions: [], task });
 
   function run(): void {
     isStale = isRunning;
@@ -57,7 +63,7 @@ export function createTrial(story: Story, turn: ReaderTurn) {
     isRunning = true;
     const grip = dragged ?? grips.at(-1);
     const oneLess = grip ? { [grip.knob]: valueOf(grip.knob) - grip.stepMs } : {};
-    post({ kind: 'try', endMs: story.figure.endMs, answers: spoken(), oneLess });
+    void post({ kind: 'try', endMs: story.figure.endMs, answers: spoken(), oneLess });
   }
 
   return {
@@ -69,6 +75,9 @@ export function createTrial(story: Story, turn: ReaderTurn) {
     /** What the story says to the last try. */
     get html() {
       return tried?.html ?? '';
+    },
+    get failure() {
+      return failure;
     },
     get isHarmed() {
       return tried?.isHarmed ?? false;
@@ -143,7 +152,7 @@ export function createTrial(story: Story, turn: ReaderTurn) {
           turn.offers.find((offer) => offer.grips.includes(offered))!,
         );
       isFound = true;
-      post({ kind: 'find', endMs: story.figure.endMs, answers: turn.answers, grip: offered });
+      void post({ kind: 'find', endMs: story.figure.endMs, answers: turn.answers, grip: offered });
     },
     moveTo(knob: string, atMs: number): void {
       const grip = grips.find((grip) => grip.knob === knob);

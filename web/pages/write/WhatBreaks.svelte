@@ -2,18 +2,21 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import { formatCount } from '../../../core/text/count.ts';
-  import type { Sought } from './look-through.ts';
+  import { ask, createWorker, failureMessage } from '../../worker.ts';
+  import type { SearchProgress } from './look-through.ts';
 
   interface Props {
     /** The run, as the worker takes it. */
     text: string;
     onput: (text: string) => void;
-    /** What looks; unless said, it takes a run in sentences. */
+    /** Starts the worker that searches. The default one takes a run in sentences. */
     start?: () => Worker;
   }
   const startWorker = () => new Worker(new URL('./break.worker.ts', import.meta.url), { type: 'module' });
   const { text, onput, start = startWorker }: Props = $props();
-  let worker = $state.raw<Worker>();
+  const worker = createWorker<string, SearchProgress | undefined>(() => start());
+  let isSearching = $state(false);
+  let failure = $state('');
   let sought = $state<string>();
   let runs = $state(0);
   /** The run with the smallest fault so far. */
@@ -21,43 +24,38 @@
   /** The text that nothing has broken. */
   let unbroken = $state<string>();
 
-  function look(): void {
-    stop();
-    const looking = start();
-    [worker, sought, runs, best] = [looking, text, 0, undefined];
-    looking.addEventListener('message', ({ data: { isOver, broken } }: MessageEvent<Sought>) => {
-      runs = broken?.runs ?? runs;
-      best = broken?.text;
-      if (!isOver) return;
-      settle();
+  async function look(): Promise<void> {
+    [isSearching, sought, runs, best, failure] = [true, text, 0, undefined, ''];
+    try {
+      for await (const progress of ask(worker, text)) [runs, best] = [progress?.runs ?? runs, progress?.text];
       if (best === undefined) unbroken = sought;
-    });
-    looking.postMessage(text);
+      settle();
+    } catch (error) {
+      [isSearching, failure] = [false, failureMessage(error)];
+    }
   }
 
   function settle(): void {
-    stop();
+    worker.stop();
+    isSearching = false;
     if (best !== undefined) onput(best);
   }
 
-  function stop(): void {
-    worker?.terminate();
-    worker = undefined;
-  }
   // Once the author edits the text, this is no longer the run they want.
   $effect(() => {
-    if (text !== sought) stop();
+    if (text !== sought) worker.stop();
   });
-  onDestroy(stop);
+  onDestroy(worker.stop);
 </script>
 
-{#if worker}
+{#if isSearching}
   <button type="button" class="quiet" onclick={settle}>Stop looking</button>
   <span>{formatCount(runs)} runs</span>
 {:else if unbroken === text}
   <span role="status">Nothing broke it in {formatCount(runs)} runs. That’s no proof.</span>
 {:else}
   <button type="button" class="quiet" onclick={look}>What breaks it?</button>
+  {#if failure && text === sought}<span role="alert">The search failed: {failure}.</span>{/if}
 {/if}
 
 <style>

@@ -1,10 +1,11 @@
 <!-- The reader’s own run: sentences on the left, the figure on the right, the verdict under the text. -->
 <script lang="ts">
-  import { onMount, tick, untrack } from 'svelte';
+  import { onDestroy, tick, untrack } from 'svelte';
   import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
   import { textFragment, textIn } from '../../address/written.ts';
   import Figure from '../../figure/Figure.svelte';
   import { writeStored, readStored } from '../../storage/kept.ts';
+  import { ask, createWorker, failureMessage } from '../../worker.ts';
   import type { TextAnswer } from './answer.ts';
   import Field from './Field.svelte';
   import { rewrite, undoIn } from './field-text.ts';
@@ -28,14 +29,16 @@
   /** The last answer with a figure, which stays in place, faded, while a sentence is unfinished. */
   let drawn = $state.raw(untrack(() => answer));
   let isWriting = $state<boolean>(false);
-  let isBroken = $state(false);
+  let failure = $state('');
   /** The last change came from a button. */
   let canUndo = $state(false);
   let own = $state(readStored('written'));
   let field = $state<HTMLElement>();
   let done = $state('');
   let page = $state<HTMLElement>();
-  let worker: Worker | undefined;
+  const worker = createWorker<string, TextAnswer>(
+    () => new Worker(new URL('./play.worker.ts', import.meta.url), { type: 'module' }),
+  );
 
   const current = $derived(answer?.text === text ? answer : undefined);
   const isEmpty = $derived(text.trim() === '');
@@ -52,24 +55,24 @@
   const figure = $derived((isOther ? before : drawn)?.figure);
   const title = $derived(answer?.title);
 
-  onMount(() => {
-    worker = new Worker(new URL('./play.worker.ts', import.meta.url), { type: 'module' });
-    // What takes longer to find out comes later, and is added.
-    worker.addEventListener('message', ({ data }: MessageEvent<TextAnswer>) => {
-      answer = data.text === answer?.text ? { ...answer, ...data } : data;
-      if (answer.figure) drawn = answer;
-      isBroken = false;
-    });
-    worker.addEventListener('error', () => (isBroken = true));
-    // Even if the answer is known: the first run is the slowest, and this way nobody waits for it.
-    worker.postMessage(text);
-    return () => worker?.terminate();
-  });
+  onDestroy(worker.stop);
 
-  // Before the page reads the text itself, so that both happen at once.
-  $effect.pre(() => {
-    if (text !== untrack(() => answer?.text)) worker?.postMessage(text);
-  });
+  // Runs before rendering, so that the page and the worker read the text at the same time. The first text is sent even if its answer
+  // is known: that warms up the worker.
+  $effect.pre(() => void run(text));
+
+  /** Earlier jobs aren't aborted: the worker drops stale ones itself, and stays warm. */
+  async function run(source: string): Promise<void> {
+    try {
+      for await (const reply of ask(worker, source)) {
+        answer = reply.text === answer?.text ? { ...answer, ...reply } : reply;
+        if (answer.figure) drawn = answer;
+        failure = '';
+      }
+    } catch (error) {
+      failure = failureMessage(error);
+    }
+  }
 
   $effect(() => {
     if (text === untrack(() => textIn(location.hash) ?? opened)) return;
@@ -176,7 +179,7 @@
     />
   </div>
   <Saying
-    saying={isBroken ? { is: 'open', says: 'This could not be run. Reload the page to try again.' } : saying}
+    saying={failure ? { is: 'open', says: `The run failed: ${failure}.` } : saying}
     {canUndo}
     onput={put}
     onundo={() => undo()}

@@ -1,4 +1,4 @@
 import { breaking } from '../../../core/language/judge/breaking.ts';
-import { lookThrough } from './look-through.ts';
+import { serveSearch } from './look-through.ts';
 
-addEventListener('message', ({ data: text }: MessageEvent<string>) => lookThrough(breaking(text)));
+serveSearch(breaking);

@@ -1,26 +1,23 @@
-/** What a search has come to. */
+import { onJob } from '../../worker.ts';
+
 export interface SearchProgress {
   runs: number;
-  /** What was looked at, with the smallest fault so far that breaks it. */
+  /** The run with the smallest fault so far that breaks it. */
   text?: string;
 }
 
-/** What the page hears of it. */
-export interface Sought {
-  isOver: boolean;
-  broken: SearchProgress | undefined;
-}
+const progressMs = 100;
 
-/** Runs in a worker until the search is done. To stop early, terminate the worker. */
-export function lookThrough(looking: Generator<SearchProgress, SearchProgress | undefined>): void {
-  let restsAt = 0;
-  for (;;) {
-    const { value, done } = looking.next();
-    if (done) return tell({ isOver: true, broken: value });
-    if (performance.now() < restsAt) continue;
-    tell({ isOver: false, broken: value });
-    restsAt = performance.now() + 100;
-  }
+/** Makes this worker search each run that it is sent. The last reply is the result. */
+export function serveSearch(search: (run: string) => Generator<SearchProgress, SearchProgress | undefined>): void {
+  onJob<string, SearchProgress | undefined>((run, reply) => {
+    const steps = search(run);
+    for (let dueMs = 0; ;) {
+      const { value, done } = steps.next();
+      if (done) return reply(value);
+      if (performance.now() < dueMs) continue;
+      reply(value);
+      dueMs = performance.now() + progressMs;
+    }
+  });
 }
-
-const tell = (sought: Sought) => postMessage(sought);

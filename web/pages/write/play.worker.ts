@@ -1,34 +1,31 @@
+import { nextTask, onJob } from '../../worker.ts';
 import type { TextAnswer } from './answer.ts';
 import { firstAnswer } from './first-answer.ts';
 
-/** When texts arrive faster than they can be played, only the newest is. */
-let next: ReturnType<typeof setTimeout> | undefined;
-/** Loaded once the first figure is there, or for a text that needs corrections. */
-let whole: typeof import('./answer.ts') | undefined;
+/** Counts the jobs. When texts arrive faster than they can be run, the older jobs end early. */
+let latest = 0;
+/** Loaded after the first figure, or for a text that needs corrections. */
+let full: typeof import('./answer.ts') | undefined;
 
-addEventListener('message', ({ data: text }: MessageEvent<string>) => {
-  clearTimeout(next);
-  next = setTimeout(() => void answer(text));
-});
-
-async function answer(text: string): Promise<void> {
-  const own = next;
-  if (!whole) {
-    const first = await firstAnswer(text);
-    if (first) send(first);
-    whole = await import('./answer.ts');
-  }
-  // There is a newer text by now.
-  if (own !== next) return;
-  const { answer, more } = whole.answerText(text);
-  send(answer);
-  const goOn = () => {
-    const found = more.next();
-    if (found.done) return;
-    if (Object.keys(found.value).length > 0) send({ text, ...found.value });
-    next = setTimeout(goOn);
+// The first reply is a whole answer. Later ones add what takes more runs to find.
+onJob<string, Partial<TextAnswer>>(async (text, reply) => {
+  const job = ++latest;
+  const isStale = async (): Promise<boolean> => {
+    await nextTask();
+    return job !== latest;
   };
-  next = setTimeout(goOn);
-}
-
-const send = (answer: Partial<TextAnswer>) => postMessage(answer);
+  if (await isStale()) return;
+  if (!full) {
+    const first = await firstAnswer(text);
+    if (first) reply(first);
+    full = await import('./answer.ts');
+    if (job !== latest) return;
+  }
+  const { answer, more } = full.answerText(text);
+  reply(answer);
+  while (!(await isStale())) {
+    const { value, done } = more.next();
+    if (done) return;
+    if (Object.keys(value).length > 0) reply({ text, ...value });
+  }
+});

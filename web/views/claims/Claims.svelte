@@ -2,7 +2,8 @@
 <script lang="ts">
   import type { RunAddress } from '../../address/address.ts';
   import type { RunResult } from '../../run/job.ts';
-  import { checkSeeds } from '../../run/runner.ts';
+  import { runTask } from '../../run/runner.ts';
+  import { failureMessage } from '../../worker.ts';
   import { inThisRun } from './in-this-run.ts';
 
   const { run, found }: { run: RunAddress; found: RunResult } = $props();
@@ -12,26 +13,30 @@
   let through = $state(0);
   let held = $state.raw<Record<string, { held: number; firstBroken: number | null }>>({});
   let stop = $state.raw<AbortController | null>(null);
+  let failure = $state('');
 
-  function check(): void {
-    through = 0;
-    held = {};
+  async function check(): Promise<void> {
+    [through, held, failure] = [0, {}, ''];
     const controller = new AbortController();
     stop = controller;
-    checkSeeds(run, seeds, controller.signal, ({ findings, seed, last }) => {
-      through += 1;
-      const before = held;
-      held = Object.fromEntries(
-        findings.map(({ id, verdict }) => {
-          const { held, firstBroken } = before[id] ?? { held: 0, firstBroken: null };
-          return [
-            id,
-            verdict === 'holds' ? { held: held + 1, firstBroken } : { held, firstBroken: firstBroken ?? seed },
-          ];
-        }),
-      );
-      if (last) stop = null;
-    });
+    try {
+      for await (const { findings, seed } of runTask(run, { kind: 'check', seeds }, controller.signal)) {
+        through += 1;
+        const before = held;
+        held = Object.fromEntries(
+          findings.map(({ id, verdict }) => {
+            const { held, firstBroken } = before[id] ?? { held: 0, firstBroken: null };
+            return [
+              id,
+              verdict === 'holds' ? { held: held + 1, firstBroken } : { held, firstBroken: firstBroken ?? seed },
+            ];
+          }),
+        );
+      }
+    } catch (error) {
+      failure = failureMessage(error);
+    }
+    stop = null;
   }
   /** A check is of one run's variant and knobs: another run is another check. */
   $effect(() => () => stop?.abort());
@@ -60,13 +65,7 @@
   </ul>
   <div class="many-seeds no-print">
     {#if stop}
-      <button
-        type="button"
-        onclick={() => {
-          stop?.abort();
-          stop = null;
-        }}>Stop</button
-      >
+      <button type="button" onclick={() => stop?.abort()}>Stop</button>
       <progress max={seeds.length} value={through} aria-label="Seeds checked"></progress>
       <span class="label" aria-live="polite">{through} of {seeds.length}</span>
     {:else}
@@ -74,6 +73,7 @@
       <span class="label" aria-live="polite">{through === seeds.length ? 'done' : ''}</span>
     {/if}
   </div>
+  {#if failure}<p role="alert">The runs failed: {failure}.</p>{/if}
 {/if}
 
 <style>

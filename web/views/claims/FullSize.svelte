@@ -2,25 +2,27 @@
 <script lang="ts">
   import type { RunAddress } from '../../address/address.ts';
   import Figure from '../../figure/Figure.svelte';
-  import { type RunPart, runAtFullSize } from '../../run/runner.ts';
+  import type { RunReplies } from '../../run/job.ts';
+  import { runTask } from '../../run/runner.ts';
+  import { failureMessage } from '../../worker.ts';
   import { inThisRun } from './in-this-run.ts';
 
   const { run }: { run: RunAddress } = $props();
-  let part = $state.raw<RunPart>();
+  let part = $state.raw<RunReplies['full-size']>();
   let running = $state.raw<AbortController>();
+  let failure = $state('');
 
-  function start(): void {
-    running = new AbortController();
-    runAtFullSize(run, running.signal, (next) => {
-      part = next;
-      if (next.last) running = undefined;
-    });
-  }
-
-  function stop(): void {
-    running?.abort();
+  async function start(): Promise<void> {
+    [running, failure] = [new AbortController(), ''];
+    try {
+      for await (const next of runTask(run, { kind: 'full-size' }, running.signal)) part = next;
+    } catch (error) {
+      failure = failureMessage(error);
+    }
     running = undefined;
   }
+
+  const stop = () => running?.abort();
   $effect(() => stop);
 </script>
 
@@ -29,6 +31,7 @@
   <button type="button" onclick={running ? stop : start}>{running ? 'Stop' : part ? 'Run it again' : 'Run it'}</button>
   {#if running}<progress aria-label="Running"></progress>{/if}
 </div>
+{#if failure}<p role="alert">The run failed: {failure}.</p>{/if}
 {#if part}
   <div class="figure"><Figure figure={part.figure} title="The run at full size, so far" /></div>
   {#each part.findings as finding (finding.id)}

@@ -35,14 +35,14 @@ async function savePng(run: RunAddress): Promise<Done> {
 }
 
 async function saveTrace(run: RunAddress): Promise<Done> {
-  const ndjson = await saveOnce(run, new AbortController().signal);
+  const ndjson = await saveOnce(run);
   download(`${nameOf(run)}.ndjson`, ndjson, 'application/x-ndjson');
   return 'Trace saved';
 }
 
 async function copySnippet(run: RunAddress): Promise<Done> {
   const { baseURI: site } = document;
-  await copyText(run.lesson.isStory ? snippetOf(run, await drawn(run), site) : frameOf(run, 'figure', site));
+  await copyText(run.lesson.isStory ? snippetOf(run, await requestFigure(run), site) : frameOf(run, 'figure', site));
   return 'Code copied';
 }
 
@@ -51,12 +51,10 @@ async function copyMessages(run: RunAddress): Promise<Done> {
   return 'Code copied';
 }
 
-const drawn = (run: RunAddress) => requestFigure(run, new AbortController().signal);
-
 /** @param theme light on paper; as its reader prefers unless said. */
 async function picture(run: RunAddress, theme?: 'light'): Promise<string> {
   const title = `${run.lesson.title}: ${run.variant.title}`;
-  return svgOf(await drawn(run), { width: 800, height: 380, title, ...(theme && { theme }) });
+  return svgOf(await requestFigure(run), { width: 800, height: 380, title, ...(theme && { theme }) });
 }
 
 function nameOf({ lesson, variant, seed }: RunAddress): string {
