@@ -10,17 +10,27 @@ export interface Times {
   toldMs: readonly (number | null)[];
 }
 
-export type Cell = Omit<MapNote, 'about'>;
+/** When Bo gets the lock. `on-return`: once Ana is back. `sometimes`: at once in some runs, and never in the others. */
+export type NextValue = 'never' | 'on-return' | 'at-once' | 'sometimes' | 'later';
+type FateValue = 'kept' | 'lost' | 'maybe-lost';
+
+export interface Cell extends Omit<MapNote, 'about'> {
+  /** What code branches on. The other fields are only for display. */
+  value?: NextValue | FateValue;
+}
 
 /** How long a freeze or a cut lasts. */
 export const awayMs = 30_000;
 
 /** @param digits after the point. @returns when Bo gets the lock. */
-export function nextCell({ nextMs }: Times, trouble: TroubleId, digits = 0): Cell {
+export function nextCell({ nextMs }: Times, trouble: TroubleId, digits = 0): Cell & { value: NextValue } {
   const times = nextMs.filter((ms) => ms !== null);
-  if (times.length === 0) return { says: 'never', tone: 'waits' };
-  if (waitedForHer(nextMs, trouble)) return { says: 'when she’s back', tone: 'waits' };
-  return { says: rangeOf(times, digits) + (times.length < nextMs.length ? ', or never' : '') };
+  if (times.length === 0) return { value: 'never', says: 'never', tone: 'waits' };
+  if (waitedForHer(nextMs, trouble)) return { value: 'on-return', says: 'when she’s back', tone: 'waits' };
+  const isAlways = times.length === nextMs.length;
+  const says = rangeOf(times, digits) + (isAlways ? '' : ', or never');
+  if (!isAtOnce(times)) return { value: 'later', says };
+  return { value: isAlways ? 'at-once' : 'sometimes', says };
 }
 
 /** @returns when Ana learns that the lock is gone: after she wakes up, or after the cut began. */
@@ -55,7 +65,7 @@ const outages: Partial<Record<TroubleId, ServerFailure>> = {
 /** @returns the cell with whether a kept lock gets a whole new term. No run shows that while its holder renews it. */
 export function withTermAfter(fate: Cell, trouble: TroubleId, after: LockRules['after']): Cell {
   const outage = outages[trouble];
-  const startsAgain = fate.says === 'kept' && outage && after[outage] === 'startsAgain';
+  const startsAgain = fate.value === 'kept' && outage && after[outage] === 'startsAgain';
   return startsAgain ? { ...fate, more: 'timeout restarts' } : fate;
 }
 
@@ -66,16 +76,19 @@ export function withTermAfter(fate: Cell, trouble: TroubleId, after: LockRules['
 export function fateCell({ nextMs }: Times, calm: Times): Cell {
   const dueMs = Math.min(...calm.nextMs.map((ms) => ms ?? Infinity)) - 1000;
   const lost = nextMs.filter((ms) => ms !== null && ms < dueMs).length;
-  if (lost === 0) return { says: 'kept' };
-  return { says: lost === nextMs.length ? 'lost' : 'may be lost', tone: 'harm' };
+  if (lost === 0) return { value: 'kept', says: 'kept' };
+  if (lost === nextMs.length) return { value: 'lost', says: 'lost', tone: 'harm' };
+  return { value: 'maybe-lost', says: 'may be lost', tone: 'harm' };
 }
 
 function waitedForHer(nextMs: Times['nextMs'], trouble: TroubleId): boolean {
   return (trouble === 'frozen' || trouble === 'cut-off') && nextMs.every((ms) => ms === null || ms >= awayMs);
 }
 
+const isAtOnce = (times: readonly number[]): boolean => Math.max(...times) < 500;
+
 function rangeOf(times: readonly number[], digits: number): string {
-  if (Math.max(...times) < 500) return 'at once';
+  if (isAtOnce(times)) return 'at once';
   const [least, most] = [Math.min(...times), Math.max(...times)].map((ms) => (ms / 1000).toFixed(digits));
   return least === most ? `${least} s` : `${least}–${most} s`;
 }

@@ -2,7 +2,7 @@ import type { Atlas, MapNote } from '../../kit/map/atlas.ts';
 import { wholeSurvey } from '../../kit/map/survey-map.ts';
 import { writtenAtlas } from '../../kit/map/written-map.ts';
 import { writtenRuns } from '../../kit/map/written-run.ts';
-import { awayMs, fateCell, nextCell } from './cells.ts';
+import { awayMs, fateCell, nextCell, type NextValue } from './cells.ts';
 import { rulesOf, timeoutOf } from './client-notes.ts';
 import { runsIn, type Simulated } from './outcomes.ts';
 import { serviceNotes } from './service-notes.ts';
@@ -41,20 +41,20 @@ export function fiveMaps(simulated: readonly Simulated[]): Atlas {
   return { ...atlas, sheets };
 }
 
-const waits: Readonly<Record<string, string>> = { never: 'forever', 'when she’s back': 'for her', 'at once': '0 s' };
+const waits: Partial<Record<NextValue, string>> = { never: 'forever', 'on-return': 'for her', 'at-once': '0 s' };
 
 const watched = { clock: 'that runs out', thread: 'that renews the lock', connection: 'that stays open' };
 
 function pricesOf(simulated: readonly Simulated[], client: ClientId): MapNote[] {
   const of = (trouble: TroubleId) => runsIn(simulated, client, trouble)!;
-  const crash = fateCell(of('crash'), of('hung'));
-  const isLate = crash.tone === 'harm' && of('crash').trials.some((trial) => trial.isLate);
+  const { value: fate, ...crash } = fateCell(of('crash'), of('hung'));
+  const isLate = fate !== 'kept' && of('crash').trials.some((trial) => trial.isLate);
   const { watches } = rulesOf(client);
   return [
     { about: 'watches', says: `a ${watches}`, more: watched[watches] },
     ...(['frozen', 'killed', 'hung'] as const).map((trouble) => {
-      const cell = nextCell(of(trouble), trouble);
-      return { ...cell, about: trouble, says: `Bo waits ${waits[cell.says] ?? cell.says}` };
+      const { value, ...cell } = nextCell(of(trouble), trouble);
+      return { ...cell, about: trouble, says: `Bo waits ${waits[value] ?? cell.says}` };
     }),
     { ...crash, about: 'server crash', says: `lock ${crash.says}`, ...(isLate && { more: 'late write possible' }) },
   ];

@@ -76,15 +76,13 @@ function outcomesOf(simulated: readonly TrialRuns[], client: ClientId): [about: 
   const of = (trouble: TroubleId) => runsIn(simulated, client, trouble)!;
   const link = (trouble: TroubleId, says: string) => `<a href="${runHref(client, trouble)}">${says}</a>`;
   const gets = (trouble: TroubleId) => {
-    const { says } = nextCell(of(trouble), trouble);
-    return link(
-      trouble,
-      says === 'never' ? 'Bo never gets it' : `Bo gets it ${says.replace(/^\d/, 'after $&').replace('–', ' to ')}`,
-    );
+    const { value, says } = nextCell(of(trouble), trouble);
+    if (value === 'never') return link(trouble, 'Bo never gets it');
+    return link(trouble, `Bo gets it ${value === 'later' ? `after ${says.replace('–', ' to ')}` : says}`);
   };
   const isTaken = of('frozen').nextMs.some((ms) => ms !== null && ms < awayMs);
   const fate = withTermAfter(fateCell(of('crash'), of('hung')), 'crash', afterOf(client));
-  const isKept = fate.says === 'kept';
+  const isKept = fate.value === 'kept';
   const crash = link('crash', isKept ? 'The lock survives a short outage' : 'The lock is lost while she still works');
   return [
     ['Killed', gets('killed')],
