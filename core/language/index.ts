@@ -6,7 +6,7 @@ import { runScript, type RunOptions, type TextRun } from './run.ts';
 import { settle } from './build/validate.ts';
 import { stageOf } from './build/setups.ts';
 import { tokenize } from './parse/tokens.ts';
-import { parse } from './diagnose.ts';
+import { parse } from './suggest/diagnose.ts';
 
 export { parse };
 export { runIn, type TextRun, type Simulate } from './run.ts';

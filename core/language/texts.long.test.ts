@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { happenedFirst, run, type TextRun } from './index.ts';
-import { normalizedLines } from './parse/sentences.ts';
-import { parse } from './diagnose.ts';
+import { normalizedLines } from './parse/tokens.ts';
+import { parse } from './suggest/diagnose.ts';
 import { verdictOf } from './judge/verdict.ts';
 
 interface Text {

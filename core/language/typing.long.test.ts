@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parse } from './diagnose.ts';
+import { parse } from './suggest/diagnose.ts';
 
 const guesses = JSON.parse(readFileSync(new URL('fixtures/guesses.json', import.meta.url), 'utf8')) as {
   text: string;

@@ -7,7 +7,6 @@ import { findHost, type LockHost } from './services.ts';
 import { strikeForms } from './faults.ts';
 import { readExpected } from './parse-expectation.ts';
 import { checkSetting } from './limits.ts';
-import { namedOtherwise } from './named-otherwise.ts';
 import { Slip, type Declaration, type Expectation, type Trigger, type ScheduledFault } from './script.ts';
 import { tokenize, type Token } from './tokens.ts';
 
@@ -184,3 +183,22 @@ export function cut(line: string, tokens: readonly Token[]): string {
 export function replaceTokens(line: string, tokens: readonly Token[], text: string): string {
   return (line.slice(0, tokens[0]?.from) + text + line.slice(tokens.at(-1)?.to)).trim();
 }
+
+/** `kill 2 servers for 20 s`, `breaker: failure rate 50 %, wait 10 s`. */
+export function namedOtherwise(line: string, tokens: readonly Token[]): Slip | undefined {
+  const servers = tokens.findIndex(({ kind }, at) => kind === 'number' && tokens.slice(at + 1, at + 3).some(isServers));
+  if (servers > 0) {
+    const last = tokens.findIndex((token, at) => at > servers && isServers(token));
+    const names = Array.from({ length: Math.min(5, tokens[servers]!.value) }, (_, at) => `server-${at + 1}`);
+    return new Slip(
+      `Servers have names: ${tokens[servers]!.value} of them are ${names.join(' and ')}`,
+      replaceTokens(line, tokens.slice(servers, last + 1), names.join(' and ')),
+    );
+  }
+  const [share, time] = [tokens.find(({ kind }) => kind === 'share'), tokens.find(({ kind }) => kind === 'time')];
+  if (!share || !/^(the )?breaker\s*:/i.test(line)) return undefined;
+  const says = 'A breaker opens at a share of at least so many calls, for some time';
+  return new Slip(says, `the breaker opens at ${share.text} of at least 20 calls in 60 s for ${time?.text ?? '30 s'}`);
+}
+
+const isServers = ({ text }: Token) => text === 'servers';

@@ -2,11 +2,10 @@ import { actionForms } from './actions.ts';
 import { isVerb, matchForm, withoutArticles } from './form.ts';
 import { findHost } from './services.ts';
 import { readLine, subjectsOf } from './parse-line.ts';
-import { textLimits, normalizedLines, sentencesIn, type Written } from './sentences.ts';
+import { textLimits, normalizedLines, sentencesIn, type Written, tokenize } from './tokens.ts';
 import { settingForms, type Settings } from './settings.ts';
 import { commonStrikeForms, strikeForms } from './faults.ts';
 import { Slip, type Declaration, type Expectation, type ScheduledFault, type Script } from './script.ts';
-import { tokenize } from './tokens.ts';
 
 /** @returns what a text tells that has no mistakes; undefined for any other, which `read` puts right. Most texts are opened, not written. */
 export function readPlain(text: string): Script | undefined {

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { checkSuggestion } from './check-suggestion.ts';
-import { nowhere } from './rewrite/scene.ts';
-import { normalizedLines } from '../parse/sentences.ts';
-import { parse } from '../diagnose.ts';
+import { nowhere } from './rewrite/context.ts';
+import { normalizedLines } from '../parse/tokens.ts';
+import { parse } from './diagnose.ts';
 
 const scene = { ...nowhere, names: ['ana', 'bo'], services: ['search'], paths: ['/lock'], about: 'take' } as const;
 const offer = (written: string, suggestion: string, says = 'That isn’t understood') =>

@@ -3,13 +3,12 @@ import { actionForms } from '../parse/actions.ts';
 import { isVerb, type Form } from '../parse/form.ts';
 import { eventForms, counters } from '../parse/events.ts';
 import { meant } from '../parse/nearest.ts';
-import { inOurWords } from './rewrite/in-our-words.ts';
-import { type ScriptContext } from './rewrite/scene.ts';
-import { sentencesIn } from '../parse/sentences.ts';
+import { inOurWords } from './rewrite/rewrite-sentence.ts';
+import { type ScriptContext } from './rewrite/context.ts';
+import { sentencesIn, tokenize, type Token } from '../parse/tokens.ts';
 import { settingForms } from '../parse/settings.ts';
 import { commonStrikeForms } from '../parse/faults.ts';
 import type { Diagnostic } from '../parse/script.ts';
-import { tokenize, type Token } from '../parse/tokens.ts';
 
 /**
  * The gate for all that is offered: an offer keeps everything that was written, or message in words what it leaves out. It never changes a

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { read, readQuickly } from './parse-with-suggestions.ts';
-import { textLimits } from '../parse/sentences.ts';
+import { textLimits } from '../parse/tokens.ts';
 
 const clean = `# Nightly report
 ana and bo take /lock, work 4.5 s, write the report

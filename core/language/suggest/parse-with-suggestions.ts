@@ -1,19 +1,16 @@
 import { whyAbsent } from './unsupported.ts';
-import { explained } from './nearest-sentence.ts';
+import { explained } from './typos.ts';
 import { pastedLog, outlineOf } from './outline.ts';
-import { inOurWords } from './rewrite/in-our-words.ts';
-import { nowhere, type ScriptContext } from './rewrite/scene.ts';
-import { chat } from './pasted-chat.ts';
-import { code } from './pasted-code.ts';
-import { pastedConfiguration, otherConfiguration, serverConfiguration } from './pasted-configuration.ts';
+import { inOurWords } from './rewrite/rewrite-sentence.ts';
+import { nowhere, type ScriptContext } from './rewrite/context.ts';
+import { chat, code, pastedConfiguration, otherConfiguration, serverConfiguration } from './pasted.ts';
 import { readLine } from '../parse/parse-line.ts';
 import { add, nothingTold, readPlain } from '../parse/parse-text.ts';
 import { longestMs } from '../parse/limits.ts';
-import { sceneIn } from './scene-in.ts';
-import { textLimits, normalizedLines, sentencesIn, type Written } from '../parse/sentences.ts';
+import { sceneIn } from './infer-context.ts';
+import { textLimits, normalizedLines, sentencesIn, type Written, tokenize } from '../parse/tokens.ts';
 import { mayHaveSteps, stepByStep } from './step-by-step.ts';
 import { Slip, type Diagnostic, type Script } from '../parse/script.ts';
-import { tokenize } from '../parse/tokens.ts';
 
 /** Reads a text, a sentence at a time. Nothing in it is passed over: what isn't understood is a mistake. */
 export function read(text: string): { script: Script; diagnostics: Diagnostic[]; scene: ScriptContext } {

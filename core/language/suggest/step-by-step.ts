@@ -1,6 +1,6 @@
 import { formatList } from '../../text/sentence.ts';
 import { faultInOurWords } from './rewrite/faults.ts';
-import { time, type ScriptContext } from './rewrite/scene.ts';
+import { time, type ScriptContext } from './rewrite/context.ts';
 import { strikeForms, type FaultSentence } from '../parse/faults.ts';
 import { matchForm } from '../parse/form.ts';
 import type { Diagnostic } from '../parse/script.ts';

@@ -1,4 +1,4 @@
-import type { ScriptContext } from './rewrite/scene.ts';
+import type { ScriptContext } from './rewrite/context.ts';
 import { hostNamed } from '../parse/services.ts';
 
 type Reason = readonly [words: RegExp, why: string];

@@ -1,5 +1,4 @@
-import { drawnPage } from '../docs/drawn-page.ts';
-import { FenceError } from '../docs/fence-figure.ts';
+import { drawnPage, FenceError } from '../docs/fence-figure.ts';
 import { readContent } from '../docs/text-file.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import type { Options } from './options.ts';

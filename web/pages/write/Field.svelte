@@ -6,7 +6,7 @@
   import { untrack } from 'svelte';
   import type { TextAnswer } from './answer.ts';
   import type { Completion } from './completion.ts';
-  import { correctionOf } from './correction.ts';
+  import { correctionOf } from './diff.ts';
   import { caretIn, keepLines, rewrite, fieldText } from './field-text.ts';
 
   interface Props extends Pick<TextAnswer, 'diagnostics' | 'judged' | 'vain'> {

@@ -9,9 +9,9 @@
   import type { TextAnswer } from './answer.ts';
   import Field from './Field.svelte';
   import { rewrite, undoIn } from './field-text.ts';
-  import { sayingOf } from './saying.ts';
-  import Saying from './Saying.svelte';
-  import TakeAway from './TakeAway.svelte';
+  import { sayingOf } from './status.ts';
+  import Saying from './Status.svelte';
+  import TakeAway from './ShareButtons.svelte';
 
   interface Props {
     /** The text when the page opens. */

@@ -2,7 +2,7 @@ import type { Figure } from '../../../core/frame/figure/figure.ts';
 import { run, ineffectiveFaults, type TextRun } from '../../../core/language/index.ts';
 import type { Diagnostic } from '../../../core/language/parse/script.ts';
 import type { Verdict } from '../../../core/language/judge/verdict.ts';
-import { cureFor, type Cure } from './cure.ts';
+import { cureFor, type Cure } from './fix.ts';
 import { answerOf } from './first-answer.ts';
 
 /** Everything the page shows for a text. Plain data, since a worker computes it. */

@@ -1,5 +1,5 @@
 import { escaped } from '../../../core/frame/figure/svg.ts';
-import { changeBetween } from './change.ts';
+import { changeBetween } from './diff.ts';
 
 /** A `contenteditable` element that holds plain lines. */
 type Field = HTMLElement;

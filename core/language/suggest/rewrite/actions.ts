@@ -5,10 +5,8 @@ import { isWork } from '../../parse/parse-text.ts';
 import { tokenize } from '../../parse/tokens.ts';
 import { faultInOurWords } from './faults.ts';
 import { settingInOurWords } from './settings.ts';
-import { actionRules } from './action-rules.ts';
-import type { RewriteRule } from './rule.ts';
-import { wholeRules } from './thing-rules.ts';
-import { time, type Rewrite, type ScriptContext } from './scene.ts';
+import { actionRules, type RewriteRule, wholeRules } from './action-rules.ts';
+import { time, type Rewrite, type ScriptContext } from './context.ts';
 
 /** Who does it. What they are called is never read as something that they do: `store pays visa`. */
 const subject =

@@ -2,11 +2,7 @@ import { formatList } from '../../../text/sentence.ts';
 import type { FaultSentence } from '../../parse/faults.ts';
 import { formatTime, tokenize, type Token } from '../../parse/tokens.ts';
 import { eventFor } from './events.ts';
-import { type Rewrite, type ScriptContext } from './scene.ts';
-import { leaderAt } from './leaders.ts';
-import { lossInOurWords } from './losses.ts';
-import { placedIn } from './places.ts';
-import { serversOf, withServers } from './server-names.ts';
+import type { Rewrite, ScriptContext } from './context.ts';
 
 /** What others call a fault, as a word of its own. */
 const phrases: readonly [RegExp, string][] = [
@@ -241,4 +237,113 @@ function divided(told: string, scene: ScriptContext): Rewrite {
     `Clients talk to ${scene.service ?? 'ZooKeeper'} alone, and not to each other: this cuts off ${formatList(cut)}, and ${formatList(cut === one ? other : one)} can reach it`,
   ];
   return { text: sentence.replace(all, `partition ${formatList(cut)}`), tells };
+}
+
+/** `the first reply is lost` */
+export function lossInOurWords(sentence: string, { names }: ScriptContext): Rewrite | undefined {
+  const [, moment = '', what, target = names[0]] =
+    /^(\S+ ?\S*: )?(?:the |a |one )*(?:[\w-]+'s )?(?:first |single )?(reply|answer|response|ack\w*|request|message|call)(?: (?:to|of|from) ([\w-]+))? (?:(?:is|gets|goes|was) (?:lost|dropped|missing)|(?:never|doesn't|does not) (?:arrives?|comes?|gets? (?:through|there|back|home)))(?: back)?$/i.exec(
+      sentence,
+    ) ?? [];
+  if (what === undefined || target === undefined || !names.includes(target)) return undefined;
+  const isAnswer = !/^(request|message|call)$/i.test(what);
+  return {
+    text: `${moment}lose a ${isAnswer ? 'reply to' : 'request of'} ${target}`,
+    tells: [
+      ...(target === names[0] ? [`It is ${target} who asks`] : []),
+      ...(/\bone\b/i.test(sentence) ? ['This is 1 message'] : []),
+    ],
+  };
+}
+
+const ordinals = ['first', 'second', 'third', 'fourth', 'fifth'];
+
+/** `the first one` and `the last backup job` are somebody who has a name. */
+export function placedIn(sentence: string, { names, services }: ScriptContext): Rewrite {
+  const tells: string[] = [];
+  const members = names.filter((name) => !services.includes(name) && name !== 'breaker');
+  const text = sentence.replace(
+    /\b(?:the )?(first|second|third|fourth|fifth|last) (?:(one|of them)\b|([a-z]+(?: [a-z]+)?))/gi,
+    (all: string, place: string, article: string | undefined, noun: string | undefined) => {
+      const nouns = [noun ?? '', (noun ?? '').replace(/ .*/, '')].map((some) => some.toLowerCase());
+      for (const some of article === undefined ? nouns : ['']) {
+        const called = new RegExp(`(?:^|-)${some.replace(' ', '-')}-\\d+$`);
+        const theirs = article === undefined ? members.filter((name) => called.test(name)) : members;
+        const who = place.toLowerCase() === 'last' ? theirs.at(-1) : theirs[ordinals.indexOf(place.toLowerCase())];
+        if (who === undefined) continue;
+        tells.push(`The ${place.toLowerCase()} one is ${who}`);
+        return `${who}${(noun ?? '').slice(some.length)}`;
+      }
+      return all;
+    },
+  );
+  return { text, tells };
+}
+
+/** `zookeeper node 2` is server-2, and `2 zookeeper nodes` are server-1 and server-2. */
+export function withServers(
+  text: string,
+  { names: known, about, servers, serversStruck: struck = 0 }: ScriptContext,
+  told: string[],
+): string {
+  const [others, more = ''] =
+    /\b(?:(\d|one|two) (?:more|other|further)|another) (?:zookeeper |zk )?(?:servers?|nodes?)\b/.exec(text) ?? [];
+  if (others !== undefined && struck > 0) {
+    const count = more === '' ? 1 : tokenize(more)[0]!.value;
+    if (struck + count > servers) return text;
+    const names = Array.from({ length: count }, (_, at) => `server-${struck + at + 1}`);
+    told.push(`Servers have names: ${count} more ${count === 1 ? 'is' : 'are'} ${formatList(names)}`);
+    return text.replace(others, formatList(names));
+  }
+  // Those who stand for leader may be nodes, too.
+  const own = about === 'stand' || known.some((name) => name.startsWith('node')) ? 'servers?' : 'servers?|nodes?';
+  const some = new RegExp(
+    `\\b(\\d|one|two|three|four|five)(?: of the)?(?: \\d)? (?:(?:zookeeper|zk) (?:nodes?|servers?)|${own})\\b`,
+  );
+  const [several, number] = /\b(?:all|whole)\b/.test(text) ? [] : (some.exec(text) ?? []);
+  if (several !== undefined) {
+    const count = tokenize(number!)[0]!.value;
+    const names = Array.from({ length: Math.min(5, count) }, (_, at) => `server-${at + 1}`);
+    told.push(`Servers have names: ${count} of them are ${formatList(names)}`);
+    return text.replace(several, formatList(names));
+  }
+  const node =
+    servers > 1
+      ? /\b(?:zookeeper|zk|server|node|the|ensemble)(?: server| node)?[ #-]*(\d)\b(?! ?m?s\b)/g
+      : /\b(?:zookeeper|zk)(?: server| node)?[ #-]*(\d)\b(?! ?m?s\b)/g;
+  return text
+    .replace(node, 'server-$1')
+    .replace(
+      /\b(?:all |the |every )*(?:\d |three |five )?(?:zookeeper|zk) (?:nodes?|servers?|cluster|ensemble|quorum)\b/g,
+      'zookeeper',
+    );
+}
+
+export function serversOf({ servers }: ScriptContext): string[] {
+  return Array.from({ length: servers }, (_, at) => `server-${at + 1}`);
+}
+
+/** ZooKeeper looks for sessions to end once a tick. */
+const tickMs = 2000;
+
+/**
+ * Who leads when a fault strikes “the leader”: the first in line to whom nothing has happened yet.
+ *
+ * @returns undefined if only the run can tell, as during a takeover or after a fault that a session may survive.
+ */
+export function leaderAt(atMs: number | undefined, scene: ScriptContext): string | undefined {
+  const { inLine: names = scene.names, faults, planned = [], sessionMs = 10_000, stepDownMs = Infinity } = scene;
+  if (atMs === undefined) return faults > 1 ? undefined : names[0];
+  if (atMs >= stepDownMs) return undefined;
+  const deposed: string[] = [];
+  for (const { when, fault: strike } of planned) {
+    if (!('atMs' in when)) return undefined;
+    if (when.atMs >= atMs) continue;
+    const { type, targets, forMs = Infinity } = strike;
+    const isSilent = (type === 'pause' || type === 'partition') && forMs > sessionMs + tickMs;
+    const isOver = type === 'expire' || ((type === 'kill' || isSilent) && when.atMs + sessionMs + tickMs < atMs);
+    if (!isOver || !targets.every((target) => names.includes(target))) return undefined;
+    deposed.push(...targets);
+  }
+  return names.find((name) => !deposed.includes(name));
 }

@@ -1,18 +1,17 @@
 import { matchForm } from '../parse/form.ts';
 import { actionsInOurWords } from './rewrite/actions.ts';
-import { countedIn } from './rewrite/counted.ts';
+import { countedIn } from './rewrite/counts.ts';
 import { faultInOurWords } from './rewrite/faults.ts';
-import { inNumbers } from './rewrite/in-our-words.ts';
-import { nowhere, sceneOf, type ScriptContext } from './rewrite/scene.ts';
-import { askingIn } from './rewrite/waits.ts';
+import { inNumbers } from './rewrite/rewrite-sentence.ts';
+import { nowhere, sceneOf, type ScriptContext } from './rewrite/context.ts';
+import { askingIn } from './rewrite/expectations.ts';
 import { serviceOf } from '../parse/services.ts';
 import { readLine, type Sentence } from '../parse/parse-line.ts';
 import { namesIn } from '../parse/parse-text.ts';
-import { sentencesIn, type Written } from '../parse/sentences.ts';
+import { sentencesIn, type Written, tokenize } from '../parse/tokens.ts';
 import { actionOf } from '../build/setup.ts';
 import { strikeForms } from '../parse/faults.ts';
 import { Slip, type Declaration } from '../parse/script.ts';
-import { tokenize } from '../parse/tokens.ts';
 
 /** What the text is about, as far as can be told before every line is understood. */
 export function sceneIn(sentences: readonly Written[]): ScriptContext {

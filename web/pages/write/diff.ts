@@ -26,3 +26,32 @@ export function changeBetween(before: string, after: string): TextEdit | undefin
   const from = to === before.length ? Math.max(0, before.slice(0, start).search(/[^\n]\n+$/)) : start;
   return { from, to, put: before.slice(from, start) + now.slice(above, now.length - below).join('\n') };
 }
+
+/** The wrong words of a line, and their replacement. */
+export interface Correction {
+  before: string;
+  wrong: string;
+  right: string;
+}
+
+/** @returns the shortest stretch of whole words in which two lines differ. */
+export function correctionOf(line: string, suggestion: string): Correction {
+  const [old, now] = [line.split(/(?<= )/), suggestion.split(/(?<= )/)];
+  const isSame = (a?: string, b?: string) => a !== undefined && a.trim() === b?.trim();
+  let from = 0;
+  while (from < old.length - 1 && isSame(old[from], now[from])) from++;
+  let after = 0;
+  const most = Math.min(old.length, now.length) - from - 1;
+  while (after < most && isSame(old.at(-1 - after), now.at(-1 - after))) after++;
+  return {
+    before: old.slice(0, from).join(''),
+    wrong: old
+      .slice(from, old.length - after)
+      .join('')
+      .trimEnd(),
+    right: now
+      .slice(from, now.length - after)
+      .join('')
+      .trim(),
+  };
+}

@@ -1,14 +1,14 @@
-import { whyAbsent } from './suggest/unsupported.ts';
-import { checkSuggestion } from './suggest/check-suggestion.ts';
-import { inOurWords } from './suggest/rewrite/in-our-words.ts';
-import type { ScriptContext } from './suggest/rewrite/scene.ts';
-import { read, readQuickly } from './suggest/parse-with-suggestions.ts';
-import { normalizedLines } from './parse/sentences.ts';
-import { example, settle } from './build/validate.ts';
-import type { Setup } from './build/setup.ts';
-import { stageOf } from './build/setups.ts';
-import type { Diagnostic, Script } from './parse/script.ts';
-import { needs } from './build/unanswerable.ts';
+import { whyAbsent } from './unsupported.ts';
+import { checkSuggestion } from './check-suggestion.ts';
+import { inOurWords } from './rewrite/rewrite-sentence.ts';
+import type { ScriptContext } from './rewrite/context.ts';
+import { read, readQuickly } from './parse-with-suggestions.ts';
+import { normalizedLines } from '../parse/tokens.ts';
+import { example, settle } from '../build/validate.ts';
+import type { Setup } from '../build/setup.ts';
+import { stageOf } from '../build/setups.ts';
+import type { Diagnostic, Script } from '../parse/script.ts';
+import { needs } from '../build/unanswerable.ts';
 
 /** A text with its sentences taken together: who takes part, or what is wrong. */
 export interface Understood {

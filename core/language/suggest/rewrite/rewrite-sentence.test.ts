@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { inOurWords } from './in-our-words.ts';
-import { nowhere, type ScriptContext } from './scene.ts';
+import { inOurWords } from './rewrite-sentence.ts';
+import { nowhere, type ScriptContext } from './context.ts';
 
 const lock: ScriptContext = { ...nowhere, names: ['ana', 'bo'], paths: ['/jobs'], about: 'take', faultMs: 2000 };
 const election: ScriptContext = { ...lock, paths: [], about: 'stand', struck: 'ana', faults: 1 };

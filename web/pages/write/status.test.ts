@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { answerText, type TextAnswer } from './answer.ts';
-import { sayingOf } from './saying.ts';
+import { sayingOf } from './status.ts';
 
 function sayingFor(text: string) {
   const { answer, more } = answerText(text);

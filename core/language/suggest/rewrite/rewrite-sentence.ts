@@ -1,11 +1,10 @@
 import { capitalize } from '../../../text/sentence.ts';
-import { claimInOurWords } from './claims.ts';
-import { rewriteUncounted } from './counted.ts';
+import { claimInOurWords } from './expectations.ts';
+import { rewriteUncounted } from './counts.ts';
 import { actionsInOurWords } from './actions.ts';
 import { faultInOurWords } from './faults.ts';
-import type { Rewrite, ScriptContext } from './scene.ts';
-import { placeApart, serviceInOurWords } from './services.ts';
-import { settingInOurWords } from './settings.ts';
+import type { Rewrite, ScriptContext } from './context.ts';
+import { placeApart, serviceInOurWords, settingInOurWords } from './settings.ts';
 
 /**
  * Says in the words of the language what others say in theirs. Every rule keeps the meaning; nothing is guessed.

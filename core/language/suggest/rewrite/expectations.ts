@@ -1,11 +1,10 @@
-import { time, type Rewrite, type ScriptContext } from './scene.ts';
-import { rewriteCount } from './claimed-counts.ts';
-import { eventFor } from './events.ts';
-import { questionInOurWords } from './questions.ts';
-import { subjectIn } from './subjects.ts';
-import { waitInOurWords } from './waits.ts';
+import { time, type Rewrite, type ScriptContext } from './context.ts';
+import { rewriteCount } from './counts.ts';
+import { eventFor, subjectIn } from './events.ts';
 import { inPlural, isPlural } from '../../parse/form.ts';
 import { formatTime, tokenize } from '../../parse/tokens.ts';
+import { actionOf, partsOf, startsOf } from '../../build/setup.ts';
+import type { Declaration } from '../../parse/script.ts';
 
 const leads =
   /^(?:and |then |so )*(?:i |we |you )?(?:expect(?:s|ed|ing)?|assert|assume|ensure|verify|claim|check|test|prove|make sure)\b:?(?: that| to see| there(?:'s| is| are| will be| should be))?\s+/i;
@@ -247,4 +246,74 @@ function withinOf(who: string, does: string, limit: string, scene: ScriptContext
     `Times count from the beginning of the run: ${limit} after what happens at ${formatTime(faultMs)} is ${formatTime(endMs)}`,
   ];
   return { text: `${sentenceOf(next ?? who, does)} before ${formatTime(endMs)}`, tells };
+}
+
+/** What an expectation can ask of a run: whether something happens, when, and how often. */
+const questions: readonly [words: RegExp, claim: string | ((scene: ScriptContext) => string | undefined)][] = [
+  [/^when (?:is|are|will) there (?:be )?(.+)$/i, '$1'],
+  [/^when (?:does|do|did|will|is|are|can|would) (.+)$/i, '$1'],
+  [/^who (.+)$/i, 'somebody $1'],
+  [/^how long (?:does|do|will) (.+) (?:stay|remain) (.+)$/i, '$1 is $2'],
+  [/^how long (?:is|are|was) (.+)$/i, '$1'],
+  [
+    /^how (?:long|soon|fast|quickly) (?:does|do|must|will|would|has) (.+?) (?:(?:have )?to )?waits?(?: for .+)?$/i,
+    '$1 gets the lock',
+  ],
+  [/^how (?:long|soon|fast|quickly)(?: does it take)? (?:until|till|before|does|do|can|will) (.+)$/i, '$1'],
+  [/^how (?:many|much|often)\b.*\b(?:charged|charges|billed|payments?|pays?|paid)\b.*$/i, 'a charge'],
+  [/^how (?:many|often)\b.*\b(?:fail|fails|failed|errors?|lost)\b.*$/i, 'a failed call'],
+  [/^how (?:many|often)\b.*\b(?:calls?|requests?|called)\b.*$/i, 'a call'],
+  [/^how (?:many|often)\b.*\b(?:writes?|written)\b.*$/i, 'a write'],
+  [
+    /^what (?:do|does|will|would|can) (?:our |the |my )?(?:customers?|users?|clients?|callers?|people|visitors?) (?:see|notice|get|experience|feel)\b.*$/i,
+    ({ about, names }) => (about === 'call' ? 'no failed call' : about === 'pay' ? `${names[0]} succeeds` : undefined),
+  ],
+  [/^(?:does|do|did|will|is|are|can|could|would) (.+)$/i, '$1'],
+];
+
+/** @returns the claim whose verdict answers a question, and whether it is in our words. */
+export function questionInOurWords(
+  sentence: string,
+  scene: ScriptContext,
+): { claim: string; isOurs: boolean } | undefined {
+  if (!sentence.endsWith('?')) return undefined;
+  const asked = sentence.replace(/[\s?!]+$/, '').replace(/^(?:(?:so|and|but|ok|okay|now|then|hm+),? )+/i, '');
+  const [words, answer] = questions.find(([one]) => one.test(asked)) ?? [];
+  const claim = typeof answer === 'function' ? answer(scene) : answer;
+  return claim === undefined ? undefined : { claim: asked.replace(words!, claim), isOurs: !claim.includes('$1') };
+}
+
+/** Time enough to connect and take a free lock, at the usual network delay. */
+const takingMs = 300;
+
+/** When each asks for which lock. Known only if all of them take one lock and then work once. */
+export function askingIn(declarations: readonly Omit<Declaration, 'line'>[]): NonNullable<ScriptContext['asking']> {
+  const parts = partsOf(declarations.map((cast) => ({ line: 0, ...cast }))).filter(({ name }) => !name.startsWith('/'));
+  const isPlain = parts.every(({ actions }) =>
+    /^take work(?: write)?$/.test(actions.map(({ does }) => does).join(' ')),
+  );
+  if (!isPlain) return {};
+  const starts = startsOf(parts, Math.min(...parts.map(({ actions }) => actionOf(actions, 'work')!.ms)));
+  return Object.fromEntries(
+    parts.map(({ name, actions }) => [name, { atMs: starts[name]!, path: actionOf(actions, 'take')!.path }]),
+  );
+}
+
+/** `bo does not wait`, `bo waits forever` */
+export function waitInOurWords(
+  claim: string,
+  { about, names, paths, asking = {} }: ScriptContext,
+): Rewrite | undefined {
+  const [, who = '', how = ''] = /^(?:the )?([\w-]+) (.+?)(?: for (?:the lock|it))?$/.exec(claim.toLowerCase()) ?? [];
+  if (about !== 'take' || !names.includes(who)) return undefined;
+  if (paths.length === 1 && /^(?:waits|blocks|hangs|is (?:stuck|blocked)) for ?ever$/.test(how))
+    return { text: `${who} never holds the lock`, tells: [] };
+  const asks = asking[who];
+  if (!asks || !/^(?:does not|doesn't|never|won't|not) (?:(?:have|has|needs?) (?:to )?)?(?:wait|block)s?$/.test(how))
+    return undefined;
+  const limit = formatTime(asks.atMs + takingMs);
+  return {
+    text: `${who} holds ${paths.length > 1 ? asks.path : 'the lock'} before ${limit}`,
+    tells: [`Without waiting, ${who} starts at ${formatTime(asks.atMs)} and has the lock before ${limit}`],
+  };
 }

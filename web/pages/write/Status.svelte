@@ -1,7 +1,7 @@
 <!-- The verdict, with one button. It stays in view while the reader writes. -->
 <script lang="ts">
   import { textFragment } from '../../address/written.ts';
-  import type { StatusLine } from './saying.ts';
+  import type { StatusLine } from './status.ts';
 
   interface Props {
     saying: StatusLine | undefined;
