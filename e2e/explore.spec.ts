@@ -73,7 +73,7 @@ test(
 test('an impossible number does not stay in its field', async ({ page }) => {
   await openRun(page, asWritten, 0);
   await turn(page, 'Session timeout', '400');
-  await expect(page.getByRole('alert')).toHaveText('It can be from 4 s to 40 s.');
+  await expect(page.getByRole('alert')).toHaveText('Enter a value from 4 s to 40 s.');
   await expect(page.getByRole('spinbutton', { name: 'Session timeout' })).toHaveValue('10');
 });
 
@@ -106,7 +106,7 @@ test('the claims are decided again under fifty seeds', async ({ page }) => {
   await openRun(page, 'two-holders/corrected', 0);
   await detail(page, 'Claims').click();
   await page.getByRole('button', { name: 'Try 50 runs' }).click();
-  await expect(page.getByText('So it was in 50 of 50 runs').first()).toBeVisible();
+  await expect(page.getByText('True in 50 of 50 runs').first()).toBeVisible();
 });
 
 test('details open in the place of the three columns, and the one that was chosen is remembered', async ({ page }) => {
@@ -162,7 +162,7 @@ test(
     };
     await expect.poll(offCentre).toBeLessThan(0.02);
     const { lengthMs } = await onView(page);
-    await page.getByRole('button', { name: 'Show a longer stretch' }).press('Enter');
+    await page.getByRole('button', { name: 'Zoom out' }).press('Enter');
     expect((await onView(page)).lengthMs / lengthMs).toBeCloseTo(4, 0);
   },
 );
@@ -219,7 +219,7 @@ test('why: the late write names the session that expired, and who took the lock'
   await openRun(page, asWritten, 22_013);
   const events = page.getByRole('region', { name: 'What happened' });
   await events.getByRole('button', { name: /^Why: .*(late write|writes over)/ }).press('Enter');
-  const chain = page.getByRole('list', { name: 'What brought it about' });
+  const chain = page.getByRole('list', { name: 'Causes' });
   await expect(chain).toContainText('expires the session of Ana');
   await expect(chain).toContainText(/Bo’s lock .* now holds the lock/);
   await chain.getByRole('button', { name: /expires the session of Ana/ }).click();

@@ -4,7 +4,7 @@ import { queueOf, type Queue } from '../facts/holdings.ts';
 import { sessionsOf, type Sessions } from '../facts/sessions.ts';
 import { znodesOf, type Znodes } from './views/znode-tree.ts';
 
-/** What lanes look up in a trace. It's apart from `TraceIndex`, so that a page that only draws figures loads no more. */
+/** What lanes look up in a trace. Separate from `TraceIndex`, so that pages that only draw figures load less code. */
 export interface RunIndex {
   header: TraceHeader;
   cast: Cast;
@@ -29,7 +29,7 @@ export function partsOfRun(trace: Trace): Parts<RunIndex> {
   };
 }
 
-/** Makes each part when it is first read, and keeps it: a figure needs few of them, and a run may be long. */
+/** Computes each property on first access and caches it: a figure needs few of them, and a trace may be long. */
 export function whenAsked<T extends object>(parts: Parts<T>): T {
   const all = {} as T;
   for (const name of Object.keys(parts) as (keyof T)[])

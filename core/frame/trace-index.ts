@@ -6,7 +6,7 @@ import { activityOf, type Activity } from './stage/activity.ts';
 import { flightsOf, type Flights } from './stage/messages.ts';
 import { livesOf, type Lives } from './views/statechart-life.ts';
 
-/** A trace, read once: what a frame at any instant is looked up in. */
+/** A trace, indexed so that views can look up any instant. */
 export interface TraceIndex extends RunIndex {
   activity: Activity;
   line: CallerOrder;
@@ -14,7 +14,7 @@ export interface TraceIndex extends RunIndex {
   lives: Lives;
 }
 
-/** @param words of everybody on stage, by address. */
+/** @param words for every actor, by address. */
 export function indexTrace(trace: Trace, words: Words): TraceIndex {
   return whenAsked<TraceIndex>({
     ...partsOfRun(trace),

@@ -1,21 +1,6 @@
 import type { Component } from 'svelte';
 import type { ToldIndex } from '../../core/frame/narration/moments.ts';
-
-/** What a view of a run is given; it takes what it draws from. */
-export interface ViewProps {
-  index: ToldIndex;
-  /** Which machine runs at each address. */
-  machines: Readonly<Record<string, string>>;
-  /** Those who have a lane. */
-  names: readonly string[];
-  nowMs: number;
-  endMs: number;
-  selected: string | null;
-  /** Records of the chain that the reader asked for. */
-  lit: ReadonlySet<number>;
-  onselect: (name: string | null) => void;
-  onseek: (atMs: number) => void;
-}
+import type { ViewProps } from './view-props.ts';
 
 export interface View {
   id: string;
@@ -24,7 +9,7 @@ export interface View {
   load: () => Promise<{ default: Component<ViewProps> }>;
 }
 
-/** In the order in which Details lists them. To take one out, delete its folder and its line. */
+/** In the order in which Details lists them. To remove a view, delete its folder and its entry. */
 export const views: readonly View[] = [
   {
     id: 'messages',

@@ -1,24 +1,23 @@
 import { capitalize } from '../../text/sentence.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Flight } from '../stage/messages.ts';
-import type { Moment } from '../narration/moments.ts';
+import type { Moment, ToldIndex } from '../narration/moments.ts';
 import { whoIs } from '../../text/names.ts';
-import type { ToldIndex } from '../narration/moments.ts';
 
 export interface Divergence {
   atMs: number;
-  /** What differs there, in a sentence. */
+  /** Describes the difference in a sentence. */
   sentence: string;
 }
 
 type Read = Pick<ToldIndex, 'moments' | 'flights'>;
 
 /**
- * The first instant at which two runs differ in what can be seen of them: a moment, or the way of a message.
+ * Finds the first visible difference between two runs: in a moment, or in the delivery of a message.
  *
- * @param here the run on the page; the sentence calls them so.
- * @param there the run beside it.
- * @returns undefined for two runs that are the same.
+ * @param here the run on the page.
+ * @param there the run that it is compared with.
+ * @returns undefined if the runs look the same.
  */
 export function divergenceOf(here: Read, there: Read): Divergence | undefined {
   const [moments, flights] = [partedMoments(here.moments, there.moments), partedFlights(here, there)];
@@ -29,34 +28,30 @@ export function divergenceOf(here: Read, there: Read): Divergence | undefined {
 function partedMoments(here: readonly Moment[], there: readonly Moment[]): Divergence | undefined {
   const parted = firstPair(here, there, sameMoment);
   if (!parted) return undefined;
-  const [one, other] = parted;
-  const [oneMs, otherMs] = [one?.atMs ?? Infinity, other?.atMs ?? Infinity];
-  const atMs = Math.min(oneMs, otherMs);
-  if (oneMs === otherMs) return { atMs, sentence: `Here: “${one?.caption}” There: “${other?.caption}”` };
-  const [where, told, else_] = oneMs < otherMs ? ['Here', one, 'there'] : ['There', other, 'here'];
-  return { atMs, sentence: `${where}: “${told?.caption}” Not ${else_}.` };
+  const [ours, theirs] = parted;
+  const [hereMs, thereMs] = [ours?.atMs ?? Infinity, theirs?.atMs ?? Infinity];
+  const atMs = Math.min(hereMs, thereMs);
+  if (hereMs === thereMs) return { atMs, sentence: `Here: “${ours?.caption}” There: “${theirs?.caption}”` };
+  const sentence = hereMs < thereMs ? `Here: “${ours?.caption}” Not there.` : `There: “${theirs?.caption}” Not here.`;
+  return { atMs, sentence };
 }
 
 function sameMoment(a: Moment, b: Moment): boolean {
   return a.atMs === b.atMs && a.caption === b.caption;
 }
 
-/** What keeps sessions alive is not on view, and may differ unseen. */
+/** Ignores background messages such as heartbeats, which aren't drawn. */
 function partedFlights(here: Read, there: Read): Divergence | undefined {
   const seen = ({ flights }: Read) => flights.all.filter(({ background }) => !background);
   const parted = firstPair(seen(here), seen(there), alike);
   if (!parted) return undefined;
-  const [one, other] = parted;
-  if (one && other && sameSend(one, other)) {
-    return {
-      atMs: one.sentMs,
-      sentence: `${capital(messageOf(one))} ${messageFaultsOf(one, other)}.`,
-    };
-  }
-  const first = !other || (one && one.sentMs <= other.sentMs) ? one : other;
+  const [ours, theirs] = parted;
+  if (ours && theirs && sameSend(ours, theirs))
+    return { atMs: ours.sentMs, sentence: `${capitalize(messageOf(ours))} ${messageFaultsOf(ours, theirs)}.` };
+  const first = !theirs || (ours && ours.sentMs <= theirs.sentMs) ? ours : theirs;
   if (!first) return undefined;
-  const where = first === one ? 'this run' : 'the other run';
-  return { atMs: first.sentMs, sentence: `${capital(messageOf(first))} is sent only in ${where}.` };
+  const where = first === ours ? 'this run' : 'the other run';
+  return { atMs: first.sentMs, sentence: `${capitalize(messageOf(first))} is sent only in ${where}.` };
 }
 
 function firstPair<T>(here: readonly T[], there: readonly T[], same: (a: T, b: T) => boolean) {
@@ -89,8 +84,4 @@ function messageFaultsOf(here: Flight, there: Flight): string {
 function fateOf({ lost, sentMs, endMs }: Flight): string {
   if (lost) return 'is lost';
   return endMs === null ? 'does not arrive' : `takes ${formatDuration(endMs - sentMs)}`;
-}
-
-function capital(text: string): string {
-  return capitalize(text);
 }

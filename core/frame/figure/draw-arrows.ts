@@ -4,7 +4,7 @@ import { smallest, thinPart, type LanePosition } from './plan.ts';
 import type { Box } from './shape.ts';
 import { area, cross, line, lanePosition, write, x, type Point, type Sheet, type TextAnchor } from './sheet.ts';
 
-/** An arrow as far as it has come. */
+/** The part of an arrow that is drawn by now. */
 interface Line {
   arrow: Arrow;
   from: Point;
@@ -116,7 +116,7 @@ function nameArrow(sheet: Sheet, line: Line): void {
   if (arrow.refused && writeOnTarget(sheet, arrow, to[0])) return;
   if (write(sheet, [arrow.short], beside(1), wording)) return;
   if (write(sheet, [arrow.label, arrow.short], beside(-1), wording) || !matters(arrow)) return;
-  // Better across its neighbours than not at all.
+  // Overlapping its neighbours is better than leaving the label out.
   const tip: TextAnchor[] = [
     [to[0] + 13, to[1] + 3],
     [to[0], to[1] + 15, 'middle'],

@@ -29,7 +29,7 @@ export function nameBands(sheet: Sheet, { bands, endMs }: Figure): void {
     if (!box) continue;
     const isHarm = band.harmsFromMs !== undefined && band.harmsFromMs <= sheet.nowMs;
     const length = formatRoughDuration(Math.min(band.toMs, sheet.nowMs) - band.fromMs);
-    // The length of one that lasts would only be that of the picture.
+    // A band that is still open gets no duration, which would only measure the figure.
     const lasts = band.toMs === endMs;
     const endings = !lasts ? [` for ${length}`] : isHarm && sheet.nowMs >= endMs ? [' from here on', ''] : [''];
     const texts = endings.flatMap((ending) => [band.label, band.short].map((text) => text && text + ending));
@@ -41,7 +41,7 @@ export function nameBands(sheet: Sheet, { bands, endMs }: Figure): void {
       [box.x - 8, y, 'end'],
       [box.x + box.width + 8, y],
     ];
-    // On the band before it, the label would seem to be that band's.
+    // Drawn over the previous band, the label would seem to belong to that one.
     if (bands.some(({ toMs }) => toMs === band.fromMs)) beside.shift();
     const { left, right } = sheet.plan.axis;
     const around = { ...box, x: left, width: right - left };

@@ -74,7 +74,7 @@ export function nameStairs(sheet: Sheet, { lane, y }: LanePosition): void {
     if (count === 0 || atMs > sheet.nowMs || !(isGoing || isOver)) return;
     const above = y - 8 - count * unit;
     const spots: TextAnchor[] = [[x(sheet, atMs) - 5, above, 'end']];
-    // Nothing else happens over stairs that only count up.
+    // The space above stairs without a threshold is free.
     if (!limit) spots.push([x(sheet, atMs) + 2, above]);
     write(sheet, [counted(count, counts), formatCount(count)], spots, wording);
   });

@@ -9,10 +9,10 @@ export function drawHead(sheet: Sheet, place: LanePosition): void {
   const { lane, y, height } = place;
   const { isWide, nameSize, stairs, axis } = sheet.plan;
   const isCounted = lane.counts !== undefined && lane.stairs.length === 0;
-  // A low bar has no room for its words.
+  // A low bar has no room for its label.
   const isLow =
     !isWide && height < 20 && lane.spans.some(({ look, label }) => look === 'ground' && label !== undefined);
-  // Above a question, how things stand would read as its answer.
+  // Next to a question, the current status would read as its answer.
   const isAsking = (sheet.room.ahead ?? []).length > 0;
   const now = sheet.room.showsNow || isCounted || (isLow && !isAsking) ? nowIn(lane, sheet.nowMs) : undefined;
   // Stairs without a bar have their name beside them.
@@ -29,7 +29,7 @@ export function drawHead(sheet: Sheet, place: LanePosition): void {
     isName: true,
   });
   if (!now || !name) return;
-  // How a lane ends is said over its end: after the name, it would seem to be how it begins.
+  // The final status goes above the lane's end. Next to the name, it would read as the initial one.
   const after: TextAnchor =
     sheet.room.showsNow || isCounted ? [name.x + name.width + 8, base] : [axis.right, base, 'end'];
   const spots: TextAnchor[] = [isWide ? [0, base + 21] : after];

@@ -21,7 +21,7 @@ export function drawNew(sheet: Sheet): void {
   rect(sheet, 'new', { x: left, y: top, width: x(sheet, sheet.nowMs) - left, height: bottom - top });
 }
 
-/** Drawn where it covers nothing: at the first height that has room, if need be a little to the right. @returns whether it was. */
+/** Draws at the first height with free space, shifted right if necessary. @returns whether it fitted. */
 function drawPill(sheet: Sheet, text: string, at: number, ...heights: number[]): boolean {
   const width = textWidth(text, 14, true) + 24;
   const left = Math.min(Math.max(0, at - width / 2), sheet.room.width - width);
@@ -43,7 +43,7 @@ export function drawAhead(sheet: Sheet): void {
     const places = sheet.plan.places.filter(({ lane }) => lanes.includes(lane.id));
     const [place, last] = [places[0], places.at(-1)];
     if (!place || !last) continue;
-    // A lane that is only a count has its room above it.
+    // A lane that is only a count is drawn above its position.
     const y = place.y - (place.height === 0 ? sheet.plan.stairs : 0);
     const height = last.y + last.height - y;
     // Cells have no time of their own, so a question about one covers them all.
@@ -55,7 +55,7 @@ export function drawAhead(sheet: Sheet): void {
     const size = label.length < 3 ? Math.max(14, Math.min(22, Math.floor((height - 2) / 1.42))) : 14;
     const spots = [[(left + right) / 2, y + height / 2 + size * 0.36, 'middle']] as const;
     const wording = { size, look: 'strong ink', isOnBar: true, isName: true, isBacked: true };
-    // What is announced stands above a lane that is too low for it.
+    // If the lane is too low for an announcement, the text goes above it.
     const above = label.endsWith('?') ? [] : ([[(left + right) / 2, y - 6, 'middle']] as const);
     const isWritten =
       write(sheet, [label], spots, { ...wording, within: box }) ||

@@ -119,7 +119,7 @@ function drawNotes(sheet: Sheet, { lane, y }: LanePosition, size: number): void 
       isName: true,
     });
     if (!box) return;
-    // What comes next is another sentence.
+    // Leave a gap, so that the next label doesn't read as part of this one.
     sheet.taken.push({ ...box, width: box.width + size / 2 });
     line(sheet, 'line ink', [at, y - size], [at, y]);
   }

@@ -60,7 +60,7 @@ export interface Span {
    */
   look: 'bar' | 'thin' | 'hatched' | 'ground' | 'ghost' | 'gap' | 'silent' | 'none';
   tone: Tone;
-  /** The belief is false by now. */
+  /** The belief has become false. */
   wrong?: boolean;
   /** The text on it, or above a bar, if there is room: `Bo’s numbers`. */
   label?: string;
@@ -80,7 +80,9 @@ export interface Span {
 
 export interface Mark {
   atMs: number;
-  /** A dot has happened and cannot be taken back; a cross is dead; a stop failed or gave up, and lives on; a tick is one of many calls. */
+  /**
+   * `dot`: an irreversible event. `cross`: died. `stop`: failed or gave up, but is alive. `tick`: one of many calls.
+   */
   look: 'dot' | 'cross' | 'stop' | 'tick';
   tone: Tone;
   row?: number;
@@ -93,7 +95,7 @@ export interface Wedge {
   /** The countdown stopped early because a message arrived. */
   stoppedMs?: number;
   label: string;
-  /** Where there is little room. */
+  /** A fallback for when the label is too long. */
   short?: string;
 }
 

@@ -12,7 +12,7 @@ export interface Room {
   newFromMs?: number | undefined;
   /** Another figure, above or below this one, whose axis must line up with this one's. */
   beside?: Figure;
-  /** Without words, as on a card. */
+  /** Leaves out all text, as on a card. */
   isCard?: boolean;
   /** Shows a line at `nowMs` with the time on it, and each lane's current status beside its name. */
   showsNow?: boolean;
@@ -22,7 +22,7 @@ export interface Room {
 }
 
 export interface Ahead {
-  /** The box reaches across these, and all between them. */
+  /** The box covers these lanes and all lanes between them. */
   lanes: readonly string[];
   /** Starts now by default, and runs to the end of the axis. Its lanes' content is hidden from then on. */
   fromMs?: number;
@@ -37,7 +37,7 @@ export interface Grip {
   atMs: number;
   /** On a pill above it: `16 s`. */
   label?: string;
-  /** Instead of that, where there is room: `Session timeout: 16 s`. */
+  /** Replaces `label` if there is room: `Session timeout: 16 s`. */
   named?: string;
 }
 
@@ -51,7 +51,7 @@ export interface LanePosition {
 export interface FigureGeometry {
   places: readonly LanePosition[];
   axis: Axis;
-  /** Of the area in which lanes stand. */
+  /** The vertical extent of the lanes. */
   top: number;
   bottom: number;
   /** Names go to the left of their lanes, not above them. */

@@ -8,9 +8,9 @@ export interface Sheet {
   room: Room;
   nowMs: number;
   shapes: Shape[];
-  /** Bars: a text may stand on its own. */
+  /** Bars: only a bar's own label may overlap it. */
   bars: Box[];
-  /** Arrows, edges and the playhead: only a text that must be there may cover these. */
+  /** Arrows, edges and the playhead: only essential text may overlap these. */
   lines: Box[];
   /** Marks and other texts: nothing may overlap these. */
   taken: Box[];

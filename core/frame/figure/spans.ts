@@ -15,7 +15,7 @@ export function ground(tone: Tone, says: string, short?: string): Look {
   return { look: 'ground', tone, label: says, short, says };
 }
 
-/** Nothing to see, and nothing to say. */
+/** Draws nothing and has no status. */
 export const blank: Look = { look: 'none', tone: 'done', says: '' };
 
 /** Each look lasts until the next, and the last one forever. At one instant the last change wins; no-ops are dropped. */

@@ -23,7 +23,7 @@ export interface Element {
 }
 type Properties = Readonly<Record<string, string | number>>;
 
-/** @returns a figure as an SVG that needs nothing else: for a card, a link preview, a README or somebody’s page. */
+/** @returns a figure as a standalone SVG: for a card, a link preview, a README or another site. */
 export function svgOf(figure: Figure, { title, description, theme, ...room }: SvgOptions): string {
   const { width, height, nowMs } = room;
   const style = theme
@@ -41,7 +41,7 @@ export function toldIn({ told, endMs }: Figure, nowMs = endMs): string {
   return told.flatMap(({ atMs, text }) => (atMs <= nowMs ? [text] : [])).join(' ');
 }
 
-/** @returns what is inside such an SVG, for one in a page that has `looks` and the site’s tokens already. */
+/** @returns the SVG's content, for a page that already has `looks` and the site’s tokens. */
 export function svgContent(figure: Figure, room: Room): string {
   return elementsOf(figure, room, (_is, look) => ({ 'data-look': look }))
     .map(markupOf)

@@ -4,26 +4,26 @@ import type { Words } from '../reading/words.ts';
 import { indexTrace, type TraceIndex } from '../trace-index.ts';
 import { lastOf, whyOf, type CauseIndex } from './why.ts';
 
-/** An instant at which something happened that is worth stopping at. */
+/** An event worth stopping at during playback. */
 export interface Moment {
   atMs: number;
-  /** The record to ask for its causes. */
+  /** The record whose causes explain it. */
   seq: number;
   caption: string;
   who: string;
   decisive: boolean;
 }
 
-/** A run that can be moved through from moment to moment. */
+/** A trace index with the run's moments and causes. */
 export interface ToldIndex extends TraceIndex {
   why: CauseIndex;
   moments: readonly Moment[];
   momentsMs: readonly number[];
-  /** Where its figure ends: sessions that are closed after that are nothing to wait for. */
+  /** The end of the figure. Playback doesn't wait for sessions that close later. */
   endMs: number;
 }
 
-/** @returns the run with its causes, and the moments that its figure reports. A figure alone needs neither. */
+/** Adds causes, and the moments that the figure reports. Drawing a figure needs neither. */
 export function toldIndexOf(trace: Trace, words: Words, { told, endMs }: Figure): ToldIndex {
   const index = indexTrace(trace, words);
   const why = whyOf(trace, words, index.sessions, index.lives);
@@ -32,7 +32,7 @@ export function toldIndexOf(trace: Trace, words: Words, { told, endMs }: Figure)
 }
 
 function momentOf(why: CauseIndex, roundedMs: number, caption: string, decisive: boolean): Moment {
-  // A figure counts in whole milliseconds, a run in parts of them.
+  // Figures round to whole milliseconds, and traces don't.
   const seq = lastOf(why, null, roundedMs + 0.5) ?? 0;
   const atMs = Math.max(roundedMs, why.atMs[seq] ?? 0);
   return { atMs, seq, caption, who: why.words[why.who[seq] ?? 0] ?? '', decisive };

@@ -4,8 +4,9 @@ import { machineOf, participantOf } from '../../trace/participant-of.ts';
 import { faultWords } from './world-events.ts';
 import { spaced, wordsFor, type Words } from '../reading/words.ts';
 import { eventWord, leavesOf } from '../views/statechart.ts';
+import { shortName } from '../views/znode-tree.ts';
 
-/** A record in a sentence, with `{who}` and `{other}` where names belong. */
+/** A sentence about a record, with the placeholders `{who}` and `{other}` for names. */
 export interface RecordCaption {
   says: string;
   /** The other actor it mentions; empty if there is none. */
@@ -27,7 +28,10 @@ export function tellingOf(record: TraceRecord, words: Words, owners: ReadonlyMap
         other: '',
       };
     case 'znode':
-      return { says: `{who} ${znodeWords[record.change]} ${shortPath(record.path)}.`, other: '' };
+      return {
+        says: `{who} ${znodeWords[record.change]} ${shortName(record.path.slice(record.path.lastIndexOf('/') + 1))}.`,
+        other: '',
+      };
     case 'session':
       return { says: `{who} ${sessionWords[record.change]} {other}.`, other: owner(record.session) };
     case 'watch':
@@ -48,15 +52,15 @@ const znodeWords = { created: 'creates', changed: 'changes', deleted: 'deletes' 
 const sessionWords: Record<RecordOf<'session'>['change'], string> = {
   opened: 'opens a session for',
   touched: 'hears from the session of',
-  resumed: 'takes up the session of',
-  renewed: 'gives all its time back to the session of',
+  resumed: 'resumes the session of',
+  renewed: 'resets the session timeout of',
   closed: 'closes the session of',
   expired: 'expires the session of',
   refused: 'refuses a session to',
 };
 
 function stepSays({ actor, event, from, to }: RecordOf<'step'>, words: Words): string {
-  // A participant's own code needs no name of its own.
+  // The `caller` machine is the participant's own code, so it goes by the participant's name.
   const subject = actor.includes('/') && machineOf(actor) !== 'caller' ? `{who}’s ${machineOf(actor)}` : '{who}';
   const heard = eventWord(event.type);
   if (from === null || heard === '') return `${subject} begins.`;
@@ -79,13 +83,7 @@ function sendSays({ message }: RecordOf<'send'>): string {
   return `{who} sends {other}: ${operation}.`;
 }
 
-/** The last segment of a path, without the prefix that only identifies a recipe znode's owner. */
-function shortPath(path: string): string {
-  const name = path.slice(path.lastIndexOf('/') + 1);
-  return name.length <= 24 ? name : `…${/[a-z_]*-?\d{10}$/i.exec(name)?.[0] ?? name.slice(-20)}`;
-}
-
-/** @returns whether a record is worth a line in a chain: a machine changes, a message leaves, something happens to the world. */
+/** Whether a record gets a line in a causal chain: state changes, sent messages and external events do. */
 export function isNarrated(record: TraceRecord): boolean {
   switch (record.kind) {
     case 'step':

@@ -5,22 +5,22 @@ import { whoIs } from '../../text/names.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
 import { type Words, wordsFor } from '../reading/words.ts';
 import type { Sessions } from '../../facts/sessions.ts';
-import type { Lives } from '../views/statechart-life.ts';
-import { countUntil } from '../reading/timeline.ts';
+import { firedTimer, type Lives } from '../views/statechart-life.ts';
+import { countUntil, createStringTable } from '../reading/timeline.ts';
 import { isNarrated, tellingOf } from './why-telling.ts';
 
-/** The cause of each record. Kept small, because there is one for every record. */
+/** The cause of each record, in typed arrays indexed by `seq` to keep it small. */
 export interface CauseIndex {
-  /** The record that brought this one about, or −1. */
+  /** The record that caused this one, or −1. */
   causes: Int32Array;
-  /** 1 where nothing did but that time went by since the cause: a timer came due, a session was over. */
+  /** 1 if only time passed since the cause: a timer fired, or a session expired. */
   waited: Uint8Array;
   atMs: Float64Array;
-  /** Whose, what it says, and who else is affected: places in `words`. */
+  /** The participant, the caption and the other participant, as indexes into `words`. */
   who: Int32Array;
   says: Int32Array;
   other: Int32Array;
-  /** 1 where it is worth a line in a chain; a message's passing through is not. */
+  /** 1 if the record gets a line in a chain: see `isNarrated`. */
   told: Uint8Array;
   words: readonly string[];
   /** Events that may have affected an actor that was only waiting, and which actors they affected. */
@@ -34,12 +34,7 @@ interface News {
 
 export function whyOf({ records }: Trace, words: Words, { owners }: Sessions, lives: Lives): CauseIndex {
   const count = records.length;
-  const places = new Map<string, number>();
-  const place = (word: string): number => {
-    const found = places.get(word) ?? places.size;
-    places.set(word, found);
-    return found;
-  };
+  const { intern, strings } = createStringTable();
   const why = {
     causes: new Int32Array(count),
     waited: new Uint8Array(count),
@@ -57,15 +52,15 @@ export function whyOf({ records }: Trace, words: Words, { owners }: Sessions, li
     why.causes[seq] = cause?.seq ?? -1;
     why.waited[seq] = cause?.waited ? 1 : 0;
     why.atMs[seq] = record.atMs;
-    why.who[seq] = place(participantOf(record.actor));
-    why.says[seq] = place(says);
-    why.other[seq] = place(other);
+    why.who[seq] = intern(participantOf(record.actor));
+    why.says[seq] = intern(says);
+    why.other[seq] = intern(other);
     why.told[seq] = isNarrated(record) ? 1 : 0;
   });
-  return { ...why, words: [...places.keys()] };
+  return { ...why, words: strings };
 }
 
-/** Faults, the end of a session, and that another takes the lock that one believes to hold. */
+/** Faults, session expiries, and a lock being taken while another client believes that it holds it. */
 function newsOf(records: Trace['records'], words: Words, owners: Sessions['owners']): News[] {
   const holders = new Set<string>();
   return records.flatMap((record): News[] => {
@@ -89,25 +84,25 @@ function affectedBy({ fault }: RecordOf<'fault'>): string[] {
   return Array.isArray(between) ? between.map(String) : [textOf(fault, 'process') ?? ''];
 }
 
-/** Where a chain shows on a time axis: what its records are of, and when. */
+/** A record of a chain, as a point on a participant's lane. */
 export interface Knot {
   seq: number;
   atMs: number;
   who: string;
 }
 
-/** One record of a chain, in words. */
+/** A record of a chain, with its caption. */
 export interface CauseLink extends Knot {
   says: string;
-  /** It came because time went by; `meanwhile`: what happened while it did. */
+  /** `waiting`: only time passed since the previous link. `meanwhile`: something that happened during such a wait. */
   by: 'cause' | 'waiting' | 'meanwhile';
 }
 
 export interface Chain {
-  /** The record asked about is the last; its first cause the first. */
+  /** From the root cause to the selected record. */
   links: CauseLink[];
   effects: CauseLink[];
-  /** Every record from the first cause to the one asked about: what is lit in other views. */
+  /** All records from the root cause to the selected one. Other views highlight them. */
   seqs: ReadonlySet<number>;
   who: ReadonlySet<string>;
 }
@@ -124,7 +119,7 @@ export function chainOf(why: CauseIndex, seq: number): Chain {
   };
 }
 
-/** @returns the last record of a participant, or of anybody, that is worth telling; null before there is one. */
+/** @returns the last narrated record of a participant (of any, if `who` is null), or null if there is none yet. */
 export function lastOf(why: CauseIndex, who: string | null, atMs: number): number | null {
   const place = why.words.indexOf(who ?? '');
   let seq = why.atMs.findLastIndex((each) => each <= atMs);
@@ -132,14 +127,14 @@ export function lastOf(why: CauseIndex, who: string | null, atMs: number): numbe
   return seq >= 0 ? seq : null;
 }
 
-/** @returns the records of a chain that are worth telling. */
+/** @returns the records of a chain that are shown. */
 export function knotsOf(why: CauseIndex, seqs: ReadonlySet<number>): Knot[] {
   return [...seqs]
     .filter((seq) => why.told[seq] === 1 || why.waited[seq] === 1)
     .map((seq) => ({ seq, atMs: why.atMs[seq] ?? 0, who: why.words[why.who[seq] ?? 0] ?? '' }));
 }
 
-/** What happened to the same one while something was waited for: silence has no cause of its own in a trace. */
+/** What happened to the same participant during a wait. A trace records no cause for silence, so this is a hint. */
 function meanwhile(why: CauseIndex, seq: number): CauseLink[] {
   if (why.waited[seq] !== 1) return [];
   const [since, affected] = [why.causes[seq] ?? 0, [why.words[why.other[seq] ?? 0], why.words[why.who[seq] ?? 0]]];
@@ -148,7 +143,7 @@ function meanwhile(why: CauseIndex, seq: number): CauseLink[] {
     .map((news) => linkOf(why, news.seq, 'meanwhile'));
 }
 
-/** The first records worth telling on every way that leads on from one. */
+/** The first narrated record on each causal path that leads away from `seq`. */
 function effectsOf({ causes, told, ...why }: CauseIndex, seq: number): CauseLink[] {
   const open = new Set([seq]);
   const effects: CauseLink[] = [];
@@ -173,16 +168,17 @@ function linkOf(why: CauseIndex, seq: number, by?: CauseLink['by']): CauseLink {
   };
 }
 
-/** What brought a record about; `waited`: time went by since that one, and nothing else. */
+/** `waited`: only time passed between the cause and its effect. */
 interface Cause {
   seq: number;
   waited: boolean;
 }
 
 /**
- * @returns tells of each record, asked in order, what brought it about. A trace says most of it; from its order follows
- * which timer a machine had waited for, since when an expired session had been silent, and what a server did at one
- * instant because of what: a session expires, so its znode goes, so a watch fires, so its owner is notified.
+ * Returns a function that gives each record's cause, and must be called in trace order. Most causes are in the trace.
+ * The rest are inferred from the order of records: which step set a timer, when an expired session was last heard from,
+ * and what led to what within one instant on a server (a session expires, its znode is deleted, a watch fires, the
+ * watcher is notified).
  */
 function causeFinder(lives: Lives): (record: TraceRecord) => Cause | null {
   const heardOf = new Map<string, number>();
@@ -203,7 +199,7 @@ function causeFinder(lives: Lives): (record: TraceRecord) => Cause | null {
 
 type JustNow = <K extends RecordKind>(record: TraceRecord, kind: K) => RecordOf<K> | undefined;
 
-/** What the same server did at the same instant that led to this. */
+/** The record that led to this one, on the same server at the same instant. */
 function stepOf(record: TraceRecord, justNow: JustNow): TraceRecord | undefined {
   if (record.kind === 'znode' && record.cause === null) {
     const session = justNow(record, 'session');
@@ -218,11 +214,11 @@ function stepOf(record: TraceRecord, justNow: JustNow): TraceRecord | undefined 
   return watch?.change === 'fired' && watch.path === record.message['path'] ? watch : undefined;
 }
 
-/** The record since which a timer ran, or since which nothing was heard of a session that is over. */
+/** The record that set the timer that fired, or the last record of the session that expired. */
 function sinceOf(record: TraceRecord, lives: Lives, heardOf: ReadonlyMap<string, number>): number | undefined {
   if (record.kind === 'session' && record.change === 'expired') return heardOf.get(record.session);
   if (record.kind !== 'step') return undefined;
-  const fired = /^xstate\.after\.([^.]+)\.[^.]+\.?(.*)$/.exec(record.event.type);
-  const wait = lives.byActor.get(record.actor)?.waits.find(({ timer }) => timer === `${fired?.[1]}@${fired?.[2]}`);
+  const fired = firedTimer(record.event.type);
+  const wait = lives.byActor.get(record.actor)?.waits.find(({ timer }) => timer === fired);
   return wait?.seqs[countUntil(wait.seqs, record.seq - 1) - 1];
 }

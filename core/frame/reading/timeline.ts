@@ -1,4 +1,4 @@
-/** What held from when on: `values[i]` from `timesMs[i]` until `timesMs[i + 1]`. Times ascend. */
+/** A value over time: `values[i]` holds from `timesMs[i]` until `timesMs[i + 1]`. Times ascend. */
 export interface Timeline<T> {
   timesMs: number[];
   values: T[];
@@ -8,7 +8,7 @@ export function timeline<T>(): Timeline<T> {
   return { timesMs: [], values: [] };
 }
 
-/** Notes that `value` holds from `atMs` on. The last word at one instant counts; what changes nothing is not noted. */
+/** Sets the value from `atMs` on. At one instant the last value wins, and an unchanged value adds no entry. */
 export function setFrom<T>(line: Timeline<T>, atMs: number, value: T): void {
   const last = line.timesMs.length - 1;
   if (last >= 0 && line.timesMs[last] === atMs) {
@@ -42,4 +42,15 @@ export function spans<T>(line: Timeline<T>, endMs: number): TimelineEntry<T>[] {
   return line.timesMs
     .map((fromMs, i) => ({ fromMs, toMs: line.timesMs[i + 1] ?? endMs, value: line.values[i] as T }))
     .filter(({ fromMs, toMs }) => toMs > fromMs);
+}
+
+/** Stores each distinct string once, so that a long history can hold small indexes instead. */
+export function createStringTable(): { strings: readonly string[]; intern: (text: string) => number } {
+  const strings: string[] = [];
+  const indexes = new Map<string, number>();
+  function intern(text: string): number {
+    if (!indexes.has(text)) indexes.set(text, strings.push(text) - 1);
+    return indexes.get(text)!;
+  }
+  return { strings, intern };
 }

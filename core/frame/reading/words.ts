@@ -1,16 +1,16 @@
-/** How a machine's state shows in a figure: from its own `tags` and `description`. */
+/** How a machine's state is displayed, taken from its `tags` and `description`. */
 export interface StateWords {
   mark: StateMark;
-  /** As it stands beside a name: `holds the lock`. */
+  /** Follows a name: `holds the lock`. */
   word: string;
 }
 
-/** By the address of an actor (`ana/lock`), then by the dotted path of its state. The frame imports no machine: it is handed this. */
+/** By actor address (`ana/lock`), then by dotted state path. It is passed in, since `frame` imports no machines. */
 export type Words = Readonly<Record<string, Readonly<Record<string, StateWords>>>>;
 
 /**
- * @param state as a trace has it: `held.believing + held.renewing`. The first of several regions speaks for all.
- * @returns how the state of an actor shows; one without words, by its own name.
+ * @param state as in a trace: `held.believing + held.renewing`. Of parallel regions, only the first counts.
+ * @returns how to display the state; its own name if it has no description.
  */
 export function wordsFor(words: Words, actor: string, state: string): StateWords {
   const [path = ''] = state.split(' + ', 1);
@@ -22,7 +22,7 @@ export function mayHold({ mark }: StateWords): boolean {
   return mark === 'holds' || mark === 'doubtful';
 }
 
-/** `is half-open` → `half-open`, where it stands by itself. */
+/** `is half-open` → `half-open`, for use without a name. */
 export function alone({ mark, word }: StateWords): StateWords {
   return { mark, word: word.replace(/^is /, '') };
 }
@@ -32,7 +32,7 @@ export function spaced(name: string): string {
   return name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
 }
 
-/** How a machine's state shows: one colour and one weight, the same in every view. `other` is none of these. */
+/** The display classes of states. Each has one colour and weight in every view. `other` is the fallback. */
 export const marks = [
   'holds',
   'calls',

@@ -1,7 +1,7 @@
 import type { AnyStateNode, AnyTransitionDefinition } from 'xstate';
 import type { ChartRow, ChartState } from './statechart.ts';
 
-/** Reads a machine's statechart out of its definition: the machine itself, then its states, each after the one around it. */
+/** Extracts the statechart from a machine's definition: the machine first, then its states, parents before children. */
 export function chartStates(node: AnyStateNode): ChartState[] {
   const parent = node.parent;
   const own: ChartState = {
@@ -35,7 +35,7 @@ function rowTo(targets: readonly AnyStateNode[]): Omit<ChartRow, 'says'> {
   return { targets: targets.map((target) => target.path.join('.')), enters: targets.flatMap(innermost) };
 }
 
-/** In the order in which the machine asks its guards. */
+/** In the order in which the machine evaluates their guards. */
 function transitionsOf(node: AnyStateNode): { transition: AnyTransitionDefinition; guard: string | undefined }[] {
   return [...node.transitions.values(), node.always ?? []].flatMap((sameEvent) =>
     sameEvent.map((transition, index) => {
@@ -53,14 +53,14 @@ function delayOf(eventType: string): string | undefined {
   return /^xstate\.after\.([^.]+)\./.exec(eventType)?.[1];
 }
 
-/** Where one ends up who enters a state: its initial states, all the way in. */
+/** The leaf states that are active after entering a state. */
 function innermost(node: AnyStateNode): string[] {
   const inner = Object.values(node.states);
   if (inner.length === 0) return [node.path.join('.')];
   return node.type === 'parallel' ? inner.flatMap(innermost) : node.initial.target.flatMap(innermost);
 }
 
-/** A timer by its delay's name; what needs no event is `at once`. */
+/** A timer is named after its delay, and an eventless transition is `at once`. */
 function eventName(eventType: string): string {
   const delay = delayOf(eventType);
   if (eventType === '') return 'at once';

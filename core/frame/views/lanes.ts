@@ -3,7 +3,7 @@ import type { StateMark } from '../reading/words.ts';
 import { spans } from '../reading/timeline.ts';
 import type { TraceIndex } from '../trace-index.ts';
 
-/** A stretch of one state in a lane. */
+/** An interval in which a lane's participant stays in one state. */
 export interface Bar {
   fromMs: number;
   toMs: number;
@@ -12,13 +12,13 @@ export interface Bar {
 }
 
 export interface LaneWindow {
-  /** For each name, what it did when. Being idle and being done leave a lane empty. */
+  /** Each participant's states over time. Idle and done aren't drawn. */
   lanes: { name: string; bars: Bar[] }[];
-  /** Messages between those who have a lane. */
+  /** Messages whose sender and recipient both have a lane. */
   flights: Flight[];
 }
 
-/** @param names of those who have a lane. */
+/** @param names the participants that have a lane. */
 export function windowOf(
   { activity, flights, cast }: TraceIndex,
   names: readonly string[],

@@ -1,14 +1,15 @@
 import type { RecordOf, Trace } from '../../trace/record.ts';
-import { countUntil } from '../reading/timeline.ts';
+import { countUntil, createStringTable } from '../reading/timeline.ts';
+import { spaced } from '../reading/words.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
 
-/** What one machine went through: every event it heard, and every timer it set. */
+/** Every event that one machine received, and every timer that it set. */
 export interface MachineHistory {
-  /** When it heard something: ascending. */
+  /** The time of each event, ascending. */
   timesMs: number[];
-  /** The records of that. */
+  /** The record of each event. */
   seqs: number[];
-  /** Where it was then, and what it had heard: places in `words`. */
+  /** The state after each event, and the event's type, as indexes into `words`. */
   states: number[];
   events: number[];
   waits: TimerHistory[];
@@ -33,12 +34,7 @@ export interface Lives {
 }
 
 export function livesOf({ records }: Trace): Lives {
-  const places = new Map<string, number>();
-  const place = (word: string): number => {
-    const found = places.get(word) ?? places.size;
-    places.set(word, found);
-    return found;
-  };
+  const { intern, strings } = createStringTable();
   const byActor = new Map<string, MachineHistory>();
   for (const record of records) {
     if (record.kind !== 'step') continue;
@@ -46,20 +42,25 @@ export function livesOf({ records }: Trace): Lives {
     byActor.set(record.actor, life);
     life.timesMs.push(record.atMs);
     life.seqs.push(record.seq);
-    life.states.push(place(record.to));
-    life.events.push(place(record.event.type));
+    life.states.push(intern(record.to));
+    life.events.push(intern(record.event.type));
     noteWaits(life.waits, record);
   }
-  return { words: [...places.keys()], byActor };
+  return { words: strings, byActor };
 }
 
-/** Timers end before others begin: a state that is entered again sets its timer again, and a new process has none of the old one’s. */
+/** @returns the timer that an event comes from, as `delay@state`; undefined for any other event. */
+export function firedTimer(eventType: string): string | undefined {
+  const match = /^xstate\.after\.([^.]+)\.[^.]+\.?(.*)$/.exec(eventType);
+  return match ? `${match[1]}@${match[2]}` : undefined;
+}
+
+/** Ends timers before starting new ones: re-entering a state restarts its timer, and a new process has no timers. */
 function noteWaits(
   waits: TimerHistory[],
   { atMs, seq, event, from, set = {}, cancelled = [] }: RecordOf<'step'>,
 ): void {
-  const fired = /^xstate\.after\.([^.]+)\.[^.]+\.?(.*)$/.exec(event.type);
-  const over = [...cancelled, ...Object.keys(set), ...(fired ? [`${fired[1]}@${fired[2]}`] : [])];
+  const over = [...cancelled, ...Object.keys(set), firedTimer(event.type)];
   for (const wait of waits) {
     const last = wait.untilMs.length - 1;
     if ((from === null || over.includes(wait.timer)) && wait.untilMs[last] === Infinity) wait.untilMs[last] = atMs;
@@ -78,17 +79,17 @@ export interface WaitNow {
   timer: string;
   fromMs: number;
   dueMs: number;
-  /** How much of it is over, from 0 to 1; one that a stopped process has not heard of stays at 1. */
+  /** The elapsed fraction, from 0 to 1. It stays at 1 while a paused process hasn't received the timer's event. */
   part: number;
 }
 
 export interface LifeNow {
-  /** Null before it began. */
+  /** Null before the machine starts. */
   state: string | null;
-  /** Where it was before the last event, and what that was. */
+  /** The state before the last event, and that event's type. */
   before: string | null;
   event: string;
-  /** When it heard that, and which record that is; −1 where nothing was heard. */
+  /** The time and record of the last event; `seq` is −1 if there is none. */
   sinceMs: number;
   seq: number;
   waits: WaitNow[];
@@ -109,7 +110,7 @@ export function lifeAt({ words, byActor }: Lives, actor: string, atMs: number): 
   };
 }
 
-/** @returns when a machine next goes into one of these states, or null when it never does again. */
+/** @returns when a machine next enters one of these states, or null if it never does. */
 export function nextInto(
   { words, byActor }: Lives,
   actor: string,
@@ -137,7 +138,7 @@ function waitAt({ timer, fromMs, dueMs, untilMs }: TimerHistory, atMs: number): 
 
 /** A timer that is running at an instant. An earlier event may still cancel it. */
 export interface Due {
-  /** The delay as its machine names it, in words: `ping interval`. */
+  /** The name of the delay, in words: `ping interval`. */
   what: string;
   who: string;
   machine: string;
@@ -145,7 +146,7 @@ export interface Due {
   dueMs: number;
 }
 
-/** @returns the timers that run, soonest first; also one that is overdue because its process is frozen. */
+/** @returns the running timers, soonest first, including those that are overdue because their process is paused. */
 export function timersDueAt({ byActor }: Lives, atMs: number, who: string | null = null): Due[] {
   const found = [...byActor].flatMap(([actor, { waits }]): Due[] => {
     const [participant, machine] = [participantOf(actor), machineOf(actor)];
@@ -159,5 +160,5 @@ export function timersDueAt({ byActor }: Lives, atMs: number, who: string | null
 /** `pingInterval@connected.sending` → `ping interval`. */
 function wordsOf(timer: string): string {
   const [delay = ''] = timer.split('@');
-  return delay.replace(/([a-z])([A-Z])/g, (_, end: string, start: string) => `${end} ${start.toLowerCase()}`);
+  return spaced(delay);
 }

@@ -1,12 +1,12 @@
 import type { Box } from '../figure/shape.ts';
 import type { LifeNow } from './statechart-life.ts';
 
-/** A machine's definition as it is drawn: made at build time, from the machine itself. */
+/** The drawable form of a machine's definition, generated at build time. */
 export interface Chart {
   id: string;
-  /** Outermost first; each after the state around it. The first is the machine itself. */
+  /** The machine itself, then its states, parents before children. */
   states: readonly ChartState[];
-  /** One for each room that it may have. */
+  /** One for each available width. */
   layouts: { wide: ChartLayout; middle: ChartLayout; narrow: ChartLayout };
 }
 
@@ -14,22 +14,22 @@ export interface ChartState {
   /** Dotted; empty for the machine itself. */
   path: string;
   name: string;
-  /** Where its parent begins. */
+  /** It is its parent's initial state. */
   initial?: true;
   final?: true;
   parallel?: true;
   rows: readonly ChartRow[];
 }
 
-/** All that leads from one state to another, or all that is heard without going anywhere. */
+/** All transitions from a state to one target, or all events that it handles without changing state. */
 export interface ChartRow {
   /** `expired, replied [refused | unknown]`. */
   says: string;
-  /** Paths; empty where it goes nowhere. */
+  /** State paths; empty if the state doesn't change. */
   targets: readonly string[];
   /** The innermost states that are entered. */
   enters: readonly string[];
-  /** A timer that leads there: `delay@path`. */
+  /** The timer that triggers it: `delay@path`. */
   timer?: string;
 }
 
@@ -42,13 +42,13 @@ export interface ChartLayout {
 
 export interface ChartBox extends Box {
   path: string;
-  /** Has boxes within. */
+  /** It contains other boxes. */
   outer?: true;
 }
 
 export interface RowNow {
   row: ChartRow;
-  /** The state that it leads out of. */
+  /** The source state. */
   path: string;
   /** The elapsed fraction of its timer, from 0 to 1; null if no timer is running. */
   part: number | null;
@@ -56,16 +56,16 @@ export interface RowNow {
 }
 
 export interface ChartNow {
-  /** Paths of the states that hold, the innermost ones apart. */
+  /** Paths of all active states, and of the active leaf states. */
   within: ReadonlySet<string>;
   current: ReadonlySet<string>;
-  /** Innermost states that held before the last event, and hold no longer. */
+  /** Leaf states that the last event exited. */
   left: ReadonlySet<string>;
-  /** What may be heard now: the innermost states' first, as they are asked first. */
+  /** The possible transitions, innermost first, which is their priority. */
   rows: RowNow[];
 }
 
-/** @returns the innermost states of a path as traces have it: `a.b + a.c` → `a.b`, `a.c`. */
+/** @returns the leaf states of a state as a trace spells it: `a.b + a.c` → `a.b`, `a.c`. */
 export function leavesOf(state: string | null): string[] {
   return state === null || state === '' ? [] : state.split(' + ');
 }
@@ -88,7 +88,7 @@ function rowAt(row: ChartRow, path: string, { waits }: LifeNow): RowNow {
   return { row, path, part: wait?.part ?? null, dueMs: wait?.dueMs ?? null };
 }
 
-/** @returns a state and all around it, the machine itself apart. */
+/** @returns a state and its ancestors, without the machine itself. */
 function around(path: string): string[] {
   const keys = path.split('.');
   return keys.map((_, i) => keys.slice(0, i + 1).join('.'));
@@ -98,7 +98,7 @@ function depthOf(path: string): number {
   return path === '' ? 0 : path.split('.').length;
 }
 
-/** @returns the last event in a reader's words: `after pingInterval`, `replied`. */
+/** @returns an event type for display: `after pingInterval`, `replied`. */
 export function eventWord(event: string): string {
   if (event === 'start-of-run' || event === 'restart-of-process' || event === '') return '';
   const after = /^xstate\.after\.([^.]+)\./.exec(event);

@@ -7,7 +7,7 @@ import { machineOf, participantOf } from '../../trace/participant-of.ts';
 /** One znode, from its creation to its deletion. */
 export interface ZnodeHistory {
   path: string;
-  /** The participant whose session owns it; empty where it outlives sessions. */
+  /** The participant whose session owns it; empty for a persistent znode. */
   owner: string;
   czxid: number;
   createdMs: number;
@@ -15,11 +15,11 @@ export interface ZnodeHistory {
   changedMs: number[];
 }
 
-/** The znodes of a run, by creation. */
+/** The znodes of a run, in order of creation. */
 export interface Znodes {
   all: readonly ZnodeHistory[];
   createdMs: readonly number[];
-  /** Whether the ensemble itself was seen, or only those who asked it. */
+  /** Whether the trace has the servers' own records, or only what clients saw. */
   known: 'by the ensemble' | 'by its clients';
 }
 
@@ -29,7 +29,7 @@ export function znodesOf(trace: Trace, sessions: Sessions): Znodes {
   const latest = new Map<string, number>();
   const seen = trace.records.some(({ kind }) => kind === 'znode');
   for (const { what, atMs, path, zxid, owner } of saidOf(trace, sessions)) {
-    // Of several servers each says it when it learns of it: the first word counts.
+    // Every server records a change when it applies it, so only the first record counts.
     if (seen && zxid <= (latest.get(path) ?? -1)) continue;
     latest.set(path, zxid);
     const found = standing.get(path);
@@ -47,7 +47,7 @@ export function znodesOf(trace: Trace, sessions: Sessions): Znodes {
   return { all, createdMs, known: seen ? 'by the ensemble' : 'by its clients' };
 }
 
-/** A line of the tree. */
+/** A row of the tree. */
 export interface ZnodeNow {
   path: string;
   name: string;
@@ -58,7 +58,7 @@ export interface ZnodeNow {
   sequential: boolean;
   czxid: number;
   watchers: string[];
-  /** What has just become of it. */
+  /** Its recent change, if any. */
   news: 'created' | 'changed' | 'deleted' | null;
 }
 
@@ -92,6 +92,11 @@ export function treeAt(
     }));
 }
 
+/** Shortens a long znode name by dropping the prefix with which a recipe marks its owner. */
+export function shortName(name: string): string {
+  return name.length <= 24 ? name : `…${/[a-z_]*-?\d{10}$/i.exec(name)?.[0] ?? name.slice(-20)}`;
+}
+
 function newsOf({ createdMs, deletedMs, changedMs }: ZnodeHistory, atMs: number, sinceMs: number): ZnodeNow['news'] {
   if (deletedMs <= atMs) return 'deleted';
   if (createdMs > sinceMs) return 'created';
@@ -110,7 +115,7 @@ function compare(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** The nearest path above that is on view; nobody has seen a znode made that was there before the run. */
+/** The nearest known ancestor. Znodes that existed before the run aren't in the trace. */
 function parentIn(path: string, paths: ReadonlySet<string>): string {
   let above = path.slice(0, path.lastIndexOf('/'));
   while (above !== '' && !paths.has(above)) above = above.slice(0, above.lastIndexOf('/'));
@@ -122,17 +127,17 @@ function depthIn(path: string, paths: ReadonlySet<string>): number {
   return above === '' ? 0 : 1 + depthIn(above, paths);
 }
 
-/** What has been said of one znode, by the ensemble or by a client who heard a reply. */
+/** A change to a znode, as a server recorded it or as a client learned from a reply. */
 interface Said {
   what: 'created' | 'changed' | 'deleted';
   atMs: number;
   path: string;
   zxid: number;
-  /** The participant whose session owns it; empty for one that belongs to no session. */
+  /** The participant whose session owns it; empty for a persistent znode. */
   owner: string;
 }
 
-/** @returns what is known of znodes in a run: from the ensemble where it was seen, else from those who asked for them. */
+/** @returns the changes to znodes: from the servers' records if there are any, otherwise from the clients'. */
 function saidOf(trace: Trace, sessions: Sessions): Said[] {
   return trace.records.some(({ kind }) => kind === 'znode') ? byEnsemble(trace, sessions) : byClients(trace);
 }
@@ -152,7 +157,7 @@ const words: Record<string, Said['what']> = {
   delete: 'deleted',
 };
 
-/** A client knows of a znode what it asked for and was told: others' come to light only in what they say themselves. */
+/** Limitation: this sees only changes that a traced client made, and whose reply arrived. */
 function byClients({ records }: Trace): Said[] {
   const asked = new Map<string, unknown>();
   return records.flatMap((record): Said[] => {
@@ -171,7 +176,7 @@ function byClients({ records }: Trace): Said[] {
   });
 }
 
-/** A reply without an error that has reached a client. */
+/** A successful reply that reached a client. */
 function replyIn(record: TraceRecord, records: readonly TraceRecord[]): Typed | undefined {
   if (record.kind !== 'arrive') return undefined;
   const sent = records[record.cause ?? -1];

@@ -1,4 +1,4 @@
-<!-- What happened in this run, what the lesson says of it, and in how many of fifty other runs that is so. -->
+<!-- The facts of this run, the lesson's claims about it, and how often each claim holds with fifty seeds. -->
 <script lang="ts">
   import type { RunAddress } from '../../address/address.ts';
   import type { RunResult } from '../../run/job.ts';
@@ -38,7 +38,7 @@
     }
     stop = null;
   }
-  /** A check is of one run's variant and knobs: another run is another check. */
+  /** Cancel the check when the component is replaced for another run. */
   $effect(() => () => stop?.abort());
 </script>
 
@@ -57,7 +57,7 @@
         {#if verdict !== 'holds' && !didNotOccur && why !== undefined}<p class="label">{why}</p>{/if}
         {#if many}
           <p class="label many">
-            So it was in {many.held} of {through} runs{#if many.firstBroken !== null}, but not with seed {many.firstBroken}{/if}.
+            True in {many.held} of {through} runs{#if many.firstBroken !== null}, but not with seed {many.firstBroken}{/if}.
           </p>
         {/if}
       </li>

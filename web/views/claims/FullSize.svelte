@@ -1,4 +1,4 @@
-<!-- A run that takes minutes: the reader starts it, sees it grow, and may stop it. -->
+<!-- A run that takes minutes. The reader starts it, watches it progress, and can stop it. -->
 <script lang="ts">
   import type { RunAddress } from '../../address/address.ts';
   import Figure from '../../figure/Figure.svelte';

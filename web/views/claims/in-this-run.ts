@@ -2,9 +2,9 @@ import { withUnit } from '../../../core/text/count.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import type { ClaimFinding } from '../../run/job.ts';
 
-const words = { holds: 'So it was', broken: 'Not so', unknown: 'It can’t be told' };
+const words = { holds: 'True', broken: 'False', unknown: 'Unknown' };
 
-/** @returns `Not so in this run: measured 27 calls, expected 9 calls.` */
+/** @returns `False in this run: measured 27 calls, expected 9 calls.` */
 export function inThisRun({ verdict, didNotOccur, measured, expected, unit }: ClaimFinding): string {
   const beside = expected === undefined ? '' : `, expected ${amount(expected, unit)}`;
   const measure = measured === undefined ? '' : `: measured ${amount(measured, unit)}${beside}`;

@@ -1,4 +1,4 @@
-<!-- The run in sentences: the source of truth, of which the figure is the picture. -->
+<!-- The run as a list of events in words. -->
 <script lang="ts">
   import { formatClock } from '../../../core/text/duration.ts';
   import type { Moment } from '../../../core/frame/narration/moments.ts';
@@ -8,28 +8,28 @@
 
   interface Props {
     moments: readonly Moment[];
-    /** All of them; otherwise the five that tell most. */
+    /** Shows all moments instead of the five most important. */
     isFull: boolean;
     harmsMs: readonly number[];
     /** Null: no cursor. */
     nowMs: number | null;
-    /** What brought one of them about, where the reader asked; it stands in the place of the list. */
+    /** The causes of the selected event, shown instead of the list. */
     chain: Chain | null;
     onpress: (atMs: number) => void;
     onseek: (atMs: number, who?: string) => void;
-    /** What brought this record about? */
+    /** Asks for the causes of a record. */
     onask: (seq: number) => void;
   }
   const { moments, isFull, harmsMs, nowMs, chain, onpress, onseek, onask }: Props = $props();
 
-  /** A figure counts in whole milliseconds. */
+  /** Figures round to whole milliseconds. */
   const isHarm = ({ atMs }: Moment) => harmsMs.some((harmMs) => Math.abs(harmMs - atMs) < 1);
   const shown = $derived(isFull ? moments : chiefOf(moments, isHarm));
   const current = $derived(nowMs === null ? undefined : shown.findLast(({ atMs }) => atMs <= nowMs));
   const timeOf = (atMs: number) =>
     isFull || atMs < 1000 ? formatClock(atMs, moments.at(-1)?.atMs) : `${Number((atMs / 1000).toFixed(1))} s`;
 
-  /** Keeps the current row on view, and one on either side of it; the page stays where it is. */
+  /** Keeps the current row and its neighbours visible, without scrolling the page. */
   function keepOnView({ offsetTop: top, offsetHeight: height, parentElement: list }: HTMLElement): void {
     if (list) list.scrollTop = Math.min(top - height, Math.max(list.scrollTop, top + 2 * height - list.clientHeight));
   }
@@ -102,7 +102,7 @@
   .why {
     outline-offset: -2px;
   }
-  /* Shown when a pointer or the keyboard comes near. */
+  /* Shown on hover or focus. */
   @media (hover: hover) {
     .why {
       position: absolute;

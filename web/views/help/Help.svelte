@@ -1,4 +1,4 @@
-<!-- The keys, and what the colours mean. -->
+<!-- Keyboard shortcuts, and what the colours mean. -->
 <script lang="ts">
   let dialog: HTMLDialogElement;
   export function open(): void {
@@ -10,8 +10,8 @@
     ['← →', 'previous, next moment'],
     ['p n', 'previous, next decisive moment'],
     ['Home End', 'beginning, end of the run'],
-    ['w', 'what if: all that may happen next'],
-    ['?', 'this'],
+    ['w', 'what if: everything that may happen next'],
+    ['?', 'this help'],
   ];
   const colours = [
     ['holds', 'has it, or believes so'],

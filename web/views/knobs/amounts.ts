@@ -1,18 +1,18 @@
 import { withUnit } from '../../../core/text/count.ts';
 import type { Knob } from '../../../lessons/kit/knobs.ts';
 
-/** @returns the unit in which a knob is shown, and how many of its own make one: long times are in seconds. */
+/** @returns a knob's display unit, and its size in the knob's own unit. Long times are shown in seconds. */
 export function scaleOf({ unit, step = 1, value }: Knob): { unit: string; per: number } {
   return unit === 'ms' && (step >= 100 || value >= 1000) ? { unit: 's', per: 1000 } : { unit, per: 1 };
 }
 
-/** @returns `4.5 s`, `3 permits`, or the word of a choice. */
+/** @returns `4.5 s`, `3 permits`, or the name of a choice. */
 export function valueText(knob: Knob, value: number): string {
   const { unit, per } = scaleOf(knob);
   return knob.choices?.[value - knob.min] ?? withUnit(String(value / per), unit).trim();
 }
 
-/** @returns the knob's nearest step to a number as it is shown; undefined if that is outside its range, or no number. */
+/** @param typed in the display unit. @returns the knob's nearest step; undefined if it is out of range or NaN. */
 export function valueTyped(knob: Knob, typed: number): number | undefined {
   const { min, max, step = 1 } = knob;
   const value = Number((typed * scaleOf(knob).per).toFixed(6));

@@ -1,10 +1,10 @@
-<!-- A field for lines of the reader's own log. What is pasted stays on the page. -->
+<!-- A field for lines from the reader's own log. Nothing that is pasted leaves the page. -->
 <script lang="ts">
   import type { LogReading } from '../../../lessons/kit/model.ts';
 
   interface Props {
     read: (log: string) => LogReading | undefined;
-    /** The reader wants to see the run that looks like it. */
+    /** Opens the run that resembles the log. */
     onopen: (reading: LogReading) => void;
   }
   const { read, onopen }: Props = $props();

@@ -1,9 +1,9 @@
-<!-- A lane for each who takes part, and the messages between them, over one stretch of the run. -->
+<!-- A lane for each participant, and the messages between them, over a window of time. -->
 <script lang="ts">
   import { formatClock } from '../../../core/text/duration.ts';
   import { nameOf } from '../../../core/text/names.ts';
   import { windowOf } from '../../../core/frame/views/lanes.ts';
-  import type { ViewProps } from '../registry.ts';
+  import type { ViewProps } from '../view-props.ts';
   import { gesturesOn } from './gestures.ts';
   import { placingOf, type TimeWindow } from './placing.ts';
   import Plot from './Plot.svelte';
@@ -14,7 +14,7 @@
   > {
     view: TimeWindow;
     onmove: (view: TimeWindow) => void;
-    /** … and has let go of it. */
+    /** A gesture has ended. */
     onrelease: () => void;
   }
   const { index, names, nowMs, endMs, view, selected, lit, onselect, onseek, onmove, onrelease }: Props = $props();
@@ -44,7 +44,7 @@
 </script>
 
 <div class="lanes" bind:clientWidth={width} style:height="{placing.height}px">
-  <!-- The event list and the scrubber do the same by keyboard. -->
+  <!-- Keyboard users have the event list and the scrubber. -->
   <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
   <svg
     width={placing.width}
@@ -114,7 +114,7 @@
   .now {
     stroke: var(--ink);
     stroke-width: 1.75;
-    /* What lies below it can be clicked. */
+    /* Lets clicks through to what is below. */
     pointer-events: none;
   }
   .pill {

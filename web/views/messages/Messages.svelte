@@ -1,4 +1,6 @@
-<!-- Messages from lane to lane: many as one drawing, and by themselves those that are lit, chosen, or pointed at. -->
+<!--
+  Messages between lanes. Most are batched into a few paths; highlighted, selected and hovered ones are drawn singly.
+-->
 <script lang="ts">
   import type { Flight } from '../../../core/frame/stage/messages.ts';
   import { lineAt, batchLines, type MessageLine } from './lines.ts';
@@ -8,7 +10,7 @@
     flights: readonly Flight[];
     placing: Placing;
     laneOf: (participant: string) => number;
-    /** To and from whom a message is a call. */
+    /** Messages to and from this participant are drawn as calls. */
     service: string | null;
     selected: string | null;
     lit: ReadonlySet<number>;
@@ -16,7 +18,7 @@
   }
   const { flights, placing, laneOf, service, selected, lit, pointer }: Props = $props();
   const { x } = $derived(placing);
-  /** Below this a message is a line with no room for its ends. */
+  /** Messages narrower than this, in pixels, get no end marker. */
   const shortest = 5;
 
   const lines = $derived(
@@ -35,7 +37,7 @@
   const isChosen = ({ flight: { seq, from, to } }: MessageLine) => lit.has(seq) || from === selected || to === selected;
   const plain = $derived(batchLines(lines.filter((line) => !isChosen(line))));
   const chosen = $derived(lines.filter(isChosen));
-  /** What a click would mean. */
+  /** The message under the pointer. */
   const aimed = $derived(pointer && lineAt(lines, pointer));
 </script>
 

@@ -1,19 +1,19 @@
-<!-- Who said what to whom around now, and what each did meanwhile. -->
+<!-- The messages around the cursor, and what each participant did meanwhile. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { nameOf } from '../../../core/text/names.ts';
-  import type { ViewProps } from '../registry.ts';
+  import type { ViewProps } from '../view-props.ts';
   import Lanes from './Lanes.svelte';
   import { stretchAround, type TimeWindow } from './placing.ts';
 
   const { index, names, endMs, nowMs, ...rest }: ViewProps = $props();
 
-  /** So many times longer or shorter at a press. */
+  /** The zoom factor of one button press. */
   const factor = 4;
-  /** Of the figure above this view shows a part: as long as a message needs to be seen on its way. */
+  /** Starts zoomed in far enough to see a typical message in flight. */
   let wantedMs = $state(untrack(() => Math.min(endMs, 60 * index.flights.medianMs)));
   const lengthMs = $derived(Math.max(1, Math.min(endMs, wantedMs)));
-  /** Where a hand has moved the view, where the cursor stood then, and whether the hand is still at it. */
+  /** Where a gesture has moved the view, where the cursor was then, and whether the gesture is still going. */
   let moved = $state.raw<{ aroundMs: number; cursorMs: number; isHeld: boolean } | null>(null);
   /** Once the cursor moves, the view follows it again. */
   const aroundMs = $derived(moved && (moved.isHeld || moved.cursorMs === nowMs) ? moved.aroundMs : nowMs);
@@ -33,18 +33,18 @@
 <div class="view">
   <Lanes {index} {names} {nowMs} endMs={Math.max(1, endMs)} {view} {...rest} onmove={move} onrelease={release} />
   <div class="below no-print">
-    <div role="group" aria-label="Stretch of time on view">
+    <div role="group" aria-label="Visible time range">
       <button
         type="button"
         class="plain"
-        aria-label="Show a longer stretch"
+        aria-label="Zoom out"
         disabled={lengthMs >= endMs}
         onclick={() => (wantedMs = lengthMs * factor)}>–</button
       >
       <button
         type="button"
         class="plain"
-        aria-label="Show a shorter stretch"
+        aria-label="Zoom in"
         disabled={lengthMs <= 20}
         onclick={() => (wantedMs = lengthMs / factor)}>+</button
       >
@@ -56,7 +56,7 @@
       <label class="label">
         and {hidden} more
         <select
-          aria-label="Who has a lane"
+          aria-label="Participant to show"
           value={rest.selected ?? ''}
           onchange={(event) => rest.onselect(event.currentTarget.value || null)}
         >
@@ -85,7 +85,7 @@
     font-size: 17px;
     color: var(--soft);
   }
-  /* For whoever has a pointer here; fingers are announced by nothing. */
+  /* The hint depends on the input device. */
   .hint {
     white-space: nowrap;
     opacity: 0;

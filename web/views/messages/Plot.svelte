@@ -1,5 +1,5 @@
-<!-- What happened in the stretch on view: bars of states, and messages from lane to lane. Goes into an svg. -->
-<!-- Everything is keyed by its place: at another instant what is drawn already is moved, nothing made again. -->
+<!-- The content of the plot's SVG: bars for states, and lines for messages. -->
+<!-- Elements are keyed by index, so that moving the cursor updates them instead of recreating them. -->
 <script lang="ts">
   import type { Bar, LaneWindow } from '../../../core/frame/views/lanes.ts';
   import type { ToldIndex } from '../../../core/frame/narration/moments.ts';
@@ -33,7 +33,7 @@
     done: 2,
   };
   const knots = $derived(knotsOf(index.why, lit).filter(({ who }) => names.includes(who)));
-  /** A word stands over a bar where there is room for all of it. */
+  /** A bar is labelled only if the whole label fits. */
   const hasRoom = ({ fromMs, toMs, word }: Bar) => inside(toMs) - inside(fromMs) > 6.3 * word.length + 8;
 </script>
 

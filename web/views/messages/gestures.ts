@@ -5,18 +5,18 @@ import { stretchUnder, transformTo, type Placing, type TimeWindow } from './plac
 
 type Drawn = Selection<SVGSVGElement, unknown, null, undefined>;
 
-/** As far as a view can be zoomed in. */
+/** The shortest window that can be zoomed to. */
 const shortestMs = 5;
 
 interface Hand {
-  /** This stretch is to be on view: with each step of a gesture. */
+  /** Called with the new window at each step of a gesture. */
   onmove: (view: TimeWindow) => void;
   onrelease: () => void;
 }
 
 /**
- * Moves a view through a long run, as maps do it: the wheel zooms with Ctrl or ⌘, and so does a pinch; a drag or a sideways wheel
- * moves along the run. What scrolls the page is left to the page.
+ * Pans and zooms as maps do: Ctrl or ⌘ with the wheel zooms, as does a pinch; a drag or a horizontal wheel pans.
+ * Vertical scrolling is left to the page.
  */
 export function gesturesOn(svg: SVGSVGElement, { onmove, onrelease }: Hand) {
   let whole = scaleLinear();
@@ -32,14 +32,14 @@ export function gesturesOn(svg: SVGSVGElement, { onmove, onrelease }: Hand) {
   const gestures = zoom<SVGSVGElement, unknown>()
     .filter((event: MouseEvent) => (isWheel(event) ? zooms(event) : !event.ctrlKey && !event.button))
     .wheelDelta(doublings)
-    // A hand that clicks is never quite still.
+    // The pointer often moves a little during a click.
     .clickDistance(4)
     .on('start zoom end', hear);
 
   function turn(event: WheelEvent): void {
     const { k } = zoomTransform(svg);
     const across = sidewaysIn(event);
-    // At the last zoom, too: else the browser would go on with the whole page.
+    // Also at the zoom limit, or the browser would zoom the whole page.
     if (zooms(event)) event.preventDefault();
     else if (across !== 0 && k > 1) {
       event.preventDefault();
@@ -48,13 +48,13 @@ export function gesturesOn(svg: SVGSVGElement, { onmove, onrelease }: Hand) {
   }
 
   const drawn: Drawn = select(svg);
-  // Before d3, which keeps the page from scrolling under any finger that it hears of.
+  // Must come before d3, which blocks page scrolling for any touch that it sees.
   drawn.call(withoutScrolling).on('wheel.sideways', turn, { passive: false }).call(gestures);
-  // Each of two clicks has placed the cursor.
+  // Clicks move the cursor, so a double click must not zoom.
   drawn.on('dblclick.zoom', null);
 
   return {
-    /** Tells the gestures what is on view: they go on from there. */
+    /** Syncs the gestures with the visible window, so that the next one starts from there. */
     follow({ left, right, height }: Placing, view: TimeWindow, endMs: number): void {
       if (isHeld) return;
       whole = scaleLinear([0, endMs], [left, right]);
@@ -71,7 +71,7 @@ export function gesturesOn(svg: SVGSVGElement, { onmove, onrelease }: Hand) {
   };
 }
 
-/** Keeps from d3 a single finger that moves up or down: the page scrolls. */
+/** Hides vertical one-finger moves from d3, so that the page scrolls. */
 function withoutScrolling(drawn: Drawn): void {
   let first: Touch | undefined;
   drawn
@@ -95,20 +95,20 @@ function isAcross(x: number, y: number): boolean {
   return Math.abs(x) > Math.abs(y);
 }
 
-/** A pinch on a trackpad comes as a wheel with Ctrl. */
+/** A trackpad pinch arrives as a wheel event with Ctrl. */
 export function zooms({ ctrlKey, metaKey }: Pick<WheelEvent, 'ctrlKey' | 'metaKey'>): boolean {
   return ctrlKey || metaKey;
 }
 
 type Turn = Pick<WheelEvent, 'deltaX' | 'deltaY' | 'deltaMode' | 'shiftKey'>;
 
-/** @returns how far a wheel goes sideways, in pixels; 0 when it goes up or down. Shift turns a wheel sideways, which not every browser says. */
+/** @returns the horizontal scroll in pixels, or 0 if it is vertical. Not every browser swaps the axes for Shift. */
 export function sidewaysIn({ deltaX, deltaY, deltaMode, shiftKey }: Turn): number {
   const [x, y] = shiftKey && deltaX === 0 ? [deltaY, 0] : [deltaX, deltaY];
   return isAcross(x, y) ? x * (deltaMode === 1 ? 16 : 1) : 0;
 }
 
-/** @returns by how many powers of two a wheel zooms in: a pinch little by little, and a notch of a mouse by no more than a half. */
+/** @returns the zoom step as a power of two: small for a pinch, and at most a half for a notch of a mouse wheel. */
 export function doublings({ deltaY, deltaMode }: Pick<Turn, 'deltaY' | 'deltaMode'>): number {
   return Math.min(0.5, Math.max(-0.5, -deltaY * (deltaMode === 1 ? 0.5 : 0.02)));
 }

@@ -11,11 +11,11 @@ export interface MessageLine {
   tone: 'call' | 'talk' | 'no';
   start: Spot;
   end: Spot;
-  /** There is no room for its end. */
+  /** There is no room for an end marker. */
   short: boolean;
 }
 
-/** Many messages that look the same, as one drawing. */
+/** Messages that look the same, batched into one set of paths. */
 export interface Strokes {
   key: string;
   tone: MessageLine['tone'];
@@ -27,7 +27,7 @@ export interface Strokes {
   hollow: string;
 }
 
-/** @returns messages drawn together: a few paths cost what a few paths cost, however many messages they are. */
+/** Batches messages by appearance, so that the number of SVG elements doesn't grow with the number of messages. */
 export function batchLines(lines: readonly MessageLine[]): Strokes[] {
   const found = new Map<string, Strokes>();
   for (const { flight, tone, start, end, short } of lines) {
@@ -47,10 +47,10 @@ function round(place: number): number {
   return Math.round(place * 10) / 10;
 }
 
-/** A message is meant by what is no further from its line than this, in pixels. */
+/** The hit radius of a message's line, in pixels. */
 const reach = 6;
 
-/** @returns the message whose line is nearest to a place, if one is near enough; short ones cannot be told apart. */
+/** @returns the nearest message within reach of a point. Short ones are skipped, since they can't be told apart. */
 export function lineAt(lines: readonly MessageLine[], { x, y }: Spot): MessageLine | undefined {
   let [nearest, least]: [MessageLine | undefined, number] = [undefined, reach];
   for (const line of lines) {

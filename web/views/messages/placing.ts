@@ -9,12 +9,12 @@ export interface TimeWindow {
 
 export type Placing = ReturnType<typeof placingOf>;
 
-/** Names stand above their lanes where there is no room beside them. */
+/** Below this width, names go above their lanes instead of beside them. */
 const wideFrom = 520;
-/** What is drawn beyond an end of the plot would be cut off anyway. */
+/** Coordinates are clamped to this many pixels outside the plot, which is clipped anyway. */
 const beyond = 40;
 
-/** Turns instants and lanes into places on the screen. */
+/** Maps instants and lanes to screen coordinates. */
 export function placingOf(width: number, lanes: number, { fromMs, toMs }: TimeWindow) {
   const isWide = width >= wideFrom;
   const [left, right, step] = [isWide ? 96 : 6, width - 14, isWide ? 40 : 58];
@@ -23,7 +23,7 @@ export function placingOf(width: number, lanes: number, { fromMs, toMs }: TimeWi
   const top = isWide ? 26 : 40;
   const height = top + lanes * step + 24;
   const marks = ticksOf({ fromMs, toMs: Math.max(toMs, fromMs + 1), left, right }, 110);
-  /** As many as any of the marks has. */
+  /** All ticks get the same number of decimals. */
   const digits = Math.max(0, ...marks.map((atMs) => String(atMs / 1000).split('.')[1]?.length ?? 0));
   const across = (lane: number) => top + (lane + 0.5) * step;
   const x = (atMs: number) => Math.min(right + beyond, Math.max(left - beyond, time(atMs)));
@@ -48,26 +48,26 @@ export function placingOf(width: number, lanes: number, { fromMs, toMs }: TimeWi
   };
 }
 
-/** The cursor stands in the middle, but for the ends of the run. */
+/** Centres the window on the cursor, except near the ends of the run. */
 export function stretchAround(atMs: number, lengthMs: number, endMs: number): TimeWindow {
   const fromMs = Math.max(0, Math.min(atMs - lengthMs / 2, endMs - lengthMs));
   return { fromMs, toMs: fromMs + lengthMs };
 }
 
-/** @returns how the whole run has to be stretched and moved for this to be on view. */
+/** @returns the zoom transform that shows this window. */
 export function transformTo({ fromMs, toMs }: TimeWindow, whole: ScaleLinear<number, number>): ZoomTransform {
   const [left = 0, right = 0] = whole.range();
   const scale = (right - left) / (whole(toMs) - whole(fromMs));
   return zoomIdentity.translate(left - scale * whole(fromMs), 0).scale(scale);
 }
 
-/** @returns what is on view once the whole run has been stretched and moved. */
+/** @returns the window that a zoom transform shows. */
 export function stretchUnder(transform: ZoomTransform, whole: ScaleLinear<number, number>): TimeWindow {
   const [fromMs = 0, toMs = 0] = transform.rescaleX(whole).domain().map(exactly);
   return { fromMs, toMs };
 }
 
-/** Sums of such fractions are exact: a view that reaches an end of the run still has its mark. */
+/** Binary fractions add up exactly, so a window that reaches an end of the run keeps its tick there. */
 function exactly(atMs: number): number {
   return Math.round(atMs * 1024) / 1024;
 }

@@ -1,9 +1,9 @@
-/** Twice as many dots as the picture has units: sharp on most screens and in print. */
+/** Twice the SVG's resolution, to be sharp on most screens and in print. */
 const scale = 2;
-/** `--ground` in light. */
+/** `--ground` in the light theme. */
 const paper = '#fbfaf6';
 
-/** @returns a picture as PNG. @throws when the browser cannot draw it. */
+/** Renders an SVG as PNG. @throws when the browser cannot draw it. */
 export async function pngOf(svg: string): Promise<Blob> {
   const url = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
   try {

@@ -6,11 +6,8 @@ import { requestFigure, saveOnce } from '../../run/runner.ts';
 import { download } from './download.ts';
 import { pngOf } from './png-of.ts';
 
-/** What was done, as the page says it. */
-export type Done = string;
-
-/** The ways to pass a run on, by the names that Share.svelte has for them. */
-export const ways: Record<string, (run: RunAddress) => Promise<Done>> = {
+/** The actions of Share.svelte's menu, by id. Each resolves to a confirmation for the reader. */
+export const shareActions: Record<string, (run: RunAddress) => Promise<string>> = {
   link: copyLink,
   svg: copySvg,
   png: savePng,
@@ -19,39 +16,39 @@ export const ways: Record<string, (run: RunAddress) => Promise<Done>> = {
   messages: copyMessages,
 };
 
-async function copyLink(run: RunAddress): Promise<Done> {
+async function copyLink(run: RunAddress): Promise<string> {
   await copyText(new URL(formatAddress(run), location.href).href);
   return 'Link copied';
 }
 
-async function copySvg(run: RunAddress): Promise<Done> {
+async function copySvg(run: RunAddress): Promise<string> {
   await copyText(await picture(run));
   return 'SVG copied';
 }
 
-async function savePng(run: RunAddress): Promise<Done> {
+async function savePng(run: RunAddress): Promise<string> {
   download(`${nameOf(run)}.png`, await pngOf(await picture(run, 'light')), 'image/png');
   return 'PNG saved';
 }
 
-async function saveTrace(run: RunAddress): Promise<Done> {
+async function saveTrace(run: RunAddress): Promise<string> {
   const ndjson = await saveOnce(run);
   download(`${nameOf(run)}.ndjson`, ndjson, 'application/x-ndjson');
   return 'Trace saved';
 }
 
-async function copySnippet(run: RunAddress): Promise<Done> {
+async function copySnippet(run: RunAddress): Promise<string> {
   const { baseURI: site } = document;
   await copyText(run.lesson.isStory ? snippetOf(run, await requestFigure(run), site) : frameOf(run, 'figure', site));
   return 'Code copied';
 }
 
-async function copyMessages(run: RunAddress): Promise<Done> {
+async function copyMessages(run: RunAddress): Promise<string> {
   await copyText(frameOf(run, 'messages', document.baseURI));
   return 'Code copied';
 }
 
-/** @param theme light on paper; as its reader prefers unless said. */
+/** @param theme follows the viewer's preference by default. */
 async function picture(run: RunAddress, theme?: 'light'): Promise<string> {
   const title = `${run.lesson.title}: ${run.variant.title}`;
   return svgOf(await requestFigure(run), { width: 800, height: 380, title, ...(theme && { theme }) });

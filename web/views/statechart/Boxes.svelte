@@ -1,4 +1,4 @@
-<!-- A machine's states, one within the other: which hold now, which did before, and which would after the row in hand. -->
+<!-- A machine's nested states: the active ones, the previous ones, and those that the previewed row would enter. -->
 <script lang="ts">
   import type { Chart, ChartLayout, ChartNow } from '../../../core/frame/views/statechart.ts';
   import { plainly } from './plainly.ts';
@@ -7,7 +7,7 @@
     chart: Chart;
     layout: ChartLayout;
     now: ChartNow;
-    /** Innermost states that a row would lead to. */
+    /** The leaf states that the previewed row would enter. */
     next: readonly string[];
     label: string;
   }

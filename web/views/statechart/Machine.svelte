@@ -1,11 +1,11 @@
-<!-- One machine of the participant that is selected: its states as boxes, what it may hear as rows. -->
+<!-- One machine of the selected participant: its states as boxes, and its possible transitions as rows. -->
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import { byName, nameOf } from '../../../core/text/names.ts';
   import { machineOf, participantOf } from '../../../core/trace/participant-of.ts';
   import { chartAt, eventWord, leavesOf, type Chart, type RowNow } from '../../../core/frame/views/statechart.ts';
   import { lifeAt, nextInto } from '../../../core/frame/views/statechart-life.ts';
-  import type { ViewProps } from '../registry.ts';
+  import type { ViewProps } from '../view-props.ts';
   import Boxes from './Boxes.svelte';
   import { mainActor, plainly } from './plainly.ts';
   import Rows from './Rows.svelte';
@@ -21,7 +21,7 @@
     [selected, asked, participantOf(main)].find((name) => name && participants.includes(name)) ?? participants[0] ?? '',
   );
   const own = $derived(actors.filter((actor) => participantOf(actor) === who));
-  /** The same sort of machine is kept when another participant is looked at. */
+  /** The same kind of machine stays selected when the participant changes. */
   let wanted = $state('');
   const actor = $derived(own.find((each) => machineOf(each) === (wanted || machineOf(main))) ?? own[0] ?? '');
 
@@ -46,7 +46,7 @@
     chart && (width >= 800 ? chart.layouts.wide : width >= 640 ? chart.layouts.middle : chart.layouts.narrow),
   );
   const next = $derived(row && now?.rows.some((each) => each.row === row?.row) ? row.row.enters : []);
-  const where = $derived(leavesOf(life.state).join(' and ') || 'not begun');
+  const where = $derived(leavesOf(life.state).join(' and ') || 'not started');
   const before = $derived(leavesOf(life.before).join(' and '));
 
   function look(name: string): void {
@@ -69,7 +69,7 @@
       label="Statechart of the {chartId} of {nameOf(who)}: now {where}{before ? `, before that ${before}` : ''}"
     />
   {:else if !charts[chartId]}
-    <p class="label">This machine's definition is not at hand: it is {where}.</p>
+    <p class="label">This machine's definition is not available. Its state: {where}.</p>
   {/if}
   <div class="side">
     <div class="choice">

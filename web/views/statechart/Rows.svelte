@@ -1,4 +1,4 @@
-<!-- What a machine may hear now and where that would lead; a wait fills. A row in hand previews the state that it leads to. -->
+<!-- A machine's possible transitions, with a progress bar for each timer. Hovering over a row previews its target. -->
 <script lang="ts">
   import { formatDuration } from '../../../core/text/duration.ts';
   import type { ChartNow, RowNow } from '../../../core/frame/views/statechart.ts';
@@ -8,10 +8,10 @@
   interface Props {
     now: ChartNow;
     nowMs: number;
-    /** Height for all rows, and for each, in pixels. */
+    /** The height available for all rows, and the minimum for each, in pixels. */
     room: number;
     least: number;
-    /** The row in hand; null when none is. */
+    /** The hovered or focused row, or null. */
     onpreview: (row: RowNow | null) => void;
     onfollow: (row: RowNow) => void;
   }
@@ -21,7 +21,7 @@
   let width = $state(0);
 
   const leading = $derived(now.rows.filter(({ row }) => row.targets.length > 0));
-  /** As many as there is room for; those of outer states come last. */
+  /** As many as fit; transitions of outer states come last. */
   const shown = $derived(all ? leading : leading.slice(0, fit(leading, width - 110, room, least)));
   const staying = $derived(now.rows.filter(({ row }) => row.targets.length === 0).map(({ row }) => plainly(row.says)));
   const last = (path: string) => path.slice(path.lastIndexOf('.') + 1);

@@ -1,13 +1,13 @@
 import type { RowNow } from '../../../core/frame/views/statechart.ts';
 
-/** Pixels: a line, the bar of a wait, and a letter. */
+/** In pixels: a line's height, a progress bar's height, and an average letter's width. */
 const sizes = { line: 15, bar: 6, letter: 6.8 };
 
 /**
- * @param across width that a row's events have.
- * @param room height that all rows have.
- * @param least height of a row of one line.
- * @returns how many rows fit, one at least.
+ * @param across the width available for a row's events.
+ * @param room the height available for all rows.
+ * @param least the height of a single-line row.
+ * @returns how many rows fit; at least one.
  */
 export function fit(rows: readonly RowNow[], across: number, room: number, least = 30): number {
   let left = room;

@@ -1,7 +1,7 @@
 import type { Lives } from '../../../core/frame/views/statechart-life.ts';
 import { machineOf } from '../../../core/trace/participant-of.ts';
 
-/** @returns a machine's own words without their syntax: `after gap [isEven | else]` → `after gap if even or otherwise`. */
+/** Turns a transition's label into plain English: `after gap [isEven | else]` → `after gap if even or otherwise`. */
 export function plainly(code: string): string {
   return code
     .replaceAll(' [else]', ' otherwise')
@@ -16,7 +16,10 @@ export function plainly(code: string): string {
     .toLowerCase();
 }
 
-/** @returns the actor to look at first: one whose machine the lesson is named after, a lock, or the one with most states. */
+/**
+ * @returns the actor to show first: one whose machine the lesson is named after, a lock, or the one with most states.
+ * Limitation: the first rule guesses from the lesson's id.
+ */
 export function mainActor({ byActor }: Pick<Lives, 'byActor'>, lesson: string): string {
   const rank = (actor: string) => {
     const machine = machineOf(actor);

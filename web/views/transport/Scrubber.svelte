@@ -1,4 +1,4 @@
-<!-- The run as a bar to be scrubbed, with its decisive moments. -->
+<!-- A slider over the run, with a mark at each decisive moment. -->
 <script lang="ts">
   import { formatClock } from '../../../core/text/duration.ts';
   import type { Moment } from '../../../core/frame/narration/moments.ts';
@@ -11,9 +11,9 @@
   const spoken = $derived(`${formatClock(player.atMs)}${player.moment ? `: ${player.moment.caption}` : ''}`);
   const decisive = $derived(moments.filter((moment) => moment.decisive));
 
-  /** As near as this to a decisive moment, as a part of the bar, a press means that very moment. */
+  /** A press within this fraction of the bar from a decisive moment snaps to it. */
   const snap = 0.008;
-  /** Until the pointer moves: Firefox tells of one press twice. */
+  /** True until the pointer moves: Firefox fires two input events for one press. */
   let isPressed = false;
   function seek(input: HTMLInputElement): void {
     const away = ({ atMs }: Moment) => Math.abs(atMs - input.valueAsNumber);
@@ -22,7 +22,7 @@
     if (snaps) input.valueAsNumber = nearest.atMs;
     player.halt(input.valueAsNumber);
   }
-  /** The page's own keys move by moments, wherever the focus is. */
+  /** These keys step by moments, through the page's own handler. */
   function leaveKeysToPage(event: KeyboardEvent): void {
     if (['ArrowLeft', 'ArrowRight', 'Home', 'End'].includes(event.key)) event.preventDefault();
   }
@@ -56,7 +56,7 @@
     min-width: 120px;
     height: 44px;
   }
-  /* A thumb's half at either end: a press then goes to where the bar says. */
+  /* Half a thumb wider at both ends, so that a press lands where the bar shows it. */
   input {
     position: absolute;
     inset: 0 -8px;
@@ -66,7 +66,7 @@
     opacity: 0;
     cursor: pointer;
   }
-  /* Firefox's own is wider. */
+  /* Firefox's default is wider. */
   input::-moz-range-thumb {
     width: 16px;
     height: 16px;

@@ -1,4 +1,4 @@
-<!-- Where the reader is in the run, and the ways to move: by moment, by decisive moment, by hand. -->
+<!-- Playback controls: step, play, scrub, and the current time. -->
 <script lang="ts">
   import type { Moment } from '../../../core/frame/narration/moments.ts';
   import type { Player } from '../../play/player.svelte.ts';
@@ -9,7 +9,7 @@
   interface Props {
     player: Player;
     moments: readonly Moment[];
-    /** What may happen next, where that can be asked. */
+    /** Opens the menu of what may happen next. */
     onwhatif: () => void;
   }
   const { player, moments, onwhatif }: Props = $props();
@@ -21,7 +21,7 @@
   <button type="button" class="what-if" title="What may happen next (w)" onclick={onwhatif}>What if …</button>
   <output class="time mono" aria-label="Time">{formatClock(player.atMs, player.endMs)}</output>
 </div>
-<p aria-hidden="true">{player.moment?.caption ?? 'Nobody has begun.'}</p>
+<p aria-hidden="true">{player.moment?.caption ?? 'Nothing has happened yet.'}</p>
 
 <style>
   .transport {

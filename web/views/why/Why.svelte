@@ -1,7 +1,7 @@
-<!-- What brought a record about, from its first cause on, and what it brought about next. Each line goes to its instant. -->
+<!-- A record's causes, starting at the root cause, and its direct effects. Each line jumps to its instant. -->
 <script lang="ts">
   import { formatDuration } from '../../../core/text/duration.ts';
-  import type { Chain, CauseLink } from '../../../core/frame/narration/why.ts';
+  import type { Chain } from '../../../core/frame/narration/why.ts';
 
   interface Props {
     chain: Chain;
@@ -10,7 +10,7 @@
   }
   const { chain, onseek, onask }: Props = $props();
 
-  /** Of a long chain the first link is shown, and the last ones, until the reader asks for all. */
+  /** A longer chain shows only its first and last links until the reader expands it. */
   const most = 12;
   let all = $state(false);
   const folded = $derived(all ? 0 : Math.max(0, chain.links.length - most));
@@ -18,24 +18,23 @@
   const shown = $derived(
     chain.links.map((link, i) => ({ link, i })).filter(({ i }) => i === 0 || i > folded || folded <= 1),
   );
-  /** For how long nothing came, whatever happened to others meanwhile. */
+  /** The length of a wait, ignoring what happened meanwhile. */
   const lagOf = (i: number) => {
     const before = chain.links.slice(0, i).findLast(({ by }) => by !== 'meanwhile');
     return formatDuration((chain.links[i]?.atMs ?? 0) - (before?.atMs ?? 0));
   };
   const intoView = (box: HTMLElement) => box.scrollIntoView({ block: 'nearest' });
-  const words: Record<CauseLink['by'], string> = { cause: 'then', waiting: 'nothing came for', meanwhile: 'meanwhile' };
 </script>
 
-<!-- Asked from the figure, it may stand where the reader does not look. -->
+<!-- If it was opened from the figure, it may be off screen. -->
 <div class="why" {@attach intoView}>
-  <ol aria-label="What brought it about">
+  <ol aria-label="Causes">
     {#each shown as { link: { seq, atMs, who, says, by }, i } (seq)}
       <li class={by} class:asked={i === last}>
         <button type="button" onclick={() => onseek(atMs, who)}>
           <span class="at mono">{(atMs / 1000).toFixed(3)} s</span>
           <span>
-            {#if by === 'waiting'}<em>{words[by]} {lagOf(i)}:</em>{:else if by === 'meanwhile'}<em>{words[by]}:</em
+            {#if by === 'waiting'}<em>nothing came for {lagOf(i)}:</em>{:else if by === 'meanwhile'}<em>meanwhile:</em
               >{/if}
             {says}
           </span>
@@ -43,13 +42,13 @@
       </li>
       {#if i === 0 && folded > 1}
         <li class="folded">
-          <button type="button" onclick={() => (all = true)}><span></span>show {folded} links between</button>
+          <button type="button" onclick={() => (all = true)}><span></span>show {folded} more steps</button>
         </li>
       {/if}
     {/each}
   </ol>
   {#if chain.effects.length > 0}
-    <h3 class="label">What it brought about</h3>
+    <h3 class="label">What it caused</h3>
     <ul>
       {#each chain.effects as { seq, atMs, says } (seq)}
         <li>

@@ -1,4 +1,4 @@
-<!-- Whether a znode stays or goes with its session, as a shape. -->
+<!-- An icon that shows whether a znode is persistent or ephemeral. -->
 <script lang="ts">
   const { ephemeral = false }: { ephemeral?: boolean } = $props();
 </script>

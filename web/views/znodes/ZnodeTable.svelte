@@ -1,21 +1,18 @@
-<!-- A column of the tree: a row a znode. Its owner's name selects the owner. -->
+<!-- A column of the tree, with a row per znode. Pressing an owner's name selects that participant. -->
 <script lang="ts">
   import { nameOf } from '../../../core/text/names.ts';
-  import type { ZnodeNow } from '../../../core/frame/views/znode-tree.ts';
+  import { shortName, type ZnodeNow } from '../../../core/frame/views/znode-tree.ts';
   import Lasting from './Lasting.svelte';
 
   interface Props {
     rows: readonly ZnodeNow[];
     selected: string | null;
-    /** There is width for every column. */
+    /** There is room for every column. */
     roomy: boolean;
     onselect: (name: string) => void;
   }
   const { rows, selected, roomy, onselect }: Props = $props();
 
-  /** What stands in front of a recipe's own name says only whose it is, and that has a column. */
-  const shortName = (name: string) =>
-    name.length <= 24 ? name : `…${/[a-z_]*-?\d{10}$/i.exec(name)?.[0] ?? name.slice(-20)}`;
   const news = { created: 'new', changed: 'changed', deleted: 'gone' };
 </script>
 

@@ -1,9 +1,9 @@
-<!-- The znodes as they stand: whose each is, when it was made, who watches it; what has just changed is underlined. -->
+<!-- The znodes at the cursor, with their owners, czxids and watchers. Recent changes are underlined. -->
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import { countUntil } from '../../../core/frame/reading/timeline.ts';
   import { treeAt } from '../../../core/frame/views/znode-tree.ts';
-  import type { ViewProps } from '../registry.ts';
+  import type { ViewProps } from '../view-props.ts';
   import { fold } from './fold.ts';
   import Lasting from './Lasting.svelte';
   import ZnodeTable from './ZnodeTable.svelte';
@@ -17,7 +17,7 @@
   const least = $derived(small || finger.current ? 41 : 31);
   const perColumn = $derived(least > 40 ? 7 : 9);
 
-  /** News is what has happened since the moment before the current one. */
+  /** Changes since the previous moment count as recent. */
   const sinceMs = $derived(index.momentsMs[countUntil(index.momentsMs, nowMs) - 2] ?? 0);
   const rows = $derived(treeAt(index.znodes, index.queue, nowMs, sinceMs));
   const columns = $derived(width >= 760 && rows.length > perColumn ? 2 : 1);

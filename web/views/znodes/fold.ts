@@ -1,4 +1,4 @@
-/** As many rows as there is room for, the one in hand always among them. @returns them, and how many are left out. */
+/** Limits a list to `room` rows, always including the selected one. @returns them, and how many were left out. */
 export function fold<T>(rows: readonly T[], room: number, inHand: (row: T) => boolean): { shown: T[]; more: number } {
   if (rows.length <= room) return { shown: [...rows], more: 0 };
   const shown = rows.slice(0, room);
