@@ -2,7 +2,7 @@ import { beatsIn, choiceIn, idOfChoice } from './markdown.ts';
 import type { EarlierQuestion } from './story.ts';
 
 /**
- * Reads a lesson's `earlier/question.md`: the heading and the choices of the ask beat that it used to have.
+ * Parses a lesson's `earlier/question.md`: the heading and choices of a previous version of its question.
  * @throws {RangeError} if it has no choices.
  */
 export function earlierQuestionIn(markdown: string): EarlierQuestion {

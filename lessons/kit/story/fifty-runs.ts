@@ -6,8 +6,8 @@ import type { Variant } from '../model.ts';
 import { choicesOf, play } from '../run.ts';
 
 /**
- * @param draw gives numbers in [0, 1): the randomness of one run.
- * @returns the knobs that make this run dangerous in its own way.
+ * @param draw the run's random number generator, in [0, 1).
+ * @returns a random value for each knob in `danger`.
  */
 function drawDanger(danger: Danger<string>, draw: () => number): Knobs {
   return Object.fromEntries(
@@ -20,14 +20,14 @@ function drawDanger(danger: Danger<string>, draw: () => number): Knobs {
   );
 }
 
-/** How one of the fifty runs ended. `late`: nobody was harmed, but it took longer than it should. */
+/** How one of the fifty runs ended. `late`: no harm, but it took too long. */
 export type RunGrade = 'well' | 'late' | 'harm';
 
 export function gradeRun(lesson: Lesson, trace: Trace): RunGrade {
   return endingOf(lesson, trace).outcome;
 }
 
-/** @returns how a run ended, and the instant that decided it: where it went wrong, else its end. */
+/** @returns how a run ended, and when that was decided: when it went wrong, or else at its end. */
 export function endingOf({ story: { goal, inTime } }: Lesson, trace: Trace): { outcome: RunGrade; atMs: number } {
   const found = goal(trace);
   const late = found.verdict === 'holds' ? inTime?.(trace) : undefined;
@@ -36,29 +36,29 @@ export function endingOf({ story: { goal, inTime } }: Lesson, trace: Trace): { o
   return { outcome, atMs: trace.records[records.at(-1) ?? trace.records.length - 1]?.atMs ?? 0 };
 }
 
-/** One of many runs, and all that is needed to open it. */
+/** The result of one of the fifty runs, with all that is needed to reproduce it. */
 export interface Stroke {
   seed: number;
-  /** Those that differ from run to run. */
+  /** The knobs that vary between runs. */
   knobs: Knobs;
   /** The value of the knob that the runs are sorted by. */
   danger: number;
   outcome: RunGrade;
-  /** The instant that decided it. */
+  /** When the outcome was decided. */
   atMs: number;
   /** What else the lesson compares: the run's duration, or the number of refusals. */
   cost?: { amount: number; unit: string } | undefined;
 }
 
-/** Runs a variant many times, each with its own danger, least dangerous first. */
+/** Runs a variant many times with random danger knobs, least dangerous first. */
 export function* strokesOf(lesson: Lesson, variant: Variant, runs: number): Generator<Stroke> {
   const names = Object.keys(lesson.story.danger);
   const dangers = Array.from({ length: runs }, (_, i) => {
     return { seed: i + 1, danger: drawDanger(lesson.story.danger, streams(i + 1)('danger')) };
   });
-  dangers.sort(({ danger: one }, { danger: other }) => {
-    const differing = names.find((name) => one[name] !== other[name]) ?? '';
-    return (one[differing] ?? 0) - (other[differing] ?? 0);
+  dangers.sort(({ danger: a }, { danger: b }) => {
+    const differing = names.find((name) => a[name] !== b[name]) ?? '';
+    return (a[differing] ?? 0) - (b[differing] ?? 0);
   });
   for (const { seed, danger } of dangers) {
     const trace = play(lesson, choicesOf(lesson, variant, danger, seed));

@@ -1,4 +1,4 @@
-/** The field's words as these lessons use them. The prose points to one with `[lease](#term:lease)`. Each has a run in `glossary-runs.ts`. */
+/** A term as the lessons use it. Stories link to it with `[lease](#term:lease)`; `glossary-runs.ts` has its example. */
 export interface GlossaryTerm {
   term: string;
   /** One or two sentences. */
@@ -25,7 +25,7 @@ export const glossary = {
   },
   breaker: {
     term: 'circuit breaker',
-    says: 'Stands in front of a service and stops calls to it while too many of them fail.',
+    says: 'Sits in front of a service and stops calls to it while too many of them fail.',
     also: 'CircuitBreakerOpenException, CallNotPermittedException, fail fast',
   },
   'client-library': {
@@ -99,17 +99,17 @@ export const glossary = {
   },
   'lamport-clock': {
     term: 'Lamport clock',
-    says: 'A counter that servers take along in their messages. Whatever a server does has a higher number than anything it has heard of.',
+    says: 'A counter that servers pass along in their messages. Each event gets a higher number than any event that the server has heard of.',
     also: 'logical clock, logical timestamp, happened before',
   },
   'last-write-wins': {
     term: 'last write wins',
-    says: 'Of two writes, the database keeps the one with the later timestamp and drops the other without a word.',
+    says: 'When two writes conflict, the database keeps the one with the later timestamp and silently drops the other.',
     also: 'LWW, conflict resolution, lost update, clock skew',
   },
   leader: {
     term: 'leader',
-    says: 'The one of a group that is elected to decide for all. An ensemble has one among its servers, and your programs can elect their own.',
+    says: 'The member of a group that is elected to decide for all. An ensemble has one among its servers, and your programs can elect their own.',
     also: 'master, primary',
   },
   lease: { term: 'lease', says: 'A right that expires unless it is renewed in time.', also: 'TTL, lock timeout' },

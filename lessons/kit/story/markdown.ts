@@ -1,12 +1,13 @@
 /**
- * Reads `story.md`: every `##` heading is a beat.
+ * Parses `story.md`: every `##` heading is a beat.
  *
- *     ## KIND: HEADING {#4}       links, figures and readers' progress know it by this number for ever; kinds: ask, your turn, remedies, compare, real, end; without one the figure plays on
+ *     ## KIND: HEADING {#4}       links, figures and saved progress use this number, so it never changes
+ *                                 KIND is ask, your turn, remedies, compare, real or end; without one the figure plays
  *     ## HEADING {#10 #4 #7}      beat 10 has replaced beats 4 and 7: links to them open it
- *     until: ana-freezes          settings, one a line, right under the heading
+ *     until: ana-freezes          settings, one per line, right under the heading
  *     run: crowd                  a beat that asks or plays may show another variant; write its numbers as {crowd/NAME}
- *     What the beat says, in Markdown.
- *     - KEY: TEXT                 choices, answers to a try, runs to be shown: what they are is a matter of the kind
+ *     The beat's text, in Markdown.
+ *     - KEY: TEXT                 choices, replies to a try, or runs to show, depending on the kind
  *
  * The settings of "your turn" are in `turn.ts`.
  */
@@ -55,8 +56,8 @@ export type BeatKind = keyof typeof kinds;
 /** Reports a problem to the author, with its line. */
 export type ReportProblem = (line: number, problem: string) => void;
 
-/** Reports an author's mistake, and continues with a fallback. */
-export type Attempt = <T>(line: number, instead: T, make: () => T) => T;
+/** Runs `make`. If that throws a RangeError, reports it at `line` and returns the fallback. */
+export type Attempt = <T>(line: number, fallback: T, make: () => T) => T;
 
 export function beatsIn(markdown: string, report: ReportProblem): BeatText[] {
   const lines = markdown.split('\n').map((text, at): Located => ({ text, line: at + 1 }));
@@ -78,7 +79,7 @@ function beatIn([title, ...below]: Located[], place: number, report: ReportProbl
   const [number = place, ...was] = given?.match(/\d+/g)?.map(Number) ?? [];
   const kind = named ?? 'watch';
   if (!isKind(kind)) {
-    report(line, `"${kind}" is no kind of beat; there are: ${Object.keys(kinds).join(', ')}`);
+    report(line, `unknown kind of beat "${kind}"; expected one of: ${Object.keys(kinds).join(', ')}`);
     return { kind: 'watch', number, was, heading, line, settings: [], body: { text: '', line }, items: [] };
   }
   const settings = settingsIn(rest, kind, report);
@@ -92,8 +93,8 @@ function beatIn([title, ...below]: Located[], place: number, report: ReportProbl
       .trim(),
     line: words[0]?.line ?? line,
   };
-  if (heading.trim() === '') report(line, 'a beat needs a heading that says its point');
-  if (body.text === '' && kind !== 'end') report(line, 'a beat needs words');
+  if (heading.trim() === '') report(line, 'a beat needs a heading that states its point');
+  if (body.text === '' && kind !== 'end') report(line, 'a beat needs text');
   return {
     kind,
     number,
@@ -116,7 +117,8 @@ function settingsIn(lines: readonly Located[], kind: BeatKind, report: ReportPro
   for (const { text, line } of lines) {
     const [, key, lane = '', value] = /^([a-z]+)(?: ([a-z][\w-]*))?: (.+)$/.exec(text) ?? [];
     if (key === undefined || value === undefined || (lane && !known.includes(key))) break;
-    if (!known.includes(key)) report(line, `"${kind}" takes no "${key}:"; it takes: ${known.join(', ') || 'nothing'}`);
+    if (!known.includes(key))
+      report(line, `"${kind}" has no setting "${key}:"; its settings are: ${known.join(', ') || 'none'}`);
     settings.push({ key, lane, text: value.trim(), line });
   }
   return settings;
@@ -153,7 +155,7 @@ export function idOfChoice(text: string): string {
     .replace(/^-|-$/g, '');
 }
 
-/** Takes `ANSWER {#ID} [MISCONCEPTION]` or `ANSWER ✓` apart. Anything else has no parts. */
+/** Parses `ANSWER {#ID} [MISCONCEPTION]` or `ANSWER ✓`. For anything else, all parts are undefined. */
 export function choiceIn(key: string): Record<'answer' | 'id' | 'misconception', string | undefined> {
   const [, answer, id, misconception] = /^(.*?)(?: \{#([\w-]+)\})? (?:\[(.+)\]|✓)$/.exec(key) ?? [];
   return { answer, id, misconception };

@@ -1,13 +1,13 @@
 /**
- * Numbers in the words, taken from a run:
+ * Placeholders in a story's text, filled in from a run:
  *
  *     {bo-takes-the-lock}                     when it happened: 12 s
  *     {bo-takes-the-lock - ana-freezes}       the time between: 10 s
  *     {silenceMs}                             a knob: 20 s
- *     {two-believe}                           what a claim’s check has measured: 9 s
+ *     {two-believe}                           what a claim’s check measured: 9 s
  *     {corrected/bo-takes-the-lock}           the same in another run: a variant, or `recorded`
  *     {~ bo-takes-the-lock}                   rounded to whole seconds
- *     {danger/perSecond}                      between which values the fifty runs differ: 2 to 6 calls a second
+ *     {danger/perSecond}                      the range of a knob in the fifty runs: 2 to 6 calls a second
  */
 import { formatCount, withUnit } from '../../../core/text/count.ts';
 
@@ -45,7 +45,7 @@ function quantity(name: string, lesson: Lesson, trace: Trace): { amount: number;
 
 function rangeOf(knob: string, { story: { danger }, knobs }: Lesson): string {
   const range = Object.hasOwn(danger, knob) ? danger[knob] : undefined;
-  if (!range) throw new RangeError(`"${knob}" is no danger; there are: ${Object.keys(danger).join(', ')}`);
+  if (!range) throw new RangeError(`unknown danger knob "${knob}"; expected one of: ${Object.keys(danger).join(', ')}`);
   const { unit } = knobs[knob]!;
   return `${amountOf(range[0], unit === 'ms' ? unit : '')} to ${amountOf(range[1], unit)}`;
 }
@@ -77,7 +77,7 @@ export function momentIn(text: string, lesson: Lesson, trace: Trace): number {
 
 /**
  * @param beat its number, as in a link to a lesson: `two-holders.html#4`.
- * @returns the instant of a run at which the figure rests there. Beats that play nothing show all of it.
+ * @returns the instant at which the figure stops in that beat; the end for a beat that plays nothing.
  * @throws {RangeError} when there is no such beat, or this run never gets there.
  */
 export function restOf(lesson: Lesson, markdown: string, trace: Trace, beat: number): number {

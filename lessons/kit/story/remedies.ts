@@ -20,7 +20,7 @@ export function remediesIn(
   const { remedies: ids, inTime, outcomes } = lesson.story;
   const idOf = (key: string) => key.replace(/ ✓$/, '');
   for (const { key, line } of items)
-    if (!ids.includes(idOf(key))) report(line, `"${idOf(key)}" is no remedy; there are: ${ids.join(', ')}`);
+    if (!ids.includes(idOf(key))) report(line, `unknown remedy "${idOf(key)}"; expected one of: ${ids.join(', ')}`);
   const remedies = ids.map((id): Remedy => {
     const { title: name, summary: cost } = variantOf(lesson, id);
     const item = items.find(({ key }) => idOf(key) === id);
@@ -35,7 +35,7 @@ export function remediesIn(
   };
 }
 
-/** The first danger: the runs are sorted by it. */
+/** Describes the first danger knob, by which the runs are sorted. */
 function dangerOf({ story, knobs }: Lesson): DangerLabel {
   const knob = knobs[Object.keys(story.danger)[0] ?? ''];
   const groups = knob?.headings ?? knob?.choices;

@@ -153,7 +153,11 @@ How long?
   });
 
   test.each([
-    ['press bo', 'press cleo', /:17: "press" takes a lane of the figure: "press lock: …"; there are: lock, ana, bo, /],
+    [
+      'press bo',
+      'press cleo',
+      /:17: "press" takes a lane of the figure: "press lock: …"; the lanes are: lock, ana, bo, /,
+    ],
     ['set: workMs 8 s\n', '', /:17: "press" needs "set:" or "drag" below it, or it does nothing/],
     ['workMs 8 s', 'work 8 s', /:18: "two-holders" has no knob "work"; it has: sessionTimeoutMs, /],
     ['workMs 8 s', 'workMs 80 s', /:18: knob "workMs" takes a whole number from 100 to 20000 \(ms\), not "80000"/],
@@ -179,7 +183,7 @@ test('a claim that nothing checks is named with its line', () => {
   const code = "export default {\n  claims: {\n    'two-believe': {},\n    'late-write-taken': {},\n";
   const idle = { ...lesson, story: { ...lesson.story, claims } };
   expect(() => storyOf(idle, whole, { ...means, code })).toThrow(
-    /lesson\.ts:3: nothing checks the claim "two-believe": it is made for no variant\n.*lesson\.ts:4: .*"as-wrote"; there are: as-written/,
+    /lesson\.ts:3: nothing checks the claim "two-believe": it applies to no variant\n.*lesson\.ts:4: .*"as-wrote"; the variants are: as-written/,
   );
 });
 
@@ -196,10 +200,15 @@ test.each([
     'write-refused',
     /:8: "write-refused" never happens in two-holders\/as-written$/,
   ],
-  ['a beat without words', "One morning it's wrong.\n", '', /:1: a beat needs words$/],
+  ['a beat without words', "One morning it's wrong.\n", '', /:1: a beat needs text$/],
   ['a beat without a heading', '## Both think they hold it.', '## ', /:7: a beat needs a heading/],
-  ['a kind of beat that there is not', '## Both', '## quiz: Both', /:7: "quiz" is no kind of beat; there are: ask, /],
-  ['a setting of another beat', 'until: ana-freezes', 'lane: ana', /:2: "ask" takes no "lane:"; it takes: until/],
+  [
+    'a kind of beat that there is not',
+    '## Both',
+    '## quiz: Both',
+    /:7: unknown kind of beat "quiz"; expected one of: ask, /,
+  ],
+  ['a setting of another beat', 'until: ana-freezes', 'lane: ana', /:2: "ask" has no setting "lane:"; its settings are: until/],
   ['an axis that ends at no time', 'until: ana-freezes', 'until: ana-freezes\naxis: soon', /:3: "axis" takes the time/],
   ['an unknown number', '{silenceMs}', '{pauseMs}', /:5: no event "pauseMs"/],
   [
@@ -215,7 +224,7 @@ test.each([
     '',
     /:4: a choice names its misconception/,
   ],
-  ['no question', '## ask: Who writes?', '## Who writes?', /:1: the first beat asks/],
+  ['no question', '## ask: Who writes?', '## Who writes?', /:1: the first beat must be a question/],
 ])('%s is named with its line', (_, right, wrong, problem) => {
   expect(whole).toContain(right);
   expect(() => storyOf(lesson, whole.replace(right, wrong), means)).toThrow(problem);
@@ -229,5 +238,5 @@ test('words say between which values the fifty runs differ', () => {
 });
 
 test('what does not differ between them is named, with what does', () => {
-  expect(() => say('{danger/openMs}')).toThrow('"openMs" is no danger; there are: outage, outageFromMs');
+  expect(() => say('{danger/openMs}')).toThrow('unknown danger knob "openMs"; expected one of: outage, outageFromMs');
 });

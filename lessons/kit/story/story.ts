@@ -1,7 +1,7 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 
-/** A lesson as its page shows it: words and figures, plain data, made when the site is built. */
+/** A lesson as its page shows it: text and figures as plain data, generated at build time. */
 export interface Story {
   id: string;
   title: string;
@@ -9,16 +9,16 @@ export interface Story {
   path: string;
   /** One or two sentences for a link preview and for search. */
   description: string;
-  /** The story's run; every `watch` beat draws it further. */
+  /** The story's run; each `watch` beat plays more of it. */
   figure: Figure;
   beats: Beat[];
-  /** How the run that is told is set. */
+  /** The knobs of the story's run. */
   knobs: Knobs;
-  /** The words of the link to its map: `See every freeze`. Absent if it has none. */
+  /** The text of the link to its map: `See every freeze`. Absent if it has no map. */
   map?: string;
   /** The winning remedy in each library; the build adds them. */
   snippets?: Snippet[];
-  /** The question that it used to ask: readers may have kept their answer to that. */
+  /** A previous version of its question, to which readers may have a stored answer. */
   earlier?: EarlierQuestion;
   /** The lesson that follows in the site's order. */
   next: { id: string; question: string };
@@ -56,8 +56,8 @@ export type Beat = Words &
   (
     | { kind: 'ask'; restsMs: number; axisMs?: number; choices: Choice[]; answeredMs?: number; box?: string[] }
     /**
-     * The figure plays on to `restsMs`, then the words come. `axisMs`: its axis ends here, while little has happened. `tree`: takes
-     * the figure's place when the words come, as HTML.
+     * The figure plays to `restsMs`, then the text appears. `axisMs` ends the axis early, to zoom in on the start.
+     * `tree` is HTML that replaces the figure once the text appears.
      */
     | { kind: 'watch'; restsMs: number; axisMs?: number; tree?: string }
     | { kind: 'your-turn'; turn: ReaderTurn }
@@ -72,7 +72,7 @@ export type Beat = Words &
       }
     | { kind: 'compare'; figures: { title: string; note: string; figure: Figure }[] }
     | { kind: 'real'; figures: { title: string; note: string; figure: Figure }[] }
-    /** Without figures of its own it shows those that were compared. */
+    /** Without figures of its own, it shows those of the `compare` beat. */
     | { kind: 'end'; figures: { title: string; note: string; figure: Figure }[] }
   );
 
@@ -98,11 +98,11 @@ export interface Choice {
 export interface ReaderTurn extends Turned {
   offers: Offer[];
   stepped?: SteppedKnob;
-  /** The replies to a try; the first that fits is shown. See `answerTo`, which the worker calls. */
+  /** The replies to a try; the first that fits is shown. See `replyToTry`, which the worker calls. */
   answers: TurnReply[];
 }
 
-/** Knobs that differ from the story's run, and handles that turn them further. */
+/** Knobs that differ from the story's run, and handles for dragging them. */
 export interface Turned {
   knobs: Knobs;
   grips: KnobGrip[];
@@ -114,11 +114,11 @@ export interface Offer extends Turned {
   words: string;
 }
 
-/** Turns a knob that is a time, along the axis. */
+/** A handle that sets a time knob by dragging along the axis. */
 export interface KnobGrip {
   lane: string;
   knob: string;
-  /** Of the knob: `Ana is frozen for`. */
+  /** The knob's label: `Ana is frozen for`. */
   label: string;
   /** The instant that its time counts from, or the knob that sets that instant; 0 for an absolute moment of the run. */
   after: number | string;
@@ -127,23 +127,23 @@ export interface KnobGrip {
   stepMs: number;
 }
 
-/** A knob that goes from step to step, on a slider under the words. */
+/** A knob with a few fixed values, shown as a slider under the text. */
 export interface SteppedKnob {
-  /** What is turned: `Calls a second`. */
+  /** The knob's label: `Calls a second`. */
   label: string;
   knob: string;
   steps: { value: number; name: string }[];
 }
 
-/** The reader turns one knob from step to step; each has its run, made when the site is built. */
+/** A stepped knob whose runs are all generated at build time. */
 export interface Steps {
-  /** What is turned: `Calls a second`. */
+  /** The knob's label: `Calls a second`. */
   label: string;
   steps: { name: string; html: string; isHarmed: boolean; figure: Figure }[];
 }
 
 export interface TurnReply {
-  /** An event or a claim of the lesson, `just EVENT` when one step less would not cause it, or `else`. */
+  /** An event or a claim of the lesson, `just EVENT` if one step less would not cause it, or `else`. */
   when: string;
   /** Alternatively, the knobs that an offer sets: this answers a reader who took the offer. */
   knobs?: Knobs;
@@ -157,14 +157,14 @@ export interface Remedy {
   /** Also the id of its variant. */
   id: string;
   name: string;
-  /** What it costs: no remedy is free. */
+  /** The remedy's drawback. */
   cost: string;
-  /** Why it did as it did in its fifty runs, as HTML. */
+  /** Explains its score in the fifty runs, as HTML. */
   why: string;
   wins: boolean;
 }
 
-/** Whether it is what the reader is asked to find: an offer, or a run where one step less would not be enough. */
+/** Whether this reply is for what the reader is asked to find: an offer, or the smallest value that causes an event. */
 export function isWanted({ when }: TurnReply): boolean {
   return when.startsWith('just ');
 }

@@ -1,18 +1,18 @@
 /**
  * What the reader can do to the run: the settings of "your turn".
  *
- *     set: silenceMs 0 s             how the run begins, where it differs from the one that is told
+ *     set: silenceMs 0 s             initial knobs, where they differ from the story's run
  *     press ana: Freeze Ana          an offer in a lane of the figure; the lines up to the next "press" belong to it.
- *                                    "Lose the undo" stands by the arrow "undo", or else the first from that lane
+ *                                    "Lose the undo" is placed by the arrow "undo", or else by the lane's first arrow
  *     set: silenceMs 5 s             what it does to the run: a knob and its value, or the name of a choice
  *     drag ana: silenceMs from 1 s to 20 s after ana-freezes
- *                                    a handle that turns a knob: so long after an event, or after another knob's time.
- *                                    Without "after" it's a moment of the run; "from … to …" may be left out
- *     steps: workers 5, 20, 60       a slider under the words, or buttons for named choices. Without "press" and "drag"
- *                                    its runs are made with the site
+ *                                    a handle that sets a knob to a time after an event, or after another knob.
+ *                                    Without "after" the time is absolute; "from … to …" may be left out
+ *     steps: workers 5, 20, 60       a slider under the text, or buttons for named choices. Without "press" and "drag"
+ *                                    its runs are generated at build time
  *
- * What stands above the first "press" is there from the start. An answer names what has to happen in the run
- * (`late-write`) or the offer that was taken (`Freeze Ana`). `just` before either marks what the reader is asked to find.
+ * Settings above the first "press" apply from the start. A reply names an event of the run (`late-write`) or the offer
+ * that was taken (`Freeze Ana`). `just` before either marks what the reader is asked to find.
  */
 
 import type { Knobs, Trace } from '../../../core/trace/record.ts';
@@ -34,7 +34,7 @@ import { choose } from '../choose.ts';
 import { timeIn } from '../../../core/trace/time-in.ts';
 import { recordOf } from './events.ts';
 
-/** @param trace the run that is told. */
+/** @param trace the story's run. */
 export function turnIn(
   settings: readonly BeatSetting[],
   lesson: Lesson,
@@ -47,7 +47,7 @@ export function turnIn(
   const laneIn = ({ key, lane }: BeatSetting) => {
     if (lanes.includes(lane)) return lane;
     throw new RangeError(
-      `"${key}" takes a lane of the figure: "${key} ${lanes[0]}: …"; there are: ${lanes.join(', ')}`,
+      `"${key}" takes a lane of the figure: "${key} ${lanes[0]}: …"; the lanes are: ${lanes.join(', ')}`,
     );
   };
   function take(setting: BeatSetting): void {
@@ -108,7 +108,7 @@ function steppedIn(text: string, lesson: Lesson): SteppedKnob {
   return { label: found.label, knob, steps };
 }
 
-/** A run for each of a knob's values, for a reader who should not have to wait for long runs. */
+/** Simulates each of a knob's values at build time, so that the reader doesn't wait for long runs. */
 export function runsPerStep(
   text: string,
   lesson: Lesson,
@@ -142,7 +142,7 @@ function valueIn(text: string, lesson: Lesson): Knobs {
 /**
  * The reply to a reader's try: the first answer that fits its run, as HTML, and whether that's what they were asked to find.
  *
- * @param oneLess makes the run with the dragged knob one step lower: "just" asks whether that run is spared.
+ * @param oneLess simulates the run with the dragged knob one step lower, which "just" compares with.
  */
 export function replyToTry(
   lesson: Lesson,

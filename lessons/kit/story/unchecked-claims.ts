@@ -11,7 +11,7 @@ export function uncheckedClaims({ id, variants, story }: Lesson, code: string): 
     const stranger = made.find((variant) => !known.includes(variant));
     if (stranger === undefined && (made.length > 0 || claim === story.goalClaim.id)) return [];
     const line = code.slice(0, code.search(new RegExp(`['"]?\\b${claim}\\b['"]?: \\{`))).split('\n').length;
-    const why = stranger === undefined ? 'no variant' : `"${stranger}"; there are: ${known.join(', ')}`;
-    return [`lessons/${id}/lesson.ts:${line}: nothing checks the claim "${claim}": it is made for ${why}`];
+    const why = stranger === undefined ? 'no variant' : `"${stranger}"; the variants are: ${known.join(', ')}`;
+    return [`lessons/${id}/lesson.ts:${line}: nothing checks the claim "${claim}": it applies to ${why}`];
   });
 }
