@@ -8,7 +8,7 @@ import { choose } from '../lessons/kit/choose.ts';
 import { lessons } from '../lessons/index.ts';
 import type { Lesson } from '../lessons/kit/lesson.ts';
 import { headerOf } from '../lessons/kit/run.ts';
-import { runJob } from '../web/run/carry-out.ts';
+import { runJob } from '../web/run/run-job.ts';
 import { caption } from './page.ts';
 import { findFont, inDejaVu } from './servers/find-font.ts';
 

@@ -5,9 +5,8 @@ import { chosenBy } from '../../lessons/extras/excerpt.ts';
 import { fallacies, type Fallacy } from '../../lessons/extras/fallacies.ts';
 import { lessons } from '../../lessons/index.ts';
 import { fillIn } from '../../lessons/kit/story/numbers.ts';
-import { excerptOf } from './excerpt-of.ts';
+import { excerptOf, runOf } from './runs.ts';
 import { cached } from './generator/cache.ts';
-import { runOf } from './run-of.ts';
 import { type Targets, targetsFor } from './target.ts';
 
 const room = { width: 264, height: 120, isCard: true };

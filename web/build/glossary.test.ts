@@ -4,7 +4,7 @@ import { choose } from '../../lessons/kit/choose.ts';
 import { chosenBy } from '../../lessons/extras/excerpt.ts';
 import { examples } from '../../lessons/extras/glossary-runs.ts';
 import { glossary, type TermId } from '../../lessons/kit/story/glossary.ts';
-import { excerptOf } from './excerpt-of.ts';
+import { excerptOf } from './runs.ts';
 import { drawnOf } from './glossary.ts';
 
 /** Words that a term's lanes, bands or arrows must have, or the figure no longer shows what its caption says. */

@@ -3,7 +3,7 @@ import { svgContent } from '../../core/frame/figure/svg.ts';
 import { chosenBy } from '../../lessons/extras/excerpt.ts';
 import { examples, type GlossaryExample } from '../../lessons/extras/glossary-runs.ts';
 import { linkTo } from '../../lessons/kit/choose.ts';
-import { excerptOf } from './excerpt-of.ts';
+import { excerptOf } from './runs.ts';
 import { type Targets, targetsFor } from './target.ts';
 
 /** What stands beside a word of the glossary. */

@@ -11,7 +11,7 @@ import { headTags } from './previews/link-previews.ts';
 import { rasterize } from './previews/rasterize.ts';
 import { makeStory, storyStep } from './stories.ts';
 import { type Placeholders, type Targets, targetsFor } from './target.ts';
-import { dataIn } from './template.ts';
+import { dataIn } from './html.ts';
 
 /**
  * A page for each lesson that has a map, `two-holders-map.html`, and the picture of its link. The page for a reader's own

@@ -1,15 +1,13 @@
 import { looks } from '../../core/frame/figure/looks.ts';
 import { game } from '../../lessons/extras/gateway/incidents.ts';
 import { lessons } from '../../lessons/index.ts';
-import { courseCards } from './course-cards.ts';
+import { courseCards } from './cards.ts';
 import { fallaciesHtml, fallacySteps } from './fallacies.ts';
-import { doorsHtml } from './home/doors.ts';
-import { galleryHtml, idleDay, idleDayStep } from './home/gallery.ts';
-import { heroHtml } from './home/hero.ts';
+import { doorsHtml, heroHtml, galleryHtml, idleDay, idleDayStep } from './home.ts';
 import { headTags, type Head } from './previews/link-previews.ts';
-import { posterStep } from './run-of.ts';
+import { posterStep } from './runs.ts';
 import { type Placeholders, type Target, type Targets, targetsFor } from './target.ts';
-import { dataIn } from './template.ts';
+import { dataIn } from './html.ts';
 
 interface Page extends Omit<Head, 'name'> {
   /** What its HTML needs in the head before anything is painted. */

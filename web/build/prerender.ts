@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Story } from '../../lessons/kit/story/story.ts';
-import { firstParts as incidentParts } from '../pages/incident/first-parts.ts';
-import { firstBeat } from '../pages/story/first-beat.ts';
-import { firstParts as writeParts } from '../pages/write/first-parts.ts';
+import { firstParts as incidentParts } from '../pages/incident/prerender.ts';
+import { firstBeat } from '../pages/story/prerender.ts';
+import { firstParts as writeParts } from '../pages/write/prerender.ts';
 import type { Placeholders } from './target.ts';
 
 /** A real lock on a real ZooKeeper, and the logs of the two jobs that wanted it. */

@@ -8,7 +8,7 @@ import { clientNotes } from '../../lessons/extras/services/client-notes.ts';
 import { manualEntries } from './manual/manual-pages.ts';
 import { storyStep } from './stories.ts';
 import type { Targets } from './target.ts';
-import { lessonText } from './texts/text-files.ts';
+import { lessonText } from './text-files.ts';
 
 /** Something that can be found: a lesson, a page, a glossary term, a playground set. */
 export interface SearchEntry {

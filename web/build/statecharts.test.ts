@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ChartBox } from '../../core/frame/views/statechart.ts';
-import { charts } from './all-charts.ts';
+import { charts } from './statecharts.ts';
 
 const every = Object.values(charts);
 

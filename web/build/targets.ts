@@ -6,12 +6,12 @@ import { manualTargets } from './manual/manual-pages.ts';
 import { mapTargets } from './maps.ts';
 import { pageTargets } from './pages.ts';
 import { previewTargets } from './previews/link-previews.ts';
-import { posterTargets } from './run-of.ts';
+import { posterTargets } from './runs.ts';
 import { searchTargets } from './search-index.ts';
 import { statechartTargets } from './statecharts.ts';
 import { storyTargets } from './stories.ts';
 import type { Targets } from './target.ts';
-import { textTargets } from './texts/text-files.ts';
+import { textTargets } from './text-files.ts';
 
 /**
  * Everything that is generated for the site, in the order in which a build starts it: the longest step first, then what

@@ -4,7 +4,7 @@ import { choose, editionOf } from '../../lessons/kit/choose.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
 import { variantOf, type Model } from '../../lessons/kit/model.ts';
 import { draw, play } from '../../lessons/kit/run.ts';
-import { tried } from '../run/by-hand.ts';
+import { tried } from '../run/reader-turn.ts';
 import type { FigureRun, LessonFigures, FigureTurn } from '../build/figures.ts';
 import { wordsIn } from './asked.ts';
 

@@ -1,7 +1,7 @@
 import { lessons } from '../../lessons/index.ts';
 import { isSet } from '../../lessons/extras/playground/set.ts';
 import { onJob } from '../worker.ts';
-import { runJob } from './carry-out.ts';
+import { runJob } from './run-job.ts';
 import type { RunJob, RunReply } from './job.ts';
 
 onJob<RunJob, RunReply>(async (job, reply) => {

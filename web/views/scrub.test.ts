@@ -6,8 +6,8 @@ import { lifeAt } from '../../core/frame/views/statechart-life.ts';
 import { treeAt } from '../../core/frame/views/znode-tree.ts';
 import { lessons } from '../../lessons/index.ts';
 import { defaultKnobs } from '../../lessons/kit/knobs.ts';
-import { runJob } from '../run/carry-out.ts';
-import { charts } from '../build/all-charts.ts';
+import { runJob } from '../run/run-job.ts';
+import { charts } from '../build/statecharts.ts';
 
 const lesson = lessons.find(({ id }) => id === 'timing-not-load')!;
 const knobs = { ...defaultKnobs(lesson), callers: 12 };

@@ -1,8 +1,7 @@
 import { join } from 'node:path';
 import type { Listing } from '../target.ts';
-import { bundleForNode } from './bundle.ts';
+import { bundleForNode, codeHashes } from './bundle.ts';
 import { hashOf, pruneBeside, writeWhole } from './cache.ts';
-import { codeHashes } from './code-hashes.ts';
 import { type Pool, startPool } from './pool.ts';
 
 /** Makes the site's targets on worker threads. The dev server and the build both get them from here. */

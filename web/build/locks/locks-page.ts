@@ -1,15 +1,15 @@
 import type { Atlas } from '../../../lessons/kit/map/atlas.ts';
 import { fiveMaps } from '../../../lessons/extras/services/five-maps.ts';
-import { type Simulated, simulateTrials } from '../../../lessons/extras/services/outcomes.ts';
+import { type Simulated, simulateTrials, type TrialRuns } from '../../../lessons/extras/services/outcomes.ts';
 import { mapsSvg } from '../../pages/map/picture.ts';
 import { cached } from '../generator/cache.ts';
 import { headTags } from '../previews/link-previews.ts';
 import { rasterize } from '../previews/rasterize.ts';
 import type { Placeholders, Targets } from '../target.ts';
-import { dataIn } from '../template.ts';
-import { readMeasured } from './measured.ts';
+import { dataIn } from '../html.ts';
 import { methodHtml, pickerHtml, servicesHtml, summariesHtml } from './prose.ts';
 import { tablesHtml } from './tables.ts';
+import { readFileSync } from 'node:fs';
 
 const head = {
   name: 'locks',
@@ -48,4 +48,15 @@ function outcomes(): { simulated: Simulated[]; atlas: Atlas } {
     const simulated = simulateTrials();
     return { simulated, atlas: fiveMaps(simulated) };
   });
+}
+
+/** The trials on real servers. */
+export interface Measured {
+  method: { date: string; machine: string; versions: Record<string, string> };
+  runs: TrialRuns[];
+}
+
+/** @param root the repository. */
+export function readMeasured(root: string): Measured {
+  return JSON.parse(readFileSync(`${root}/lessons/extras/services/measured.json`, 'utf8')) as Measured;
 }

@@ -4,7 +4,7 @@ import { parse } from '../../../core/language/index.ts';
 import { fateCell } from '../../../lessons/extras/services/cells.ts';
 import { runsIn, simulateTrials } from '../../../lessons/extras/services/outcomes.ts';
 import { clients, runTrial } from '../../../lessons/extras/services/trials.ts';
-import { readMeasured } from './measured.ts';
+import { readMeasured } from './locks-page.ts';
 import { pickerHtml, servicesHtml, summariesHtml } from './prose.ts';
 import { tablesHtml } from './tables.ts';
 

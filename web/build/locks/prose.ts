@@ -7,7 +7,7 @@ import { type TrialRuns, runsIn } from '../../../lessons/extras/services/outcome
 import { serviceNotes } from '../../../lessons/extras/services/service-notes.ts';
 import { type SourcedStatement, sources } from '../../../lessons/extras/services/sources.ts';
 import { type ClientId, trialText, type TroubleId } from '../../../lessons/extras/services/trials.ts';
-import type { Measured } from './measured.ts';
+import type { Measured } from './locks-page.ts';
 
 export const offered = Object.entries(clientNotes) as [ClientId, ClientNote][];
 

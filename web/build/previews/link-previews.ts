@@ -1,9 +1,7 @@
-import { writtenRun } from '../written-run.ts';
+import { writtenRun, posterOf, posterStep } from '../runs.ts';
 import { game } from '../../../lessons/extras/gateway/incidents.ts';
 import { lessons } from '../../../lessons/index.ts';
-import { idleDay, idleDayStep } from '../home/gallery.ts';
-import { heroFigure } from '../home/hero.ts';
-import { posterOf, posterStep } from '../run-of.ts';
+import { idleDay, idleDayStep, heroFigure } from '../home.ts';
 import { type Target, type Targets, targetsFor } from '../target.ts';
 import { type Preview, previewSize, previewSvg } from './preview-svg.ts';
 import { rasterize } from './rasterize.ts';

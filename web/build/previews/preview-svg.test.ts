@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { wrapLines } from '../../../core/frame/figure/lines.ts';
 import { lessons } from '../../../lessons/index.ts';
 import twoHolders from '../../../lessons/two-holders/lesson.ts';
-import { posterOf } from '../run-of.ts';
+import { posterOf } from '../runs.ts';
 import { headTags } from './link-previews.ts';
 import { previewSvg } from './preview-svg.ts';
 

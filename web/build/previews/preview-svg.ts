@@ -1,7 +1,7 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
 import { escaped, svgOf } from '../../../core/frame/figure/svg.ts';
 import { wrapLines } from '../../../core/frame/figure/lines.ts';
-import { untilAnswer } from '../until-answer.ts';
+import { untilAnswer } from '../cards.ts';
 
 /** What chats and social networks show of a link. */
 export const previewSize = { width: 1200, height: 630 };

@@ -4,7 +4,7 @@ import { readTrace } from '../../core/trace/ndjson.ts';
 import { lessons } from '../../lessons/index.ts';
 import { defaultKnobs } from '../../lessons/kit/knobs.ts';
 import { sets } from '../../lessons/extras/playground/sets.ts';
-import { runJob } from './carry-out.ts';
+import { runJob } from './run-job.ts';
 import type { RunJob } from './job.ts';
 
 const lesson = lessons.find(({ id }) => id === 'timing-not-load')!;

@@ -23,7 +23,7 @@ import type { Lesson } from '../../lessons/kit/lesson.ts';
 import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';
 import { wordsOf } from '../../core/cast/words.ts';
 import { strokesOf } from '../../lessons/kit/story/fifty-runs.ts';
-import { findByTurning, storyLesson, tried } from './by-hand.ts';
+import { findByTurning, storyLesson, tried } from './reader-turn.ts';
 import type { RunReply, RunJob, RunResult } from './job.ts';
 
 /** Runs a job and yields its replies. @throws when the lesson doesn't exist or can't be run that way. */

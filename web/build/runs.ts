@@ -2,10 +2,13 @@ import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { Model, Variant } from '../../lessons/kit/model.ts';
-import { choicesOf, play } from '../../lessons/kit/run.ts';
+import { choicesOf, play, draw } from '../../lessons/kit/run.ts';
 import { drawOnce } from '../../lessons/kit/story/draw-once.ts';
 import { cached } from './generator/cache.ts';
 import { type Targets, targetsFor } from './target.ts';
+import { chosenBy, withLanes, type Excerpt } from '../../lessons/extras/excerpt.ts';
+import { exampleTexts } from '../../lessons/extras/example-texts.ts';
+import { run } from '../../core/language/index.ts';
 
 /** Only one lesson's traces are kept: all of them would take gigabytes. */
 let recent = { lesson: '', runs: new Map<string, Trace>() };
@@ -32,4 +35,21 @@ export function posterTargets(): Targets {
   return targetsFor(lessons, (lesson) => ({
     [posterStep(lesson)]: { kind: 'step', lesson: lesson.id, make: () => posterOf(lesson) },
   }));
+}
+
+/** @returns the part of a run's figure that an excerpt names. */
+export function excerptOf(excerpt: Excerpt): Figure {
+  return cached(['excerpt', excerpt], excerpt.lesson, () => {
+    const [lesson, choices] = chosenBy(excerpt);
+    const trace = choices.decisions.length > 0 ? play(lesson, choices) : runOf(lesson, choices.variant, choices.knobs);
+    return withLanes(draw(lesson, trace, excerpt.toMs), excerpt.lanes);
+  });
+}
+
+/** @returns the figure of an example on `write.html`. @param name as on its button. */
+export function writtenRun(name: string): Figure {
+  const text = exampleTexts.find((beginning) => beginning.name === name)?.text ?? '';
+  const figure = cached(['text', text], undefined, () => run(text).figure);
+  if (!figure) throw new Error(`there is no run of the text "${name}"`);
+  return figure;
 }

@@ -5,9 +5,9 @@ import { lessons } from '../../lessons/index.ts';
 import type { CourseCard } from '../../lessons/kit/lesson-data.ts';
 import { variantOf } from '../../lessons/kit/model.ts';
 import { locks } from '../../lessons/extras/playground/locks.ts';
-import { beatsOf, idleDay, svgHtml } from './home/gallery.ts';
-import { posterOf } from './run-of.ts';
-import { writtenRun } from './written-run.ts';
+import { beatsOf, idleDay, svgHtml } from './home.ts';
+import { posterOf, writtenRun } from './runs.ts';
+import type { Ahead } from '../../core/frame/figure/plan.ts';
 
 /** All that can be picked for a course: the lessons, then the other pages. @param root the repository. */
 export function courseCards(root: string): CourseCard[] {
@@ -30,4 +30,21 @@ export function courseCards(root: string): CourseCard[] {
 
 function page(id: string, question: string, figure: Figure, minutes = 0): CourseCard {
   return { id, question, path: 'Other pages', minutes, beats: [], poster: svgHtml(figure) };
+}
+
+/** One event short of the answer, which is the first harm; with a question mark in its place. */
+export function untilAnswer({ lanes, arrows, endMs }: Figure): { nowMs: number; ahead: Ahead[] } {
+  const grid = lanes.find(({ cells }) => cells !== undefined);
+  if (grid) return { nowMs: (grid.cells!.answers[0]?.atMs ?? endMs) - 1, ahead: [{ lanes: [grid.id], label: '?' }] };
+  const [stack] = lanes.filter(({ rows }) => rows > 1);
+  // Of many calls no single one is the answer.
+  if (stack) return { nowMs: endMs / 2, ahead: [{ lanes: [stack.id], label: '?' }] };
+  const harms = [
+    ...arrows.filter(({ tone }) => tone === 'harm').map(({ sentMs, to }) => ({ atMs: sentMs, lane: to })),
+    ...lanes.flatMap(({ id, spans }) =>
+      spans.filter(({ tone }) => tone === 'harm').map(({ fromMs }) => ({ atMs: fromMs, lane: id })),
+    ),
+  ].sort((a, b) => a.atMs - b.atMs);
+  const { atMs, lane } = harms[0] ?? { atMs: endMs * 0.8, lane: lanes.at(-1)!.id };
+  return { nowMs: atMs - 1, ahead: [{ lanes: [lane], label: '?' }] };
 }

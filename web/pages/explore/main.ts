@@ -1,8 +1,8 @@
 import { mount } from 'svelte';
 import { cards, files } from 'zootrope:lessons';
-import { createLocation } from './address/location.svelte.ts';
-import App from './App.svelte';
-import type { LessonData } from '../lessons/kit/lesson-data.ts';
+import { createLocation } from '../../address/location.svelte.ts';
+import App from '../../App.svelte';
+import type { LessonData } from '../../../lessons/kit/lesson-data.ts';
 
 async function start(): Promise<void> {
   const target = document.getElementById('app');
@@ -12,7 +12,7 @@ async function start(): Promise<void> {
   await here.arrive().catch(() => undefined);
   // `?embed`: one figure, for a frame on another page.
   if (new URLSearchParams(location.search).has('embed')) {
-    const { default: Embed } = await import('./pages/embed/Embed.svelte');
+    const { default: Embed } = await import('../embed/Embed.svelte');
     mount(Embed, { target, props: { here } });
     return;
   }

@@ -1,6 +1,6 @@
 import { decode } from 'fast-png';
 import { expect, test } from 'vitest';
-import { indexedPng } from './indexed-png.ts';
+import { indexedPng } from './rasterize.ts';
 
 test('fills and small marks keep their colours, and a shade takes the nearest', () => {
   const [paper, panel, mark, shade] = [

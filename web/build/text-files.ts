@@ -1,9 +1,9 @@
-import { glossary } from '../../../lessons/kit/story/glossary.ts';
-import { lessons } from '../../../lessons/index.ts';
-import type { Lesson } from '../../../lessons/kit/lesson.ts';
-import { makeStory, storyStep } from '../stories.ts';
-import { type Targets, targetsFor } from '../target.ts';
-import type { Beat, Snippet, Story } from '../../../lessons/kit/story/story.ts';
+import { glossary } from '../../lessons/kit/story/glossary.ts';
+import { lessons } from '../../lessons/index.ts';
+import type { Lesson } from '../../lessons/kit/lesson.ts';
+import { makeStory, storyStep } from './stories.ts';
+import { type Targets, targetsFor } from './target.ts';
+import type { Beat, Snippet, Story } from '../../lessons/kit/story/story.ts';
 
 /** `ID.md` for every lesson, and `llms.txt` with what there is (https://llmstxt.org). @param root the repository. */
 export function textTargets(root: string): Targets {

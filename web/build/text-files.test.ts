@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { lessonText } from './text-files.ts';
-import twoHolders from '../../../lessons/two-holders/lesson.ts';
+import twoHolders from '../../lessons/two-holders/lesson.ts';
 
-const root = join(import.meta.dirname, '../../..');
+const root = join(import.meta.dirname, '../..');
 
 test('a lesson as text has the numbers of its run, and no links into the page', () => {
   const { markdown } = lessonText(root, twoHolders);
