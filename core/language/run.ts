@@ -3,7 +3,7 @@ import type { Figure } from '../frame/figure/figure.ts';
 import type { RunView } from '../frame/figure/run.ts';
 import { indexRun } from '../frame/run-index.ts';
 import { faultsOf } from './parse/faults.ts';
-import { firstOfEach, type Cue, type Scenario } from '../scenario/scenario.ts';
+import { type Scenario, assembleScenario, startCues } from '../scenario/scenario.ts';
 import { simulate as simulateQuietly } from '../sim/simulate.ts';
 import { traceVersion, type Trace, type TraceHeader } from '../trace/record.ts';
 import { wordsOf } from '../cast/words.ts';
@@ -118,7 +118,6 @@ function runOf(script: Script, setup: Setup, struck: readonly Struck[], simulate
 
 function scenarioOf({ settings, expects }: Script, setup: Setup, struck: readonly Struck[]): Scenario {
   const { latencyMs = 10, servers = 1, showMs } = settings;
-  const asksZooKeeper = Object.keys(setup.actors).some((address) => address.endsWith('/session'));
   const done = struck.map(({ planned: { fault: strike }, fromMs }) => {
     const hangs = strike.type === 'hang' ? strike.targets : [];
     const cues = hangs.map((who) => ({ atMs: fromMs + 0.001, to: `${who}/caller`, event: { type: 'hang' } }));
@@ -127,26 +126,19 @@ function scenarioOf({ settings, expects }: Script, setup: Setup, struck: readonl
   const lastMs = Math.max(0, ...struck.map(({ planned, fromMs }) => fromMs + (planned.fault.forMs ?? 0)));
   const endMs =
     setup.restMs === undefined ? 600_000 : Math.max(20_000, lastMs + setup.restMs + expiryMs, expectedMs({ expects }));
-  return {
+  return assembleScenario({
     actors: setup.actors,
-    ...(asksZooKeeper && { ensemble: { tickTimeMs: 2000, servers: servers as 1 | 3 | 5 } }),
+    ensemble: { servers: servers as 1 | 3 | 5 },
     // oxlint-disable-next-line typescript/no-useless-default-assignment -- false alarm: `cues` is optional
-    script: [...(setup.cues ?? []), ...startCues(setup), ...done.flatMap(({ cues = [] }) => cues)].sort(
-      (a, b) => a.atMs - b.atMs,
-    ),
+    script: [...(setup.cues ?? []), ...startCues(setup.actors, setup.starts), ...done.flatMap(({ cues = [] }) => cues)],
     faults: done.flatMap(({ faults = [] }) => faults),
-    network: { latencyMs: [latencyMs / 2, (latencyMs * 3) / 2], loss: 0 },
+    latencyMs,
     endMs: showMs === undefined ? endMs : Math.max(showMs, setup.restMs === undefined ? 600_000 : 0),
-  };
+  });
 }
 
 /** Sessions end up to two ticks late, and then there is news to be heard. */
 const expiryMs = 5000;
-
-/** The first machine of each participant is told to start, as in a lesson. */
-function startCues({ actors, starts }: Setup): Cue[] {
-  return [...firstOfEach(actors)].map(([name, to]) => ({ atMs: starts[name] ?? 200, to, event: { type: 'start' } }));
-}
 
 /** The time axis ends a little after the last change that it shows, or the last fault: that nothing comes of one is worth seeing. */
 function drawn({ settings }: Script, setup: Setup, run: RunView, struck: readonly Struck[]): Figure {

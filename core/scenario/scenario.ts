@@ -29,12 +29,12 @@ export interface EnsembleSettings {
   begins?: 'serving' | 'looking';
 }
 
-/** Who takes part, what happens to them, and in which network: everything a driver needs but the seed. */
+/** Who takes part, what happens to them, and the network: everything a driver needs except the seed. */
 export interface Scenario {
   actors: Actors;
   /** Absent if no actor uses ZooKeeper. */
   ensemble?: EnsembleSettings;
-  /** Events from outside, such as a caller being told to begin; in order of time. */
+  /** Events from outside, such as a caller's `start`, in order of time. */
   script: readonly Cue[];
   faults: readonly Fault[];
   /** Faults on individual messages, from a reader's decisions. */
@@ -57,12 +57,47 @@ export interface NetworkSettings {
   loss: number;
 }
 
-/** @returns by name the machine that is told to start: the first of each participant that has several. */
-export function firstOfEach(actors: Actors): Map<string, string> {
-  const first = new Map<string, string>();
+interface ScenarioParts extends Pick<Scenario, 'actors'> {
+  /** Ignored if no actor has a session. */
+  ensemble?: EnsembleSettings | undefined;
+  /** In any order of time. Cues for the same instant keep their order. */
+  script: readonly Cue[];
+  faults?: readonly Fault[] | undefined;
+  /** Mean one-way delay. A message takes between half and one and a half times this. */
+  latencyMs: number;
+  loss?: number;
+  /** 10 minutes by default. */
+  endMs?: number | undefined;
+}
+
+/** Applies the defaults that lessons, playground sets and texts share. */
+export function assembleScenario(parts: ScenarioParts): Scenario {
+  const { actors, ensemble, script, faults = [], latencyMs, loss = 0, endMs = 600_000 } = parts;
+  const usesZooKeeper = Object.keys(actors).some((address) => address.endsWith('/session'));
+  return {
+    actors,
+    ...(usesZooKeeper && { ensemble: { tickTimeMs: 2000, ...ensemble } }),
+    script: script.toSorted((a, b) => a.atMs - b.atMs),
+    faults,
+    network: { latencyMs: [latencyMs / 2, (latencyMs * 3) / 2], loss },
+    endMs,
+  };
+}
+
+/**
+ * Starts the first machine of each participant. An actor whose address is a bare name, such as a resource, only reacts.
+ *
+ * @param startMs by participant; 200 ms by default.
+ */
+export function startCues(actors: Actors, startMs: Readonly<Record<string, number>> = {}): Cue[] {
+  const cues = new Map<string, Cue>();
   for (const address of Object.keys(actors)) {
     const name = participantOf(address);
-    if (name !== address && !first.has(name)) first.set(name, address);
+    if (name !== address && !cues.has(name)) cues.set(name, startCue(startMs[name] ?? 200, address));
   }
-  return first;
+  return [...cues.values()];
+}
+
+export function startCue(atMs: number, to: string): Cue {
+  return { atMs, to, event: { type: 'start' } };
 }

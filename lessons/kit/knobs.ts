@@ -1,5 +1,4 @@
 import type { Knobs } from '../../core/trace/record.ts';
-import type { Model, Variant } from './model.ts';
 
 export interface Knob {
   label: string;
@@ -10,20 +9,20 @@ export interface Knob {
   max: number;
   /** Smallest change; 1 by default. */
   step?: number;
-  /** What its values stand for, from `min`; absent for a number. */
+  /** The names of its values, from `min` up. Absent for a numeric knob. */
   choices?: readonly string[];
-  /** What stands over each choice's share of the fifty runs, if its name says too little without the label. */
+  /** A heading for each choice's group of the fifty runs, where its name is unclear without the label. */
   headings?: readonly string[];
   /** Has no effect here: links may name it, but readers are not offered it. */
   isIdle?: boolean;
 }
 
-/**
- * @returns the knobs at their defaults, in the order in which the lesson lists them; with a variant, at the variant's
- * defaults.
- */
-export function defaultKnobs(lesson: Pick<Model, 'knobs'>, variant?: Pick<Variant, 'knobs'>): Knobs {
-  const values = Object.fromEntries(Object.entries(lesson.knobs).map(([id, knob]) => [id, knob.value]));
+/** Every model has this knob. */
+export const latencyKnob: Knob = { label: 'Network delay, one way', unit: 'ms', value: 10, min: 0, max: 500 };
+
+/** @returns the default value of each knob, in the model's order. A variant's own defaults take precedence. */
+export function defaultKnobs(model: { knobs: Record<string, Knob> }, variant?: { knobs?: Knobs | undefined }): Knobs {
+  const values = Object.fromEntries(Object.entries(model.knobs).map(([id, knob]) => [id, knob.value]));
   return { ...values, ...variant?.knobs };
 }
 

@@ -5,8 +5,8 @@ import { faultTargets, type Model } from './model.ts';
 import { lessons } from '../index.ts';
 import { defaultKnobs, type Knob } from './knobs.ts';
 import { dataOf } from './lesson-data.ts';
-import type { Lesson } from './lesson.ts';
 import { allSets } from '../extras/playground/sets.ts';
+import { isLesson } from './lesson.ts';
 
 const editions = [...lessons, ...allSets].flatMap((lesson: Model) =>
   lesson.earlier ? [lesson, lesson.earlier] : [lesson],
@@ -25,13 +25,13 @@ describe.each(editions.map((lesson) => ({ id: lesson.id, lesson, data: dataOf(le
   ({ lesson, data }) => {
     test('is plain data but for its reader of logs', () => {
       const { readLog, ...rest } = data;
-      expect(readLog).toBe(lesson.readLog);
+      expect(readLog).toBe(isLesson(lesson) ? lesson.readLog : undefined);
       expect(JSON.parse(JSON.stringify(rest))).toEqual(rest);
     });
 
     test('offers no knob that is without effect on the scenario', () => {
       for (const [place, variant] of lesson.variants.entries()) {
-        const own = { ...defaultKnobs(lesson, variant), ...(lesson as Partial<Lesson>).story?.small };
+        const own = { ...defaultKnobs(lesson, variant), ...(isLesson(lesson) && lesson.story.small) };
         const knobs = Object.entries(lesson.knobs);
         const next = (id: string, { min, max }: Knob) => (own[id]! < max ? Math.min(max, own[id]! + 1) : min);
         const written = (settings: Knobs) => textOf(variant.scenario(settings, { servers: 1 }));

@@ -2,12 +2,11 @@ import type { Scenario } from '../../core/scenario/scenario.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import { defaultKnobs } from './knobs.ts';
 import { faultTargets, withFullSize, type Claim, type Model, type Variant } from './model.ts';
+import { isLesson, type Lesson } from './lesson.ts';
 
 /** What a page shows of a lesson, and what a reader can choose there: plain data. The runs are made in its worker. */
-export interface LessonData extends Pick<
-  Model,
-  'id' | 'title' | 'question' | 'path' | 'minutes' | 'seed' | 'knobs' | 'sources' | 'readLog'
-> {
+export interface LessonData
+  extends Pick<Model, 'id' | 'title' | 'question' | 'path' | 'seed' | 'knobs' | 'sources'>, Pick<Lesson, 'readLog'> {
   /** Neither a set of the playground nor an earlier edition. */
   isStory: boolean;
   /** The knobs that can be turned during a run, and the addresses that are notified. */
@@ -28,21 +27,20 @@ export interface VariantData extends Pick<Variant, 'id' | 'title' | 'summary' | 
 
 /** @returns a lesson without its machines and checks. All of it can be written as JSON except `readLog`. */
 export function dataOf(lesson: Model): LessonData {
-  const { id, title, question, path, minutes, seed, knobs, sources, readLog, turns = {}, variants, earlier } = lesson;
+  const { id, title, question, path, seed, knobs, sources, turns = {}, variants, earlier } = lesson;
   const heardBy = Object.entries(turns).map(([knob, cues]) => [knob, cues(knobs[knob]!.value).map(({ to }) => to)]);
-  const fullSize = withFullSize(lesson)?.fullSize.says;
+  const fullSize = withFullSize(lesson)?.fullSize.summary;
   return {
     id,
     title,
     question,
     path,
-    minutes,
     seed,
     knobs,
     sources,
-    ...(readLog && { readLog }),
+    ...(isLesson(lesson) && lesson.readLog && { readLog: lesson.readLog }),
     ...(fullSize !== undefined && { fullSize }),
-    isStory: 'story' in lesson,
+    isStory: isLesson(lesson),
     turns: Object.fromEntries(heardBy) as LessonData['turns'],
     variants: variants.map((variant) => variantDataOf(lesson, variant)),
     ...(earlier && { earlier: dataOf(earlier) }),
@@ -86,11 +84,11 @@ function settingsOf(lesson: Model, variant: Variant): Knobs[] {
 }
 
 /** A lesson's summary, shown in the list of lessons and above its question while it loads. */
-export interface Card extends Pick<Model, 'id' | 'title' | 'question' | 'path' | 'minutes'> {
+export interface Card extends Pick<Lesson, 'id' | 'title' | 'question' | 'path' | 'minutes'> {
   variants: readonly Pick<Variant, 'id' | 'title'>[];
 }
 
-export function cardOf({ id, title, question, path, minutes, variants }: Model): Card {
+export function cardOf({ id, title, question, path, minutes, variants }: Lesson): Card {
   return { id, title, question, path, minutes, variants: variants.map(({ id, title }) => ({ id, title })) };
 }
 

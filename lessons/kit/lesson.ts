@@ -1,87 +1,25 @@
-import { firstOfEach, type Cue, type EnsembleSettings, type Scenario } from '../../core/scenario/scenario.ts';
-import { baseline, type Claim, type Edition, type Model, type Variant } from './model.ts';
-import type { Danger, Knob } from './knobs.ts';
 import type { Check } from '../../core/check/verdict.ts';
 import type { BandOf, LaneOf } from '../../core/frame/figure/run.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
+import { assembleScenario, startCues, type Cue, type EnsembleSettings } from '../../core/scenario/scenario.ts';
 import type { Knobs } from '../../core/trace/record.ts';
+import { latencyKnob, type Danger, type Knob } from './knobs.ts';
 import type { DangerMap } from './map/danger-map.ts';
+import { baseline, type Claim, type Edition, type LogReading, type Model, type Variant } from './model.ts';
 import { byGoal } from './outcome/note.ts';
 import type { Event } from './story/events.ts';
 import type { Outcomes } from './story/story.ts';
 
-type Settings<K extends string> = Readonly<Record<K | 'latencyMs', number>>;
-type Place = { servers: number };
-
-/** Who takes part, and what happens to them. */
-interface Run<K extends string> {
-  cast: (knobs: Settings<K>, place: Place) => Actors;
-  faults?: (knobs: Settings<K>, place: Place) => Fault[];
-  /** When each is told to start, by name; 200 ms by default. */
-  starts?: Record<string, number> | ((knobs: Settings<K>) => Record<string, number>);
-  /** Other external events, such as work that hangs. */
-  script?: (knobs: Settings<K>) => Cue[];
-}
-
-/** The story's run, with something changed. */
-interface Change<K extends string> extends Partial<Run<K>> {
-  title: string;
-  /** For a remedy, what it costs: none is free. */
-  summary: string;
-  knobs?: Partial<Settings<K>>;
-  /** Where its figure's time axis ends, if that differs from the story's run. */
-  axisMs?: number;
-}
-
-interface Parts<K extends string, C extends string = string>
-  extends Run<NoInfer<K>>, Pick<Model, 'id' | 'title' | 'question' | 'path' | 'turns' | 'readLog'> {
-  knobs: Record<K, Knob>;
-  /** `omniscient` if the run does something that can't be done to a real ensemble; otherwise `client`. */
-  vantage?: Model['vantage'];
-  /** Defaults to one server with a 2 s tick, or to none if no actor has a session. */
-  ensemble?: EnsembleSettings | ((knobs: Settings<NoInfer<K>>) => EnsembleSettings);
-  endMs?: number;
-  seed?: number;
-  /** One-way network delay; 10 by default. Null if no actor uses the network. */
-  latencyMs?: number | null;
-  /** By id, in the order in which the reader meets them; each is a variant. */
-  remedies: Record<string, Change<NoInfer<K>>>;
-  /** Other runs, for those who explore. */
-  variants?: Record<string, Change<NoInfer<K>>>;
-  /** By id. `of` lists the variants that a claim applies to; by default, the story's run. */
-  claims: Record<C, { says: string; check: Check; of?: readonly string[]; was?: readonly string[] }>;
-  /** A smaller run for which the same claims hold. Tests repeat it under many seeds when the story's run is too slow. */
-  small?: Partial<Settings<NoInfer<K>>>;
-  /** The claim that holds if a run went well: the fifty runs of each remedy are judged by it, and a search for faults tries to break it. */
-  goal: NoInfer<C>;
-  /** What Explore and `zootrope run` say about a run. Defaults to whether the goal holds. */
-  outcome?: Model['outcome'];
-  /** Whether it also ended in time. A harmless run that did not counts as late. */
-  inTime?: Check;
-  /** What the page calls the three ways in which a run can end, where “late” and “wrong” would mislead. */
-  outcomes?: Outcomes;
-  /** Measures how long a run took, or how many it refused, where remedies differ in that: the page shows the median of the fifty. */
-  takes?: Check;
-  /** What differs between the fifty runs. They are sorted by the first, then by the second, and so on. */
-  danger: Danger<NoInfer<K>>;
-  /** Shows every start and length of one fault, where that says more than fifty runs do. */
-  map?: DangerMap<NoInfer<K>>;
-  /** A small run without the lesson's own fault, in which its goal holds. The search for other faults starts from it. */
-  calm: Partial<Settings<NoInfer<K>>>;
-  /** People, and clients that only observe: a fault that hits them teaches nothing. */
-  onlookers?: readonly string[];
-  /** In addition to those that every lesson has: see `events.ts`. */
-  events?: Record<string, Event>;
-  /** Where its figures' time axis ends, or begins and ends. Defaults to the span of the run. */
-  axisMs?: number | readonly [startMs: number, endMs: number];
-  lanes: readonly LaneOf[];
-  bands?: readonly BandOf[];
-  sources: readonly string[];
-  earlier?: Edition;
-}
-
+/** A model with a story. `lesson()` builds one; the story's words are in the lesson's `story.md`. */
 export interface Lesson extends Model {
+  /** Reading time. */
+  minutes: number;
+  /** Explains lines from a reader's own log. Returns undefined for lines it doesn't recognize. */
+  readLog?: ((log: string) => LogReading | undefined) | undefined;
+  /** The story's run in the sentence language, where the language can express it. */
+  text?: ((knobs: Knobs) => string) | undefined;
+  /** See `LessonParts` for these fields. */
   story: {
     events: Readonly<Record<string, Event>>;
     goal: Check;
@@ -94,38 +32,119 @@ export interface Lesson extends Model {
     calm: Knobs;
     onlookers: readonly string[];
     small: Knobs;
-    /** Ids of variants. */
+    /** Variant ids, starting with the baseline. */
     remedies: readonly string[];
+    /** For each claim id, the variants that it applies to. */
     claims: Readonly<Record<string, readonly string[]>>;
   };
 }
 
-/** Builds a lesson from the definition in its `lesson.ts`; the words are in its `story.md`. */
-export function lesson<K extends string, C extends string>(parts: Parts<K, C>): Lesson {
-  const { id, title, question, path, remedies, variants: others = {}, sources, seed = 7 } = parts;
-  const asWritten: Change<K> = { title: 'The code as it is', summary: 'Costs nothing, and doesn’t help.' };
-  const changes: Record<string, Change<K>> = { [baseline]: asWritten, ...remedies, ...others };
-  const [startMs, endMs] = typeof parts.axisMs === 'object' ? parts.axisMs : [undefined, parts.axisMs];
-  const variants = Object.entries(changes).map(([variant, change]) => variantFrom(parts, variant, change));
-  const figure = { lanes: parts.lanes, bands: parts.bands ?? [] };
-  const { vantage = 'client', outcome = [byGoal(parts.claims[parts.goal].says)] } = parts;
-  const about = { id, title, question, path, seed, sources, minutes: 6, vantage, figure, outcome };
-  const claims: Parts<K>['claims'] = parts.claims;
+/** False for playground sets and earlier editions, which have no story. */
+export function isLesson(model: Pick<Model, 'id'>): model is Lesson {
+  return 'story' in model;
+}
+
+type Settings<K extends string> = Readonly<Record<K | 'latencyMs', number>>;
+
+/** Who takes part in a run, and what happens to them. */
+interface RunParts<K extends string> {
+  cast: (knobs: Settings<K>, place: { servers: number }) => Actors;
+  faults?: (knobs: Settings<K>, place: { servers: number }) => Fault[];
+  /** When each participant starts, by name; 200 ms by default. */
+  starts?: Record<string, number> | ((knobs: Settings<K>) => Record<string, number>);
+  /** Other external events, such as work that hangs. */
+  script?: (knobs: Settings<K>) => Cue[];
+}
+
+/** How a variant differs from the baseline. */
+interface VariantParts<K extends string> extends Partial<RunParts<K>> {
+  title: string;
+  /** For a remedy, what it costs. */
+  summary: string;
+  knobs?: Partial<Settings<K>>;
+  /** Where its figure's time axis ends, if that differs from the baseline. */
+  axisMs?: number;
+}
+
+interface ClaimParts extends Pick<Claim, 'was'> {
+  says: string;
+  check: Check;
+  /** The variants that the claim applies to. Defaults to the baseline. */
+  of?: readonly string[];
+}
+
+/** The part of a lesson that runs: knobs, variants, claims and lanes. */
+interface EditionParts<K extends string, C extends string = string> extends RunParts<NoInfer<K>> {
+  knobs: Record<K, Knob>;
+  /** Defaults to one server with a 2 s tick. Ignored if no actor has a session. */
+  ensemble?: EnsembleSettings | ((knobs: Settings<NoInfer<K>>) => EnsembleSettings);
+  /** When a run that is still going is stopped. Defaults to 10 minutes. */
+  endMs?: number;
+  /** One-way network delay; 10 by default. Null if no actor uses the network. */
+  latencyMs?: number | null;
+  /** By id, in the order in which the story presents them. Each becomes a variant. */
+  remedies: Record<string, VariantParts<NoInfer<K>>>;
+  /** More variants, offered only in Explore and on the command line. */
+  variants?: Record<string, VariantParts<NoInfer<K>>>;
+  claims: Record<C, ClaimParts>;
+  /** Where the time axis ends, or begins and ends. Defaults to the span of the run. */
+  axisMs?: number | readonly [startMs: number, endMs: number];
+  lanes: readonly LaneOf[];
+  bands?: readonly BandOf[];
+}
+
+interface LessonParts<K extends string, C extends string>
+  extends EditionParts<K, C>, Pick<Lesson, 'id' | 'title' | 'question' | 'path' | 'turns' | 'readLog' | 'sources'> {
+  /** `omniscient` if the run does something that can't be done to a real ensemble. Defaults to `client`. */
+  vantage?: Model['vantage'];
+  seed?: number;
+  /** The story's run in the sentence language, for “Try it with your numbers”. A test compares the two. */
+  text?: (knobs: Settings<NoInfer<K>>) => string;
+  /** What Explore and `zootrope run` say about a run. Defaults to whether the goal holds. */
+  outcome?: Model['outcome'];
+  /** A smaller run for which the same claims hold. Tests repeat it under many seeds when the story's run is too slow. */
+  small?: Partial<Settings<NoInfer<K>>>;
+  /** The claim that holds if a run went well. It grades the fifty runs of each remedy, and the fault search tries to break it. */
+  goal: NoInfer<C>;
+  /** Whether the run also ended in time. A harmless run that didn't is graded late. */
+  inTime?: Check;
+  /** Other labels for the three grades, where “late” and “wrong” would mislead. */
+  outcomes?: Outcomes;
+  /** A cost in which the remedies differ, such as duration or refusals. The page shows the median of the fifty runs. */
+  takes?: Check;
+  /** The knobs that vary between the fifty runs. Runs are sorted by the first, then by the second, and so on. */
+  danger: Danger<NoInfer<K>>;
+  /** Plots every start and duration of one fault, where that shows more than fifty runs do. */
+  map?: DangerMap<NoInfer<K>>;
+  /** A small run without the lesson's own fault, in which the goal holds. The fault search starts from it. */
+  calm: Partial<Settings<NoInfer<K>>>;
+  /** People, and clients that only observe. The fault search leaves them alone. */
+  onlookers?: readonly string[];
+  /** Events that the story can name, in addition to the standard ones in `events.ts`. */
+  events?: Record<string, Event>;
+  earlier?: Edition;
+}
+
+/** Builds a lesson from the definition in its `lesson.ts`. */
+export function lesson<K extends string, C extends string>(parts: LessonParts<K, C>): Lesson {
+  const { id, title, question, path, sources, seed = 7, vantage = 'client' } = parts;
+  const goal = parts.claims[parts.goal];
+  const outcome = parts.outcome ?? [byGoal(goal.says)];
+  const about = { id, title, question, path, sources, seed, vantage, outcome };
+  const { lanes, bands = [] } = parts;
+  const claims = Object.entries<ClaimParts>(parts.claims);
   return {
     ...about,
-    variants,
-    ...(parts.earlier && { earlier: { ...about, ...parts.earlier } }),
-    knobs: {
-      ...parts.knobs,
-      latencyMs: { ...latencyMs, value: parts.latencyMs ?? latencyMs.value, isIdle: parts.latencyMs === null },
-    },
+    ...edition(parts),
+    ...(parts.earlier && { earlier: { ...about, figure: { lanes, bands }, ...parts.earlier } }),
     ...(parts.turns && { turns: parts.turns }),
-    ...(parts.readLog && { readLog: parts.readLog }),
-    figure: { ...figure, ...(startMs !== undefined && { startMs }), ...(endMs !== undefined && { endMs }) },
+    minutes: 6,
+    readLog: parts.readLog,
+    text: parts.text as Lesson['text'],
     story: {
       events: parts.events ?? {},
-      goal: parts.claims[parts.goal].check,
-      goalClaim: { id: parts.goal, statement: parts.claims[parts.goal].says },
+      goal: goal.check,
+      goalClaim: { id: parts.goal, statement: goal.says },
       ...(parts.inTime && { inTime: parts.inTime }),
       outcomes: parts.outcomes,
       takes: parts.takes,
@@ -134,47 +153,55 @@ export function lesson<K extends string, C extends string>(parts: Parts<K, C>): 
       calm: parts.calm as Knobs,
       onlookers: parts.onlookers ?? [],
       small: (parts.small ?? {}) as Knobs,
-      remedies: [baseline, ...Object.keys(remedies)],
-      claims: Object.fromEntries(Object.entries(claims).map(([claim, { of = [baseline] }]) => [claim, of])),
+      remedies: [baseline, ...Object.keys(parts.remedies)],
+      claims: Object.fromEntries(claims.map(([claim, { of = [baseline] }]) => [claim, of])),
     },
   };
 }
 
-const latencyMs: Knob = { label: 'Network delay, one way', unit: 'ms', value: 10, min: 0, max: 500 };
-
-function variantFrom<K extends string>(parts: Parts<K>, id: string, change: Change<K>): Variant {
-  const { title, summary, axisMs } = change;
-  const knobs = change.knobs as Variant['knobs'];
-  const run = { ...parts, ...change };
-  const scenario: Variant['scenario'] = (settings, place) => scenarioFrom(parts, run, settings as Settings<K>, place);
-  return { id, title, summary, axisMs, knobs, claims: claimsOf(parts.claims, id), scenario };
-}
-
-function claimsOf(claims: Parts<string>['claims'], variant: string): Claim[] {
-  return Object.entries(claims)
-    .filter(([, { of = [baseline] }]) => of.includes(variant))
-    .map(([id, { says, check, was }]) => ({ id, was, statement: says, check: () => check }));
-}
-
-function scenarioFrom<K extends string>(
-  { ensemble, endMs = 600_000 }: Parts<K>,
-  { cast, faults, starts = {}, script }: Run<K>,
-  knobs: Settings<K>,
-  place: Place,
-): Scenario {
-  const actors = cast(knobs, place);
-  const servers = typeof ensemble === 'function' ? ensemble(knobs) : ensemble;
-  const asksZooKeeper = Object.keys(actors).some((address) => address.endsWith('/session'));
-  const startMs = typeof starts === 'function' ? starts(knobs) : starts;
-  const cues = [...firstOfEach(actors)].map(([name, to]): Cue => {
-    return { atMs: startMs[name] ?? 200, to, event: { type: 'start' } };
-  });
+/** Builds a lesson's runs without its story. Earlier editions are defined with it. */
+export function edition<K extends string>(parts: EditionParts<K>): Pick<Model, 'knobs' | 'variants' | 'figure'> {
+  const { lanes, bands = [], axisMs, latencyMs } = parts;
+  const [startMs, endMs] = typeof axisMs === 'object' ? axisMs : [undefined, axisMs];
+  const variants: Record<string, VariantParts<K>> = {
+    [baseline]: { title: 'The code as it is', summary: 'Costs nothing, and doesn’t help.' },
+    ...parts.remedies,
+    ...parts.variants,
+  };
   return {
-    actors,
-    ...(asksZooKeeper && { ensemble: { tickTimeMs: 2000, ...servers } }),
-    script: [...cues, ...(script?.(knobs) ?? [])].sort((a, b) => a.atMs - b.atMs),
-    faults: faults?.(knobs, place) ?? [],
-    network: { latencyMs: [knobs.latencyMs / 2, (knobs.latencyMs * 3) / 2], loss: 0 },
-    endMs,
+    knobs: {
+      ...parts.knobs,
+      latencyMs: { ...latencyKnob, value: latencyMs ?? latencyKnob.value, isIdle: latencyMs === null },
+    },
+    variants: Object.entries(variants).map(([id, variant]) => buildVariant(parts, id, variant)),
+    figure: { lanes, bands, ...(startMs !== undefined && { startMs }), ...(endMs !== undefined && { endMs }) },
+  };
+}
+
+function buildVariant<K extends string>(parts: EditionParts<K>, id: string, variant: VariantParts<K>): Variant {
+  const { cast, faults, starts, script, ensemble, endMs } = { ...parts, ...variant };
+  const claims = Object.entries(parts.claims).filter(([, { of = [baseline] }]) => of.includes(id));
+  return {
+    id,
+    title: variant.title,
+    summary: variant.summary,
+    axisMs: variant.axisMs,
+    knobs: variant.knobs as Variant['knobs'],
+    claims: claims.map(([id, { says, check, was }]) => ({ id, was, statement: says, check: () => check })),
+    scenario(values, place) {
+      const knobs = values as Settings<K>;
+      const actors = cast(knobs, place);
+      return assembleScenario({
+        actors,
+        ensemble: typeof ensemble === 'function' ? ensemble(knobs) : ensemble,
+        script: [
+          ...startCues(actors, typeof starts === 'function' ? starts(knobs) : starts),
+          ...(script?.(knobs) ?? []),
+        ],
+        faults: faults?.(knobs, place),
+        latencyMs: knobs.latencyMs,
+        endMs,
+      });
+    },
   };
 }

@@ -1,5 +1,5 @@
 import type { Knobs, Trace } from '../../core/trace/record.ts';
-import type { Lesson } from '../../lessons/kit/lesson.ts';
+import { type Lesson, isLesson } from '../../lessons/kit/lesson.ts';
 import type { Model, Variant } from '../../lessons/kit/model.ts';
 import { replyToTry, isCalledFor } from '../../lessons/kit/story/turn.ts';
 import { choicesOf, draw, play } from '../../lessons/kit/run.ts';
@@ -41,6 +41,6 @@ export function findByTurning(
 
 /** @throws {RangeError} when the lesson is not told as a story. */
 export function storyLesson(lesson: Model): Lesson {
-  if ('story' in lesson) return lesson as Lesson;
+  if (isLesson(lesson)) return lesson;
   throw new RangeError(`"${lesson.id}" is not told as a story`);
 }

@@ -19,11 +19,11 @@ import {
   type Choices,
 } from '../../lessons/kit/run.ts';
 import { lessons } from '../../lessons/index.ts';
-import type { Lesson } from '../../lessons/kit/lesson.ts';
 import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';
 import { wordsOf } from '../../core/cast/words.ts';
 import { strokesOf } from '../../lessons/kit/story/fifty-runs.ts';
 import { findByTurning, storyLesson, tried } from './reader-turn.ts';
+import { isLesson } from '../../lessons/kit/lesson.ts';
 import type { RunReply, RunJob, RunResult } from './job.ts';
 
 /** Runs a job and yields its replies. @throws when the lesson doesn't exist or can't be run that way. */
@@ -94,7 +94,7 @@ function runOf(lesson: Model, variant: Variant, trace: Trace, actors: Actors): R
     machines: Object.fromEntries(Object.entries(actors).map(([address, { machine }]) => [address, machine.id])),
     findings: verdicts(variant, trace),
     outcome: whatHappened(lesson, trace),
-    isWell: (lesson as Partial<Lesson>).story?.goal(trace).verdict === 'holds',
+    isWell: isLesson(lesson) && lesson.story.goal(trace).verdict === 'holds',
   };
 }
 

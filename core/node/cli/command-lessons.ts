@@ -2,6 +2,7 @@ import { lessons } from '../../../lessons/index.ts';
 import type { Model } from '../../../lessons/kit/model.ts';
 import type { Options } from './options.ts';
 import { UsageError } from '../wire/usage-error.ts';
+import type { Lesson } from '../../../lessons/kit/lesson.ts';
 
 /** `zootrope lessons` */
 export function listLessons(operands: string[], { json }: Options): number {
@@ -34,7 +35,7 @@ function summary({ earlier, ...lesson }: Model) {
   };
 }
 
-function page(lesson: Model): string {
+function page(lesson: Lesson): string {
   const { id, title, question, path, minutes, vantage, seed, variants, knobs } = lesson;
   return [
     `${id}: ${title}`,

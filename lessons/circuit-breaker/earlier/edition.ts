@@ -12,7 +12,7 @@ import {
 import { endpointCallMachine } from '../../../core/machines/calls/endpoint-call.ts';
 import { arrivalsMachine } from '../../../core/machines/workload/arrivals.ts';
 import { flakyServiceMachine } from '../../../core/machines/workload/flaky-service.ts';
-import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
+import { type Cue, type Scenario, assembleScenario, startCue } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import type { Edition, Variant } from '../../kit/model.ts';
 import { harms } from '../../../core/lanes/bands.ts';
@@ -117,10 +117,8 @@ function scenario(rules: (settings: Settings) => BreakerRules, day: (settings: S
       const input = { name: `${name}/client`, gapMs, calls: Math.ceil((calls - index) / callers.length) };
       return { [input.name]: { machine: arrivalsMachine, input, wires: { call: ['breaker'] } } };
     });
-    const starts = callers.map((name, index): Cue => {
-      return { atMs: Math.round((index * 1000) / perSecond), to: `${name}/client`, event: { type: 'start' } };
-    });
-    return {
+    const starts = callers.map((name, index) => startCue(Math.round((index * 1000) / perSecond), `${name}/client`));
+    return assembleScenario({
       actors: {
         ...(Object.assign({}, ...clients) as Actors),
         breaker: {
@@ -136,11 +134,10 @@ function scenario(rules: (settings: Settings) => BreakerRules, day: (settings: S
         },
         service: { machine: flakyServiceMachine, input: { failing: failing / 1000 } },
       },
-      script: [...starts, ...script].sort((a, b) => a.atMs - b.atMs),
-      faults: [],
-      network: { latencyMs: [latencyMs / 2, (latencyMs * 3) / 2], loss: 0 },
+      script: [...starts, ...script],
+      latencyMs,
       endMs: 3_600_000,
-    };
+    });
   };
 }
 

@@ -1,19 +1,14 @@
 /** The lesson when its story was a crash: Ana has a minute of work, and Bo ten seconds. */
 
 import { lockHolder, resource } from '../../../core/cast/zookeeper.ts';
-import type { Edition } from '../../kit/model.ts';
 import { nobodyGetsIt } from '../../../core/lanes/bands.ts';
 import { beliefs } from '../../../core/lanes/beliefs.ts';
 import { lock } from '../../../core/lanes/lock.ts';
-import { lesson } from '../../kit/lesson.ts';
+import { edition } from '../../kit/lesson.ts';
 import { claimsOf } from '../claims.ts';
 import { closesSession, fates, faults, hangs, isToldToStop, script } from '../fates.ts';
 
-const { knobs, variants, figure } = lesson({
-  id: 'dead-holder',
-  title: '',
-  question: '',
-  path: 'Locks and sessions',
+export const earlier = edition({
   knobs: fates,
   cast: ({ sessionTimeoutMs }, { servers }) => {
     const gate = { path: '/lock', permits: 1, sessionTimeoutMs, servers };
@@ -51,11 +46,5 @@ const { knobs, variants, figure } = lesson({
     },
     hung: { title: 'Hung', summary: 'Ana’s work never ends.', knobs: { fate: hangs } },
   },
-  danger: {},
-  calm: {},
-  goal: 'lost-only-by-the-dead',
   claims: claimsOf(['as-written', 'short-session', 'long-session', 'corrected']),
-  sources: [],
 });
-
-export const earlier: Edition = { knobs, variants, figure };

@@ -10,12 +10,12 @@ import {
   type BreakerRules,
 } from '../../../core/machines/breaker/rules.ts';
 import { libraries } from '../../../core/machines/breaker/libraries.ts';
-import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
+import { type Cue, type Scenario, startCue } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { behindBreaker, outageCues } from '../../../core/cast/breaker.ts';
 import { choice } from '../../kit/knobs.ts';
 import { breakerOutcome } from '../../circuit-breaker/outcome.ts';
-import { named, networkKnobs, setOf, staged, startCue, knobValue } from './set.ts';
+import { named, networkKnobs, setOf, staged, knobValue } from './set.ts';
 
 const rulesOf = {
   'as-written': asWritten,

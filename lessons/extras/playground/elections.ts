@@ -4,11 +4,11 @@ import { bothHold } from '../../../core/lanes/bands.ts';
 import { beliefs, leading } from '../../../core/lanes/beliefs.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { latch, lockAroundFunction, selector, type ElectionInput } from '../../../core/machines/lock/election.ts';
-import type { EnsembleSettings, Scenario } from '../../../core/scenario/scenario.ts';
+import { type EnsembleSettings, type Scenario, startCue } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { elector, kazooElector } from '../../../core/cast/elections.ts';
 import { leaders } from '../../kit/outcome/locks.ts';
-import { networkKnobs, setOf, staged, startCue, knobValue } from './set.ts';
+import { networkKnobs, setOf, staged, knobValue } from './set.ts';
 
 const names = ['ana', 'bo', 'cleo', 'dan', 'eve'];
 
@@ -17,7 +17,7 @@ type Make = (name: string, input: ElectionInput, gate: Parameters<typeof kazooEl
 function standing(knobs: Knobs, options: Partial<ElectionInput>, make: Make, servers: 1 | 3 = 1): Scenario {
   const standing = names.slice(0, knobValue(knobs, 'electors'));
   const gate = { path: '/leader', sessionTimeoutMs: knobValue(knobs, 'sessionTimeoutMs'), servers };
-  const ensemble: EnsembleSettings = { tickTimeMs: 2000, ...(servers === 3 && { servers }) };
+  const ensemble: EnsembleSettings = servers === 3 ? { servers } : {};
   // What a latch and the like are is said by their machine; a page that only draws does without.
   const input = { ...options, termMs: knobValue(knobs, 'termMs') } as ElectionInput;
   return staged(knobs, {

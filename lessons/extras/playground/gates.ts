@@ -6,24 +6,23 @@ import type { CallerInput } from '../../../core/machines/workload/caller.ts';
 import { limiterPolicyMachine } from '../../../core/machines/limit/limiter-policy.ts';
 import type { Quota } from '../../../core/machines/limit/limiter-quota.ts';
 import { readLock, writeLock } from '../../../core/machines/lock/read-write-lock.ts';
-import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { type Scenario, startCue } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { limiter, lockedCaller, model, plainCaller, type Gate } from '../../../core/cast/zookeeper.ts';
-import { named, networkKnobs, setOf, staged, startCue, knobValue } from './set.ts';
+import { named, networkKnobs, setOf, staged, knobValue } from './set.ts';
 import { queueLockPath, semaphoreMachine } from '../../../core/machines/lock/semaphore.ts';
 import { throttled } from '../../timing-not-load/checks.ts';
 
 type Make = (input: CallerInput) => Actors;
 
-function callersBefore(knobs: Knobs, gate: CallerInput['gate'], make: Make, more: Partial<Scenario> = {}): Scenario {
+function callersBefore(knobs: Knobs, gate: CallerInput['gate'], make: Make, gateActors: Actors = {}): Scenario {
   const [serviceMs, retryMs] = [knobValue(knobs, 'serviceMs'), knobValue(knobs, 'retryMs')];
   const names = named('caller', knobValue(knobs, 'callers'));
   const inputs = names.map((name) => make({ name, gate, retryMs, callTimeoutMs: 20 * serviceMs + 1000 }));
   return staged(knobs, {
-    ...more,
     actors: {
       ...(Object.assign({}, ...inputs) as Actors),
-      ...more.actors,
+      ...gateActors,
       ...model({ limit: knobValue(knobs, 'limit'), serviceMs }),
     },
     script: names.map((name, index) =>
@@ -37,12 +36,12 @@ function limited(knobs: Knobs, quota: (knobs: Knobs) => Quota): Scenario {
   const gate: Actors = {
     limiter: { machine: limiterPolicyMachine, input: { name: 'limiter', quota: quota(knobs) }, clocked: true },
   };
-  return callersBefore(knobs, 'limiter', plainCaller, { actors: gate });
+  return callersBefore(knobs, 'limiter', plainCaller, gate);
 }
 
 function locked(knobs: Knobs, permits: number, servers: number, make = lockedCaller): Scenario {
   const lock = { path: '/model-gate', permits, sessionTimeoutMs: knobValue(knobs, 'sessionTimeoutMs'), servers };
-  return callersBefore(knobs, 'lock', (input) => make(input, lock), { ensemble: { tickTimeMs: 2000 } });
+  return callersBefore(knobs, 'lock', (input) => make(input, lock));
 }
 
 /** Every other caller writes; the others read, and pass together. */
@@ -89,9 +88,7 @@ export const gates = setOf({
       title: 'Limiter',
       summary: 'As written: one at a time, at the quota.',
       scenario: (knobs) =>
-        callersBefore(knobs, 'limiter', plainCaller, {
-          actors: limiter({ capacity: 1, intervalMs: intervalOf(knobs) }),
-        }),
+        callersBefore(knobs, 'limiter', plainCaller, limiter({ capacity: 1, intervalMs: intervalOf(knobs) })),
     },
     'fixed-window': {
       title: 'Fixed window',

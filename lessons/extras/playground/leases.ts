@@ -153,7 +153,7 @@ export const leases = setOf({
       scenario: (knobs, { servers }) => {
         const holders = names.slice(0, knobValue(knobs, 'holders'));
         const actors = Object.assign({}, ...holders.map((name) => sessionOf(name, knobs, servers))) as Actors;
-        return holding(knobs, znode, { actors, ensemble: { tickTimeMs: 2000 } });
+        return holding(knobs, znode, { actors });
       },
     },
     'by-log': {

@@ -9,13 +9,13 @@ import { beliefs } from '../../../core/lanes/beliefs.ts';
 import { lock } from '../../../core/lanes/lock.ts';
 import { stored } from '../../../core/lanes/stored.ts';
 import type { LockHolderInput } from '../../../core/machines/lock/holder.ts';
-import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { type Scenario, startCue } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { choice } from '../../kit/knobs.ts';
 import { inWords, topic, who } from '../../kit/outcome/note.ts';
 import type { OutcomeReader } from '../../kit/outcome/outcome.ts';
 import { twoHolders, stuckInLine, lateWrite } from '../../kit/outcome/locks.ts';
-import { knobValue, networkKnobs, setOf, staged, startCue } from './set.ts';
+import { knobValue, networkKnobs, setOf, staged } from './set.ts';
 
 const names = ['ana', 'bo', 'cleo', 'dan', 'eve', 'finn', 'gil', 'hana'];
 const reasons = ['nothing', 'loss', 'doubt'] as const;
@@ -38,7 +38,6 @@ function holding(knobs: Knobs, servers: number, make: Make): Scenario {
   });
   return staged(knobs, {
     actors: { ...(Object.assign({}, ...actors) as Actors), ...resource({ checks: knobValue(knobs, 'checks') === 1 }) },
-    ensemble: { tickTimeMs: 2000 },
     script: holders.map((name, place) => startCue(200 + place * knobValue(knobs, 'apartMs'), `${name}/caller`)),
     endMs: 300_000,
   });

@@ -8,10 +8,10 @@ import { adaptiveLimitLayer } from '../../../core/machines/stack/layers.ts';
 import { exponential, fixed, longTailed, type Spread } from '../../../core/machines/workload/service-time.ts';
 import { stack, type Layer } from '../../../core/machines/stack/stack.ts';
 import { workerQueueMachine, type WorkerQueueInput } from '../../../core/machines/tasks/worker-queue.ts';
-import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { type Scenario, startCue, assembleScenario } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { choice } from '../../kit/knobs.ts';
-import { named, networkKnobs, setOf, type SetParts, startCue, knobValue, callerOutcomes } from './set.ts';
+import { named, networkKnobs, setOf, type SetParts, knobValue, callerOutcomes } from './set.ts';
 import { callLanes } from './stacks.ts';
 
 const rules = [aimd, vegas, gradient2];
@@ -34,14 +34,13 @@ function queued(knobs: Knobs, { over = (queue) => queue, deadline = false, ...op
     };
     return { [name]: { machine: arrivalsMachine, input, wires: { call: [top] } } };
   });
-  return {
+  return assembleScenario({
     actors: { ...(Object.assign({}, ...clients) as Actors), ...below },
     script: callers.map((name) => startCue(100, name)),
-    faults: [],
-    // All of it is in one process.
-    network: { latencyMs: [0, 0], loss: 0 },
+    // Everything runs in one process.
+    latencyMs: 0,
     endMs: 120_000,
-  };
+  });
 }
 
 const knobs = {

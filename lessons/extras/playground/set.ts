@@ -1,7 +1,7 @@
-import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
+import { type Scenario, assembleScenario } from '../../../core/scenario/scenario.ts';
 import { counted, formatCount } from '../../../core/text/count.ts';
 import type { Knobs, Trace } from '../../../core/trace/record.ts';
-import type { Knob } from '../../kit/knobs.ts';
+import { type Knob, latencyKnob } from '../../kit/knobs.ts';
 import type { Model, Variant } from '../../kit/model.ts';
 import { topic } from '../../kit/outcome/note.ts';
 import type { OutcomeReader } from '../../kit/outcome/outcome.ts';
@@ -37,7 +37,6 @@ export function setOf({ id, earlier, ...parts }: SetParts): PlaygroundSet {
   const set = ({ variants, ...rest }: Omit<SetParts, 'id' | 'earlier'>): PlaygroundSet => ({
     ...rest,
     id: ground + id,
-    minutes: 0,
     vantage: 'omniscient',
     seed: 7,
     sources: [],
@@ -54,7 +53,7 @@ export function namedBy(text: string): [id: string, variant: string | undefined]
 
 /** What every set lets its reader turn: how slow the network is, and how much of what is sent it loses. */
 export const networkKnobs = {
-  latencyMs: { label: 'Network delay, one way', unit: 'ms', value: 10, min: 0, max: 500 },
+  latencyMs: latencyKnob,
   loss: { label: 'Messages that are lost', unit: 'of 1000', value: 0, min: 0, max: 300 },
 } as const satisfies Record<string, Knob>;
 
@@ -64,24 +63,18 @@ export function knobValue(knobs: Knobs, id: string): number {
   return value;
 }
 
-/** @returns the scenario with the network that the knobs say; its script in order of time. */
-export function staged(knobs: Knobs, scenario: Omit<Scenario, 'faults' | 'network'>): Scenario {
-  const latencyMs = knobValue(knobs, 'latencyMs');
-  return {
-    ...scenario,
-    script: [...scenario.script].sort((a, b) => a.atMs - b.atMs),
-    faults: [],
-    network: { latencyMs: [latencyMs / 2, (latencyMs * 3) / 2], loss: knobValue(knobs, 'loss') / 1000 },
-  };
+/** Assembles a set's scenario, with the network that `networkKnobs` describe. */
+export function staged(knobs: Knobs, parts: Omit<Scenario, 'faults' | 'network'>): Scenario {
+  return assembleScenario({
+    ...parts,
+    latencyMs: knobValue(knobs, 'latencyMs'),
+    loss: knobValue(knobs, 'loss') / 1000,
+  });
 }
 
 /** @returns this many names: `caller-1`, `caller-2`, … */
 export function named(word: string, count: number): string[] {
   return Array.from({ length: count }, (_, index) => `${word}-${index + 1}`);
-}
-
-export function startCue(atMs: number, to: string): Cue {
-  return { atMs, to, event: { type: 'start' } };
 }
 
 /** For sets that only count something. @param lead the heading up to the count: `The source gets`. */

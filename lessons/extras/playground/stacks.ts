@@ -7,12 +7,12 @@ import { flakyServiceMachine } from '../../../core/machines/workload/flaky-servi
 import * as layers from '../../../core/machines/stack/layers.ts';
 import { corrected, transientErrors } from '../../../core/machines/retry/policy.ts';
 import { type Layer, stack } from '../../../core/machines/stack/stack.ts';
-import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
+import { type Cue, type Scenario, startCue } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { type Knob, choice } from '../../kit/knobs.ts';
 import { model } from '../../../core/cast/zookeeper.ts';
 import { serviceKnobs, unwell } from './breakers.ts';
-import { named, networkKnobs, setOf, staged, startCue, knobValue, callerOutcomes } from './set.ts';
+import { named, networkKnobs, setOf, staged, knobValue, callerOutcomes } from './set.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { arrivalsMachine } from '../../../core/machines/workload/arrivals.ts';
 import { exponential } from '../../../core/machines/workload/service-time.ts';
@@ -32,11 +32,10 @@ interface Below {
   /** What they call: actors that are not in the stack. */
   actors: Actors;
   script?: readonly Cue[];
-  ensemble?: Scenario['ensemble'];
 }
 
 /** Callers whose calls come by chance, each with a stack of its own of what a policy makes of them. */
-export function stacked(knobs: Knobs, layers: () => Layer, { actors, script = [], ensemble }: Below): Scenario {
+export function stacked(knobs: Knobs, layers: () => Layer, { actors, script = [] }: Below): Scenario {
   const names = named('caller', knobValue(knobs, 'callers'));
   const gapMs = (names.length * 1000) / knobValue(knobs, 'perSecond');
   const callers = names.map((name): Actors => {
@@ -48,7 +47,6 @@ export function stacked(knobs: Knobs, layers: () => Layer, { actors, script = []
   });
   return staged(knobs, {
     actors: { ...(Object.assign({}, ...callers) as Actors), ...actors },
-    ...(ensemble && { ensemble }),
     script: [...names.map((name, index) => startCue(500 + index * 50, `${name}/calls`)), ...script],
     endMs: 180_000,
   });
@@ -121,11 +119,9 @@ function all(knobs: Knobs, endpoint: 'service' | 'model', servers: number): Scen
   const chosen = Object.entries(policies).filter(([id]) => knobValue(knobs, id) === 1);
   const top = () => chosen.reduce((below, [, { over }]) => over(below, knobs, servers), layers.endpointLayer(endpoint));
   const service = { machine: flakyServiceMachine, input: { failing: knobValue(knobs, 'failing') / 1000 } };
-  const ensemble = knobValue(knobs, 'gate') === 1 ? { tickTimeMs: 2000 } : undefined;
   return stacked(knobs, top, {
     actors: endpoint === 'service' ? { service } : model({ limit: 2, serviceMs: 400 }),
     script: endpoint === 'service' ? unwell(knobs) : [],
-    ...(ensemble && { ensemble }),
   });
 }
 

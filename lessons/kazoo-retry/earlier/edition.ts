@@ -10,12 +10,11 @@ import { pollerMachine } from '../../../core/machines/workload/poller.ts';
 import { kazoo28 } from '../../../core/machines/retry/kazoo-presets.ts';
 import { kazooRetryLayer } from '../../../core/machines/stack/layers.ts';
 import { type Layer, stack } from '../../../core/machines/stack/stack.ts';
-import type { Edition } from '../../kit/model.ts';
 import { ms } from '../../kit/knobs.ts';
 import { network } from '../../../core/lanes/network.ts';
 import { connection } from '../../../core/lanes/session.ts';
 import { statesOf } from '../../../core/lanes/states.ts';
-import { lesson } from '../../kit/lesson.ts';
+import { edition } from '../../kit/lesson.ts';
 import { callsInTime } from '../checks.ts';
 import { patient, read, withDeadline } from '../layers.ts';
 
@@ -47,11 +46,7 @@ function limitedTries(below: Layer, knobs: Knobs): Layer {
 
 const inTime = callsInTime(poller, 'deadlineMs');
 
-const released = lesson({
-  id: 'kazoo-retry',
-  title: '',
-  question: '',
-  path: 'Overload',
+export const earlier = edition({
   knobs,
   cast: asking(withDeadline()),
   starts: { ana: startsMs },
@@ -89,9 +84,6 @@ const released = lesson({
       cast: asking(patient),
     },
   },
-  danger: {},
-  calm: {},
-  goal: 'in-time',
   claims: {
     'late-answer': {
       says: 'A call is answered more than 0.1 s after its deadline, and there is no error.',
@@ -105,10 +97,7 @@ const released = lesson({
     },
     'in-time': { says: 'No call goes on for more than 0.1 s after its deadline.', check: inTime, of: ['around'] },
   },
-  sources: [],
 });
-
-export const earlier: Edition = { knobs: released.knobs, variants: released.variants, figure: released.figure };
 
 /**
  * A caller that makes one call after another, each with a deadline: a call that goes on after that is overdue, and

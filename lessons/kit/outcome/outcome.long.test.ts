@@ -3,13 +3,13 @@ import { isEvidence } from '../../../core/facts/steps.ts';
 import type { FaultDecision } from '../../../core/scenario/decision.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { lessons } from '../../index.ts';
-import type { Lesson } from '../lesson.ts';
 import { variantOf, type Model } from '../model.ts';
 import { choicesOf, draw, play } from '../run.ts';
 import { locks } from '../../extras/playground/locks.ts';
 import { logs } from '../../extras/playground/logs.ts';
 import { allSets } from '../../extras/playground/sets.ts';
 import twoHolders from '../../two-holders/lesson.ts';
+import { isLesson } from '../lesson.ts';
 import { whatHappened } from './outcome.ts';
 
 type Fault = FaultDecision['fault'];
@@ -28,7 +28,7 @@ const editions = [...lessons, ...allSets].flatMap((lesson: Model) =>
 );
 
 test.each(editions)('every variant of $id says what happened, also from the evidence alone', (lesson) => {
-  const { story } = lesson as Partial<Lesson>;
+  const story = isLesson(lesson) ? lesson.story : undefined;
   for (const { id } of lesson.variants) {
     const { trace, says, isHarmed, facts, said } = ran(lesson, id, story?.small);
     expect(says).toMatch(/^[A-Z\d].*\.$/);

@@ -5,10 +5,9 @@ import { total } from '../../../core/lanes/counts.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import type { LockHolderInput } from '../../../core/machines/lock/holder.ts';
 import { type Gate, holding, lockHolder, resource } from '../../../core/cast/zookeeper.ts';
-import type { Edition } from '../../kit/model.ts';
 import { crowding, homemadeLock, namesOf } from '../cast.ts';
 import { count, ms } from '../../kit/knobs.ts';
-import { lesson } from '../../kit/lesson.ts';
+import { edition } from '../../kit/lesson.ts';
 import { everyoneWakes, requestsATurn, wokenAtOnce } from '../checks.ts';
 import { waitingLine } from '../../../core/lanes/line.ts';
 
@@ -34,11 +33,7 @@ const homemade = (how: { pollMs?: number } = {}) =>
 const few = requestsATurn(10);
 const oneWakes = wokenAtOnce(1);
 
-const released = lesson({
-  id: 'lock-recipe',
-  title: 'Herd effect',
-  question: 'Twenty workers want one lock. Who wakes up when it’s released?',
-  path: 'Locks and sessions',
+export const earlier = edition({
   knobs,
   cast: homemade(),
   starts: ({ workers }) => crowding(workers),
@@ -60,9 +55,6 @@ const released = lesson({
       cast: workers(lockHolder),
     },
   },
-  danger: {},
-  calm: {},
-  goal: 'no-more-than-ten',
   claims: {
     'all-wake': {
       says: 'One release wakes everyone who waits.',
@@ -74,18 +66,10 @@ const released = lesson({
       check: reached(few),
       of: ['as-written', 'often'],
     },
-    'no-more-than-ten': {
-      says: 'On average, ZooKeeper has at most ten requests to answer for each turn.',
-      check: few,
-      of: [],
-    },
     'few-requests': {
       says: 'On average, ZooKeeper has at most five requests to answer for each turn, however long the line is.',
       check: requestsATurn(5),
       of: ['corrected'],
     },
   },
-  sources: [],
 });
-
-export const earlier: Edition = { knobs: released.knobs, variants: released.variants, figure: released.figure };

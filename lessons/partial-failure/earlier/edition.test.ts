@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
-import { meansFor, runOf } from '../../kit/fixtures/means.ts';
+import { runOf } from '../../kit/fixtures/means.ts';
 import { variantOf } from '../../kit/model.ts';
 import { draw, verdicts } from '../../kit/run.ts';
-import { released as lesson } from './edition.ts';
+import current from '../lesson.ts';
 import { type Line, story } from '../../../core/check/fixtures/story.ts';
 import { claimed } from '../../../core/check/fixtures/played.ts';
 import { asTold } from './checks.ts';
 
+const lesson = current.earlier!;
 const [yes, no, answerLost, cutOff] = [0, 1, 2, 3] as const;
 
 test('claims that can fail do', () => {
@@ -41,7 +42,7 @@ test('Ana hears “we don’t know” when a write is stored and its answer lost
 
 test('a register that cannot even read says that it failed, and has written nothing', () => {
   const trace = runOf(lesson, 'register', 7, { first: answerLost, second: answerLost });
-  expect(lesson.story.goal(trace)).toMatchObject({ verdict: 'holds', measured: 0 });
+  expect(verdicts(variantOf(lesson, 'register'), trace)[0]).toMatchObject({ verdict: 'holds', measured: 0 });
 });
 
 const has = (server: string, value: string): Line => [server, 'apply', 'serving', { type: 'has', value }];
@@ -91,7 +92,7 @@ test('servers that have a change twice don’t lack it', () => {
   expect(claimed('partial-failure/as-written', 'told-wrong', how)).toMatchObject({ didNotOccur: true, measured: 3 });
 });
 
-const drawn = (variant: string) => draw(lesson, meansFor(lesson).simulate(variant));
+const drawn = (variant: string) => draw(lesson, runOf(lesson, variant));
 
 test('a server that undoes what it never did is harmed, and says so', () => {
   const { lanes, told } = drawn('as-written');

@@ -12,7 +12,7 @@ import { quorumOf, type QuorumForm } from '../../../core/machines/quorum/quorum-
 import type { Fault } from '../../../core/scenario/faults.ts';
 import type { Edition } from '../../kit/model.ts';
 import { choice, ms } from '../../kit/knobs.ts';
-import { lesson } from '../../kit/lesson.ts';
+import { edition } from '../../kit/lesson.ts';
 import { at, timeOf, topic } from '../../kit/outcome/note.ts';
 import type { OutcomeReader } from '../../kit/outcome/outcome.ts';
 import { asTold } from './checks.ts';
@@ -90,12 +90,7 @@ const toldOfChange: OutcomeReader = (trace) => {
 };
 
 /** The lesson as it was released: a change on three servers, which is rolled back. */
-export const released = lesson({
-  id: 'partial-failure',
-  title: 'Partial failure',
-  question: 'Two of three said yes. Roll back the third?',
-  path: 'Agreement and time',
-  vantage: 'omniscient',
+const released = edition({
   knobs,
   latencyMs: 100,
   ...changing('asWritten'),
@@ -142,9 +137,6 @@ export const released = lesson({
       ...changing('register'),
     },
   },
-  danger: {},
-  calm: {},
-  goal: 'as-told',
   claims: {
     'told-wrong': {
       says: 'What the servers end up with isn’t what Ana was told.',
@@ -157,13 +149,10 @@ export const released = lesson({
       of: ['all', 'saga', 'register', 'unheard-saga', 'unheard-register'],
     },
   },
-  sources: [],
 });
 
 export const earlier: Edition = {
-  knobs: released.knobs,
-  variants: released.variants,
-  figure: released.figure,
+  ...released,
   outcome: [toldOfChange],
 };
 

@@ -4,9 +4,9 @@ import { type Check, reached } from '../../../core/check/verdict.ts';
 import { total } from '../../../core/lanes/counts.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { taskRulesAsWritten, expectedWins, type TaskRules } from '../../../core/machines/tasks/task-rules.ts';
-import { variantOf, type Edition } from '../../kit/model.ts';
+import { type Edition } from '../../kit/model.ts';
 import { count, ms } from '../../kit/knobs.ts';
-import { lesson } from '../../kit/lesson.ts';
+import { edition } from '../../kit/lesson.ts';
 import { fillPool, poolFiller, taskWorker } from '../../../core/cast/task-pool.ts';
 import { failedClaimsATask, firstTries, firstTriesLost, longestSession, tasksDone } from './checks.ts';
 
@@ -44,11 +44,7 @@ const mostGetNothing: Check = (trace) => {
 const fewFail = failedClaimsATask(2);
 const all = ['as-written', 'fifty', 'wait', 'turns', 'home'];
 
-const released = lesson({
-  id: 'thundering-herd',
-  title: 'Thundering herd',
-  question: '1,000 workers, 100 tasks left. How many claims fail?',
-  path: 'Locks and sessions',
+const released = edition({
   knobs,
   cast: pool(),
   starts: ({ workers }) => Object.fromEntries(namesOf(workers).map((name) => [name, startMs])),
@@ -80,9 +76,6 @@ const released = lesson({
       knobs: { workers: 50, tasks: 5 },
     },
   },
-  danger: {},
-  calm: {},
-  goal: 'few-in-vain',
   claims: {
     'get-nothing': {
       says: 'Of W workers that each pick one of T tasks, about W − T(1 − (1 − 1/T)^W) get nothing.',
@@ -110,23 +103,18 @@ const released = lesson({
       of: all,
     },
   },
-  sources: [],
 });
 
 const fullTasks = 100_000;
+const claimsOf = (variant: string) => released.variants.find(({ id }) => id === variant)!.claims;
 
 export const earlier: Edition = {
-  knobs: released.knobs,
-  variants: released.variants,
-  figure: released.figure,
+  ...released,
   fullSize: {
-    says: 'A reported case at its real size: 1,000 workers claim 100,000 tasks. It takes a minute or two.',
+    summary: 'A reported case at its real size: 1,000 workers claim 100,000 tasks. It takes a minute or two.',
     knobs: { tasks: fullTasks, sessionTimeoutMs: 900_000 },
     // Claims fail only near the end of the list, so on average few do.
-    claims: [
-      ...variantOf(released, 'as-written').claims.filter(({ id }) => id === 'get-nothing'),
-      ...variantOf(released, 'home').claims,
-    ],
+    claims: [...claimsOf('as-written').filter(({ id }) => id === 'get-nothing'), ...claimsOf('home')],
     keeps: ['claimed', 'missed', 'finished', 'connected'],
     work: { effect: 'finished', count: fullTasks, unit: 'tasks' },
   },

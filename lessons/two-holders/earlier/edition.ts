@@ -7,18 +7,18 @@ import { toldOnlyAfter } from '../checks.ts';
 import { writesInOrder } from '../../../core/check/writes-in-order.ts';
 import type { LockHolderInput } from '../../../core/machines/lock/holder.ts';
 import type { Fault } from '../../../core/scenario/faults.ts';
-import type { Scenario } from '../../../core/scenario/scenario.ts';
+import { type Scenario, assembleScenario, startCue } from '../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { lockHolder, resource } from '../../../core/cast/zookeeper.ts';
 import { kazooLockHolder } from '../../../core/cast/kazoo.ts';
 import type { Claim, Edition, Variant } from '../../kit/model.ts';
-import { ms } from '../../kit/knobs.ts';
+import { ms, latencyKnob } from '../../kit/knobs.ts';
 
 const knobs = {
   sessionTimeoutMs: ms('Session timeout', 10_000, { min: 4000, max: 40_000, step: 1000 }),
   silenceMs: ms('Ana is silent for', 20_000, { min: 0, max: 60_000, step: 500 }),
   workMs: ms('Work before each write', 4500, { min: 100, max: 20_000, step: 100 }),
-  latencyMs: ms('Network delay, one way', 10, { min: 0, max: 500 }),
+  latencyMs: latencyKnob,
 };
 type Settings = Readonly<Record<keyof typeof knobs, number>>;
 
@@ -42,17 +42,12 @@ function working({ stopsOn, checks = false, isKazoo = false, cutOffFrom }: Behav
     const during = { fromMs: silentFromMs, toMs: silentFromMs + silenceMs };
     const all = Array.from({ length: servers }, (_, at) => `server-${at + 1}`);
     const cuts = cutOffFrom?.(all).map((other): Fault => ({ type: 'partition', between: ['ana', other], ...during }));
-    return {
+    return assembleScenario({
       actors: { ...worker('ana', 4), ...worker('bo', 2), ...resource({ checks }) },
-      ensemble: { tickTimeMs: 2000 },
-      script: [
-        { atMs: 200, to: 'ana/caller', event: { type: 'start' } },
-        { atMs: 1000, to: 'bo/caller', event: { type: 'start' } },
-      ],
+      script: [startCue(200, 'ana/caller'), startCue(1000, 'bo/caller')],
       faults: cuts ?? [{ type: 'pause', process: 'ana', ...during }],
-      network: { latencyMs: [latencyMs / 2, (latencyMs * 3) / 2], loss: 0 },
-      endMs: 600_000,
-    };
+      latencyMs,
+    });
   };
 }
 

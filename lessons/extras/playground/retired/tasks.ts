@@ -7,10 +7,10 @@ import {
   withEphemeralClaims,
   type TaskRules,
 } from '../../../../core/machines/tasks/task-rules.ts';
-import type { Scenario } from '../../../../core/scenario/scenario.ts';
+import { type Scenario, startCue } from '../../../../core/scenario/scenario.ts';
 import type { Knobs } from '../../../../core/trace/record.ts';
 import { fillPool, poolFiller, taskWorker } from '../../../../core/cast/task-pool.ts';
-import { named, networkKnobs, setOf, staged, startCue, knobValue } from '../set.ts';
+import { named, networkKnobs, setOf, staged, knobValue } from '../set.ts';
 import { activityLane } from '../../../../core/lanes/states.ts';
 import { taskClaims } from '../../../thundering-herd/checks.ts';
 
