@@ -210,7 +210,7 @@ test('who takes part in a lesson has the names of the page', async ({ page }) =>
   await expect(figure.getByText('scheduler-a wakes up and writes.')).toBeVisible();
   await expect(figure.getByRole('img', { name: /scheduler-b: holds the lock/ })).toBeVisible();
   await page.locator('zootrope-figure').evaluate((element) => element.setAttribute('names', 'zed=x'));
-  await expect(page.getByText('nobody in this figure is called "Zed"')).toBeVisible();
+  await expect(page.getByText('this figure has no participant "Zed"')).toBeVisible();
   expect(site.loaded).not.toContain('/embed/sentences.js');
   site.close();
 });

@@ -50,7 +50,7 @@ test('a few words find lessons, by keyboard', async ({ page }) => {
   await page.keyboard.press('/');
   await expect(field(page)).toBeFocused();
   await page.keyboard.type('xqzzyk');
-  await expect(page.getByRole('status')).toContainText('Nothing here has these words');
+  await expect(page.getByRole('status')).toContainText('No results');
   await expect(page.getByRole('link', { name: 'Two jobs ran at once' })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(field(page)).toHaveValue('');

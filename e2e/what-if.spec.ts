@@ -154,7 +154,7 @@ test(
 
     await compareWith(page).selectOption('the run');
     await expect(page).toHaveURL(/beside=as-written&kept=0/);
-    await expect(page.getByText('They part at 1.00 s.')).toBeVisible();
+    await expect(page.getByText('They diverge at 1.00 s.')).toBeVisible();
     await expect(page.getByText(/Bo’s “exists” request is lost here, and takes .* ms there\./)).toBeVisible();
     await detail(page, 'Messages').click();
     await time(page).press('End');
@@ -202,7 +202,7 @@ test('two branches of one run are laid side by side, and the link says so', asyn
 
   await compareWith(page).selectOption('drop exists of Bo');
   await expect(page).toHaveURL(/do=delay[^&]*&beside=as-written&kept=0&or=drop/);
-  await expect(page.getByText('They part at 1.00 s.')).toBeVisible();
+  await expect(page.getByText('They diverge at 1.00 s.')).toBeVisible();
   await expect(page.getByRole('heading', { name: 'delay exists of Bo by 500 ms' })).toBeVisible();
   await expect(page.getByRole('heading', { name: 'drop exists of Bo' })).toBeVisible();
   await page.reload();

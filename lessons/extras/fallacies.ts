@@ -1,15 +1,18 @@
 import type { Excerpt } from './excerpt.ts';
 
-/** Something that everybody believes about networks until it bites them, and the run that shows otherwise. */
+/** A common false belief about networks, and a run that disproves it. */
 export interface Fallacy extends Excerpt {
   believed: string;
-  /** Another variant, drawn below with the same faults. The link then opens both runs, and has these words. */
+  /** Another variant, drawn below with the same faults. The link then opens both runs, with `opens` as its text. */
   beside?: { variant: string; opens: string };
   /** Numbers are taken from the run: see `kit/story/numbers.ts`. */
   says: string;
 }
 
-/** In the order of L. Peter Deutsch and others at Sun Microsystems (1994); the last one is James Gosling's. A reader's crosses are stored by place. */
+/**
+ * In the order given by L. Peter Deutsch and others at Sun Microsystems (1994); the last one is James Gosling's. Don't
+ * reorder them: a reader's ticks are stored by index.
+ */
 export const fallacies: readonly Fallacy[] = [
   {
     believed: 'The network is reliable.',
@@ -41,7 +44,7 @@ export const fallacies: readonly Fallacy[] = [
     believed: 'There is one administrator.',
     lesson: 'session',
     variant: 'quarter-hour',
-    says: 'Ana asked for a session of 15 minutes. Whoever runs the servers allows 40 s.',
+    says: 'Ana asked for a session of 15 minutes. The servers’ administrator allows 40 s.',
   },
   {
     believed: 'Transport cost is zero.',

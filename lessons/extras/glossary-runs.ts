@@ -1,11 +1,11 @@
-/** For each word of the glossary, a run that shows it. Only the build reads this: pages get the finished drawings. */
+/** An example run for each glossary term. Only the build reads this; pages get the finished drawings. */
 import type { Excerpt } from './excerpt.ts';
 import type { TermId } from '../kit/story/glossary.ts';
 
 export interface GlossaryExample extends Excerpt {
   /** What to see in the figure, in a sentence. */
   caption: string;
-  /** The number of the story's beat that tells this run. Without one, the link opens the run itself. */
+  /** The number of the story's beat that shows this run. Without one, the link opens the run itself. */
   beat?: number;
 }
 

@@ -1,6 +1,6 @@
 /** Links that carry a text: `write.html#text=ana+takes+%2Flock`. */
 
-/** @returns null when the link has no text; an empty text is one. */
+/** @returns null if the link has no text. An empty text is still a text. */
 export function textIn(hash: string): string | null {
   return new URLSearchParams(hash.replace(/^#/, '')).get('text');
 }

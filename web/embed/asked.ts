@@ -3,13 +3,13 @@ import type { FigureRun, LessonFigures, Stop } from '../build/figures.ts';
 
 export type AttributeReader = (attribute: string) => string | null;
 
-/** Where a figure can rest, and where it begins. */
+/** The instants at which a figure can stop, and the index of the first one shown. */
 export interface StopList {
   stops: Stop[];
   at: number;
 }
 
-/** Whether the site has made this run already, or the attributes ask for one of its own. */
+/** Whether the attributes ask for exactly this prebuilt run, so that the simulator isn't needed. */
 export function isReady(read: AttributeReader, { seed, earlier }: LessonFigures, { knobs }: FigureRun): boolean {
   const asked = new Map(wordsIn(read('knobs')).map((word) => word.split('=', 2) as [string, string]));
   const isOwn = [...asked].some(([id, value]) => !Object.hasOwn(knobs, id) || value !== String(knobs[id]));
@@ -18,8 +18,8 @@ export function isReady(read: AttributeReader, { seed, earlier }: LessonFigures,
 }
 
 /**
- * The run that is told rests at its beats, any other at its decisive events and its end.
- * @throws {RangeError} with what would be right, for a beat or a time that is not there.
+ * The story's run stops at its beats; any other run stops at its decisive events and at its end.
+ * @throws {RangeError} for an unknown beat or an invalid time.
  */
 export function courseOf(
   read: AttributeReader,
@@ -37,7 +37,7 @@ export function courseOf(
     if (at === -1) throw new RangeError(`"${id}" shows no beat "${beat}" here; it shows: ${there}`);
     return { stops, at };
   }
-  // The question comes first; of any other run, all of it.
+  // A story starts at its question; any other run is shown in full.
   if (time === null) return { stops, at: isTold ? 0 : stops.length - 1 };
   const atMs = timeIn(time) ?? (/^\d+(\.\d+)?$/.test(time) ? Number(time) : undefined);
   if (atMs === undefined) throw new RangeError(`"at" takes a time, such as 12s, not "${time}"`);
@@ -52,10 +52,10 @@ export function wordsIn(text: string | null): string[] {
 }
 
 /**
- * Where “Open the lesson” leads: to the author's choice, to the lesson beside a script from another site, or to the site that
- * a copy of the script was built for.
- * @param from the address of the script. @param page the address of the page around the figure.
- * @returns null when there is no such place, or when it is unsafe: `javascript:` is code.
+ * The target of “Open the lesson”: the `href` attribute, the lesson next to a script from another origin, or the site
+ * that a self-hosted script was built for.
+ * @param from the script's URL. @param page the URL of the embedding page.
+ * @returns null if there is no target, or if it is unsafe, such as a `javascript:` URL.
  */
 export function lessonLink(
   read: AttributeReader,
@@ -75,8 +75,8 @@ export function lessonLink(
 }
 
 /**
- * The tokens of the site as those of a figure in a shadow root: on the host, each to be set from outside by its name with
- * `--zootrope-` before it. Light or dark is as the page around has it, and the type is the page's.
+ * Rewrites the site's design tokens for a shadow root. The embedding page can override `--NAME` with `--zootrope-NAME`.
+ * The colour scheme and fonts are inherited from that page.
  */
 export function shadowTokens(css: string): string {
   const [, rules = ''] = /:root\s*\{([^}]*)\}/.exec(css) ?? [];

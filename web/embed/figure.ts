@@ -5,18 +5,18 @@ import type { StopList } from './asked.ts';
 
 export interface EmbeddedFigure extends StopList {
   title: string;
-  /** Stands under the figure. */
+  /** Shown under the figure. */
   caption?: string | null;
   figure: Figure;
   /** The lesson's page, if there is a link to it. */
   href: string | null;
-  /** What the reader can change, where it stands, and how the run turns out. */
+  /** The knob that the reader can change, its initial value, and a function that simulates another value. */
   turn?: FigureTurn & { value: number; attempt: (value: number) => Promise<{ figure: Figure; html: string }> };
 }
 
 /**
- * A figure with its words and buttons. @param rests hears of every instant at which it comes to rest.
- * @returns how to end it.
+ * Renders a figure with its text and buttons. @param onRest called whenever the figure stops.
+ * @returns a function that removes it.
  */
 export function showFigure(room: HTMLElement, shown: EmbeddedFigure, rests: (stop: Stop) => void): () => void {
   const { title, caption, stops, href, turn } = shown;
@@ -29,8 +29,8 @@ export function showFigure(room: HTMLElement, shown: EmbeddedFigure, rests: (sto
   const hand = turn && slider(turn, (value) => void attempt(value));
   const ways = make('div', { className: 'ways' }, back, next, hand?.element ?? '');
   if (href !== null) ways.append(make('a', { href, target: '_top', textContent: 'Open the lesson' }));
-  // All that can be said lies unseen behind what is said, as generated content: the words have room from the start, and nothing
-  // moves.
+  // Every possible text is laid out invisibly behind the current one, as generated content, so that the height never
+  // changes.
   const answers = (turn?.answers ?? []).map(({ html }) => html.replace(/<.*?>/g, ''));
   const unseen = [...stops.map(({ text }) => text), ...answers].map((text) => {
     const room = make('p', { ariaHidden: 'true' });
@@ -70,7 +70,7 @@ export function showFigure(room: HTMLElement, shown: EmbeddedFigure, rests: (sto
     rests({ ...stops[at], atMs: nowMs, text: words.textContent });
   }
 
-  /** Plays on to the next stop, and is at once at an earlier one. A reader who does not wait is there at once. */
+  /** Plays forward to a stop, or jumps back to one. A press during playback skips to the end. */
   function go(to: number): void {
     if (stopPlaying) {
       stopPlaying();
@@ -129,8 +129,8 @@ function make<Name extends keyof HTMLElementTagNameMap>(
 const lastsMs = 2200;
 
 /**
- * Calls `show` with how much has been played, up to 1; at once for a reader who wants no motion.
- * @returns how to be at the end at once.
+ * Calls `show` with the progress from 0 to 1, or only with 1 if the reader prefers reduced motion.
+ * @returns a function that skips to the end.
  */
 function play(show: (part: number) => void): () => void {
   const startedMs = performance.now();
@@ -150,7 +150,7 @@ function play(show: (part: number) => void): () => void {
   return end;
 }
 
-/** What the reader can change of a run: `Ana is frozen for 16 s`. */
+/** A slider for a knob of the run: `Ana is frozen for 16 s`. */
 function slider(
   { label, minMs, maxMs, stepMs, value }: FigureTurn & { value: number },
   moved: (value: number) => void,
@@ -180,7 +180,7 @@ function slider(
     say();
     moved(input.valueAsNumber);
   });
-  // Decks of slides take a finger that moves for their own.
+  // Slide decks would treat the drag as a swipe.
   for (const type of ['touchstart', 'touchmove', 'pointerdown', 'pointermove'])
     input.addEventListener(type, (event) => event.stopPropagation(), { passive: true });
   reset();

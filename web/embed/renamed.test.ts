@@ -29,8 +29,8 @@ test('actors get the names that the page gives them, and nothing else changes', 
 });
 
 test.each([
-  ['zed=x', 'nobody in this figure is called "Zed"'],
-  ['ana', '"names" takes who is called what, such as ana=scheduler-a, not "ana"'],
+  ['zed=x', 'this figure has no participant "Zed"'],
+  ['ana', '"names" takes pairs of names, such as ana=scheduler-a, not "ana"'],
 ])('%s is answered in a sentence', (names, problem) => {
   expect(() => renamed(names, shown)).toThrow(problem);
 });

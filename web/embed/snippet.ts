@@ -6,9 +6,9 @@ import { shapesOf } from '../../core/frame/figure/layout.ts';
 import type { Shape } from '../../core/frame/figure/shape.ts';
 
 /**
- * What somebody puts into their page to have a run as a figure there: the script, and the element with its picture in it.
+ * The HTML that embeds a run in another page: the script, and the element with a fallback picture.
  *
- * @param site where the lessons are.
+ * @param site the URL of the lessons.
  */
 export function snippetOf(run: RunAddress, figure: Figure, site: string): string {
   const base = new URL('.', site.replace(/[?#].*$/, ''));
@@ -25,9 +25,9 @@ ${posterOf(figure, run.atMs ?? figure.endMs, `${run.lesson.title}: ${run.variant
 }
 
 /**
- * The same as a frame, for what the element cannot show: a run of the playground, or the messages of any run.
+ * An iframe, for what the element can't show: a playground run, or the messages of any run.
  *
- * @param site where the lessons are.
+ * @param site the URL of the lessons.
  */
 export function frameOf(run: RunAddress, view: 'figure' | 'messages', site: string): string {
   const src = new URL(`explore.html?embed${view === 'messages' ? '=messages' : ''}${formatAddress(run)}`, site).href;
@@ -35,7 +35,9 @@ export function frameOf(run: RunAddress, view: 'figure' | 'messages', site: stri
   return `<iframe title="${escaped(title)}" src="${escaped(src)}" width="100%" height="520" frameborder="0" loading="lazy"></iframe>\n`;
 }
 
-/** @returns the attributes that ask for this run. All of it is in them: it must stay the same run when a default has changed. */
+/**
+ * @returns the attributes that select this run. They include defaults, so that the run survives a change of defaults.
+ */
 export function attributesOf({ lesson, atMs, ...choices }: RunAddress): [string, string][] {
   const { variant, seed, knobs, decisions } = askingFor(choices);
   const attributes: [string, string][] = [
@@ -49,12 +51,12 @@ export function attributesOf({ lesson, atMs, ...choices }: RunAddress): [string,
   return attributes.filter(([, value]) => value !== '');
 }
 
-/** The height is that of the element (figure.css), so that nothing moves when it takes over. */
+/** Matches the element's height in figure.css, so that nothing moves when the element takes over. */
 const room = { width: 680, height: 440 };
 
 /**
- * @returns a figure as an SVG for a page that is not ours: with attributes alone, since the page may forbid styles, in colours
- * that are legible on light and on dark.
+ * @returns a figure as an SVG for another site. It uses only attributes, since the page may forbid styles, and colours
+ * that are legible on light and dark backgrounds.
  */
 function posterOf(figure: Figure, nowMs: number, title: string): string {
   const shapes = shapesOf(figure, { ...room, nowMs }).map(elementOf);
@@ -77,7 +79,7 @@ function elementOf(shape: Shape): string {
   return `<rect x="${x}" y="${y}" width="${width}" height="${height}" rx="${radius}"${inkOf(look)}/>`;
 }
 
-/** As looks.ts, which needs a style sheet. */
+/** An approximation of looks.ts in attributes. */
 function inkOf(look: string): string {
   const words = look.split(' ');
   const colour = words.map((word) => colours[word]).find((other) => other !== undefined) ?? 'currentColor';

@@ -4,8 +4,8 @@ import { courseOf, type AttributeReader } from './asked.ts';
 import type { EmbeddedFigure } from './figure.ts';
 
 /**
- * The run that somebody has described in a few sentences. What `embed/sentences.js` exports.
- * @throws with what is not understood, and what would be.
+ * Runs a text in the sentence language. The export of `embed/sentences.js`.
+ * @throws with the first diagnostic and its suggestion.
  */
 export function written(text: string, read: AttributeReader): EmbeddedFigure {
   const played = run(text);
@@ -17,7 +17,7 @@ export function written(text: string, read: AttributeReader): EmbeddedFigure {
   const { says } = verdictOf(played)!;
   const variant = { id: 'text', title: says, knobs: {}, figure: played.figure! };
   const caption = read('caption') ?? played.script.title;
-  // It has no story: its events are told, and at its end the verdict.
+  // A text has no story, so the figure stops at each decisive event and ends with the verdict.
   const course = courseOf(
     read,
     { id: 'text', title: says, seed: 7, told: { ...variant, figure: { ...variant.figure } }, beats: [] },

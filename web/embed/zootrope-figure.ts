@@ -8,7 +8,7 @@ import type { LessonFile } from './live.ts';
 
 const name = 'zootrope-figure';
 
-/** Browsers load no module from a file. */
+/** Browsers don't load modules from `file:` URLs. */
 function notLoaded(what: string): never {
   if (location.protocol !== 'file:') throw new Error(`${what} could not be loaded`);
   throw new Error(
@@ -24,20 +24,20 @@ async function fileOf(lesson: string): Promise<LessonFile> {
   return file ?? notLoaded(`the file of the lesson "${lesson}"`);
 }
 
-/** The simulator is loaded only for a run that the site has not made. */
+/** The simulator is loaded only for a run that isn't prebuilt. */
 async function runOf(read: AttributeReader, { default: lesson, variants, live }: LessonFile): Promise<FigureRun> {
   const id = read('variant') ?? lesson.told.id;
   const run = id === lesson.told.id ? lesson.told : (await variants()).default[id];
   return run && isReady(read, lesson, run) ? run : (await live()).default.run(read);
 }
 
-/** What the author has written into the element, unless that is the picture of a lesson’s figure. */
+/** The element's text, or nothing if its content is the fallback picture of a lesson’s figure. */
 function textIn(element: HTMLElement): string {
   const isPicture = element.hasAttribute('lesson') || element.querySelector('svg, img') !== null;
   return isPicture ? '' : element.textContent.trim();
 }
 
-/** The author's words replace ours where the figure begins. */
+/** The `words` attribute replaces the text of the first stop. */
 function worded(shown: EmbeddedFigure, text: string | null): EmbeddedFigure {
   if (text === null) return shown;
   return { ...shown, stops: shown.stops.map((stop, at) => (at === shown.at ? { ...stop, text } : stop)) };
@@ -68,29 +68,27 @@ async function shownLesson(read: AttributeReader): Promise<EmbeddedFigure> {
 }
 
 /**
- * `<zootrope-figure lesson="two-holders" beat="4">`: the figure of a lesson on any page. A picture inside the element shows
- * until the figure is drawn, and where it cannot be. Without a lesson, the text in it is a run in a few sentences.
+ * `<zootrope-figure lesson="two-holders" beat="4">` shows a lesson's figure on any page. A picture inside the element is
+ * the fallback until the figure is drawn. Without `lesson`, the element's text is run as sentences.
  *
- * Styles come as a constructed sheet, which `default-src 'self'` allows. The class is made only where there are elements:
- * importing this into Node does nothing.
+ * Styles come as a constructed sheet, which `default-src 'self'` allows. The class is created lazily, so that importing
+ * this module in Node does nothing.
  */
 function figureClass(): CustomElementConstructor {
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(shadowTokens(tokens) + looks + css);
-  // A note needs no more room than it fills, whatever height the page has kept for the figure.
+  // An error note takes only the height that it needs, whatever the page has reserved for the figure.
   const shrunk = new CSSStyleSheet();
   shrunk.replaceSync(':host{height:auto!important}');
 
   return class extends HTMLElement {
-    static readonly observedAttributes = [
-      ...['lesson', 'variant', 'beat', 'at', 'seed', 'knobs', 'do', 'href', 'caption', 'names', 'words'],
-    ];
+    static readonly observedAttributes = 'lesson variant beat at seed knobs do href caption names words'.split(' ');
 
     #room: HTMLElement | undefined;
     #end: (() => void) | undefined;
-    /** What is asked for now; an answer to anything else comes too late. */
+    /** A token for the latest update. The results of earlier updates are discarded. */
     #asked: object | undefined;
-    /** A page may still be on its way when its figures begin, and its author may go on writing. */
+    /** The element's text may still be being parsed when it connects, and may be edited later. */
     readonly #words = new MutationObserver(() => {
       if (!this.hasAttribute('lesson')) this.#ask();
     });
@@ -115,7 +113,7 @@ function figureClass(): CustomElementConstructor {
       const room = document.createElement('div');
       room.className = 'room';
       room.append(document.createElement('slot'));
-      // Keys pressed in a figure are not for the page: they would turn its slides. Its shortcuts still work.
+      // Keys pressed in a figure must not reach the page, where they could turn slides. Shortcuts still do.
       for (const type of ['keydown', 'keypress', 'keyup'] as const)
         room.addEventListener(type, (event) => {
           if (!event.ctrlKey && !event.metaKey && !event.altKey) event.stopPropagation();
@@ -129,7 +127,7 @@ function figureClass(): CustomElementConstructor {
       if (this.shadowRoot) this.shadowRoot.adoptedStyleSheets = [sheet];
       this.#room?.replaceChildren(document.createElement('slot'));
     }
-    /** Several attributes are set one after the other: the figure follows once. */
+    /** Waits for a microtask, so that setting several attributes causes only one update. */
     #ask(): void {
       const asked = (this.#asked = {});
       const isAsked = () => this.#asked === asked;
@@ -147,18 +145,18 @@ function figureClass(): CustomElementConstructor {
         this.dispatchEvent(new CustomEvent('zootrope-rest', { bubbles: true, composed: true, detail })),
       );
     }
-    /** The picture stays; what is wrong is for the author of the page. */
+    /** Keeps the fallback picture, and adds a note for the page's author. */
     #say(error: unknown): void {
       this.#clear();
       const note = Object.assign(document.createElement('p'), { className: 'wrong' });
       note.textContent = `${name}: ${error instanceof Error ? error.message : String(error)}`;
       this.shadowRoot!.adoptedStyleSheets = [sheet, shrunk];
-      // Bare text in a lesson's figure is for when the script doesn't run.
+      // Plain text in a lesson's figure is only a fallback for when the script doesn't run.
       if (this.hasAttribute('lesson') && this.childElementCount === 0) this.#room?.replaceChildren();
       this.#room?.append(note);
     }
   };
 }
 
-// Two copies of this file on a page: the first one serves them both.
+// If a page loads this file twice, the first copy wins.
 if ('customElements' in globalThis && !customElements.get(name)) customElements.define(name, figureClass());

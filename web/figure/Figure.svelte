@@ -1,4 +1,4 @@
-<!-- One figure, in the space that it is given. Draws the shapes that `shapesOf` says and nothing else. -->
+<!-- Draws a figure in the available space. All layout comes from `shapesOf`. -->
 <script lang="ts">
   import type { Figure } from '../../core/frame/figure/figure.ts';
   import { shapesOf } from '../../core/frame/figure/layout.ts';
@@ -8,10 +8,10 @@
 
   interface Props extends Omit<Room, 'width' | 'height' | 'grips'> {
     figure: Figure;
-    /** For those who do not see it, with what happened so far. */
+    /** The accessible name. */
     title: string;
     grips?: readonly DragGrip[];
-    /** A grip was moved to another instant: with each step of a drag. */
+    /** Called at each step of a drag. */
     ondrag?: (grip: string, atMs: number) => void;
     /** The reader has let go of a grip. */
     onrest?: () => void;
@@ -43,7 +43,7 @@
     handle.setPointerCapture(event.pointerId);
     handle.focus();
     dragged = grip.id;
-    // No text is selected on the way.
+    // Don't select text while dragging.
     event.preventDefault();
   }
 
@@ -57,7 +57,7 @@
       End: grip.maxMs,
     }[event.key];
     if (toMs === undefined) return;
-    // The arrow keys turn the page’s beats otherwise.
+    // Otherwise the arrow keys would also change the page’s beat.
     event.preventDefault();
     event.stopPropagation();
     moveTo(grip, toMs);

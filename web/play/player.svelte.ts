@@ -3,19 +3,19 @@ import { countUntil } from '../../core/frame/reading/timeline.ts';
 import type { ToldIndex } from '../../core/frame/narration/moments.ts';
 import { idleOf, paceOf, type Idle, type Pace, speedAt } from '../../core/frame/time/pace.ts';
 
-/** Longest time on screen that one tick may account for: a tab that slept does not wake up at the end. */
+/** The most time that one tick may cover, so that a tab that was asleep doesn't jump to the end. */
 const longestTickMs = 100;
-/** For a reader who asked for no motion: how often the picture changes while playing. */
+/** How often the picture changes during playback if the reader prefers reduced motion. */
 const leapEveryMs = 1000;
 
 export type Player = ReturnType<typeof createPlayer>;
 
-/** Where the reader is in a run, and how the reader moves. Knows nothing of what is drawn. */
+/** The cursor in a run, and the ways to move it. Independent of what is drawn. */
 export function createPlayer() {
   let index = $state.raw<ToldIndex | null>(null);
   let atMs = $state(0);
   let playing = $state(false);
-  /** A longer run lies beside this one: there is more to play than this one's end. */
+  /** The end of the run that this one is compared with, which may be later than its own. */
   let extendedMs = $state(0);
   /** Where Play was pressed. */
   let startMs = $state(0);
@@ -23,10 +23,10 @@ export function createPlayer() {
 
   const moments = $derived(index?.moments ?? []);
   const endMs = $derived(Math.max(index?.endMs ?? 0, extendedMs));
-  /** Where nothing is to be seen; a longer run beside it may have something to show there. */
+  /** Intervals with nothing to see. None while comparing, since the other run may show something there. */
   const idle = $derived(index && extendedMs === 0 ? idleOf(index, endMs) : []);
   const decisiveMs = $derived(moments.filter(({ decisive }) => decisive).map((moment) => moment.atMs));
-  /** The quiet before the first moment is a stretch of its own. */
+  /** The time before the first moment is paced as an interval of its own. */
   const pace = $derived(paceOf([...moments.slice(0, 1).map((moment) => moment.atMs), ...decisiveMs], endMs));
   const course = $derived<Playback>({ endMs, idle, pace, stopsMs: stopsAfter(decisiveMs, startMs, endMs) });
 
@@ -52,7 +52,7 @@ export function createPlayer() {
     playing = next.playing;
   }
 
-  /** Halts, and goes to the nearest of these instants in a direction; to the end of the run when there is none. */
+  /** Pauses, and goes to the nearest instant in a direction, or to that end of the run if there is none. */
   function step(instants: readonly number[], direction: 1 | -1): void {
     playing = false;
     const to = direction === 1 ? instants[countUntil(instants, atMs)] : instants.findLast((each) => each < atMs);
@@ -81,7 +81,7 @@ export function createPlayer() {
     extend(toMs: number) {
       extendedMs = toMs;
     },
-    /** To an instant, and still there. */
+    /** Pauses at an instant. */
     halt(atMs: number) {
       playing = false;
       seek(atMs);
@@ -125,7 +125,7 @@ export function stopsAfter(stopsMs: readonly number[], startMs: number, endMs: n
 /** How long an idle stretch takes on screen at most. */
 const idleOnScreenMs = 900;
 
-/** @returns how many milliseconds of the run pass in one on screen. */
+/** @returns milliseconds of run time per millisecond on screen. */
 function rateAt({ pace, idle = [] }: Playback, atMs: number): number {
   const gap = idle.find(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs);
   return Math.max(speedAt(pace, atMs), gap ? (gap.toMs - gap.fromMs) / idleOnScreenMs : 0);
@@ -135,14 +135,14 @@ function rateAt({ pace, idle = [] }: Playback, atMs: number): number {
 export function advance({ atMs }: Playing, onScreenMs: number, course: Playback): Playing {
   const { endMs, idle = [], stopsMs } = course;
   const far = atMs + onScreenMs * rateAt(course, atMs);
-  // What comes after an idle stretch is not to be rushed through at its speed.
+  // Stop at the end of an idle interval, so that its speed doesn't carry over.
   const next = Math.min(far, idle.find(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs)?.toMs ?? far);
   const stop = stopsMs.find((stopMs) => stopMs > atMs && stopMs <= next);
   if (stop !== undefined) return { atMs: stop, playing: false };
   return next >= endMs ? { atMs: endMs, playing: false } : { atMs: next, playing: true };
 }
 
-/** @returns the same for someone who asked for no motion: whole steps, from moment to moment, about one a second. */
+/** Like `advance`, but for reduced motion: jumps from moment to moment. */
 export function leap(now: Playing, onScreenMs: number, course: Playback, momentsMs: readonly number[]): Playing {
   const far = advance(now, onScreenMs, course);
   if (!far.playing) return far;
@@ -152,9 +152,9 @@ export function leap(now: Playing, onScreenMs: number, course: Playback, moments
   return { atMs: last, playing: !course.stopsMs.includes(last) };
 }
 
-/** Calls `tick` with the time that passed on screen; a hidden tab gets no frames. @returns how to end it. */
+/** Calls `tick` on each frame with the elapsed time; a hidden tab gets no frames. @returns a function that stops it. */
 export function keepTime(tick: (onScreenMs: number) => void): () => void {
-  // A frame's own time may lie before the call that asked for it: the first frame only starts the clock.
+  // A frame's timestamp can precede the call that requested it, so the first frame only starts the clock.
   let lastMs: number | null = null;
   let frame = requestAnimationFrame(function each(nowMs) {
     if (lastMs !== null) tick(nowMs - lastMs);
@@ -165,15 +165,15 @@ export function keepTime(tick: (onScreenMs: number) => void): () => void {
 }
 
 /**
- * The keys of a lesson: arrows step, space plays, n and p go to the next and previous decisive moment.
+ * Handles playback keys: arrows step, space plays, and n and p go to the next and previous decisive moment.
  *
- * @returns whether the key was one of them and has been obeyed.
+ * @returns whether the key was handled.
  */
 export function obey({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent, player: Player): boolean {
   if (ctrlKey || metaKey || altKey) return false;
   const element = target instanceof HTMLElement ? target : null;
   if (element?.closest('dialog, select, textarea, input:not([type="range"])')) return false;
-  // Space presses the button, opens the list or follows the choice that has the focus.
+  // Space belongs to the focused control.
   if (key === ' ' && element?.closest('button, a, summary, input[type="radio"]')) return false;
   const act = {
     ' ': () => (player.playing ? player.pause() : player.play()),

@@ -1,4 +1,4 @@
-<!-- What a text leads to: words find lessons, a log line is explained, and sentences are run. -->
+<!-- Search results: keywords find lessons, a log line is explained, and sentences are run. -->
 <script lang="ts">
   import { entries } from 'zootrope:search';
   import { queryKind } from './kind-of.ts';
@@ -25,7 +25,7 @@
       });
   });
 
-  /** Borrows the picture of a lesson's card, on a page that has the cards. */
+  /** Copies the picture from the lesson's card, if the page has one. */
   const posterOf = (href: string) => (poster: HTMLElement) => {
     const svg = document.querySelector(`a[data-card][href="${href}"] svg`);
     poster.replaceChildren(...(svg ? [svg.cloneNode(true)] : []));
@@ -38,7 +38,7 @@
   {:else if found.length > 0}
     <p class="unseen">{found.length} found</p>
   {:else if text.length > 1 && kind !== 'run'}
-    <p>Nothing here has these words. Try what you saw, such as “job ran twice”.</p>
+    <p>No results. Describe what you saw, such as “job ran twice”.</p>
   {/if}
 </div>
 {#if kind === 'run'}

@@ -1,4 +1,4 @@
-<!-- Sentences that were typed into the search: their run and its verdict, as a link to the page for writing them. -->
+<!-- The run and verdict of sentences typed into the search field, with a link to the editor. -->
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import { textFragment } from '../address/written.ts';

@@ -1,4 +1,4 @@
-<!-- The home page's question, on every other page. -->
+<!-- The home page's search field, as a dialog for all other pages. -->
 <script lang="ts">
   import { onMount } from 'svelte';
   import { answerIn } from './field.ts';
@@ -14,7 +14,7 @@
   }
 </script>
 
-<!-- The keys of the page behind it, such as digits that answer a question, stay out. -->
+<!-- Keys must not reach the page behind it, where digits answer a question. -->
 <dialog aria-label="Search" closedby="any" bind:this={dialog} onkeydown={(event) => event.stopPropagation()}>
   <form method="dialog">
     <textarea

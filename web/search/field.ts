@@ -1,6 +1,8 @@
 import { queryKind } from './kind-of.ts';
 
-/** Shows what a field's text leads to. Enter opens the first answer, or begins a new line in a run; Escape clears the field. */
+/**
+ * Shows results as the reader types. Enter opens the first one, or starts a new line in a run; Escape clears the field.
+ */
 export function answerIn(target: HTMLElement, field: HTMLTextAreaElement): void {
   let loading: Promise<(text: string) => void> | undefined;
   async function answer(): Promise<void> {
@@ -21,6 +23,6 @@ export function answerIn(target: HTMLElement, field: HTMLTextAreaElement): void 
       void answer().then(() => target.querySelector('a')?.click());
     }
   });
-  // The reader may have typed before this script came, or have come back to the page.
+  // The reader may have typed before this script loaded, or come back to the page.
   addEventListener('pageshow', () => field.value !== '' && void answer());
 }

@@ -1,10 +1,13 @@
 const timeOfDay = /\d\d:\d\d:\d\d/;
 const log = /\b(WARN(ING)?|ERROR|INFO|DEBUG|SUSPENDED|LOST)\b|Exception|ErrorCode|ZOO_|\b0x[\da-f]+|\d{4,} ?ms/;
-/** What somebody does in a run: `take /lock`, `stand for leader`, `registers /services/api`, `calls payments 10 times`, `pays the bank, tries`. */
+/**
+ * Sentences of a run: `take /lock`, `stand for leader`, `registers /services/api`, `calls payments 10 times`, `pays the
+ * bank, tries`.
+ */
 const run =
   /\w,? (takes? (\/|the lock( on \w+)?, works? \d)|stands? for lead|registers? (as |at )?\/|(calls?|pays?) (the )?[\w-]+( \d+ times|, (tr(y|ies)|time|giv)|\n))/i;
 
-/** Guesses what somebody has typed, so that the log reader and the simulator are loaded only when they may have an answer. */
+/** Guesses the kind of a query, so that the log reader and the simulator are loaded only when they may be needed. */
 export function queryKind(text: string): 'run' | 'log' | 'words' {
   if (run.test(text) && !timeOfDay.test(text)) return 'run';
   return timeOfDay.test(text) || log.test(text) ? 'log' : 'words';

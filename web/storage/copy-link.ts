@@ -1,16 +1,16 @@
-/** Copies a link, or else shows it, to be copied by hand. @returns whether it has been copied. */
+/** Copies a link, or shows it in a prompt if that fails. @returns whether it was copied. */
 export function copyLink(url: string): Promise<boolean> {
   return copyText(url, 'Copy this link:');
 }
 
-/** The same for any text. */
-export async function copyText(text: string, asks = 'To be copied:'): Promise<boolean> {
+/** Like `copyLink`, for any text. */
+export async function copyText(text: string, label = 'Copy this text:'): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);
     return true;
   } catch {
-    // Browsers keep the clipboard from pages without a certificate.
-    prompt(asks, text);
+    // The clipboard isn't available on insecure origins.
+    prompt(label, text);
     return false;
   }
 }

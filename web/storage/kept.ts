@@ -1,8 +1,8 @@
-/** What the page remembers for its reader, on the reader's machine and nowhere else. */
+/** Browser storage. Every key has this prefix, and nothing is sent anywhere. */
 
 const prefix = 'zootrope:';
 
-/** @returns what was kept, or null: a browser may refuse, and then nothing was. */
+/** @returns the stored value, or null if there is none or storage is unavailable. */
 export function readStored(key: string): string | null {
   try {
     return localStorage.getItem(prefix + key);
@@ -11,9 +11,9 @@ export function readStored(key: string): string | null {
   }
 }
 
-export function keysKept(beginning: string): string[] {
+export function keysKept(start: string): string[] {
   try {
-    const keys = Object.keys(localStorage).filter((key) => key.startsWith(prefix + beginning));
+    const keys = Object.keys(localStorage).filter((key) => key.startsWith(prefix + start));
     return keys.map((key) => key.slice(prefix.length));
   } catch {
     return [];
@@ -24,7 +24,7 @@ export function writeStored(key: string, value: string): void {
   try {
     localStorage.setItem(prefix + key, value);
   } catch {
-    // Private windows may refuse: the page works without a memory.
+    // Storage may be unavailable in a private window. The page works without it.
   }
 }
 
@@ -37,7 +37,7 @@ export function seenOf(lesson: string, beats: BeatNumbers): number {
   return beats.findIndex((own) => own.includes(furthest)) + 1;
 }
 
-/** The reader has reached the beat at this index. */
+/** Records that the reader has reached the beat at this index. */
 export function see(lesson: string, beats: BeatNumbers, at: number): void {
   if (at + 1 > seenOf(lesson, beats)) writeStored(`seen:${lesson}/story`, String(beats[at]?.[0]));
 }

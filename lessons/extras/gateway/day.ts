@@ -1,6 +1,6 @@
 /**
- * Black Friday: ten minutes of a shop whose orders need a model. Everybody has the same day; what a player changes is a
- * decision, as in any run.
+ * Black Friday: ten minutes of a shop whose orders need a model. Every player gets the same day, and a player's changes
+ * are decisions, as in any run.
  *
  *     people ──▶ retry ──▶ bulkhead ──▶ timeout ──▶ model
  */
@@ -16,10 +16,10 @@ import { incidents } from './incidents.ts';
 import { patienceMs, settings, type GameSetting } from './moves.ts';
 import { endMs, model, people } from './tally.ts';
 
-/** More people than this are never waiting at once: they leave after ten seconds. */
+/** An upper bound on the people waiting at once, since they leave after ten seconds. */
 const callsAtOnce = 260;
 
-/** @returns all that makes the day with these moves, byte for byte. */
+/** @returns the seed and scenario of the day with these moves. */
 export function dayWith(moves: readonly KnobTurn[]): { seed: number; scenario: Scenario } {
   const actors = shop();
   const happens: Cue[] = incidents
@@ -44,7 +44,7 @@ function shop(): StackActors {
   };
 }
 
-/** Which layers a setting belongs to, and what they are told. Only retries without a key leave it out: nothing else is sent twice. */
+/** The new configuration of each layer that a setting affects. Only “retries without a key” turns keys off. */
 const told: Record<GameSetting, (value: number) => Readonly<Record<string, object>>> = {
   line: (queueLength) => ({ bulkhead: { queueLength } }),
   atOnce: (maxConcurrent) => ({ bulkhead: { maxConcurrent } }),
@@ -52,7 +52,7 @@ const told: Record<GameSetting, (value: number) => Readonly<Record<string, objec
   retries: (which) => ({ retry: { totalCalls: which === 0 ? 1 : 3 }, people: { keyed: which !== 1 } }),
 };
 
-/** A layer that handles one call at a time is there once for each, and each hears of the change: `shop/retry-17`. */
+/** A layer that handles one call at a time has an instance per call (`shop/retry-17`), and each is reconfigured. */
 function changesOf(actors: StackActors, { knob, value, atMs }: KnobTurn): Cue[] {
   const changes = told[knob as GameSetting](value);
   return Object.keys(actors).flatMap((to) => {

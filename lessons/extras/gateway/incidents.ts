@@ -1,21 +1,21 @@
 import type { Typed } from '../../../core/trace/record.ts';
 import type { GameSettings } from './moves.ts';
 
-/** What happens on Black Friday, what a colleague who has read three articles says to it, and what helps. */
+/** An event on Black Friday, with a colleague's well-meant advice and the remedy that works. */
 export interface GameIncident {
   /** When it begins and ends, in seconds of the day. */
   from: number;
   to: number;
   title: string;
   what: string;
-  /** What the figure shows of the model meanwhile; if absent, nothing unusual. */
+  /** How the figure shows the model meanwhile; absent if the model behaves normally. */
   model?: { tone: 'waits' | 'doubtful' | 'holds'; says: string; label: string };
   advice: Remedy;
-  /** Said at the end, to a player who lost most here. */
+  /** Shown at the end if this is where the player lost the most orders. */
   remedy: Remedy;
-  /** The lesson about it. A page that imports the lessons loads all their machines, so its question is repeated here. */
+  /** The related lesson. Its question is repeated here, because importing the lessons would load all their machines. */
   lesson: { id: string; question: string };
-  /** At which second who is told what. */
+  /** The events that make it happen, by second of the day. */
   cues: readonly (readonly [at: number, to: 'people' | 'model', event: Typed])[];
 }
 
@@ -121,5 +121,5 @@ export const incidents: readonly GameIncident[] = [
   },
 ];
 
-/** What the last lesson leads on to, with a page of its own: `gateway.html`. */
+/** The game's card, which follows the last lesson. Its page is `gateway.html`. */
 export const game = { id: 'gateway', title: 'A game', question: 'Black Friday. How many can you serve?' };

@@ -3,7 +3,7 @@ import { incidents, type GameIncident } from './incidents.ts';
 import { endMs } from './tally.ts';
 import type { Knob } from '../../kit/knobs.ts';
 
-/** So that the link of a day without moves is one, too. */
+/** Starts every link, so that a day without moves has a link too. */
 const sign = 'played';
 
 /** @returns what a player did, as it appears in a link: `played&line=80@30000&tries=3@250000`. */
@@ -11,7 +11,7 @@ export function formatMoves(moves: readonly KnobTurn[]): string {
   return [sign, ...moves.map(formatDecision)].join('&');
 }
 
-/** @returns the moves in a link; undefined if this shop can't follow them. */
+/** @returns the moves in a link; undefined if any of them is invalid. */
 export function parseMoves(text: string): readonly KnobTurn[] | undefined {
   try {
     const [first, ...rest] = text.split('&');
@@ -29,13 +29,13 @@ function isMove(decision: ReturnType<typeof parseDecision>): decision is KnobTur
   return Number.isInteger(value) && value >= min && value <= max && atMs >= 0 && atMs <= endMs;
 }
 
-/** @returns how the shop is set after these moves. */
+/** @returns the shop's settings after these moves. */
 export function settingsAfter(moves: readonly KnobTurn[]): GameSettings {
   const opening = Object.entries(settings).map(([id, { value }]) => [id, value] as const);
   return Object.fromEntries([...opening, ...moves.map(({ knob, value }) => [knob, value] as const)]) as GameSettings;
 }
 
-/** All that the colleague says, or else all that helps, done when it is called for. */
+/** @returns the moves that follow all of the colleague's advice, or all remedies, each at the start of its incident. */
 export function movesOf(which: 'advice' | 'remedy'): readonly KnobTurn[] {
   return incidents.flatMap((incident) => movesAt(incident, which));
 }
@@ -45,7 +45,7 @@ export function movesAt({ from, ...incident }: GameIncident, which: 'advice' | '
   return changed.map(([knob, value]) => ({ type: 'turn', knob, value, atMs: 1000 * from }));
 }
 
-/** @returns what can be changed by this time: the line, and whatever has been talked about. */
+/** @returns the settings that are unlocked by now: the line, and any that an incident has mentioned. */
 export function offeredAt(nowMs: number): GameSetting[] {
   const begun = incidents.filter(({ from }) => 1000 * from <= nowMs);
   const named = begun.flatMap(({ advice, remedy }) => Object.keys({ ...advice.settings, ...remedy.settings }));
@@ -59,7 +59,7 @@ export type GameSetting = keyof typeof settings;
 /** How long people wait for their order before they leave. */
 export const patienceMs = 10_000;
 
-/** They begin as most shops do: everybody may wait, nobody tries again. */
+/** The defaults are those of most shops: a long line and no retries. */
 export const settings = {
   line: { label: 'People in line, at most', unit: '', value: 200, min: 0, max: 200, step: 10 },
   atOnce: { label: 'Calls at once, at most', unit: '', value: 10, min: 1, max: 20 },
@@ -67,7 +67,7 @@ export const settings = {
   retries: { label: 'Retries', unit: '', value: 0, min: 0, max: 2, choices: ['none', 'two', 'two + key'] },
 } satisfies Record<string, Knob>;
 
-/** @returns a value as it stands beside its name: `40`, `2 s`, `yes`. */
+/** @returns a value for display: `40`, `2 s`, `two`. */
 export function valueText(setting: GameSetting, value: number): string {
   const { unit, choices }: Knob = settings[setting];
   return choices?.[value] ?? (unit === 'ms' ? `${value / 1000} s` : String(value));

@@ -1,4 +1,4 @@
-import type { Figure, Lane, Span } from '../../../core/frame/figure/figure.ts';
+import { emptyLane, type Figure, type Span } from '../../../core/frame/figure/figure.ts';
 import type { KnobTurn } from '../../../core/scenario/decision.ts';
 import { incidents } from './incidents.ts';
 import { changeText, patienceMs, type GameSetting } from './moves.ts';
@@ -7,7 +7,7 @@ import { endMs, type Tally } from './tally.ts';
 const columnMs = 10_000;
 const stepMs = 5_000;
 
-/** @returns the day as far as it has come: who came and what became of them, how long they waited, and why. */
+/** @returns the figure of the day so far: the orders and their outcomes, the longest wait, the model and the moves. */
 export function dayFigure({ orders }: Tally, moves: readonly KnobTurn[], nowMs = endMs): Figure {
   const columns = Array.from({ length: endMs / columnMs }, () => ({ came: 0, served: 0, waiting: 0, lost: 0 }));
   const waits = Array.from({ length: endMs / stepMs }, () => 0);
@@ -20,7 +20,7 @@ export function dayFigure({ orders }: Tally, moves: readonly KnobTurn[], nowMs =
     for (let at = Math.ceil(cameMs / stepMs); at * stepMs < Math.min(endedMs, nowMs); at++)
       waits[at] = Math.max(waits[at]!, (at * stepMs - cameMs) / 1000);
   }
-  // A stack from the beginning, so that no lane moves when the first run is there.
+  // At least two rows, so that the lane is a stack from the start and nothing moves when the first run arrives.
   const highest = Math.max(2, ...columns.map(({ came }) => came));
   const spans = columns.flatMap(({ came, served, waiting, lost }, at): Span[] => {
     const stretch = { fromMs: at * columnMs, toMs: (at + 0.9) * columnMs };
@@ -42,10 +42,10 @@ export function dayFigure({ orders }: Tally, moves: readonly KnobTurn[], nowMs =
     bands: [],
     arrows: [],
     lanes: [
-      { ...empty, id: 'orders', name: 'Orders', rows: highest, spans },
-      { ...empty, id: 'wait', name: 'Longest wait', stairs, limit, counts: 's' },
-      { ...empty, id: 'model', name: 'The model', spans: modelSpans },
-      { ...empty, id: 'you', name: 'You', spans: moveSpans(moves) },
+      { ...emptyLane, id: 'orders', name: 'Orders', rows: highest, spans },
+      { ...emptyLane, id: 'wait', name: 'Longest wait', stairs, limit, counts: 's' },
+      { ...emptyLane, id: 'model', name: 'The model', spans: modelSpans },
+      { ...emptyLane, id: 'you', name: 'You', spans: moveSpans(moves) },
     ],
     told: [
       ...incidents.map(({ from, title, what }) => ({ atMs: 1000 * from, text: `${title} ${what}` })),
@@ -54,10 +54,8 @@ export function dayFigure({ orders }: Tally, moves: readonly KnobTurn[], nowMs =
   };
 }
 
-const empty = { rows: 1, spans: [], marks: [], wedges: [], stairs: [] } satisfies Partial<Lane>;
-
 const ground = { look: 'ground', tone: 'holds' } as const;
-/** The model as it always is, and on top of that what is different. */
+/** The model's normal state, with the incidents drawn over it. */
 const modelSpans: Span[] = [
   { ...ground, fromMs: 0, toMs: endMs, label: '10/s', says: '10 a second' },
   ...incidents.flatMap(({ from, to, model }): Span[] =>
@@ -65,7 +63,7 @@ const modelSpans: Span[] = [
   ),
 ];
 
-/** From each change to the next; what is changed at the same instant is one. */
+/** One span from each move to the next. Moves at the same instant share a span. */
 function moveSpans(moves: readonly KnobTurn[]): Span[] {
   const instants = [...new Set(moves.map(({ atMs }) => atMs))];
   return instants.map((fromMs, at) => {

@@ -2,15 +2,15 @@ import type { Sink } from '../../../core/trace/append.ts';
 import type { StepRecord } from '../../../core/trace/record.ts';
 import { type GameIncident, incidents } from './incidents.ts';
 
-/** Who orders, and what answers, in the run. */
+/** The addresses of the customers and the model. */
 export const [people, model] = ['people', 'shop/model'];
 
-/** The shop opens at 0 and is empty by then. */
+/** The shop opens at 0, and is empty by this time. */
 export const endMs = 600_000;
 
 /** A day's totals, as they are drawn and scored. */
 export interface Tally {
-  /** In the order in which they came. */
+  /** In order of arrival. */
   orders: readonly Order[];
   chargedAgainMs: readonly number[];
 }
@@ -18,7 +18,7 @@ export interface Tally {
 export interface Order {
   cameMs: number;
   endedMs: number;
-  /** Turned away: there was no room in line, and they knew at once. Lost: they waited for nothing. */
+  /** `turned away`: the line was full, and they were told at once. `lost`: they waited and got nothing. */
   fate: 'served' | 'turned away' | 'lost';
 }
 
@@ -31,7 +31,7 @@ export function scoreOf({ orders, chargedAgainMs }: Tally, nowMs = Infinity): nu
   return served - chargedAgainCosts * chargedAgainMs.filter((atMs) => atMs <= nowMs).length;
 }
 
-/** Counts while the run is made, so that its tens of thousands of records need not be kept. */
+/** Counts during the run, so that its tens of thousands of records don't have to be kept. */
 export function tallying(): { sink: Sink; tally: Tally } {
   const orders = new Map<string, Order>();
   const [charged, keyed] = [new Set<string>(), new Set<string>()];
@@ -47,7 +47,7 @@ export function tallying(): { sink: Sink; tally: Tally } {
     Object.assign(orders.get(event['call'] as string)!, { endedMs: atMs, fate });
   }
 
-  /** The model charges for what it has worked on, unless it knows the key. */
+  /** The model charges for every call that it works on, unless it has seen the call's key. */
   function atModel({ atMs, event }: StepRecord): void {
     if (event.type === 'call' && event['key'] !== undefined) keyed.add(event['call'] as string);
     if (event.type !== 'worked') return;
@@ -76,7 +76,9 @@ export function tallying(): { sink: Sink; tally: Tally } {
   };
 }
 
-/** @returns in which part of the day it fell furthest behind a better one, and by how many orders; undefined when it never did. */
+/**
+ * @returns the incident in which a day fell furthest behind a better one, and by how many orders; undefined if none.
+ */
 export function worstOf(day: Tally, better: Tally): { incident: GameIncident; missed: number } | undefined {
   const parts = incidents.map((incident, at) => {
     const [fromMs, toMs] = [1000 * incident.from, 1000 * (incidents[at + 1]?.from ?? endMs)];

@@ -1,6 +1,6 @@
-/** What `<zootrope-figure>` can be told; docs/embedding.md has more. */
+/** The attributes of `<zootrope-figure>`. See docs/embedding.md. */
 export interface ZootropeFigureAttributes {
-  /** Absent when the element has a run in a few sentences. */
+  /** Absent when the element's content describes a run in sentences. */
   lesson?: string;
   variant?: string;
   beat?: string | number;
@@ -9,21 +9,21 @@ export interface ZootropeFigureAttributes {
   knobs?: string;
   do?: string;
   href?: string;
-  /** Stands under the figure. */
+  /** Shown under the figure. */
   caption?: string;
-  /** Stand above the figure where it begins, instead of the lesson's. */
+  /** Replaces the lesson's text above the figure at its first stop. */
   words?: string;
-  /** Other names for who takes part: `ana=scheduler-a, bo=scheduler-b`. */
+  /** Renames participants: `ana=scheduler-a, bo=scheduler-b`. */
   names?: string;
 }
 
-/** Where a figure has come to rest. */
+/** Where a figure has stopped. */
 export interface ZootropeRest {
   atMs: number;
   text: string;
-  /** Absent for an event that is no beat of the story. */
+  /** Absent for an event that isn't a beat of the story. */
   beat?: number;
-  /** The numbers of beats that are gone, and now open here. */
+  /** The numbers of removed beats that this one replaces. */
   was?: number[];
 }
 

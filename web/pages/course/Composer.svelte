@@ -1,4 +1,4 @@
-<!-- Puts a course together: which lessons, pages and links, in which order, with which notes, under which name. -->
+<!-- Edits a course: its name, and the order and notes of its lessons, pages and links. -->
 <script lang="ts">
   import { copyLink } from '../../storage/copy-link.ts';
   import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';

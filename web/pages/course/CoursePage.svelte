@@ -1,4 +1,4 @@
-<!-- A course as its link has it: to be followed, or to be put together. -->
+<!-- Shows the course in the page's link, or edits it. -->
 <script lang="ts">
   import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
   import { formatCourse, lessonOfStep, parseCourse, type Course } from './course.ts';

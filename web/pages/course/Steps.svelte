@@ -1,4 +1,4 @@
-<!-- The steps of a course in their order, and how far the reader has come. On paper it's a handout, with every address. -->
+<!-- A course's steps and the reader's progress. Printed, it is a handout with every URL. -->
 <script lang="ts">
   import { writeStored, readStored, seenOf } from '../../storage/kept.ts';
   import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
@@ -11,7 +11,7 @@
     onchange: () => void;
   }
   const { cards, course, onchange }: Props = $props();
-  /** Read again whenever the reader comes back, since the browser then knows of more progress. */
+  /** Read again whenever the reader comes back, since they may have made progress. */
   let steps = $derived(withProgress());
 
   function withProgress() {

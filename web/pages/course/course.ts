@@ -1,6 +1,6 @@
 /**
- * What somebody has put in an order for others. All of it stands in the link: `course.html#name=On call&go=session&note=Read this first`.
- * A `title` or a `note` belongs to the `go` before it.
+ * A sequence of lessons, pages and links, stored entirely in its link: `course.html#name=On call&go=session&note=Read
+ * this first`. A `title` or a `note` belongs to the `go` before it.
  */
 export interface Course {
   name: string;
@@ -13,7 +13,7 @@ export interface CourseStep {
    * `gateway.html`. A link elsewhere: `https://wiki.example/runbook`.
    */
   to: string;
-  /** What a link elsewhere is called. */
+  /** The title of an external link. */
   title?: string;
   note?: string;
 }
@@ -39,7 +39,7 @@ export function formatCourse({ name, steps }: Course): string {
   return query.toString();
 }
 
-/** @returns undefined for what no course may lead to. */
+/** @returns undefined for a target that isn't allowed in a course. */
 export function stepKind(to: string): 'lesson' | 'page' | 'elsewhere' | undefined {
   if (/^[a-z][a-z0-9-]*(\.\d{1,2}|\/[^\s#]*)?$/.test(to)) return 'lesson';
   if (/^[a-z][a-z0-9-]*\.html(#\S*)?$/.test(to)) return 'page';
@@ -54,7 +54,9 @@ export function lessonOfStep(to: string): string | undefined {
 /** Many web servers refuse an address of more than 8 kB. */
 const longestQuery = 6000;
 
-/** @param course that a lesson leads on in, if any. One that is too long for a query is left out. */
+/**
+ * @param course passed on to a lesson, so that it can link to the next step. Left out if it is too long for a query.
+ */
 export function stepLink({ to }: CourseStep, course?: Course): string {
   if (stepKind(to) === 'elsewhere') return to;
   if (stepKind(to) === 'page') return `./${to}`;
@@ -65,8 +67,9 @@ export function stepLink({ to }: CourseStep, course?: Course): string {
 }
 
 /**
- * @returns the step that a lesson leads on to, or undefined for a lesson that the course doesn't have. Null leads back to the course:
- * after the last step, before a note, which only the course shows, and before a page or a link, which can't lead on.
+ * @returns the step after a lesson, or undefined if the lesson isn't in the course. Null means back to the course page:
+ * after the last step, before a note (only the course page shows notes), and before a page or an external link (which
+ * can't link to the next step).
  */
 export function stepAfter({ steps }: Course, lesson: string): CourseStep | null | undefined {
   const at = steps.findIndex(({ to }) => lessonOfStep(to) === lesson);
@@ -75,7 +78,7 @@ export function stepAfter({ steps }: Course, lesson: string): CourseStep | null 
   return next && stepKind(next.to) === 'lesson' && !next.note ? next : null;
 }
 
-/** @returns a link to a run on the page where everything about it can be looked at and changed. */
+/** @returns a link that opens a run in Explore. */
 export function exploreLink(lesson: string, variant: string, atMs: number, more: Record<string, number> = {}): string {
   const query = new URLSearchParams({ v: '1', at: String(Math.round(atMs)) });
   for (const [key, value] of Object.entries(more)) query.set(key, String(value));

@@ -1,16 +1,16 @@
-/** The steps of a course as its page lists them, and the step that a pasted link stands for. */
+/** How the course page lists steps, and how a pasted link becomes a step. */
 import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
 import { stepKind, lessonOfStep, type CourseStep } from './course.ts';
 
 type Card = Pick<CourseCard, 'id' | 'question' | 'minutes'>;
 
-/** @returns the lesson or page that a step opens; none for a link elsewhere, or for what this site doesn't have. */
+/** @returns the lesson or page that a step opens; undefined for an external link or an unknown target. */
 export function cardForStep<C extends Card>(to: string, cards: readonly C[]): C | undefined {
   if (stepKind(to) !== 'page') return cards.find(({ id }) => id === lessonOfStep(to));
   return cards.find(({ id }) => stepKind(id) === 'page' && to.startsWith(id));
 }
 
-/** @returns the host that a link elsewhere leads to. */
+/** @returns the host of an external link. */
 export function hostOf(to: string): string | undefined {
   return stepKind(to) === 'elsewhere' ? new URL(to).host : undefined;
 }
@@ -27,7 +27,7 @@ export function titleOf({ to, title }: CourseStep, cards: readonly Card[]): stri
   return `${card.question} (${to.includes('/') ? 'a run to explore' : `from step ${to.split('.')[1]}`})`;
 }
 
-/** @returns `3 lessons, about 18 minutes.` Nobody knows how long a link elsewhere takes, so with one it's “at least”. */
+/** @returns `3 lessons, about 18 minutes.` An external link has no known length, so with one it's “at least”. */
 export function describeLength(steps: readonly CourseStep[], cards: readonly Card[]): string {
   const noun = steps.every(({ to }) => stepKind(to) === 'lesson') ? 'lesson' : 'step';
   const count = steps.length === 1 ? `One ${noun}` : `${steps.length} ${noun}s`;
@@ -37,9 +37,9 @@ export function describeLength(steps: readonly CourseStep[], cards: readonly Car
 }
 
 /**
- * @param here the address of a page of this site.
- * @returns where a step goes for a pasted link, or undefined if it's no http or https link. Lessons and pages of this site lose its
- * address, so that the course still works when the site moves.
+ * @param here the URL of any page of this site.
+ * @returns the step for a pasted link, or undefined if it isn't an http or https link. Links within this site become
+ * relative, so that the course still works when the site moves.
  */
 export function stepFrom(link: string, here: string, cards: readonly Card[]): string | undefined {
   if (!URL.canParse(link, here)) return undefined;
@@ -49,7 +49,7 @@ export function stepFrom(link: string, here: string, cards: readonly Card[]): st
   return known ?? (URL.canParse(link) && stepKind(url.href) === 'elsewhere' ? url.href : undefined);
 }
 
-/** @returns what an address within the site may stand for. Some hosts leave out `.html`. */
+/** @returns the steps that a path within the site may stand for. Some hosts leave out `.html`. */
 function ownSteps(address: string): string[] {
   const [, name, hash = ''] = /^([a-z][a-z0-9-]*)(?:\.html)?(?:\?[^#]*)?(#.+)?#?$/.exec(address) ?? [];
   if (name === undefined) return [];

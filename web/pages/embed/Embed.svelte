@@ -1,4 +1,4 @@
-<!-- One figure for a frame on another page, which is told how high it is. -->
+<!-- A figure for an iframe. It reports its height to the parent page. -->
 <script lang="ts">
   import { sets } from 'zootrope:lessons';
   import { isSet } from '../../../lessons/extras/playground/set.ts';
@@ -19,7 +19,7 @@
     here.learn([...listed, ...retired]);
   }
 
-  /** The element is a file of its own beside the site. */
+  /** The custom element is a separate script. */
   $effect(() => {
     if (!isElement) return;
     const script = document.createElement('script');
@@ -56,7 +56,7 @@
   {:else if here.address.page === 'problem'}
     <p role="alert">{here.address.sentence}</p>
   {:else}
-    <p role="alert">A figure is asked for by its lesson: “?embed#/two-holders/as-written”.</p>
+    <p role="alert">Name a lesson in the address, such as “?embed#/two-holders/as-written”.</p>
   {/if}
 </main>
 

@@ -1,4 +1,6 @@
-<!-- What the element cannot show: a run of the playground, or the messages of any run. It steps from event to event. -->
+<!--
+  Shows what the custom element can't: a playground run, or the messages of any run. It steps from event to event.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { frontAt } from '../../../core/frame/stage/cast.ts';
@@ -14,7 +16,7 @@
   const { run, found, view }: Props = $props();
   const { index, figure, machines } = $derived(found);
 
-  /** Unless the address names an instant: all of a figure, and the first messages. */
+  /** By default a figure is shown in full, and messages start at the first moment. */
   const firstMs = () => run.atMs ?? (view === 'messages' ? (index.momentsMs[0] ?? 0) : Infinity);
   let nowMs = $state(untrack(() => Math.min(firstMs(), figure.endMs)));
   let selected = $state<string | null>(null);

@@ -1,4 +1,4 @@
-<!-- Two runs on one time axis, and where they part: two variants, a branch and the run that it left, a run and a recorded real one. -->
+<!-- Two runs on one time axis, and where they diverge: two variants, two branches, or a run and a recording. -->
 <script lang="ts">
   import { divergenceOf } from '../../../core/frame/branches/divergence.ts';
   import { formatClock } from '../../../core/text/duration.ts';
@@ -12,11 +12,11 @@
 
   interface Props {
     run: RunAddress;
-    /** What the address asks for, as it ran. */
+    /** The result of `run`. */
     found: RunResult;
     nowMs: number;
     onseek: (atMs: number) => void;
-    /** When the other run is over: it may be the longer one. */
+    /** Reports the end of the other run, which may be the longer one. */
     onend: (endMs: number) => void;
   }
   const { run, found, nowMs, onseek, onend }: Props = $props();
@@ -57,10 +57,10 @@
   <div class="parting">
     {#if divergence}
       {@const { atMs, sentence } = divergence}
-      <p><b>They part at {formatClock(atMs, atMs)}.</b> {sentence}</p>
+      <p><b>They diverge at {formatClock(atMs, atMs)}.</b> {sentence}</p>
       <button type="button" disabled={nowMs === atMs} onclick={() => onseek(atMs)}>Go there</button>
     {:else if other}
-      <p>Both are the same from beginning to end.</p>
+      <p>The two runs are identical.</p>
     {/if}
   </div>
 {/if}

@@ -1,4 +1,4 @@
-<!-- What is behind the figure, one view at a time. It opens in the place of the three columns. -->
+<!-- The detailed views of a run, one at a time. They replace the three columns. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
@@ -18,7 +18,7 @@
     visit: ExploreState;
     open: string | null;
     onwhatif: () => void;
-    /** What else stands in the row. */
+    /** Other controls for the same row. */
     children: Snippet;
   }
   let { run, visit, open = $bindable(), onwhatif, children }: Props = $props();
@@ -66,7 +66,7 @@
   <section class:words={!view} aria-label={shown.title}>
     {#if view}
       <Transport player={visit.player} moments={visit.moments} {onwhatif} />
-      <!-- Another run begins with its own stretch of time on view. -->
+      <!-- Another variant starts with its own zoom level. -->
       {#key found.index.header.variant}<View {view} {found} {visit} />{/key}
     {:else if shown.id === 'claims'}
       {#key runKey(run)}<Claims {run} {found} />{/key}

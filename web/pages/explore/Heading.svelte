@@ -1,4 +1,4 @@
-<!-- What came of the run, and in a line below it what the reader did or can do. -->
+<!-- The run's outcome, and below it what the reader did or can do. -->
 <script lang="ts">
   import { formatDuration } from '../../../core/text/duration.ts';
   import { isSet } from '../../../lessons/extras/playground/set.ts';
@@ -30,7 +30,7 @@
   const isOther = $derived(run.variant !== run.lesson.variants[0]);
   let heading = $state<HTMLElement>();
 
-  /** The button goes away with what it undoes. */
+  /** The button disappears when it is pressed, so move the focus to the heading. */
   function andBack(act: () => void): void {
     act();
     heading?.focus({ preventScroll: true });
@@ -97,7 +97,7 @@
     font-size: 18px;
     line-height: 1.35;
   }
-  /* In the line, and as large as a finger. */
+  /* Inline, but large enough to tap. */
   button {
     margin: -8px 0;
     padding: 0;

@@ -1,4 +1,4 @@
-<!-- Runs that the reader kept when there was a button for it. Branches are kept by themselves. -->
+<!-- Runs that were saved with an earlier release's Keep button. Branches are saved automatically. -->
 <script lang="ts">
   import { readStored } from '../../storage/kept.ts';
 

@@ -1,4 +1,4 @@
-<!-- Below the figure: what to change, what happened, what if. On a phone, one at a time. -->
+<!-- The three columns below the figure: Change, What happened and What if. A phone shows one at a time. -->
 <script lang="ts">
   import type { RunAddress } from '../../address/address.ts';
   import EventList from '../../views/events/EventList.svelte';
@@ -17,7 +17,7 @@
   const { player } = $derived(visit);
 
   const parts = { change: 'Change', events: 'What happened', if: 'What if' };
-  /** Which of them show all that they have. */
+  /** Which columns are expanded. */
   const isFull = $state({ change: false, events: false, if: false });
   const harms = $derived(visit.found?.outcome.facts.filter(({ is }) => is === 'harm') ?? []);
 </script>
@@ -139,7 +139,7 @@
     section:not(.chosen) {
       display: none;
     }
-    /* The radio button says it. */
+    /* The radio button already shows the title. */
     h2 {
       font-size: 0;
     }

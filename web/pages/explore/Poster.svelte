@@ -1,4 +1,6 @@
-<!-- The lesson's figure of a run, with the cursor on it. A press on somebody's bar is about them; any other moves the cursor. -->
+<!--
+  A run's figure with the cursor. Pressing a participant's bar opens its menu; pressing elsewhere moves the cursor.
+-->
 <script lang="ts">
   import { xOf } from '../../../core/frame/figure/axis.ts';
   import type { Figure as Drawn, Lane } from '../../../core/frame/figure/figure.ts';
@@ -11,7 +13,7 @@
   interface Props {
     figure: Drawn;
     title: string;
-    /** Has the same axis as this one. */
+    /** A figure whose axis must line up with this one's. */
     beside?: Drawn;
     grips?: readonly DragGrip[];
     ondrag?: (grip: string, atMs: number) => void;
@@ -20,7 +22,7 @@
     nowMs: number | null;
     /** Drawn only up to the cursor. */
     isCut?: boolean;
-    /** Those that can be pressed. */
+    /** The lanes that can be pressed. */
     lanes?: readonly Lane[];
     onseek: (atMs: number) => void;
     /** @param atMs null for a press on the name, or by keyboard. */
@@ -49,7 +51,7 @@
   }
 </script>
 
-<!-- The events and the arrow keys do the same by keyboard. -->
+<!-- Keyboard users have the event list and the arrow keys. -->
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
 <div
   class="poster"
@@ -78,7 +80,7 @@
 </div>
 
 <style>
-  /* Never so low that the words in a bar are left out. */
+  /* High enough for the labels in bars to be drawn. */
   .poster {
     position: relative;
     height: calc(max(var(--height), var(--lanes) * 56px + 30px) + var(--pill));

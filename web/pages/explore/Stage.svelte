@@ -1,4 +1,4 @@
-<!-- The figure: somebody's bar can be pressed, and the end of the reader's last fault dragged. Or two runs, compared. -->
+<!-- The figure, with bars to press and a handle at the end of the reader's last fault; or two runs, compared. -->
 <script lang="ts">
   import type { Lane } from '../../../core/frame/figure/figure.ts';
   import type { RunAddress } from '../../address/address.ts';
@@ -12,9 +12,9 @@
   interface Props {
     run: RunAddress;
     visit: ExploreState;
-    /** The cursor is at the instant that was pressed. */
+    /** Called after the cursor has moved to the pressed instant. */
     onpress: (name: string, spot: MenuPosition) => void;
-    /** The last fault is to end at another instant. */
+    /** Moves the end of the last fault. */
     onresize: (toMs: number) => void;
   }
   const { run, visit, onpress, onresize }: Props = $props();
@@ -22,7 +22,7 @@
 
   const lanes = $derived(found ? pressable(found) : []);
   const fault = $derived(lastingOf(lastChange(run.decisions)));
-  /** The axis stays as it is under the hand. */
+  /** The axis is fixed during a drag. */
   let held = $state.raw<{ toMs: number; endMs: number; stepMs: number } | null>(null);
   const toMs = $derived(held?.toMs ?? fault?.toMs ?? 0);
   const lane = $derived(lanes.find(({ id }) => id === fault?.who));
@@ -56,7 +56,7 @@
     player.extend(otherMs);
     if (run.atMs !== null && run.atMs > player.atMs) player.halt(run.atMs);
   }
-  const caption = $derived(found ? (player.moment?.caption ?? 'Nobody has begun.') : '');
+  const caption = $derived(found ? (player.moment?.caption ?? 'Nothing has happened yet.') : '');
 </script>
 
 <section
@@ -89,7 +89,7 @@
 
 <style>
   .stage {
-    /* What the heading and the three columns leave of the window. */
+    /* The height that the heading and the three columns leave. */
     --height: clamp(300px, 100vh - 474px, 480px);
     position: relative;
     min-width: 0;
@@ -99,12 +99,12 @@
   .stage:not(.alone) {
     --height: 250px;
   }
-  /* The last run stays until the next one is there, faded if that takes long enough to notice. */
+  /* The previous run stays until the next one is ready, faded if that takes long enough to notice. */
   .stale :global(svg) {
     opacity: 0.4;
     transition: opacity 0.15s 0.3s;
   }
-  /* A short run is there before anybody could read this. */
+  /* Delayed, since a short run is ready before this could be read. */
   .loading {
     padding-top: 100px;
     color: var(--soft);
@@ -121,7 +121,7 @@
       --height: 260px;
     }
   }
-  /* The figure stays on view while knobs are turned below it. */
+  /* The figure stays visible while the knobs below it are changed. */
   @media screen and (max-width: 900px) and (min-height: 700px) {
     .alone {
       position: sticky;

@@ -1,4 +1,4 @@
-<!-- What if it were done another way, or ran on a real ZooKeeper; and, while all goes well, what would break it. -->
+<!-- Links to other variants and to a recording, and a search for faults if the run does no harm. -->
 <script lang="ts">
   import { askingFor } from '../../../lessons/kit/choose.ts';
   import type { VariantData } from '../../../lessons/kit/lesson-data.ts';
@@ -18,11 +18,11 @@
   const isRecorded = $derived(recordingOf(run) !== undefined);
   const isWell = $derived(visit.found?.isWell ?? false);
   const most = $derived(5 - Number(isRecorded) - Number(isWell));
-  /** The first is the run that the reader began with. */
+  /** The first variant is the one that the reader started with. */
   const variants = $derived(
     run.lesson.variants.filter((variant, i) => isFull || (i > 0 && (i <= most || variant === run.variant))),
   );
-  /** Another variant may have another cast: what was done to this one stays here. */
+  /** Decisions are dropped, because another variant may have other participants. */
   const linkTo = (variant: VariantData) =>
     formatAddress({ ...asVariant(run, variant), decisions: [], atMs: null, beside: null });
 

@@ -1,7 +1,7 @@
 import type { Lane } from '../../../core/frame/figure/figure.ts';
 import type { RunResult } from '../../run/job.ts';
 
-/** @returns the lanes that are one participant each, and show what it does, not what it stores. */
+/** @returns the lanes that show what a single participant does, as opposed to what it stores. */
 export function pressable({ figure, index: { cast } }: Pick<RunResult, 'figure' | 'index'>): Lane[] {
   const isStore = ({ spans }: Lane) => spans.every(({ look }) => ['ground', 'ghost', 'gap', 'none'].includes(look));
   return figure.lanes.filter(
@@ -9,7 +9,7 @@ export function pressable({ figure, index: { cast } }: Pick<RunResult, 'figure' 
   );
 }
 
-/** @returns an instant at which a fault is worth trying, for a reader who has not pointed at one. */
+/** @returns an instant at which a fault is worth trying, for a reader who hasn't picked one. */
 export function busyMs({ spans }: Lane, endMs: number): number {
   const span = spans.find(({ look }) => look === 'bar') ?? spans.find(({ look }) => look === 'thin');
   return span ? span.fromMs + (Math.min(span.toMs, endMs) - span.fromMs) / 4 : endMs / 4;

@@ -1,4 +1,4 @@
-<!-- What became of all who came so far: the colours of the figure, in words. -->
+<!-- The outcomes of all orders so far, which also serve as the figure's legend. -->
 <script lang="ts">
   import { chargedAgainCosts, type Tally } from '../../../lessons/extras/gateway/tally.ts';
 
@@ -58,7 +58,7 @@
   @media (max-width: 700px) {
     ul {
       grid-template-columns: 126px 100px auto;
-      /* Room for a second line from the beginning. */
+      /* Reserves room for a second line. */
       min-height: 40px;
       align-content: start;
       font-size: 13px;

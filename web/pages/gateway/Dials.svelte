@@ -1,4 +1,4 @@
-<!-- What the player can change: a slider each, or all choices side by side. A drag is one move: the day is run again when it is let go. -->
+<!-- The player's settings, as sliders or radio buttons. A drag is one move: the day is run again when it ends. -->
 <script lang="ts">
   import { settings, valueText, type GameSetting, type GameSettings } from '../../../lessons/extras/gateway/moves.ts';
 
@@ -49,7 +49,7 @@
     grid-template-columns: 1fr 1fr;
     gap: 6px 24px;
     align-content: start;
-    /* Room for all of them from the beginning. */
+    /* Reserves room for all of them. */
     height: 122px;
     color: var(--soft);
     font: 15px/1.3 var(--sans);

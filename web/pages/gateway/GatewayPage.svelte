@@ -1,4 +1,4 @@
-<!-- Black Friday: the figure grows while the day goes by, and the player decides who gets in. -->
+<!-- The Black Friday game: the figure grows as the day goes by, and the player decides who gets in. -->
 <script lang="ts">
   import { prefersReducedMotion } from 'svelte/motion';
   import { MediaQuery } from 'svelte/reactivity';
@@ -24,14 +24,14 @@
 
   const game = createGame(location.hash.slice(1));
   const isNarrow = new MediaQuery('max-width: 700px');
-  /** The figure grows by half a pixel; with less motion, a column at a time. */
+  /** The figure grows by half a pixel at a time, or by a column with reduced motion. */
   const stepMs = $derived(prefersReducedMotion.current ? 10_000 : 500);
   const nowMs = $derived(game.isGoing ? Math.floor(game.nowMs / stepMs) * stepMs : game.nowMs);
   const whole = $derived(dayFigure(game.tally, game.moves, nowMs));
-  /** A phone has room for what matters most. */
+  /** A phone has room for only the two main lanes. */
   const figure = $derived(isNarrow.current ? { ...whole, lanes: whole.lanes.slice(0, 2) } : whole);
   const { incident } = $derived(game);
-  /** After a first day, a player knows all there is to change; before that, they meet it bit by bit. */
+  /** On a player's first day, settings are unlocked one by one. Later, all are available from the start. */
   const offered = $derived(offeredAt(readStored('gateway') === null ? game.nowMs : endMs));
   const next = $derived.by(() => {
     if (game.isOver) return { text: game.isShared ? 'Open the shop' : 'Play again', press: game.again };
@@ -167,7 +167,7 @@
     .over {
       grid-row: 2 / 4;
     }
-    /* Until the shop opens there is nothing to draw: the question has the figure's room. */
+    /* There is nothing to draw until the shop opens, so the question takes the figure's place. */
     .closed .day {
       height: 0;
       overflow: hidden;

@@ -1,4 +1,4 @@
-<!-- What the day came to, what cost most, and what other settings would have come to. -->
+<!-- The day's score, the costliest incident, and the scores of other strategies. -->
 <script lang="ts">
   import type { KnobTurn } from '../../../core/scenario/decision.ts';
   import { movesOf } from '../../../lessons/extras/gateway/moves.ts';
@@ -10,7 +10,7 @@
   interface Props {
     tally: Tally;
     moves: readonly KnobTurn[];
-    /** From a link: its reader may not have played yet. */
+    /** The day came from a link, and the reader may not have played yet. */
     isShared: boolean;
   }
   const { tally, moves, isShared }: Props = $props();
@@ -19,7 +19,7 @@
 
   $effect(() => {
     if (isShared) return;
-    // By the time the best day has been run, another one may have begun.
+    // Another day may have started by the time the best one has been run again.
     const day = [score, moves] as const;
     // A failure is shown below, and leaves the stored best day as it is.
     before.then((best) => keepBetter(...day, best)).catch(() => undefined);

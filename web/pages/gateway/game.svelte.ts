@@ -12,16 +12,16 @@ const worker = createWorker<readonly KnobTurn[], Tally>(
 /** Simulates the whole day with these moves. Results come in the order of the calls. */
 export const runDay = (moves: readonly KnobTurn[]): Promise<Tally> => askOnce(worker, moves);
 
-/** How many seconds of the day pass in one of the player's. */
+/** Seconds of the day per second of real time. */
 const pace = 5;
-/** After a hidden tab or a long task the day goes on from where it was. */
+/** After a hidden tab or a long task, the day continues from where it was. */
 const longestTickMs = 1000;
 
 /**
- * A day that is being played. Each move makes a new run: up to the move it is the same as before. The clock stands while the
- * run is made, so that what is shown is always true.
+ * A day in play. Each move makes a new run, which is identical up to that move. The clock stops while the run is
+ * simulated, so that the figure is never out of date.
  *
- * @param link what somebody else did, to be seen first.
+ * @param link the moves of a shared day, which is shown first.
  */
 export function createGame(link: string) {
   const shared = parseMoves(link);
@@ -61,7 +61,7 @@ export function createGame(link: string) {
     get isShared() {
       return isShared;
     },
-    /** A run is being made: the clock stands. */
+    /** A run is being simulated, and the clock is stopped. */
     get isRunning() {
       return running > 0;
     },
@@ -72,7 +72,7 @@ export function createGame(link: string) {
     get tally() {
       return tally;
     },
-    /** The last that has begun. */
+    /** The latest incident that has started. */
     get incident() {
       return incidents.findLast(({ from }) => 1000 * from <= nowMs);
     },
@@ -89,7 +89,7 @@ export function createGame(link: string) {
       moves = [...before, { type: 'turn', knob, value, atMs }];
       void run();
     },
-    /** The clock stops by itself when something happens. */
+    /** The clock stops at the start of each incident. */
     tick(onScreenMs: number): void {
       if (!isGoing || running > 0) return;
       const nextMs = nowMs + pace * Math.min(onScreenMs, longestTickMs);
@@ -104,10 +104,12 @@ export function createGame(link: string) {
   };
 }
 
-/** What a score is worth depends on the rules of its day, so the moves are kept with it. */
+/** A score depends on the rules, which can change between releases, so the moves are stored with it. */
 const [scoreKey, movesKey] = ['gateway', 'gateway-moves'];
 
-/** @returns what the reader's best day comes to by today's rules, or 0. Earlier versions kept its score alone. */
+/**
+ * @returns the score of the reader's best day under the current rules, or 0. Earlier releases stored only the score.
+ */
 export async function bestScore(): Promise<number> {
   const moves = parseMoves(readStored(movesKey) ?? '');
   return moves ? scoreOf(await runDay(moves)) : Number(readStored(scoreKey) ?? 0);

@@ -1,11 +1,11 @@
-<!-- The field's words as the lessons use them, each beside a run that shows it. -->
+<!-- The glossary: each term as the lessons use it, next to a run that shows it. -->
 <script lang="ts">
   import { drawn } from 'zootrope:glossary';
   import { looks } from '../../../core/frame/figure/looks.ts';
   import { glossary } from '../../../lessons/kit/story/glossary.ts';
 
   interface Props {
-    /** The one that was asked for, if any. */
+    /** The term that the link names, if any. */
     term: string | null;
   }
   const { term }: Props = $props();

@@ -1,10 +1,10 @@
-<!-- Two ways to choose files with a dialog: browsers have one for folders and one for files. -->
+<!-- Two buttons, because browsers have separate dialogs for folders and for files. -->
 <script lang="ts">
   import { chosenIn, type FileSelection } from './dropped.ts';
 
   interface Props {
     onopen: (chosen: FileSelection) => void;
-    /** Beside something that matters more. */
+    /** Styles them as secondary actions. */
     isQuiet?: boolean;
   }
   const { onopen, isQuiet = false }: Props = $props();
@@ -13,7 +13,7 @@
   function take(event: Event): void {
     const input = event.currentTarget as HTMLInputElement;
     if (input.files && input.files.length > 0) onopen(chosenIn(input.files));
-    // The same files can be chosen once more.
+    // Lets the same files be chosen again.
     input.value = '';
   }
 </script>

@@ -1,4 +1,4 @@
-<!-- Somebody’s own incident: files are dropped, and the answer takes the place of the question. -->
+<!-- Analyses the reader's own incident: they drop files, and the result replaces the form. -->
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
   import type { Card } from '../../../lessons/kit/lesson-data.ts';
@@ -12,21 +12,21 @@
 
   interface Props {
     example?: ExampleIncident | undefined;
-    /** All that may explain an incident. */
+    /** The lessons that a report can link to. */
     lessons?: readonly Card[];
-    /** Its figure as SVG, in the built page until the scripts have loaded. */
+    /** The example's figure as SVG, shown until the scripts have loaded. */
     still?: string;
     /** Files that were dropped on the home page. */
     dropped?: FileSelection;
   }
   const { example, lessons = [], still = '', dropped }: Props = $props();
   const reading = createReading(show);
-  /** As this entry of the browser’s history has it. */
+  /** The result in the current history entry. */
   let answered = $state.raw<IncidentResult>();
   let isOver = $state(false);
   let page = $state<HTMLElement>();
   const { part, why } = $derived({ part: reading.part, why: reading.why });
-  /** History keeps answers, but no files. */
+  /** The history stores results, but not files. */
   const isOpen = $derived(answered?.openedAtMs === reading.openedAtMs);
 
   onMount(() => {
@@ -36,7 +36,7 @@
     return reading.close;
   });
 
-  /** An answer takes the place of the one before it; from the first, Back leads to the question. */
+  /** The first result adds a history entry, so that Back leads to the form. Later ones replace it. */
   function show(next: IncidentResult): void {
     const write = answered ? 'replaceState' : 'pushState';
     answered = next;
@@ -53,7 +53,7 @@
     answered = (state as IncidentResult | null) ?? undefined;
   }
 
-  /** What comes later belongs to what is open, unless that is the example. */
+  /** Further files are added to the open ones, unless those are the example. */
   function open(chosen: FileSelection): void {
     reading.open(chosen, isOpen && !answered?.isExample);
   }
@@ -113,7 +113,7 @@
   <div class="state" role="status">
     {#if part !== undefined}
       <p>
-        <progress value={part} aria-label="How much has been read"></progress>
+        <progress value={part} aria-label="Progress"></progress>
         Reading …
         <button type="button" class="quiet" onclick={reading.stop}>Stop</button>
       </p>

@@ -1,4 +1,4 @@
-<!-- There are only clients’ logs: why they lost their sessions, and what to add. -->
+<!-- The result if there are only client logs: why the clients lost their sessions, and which files to add. -->
 <script lang="ts">
   import type { DiagnosedClient } from '../../../core/incident/match-clients.ts';
   import type { FileSelection } from './dropped.ts';
@@ -28,8 +28,8 @@
   {:else}
     <h1 tabindex="-1">Now add the server’s version-2 folder</h1>
     <p>
-      {judged.length > 1 ? 'These logs tell' : 'This log tells'} of no lost session or connection. Who held the lock is in
-      the server’s files: add them, or drop them here.
+      {judged.length > 1 ? 'These logs show' : 'This log shows'} no lost session or connection. Who held the lock is in the
+      server’s files: add them, or drop them here.
     </p>
   {/if}
   {#each leftOut as text (text)}<p>{text}.</p>{/each}

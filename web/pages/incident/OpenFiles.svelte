@@ -1,4 +1,4 @@
-<!-- What is open, and the ways to add to it or to begin again. -->
+<!-- The open files, with buttons to add more or start again. -->
 <script lang="ts">
   import Choose from './Choose.svelte';
   import type { FileSelection } from './dropped.ts';
@@ -6,13 +6,13 @@
   interface Props {
     names: readonly string[];
     isExample?: boolean;
-    /** Whether more can be added: the files of an answer from before a reload are closed. */
+    /** Whether more can be added. After a reload the result is still there, but its files are closed. */
     isOpen: boolean;
     onopen: (chosen: FileSelection) => void;
     onclose: () => void;
   }
   const { names, isExample = false, isOpen, onopen, onclose }: Props = $props();
-  /** As many as fit into a line. */
+  /** As many as fit on one line. */
   const most = 4;
   const shown = $derived(names.slice(0, most).join(', '));
   const more = $derived(names.length > most ? ` and ${names.length - most} more` : '');

@@ -1,4 +1,4 @@
-<!-- What to bring and where to drop it; beside that, an example of what comes out. -->
+<!-- The form for dropping files, next to an example of the result. -->
 <script lang="ts">
   import Figure from '../../figure/Figure.svelte';
   import Choose from './Choose.svelte';
@@ -45,7 +45,7 @@
       <p>
         Below the server’s <code>dataLogDir</code> if its <code>zoo.cfg</code> has one, and below its
         <code>dataDir</code>. Copy the folder first, as the server goes on writing. From several servers, take them all:
-        together they know which changes counted.
+        together they show which changes were committed.
       </p>
     </details>
   </section>

@@ -1,4 +1,4 @@
-<!-- The other locks in the same logs, to be chosen. -->
+<!-- A list of the other locks in the same logs. -->
 <script lang="ts">
   import type { LocationSummary } from './answer.ts';
 
@@ -8,7 +8,7 @@
     onpick: (place: number) => void;
   }
   const { places, place, onpick }: Props = $props();
-  /** As many as can be read at a glance; then it takes a word to find one. */
+  /** With more than this, the list gets a filter. */
   const most = 8;
   let wanted = $state('');
   const fitting = $derived(
@@ -19,7 +19,7 @@
 
 <h2>In these logs</h2>
 {#if places.length > most}
-  <label>A part of the path <input type="search" bind:value={wanted} /></label>
+  <label>Filter by path <input type="search" bind:value={wanted} /></label>
 {/if}
 <ul>
   {#each shown as { path, when, outcome, at } (at)}

@@ -1,4 +1,4 @@
-<!-- What happened to one lock: the answer, the figure, a short timeline, and what isn’t known. -->
+<!-- The report on one lock: the summary, the figure, a short timeline, and what isn’t known. -->
 <script lang="ts">
   import type { Unmatched } from '../../../core/incident/match-clients.ts';
   import { incidentSvg } from '../../../core/incident/picture.ts';
@@ -15,7 +15,7 @@
 
   interface Props {
     places: readonly LocationSummary[];
-    /** The number of the one that is shown. */
+    /** The index of the one that is shown. */
     place: number;
     incident: IncidentView;
     names: readonly string[];
@@ -47,23 +47,25 @@
   const path = $derived(places[place]!.path);
   const lesson = $derived(lessons.find(({ id }) => id === incident.lesson)!);
   const why = $derived(isLoss ? 'Why this happens' : 'How this works');
-  let done = $state('');
+  let done = $state<keyof typeof confirmations>();
 
   async function copy(): Promise<void> {
     const link = new URL(`./${lesson.id}.html`, location.href).href;
-    if (await copyText(`${reportLines(report, `${why}: ${link}`).join('\n')}\n`)) say('Report copied');
+    if (await copyText(`${reportLines(report, `${why}: ${link}`).join('\n')}\n`)) showConfirmation('copied');
   }
 
   async function save(): Promise<void> {
     const { figure, title, height } = drawing;
     const png = await pngOf(incidentSvg(figure, { title, lead: report.says, height, theme: 'light' }));
     download(`${title.replace(/[^\p{L}\d]+/gu, '-').replace(/^-|-$/g, '')}.png`, png, 'image/png');
-    say('Picture saved');
+    showConfirmation('saved');
   }
 
-  function say(what: string): void {
-    done = what;
-    setTimeout(() => (done = done === what ? '' : done), 3000);
+  const confirmations = { copied: 'Report copied', saved: 'Picture saved' };
+
+  function showConfirmation(action: typeof done): void {
+    done = action;
+    setTimeout(() => (done = done === action ? undefined : done), 3000);
   }
 </script>
 
@@ -74,9 +76,13 @@
   <h1 tabindex="-1">{report.says}</h1>
   <p class="when"><span class="path">{path}</span> · {report.when}</p>
   <p class="take">
-    <button type="button" class="strong" onclick={copy}>{done === 'Report copied' ? done : 'Copy the report'}</button>
-    <button type="button" class="quiet" onclick={save}>{done === 'Picture saved' ? done : 'Save the picture'}</button>
-    <span class="unseen" role="status">{done}</span>
+    <button type="button" class="strong" onclick={copy}
+      >{done === 'copied' ? confirmations[done] : 'Copy the report'}</button
+    >
+    <button type="button" class="quiet" onclick={save}
+      >{done === 'saved' ? confirmations[done] : 'Save the picture'}</button
+    >
+    <span class="unseen" role="status">{done && confirmations[done]}</span>
   </p>
   <div class="drawing" style:height="{drawing.height}px">
     <Figure figure={drawing.figure} title={drawing.title} />

@@ -11,10 +11,10 @@ import { type Unmatched, diagnoseClients, type DiagnosedClient } from '../../../
 import { shortOutcome, type IncidentReport, reportOf, incidentTime } from '../../../core/incident/report.ts';
 import { type NamedFile, Unreadable } from '../../../core/incident/files.ts';
 
-/** What pasted lines are called, and the client that wrote them. */
+/** The name of pasted lines, and of the client that wrote them. */
 export const pasted = 'client (pasted)';
 
-/** A lock, an election or another place in the logs. */
+/** A lock, an election or another path in the logs. */
 export interface LocationSummary {
   path: string;
   when: string;
@@ -22,36 +22,36 @@ export interface LocationSummary {
   outcome: string;
 }
 
-/** What the page shows of one place. Plain data, since a worker computes it. */
+/** What the page shows about one path. Plain data, since a worker computes it. */
 export interface IncidentView {
   report: IncidentReport;
   drawing: IncidentDrawing;
   /** The id of the lesson that explains it. */
   lesson: string;
   isLoss: boolean;
-  /** Nobody knows what the client that lost it did then: its own log is missing. */
+  /** The log of the client that lost the lock is missing, so what it did next is unknown. */
   needsLog: boolean;
 }
 
 export interface IncidentAnswer {
   /** The worst first. */
   places: LocationSummary[];
-  /** Finds out more about one of them. */
+  /** Builds the report on one of them. */
   incidentAt: (place: number) => IncidentView;
-  /** Logs that do not say whose they are. */
+  /** Logs that couldn't be matched to a session. */
   unmatched: Unmatched[];
-  /** If there are only logs of clients: what each says by itself. */
+  /** If there are only client logs: a diagnosis of each. */
   judged: DiagnosedClient[];
-  /** Other files beside these, in a sentence. */
+  /** A sentence about each kind of file that was ignored. */
   leftOut: string[];
 }
 
 /**
- * Answers as `zootrope open` does.
+ * Analyses files as `zootrope open` does.
  *
- * @param isNamed whether somebody chose this very file, and not a folder that it is in.
- * @param sessions of clients' logs that do not name them.
- * @throws {Unreadable} when these files have no answer.
+ * @param isNamed whether the reader chose this file itself, and not a folder that contains it.
+ * @param sessions the session of each client whose log doesn't name it.
+ * @throws {Unreadable} when the files contain nothing to report.
  */
 export function openIncident(
   files: readonly NamedFile[],
@@ -103,7 +103,7 @@ function whyNone(files: readonly NamedFile[], areLogs: boolean): string {
   if (files.length === 0) return 'there are no files in this folder; a server keeps them in version-2';
   if (areLogs)
     return (
-      'none of these lines says why a session or a connection was lost; take those that ZooKeeper’s client wrote, from a minute ' +
+      'none of these lines says why a session or a connection was lost; paste the ZooKeeper client’s lines, from a minute ' +
       'before it went wrong'
     );
   const tops = [...new Set(files.map(({ name }) => name.split('/')[0]!))];

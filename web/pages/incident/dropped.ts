@@ -3,7 +3,7 @@ import type { Dropped } from './opened-file.ts';
 /** Files that were opened together. */
 export interface FileSelection {
   files: Dropped[];
-  /** What they were chosen by: names of files and folders. */
+  /** The names of the files and folders that were chosen. */
   names: string[];
   isExample?: boolean;
 }
@@ -11,9 +11,9 @@ export interface FileSelection {
 /** Enough for `SERVER/dataDir/version-2` below a folder of copies. */
 const deepest = 5;
 
-/** @returns what was dropped, with all that is in its folders. */
+/** @returns the dropped files, including the contents of folders. */
 export async function droppedIn(transfer: DataTransfer): Promise<FileSelection> {
-  // The list is empty after the first wait.
+  // The browser empties the list at the first `await`.
   const entries = [...transfer.items].flatMap((item) => item.webkitGetAsEntry() ?? []);
   const files = await Promise.all(entries.map((entry) => filesIn(entry, deepest)));
   return { files: files.flat(), names: entries.map(({ name }) => name) };
@@ -34,7 +34,7 @@ async function filesIn(entry: FileSystemEntry, depth: number): Promise<Dropped[]
   if (depth === 0) return [];
   const reader = (entry as FileSystemDirectoryEntry).createReader();
   const all: FileSystemEntry[] = [];
-  // A hundred at a time.
+  // `readEntries` returns at most 100 entries per call.
   for (;;) {
     const some = await new Promise<FileSystemEntry[]>((take, fail) => reader.readEntries(take, fail));
     if (some.length === 0) break;
@@ -43,7 +43,7 @@ async function filesIn(entry: FileSystemEntry, depth: number): Promise<Dropped[]
   return (await Promise.all(all.map((entry) => filesIn(entry, depth - 1)))).flat();
 }
 
-/** @returns both. Two servers have folders of one name, and two clients have logs of one: the later ones get a number. */
+/** Merges two selections. If names collide, as two servers' `version-2` folders do, the later one gets a number. */
 export function together(before: FileSelection, more: FileSelection): FileSelection {
   const known = new Set(before.files.map(markOf));
   const fresh = more.files.filter((file) => !known.has(markOf(file)));
@@ -63,7 +63,7 @@ export function together(before: FileSelection, more: FileSelection): FileSelect
   return { files: [...before.files, ...files], names };
 }
 
-/** The same for a file that was chosen twice. */
+/** Identifies a file that was chosen twice. */
 function markOf({ name, blob }: Dropped): string {
   return [name, blob.size, blob instanceof File ? blob.lastModified : ''].join(' ');
 }

@@ -1,7 +1,7 @@
 import type { IncidentView } from './answer.ts';
 import type { FileSelection } from './dropped.ts';
 
-/** A real incident of ours, to be seen before somebody has one. */
+/** A real incident, for readers who have no files of their own. */
 export interface ExampleIncident {
   files: readonly { name: string; base64: string }[];
   incident: IncidentView;

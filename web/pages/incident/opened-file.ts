@@ -1,7 +1,7 @@
 import type { NamedFile } from '../../../core/incident/files.ts';
 import { unpackedSnappy } from '../../../core/zk/disk/snappy.ts';
 
-/** A file that somebody dropped or chose, or pasted lines. */
+/** A file that was dropped or chosen, or pasted lines. */
 export interface Dropped {
   /** With its folders, as in `zk1/version-2/log.1`. */
   name: string;
@@ -12,9 +12,9 @@ const pieceBytes = 256 * 1024;
 const headBytes = 300;
 
 /**
- * Gives core a file of the browser’s. Only in a worker can it be read a piece at a time without waiting.
+ * Adapts a browser file for `core/incident`. Works only in a worker, where files can be read synchronously.
  *
- * @param onRead with the number of bytes read since the last call.
+ * @param onRead called with the number of bytes read since the last call.
  */
 export async function openedFile({ name, blob }: Dropped, onRead: (bytes: number) => void): Promise<NamedFile> {
   const whole = name.endsWith('.gz') ? await unzipped(blob) : blob;
@@ -38,12 +38,12 @@ function headOf(pieces: () => Iterable<Uint8Array>): Uint8Array {
     for (const piece of pieces()) return piece.slice(0, headBytes);
   } catch (error) {
     if (error instanceof DOMException) throw error;
-    // It only looks like a packed file.
+    // The name says that it is compressed, but it isn't.
   }
   return new Uint8Array();
 }
 
-/** As much as there is: a file that is still being written ends early. */
+/** Decompresses as much as it can: a file that is still being written is truncated. */
 async function unzipped(blob: Blob): Promise<Blob> {
   const reader = blob.stream().pipeThrough(new DecompressionStream('gzip')).getReader();
   const pieces: Uint8Array<ArrayBuffer>[] = [];

@@ -2,13 +2,13 @@ import { ask, askOnce, createWorker, failureMessage, type LazyWorker } from '../
 import { type FileSelection, together } from './dropped.ts';
 import type { OpenJob, OpenReply } from './open.worker.ts';
 
-/** Plain data, so that the browser’s history can keep it. */
+/** Plain data, so that it can be stored in the browser’s history. */
 export interface IncidentResult {
   found: Extract<OpenReply, { is: 'told' | 'judged' }>;
-  /** Of the files that gave this answer. */
+  /** The files that this result came from. */
   names: readonly string[];
   isExample: boolean;
-  /** Tells them from files that were open earlier. */
+  /** Distinguishes them from files that were open earlier. */
   openedAtMs: number;
 }
 
@@ -19,7 +19,7 @@ export function createReading(onanswer: (answered: IncidentResult) => void) {
   let chosen: FileSelection = { files: [], names: [] };
   let openedAtMs = $state(0);
   let why = $state('');
-  /** Of clients’ logs that do not name them, by the client. */
+  /** The session of each client whose log doesn't name it. */
   let sessions: Readonly<Record<string, string>> = {};
   /** How much has been read, from 0 to 1. */
   let part = $state<number>();
@@ -59,7 +59,7 @@ export function createReading(onanswer: (answered: IncidentResult) => void) {
   }
 
   return {
-    /** When the files were opened that can be added to. */
+    /** When the current files were opened. */
     get openedAtMs() {
       return openedAtMs;
     },
@@ -70,12 +70,12 @@ export function createReading(onanswer: (answered: IncidentResult) => void) {
     get part() {
       return part;
     },
-    /** @param isMore they belong to those that are open. */
+    /** @param isMore adds them to the open files instead of replacing those. */
     open(more: FileSelection, isMore: boolean): void {
       if (!isMore) sessions = {};
       void read(isMore ? together(chosen, more) : more);
     },
-    /** The reader says whose log it is. */
+    /** Assigns a log to the session that the reader picked. */
     match(client: string, session: string): void {
       sessions = { ...sessions, [client]: session };
       void read(chosen);

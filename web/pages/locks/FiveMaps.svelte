@@ -1,4 +1,4 @@
-<!-- One freeze on five services, each with what other faults do there. A spot opens its run below. -->
+<!-- A map of one freeze on each of five services, with notes on other faults. Pressing a spot opens its run below. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import type { Atlas, RemedyMap as Mapped } from '../../../lessons/kit/map/atlas.ts';
@@ -17,10 +17,12 @@
 
   let chosen = $state.raw(atlas.told);
   let open = $state<string>();
-  /** Made at the first press: most readers never need the simulator. */
+  /** Created at the first press, since most readers never need the simulator. */
   let run = $state.raw<ReturnType<typeof createRun>>();
   let below = $state<HTMLElement>();
-  /** Which of two rows of maps has the run below it. It moves only after a press, so that no map slips from under it. */
+  /**
+   * The row of maps that has the run below it. It changes only after a press, so that no map moves under the pointer.
+   */
   let row = $state<number>();
 
   function choose(sheet: Mapped, spot: MapPoint): void {

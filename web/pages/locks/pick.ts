@@ -1,4 +1,7 @@
-/** The reader's client is in the address, `#etcd`. Without this script the page shows all rows, and `:target` the client's summary. */
+/**
+ * The selected client is in the URL: `#etcd`. Without this script the page shows all rows, and `:target` shows the
+ * summary.
+ */
 
 const all = <T extends HTMLElement>(selector: string): T[] => [...document.querySelectorAll<T>(selector)];
 

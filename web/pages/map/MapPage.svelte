@@ -1,4 +1,4 @@
-<!-- Every start and length of one fault, for each remedy beside the others; below them, the run at the spot that was pressed. -->
+<!-- A map for each remedy over every start and length of one fault, and below them the run at the selected spot. -->
 <script lang="ts">
   import { sum } from 'd3-array';
   import { untrack } from 'svelte';
@@ -46,7 +46,7 @@
   function choose(next: MapSelection): void {
     show({ ...next, ...onMap(atlas, next) });
     shared = 'Share';
-    // One press of Back leads to where the reader came from, not through all that they have pressed.
+    // Replace the entry, so that Back leaves the page instead of going through every spot that was pressed.
     history.replaceState(null, '', formatPlace(place, atlas));
   }
 
@@ -171,7 +171,7 @@
     color: var(--soft);
     font: 14px/1.4 var(--sans);
   }
-  /* All maps are on the first screen of a phone, and nothing on them that is not needed to read them. */
+  /* Fits all maps on a phone's first screen by hiding inessential details. */
   @media (max-width: 700px) {
     .page {
       padding-bottom: 14px;

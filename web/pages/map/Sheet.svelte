@@ -1,4 +1,4 @@
-<!-- The map of one remedy: from left to right when the fault begins, from bottom to top how long it lasts. -->
+<!-- One remedy's map: the fault's start from left to right, and its length from bottom to top. -->
 <script lang="ts">
   import { scaleLinear } from 'd3-scale';
   import type { Snippet } from 'svelte';
@@ -16,10 +16,10 @@
     told?: MapPoint;
     wording?: MapLabels | undefined;
     chosen: MapPoint;
-    /** The run that is shown is one of this remedy. */
+    /** The selected run belongs to this remedy. */
     isOpen: boolean;
     onchoose: (spot: MapPoint) => void;
-    /** More to say below the caption. */
+    /** Extra content below the caption. */
     children?: Snippet;
   }
   const { title, map, survey, dots, told, wording, chosen, isOpen, onchoose, children }: Props = $props();
@@ -40,7 +40,7 @@
   }
 
   function drag(event: PointerEvent): void {
-    // A finger that moves scrolls the page.
+    // A moving finger scrolls the page instead.
     if (event.pointerType === 'mouse' && event.buttons === 1) press(event);
   }
 
@@ -91,7 +91,7 @@
   </div>
   <div class="across" aria-hidden="true">
     {#each mapTicks(begins, width) as { ms, name } (ms)}<span style:left="{x(ms)}px">{name}</span>{/each}
-    <!-- Only beside the first map of a row: all have one scale. -->
+    <!-- Shown only for the first map of a row, since all share one scale. -->
     <div class="up" style:height="{height}px">
       {#each mapTicks(lasts, height) as { ms, name } (ms)}<span style:top="{y(ms)}px">{name}</span>{/each}
       {#if wording}
@@ -213,7 +213,7 @@
   .worded b {
     display: block;
   }
-  /* Blank for one fault is not safe. */
+  /* A blank map for one fault doesn't mean that the remedy is safe. */
   .worded .none b {
     color: var(--ink);
   }

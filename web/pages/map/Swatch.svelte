@@ -1,4 +1,4 @@
-<!-- In a map's key: how harm, harm by bad luck, the run that was told and one of the fifty runs are drawn. -->
+<!-- A symbol in a map's key: harm, harm by bad luck, the story's run, or one of the fifty runs. -->
 <script lang="ts">
   const { of }: { of: 'harm' | 'luck' | 'told' | 'dot' } = $props();
 </script>

@@ -3,7 +3,7 @@ import { scaleLinear } from 'd3-scale';
 import { px } from '../../../core/frame/figure/shape.ts';
 import { harmsIn, sizeOf, type Survey } from '../../../lessons/kit/map/survey.ts';
 
-/** How runs end that do harm: with bad luck, or always. In the order of the numbers that a survey has for them, from 1. */
+/** The kinds of harm: with bad luck, or always. A survey numbers them in this order, from 1. */
 const endings = ['luck', 'harm'] as const;
 export type AreaKind = (typeof endings)[number];
 
@@ -11,7 +11,7 @@ export type AreaKind = (typeof endings)[number];
 export function areasOf(survey: Survey, width: number, height: number): { ending: AreaKind; d: string }[] {
   const [columns, rows] = sizeOf(survey);
   const harms = harmsIn(survey);
-  // d3-contour has a value in the middle of its cell; half a cell beyond the outermost there is nothing to show.
+  // d3-contour puts each value at its cell's centre, so the outer half cells are clamped away.
   const x = scaleLinear([0.5, columns - 0.5], [0, width]).clamp(true);
   const y = scaleLinear([0.5, rows - 0.5], [height, 0]).clamp(true);
   const outline = contours().size([columns, rows]).thresholds([0.5]);
@@ -27,7 +27,7 @@ export function areasOf(survey: Survey, width: number, height: number): { ending
 
 type Point = [x: number, y: number];
 
-/** A straight line with a point at every cell would be drawn as if it had teeth. @param ring ends where it begins. */
+/** Drops collinear points, which would make straight edges look jagged. @param ring a closed ring. */
 function cornersOf(ring: readonly Point[]): Point[] {
   const points = ring.filter(([x, y], at) => at > 0 && (x !== ring[at - 1]![0] || y !== ring[at - 1]![1]));
   return points.filter(([x, y], at) => {

@@ -3,7 +3,7 @@ import type { MapLabels } from '../../../lessons/kit/map/atlas.ts';
 import type { DangerMap } from '../../../lessons/kit/map/danger-map.ts';
 import type { Survey } from '../../../lessons/kit/map/survey.ts';
 
-/** What stands below a map. Nobody can say that a remedy is safe, only how often harm was looked for. */
+/** A map's caption. A survey can't prove a remedy safe, so a blank map reports how many runs were tried. */
 export function captionOf(
   { border, runs }: Survey,
   wording?: MapLabels,
@@ -17,7 +17,10 @@ export function captionOf(
   return { before: border.is === 'least' ? 'harm from' : 'harm up to', strong: `${seconds} s`, after: '' };
 }
 
-/** @param length of the axis, in pixels. @returns where it has its numbers: at its very end one would run into what is beside it. */
+/**
+ * @param length the axis length in pixels. @returns the ticks, except at the very end, where one would overlap the next
+ * map.
+ */
 export function mapTicks([, leastMs, mostMs]: DangerMap['begins'], length: number): { ms: number; name: string }[] {
   return ticks(leastMs, mostMs, length < 140 ? 2 : 4)
     .filter((ms) => ms < mostMs - 0.05 * (mostMs - leastMs))

@@ -8,9 +8,9 @@ import { areasOf, type AreaKind } from './areas.ts';
 import { captionOf, mapTicks } from './caption.ts';
 
 const { ground, panel, ink, soft, hair, violated, 'violated-ink': harmInk, 'holds-ink': wellInk } = colours.light;
-/** As large as what chats show of a link, which it is as well. */
+/** The size of a link preview, for which it is also used. */
 const [width, height, edge] = [1200, 630, 56];
-/** Between two maps, and for the scale on their left. */
+/** The gap between maps, and the width of the scale on their left. */
 const [gap, scale] = [18, 46];
 const noteHeight = 24;
 const serif = 'font-family="Zoo Serif, Georgia, serif" font-weight="640"';
@@ -18,7 +18,10 @@ const sans = 'font-family="Zoo Sans, Helvetica, Arial, sans-serif"';
 const tones = { harm: harmInk, waits: colours.light['waits-ink'] };
 const fills: Readonly<Record<AreaKind, string>> = { luck: 'url(#luck)', harm: violated! };
 
-/** @returns all maps of a lesson beside each other, as an SVG with plain attributes: some renderers know no style sheet. */
+/**
+ * @returns all maps of a lesson side by side, as an SVG with plain attributes, since some renderers ignore style
+ * sheets.
+ */
 export function mapsSvg(atlas: Atlas): string {
   const { point, sheets, lasts, harm, title } = atlas;
   const heading = wrapLines(point, width - 2 * edge, 44);

@@ -1,12 +1,12 @@
 import type { Atlas } from '../../../lessons/kit/map/atlas.ts';
 import { onMap, type MapPoint } from '../../../lessons/kit/map/danger-map.ts';
 
-/** Which run of which remedy. */
+/** The selected remedy and spot. */
 export interface MapSelection extends MapPoint {
   sheet: string;
 }
 
-/** @param hash as `formatPlace` writes it. @returns the run that is told for what it doesn't say, or says wrongly. */
+/** @param hash as `formatPlace` writes it. Missing or invalid parts default to the story's run. */
 export function parsePlace(hash: string, atlas: Atlas): MapSelection {
   const [id = '', query = ''] = hash.replace(/^#?\/?/, '').split('?');
   const asked = new URLSearchParams(query);
@@ -18,8 +18,8 @@ export function parsePlace(hash: string, atlas: Atlas): MapSelection {
 }
 
 /**
- * @returns `#/long-session?silentFromMs=2000&silenceMs=20000`: the knobs have the names that every link gives them. A reader's text
- * follows, where `textIn` finds it.
+ * @returns `#/long-session?silentFromMs=2000&silenceMs=20000`, with the same knob names as in other links. A reader's
+ * text is appended, where `textIn` finds it.
  */
 export function formatPlace({ sheet, beginsMs, lastsMs }: MapSelection, { begins, lasts, sheets }: Atlas): string {
   const { text } = sheets[0]!;

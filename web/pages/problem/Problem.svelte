@@ -1,4 +1,4 @@
-<!-- A link that asks for what is not there: what is wrong, in a sentence, and what to open in its place. -->
+<!-- The page for an invalid link: what is wrong, and what to open instead. -->
 <script lang="ts">
   const { sentence, offer }: { sentence: string; offer: { text: string; hash: string } } = $props();
 </script>

@@ -1,4 +1,4 @@
-<!-- The way back to the question: folded to what the reader answered, until the run has answered it too. -->
+<!-- A link back to the question, with the reader's answer, until the run has answered it. -->
 <script lang="ts">
   import type { QuestionState } from './answer.svelte.ts';
 

@@ -1,4 +1,4 @@
-<!-- What stands beside a beat's words: the run so far, two runs, the remedies, or a run to change. -->
+<!-- The figure next to a beat's text: the run so far, two runs, the remedies, or a run to change. -->
 <script lang="ts">
   import { prefersReducedMotion } from 'svelte/motion';
   import { innerWidth } from 'svelte/reactivity/window';

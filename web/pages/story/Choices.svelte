@@ -1,4 +1,4 @@
-<!-- The answers to the question. One press answers it and sets the figure going. -->
+<!-- The choices for the question. Pressing one answers it and starts the figure. -->
 <script lang="ts">
   import type { Choice } from '../../../lessons/kit/story/story.ts';
   import { notSure } from './answer.svelte.ts';

@@ -1,11 +1,11 @@
-<!-- A few lines to copy, what the library does by itself, and the versions that the lines were run with. -->
+<!-- A snippet to copy, with notes on the library and the versions that it was tested with. -->
 <script lang="ts">
   import type { Snippet } from '../../../lessons/kit/story/story.ts';
   import { copyText } from '../../storage/copy-link.ts';
   import Prose from './Prose.svelte';
 
   const { snippet }: { snippet: Snippet } = $props();
-  /** Code and comments in turn. */
+  /** Alternating code and comments. */
   const parts = $derived(snippet.code.split(/((?<=^| )(?:#|\/\/) .*)/m));
   let isCopied = $state(false);
 

@@ -1,12 +1,12 @@
-<!-- The one button, always in the same place, and what else can be pressed beside it. -->
+<!-- The main button, which always stays in the same place, and secondary actions. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
   interface Props {
     label: string;
-    /** There is something better to press first. */
+    /** Plays the button down, because the reader should press something else first. */
     isModest: boolean;
-    /** The number of the beat before. */
+    /** The number of the previous beat. */
     back: number | undefined;
     onclick: () => void;
     children: Snippet;

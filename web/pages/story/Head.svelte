@@ -1,4 +1,4 @@
-<!-- What stands above every beat: the site, the lesson, and the way to everything else about this run. -->
+<!-- The page header: the site, the lesson, and a link to Explore. -->
 <script lang="ts">
   const { title, explore }: { title: string; explore: string } = $props();
 </script>

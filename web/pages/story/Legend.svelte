@@ -1,4 +1,4 @@
-<!-- Above the strokes: what their colours mean, what differs from left to right, and that they can be pressed. -->
+<!-- The legend of the fifty runs: what the colours mean, and what varies from left to right. -->
 <script lang="ts">
   import { formatDuration } from '../../../core/text/duration.ts';
   import type { Stroke } from '../../../lessons/kit/story/fifty-runs.ts';

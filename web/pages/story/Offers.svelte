@@ -1,4 +1,4 @@
-<!-- What can be done to one participant: a single offer is there at once, several come when the participant is pressed. -->
+<!-- What the reader can do to one participant. A single offer is shown directly, and several go in a menu. -->
 <script lang="ts">
   import { tick } from 'svelte';
   import type { Offer } from '../../../lessons/kit/story/story.ts';
@@ -72,7 +72,7 @@
     white-space: nowrap;
     pointer-events: auto;
   }
-  /* Anywhere in the lane will do. */
+  /* The whole lane can be pressed. */
   div:not(.open) button::after {
     content: '';
     position: absolute;

@@ -1,4 +1,4 @@
-<!-- Where to go from the end: the next lesson, this run in all its detail, to somebody else, or once more. -->
+<!-- The links at the end of a story: the next lesson, Explore, Share and Again. -->
 <script lang="ts">
   import type { Knobs } from '../../../core/trace/record.ts';
   import type { Story } from '../../../lessons/kit/story/story.ts';
@@ -27,7 +27,7 @@
   });
   const onward = $derived(nextInCourse() ?? nextOnSite);
 
-  /** A reader who came here from a course goes on in it. */
+  /** A reader who came from a course continues with it. */
   function nextInCourse(): Onward | undefined {
     const link = new URLSearchParams(location.search).get('course');
     const course = parseCourse(link ?? '');
@@ -102,7 +102,7 @@
     }
     div > span {
       flex: 1;
-      /* Also in wider letters, until the page's own have loaded. */
+      /* Must also fit in the wider fallback font. */
       gap: 12px;
       justify-content: space-between;
     }

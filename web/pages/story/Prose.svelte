@@ -1,4 +1,4 @@
-<!-- Words of a story: HTML that was made of its Markdown when the site was built. -->
+<!-- Story text: HTML that was compiled from Markdown at build time. -->
 <script lang="ts">
   const { html }: { html: string } = $props();
 </script>

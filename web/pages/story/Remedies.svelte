@@ -1,4 +1,4 @@
-<!-- What there is to beat, and under it the remedies to pick from. -->
+<!-- The baseline's fifty runs, and the remedies to pick from. -->
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { RemediesBeat, Remedy } from '../../../lessons/kit/story/story.ts';
@@ -22,7 +22,7 @@
 </script>
 
 <div>
-  <!-- Every remedy meets the same dangers. -->
+  <!-- Every remedy is run with the same danger knobs. -->
   <Legend {beat} strokes={fifty.isDone(baseline) ? (fifty.strokesOf(baseline) ?? []) : []} />
   <ul>
     {#each beat.remedies as remedy, digit (remedy.id)}

@@ -1,4 +1,4 @@
-<!-- One remedy: an answer to press, and then its runs and its score. -->
+<!-- One remedy: a button at first, then its runs and its score. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
@@ -8,16 +8,16 @@
 
   interface Props {
     remedy: Remedy;
-    /** Its key; 0 for the code as it is, which is no choice. */
+    /** Its shortcut key; 0 for the baseline, which can't be picked. */
     digit: number;
-    /** Null until it's asked for. */
+    /** Null until its runs are requested. */
     strokes: readonly Stroke[] | null;
     runs: number;
     /** The lesson's own word for a late run. */
     late: string | undefined;
     isPicked: boolean;
     isWinner: boolean;
-    /** It says why it did as it did: all have run, and the verdict is about others. */
+    /** Shows its explanation here, because all remedies have run and the verdict covers other ones. */
     saysWhy: boolean;
     onpick: () => void;
     /** Draws the strokes. */
@@ -34,7 +34,7 @@
       {#if digit === 0}What you have now
       {:else}<button type="button" aria-pressed={isPicked} onclick={onpick}>{name}</button>{/if}
     </h3>
-    <!-- What it costs would give away how it does. -->
+    <!-- The cost would give the result away. -->
     {#if digit > 0 && strokes}<p>Cost: {remedy.cost}</p>{/if}
   </div>
   {#if isOffered}
@@ -95,7 +95,7 @@
   .winner :is(h3, b) {
     color: var(--holds-ink);
   }
-  /* The whole row can be pressed; once it has strokes, its words. */
+  /* The whole row can be pressed; once it has runs, only its text. */
   button::after {
     content: '';
     position: absolute;
@@ -137,7 +137,7 @@
       pointer-events: none;
     }
   }
-  /* Six rows with their notes need air between them. */
+  /* Six rows with their notes need some spacing. */
   @media (max-height: 900px) {
     h3 {
       font-size: 17px;
@@ -147,7 +147,7 @@
       line-height: 1.2;
     }
   }
-  /* A laptop, less what the browser takes. */
+  /* A laptop screen, minus the browser's own bars. */
   @media (max-height: 720px), (max-width: 1100px) {
     h3 {
       font-size: 17px;
@@ -156,7 +156,7 @@
       font-size: 13.5px;
       line-height: 1.2;
     }
-    /* Pressing the row says it. */
+    /* Shown in the verdict when the row is pressed. */
     .why {
       display: none;
     }
@@ -180,7 +180,7 @@
     .offered h3 {
       font: 17px/1.15 var(--serif);
     }
-    /* The verdict says it instead. */
+    /* Shown in the verdict instead. */
     div p {
       display: none;
     }

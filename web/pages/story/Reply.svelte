@@ -1,4 +1,4 @@
-<!-- What the story says to the reader's answer, once the run has shown it. -->
+<!-- The story's reply to the reader's answer, once the run has shown the result. -->
 <script lang="ts">
   import Prose from './Prose.svelte';
 

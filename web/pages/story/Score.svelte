@@ -1,4 +1,4 @@
-<!-- What the story says to the reader's last try. -->
+<!-- The story's reply to the reader's last try. -->
 <script lang="ts">
   import Prose from './Prose.svelte';
 
@@ -20,7 +20,7 @@
     margin-top: 18px;
     border-left: 3px solid var(--mark);
     padding: 2px 0 2px 14px;
-    /* Three lines, so that nothing moves while one drags. */
+    /* Three lines high, so that nothing moves during a drag. */
     min-height: 74px;
     font: 16px/1.45 var(--sans);
   }

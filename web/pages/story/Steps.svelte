@@ -1,4 +1,4 @@
-<!-- One knob with a few places; each shows its own run. Amounts are on a slider, named choices are buttons. -->
+<!-- A knob with a few values, each with its own run. Amounts get a slider, and named choices get buttons. -->
 <script lang="ts">
   interface Props {
     label: string;
@@ -8,7 +8,7 @@
   let { label, names, at = $bindable() }: Props = $props();
   const id = $props.id();
   const isAmount = $derived(names.some((name) => /^\d/.test(name)));
-  /** The arrow keys turn the knob here, not the page. */
+  /** The arrow keys change the knob here, not the beat. */
   const onkeydown = (event: KeyboardEvent) => event.stopPropagation();
 </script>
 

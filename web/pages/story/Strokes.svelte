@@ -1,4 +1,7 @@
-<!-- The runs of one remedy, the least dangerous first. Each opens where it can be explored, at the instant that decided it; ← and → go from one to the next. -->
+<!--
+  One remedy's runs as bars, least dangerous first. Each links to its run in Explore, at the instant that decided it. ←
+  and → move between them.
+-->
 <script lang="ts">
   import type { Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
   import type { RemediesBeat, Remedy } from '../../../lessons/kit/story/story.ts';
@@ -10,12 +13,12 @@
     beat: RemediesBeat;
     remedy: Remedy;
     strokes: readonly Stroke[];
-    /** The wait of a late stroke that has the full height. */
+    /** The wait that a full-height bar stands for. */
     longestMs: number;
   }
   const { lesson, beat, remedy, strokes, longestMs }: Props = $props();
   const words = $derived(beat.outcomes ?? { well: 'went well', late: 'was late', harm: 'went wrong' });
-  /** The one that Tab comes to. */
+  /** The bar that is in the tab order. */
   let current = $state(0);
 
   function onkeydown(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
@@ -52,11 +55,11 @@
   a {
     position: relative;
     border-radius: 1px;
-    /* Pressed anywhere in its column, seen on its side of the line. */
+    /* The whole column can be pressed, but only one side of the line is drawn. */
     background: linear-gradient(var(--holds) 0 0) 0 0 / 75% 45% no-repeat;
     animation: appear 0.2s;
   }
-  /* As long as the wait, where the lesson measures it. */
+  /* The height shows the wait, if the lesson measures it. */
   .late {
     background: linear-gradient(var(--waits) 0 0) 0 50% / 75% max(3px, 90% * var(--wait, 0.33)) no-repeat;
   }

@@ -1,4 +1,7 @@
-<!-- The run, and beside it the winning remedy in the reader's library. Where there is room for only one, the reader switches. -->
+<!--
+  The run, next to the winning remedy as code in the reader's library. On a narrow screen the reader switches between
+  them.
+-->
 <script lang="ts">
   import type { Snippet as Children } from 'svelte';
   import type { Snippet } from '../../../lessons/kit/story/story.ts';

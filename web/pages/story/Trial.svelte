@@ -1,4 +1,4 @@
-<!-- The reader's hand on the run: press somebody, take an offer, drag what it has brought. -->
+<!-- The figure of a “your turn” beat, with its offers and handles. -->
 <script lang="ts">
   import { tick } from 'svelte';
   import { planOf } from '../../../core/frame/figure/plan.ts';
@@ -24,7 +24,7 @@
     }),
   );
 
-  /** The focus goes to the handle that an offer brings. */
+  /** Moves the focus to the handle that an offer adds. */
   async function press(offer: Offer): Promise<void> {
     trial.press(offer);
     await tick();
@@ -33,7 +33,7 @@
   }
 
   const plan = $derived(figure && width > 0 ? planOf(figure, { width, height, grips }) : null);
-  /** On a phone all stand below the figure. */
+  /** On a phone, they all go below the figure. */
   const hands = $derived.by(() => {
     if (!plan || !figure) return [];
     const { arrows } = figure;
@@ -41,7 +41,7 @@
       const { lane } = place;
       const here = offers.filter((offer) => offer.lane === lane.id);
       const held = grips.filter((grip) => grip.lane === lane.id);
-      // Its handle says it all.
+      // An offer whose handle is already shown needs no button.
       if (here.length === 0 || (here.length === 1 && here[0]!.grips.length > 0 && held.length > 0)) return [];
       const words = here.length === 1 ? here[0]!.words : `Change ${lane.name}`;
       const atArrow = besideArrow(plan, arrows, lane.id, words);
@@ -106,12 +106,12 @@
   .below .hand::before {
     display: none;
   }
-  /* Gives way where the offer would not fit beside the lane. */
+  /* Shrinks if the offer wouldn't fit beside the lane. */
   .hand::before {
     content: '';
     flex: 0 1 var(--left);
   }
-  /* What else can be dragged or pressed at that height is not covered. */
+  /* Don't cover other handles and buttons at the same height. */
   .held :global(button::after) {
     display: none;
   }

@@ -1,4 +1,4 @@
-<!-- How the reader's remedy did, and once all have run, why the winner won. -->
+<!-- The score of the reader's remedy and, once all have run, of the winner. -->
 <script lang="ts">
   import type { Remedy } from '../../../lessons/kit/story/story.ts';
   import type { Fifty } from './fifty.svelte.ts';

@@ -1,7 +1,7 @@
-<!-- One thin segment a beat; each is a link to it. Tab stops at the current one, and the focus follows ← and →. -->
+<!-- The progress bar: a linked segment for each beat. Tab stops at the current one, and the focus follows ← and →. -->
 <script lang="ts">
   interface Props {
-    /** Of the beats. */
+    /** The beats' numbers. */
     numbers: readonly number[];
     at: number;
     /** How far the figure has played towards this beat, from 0 to 1. */
@@ -35,7 +35,7 @@
     gap: 5px;
     padding: 0 var(--edge);
   }
-  /* 24 px high for a finger, three of them over the room below. */
+  /* 24 px high as a touch target, of which 3 px overlap the space below. */
   a {
     position: relative;
     flex: 1;

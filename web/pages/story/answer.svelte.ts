@@ -4,13 +4,13 @@ import { writeStored, readStored } from '../../storage/kept.ts';
 import type { Figure, Lane } from '../../../core/frame/figure/figure.ts';
 import type { Ahead } from '../../../core/frame/figure/plan.ts';
 
-/** What a reader says who would rather be shown. */
+/** The answer of a reader who would rather be shown. */
 export const notSure = 'Not sure';
 
-/** How that is kept where the question has changed, to tell it from the same answer to the earlier one. */
+/** Stored instead if the question has changed, to distinguish it from “Not sure” to the earlier question. */
 const notSureAgain = 'not-sure-again';
 
-/** @returns the place of the beat by which the run has answered the question. */
+/** @returns the index of the beat in which the run answers the question. */
 export function answeredAt(beats: readonly Beat[]): number {
   const plays = beats.flatMap((beat, at) => (beat.kind === 'watch' ? [{ at, restsMs: beat.restsMs }] : []));
   const [ask] = beats;
@@ -21,7 +21,7 @@ export function answeredAt(beats: readonly Beat[]): number {
 
 export type QuestionState = ReturnType<typeof createAnswer>;
 
-/** What the reader answered to the question of a story; kept on their device. */
+/** The reader's answer to a story's question, stored on their device. */
 export function createAnswer({ id, beats, earlier }: Story) {
   const key = `said:${id}/story`;
   const ask = beats.find((beat) => beat.kind === 'ask');
@@ -33,20 +33,20 @@ export function createAnswer({ id, beats, earlier }: Story) {
     get said() {
       return said;
     },
-    /** What they answered to the lesson's earlier question, until they answer today's. */
+    /** Their answer to the lesson's earlier question, until they answer the current one. */
     get earlier() {
       return said === null ? stored.earlier : undefined;
     },
-    /** What the story says to it; to somebody who was not sure, the answer. */
+    /** The story's reply; for a reader who wasn't sure, the right answer. */
     get reply(): (Pick<Choice, 'reply' | 'right'> & { lead: string }) | null {
       const choice = ask?.choices.find(({ text, right }) => (said === notSure ? right : text === said));
       if (!choice) return null;
       const { text, reply, right } = choice;
-      // Nobody said what could be right.
+      // The reader made no guess, so don't call it right.
       if (said === notSure) return { lead: `The answer: ${text}`, reply: reply.replace(/^Right\. /, ''), right };
       return { lead: `You said: ${text}`, reply: right ? reply : withNo(reply), right };
     },
-    /** The question without what leads up to it. */
+    /** The last sentence of the heading. */
     question: /[^.!?]+\?$/.exec(ask?.heading ?? '')?.[0].trim() ?? '',
     say(answer: string): void {
       said = answer;
@@ -55,12 +55,15 @@ export function createAnswer({ id, beats, earlier }: Story) {
   };
 }
 
-/** @returns the reply to a wrong answer, beginning with its verdict. */
+/**
+ * @returns the reply to a wrong answer, starting with a “no”. Limitation: whether the author already wrote one is
+ * guessed from the first words.
+ */
 export function withNo(reply: string): string {
   return /^(No|Not quite|Wrong)[.,:]/.test(reply) ? reply : `No. ${reply}`;
 }
 
-/** @param text the id of a choice, or as it was kept at first, its words. */
+/** @param text the stored answer: a choice's id, or its text as early releases stored it. */
 export function readAnswer(
   text: string | null,
   choices: EarlierQuestion['choices'],
@@ -75,9 +78,9 @@ export function readAnswer(
 }
 
 /**
- * What a question says of the time that is still to come: a fault that begins now and how long it lasts, and what is asked, in
- * the lanes of its `box`, or else in the last one. While ZooKeeper counts a silence there, or somebody still waits for an
- * answer from there, what has become of that lane since is the question, too. So it is what has become of a dead process's things.
+ * What a question's figure shows of the future: a fault that starts now, and the question itself, over the lanes in
+ * `box` or else the last lane. If that lane's state is already unknown (a session is timing out, a caller is waiting
+ * for its answer, or its owner is dead), the question starts from then.
  */
 export function upcomingParts(figure: Figure, nowMs: number, question: string, box?: readonly string[]): Ahead[] {
   const asked = box ? figure.lanes.filter(({ id }) => box.includes(id)) : figure.lanes.slice(-1);
@@ -101,7 +104,7 @@ function unknownSince(figure: Figure, { id, wedges, spans }: Lane, nowMs: number
   return left?.fromMs ?? silence?.fromMs ?? unansweredSince(figure, id, nowMs);
 }
 
-/** @returns since when somebody waits for an answer from this lane, if they do: not everybody who sends something wants one. */
+/** @returns since when a participant has been waiting for an answer from this lane. Not every message expects one. */
 function unansweredSince({ lanes, arrows }: Figure, lane: string, nowMs: number): number | undefined {
   const answers = arrows.flatMap(({ from, arrivedMs }) => (from === lane && arrivedMs !== null ? [arrivedMs] : []));
   const lastMs = Math.max(0, ...answers.filter((atMs) => atMs <= nowMs));

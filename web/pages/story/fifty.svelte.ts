@@ -7,12 +7,14 @@ import { ask, failureMessage } from '../../worker.ts';
 export type Fifty = ReturnType<typeof createFifty>;
 
 interface Results {
-  /** By remedy, from the moment that it's asked for. */
+  /** By remedy. An entry exists as soon as its runs are requested. */
   strokes: Record<string, Stroke[]>;
   picked: string | null;
 }
 
-/** Many runs for each remedy, the least dangerous first. The results outlast a visit to one of the runs. */
+/**
+ * The fifty runs of each remedy, least dangerous first. Results are cached, so they survive a visit to one of the runs.
+ */
 export function createFifty(lesson: string, beat: RemediesBeat) {
   const { runs, remedies } = beat;
   const [baseline, ...choices] = remedies as [Remedy, ...Remedy[]];
@@ -44,18 +46,18 @@ export function createFifty(lesson: string, beat: RemediesBeat) {
     get picked() {
       return choices.find(({ id }) => id === picked);
     },
-    /** Known once all have had their runs. */
+    /** Known once all remedies have finished. */
     get winner() {
       return remedies.every(isDone) ? choices.find(({ wins }) => wins) : undefined;
     },
-    /** All have been run, or are about to be. */
+    /** Every remedy has been run or requested. */
     get isFull(): boolean {
       return remedies.every(({ id }) => strokes[id]);
     },
     get failure() {
       return failure;
     },
-    /** Shows what there is to beat, and what the reader had found before they left. */
+    /** Runs the baseline, and restores the results from before the reader left the page. */
     open(): void {
       if (strokes[baseline.id]) return;
       const left = keptInTab<Results>(key, beat);

@@ -1,8 +1,8 @@
 let isDone = false;
 
 /**
- * A font that comes too late for the first paint is never used, so that nothing jumps under the reader's eyes. Once the reader
- * turns the page it may come in after all: declared again, it gets a second chance.
+ * A font that misses the first paint is never used (`font-display: optional`), so that the text doesn't jump. When the
+ * reader moves to another beat, a jump is harmless, and declaring the font again gives it a second chance.
  */
 export function admitLateFonts(): void {
   if (isDone || !cameLate()) return;

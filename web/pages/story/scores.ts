@@ -5,13 +5,13 @@ export function wellIn(strokes: readonly Stroke[]): number {
   return strokes.filter(({ outcome }) => outcome === 'well').length;
 }
 
-/** @returns `31 late`, or nothing: a late run harms nobody, which the score alone doesn't show. */
+/** @returns `31 late`, or nothing if no run was late. The score alone doesn't distinguish late from harmful. */
 export function lateIn(strokes: readonly Stroke[], late = 'late'): string {
   const { length } = strokes.filter(({ outcome }) => outcome === 'late');
   return length === 0 ? '' : `${length} ${late}`;
 }
 
-/** @returns what the run in the middle took: `in 39 s`, `26 refused`; nothing unless every run was measured. */
+/** @returns the median cost: `in 39 s`, `26 refused`; nothing unless every run was measured. */
 export function medianOf(strokes: readonly Stroke[]): string {
   const costs = strokes.flatMap(({ cost }) => cost ?? []).sort((a, b) => a.amount - b.amount);
   const median = costs[Math.floor(costs.length / 2)];

@@ -3,20 +3,20 @@ import type { Arrow } from '../../../core/frame/figure/figure.ts';
 import type { LanePosition, FigureGeometry } from '../../../core/frame/figure/plan.ts';
 import { textWidth } from '../../../core/frame/figure/shape.ts';
 
-/** Where a button stands in a figure: its left edge, and its middle. */
+/** A button's position in a figure: its left edge and vertical centre. */
 interface Spot {
   left: number;
   top: number;
 }
 
-/** The page's letters are narrower than those that `textWidth` allows for. */
+/** The page's font is narrower than `textWidth` assumes. */
 const widthOf = (words: string) => 0.92 * textWidth(words, 15) + 27;
 
 /**
- * Beside what a lane shows, where the eye is; under or over it, where that goes on to the end. In a stack, beside its first
- * rows, which end before the others.
+ * Places a button after a lane's content, or below or above it if there is no room. In a stack it goes next to the
+ * first rows, which end first.
  *
- * @param heldMs where its handles are.
+ * @param handlesMs the positions of the lane's handles.
  */
 export function besideLane(
   { axis, bottom }: FigureGeometry,
@@ -33,10 +33,10 @@ export function besideLane(
 }
 
 /**
- * `Lose the undo` stands halfway along the arrow of that name, or else the first that leaves its lane: as near as it can
- * without covering any.
+ * Places `Lose the undo` near the middle of the arrow labelled `undo`, or else of the lane's first arrow, without
+ * covering any arrow. Limitation: arrows have no ids, so this matches the offer's text against their labels.
  *
- * @returns undefined for other offers, and where there is no such place.
+ * @returns undefined for other offers, or if there is no room.
  */
 export function besideArrow(
   { axis, places }: FigureGeometry,

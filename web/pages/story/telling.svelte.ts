@@ -3,9 +3,9 @@ import type { Beat, Story } from '../../../lessons/kit/story/story.ts';
 import { type BeatNumbers, see } from '../../storage/kept.ts';
 
 /**
- * Where the reader is in a story. The address names the beat, so that back, reload and a link show it at rest.
+ * The reader's position in a story. The URL names the beat, so that Back, a reload and a link all show it.
  *
- * @param hash that of the address.
+ * @param hash the URL's fragment.
  */
 export function createTelling({ id, beats, figure }: Story, hash: string) {
   const numbers = beats.map(({ number, was = [] }) => [number, ...was]);
@@ -13,7 +13,7 @@ export function createTelling({ id, beats, figure }: Story, hash: string) {
   /** How far the figure has played towards the beat, from 0 to 1. */
   let played = $state(1);
   let frame = 0;
-  /** Whether the reader has gone anywhere since the page was loaded. */
+  /** Whether the reader has changed beats since the page was loaded. */
   let hasMoved = $state(false);
   const beat = $derived(beats[at]!);
   /** Another run plays from its start. */
@@ -21,7 +21,7 @@ export function createTelling({ id, beats, figure }: Story, hash: string) {
   const nowMs = $derived(sinceMs + (restsMs(at) - sinceMs) * played);
   remember();
 
-  /** Where the run that is told stands once a beat rests. */
+  /** The instant at which the figure stops in a beat. */
   function restsMs(index: number): number {
     const last = beats.slice(0, index + 1).findLast((beat) => beat.kind === 'ask' || beat.kind === 'watch');
     if (beats[index]?.kind === 'end') return figure.endMs;
@@ -34,7 +34,7 @@ export function createTelling({ id, beats, figure }: Story, hash: string) {
     remember();
   }
 
-  /** How far the reader has come: the home page shows it. */
+  /** Stores the reader's progress for the home page. */
   function remember(): void {
     see(id, numbers, at);
   }
@@ -60,7 +60,7 @@ export function createTelling({ id, beats, figure }: Story, hash: string) {
     get nowMs() {
       return nowMs;
     },
-    /** Where it stood before this beat: what came later is new. */
+    /** Where the figure stopped in the previous beat. Anything later is new. */
     get sinceMs() {
       return sinceMs;
     },
@@ -73,11 +73,11 @@ export function createTelling({ id, beats, figure }: Story, hash: string) {
     get hasMoved() {
       return hasMoved;
     },
-    /** The address has changed. */
+    /** Call when the URL has changed. */
     follow(hash: string): void {
       show(beatIn(hash, numbers));
     },
-    /** Plays to the next beat; ends the playing if there is any. */
+    /** Plays to the next beat, or skips to the end of the current playback. */
     goOn(): void {
       if (played < 1) show(at);
       else if (at < beats.length - 1) {
@@ -94,7 +94,10 @@ export function createTelling({ id, beats, figure }: Story, hash: string) {
   };
 }
 
-/** @param hash `#4` is the beat that has or replaced this number, `#99` the last; anything else is the first. @returns its place. */
+/**
+ * @param hash `#4` is the beat that has or replaced this number, `#99` the last; anything else is the first. @returns
+ * its index.
+ */
 export function beatIn(hash: string, numbers: BeatNumbers): number {
   const named = Number(/^#(\d+)$/.exec(hash)?.[1] ?? 0);
   if (named > Math.max(...numbers.flat())) return numbers.length - 1;
@@ -104,7 +107,7 @@ export function beatIn(hash: string, numbers: BeatNumbers): number {
   );
 }
 
-/** Two to three seconds, for whichever share of the axis. */
+/** Two to three seconds, depending on the share of the axis that is played. */
 export function playMs(share: number): number {
   return 2000 + 1000 * Math.min(1, 2 * share);
 }
