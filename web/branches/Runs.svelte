@@ -13,11 +13,11 @@
 
   const figures = new SvelteMap<string, Drawn | null>();
   const missing = $derived(list.find(({ address, isCurrent }) => !isCurrent && !figures.has(runKey(address))));
-  const missingKey = $derived(missing && visit.isFresh ? runKey(missing.address) : '');
+  const missingKey = $derived(missing && visit.loader.current ? runKey(missing.address) : '');
 
   $effect(() => {
     const shown = list.find(({ isCurrent }) => isCurrent);
-    if (shown && visit.isFresh && !visit.isAdjusting) figures.set(runKey(shown.address), visit.found!.figure);
+    if (shown && visit.loader.current && !visit.drag.isActive) figures.set(runKey(shown.address), visit.found!.figure);
   });
   /** One at a time, after the run on the page. One that cannot be drawn keeps its name. */
   $effect(() => {

@@ -64,7 +64,7 @@ export function createRuns(runOf: () => RunAddress, visit: ExploreState) {
   $effect(() => {
     const before = visit.found?.index.header;
     const isNext = before?.variant === run.variant.id && idOf(before.decisions ?? []) === idOf(parent);
-    if ((visit.isFresh || isNext) && !visit.isAdjusting) untrack(() => branches.add(current));
+    if ((visit.loader.current || isNext) && !visit.drag.isActive) untrack(() => branches.add(current));
   });
 
   /** @returns none for a kept branch that this lesson cannot run. */
@@ -95,8 +95,8 @@ export function createRuns(runOf: () => RunAddress, visit: ExploreState) {
     },
     /** The same branch, with another end to its last fault. */
     resize(toMs: number): void {
-      if (!visit.isAdjusting) branches.remove(idOf(made));
-      visit.adjust({ ...run, decisions: endingAt(run.decisions, toMs), atMs: null });
+      if (!visit.drag.isActive) branches.remove(idOf(made));
+      visit.drag.move({ ...run, decisions: endingAt(run.decisions, toMs), atMs: null });
     },
   };
 }

@@ -44,9 +44,9 @@
     <span class="unseen">{run.lesson.title}:</span>
     <em>{harm}</em>{says.slice(harm.length)}
   </h1>
-  <p class="unseen" role="status">{visit.isAdjusting ? '' : says}</p>
-  {#if visit.problem}
-    <p role="alert">This run could not be made: {visit.problem}.</p>
+  <p class="unseen" role="status">{visit.drag.isActive ? '' : says}</p>
+  {#if visit.loader.problem}
+    <p role="alert">This run could not be made: {visit.loader.problem}.</p>
   {:else if found}
     <p class="hint no-print">
       {#if visit.isCut}

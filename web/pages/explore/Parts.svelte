@@ -43,15 +43,15 @@
     <Knobs
       {run}
       isFull={isFull.change}
-      onchange={(next: Partial<RunAddress>) => visit.adjust({ ...run, ...next, atMs: null })}
-      onrest={visit.settle}
+      onchange={(next: Partial<RunAddress>) => visit.drag.move({ ...run, ...next, atMs: null })}
+      onrest={visit.drag.end}
     />
   </section>
   <section class:chosen={part === 'events'} aria-labelledby="part-events">
     <header>
       <h2 id="part-events">{visit.chain ? 'Why' : 'What happened'}</h2>
       {#if visit.chain}
-        <button type="button" class="quiet" onclick={() => visit.ask(null)}>Back to the events</button>
+        <button type="button" class="quiet" onclick={() => visit.showCauses(null)}>Back to the events</button>
       {:else}
         <button type="button" class="quiet" onclick={player.playing ? player.pause : visit.play}
           >{player.playing ? 'Pause' : 'Play'}</button
@@ -67,7 +67,7 @@
       chain={visit.chain}
       onpress={visit.showUntil}
       onseek={visit.follow}
-      onask={visit.ask}
+      onask={visit.showCauses}
     />
   </section>
   <section class="no-print" class:chosen={part === 'if'} aria-labelledby="part-if">

@@ -41,7 +41,7 @@
   }
   function rest(): void {
     held = null;
-    visit.settle();
+    visit.drag.end();
   }
 
   function press(pressed: Lane, atMs: number | null, spot: MenuPosition): void {
@@ -62,7 +62,7 @@
 <section
   class="stage"
   class:alone={!run.beside}
-  class:stale={!visit.isFresh}
+  class:stale={!visit.loader.current}
   aria-label="Figure"
   data-now-ms={player.atMs}
 >
@@ -82,7 +82,7 @@
       ondrag={drag}
       onrest={rest}
     />
-  {:else if !visit.problem}
+  {:else if !visit.loader.problem}
     <p class="loading" role="status">Running it…</p>
   {/if}
 </section>

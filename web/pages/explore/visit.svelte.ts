@@ -2,7 +2,7 @@ import { untrack } from 'svelte';
 import { chainOf } from '../../../core/frame/narration/why.ts';
 import { formatAddress, runKey, type RunAddress } from '../../address/address.ts';
 import type { Location } from '../../address/location.svelte.ts';
-import { createPlayer } from '../../play/player.svelte.ts';
+import { createPlayer, type Player } from '../../play/player.svelte.ts';
 import type { RunResult } from '../../run/job.ts';
 import { runOnce } from '../../run/runner.ts';
 import { failureMessage } from '../../worker.ts';
@@ -13,91 +13,43 @@ export type PhoneColumn = 'change' | 'events' | 'if';
 export type ExploreState = ReturnType<typeof createVisit>;
 
 /**
- * A reader's visit to a run: the run that the address asks for, where in it the reader is, and what is selected. Made where
- * a component begins, since it follows the address.
+ * The state of the Explore page: the run that the address names, the cursor, and the selection. It registers effects, so
+ * it must be called while a component initializes.
  */
 export function createVisit(runOf: () => RunAddress, here: Location) {
   const player = createPlayer();
-  let found = $state.raw<RunResult | null>(null);
-  let foundKey = $state('');
-  let problem = $state('');
   let selected = $state<string | null>(null);
-  /** The record whose causes the reader wants to see. */
-  let asked = $state<number | null>(null);
-  /** Where the page put the cursor; it is not drawn until the reader or a link moves it. */
+  /** The record whose causes are shown. */
+  let whySeq = $state<number | null>(null);
+  /** Where the page put the cursor. It isn't drawn until the reader or a link moves it. */
   let restMs = $state<number | null>(null);
   /** The figure is drawn only up to the cursor. */
   let isCut = $state(false);
-  /** During a drag: the run that it has come to, until the one before is there. */
-  let drag = $state.raw<{ next: RunAddress | null } | null>(null);
 
   const run = $derived(runOf());
-  const key = $derived(runKey(run));
-  /** The run that the address asks for; null while it is made. */
-  const fresh = $derived(foundKey === key ? found : null);
-  const chain = $derived(fresh && asked !== null ? chainOf(fresh.index.why, asked) : null);
-  const moments = $derived(found?.index.moments ?? []);
+  const loader = createLoader(() => run, show);
+  const chain = $derived(loader.current && whySeq !== null ? chainOf(loader.current.index.why, whySeq) : null);
+  const moments = $derived(loader.latest?.index.moments ?? []);
+  syncCursorWithAddress(() => run, loader, player, here);
 
-  /** Another run: simulated in the worker; the one before stays on the page until it is there. */
-  $effect(() => {
-    const wanted = key;
-    const controller = new AbortController();
-    untrack(() => {
-      problem = '';
-      runOnce(run, controller.signal).then(
-        (next) => show(next, wanted),
-        (error: unknown) => (problem = failureMessage(error)),
-      );
-    });
-    return () => controller.abort();
-  });
-
-  function show(next: RunResult, wanted: string): void {
+  function show({ index }: RunResult, isFirst: boolean): void {
     const { playing, atMs, endMs } = player;
-    // A reader who looked at the end of the run before looks at the end of this one.
-    const before = found && (atMs >= endMs ? Infinity : atMs);
-    found = next;
-    foundKey = wanted;
-    asked = null;
-    player.load(next.index, run.atMs ?? before ?? next.index.momentsMs[0] ?? 0);
+    // A cursor at the end of the previous run goes to the end of this one.
+    const sameMs = atMs >= endMs ? Infinity : atMs;
+    whySeq = null;
+    player.load(index, run.atMs ?? (isFirst ? (index.momentsMs[0] ?? 0) : sameMs));
     restMs = run.atMs === null ? player.atMs : null;
     isCut &&= playing;
     if (playing) player.play();
   }
 
-  /** The back button, or a link, to another instant of the same run. */
-  $effect(() => {
-    const { atMs } = run;
-    if (atMs !== null) untrack(() => foundKey === key && player.halt(atMs));
-  });
-  $effect(() => {
-    if (!run.beside) player.extend(0);
-  });
-  /** The address bar names this very instant, as soon as the run stands still. */
-  $effect(() => {
-    if (player.playing || !fresh) return;
-    const link = formatAddress({ ...run, atMs: player.atMs });
-    const timer = setTimeout(() => here.note(link), 200);
-    return () => clearTimeout(timer);
-  });
-
-  /** A run that is under way is finished first: a steady drag would otherwise never show one. */
-  $effect(() => {
-    if (fresh && drag?.next) untrack(() => catchUp({ next: null }));
-  });
-
-  function catchUp(then: typeof drag): void {
-    if (drag?.next) here.replace(formatAddress(drag.next));
-    drag = then;
-  }
-  const go = (next: RunAddress) => here.go(formatAddress(next));
-
-  /** To the moment, and to the one it speaks of. */
+  /** Goes to a moment, and selects the participant that it is about. */
   function follow(atMs: number): void {
     player.halt(atMs);
     restMs = null;
     selected = moments.find((moment) => moment.atMs === atMs)?.who ?? selected;
   }
+
   function showAll(): void {
     player.pause();
     [isCut, restMs] = [false, player.atMs];
@@ -105,32 +57,23 @@ export function createVisit(runOf: () => RunAddress, here: Location) {
 
   return {
     player,
-    go,
+    loader,
+    drag: createDrag(loader, here),
+    follow,
+    showAll,
+    go: (next: RunAddress) => here.go(formatAddress(next)),
     open: (link: string) => here.go(link),
-    /** To another run as a step of a drag, which is one entry of the history. `settle` ends it. */
-    adjust(next: RunAddress): void {
-      if (!drag) go(next);
-      drag = { next: drag && next };
-    },
-    settle: () => catchUp(null),
-    get isAdjusting() {
-      return drag !== null;
-    },
-    /** The run on the page is the one that the address asks for. */
-    get isFresh() {
-      return fresh !== null;
+    select: (name: string | null) => (selected = name),
+    /** Shows the causes of a record, or hides them for null. */
+    showCauses: (seq: number | null) => (whySeq = seq),
+    get found() {
+      return loader.latest;
     },
     get isMoved() {
       return player.atMs !== restMs;
     },
     get isCut() {
       return isCut && !run.beside && player.atMs < player.endMs;
-    },
-    get found() {
-      return found;
-    },
-    get problem() {
-      return problem;
     },
     get chain() {
       return chain;
@@ -141,12 +84,7 @@ export function createVisit(runOf: () => RunAddress, here: Location) {
     get selected() {
       return selected;
     },
-    select: (name: string | null) => (selected = name),
-    /** What brought this record about? Null: enough of that. */
-    ask: (seq: number | null) => (asked = seq),
-    follow,
-    showAll,
-    /** The run up to a moment; all of it again when that is on view already. */
+    /** Shows the run up to a moment, or all of it again if that is already shown. */
     showUntil(atMs: number): void {
       if (isCut && atMs === player.atMs) return showAll();
       follow(atMs);
@@ -155,6 +93,90 @@ export function createVisit(runOf: () => RunAddress, here: Location) {
     play(): void {
       isCut = true;
       player.play();
+    },
+  };
+}
+
+type Loader = ReturnType<typeof createLoader>;
+
+/** Simulates the run in a worker whenever the address names another one. */
+function createLoader(runOf: () => RunAddress, onLoad: (result: RunResult, isFirst: boolean) => void) {
+  let loaded = $state.raw<{ result: RunResult; key: string }>();
+  let problem = $state('');
+  const key = $derived(runKey(runOf()));
+  const current = $derived(loaded?.key === key ? loaded.result : null);
+
+  $effect(() => {
+    const requested = key;
+    const controller = new AbortController();
+    problem = '';
+    untrack(() => runOnce(runOf(), controller.signal)).then(
+      (result) => {
+        const isFirst = !loaded;
+        loaded = { result, key: requested };
+        onLoad(result, isFirst);
+      },
+      (error: unknown) => (problem = failureMessage(error)),
+    );
+    return () => controller.abort();
+  });
+
+  return {
+    /** The last run that finished. It stays on the page until the next one is ready. */
+    get latest() {
+      return loaded?.result ?? null;
+    },
+    /** The run that the address names; null while it is being simulated. */
+    get current() {
+      return current;
+    },
+    get problem() {
+      return problem;
+    },
+  };
+}
+
+function syncCursorWithAddress(runOf: () => RunAddress, loader: Loader, player: Player, here: Location): void {
+  // The Back button, or a link, to another instant of the same run.
+  $effect(() => {
+    const { atMs } = runOf();
+    if (atMs !== null) untrack(() => loader.current && player.halt(atMs));
+  });
+  $effect(() => {
+    if (!runOf().beside) player.extend(0);
+  });
+  // The address bar gets the cursor's position once it has stopped.
+  $effect(() => {
+    if (player.playing || !loader.current) return;
+    const link = formatAddress({ ...runOf(), atMs: player.atMs });
+    const timer = setTimeout(() => here.note(link), 200);
+    return () => clearTimeout(timer);
+  });
+}
+
+/** Navigates from run to run during a drag, which makes a single history entry. */
+function createDrag(loader: Loader, here: Location) {
+  /** Null between drags. `next` is the run that the drag has reached while another one is being simulated. */
+  let drag = $state.raw<{ next: RunAddress | null } | null>(null);
+
+  function catchUp(then: typeof drag): void {
+    if (drag?.next) here.replace(formatAddress(drag.next));
+    drag = then;
+  }
+
+  // A run in progress is finished first, or a steady drag would never show one.
+  $effect(() => {
+    if (loader.current && drag?.next) untrack(() => catchUp({ next: null }));
+  });
+
+  return {
+    move(next: RunAddress): void {
+      if (!drag) here.go(formatAddress(next));
+      drag = { next: drag && next };
+    },
+    end: () => catchUp(null),
+    get isActive() {
+      return drag !== null;
     },
   };
 }

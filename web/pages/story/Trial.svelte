@@ -11,13 +11,16 @@
   import type { TurnState } from './trial.svelte.ts';
 
   const { trial }: { trial: TurnState } = $props();
-  const { figure, offers, taken } = $derived(trial);
+  const { offers, edits, runner } = $derived(trial);
+  const figure = $derived(runner.reply?.figure);
   let [width, height] = $state([0, 0]);
   let room: HTMLElement;
-  $effect(() => trial.prepare());
+  $effect(() => {
+    if (!runner.reply) runner.run();
+  });
 
   const grips = $derived(
-    trial.grips.map((grip, _, all) => {
+    edits.handles.map((grip, _, all) => {
       const label = formatDuration(grip.valueMs);
       const named = all.length > 1 ? { named: settingText(grip.label, label) } : {};
       return { ...grip, id: grip.knob, name: grip.label, label, ...named };
@@ -28,7 +31,7 @@
   async function press(offer: Offer): Promise<void> {
     trial.press(offer);
     await tick();
-    if (trial.taken.includes(offer) && offer.grips.length > 0)
+    if (edits.taken.includes(offer) && offer.grips.length > 0)
       [...room.querySelectorAll<SVGElement>('[role=slider]')].at(-1)?.focus();
   }
 
@@ -61,7 +64,7 @@
           <Offers
             name={lane.name}
             offers={here}
-            {taken}
+            taken={edits.taken}
             isOnly={offers.length === 1 && grips.length === 0}
             onpress={press}
           />

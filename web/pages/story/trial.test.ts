@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import type { Offer } from '../../../lessons/kit/story/story.ts';
-import { pressed, type Hand } from './trial.svelte.ts';
+import { toggleOffer, type Edits } from './trial.svelte.ts';
 
 const offer = (words: string, knobs: Offer['knobs']): Offer => ({ lane: 'ana', words, knobs, grips: [] });
 const freeze = offer('Freeze Ana', { silenceMs: 5000 });
 const kill = offer('Kill Ana', { fate: 1 });
 const hang = offer('Let her work hang', { fate: 2 });
 const start = { silenceMs: 0 };
-const untouched: Hand = { taken: [], knobs: start };
-const press = (hand: Hand, ...offers: Offer[]) => offers.reduce((now, offer) => pressed(start, now, offer), hand);
+const untouched: Edits = { taken: [], knobs: start };
+const press = (hand: Edits, ...offers: Offer[]) => offers.reduce((now, offer) => toggleOffer(start, now, offer), hand);
 
 test('offers about different things add up', () => {
   expect(press(untouched, freeze, kill)).toEqual({ taken: [freeze, kill], knobs: { silenceMs: 5000, fate: 1 } });
