@@ -18,7 +18,8 @@
   async function run(source: string): Promise<void> {
     try {
       // Later replies only add suggestions, which aren't shown here.
-      for await (const reply of ask(worker, source)) if (reply.mistakes) [answer, failure] = [reply as TextAnswer, ''];
+      for await (const reply of ask(worker, source))
+        if (reply.diagnostics) [answer, failure] = [reply as TextAnswer, ''];
     } catch (error) {
       [answer, failure] = [undefined, failureMessage(error)];
     }
