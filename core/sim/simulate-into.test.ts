@@ -4,8 +4,7 @@ import { exponential } from '../machines/workload/service-time.ts';
 import { workerQueueMachine } from '../machines/tasks/worker-queue.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { traceVersion, type TraceRecord } from '../trace/record.ts';
-import { simulateInParts } from './simulate-in-parts.ts';
-import { simulate, simulateInto } from './simulate.ts';
+import { simulateInParts, simulate, simulateInto } from './simulate.ts';
 
 const about = { lesson: 'none', variant: 'none', seed: 3, knobs: {}, world: 'sim', vantage: 'omniscient' } as const;
 const header = { schema: 'zootrope-trace', version: traceVersion, ...about } as const;

@@ -1,6 +1,6 @@
 import type { Simulate } from '../../language/index.ts';
 import { formatCount } from '../../text/count.ts';
-import { simulateInParts } from '../../sim/simulate-in-parts.ts';
+import { simulateInParts } from '../../sim/simulate.ts';
 import type { Trace } from '../../trace/record.ts';
 import type { Progress } from './progress.ts';
 

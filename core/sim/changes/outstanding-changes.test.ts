@@ -4,8 +4,7 @@ import { openAcl } from '../../zk/acl.ts';
 import type { MultiOp } from '../../zk/messages.ts';
 import { dataTree } from '../tree/data-tree.ts';
 import { outstandingChanges } from './outstanding-changes.ts';
-import { prepare, type WriteRequest } from './prepare.ts';
-import { defaultRules } from '../tree/rules.ts';
+import { prepare, type WriteRequest, defaultRules } from './prepare.ts';
 import type { Txn } from '../tree/txn.ts';
 
 const context = { session: '0x1', auth: [], rules: defaultRules };

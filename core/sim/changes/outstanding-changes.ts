@@ -1,6 +1,6 @@
 import { noSession } from '../../zk/messages.ts';
 import { parentOf } from '../../zk/paths.ts';
-import type { TreeView, ZnodeView } from '../tree/view.ts';
+import type { TreeView, ZnodeView } from '../tree/data-tree.ts';
 import type { CreateTxn, Txn } from '../tree/txn.ts';
 
 /**

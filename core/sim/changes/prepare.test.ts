@@ -2,8 +2,7 @@ import { expect, test } from 'vitest';
 import { openAcl } from '../../zk/acl.ts';
 import type { MultiOp } from '../../zk/messages.ts';
 import { dataTree, type DataTree } from '../tree/data-tree.ts';
-import { prepare, type WriteRequest } from './prepare.ts';
-import { defaultRules } from '../tree/rules.ts';
+import { prepare, type WriteRequest, defaultRules } from './prepare.ts';
 import type { CreateTxn } from '../tree/txn.ts';
 import { statOf } from '../tree/znode.ts';
 

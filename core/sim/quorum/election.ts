@@ -1,4 +1,4 @@
-import { later } from './later.ts';
+import { later } from '../time.ts';
 import type { Vote, VoteMessage } from './peer-message.ts';
 
 export interface ElectionSurroundings {

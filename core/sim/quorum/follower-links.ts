@@ -1,4 +1,4 @@
-import { later } from './later.ts';
+import { later } from '../time.ts';
 import type { ToFollower } from './peer-message.ts';
 import type { RoleSurroundings } from './role.ts';
 

@@ -1,5 +1,5 @@
 import type { Linked, Role, RoleSurroundings } from './role.ts';
-import { later } from './later.ts';
+import { later } from '../time.ts';
 import type { LinkMessage, ToFollower } from './peer-message.ts';
 
 /** How long it waits before it knocks again, and how often it does. Source: `Learner.LeaderConnector`. */

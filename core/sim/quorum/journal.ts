@@ -1,4 +1,4 @@
-import { later } from './later.ts';
+import { later } from '../time.ts';
 import type { Proposal } from '../changes/proposal.ts';
 
 /**

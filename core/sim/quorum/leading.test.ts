@@ -4,7 +4,7 @@ import { localClock } from '../replica/local-clock.ts';
 import type { LinkMessage } from './peer-message.ts';
 import type { Role } from './role.ts';
 import { store } from './store.ts';
-import { defaultRules } from '../tree/rules.ts';
+import { defaultRules } from '../changes/prepare.ts';
 
 /** A leader by itself, and what it says, a line each. Two others make three, so that one of them is enough. */
 function fresh({ acceptedEpoch = 0, currentEpoch = 0 } = {}) {

@@ -1,8 +1,7 @@
 import { noSession } from '../../zk/messages.ts';
 import { broadcast, type Broadcast } from '../replica/broadcast.ts';
 import { followerLinks, type FollowerLink } from './follower-links.ts';
-import { lateApplier } from './late-applier.ts';
-import { later } from './later.ts';
+import { later } from '../time.ts';
 import type { ToLeader } from './peer-message.ts';
 import { type Proposal, proposalBytes } from '../changes/proposal.ts';
 import type { Linked, Role, RoleSurroundings } from './role.ts';
@@ -243,5 +242,29 @@ export function leaderRole(
       agreement.pending().length > 0 ||
       agreement.leases().length > 0 ||
       applier.nextDeadlineMs() !== undefined,
+  };
+}
+
+/**
+ * Applies what a leader has committed: in order, and perhaps a little later.
+ *
+ * @param lagMs how long the next write takes.
+ */
+export function lateApplier({ nowMs, applyUpTo }: Pick<RoleSurroundings, 'nowMs' | 'applyUpTo'>, lagMs: () => number) {
+  let waiting: { zxid: number; dueMs: number }[] = [];
+
+  function wake(): void {
+    const due = waiting.filter(({ dueMs }) => dueMs <= nowMs());
+    waiting = waiting.slice(due.length);
+    for (const { zxid } of due) applyUpTo(zxid);
+  }
+
+  return {
+    committed(zxid: number): void {
+      waiting.push({ zxid, dueMs: Math.max(later(nowMs(), lagMs()), waiting.at(-1)?.dueMs ?? 0) });
+      wake();
+    },
+    nextDeadlineMs: () => waiting[0]?.dueMs,
+    wake,
   };
 }

@@ -3,11 +3,11 @@ import type { JournalItem } from './journal.ts';
 import type { LocalClock } from '../replica/local-clock.ts';
 import type { LinkMessage } from './peer-message.ts';
 import type { Submission } from '../changes/proposal.ts';
-import type { RecordBody } from '../replica/output.ts';
+import type { RecordBody } from '../server/outbox.ts';
 import type { Lease } from '../replica/session-tracker.ts';
-import type { PeerSettings } from '../server/peer-settings.ts';
+import type { PeerSettings } from '../server/peer.ts';
 import type { Store } from './store.ts';
-import type { TreeRules } from '../tree/rules.ts';
+import type { TreeRules } from '../changes/prepare.ts';
 
 /** What a server does that has found its place in an ensemble, or that is alone: it leads, or follows. */
 export interface Role {

@@ -1,16 +1,15 @@
 import type { ErrorName } from '../../zk/errors.ts';
 import { noSession } from '../../zk/messages.ts';
-import { isWrite } from './carry-out.ts';
+import { isWrite } from './execute-request.ts';
 import { containerSweep } from '../changes/container-sweep.ts';
 import type { DataTree } from '../tree/data-tree.ts';
 import type { LocalClock } from './local-clock.ts';
 import { outstandingChanges } from '../changes/outstanding-changes.ts';
-import { prepare } from '../changes/prepare.ts';
+import { prepare, type TreeRules } from '../changes/prepare.ts';
 import { type Asker, outstanding, type Proposal, type Submission } from '../changes/proposal.ts';
-import type { RecordBody } from './output.ts';
+import type { RecordBody } from '../server/outbox.ts';
 import { sessionTracker, type Lease } from './session-tracker.ts';
-import { sooner } from './sooner.ts';
-import type { TreeRules } from '../tree/rules.ts';
+import { sooner } from '../time.ts';
 import type { Txn } from '../tree/txn.ts';
 
 export interface BroadcastSurroundings {

@@ -4,7 +4,7 @@ import { type ZnodeChange, dataTree, type DataTree, type TxnResult } from '../tr
 import { type PlainRead, executeRead } from '../tree/read.ts';
 import type { Txn, TxnHeader } from '../tree/txn.ts';
 import { type LeaveWatch, type WatchOwner, watches } from '../tree/watches.ts';
-import type { RecordBody } from './output.ts';
+import type { RecordBody } from '../server/outbox.ts';
 
 /** What every server answers by itself, out of what it has applied so far. */
 export type ReadRequest =

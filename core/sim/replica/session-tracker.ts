@@ -1,4 +1,4 @@
-import { sooner } from './sooner.ts';
+import { sooner } from '../time.ts';
 
 export interface Lease {
   session: string;

@@ -52,3 +52,13 @@ function hash128(text: string): [number, number, number, number] {
   };
   return [word(0x9e3779b9), word(0x243f6a88), word(0xb7e15162), word(0x6a09e667)];
 }
+
+/** @returns the next number of somebody's own stream, which nobody else's numbers change. */
+export function chances(streamOf: (name: string) => Draw, what: string): (actor: string) => number {
+  const drawing = new Map<string, Draw>();
+  return (actor) => {
+    let stream = drawing.get(actor);
+    if (!stream) drawing.set(actor, (stream = streamOf(`${what} ${actor}`)));
+    return stream();
+  };
+}

@@ -1,11 +1,27 @@
 import { noSession, type Acl, type Stat } from '../../zk/messages.ts';
 import { baseName, parentOf, rootPath } from '../../zk/paths.ts';
 import { JavaHashSet } from './java-hash-set.ts';
-import { quotas } from './quotas.ts';
-import type { TreeView } from './view.ts';
+import { quotas, type QuotaStats } from './quotas.ts';
 import type { CreateTxn, PartTxn, Txn, TxnHeader } from './txn.ts';
 import { addChild, byteLength, initialZnodes, newZnode, statOf, type TreeNode } from './znode.ts';
 import type { ErrorName } from '../../zk/errors.ts';
+
+/**
+ * What has to be known of a tree to say whether a write can be done: the tree as it is, or as it will be when all that
+ * is on its way has been applied.
+ */
+export interface TreeView {
+  /** @returns the znode at a path; the empty path is another name of the root. */
+  find(path: string): ZnodeView | undefined;
+  /** The ephemerals of a session, in the order in which its end deletes them. */
+  ephemeralsOf(session: string): JavaHashSet;
+  /** Only ever what has been applied. */
+  quotaOn(path: string): { limits: QuotaStats; usage: QuotaStats } | 'unreadable' | undefined;
+}
+
+type Seen = 'data' | 'acl' | 'kind' | 'owner' | 'version' | 'aversion' | 'childrenCreated';
+
+export type ZnodeView = Readonly<Pick<TreeNode, Seen>> & { readonly children: { readonly size: number } };
 
 /** The znodes of one server, and what the transactions that it applies make of them. Source: `DataTree`. */
 export interface DataTree extends TreeView {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { requestQueue } from './client-requests.ts';
+import { requestQueue } from './request-processor.ts';
 
 test('who comes first is first, however many come and go', () => {
   const line = requestQueue<number>();

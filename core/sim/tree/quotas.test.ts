@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { fromBase64, toBase64 } from '../../zk/base64.ts';
 import { decodeUtf8, encodeUtf8 } from '../../zk/utf8.ts';
-import { readQuotaStats, writeQuotaStats } from './quota-stats.ts';
+import { readQuotaStats, writeQuotaStats } from './quotas.ts';
 
 const read = (text: string) => readQuotaStats(toBase64(encodeUtf8(text)));
 
