@@ -6,7 +6,6 @@ import ts from 'typescript-eslint';
 
 /** Core and the lessons get time and chance as arguments. Each name is banned with what to do instead. */
 const ambient = {
-  Date: 'time comes in as an argument (nowMs)',
   performance: 'time comes in as an argument (nowMs)',
   setTimeout: 'a machine waits with "after"; the driver owns the clock',
   setInterval: 'a machine waits with "after"; the driver owns the clock',
@@ -23,6 +22,13 @@ const transcendental =
   'acos acosh asin asinh atan atan2 atanh cbrt cos cosh exp expm1 hypot log log10 log1p log2 pow sin sinh tan tanh';
 const locale = 'the answer depends on the machine; compare with < and >';
 
+/** `Date.UTC(…)` and `new Date(ms).toISOString()` are calendar arithmetic: they read neither the clock nor the time zone. */
+const calendar = [
+  'CallExpression > MemberExpression.callee[property.name="UTC"] > .object',
+  'MemberExpression[property.name="toISOString"] > NewExpression.object[arguments.length=1] > .callee',
+];
+const clock = 'time comes in as an argument (nowMs); only Date.UTC(…) and new Date(ms).toISOString() are allowed';
+
 const pure = {
   'no-restricted-globals': ['error', ...Object.entries(ambient).map(([name, message]) => ({ name, message }))],
   'no-restricted-properties': [
@@ -35,6 +41,7 @@ const pure = {
   'no-restricted-syntax': [
     'error',
     { selector: 'BinaryExpression[operator="**"]:not([left.type="Literal"][right.type="Literal"])', message: lastBit },
+    { selector: `Identifier[name="Date"]:not(${calendar.join(', ')})`, message: clock },
     { selector: 'MemberExpression[object.name="globalThis"]', message: 'nothing ambient in core' },
   ],
 };

@@ -74,7 +74,7 @@ export function isClientLog({ name, head }: NamedFile, isNamed: boolean): boolea
 const hourMs = 3_600_000;
 
 /** How far this machine's time zone is ahead of UTC: where a log names none, it is taken for that. */
-// eslint-disable-next-line no-restricted-globals -- asks for the time zone, not for the time
+// eslint-disable-next-line no-restricted-syntax -- reads the time zone, not the clock
 const aheadMs = (localMs: number): number => localMs - Date.parse(new Date(localMs).toISOString().slice(0, -1));
 
 export function readClients(

@@ -1,23 +1,13 @@
 import { expect, test } from 'vitest';
-import { formatLongDuration } from '../text/duration.ts';
-import { formatIsoTime } from './wording.ts';
+import { formatDay, formatDayAndTime, formatIsoTime } from './wording.ts';
 
-test('dates are those of the Gregorian calendar', () => {
-  const hourMs = 3_600_000;
-  const wrong: string[] = [];
-  for (let atMs = Date.UTC(1999, 11, 1); atMs < Date.UTC(2101, 3, 1); atMs += 23 * hourMs + 1) {
-    const [ours, right] = [formatIsoTime(atMs), new Date(atMs).toISOString()];
-    if (ours !== right) wrong.push(`${ours} for ${right}`);
-  }
-  expect(wrong).toEqual([]);
+const formatted = (atMs: number) => [formatIsoTime, formatDay, formatDayAndTime].map((format) => format(atMs));
+
+test('times are written in UTC', () => {
+  const atMs = Date.parse('2028-03-01T00:27:52.568+01:00');
+  expect(formatted(atMs)).toEqual(['2028-02-29T23:27:52.568Z', '2028-02-29', '2028-02-29 23:27:52 UTC']);
 });
 
-test.each([
-  [340, '340 ms'],
-  [50_000, '50 s'],
-  [1_500_000, '25 min'],
-  [32_400_000, '9 h'],
-  [259_200_000, '3 days'],
-])('%i ms are %s', (ms, text) => {
-  expect(formatLongDuration(ms)).toBe(text);
+test.each([NaN, -Infinity, 2 ** 62])('%d is an unknown time, not an error', (atMs) => {
+  expect(formatted(atMs)).toEqual(Array(3).fill('an unknown time'));
 });

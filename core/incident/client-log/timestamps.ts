@@ -118,8 +118,8 @@ function stampOf(groups: Groups, after: string, { aheadMs, nearMs }: Near, lastM
   if (dateMs === undefined) {
     if (groups['a'] !== undefined) return undefined;
     // Without a date, a great step back is midnight.
-    const day = Math.floor(lastMs / 86_400_000) + (timeMs < (lastMs % 86_400_000) - 43_200_000 ? 1 : 0);
-    return { atMs: 86_400_000 * day + timeMs, knownBy: 'none', zone: '' };
+    const day = Math.floor(lastMs / dayMs) + (timeMs < (lastMs % dayMs) - 43_200_000 ? 1 : 0);
+    return { atMs: dayMs * day + timeMs, knownBy: 'none', zone: '' };
   }
   const localMs = dateMs + timeMs;
   const [zone = '', sign, h, min, name = groups['zone'], onlySign = sign, onlyHours = h] = zoneAfter.exec(after) ?? [];
@@ -183,21 +183,13 @@ function atSameMinute(line: string, { text, column, atMs, knownBy, zone }: Minut
 
 const [comma, dot] = [44, 46];
 
-/** Dates as people write them, to milliseconds since 1970. */
-
 const dayMs = 86_400_000;
 
-/** By the Gregorian calendar. Months count from 1. */
-export function utcMs(year: number, month: number, day: number): number {
-  // Years that begin in March end with the leap day.
-  const since = month > 2 ? year : year - 1;
-  const inYear = Math.floor((153 * (month + (month > 2 ? -3 : 9)) + 2) / 5) + day - 1;
-  const leaps = Math.floor(since / 4) - Math.floor(since / 100) + Math.floor(since / 400);
-  return dayMs * (365 * since + leaps + inYear - 719_468);
-}
+/** Months count from 1. */
+const utcMs = (year: number, month: number, day: number): number => Date.UTC(year, month - 1, day);
 
 /** @param nearMs a time near that of the log. @returns the latest year in which the log would not be much younger than that. */
-export function withoutYear(month: number, day: number, nearMs: number | undefined): number {
+function withoutYear(month: number, day: number, nearMs: number | undefined): number {
   if (nearMs === undefined) return utcMs(2000, month, day);
   const year = 1970 + Math.floor(nearMs / dayMs / 365.2425);
   const found = [year + 1, year, year - 1].map((candidate) => utcMs(candidate, month, day));
@@ -211,7 +203,7 @@ const orders = { ymd: [0, 1, 2], dmy: [2, 1, 0], mdy: [2, 0, 1] } as const;
  *
  * @param likely the orders in which they may stand, the most likely first: it counts unless another is nearer to `nearMs`.
  */
-export function inSomeOrder(
+function inSomeOrder(
   numbers: readonly number[],
   likely: readonly (keyof typeof orders)[],
   nearMs: number | undefined,
