@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { LoggedChange, Transaction } from '../zk/disk/transaction.ts';
 import type { EphemeralQueue } from './ephemeral.ts';
-import { ephemeralTracker } from './ephemeral-tracker.ts';
+import { EphemeralTracker } from './ephemeral-tracker.ts';
 import { incidentsIn } from './incident.ts';
 
 const all = { path: () => true };
@@ -35,9 +35,9 @@ function holders(line: EphemeralQueue | undefined): string[] {
 }
 
 function read(transactions: readonly Transaction[]): EphemeralQueue[] {
-  const seen = ephemeralTracker(all);
+  const seen = new EphemeralTracker(all);
   for (const transaction of transactions) seen.add(transaction);
-  return seen.lines();
+  return seen.queues();
 }
 
 test('a lock goes to the next in line when it is released, or when a session ends', () => {
@@ -95,43 +95,43 @@ test('a session that is first and second in line does not hold twice when it end
 });
 
 test('a line is whole while nothing is missed, or if it began after that', () => {
-  const seen = ephemeralTracker(all);
-  seen.miss();
+  const seen = new EphemeralTracker(all);
+  seen.addGap();
   for (const transaction of log(['a', creates(place(7), 8)], ['b', creates('/other/b-lock-0000000000', 1)]))
     seen.add(transaction);
-  expect(seen.lines().map(({ path, isWhole }) => [path, isWhole])).toEqual([
+  expect(seen.queues().map(({ path, isWhole }) => [path, isWhole])).toEqual([
     ['/report', false],
     ['/other', true],
   ]);
 });
 
 test('a snapshot says who came before the log, and who went where it has a gap', () => {
-  const seen = ephemeralTracker(all);
+  const seen = new EphemeralTracker(all);
   const [first, second, third] = log(['a', creates(place(0))], ['b', creates(place(2))], ['c', creates(place(3))]);
   seen.add(first!);
   seen.add(second!);
-  seen.miss({ zxid: 2, atMs: 2000 });
+  seen.addGap({ zxid: 2, atMs: 2000 });
   const unseen = { path: place(1), owner: 'd', czxid: 2, ctimeMs: 1500, data: null };
   const still = { path: place(2), owner: 'b', czxid: 2, ctimeMs: 2000, data: null };
-  seen.settle({ zxid: 2, sessions: new Map([['d', 6000]]), ephemerals: [still, unseen] });
+  seen.addSnapshot({ zxid: 2, sessions: new Map([['d', 6000]]), ephemerals: [still, unseen] });
   seen.add(third!);
-  const [line] = seen.lines();
+  const [line] = seen.queues();
   expect(line!.isWhole).toBe(true);
   expect(holders(line)).toEqual(['a 1-2 unseen', 'd 2-Infinity holds']);
 });
 
 test('a session that existed before an unfilled gap may be gone', () => {
-  const seen = ephemeralTracker(all);
+  const seen = new EphemeralTracker(all);
   for (const transaction of log(['a', creates(place(0))])) seen.add(transaction);
-  seen.miss({ zxid: 1, atMs: 5000 });
+  seen.addGap({ zxid: 1, atMs: 5000 });
   seen.add({ ...log(['b', creates(place(7))])[0]!, zxid: 3, atMs: 9000 });
-  const [line] = seen.lines();
+  const [line] = seen.queues();
   expect(line!.isWhole).toBe(false);
   expect(holders(line)).toEqual(['a 1-5 unseen', 'b 9-Infinity holds']);
 });
 
 test('memory does not grow with the log, and the last lost holder is kept', () => {
-  const seen = ephemeralTracker({ ...all, most: 40 });
+  const seen = new EphemeralTracker({ ...all, most: 40 });
   const step = (zxid: number, session: string, ...changes: LoggedChange[]) =>
     seen.add({ zxid, atMs: zxid, session, byServer: changes.includes(closes) && session === 'lost', changes });
   for (let turn = 0; turn < 10_000; turn++) {
@@ -139,7 +139,7 @@ test('memory does not grow with the log, and the last lost holder is kept', () =
     step(2 * turn + 1, session, creates(place(turn)));
     step(2 * turn + 2, session, session === 'lost' ? closes : deletes(place(turn)));
   }
-  const [line] = seen.lines();
+  const [line] = seen.queues();
   expect(line!.count).toBe(10_000);
   expect(line!.ephemerals.length).toBeLessThan(100);
   const lost = line!.ephemerals.find(({ end }) => end === 'expired');

@@ -1,5 +1,71 @@
 import type { Ephemeral, EphemeralQueue } from './ephemeral.ts';
 
+/** Deleted ephemerals kept in each queue, however many queues there are. */
+const minKept = 4;
+/** Above this many queues, idle ones are forgotten. */
+const maxQueues = 50_000;
+
+/** All queues of a transaction log, by path, in bounded memory. */
+export class QueueLogs {
+  readonly #logs = new Map<string, QueueLog>();
+  readonly #maxDeleted: number;
+  #deleted = 0;
+  #keptPerQueue: number;
+  #trimAbove: number;
+  #forgetAt = maxQueues;
+
+  /** @param maxDeleted how many deleted ephemerals to keep in all. */
+  constructor(maxDeleted: number) {
+    this.#maxDeleted = this.#keptPerQueue = this.#trimAbove = maxDeleted;
+  }
+
+  get(path: string): QueueLog | undefined {
+    return this.#logs.get(path);
+  }
+
+  all(): Iterable<QueueLog> {
+    return this.#logs.values();
+  }
+
+  /** @param isWhole applies only if the queue is new. */
+  open(path: string, isWhole: boolean): QueueLog {
+    let log = this.#logs.get(path);
+    if (log) return log;
+    if (this.#logs.size >= this.#forgetAt) this.#forgetIdle();
+    this.#logs.set(path, (log = new QueueLog(path, isWhole)));
+    return log;
+  }
+
+  remove(log: QueueLog, ephemeral: Ephemeral): void {
+    log.remove(ephemeral);
+    if (++this.#deleted > this.#trimAbove) this.#trim();
+  }
+
+  #forgetIdle(): void {
+    for (const [path, log] of this.#logs)
+      if (log.isIdle) {
+        this.#deleted -= log.kept;
+        this.#logs.delete(path);
+      }
+    this.#forgetAt = Math.max(maxQueues, 2 * this.#logs.size);
+  }
+
+  /** Keeps less of each queue until half of the room is free again. */
+  #trim(): void {
+    const least = Math.min(minKept, this.#maxDeleted);
+    for (;;) {
+      this.#deleted = 0;
+      for (const log of this.#logs.values()) {
+        log.trim(this.#keptPerQueue);
+        this.#deleted += log.kept;
+      }
+      if (this.#deleted <= this.#maxDeleted / 2 || this.#keptPerQueue === least) break;
+      this.#keptPerQueue = Math.max(least, Math.floor(this.#keptPerQueue / 2));
+    }
+    this.#trimAbove = Math.max(this.#maxDeleted, 2 * this.#deleted);
+  }
+}
+
 /** Records one line: who is in it, and who was there last. Those who lost something are kept longest. */
 export class QueueLog {
   readonly path: string;
@@ -8,7 +74,7 @@ export class QueueLog {
   /** See `Line`. */
   missedAt: number[];
   #count = 0;
-  readonly #here = new Presence();
+  readonly #here = new LiveEphemerals();
   /** In the order in which they went. */
   #gone: Ephemeral[] = [];
   #cutAt = 0;
@@ -26,6 +92,11 @@ export class QueueLog {
   /** How many are kept that have gone. */
   get kept(): number {
     return this.#gone.length;
+  }
+
+  markWhole(): void {
+    this.isWhole = true;
+    this.missedAt = [];
   }
 
   add(ephemeral: Ephemeral): void {
@@ -67,7 +138,7 @@ export class QueueLog {
     return Math.max(fromMs, before?.toMs ?? fromMs);
   }
 
-  toLine(): EphemeralQueue {
+  toQueue(): EphemeralQueue {
     return {
       path: this.path,
       ephemerals: [...this.#gone, ...this.#here.all()],
@@ -88,7 +159,7 @@ function isLoss({ end }: Ephemeral): boolean {
  * Ephemerals that exist, in the order in which they came. A log has millions that come and go: those that have gone are told by their end
  * and dropped together, which costs less than taking each out.
  */
-export class Presence {
+export class LiveEphemerals {
   #all: Ephemeral[] = [];
   #first = 0;
   #gone = 0;

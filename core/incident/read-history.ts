@@ -4,13 +4,13 @@ import { readSnapshot, type SnapshotState } from '../zk/disk/snapshot-file.ts';
 import type { Reading, Transaction } from '../zk/disk/transaction.ts';
 import { epochOf, follows } from '../zk/disk/zxid.ts';
 import type { EphemeralQueue } from './ephemeral.ts';
-import { ephemeralTracker, type Wanted } from './ephemeral-tracker.ts';
+import { EphemeralTracker, type TrackerOptions } from './ephemeral-tracker.ts';
 import { type Findings, merge } from './merge.ts';
 import type { DiskFile, ServerFiles, ServerLogs } from './files.ts';
 import { formatLongDuration } from '../text/duration.ts';
 import { formatIsoTime, type TimeRange } from './wording.ts';
 
-export interface HistoryQuery extends Wanted {
+export interface HistoryQuery extends TrackerOptions {
   toMs?: number;
   /** Faster than the default, if the platform has one. */
   decodeText?: NonNullable<Reading['decodeText']>;
@@ -56,7 +56,7 @@ export function readHistory(
   files: ServerFiles,
   { toMs = Infinity, onProgress, ...wanted }: HistoryQuery,
 ): ServerHistory {
-  const lines = ephemeralTracker(wanted);
+  const lines = new EphemeralTracker(wanted);
   const notes: string[] = [];
   const gaps: TimeRange[] = [];
   const outages: TimeRange[] = [];
@@ -85,7 +85,7 @@ export function readHistory(
     if (last && isGap) gaps.push({ fromMs: last.atMs, toMs: transaction.atMs });
     if (isGap || (!last && !firstEver.includes(transaction.zxid))) {
       sinceZxid = transaction.zxid;
-      lines.miss(last);
+      lines.addGap(last);
     }
     const isNextLeader = last !== undefined && epochOf(transaction.zxid) > epochOf(last.zxid);
     // The next leader has kept what its predecessor committed.
@@ -94,9 +94,9 @@ export function readHistory(
       last !== undefined && inFile < fewInFile && epochOf(transaction.zxid) === 0 && starts.has(transaction.zxid);
     if (!isGap && (isNextLeader || isRestart)) outages.push({ fromMs: last!.atMs, toMs: transaction.atMs });
     inFile = starts.has(transaction.zxid) ? 1 : inFile + 1;
-    if (lines.isUnsure) {
+    if (lines.hasOpenGap) {
       const standing = snapshots.between(sinceZxid, transaction.zxid);
-      if (standing) lines.settle(standing);
+      if (standing) lines.addSnapshot(standing);
     }
     lines.add(transaction);
     last = transaction;
@@ -117,7 +117,7 @@ export function readHistory(
   const isOpen = epochOf(last.zxid) > 0 && last.zxid > Math.max(confirmed.zxid, snapshots.newest);
   const unconfirmedFromMs = Math.max(confirmed.atMs, last.atMs - loneLeaderMs);
   return {
-    queues: lines.lines(),
+    queues: lines.queues(),
     fromMs,
     toMs: last.atMs,
     transactions,
@@ -130,15 +130,19 @@ export function readHistory(
 }
 
 /** There is no log: the last snapshot says who held at that time. */
-function alone(
-  lines: ReturnType<typeof ephemeralTracker>,
-  snapshots: ReturnType<typeof snapshotsOf>,
-): Omit<ServerHistory, 'notes'> {
-  lines.miss();
+function alone(lines: EphemeralTracker, snapshots: ReturnType<typeof snapshotsOf>): Omit<ServerHistory, 'notes'> {
+  lines.addGap();
   const standing = snapshots.last();
-  if (standing) lines.settle(standing);
+  if (standing) lines.addSnapshot(standing);
   const atMs = standing?.atMs ?? NaN;
-  return { queues: standing ? lines.lines() : [], fromMs: atMs, toMs: atMs, transactions: 0, gaps: [], isMoment: true };
+  return {
+    queues: standing ? lines.queues() : [],
+    fromMs: atMs,
+    toMs: atMs,
+    transactions: 0,
+    gaps: [],
+    isMoment: true,
+  };
 }
 
 /** The snapshots of all servers, read only when they are needed. */

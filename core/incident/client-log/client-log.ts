@@ -79,14 +79,14 @@ export interface ConnectionFailure {
    *   dialling    it was trying to reach a server
    *   greeting    it had reached one, and waited for the answer to its request to connect
    */
-  phase: 'connected' | 'dialling' | 'greeting';
+  phase: 'connected' | 'connecting' | 'handshake';
   /**
    *   silent    it heard nothing for too long            unreachable   no way led there, or its name is unknown
    *   hungUp    the server closed the connection         unsaid        the log doesn't say
    *   refused   nobody listened there                    denied        it didn't accept the credentials, or the encryption
    *                                                      tooLarge      an answer or a request was larger than allowed
    */
-  why: 'silent' | 'hungUp' | 'refused' | 'unreachable' | 'denied' | 'tooLarge' | 'unsaid';
+  why: 'silent' | 'hungUp' | 'refused' | 'unreachable' | 'denied' | 'tooLarge' | 'unknown';
   /** For how long it had heard nothing, by its own count. */
   silentMs: number | undefined;
   /** After how long it gives up in this phase; undefined if the log doesn't say enough. */

@@ -47,7 +47,7 @@ export function diagnoseLoss(log: ClientLog): LossDiagnosis | undefined {
 /** Says what a few words mean, such as `Connection refused`, if they are known to be about ZooKeeper. */
 export function diagnosePhrase(text: string): LossDiagnosis | undefined {
   const why = reasonIn(text);
-  if (why === 'unsaid') return undefined;
+  if (why === 'unknown') return undefined;
   const [atMs, silentMs, timeoutMs] = [undefined, undefined, undefined];
   return { text: failureTexts[why], whose: 'ensemble', expired: false, atMs, silentMs, timeoutMs };
 }
@@ -152,7 +152,7 @@ const failureTexts: Record<ConnectionFailure['why'], string> = {
   denied: 'The server didn’t accept the client’s credentials or its encryption. That’s a matter of configuration.',
   tooLarge:
     'An answer or a request was larger than jute.maxbuffer allows, so the connection was cut. That happens again with each attempt.',
-  unsaid: 'The client was trying to connect, and failed.',
+  unknown: 'The client was trying to connect, and failed.',
 };
 
 function ofAttempt(loss: LostConnection): Cause {

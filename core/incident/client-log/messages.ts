@@ -22,22 +22,22 @@ export interface MessagePattern {
    *   closes    the client closed it
    */
   kind:
-    | 'begins'
-    | 'dials'
-    | 'greets'
-    | 'connects'
-    | 'fails'
-    | 'expires'
-    | 'timesOut'
+    | 'clientCreated'
+    | 'connecting'
+    | 'handshake'
+    | 'connected'
+    | 'failed'
+    | 'expired'
+    | 'timedOut'
     | 'gaveUp'
-    | 'closes'
-    | 'pauses'
-    | 'creates'
-    | 'speaks'
-    | 'serves'
-    | 'hangsUp'
-    | 'ends'
-    | 'turnsAway';
+    | 'closed'
+    | 'paused'
+    | 'znodeCreated'
+    | 'active'
+    | 'serverAccepted'
+    | 'serverClosed'
+    | 'serverExpired'
+    | 'serverRefused';
   /** Its named groups are the facts. */
   words: RegExp;
   why?: ConnectionFailure['why'];
@@ -60,7 +60,7 @@ const inWords = (...parts: (RegExp | string)[]) =>
 export const patterns: readonly MessagePattern[] = [
   // The Java client, up to 3.9.2 and since.
   {
-    kind: 'fails',
+    kind: 'failed',
     why: 'silent',
     words: inWords(
       /Client connection timed out, have not heard from server in (?<silentMs>\d+)\s*ms for session ?id /,
@@ -68,53 +68,53 @@ export const patterns: readonly MessagePattern[] = [
     ),
   },
   {
-    kind: 'timesOut',
+    kind: 'timedOut',
     words: inWords(
       /Client session timed out, have not heard from server in (?<silentMs>\d+)\s*ms(?: for session ?id )?/,
       `(?:${id})?`,
     ),
   },
   {
-    kind: 'connects',
+    kind: 'connected',
     words: inWords(
       /[Ss]ession establishment complete on server .*?session ?[Ii]d ?= ?/,
       id,
       /, negotiated timeout ?= ?(?<timeoutMs>\d+)/,
     ),
   },
-  { kind: 'connects', words: /[Ss]ession establishment complete(?:.*negotiated timeout ?= ?(?<timeoutMs>\d+))?/ },
-  { kind: 'expires', words: inWords(/Unable to reconnect to ZooKeeper service, session /, id, / has expired/) },
-  { kind: 'fails', words: inWords(/Unable to read additional data from server session ?id /, id), why: 'hungUp' },
-  { kind: 'fails', words: inWords(/channel for session ?id /, id, / is lost/), why: 'hungUp' },
+  { kind: 'connected', words: /[Ss]ession establishment complete(?:.*negotiated timeout ?= ?(?<timeoutMs>\d+))?/ },
+  { kind: 'expired', words: inWords(/Unable to reconnect to ZooKeeper service, session /, id, / has expired/) },
+  { kind: 'failed', words: inWords(/Unable to read additional data from server session ?id /, id), why: 'hungUp' },
+  { kind: 'failed', words: inWords(/channel for session ?id /, id, / is lost/), why: 'hungUp' },
   {
-    kind: 'fails',
+    kind: 'failed',
     words: inWords(/Session /, id, / for server .*(?:[Cc]losing socket connection|unexpected error)/),
   },
-  { kind: 'fails', words: /Socket error occurred: / },
+  { kind: 'failed', words: /Socket error occurred: / },
   {
-    kind: 'begins',
+    kind: 'clientCreated',
     words: /Initiating client connection, (?:connectString|host)=(?<servers>\S+) sessionTimeout=(?<askedMs>\d+)/,
   },
-  { kind: 'dials', words: /Opening socket connection to server/ },
-  { kind: 'greets', words: /Socket connection established(?:,| to )/ },
+  { kind: 'connecting', words: /Opening socket connection to server/ },
+  { kind: 'handshake', words: /Socket connection established(?:,| to )/ },
   {
-    kind: 'fails',
+    kind: 'failed',
     words: /SASL authentication (?:with Zookeeper Quorum member )?failed|KeeperErrorCode = AuthFailed/,
     isAttempt: true,
   },
-  { kind: 'closes', words: inWords(/Session: /, id, / closed/) },
+  { kind: 'closed', words: inWords(/Session: /, id, / closed/) },
   {
-    kind: 'creates',
+    kind: 'znodeCreated',
     words: inWords(
       /Reading reply session ?id: ?/,
       id,
       /, packet:: .*header:: \d+,(?:1|15) .*,[13] +response:: '(?<path>\/[^\s,]+)/,
     ),
   },
-  { kind: 'speaks', words: inWords(/(?:Reading reply|Got ping response for|Got notification) session ?id: ?/, id) },
+  { kind: 'active', words: inWords(/(?:Reading reply|Got ping response for|Got notification) session ?id: ?/, id) },
   // What people copy of these lines.
-  { kind: 'timesOut', words: /not heard from server in (?<silentMs>\d+)\s*ms/ },
-  { kind: 'fails', words: /likely server has closed socket/, why: 'hungUp' },
+  { kind: 'timedOut', words: /not heard from server in (?<silentMs>\d+)\s*ms/ },
+  { kind: 'failed', words: /likely server has closed socket/, why: 'hungUp' },
   // Curator.
   {
     kind: 'gaveUp',
@@ -122,119 +122,119 @@ export const patterns: readonly MessagePattern[] = [
       /Session timeout has elapsed while SUSPENDED.*Elapsed ms: (?<silentMs>\d+).*session timeout ms: (?<timeoutMs>\d+)/,
   },
   { kind: 'gaveUp', words: /Session timeout has elapsed while SUSPENDED/ },
-  { kind: 'expires', words: /Session expired event received/ },
-  { kind: 'fails', words: /State change: SUSPENDED/ },
-  { kind: 'expires', words: /State change: LOST/ },
-  { kind: 'connects', words: /State change: (?:RE)?CONNECTED/ },
+  { kind: 'expired', words: /Session expired event received/ },
+  { kind: 'failed', words: /State change: SUSPENDED/ },
+  { kind: 'expired', words: /State change: LOST/ },
+  { kind: 'connected', words: /State change: (?:RE)?CONNECTED/ },
   {
-    kind: 'fails',
+    kind: 'failed',
     why: 'silent',
     words:
       /Connection attempt unsuccessful after|Connection timed out for connection string|Timed out waiting (?:for connection while in state|to connect to ZooKeeper)|KazooTimeoutError: Connection time-out|zk: (?:could not connect to a server|no server)/,
     isAttempt: true,
     isSecondhand: true,
   },
-  { kind: 'creates', words: /setNode with id: .*newValue: (?<path>\/\S+)/ },
+  { kind: 'znodeCreated', words: /setNode with id: .*newValue: (?<path>\/\S+)/ },
   // kazoo.
   {
-    kind: 'fails',
+    kind: 'failed',
     words: /[Cc]onnection dropped: outstanding heartbeat ping not received/,
     why: 'silent',
     isOnTime: true,
   },
-  { kind: 'fails', words: /[Cc]onnection dropped: socket connection broken/, why: 'hungUp' },
-  { kind: 'fails', words: /Connection dropped: (?:socket |invalid server)|kazoo.*Connection dropped/ },
-  { kind: 'fails', words: /Connection time-out: /, why: 'silent', isAttempt: true },
-  { kind: 'fails', words: /Zookeeper connection lost/ },
-  { kind: 'connects', words: /Zookeeper connection established, state: CONNECTED/ },
-  { kind: 'expires', words: /kazoo.*Session has expired\s*$|state: EXPIRED_SESSION/ },
-  { kind: 'expires', words: /^\W*(?:WARN(?:ING)?\W+)?Session has expired\s*$/, isSecondhand: true },
-  { kind: 'closes', words: /Zookeeper session (?:closed|lost), state: CLOSED/ },
-  { kind: 'fails', words: /AUTH_FAILED closing|state: AUTH_FAILED/, isAttempt: true },
-  { kind: 'dials', words: /\bConnecting to \S+\(\S+\):\d+|kazoo.*Connecting to / },
-  { kind: 'speaks', words: /[Ss]ession created, session_id: (?<session>-?\d{9,19})/ },
-  { kind: 'speaks', words: /negotiated session timeout: (?<timeoutMs>\d+)/ },
-  { kind: 'creates', words: /Received response\(xid=\d+\): u?'(?<path>\/[^']+)'/ },
+  { kind: 'failed', words: /[Cc]onnection dropped: socket connection broken/, why: 'hungUp' },
+  { kind: 'failed', words: /Connection dropped: (?:socket |invalid server)|kazoo.*Connection dropped/ },
+  { kind: 'failed', words: /Connection time-out: /, why: 'silent', isAttempt: true },
+  { kind: 'failed', words: /Zookeeper connection lost/ },
+  { kind: 'connected', words: /Zookeeper connection established, state: CONNECTED/ },
+  { kind: 'expired', words: /kazoo.*Session has expired\s*$|state: EXPIRED_SESSION/ },
+  { kind: 'expired', words: /^\W*(?:WARN(?:ING)?\W+)?Session has expired\s*$/, isSecondhand: true },
+  { kind: 'closed', words: /Zookeeper session (?:closed|lost), state: CLOSED/ },
+  { kind: 'failed', words: /AUTH_FAILED closing|state: AUTH_FAILED/, isAttempt: true },
+  { kind: 'connecting', words: /\bConnecting to \S+\(\S+\):\d+|kazoo.*Connecting to / },
+  { kind: 'active', words: /[Ss]ession created, session_id: (?<session>-?\d{9,19})/ },
+  { kind: 'active', words: /negotiated session timeout: (?<timeoutMs>\d+)/ },
+  { kind: 'znodeCreated', words: /Received response\(xid=\d+\): u?'(?<path>\/[^']+)'/ },
   // The C client, and what is built on it.
-  { kind: 'fails', words: /connection to \S+ timed out \(exceeded timeout by (?<lateMs>\d+)ms\)/, why: 'silent' },
-  { kind: 'expires', words: inWords(/sessionId=/, id, / has expired/) },
-  { kind: 'fails', words: /zk retcode=-?\d+|ZOO_ERROR@handle_socket_error_msg/ },
-  { kind: 'greets', words: /initiated connection to server/ },
-  { kind: 'dials', words: /Initiated connection to server/ },
-  { kind: 'pauses', words: /Exceeded deadline by (?<pausedMs>\d+)ms/ },
-  { kind: 'closes', words: inWords(/Closing zookeeper sessionId=/, id) },
+  { kind: 'failed', words: /connection to \S+ timed out \(exceeded timeout by (?<lateMs>\d+)ms\)/, why: 'silent' },
+  { kind: 'expired', words: inWords(/sessionId=/, id, / has expired/) },
+  { kind: 'failed', words: /zk retcode=-?\d+|ZOO_ERROR@handle_socket_error_msg/ },
+  { kind: 'handshake', words: /initiated connection to server/ },
+  { kind: 'connecting', words: /Initiated connection to server/ },
+  { kind: 'paused', words: /Exceeded deadline by (?<pausedMs>\d+)ms/ },
+  { kind: 'closed', words: inWords(/Closing zookeeper sessionId=/, id) },
   // go-zookeeper.
-  { kind: 'connects', words: /[Aa]uthenticated: id=(?<session>-?\d+), timeout=(?<timeoutMs>\d+)/ },
+  { kind: 'connected', words: /[Aa]uthenticated: id=(?<session>-?\d+), timeout=(?<timeoutMs>\d+)/ },
   {
-    kind: 'expires',
+    kind: 'expired',
     words: /authentication (?:failed|expired): .*session has been expired|session has been expired by the server/,
   },
-  { kind: 'fails', words: /[Rr]ecv loop terminated: / },
+  { kind: 'failed', words: /[Rr]ecv loop terminated: / },
   {
-    kind: 'fails',
+    kind: 'failed',
     words: /[Ff]ailed to connect to \S+:\d+: dial|[Aa]uthentication failed: (?:zk: |EOF|read |write )/,
     isAttempt: true,
   },
   // ClickHouse, which never takes up a session again.
-  { kind: 'connects', words: /Connected to ZooKeeper at \S+ with session_id (?<session>-?\d+)/ },
+  { kind: 'connected', words: /Connected to ZooKeeper at \S+ with session_id (?<session>-?\d+)/ },
   {
-    kind: 'fails',
+    kind: 'failed',
     why: 'silent',
     isOnTime: true,
     words:
       /(?:Operation timeout \(no response(?: in (?<silentMs>\d+) ms)?\)|Nothing is received in session timeout(?: of (?<timeoutMs>\d+) ms)?)/,
   },
-  { kind: 'fails', words: /All connection tries failed while connecting to ZooKeeper/, isAttempt: true },
-  { kind: 'expires', words: /ZooKeeper session has expired\. Switching/ },
+  { kind: 'failed', words: /All connection tries failed while connecting to ZooKeeper/, isAttempt: true },
+  { kind: 'expired', words: /ZooKeeper session has expired\. Switching/ },
   // Those that pass on what the library told them: ZooKeeper's own event, zkclient, Kafka, Go's and node's states, exceptions.
   {
-    kind: 'connects',
+    kind: 'connected',
     words: /state:SyncConnected type:None|state changed \(SyncConnected\)|StateHasSession\b|\bSYNC_CONNECTED\b/,
     isSecondhand: true,
   },
   {
-    kind: 'fails',
+    kind: 'failed',
     words:
       /state:Disconnected type:None|state changed \(Disconnected\)|StateDisconnected\b|Lost connection to ZooKeeper|(?:[Zz]oo[Kk]eeper|\bzk\b|[Cc]urator|[Cc]lient|[Cc]onnection)\b.{0,60}\b(?:DISCONNECTED|SUSPENDED)\b/,
     isSecondhand: true,
   },
   {
-    kind: 'expires',
+    kind: 'expired',
     words:
       /state:Expired type:None|state changed \(Expired\)|StateExpired\b|(?:[Zz]oo[Kk]eeper|\bzk\b|[Cc]urator|[Cc]lient state|[Cc]onnection state)\b.{0,60}\b(?:EXPIRED|LOST)\b|ZooKeeperClient.*Session expired|[Zz]oo[Kk]eeper session (?:has been )?expired|KeeperErrorCode = Session expired|SessionExpired(?:Error|Exception:)|SESSION_EXPIRED\[-112\]|Coordination::Exception: Session expired/,
     isSecondhand: true,
   },
   {
-    kind: 'fails',
+    kind: 'failed',
     words:
       /KeeperErrorCode = ConnectionLoss|exceptions\.ConnectionLoss|CONNECTION_LOSS\[-4\]|zk: connection closed|Coordination::Exception: Connection loss/,
     isSecondhand: true,
   },
   // Anybody who notices that time has passed: JVM, Hadoop, HBase, HikariCP, Akka.
-  { kind: 'pauses', words: /Detected pause in JVM or host machine.*pause of approximately (?<pausedMs>\d+)\s*ms/ },
-  { kind: 'pauses', words: /We slept (?<pausedMs>\d+)\s*ms instead of (?<usualMs>\d+)\s*ms/ },
+  { kind: 'paused', words: /Detected pause in JVM or host machine.*pause of approximately (?<pausedMs>\d+)\s*ms/ },
+  { kind: 'paused', words: /We slept (?<pausedMs>\d+)\s*ms instead of (?<usualMs>\d+)\s*ms/ },
   {
-    kind: 'pauses',
+    kind: 'paused',
     usualMs: 30_000,
     words:
       /clock leap detected \(housekeeper delta=(?:(?<pausedMin>\d+)m)?(?:(?<pausedS>\d+)s)?(?:(?<pausedMs>\d+)ms)?/,
   },
-  { kind: 'pauses', words: /application threads were stopped: (?<pausedS>\d+[.,]\d+) seconds/ },
-  { kind: 'pauses', words: /\bGC\(\d+\) Pause .* (?<pausedMs>\d+[.,]\d+)ms/ },
-  { kind: 'pauses', words: /\[(?:Full )?GC .*real=(?<pausedS>\d+[.,]\d+) secs/ },
+  { kind: 'paused', words: /application threads were stopped: (?<pausedS>\d+[.,]\d+) seconds/ },
+  { kind: 'paused', words: /\bGC\(\d+\) Pause .* (?<pausedMs>\d+[.,]\d+)ms/ },
+  { kind: 'paused', words: /\[(?:Full )?GC .*real=(?<pausedS>\d+[.,]\d+) secs/ },
   {
-    kind: 'pauses',
+    kind: 'paused',
     words:
       /heartbeat was delayed\. Previous heartbeat was sent \[(?<pausedMs>\d+)\] ms ago(?:, expected interval is \[(?<usualMs>\d+)\])?/,
   },
   // ZooKeeper's servers.
-  { kind: 'ends', words: inWords(/Expiring session /, id, /, timeout of (?<timeoutMs>\d+)ms exceeded/) },
+  { kind: 'serverExpired', words: inWords(/Expiring session /, id, /, timeout of (?<timeoutMs>\d+)ms exceeded/) },
   {
-    kind: 'serves',
+    kind: 'serverAccepted',
     words: inWords(/Established session /, id, / with negotiated timeout (?<timeoutMs>\d+) for /, serverOf),
   },
   {
-    kind: 'serves',
+    kind: 'serverAccepted',
     words: inWords(
       /Client attempting to (?:establish new|renew) session: session = /,
       id,
@@ -242,22 +242,22 @@ export const patterns: readonly MessagePattern[] = [
       serverOf,
     ),
   },
-  { kind: 'serves', words: inWords(/Client attempting to renew session /, id, / at \/?(?<address>\S+:\d+)/) },
+  { kind: 'serverAccepted', words: inWords(/Client attempting to renew session /, id, / at \/?(?<address>\S+:\d+)/) },
   {
-    kind: 'hangsUp',
+    kind: 'serverClosed',
     words: inWords(
       /Unable to read additional data from client, .*address = \/?(?<address>[^\s,]+:\d+), session = /,
       id,
     ),
   },
-  { kind: 'hangsUp', words: inWords(/Unable to read additional data from client session ?id /, id) },
+  { kind: 'serverClosed', words: inWords(/Unable to read additional data from client session ?id /, id) },
   {
-    kind: 'turnsAway',
+    kind: 'serverRefused',
     words:
       /Too many connections from \S+ - max is \d+|ZooKeeper ?[Ss]erver (?:is )?not running|Refusing session request for client/,
   },
-  { kind: 'hangsUp', words: inWords(/Closed socket connection for /, serverOf, / which had session ?id /, id) },
-  { kind: 'pauses', words: /fsync-ing the write ahead log in .* took (?<pausedMs>\d+)\s*ms/ },
+  { kind: 'serverClosed', words: inWords(/Closed socket connection for /, serverOf, / which had session ?id /, id) },
+  { kind: 'paused', words: /fsync-ing the write ahead log in .* took (?<pausedMs>\d+)\s*ms/ },
 ];
 
 /** Why a connection failed, in the line that says so or in the exception below it. */
@@ -297,7 +297,7 @@ export interface LogMessage {
   address: string | undefined;
   path: string | undefined;
   /** How many more of the same came in a row and were left out. */
-  more: number;
+  repeats: number;
 }
 
 const nameless = (words: RegExp) => words.source.replace(/\(\?<\w+>/g, '(?:');
@@ -332,18 +332,18 @@ export function parseMessage(text: string, atMs: number): LogMessage | undefined
       timeoutMs: number('timeoutMs') ?? number('askedMs'),
       silentMs: number('silentMs'),
       lateMs: isOnTime ? 0 : number('lateMs'),
-      pausedMs: kind === 'pauses' ? pausedMs : undefined,
+      pausedMs: kind === 'paused' ? pausedMs : undefined,
       servers: facts['servers']?.split(',').length,
       address: facts['address'] === undefined ? undefined : quoted(facts['address']),
       path: facts['path'] === undefined ? undefined : quoted(facts['path']),
-      more: 0,
+      repeats: 0,
     };
   }
   return undefined;
 }
 
 export function reasonIn(text: string): ConnectionFailure['why'] {
-  return reasons.find(([words]) => words.test(text))?.[1] ?? 'unsaid';
+  return reasons.find(([words]) => words.test(text))?.[1] ?? 'unknown';
 }
 
 /** ZooKeeper's servers write ids in hex; Go, Python and ClickHouse in decimal, perhaps as signed numbers. */

@@ -108,7 +108,7 @@ function clientLogOf(name: string, parts: readonly ProcessLog[], options: ReadOp
     entries: [...entries, ...workOnce(logs)].sort((a, b) => a.atMs - b.atMs),
     mentionsWrites: logs.some(({ work }) => work.some(({ kind }) => kind === 'wrote')),
     served: servedIn(said),
-    refusals: [...new Set(said.filter(({ kind }) => kind === 'turnsAway').map(({ text }) => text))],
+    refusals: [...new Set(said.filter(({ kind }) => kind === 'serverRefused').map(({ text }) => text))],
   };
 }
 
@@ -131,12 +131,13 @@ function earlier({ span, silences, said, work, ...log }: ProcessLog, byMs: numbe
 function servedIn(said: readonly LogMessage[]): Served[] {
   const served = new Map<string, Served>();
   for (const { kind, session, address, timeoutMs, atMs } of said) {
-    if (session === undefined || (kind !== 'serves' && kind !== 'hangsUp' && kind !== 'ends')) continue;
+    if (session === undefined || (kind !== 'serverAccepted' && kind !== 'serverClosed' && kind !== 'serverExpired'))
+      continue;
     const one = served.get(session) ?? { session, address, timeoutMs, hungUpMs: undefined, expiredMs: undefined };
     one.address ??= address;
     one.timeoutMs ??= timeoutMs;
-    if (kind === 'hangsUp') one.hungUpMs = atMs;
-    if (kind === 'ends') one.expiredMs = atMs;
+    if (kind === 'serverClosed') one.hungUpMs = atMs;
+    if (kind === 'serverExpired') one.expiredMs = atMs;
     served.set(session, one);
   }
   return [...served.values()];
@@ -201,11 +202,11 @@ export function processReader(matters: (atMs: number) => boolean, file?: string)
 
   function addSaid(said: LogMessage): void {
     const last = log.said.at(-1);
-    if (said.kind === 'speaks' && last?.kind === 'speaks' && last.session === said.session) return;
-    if (said.kind === 'pauses' && said.pausedMs! < shortestPauseMs) return;
-    row = said.kind === 'fails' || said.kind === 'dials' || said.kind === 'greets' ? row + 1 : 0;
+    if (said.kind === 'active' && last?.kind === 'active' && last.session === said.session) return;
+    if (said.kind === 'paused' && said.pausedMs! < shortestPauseMs) return;
+    row = said.kind === 'failed' || said.kind === 'connecting' || said.kind === 'handshake' ? row + 1 : 0;
     if (row <= mostInRow) log.said.push(said);
-    else if (said.kind === 'fails') log.said.findLast(({ kind }) => kind === 'fails')!.more++;
+    else if (said.kind === 'failed') log.said.findLast(({ kind }) => kind === 'failed')!.repeats++;
   }
 
   return {
@@ -220,10 +221,10 @@ export function processReader(matters: (atMs: number) => boolean, file?: string)
       const text = line.startsWith('{') ? textOfJson(line) : line;
       const belongs = isMore.test(text) || (!stamp && !Number.isNaN(lastMs) && !isMessage.test(text));
       const said = says ? parseMessage(text, lastMs) : undefined;
-      if (failure && belongs && (!said || /^(?:fails|timesOut)$/.test(said.kind))) return explain(failure, said, text);
+      if (failure && belongs && (!said || /^(?:failed|timedOut)$/.test(said.kind))) return explain(failure, said, text);
       // An exception that is the verdict itself: no connection was lost here.
-      if (failure && belongs && said?.kind === 'expires') log.said = log.said.filter((message) => message !== failure);
-      failure = said?.kind === 'fails' ? said : undefined;
+      if (failure && belongs && said?.kind === 'expired') log.said = log.said.filter((message) => message !== failure);
+      failure = said?.kind === 'failed' ? said : undefined;
       if (said) return addSaid(said);
       if (isMore.test(text) || Number.isNaN(lastMs) || isSkipped || isLibrary.test(text)) return;
       const kind = workIn(text);
@@ -234,7 +235,7 @@ export function processReader(matters: (atMs: number) => boolean, file?: string)
 
 /** The exception below a failure says more about it. */
 function explain(failure: LogMessage, said: LogMessage | undefined, text: string): void {
-  if (failure.why === 'unsaid') failure.why = said?.kind === 'timesOut' ? 'silent' : (said?.why ?? reasonIn(text));
+  if (failure.why === 'unknown') failure.why = said?.kind === 'timedOut' ? 'silent' : (said?.why ?? reasonIn(text));
   failure.silentMs ??= said?.silentMs;
-  if (said?.kind === 'fails') failure.text = said.text;
+  if (said?.kind === 'failed') failure.text = said.text;
 }

@@ -1,249 +1,263 @@
-import type { ClientLog, LogEntry, Expiry, ConnectionFailure, LostConnection, OwnSession } from './client-log.ts';
+/** Reconstructs a process's sessions and lost connections from the messages in its log. */
+import type { ClientLog, ConnectionFailure, Expiry, LogEntry, LostConnection, OwnSession } from './client-log.ts';
 import type { LogMessage } from './messages.ts';
 
-/** Puts together what libraries said line by line: the sessions that a process had, and how it lost its connections. */
+/** What all ZooKeeper clients of one process append to. */
+type Records = Pick<ClientLog, 'sessions' | 'losses' | 'entries'>;
+type Phase = ConnectionFailure['phase'];
+
 export function reconstructSessions(
-  all: readonly LogMessage[],
-): Pick<ClientLog, 'sessions' | 'isShared' | 'losses' | 'entries' | 'pauses' | 'created'> {
-  const records: Pick<ClientLog, 'sessions' | 'losses' | 'entries'> = { sessions: [], losses: [], entries: [] };
-  const lives: ClientLife[] = [];
+  messages: readonly LogMessage[],
+): Records & Pick<ClientLog, 'isShared' | 'pauses' | 'created'> {
+  const records: Records = { sessions: [], losses: [], entries: [] };
+  const clients: ClientState[] = [];
   let isShared = false;
-  // Since 3.9.3, Java's client says "session timed out" only when it gives up its session.
-  const isSince393 = all.some(({ text }) => /Client connection timed out|or SessionTimeoutException/.test(text));
-  const kindOf = (kind: LogMessage['kind']): LogMessage['kind'] =>
-    kind === 'timesOut' ? 'fails' : kind === 'gaveUp' ? 'expires' : kind;
-  const firsthand = new Set(all.flatMap(({ kind, isSecondhand }) => (isSecondhand ? [] : [kindOf(kind)])));
+  // Since 3.9.3, the Java client logs "session timed out" only when it gives up its session.
+  const isSince393 = messages.some(({ text }) => /Client connection timed out|or SessionTimeoutException/.test(text));
+  const firsthand = new Set(messages.flatMap(({ kind, isSecondhand }) => (isSecondhand ? [] : [generalKind(kind)])));
 
-  /** The session this line belongs to: the one with its id, or else the latest one it could apply to. */
-  function whose({ kind, session }: LogMessage): ClientLife {
-    const named = session !== undefined && session !== '0x0';
-    const known = named ? lives.findLast((life) => life.has(session)) : undefined;
-    if (known) return known;
-    const isFree = (client: ClientLife) => (kind === 'connects' ? !client.isConnected() : client.isWithout());
-    const opens = kind === 'begins' || kind === 'connects' || kind === 'dials' || kind === 'greets';
-    const found =
-      named || session === '0x0' || kind === 'begins'
-        ? lives.findLast(isFree)
-        : (lives.findLast((life) => !opens || !life.isConnected()) ?? lives.at(-1));
-    if (found) return found;
-    lives.push(beginLife(records));
-    return lives.at(-1)!;
+  for (const message of messages) {
+    if (message.isSecondhand && !message.isAttempt && firsthand.has(message.kind)) continue;
+    let client = findClient(clients, message);
+    if (!client) clients.push((client = new ClientState(records, isSince393)));
+    client.apply(message);
+    if (message.kind === 'connected') isShared ||= clients.filter(({ isConnected }) => isConnected).length > 1;
+  }
+  return {
+    ...records,
+    isShared,
+    pauses: messages.flatMap(({ atMs, pausedMs, text }) =>
+      pausedMs === undefined ? [] : [{ fromMs: atMs - pausedMs, toMs: atMs, text }],
+    ),
+    created: messages.flatMap(({ kind, path }) => (kind === 'znodeCreated' ? [path!] : [])),
+  };
+}
+
+/** Applications and wrappers report only the general case. */
+function generalKind(kind: LogMessage['kind']): LogMessage['kind'] {
+  return kind === 'timedOut' ? 'failed' : kind === 'gaveUp' ? 'expired' : kind;
+}
+
+/** The client that a message belongs to: the one with its session id, or else the latest one it could apply to. */
+function findClient(clients: readonly ClientState[], { kind, session }: LogMessage): ClientState | undefined {
+  const owner = session !== undefined && session !== '0x0' && clients.findLast((client) => client.mayOwn(session));
+  if (owner) return owner;
+  if (session !== undefined || kind === 'clientCreated')
+    return clients.findLast((client) => (kind === 'connected' ? !client.isConnected : !client.hasSession));
+  const isOpening = kind === 'connected' || kind === 'connecting' || kind === 'handshake';
+  return clients.findLast((client) => !isOpening || !client.isConnected) ?? clients.at(-1);
+}
+
+/** Lines this close together may describe the same failure. */
+const sameFailureMs = 1000;
+/** How late a running client notices a timeout. */
+const timerSlackMs = 60;
+/** Of a longer series of attempts, only the first ones and the last are kept. */
+const maxAttempts = 30;
+
+/** One ZooKeeper client in a process, as far as the messages so far show it. */
+class ClientState {
+  readonly #records: Records;
+  readonly #isSince393: boolean;
+  #session: OwnSession | undefined;
+  #loss: LostConnection | undefined;
+  #phase: Phase | 'unknown' = 'unknown';
+  /** What the client was constructed with. */
+  #settings: Pick<LogMessage, 'timeoutMs' | 'servers'> | undefined;
+  /** It connects although no connection was lost, so the program was restarted. */
+  #isRestarted = false;
+  /** The failure that the next lines may also describe. */
+  #lastFailure: ConnectionFailure | undefined;
+
+  constructor(records: Records, isSince393: boolean) {
+    this.#records = records;
+    this.#isSince393 = isSince393;
   }
 
-  function timeOut(life: ClientLife, said: LogMessage): void {
-    if (life.isRepeat(said)) return;
-    const givesUp = said.session !== '0x0' && (isSince393 || life.isLong(said));
-    if (!life.isLost() || !givesUp) life.fail({ ...said, why: 'silent' });
-    if (givesUp) life.expire(said, 'client');
+  get isConnected(): boolean {
+    return this.#phase === 'connected';
   }
 
-  function hear(said: LogMessage): void {
-    const life = whose(said);
-    switch (said.kind) {
-      case 'begins':
-        return life.begin(said);
-      case 'dials':
-      case 'greets':
-        return life.tryTo(said.kind === 'dials' ? 'dialling' : 'greeting');
-      case 'connects':
-        life.connect(said);
-        isShared ||= lives.filter((life) => life.isConnected()).length > 1;
+  get hasSession(): boolean {
+    return this.#session !== undefined && this.#session.end === undefined;
+  }
+
+  mayOwn(id: string): boolean {
+    return this.#session !== undefined && (this.#session.id ?? id) === id;
+  }
+
+  apply(message: LogMessage): void {
+    switch (message.kind) {
+      case 'clientCreated':
+        this.#settings = message;
+        this.#phase = 'connecting';
         return;
-      case 'speaks':
-        return life.speak(said);
-      case 'timesOut':
-        return timeOut(life, said);
-      case 'fails':
-        return life.fail(said);
+      case 'connecting':
+      case 'handshake':
+        return this.#attempt(message.kind);
+      case 'connected':
+        return this.#connect(message);
+      case 'active':
+        return this.#active(message);
+      case 'timedOut':
+        return this.#timeOut(message);
+      case 'failed':
+        return this.#fail(message);
       case 'gaveUp':
-      case 'expires':
-        return life.expire(said, said.kind === 'gaveUp' ? 'client' : 'server');
-      case 'closes':
-        return life.close(said);
+        return this.#expire(message, 'client');
+      case 'expired':
+        return this.#expire(message, 'server');
+      case 'closed':
+        return this.#close(message);
       default:
     }
   }
 
-  for (const said of all) if (!said.isSecondhand || said.isAttempt || !firsthand.has(said.kind)) hear(said);
-  return {
-    ...records,
-    isShared,
-    pauses: all.flatMap(({ atMs, pausedMs, text }) =>
-      pausedMs === undefined ? [] : [{ fromMs: atMs - pausedMs, toMs: atMs, text }],
-    ),
-    created: all.flatMap(({ kind, path }) => (kind === 'creates' ? [path!] : [])),
-  };
-}
-
-/** Where the lives of a process's clients are written down. */
-export interface Records {
-  sessions: OwnSession[];
-  losses: LostConnection[];
-  entries: LogEntry[];
-}
-
-/** Lines this near to each other may be about the same failure. */
-const momentMs = 1000;
-/** How late a running client is to notice that its time is up. */
-const exactMs = 60;
-/** Of a long row of attempts, the first ones are kept, and the last. */
-const mostAttempts = 30;
-
-/** One client of a process: its sessions, and its connections until each was lost. */
-export type ClientLife = ReturnType<typeof beginLife>;
-
-export function beginLife(records: Records) {
-  let session: OwnSession | undefined;
-  let loss: LostConnection | undefined;
-  let state: 'unknown' | ConnectionFailure['phase'] = 'unknown';
-  let asked: Pick<LogMessage, 'timeoutMs' | 'servers'> | undefined;
-  /** It connects though nothing was lost: the program has been started again. */
-  let isRestarted = false;
-  /** The failure that further lines may be about. */
-  let recent: ConnectionFailure | undefined;
-
-  function enter({ atMs, text }: LogMessage, kind: LogEntry['kind']): void {
-    records.entries.push({ atMs, kind, text, session });
+  #attempt(phase: Phase): void {
+    if (this.isConnected) this.#isRestarted = true;
+    else [this.#phase, this.#lastFailure] = [phase, undefined];
   }
 
-  function open({ session: id, atMs, timeoutMs }: LogMessage, opened: boolean): OwnSession {
-    session = { id: id === '0x0' ? undefined : id, fromMs: atMs, opened, timeoutMs, toMs: undefined, end: undefined };
-    records.sessions.push(session);
-    return session;
+  #connect(message: LogMessage): void {
+    const previous = this.#session;
+    const hasBothIds = message.session !== undefined && previous?.id !== undefined;
+    const isOther = hasBothIds ? message.session !== previous.id : this.#isRestarted;
+    this.#isRestarted = false;
+    const isNew = !previous || previous.end !== undefined || isOther;
+    if (!isNew && this.isConnected && message.timeoutMs === undefined) return;
+    const session = isNew ? this.#open(message, this.#settings !== undefined || previous !== undefined) : previous;
+    session.id ??= message.session;
+    session.timeoutMs ??= message.timeoutMs;
+    if (this.#loss) [this.#loss.backMs, this.#loss.backWith] = [message.atMs, session];
+    this.#loss = this.#lastFailure = undefined;
+    this.#settings &&= { ...this.#settings, timeoutMs: undefined };
+    this.#phase = 'connected';
+    this.#addEntry(message, 'connected');
   }
 
-  /** Two thirds of the session timeout while connected, as all of them have it; in Java, each server then gets its share. */
-  function limitIn(phase: ConnectionFailure['phase']): number | undefined {
-    const timeoutMs = session?.timeoutMs ?? asked?.timeoutMs;
+  #active(message: LogMessage): void {
+    const session = this.#session ?? this.#open(message, false);
+    session.id ??= message.session;
+    session.timeoutMs ??= message.timeoutMs;
+    if (this.#phase === 'unknown') this.#phase = 'connected';
+  }
+
+  #timeOut(message: LogMessage): void {
+    const { silentMs, session: id } = message;
+    const isRepeat = silentMs !== undefined && this.#lastFailure?.silentMs === silentMs;
+    if (isRepeat) return;
+    const outlastsAnyAttempt = this.#loss && (silentMs ?? 0) > 1.2 * (this.#session?.timeoutMs ?? Infinity);
+    const givesUp = id !== '0x0' && (this.#isSince393 || outlastsAnyAttempt);
+    if (!this.#loss || !givesUp) this.#fail({ ...message, why: 'silent' });
+    if (givesUp) this.#expire(message, 'client');
+  }
+
+  #fail(message: LogMessage): void {
+    const { why, silentMs, lateMs, session: id } = message;
+    // Ignores lines about a session that has ended, and those logged while the next one is being opened.
+    if (this.#session?.end && (this.#loss ?? id === this.#session.id)) return;
+    if (this.#session?.end) this.#session = undefined;
+    // An application may log an exception after the client has reconnected.
+    if (message.isSecondhand && message.isAttempt && this.isConnected) return;
+    this.#isRestarted = false;
+    const phase = this.#phaseOf(message);
+    if (this.#session && id !== '0x0') this.#session.id ??= id;
+    const failure = this.#failureOf(message, phase);
+    this.#phase = 'connecting';
+    const [last, loss] = [this.#lastFailure, this.#loss];
+    if (last && isSameFailure(last, failure)) {
+      if (last.why === 'unknown') last.why = why;
+      last.silentMs ??= silentMs;
+      last.lateMs ??= lateMs;
+    } else if (loss) {
+      this.#lastFailure = failure;
+      if (loss.attempts.length >= maxAttempts) loss.attempts.pop();
+      loss.attempts.push(failure);
+      loss.tried += 1 + message.repeats;
+    } else this.#lose(failure, message);
+  }
+
+  #expire(message: LogMessage, by: Expiry['by']): void {
+    if (this.#session?.end) return;
+    const { atMs, silentMs, timeoutMs, text } = message;
+    const loss =
+      this.#loss ??
+      this.#lose(this.#failureOf({ ...message, why: 'unknown', silentMs: undefined }, 'connected'), message);
+    const session = this.#session ?? this.#open(message, false);
+    [session.end, session.toMs] = ['expired', atMs];
+    this.#phase = 'connecting';
+    loss.expiry = { atMs, by, silentMs: by === 'client' ? silentMs : undefined, text };
+    // Curator logs a configurable share of the session timeout. It is the whole if the silence was two thirds of it.
+    const share = (loss.silentMs ?? 0) / (timeoutMs ?? Infinity);
+    if (share > 0.66 && share < 0.7) session.timeoutMs ??= timeoutMs;
+    this.#addEntry(message, 'expired');
+  }
+
+  #close({ atMs }: LogMessage): void {
+    this.#loss = this.#lastFailure = undefined;
+    this.#phase = 'connecting';
+    if (this.#session && !this.#session.end) [this.#session.end, this.#session.toMs] = ['closed', atMs];
+  }
+
+  #open({ session: given, atMs, timeoutMs }: LogMessage, opened: boolean): OwnSession {
+    const id = given === '0x0' ? undefined : given;
+    this.#session = { id, fromMs: atMs, opened, timeoutMs, toMs: undefined, end: undefined };
+    this.#records.sessions.push(this.#session);
+    return this.#session;
+  }
+
+  #lose(failure: ConnectionFailure, message: LogMessage): LostConnection {
+    const wasConnected = failure.phase === 'connected';
+    const session = this.#session ?? (wasConnected ? this.#open(message, false) : undefined);
+    const loss = {
+      ...failure,
+      session,
+      attempts: [],
+      tried: 0,
+      backMs: undefined,
+      backWith: undefined,
+      expiry: undefined,
+    };
+    this.#records.losses.push(loss);
+    this.#loss = this.#lastFailure = loss;
+    if (wasConnected) this.#addEntry(message, 'disconnected');
+    return loss;
+  }
+
+  #addEntry({ atMs, text }: LogMessage, kind: LogEntry['kind']): void {
+    this.#records.entries.push({ atMs, kind, text, session: this.#session });
+  }
+
+  #failureOf({ atMs, why, silentMs, lateMs, text, isSecondhand }: LogMessage, phase: Phase): ConnectionFailure {
+    return { atMs, phase, why, silentMs, limitMs: this.#limitIn(phase), lateMs, text, isSecondhand };
+  }
+
+  /** While connected, every library waits two thirds of the session timeout. While connecting, Java divides it among the servers. */
+  #limitIn(phase: Phase): number | undefined {
+    const timeoutMs = this.#session?.timeoutMs ?? this.#settings?.timeoutMs;
     if (timeoutMs === undefined) return undefined;
     if (phase === 'connected') return (2 / 3) * timeoutMs;
-    return asked?.servers && timeoutMs / asked.servers;
+    return this.#settings?.servers && timeoutMs / this.#settings.servers;
   }
 
-  function phaseOf({ silentMs = Infinity, session: id, why, isAttempt }: LogMessage): ConnectionFailure['phase'] {
-    if (state === 'dialling' || state === 'greeting') return state;
-    if (isAttempt || why === 'refused' || why === 'unreachable') return 'dialling';
-    // Too short for a connection: the lines about its loss are missing.
-    const isShort = silentMs < 0.95 * (limitIn('connected') ?? 0);
-    // With one server, an attempt takes the whole timeout; since 3.9.3, a search takes 4/3 of it. Hardly a pause is as exact.
-    const isExact = [1, 4 / 3].some((part) => {
-      const overMs = silentMs - part * (session?.timeoutMs ?? 0);
-      return overMs >= 0 && overMs < exactMs;
+  #phaseOf({ silentMs = Infinity, session: id, why, isAttempt }: LogMessage): Phase {
+    if (this.#phase === 'connecting' || this.#phase === 'handshake') return this.#phase;
+    if (isAttempt || why === 'refused' || why === 'unreachable') return 'connecting';
+    // Too short for an established connection, so the lines about losing that one are missing.
+    const isShort = silentMs < 0.95 * (this.#limitIn('connected') ?? 0);
+    // With one server an attempt takes the whole timeout, and since 3.9.3 a search takes 4/3 of it. A pause is rarely that exact.
+    const isExact = [1, 4 / 3].some((share) => {
+      const overMs = silentMs - share * (this.#session?.timeoutMs ?? 0);
+      return overMs >= 0 && overMs < timerSlackMs;
     });
-    return isShort || isExact || id === '0x0' ? 'dialling' : 'connected';
+    return isShort || isExact || id === '0x0' ? 'connecting' : 'connected';
   }
-
-  function failureOf(
-    { atMs, why, silentMs, lateMs, text, isSecondhand }: LogMessage,
-    phase: ConnectionFailure['phase'],
-  ): ConnectionFailure {
-    return { atMs, phase, why, silentMs, limitMs: limitIn(phase), lateMs, text, isSecondhand };
-  }
-
-  function lose(failure: ConnectionFailure, said: LogMessage): void {
-    if (session === undefined && failure.phase === 'connected') open(said, false);
-    loss = { ...failure, session, attempts: [], tried: 0, backMs: undefined, backWith: undefined, expiry: undefined };
-    records.losses.push(loss);
-    recent = loss;
-    if (failure.phase === 'connected') enter(said, 'disconnected');
-  }
-
-  return {
-    /** Whether a line with this session's id is about this client. */
-    has: (id: string) => session !== undefined && (session.id === id || session.id === undefined),
-    isConnected: () => state === 'connected',
-    isWithout: () => session === undefined || session.end !== undefined,
-
-    begin(said: LogMessage): void {
-      asked = said;
-      state = 'dialling';
-    },
-
-    tryTo(phase: 'dialling' | 'greeting'): void {
-      if (state === 'connected') {
-        isRestarted = true;
-        return;
-      }
-      state = phase;
-      recent = undefined;
-    },
-
-    connect(said: LogMessage): void {
-      const isNamed = said.session !== undefined && session?.id !== undefined;
-      const isOther = isNamed ? said.session !== session!.id : isRestarted;
-      isRestarted = false;
-      if (!session || session.end || isOther) open(said, asked !== undefined || session !== undefined);
-      else if (state === 'connected' && said.timeoutMs === undefined) return;
-      session!.id ??= said.session;
-      session!.timeoutMs ??= said.timeoutMs;
-      if (loss) [loss.backMs, loss.backWith] = [said.atMs, session];
-      [loss, recent, asked, state] = [undefined, undefined, asked && { ...asked, timeoutMs: undefined }, 'connected'];
-      enter(said, 'connected');
-    },
-
-    /** It must be connected to write this. */
-    speak(said: LogMessage): void {
-      session ??= open(said, false);
-      session.id ??= said.session;
-      session.timeoutMs ??= said.timeoutMs;
-      if (state === 'unknown') state = 'connected';
-    },
-
-    fail(said: LogMessage): void {
-      const { why, silentMs, lateMs, session: id } = said;
-      // What is said of a session that is over, or while its next one is being opened, is no news.
-      if (session?.end && (loss ?? id === session.id)) return;
-      if (session?.end) session = undefined;
-      // An exception may be logged when it is no longer true.
-      if (said.isSecondhand && said.isAttempt && state === 'connected') return;
-      isRestarted = false;
-      const phase = phaseOf(said);
-      if (session && id !== '0x0') session.id ??= id;
-      const failure = failureOf(said, phase);
-      state = 'dialling';
-      if (recent && isSame(recent, failure)) {
-        if (recent.why === 'unsaid') recent.why = why;
-        recent.silentMs ??= silentMs;
-        recent.lateMs ??= lateMs;
-        return;
-      }
-      if (!loss) return lose(failure, said);
-      recent = failure;
-      if (loss.attempts.length >= mostAttempts) loss.attempts.pop();
-      loss.attempts.push(failure);
-      loss.tried += 1 + said.more;
-    },
-
-    /** @param by who says that the session is over. */
-    expire(said: LogMessage, by: Expiry['by']): void {
-      if (session?.end) return;
-      if (!loss) lose(failureOf({ ...said, why: 'unsaid', silentMs: undefined }, 'connected'), said);
-      const ended = session ?? open(said, false);
-      [ended.end, ended.toMs, state] = ['expired', said.atMs, 'dialling'];
-      loss!.expiry = { atMs: said.atMs, by, silentMs: by === 'client' ? said.silentMs : undefined, text: said.text };
-      // Curator waits for a share of the timeout, which is the whole one unless somebody has changed it.
-      const share = (loss?.silentMs ?? 0) / (said.timeoutMs ?? Infinity);
-      if (share > 0.66 && share < 0.7) ended.timeoutMs ??= said.timeoutMs;
-      enter(said, 'expired');
-    },
-
-    /** Whether this silence is that of the last failure, told again. */
-    isRepeat: ({ silentMs }: LogMessage) => recent?.silentMs !== undefined && recent.silentMs === silentMs,
-    /** Whether it has been without a server for longer than any attempt takes. */
-    isLong: ({ silentMs = 0 }: LogMessage) => loss !== undefined && silentMs > 1.2 * (session?.timeoutMs ?? Infinity),
-    isLost: () => loss !== undefined,
-
-    close({ atMs }: LogMessage): void {
-      [loss, recent, state] = [undefined, undefined, 'dialling'];
-      if (session && !session.end) [session.end, session.toMs] = ['closed', atMs];
-    },
-  };
 }
 
-function isSame(last: ConnectionFailure, next: ConnectionFailure): boolean {
-  // Without times, only the lines between them tell failures apart.
-  if (next.atMs - last.atMs > momentMs) return false;
-  if (last.why === 'unsaid' || next.why === 'unsaid') return true;
+function isSameFailure(last: ConnectionFailure, next: ConnectionFailure): boolean {
+  // Never true without timestamps (NaN); then only the lines in between separate two failures.
+  if (next.atMs - last.atMs > sameFailureMs) return false;
+  if (last.why === 'unknown' || next.why === 'unknown') return true;
   return (
     last.why === next.why &&
     next.why === 'silent' &&

@@ -1,4 +1,4 @@
-import { ephemeralTracker } from '../../incident/ephemeral-tracker.ts';
+import { EphemeralTracker } from '../../incident/ephemeral-tracker.ts';
 import { type Incident, incidentsIn } from '../../incident/incident.ts';
 import type { SnapshotState } from '../../zk/disk/snapshot-file.ts';
 import { joinPath, parentOf } from '../../zk/paths.ts';
@@ -87,9 +87,9 @@ export async function inspectLock(zk: ZooKeeper, path: string, { data, onChange 
 }
 
 function incidentOf(path: string, ephemerals: readonly Znode[], data: boolean): Incident | undefined {
-  const seen = ephemeralTracker({ path: () => true, data });
-  seen.settle({ zxid: Infinity, sessions: new Map(), ephemerals });
-  const incidents = incidentsIn(seen.lines());
+  const seen = new EphemeralTracker({ path: () => true, data });
+  seen.addSnapshot({ zxid: Infinity, sessions: new Map(), ephemerals });
+  const incidents = incidentsIn(seen.queues());
   const own = incidents.find((incident) => lines.some((suffix) => incident.path === path + suffix));
   const [first] = incidents;
   if (own || !first) return own;

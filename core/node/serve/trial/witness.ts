@@ -1,5 +1,5 @@
 import type { Ephemeral } from '../../../incident/ephemeral.ts';
-import { ephemeralTracker } from '../../../incident/ephemeral-tracker.ts';
+import { EphemeralTracker } from '../../../incident/ephemeral-tracker.ts';
 import { incidentsIn } from '../../../incident/incident.ts';
 import type { Proposal } from '../../../sim/changes/proposal.ts';
 import type { Txn } from '../../../sim/tree/txn.ts';
@@ -13,7 +13,7 @@ export type TransactionObserver = ReturnType<typeof witness>;
 const longestName = 40;
 
 export function witness() {
-  const log = ephemeralTracker({ path: () => true, data: true, most: 1000 });
+  const log = new EphemeralTracker({ path: () => true, data: true, most: 1000 });
   /** In the order in which they were opened. */
   const sessions: string[] = [];
   const names = new Map<string, string>();
@@ -32,7 +32,7 @@ export function witness() {
 
   /** The znodes of those who hold a lock. */
   function holdingsOf(lock: string): Ephemeral[] {
-    const held = incidentsIn(log.lines()).find(({ path }) => path === lock)?.holdings ?? [];
+    const held = incidentsIn(log.queues()).find(({ path }) => path === lock)?.holdings ?? [];
     return held.filter(({ toMs }) => toMs === Infinity).map(({ ephemeral }) => ephemeral);
   }
 
@@ -58,12 +58,12 @@ export function witness() {
     sessions: (): readonly string[] => sessions,
     /** The session that has waited longest for a lock. */
     nextInLine: (lock: string) =>
-      incidentsIn(log.lines())
+      incidentsIn(log.queues())
         .find(({ path }) => path === lock)
         ?.queue.ephemerals.find(({ heldFromMs, toMs }) => heldFromMs === undefined && toMs === undefined)?.session,
     holdersOf: (lock: string) => holdingsOf(lock).map(({ session }) => session),
     holdingsOf,
-    lines: () => log.lines(),
+    lines: () => log.queues(),
   };
 }
 
