@@ -1,6 +1,7 @@
 import type { Fault } from '../../scenario/faults.ts';
 import type { ServerFailure } from '../../machines/lock-service/rules.ts';
-import { form, type Form } from './form.ts';
+import { form, matchForm, type Form } from './form.ts';
+import type { Token } from './tokens.ts';
 
 /** What breaks, and for how long. The words are those of `zootrope serve --script`, and more that it can't do. */
 export interface FaultSentence {
@@ -149,4 +150,9 @@ export function faultsOf({ type, targets, forMs, byMs = 0 }: FaultSentence, atMs
         return [{ type: 'cut', between: ['server-1', process], fromMs, toMs }];
     }
   });
+}
+
+/** @returns undefined if the tokens are not a fault. */
+export function parseFaultSentence(tokens: readonly Token[]): FaultSentence | undefined {
+  return strikeForms.map((form) => matchForm(form, tokens)?.said).find(Boolean);
 }
