@@ -32,10 +32,10 @@ const decision: fc.Arbitrary<Decision> = fc.oneof(
         ...([process, span] as const),
       ),
     )
-    .map((parts): Decision => ({ type: 'strike', fault: Object.assign({}, ...parts) as never })),
+    .map((parts): Decision => ({ type: 'fault', fault: Object.assign({}, ...parts) as never })),
 );
 
-test('what stands in a link is the decision that was made', () => {
+test('a decision survives the round trip through a link', () => {
   fc.assert(
     fc.property(decision, (made) => {
       expect(parseDecision(formatDecision(made))).toEqual(made);
@@ -53,7 +53,10 @@ test.each([
   'partition:ana@1-2',
   'skew:a,0,0@1',
   'x:y@1',
+  'expire:server-1@1',
+  'expire:ana@1-2',
+  'lose:server-1,ana@1',
   '',
-])('"%s" is refused in one line that names what would do', (text) => {
-  expect(() => parseDecision(text)).toThrow(/^".*" is no decision; such are: [^\n]+$/);
+])('"%s" is refused in one line with examples', (text) => {
+  expect(() => parseDecision(text)).toThrow(/^".*" is not a decision; for example: [^\n]+$/);
 });

@@ -5,23 +5,15 @@
  * so the name is valid in both. It comes from `core/trace/message-names.ts` or, in older links, is the `seq` of the
  * send.
  */
-import type { Fault } from './faults.ts';
+import { simulatedFaults, type Fault, type MessageFault, type MessageName } from './faults.ts';
+import type { Cue, Scenario } from './scenario.ts';
 
 export type Decision = MessageFault | FaultDecision | KnobTurn;
 
-/** `bo>server-1:exists:2`, or the `seq` of its sending. */
-export type MessageName = string | number;
-
-export type MessageFault =
-  | { type: 'drop'; message: MessageName }
-  | { type: 'delay'; message: MessageName; byMs: number }
-  /** It arrives a second time, after the same delay again. TCP has no duplicates, so a ZooKeeper message arrives only once. */
-  | { type: 'twice'; message: MessageName };
-
 /** A fault at a time of the reader's choosing. */
 export interface FaultDecision {
-  type: 'strike';
-  fault: Extract<Fault, { type: 'partition' | 'pause' | 'kill' | 'skew' | 'slowDisk' }>;
+  type: 'fault';
+  fault: Fault;
 }
 
 /** A knob turned during the run. */
@@ -42,88 +34,79 @@ export function formatDecision(decision: Decision): string {
       return `delay:${decision.message}+${decision.byMs}`;
     case 'turn':
       return `${decision.knob}=${decision.value}@${decision.atMs}`;
-    case 'strike':
-      return formatStrike(decision.fault);
+    case 'fault':
+      return formatFault(decision.fault);
   }
 }
 
-function formatStrike(fault: FaultDecision['fault']): string {
-  const span = `@${fault.fromMs}${fault.toMs === undefined ? '' : `-${fault.toMs}`}`;
-  if (fault.type === 'partition') return `partition:${fault.between.join(',')}${span}`;
-  if (fault.type === 'skew') return `skew:${fault.process},${fault.rate ?? 1},${fault.offsetMs ?? 0}${span}`;
-  if (fault.type === 'slowDisk') return `slowDisk:${fault.process},${fault.fsyncMs}${span}`;
-  const first = fault.type === 'pause' && fault.first ? `,${fault.first}` : '';
-  return `${fault.type}:${fault.process}${first}${span}`;
+function formatFault(fault: Fault): string {
+  const { link } = simulatedFaults.get(fault.type)!;
+  const end = fault.toMs === undefined ? '' : `-${fault.toMs}`;
+  return `${linkName(link)}:${link.args(fault).join(',')}@${fault.fromMs}${end}`;
 }
+
+const links = [...simulatedFaults.values()].map(({ link }) => link);
+const linkName = ({ example }: { example: string }) => example.slice(0, example.indexOf(':'));
 
 const number = String.raw`-?\d+(?:\.\d+)?`;
 const message = String.raw`(\d+|[\w-]+>[\w-]+:[\w-]+:\d+)`;
-const forms: readonly [RegExp, (parts: string[]) => Decision][] = [
+const forms: readonly [RegExp, (parts: string[]) => Decision | undefined][] = [
   [
     new RegExp(`^(drop|twice):${message}$`),
-    ([type, name = '']) => ({ type: type as 'drop' | 'twice', message: readName(name) }),
+    ([type, name = '']) => ({ type: type as 'drop' | 'twice', message: parseName(name) }),
   ],
   [
     new RegExp(`^delay:${message}\\+(${number})$`),
-    ([name = '', by]) => ({ type: 'delay', message: readName(name), byMs: Number(by) }),
+    ([name = '', by]) => ({ type: 'delay', message: parseName(name), byMs: Number(by) }),
   ],
   [
     new RegExp(`^(\\w+)=(${number})@(${number})$`),
     ([knob = '', value, at]) => ({ type: 'turn', knob, value: Number(value), atMs: Number(at) }),
   ],
-  [
-    new RegExp(`^(partition|pause|kill|skew|slowDisk):([^@]+)@(${number})(?:-(${number}))?$`),
-    ([type = '', target = '', from, to]) => readStrike(type, target.split(','), Number(from), to),
-  ],
+  [new RegExp(`^(\\w+):([^@]+)@(${number})(?:-(${number}))?$`), parseFault],
 ];
 
 /** @throws {RangeError} with a one-line message, if the text is not a decision. */
 export function parseDecision(text: string): Decision {
-  for (const [form, read] of forms) {
+  for (const [form, parse] of forms) {
     const found = form.exec(text);
-    if (found) return read(found.slice(1));
+    const decision = found && parse(found.slice(1));
+    if (decision) return decision;
   }
-  throw unreadable(text);
+  const examples = ['drop:120', 'delay:120+500', 'twice:120', ...links.map(({ example }) => example)];
+  throw new RangeError(`"${text}" is not a decision; for example: ${examples.join(', ')}, serviceMs=8000@15000`);
 }
 
-function readName(text: string): MessageName {
+function parseName(text: string): MessageName {
   return /^\d+$/.test(text) ? Number(text) : text;
 }
 
-function readStrike(
-  type: string,
-  [first = '', ...rest]: string[],
-  fromMs: number,
-  to: string | undefined,
-): FaultDecision {
-  const span = { fromMs, ...(to !== undefined && { toMs: Number(to) }) };
-  const [one = NaN, two = NaN] = rest.map(Number);
-  const isLasting = to !== undefined && Number(to) > fromMs;
-  if (type === 'partition' && rest.length === 1 && isLasting)
-    return strike({ type, between: [first, rest[0]!], fromMs, toMs: Number(to) });
-  if (type === 'pause' && isLasting && (rest.length === 0 || /^(timers|news)$/.test(rest.join())))
-    return strike({
-      type,
-      process: first,
-      fromMs,
-      toMs: Number(to),
-      ...(rest[0] && { first: rest[0] as 'timers' | 'news' }),
-    });
-  if (type === 'kill' && rest.length === 0) return strike({ type, process: first, ...span });
-  if (type === 'skew' && rest.length === 2 && one > 0 && !Number.isNaN(two))
-    return strike({ type, process: first, rate: one, offsetMs: two, ...span });
-  if (type === 'slowDisk' && rest.length === 1 && one >= 0)
-    return strike({ type, process: first, fsyncMs: one, ...span });
-  throw unreadable(`${type}:${[first, ...rest].join(',')}@${fromMs}${to === undefined ? '' : `-${to}`}`);
+function parseFault([name, args = '', from, to]: (string | undefined)[]): FaultDecision | undefined {
+  const span = { fromMs: Number(from), ...(to !== undefined && { toMs: Number(to) }) };
+  const fault = links.find((link) => linkName(link) === name)?.parse(args.split(',') as [string, ...string[]], span);
+  return fault && { type: 'fault', fault };
 }
 
-function strike(fault: FaultDecision['fault']): FaultDecision {
-  return { type: 'strike', fault };
-}
+/** After a long fault, kazoo waits for up to a minute before it reconnects: only then is the outcome visible. */
+const aftermathMs = 120_000;
 
-function unreadable(text: string): RangeError {
-  return new RangeError(
-    `"${text}" is no decision; such are: drop:120, delay:120+500, twice:120, pause:ana@2000-8000, kill:server-1@2000, ` +
-      `partition:ana,server-1@2000-8000, skew:server-1,1.1,0@0, slowDisk:server-1,50@0, serviceMs=8000@15000`,
-  );
+/** For each knob that can be turned during a run, the events that announce a new value. */
+type TurnCues = Partial<Readonly<Record<string, (value: number) => readonly Omit<Cue, 'atMs'>[]>>>;
+
+/** @returns the scenario with a reader's decisions applied. */
+export function applyDecisions(scenario: Scenario, decisions: readonly Decision[], turns: TurnCues = {}): Scenario {
+  if (decisions.length === 0) return scenario;
+  const cues = decisions
+    .filter((decision) => decision.type === 'turn')
+    .flatMap(({ knob, value, atMs }) => (turns[knob]?.(value) ?? []).map((cue) => ({ atMs, ...cue })));
+  const faults = decisions.filter((decision) => decision.type === 'fault').map(({ fault }) => fault);
+  // The end of a lost message's span is only a deadline, so the run need not wait for it.
+  const healedMs = Math.max(...faults.map(({ type, fromMs, toMs = 0 }) => (type === 'cut' ? fromMs : toMs)));
+  return {
+    ...scenario,
+    script: [...scenario.script, ...cues].sort((a, b) => a.atMs - b.atMs),
+    faults: [...scenario.faults, ...faults],
+    messageFaults: decisions.filter((decision) => 'message' in decision),
+    endMs: Math.max(scenario.endMs, healedMs + aftermathMs),
+  };
 }

@@ -1,8 +1,7 @@
 import type { Actors } from '../kernel/actor.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Typed } from '../trace/record.ts';
-import type { MessageFault } from './decision.ts';
-import type { Fault } from './faults.ts';
+import type { Fault, MessageFault } from './faults.ts';
 
 /** The ensemble that takes part: `server-1` and so on. Limits and defaults are those of zoo.cfg. */
 export interface EnsembleSettings {

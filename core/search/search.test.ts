@@ -22,7 +22,7 @@ const calm = Array.from({ length: 60 }, (_, at): TraceRecord => {
 
 const pauseIn = (decisions: readonly Decision[]) =>
   decisions.flatMap((decision) =>
-    decision.type === 'strike' && decision.fault.type === 'pause' ? [decision.fault] : [],
+    decision.type === 'fault' && decision.fault.type === 'pause' ? [decision.fault] : [],
   );
 
 /** A run in which only freezes do harm, as said. */

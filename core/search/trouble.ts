@@ -28,7 +28,7 @@ export type TroubleKind = (typeof kinds)[number];
 export function decisionsOf({ kind, targets, message = '', fromMs, lastsMs, first: looksAt }: Trouble): Decision[] {
   const [first = '', ...others] = targets;
   const span = { fromMs, toMs: exact(fromMs + lastsMs) };
-  const strike = (fault: FaultDecision['fault']): FaultDecision => ({ type: 'strike', fault });
+  const strike = (fault: FaultDecision['fault']): FaultDecision => ({ type: 'fault', fault });
   switch (kind) {
     case 'lost':
       return [{ type: 'drop', message }];

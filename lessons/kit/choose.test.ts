@@ -47,7 +47,7 @@ describe('decisions', () => {
     ['kill:server-1@5', /^nobody here is called "server-1"/],
     ['limit=9@5', /^"limit" cannot be turned while a run of "timing-not-load" goes on; what can: serviceMs$/],
     ['serviceMs=0@5', /^knob "serviceMs" takes a whole number from 10 to 10000/],
-    ['fly', /^"fly" is no decision/],
+    ['fly', /^"fly" is not a decision/],
   ])('%s is refused in one line', (text, why) => {
     const choosing = () => choose(lesson, { variant: 'burst', decisions: [text] });
     expect(choosing).toThrow(ChoiceError);

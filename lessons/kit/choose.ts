@@ -1,4 +1,5 @@
 import { formatDecision, parseDecision, type Decision } from '../../core/scenario/decision.ts';
+import { targetsOf } from '../../core/scenario/faults.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import { defaultKnobs, type Knob } from './knobs.ts';
 import type { LessonData, VariantData } from './lesson-data.ts';
@@ -107,7 +108,7 @@ function readDecision(lesson: Chosen, variant: Variant | VariantData, knobs: Kno
     }
     readValue(id, turned, String(value));
   }
-  if (decision.type === 'strike') {
+  if (decision.type === 'fault') {
     const here = 'scenario' in variant ? faultTargets(variant, knobs) : variant.cast;
     const stranger = strangerTo(here, decision);
     if (stranger !== undefined)
@@ -126,9 +127,8 @@ function parsed(text: string): Decision {
 
 /** @returns a target of the decision that is not in the cast, or undefined. */
 export function strangerTo(cast: readonly string[], decision: Decision): string | undefined {
-  if (decision.type !== 'strike') return undefined;
-  const struck = 'between' in decision.fault ? decision.fault.between : [decision.fault.process];
-  return struck.find((target) => !cast.includes(target));
+  if (decision.type !== 'fault') return undefined;
+  return targetsOf(decision.fault).find((target) => !cast.includes(target));
 }
 
 interface Editions<L> extends Pick<Model, 'knobs'> {

@@ -3,7 +3,7 @@ import type { Finding } from '../../core/check/verdict.ts';
 import { figureOf } from '../../core/frame/figure/figure-of.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
-import { formatDecision, type Decision } from '../../core/scenario/decision.ts';
+import { applyDecisions, formatDecision, type Decision } from '../../core/scenario/decision.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
 import { simulate, simulateInParts } from '../../core/sim/simulate.ts';
 import type { Sink } from '../../core/trace/append.ts';
@@ -51,30 +51,8 @@ export function scenarioOf(
   { variant, knobs, decisions }: Choices,
   { servers = 1 }: Pick<TraceHeader, 'servers'> = {},
 ): Scenario {
-  return decided(lesson, variant.scenario(knobs, { servers }), decisions);
+  return applyDecisions(variant.scenario(knobs, { servers }), decisions, lesson.turns);
 }
-
-/** @returns the scenario with a reader's decisions applied. */
-export function decided(lesson: Pick<Model, 'turns'>, scenario: Scenario, decisions: readonly Decision[]): Scenario {
-  if (decisions.length === 0) return scenario;
-  const of = <T extends Decision['type']>(...types: T[]) =>
-    decisions.filter((decision): decision is Extract<Decision, { type: T }> => types.includes(decision.type as T));
-  const cues = of('turn').flatMap(({ knob, value, atMs }) =>
-    (lesson.turns?.[knob]?.(value) ?? []).map((cue) => ({ atMs, ...cue })),
-  );
-  const faults = Array.from(of('strike'), ({ fault }) => fault);
-  const healedMs = Math.max(...faults.map(({ toMs = 0 }) => toMs));
-  return {
-    ...scenario,
-    script: [...scenario.script, ...cues].sort((a, b) => a.atMs - b.atMs),
-    faults: [...scenario.faults, ...faults],
-    messageFaults: of('drop', 'delay', 'twice'),
-    endMs: Math.max(scenario.endMs, healedMs + aftermathMs),
-  };
-}
-
-/** After a long fault, kazoo waits for up to a minute before it dials again: only then is the outcome visible. */
-const aftermathMs = 120_000;
 
 /**
  * Runs a lesson with a reader's choices, in simulation. @param scenario the scenario for these choices, if the caller

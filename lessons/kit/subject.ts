@@ -1,8 +1,9 @@
+import { applyDecisions } from '../../core/scenario/decision.ts';
 import type { RunWithDecisions } from '../../core/search/attempts.ts';
 import { simulate } from '../../core/sim/simulate.ts';
 import { choose, type RunRequest } from './choose.ts';
 import type { Lesson } from './lesson.ts';
-import { type Choices, decided, headerOf, scenarioOf } from './run.ts';
+import { type Choices, headerOf, scenarioOf } from './run.ts';
 
 /** @returns a run without its lesson's own fault, from which to search for others. */
 export function calmRun(lesson: Lesson, { knobs = [], ...asked }: RunRequest): Choices {
@@ -16,7 +17,10 @@ export function subjectOf(lesson: Lesson, choices: Choices): RunWithDecisions {
   // The same for every run: only the decisions differ.
   const scenario = scenarioOf(lesson, { ...choices, decisions: [] });
   return (decisions) => {
-    const trace = simulate({ header, scenario: decided(lesson, scenario, [...choices.decisions, ...decisions]) });
+    const trace = simulate({
+      header,
+      scenario: applyDecisions(scenario, [...choices.decisions, ...decisions], lesson.turns),
+    });
     const { verdict, didNotOccur, why } = lesson.story.goal(trace);
     // If the situation that the goal covers never arose, no harm was done.
     return { verdict: didNotOccur ? 'unknown' : verdict, ...(why !== undefined && { why }), records: trace.records };

@@ -72,7 +72,7 @@ test.each([
   ['#/timing-not-load/lock?at=soon', /The time is a number of milliseconds, not “soon”/],
   ['#/timing-not-load/lock?beside=nothing', /has no variant “nothing”/],
   ['#/timing-not-load/lock?v=2', 'This link is of version 2, and this page reads version 1.'],
-  ['#/timing-not-load/lock?do=fly', /“fly” is no decision; such are: drop:120, /],
+  ['#/timing-not-load/lock?do=fly', /“fly” is not a decision; for example: drop:120, /],
   ['#/timing-not-load/lock?do=kill:ana@5', /Nobody here is called “ana”; there is: caller-1, /],
   [
     '#/timing-not-load/lock?do=limit=9@5',

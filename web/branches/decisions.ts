@@ -1,7 +1,15 @@
 import { formatDuration } from '../../core/text/duration.ts';
 import { flightNamed, type Flight, type Flights } from '../../core/frame/stage/messages.ts';
 import { whoIs } from '../../core/text/names.ts';
-import type { Decision, MessageName, FaultDecision } from '../../core/scenario/decision.ts';
+import type { Decision } from '../../core/scenario/decision.ts';
+import {
+  messageFaultKinds,
+  simulatedFaults,
+  targetsOf,
+  type Fault,
+  type FaultSpan,
+  type MessageName,
+} from '../../core/scenario/faults.ts';
 import type { LessonData } from '../../lessons/kit/lesson-data.ts';
 
 /** @returns a message in words: `call of caller 3`, `reply to Ana`. */
@@ -16,121 +24,104 @@ export function describeDecision(
 ): string {
   switch (decision.type) {
     case 'drop':
-      return `drop ${messageOf(decision.message, flights)}`;
     case 'twice':
-      return `duplicate ${messageOf(decision.message, flights)}`;
-    case 'delay':
-      return `delay ${messageOf(decision.message, flights)} by ${shortOf(decision.byMs)}`;
+    case 'delay': {
+      const delay = decision.type === 'delay' ? ` by ${formatDelay(decision.byMs)}` : '';
+      return `${messageFaultKinds[decision.type].verb} ${describeNamed(decision.message, flights)}${delay}`;
+    }
     case 'turn': {
       const { label = decision.knob, unit = '' } = lesson.knobs[decision.knob] ?? {};
       const value = unit === 'ms' ? formatDuration(decision.value) : `${decision.value} ${unit}`;
-      return `${label}: ${value} ${fromOn(decision.atMs)}`;
+      return `${label}: ${value} ${formatStart(decision.atMs)}`;
     }
-    case 'strike':
-      return wordsOfStrike(decision.fault);
+    case 'fault':
+      return describeFault(decision.fault);
   }
 }
 
-/** @returns decisions as the name of a branch; cuts that were made together are named once. */
+/** @returns decisions as the name of a branch; partitions that were made together are named once. */
 export function wordsOfAll(decisions: readonly Decision[], within: Parameters<typeof describeDecision>[1]): string {
   const change = lastChange(decisions);
   if (!change[0]) return '';
-  const cut = change.length > 1 && lastingOf(change);
-  const last = cut ? `cut ${whoIs(cut.who)} off${spanOf(cut)}` : describeDecision(change[0], within);
+  const partition = change.length > 1 && lastingOf(change);
+  const last = partition
+    ? `cut ${whoIs(partition.who)} off ${formatSpan(partition)}`
+    : describeDecision(change[0], within);
   return [wordsOfAll(decisions.slice(0, -change.length), within), last].filter(Boolean).join(', ');
 }
 
 /** @returns what the reader did, as a sentence. */
 export function actionText(decision: Decision): string {
   if (decision.type === 'turn') return 'You changed a setting during the run.';
-  if (decision.type !== 'strike')
-    return `You ${{ drop: 'dropped', delay: 'delayed', twice: 'duplicated' }[decision.type]} a message.`;
-  const who = whoIs(struckBy(decision.fault));
-  return {
-    pause: `You froze ${who}.`,
-    kill: `You killed ${who}.`,
-    partition: `You cut ${who} off.`,
-    skew: `You made ${who}’s clock run wrong.`,
-    slowDisk: `You slowed ${who}’s disk.`,
-  }[decision.fault.type];
+  if (decision.type !== 'fault') return `You ${messageFaultKinds[decision.type].past} a message.`;
+  const { fault } = decision;
+  return `You ${simulatedFaults.get(fault.type)!.action(whoIs(targetsOf(fault)[0]))}.`;
 }
 
-function struckBy(fault: FaultDecision['fault']): string {
-  return fault.type === 'partition' ? fault.between[0] : fault.process;
-}
-
-/** @returns what the reader did last. To cut somebody off from everyone takes a decision for each of the others. */
+/** @returns what the reader did last. Partitioning a node from everyone takes one decision per peer. */
 export function lastChange(decisions: readonly Decision[]): Decision[] {
-  const cutOf = (decision: Decision | undefined) =>
-    decision?.type === 'strike' && decision.fault.type === 'partition'
+  const partitionKey = (decision: Decision | undefined) =>
+    decision?.type === 'fault' && decision.fault.type === 'partition'
       ? JSON.stringify(lastingOf([decision]))
       : undefined;
-  const cut = cutOf(decisions.at(-1));
-  return decisions.slice(cut === undefined ? -1 : decisions.findLastIndex((decision) => cutOf(decision) !== cut) + 1);
+  const key = partitionKey(decisions.at(-1));
+  return decisions.slice(
+    key === undefined ? -1 : decisions.findLastIndex((decision) => partitionKey(decision) !== key) + 1,
+  );
 }
 
-/** @returns whom a change strikes and for how long; undefined unless it is a fault with an end. */
+/** @returns the target and the span of a change; undefined unless it is a fault with an end. */
 export function lastingOf([first]: readonly Decision[]): { who: string; fromMs: number; toMs: number } | undefined {
-  if (first?.type !== 'strike' || first.fault.toMs === undefined) return undefined;
-  return { who: struckBy(first.fault), fromMs: first.fault.fromMs, toMs: first.fault.toMs };
+  if (first?.type !== 'fault' || first.fault.toMs === undefined) return undefined;
+  return { who: targetsOf(first.fault)[0], fromMs: first.fault.fromMs, toMs: first.fault.toMs };
 }
 
-/** @returns the same decisions, with another end to the last change. */
+/** @returns the same decisions, with the last change ending at `toMs`. */
 export function endingAt(decisions: readonly Decision[], toMs: number): Decision[] {
   const change = lastChange(decisions);
   return decisions.map((decision) =>
-    decision.type === 'strike' && change.includes(decision)
+    decision.type === 'fault' && change.includes(decision)
       ? { ...decision, fault: { ...decision.fault, toMs } }
       : decision,
   );
 }
 
-function spanOf({ fromMs, toMs }: Pick<FaultDecision['fault'], 'fromMs' | 'toMs'>): string {
-  return `${toMs === undefined ? '' : ` for ${formatDuration(toMs - fromMs)}`} ${fromOn(fromMs)}`;
+/** @returns `for 6 s at 2 s`, or `at 2 s`. */
+function formatSpan({ fromMs, toMs }: FaultSpan): string {
+  return `${toMs === undefined ? '' : `for ${formatDuration(toMs - fromMs)} `}${formatStart(fromMs)}`;
 }
 
-function wordsOfStrike(fault: FaultDecision['fault']): string {
-  const lasting = spanOf(fault);
-  switch (fault.type) {
-    case 'pause':
-      return `freeze ${whoIs(fault.process)}${lasting}${fault.first ? `, then ${fault.first} first` : ''}`;
-    case 'kill':
-      return `kill ${whoIs(fault.process)}${lasting}`;
-    case 'partition':
-      return `cut ${whoIs(fault.between[0])} off from ${whoIs(fault.between[1])}${lasting}`;
-    case 'skew':
-      return `${whoIs(fault.process)}’s clock at ${fault.rate ?? 1}×${lasting}`;
-    case 'slowDisk':
-      return `${whoIs(fault.process)}’s disk at ${formatDuration(fault.fsyncMs)}${lasting}`;
-  }
+function describeFault(fault: Fault): string {
+  const [who = '', other = ''] = targetsOf(fault).map(whoIs);
+  return simulatedFaults.get(fault.type)!.branch({ who, other, when: formatSpan(fault) }, fault);
 }
 
-/** To let another message pass takes microseconds. */
-function shortOf(ms: number): string {
+/** A delay that only lets another message overtake is a few microseconds. */
+function formatDelay(ms: number): string {
   return ms < 1 ? `${Math.round(1000 * ms)} µs` : formatDuration(ms);
 }
 
-function fromOn(atMs: number): string {
+function formatStart(atMs: number): string {
   return `at ${Number((atMs / 1000).toFixed(2))} s`;
 }
 
-function messageOf(message: MessageName, flights: Flights): string {
+function describeNamed(message: MessageName, flights: Flights): string {
   const flight = flightNamed(flights, message);
   return flight ? wordsOfMessage(flight) : `message ${message}`;
 }
 
 /** @returns when a decision takes effect; undefined when the run has no message of that name. */
 function effectMs(decision: Decision, flights: Flights): number | undefined {
-  if (decision.type === 'strike') return decision.fault.fromMs;
+  if (decision.type === 'fault') return decision.fault.fromMs;
   if (decision.type === 'turn') return decision.atMs;
   return flightNamed(flights, decision.message)?.sentMs;
 }
 
 /**
- * The decisions of a branch: those that had taken effect by then, and the new one. What was decided about later
- * instants belongs to the run that is left, and stays with it.
+ * The decisions of a new branch: those that had taken effect by then, and the new one. Later decisions stay with the
+ * original run.
  *
- * @param made decisions of the run that is left, whose messages `flights` are.
+ * @param made the decisions of the original run, whose messages are `flights`.
  */
 export function fork(made: readonly Decision[], next: Decision, flights: Flights): Decision[] {
   return [...made.filter((decision) => comesBefore(decision, next, flights)), next];
@@ -138,19 +129,17 @@ export function fork(made: readonly Decision[], next: Decision, flights: Flights
 
 function comesBefore(decision: Decision, next: Decision, flights: Flights): boolean {
   if ('message' in decision && 'message' in next)
-    return placeOf(decision.message, flights) < placeOf(next.message, flights);
-  const [oneMs, nextMs] = [effectMs(decision, flights) ?? Infinity, effectMs(next, flights) ?? 0];
-  // A fault is the first thing to happen at its instant: what is sent then has another name with it than without.
-  return 'message' in decision ? oneMs < nextMs : oneMs <= nextMs;
+    return sendOrder(decision.message, flights) < sendOrder(next.message, flights);
+  const [decisionMs, nextMs] = [effectMs(decision, flights) ?? Infinity, effectMs(next, flights) ?? 0];
+  // A fault comes first at its instant, so it can change the name of a message that is sent then.
+  return 'message' in decision ? decisionMs < nextMs : decisionMs <= nextMs;
 }
 
-function placeOf(message: MessageName, flights: Flights): number {
+function sendOrder(message: MessageName, flights: Flights): number {
   return typeof message === 'number' ? message : (flightNamed(flights, message)?.seq ?? Infinity);
 }
 
-/**
- * @returns the first instant after the cursor: all that is on view has then happened, and nothing else.
- */
+/** @returns the first instant after the cursor, when exactly what is on screen has happened. */
 export function justAfter(atMs: number): number {
   return (Math.floor(Math.round(atMs * 1e6) / 1e3) + 1) / 1000;
 }

@@ -1,14 +1,15 @@
 import type { RecordOf, Trace, TraceRecord } from '../../trace/record.ts';
 import type { Figure } from '../figure/figure.ts';
+import { simulatedFaults } from '../../scenario/faults.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { numberOf } from '../../trace/fields.ts';
 import { nameOf, whoIs } from '../../text/names.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Sessions } from '../../facts/sessions.ts';
 
-/** What happens to those who aren’t in the picture, and what ZooKeeper decides. @param shown ids of the lanes. */
+/** Captions for expired sessions, and for what happens to participants without a lane. @param shown ids of the lanes. */
 export function worldEvents({ records }: Trace, { owners }: Sessions, shown: readonly string[]): Figure['told'] {
-  return records.filter(mayBeNews).flatMap((record): Figure['told'] => {
+  return records.filter(mayNeedCaption).flatMap((record): Figure['told'] => {
     const { atMs } = record;
     if (record.kind === 'session' && record.change === 'expired') {
       const whose = nameOf(owners.get(record.session) ?? 'a client');
@@ -25,35 +26,16 @@ export function worldEvents({ records }: Trace, { owners }: Sessions, shown: rea
   });
 }
 
-function mayBeNews(record: TraceRecord): boolean {
+function mayNeedCaption(record: TraceRecord): boolean {
   return record.kind === 'step' ? record.event.type === 'slow' : record.kind === 'session' || record.kind === 'fault';
 }
 
 /** @returns what a fault does and to which actor, or that it has ended: a sentence without its capital and full stop. */
 export function faultWords({ fault, change }: RecordOf<'fault'>): string {
-  const begins = change === 'begins';
-  const { between } = fault;
-  if (Array.isArray(between)) {
-    const [one, other] = between.map((each) => whoIs(String(each)));
-    if (fault.type === 'cut')
-      return begins ? `${one} loses the next message of ${other}` : `${one} hears ${other} again`;
-    return begins ? `${one} and ${other} cannot reach each other` : `${one} and ${other} reach each other again`;
-  }
-  const who = whoIs(typeof fault['process'] === 'string' ? fault['process'] : '');
-  switch (fault.type) {
-    case 'pause':
-      return begins ? `${who} freezes` : `${who} wakes up`;
-    case 'kill':
-      return begins ? `${who} is killed` : `${who} starts again`;
-    case 'disconnect':
-      return begins ? `${who}’s connection is cut` : `${who} can connect again`;
-    case 'expire':
-      return `${who}’s session is ended`;
-    case 'skew':
-      return begins ? `${who}’s clock goes wrong` : `${who}’s clock is right again`;
-    case 'slowDisk':
-      return begins ? `${who}’s disk is slow` : `${who}’s disk is fast again`;
-    default:
-      return `${fault.type} of ${who} ${change}`;
-  }
+  const { process, between } = fault;
+  const targets: unknown[] = Array.isArray(between) ? between : [typeof process === 'string' ? process : ''];
+  const [who = '', other = ''] = targets.map((target) => whoIs(String(target)));
+  // A trace from elsewhere may have faults that the catalogue lacks.
+  const captions = simulatedFaults.get(fault.type)?.caption(who, other);
+  return captions?.[change === 'begins' ? 0 : 1] ?? `${fault.type} of ${who} ${change}`;
 }

@@ -4,7 +4,7 @@ import type { LockHolderInput } from '../../machines/lock/holder.ts';
 import { resourceMachine } from '../../machines/lock/resource.ts';
 import { presets, type Preset } from '../../machines/lock-service/presets.ts';
 import { withTerm } from '../../machines/lock-service/rules.ts';
-import type { Fault } from '../../scenario/faults.ts';
+import { expandFault, injectableKinds, type Fault } from '../../scenario/faults.ts';
 import {
   lockService,
   outageOf,
@@ -23,7 +23,7 @@ import { longestMs } from '../parse/limits.ts';
 import { unfitFor } from './not-on-service.ts';
 import { presetOf } from './preset-of.ts';
 import { serviceLane } from './service-lane.ts';
-import { actionOf, serverFaultTypes, serviceAddress, startsOf, titled, type Participant, type Setup } from './setup.ts';
+import { actionOf, serviceAddress, startsOf, titled, type Participant, type Setup } from './setup.ts';
 import type { FaultSentence } from '../parse/faults.ts';
 
 /** Some who work under a lock of Redis, etcd, Kubernetes or PostgreSQL, or lead while they have it, and write. */
@@ -56,16 +56,8 @@ export function serviceStage({ parts, things, settings }: Participants): Setup {
     isGuarded: isElection || parts.every(({ actions }) => actionOf(actions, 'take') ?? !actionOf(actions, 'write')),
     holdings: leasesOf,
     ...(hasSteps && { jobs: (run) => errandsDone(run, parts) }),
-    faultTypes: [
-      'pause',
-      'kill',
-      'terminate',
-      'cut',
-      'partition',
-      ...(hasSteps ? [] : ['hang' as const]),
-      ...serverFaultTypes,
-    ],
-    inject: (strike, atMs) => (strike.type === 'hang' ? undefined : troubleOf(strike, atMs + 0.001, names)),
+    faultTypes: injectableKinds('lockService', 'client', 'server', 'service', ...(hasSteps ? [] : ['work' as const])),
+    inject: (fault, atMs) => (fault.type === 'hang' ? undefined : serviceFaults(fault, atMs + 0.001, names)),
     unfit: (script) => unfitFor(script, id),
     actors: {
       ...lockService(serviceAddress, rules),
@@ -128,19 +120,13 @@ function errand(part: Participant, rules: Preset, paths: string[]): Actors {
 }
 
 /** @param names of the clients. Any other target is the server. */
-function troubleOf(strike: FaultSentence, fromMs: number, names: readonly string[]): ServiceFault {
-  const all = strike.targets.map((who) =>
-    troubleOfOne(strike, names.includes(who) ? who : serviceAddress, fromMs, names),
-  );
+function serviceFaults(fault: FaultSentence, fromMs: number, names: readonly string[]): ServiceFault {
+  const all = fault.targets.map((who) => faultsFor(names.includes(who) ? who : serviceAddress, fault, fromMs, names));
   return { faults: all.flatMap(({ faults }) => faults), cues: all.flatMap(({ cues }) => cues) };
 }
 
-function troubleOfOne(
-  { type, forMs, byMs = 0 }: FaultSentence,
-  process: string,
-  fromMs: number,
-  names: readonly string[],
-): ServiceFault {
+function faultsFor(process: string, fault: FaultSentence, fromMs: number, names: readonly string[]): ServiceFault {
+  const { type, forMs } = fault;
   const toMs = fromMs + (forMs ?? longestMs);
   const only = (...faults: Fault[]): ServiceFault => ({ faults, cues: [] });
   const silence = (process === serviceAddress ? names : [process]).map((client): Fault => ({
@@ -150,25 +136,19 @@ function troubleOfOne(
     toMs,
   }));
   switch (type) {
-    case 'pause':
-      return only({ type, process, fromMs, toMs });
-    case 'kill':
-      return only({ type, process, fromMs, ...(forMs !== undefined && { toMs }) });
     case 'terminate':
       return terminated(process, fromMs);
     case 'partition':
       return only(...silence);
     // Requests take no notice of a closed connection, so a partition stands for the time without a new one.
-    case 'cut':
+    case 'disconnect':
       return only({ type: 'disconnect', process, fromMs }, ...(forMs === undefined ? [] : silence));
-    case 'jump':
-      return only({ type: 'skew', process, offsetMs: byMs, fromMs });
     case 'restart':
     case 'crash':
     case 'failover':
     case 'staleFailover':
       return outageOf(process, type, fromMs, toMs);
     default:
-      return only();
+      return only(...expandFault({ ...fault, targets: [process] }, fromMs, [serviceAddress]));
   }
 }

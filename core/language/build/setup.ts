@@ -2,7 +2,7 @@ import { capitalize } from '../../text/sentence.ts';
 import type { BandOf, LaneOf, RunView } from '../../frame/figure/run.ts';
 import { nameOf } from '../../text/names.ts';
 import type { Actors } from '../../kernel/actor.ts';
-import type { Fault } from '../../scenario/faults.ts';
+import { injectableKinds, type Fault } from '../../scenario/faults.ts';
 import type { Cue, EnsembleSettings } from '../../scenario/scenario.ts';
 import { type ClientBehaviour, clientPresets } from '../../machines/session/behaviour.ts';
 import type { Holding } from '../../lanes/holdings.ts';
@@ -67,20 +67,10 @@ export interface Setup {
 export const serviceAddress = 'lock-service';
 
 /** What is done to a service as a whole. */
-export const serverFaultTypes: Setup['faultTypes'] = ['restart', 'crash', 'failover', 'staleFailover', 'jump'];
+export const serverFaultTypes: Setup['faultTypes'] = injectableKinds('simulator', 'service');
 
 /** What can be done to ZooKeeper and its clients. */
-export const zooKeeperFaultTypes: Setup['faultTypes'] = [
-  'pause',
-  'kill',
-  'terminate',
-  'cut',
-  'partition',
-  'expire',
-  'loseReply',
-  'loseRequest',
-  ...serverFaultTypes,
-];
+export const zooKeeperFaultTypes: Setup['faultTypes'] = injectableKinds('simulator', 'client', 'server', 'service');
 
 /** How each client deals with its session. */
 export const behaviours: Partial<Record<Client, ClientBehaviour>> = {

@@ -2,7 +2,7 @@ import type { ScriptEvent } from '../parse/events.ts';
 import { meant } from '../parse/nearest.ts';
 import { hostNamed, serviceOf } from '../parse/services.ts';
 import { serverFaultTypes, type Setup } from './setup.ts';
-import type { FaultSentence } from '../parse/faults.ts';
+import { canInject, faultKinds } from '../../scenario/faults.ts';
 import type { Diagnostic, Script } from '../parse/script.ts';
 
 /** Names that nobody has, and what can't be done to those who have one. */
@@ -64,10 +64,10 @@ export function strangers(
         return [{ line, message: `Here only ${cutOff} can be partitioned, which cuts off all who call it` }];
       const server = targets.find((who) => servers.includes(who)) ?? whole;
       if (!able.includes(type))
-        return [{ line, message: `Here one can ${able.flatMap((type) => words[type] ?? []).join(', ')}` }];
+        return [{ line, message: `Here one can ${able.map((type) => faultKinds[type].name).join(', ')}` }];
       if (isOfServer && !whole) return [{ line, message: `${targets[0]} is no server here` }];
       if (/failover/i.test(type) && servers.length === 1) return [{ line, message: 'A failover needs “3 servers”' }];
-      if (server && !isOfServer && !['pause', 'kill', 'cut', 'partition'].includes(type))
+      if (server && !isOfServer && !canInject('simulator', type, 'server'))
         return [
           {
             line,
@@ -85,15 +85,3 @@ export function strangers(
     }),
   ];
 }
-
-const words: Partial<Record<FaultSentence['type'], string>> = {
-  pause: 'pause',
-  kill: 'kill',
-  terminate: 'terminate',
-  cut: 'cut',
-  partition: 'partition',
-  expire: 'expire',
-  loseReply: 'lose a reply',
-  loseRequest: 'lose a request',
-  restart: 'restart the server',
-};

@@ -4,7 +4,7 @@ import type { InjectionPoint } from '../../search/moments.ts';
 import { search } from '../../search/search.ts';
 import type { Counterexample } from '../../search/shortest.ts';
 import type { Trouble } from '../../search/trouble.ts';
-import { decided } from '../../../lessons/kit/run.ts';
+import { applyDecisions } from '../../scenario/decision.ts';
 import { simulate } from '../../sim/simulate.ts';
 import { serviceAddress, type Setup } from '../build/setup.ts';
 import { judge } from './judge.ts';
@@ -66,11 +66,11 @@ const clientFirst = (targets: readonly string[]) => (targets[0] === serviceAddre
 function subjectOf({ script, scenario, setup, run }: TextRun): RunWithDecisions {
   return (decisions) => {
     const faults = decisions.map((decision) => {
-      if (decision.type !== 'strike' || decision.fault.type !== 'pause') return decision;
+      if (decision.type !== 'fault' || decision.fault.type !== 'pause') return decision;
       const { first: _, ...fault } = decision.fault;
       return { ...decision, fault };
     });
-    const trace = simulate({ header: run!.trace.header, scenario: decided({}, scenario!, faults) });
+    const trace = simulate({ header: run!.trace.header, scenario: applyDecisions(scenario!, faults) });
     const why = wrongIn(script, runIn(trace, setup!), setup!);
     return {
       verdict: why === undefined ? 'holds' : 'broken',

@@ -1,8 +1,8 @@
 import { formatList } from '../../text/sentence.ts';
 import { faultInOurWords } from './rewrite/faults.ts';
 import { time, type ScriptContext } from './rewrite/context.ts';
-import { strikeForms, type FaultSentence } from '../parse/faults.ts';
-import { matchForm } from '../parse/form.ts';
+import { faultKinds } from '../../scenario/faults.ts';
+import { parseFaultSentence, type FaultSentence } from '../parse/faults.ts';
 import type { Diagnostic } from '../parse/script.ts';
 import { formatTime, tokenize } from '../parse/tokens.ts';
 
@@ -76,7 +76,7 @@ export function stepByStep(lines: readonly string[], scene: ScriptContext): Diag
   if (first === undefined || faults.length === 0) return undefined;
   for (const { line, atMs: fromMs, strike } of faults) {
     const lasts = strike.forMs === undefined ? '' : ` for ${formatTime(strike.forMs)}`;
-    now[line] = `${formatTime(fromMs)}: ${strike.type} ${formatList(strike.targets)}${lasts}`;
+    now[line] = `${formatTime(fromMs)}: ${faultKinds[strike.type].name} ${formatList(strike.targets)}${lasts}`;
   }
   return {
     line: first + 1,
@@ -94,8 +94,8 @@ function faultIn(text: string, nowMs: number, scene: ScriptContext): Omit<Fault,
   const said = faultInOurWords(text, scene)?.text ?? text;
   const tokens = tokenize(said);
   const colon = tokens.findIndex((token) => token.text === ':');
-  const strike = strikeForms.map((form) => matchForm(form, tokens.slice(colon + 1))?.said).find(Boolean);
-  if (!strike || !['pause', 'kill', 'partition', 'cut'].includes(strike.type)) return undefined;
+  const strike = parseFaultSentence(tokens.slice(colon + 1));
+  if (!strike || !['pause', 'kill', 'partition', 'disconnect'].includes(strike.type)) return undefined;
   const times = tokenize(text).filter(({ kind }) => kind === 'time');
   const isExample = strike.forMs !== undefined && !times.some(({ value }) => value === strike.forMs);
   const { forMs, ...open } = strike;

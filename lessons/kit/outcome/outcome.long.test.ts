@@ -15,7 +15,7 @@ import { whatHappened } from './outcome.ts';
 type Fault = FaultDecision['fault'];
 
 function ran(lesson: Model, variant: string, knobs: Knobs = {}, faults: readonly Fault[] = []) {
-  const decisions = faults.map((fault) => ({ type: 'strike', fault }) as const);
+  const decisions = faults.map((fault) => ({ type: 'fault', fault }) as const);
   const trace = play(lesson, { ...choicesOf(lesson, variantOf(lesson, variant), knobs), decisions });
   const outcome = whatHappened(lesson, trace);
   const lane = (id: string) => draw(lesson, trace).lanes.find((lane) => lane.id === id)!;

@@ -1,8 +1,9 @@
-<!-- The three things that a press on somebody's bar offers. -->
+<!-- The short menu of faults for a click on a participant's bar. -->
 <script lang="ts">
   import { formatDuration } from '../../../core/text/duration.ts';
   import { whoIs } from '../../../core/text/names.ts';
   import type { FaultDecision } from '../../../core/scenario/decision.ts';
+  import { faultKinds } from '../../../core/scenario/faults.ts';
   import { type FaultSettings, nodeOptions } from './options.ts';
 
   interface Props {
@@ -13,14 +14,11 @@
   }
   const { name, chosen, ondecide, onmore }: Props = $props();
 
-  const words = [
-    ['pause', 'Freeze', 'like a long GC pause'],
-    ['partition', 'Cut off', 'from everyone'],
-    ['kill', 'Kill', 'the process is gone'],
-  ] as const;
+  const kinds = ['pause', 'partition', 'kill'] as const;
   const options = $derived(nodeOptions(name, { ...chosen, rate: 1, fsyncMs: 0 }));
   const items = $derived(
-    words.flatMap(([id, text, more]) => {
+    kinds.flatMap((id) => {
+      const [text, more] = faultKinds[id].menu!.short!;
       const decisions = options.find((option) => option.id === id)?.decision;
       return decisions ? [{ text, more, decisions }] : [];
     }),

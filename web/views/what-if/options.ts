@@ -1,5 +1,14 @@
 import { type Flight, type Flights, flightsBetween } from '../../../core/frame/stage/messages.ts';
-import type { MessageFault, FaultDecision } from '../../../core/scenario/decision.ts';
+import type { FaultDecision } from '../../../core/scenario/decision.ts';
+import {
+  canInject,
+  faultKinds,
+  isServer,
+  messageFaultKinds,
+  roundToMicros,
+  type Fault,
+  type MessageFault,
+} from '../../../core/scenario/faults.ts';
 import { wordsOfMessage } from '../../branches/decisions.ts';
 import { byName, whoIs } from '../../../core/text/names.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
@@ -9,19 +18,19 @@ import type { Knobs } from '../../../core/trace/record.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { LessonData } from '../../../lessons/kit/lesson-data.ts';
 
-/** What a reader may decide about a message or a node, or why not. */
+/** A menu entry for a message or a node. */
 export interface Option<T> {
   id: string;
   text: string;
   decision: T | null;
-  /** Why it cannot be, as a sentence. */
+  /** Why it is disabled, as a sentence. */
   why: string;
 }
 
 /**
- * What may become of a message.
+ * The faults that can be injected into a message.
  *
- * @param byMs for how long it would be delayed.
+ * @param byMs the delay to offer.
  */
 export function messageOptions(flights: Flights, flight: Flight, byMs: number): Option<MessageFault>[] {
   const message = flight.name ?? flight.seq;
@@ -29,46 +38,46 @@ export function messageOptions(flights: Flights, flight: Flight, byMs: number): 
     const why = flight.lost ? 'It is lost already.' : 'Nobody saw it arrive.';
     return Object.entries(texts).map(([id, text]) => ({ id, text, decision: null, why }));
   }
-  const able = (id: keyof typeof texts, decision: MessageFault, text: string = texts[id]) => ({
+  const enabled = (id: keyof typeof texts, decision: MessageFault, text: string = texts[id]) => ({
     id,
     text,
     decision,
     why: '',
   });
-  const unable = (id: keyof typeof texts, why: string) => ({ id, text: texts[id], decision: null, why });
+  const disabled = (id: keyof typeof texts, why: string) => ({ id, text: texts[id], decision: null, why });
   const stream = isOverTcp(flight);
   const next = overtakerOf(flights, flight);
   return [
-    able('drop', { type: 'drop', message }),
-    able('delay', { type: 'delay', message, byMs }),
+    enabled('drop', { type: 'drop', message }),
+    enabled('delay', { type: 'delay', message, byMs }),
     stream
-      ? unable('overtake', 'ZooKeeper speaks TCP: what was sent first arrives first.')
+      ? disabled('overtake', 'ZooKeeper speaks TCP: what was sent first arrives first.')
       : next === undefined
-        ? unable('overtake', 'Nothing else is on its way there.')
-        : able(
+        ? disabled('overtake', 'Nothing else is on its way there.')
+        : enabled(
             'overtake',
-            { type: 'delay', message, byMs: behind(flight, next) },
+            { type: 'delay', message, byMs: delayToFollow(flight, next) },
             `Let the ${wordsOfMessage(next)} overtake it`,
           ),
     stream
-      ? unable('twice', 'ZooKeeper speaks TCP: nothing arrives twice.')
-      : able('twice', { type: 'twice', message }),
+      ? disabled('twice', 'ZooKeeper speaks TCP: nothing arrives twice.')
+      : enabled('twice', { type: 'twice', message }),
   ];
 }
 
 const texts = {
-  drop: 'Drop it',
-  delay: 'Delay it by',
+  drop: messageFaultKinds.drop.menu,
+  delay: messageFaultKinds.delay.menu,
   overtake: 'Let the next one overtake it',
-  twice: 'Duplicate it',
+  twice: messageFaultKinds.twice.menu,
 };
 
 /** @returns whether a message travels in order or not at all: between a client and a server of ZooKeeper, or two servers. */
 function isOverTcp({ from, to }: Pick<Flight, 'from' | 'to'>): boolean {
-  return [from, to].some((each) => /^server-\d+$/.test(each));
+  return [from, to].some(isServer);
 }
 
-/** The next to arrive where this one goes, of those that are on their way before this one arrives. */
+/** The next message to reach the same receiver, among those already in flight when this one arrives. */
 function overtakerOf(flights: Flights, { seq, to, endMs }: Flight): Flight | undefined {
   const until = endMs ?? 0;
   return flightsBetween(flights, until, until)
@@ -78,57 +87,55 @@ function overtakerOf(flights: Flights, { seq, to, endMs }: Flight): Flight | und
 }
 
 /** By how much a message must be delayed to arrive after another: a microsecond later. */
-function behind(flight: Flight, next: Flight): number {
+function delayToFollow(flight: Flight, next: Flight): number {
   return Math.round(1000 * ((next.endMs ?? 0) - (flight.endMs ?? 0)) + 1) / 1000;
 }
 
-/** What the reader has chosen of a strike before making it. */
+/** The values in the menu's fields. */
 export interface FaultSettings {
   fromMs: number;
   lengthMs: number;
-  /** From whom a node is cut off. */
+  /** The peers that a partition separates the node from. */
   others: readonly string[];
-  /** A clock's milliseconds in one. */
+  /** How fast a skewed clock runs; 1 is normal. */
   rate: number;
   fsyncMs: number;
 }
 
-type Fault = FaultDecision['fault'];
-
-/** What may befall a node from an instant on. */
+/** The faults that can be injected into a node from an instant on. */
 export function nodeOptions(
   process: string,
   { fromMs, lengthMs, others, rate, fsyncMs }: FaultSettings,
 ): Option<FaultDecision[]>[] {
-  const isServer = /^server-\d+$/.test(process);
-  const toMs = Math.round(1000 * (fromMs + lengthMs)) / 1000;
-  const able = (text: string, ...faults: Fault[]): Option<FaultDecision[]> => {
-    return { id: faults[0]!.type, text, decision: faults.map((fault) => ({ type: 'strike', fault })), why: '' };
+  const target = isServer(process) ? 'server' : 'client';
+  const span = { fromMs, toMs: roundToMicros(fromMs + lengthMs) };
+  const enabled = (...faults: Fault[]): Option<FaultDecision[]> => {
+    const id = faults[0]!.type;
+    const { label, serverLabel = label } = faultKinds[id].menu!;
+    const decision = faults.map((fault): FaultDecision => ({ type: 'fault', fault }));
+    return { id, text: target === 'server' ? serverLabel : label, decision, why: '' };
   };
-  const cutFrom = (other: string): Fault => ({ type: 'partition', between: [process, other], fromMs, toMs });
-  const unable = (id: Fault['type'], text: string, why: string) => ({ id, text, decision: null, why });
+  const disabled = (id: Fault['type'], text: string, why: string) => ({ id, text, decision: null, why });
   return [
-    able('Freeze it', { type: 'pause', process, fromMs, toMs }),
-    isServer
-      ? able('Kill it, and start it again after that', { type: 'kill', process, fromMs, toMs })
-      : able('Kill it for good', { type: 'kill', process, fromMs }),
+    enabled({ type: 'pause', process, ...span }),
+    enabled({ type: 'kill', process, ...(target === 'server' ? span : { fromMs }) }),
     others.length === 0
-      ? unable('partition', 'Cut it off', 'It speaks to nobody.')
-      : able('Cut it off from', ...others.map(cutFrom)),
-    isServer
-      ? able('Let its clock run at', { type: 'skew', process, rate, fromMs, toMs })
-      : unable('skew', 'Let its clock run wrong', 'Only a server’s clock can be wrong here.'),
-    ...(isServer ? [able('Let its disk take', { type: 'slowDisk', process, fsyncMs, fromMs, toMs })] : []),
+      ? disabled('partition', 'Cut it off', 'It speaks to nobody.')
+      : enabled(...others.map((other): Fault => ({ type: 'partition', between: [process, other], ...span }))),
+    canInject('simulator', 'skew', target)
+      ? enabled({ type: 'skew', process, rate, ...span })
+      : disabled('skew', faultKinds.skew.menu!.label, 'Only a server’s clock can be wrong here.'),
+    ...(canInject('simulator', 'slowDisk', target) ? [enabled({ type: 'slowDisk', process, fsyncMs, ...span })] : []),
   ];
 }
 
-/** @returns those with whom a participant exchanges messages in this run. */
+/** @returns the participants that this one exchanges messages with in this run. */
 export function peersOf({ all }: Flights, process: string): string[] {
   const peers = all.flatMap(({ from, to }) => (from === process ? [to] : to === process ? [from] : []));
   return [...new Set(peers)].filter((peer) => peer !== process).sort(byName);
 }
 
-/** @returns its peers, and those that it might turn to once they are gone: other servers, or its equals. */
+/** @returns its peers, plus the other servers or nodes that it could fail over to. */
 export function everyoneFor({ flights, cast }: Pick<TraceIndex, 'flights' | 'cast'>, process: string): string[] {
   const peers = peersOf(flights, process);
   const kindOf = (name: string) => /^(server|node)-/.exec(name)?.[1];
@@ -137,19 +144,19 @@ export function everyoneFor({ flights, cast }: Pick<TraceIndex, 'flights' | 'cas
   return [...new Set([...peers, ...alike])].sort(byName);
 }
 
-/** @returns by how much the length of a fault is dragged: half a second, or less in a short run. */
+/** @returns the step for dragging a fault's duration: half a second, or less in a short run. */
 export function stepOf(endMs: number): number {
   return endMs >= 10_000 ? 500 : endMs >= 2000 ? 100 : 10;
 }
 
-/** @returns how long a fault lasts at first: long enough for a session or a lease to run out, or a third of the run. */
+/** @returns a fault's default duration: long enough for a session or a lease to run out, or a third of the run. */
 export function usualLengthMs(knobs: Knobs, endMs: number): number {
   const timeoutMs = knobs['sessionTimeoutMs'] ?? knobs['leaseMs'];
   if (timeoutMs !== undefined) return Math.max(20_000, 2 * timeoutMs);
   return Math.ceil(endMs / 3 / stepOf(endMs)) * stepOf(endMs);
 }
 
-/** @returns the knobs that can be turned while a run goes on, and are this participant's to hear. */
+/** @returns the knobs that can be turned while a run goes on, and that affect this participant. */
 export function turnsOf({ turns }: LessonData, process: string): string[] {
   return Object.keys(turns).filter((id) => turns[id]!.some((address) => participantOf(address) === process));
 }
@@ -163,7 +170,7 @@ export interface MenuPosition {
   y: number;
 }
 
-/** What a click among messages is about: elements carry `data-message` or `data-node`. */
+/** @returns what was clicked. Elements carry `data-message` or `data-node`. */
 export function subjectAt(target: EventTarget | null): WhatIfSubject | null {
   if (!(target instanceof Element)) return null;
   const message = target.closest<SVGElement>('[data-message]');
@@ -172,7 +179,7 @@ export function subjectAt(target: EventTarget | null): WhatIfSubject | null {
   return node && { kind: 'node', name: node.dataset['node'] ?? '' };
 }
 
-/** Something that may come next, and can be pressed. */
+/** A row for a pending timer or message. */
 export interface NextRow {
   key: string;
   what: string;
@@ -182,12 +189,12 @@ export interface NextRow {
   onpress: () => void;
 }
 
-/** @returns timers that run, each leading to the instant at which it is due. */
+/** @returns a row for each running timer, which seeks to when it is due. */
 export function timerRows(timers: readonly Due[], nowMs: number, onseek: (atMs: number) => void): NextRow[] {
   return timers.map(({ actor, what, who, machine, dueMs }, i) => ({
     key: `${actor} ${what} ${i}`,
     what,
-    // What has one machine needs no name for it.
+    // A participant with a single machine doesn't need its name.
     whose: machine === who ? `of ${whoIs(who)}` : `${whoIs(who)}’s ${machine}`,
     when: dueMs > nowMs ? `in ${formatDuration(dueMs - nowMs)}` : 'overdue',
     disabled: dueMs <= nowMs,
