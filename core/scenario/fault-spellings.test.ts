@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { parseFaultSentence, faultsOf } from '../language/parse/faults.ts';
 import { tokenize } from '../language/parse/tokens.ts';
-import { readFault } from '../node/serve/trial/served-fault.ts';
+import { readFault } from '../node/serve/trial/fault-script.ts';
 import { formatDecision, parseDecision } from './decision.ts';
 
 describe('in a link, a trace header or --decide', () => {

@@ -1,8 +1,7 @@
 import type { Finding } from '../check/verdict.ts';
 import type { Decision } from '../scenario/decision.ts';
 import type { TraceRecord } from '../trace/record.ts';
-import { shapeOf } from './shape.ts';
-import { decisionsOf, type Trouble } from './trouble.ts';
+import { decisionsOf, type Trouble } from './candidates.ts';
 
 /** What became of a run, and what happened in it. */
 export interface RunEnding extends Pick<Finding, 'verdict' | 'why'> {
@@ -69,3 +68,32 @@ export function attempts(run: RunWithDecisions) {
 }
 
 export type Attempts = ReturnType<typeof attempts>;
+
+/** @returns a hash of what happened in a run, but not when: two runs of one shape tell the same story. */
+export function shapeOf(records: readonly TraceRecord[]): number {
+  let hash = 0x811c9dc5;
+  for (const record of records) {
+    if (record.kind !== 'step' || record.from === record.to || record.actor.endsWith('/session')) continue;
+    for (const text of [record.actor, record.to])
+      for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  }
+  return hash >>> 0;
+}
+
+/** @returns a run that goes wrong only if it does so in another way than those known. */
+export function besides(known: readonly string[], run: RunWithDecisions): RunWithDecisions {
+  return (decisions) => {
+    const ending = run(decisions);
+    return ending.verdict === 'broken' && isAmong(known, ending.why ?? '')
+      ? { verdict: 'holds', records: ending.records }
+      : ending;
+  };
+}
+
+/** More of the same is no other harm, nor is the same at another time: three charges instead of two. */
+export function isAmong(known: readonly string[], harm: string): boolean {
+  return known.some((knownHarm) => withoutAmounts(knownHarm) === withoutAmounts(harm));
+}
+
+/** Plurals go with the numbers: `1 call`, `3 calls`. */
+const withoutAmounts = (harm: string) => harm.replace(/\d+(?:[.,]\d+)*(?: (?:ms|s|min)\b)?|s\b/g, '');

@@ -1,7 +1,7 @@
 import { messageNames } from '../trace/message-names.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { FaultRecord, SendRecord, TraceRecord } from '../trace/record.ts';
-import { exact, type TroubleKind, type Trouble } from './trouble.ts';
+import { exact, type TroubleKind, type Trouble } from './candidates.ts';
 
 /** Where in a run a fault can begin: all of it but for how long it lasts. */
 export interface InjectionPoint extends Omit<Trouble, 'lastsMs'> {

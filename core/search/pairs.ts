@@ -1,9 +1,8 @@
 import { UnsentMessage } from '../sim/message-faults.ts';
 import type { Attempts, RunWithDecisions } from './attempts.ts';
-import { between } from './lengths.ts';
+import { between, bySize, decisionsOf, exact, type Trouble } from './candidates.ts';
 import { type InjectionPoint, momentsIn } from './moments.ts';
-import { type Counterexample, inLeaps, troubleAt } from './shortest.ts';
-import { bySize, decisionsOf, exact, type Trouble } from './trouble.ts';
+import { type Counterexample, inLeaps, troubleAt } from './singles.ts';
 
 interface Limits {
   restartMs: number;

@@ -3,7 +3,7 @@ import type { Scenario } from '../scenario/scenario.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { TraceRecord } from '../trace/record.ts';
 import { instantsOf } from './moments.ts';
-import { exact } from './trouble.ts';
+import { exact } from './candidates.ts';
 
 /**
  * Identifies runs that need to be made only once. A freeze that begins while its process is idle gives the same run as one that

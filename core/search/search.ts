@@ -1,9 +1,8 @@
 import { attempts as attemptsWith, type RunEnding, type RunWithDecisions } from './attempts.ts';
 import { type InjectionPoint, momentsIn } from './moments.ts';
 import { pairs } from './pairs.ts';
-import type { Counterexample } from './shortest.ts';
-import { plain, singles } from './singles.ts';
-import { bySize, type TroubleKind, kinds } from './trouble.ts';
+import { type Counterexample, plain, singles } from './singles.ts';
+import { bySize, type TroubleKind, kinds } from './candidates.ts';
 
 /** What was tried and what came of it, so far. */
 export interface SearchReport {

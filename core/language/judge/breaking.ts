@@ -1,9 +1,8 @@
-import type { RunWithDecisions } from '../../search/attempts.ts';
-import { besides, isAmong } from '../../search/besides.ts';
+import { type RunWithDecisions, besides, isAmong } from '../../search/attempts.ts';
 import type { InjectionPoint } from '../../search/moments.ts';
 import { search } from '../../search/search.ts';
-import type { Counterexample } from '../../search/shortest.ts';
-import type { Trouble } from '../../search/trouble.ts';
+import type { Counterexample } from '../../search/singles.ts';
+import type { Trouble } from '../../search/candidates.ts';
 import { applyDecisions } from '../../scenario/decision.ts';
 import { simulate } from '../../sim/simulate.ts';
 import { serviceAddress, type Setup } from '../build/setup.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { PortError, serve, type ServeSettings } from '../serve/serve.ts';
 import { controlPort } from '../serve/trial/control-port.ts';
-import { readScript } from '../serve/trial/read-script.ts';
+import { readScript } from '../serve/trial/fault-script.ts';
 import { startTrial, type Trial } from '../serve/trial/trial.ts';
 import { withFileErrors } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';

@@ -1,5 +1,4 @@
-import { trialOutcome } from '../serve/trial/outcome.ts';
-import type { Trial } from '../serve/trial/trial.ts';
+import { trialOutcome, type Trial } from '../serve/trial/trial.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { type Incident, incidentsIn } from '../../incident/incident.ts';
 import type { Aftermath } from '../../incident/aftermath.ts';

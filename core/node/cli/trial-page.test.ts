@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { connect } from '../client.ts';
-import { readFault } from '../serve/trial/served-fault.ts';
+import { readFault } from '../serve/trial/fault-script.ts';
 import { startTrial } from '../serve/trial/trial.ts';
 import { trialPage } from './report-trial.ts';
 

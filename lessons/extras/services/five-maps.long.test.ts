@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fiveMaps } from './five-maps.ts';
-import { simulateTrials } from './outcomes.ts';
+import { simulateTrials } from './trials.ts';
 
 test('only PostgreSQL’s map is blank, and its price stands below it', () => {
   const blank = fiveMaps(simulateTrials()).sheets.filter(({ survey }) => !survey.border);

@@ -4,9 +4,8 @@ import { writtenAtlas } from '../../kit/map/written-map.ts';
 import { writtenRuns } from '../../kit/map/written-run.ts';
 import { awayMs, fateCell, nextCell, type NextValue } from './cells.ts';
 import { rulesOf, timeoutOf } from './client-notes.ts';
-import { runsIn, type Simulated } from './outcomes.ts';
+import { runsIn, type Simulated, type ClientId, type TroubleId } from './trials.ts';
 import { serviceNotes } from './service-notes.ts';
-import type { ClientId, TroubleId } from './trials.ts';
 
 const workMs = 6000;
 

@@ -1,4 +1,4 @@
-import { shapeOf } from '../../../core/search/shape.ts';
+import { shapeOf } from '../../../core/search/attempts.ts';
 import type { TraceRecord } from '../../../core/trace/record.ts';
 import type { Sides, MapPoint } from './danger-map.ts';
 import { emptyLattice, type CellResult, type Lattice, refine } from './lattice.ts';

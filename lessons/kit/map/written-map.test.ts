@@ -2,9 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { exampleTexts } from '../../extras/example-texts.ts';
 import { run } from '../../../core/language/index.ts';
 import { mapLink } from './lasting-faults.ts';
-import { harmOf } from './harm-in-text.ts';
+import { harmOf, writtenRunAt, writtenRuns } from './written-run.ts';
 import { writtenAtlas } from './written-map.ts';
-import { writtenRunAt, writtenRuns } from './written-run.ts';
 
 const example = (name: string) => exampleTexts.find((beginning) => beginning.name === name)!.text;
 const atlasOf = (...lines: string[]) => writtenAtlas(lines.join('\n'));

@@ -6,10 +6,9 @@ import { parse, run, type TextRun } from '../../../core/language/index.ts';
 import { remediesFor, withSentence } from '../../../core/language/judge/remedies.ts';
 import type { ScheduledFault, Script } from '../../../core/language/parse/script.ts';
 import type { Atlas, RemedyMap } from './atlas.ts';
-import { harmOf } from './harm-in-text.ts';
+import { harmOf, lastingIn } from './written-run.ts';
 import { lastingFaults } from './lasting-faults.ts';
 import { unsurveyed } from './survey.ts';
-import { lastingIn } from './written-run.ts';
 
 /** @returns the maps of a text's first fault that lasts, before any run; nothing for a text that doesn't run, or has no such fault. */
 export function writtenAtlas(text: string): Atlas | undefined {

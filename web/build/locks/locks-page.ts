@@ -1,6 +1,6 @@
 import type { Atlas } from '../../../lessons/kit/map/atlas.ts';
 import { fiveMaps } from '../../../lessons/extras/services/five-maps.ts';
-import { type Simulated, simulateTrials, type TrialRuns } from '../../../lessons/extras/services/outcomes.ts';
+import { type Simulated, simulateTrials, type TrialRuns } from '../../../lessons/extras/services/trials.ts';
 import { mapsSvg } from '../../pages/map/picture.ts';
 import { cached } from '../generator/cache.ts';
 import { headTags } from '../previews/link-previews.ts';

@@ -3,10 +3,15 @@ import { presets } from '../../../core/machines/lock-service/presets.ts';
 import type { LockRules } from '../../../core/machines/lock-service/rules.ts';
 import { awayMs, fateCell, nextCell, withTermAfter } from '../../../lessons/extras/services/cells.ts';
 import { type ClientNote, clientNotes, rulesOf } from '../../../lessons/extras/services/client-notes.ts';
-import { type TrialRuns, runsIn } from '../../../lessons/extras/services/outcomes.ts';
+import {
+  type TrialRuns,
+  runsIn,
+  type ClientId,
+  trialText,
+  type TroubleId,
+} from '../../../lessons/extras/services/trials.ts';
 import { serviceNotes } from '../../../lessons/extras/services/service-notes.ts';
 import { type SourcedStatement, sources } from '../../../lessons/extras/services/sources.ts';
-import { type ClientId, trialText, type TroubleId } from '../../../lessons/extras/services/trials.ts';
 import type { Measured } from './locks-page.ts';
 
 export const offered = Object.entries(clientNotes) as [ClientId, ClientNote][];

@@ -10,10 +10,15 @@ import {
   withTermAfter,
 } from '../../../lessons/extras/services/cells.ts';
 import { type ClientNote, timeoutOf } from '../../../lessons/extras/services/client-notes.ts';
-import { type TrialRuns, runsIn, type Simulated } from '../../../lessons/extras/services/outcomes.ts';
+import {
+  type TrialRuns,
+  runsIn,
+  type Simulated,
+  type ClientId,
+  type TroubleId,
+} from '../../../lessons/extras/services/trials.ts';
 import { serviceNotes } from '../../../lessons/extras/services/service-notes.ts';
 import type { SourcedStatement } from '../../../lessons/extras/services/sources.ts';
-import type { ClientId, TroubleId } from '../../../lessons/extras/services/trials.ts';
 import { afterOf, factHtml, offered, runHref } from './prose.ts';
 
 interface Table {

@@ -1,8 +1,8 @@
 import { search } from '../../../core/search/search.ts';
-import { decisionsOf } from '../../../core/search/trouble.ts';
+import { decisionsOf } from '../../../core/search/candidates.ts';
 import { choose, findLesson, linkTo, type RunRequest } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
-import { subjectOf } from '../../../lessons/kit/subject.ts';
+import { subjectOf } from '../../../lessons/kit/search-subject.ts';
 import { type SearchProgress, serveSearch } from '../write/look-through.ts';
 
 serveSearch(breaking);

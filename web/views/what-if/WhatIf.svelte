@@ -23,7 +23,7 @@
     timerRows,
     usualLengthMs,
   } from './options.ts';
-  import StrikeMenu from './StrikeMenu.svelte';
+  import FaultMenu from './FaultMenu.svelte';
 
   interface Props {
     run: RunAddress;
@@ -148,7 +148,7 @@
   {#if subject?.kind === 'bar'}
     {@const { name } = subject}
     <div class="inside">
-      <StrikeMenu
+      <FaultMenu
         {name}
         chosen={{ fromMs: justAfter(nowMs), lengthMs, others: everyoneFor(index, name) }}
         ondecide={decide}

@@ -3,9 +3,8 @@ import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { PortError } from '../serve.ts';
-import { trialOutcome } from './outcome.ts';
-import { readScript } from './read-script.ts';
-import type { Trial } from './trial.ts';
+import { trialOutcome, type Trial } from './trial.ts';
+import { readScript } from './fault-script.ts';
 import { UsageError } from '../../wire/usage-error.ts';
 
 /**

@@ -1,8 +1,7 @@
 import type { Request } from '../../../zk/messages.ts';
 import type { Serving } from '../serve.ts';
-import { anybody, roles, type ServedFault } from './served-fault.ts';
-import type { TransactionObserver } from './witness.ts';
-import { isWithin, pathsWrittenBy } from './written.ts';
+import { anybody, roles, type ServedFault } from './fault-script.ts';
+import { type TransactionObserver, isWithin, pathsWrittenBy } from './transaction-observer.ts';
 
 /** A fault, and what has come of it. */
 export interface FaultStatus {

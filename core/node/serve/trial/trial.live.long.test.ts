@@ -1,8 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { connect, type ZooKeeper } from '../../client.ts';
-import { trialOutcome } from './outcome.ts';
-import { readFault } from './served-fault.ts';
-import { startTrial, type Trial } from './trial.ts';
+import { trialOutcome, startTrial, type Trial } from './trial.ts';
+import { readFault } from './fault-script.ts';
 
 const tickTimeMs = 200;
 const settings = { host: '127.0.0.1', port: 0, servers: 3, tickTimeMs, maxConnections: 0 } as const;

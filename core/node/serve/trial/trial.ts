@@ -1,8 +1,9 @@
 import { type ServeObserver, serve, type ServeSettings, type Serving } from '../serve.ts';
-import { faultPlan, type FaultPlan } from './fault-plan.ts';
-import { guard, type Guard } from './guard.ts';
-import type { ServedFault } from './served-fault.ts';
-import { witness, type TransactionObserver } from './witness.ts';
+import { faultPlan, type FaultPlan, type FaultStatus } from './fault-plan.ts';
+import { guard, type Guard } from './lock-claim.ts';
+import type { ServedFault } from './fault-script.ts';
+import { witness, type TransactionObserver } from './transaction-observer.ts';
+import type { Finding } from '../../../check/verdict.ts';
 
 /** A simulated ensemble that fails as planned while somebody's tests use it, and what was seen of them. */
 export interface Trial extends Serving {
@@ -41,4 +42,23 @@ export async function startTrial(
   onlooker = plan;
   for (const fault of faults) plan.add(fault);
   return { ...serving, plan, guards, seen };
+}
+
+/** What is known of a trial at a moment; at its end, the verdict. */
+export interface TrialOutcome {
+  /** Whether every claim holds and every fault has happened: without its faults, a test shows little. */
+  passed: boolean;
+  claims: (Finding & { statement: string })[];
+  faults: readonly FaultStatus[];
+  clients: { client: string; name?: string; session: string }[];
+}
+
+export function trialOutcome({ guards, plan, seen }: Trial): TrialOutcome {
+  const claims = guards.map(({ statement, finding }) => ({ statement, ...finding() }));
+  const happened = plan.all.every(({ atMs }) => atMs !== undefined);
+  const clients = seen.sessions().map((session, index) => {
+    const [client, name] = [`client-${index + 1}`, seen.nameOf(session)];
+    return { client, ...(name !== client && { name }), session };
+  });
+  return { passed: happened && claims.every(({ verdict }) => verdict === 'holds'), claims, faults: plan.all, clients };
 }

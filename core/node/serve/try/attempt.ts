@@ -1,7 +1,6 @@
 import { formatDuration } from '../../../text/duration.ts';
-import { trialOutcome } from '../trial/outcome.ts';
-import { readFault } from '../trial/served-fault.ts';
-import { startTrial, type Trial } from '../trial/trial.ts';
+import { trialOutcome, startTrial, type Trial } from '../trial/trial.ts';
+import { readFault } from '../trial/fault-script.ts';
 import { type Ended, runProgram } from './run-program.ts';
 
 /** What is run, and how. */

@@ -5,6 +5,7 @@ import type { Proposal } from '../../../sim/changes/proposal.ts';
 import type { Txn } from '../../../sim/tree/txn.ts';
 import type { LoggedChange, Transaction } from '../../../zk/disk/transaction.ts';
 import { fromBase64 } from '../../../zk/base64.ts';
+import type { Request } from '../../../zk/messages.ts';
 
 /** What the transactions of an ensemble tell of its clients: who they are, and who holds which lock. */
 export type TransactionObserver = ReturnType<typeof witness>;
@@ -91,4 +92,25 @@ function changesIn(txn: Txn): readonly LoggedChange[] {
     default:
       return [];
   }
+}
+
+/** @returns the paths that a request would change. Of a sequential znode it is the one to which the server appends digits. */
+export function pathsWrittenBy(request: Request): string[] {
+  const all = request.op === 'multi' ? request.ops : [request];
+  return all.flatMap((part) => {
+    switch (part.op) {
+      case 'create':
+      case 'create2':
+      case 'createTTL':
+      case 'setData':
+      case 'delete':
+        return [part.path];
+      default:
+        return [];
+    }
+  });
+}
+
+export function isWithin(path: string, root: string): boolean {
+  return path === root || path.startsWith(root === '/' ? root : `${root}/`);
 }

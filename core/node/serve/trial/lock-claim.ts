@@ -2,8 +2,7 @@ import type { Finding } from '../../../check/verdict.ts';
 import type { Proposal } from '../../../sim/changes/proposal.ts';
 import type { Txn } from '../../../sim/tree/txn.ts';
 import type { Ephemeral } from '../../../incident/ephemeral.ts';
-import type { TransactionObserver } from './witness.ts';
-import { isWithin } from './written.ts';
+import { type TransactionObserver, isWithin } from './transaction-observer.ts';
 
 /** A write that somebody made without the lock. */
 export interface Intrusion {

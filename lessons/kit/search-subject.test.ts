@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseDecision } from '../../core/scenario/decision.ts';
 import { everyVariant } from './fixtures/small-runs.ts';
-import { calmRun, subjectOf } from './subject.ts';
+import { calmRun, subjectOf } from './search-subject.ts';
 import twoHolders from '../two-holders/lesson.ts';
 
 test('every variant says in words what comes of it', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { triedLines, summaryOf, type Tried } from './report-tries.ts';
+import { triedLines, summaryOf, type Tried } from './command-try.ts';
 
 const paused = (forTime: string, broken: number, runs = 3): Tried => ({
   fault: `when somebody holds /lock: pause them for ${forTime}`,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isAmong } from './besides.ts';
+import { isAmong } from './attempts.ts';
 
 test.each([
   ['there are 2 charges', 'there are 3 charges', true],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { readFault } from '../trial/served-fault.ts';
-import { faultsFor } from './faults-for.ts';
+import { readFault } from '../trial/fault-script.ts';
+import { faultsFor } from './first-run.ts';
 
 const timeoutMs = 1000;
 

@@ -1,4 +1,5 @@
 import { timeIn } from '../../../trace/time-in.ts';
+import { UsageError } from '../../wire/usage-error.ts';
 
 /** A fault for those who are served: what happens to which client or server, and when. */
 export interface ServedFault {
@@ -83,4 +84,23 @@ function readTime(text: string): number {
   if (ms === undefined)
     throw new RangeError(`"${text}" is not a time; try 2 s, 500 ms, when ana holds /lock, 1 s after ana holds /lock`);
   return ms;
+}
+
+/**
+ * Reads one fault a line; a line that begins with `#` is a comment.
+ *
+ * @param name of the file, for errors.
+ * @throws {UsageError} with file and line.
+ */
+export function readScript(text: string, name: string, servers: readonly string[]): ServedFault[] {
+  return text.split('\n').flatMap((line, index) => {
+    const fault = line.trim();
+    if (fault === '' || fault.startsWith('#')) return [];
+    try {
+      return [readFault(fault, servers)];
+    } catch (error) {
+      if (error instanceof RangeError) throw new UsageError(`${name}:${index + 1}: ${error.message}`);
+      throw error;
+    }
+  });
 }

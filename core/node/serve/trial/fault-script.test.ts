@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readFault } from './served-fault.ts';
+import { readFault, readScript } from './fault-script.ts';
 
 const servers = ['server-1', 'server-2', 'server-3'];
 
@@ -17,4 +17,18 @@ test.each([
   ['expire server-1', '"expire server-1" needs a client, not a server'],
 ])('%s is refused', (text, why) => {
   expect(() => readFault(text, servers)).toThrow(why);
+});
+
+const read = (text: string) => readScript(text, 'faults.txt', ['server-1']);
+
+test('a script has a fault a line, and comments', () => {
+  const faults = read('# ana loses her session\n\n2 s: expire ana\r\n  3 s: kill server-1\n');
+  expect(faults.map(({ type, afterMs }) => [type, afterMs])).toEqual([
+    ['expire', 2000],
+    ['kill', 3000],
+  ]);
+});
+
+test('what is wrong is said with file and line', () => {
+  expect(() => read('# a comment\n2 s: stop ana')).toThrow(/^faults\.txt:2: "stop ana" is not a fault/);
 });
