@@ -4,8 +4,7 @@ import { askingFor, choose } from '../../lessons/kit/choose.ts';
 import { defaultKnobs, type Knob } from '../../lessons/kit/knobs.ts';
 import { familyKey, type RunAddress, usualRun } from '../address/address.ts';
 import type { ExploreState } from '../pages/explore/visit.svelte.ts';
-import { valueText } from '../views/knobs/amounts.ts';
-import { settingText } from '../views/knobs/setting-text.ts';
+import { valueText, settingText } from '../views/knobs/amounts.ts';
 import { type Branch, createBranches, idOf, parentBranch, withBranch } from './branches.svelte.ts';
 import { endingAt, lastChange, wordsOfAll } from './decisions.ts';
 

@@ -1,8 +1,7 @@
 import { type Targets, targetsFor } from './target.ts';
 import { type AnyStateMachine, type AnyStateNode, StateMachine } from 'xstate';
 import type { Box } from '../../core/frame/figure/shape.ts';
-import type { Chart, ChartBox, ChartLayout } from '../../core/frame/views/statechart.ts';
-import { chartStates } from '../../core/frame/views/chart-states.ts';
+import { type Chart, type ChartBox, type ChartLayout, chartStates } from '../../core/frame/views/statechart.ts';
 
 /**
  * Makes `import { charts } from 'zootrope:statecharts'` give, by a machine's id, how to load its chart. Each is a module of

@@ -3,8 +3,7 @@
   import type { Figure } from '../../core/frame/figure/figure.ts';
   import { shapesOf } from '../../core/frame/figure/layout.ts';
   import { looks } from '../../core/frame/figure/looks.ts';
-  import { planOf, type Room } from '../../core/frame/figure/plan.ts';
-  import type { DragGrip } from './drag-grip.ts';
+  import { planOf, type Room, type DragGrip } from '../../core/frame/figure/plan.ts';
 
   interface Props extends Omit<Room, 'width' | 'height' | 'grips'> {
     figure: Figure;

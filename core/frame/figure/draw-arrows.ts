@@ -1,8 +1,18 @@
-import { drawNumber } from './draw-number.ts';
+import {
+  drawNumber,
+  area,
+  cross,
+  line,
+  lanePosition,
+  write,
+  x,
+  type Point,
+  type Sheet,
+  type TextAnchor,
+} from './sheet.ts';
 import type { Arrow, Figure } from './figure.ts';
 import { smallest, thinPart, type LanePosition } from './plan.ts';
 import type { Box } from './shape.ts';
-import { area, cross, line, lanePosition, write, x, type Point, type Sheet, type TextAnchor } from './sheet.ts';
 
 /** The part of an arrow that is drawn by now. */
 interface Line {

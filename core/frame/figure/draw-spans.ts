@@ -1,9 +1,8 @@
 import { drawCells } from './draw-cells.ts';
-import { drawNumber } from './draw-number.ts';
+import { drawNumber, line, type Point, rect, type Sheet, type TextAnchor, write, x } from './sheet.ts';
 import type { Lane, Span } from './figure.ts';
 import { type LanePosition, smallest, thinPart } from './plan.ts';
 import { type Box, px, textWidth, touch } from './shape.ts';
-import { line, type Point, rect, type Sheet, type TextAnchor, write, x } from './sheet.ts';
 
 export function drawSpans(sheet: Sheet, place: LanePosition): void {
   if (place.lane.cells) return drawCells(sheet, place);

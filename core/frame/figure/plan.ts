@@ -183,3 +183,12 @@ function hasWordsAbove({ spans, notes = [], rows }: Lane): boolean {
 function isOnlyCount({ rows, spans, stairs }: Lane): boolean {
   return rows === 1 && spans.length === 0 && stairs.length > 0;
 }
+
+/** A grip as a slider: its name, and how far it can be dragged. */
+export interface DragGrip extends Grip {
+  /** `Ana is frozen for`. */
+  name: string;
+  minMs: number;
+  maxMs: number;
+  stepMs: number;
+}

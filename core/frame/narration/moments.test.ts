@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { holdersRun } from '../fixtures/holders-run.ts';
-import { toldIndexOf } from './moments.ts';
+import { toldIndexOf, chiefOf } from './moments.ts';
 import { chainOf } from './why.ts';
 
 test('a moment is when its record is, and knows why it happened', () => {
@@ -11,4 +11,11 @@ test('a moment is when its record is, and knows why it happened', () => {
   expect(moments).toMatchObject([{ caption: 'ZooKeeper ends Ana’s session.', decisive: true }]);
   expect(moments[0]!.atMs).toBeGreaterThanOrEqual(expiry.atMs);
   expect(chainOf(why, moments[0]!.seq).seqs).toContain(expiry.seq);
+});
+
+test('five moments tell a long run, and its harm is always among them', () => {
+  const timesMs = [0, 1000, 1010, 2000, 3000, 4000, 5000, 6000];
+  const moments = timesMs.map((atMs) => ({ atMs, seq: 0, caption: '', who: '', decisive: true }));
+  const chief = chiefOf(moments, ({ atMs }) => atMs === 4000);
+  expect(chief.map(({ atMs }) => atMs)).toEqual([0, 1010, 2000, 4000, 6000]);
 });

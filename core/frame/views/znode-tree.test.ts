@@ -4,7 +4,7 @@ import { append } from '../../trace/append.ts';
 import { asClientsSawIt, gatePath, lockRun } from '../fixtures/lock-run.ts';
 import { queueOf } from '../../facts/holdings.ts';
 import { sessionsOf } from '../../facts/sessions.ts';
-import { treeAt, znodesOf } from './znode-tree.ts';
+import { treeAt, znodesOf, fold } from './znode-tree.ts';
 
 function treeOf(trace = lockRun()) {
   const sessions = sessionsOf(trace);
@@ -58,3 +58,10 @@ test('where only clients were seen, a znode is there once its maker has heard so
   expect(tree(28).map(({ path }) => path)).toEqual([gatePath(1)]);
   expect(tree(1052).map(({ path }) => path)).toEqual([gatePath(2)]);
 });
+
+const rows = [1, 2, 3, 4, 5];
+
+test('what fits is all there', () => expect(fold(rows, 5, () => false)).toEqual({ shown: rows, more: 0 }));
+test('of more, the first', () => expect(fold(rows, 3, () => false)).toEqual({ shown: [1, 2, 3], more: 2 }));
+test('the one in hand is never left out', () =>
+  expect(fold(rows, 3, (row) => row === 5)).toEqual({ shown: [1, 2, 5], more: 2 }));

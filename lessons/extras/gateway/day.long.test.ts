@@ -4,7 +4,7 @@ import { simulate, simulateInto } from '../../../core/sim/simulate.ts';
 import { writeTrace } from '../../../core/trace/ndjson.ts';
 import { type Trace, traceVersion } from '../../../core/trace/record.ts';
 import { dayWith } from './day.ts';
-import { formatMoves, movesOf, parseMoves, type GameSetting, type GameSettings } from './moves.ts';
+import { formatMoves, movesOf, parseMoves, type GameSetting, type GameSettings } from './incidents.ts';
 import { scoreOf, type Tally, tallying, worstOf } from './tally.ts';
 
 const tallies = new Map<string, Tally>();

@@ -12,9 +12,8 @@ import { bulkheadLayer, retryLayer, timeoutLayer, workerQueue } from '../../../c
 import { stack, type StackActors } from '../../../core/machines/stack/stack.ts';
 import type { KnobTurn } from '../../../core/scenario/decision.ts';
 import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
-import { incidents } from './incidents.ts';
-import { patienceMs, settings, type GameSetting } from './moves.ts';
-import { endMs, model, people } from './tally.ts';
+import { incidents, patienceMs, settings, type GameSetting, endMs } from './incidents.ts';
+import { model, people } from './tally.ts';
 
 /** An upper bound on the people waiting at once, since they leave after ten seconds. */
 const callsAtOnce = 260;

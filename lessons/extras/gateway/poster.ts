@@ -1,8 +1,7 @@
 import { emptyLane, type Figure, type Span } from '../../../core/frame/figure/figure.ts';
 import type { KnobTurn } from '../../../core/scenario/decision.ts';
-import { incidents } from './incidents.ts';
-import { changeText, patienceMs, type GameSetting } from './moves.ts';
-import { endMs, type Tally } from './tally.ts';
+import { incidents, changeText, patienceMs, type GameSetting, endMs } from './incidents.ts';
+import type { Tally } from './tally.ts';
 
 const columnMs = 10_000;
 const stepMs = 5_000;

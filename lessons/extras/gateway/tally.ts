@@ -1,12 +1,9 @@
 import type { Sink } from '../../../core/trace/append.ts';
 import type { StepRecord } from '../../../core/trace/record.ts';
-import { type GameIncident, incidents } from './incidents.ts';
+import { endMs, type GameIncident, incidents } from './incidents.ts';
 
 /** The addresses of the customers and the model. */
 export const [people, model] = ['people', 'shop/model'];
-
-/** The shop opens at 0, and is empty by this time. */
-export const endMs = 600_000;
 
 /** A day's totals, as they are drawn and scored. */
 export interface Tally {

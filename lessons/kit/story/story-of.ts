@@ -4,7 +4,7 @@ import { isTerm } from './glossary.ts';
 import { defaultKnobs } from '../knobs.ts';
 import type { Lesson } from '../lesson.ts';
 import { baseline, variantOf, type Model } from '../model.ts';
-import type { TurnReply, Beat, Choice, Offer, Story, ReaderTurn } from './story.ts';
+import type { TurnReply, Beat, Choice, Offer, Story, ReaderTurn, DangerLabel, RemediesBeat, Remedy } from './story.ts';
 import { drawOnce } from './draw-once.ts';
 import {
   type Attempt,
@@ -18,9 +18,7 @@ import {
   settingOf,
 } from './markdown.ts';
 import { fillIn, momentIn, type RunOf } from './numbers.ts';
-import { remediesIn } from './remedies.ts';
 import { timeIn } from '../../../core/trace/time-in.ts';
-import { uncheckedClaims } from './unchecked-claims.ts';
 import { isCalledFor, setBy, runsPerStep, turnIn } from './turn.ts';
 
 /** The services that the site's build provides to `storyOf`. */
@@ -229,4 +227,59 @@ function checkTerms(text: string): string {
   for (const [, term = ''] of text.matchAll(/\]\(#term:([^)]*)\)/g))
     if (!isTerm(term)) throw new RangeError(`the glossary has no term "${term}"`);
   return text;
+}
+
+type Remedies = Pick<RemediesBeat, 'remedies' | 'runs' | 'danger' | 'canBeLate' | 'outcomes'>;
+
+/**
+ * Reads the list of a remedies beat. Each line is shown once its remedy has had its fifty runs.
+ *
+ *     - careful: She wrote before she heard.                    why it lost
+ *     - corrected ✓: The report refuses her, however late.      why it won
+ */
+function remediesIn(
+  { items }: BeatText,
+  lesson: Lesson,
+  html: (text: Located) => string,
+  report: ReportProblem,
+): Remedies {
+  const { remedies: ids, inTime, outcomes } = lesson.story;
+  const idOf = (key: string) => key.replace(/ ✓$/, '');
+  for (const { key, line } of items)
+    if (!ids.includes(idOf(key))) report(line, `unknown remedy "${idOf(key)}"; expected one of: ${ids.join(', ')}`);
+  const remedies = ids.map((id): Remedy => {
+    const { title: name, summary: cost } = variantOf(lesson, id);
+    const item = items.find(({ key }) => idOf(key) === id);
+    return { id, name, cost, why: item ? html(item) : '', wins: item?.key.endsWith('✓') ?? false };
+  });
+  return {
+    remedies,
+    runs: 50,
+    danger: dangerOf(lesson),
+    canBeLate: inTime !== undefined,
+    ...(outcomes && { outcomes }),
+  };
+}
+
+/** Describes the first danger knob, by which the runs are sorted. */
+function dangerOf({ story, knobs }: Lesson): DangerLabel {
+  const knob = knobs[Object.keys(story.danger)[0] ?? ''];
+  const groups = knob?.headings ?? knob?.choices;
+  return { label: knob?.label ?? '', isTime: knob?.unit === 'ms', ...(groups && { groups }) };
+}
+
+/**
+ * Claims that nothing would check, because they apply to no variant or to an unknown one. The goal is always checked.
+ *
+ * @param code the source of the lesson's `lesson.ts`, for line numbers.
+ */
+function uncheckedClaims({ id, variants, story }: Lesson, code: string): string[] {
+  const known = variants.map((variant) => variant.id);
+  return Object.entries(story.claims).flatMap(([claim, made]) => {
+    const stranger = made.find((variant) => !known.includes(variant));
+    if (stranger === undefined && (made.length > 0 || claim === story.goalClaim.id)) return [];
+    const line = code.slice(0, code.search(new RegExp(`['"]?\\b${claim}\\b['"]?: \\{`))).split('\n').length;
+    const why = stranger === undefined ? 'no variant' : `"${stranger}"; the variants are: ${known.join(', ')}`;
+    return [`lessons/${id}/lesson.ts:${line}: nothing checks the claim "${claim}": it applies to ${why}`];
+  });
 }

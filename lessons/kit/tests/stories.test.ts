@@ -1,8 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { lessons } from '../../index.ts';
-import { earlierQuestionIn } from '../story/earlier-question.ts';
-import { beatsIn, type BeatText, choiceIn, idOfChoice, settingOf } from '../story/markdown.ts';
+import { earlierQuestionIn, beatsIn, type BeatText, choiceIn, idOfChoice, settingOf } from '../story/markdown.ts';
 
 function beatOf(lesson: string, kind: BeatText['kind']): BeatText {
   const text = readFileSync(new URL(`../../${lesson}/story.md`, import.meta.url), 'utf8');

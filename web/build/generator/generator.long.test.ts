@@ -49,7 +49,7 @@ test('an edited module of one lesson is run again, and no other lesson is', asyn
 });
 
 test('after an edit to what all lessons share, all are run again', async () => {
-  edit('lessons/kit/story/remedies.ts', 'runs: 50', 'runs: 49');
+  edit('lessons/kit/story/story-of.ts', 'runs: 50', 'runs: 49');
   const { lease, clocks, made } = await build();
   for (const story of [lease, clocks]) expect(story).toContain('"runs":49');
   expect(made).toBe(2);

@@ -1,6 +1,7 @@
 <!-- The detailed views of a run, one at a time. They replace the three columns. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { frontAt } from '../../../core/frame/stage/cast.ts';
   import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
   import { variantOf, type LogReading } from '../../../lessons/kit/model.ts';
   import { type RunAddress, runKey } from '../../address/address.ts';
@@ -10,7 +11,6 @@
   import LogField from '../../views/log/LogField.svelte';
   import { views } from '../../views/registry.ts';
   import Transport from '../../views/transport/Transport.svelte';
-  import View from './View.svelte';
   import type { ExploreState } from './visit.svelte.ts';
 
   interface Props {
@@ -23,7 +23,7 @@
   }
   let { run, visit, open = $bindable(), onwhatif, children }: Props = $props();
   const { lesson } = $derived(run);
-  const { found } = $derived(visit);
+  const { found, player } = $derived(visit);
 
   const timed = $derived(views.filter(({ applies }) => found && applies(found.index)));
   const details = $derived([
@@ -35,6 +35,11 @@
   ]);
   const shown = $derived(open === null ? undefined : (details.find(({ id }) => id === open) ?? details[0]));
   const view = $derived(timed.find(({ id }) => id === shown?.id));
+
+  /** Joined first, so that `names` keeps its identity while the cursor moves. */
+  const joinedNames = $derived(found ? frontAt(found.index.line, player.atMs, 5, visit.selected).join('\n') : '');
+  const names = $derived(joinedNames.split('\n'));
+  const noRecords: ReadonlySet<number> = new Set();
 
   function choose(id: string): void {
     open = id === shown?.id ? null : id;
@@ -65,9 +70,25 @@
 {#if shown && found}
   <section class:words={!view} aria-label={shown.title}>
     {#if view}
-      <Transport player={visit.player} moments={visit.moments} {onwhatif} />
+      <Transport {player} moments={visit.moments} {onwhatif} />
       <!-- Another variant starts with its own zoom level. -->
-      {#key found.index.header.variant}<View {view} {found} {visit} />{/key}
+      {#key found.index.header.variant}
+        <div class="loaded-view">
+          {#await view.load() then { default: View }}
+            <View
+              index={found.index}
+              machines={found.machines}
+              {names}
+              nowMs={player.atMs}
+              endMs={player.endMs}
+              selected={visit.selected}
+              lit={visit.chain?.seqs ?? noRecords}
+              onselect={visit.select}
+              onseek={player.halt}
+            />
+          {/await}
+        </div>
+      {/key}
     {:else if shown.id === 'claims'}
       {#key runKey(run)}<Claims {run} {found} />{/key}
     {:else if shown.id === 'full-size'}
@@ -108,6 +129,9 @@
   }
   section {
     min-width: 0;
+  }
+  .loaded-view {
+    min-height: 300px;
   }
   .words {
     max-width: 720px;

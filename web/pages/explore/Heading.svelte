@@ -5,8 +5,7 @@
   import type { RunAddress } from '../../address/address.ts';
   import { actionText, lastChange, lastingOf } from '../../branches/decisions.ts';
   import { describeChanges } from '../../branches/runs.svelte.ts';
-  import { pressable } from './pressable.ts';
-  import type { ExploreState } from './visit.svelte.ts';
+  import { pressable, type ExploreState } from './visit.svelte.ts';
 
   interface Props {
     run: RunAddress;

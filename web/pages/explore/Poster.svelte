@@ -4,9 +4,8 @@
 <script lang="ts">
   import { xOf } from '../../../core/frame/figure/axis.ts';
   import type { Figure as Drawn, Lane } from '../../../core/frame/figure/figure.ts';
-  import { planOf } from '../../../core/frame/figure/plan.ts';
+  import { planOf, type DragGrip } from '../../../core/frame/figure/plan.ts';
   import { textWidth } from '../../../core/frame/figure/shape.ts';
-  import type { DragGrip } from '../../figure/drag-grip.ts';
   import Figure from '../../figure/Figure.svelte';
   import type { MenuPosition } from '../../views/what-if/options.ts';
 

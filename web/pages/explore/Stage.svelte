@@ -6,8 +6,7 @@
   import { type MenuPosition, stepOf } from '../../views/what-if/options.ts';
   import Compare from './Compare.svelte';
   import Poster from './Poster.svelte';
-  import { busyMs, pressable } from './pressable.ts';
-  import type { ExploreState } from './visit.svelte.ts';
+  import { busyMs, pressable, type ExploreState } from './visit.svelte.ts';
 
   interface Props {
     run: RunAddress;

@@ -1,6 +1,11 @@
 <!-- The player's settings, as sliders or radio buttons. A drag is one move: the day is run again when it ends. -->
 <script lang="ts">
-  import { settings, valueText, type GameSetting, type GameSettings } from '../../../lessons/extras/gateway/moves.ts';
+  import {
+    settings,
+    valueText,
+    type GameSetting,
+    type GameSettings,
+  } from '../../../lessons/extras/gateway/incidents.ts';
 
   interface Props {
     values: GameSettings;

@@ -3,16 +3,17 @@
   import { prefersReducedMotion } from 'svelte/motion';
   import { MediaQuery } from 'svelte/reactivity';
   import type { KnobTurn } from '../../../core/scenario/decision.ts';
-  import { game as card, incidents } from '../../../lessons/extras/gateway/incidents.ts';
   import {
+    game as card,
+    incidents,
     formatMoves,
     movesAt,
     offeredAt,
     type GameSetting,
     settingsAfter,
-  } from '../../../lessons/extras/gateway/moves.ts';
+    endMs,
+  } from '../../../lessons/extras/gateway/incidents.ts';
   import { dayFigure } from '../../../lessons/extras/gateway/poster.ts';
-  import { endMs } from '../../../lessons/extras/gateway/tally.ts';
   import Figure from '../../figure/Figure.svelte';
   import { copyLink } from '../../storage/copy-link.ts';
   import { readStored } from '../../storage/kept.ts';

@@ -1,7 +1,7 @@
 <!-- The day's score, the costliest incident, and the scores of other strategies. -->
 <script lang="ts">
   import type { KnobTurn } from '../../../core/scenario/decision.ts';
-  import { movesOf } from '../../../lessons/extras/gateway/moves.ts';
+  import { movesOf } from '../../../lessons/extras/gateway/incidents.ts';
   import { dayFigure } from '../../../lessons/extras/gateway/poster.ts';
   import { scoreOf, type Tally, worstOf } from '../../../lessons/extras/gateway/tally.ts';
   import Figure from '../../figure/Figure.svelte';

@@ -1,6 +1,11 @@
-import { incidents } from '../../../lessons/extras/gateway/incidents.ts';
-import { formatMoves, parseMoves, type GameSetting } from '../../../lessons/extras/gateway/moves.ts';
-import { endMs, scoreOf, type Tally } from '../../../lessons/extras/gateway/tally.ts';
+import {
+  incidents,
+  formatMoves,
+  parseMoves,
+  type GameSetting,
+  endMs,
+} from '../../../lessons/extras/gateway/incidents.ts';
+import { scoreOf, type Tally } from '../../../lessons/extras/gateway/tally.ts';
 import type { KnobTurn } from '../../../core/scenario/decision.ts';
 import { writeStored, readStored } from '../../storage/kept.ts';
 import { askOnce, createWorker, failureMessage } from '../../worker.ts';

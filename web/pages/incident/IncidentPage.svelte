@@ -3,8 +3,7 @@
   import { onMount, tick, untrack } from 'svelte';
   import type { Card } from '../../../lessons/kit/lesson-data.ts';
   import { pasted } from './answer.ts';
-  import { type FileSelection, droppedIn } from './dropped.ts';
-  import { type ExampleIncident, exampleFiles } from './example.ts';
+  import { type FileSelection, droppedIn, type ExampleIncident, exampleFiles } from './dropped.ts';
   import Judged from './Judged.svelte';
   import Opening from './Opening.svelte';
   import Told from './Told.svelte';

@@ -2,8 +2,7 @@
 <script lang="ts">
   import Figure from '../../figure/Figure.svelte';
   import Choose from './Choose.svelte';
-  import type { FileSelection } from './dropped.ts';
-  import type { ExampleIncident } from './example.ts';
+  import type { FileSelection, ExampleIncident } from './dropped.ts';
 
   interface Props {
     example: ExampleIncident | undefined;

@@ -6,8 +6,7 @@
   import type { Card } from '../../../lessons/kit/lesson-data.ts';
   import Figure from '../../figure/Figure.svelte';
   import { copyText } from '../../storage/copy-link.ts';
-  import { download } from '../../views/share/download.ts';
-  import { pngOf } from '../../views/share/png-of.ts';
+  import { download, pngOf } from '../../views/share/download.ts';
   import type { IncidentView, LocationSummary } from './answer.ts';
   import type { FileSelection } from './dropped.ts';
   import OpenFiles from './OpenFiles.svelte';

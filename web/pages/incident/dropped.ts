@@ -1,4 +1,11 @@
-import type { Dropped } from './opened-file.ts';
+import type { IncidentView } from './answer.ts';
+
+/** A file that was dropped or chosen, or pasted lines. */
+export interface Dropped {
+  /** With its folders, as in `zk1/version-2/log.1`. */
+  name: string;
+  blob: Blob;
+}
 
 /** Files that were opened together. */
 export interface FileSelection {
@@ -66,4 +73,18 @@ export function together(before: FileSelection, more: FileSelection): FileSelect
 /** Identifies a file that was chosen twice. */
 function markOf({ name, blob }: Dropped): string {
   return [name, blob.size, blob instanceof File ? blob.lastModified : ''].join(' ');
+}
+
+/** A real incident, for readers who have no files of their own. */
+export interface ExampleIncident {
+  files: readonly { name: string; base64: string }[];
+  incident: IncidentView;
+}
+
+export function exampleFiles({ files }: ExampleIncident): FileSelection {
+  const dropped = files.map(({ name, base64 }) => {
+    const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+    return { name, blob: new Blob([bytes]) };
+  });
+  return { files: dropped, names: [...new Set(files.map(({ name }) => name.split('/')[0]!))], isExample: true };
 }

@@ -1,10 +1,11 @@
 /** Reads dropped files off the main thread: a gigabyte of log takes seconds. Nothing leaves the browser. */
-import { Unreadable } from '../../../core/incident/files.ts';
+import { Unreadable, type NamedFile } from '../../../core/incident/files.ts';
 import type { DiagnosedClient, Unmatched } from '../../../core/incident/match-clients.ts';
 import { useNativeUtf8 } from '../../../core/zk/utf8.ts';
 import { onJob } from '../../worker.ts';
 import { type IncidentAnswer, openIncident, type IncidentView, type LocationSummary } from './answer.ts';
-import { type Dropped, openedFile } from './opened-file.ts';
+import type { Dropped } from './dropped.ts';
+import { unpackedSnappy } from '../../../core/zk/disk/snappy.ts';
 
 /** Files to read, or the index of a location in the files that were read last. */
 export type OpenJob =
@@ -63,4 +64,51 @@ function explain(error: unknown): string {
   // A running server keeps writing to its log.
   if (error instanceof DOMException) return 'a file has changed since you chose it; copy the folder, and open the copy';
   return `these files could not be read: ${String(error)}`;
+}
+
+const pieceBytes = 256 * 1024;
+const headBytes = 300;
+
+/**
+ * Adapts a browser file for `core/incident`. Works only in a worker, where files can be read synchronously.
+ *
+ * @param onRead called with the number of bytes read since the last call.
+ */
+async function openedFile({ name, blob }: Dropped, onRead: (bytes: number) => void): Promise<NamedFile> {
+  const whole = name.endsWith('.gz') ? await unzipped(blob) : blob;
+  const pieces = name.endsWith('.snappy')
+    ? () => unpackedSnappy(piecesOf(whole, onRead))
+    : () => piecesOf(whole, onRead);
+  return { name, bytes: blob.size, head: headOf(pieces), pieces };
+}
+
+function* piecesOf(blob: Blob, onRead: (bytes: number) => void): Generator<Uint8Array> {
+  const reader = new FileReaderSync();
+  for (let at = 0; at < blob.size; at += pieceBytes) {
+    const piece = new Uint8Array(reader.readAsArrayBuffer(blob.slice(at, at + pieceBytes)));
+    onRead(piece.length);
+    yield piece;
+  }
+}
+
+function headOf(pieces: () => Iterable<Uint8Array>): Uint8Array {
+  try {
+    for (const piece of pieces()) return piece.slice(0, headBytes);
+  } catch (error) {
+    if (error instanceof DOMException) throw error;
+    // The name says that it is compressed, but it isn't.
+  }
+  return new Uint8Array();
+}
+
+/** Decompresses as much as it can: a file that is still being written is truncated. */
+async function unzipped(blob: Blob): Promise<Blob> {
+  const reader = blob.stream().pipeThrough(new DecompressionStream('gzip')).getReader();
+  const pieces: Uint8Array<ArrayBuffer>[] = [];
+  try {
+    for (let next = await reader.read(); !next.done; next = await reader.read()) pieces.push(next.value);
+  } catch {
+    if (pieces.length === 0) return blob;
+  }
+  return new Blob(pieces);
 }

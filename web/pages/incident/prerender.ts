@@ -1,7 +1,7 @@
 import { render } from 'svelte/server';
 import { svgContent, escaped, toldIn } from '../../../core/frame/figure/svg.ts';
 import { openIncident } from './answer.ts';
-import type { ExampleIncident } from './example.ts';
+import type { ExampleIncident } from './dropped.ts';
 import IncidentPage from './IncidentPage.svelte';
 
 /** The size of the figure in a window of 1280 × 800, and on a phone. */

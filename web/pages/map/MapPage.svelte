@@ -8,11 +8,9 @@
   import { textFragment, textIn } from '../../address/written.ts';
   import { copyLink } from '../../storage/copy-link.ts';
   import { download } from '../../views/share/download.ts';
-  import { formatPlace, parsePlace, type MapSelection } from './place.ts';
-  import { createRun } from './run.svelte.ts';
+  import { formatPlace, parsePlace, type MapSelection, createRun, type TextSurveys } from './run.svelte.ts';
   import RunBelow from './RunBelow.svelte';
   import Sheet from './Sheet.svelte';
-  import type { TextSurveys } from './sheets.svelte.ts';
   import Swatch from './Swatch.svelte';
 
   interface Props {

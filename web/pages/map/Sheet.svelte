@@ -5,8 +5,7 @@
   import type { Dot, MapLabels } from '../../../lessons/kit/map/atlas.ts';
   import type { DangerMap, MapPoint } from '../../../lessons/kit/map/danger-map.ts';
   import { size, spotAt, type Survey } from '../../../lessons/kit/map/survey.ts';
-  import { areasOf } from './areas.ts';
-  import { captionOf, mapTicks } from './caption.ts';
+  import { areasOf, captionOf, mapTicks } from './areas.ts';
 
   interface Props {
     title: string;

@@ -1,11 +1,12 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
 import type { Atlas, RemedyMap } from '../../../lessons/kit/map/atlas.ts';
-import { knobsAt, type MapPoint } from '../../../lessons/kit/map/danger-map.ts';
+import { knobsAt, type MapPoint, onMap } from '../../../lessons/kit/map/danger-map.ts';
 import { textFragment } from '../../address/written.ts';
 import { createRunWorker } from '../../run/job.ts';
-import { askOnce, createWorker, failureMessage, type LazyWorker } from '../../worker.ts';
+import { askOnce, createWorker, failureMessage, type LazyWorker, ask } from '../../worker.ts';
 import { exploreLink } from '../course/course.ts';
 import type { MapWorkerReply, TextJob } from './text.worker.ts';
+import type { Survey } from '../../../lessons/kit/map/survey.ts';
 
 interface Selection {
   sheet: RemedyMap;
@@ -21,7 +22,7 @@ export interface SelectedRun extends Selection {
 
 export type TextWorker = LazyWorker<TextJob, MapWorkerReply>;
 
-export const createTextWorker = (): TextWorker =>
+const createTextWorker = (): TextWorker =>
   createWorker(() => new Worker(new URL('./text.worker.ts', import.meta.url), { type: 'module' }));
 
 /** How long the figure continues after the fault. */
@@ -78,4 +79,69 @@ export function createRun(atlas: Atlas, textWorker: TextWorker = createTextWorke
       if (!isRunning) void run(next);
     },
   };
+}
+
+/** The maps of a reader's text while they are being refined. */
+export interface TextSurveys {
+  /** Undefined for a text that has no map. Rejects when a worker fails first. */
+  atlas: Promise<Atlas | undefined>;
+  /** The finest survey so far, by sheet. */
+  surveys: Record<string, Survey>;
+  failure: string;
+  /** Already warm, for single runs. */
+  worker: TextWorker;
+}
+
+/** Shares the sheets among up to four workers. Each computes the atlas for itself, so that none waits for another. */
+export function surveyText(text: string): TextSurveys {
+  const workers = Array.from({ length: Math.min(navigator.hardwareConcurrency || 1, 4) }, createTextWorker);
+  const surveys = $state<TextSurveys['surveys']>({});
+  let failure = $state('');
+  const atlas = new Promise<Atlas | undefined>((resolve, reject) =>
+    workers.forEach(async (worker, index) => {
+      try {
+        for await (const reply of ask(worker, { task: 'survey', text, index, workers: workers.length })) {
+          if ('atlas' in reply) resolve(reply.atlas);
+          else if ('survey' in reply) surveys[reply.sheet] = reply.survey;
+        }
+      } catch (error) {
+        failure = failureMessage(error);
+        reject(error);
+      }
+    }),
+  );
+  return {
+    atlas,
+    surveys,
+    worker: workers[0]!,
+    get failure() {
+      return failure;
+    },
+  };
+}
+
+/** The selected remedy and spot. */
+export interface MapSelection extends MapPoint {
+  sheet: string;
+}
+
+/** @param hash as `formatPlace` writes it. Missing or invalid parts default to the story's run. */
+export function parsePlace(hash: string, atlas: Atlas): MapSelection {
+  const [id = '', query = ''] = hash.replace(/^#?\/?/, '').split('?');
+  const asked = new URLSearchParams(query);
+  const { told, sheets, begins, lasts } = atlas;
+  const timeIn = (knob: string, usual: number) =>
+    /^\d+$/.test(asked.get(knob) ?? '') ? Number(asked.get(knob)) : usual;
+  const spot = { beginsMs: timeIn(begins[0], told.beginsMs), lastsMs: timeIn(lasts[0], told.lastsMs) };
+  return { sheet: (sheets.find((sheet) => sheet.id === id) ?? sheets[0]!).id, ...onMap(atlas, spot) };
+}
+
+/**
+ * @returns `#/long-session?silentFromMs=2000&silenceMs=20000`, with the same knob names as in other links. A reader's
+ * text is appended, where `textIn` finds it.
+ */
+export function formatPlace({ sheet, beginsMs, lastsMs }: MapSelection, { begins, lasts, sheets }: Atlas): string {
+  const { text } = sheets[0]!;
+  const own = text === undefined ? '' : `&${new URLSearchParams({ text }).toString()}`;
+  return `#/${sheet}?${begins[0]}=${beginsMs}&${lasts[0]}=${lastsMs}${own}`;
 }

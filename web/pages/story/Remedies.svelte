@@ -2,10 +2,9 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { RemediesBeat, Remedy } from '../../../lessons/kit/story/story.ts';
-  import type { Fifty } from './fifty.svelte.ts';
+  import { type Fifty, waitMsOf } from './fifty.svelte.ts';
   import Legend from './Legend.svelte';
   import RemedyRow from './RemedyRow.svelte';
-  import { waitMsOf } from './scores.ts';
   import Strokes from './Strokes.svelte';
 
   interface Props {

@@ -4,7 +4,7 @@
   import type { Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
   import type { Remedy } from '../../../lessons/kit/story/story.ts';
   import Prose from './Prose.svelte';
-  import { lateIn, medianOf, wellIn } from './scores.ts';
+  import { lateIn, medianOf, wellIn } from './fifty.svelte.ts';
 
   interface Props {
     remedy: Remedy;

@@ -6,7 +6,7 @@
   import type { Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
   import type { RemediesBeat, Remedy } from '../../../lessons/kit/story/story.ts';
   import { exploreLink } from '../course/course.ts';
-  import { waitMsOf } from './scores.ts';
+  import { waitMsOf } from './fifty.svelte.ts';
 
   interface Props {
     lesson: string;

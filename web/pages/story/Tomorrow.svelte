@@ -6,15 +6,27 @@
   import type { Snippet as Children } from 'svelte';
   import type { Snippet } from '../../../lessons/kit/story/story.ts';
   import Code from './Code.svelte';
-  import { keepLibrary, ownSnippet } from './own-library.ts';
+  import { readStored, writeStored } from '../../storage/kept.ts';
 
   const { snippets, children }: { snippets: readonly Snippet[]; children: Children } = $props();
+
+  /** The reader's language is remembered, so that a reader who chose Curator gets Java in the lessons on calls. */
+  const languages: Readonly<Record<string, string>> = {
+    kazoo: 'Python',
+    Curator: 'Java',
+    'zootrope/client': 'TypeScript',
+  };
+  const languageOf = ({ library }: Snippet): string => languages[library] ?? library;
+
   let chosen = $state.raw<Snippet>();
-  const shown = $derived(chosen ?? ownSnippet(snippets));
+  const shown = $derived(
+    chosen ?? snippets.find((snippet) => languageOf(snippet) === readStored('language')) ?? snippets[0]!,
+  );
 
   function choose(snippet: Snippet): void {
     chosen = snippet;
-    keepLibrary(snippet.library);
+    // A service, such as Redis, says nothing about the reader's language.
+    if (Object.values(languages).includes(languageOf(snippet))) writeStored('language', languageOf(snippet));
   }
 </script>
 

@@ -5,7 +5,7 @@
   import { formatDuration } from '../../../core/text/duration.ts';
   import type { Offer } from '../../../lessons/kit/story/story.ts';
   import Figure from '../../figure/Figure.svelte';
-  import { settingText } from '../../views/knobs/setting-text.ts';
+  import { settingText } from '../../views/knobs/amounts.ts';
   import Offers from './Offers.svelte';
   import { avoidOverlaps, besideArrow, besideLane } from './spots.ts';
   import type { TurnState } from './trial.svelte.ts';

@@ -1,9 +1,8 @@
 <!-- The score of the reader's remedy and, once all have run, of the winner. -->
 <script lang="ts">
   import type { Remedy } from '../../../lessons/kit/story/story.ts';
-  import type { Fifty } from './fifty.svelte.ts';
+  import { type Fifty, lateIn, wellIn } from './fifty.svelte.ts';
   import Prose from './Prose.svelte';
-  import { lateIn, wellIn } from './scores.ts';
 
   const { fifty }: { fifty: Fifty } = $props();
   const { picked, winner, failure } = $derived(fifty);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { earlierQuestionIn } from '../../../lessons/kit/story/earlier-question.ts';
+import { earlierQuestionIn } from '../../../lessons/kit/story/markdown.ts';
 import { readAnswer, withNo } from './answer.svelte.ts';
 
 const choices = [{ id: 'only-bo', text: 'Bo alone' }];

@@ -1,10 +1,9 @@
 <!-- The run as a list of events in words. -->
 <script lang="ts">
   import { formatClock } from '../../../core/text/duration.ts';
-  import type { Moment } from '../../../core/frame/narration/moments.ts';
+  import { type Moment, chiefOf } from '../../../core/frame/narration/moments.ts';
   import type { Chain } from '../../../core/frame/narration/why.ts';
   import Why from '../why/Why.svelte';
-  import { chiefOf } from './chief.ts';
 
   interface Props {
     moments: readonly Moment[];

@@ -19,3 +19,11 @@ export function valueTyped(knob: Knob, typed: number): number | undefined {
   if (!(value >= min && value <= max)) return undefined;
   return Math.min(max, Number((min + Math.round((value - min) / step) * step).toFixed(6)));
 }
+
+/** A label with one of these endings is the start of a sentence, and takes no colon. */
+const leadsOn = / (is|are|at|for|every|after|before|by|to|over|within|lasts|takes|waits|sent)$/;
+
+/** @returns `Session timeout: 10 s`, but `Ana is frozen for 10 s`. */
+export function settingText(label: string, value: string): string {
+  return `${label}${leadsOn.test(label) ? '' : ':'} ${value}`;
+}

@@ -3,8 +3,7 @@
 -->
 <script lang="ts">
   import type { Flight } from '../../../core/frame/stage/messages.ts';
-  import { lineAt, batchLines, type MessageLine } from './lines.ts';
-  import type { Placing } from './placing.ts';
+  import { lineAt, batchLines, type MessageLine, type Placing } from './placing.ts';
 
   interface Props {
     flights: readonly Flight[];

@@ -8,3 +8,32 @@ export function download(name: string, content: string | Blob, type: string): vo
   // The browser may still be reading it.
   setTimeout(() => URL.revokeObjectURL(url), 60_000);
 }
+
+/** Twice the SVG's resolution, to be sharp on most screens and in print. */
+const scale = 2;
+/** `--ground` in the light theme. */
+const paper = '#fbfaf6';
+
+/** Renders an SVG as PNG. @throws when the browser cannot draw it. */
+export async function pngOf(svg: string): Promise<Blob> {
+  const url = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
+  try {
+    const image = new Image();
+    image.src = url;
+    await image.decode();
+    const canvas = document.createElement('canvas');
+    [canvas.width, canvas.height] = [scale * image.width, scale * image.height];
+    const context = canvas.getContext('2d');
+    if (context) context.fillStyle = paper;
+    context?.fillRect(0, 0, canvas.width, canvas.height);
+    context?.drawImage(image, 0, 0, canvas.width, canvas.height);
+    return await new Promise((resolve, reject) =>
+      canvas.toBlob(
+        (blob) => (blob ? resolve(blob) : reject(new Error('the picture could not be drawn'))),
+        'image/png',
+      ),
+    );
+  } finally {
+    URL.revokeObjectURL(url);
+  }
+}

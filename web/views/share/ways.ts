@@ -3,8 +3,7 @@ import { formatAddress, type RunAddress } from '../../address/address.ts';
 import { frameOf, snippetOf } from '../../embed/snippet.ts';
 import { copyText } from '../../storage/copy-link.ts';
 import { requestFigure, saveOnce } from '../../run/runner.ts';
-import { download } from './download.ts';
-import { pngOf } from './png-of.ts';
+import { download, pngOf } from './download.ts';
 
 /** The actions of Share.svelte's menu, by id. Each resolves to a confirmation for the reader. */
 export const shareActions: Record<string, (run: RunAddress) => Promise<string>> = {

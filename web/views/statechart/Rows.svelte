@@ -2,8 +2,7 @@
 <script lang="ts">
   import { formatDuration } from '../../../core/text/duration.ts';
   import type { ChartNow, RowNow } from '../../../core/frame/views/statechart.ts';
-  import { fit } from './fit.ts';
-  import { plainly } from './plainly.ts';
+  import { fit, plainly } from './plainly.ts';
 
   interface Props {
     now: ChartNow;

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { plainly } from './plainly.ts';
+import { plainly, fit } from './plainly.ts';
+import type { RowNow } from '../../../core/frame/views/statechart.ts';
 
 test.each([
   ['after gap [isEven]', 'after gap if even'],
@@ -10,3 +11,19 @@ test.each([
 ])('%s reads “%s”', (code, words) => {
   expect(plainly(code)).toBe(words);
 });
+
+const row = (says: string, part: number | null = null): RowNow => {
+  return { row: { says, targets: ['a'], enters: ['a'] }, path: '', part, dueMs: null };
+};
+const rows = ['one', 'two', 'three', 'four'].map((says) => row(says));
+
+test('rows of one line fit as often as their height goes into the room', () => {
+  expect(fit(rows, 200, 120)).toBe(4);
+  expect(fit(rows, 200, 119)).toBe(3);
+  expect(fit(rows, 200, 119, 40)).toBe(2);
+});
+test('long events and waits take more of it', () => {
+  expect(fit([row('replied '.repeat(12)), ...rows], 200, 120)).toBe(2);
+  expect(fit([row('one', 0.5), ...rows.slice(1)], 200, 120)).toBe(3);
+});
+test('one is always there', () => expect(fit(rows, 200, 0)).toBe(1));

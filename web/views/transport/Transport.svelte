@@ -4,7 +4,6 @@
   import type { Player } from '../../play/player.svelte.ts';
   import { formatClock } from '../../../core/text/duration.ts';
   import Scrubber from './Scrubber.svelte';
-  import Steps from './Steps.svelte';
 
   interface Props {
     player: Player;
@@ -13,10 +12,34 @@
     onwhatif: () => void;
   }
   const { player, moments, onwhatif }: Props = $props();
+  const atEnd = $derived(player.endMs > 0 && player.atMs >= player.endMs);
 </script>
 
 <div class="transport no-print" role="group" aria-label="Transport">
-  <Steps {player} />
+  <div class="buttons">
+    <button
+      type="button"
+      aria-label="Previous moment"
+      title="Previous moment (←)"
+      onclick={() => player.stepMoment(-1)}
+    >
+      <svg viewBox="0 0 16 16"><path d="M12 3v10L5.5 8zM3.5 3h1.8v10H3.5z" /></svg>
+    </button>
+    <button
+      type="button"
+      class="play"
+      aria-label={player.playing ? 'Pause' : atEnd ? 'Play again' : 'Play'}
+      title="{player.playing ? 'Pause' : 'Play'} (space)"
+      onclick={() => (player.playing ? player.pause() : player.play())}
+    >
+      <svg viewBox="0 0 16 16">
+        {#if player.playing}<path d="M4 3h3v10H4zM9 3h3v10H9z" />{:else}<path d="M4.5 2.5v11L13 8z" />{/if}
+      </svg>
+    </button>
+    <button type="button" aria-label="Next moment" title="Next moment (→)" onclick={() => player.stepMoment(1)}>
+      <svg viewBox="0 0 16 16"><path d="M4 3v10l6.5-5zM10.7 3h1.8v10h-1.8z" /></svg>
+    </button>
+  </div>
   <Scrubber {player} {moments} />
   <button type="button" class="what-if" title="What may happen next (w)" onclick={onwhatif}>What if …</button>
   <output class="time mono" aria-label="Time">{formatClock(player.atMs, player.endMs)}</output>
@@ -35,6 +58,22 @@
     min-height: 28px;
     font: 16px/1.25 var(--sans);
   }
+  .buttons {
+    display: flex;
+    gap: 8px;
+  }
+  .buttons button {
+    width: 42px;
+    height: 42px;
+    padding: 0;
+    display: grid;
+    place-items: center;
+  }
+  svg {
+    width: 16px;
+    height: 16px;
+    fill: currentColor;
+  }
   .what-if {
     padding: 0 10px;
     white-space: nowrap;
@@ -51,6 +90,13 @@
       flex-wrap: wrap;
       gap: 2px 6px;
       padding-bottom: 6px;
+    }
+    .buttons {
+      gap: 4px;
+    }
+    .buttons button {
+      width: 40px;
+      height: 40px;
     }
     .what-if {
       order: -1;

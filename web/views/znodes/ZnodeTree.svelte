@@ -2,9 +2,8 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import { countUntil } from '../../../core/frame/reading/timeline.ts';
-  import { treeAt } from '../../../core/frame/views/znode-tree.ts';
+  import { treeAt, fold } from '../../../core/frame/views/znode-tree.ts';
   import type { ViewProps } from '../view-props.ts';
-  import { fold } from './fold.ts';
   import Lasting from './Lasting.svelte';
   import ZnodeTable from './ZnodeTable.svelte';
 

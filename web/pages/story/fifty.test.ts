@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RunGrade, Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
-import { lateIn, medianOf, waitMsOf, wellIn } from './scores.ts';
+import { lateIn, medianOf, waitMsOf, wellIn } from './fifty.svelte.ts';
 
 function stroke(outcome: RunGrade, amount?: number, unit = 'ms'): Stroke {
   return { seed: 1, knobs: {}, danger: 0, atMs: 0, outcome, cost: amount === undefined ? undefined : { amount, unit } };
