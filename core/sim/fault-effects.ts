@@ -1,26 +1,132 @@
+/** What each fault does in the simulator. A new kind of fault needs a case in `#takeEffect`. */
 import type { Fault } from '../scenario/faults.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import type { FaultChange, World } from './world.ts';
 
-/** Faults that have begun and not ended. Two of a kind may overlap at one process: it recovers when the last one ends. */
-export function lastingFaults() {
-  const lasting = new Set<Fault>();
-  return {
-    /**
-     * @returns the fault of this kind that the process has from now on, and whether it had another beside this one; undefined
-     * for the end of a pause that its process did not live to see.
-     */
-    after<F extends Fault>(change: 'begins' | 'ends', fault: F): { now: F | undefined; overlaps: boolean } | undefined {
-      if (change === 'ends' && !lasting.delete(fault)) return undefined;
-      const others = [...lasting].filter((other): other is F => isAlike(other, fault));
-      if (change === 'begins') lasting.add(fault);
-      return { now: change === 'begins' ? fault : others.at(-1), overlaps: others.length > 0 };
-    },
-    /** Killed, a process is frozen no longer. */
-    kill(process: string): void {
-      for (const fault of lasting) if (fault.type === 'pause' && fault.process === process) lasting.delete(fault);
-    },
-  };
-}
+type ProcessFault = Extract<Fault, { process: string }>;
 
-function isAlike(a: Fault, b: Fault): boolean {
-  return a.type === b.type && 'process' in a && 'process' in b && a.process === b.process;
+export class FaultEffects {
+  readonly #world: World;
+  /** Actors that asked to receive faults as events. */
+  readonly #listeners: readonly string[];
+  /** Faults that have begun and not ended, which a listener is told about again when it restarts. */
+  readonly #announced = new Set<Fault>();
+  /** Faults that are still in effect. A kill ends a pause early. */
+  readonly #active = new Set<ProcessFault>();
+
+  constructor(world: World, { actors }: Scenario) {
+    this.#world = world;
+    this.#listeners = Object.keys(actors).filter((address) => actors[address]!.hearsFaults);
+  }
+
+  apply({ change, fault }: FaultChange): void {
+    const actor = 'process' in fault ? fault.process : 'network';
+    const atMs = this.#world.nowMs;
+    const cause = this.#world.record({ atMs, actor, kind: 'fault', cause: null, change, fault: { ...fault } }, null);
+    const begins = change === 'begins';
+    if (begins) this.#announced.add(fault);
+    else this.#announced.delete(fault);
+    for (const listener of this.#listeners) this.#announce(listener, fault, begins, cause);
+    this.#takeEffect(fault, begins, cause);
+  }
+
+  #takeEffect(fault: Fault, begins: boolean, cause: number): void {
+    const { ensemble, link, nowMs } = this.#world;
+    switch (fault.type) {
+      case 'partition':
+      case 'cut':
+        // These act on single messages: see network.ts.
+        return;
+      case 'pause':
+        if (!this.#toggles(fault, begins) || this.#world.processes.isDead(fault.process)) return;
+        return begins ? this.#pause(fault.process) : this.#resume(fault.process, fault.first);
+      case 'kill':
+        if (!this.#toggles(fault, begins)) return;
+        return begins ? this.#kill(fault.process, cause) : this.#restart(fault.process, cause);
+      case 'disconnect':
+        if (!this.#toggles(fault, begins)) return;
+        return begins ? link.cut(fault.process, fault.toMs !== undefined, cause) : link.admit(fault.process);
+      case 'expire':
+        return link.expire(fault.process, cause);
+      case 'slowDisk':
+        return ensemble.setDisk(fault.process, this.#latest(fault, begins)?.fsyncMs);
+      case 'skew': {
+        const { rate = 1, offsetMs = 0 } = this.#latest(fault, begins) ?? {};
+        // A listener models its own clock. With no listeners, `setClock` rejects a process that isn't a server.
+        if (this.#listeners.length > 0 && !this.#isServer(fault.process)) return;
+        return ensemble.setClock(nowMs, fault.process, rate, offsetMs);
+      }
+      default:
+        fault satisfies never;
+    }
+  }
+
+  /** Tracks an on/off fault. @returns whether the state changes: of overlapping faults, the first and the last count. */
+  #toggles(fault: ProcessFault, begins: boolean): boolean {
+    if (!begins && !this.#active.delete(fault)) return false;
+    const overlaps = this.#activeLike(fault).length > 0;
+    if (begins) this.#active.add(fault);
+    return !overlaps;
+  }
+
+  /** Tracks a fault that sets a value. @returns the one that applies from now on: the latest that is still active. */
+  #latest<F extends ProcessFault>(fault: F, begins: boolean): F | undefined {
+    if (begins) this.#active.add(fault);
+    else if (!this.#active.delete(fault)) return undefined;
+    return begins ? fault : this.#activeLike(fault).at(-1);
+  }
+
+  #activeLike<F extends ProcessFault>({ type, process }: F): F[] {
+    return [...this.#active].filter((fault): fault is F => fault.type === type && fault.process === process);
+  }
+
+  #isServer(process: string): boolean {
+    return this.#world.ensemble.servers.includes(process);
+  }
+
+  #announce(to: string, fault: Fault, begins: boolean, cause: number): void {
+    this.#world.schedule(this.#world.nowMs, { type: 'event', to, cause, event: { type: 'fault', begins, fault } });
+  }
+
+  #pause(process: string): void {
+    const world = this.#world;
+    world.processes.pause(process);
+    if (this.#isServer(process)) world.ensemble.pause(process);
+    else world.kernel.freeze(process);
+  }
+
+  #resume(process: string, first: 'timers' | 'news' | undefined): void {
+    const world = this.#world;
+    const deferred = world.processes.resume(process);
+    if (this.#isServer(process)) world.applyOutputs(world.ensemble.resume(world.nowMs, process), null);
+    else {
+      world.kernel.thaw(process);
+      // Overdue timers race with waiting messages. The number is drawn even if `first` overrides it.
+      const timersWin = world.random.waking(process) < 0.5;
+      if (first ? first === 'timers' : timersWin) world.applyBatch(world.kernel.wake(world.nowMs), null);
+    }
+    for (const event of deferred) world.handle(event);
+  }
+
+  #kill(process: string, cause: number): void {
+    const world = this.#world;
+    for (const fault of this.#active)
+      if (fault.type === 'pause' && fault.process === process) this.#active.delete(fault);
+    world.successors.kill(process);
+    const deferred = world.processes.kill(process);
+    if (this.#isServer(process)) world.applyOutputs(world.ensemble.kill(world.nowMs, process), cause);
+    else world.kernel.freeze(process);
+    world.link.kill(process, cause);
+    for (const event of deferred) world.handle(event);
+  }
+
+  #restart(process: string, cause: number): void {
+    const world = this.#world;
+    world.processes.start(process);
+    if (this.#isServer(process)) return world.applyOutputs(world.ensemble.start(world.nowMs, process), cause);
+    world.applyBatch(world.kernel.restart(world.nowMs, process), cause);
+    if (this.#listeners.includes(process))
+      for (const fault of this.#announced) this.#announce(process, fault, true, cause);
+    for (const { to, event } of world.successors.start(process, cause, world.nowMs)) world.deliver(to, event, cause);
+  }
 }

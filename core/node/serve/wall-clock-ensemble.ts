@@ -59,7 +59,7 @@ export function wallClockEnsemble(
 
   function reach(server: string, act: () => readonly EnsembleOutput[]): void {
     const happen = () => carry(act());
-    if (!running.keeps(server, happen)) happen();
+    if (!running.defer(server, happen)) happen();
   }
 
   function post(output: PeerOutput): void {
@@ -70,7 +70,7 @@ export function wallClockEnsemble(
     const arrived = underway;
     underway = [];
     if (isOver) return;
-    for (const { to, from, message } of arrived) reach(to, () => members.heard(nowMs(), to, from, message));
+    for (const { to, from, message } of arrived) reach(to, () => members.receiveFromPeer(nowMs(), to, from, message));
   }
 
   function setAlarm(): void {

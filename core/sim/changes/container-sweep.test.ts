@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { openAcl } from '../../zk/acl.ts';
 import { containerSweep } from './container-sweep.ts';
-import { dataTree, type DataTree } from '../tree/data-tree.ts';
+import { DataTree } from '../tree/data-tree.ts';
 import type { Txn, ZnodeKind } from '../tree/txn.ts';
 
 // That they go at all is in containers.live.test.ts; here is when.
 
 function treeOf() {
-  const tree = dataTree(0);
+  const tree = new DataTree(0);
   let zxid = 0;
   const apply = (timeMs: number, txn: Txn) => tree.apply({ zxid: ++zxid, timeMs, session: '0x0' }, txn);
   return {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { openAcl } from '../../zk/acl.ts';
 import type { MultiOp } from '../../zk/messages.ts';
-import { dataTree } from '../tree/data-tree.ts';
+import { DataTree } from '../tree/data-tree.ts';
 import { outstandingChanges } from './outstanding-changes.ts';
 import { prepare, type WriteRequest, defaultRules } from './prepare.ts';
 import type { Txn } from '../tree/txn.ts';
@@ -27,8 +27,8 @@ const write: fc.Arbitrary<WriteRequest> = fc.oneof(
 test('whether earlier writes have been applied or are on their way, the next becomes the same transaction', () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(write, fc.nat(4)), { minLength: 1, maxLength: 40 }), (writes) => {
-      const applied = dataTree(0);
-      const behind = dataTree(0);
+      const applied = new DataTree(0);
+      const behind = new DataTree(0);
       const ahead = outstandingChanges(behind);
       const waiting: Txn[] = [];
       let [zxid, settled] = [0, 0];
@@ -50,7 +50,7 @@ test('whether earlier writes have been applied or are on their way, the next bec
 });
 
 test('a list on its way is not seen before it is there, though its version is', () => {
-  const tree = dataTree(0);
+  const tree = new DataTree(0);
   const ahead = outstandingChanges(tree);
   const closed = prepare({ op: 'setACL', path: '/', version: 0, acl: [{ ...openAcl[0]!, perms: 1 }] }, ahead, context);
   ahead.add(1, '0x1', closed);
@@ -63,14 +63,14 @@ test('a list on its way is not seen before it is there, though its version is', 
 });
 
 test('the root is two: one by its name, and one as a parent', () => {
-  const tree = dataTree(0);
+  const tree = new DataTree(0);
   const ahead = outstandingChanges(tree);
   ahead.add(1, '0x1', prepare({ op: 'setData', path: '/', data: 'eA==', version: 0 }, ahead, context));
   expect([ahead.find('/')?.version, ahead.find('')?.version]).toEqual([1, 0]);
 });
 
 test('the end of a session takes its ephemerals, but not from the count of their parents’ children', () => {
-  const tree = dataTree(0);
+  const tree = new DataTree(0);
   const ahead = outstandingChanges(tree);
   for (const [zxid, op] of [
     [1, { op: 'create', path: '/a', data: '', mode: 'persistent' }],

@@ -4,32 +4,30 @@ import type { TreeView, ZnodeView } from '../tree/data-tree.ts';
 import type { CreateTxn, Txn } from '../tree/txn.ts';
 
 /**
- * A tree as it will be when the transactions that are on their way have been applied: the later operations of a multi
- * are held against it, and so are the requests that reach a leader while earlier ones wait for their quorum.
+ * The tree as it will be once all pending transactions are applied. The later operations of a multi are validated
+ * against it, and so are requests that reach the leader while earlier ones wait for a quorum.
  *
- * What it knows is what ZooKeeper knows, oddities included: an access control list on its way is not seen yet, nor is
- * it by the children of a session that ends that their parent loses them; and the root under its own name does not
- * have what the root as a parent has.
+ * It has ZooKeeper's quirks: a pending ACL change isn't visible, a pending session close doesn't lower the child count
+ * of its ephemerals' parents, and changes to the root as a parent ('') aren't visible under '/'.
  *
  * Source: `ZooKeeperServer.outstandingChanges`, `PrepRequestProcessor.addChangeRecord`.
  */
 export interface OutstandingChanges extends TreeView {
-  /** @param session whose request the transaction was. */
+  /** @param session the session that sent the request. */
   add(zxid: number, session: string, txn: Txn): void;
-  /** Forgets what was on its way up to this zxid: it has been applied. */
+  /** Drops the changes up to this zxid, which have been applied. */
   settle(zxid: number): void;
 }
 
 interface ChangeRecord {
   zxid: number;
   path: string;
-  /** Undefined when it will be gone. */
+  /** Undefined for a delete. */
   znode: ZnodeView | undefined;
 }
 
 export function outstandingChanges(tree: TreeView): OutstandingChanges {
   let records: ChangeRecord[] = [];
-  /** How many of them have been applied. */
   let settled = 0;
   const latest = new Map<string, ChangeRecord>();
 
@@ -53,13 +51,13 @@ export function outstandingChanges(tree: TreeView): OutstandingChanges {
   function add(zxid: number, session: string, txn: Txn): void {
     switch (txn.type) {
       case 'create':
-        amend(zxid, above(txn.path), ({ children: { size } }) => ({
+        amend(zxid, parentKey(txn.path), ({ children: { size } }) => ({
           childrenCreated: txn.parentCversion,
           children: { size: size + 1 },
         }));
-        return note(zxid, txn.path, unborn(txn, session));
+        return note(zxid, txn.path, pendingZnode(txn, session));
       case 'delete':
-        amend(zxid, above(txn.path), ({ children: { size } }) => ({ children: { size: size - 1 } }));
+        amend(zxid, parentKey(txn.path), ({ children: { size } }) => ({ children: { size: size - 1 } }));
         return note(zxid, txn.path, undefined);
       case 'setData':
         return amend(zxid, txn.path, () => ({ data: txn.data, version: txn.version }));
@@ -100,8 +98,8 @@ export function outstandingChanges(tree: TreeView): OutstandingChanges {
   };
 }
 
-/** The parent under the name by which a child knows it: the root's is empty. */
-function above(path: string): string {
+/** The parent's path as ZooKeeper derives it, which is empty for the root. */
+function parentKey(path: string): string {
   const parent = parentOf(path) ?? '';
   return parent === '/' ? '' : parent;
 }
@@ -110,7 +108,7 @@ function viewOf({ data, acl, kind, owner, version, aversion, childrenCreated, ch
   return { data, acl, kind, owner, version, aversion, childrenCreated, children: { size: children.size } };
 }
 
-function unborn({ data, acl, kind }: CreateTxn, session: string): ZnodeView {
+function pendingZnode({ data, acl, kind }: CreateTxn, session: string): ZnodeView {
   const owner = kind === 'ephemeral' ? session : noSession;
   return { data, acl, kind, owner, version: 0, aversion: 0, childrenCreated: 0, children: { size: 0 } };
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openAcl } from '../../zk/acl.ts';
 import type { MultiOp } from '../../zk/messages.ts';
-import { dataTree, type DataTree } from '../tree/data-tree.ts';
+import { DataTree } from '../tree/data-tree.ts';
 import { prepare, type WriteRequest, defaultRules } from './prepare.ts';
 import type { CreateTxn } from '../tree/txn.ts';
 import { statOf } from '../tree/znode.ts';
@@ -24,7 +24,7 @@ function carryOut(tree: DataTree, request: WriteRequest) {
 
 // Measured on 3.8.0 with a snapshot in which a parent had had so many children.
 test('after 2,147,483,647 sequence numbers stay where they are', () => {
-  const tree = dataTree(0);
+  const tree = new DataTree(0);
   tree.apply({ zxid: ++zxid, timeMs: 0, session: '0x1' }, child('/a', 2 ** 31 - 2));
   expect(carryOut(tree, sequential)).toMatchObject({ path: '/n-2147483646' });
   const pzxid = zxid;
@@ -35,7 +35,7 @@ test('after 2,147,483,647 sequence numbers stay where they are', () => {
 });
 
 test('but within a multi they go on below zero', () => {
-  const tree = dataTree(0);
+  const tree = new DataTree(0);
   tree.apply({ zxid: ++zxid, timeMs: 0, session: '0x1' }, child('/a', 2 ** 31 - 1));
   const ops: MultiOp[] = [sequential, sequential, sequential];
   const paths = ['/n-2147483647', '/n--2147483648', '/n--2147483647'].map((path) => ({ path }));
@@ -43,19 +43,19 @@ test('but within a multi they go on below zero', () => {
 });
 
 test('a count below zero has its sign among its ten places', () => {
-  const tree = dataTree(0);
+  const tree = new DataTree(0);
   tree.find('/')!.childrenCreated = -5;
   expect(carryOut(tree, sequential)).toMatchObject({ path: '/n--000000005' });
   expect(carryOut(tree, sequential)).toMatchObject({ path: '/n--000000004' });
 });
 
 test('versions go over to below zero', () => {
-  const tree = dataTree(0);
+  const tree = new DataTree(0);
   tree.find('/')!.version = 2 ** 31 - 1;
   expect(carryOut(tree, { op: 'setData', path: '/', data: '', version: -1 })).toMatchObject({ version: -(2 ** 31) });
 });
 
 test('a time to live without the mode for one, which ends a real server, is a bad argument', () => {
   const odd = { op: 'createTTL', path: '/a', data: '', mode: 'persistent', ttlMs: -1 } as const;
-  expect(prepare(odd, dataTree(0), context)).toEqual({ type: 'error', error: 'BadArguments' });
+  expect(prepare(odd, new DataTree(0), context)).toEqual({ type: 'error', error: 'BadArguments' });
 });

@@ -3,7 +3,7 @@ import type { ErrorName } from '../../zk/errors.ts';
 import type { CreateMode, MultiOp, Request } from '../../zk/messages.ts';
 import { validatePath } from '../../zk/paths.ts';
 import { opCodes } from '../../zk/wire-codes.ts';
-import { keptAcl, permission, permits } from '../tree/access.ts';
+import { resolveAcl, permission, permits } from '../tree/access.ts';
 import type { TreeView } from '../tree/data-tree.ts';
 import type { PartTxn, WriteTxn, ZnodeKind } from '../tree/txn.ts';
 import { outstandingChanges } from './outstanding-changes.ts';
@@ -11,15 +11,15 @@ import { quotaError } from '../tree/quotas.ts';
 import { byteLength } from '../tree/znode.ts';
 import type { AuthInfo } from '../tree/auth-infos.ts';
 
-/** What ZooKeeper's system properties of the same names decide about a tree. */
+/** The ZooKeeper system properties of the same names. */
 export interface TreeRules {
-  /** Whether there are znodes with a time to live. */
+  /** Whether TTL znodes are allowed. */
   extendedTypesEnabled: boolean;
-  /** Whether hard limits of quotas are more than advice. */
+  /** Whether hard quota limits are enforced. */
   enforceQuota: boolean;
-  /** Whether it is worth asking for another ensemble; there is no other to be had. */
+  /** Only changes the error that a reconfig gets. */
   reconfigEnabled: boolean;
-  /** `znode.container.checkIntervalMs`: how often it is looked for containers and the like that can go. */
+  /** `znode.container.checkIntervalMs`: how often to check for containers and TTL znodes to remove. */
   containerCheckIntervalMs: number;
 }
 
@@ -30,23 +30,29 @@ export const defaultRules: TreeRules = {
   containerCheckIntervalMs: 60_000,
 };
 
-/** A request that goes through the leader and uses up a zxid, whatever comes of it. */
+interface PrepareContext {
+  session: string;
+  /** The connection's authenticated identities at the time of the request. */
+  auth: readonly AuthInfo[];
+  rules: TreeRules;
+}
+
+/** A request that goes through the leader and uses up a zxid, even if it fails. */
 export type WriteRequest =
   | MultiOp
   | SetAcl
   | Extract<Request, { op: 'multi' | 'reconfig' }>
-  /** One that could not be read. */
   | Extract<Request, { op: 'unreadable' }>
-  /** Not a client's: containers and znodes with a time to live are removed by the leader itself. */
+  /** Sent by the leader itself, to remove containers and TTL znodes. */
   | { op: 'deleteContainer'; path: string };
 
 type SetAcl = Extract<Request, { op: 'setACL' }>;
 
 /**
- * Makes a write into the transaction that carries it out, or into the error that says why not; the order of the
- * checks is what decides which of several errors a client gets to see.
+ * Turns a write into a transaction, or into an error. The order of the checks decides which error a client sees when
+ * several apply.
  *
- * @param tree as it will be when all that comes before has been applied: see `outstandingChanges`.
+ * @param tree the tree after all earlier transactions: see `outstandingChanges`.
  *
  * Source: `PrepRequestProcessor.pRequest2Txn`.
  */
@@ -57,7 +63,7 @@ export function prepare(request: WriteRequest, tree: TreeView, context: PrepareC
     case 'multi':
       return prepareMulti(request.ops, tree, context);
     case 'reconfig':
-      // No server here can change its ensemble, which is what a standalone one says.
+      // Limitation: the ensemble can't be reconfigured, so every server answers like a standalone one.
       return errorResult(context.rules.reconfigEnabled ? 'Unimplemented' : 'ReconfigDisabled');
     case 'deleteContainer':
       return prepareDeleteContainer(request.path, tree);
@@ -70,9 +76,9 @@ export function prepare(request: WriteRequest, tree: TreeView, context: PrepareC
 
 const validatePathFirst: readonly number[] = [opCodes.setData, opCodes.setACL, opCodes.check];
 
-/** Java may look at other fields of a request before it trips over a null path, or find that null is no valid path. */
+/** Depending on the op, a null path makes Java fail validation or throw, possibly after it has checked other fields. */
 function errorOf({ code, hasNull }: Extract<Request, { op: 'unreadable' }>, { rules }: PrepareContext): ErrorName {
-  // ZooKeeper reads a client's deleteContainer in a way that finds a path with zeros in it.
+  // ZooKeeper misparses a client's deleteContainer, and finds NUL characters in the path.
   if (code === 20) return 'BadArguments';
   if (!hasNull) return 'MarshallingError';
   if (code === opCodes.createTTL && !rules.extendedTypesEnabled) return 'Unimplemented';
@@ -85,13 +91,13 @@ function prepareSetAcl(
   { auth }: PrepareContext,
 ): WriteTxn {
   if (validatePath(path) !== undefined) return errorResult('BadArguments');
-  const kept = keptAcl(acl, auth);
-  if (typeof kept === 'string') return errorResult(kept);
+  const storedAcl = resolveAcl(acl, auth);
+  if (typeof storedAcl === 'string') return errorResult(storedAcl);
   const znode = tree.find(path);
   if (!znode) return errorResult('NoNode');
   if (!permits(znode.acl, permission.admin, auth)) return errorResult('NoAuth');
   if (!isVersion(version, znode.aversion)) return errorResult('BadVersion');
-  return { type: 'setACL', path, acl: kept, version: (znode.aversion + 1) | 0 };
+  return { type: 'setACL', path, acl: storedAcl, version: (znode.aversion + 1) | 0 };
 }
 
 function prepareDeleteContainer(path: string, tree: TreeView): PartTxn {
@@ -102,27 +108,27 @@ function prepareDeleteContainer(path: string, tree: TreeView): PartTxn {
 }
 
 /**
- * Each operation meets the tree as those before it leave it. When one cannot be done, none is.
+ * Each operation sees the changes of those before it. If one fails, none is applied.
  *
  * Source: `PrepRequestProcessor.pRequestHelper`, `DataTree.processTxn`, `Op.create`.
  */
 function prepareMulti(ops: readonly MultiOp[], tree: TreeView, context: PrepareContext): WriteTxn {
-  const ahead = outstandingChanges(tree);
+  const futureTree = outstandingChanges(tree);
   const parts: PartTxn[] = [];
   for (const op of ops) {
-    // As a part of a multi, such a create trips ZooKeeper up.
+    // ZooKeeper throws on such a create inside a multi.
     if ((op.op === 'create' || op.op === 'create2') && isTtlMode(op.mode)) return errorResult('MarshallingError');
-    const part = preparePart(asPart(op), ahead, context);
-    // Java does not catch this one part by part.
+    const part = preparePart(asPart(op), futureTree, context);
+    // Java doesn't catch this per operation, so the whole request fails.
     if (part.type === 'error' && part.error === 'MarshallingError') return part;
-    if (part.type === 'error') return failed(parts.length, part, ops.length);
+    if (part.type === 'error') return failedMulti(parts.length, part, ops.length);
     parts.push(part);
-    ahead.add(0, context.session, part);
+    futureTree.add(0, context.session, part);
   }
   return { type: 'multi', parts };
 }
 
-/** In a multi, a create is what its flags say, whatever it came as. */
+/** In a multi, the flags decide the kind of create, whatever its op code. */
 function asPart(op: MultiOp): MultiOp {
   if (op.op === 'createTTL') return isTtlMode(op.mode) ? op : { ...op, op: 'create' };
   if (op.op !== 'create' && op.op !== 'create2') return op;
@@ -134,10 +140,10 @@ function isTtlMode(mode: CreateMode): boolean {
   return mode === 'persistentWithTtl' || mode === 'persistentSequentialWithTtl';
 }
 
-function failed(before: number, why: PartTxn, count: number): WriteTxn {
+function failedMulti(failedAt: number, error: PartTxn, count: number): WriteTxn {
   const parts = Array.from({ length: count }, (_, at): PartTxn => {
-    if (at === before) return why;
-    return { type: 'error', error: at < before ? null : 'RuntimeInconsistency' };
+    if (at === failedAt) return error;
+    return { type: 'error', error: at < failedAt ? null : 'RuntimeInconsistency' };
   });
   return { type: 'multi', parts };
 }
@@ -145,10 +151,10 @@ function failed(before: number, why: PartTxn, count: number): WriteTxn {
 type Versioned<Name extends MultiOp['op']> = Extract<MultiOp, { op: Name; version: number }>;
 
 /** Source: `DataTree.isSpecialPath`. */
-const ownPaths = ['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config'];
+const specialPaths = ['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config'];
 
 /** A write that can stand alone as well as in a multi. Source: `PrepRequestProcessor.pRequest2Txn`. */
-export function preparePart(request: MultiOp, tree: TreeView, context: PrepareContext): PartTxn {
+function preparePart(request: MultiOp, tree: TreeView, context: PrepareContext): PartTxn {
   switch (request.op) {
     case 'create':
     case 'create2':
@@ -169,7 +175,7 @@ function prepareDelete(
   { auth }: PrepareContext,
 ): PartTxn {
   const slash = path.lastIndexOf('/');
-  if (slash === -1 || path.includes('\0') || ownPaths.includes(path)) return errorResult('BadArguments');
+  if (slash === -1 || path.includes('\0') || specialPaths.includes(path)) return errorResult('BadArguments');
   const parent = tree.find(path.slice(0, slash));
   if (!parent) return errorResult('NoNode');
   if (!permits(parent.acl, permission.delete, auth)) return errorResult('NoAuth');
@@ -186,8 +192,8 @@ function prepareSetData(request: Versioned<'setData'>, tree: TreeView, { auth, r
   const znode = tree.find(path);
   if (!znode) return errorResult('NoNode');
   if (!permits(znode.acl, permission.write, auth)) return errorResult('NoAuth');
-  const more = byteLength(data) - byteLength(znode.data);
-  const tooMuch = rules.enforceQuota && quotaError(tree, path, 0, more);
+  const addedBytes = byteLength(data) - byteLength(znode.data);
+  const tooMuch = rules.enforceQuota && quotaError(tree.quotaOn(path), 0, addedBytes);
   if (tooMuch) return errorResult(tooMuch);
   if (!isVersion(version, znode.version)) return errorResult('BadVersion');
   return { type: 'setData', path, data, version: (znode.version + 1) | 0 };
@@ -221,7 +227,7 @@ const modes = {
   container: { kind: 'container', sequential: false },
   persistentWithTtl: { kind: 'ttl', sequential: false },
   persistentSequentialWithTtl: { kind: 'ttl', sequential: true },
-  /** The flags of a container under another op than its own. */
+  /** The container flag, sent with an op other than createContainer. */
   4: { kind: 'persistent', sequential: false },
 } as const satisfies Record<string, Mode>;
 
@@ -238,7 +244,7 @@ function prepareCreate(request: CreateRequest, tree: TreeView, context: PrepareC
   if (mode.kind === 'ttl' ? !isTtl(ttlMs) : ttlMs >= 0) return errorResult('BadArguments');
   const slash = request.path.lastIndexOf('/');
   if (slash === -1 || request.path.includes('\0')) return errorResult('BadArguments');
-  const acl = keptAcl(request.acl ?? openAcl, auth);
+  const acl = resolveAcl(request.acl ?? openAcl, auth);
   if (typeof acl === 'string') return errorResult(acl);
   const parent = tree.find(request.path.slice(0, slash));
   if (!parent) return errorResult('NoNode');
@@ -247,9 +253,9 @@ function prepareCreate(request: CreateRequest, tree: TreeView, context: PrepareC
   if (validatePath(path) !== undefined) return errorResult('BadArguments');
   if (tree.find(path)) return errorResult('NodeExists');
   if (parent.kind === 'ephemeral') return errorResult('NoChildrenForEphemerals');
-  const tooMuch = rules.enforceQuota && quotaError(tree, path, 1, byteLength(request.data));
+  const tooMuch = rules.enforceQuota && quotaError(tree.quotaOn(path), 1, byteLength(request.data));
   if (tooMuch) return errorResult(tooMuch);
-  // A real server would make it, and end.
+  // A real server would create it and then crash.
   if (request.op === 'createTTL' && mode.kind !== 'ttl') return errorResult('BadArguments');
   const kind = 'asContainer' in request && request.asContainer ? 'container' : mode.kind;
   const parentCversion = (parent.childrenCreated + 1) | 0;
@@ -260,23 +266,16 @@ function isTtl(ttlMs: number): boolean {
   return ttlMs > 0 && ttlMs <= longestTtlMs;
 }
 
-/** Source: `String.format("%010d")`: ten places, the sign being one of them. */
+/** Ten characters, including the sign. Source: `String.format("%010d")`. */
 function sequenceSuffix(count: number): string {
   return count < 0 ? `-${String(-count).padStart(9, '0')}` : String(count).padStart(10, '0');
 }
 
-export interface PrepareContext {
-  session: string;
-  /** The connection's authenticated identities at the time of the request. */
-  auth: readonly AuthInfo[];
-  rules: TreeRules;
-}
-
-export function errorResult(error: ErrorName): { type: 'error'; error: ErrorName } {
+function errorResult(error: ErrorName): { type: 'error'; error: ErrorName } {
   return { type: 'error', error };
 }
 
 /** @param expected -1 for any. Source: `PrepRequestProcessor.checkAndIncVersion`. */
-export function isVersion(expected: number, current: number): boolean {
+function isVersion(expected: number, current: number): boolean {
   return expected === -1 || expected === current;
 }

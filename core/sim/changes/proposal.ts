@@ -4,13 +4,13 @@ import type { Txn, TxnHeader } from '../tree/txn.ts';
 import { encodeUtf8 } from '../../zk/utf8.ts';
 import { byteLength } from '../tree/znode.ts';
 
-/** A transaction on its way to being agreed on. Source: `Leader.Proposal`, `Request`. */
+/** A transaction that waits for a quorum. Source: `Leader.Proposal`, `Request`. */
 export interface Proposal {
   header: TxnHeader;
   txn: Txn;
-  /** Absent: nobody waits for it, as when a session expires. */
+  /** Absent when no client waits for it, as when a session expires. */
   asker?: Asker;
-  /** The request named the version of all data that it replaces. Only the leader knows. */
+  /** Whether every setData in the request was conditional on a version. Only set on the leader. */
   namesVersions?: true;
 }
 
@@ -20,7 +20,7 @@ export interface Asker {
   ticket: number;
 }
 
-/** What the leader is asked to put in line for agreement. */
+/** A request that a server forwards to the leader. */
 export interface Submission {
   session: string;
   ask: Request | { op: 'createSession'; timeoutMs: number } | { op: 'deleteContainer'; path: string };
@@ -37,9 +37,9 @@ export function outstanding(quorum: number) {
   const waiting = new Map<number, { proposal: Proposal; acks: Set<string> }>();
   return {
     add: (proposal: Proposal) => void waiting.set(proposal.header.zxid, { proposal, acks: new Set() }),
-    /** @returns how many have it, or undefined when it is not outstanding (any more). */
+    /** @returns the number of acks so far, or undefined if the proposal isn't outstanding. */
     ack: (zxid: number, server: string): number | undefined => waiting.get(zxid)?.acks.add(server).size,
-    /** Takes the next that can be committed. */
+    /** Removes and returns the next proposal if it can be committed. */
     take(): Proposal | undefined {
       for (const [zxid, { proposal, acks }] of waiting) {
         if (acks.size < quorum) return undefined;
@@ -53,14 +53,14 @@ export function outstanding(quorum: number) {
   };
 }
 
-/** Client, cxid, zxid, time and type before the transaction, and the digest of the tree behind it. */
-const aroundBytes = 8 + 4 + 8 + 8 + 4 + (4 + 8);
+/** The header (client, cxid, zxid, time, type) and the trailing tree digest. */
+const envelopeBytes = 8 + 4 + 8 + 8 + 4 + (4 + 8);
 const countBytes = 4;
 const intBytes = 4;
 
-/** How long a proposal is on the wire of an ensemble. Source: `SerializeUtils.serializeRequest`, `TxnDigest`. */
+/** A proposal's size on the wire. Source: `SerializeUtils.serializeRequest`, `TxnDigest`. */
 export function proposalBytes(txn: Txn): number {
-  return aroundBytes + txnBytes(txn);
+  return envelopeBytes + txnBytes(txn);
 }
 
 function txnBytes(txn: Txn): number {
@@ -79,9 +79,9 @@ function txnBytes(txn: Txn): number {
     case 'setACL':
       return textBytes(txn.path) + aclBytes(txn.acl) + intBytes;
     case 'create': {
-      // Whether it is ephemeral is said of those only that may be; what has a time to live says how long.
-      const own = { persistent: 1, ephemeral: 1, container: 0, ttl: 8 }[txn.kind];
-      return textBytes(txn.path) + dataBytes(txn.data) + aclBytes(txn.acl) + own + intBytes;
+      // A plain create has a one-byte ephemeral flag, and a TTL create has the TTL instead.
+      const extraBytes = { persistent: 1, ephemeral: 1, container: 0, ttl: 8 }[txn.kind];
+      return textBytes(txn.path) + dataBytes(txn.data) + aclBytes(txn.acl) + extraBytes + intBytes;
     }
     case 'multi':
       return countBytes + sum(txn.parts, (part) => intBytes + countBytes + txnBytes(part));
@@ -100,6 +100,6 @@ function aclBytes(acl: readonly Acl[]): number {
   return countBytes + sum(acl, ({ scheme, id }) => intBytes + textBytes(scheme) + textBytes(id));
 }
 
-function sum<Item>(items: readonly Item[], of: (item: Item) => number): number {
-  return items.reduce((total, item) => total + of(item), 0);
+function sum<Item>(items: readonly Item[], sizeOf: (item: Item) => number): number {
+  return items.reduce((total, item) => total + sizeOf(item), 0);
 }

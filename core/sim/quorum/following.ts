@@ -1,141 +1,161 @@
-import type { Linked, Role, RoleSurroundings } from './role.ts';
+import type { Submission } from '../changes/proposal.ts';
 import { later } from '../time.ts';
+import type { JournalItem } from './journal.ts';
 import type { LinkMessage, ToFollower } from './peer-message.ts';
+import type { Linked, Role, RoleHost } from './role.ts';
 
-/** How long it waits before it knocks again, and how often it does. Source: `Learner.LeaderConnector`. */
-const knockAgainMs = 100;
-const mostKnocks = 5;
+/** Retries of the connection to the leader. Source: `Learner.LeaderConnector`. */
+const retryAfterMs = 100;
+const maxAttempts = 5;
 
 /**
- * A follower: it opens a connection to its leader, takes over the leader's epoch and log, and from then on logs what is
- * proposed, says so, and applies what is committed. What its clients write it passes on; of the sessions that it has
- * heard from it tells the leader when that one pings.
+ * A follower connects to its leader and adopts the leader's epoch and log. From then on it logs and acknowledges
+ * proposals, applies commits and forwards its clients' writes. It reports active sessions when the leader pings.
  *
- *   knocking ──leaderInfo──▶ joining ──upToDate──▶ serving ──hangUp, or silence──▶ (looking)
+ *   connecting ──leaderInfo──▶ joining ──upToDate──▶ serving ──hangUp, or silence──▶ (looking)
  *
  * Source: `Follower.followLeader`, `Learner.syncWithLeader`, `Learner.ping`.
- *
- * @param established the connection on which it follows already.
  */
-export function followerRole(
-  around: RoleSurroundings,
-  leader: string,
-  nextLink: () => string,
-  established?: string,
-): Role {
-  const { journal, tickTimeMs, initLimit, syncLimit, nowMs, record } = around;
-  const touched = new Map<string, number>();
-  let phase: 'knocking' | 'joining' | 'serving' = established ? 'serving' : 'knocking';
-  let link = established ?? '';
-  let knocks = 0;
-  let knockMs: number | undefined;
-  let heardMs = nowMs();
-  /** What comes after this has to be acknowledged one by one. */
-  let syncedZxid = journal.lastZxid();
+export class FollowerRole implements Role {
+  readonly mode = 'follower';
+  readonly #host: RoleHost;
+  readonly #leader: string;
+  readonly #nextLink: () => string;
+  /** Sessions that were active since the last ping, with their timeouts. */
+  readonly #touched = new Map<string, number>();
+  #phase: 'connecting' | 'joining' | 'serving';
+  #link: string;
+  #attempts = 0;
+  #retryMs: number | undefined;
+  #heardMs: number;
+  /** Proposals after this one are acknowledged individually. */
+  #syncedZxid: number;
 
-  const tell = (message: LinkMessage) => around.tell(leader, Object.assign({}, message, { link }));
-
-  function knock(): void {
-    knockMs = undefined;
-    knocks++;
-    link = nextLink();
-    tell({ type: 'followerInfo', acceptedEpoch: journal.acceptedEpoch });
+  /** @param established the link on which it already follows. */
+  constructor(host: RoleHost, leader: string, nextLink: () => string, established?: string) {
+    this.#host = host;
+    this.#leader = leader;
+    this.#nextLink = nextLink;
+    this.#phase = established ? 'serving' : 'connecting';
+    this.#link = established ?? '';
+    this.#heardMs = host.nowMs();
+    this.#syncedZxid = host.journal.lastZxid();
+    if (established) host.serve(host.journal.currentEpoch);
+    else this.#connect();
   }
 
-  function refused(): void {
-    if (knocks >= mostKnocks) around.leave('leaderAbsent');
-    else knockMs = later(nowMs(), knockAgainMs);
-  }
-
-  function accept(epoch: number): void {
-    if (epoch < journal.acceptedEpoch) return around.leave('outdated');
-    phase = 'joining';
-    const counts = epoch > journal.acceptedEpoch;
-    journal.acceptedEpoch = epoch;
-    if (counts) record({ kind: 'ensemble', change: 'epochAccepted', epoch });
-    tell({ type: 'ackEpoch', epoch: journal.currentEpoch, zxid: journal.lastZxid(), counts });
-  }
-
-  function sync({ keep, proposals }: Extract<ToFollower, { type: 'sync' }>): void {
-    if (keep < around.appliedZxid()) throw new Error(`${around.name} is to forget what was agreed on, after ${keep}`);
-    journal.truncate(keep);
-    syncedZxid = proposals.at(-1)?.header.zxid ?? keep;
-    for (const proposal of proposals) journal.write(nowMs(), { proposal });
-  }
-
-  function heard(from: string, message: Linked): void {
-    // What was under way on a connection that has ended.
-    if (from !== leader || message.link !== link) return;
-    heardMs = nowMs();
+  receive(from: string, message: Linked): void {
+    const host = this.#host;
+    // Left over from a closed connection.
+    if (from !== this.#leader || message.link !== this.#link) return;
+    const nowMs = (this.#heardMs = host.nowMs());
     switch (message.type) {
       case 'refused':
-        return refused();
+        if (this.#attempts >= maxAttempts) return host.leave('leaderAbsent');
+        this.#retryMs = later(nowMs, retryAfterMs);
+        return;
       case 'hangUp':
-        return around.leave('leaderGone');
+        return host.leave('leaderGone');
       case 'leaderInfo':
-        return accept(message.epoch);
+        return this.#acceptEpoch(message.epoch);
       case 'sync':
-        return sync(message);
+        return this.#sync(message);
       case 'newLeader':
-        return journal.write(nowMs(), { epoch: message.epoch });
+        return host.journal.write(nowMs, { epoch: message.epoch });
       case 'upToDate':
-        around.applyUpTo(message.zxid);
-        phase = 'serving';
-        return around.serve(journal.currentEpoch);
+        host.applyUpTo(message.zxid);
+        this.#phase = 'serving';
+        return host.serve(host.journal.currentEpoch);
       case 'proposal': {
         const { header, txn, asker } = message;
-        return journal.write(nowMs(), { proposal: { header, txn, ...(asker && { asker }) } });
+        return host.journal.write(nowMs, { proposal: { header, txn, ...(asker && { asker }) } });
       }
       case 'commit':
-        return around.applyUpTo(message.zxid);
+        return host.applyUpTo(message.zxid);
       case 'flushed':
-        return around.flushed(message.ticket);
+        return host.flushed(message.ticket);
       case 'validated':
-        return around.validated(message.ticket, message.valid);
-      case 'ping': {
-        tell({ type: 'pong', touched: [...touched].map(([session, timeoutMs]) => ({ session, timeoutMs })) });
-        return touched.clear();
-      }
+        return host.validated(message.ticket, message.valid);
+      case 'ping':
+        this.#send({
+          type: 'pong',
+          touched: [...this.#touched].map(([session, timeoutMs]) => ({ session, timeoutMs })),
+        });
+        return this.#touched.clear();
       default:
     }
   }
 
-  function silentMs(): number {
-    return later(heardMs, (phase === 'serving' ? syncLimit : initLimit) * tickTimeMs);
+  written(item: JournalItem): void {
+    if ('epoch' in item) {
+      // The write may have been for a previous leader.
+      if (item.epoch === this.#host.journal.acceptedEpoch) this.#send({ type: 'ackLeader' });
+      return;
+    }
+    const { zxid } = item.proposal.header;
+    this.#host.record({ kind: 'ensemble', change: 'logged', zxid });
+    if (zxid > this.#syncedZxid) this.#send({ type: 'ack', zxid });
   }
 
-  if (established) around.serve(journal.currentEpoch);
-  else knock();
+  nextDeadlineMs(): number {
+    return Math.min(this.#retryMs ?? Infinity, this.#timeoutAtMs());
+  }
 
-  return {
-    mode: 'follower',
-    heard,
-    written(item) {
-      if ('epoch' in item) {
-        // Of the leader that we follow now, and not of one before.
-        if (item.epoch === journal.acceptedEpoch) tell({ type: 'ackLeader' });
-        return;
-      }
-      const { zxid } = item.proposal.header;
-      record({ kind: 'ensemble', change: 'logged', zxid });
-      if (zxid > syncedZxid) tell({ type: 'ack', zxid });
-    },
-    nextDeadlineMs: () => Math.min(knockMs ?? Infinity, silentMs()),
-    wake() {
-      if (silentMs() <= nowMs()) around.leave(phase === 'serving' ? 'leaderSilent' : 'leaderAbsent');
-      else if (knockMs !== undefined && knockMs <= nowMs()) knock();
-    },
-    end: () => tell({ type: 'hangUp' }),
-    touch(session, timeoutMs) {
-      touched.set(session, timeoutMs);
-      record({ kind: 'ensemble', change: 'noted', session });
-    },
-    expire: () => {},
-    check: () => undefined,
-    submit: (submission) => tell({ type: 'submit', ...submission }),
-    flush: (ticket) => tell({ type: 'flush', ticket }),
-    validate: (ticket, session, timeoutMs) => tell({ type: 'validate', ticket, session, timeoutMs }),
-    leases: () => [],
-    isBusy: () => phase !== 'serving',
-  };
+  wake(): void {
+    const nowMs = this.#host.nowMs();
+    if (this.#timeoutAtMs() <= nowMs) this.#host.leave(this.#phase === 'serving' ? 'leaderSilent' : 'leaderAbsent');
+    else if (this.#retryMs !== undefined && this.#retryMs <= nowMs) this.#connect();
+  }
+
+  touch(session: string, timeoutMs: number): void {
+    this.#touched.set(session, timeoutMs);
+    this.#host.record({ kind: 'ensemble', change: 'noted', session });
+  }
+
+  end = () => this.#send({ type: 'hangUp' });
+  submit = (submission: Submission) => this.#send({ type: 'submit', ...submission });
+  flush = (ticket: number) => this.#send({ type: 'flush', ticket });
+  validate = (ticket: number, session: string, timeoutMs: number) =>
+    this.#send({ type: 'validate', ticket, session, timeoutMs });
+  isBusy = () => this.#phase !== 'serving';
+
+  // Only the leader tracks sessions.
+  expire = () => {};
+  check = () => undefined;
+  leases = () => [];
+
+  #connect(): void {
+    this.#retryMs = undefined;
+    this.#attempts++;
+    this.#link = this.#nextLink();
+    this.#send({ type: 'followerInfo', acceptedEpoch: this.#host.journal.acceptedEpoch });
+  }
+
+  #acceptEpoch(epoch: number): void {
+    const { journal, record, leave } = this.#host;
+    if (epoch < journal.acceptedEpoch) return leave('outdated');
+    this.#phase = 'joining';
+    const counts = epoch > journal.acceptedEpoch;
+    journal.acceptedEpoch = epoch;
+    if (counts) record({ kind: 'ensemble', change: 'epochAccepted', epoch });
+    this.#send({ type: 'ackEpoch', epoch: journal.currentEpoch, zxid: journal.lastZxid(), counts });
+  }
+
+  #sync({ keep, proposals }: Extract<ToFollower, { type: 'sync' }>): void {
+    const { name, journal, appliedZxid, nowMs } = this.#host;
+    if (keep < appliedZxid()) throw new Error(`${name} was told to discard committed transactions after zxid ${keep}`);
+    journal.truncate(keep);
+    this.#syncedZxid = proposals.at(-1)?.header.zxid ?? keep;
+    for (const proposal of proposals) journal.write(nowMs(), { proposal });
+  }
+
+  /** When it gives up on a silent leader. */
+  #timeoutAtMs(): number {
+    const { syncLimit, initLimit, tickTimeMs } = this.#host;
+    return later(this.#heardMs, (this.#phase === 'serving' ? syncLimit : initLimit) * tickTimeMs);
+  }
+
+  #send(message: LinkMessage): void {
+    this.#host.sendToPeer(this.#leader, Object.assign({}, message, { link: this.#link }));
+  }
 }

@@ -2,18 +2,18 @@ import { later } from '../time.ts';
 import type { Proposal } from '../changes/proposal.ts';
 
 /**
- * What a server has on its disk: the epochs it has promised itself to, and the log of proposals. It outlives the
- * process; what was still on its way to the disk does not.
+ * A server's disk: the epochs that it has accepted, and the log of proposals. It survives a crash, except for writes
+ * that haven't finished.
  *
- * The log is kept from some transaction on, up to which every server has applied all there is; ZooKeeper keeps
- * snapshots instead. Source: `SyncRequestProcessor`, `FileTxnLog`, `QuorumPeer.acceptedEpoch` and `currentEpoch`.
+ * Limitation: there are no snapshots. Instead, the log is kept from the last transaction that every server has applied.
+ * Source: `SyncRequestProcessor`, `FileTxnLog`, `QuorumPeer.acceptedEpoch` and `currentEpoch`.
  */
 export interface Journal {
   /** The latest epoch whose leader it has agreed to follow. */
   acceptedEpoch: number;
-  /** The epoch of the last leader whose log it has taken over. */
+  /** The epoch of the last leader that it has synchronized with. */
   currentEpoch: number;
-  /** The zxid of the last entry, on disk or on its way there. */
+  /** The zxid of the last entry, including entries that are still being written. */
   lastZxid(): number;
   /** @returns the greatest zxid in the log that is not above this one. */
   floor(zxid: number): number;
@@ -22,24 +22,24 @@ export interface Journal {
   /** The first entry above a zxid. */
   next(zxid: number): Proposal | undefined;
   find(zxid: number): Proposal | undefined;
-  /** Drops the entries above a zxid, and what was on its way to the disk for a leader that is no more. */
+  /** Drops the entries above a zxid, and the unfinished writes for a previous leader. */
   truncate(zxid: number): void;
-  /** Puts an item in line for the disk; `written` hears of it when it is there, which may be at once. */
+  /** Queues a write. `written` is called when it is on disk, which may be immediately. */
   write(nowMs: number, item: JournalItem): void;
   nextDeadlineMs(): number | undefined;
   wake(nowMs: number): void;
-  /** The process has died. @param appliedZxid what is in the tree was agreed on, and is not lost. */
+  /** Loses the unfinished writes. @param appliedZxid entries up to here are committed, and are kept. */
   crash(appliedZxid: number): void;
-  /** Nobody will ask for the entries up to this zxid any more. */
+  /** Allows the entries up to this zxid to be dropped. */
   forget(zxid: number): void;
 }
 
-/** A proposal, or that the log of the leader of an epoch has been taken over. */
+/** A proposal, or a marker that the log is synchronized with the leader of an epoch. */
 export type JournalItem = { proposal: Proposal } | { epoch: number };
 
 /**
- * @param firstZxid that of the empty log.
- * @param fsyncMs how long the disk takes for what is in line when it begins.
+ * @param firstZxid the last zxid of the empty log.
+ * @param fsyncMs how long one fsync takes. It covers everything that is queued when it starts.
  */
 export function journal(firstZxid: number, fsyncMs: () => number, written: (item: JournalItem) => void): Journal {
   let baseZxid = firstZxid;
@@ -60,7 +60,7 @@ export function journal(firstZxid: number, fsyncMs: () => number, written: (item
     return low;
   }
 
-  function land(items: readonly JournalItem[]): void {
+  function finish(items: readonly JournalItem[]): void {
     for (const item of items) {
       if ('epoch' in item) self.currentEpoch = item.epoch;
       else onDisk = above(item.proposal.header.zxid);
@@ -70,14 +70,14 @@ export function journal(firstZxid: number, fsyncMs: () => number, written: (item
 
   function wake(nowMs: number): void {
     while (doneMs !== undefined && doneMs <= nowMs) {
-      const landed = writing;
+      const finished = writing;
       [writing, waiting] = [waiting, []];
       doneMs = writing.length > 0 ? later(doneMs, fsyncMs()) : undefined;
-      land(landed);
+      finish(finished);
     }
   }
 
-  const keeps = (zxid: number) => (item: JournalItem) => 'proposal' in item && item.proposal.header.zxid <= zxid;
+  const survives = (zxid: number) => (item: JournalItem) => 'proposal' in item && item.proposal.header.zxid <= zxid;
 
   const self: Journal = {
     acceptedEpoch: 0,
@@ -93,8 +93,8 @@ export function journal(firstZxid: number, fsyncMs: () => number, written: (item
     truncate(zxid) {
       entries = entries.slice(0, above(zxid));
       onDisk = Math.min(onDisk, entries.length);
-      writing = writing.filter(keeps(zxid));
-      waiting = waiting.filter(keeps(zxid));
+      writing = writing.filter(survives(zxid));
+      waiting = waiting.filter(survives(zxid));
     },
     write(nowMs, item) {
       if ('proposal' in item) entries.push(item.proposal);
@@ -104,7 +104,7 @@ export function journal(firstZxid: number, fsyncMs: () => number, written: (item
         writing = [item];
         doneMs = later(nowMs, fsyncMs());
       } else {
-        land([item]);
+        finish([item]);
       }
     },
     nextDeadlineMs: () => doneMs,
@@ -117,7 +117,7 @@ export function journal(firstZxid: number, fsyncMs: () => number, written: (item
     },
     forget(zxid) {
       const gone = above(zxid);
-      // Not before they are half of all: each entry is moved a few times, however many there are.
+      // Waits until half the entries can go, so that the cost per entry is constant.
       if (gone === 0 || 2 * gone < entries.length) return;
       baseZxid = entries[gone - 1]!.header.zxid;
       entries = entries.slice(gone);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { leaderRole } from './leading.ts';
+import { LeaderRole } from './leading.ts';
 import { localClock } from '../replica/local-clock.ts';
 import type { LinkMessage } from './peer-message.ts';
 import type { Role } from './role.ts';
@@ -8,21 +8,21 @@ import { defaultRules } from '../changes/prepare.ts';
 
 /** A leader by itself, and what it says, a line each. Two others make three, so that one of them is enough. */
 function fresh({ acceptedEpoch = 0, currentEpoch = 0 } = {}) {
-  const said: string[] = [];
+  const sent: string[] = [];
   let nowMs = 0;
   const role: Role[] = [];
-  const kept = store({
+  const disk = store({
     firstZxid: 0,
     shared: true,
     fsyncMs: () => 0,
     written: (item) => role[0]?.written(item),
-    applying: (zxid) => void said.push(`applies ${zxid % 2 ** 32}`),
+    applying: (zxid) => void sent.push(`applies ${zxid % 2 ** 32}`),
     applied: () => {},
   });
-  Object.assign(kept.journal, { acceptedEpoch, currentEpoch });
-  const leader = leaderRole(
+  Object.assign(disk.journal, { acceptedEpoch, currentEpoch });
+  const leader = new LeaderRole(
     {
-      ...kept,
+      ...disk,
       name: 'me',
       quorum: 2,
       tickTimeMs: 100,
@@ -32,9 +32,9 @@ function fresh({ acceptedEpoch = 0, currentEpoch = 0 } = {}) {
       rules: defaultRules,
       nowMs: () => nowMs,
       record: () => {},
-      tell: (server, { link: _link, ...message }) => said.push(`${server} ← ${line(message)}`),
-      serve: (epoch) => said.push(`serves in ${epoch}`),
-      leave: (why) => said.push(`leaves: ${why}`),
+      sendToPeer: (server, { link: _link, ...message }) => sent.push(`${server} ← ${line(message)}`),
+      serve: (epoch) => sent.push(`serves in ${epoch}`),
+      leave: (why) => sent.push(`leaves: ${why}`),
       flushed: () => {},
       validated: () => {},
     },
@@ -43,18 +43,18 @@ function fresh({ acceptedEpoch = 0, currentEpoch = 0 } = {}) {
   );
   role.push(leader);
   return {
-    heard(from: string, message: LinkMessage) {
-      leader.heard(from, { ...message, link: `${from}~1` });
-      return said.splice(0);
+    receive(from: string, message: LinkMessage) {
+      leader.receive(from, { ...message, link: `${from}~1` });
+      return sent.splice(0);
     },
     until(atMs: number) {
-      const hasLeft = () => said.some((line) => line.startsWith('leaves'));
+      const hasLeft = () => sent.some((line) => line.startsWith('leaves'));
       for (let next = leader.nextDeadlineMs()!; next <= atMs && !hasLeft(); next = leader.nextDeadlineMs()!) {
         nowMs = next;
         leader.wake();
       }
       nowMs = atMs;
-      return said.splice(0);
+      return sent.splice(0);
     },
   };
 }
@@ -69,34 +69,34 @@ function serving() {
   const leader = fresh();
   leader.until(5);
   for (const server of ['a', 'b']) {
-    leader.heard(server, { type: 'followerInfo', acceptedEpoch: 0 });
-    leader.heard(server, { type: 'ackEpoch', epoch: 0, zxid: 0, counts: true });
-    leader.heard(server, { type: 'ackLeader' });
+    leader.receive(server, { type: 'followerInfo', acceptedEpoch: 0 });
+    leader.receive(server, { type: 'ackEpoch', epoch: 0, zxid: 0, counts: true });
+    leader.receive(server, { type: 'ackLeader' });
   }
   return leader;
 }
 
 test('who comes before it is open is turned away', () => {
-  expect(fresh().heard('a', { type: 'followerInfo', acceptedEpoch: 0 })).toEqual(['a ← refused']);
+  expect(fresh().receive('a', { type: 'followerInfo', acceptedEpoch: 0 })).toEqual(['a ← refused']);
 });
 
 test('it makes an epoch that is later than any that a quorum has accepted, and serves when a quorum is in step', () => {
   const leader = fresh({ acceptedEpoch: 3 });
   leader.until(5);
-  expect(leader.heard('a', { type: 'followerInfo', acceptedEpoch: 7 })).toEqual(['a ← leaderInfo 8']);
-  expect(leader.heard('a', { type: 'ackEpoch', epoch: 0, zxid: 0, counts: true })).toEqual([
+  expect(leader.receive('a', { type: 'followerInfo', acceptedEpoch: 7 })).toEqual(['a ← leaderInfo 8']);
+  expect(leader.receive('a', { type: 'ackEpoch', epoch: 0, zxid: 0, counts: true })).toEqual([
     'a ← sync',
     'a ← newLeader 8',
   ]);
-  expect(leader.heard('a', { type: 'ackLeader' })).toEqual(['serves in 8', 'a ← upToDate 0']);
-  expect(leader.heard('b', { type: 'followerInfo', acceptedEpoch: 0 })).toEqual(['b ← leaderInfo 8']);
+  expect(leader.receive('a', { type: 'ackLeader' })).toEqual(['serves in 8', 'a ← upToDate 0']);
+  expect(leader.receive('b', { type: 'followerInfo', acceptedEpoch: 0 })).toEqual(['b ← leaderInfo 8']);
 });
 
 test('one that has agreed to this epoch before, with another leader, does not make a quorum', () => {
   const leader = fresh();
   leader.until(5);
-  leader.heard('a', { type: 'followerInfo', acceptedEpoch: 0 });
-  expect(leader.heard('a', { type: 'ackEpoch', epoch: 0, zxid: 0, counts: false })).toEqual([]);
+  leader.receive('a', { type: 'followerInfo', acceptedEpoch: 0 });
+  expect(leader.receive('a', { type: 'ackEpoch', epoch: 0, zxid: 0, counts: false })).toEqual([]);
 });
 
 test.each([
@@ -105,46 +105,46 @@ test.each([
 ])('one whose log is ahead, with %d and %d, is not to follow it', (epoch, zxid) => {
   const leader = fresh();
   leader.until(5);
-  leader.heard('a', { type: 'followerInfo', acceptedEpoch: 1 });
-  expect(leader.heard('a', { type: 'ackEpoch', epoch, zxid, counts: true })).toEqual(['leaves: outdated']);
+  leader.receive('a', { type: 'followerInfo', acceptedEpoch: 1 });
+  expect(leader.receive('a', { type: 'ackEpoch', epoch, zxid, counts: true })).toEqual(['leaves: outdated']);
 });
 
 test('it makes way for one that has accepted a later epoch, and could not follow it', () => {
-  expect(serving().heard('c', { type: 'followerInfo', acceptedEpoch: 5 })).toEqual(['leaves: outdated']);
+  expect(serving().receive('c', { type: 'followerInfo', acceptedEpoch: 5 })).toEqual(['leaves: outdated']);
 });
 
 test('without a quorum it gives up: after initLimit ticks at first, at a tick later on', () => {
   expect(fresh().until(1006)).toEqual(['leaves: quorumAbsent']);
   const leader = serving();
-  leader.heard('a', { type: 'hangUp' });
+  leader.receive('a', { type: 'hangUp' });
   leader.until(300);
-  leader.heard('b', { type: 'hangUp' });
+  leader.receive('b', { type: 'hangUp' });
   expect(leader.until(405)).toContain('leaves: quorumLost');
 });
 
 test('it pings every half tick, and gives up on one that is silent for syncLimit ticks', () => {
   const leader = serving();
-  const said = leader.until(500);
-  expect(said.filter((line) => line === 'a ← ping')).toHaveLength(9);
+  const sent = leader.until(500);
+  expect(sent.filter((line) => line === 'a ← ping')).toHaveLength(9);
   expect(leader.until(510)).toEqual(['a ← hangUp', 'b ← hangUp', 'leaves: quorumLost']);
 });
 
 test('a sync comes back behind all that was under way', () => {
   const leader = serving();
-  leader.heard('a', { type: 'submit', session: '0x1', ask: { op: 'createSession', timeoutMs: 1000 } });
-  expect(leader.heard('a', { type: 'flush', ticket: 1 })).toEqual([]);
-  expect(leader.heard('b', { type: 'ack', zxid: 2 ** 32 + 1 })).toEqual([
+  leader.receive('a', { type: 'submit', session: '0x1', ask: { op: 'createSession', timeoutMs: 1000 } });
+  expect(leader.receive('a', { type: 'flush', ticket: 1 })).toEqual([]);
+  expect(leader.receive('b', { type: 'ack', zxid: 2 ** 32 + 1 })).toEqual([
     ...['a ← commit 1', 'b ← commit 1', 'applies 1', 'a ← flushed'],
   ]);
-  expect(leader.heard('a', { type: 'flush', ticket: 2 })).toEqual(['a ← flushed']);
+  expect(leader.receive('a', { type: 'flush', ticket: 2 })).toEqual(['a ← flushed']);
 });
 
 test('one that joins while something is under way hears of that too', () => {
   const leader = serving();
-  leader.heard('a', { type: 'hangUp' });
-  leader.heard('b', { type: 'submit', session: '0x1', ask: { op: 'createSession', timeoutMs: 1000 } });
-  leader.heard('a', { type: 'followerInfo', acceptedEpoch: 1 });
-  expect(leader.heard('a', { type: 'ackEpoch', epoch: 1, zxid: 0, counts: false })).toEqual([
+  leader.receive('a', { type: 'hangUp' });
+  leader.receive('b', { type: 'submit', session: '0x1', ask: { op: 'createSession', timeoutMs: 1000 } });
+  leader.receive('a', { type: 'followerInfo', acceptedEpoch: 1 });
+  expect(leader.receive('a', { type: 'ackEpoch', epoch: 1, zxid: 0, counts: false })).toEqual([
     ...['a ← sync', 'a ← newLeader 1', 'a ← proposal'],
   ]);
 });

@@ -1,13 +1,13 @@
 import type { Proposal, Submission } from '../changes/proposal.ts';
 
 /**
- * What the servers of an ensemble say to each other.
+ * The messages between the servers of an ensemble.
  *
- *   looking for a leader    vote, to everyone, and back from those that have one already
+ *   looking for a leader    vote, to all servers; those that have a leader reply with it
  *
  *   follower                                leader              Zab's phases
- *     followerInfo  ──────────────────────▶                     discovery: a quorum of followers makes an epoch,
- *                   ◀──────────────────────  leaderInfo         greater than any that one of them has accepted
+ *     followerInfo  ──────────────────────▶                     discovery: the leader picks an epoch that is
+ *                   ◀──────────────────────  leaderInfo         greater than any that a quorum has accepted
  *     ackEpoch      ──────────────────────▶
  *                   ◀────────────  sync, newLeader              synchronization: the follower's log becomes the leader's
  *     ackLeader     ──────────────────────▶
@@ -17,16 +17,16 @@ import type { Proposal, Submission } from '../changes/proposal.ts';
  *     ack           ──────────────────────▶
  *                   ◀──────────────────────  commit
  *     flush         ──────────────────────▶  flushed ─▶         a client's sync
- *     validate      ──────────────────────▶  validated ─▶       a client goes on with its session
+ *     validate      ──────────────────────▶  validated ─▶       a client reconnects to its session
  *                   ◀──────────────────────  ping               every half tick
- *     pong          ──────────────────────▶                     with the sessions that have been heard from
- *   hangUp, either way: that connection is no more
+ *     pong          ──────────────────────▶                     with the sessions that were active
+ *   hangUp, in either direction, closes the connection
  *
  * Source: `FastLeaderElection.Notification`, and the packet types of `Leader`.
  */
 export type PeerMessage = VoteMessage | (LinkMessage & { link: string });
 
-/** The server's candidate for leader, and the grounds for choosing it. */
+/** A candidate for leader, with the values that candidates are compared by. */
 export interface Vote {
   leader: string;
   /** The last zxid in the log of that server. */
@@ -37,7 +37,7 @@ export interface Vote {
 
 export interface VoteMessage extends Vote {
   type: 'vote';
-  /** Counts elections: votes of an earlier one are of no interest. */
+  /** Counts elections. Votes from an earlier round are ignored. */
   round: number;
   state: 'looking' | 'following' | 'leading';
 }
@@ -47,7 +47,7 @@ export type LinkMessage = ToLeader | ToFollower | { type: 'hangUp' };
 
 export type ToLeader =
   | { type: 'followerInfo'; acceptedEpoch: number }
-  /** Where its log ends, and whose it is; `counts`: it agrees to the leader's epoch, as it has to nobody else's. */
+  /** The end of its log. `counts` is false if it had already accepted this epoch, possibly from another leader. */
   | { type: 'ackEpoch'; epoch: number; zxid: number; counts: boolean }
   | { type: 'ackLeader' }
   | { type: 'ack'; zxid: number }
@@ -57,13 +57,13 @@ export type ToLeader =
   | { type: 'pong'; touched: readonly { session: string; timeoutMs: number }[] };
 
 export type ToFollower =
-  /** Nobody leads here, or not yet. */
+  /** This server isn't the leader, or isn't ready yet. */
   | { type: 'refused' }
   | { type: 'leaderInfo'; epoch: number }
-  /** What comes after `keep` is not in the leader's log and goes; `proposals` are what the follower lacks. */
+  /** The follower drops its entries after `keep`, and appends `proposals`. */
   | { type: 'sync'; keep: number; proposals: readonly Proposal[] }
   | { type: 'newLeader'; epoch: number }
-  /** All up to this zxid is committed. */
+  /** Everything up to this zxid is committed. */
   | { type: 'upToDate'; zxid: number }
   | ({ type: 'proposal' } & Proposal)
   | { type: 'commit'; zxid: number }

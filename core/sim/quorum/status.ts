@@ -1,37 +1,37 @@
-import type { LeaderFigures, Role } from './role.ts';
+import type { LeaderStats, Role } from './role.ts';
 import type { Store } from './store.ts';
 
-/** What one server knows of itself at an instant, for people and for monitoring. Nothing in a run depends on it. */
+/** A snapshot of one server, for monitoring. It never affects a run. */
 export interface ServerStatus {
-  /** Undefined while it serves nobody: it knows no leader. */
+  /** Undefined while it has no leader and serves no clients. */
   mode: 'standalone' | 'leader' | 'follower' | undefined;
   /** The last zxid applied. */
   zxid: number;
   znodes: number;
   /** Paths and data together. */
   dataBytes: number;
-  /** All it knows of; when they expire, only if it keeps their time. */
+  /** Only the leader knows when they expire. */
   sessions: readonly { session: string; timeoutMs: number; expiresMs?: number }[];
   /** The ephemerals of each session that has any. */
   ephemerals: readonly { session: string; paths: readonly string[] }[];
   servingSinceMs: number;
   /** Present if it leads other servers. */
-  leading?: LeaderFigures;
+  leading?: LeaderStats;
   watches: readonly { table: 'data' | 'children'; path: string; session: string }[];
 }
 
-/** @param role what it is now; undefined while it serves nobody. */
-export function statusOf({ own, sessions }: Store, role: Role | undefined, servingSinceMs: number): ServerStatus {
+/** @param role undefined while it serves no clients. */
+export function statusOf({ replica, sessions }: Store, role: Role | undefined, servingSinceMs: number): ServerStatus {
   const expires = new Map(role?.leases().map(({ session, expiresMs }) => [session, { expiresMs }]));
-  const leading = role?.figures?.();
+  const leading = role?.stats?.();
   return {
     mode: role?.mode,
-    zxid: own.tree.lastZxid(),
+    zxid: replica.tree.lastZxid(),
     servingSinceMs,
     sessions: [...sessions].map(([session, timeoutMs]) => ({ session, timeoutMs, ...expires.get(session) })),
-    ...own.tree.size(),
-    ephemerals: own.tree.ephemerals(),
-    watches: own.watches(),
+    ...replica.tree.size(),
+    ephemerals: replica.tree.ephemerals(),
+    watches: replica.watches(),
     ...(leading && { leading }),
   };
 }

@@ -1,49 +1,48 @@
-import { journal, type JournalItem } from './journal.ts';
 import type { Proposal } from '../changes/proposal.ts';
-import { replica, type Replica } from '../replica/replica.ts';
+import { createReplica, type Replica } from '../replica/replica.ts';
+import { journal, type JournalItem } from './journal.ts';
 
-/** What one server has of what is agreed on: its log, and the tree and the sessions that it has made of it so far. */
+/** One server's copy of the data: its log, and the tree and sessions that result from the entries applied so far. */
 export type Store = ReturnType<typeof store>;
 
-export interface StoreSurroundings {
+interface StoreHost {
   firstZxid: number;
-  /** Whether there are others who may ask for what has been applied here. */
+  /** Whether other servers may ask for entries that have been applied here. */
   shared: boolean;
   fsyncMs(): number;
   written(item: JournalItem): void;
-  /** Hears of what is applied: before it is done, and after, with what came of it. */
+  /** Called before and after each transaction is applied. */
   applying(zxid: number): void;
-  applied(proposal: Proposal, came: ReturnType<Replica['apply']>): void;
+  applied(proposal: Proposal, outcome: ReturnType<Replica['apply']>): void;
 }
 
-export function store(around: StoreSurroundings) {
-  const own = replica(around.firstZxid);
-  const log = journal(around.firstZxid, around.fsyncMs, around.written);
-  /** With the timeouts that they were opened with. */
+export function store(host: StoreHost) {
+  const replica = createReplica(host.firstZxid);
+  const log = journal(host.firstZxid, host.fsyncMs, host.written);
+  /** The timeout that each session was opened with. */
   const sessions = new Map<string, number>();
-  let appliedZxid = around.firstZxid;
+  let appliedZxid = host.firstZxid;
 
   function apply(proposal: Proposal): void {
     const { header, txn } = proposal;
     appliedZxid = header.zxid;
     if (txn.type === 'createSession') sessions.set(header.session, txn.timeoutMs);
     if (txn.type === 'closeSession') sessions.delete(header.session);
-    around.applying(header.zxid);
-    around.applied(proposal, own.apply(header, txn));
+    host.applying(header.zxid);
+    host.applied(proposal, replica.apply(header, txn));
   }
 
   return {
-    own,
+    replica,
     journal: log,
     sessions,
-    /** The zxid of the last entry of the log that has been applied. */
     appliedZxid: () => appliedZxid,
-    /** The last zxid that it knows of, be it that of a beginning epoch. */
-    seenZxid: () => Math.max(log.lastZxid(), own.tree.lastZxid()),
+    /** The highest zxid that it knows of, which may be the start of an epoch rather than a transaction. */
+    seenZxid: () => Math.max(log.lastZxid(), replica.tree.lastZxid()),
     applyUpTo(zxid: number): void {
       for (let next = log.next(appliedZxid); next && next.header.zxid <= zxid; next = log.next(appliedZxid))
         apply(next);
-      if (!around.shared) log.forget(appliedZxid);
+      if (!host.shared) log.forget(appliedZxid);
     },
   };
 }

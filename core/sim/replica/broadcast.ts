@@ -1,172 +1,190 @@
 import type { ErrorName } from '../../zk/errors.ts';
 import { noSession } from '../../zk/messages.ts';
-import { isWrite } from './execute-request.ts';
 import { containerSweep } from '../changes/container-sweep.ts';
-import type { DataTree } from '../tree/data-tree.ts';
-import type { LocalClock } from './local-clock.ts';
-import { outstandingChanges } from '../changes/outstanding-changes.ts';
-import { prepare, type TreeRules } from '../changes/prepare.ts';
-import { type Asker, outstanding, type Proposal, type Submission } from '../changes/proposal.ts';
-import type { RecordBody } from '../server/outbox.ts';
-import { sessionTracker, type Lease } from './session-tracker.ts';
+import { outstandingChanges, type OutstandingChanges } from '../changes/outstanding-changes.ts';
+import { prepare } from '../changes/prepare.ts';
+import { outstanding, type Asker, type Proposal, type Submission } from '../changes/proposal.ts';
+import type { RoleHost } from '../quorum/role.ts';
 import { sooner } from '../time.ts';
 import type { Txn } from '../tree/txn.ts';
+import { isWrite } from './execute-request.ts';
+import { sessionTracker, type Lease } from './session-tracker.ts';
 
-export interface BroadcastSurroundings {
-  /** Of how many servers this one is to have the word, itself included; with 1 nothing is said of what it agrees on. */
-  quorum: number;
-  tickTimeMs: number;
-  clock: LocalClock;
-  nowMs(): number;
-  /** The tree as the committed transactions have left it. */
-  tree: DataTree;
-  /** The sessions there are, with their timeouts: each has all of it before it again. */
-  sessions: ReadonlyMap<string, number>;
-  rules: TreeRules;
-  record(fact: RecordBody): void;
-  /** Sends it to the followers and puts it on the own disk; `acked` is called when it is there. */
+interface Replication {
+  /** Sends a proposal to the followers and writes it to disk. `acked` must be called for each server that logs it. */
   propose(proposal: Proposal): void;
-  /** It is agreed on: for the followers to hear, and for the own tree, which may have it later. */
+  /** Tells the followers to apply it, and applies it here, possibly later. */
   commit(proposal: Proposal): void;
 }
 
 /**
- * What a leader does once it leads: gives every request that writes its place in one order, and keeps the time of
- * every session.
+ * Zab's broadcast phase: the leader puts all writes in one order, and tracks the timeout of every session.
  *
- *   submission ──▶ zxid ──▶ transaction, or the error that says why not ──▶ proposed ──▶ acked by a quorum ──▶ committed
+ *   submission ──▶ zxid ──▶ transaction or error ──▶ proposed ──▶ acked by a quorum ──▶ committed
  *
- * A request is made into a transaction against the tree as all earlier proposals will have left it, committed or not.
+ * A request is validated against the tree as all earlier proposals will leave it, whether they are committed or not.
  * Source: `PrepRequestProcessor`, `ProposalRequestProcessor`, `Leader.propose`, `Leader.tryToCommit`, `LeaderSessionTracker`.
  */
-export function broadcast(around: BroadcastSurroundings) {
-  const { quorum, clock, tree, record } = around;
-  const tracker = sessionTracker(around.tickTimeMs);
-  const open = outstanding(quorum);
-  const owners = new Map<string, string>();
-  const many = quorum > 1;
-  let lastZxid = tree.lastZxid();
-  /** The tree as it will be. */
-  const ahead = outstandingChanges(tree);
-  let committing = false;
-
-  const localMs = () => clock.at(around.nowMs());
-  const wallMs = () => Math.floor(clock.wallMs(around.nowMs()));
-  const inGlobalTime = ({ session, expiresMs }: Lease): Lease => ({ session, expiresMs: clock.when(expiresMs) });
-
-  /** Whether a request of this session may come from `owner`; the error if not. */
-  function check(session: string, owner: string): ErrorName | undefined {
-    if (tracker.stateOf(session) !== 'open') return 'SessionExpired';
-    return (owners.get(session) ?? owner) === owner ? undefined : 'SessionMoved';
-  }
-
+export class Broadcast {
+  readonly #host: RoleHost;
+  readonly #replication: Replication;
+  /** A standalone server doesn't record proposals, acks and commits. */
+  readonly #isReplicated: boolean;
+  readonly #sessions: ReturnType<typeof sessionTracker>;
+  /** The server that each session is connected to. */
+  readonly #owners = new Map<string, string>();
+  readonly #outstanding: ReturnType<typeof outstanding>;
+  readonly #futureTree: OutstandingChanges;
   /** Uses wall-clock time, because that is what znodes are stamped with. */
-  const sweep = containerSweep(tree, { startedMs: wallMs(), everyMs: around.rules.containerCheckIntervalMs });
+  readonly #sweep: ReturnType<typeof containerSweep>;
+  #lastZxid: number;
+  #isCommitting = false;
 
-  function sweepMs(): number | undefined {
-    const dueMs = sweep.nextDeadlineMs();
-    return dueMs === undefined ? undefined : clock.when(dueMs - (clock.wallMs(around.nowMs()) - localMs()));
+  constructor(host: RoleHost, replication: Replication) {
+    const { tree } = host.replica;
+    this.#host = host;
+    this.#replication = replication;
+    this.#isReplicated = host.quorum > 1;
+    this.#sessions = sessionTracker(host.tickTimeMs);
+    this.#outstanding = outstanding(host.quorum);
+    this.#futureTree = outstandingChanges(tree);
+    this.#sweep = containerSweep(tree, { startedMs: this.#wallMs(), everyMs: host.rules.containerCheckIntervalMs });
+    this.#lastZxid = tree.lastZxid();
+    // A new leader gives every session its full timeout again.
+    for (const [session, timeoutMs] of host.sessions)
+      this.#recordLease('renewed', this.#sessions.track(this.#localMs(), session, timeoutMs));
   }
 
-  function endOf(session: string): Txn {
-    tracker.close(session);
-    return { type: 'closeSession', paths: ahead.ephemeralsOf(session).keys() };
+  /** @param owner the server that the request came through. */
+  submit(submission: Submission, owner: string): void {
+    this.#propose(submission.session, this.#prepare(submission, owner), submission.asker, submission.ask);
   }
 
-  function prepared({ session, ask, auth = [] }: Submission, owner: string): Txn {
-    ahead.settle(tree.lastZxid());
+  acked(zxid: number, server: string): void {
+    const acks = this.#outstanding.ack(zxid, server);
+    if (acks !== undefined && this.#isReplicated)
+      this.#host.record({ kind: 'ensemble', change: 'acked', zxid, server, acks });
+    // A commit can lead to another ack, for example when the disk takes no time.
+    if (this.#isCommitting) return;
+    this.#isCommitting = true;
+    for (let next = this.#outstanding.take(); next; next = this.#outstanding.take()) this.#commit(next);
+    this.#isCommitting = false;
+  }
+
+  touch(session: string, timeoutMs: number): void {
+    const lease = this.#sessions.touch(this.#localMs(), session, timeoutMs);
+    if (lease) this.#recordLease('touched', lease);
+  }
+
+  /** Moves a session to the server `owner`. @returns false if there is no such session. */
+  resume(session: string, timeoutMs: number, owner: string): boolean {
+    const lease = this.#sessions.touch(this.#localMs(), session, timeoutMs);
+    if (!lease) return false;
+    this.#owners.set(session, owner);
+    this.#recordLease('resumed', lease);
+    return true;
+  }
+
+  /** @returns why a session's request must not come through the server `owner`, if there is a reason. */
+  check(session: string, owner: string): ErrorName | undefined {
+    if (this.#sessions.stateOf(session) !== 'open') return 'SessionExpired';
+    return (this.#owners.get(session) ?? owner) === owner ? undefined : 'SessionMoved';
+  }
+
+  pending(): readonly Proposal[] {
+    return this.#outstanding.all();
+  }
+
+  /** The expiry times are in simulated time, not on the server's own clock. */
+  leases(): Lease[] {
+    const { when } = this.#host.clock;
+    return Array.from(this.#sessions.leases(), ({ session, expiresMs }) => ({ session, expiresMs: when(expiresMs) }));
+  }
+
+  isBusy(): boolean {
+    return this.pending().length > 0 || this.#sessions.leases().length > 0;
+  }
+
+  /** When the next session expires or the next container is removed. */
+  nextDeadlineMs(): number | undefined {
+    const { clock, nowMs } = this.#host;
+    const expiryMs = this.#sessions.nextDeadlineMs();
+    const sweepMs = this.#sweep.nextDeadlineMs();
+    return sooner(
+      expiryMs === undefined ? undefined : clock.when(expiryMs),
+      sweepMs === undefined ? undefined : clock.when(sweepMs - (clock.wallMs(nowMs()) - this.#localMs())),
+    );
+  }
+
+  /** Proposes closing the overdue sessions and removing the empty containers. */
+  wake(): void {
+    for (const session of this.#sessions.due(this.#localMs())) {
+      if (this.#isReplicated) this.#host.record({ kind: 'ensemble', change: 'overdue', session });
+      this.#propose(session, this.#closeSession(session));
+    }
+    for (const path of this.#sweep.due(this.#wallMs()))
+      this.submit({ session: noSession, ask: { op: 'deleteContainer', path } }, '');
+  }
+
+  #prepare({ session, ask, auth = [] }: Submission, owner: string): Txn {
+    this.#futureTree.settle(this.#host.replica.tree.lastZxid());
     if (ask.op === 'createSession') {
-      tracker.track(localMs(), session, ask.timeoutMs);
-      owners.set(session, owner);
+      this.#sessions.track(this.#localMs(), session, ask.timeoutMs);
+      this.#owners.set(session, owner);
       return { type: 'createSession', timeoutMs: ask.timeoutMs };
     }
-    if (ask.op === 'closeSession') return endOf(session);
-    const context = { session, auth, rules: around.rules };
-    if (ask.op === 'deleteContainer') return prepare(ask, ahead, context);
-    if (!isWrite(ask)) throw new Error(`${ask.op} is nothing to be agreed on`);
-    const refused = check(session, owner);
-    return refused ? { type: 'error', error: refused } : prepare(ask, ahead, context);
+    if (ask.op === 'closeSession') return this.#closeSession(session);
+    const context = { session, auth, rules: this.#host.rules };
+    if (ask.op === 'deleteContainer') return prepare(ask, this.#futureTree, context);
+    if (!isWrite(ask)) throw new Error(`${ask.op} is not a write`);
+    const error = this.check(session, owner);
+    return error ? { type: 'error', error } : prepare(ask, this.#futureTree, context);
   }
 
-  function propose(session: string, txn: Txn, asker?: Asker, ask?: Submission['ask']): void {
-    const header = { zxid: ++lastZxid, timeMs: wallMs(), session };
-    ahead.add(header.zxid, session, txn);
+  #closeSession(session: string): Txn {
+    this.#sessions.close(session);
+    return { type: 'closeSession', paths: this.#futureTree.ephemeralsOf(session).keys() };
+  }
+
+  #propose(session: string, txn: Txn, asker?: Asker, request?: Submission['ask']): void {
+    const zxid = ++this.#lastZxid;
+    const header = { zxid, timeMs: this.#wallMs(), session };
+    this.#futureTree.add(zxid, session, txn);
     const proposal: Proposal = asker ? { header, txn, asker } : { header, txn };
-    if (ask && namesVersions(ask)) proposal.namesVersions = true;
-    open.add(proposal);
-    if (many) record({ kind: 'ensemble', change: 'proposed', zxid: header.zxid, session, txn: txn.type });
-    around.propose(proposal);
+    if (request && namesVersions(request)) proposal.namesVersions = true;
+    this.#outstanding.add(proposal);
+    if (this.#isReplicated) this.#host.record({ kind: 'ensemble', change: 'proposed', zxid, session, txn: txn.type });
+    this.#replication.propose(proposal);
   }
 
-  function commitAll(): void {
-    if (committing) return;
-    committing = true;
-    for (let next = open.take(); next; next = open.take()) commit(next);
-    committing = false;
-  }
-
-  function commit(proposal: Proposal): void {
-    const { txn, header } = proposal;
-    const { session } = header;
-    if (many) record({ kind: 'ensemble', change: 'committed', zxid: header.zxid });
-    if (txn.type === 'createSession') {
-      const lease = tracker.leaseOf(session);
-      if (lease) record({ kind: 'session', change: 'opened', ...inGlobalTime(lease) });
-    } else if (txn.type === 'closeSession') {
-      record({ kind: 'session', change: proposal.asker ? 'closed' : 'expired', session });
-      tracker.remove(session);
-      owners.delete(session);
+  #commit(proposal: Proposal): void {
+    const { zxid, session } = proposal.header;
+    if (this.#isReplicated) this.#host.record({ kind: 'ensemble', change: 'committed', zxid });
+    if (proposal.txn.type === 'createSession') {
+      const lease = this.#sessions.leaseOf(session);
+      if (lease) this.#recordLease('opened', lease);
+    } else if (proposal.txn.type === 'closeSession') {
+      this.#host.record({ kind: 'session', change: proposal.asker ? 'closed' : 'expired', session });
+      this.#sessions.remove(session);
+      this.#owners.delete(session);
     }
-    around.commit(proposal);
+    this.#replication.commit(proposal);
   }
 
-  for (const [session, timeoutMs] of around.sessions)
-    record({ kind: 'session', change: 'renewed', ...inGlobalTime(tracker.track(localMs(), session, timeoutMs)) });
+  #recordLease(change: 'opened' | 'renewed' | 'touched' | 'resumed', { session, expiresMs }: Lease): void {
+    this.#host.record({ kind: 'session', change, session, expiresMs: this.#host.clock.when(expiresMs) });
+  }
 
-  return {
-    /** @param owner the server that the session is with: a session that has moved on is no longer served by another. */
-    submit: (submission: Submission, owner: string) =>
-      propose(submission.session, prepared(submission, owner), submission.asker, submission.ask),
-    acked(zxid: number, server: string): void {
-      const acks = open.ack(zxid, server);
-      if (acks !== undefined && many) record({ kind: 'ensemble', change: 'acked', zxid, server, acks });
-      commitAll();
-    },
-    touch(session: string, timeoutMs: number): void {
-      const lease = tracker.touch(localMs(), session, timeoutMs);
-      if (lease) record({ kind: 'session', change: 'touched', session, expiresMs: clock.when(lease.expiresMs) });
-    },
-    /** A session goes on with `owner`. @returns false when there is no such session. */
-    resume(session: string, timeoutMs: number, owner: string): boolean {
-      const lease = tracker.touch(localMs(), session, timeoutMs);
-      if (!lease) return false;
-      owners.set(session, owner);
-      record({ kind: 'session', change: 'resumed', ...inGlobalTime(lease) });
-      return true;
-    },
-    check,
-    pending: open.all,
-    leases: () => Array.from(tracker.leases(), inGlobalTime),
-    /** The next instant at which a session may expire, or a container can go. */
-    nextDeadlineMs(): number | undefined {
-      const tick = tracker.nextDeadlineMs();
-      return sooner(tick === undefined ? undefined : clock.when(tick), sweepMs());
-    },
-    /** Proposes the end of the sessions that are due, and of the containers. */
-    wake(): void {
-      for (const session of tracker.due(localMs())) {
-        if (many) record({ kind: 'ensemble', change: 'overdue', session });
-        propose(session, endOf(session));
-      }
-      for (const path of sweep.due(wallMs()))
-        propose(noSession, prepared({ session: noSession, ask: { op: 'deleteContainer', path } }, ''));
-    },
-  };
+  #localMs(): number {
+    return this.#host.clock.at(this.#host.nowMs());
+  }
+
+  #wallMs(): number {
+    return Math.floor(this.#host.clock.wallMs(this.#host.nowMs()));
+  }
 }
 
-export type Broadcast = ReturnType<typeof broadcast>;
-
-function namesVersions(ask: Submission['ask']): boolean {
-  const changes = (ask.op === 'multi' ? ask.ops : [ask]).filter((part) => part.op === 'setData');
+function namesVersions(request: Submission['ask']): boolean {
+  const changes = (request.op === 'multi' ? request.ops : [request]).filter((part) => part.op === 'setData');
   return changes.length > 0 && changes.every(({ version }) => version !== -1);
 }

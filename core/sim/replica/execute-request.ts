@@ -7,78 +7,79 @@ import type { WriteRequest } from '../changes/prepare.ts';
 import type { WatchOwner } from '../tree/watches.ts';
 import type { Effect, ReadRequest, Replica } from './replica.ts';
 
-/** What a request came to: the body of its reply, or the error; undefined for one that is never answered. */
+/** The body of a reply, an error, or undefined for a request that gets no reply. */
 export type RequestResult = ReplyBody | ErrorName | undefined;
 
 /**
- * Where a request goes. What writes is `agreed` on by the ensemble; a sync is `flushed`, which is to say that it goes to
- * the leader and comes back behind everything that the leader has committed; what reads is carried out `here`, by the
- * server that the client is connected to; and what is about the connection alone `atOnce`, before all that still waits.
+ * How a request is handled:
+ * - `write`: committed by a quorum.
+ * - `sync`: goes to the leader, and returns after everything that the leader has committed.
+ * - `local`: answered, in order, by the server that the client is connected to.
+ * - `immediate`: concerns only the connection, and overtakes queued requests.
  *
  * Source: `FollowerRequestProcessor`, `CommitProcessor.needCommit`, `ZooKeeperServer.processPacket`.
  */
-export type RequestRoute = 'agreed' | 'flushed' | 'here' | 'atOnce';
+type RequestRoute = 'write' | 'sync' | 'local' | 'immediate';
 
-const ways = {
-  create: 'agreed',
-  create2: 'agreed',
-  createTTL: 'agreed',
-  delete: 'agreed',
-  setData: 'agreed',
-  setACL: 'agreed',
-  check: 'agreed',
-  multi: 'agreed',
-  reconfig: 'agreed',
-  closeSession: 'agreed',
-  sync: 'flushed',
-  exists: 'here',
-  getData: 'here',
-  getChildren: 'here',
-  getChildren2: 'here',
-  getACL: 'here',
-  getAllChildrenNumber: 'here',
-  getEphemerals: 'here',
-  multiRead: 'here',
-  whoAmI: 'here',
-  ping: 'here',
-  setWatches: 'here',
-  setWatches2: 'here',
-  addWatch: 'here',
-  checkWatches: 'here',
-  removeWatches: 'here',
-  auth: 'atOnce',
-  sasl: 'atOnce',
+const routes = {
+  create: 'write',
+  create2: 'write',
+  createTTL: 'write',
+  delete: 'write',
+  setData: 'write',
+  setACL: 'write',
+  check: 'write',
+  multi: 'write',
+  reconfig: 'write',
+  closeSession: 'write',
+  sync: 'sync',
+  exists: 'local',
+  getData: 'local',
+  getChildren: 'local',
+  getChildren2: 'local',
+  getACL: 'local',
+  getAllChildrenNumber: 'local',
+  getEphemerals: 'local',
+  multiRead: 'local',
+  whoAmI: 'local',
+  ping: 'local',
+  setWatches: 'local',
+  setWatches2: 'local',
+  addWatch: 'local',
+  checkWatches: 'local',
+  removeWatches: 'local',
+  auth: 'immediate',
+  sasl: 'immediate',
 } as const satisfies Record<Exclude<Op, 'unreadable'>, RequestRoute>;
 
 /** Clients aren't meant to send it, but ZooKeeper treats it as a write anyway. */
 const deleteContainerCode = 20;
 
-export function wayOf(request: Request): RequestRoute {
-  if (request.op !== 'unreadable') return ways[request.op];
-  if (request.code === createContainerCode || request.code === deleteContainerCode) return 'agreed';
+export function routeOf(request: Request): RequestRoute {
+  if (request.op !== 'unreadable') return routes[request.op];
+  if (request.code === createContainerCode || request.code === deleteContainerCode) return 'write';
   const op = wordFor(opCodes, request.code);
-  // A reconfig that cannot be read is not even counted.
-  return op === undefined ? 'atOnce' : op === 'reconfig' ? 'here' : ways[op];
+  // An unreadable reconfig doesn't use up a zxid.
+  return op === undefined ? 'immediate' : op === 'reconfig' ? 'local' : routes[op];
 }
 
 export function isWrite(request: Request): request is Extract<Request, WriteRequest> {
-  return wayOf(request) === 'agreed' && request.op !== 'closeSession';
+  return routeOf(request) === 'write' && request.op !== 'closeSession';
 }
 
-/** @returns what is said to a request that was agreed on, once it has been applied. */
 export function replyToCommitted(request: Request, result: TxnResult): RequestResult {
   if (isWrite(request)) return replyTo(request, result);
   return result.type === 'error' ? (result.error ?? undefined) : { op: 'closeSession' };
 }
 
-/** Carries out what needs nobody's agreement. */
+/** Executes a request that doesn't involve the leader. */
 export function executeLocally(
   request: Request,
-  own: Replica,
-  from: WatchOwner,
+  replica: Replica,
+  client: WatchOwner,
 ): { outcome: RequestResult; effects: Effect[] } {
   if (request.op === 'ping') return { outcome: { op: 'ping' }, effects: [] };
-  if (reads(request)) return own.read(request, from);
+  if (reads(request)) return replica.read(request, client);
   const isNullPath = request.op === 'unreadable' && request.hasNull;
   const op = isNullPath ? wordFor(opCodes, request.code) : undefined;
   return { outcome: (op && answersToNullPath[op]) ?? 'MarshallingError', effects: [] };
@@ -92,34 +93,33 @@ const answersToNullPath: Partial<Record<Op, RequestResult>> = {
 };
 
 function reads(request: Request): request is ReadRequest {
-  const way = wayOf(request);
-  return request.op !== 'unreadable' && request.op !== 'ping' && (way === 'here' || way === 'flushed');
+  const route = routeOf(request);
+  return request.op !== 'unreadable' && request.op !== 'ping' && (route === 'local' || route === 'sync');
 }
 
-/** What is said at once, under which zxid, and whether the connection goes on. */
-export interface AtOnce {
+interface ImmediateResult {
   outcome: RequestResult;
   zxid: number;
-  carriesOn: boolean;
+  staysOpen: boolean;
 }
 
 /**
  * An auth request, or an unknown operation. Rejected credentials end the connection, and unreadable ones end it
  * silently. A server without SASL answers a SASL request with nothing.
  */
-export function carryOutAtOnce(request: Request, auth: AuthInfos): AtOnce {
+export function executeImmediately(request: Request, auth: AuthInfos): ImmediateResult {
   if (request.op === 'auth') {
-    const taken = auth.add(request.scheme, request.auth);
-    return { outcome: taken ? { op: 'auth' } : 'AuthFailed', zxid: 0, carriesOn: taken };
+    const accepted = auth.add(request.scheme, request.auth);
+    return { outcome: accepted ? { op: 'auth' } : 'AuthFailed', zxid: 0, staysOpen: accepted };
   }
-  if (request.op === 'sasl') return { outcome: { op: 'sasl', token: null }, zxid: 0, carriesOn: true };
-  const isProof = request.op === 'unreadable' && (request.code === opCodes.auth || request.code === opCodes.sasl);
-  return { outcome: isProof ? undefined : 'Unimplemented', zxid: -1, carriesOn: false };
+  if (request.op === 'sasl') return { outcome: { op: 'sasl', token: null }, zxid: 0, staysOpen: true };
+  const isAuth = request.op === 'unreadable' && (request.code === opCodes.auth || request.code === opCodes.sasl);
+  return { outcome: isAuth ? undefined : 'Unimplemented', zxid: -1, staysOpen: false };
 }
 
 /**
- * What the author of a write is told when it has been applied; undefined for nothing at all, which is what ZooKeeper
- * says to a check that stands alone and succeeds, because it trips over its own answer.
+ * The reply to an applied write. A successful `check` outside a multi gets none, because ZooKeeper throws while
+ * building it.
  *
  * Source: `FinalRequestProcessor.processRequest`.
  */
@@ -147,21 +147,21 @@ function createReply({ op }: WriteRequest, { path, stat }: Extract<TxnResult, { 
   return op === 'create' ? { op, path } : { op: op === 'createTTL' ? op : 'create2', path, stat };
 }
 
-const toldTheirStat: readonly (CreateMode | undefined)[] = [
+const modesWithStat: readonly (CreateMode | undefined)[] = [
   ...(['container', 'persistentWithTtl', 'persistentSequentialWithTtl'] as const),
   createFlags.container,
 ];
 
-/** In a multi only what has a name of its own on the wire, a container or a time to live, is told its stat. */
+/** In a multi, only the results of container and TTL creates include a stat. */
 function multiResults(request: WriteRequest, results: readonly TxnResult[]): MultiResult[] {
   const ops = request.op === 'multi' ? request.ops : [];
   return results.map((result, at): MultiResult => {
-    const asked = ops[at];
+    const operation = ops[at];
     switch (result.type) {
       case 'create': {
         const { path, stat } = result;
-        const mode = asked && 'mode' in asked ? asked.mode : undefined;
-        return toldTheirStat.includes(mode) ? { op: 'create2', path, stat } : { op: 'create', path };
+        const mode = operation && 'mode' in operation ? operation.mode : undefined;
+        return modesWithStat.includes(mode) ? { op: 'create2', path, stat } : { op: 'create', path };
       }
       case 'setData':
         return { op: 'setData', stat: result.stat };
@@ -171,7 +171,7 @@ function multiResults(request: WriteRequest, results: readonly TxnResult[]): Mul
       case 'error':
         return { op: 'error', error: result.error };
       default:
-        throw new Error(`${result.type} is no part of a multi`);
+        throw new Error(`${result.type} is not allowed in a multi`);
     }
   });
 }

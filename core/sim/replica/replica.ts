@@ -1,17 +1,17 @@
 import type { ErrorName } from '../../zk/errors.ts';
 import type { ReplyBody, Request, WatchEventType } from '../../zk/messages.ts';
-import { type ZnodeChange, dataTree, type DataTree, type TxnResult } from '../tree/data-tree.ts';
+import { type ZnodeChange, DataTree, type TxnResult } from '../tree/data-tree.ts';
 import { type PlainRead, executeRead } from '../tree/read.ts';
 import type { Txn, TxnHeader } from '../tree/txn.ts';
-import { type LeaveWatch, type WatchOwner, watches } from '../tree/watches.ts';
+import { type SetWatch, type WatchOwner, watches } from '../tree/watches.ts';
 import type { RecordBody } from '../server/outbox.ts';
 
-/** What every server answers by itself, out of what it has applied so far. */
+/** Requests that a server answers from its own copy of the tree. */
 export type ReadRequest =
   PlainRead | SetWatches | Extract<Request, { op: 'addWatch' | 'checkWatches' | 'removeWatches' }>;
 
-/** What happened, and who to notify, in order. */
-export type Effect = { fact: RecordBody } | { tell: TriggeredWatch };
+/** A record for the trace, or a watch event for a client. */
+export type Effect = { record: RecordBody } | { notify: TriggeredWatch };
 
 export interface TriggeredWatch {
   path: string;
@@ -20,39 +20,38 @@ export interface TriggeredWatch {
 }
 
 /**
- * The part of a server that every server of an ensemble has alike: the tree it keeps up to date, and the clients
- * that read it and watch it.
+ * A server's copy of the tree, and the watches that its clients have set on it.
  *
- * @param firstZxid that of the epoch's beginning.
+ * @param firstZxid the start of the epoch.
  */
-export function replica(firstZxid: number) {
-  const tree = dataTree(firstZxid);
+export function createReplica(firstZxid: number) {
+  const tree = new DataTree(firstZxid);
   const watching = watches();
 
   function effectsOf(change: ZnodeChange, zxid: number): Effect[] {
     const what = change.change === 'aclChanged' ? 'changed' : change.change;
     const fired = watching.fire(change).flatMap(({ watched, path, watcher, event }): Effect[] => {
-      const fact: RecordBody = { kind: 'watch', change: 'fired', path: watched, session: watcher.session };
-      return event ? [{ fact }, { tell: { path, watcher, event } }] : [{ fact }];
+      const record: RecordBody = { kind: 'watch', change: 'fired', path: watched, session: watcher.session };
+      return event ? [{ record }, { notify: { path, watcher, event } }] : [{ record }];
     });
-    return [{ fact: { kind: 'znode', change: what, path: change.path, zxid, owner: change.owner } }, ...fired];
+    return [{ record: { kind: 'znode', change: what, path: change.path, zxid, owner: change.owner } }, ...fired];
   }
 
   function answer(request: ReadRequest, watcher: WatchOwner, effects: Effect[]): ReplyBody | ErrorName {
     const { session } = watcher;
-    const leave: LeaveWatch = (table, path, mode) => {
+    const setWatch: SetWatch = (table, path, mode) => {
       const isNew = watching.set(table, path, watcher, mode);
-      if (isNew) effects.push({ fact: { kind: 'watch', change: 'set', path, session } });
+      if (isNew) effects.push({ record: { kind: 'watch', change: 'set', path, session } });
     };
     switch (request.op) {
       case 'setWatches':
       case 'setWatches2': {
-        const missed = catchUp(request, tree, leave);
-        effects.push(...missed.map(({ path, event }) => ({ tell: { path, watcher, event } })));
+        const missed = catchUp(request, tree, setWatch);
+        effects.push(...missed.map(({ path, event }) => ({ notify: { path, watcher, event } })));
         return { op: request.op };
       }
       case 'addWatch':
-        for (const table of ['data', 'children'] as const) leave(table, request.path, request.mode);
+        for (const table of ['data', 'children'] as const) setWatch(table, request.path, request.mode);
         return { op: request.op };
       case 'checkWatches': {
         const found = watching.has(request.table, request.path);
@@ -62,19 +61,19 @@ export function replica(firstZxid: number) {
       case 'removeWatches':
         return watching.remove(request.table, request.path, watcher) ? { op: request.op } : 'NoWatcher';
       default:
-        return executeRead(request, tree, { session, auth: watcher.auth.list(), leave });
+        return executeRead(request, tree, { session, auth: watcher.auth.list(), setWatch });
     }
   }
 
   return {
     tree,
-    /** Applies a transaction; each change is followed by the watches that it fires. What its author is told: `replyTo`. */
+    /** Applies a transaction. Each change is followed by the watches that it fires. */
     apply(header: TxnHeader, txn: Txn): { result: TxnResult; effects: Effect[] } {
       const { changes, result } = tree.apply(header, txn);
       return { result, effects: changes.flatMap((change) => effectsOf(change, header.zxid)) };
     },
     /**
-     * Reads, and leaves a watch if it is asked to. The effects come before the answer. Source: `FinalRequestProcessor`.
+     * Reads, and sets a watch if asked to. The effects must be sent before the reply. Source: `FinalRequestProcessor`.
      */
     read(request: ReadRequest, watcher: WatchOwner): { outcome: ReplyBody | ErrorName; effects: Effect[] } {
       const effects: Effect[] = [];
@@ -83,12 +82,12 @@ export function replica(firstZxid: number) {
     },
     /** Forgets the watches of a connection that has ended. */
     forget: (watcher: WatchOwner) => watching.drop(watcher),
-    /** The watches that have been left and have not fired. */
+    /** The watches that are set and haven't fired. */
     watches: watching.all,
   };
 }
 
-export type Replica = ReturnType<typeof replica>;
+export type Replica = ReturnType<typeof createReplica>;
 
 type SetWatches = Extract<Request, { op: 'setWatches' | 'setWatches2' }>;
 
@@ -100,13 +99,13 @@ type SetWatches = Extract<Request, { op: 'setWatches' | 'setWatches2' }>;
  *
  * Source: `DataTree.setWatches`.
  */
-function catchUp(request: SetWatches, tree: DataTree, leave: LeaveWatch): { path: string; event: WatchEventType }[] {
+function catchUp(request: SetWatches, tree: DataTree, setWatch: SetWatch): { path: string; event: WatchEventType }[] {
   const { relativeZxid, dataWatches, existWatches, childWatches } = request;
   const missed: { path: string; event: WatchEventType }[] = [];
 
   function settle(table: 'data' | 'children', path: string, event: WatchEventType | undefined): void {
     if (event) missed.push({ path, event });
-    else leave(table, path);
+    else setWatch(table, path);
   }
 
   for (const path of dataWatches) {
@@ -122,8 +121,8 @@ function catchUp(request: SetWatches, tree: DataTree, leave: LeaveWatch): { path
   }
   if (request.op === 'setWatches') return missed;
   for (const table of ['children', 'data'] as const) {
-    for (const path of request.persistentWatches) leave(table, path, 'persistent');
-    for (const path of request.persistentRecursiveWatches) leave(table, path, 'persistentRecursive');
+    for (const path of request.persistentWatches) setWatch(table, path, 'persistent');
+    for (const path of request.persistentRecursiveWatches) setWatch(table, path, 'persistentRecursive');
   }
   return missed;
 }

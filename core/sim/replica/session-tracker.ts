@@ -6,11 +6,10 @@ export interface Lease {
 }
 
 /**
- * The sessions whose time a server keeps, and when it gives them up.
+ * Tracks when sessions expire.
  *
- * Time is cut into ticks. A message of a session moves it to the tick that follows the instant at which its
- * timeout would be over, and all sessions of a tick expire together when it comes. So a session outlives its last
- * message by its timeout and up to a tick more.
+ * Time is divided into ticks. Each message moves its session to the first tick after its timeout, and all sessions of a
+ * tick expire together. A session therefore outlives its last message by its timeout plus up to one tick.
  *
  * Source: `SessionTrackerImpl` and `ExpiryQueue`.
  */
@@ -19,7 +18,7 @@ export function sessionTracker(tickTimeMs: number) {
   const tickOf = new Map<string, number>();
   const closing = new Set<string>();
 
-  function leave(session: string): void {
+  function unschedule(session: string): void {
     const tick = tickOf.get(session);
     if (tick === undefined) return;
     const others = ticks.get(tick);
@@ -27,10 +26,10 @@ export function sessionTracker(tickTimeMs: number) {
     if (others?.size === 0) ticks.delete(tick);
   }
 
-  function place(nowMs: number, session: string, timeoutMs: number): Lease {
+  function schedule(nowMs: number, session: string, timeoutMs: number): Lease {
     const expiresMs = (Math.floor((nowMs + timeoutMs) / tickTimeMs) + 1) * tickTimeMs;
     if (tickOf.get(session) !== expiresMs) {
-      leave(session);
+      unschedule(session);
       ticks.set(expiresMs, (ticks.get(expiresMs) ?? new Set()).add(session));
       tickOf.set(session, expiresMs);
     }
@@ -40,28 +39,28 @@ export function sessionTracker(tickTimeMs: number) {
   const isOpen = (session: string) => tickOf.has(session) && !closing.has(session);
 
   return {
-    track: place,
-    /** @returns undefined when there is no such session (any more), or it is about to end. */
+    track: schedule,
+    /** @returns undefined if the session doesn't exist or is closing. */
     touch: (nowMs: number, session: string, timeoutMs: number): Lease | undefined =>
-      isOpen(session) ? place(nowMs, session, timeoutMs) : undefined,
-    /** `closing`: its end is decided, though not yet agreed on. */
+      isOpen(session) ? schedule(nowMs, session, timeoutMs) : undefined,
+    /** `closing`: its close has been proposed but not committed. */
     stateOf: (session: string): 'open' | 'closing' | undefined =>
       closing.has(session) ? 'closing' : tickOf.has(session) ? 'open' : undefined,
     leaseOf(session: string): Lease | undefined {
       const expiresMs = tickOf.get(session);
       return expiresMs === undefined ? undefined : { session, expiresMs };
     },
-    /** Decides its end: nothing touches it any more, and it does not become due again. */
+    /** After this it can't be touched, and doesn't become due again. */
     close(session: string): void {
-      leave(session);
+      unschedule(session);
       closing.add(session);
     },
     remove(session: string): void {
-      leave(session);
+      unschedule(session);
       tickOf.delete(session);
       closing.delete(session);
     },
-    /** The sessions to expire now: the earlier tick first, within a tick in the order in which they came to it. */
+    /** The sessions to expire now, ordered by tick, and within a tick by when they were moved to it. */
     due(nowMs: number): string[] {
       const past = [...ticks].filter(([tick]) => tick <= nowMs).sort(([a], [b]) => a - b);
       return past.flatMap(([, sessions]) => [...sessions]);

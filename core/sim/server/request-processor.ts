@@ -5,275 +5,261 @@ import {
   type ClientMessage,
   type ConnectRequest,
   type RequestMessage,
-  type ServerMessage,
 } from '../../zk/messages.ts';
-import { authInfos } from '../tree/auth-infos.ts';
-import {
-  replyToCommitted,
-  executeLocally,
-  carryOutAtOnce,
-  wayOf,
-  type RequestResult,
-} from '../replica/execute-request.ts';
-import type { TxnResult } from '../tree/data-tree.ts';
 import type { Proposal } from '../changes/proposal.ts';
 import type { Role } from '../quorum/role.ts';
+import {
+  executeImmediately,
+  executeLocally,
+  replyToCommitted,
+  routeOf,
+  type RequestResult,
+} from '../replica/execute-request.ts';
 import type { Effect, Replica } from '../replica/replica.ts';
-import type { RecordBody } from './outbox.ts';
-import { sessionPassword } from './session-ids.ts';
+import { authInfos } from '../tree/auth-infos.ts';
 import type { WatchOwner } from '../tree/watches.ts';
+import type { Outbox } from './outbox.ts';
+import { sessionPassword } from './session-ids.ts';
 
 /** What a request processor needs from its server. */
-export interface ProcessorContext extends Pick<Role, 'touch' | 'check' | 'submit' | 'flush' | 'validate'> {
+interface ProcessorHost {
   name: string;
+  out: Outbox;
+  replica: Replica;
   /** The shortest and the longest session timeout that it grants. Source: `minSessionTimeout`, `maxSessionTimeout`. */
   timeoutsMs: readonly [number, number];
-  own: Replica;
   nextSession(): string;
-  nextTicket(): number;
-  send(connection: string, message: ServerMessage): void;
-  hangUp(connection: string): void;
-  record(fact: RecordBody): void;
-  /** Whether requests that need no agreement have to wait for the disk anyway. */
+  role(): Role | undefined;
+  /** Whether reads have to wait for the disk too. */
   waitsForDisk(): boolean;
 }
 
-/**
- * Where the clients of one server are served: their connections, and the order in which each of them is answered.
- *
- * Requests of one connection are answered in the order in which they came: one that can be carried out here waits for
- * those before it that have to be agreed on. Source: `ZooKeeperServer.processConnectRequest`, `CommitProcessor`,
- * `FinalRequestProcessor`.
- */
-export function requestProcessor(around: ProcessorContext) {
-  const { own, record } = around;
-  const [leastMs, mostMs] = around.timeoutsMs;
-  const lines = new Map<string, ConnectionQueue>();
-  const waiting = new Map<number, ConnectionQueue>();
+interface Connection {
+  id: string;
+  /** The client's, such as `127.0.0.1`. */
+  address: string;
+  /** Set when the connect request has arrived. */
+  handshake?: { session: string; timeoutMs: number };
+  /** Set when the session is established. This object identifies the connection's watches. */
+  client?: WatchOwner;
+  /** Requests that arrived before the session was established. */
+  early: RequestMessage[];
+  unanswered: ReturnType<typeof requestQueue<QueuedRequest>>;
+}
 
-  function put(effects: readonly Effect[]): void {
+interface QueuedRequest extends Omit<RequestMessage, 'type'> {
+  /** Set while the request waits for the leader or the disk. */
+  ticket?: number;
+  /** Set once the result is known. The outcome itself may be undefined, for no reply. */
+  settled?: { outcome: RequestResult };
+}
+
+const hexId = /^0x[0-9a-f]+$/;
+
+/**
+ * Serves the clients of one server. The requests of a connection are answered in order, so a read waits for the writes
+ * before it.
+ *
+ * Source: `ZooKeeperServer.processConnectRequest`, `CommitProcessor`, `FinalRequestProcessor`.
+ */
+export class RequestProcessor {
+  readonly #host: ProcessorHost;
+  readonly #connections = new Map<string, Connection>();
+  readonly #byTicket = new Map<number, Connection>();
+  #lastTicket = 0;
+
+  constructor(host: ProcessorHost) {
+    this.#host = host;
+  }
+
+  accept(id: string, address = '127.0.0.1'): Connection {
+    let connection = this.#connections.get(id);
+    if (!connection) this.#connections.set(id, (connection = { id, address, early: [], unanswered: requestQueue() }));
+    return connection;
+  }
+
+  receive(id: string, message: ClientMessage): void {
+    const connection = this.accept(id);
+    if (message.type === 'connect' && !connection.handshake) this.#connect(connection, message);
+    else if (message.type === 'request' && connection.client) this.#serve(connection, message);
+    else if (message.type === 'request' && connection.handshake) connection.early.push(message);
+    else this.close(id);
+  }
+
+  /** Drops a closed connection and its watches. */
+  forget(id: string): void {
+    const client = this.#connections.get(id)?.client;
+    if (client) this.#host.replica.forget(client);
+    this.#connections.delete(id);
+  }
+
+  close(id: string): void {
+    this.forget(id);
+    this.#host.out.close(id);
+  }
+
+  closeAll(): void {
+    this.#byTicket.clear();
+    for (const id of this.#connections.keys()) this.close(id);
+  }
+
+  /** A transaction has been applied. Its watch events go out before the reply. */
+  applied({ txn, asker, header }: Proposal, { result, effects }: ReturnType<Replica['apply']>): void {
+    this.#emit(effects);
+    const connection = asker?.server === this.#host.name ? this.#redeem(asker.ticket) : undefined;
+    if (connection && txn.type === 'createSession') this.#attach(connection);
+    else if (connection) {
+      const queued = connection.unanswered.find(({ ticket }) => ticket === asker!.ticket);
+      if (queued) queued.settled = { outcome: replyToCommitted(queued.request, result) };
+      this.#answerReady(connection);
+    }
+    if (txn.type === 'closeSession') this.#closeConnectionsOf(header.session);
+  }
+
+  /** This server has applied everything that the leader had committed when it received the sync. */
+  flushed(ticket: number): void {
+    const connection = this.#redeem(ticket);
+    const queued = connection?.unanswered.find((request) => request.ticket === ticket);
+    if (!connection || !queued) return;
+    delete queued.ticket;
+    this.#answerReady(connection);
+  }
+
+  /** The leader's answer to whether a reconnecting client's session still exists. */
+  validated(ticket: number, valid: boolean): void {
+    const connection = this.#redeem(ticket);
+    if (!connection?.handshake) return;
+    if (valid) this.#attach(connection);
+    else this.#refuse(connection, connection.handshake.session);
+  }
+
+  #connect(connection: Connection, request: ConnectRequest): void {
+    const host = this.#host;
+    // The client has seen more than this server, so it must find one that isn't behind.
+    if (request.lastZxidSeen > host.replica.tree.lastZxid()) return this.close(connection.id);
+    const [minMs, maxMs] = host.timeoutsMs;
+    const timeoutMs = Math.min(Math.max(request.timeoutMs, minMs), maxMs);
+    const isNew = request.sessionId === noSession;
+    const session = isNew ? host.nextSession() : request.sessionId;
+    connection.handshake = { session, timeoutMs };
+    if (isNew) {
+      const asker = { server: host.name, ticket: this.#ticketFor(connection) };
+      return host.role()?.submit({ session, ask: { op: 'createSession', timeoutMs }, asker });
+    }
+    // The session's previous connection is closed even if the new one has the wrong password.
+    this.#closeConnectionsOf(session);
+    if (!hexId.test(session) || request.password !== sessionPassword(session)) return this.#refuse(connection, session);
+    host.role()?.validate(this.#ticketFor(connection), session, timeoutMs);
+  }
+
+  #refuse({ id }: Connection, session: string): void {
+    this.#host.out.record({ kind: 'session', change: 'refused', session });
+    this.#host.out.send(id, { type: 'connected', timeoutMs: 0, sessionId: noSession, password: noPassword });
+    this.close(id);
+  }
+
+  #attach(connection: Connection): void {
+    const { id, address } = connection;
+    const { session, timeoutMs } = connection.handshake!;
+    connection.client = { connection: id, session, auth: authInfos(address) };
+    this.#host.out.send(id, { type: 'connected', timeoutMs, sessionId: session, password: sessionPassword(session) });
+    for (const message of connection.early.splice(0)) this.#serve(connection, message);
+  }
+
+  #serve(connection: Connection, { xid, request }: RequestMessage): void {
+    const role = this.#host.role();
+    const { session, timeoutMs } = connection.handshake!;
+    const { auth } = connection.client!;
+    const route = routeOf(request);
+    if (route === 'immediate') {
+      const { outcome, zxid, staysOpen } = executeImmediately(request, auth);
+      if (outcome === 'Unimplemented') role?.touch(session, timeoutMs);
+      this.#reply(connection.id, xid, zxid, outcome);
+      if (!staysOpen) this.close(connection.id);
+      return;
+    }
+    role?.touch(session, timeoutMs);
+    const error = route === 'write' ? undefined : role?.check(session);
+    if (error) connection.unanswered.push({ xid, request, settled: { outcome: error } });
+    else if (route === 'local' && !this.#host.waitsForDisk()) connection.unanswered.push({ xid, request });
+    else {
+      const ticket = this.#ticketFor(connection);
+      connection.unanswered.push({ xid, request, ticket });
+      if (route !== 'write') role?.flush(ticket);
+      else role?.submit({ session, ask: request, auth: auth.list(), asker: { server: this.#host.name, ticket } });
+    }
+    this.#answerReady(connection);
+  }
+
+  /** Answers requests in order, up to the first that is still waiting. */
+  #answerReady(connection: Connection): void {
+    const { unanswered } = connection;
+    for (let next = unanswered.first(); next && connection.client; next = unanswered.first()) {
+      if (next.ticket !== undefined && next.settled === undefined) return;
+      unanswered.take();
+      this.#answer(connection.client, next);
+    }
+  }
+
+  #answer(client: WatchOwner, { xid, request, settled }: QueuedRequest): void {
+    const { replica } = this.#host;
+    // The session has moved to another server, so requests on this old connection must not take effect.
+    if (settled?.outcome === 'SessionMoved') return this.close(client.connection);
+    const { outcome, effects } = settled
+      ? { outcome: settled.outcome, effects: [] }
+      : executeLocally(request, replica, client);
+    this.#emit(effects);
+    this.#reply(client.connection, request.op === 'ping' ? pingXid : xid, replica.tree.lastZxid(), outcome);
+    if (request.op === 'closeSession') this.close(client.connection);
+  }
+
+  #reply(id: string, xid: number, zxid: number, outcome: RequestResult): void {
+    const { send } = this.#host.out;
+    if (typeof outcome === 'string') send(id, { type: 'reply', xid, zxid, error: outcome, body: null });
+    else if (outcome) send(id, { type: 'reply', xid, zxid, error: null, body: outcome });
+  }
+
+  #emit(effects: readonly Effect[]): void {
     for (const effect of effects) {
-      if ('fact' in effect) record(effect.fact);
+      if ('record' in effect) this.#host.out.record(effect.record);
       else {
-        const { event, path, watcher } = effect.tell;
-        around.send(watcher.connection, { type: 'notification', event, path });
+        const { event, path, watcher } = effect.notify;
+        this.#host.out.send(watcher.connection, { type: 'notification', event, path });
       }
     }
   }
 
-  /** The connection is gone. */
-  function forget(connection: string): void {
-    const line = lines.get(connection);
-    if (line?.client) own.forget(line.client);
-    lines.delete(connection);
+  #closeConnectionsOf(session: string): void {
+    for (const { id, client } of this.#connections.values()) if (client?.session === session) this.close(id);
   }
 
-  function close(connection: string): void {
-    forget(connection);
-    around.hangUp(connection);
+  #ticketFor(connection: Connection): number {
+    this.#byTicket.set(++this.#lastTicket, connection);
+    return this.#lastTicket;
   }
 
-  function closeConnectionsOf(session: string): void {
-    for (const { connection, client } of lines.values()) if (client?.session === session) close(connection);
+  /** @returns the connection that holds a ticket, unless it has closed since. */
+  #redeem(ticket: number): Connection | undefined {
+    const connection = this.#byTicket.get(ticket);
+    this.#byTicket.delete(ticket);
+    return connection && this.#connections.get(connection.id) === connection ? connection : undefined;
   }
+}
 
-  function lineOf(connection: string, address = '127.0.0.1'): ConnectionQueue {
-    const line = lines.get(connection) ?? { connection, address, early: [], asked: requestQueue<QueuedRequest>() };
-    lines.set(connection, line);
-    return line;
-  }
-
-  function ticketFor(line: ConnectionQueue): number {
-    const ticket = around.nextTicket();
-    waiting.set(ticket, line);
-    return ticket;
-  }
-
-  /** @returns who waits for this, if it is still there. */
-  function redeem(ticket: number): ConnectionQueue | undefined {
-    const line = waiting.get(ticket);
-    waiting.delete(ticket);
-    return line && lines.get(line.connection) === line ? line : undefined;
-  }
-
-  function greet(line: ConnectionQueue, request: ConnectRequest): void {
-    // This client has seen more than this server has: let it find one that is not behind.
-    if (request.lastZxidSeen > own.tree.lastZxid()) return close(line.connection);
-    const timeoutMs = Math.min(Math.max(request.timeoutMs, leastMs), mostMs);
-    const { sessionId, password } = request;
-    if (sessionId === noSession) {
-      line.greeted = { session: around.nextSession(), timeoutMs };
-      const asker = { server: around.name, ticket: ticketFor(line) };
-      return around.submit({ session: line.greeted.session, ask: { op: 'createSession', timeoutMs }, asker });
-    }
-    line.greeted = { session: sessionId, timeoutMs };
-    // The client that was on this session has to go, even if the newcomer turns out not to know the password.
-    closeConnectionsOf(sessionId);
-    if (isHex.test(sessionId) && password === sessionPassword(sessionId))
-      around.validate(ticketFor(line), sessionId, timeoutMs);
-    else refuse(line, sessionId);
-  }
-
-  function refuse({ connection }: ConnectionQueue, session: string): void {
-    record({ kind: 'session', change: 'refused', session });
-    around.send(connection, { type: 'connected', timeoutMs: 0, sessionId: noSession, password: noPassword });
-    close(connection);
-  }
-
-  function attach(line: ConnectionQueue, { session, timeoutMs }: NonNullable<ConnectionQueue['greeted']>): void {
-    const { connection } = line;
-    line.client = { connection, session, auth: authInfos(line.address) };
-    const password = sessionPassword(session);
-    around.send(connection, { type: 'connected', timeoutMs, sessionId: session, password });
-    for (const message of line.early.splice(0)) serve(line, message);
-  }
-
-  function serve(line: ConnectionQueue, { xid, request }: RequestMessage): void {
-    const { session, timeoutMs } = line.greeted!;
-    const { auth } = line.client!;
-    const way = wayOf(request);
-    if (way === 'atOnce') return serveAtOnce(line, { type: 'request', xid, request });
-    around.touch(session, timeoutMs);
-    const refused = way === 'agreed' ? undefined : around.check(session);
-    if (refused) line.asked.push({ xid, request, settled: { outcome: refused } });
-    else if (way === 'here' && !around.waitsForDisk()) line.asked.push({ xid, request });
-    else {
-      const ticket = ticketFor(line);
-      line.asked.push({ xid, request, ticket });
-      if (way === 'agreed')
-        around.submit({ session, ask: request, auth: auth.list(), asker: { server: around.name, ticket } });
-      else around.flush(ticket);
-    }
-    answerAll(line);
-  }
-
-  function answerAll(line: ConnectionQueue): void {
-    for (let next = line.asked.first(); next && line.client; next = line.asked.first()) {
-      if (next.ticket !== undefined && next.settled === undefined) return;
-      line.asked.take();
-      answer(line, line.client, next);
-    }
-  }
-
-  function answer({ connection }: ConnectionQueue, client: WatchOwner, { xid, request, settled }: QueuedRequest): void {
-    // The session has gone on with another server: what comes from here is not to be done behind its back.
-    if (settled?.outcome === 'SessionMoved') return close(connection);
-    const { outcome, effects } = settled
-      ? { outcome: settled.outcome, effects: [] }
-      : executeLocally(request, own, client);
-    put(effects);
-    reply(connection, request.op === 'ping' ? pingXid : xid, own.tree.lastZxid(), outcome);
-    if (request.op === 'closeSession') close(connection);
-  }
-
-  function serveAtOnce({ connection, client, greeted }: ConnectionQueue, { xid, request }: RequestMessage): void {
-    const { outcome, zxid, carriesOn } = carryOutAtOnce(request, client!.auth);
-    if (outcome === 'Unimplemented') around.touch(greeted!.session, greeted!.timeoutMs);
-    reply(connection, xid, zxid, outcome);
-    if (!carriesOn) close(connection);
-  }
-
-  function reply(connection: string, xid: number, zxid: number, outcome: RequestResult): void {
-    if (typeof outcome === 'string') around.send(connection, { type: 'reply', xid, zxid, error: outcome, body: null });
-    else if (outcome) around.send(connection, { type: 'reply', xid, zxid, error: null, body: outcome });
-  }
-
-  function settleFor(line: ConnectionQueue, ticket: number, { txn }: Proposal, result: TxnResult): void {
-    if (txn.type === 'createSession') return attach(line, line.greeted!);
-    const asked = line.asked.find((request) => request.ticket === ticket);
-    if (asked) asked.settled = { outcome: replyToCommitted(asked.request, result) };
-    answerAll(line);
-  }
-
+/** A FIFO queue whose `take` is amortised O(1), unlike `Array.shift`. */
+export function requestQueue<T>() {
+  let items: T[] = [];
+  let head = 0;
   return {
-    /** @param address where the client is, such as `127.0.0.1`. */
-    accept: (connection: string, address?: string) => void lineOf(connection, address),
-    receive(connection: string, message: ClientMessage): void {
-      const line = lineOf(connection);
-      if (message.type === 'connect' && !line.greeted) greet(line, message);
-      else if (message.type === 'request' && line.client) serve(line, message);
-      else if (message.type === 'request' && line.greeted) line.early.push(message);
-      else close(connection);
+    push: (item: T) => void items.push(item),
+    first: (): T | undefined => items[head],
+    take(): void {
+      if (2 * ++head < items.length) return;
+      items = items.slice(head);
+      head = 0;
     },
-    forget,
-    /** A transaction has been applied: watch events go out, then the client is answered. */
-    settle(proposal: Proposal, { result, effects }: { result: TxnResult; effects: readonly Effect[] }): void {
-      put(effects);
-      const { txn, asker, header } = proposal;
-      const line = asker?.server === around.name ? redeem(asker.ticket) : undefined;
-      if (line && asker) settleFor(line, asker.ticket, proposal, result);
-      if (txn.type === 'closeSession') closeConnectionsOf(header.session);
-    },
-    /** All that the leader had committed when it heard of this sync has been applied. */
-    flushed(ticket: number): void {
-      const line = redeem(ticket);
-      const asked = line?.asked.find((request) => request.ticket === ticket);
-      if (!line || !asked) return;
-      delete asked.ticket;
-      answerAll(line);
-    },
-    /** The leader knows this session, or does not. */
-    validated(ticket: number, valid: boolean): void {
-      const line = redeem(ticket);
-      if (!line?.greeted) return;
-      if (valid) attach(line, line.greeted);
-      else refuse(line, line.greeted.session);
-    },
-    disconnect: close,
-    /** Hangs up on everyone. */
-    close(): void {
-      waiting.clear();
-      for (const connection of lines.keys()) close(connection);
-    },
-  };
-}
-
-const isHex = /^0x[0-9a-f]+$/;
-
-/** What a request processor knows of one connection. */
-export interface ConnectionQueue {
-  connection: string;
-  /** Where it comes from, such as `127.0.0.1`. */
-  address: string;
-  /** What it asked for in its handshake, from then on. */
-  greeted?: { session: string; timeoutMs: number };
-  /** Once it has its session: this object is the identity of its watches. */
-  client?: WatchOwner;
-  /** What came before that. */
-  early: RequestMessage[];
-  /** Not answered yet, in order. */
-  asked: WaitingLine<QueuedRequest>;
-}
-
-export interface QueuedRequest extends Omit<RequestMessage, 'type'> {
-  /** Set for a request that has to go to the leader. */
-  ticket?: number;
-  /** Absent while it is not known; what it says may be nothing. */
-  settled?: { outcome: RequestResult };
-}
-
-/** First come, first served: to take one costs the same however many wait, where an array would move all of them. */
-interface WaitingLine<T> {
-  push(item: T): void;
-  first(): T | undefined;
-  take(): void;
-  find(is: (item: T) => boolean): T | undefined;
-}
-
-export function requestQueue<T>(): WaitingLine<T> {
-  let all: T[] = [];
-  let gone = 0;
-  return {
-    push: (item) => void all.push(item),
-    first: () => all[gone],
-    take() {
-      gone++;
-      if (2 * gone < all.length) return;
-      all = all.slice(gone);
-      gone = 0;
-    },
-    find(is) {
-      for (let at = gone; at < all.length; at++) if (is(all[at]!)) return all[at];
+    find(matches: (item: T) => boolean): T | undefined {
+      for (let at = head; at < items.length; at++) if (matches(items[at]!)) return items[at];
       return undefined;
     },
   };

@@ -1,8 +1,8 @@
 import { toBase64 } from '../../zk/base64.ts';
 
 /**
- * Session ids as one server gives them: its own number in the first byte, so that no two servers give the same; the
- * instant at which it started in the middle, so that it does not give one again; from there up by one.
+ * Generates one server's session ids. The first byte is the server's id, so that servers never collide. The middle is
+ * its start time, so that a restart doesn't reuse ids. The rest counts up.
  *
  * Source: `SessionTrackerImpl.initializeNextSessionId`.
  *
@@ -14,11 +14,11 @@ export function sessionIds(serverId: number, startedMs = 0): () => string {
 }
 
 /**
- * The password of a session, which any server can work out from the session's id: a client that shows it may go on
- * with the session on another connection.
+ * The password that lets a client resume its session on another connection. Any server can compute it from the session
+ * id.
  *
- * It is sixteen bytes of `java.util.Random`, seeded with the id and a constant of ZooKeeper's: a mark of
- * possession, and no secret from anyone who reads the source.
+ * It is sixteen bytes of `java.util.Random`, seeded with the id and a ZooKeeper constant, so it isn't a secret from
+ * anyone who has read the source.
  *
  * Source: `ZooKeeperServer.generatePasswd`, `java.util.Random.nextBytes`.
  *
@@ -26,7 +26,7 @@ export function sessionIds(serverId: number, startedMs = 0): () => string {
  * @returns base64
  */
 export function sessionPassword(session: string): string {
-  // Of a state of 48 bits the two halves, the products of which are exact.
+  // The 48-bit state is split in two halves, so that the products stay exact.
   const id = parseInt(session.slice(2).slice(-12), 16);
   let high = Math.floor(id / half) ^ scrambler.high;
   let low = (id % half) ^ scrambler.low;
@@ -45,5 +45,5 @@ export function sessionPassword(session: string): string {
 const half = 2 ** 24;
 /** 0x5deece66d. */
 const multiplier = { high: 0x5de, low: 0xece66d };
-/** The multiplier, exclusive or with ZooKeeper's constant 0xb3415c00. */
+/** The multiplier XOR ZooKeeper's constant 0xb3415c00. */
 const scrambler = { high: 0x56d, low: 0xadba6d };

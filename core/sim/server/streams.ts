@@ -1,6 +1,6 @@
 /**
- * Pseudo-random numbers: one seed for a run, and one stream for each component by its name, so that a draw that
- * one of them makes more or less does not shift the others.
+ * Pseudo-random numbers: one seed for a run, and a separate named stream for each component, so that an extra draw in
+ * one component doesn't shift the others.
  *
  * The generator is sfc32 of Chris Doty-Humphrey's PractRand, started from a hash of seed and name. All of it is
  * 32-bit integer arithmetic, which is the same in every engine.
@@ -9,24 +9,24 @@
 /** A number in [0, 1), a multiple of 2^-32. */
 export type Draw = () => number;
 
-/** @returns for a name its stream, from the beginning: ask once for each component. */
+/** @returns a function that starts the stream of a name from its beginning. Call it once for each component. */
 export function streams(seed: number): (name: string) => Draw {
   return (name) => {
     const words = sfc32(...hash128(`${seed}/${name}`));
-    // The state needs some rounds until every bit of it depends on every other.
+    // Mixes the state, so that every bit depends on every other.
     for (let round = 0; round < 15; round++) words();
     return () => words() / 2 ** 32;
   };
 }
 
-/** @returns a time between the two, both included, in whole microseconds; drawn evenly. */
+/** @returns a uniformly distributed time in the closed range, in whole microseconds. */
 export function uniformMs(draw: Draw, [loMs, hiMs]: readonly [number, number]): number {
   const loUs = Math.round(loMs * 1000);
   const hiUs = Math.round(hiMs * 1000);
   return (loUs + Math.floor(draw() * (hiUs - loUs + 1))) / 1000;
 }
 
-/** @returns a generator of unsigned 32-bit integers, from a state of four. */
+/** @returns a generator of unsigned 32-bit integers, from four words of state. */
 export function sfc32(a: number, b: number, c: number, counter: number): () => number {
   return () => {
     const word = (a + b + counter) | 0;
@@ -38,7 +38,7 @@ export function sfc32(a: number, b: number, c: number, counter: number): () => n
   };
 }
 
-/** Four words that all depend on every character, finished as murmur3 finishes its own. */
+/** Four words that each depend on every character, with murmur3's finalizer. */
 function hash128(text: string): [number, number, number, number] {
   const word = (salt: number) => {
     let hash = salt;
@@ -53,12 +53,12 @@ function hash128(text: string): [number, number, number, number] {
   return [word(0x9e3779b9), word(0x243f6a88), word(0xb7e15162), word(0x6a09e667)];
 }
 
-/** @returns the next number of somebody's own stream, which nobody else's numbers change. */
-export function chances(streamOf: (name: string) => Draw, what: string): (actor: string) => number {
-  const drawing = new Map<string, Draw>();
+/** Gives each actor its own stream, so that one actor's draws don't shift another's. */
+export function streamPerActor(streamOf: (name: string) => Draw, purpose: string): (actor: string) => number {
+  const byActor = new Map<string, Draw>();
   return (actor) => {
-    let stream = drawing.get(actor);
-    if (!stream) drawing.set(actor, (stream = streamOf(`${what} ${actor}`)));
+    let stream = byActor.get(actor);
+    if (!stream) byActor.set(actor, (stream = streamOf(`${purpose} ${actor}`)));
     return stream();
   };
 }

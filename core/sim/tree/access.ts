@@ -1,5 +1,5 @@
 /**
- * Access control: who may do what to a znode, and which lists there may be.
+ * Access control: permission checks, and validation of ACLs.
  *
  * Source: `ZooKeeperServer.checkACL`, `PrepRequestProcessor.fixupACL`, `DigestAuthenticationProvider`.
  */
@@ -11,32 +11,32 @@ import type { AuthInfo } from './auth-infos.ts';
 /** What an entry permits. Source: `ZooDefs.Perms`. */
 export const permission = { read: 1, write: 2, create: 4, delete: 8, admin: 16 } as const;
 
-/** @param wanted one of several permissions, of which each will do. */
+/** @param wanted a mask of permissions, any one of which is enough. */
 export function permits(acl: readonly Acl[], wanted: number, auth: readonly AuthInfo[]): boolean {
   const entries = acl.filter(({ perms }) => (perms & wanted) !== 0);
   return entries.some((entry) => isAnyone(entry) || auth.some((info) => matches(info, entry)));
 }
 
-/** @returns the list as it is kept, with `auth` replaced by the identities that the client has proved; or what is wrong with it. */
-export function keptAcl(acl: readonly RequestedAcl[], auth: readonly AuthInfo[]): Acl[] | ErrorName {
-  const unique = withoutDoubles(acl);
+/** @returns the ACL to store, with `auth` entries replaced by the client's authenticated identities, or an error. */
+export function resolveAcl(acl: readonly RequestedAcl[], auth: readonly AuthInfo[]): Acl[] | ErrorName {
+  const unique = withoutDuplicates(acl);
   if (!unique) return 'MarshallingError';
-  const kept: Acl[] = [];
+  const resolved: Acl[] = [];
   for (const { perms, scheme, id } of unique) {
     if (scheme === 'auth') {
-      const identities = proven(auth).map((info) => ({ perms, ...info }));
+      const identities = authenticated(auth).map((info) => ({ perms, ...info }));
       if (identities.length === 0) return 'InvalidACL';
-      kept.push(...identities);
+      resolved.push(...identities);
     } else if (scheme === null || !schemes.includes(scheme)) return 'InvalidACL';
     // Java's validators dereference the id.
     else if (id === null) return 'MarshallingError';
     else if (!isValid(scheme, id)) return 'InvalidACL';
-    else kept.push({ perms, scheme, id });
+    else resolved.push({ perms, scheme, id });
   }
-  return kept.length === 0 ? 'InvalidACL' : kept;
+  return resolved.length === 0 ? 'InvalidACL' : resolved;
 }
 
-/** What someone sees of a list who may not change it: of a digest not the secret part. */
+/** The ACL as a client without the admin permission sees it: digests are hidden. */
 export function maskedAcl(acl: readonly Acl[]): Acl[] {
   return acl.map((entry) => (entry.scheme === 'digest' ? { ...entry, id: entry.id.replaceAll(/:.*/g, ':x') } : entry));
 }
@@ -50,8 +50,8 @@ function matches(info: AuthInfo, { scheme, id }: Acl): boolean {
   return scheme === 'ip' ? isInIpRange(info.id, id) : info.id === id;
 }
 
-/** An address shows where someone is, not who. */
-function proven(auth: readonly AuthInfo[]): AuthInfo[] {
+/** An IP address doesn't count as authentication. */
+function authenticated(auth: readonly AuthInfo[]): AuthInfo[] {
   return auth.filter(({ scheme }) => scheme === 'digest');
 }
 
@@ -63,12 +63,12 @@ function isValid(scheme: string, id: string): boolean {
 }
 
 /**
- * Java compares the permissions of two entries, then their schemes, then their ids, and trips over a null string when it gets
- * that far. A set, because a list may have as many entries as fit into a request. Source: `ACL.equals`, `Id.equals`.
+ * Java compares two entries by permissions, then scheme, then id, and throws if it reaches a null string. This uses a
+ * set because an ACL can be as large as a request. Source: `ACL.equals`, `Id.equals`.
  *
- * @returns undefined when it trips.
+ * @returns undefined where Java throws.
  */
-function withoutDoubles(acl: readonly RequestedAcl[]): readonly RequestedAcl[] | undefined {
+function withoutDuplicates(acl: readonly RequestedAcl[]): readonly RequestedAcl[] | undefined {
   if (acl.length < 2) return acl;
   const seen = new Set<string>();
   const unique: RequestedAcl[] = [];
@@ -86,8 +86,8 @@ function withoutDoubles(acl: readonly RequestedAcl[]): readonly RequestedAcl[] |
 }
 
 /**
- * Internet addresses as an access control list names them: `10.0.0.7`, or `10.0.0.0/8` for all that begin alike. Of
- * version 4 only; no other address is ever in a range.
+ * An address or a CIDR range in an ACL: `10.0.0.7` or `10.0.0.0/8`. Limitation: IPv4 only, so an IPv6 address never
+ * matches.
  *
  * Source: `IPAuthenticationProvider`.
  */
@@ -119,7 +119,7 @@ function readAddress(text: string): number | undefined {
 }
 
 /** Source: `Integer.parseInt`, which takes a sign and leading zeros. */
-function readNumber(text: string, most: number): number | undefined {
+function readNumber(text: string, max: number): number | undefined {
   const number = /^[+-]?\d+$/.test(text) ? Number(text) : -1;
-  return number >= 0 && number <= most ? Math.abs(number) : undefined;
+  return number >= 0 && number <= max ? Math.abs(number) : undefined;
 }

@@ -15,22 +15,22 @@ export type AuthInfos = ReturnType<typeof authInfos>;
 
 /** @param address where the connection comes from, such as `127.0.0.1`. */
 export function authInfos(address: string) {
-  const fromHere: AuthInfo = { scheme: 'ip', id: address };
-  let known = [fromHere];
+  const ipIdentity: AuthInfo = { scheme: 'ip', id: address };
+  let known = [ipIdentity];
 
   return {
-    /** @returns whether the proof is taken. `digest` takes any `name:password`, `ip` anything; there are no others. */
+    /** @returns whether the credentials are accepted: any `name:password` for `digest`, anything for `ip`. */
     add(scheme: string, auth: string | null): boolean {
-      const info = scheme === 'ip' ? fromHere : scheme === 'digest' ? digestOf(auth) : undefined;
+      const info = scheme === 'ip' ? ipIdentity : scheme === 'digest' ? digestOf(auth) : undefined;
       if (info && !known.some((other) => isSame(info, other))) known = inBuckets([...known, info]);
       return info !== undefined;
     },
-    /** In an order of their own, which whoAmI shows, and a znode whose list they are expanded into. */
+    /** In Java's iteration order, which is visible in whoAmI and in expanded `auth` ACLs. */
     list: (): readonly AuthInfo[] => known,
   };
 }
 
-/** What whoAmI tells: of a digest the name alone. Source: `AuthUtil.getClientInfos`. */
+/** A whoAmI entry, which shows only the user name of a digest. Source: `AuthUtil.getClientInfos`. */
 export function clientInfo({ scheme, id }: AuthInfo): ClientInfo {
   return { scheme, user: scheme === 'digest' ? id.slice(0, id.indexOf(':')) : id };
 }
@@ -43,7 +43,7 @@ function isSame(a: AuthInfo, b: AuthInfo): boolean {
   return a.scheme === b.scheme && a.id === b.id;
 }
 
-/** The order of a `ConcurrentHashMap` of these, which starts with 16 buckets and has none to spare at 12. */
+/** The iteration order of a `ConcurrentHashMap`, which starts with 16 buckets and grows at 12 entries. */
 function inBuckets(infos: readonly AuthInfo[]): AuthInfo[] {
   let capacity = 16;
   while (infos.length >= 0.75 * capacity) capacity *= 2;

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { openAcl } from '../../zk/acl.ts';
-import { dataTree } from './data-tree.ts';
+import { DataTree } from './data-tree.ts';
 
 // What a client can see is in the request table; here is what depends on all that is there.
 
 test('the root has all the others below it, and the path of no characters the root as well', () => {
-  const tree = dataTree(0);
+  const tree = new DataTree(0);
   expect([tree.countBelow('/'), tree.countBelow(''), tree.countBelow('/zookeeper')]).toEqual([3, 4, 2]);
   const born = { type: 'create', path: '/a', data: 'eA==', acl: openAcl, kind: 'ephemeral', ttlMs: 0 } as const;
   tree.apply({ zxid: 1, timeMs: 0, session: '0x1' }, { ...born, parentCversion: 1 });
@@ -19,7 +19,7 @@ test('the root has all the others below it, and the path of no characters the ro
 });
 
 test('what a session had is gone with it', () => {
-  const tree = dataTree(0);
+  const tree = new DataTree(0);
   const born = { type: 'create', path: '/a', data: '', acl: openAcl, kind: 'ephemeral', ttlMs: 0 } as const;
   tree.apply({ zxid: 1, timeMs: 0, session: '0x1' }, { ...born, parentCversion: 1 });
   const paths = tree.ephemeralsOf('0x1').keys();

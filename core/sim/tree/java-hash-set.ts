@@ -6,15 +6,14 @@ const loadFactor = 0.75;
 const bucketsInPart = 512;
 
 /**
- * Strings in the order in which `java.util.HashSet` hands them out.
+ * A set of strings with the iteration order of `java.util.HashSet`.
  *
- * The order can be seen on the wire: getChildren lists a znode's children in it, and the ephemerals of a session
- * that ends are deleted in it. It is neither the order of creation nor that of the names, and a client that
- * relies on either is wrong in a way that shows only here.
+ * The order is visible on the wire: getChildren lists children in it, and a closed session's ephemerals are deleted in
+ * it. It is neither creation order nor alphabetical, so it exposes clients that rely on either.
  *
- * A set remembers its capacity, which never shrinks; within a bucket the earlier comes first. Buckets of more
- * than eight, which Java turns into trees, are not modelled. Source: `java.util.HashMap` of OpenJDK 17
- * (from 19 on, a clone is sized differently).
+ * The capacity never shrinks, and a bucket keeps insertion order. Limitation: buckets of more than eight, which Java
+ * turns into trees, are not modelled. Source: `java.util.HashMap` of OpenJDK 17 (from 19 on, a clone is sized
+ * differently).
  */
 export class JavaHashSet {
   readonly #hashes = new Map<string, number>();
@@ -58,7 +57,7 @@ export class JavaHashSet {
     bucket.splice(bucket.indexOf(key), 1);
   }
 
-  /** The keys as an iterator would give them. */
+  /** The keys in iteration order. */
   keys(from = 0, to = this.#capacity): string[] {
     const all: string[] = [];
     for (let at = from; at < to; at++) {
@@ -68,7 +67,7 @@ export class JavaHashSet {
     return all;
   }
 
-  /** The same as a value that outlives changes of the set, and shares with later ones what is alike. */
+  /** An immutable snapshot of the keys, which shares its unchanged parts with later snapshots. */
   listed(): Names {
     if (this.#list) return this.#list;
     const next = [...this.#parts];
@@ -81,14 +80,14 @@ export class JavaHashSet {
     return (this.#list = next.length === 1 ? next[0]! : new NameList(next, this.size, this.#characters));
   }
 
-  /** What `clone()` gives: a set of its own, sized by what is in it now and not by what once was. */
+  /** Like Java's `clone()`, sizes the copy by the current contents, which can change the order. */
   clone(): JavaHashSet {
-    const twin = new JavaHashSet(cloneCapacity(this.size));
-    for (const key of this.keys()) twin.add(key);
-    return twin;
+    const copy = new JavaHashSet(cloneCapacity(this.size));
+    for (const key of this.keys()) copy.add(key);
+    return copy;
   }
 
-  /** @returns the bucket of a hash, which is about to change. */
+  /** Invalidates the cached listing of a hash's bucket. @returns the bucket's index. */
   #touch(hash: number): number {
     const at = hash & (this.#capacity - 1);
     this.#stale.add(Math.floor(at / bucketsInPart));
@@ -103,7 +102,7 @@ export class JavaHashSet {
     else this.#buckets[at] = [key];
   }
 
-  /** Each bucket becomes two, in which the order is as before. */
+  /** Splits each bucket in two, keeping the order within it. */
   #grow(): void {
     const before = this.keys();
     this.#capacity *= 2;
@@ -113,7 +112,7 @@ export class JavaHashSet {
   }
 }
 
-/** Filled from the start: of an array with holes that is written here and there, engines make a slow table. */
+/** Filled up front, because engines turn a sparse array into a slow dictionary. */
 function emptyBuckets(capacity: number): undefined[] {
   return new Array<undefined>(capacity).fill(undefined);
 }
@@ -134,7 +133,7 @@ export function javaHashCode(text: string): number {
   return hash;
 }
 
-/** Source: `HashMap.hash`; `ConcurrentHashMap.spread` differs only in a sign that no bucket shows. */
+/** Source: `HashMap.hash`. `ConcurrentHashMap.spread` differs only in the sign bit, which never affects the bucket. */
 export function spread(hash: number): number {
   return hash ^ (hash >>> 16);
 }

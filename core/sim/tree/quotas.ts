@@ -1,27 +1,28 @@
 /**
- * Quotas: for a path with a znode `zookeeper_limits` under `/zookeeper/quota`, a server keeps count of what is below it
- * in `zookeeper_stats` beside that. Such a count changes without a transaction of its own, and tells nobody.
+ * Quotas. For each path that has a `zookeeper_limits` znode under `/zookeeper/quota`, the server keeps the subtree's
+ * usage in a sibling `zookeeper_stats`. The usage changes without a transaction of its own, and fires no watches.
  *
- * Source: `DataTree.createNode`, `deleteNode`, `setData`; `PathTrie`, `Quotas`. Where those fail for an odd path, and
- * with them the whole server, nothing is counted here.
+ * Source: `DataTree.createNode`, `deleteNode`, `setData`; `PathTrie`, `Quotas`. Where an odd path would crash a real
+ * server, nothing is counted here.
  */
 import { joinPath, rootPath } from '../../zk/paths.ts';
 import { byteLength, type TreeNode } from './znode.ts';
 import type { ErrorName } from '../../zk/errors.ts';
-import type { TreeView } from './data-tree.ts';
 import { fromBase64, toBase64 } from '../../zk/base64.ts';
 import { decodeUtf8Loosely, encodeUtf8 } from '../../zk/utf8.ts';
 
-const own = '/zookeeper';
-const home = '/zookeeper/quota';
+const systemRoot = '/zookeeper';
+const quotaRoot = '/zookeeper/quota';
 const limitsName = 'zookeeper_limits';
 const statsName = 'zookeeper_stats';
 
+export type QuotaLookup = { limits: QuotaStats; usage: QuotaStats } | 'unreadable' | undefined;
+
 export function quotas(find: (path: string) => TreeNode | undefined) {
-  /** Paths that have a quota, without slashes at the end or doubled ones. */
+  /** Paths that have a quota, without trailing or doubled slashes. */
   const limited = new Set<string>();
 
-  /** The nearest path above, or this one, that has a quota. */
+  /** The path itself or its nearest ancestor that has a quota. */
   function nearest(path: string): string | undefined {
     if (limited.size === 0) return undefined;
     const names = namesIn(path);
@@ -34,11 +35,11 @@ export function quotas(find: (path: string) => TreeNode | undefined) {
 
   function add(path: string, count: number, bytes: number): void {
     const quota = nearest(path);
-    const znode = quota === undefined ? undefined : find(`${home}${quota}/${statsName}`);
+    const znode = quota === undefined ? undefined : find(`${quotaRoot}${quota}/${statsName}`);
     const stats = znode && readQuotaStats(znode.data);
     if (!stats) return;
-    const { count: counted = -1, bytes: weighed = -1 } = stats;
-    znode.data = writeQuotaStats({ ...stats, count: counted + count, bytes: weighed + bytes });
+    const { count: usedCount = -1, bytes: usedBytes = -1 } = stats;
+    znode.data = writeQuotaStats({ ...stats, count: usedCount + count, bytes: usedBytes + bytes });
   }
 
   function countAll(path: string): { count: number; bytes: number } {
@@ -56,27 +57,27 @@ export function quotas(find: (path: string) => TreeNode | undefined) {
   return {
     created(path: string, data: string | null): void {
       const [parent, name] = split(path);
-      if (parent.startsWith(home)) {
-        const quota = parent.slice(home.length);
+      if (parent.startsWith(quotaRoot)) {
+        const quota = parent.slice(quotaRoot.length);
         if (name === limitsName && quota !== '') limited.add(`/${namesIn(quota).join('/')}`);
-        const stats = name === statsName ? find(`${home}${quota}/${statsName}`) : undefined;
+        const stats = name === statsName ? find(`${quotaRoot}${quota}/${statsName}`) : undefined;
         if (stats) stats.data = writeQuotaStats(countAll(quota));
       }
       add(path, 1, byteLength(data));
     },
     deleted(path: string, data: string | null): void {
       const [parent, name] = split(path);
-      const isOwn = parent.startsWith(own) && name === limitsName;
-      if (isOwn) limited.delete(`/${namesIn(parent.slice(home.length)).join('/')}`);
+      const isLimits = parent.startsWith(systemRoot) && name === limitsName;
+      if (isLimits) limited.delete(`/${namesIn(parent.slice(quotaRoot.length)).join('/')}`);
       add(path, -1, -byteLength(data));
     },
     changed: (path: string, before: string | null, after: string | null) =>
       add(path, 0, byteLength(after) - byteLength(before)),
-    /** What is allowed below the nearest path with a quota, and what there is; undefined when there is no such path. */
-    on(path: string): { limits: QuotaStats; usage: QuotaStats } | 'unreadable' | undefined {
+    /** The limits and usage of the nearest quota, if there is one. */
+    on(path: string): QuotaLookup {
       const quota = nearest(path);
       if (quota === undefined) return undefined;
-      const [limits, usage] = [limitsName, statsName].map((name) => find(`${home}${quota}/${name}`));
+      const [limits, usage] = [limitsName, statsName].map((name) => find(`${quotaRoot}${quota}/${name}`));
       if (!limits || !usage) return undefined;
       const stats = { limits: readQuotaStats(limits.data), usage: readQuotaStats(usage.data) };
       return stats.limits && stats.usage ? { limits: stats.limits, usage: stats.usage } : 'unreadable';
@@ -89,19 +90,18 @@ function split(path: string): [parent: string, name: string] {
   return [path.slice(0, slash), path.slice(slash + 1)];
 }
 
-/** Source: `PathTrie.split`, which passes over names of nothing but blanks. */
+/** Source: `PathTrie.split`, which skips blank names. */
 function namesIn(path: string): string[] {
-  // What Java calls blank.
+  // Java's `trim` treats every character up to U+0020 as blank.
   return path.split('/').filter((name) => !/^[\0- ]*$/.test(name));
 }
 
 /**
- * Whether a change would take more than a hard limit allows; a soft limit forbids nothing.
+ * Checks a change against the hard limits. Soft limits reject nothing.
  *
  * Source: `ZooKeeperServer.checkQuota`, which does so only when `enforceQuota` is set.
  */
-export function quotaError(tree: TreeView, path: string, count: number, bytes: number): ErrorName | undefined {
-  const quota = tree.quotaOn(path);
+export function quotaError(quota: QuotaLookup, count: number, bytes: number): ErrorName | undefined {
   if (quota === undefined) return undefined;
   if (quota === 'unreadable') return 'MarshallingError';
   const { limits, usage } = quota;
@@ -112,12 +112,12 @@ export function quotaError(tree: TreeView, path: string, count: number, bytes: n
 }
 
 /**
- * What a quota allows, or what there is of it, as a znode keeps it: `count=2,bytes=11`, and limits that are enforced
- * as `count=-1,bytes=-1=;byteHardLimit=100;countHardLimit=5`. What is not said is -1.
+ * A quota's limits or usage, as stored in a znode: `count=2,bytes=11`, or with hard limits
+ * `count=-1,bytes=-1=;byteHardLimit=100;countHardLimit=5`. A missing value is -1.
  *
  * Source: `org.apache.zookeeper.StatsTrack`.
  */
-export type QuotaStats = Record<string, number>;
+type QuotaStats = Record<string, number>;
 
 /** @returns undefined for invalid data, which makes a real ZooKeeper exit. */
 export function readQuotaStats(data: string | null): QuotaStats | undefined {
@@ -132,7 +132,7 @@ export function readQuotaStats(data: string | null): QuotaStats | undefined {
   return stats;
 }
 
-/** Count first, bytes second, and a stray `=` before the others, which is how readers before 3.7 are made to stop. */
+/** Count, then bytes, then the rest after a stray `=`, which makes parsers before 3.7 stop there. */
 export function writeQuotaStats(stats: QuotaStats): string {
   const { count = -1, bytes = -1, ...others } = stats;
   const rest = Object.keys(others)

@@ -3,10 +3,10 @@ import type { MultiResult, ReadOp, ReplyBody, Request } from '../../zk/messages.
 import { maskedAcl, permission, permits } from './access.ts';
 import { clientInfo, type AuthInfo } from './auth-infos.ts';
 import type { DataTree } from './data-tree.ts';
-import type { LeaveWatch } from './watches.ts';
+import type { SetWatch } from './watches.ts';
 import { statOf, type TreeNode } from './znode.ts';
 
-/** What a server answers out of what it has. Those of watches are the replica's. */
+/** Reads of the tree. Requests that only concern watches are handled by the replica. */
 export type PlainRead = Extract<
   Request,
   {
@@ -24,11 +24,11 @@ export type PlainRead = Extract<
   }
 >;
 
-/** On whose behalf something is read, and how to leave a watch for them. */
+/** The client that reads, and how to set a watch for it. */
 export interface ReadContext {
   session: string;
   auth: readonly AuthInfo[];
-  leave: LeaveWatch;
+  setWatch: SetWatch;
 }
 
 /** Source: `FinalRequestProcessor.processRequest`. */
@@ -37,8 +37,8 @@ export function executeRead(request: PlainRead, tree: DataTree, reader: ReadCont
     case 'exists': {
       const { op, path, watch } = request;
       if (path.includes('\0')) return 'BadArguments';
-      // The only one that leaves a watch on what is not there yet.
-      if (watch) reader.leave('data', path);
+      // The only read that can set a watch on a missing znode.
+      if (watch) reader.setWatch('data', path);
       const znode = tree.find(path);
       return znode ? { op, stat: statOf(znode) } : 'NoNode';
     }
@@ -49,7 +49,7 @@ export function executeRead(request: PlainRead, tree: DataTree, reader: ReadCont
       const { op, path, watch } = request;
       const znode = readable(path, tree, reader);
       if (typeof znode === 'string') return znode;
-      if (watch) reader.leave('children', path);
+      if (watch) reader.setWatch('children', path);
       return { op, children: znode.children.listed(), stat: statOf(znode) };
     }
     case 'getACL':
@@ -72,11 +72,11 @@ export function executeRead(request: PlainRead, tree: DataTree, reader: ReadCont
 function readOne({ op, path, watch }: ReadOp, tree: DataTree, reader: ReadContext) {
   const znode = readable(path, tree, reader);
   if (typeof znode === 'string') return znode;
-  if (watch) reader.leave(op === 'getData' ? 'data' : 'children', path);
+  if (watch) reader.setWatch(op === 'getData' ? 'data' : 'children', path);
   return op === 'getData' ? { op, data: znode.data, stat: statOf(znode) } : { op, children: znode.children.listed() };
 }
 
-/** In a multiRead each stands for itself, and leaves no watch. */
+/** In a multiRead, each operation succeeds or fails by itself, and sets no watch. */
 function readPart(op: ReadOp, tree: DataTree, reader: ReadContext): MultiResult {
   const outcome = readOne({ ...op, watch: false }, tree, reader);
   return typeof outcome === 'string' ? { op: 'error', error: outcome } : outcome;
@@ -98,7 +98,7 @@ function readAcl(path: string, tree: DataTree, { auth }: ReadContext): ReplyBody
 
 function ephemeralsUnder(prefix: string, tree: DataTree, session: string): string[] {
   const paths = tree.ephemeralsOf(session).keys();
-  // What Java calls blank.
+  // Java's `trim` treats every character up to U+0020 as blank.
   const trimmed = prefix.replace(/^[\0- ]+|[\0- ]+$/g, '');
   return trimmed === '' || trimmed === '/' ? paths : paths.filter((path) => path.startsWith(prefix));
 }

@@ -2,22 +2,21 @@ import type { ErrorName } from '../../zk/errors.ts';
 import type { Acl } from '../../zk/messages.ts';
 
 /**
- * What the servers of an ensemble agree on: a request that has been validated once, by the leader, and can then be
- * applied by each of them with the same outcome. A request that was refused is one too, an `error`, which is why it
- * uses up a zxid.
+ * A transaction: a request that the leader has validated, and that every server can apply with the same result. A
+ * rejected request becomes an `error` transaction, which is why it uses up a zxid.
  *
  * Source: `org.apache.zookeeper.txn` in zookeeper.jute.
  */
 export type Txn =
   | { type: 'createSession'; timeoutMs: number }
-  /** `paths`: the ephemerals that go with the session, in the order in which they go. */
+  /** `paths`: the session's ephemerals, in the order in which they are deleted. */
   | { type: 'closeSession'; paths: string[] }
   | WriteTxn;
 
 export type WriteTxn =
   | PartTxn
   | { type: 'setACL'; path: string; acl: readonly Acl[]; version: number }
-  /** Either none of its parts is an error or all are: it is done as a whole or not at all. */
+  /** Atomic: either none of its parts is an error, or all are. */
   | { type: 'multi'; parts: PartTxn[] }
   | ErrorTxn;
 
@@ -32,13 +31,13 @@ export type PartTxn =
 export interface CreateTxn {
   type: 'create';
   path: string;
-  /** Base64; null when it was made with none. */
+  /** Base64, or null for no data. */
   data: string | null;
   acl: readonly Acl[];
   kind: ZnodeKind;
   /** How long a `ttl` znode may go unchanged; 0 for the others. */
   ttlMs: number;
-  /** How many children the parent has had when this one is there. */
+  /** How many children the parent has ever had, including this one. */
   parentCversion: number;
 }
 
@@ -58,6 +57,6 @@ export interface TxnHeader {
   zxid: number;
   /** Becomes ctime and mtime, in whole milliseconds. */
   timeMs: number;
-  /** Whose request it was; `0x0` when it was nobody's. */
+  /** The session that sent the request, or `0x0` for the server's own. */
   session: string;
 }

@@ -5,24 +5,22 @@ import type { AuthInfos } from './auth-infos.ts';
 import type { ZnodeChange } from './data-tree.ts';
 
 /**
- * The watches left with one server. A watch belongs to a connection rather than to a session, and is in one of two
- * tables: getData and exists leave it with the data of a path, getChildren with its children, addWatch with both. It
- * fires once, unless addWatch left it; a recursive one hears of all that is below as well, but never that children
- * have changed.
+ * The watches on one server. A watch belongs to a connection rather than to a session, and is in one of two tables:
+ * getData and exists set a data watch, getChildren a child watch, and addWatch both. It fires once, unless addWatch set
+ * it. A recursive watch also covers all descendants, but never reports changed children.
  *
- * To leave a watch where one is already is to replace it, so that a getData turns a persistent watch into one that
- * fires once. Source: `WatchManager`, `WatcherModeManager`; `DataTree.createNode`, `deleteNode` and `setData` for who
- * fires what.
+ * Setting a watch replaces an existing one, so a getData turns a persistent watch into a one-time watch. Source:
+ * `WatchManager`, `WatcherModeManager`; `DataTree.createNode`, `deleteNode` and `setData` for what fires when.
  */
 export interface Watches {
-  /** @returns false when this watcher was there already. */
+  /** @returns false if this watcher already had one. */
   set(table: Table, path: string, watcher: WatchOwner, mode?: Mode): boolean;
-  /** The watches that a change fires, in the order in which they fire; those that fire once are gone. */
+  /** Fires the watches for a change, in order, and removes the one-time watches. */
   fire(change: ZnodeChange): Fired[];
   /**
-   * Whether anyone at all watches a path: ZooKeeper does not look at who.
+   * Whether any client watches a path. ZooKeeper doesn't check which.
    *
-   * @returns undefined for a path that it trips over on the way to the root, because the path does not lead there.
+   * @returns undefined for a malformed path, on which ZooKeeper throws while walking up to the root.
    */
   has(table: WatchTable, path: string): boolean | undefined;
   /** @returns whether there was one to remove. */
@@ -34,10 +32,10 @@ export interface Watches {
 type Table = 'data' | 'children';
 type Mode = WatchMode | 'once';
 
-/** Leaves a watch for someone in particular. */
-export type LeaveWatch = (table: Table, path: string, mode?: Mode) => void;
+/** Sets a watch for one particular client. */
+export type SetWatch = (table: Table, path: string, mode?: Mode) => void;
 
-/** A connection and the session that is on it; the object itself is the identity. */
+/** A connection and its session. Compared by object identity. */
 export interface WatchOwner {
   readonly connection: string;
   readonly session: string;
@@ -46,48 +44,54 @@ export interface WatchOwner {
 }
 
 export interface Fired {
-  /** Where it was set: above `path`, for a recursive watch. */
+  /** Where it was set. For a recursive watch this can be an ancestor of `path`. */
   watched: string;
   path: string;
   watcher: WatchOwner;
-  /** Null when its watcher has just been told the same, or may not know. */
+  /** Null if the watcher has just been sent the same event, or lacks the read permission. */
   event: WatchEventType | null;
 }
 
-interface Left {
+interface WatchIndex {
   byPath: Map<string, Map<WatchOwner, Mode>>;
   byWatcher: Map<WatchOwner, Set<string>>;
-  /** How many of them are recursive: without one there is no need to look above. */
+  /** The number of recursive watches. With none, ancestors needn't be checked. */
   recursive: number;
 }
 
 export function watches(): Watches {
-  const tables: Record<Table, Left> = { data: noWatches(), children: noWatches() };
-  const meant = (table: WatchTable) => (table === 'any' ? [tables.children, tables.data] : [tables[table]]);
+  const tables: Record<Table, WatchIndex> = { data: noWatches(), children: noWatches() };
+  const tablesFor = (table: WatchTable) => (table === 'any' ? [tables.children, tables.data] : [tables[table]]);
 
-  /** @param told who has heard of it just now. */
-  function trigger(left: Left, path: string, event: WatchEventType, acl: readonly Acl[], told: readonly Fired[] = []) {
-    if (left.byPath.size === 0) return [];
+  /** @param notified the watches that have just fired for the same change. */
+  function trigger(
+    index: WatchIndex,
+    path: string,
+    event: WatchEventType,
+    acl: readonly Acl[],
+    notified: readonly Fired[] = [],
+  ) {
+    if (index.byPath.size === 0) return [];
     const hit = new Map<WatchOwner, string>();
-    const from = left.recursive > 0 ? withAbove(path) : [path];
+    const from = index.recursive > 0 ? withAncestors(path) : [path];
     for (const watched of from) {
-      for (const [watcher, mode] of left.byPath.get(watched) ?? []) {
+      for (const [watcher, mode] of index.byPath.get(watched) ?? []) {
         if (mode === 'persistentRecursive' ? event === 'NodeChildrenChanged' : watched !== path) continue;
         if (!hit.has(watcher)) hit.set(watcher, watched);
-        if (mode === 'once') take(left, watched, watcher);
+        if (mode === 'once') removeWatch(index, watched, watcher);
       }
     }
     return Array.from(hit, ([watcher, watched]): Fired => {
-      const known = told.some((fired) => fired.watcher === watcher);
-      const tells = !known && permits(acl, permission.read, watcher.auth.list());
-      return { watched, path, watcher, event: tells ? event : null };
+      const known = notified.some((fired) => fired.watcher === watcher);
+      const notifies = !known && permits(acl, permission.read, watcher.auth.list());
+      return { watched, path, watcher, event: notifies ? event : null };
     });
   }
 
   return {
     set(table, path, watcher, mode = 'once') {
       const fresh = !tables[table].byPath.get(path)?.has(watcher);
-      leave(tables[table], path, watcher, mode);
+      addWatch(tables[table], path, watcher, mode);
       return fresh;
     },
     fire({ change, path, acl, parentAcl }) {
@@ -100,10 +104,10 @@ export function watches(): Watches {
       return [...first, ...second, ...trigger(children, parent, 'NodeChildrenChanged', parentAcl)];
     },
     has(table, path) {
-      const found = meant(table).map((left) => isWatched(left, path));
+      const found = tablesFor(table).map((index) => isWatched(index, path));
       return found.includes(undefined) ? undefined : found.includes(true);
     },
-    remove: (table, path, watcher) => meant(table).filter((left) => take(left, path, watcher)).length > 0,
+    remove: (table, path, watcher) => tablesFor(table).filter((index) => removeWatch(index, path, watcher)).length > 0,
     all: () =>
       (['data', 'children'] as const).flatMap((table) =>
         [...tables[table].byPath].flatMap(([path, watchers]) =>
@@ -111,40 +115,40 @@ export function watches(): Watches {
         ),
       ),
     drop(watcher) {
-      for (const left of [tables.data, tables.children]) {
-        for (const path of [...(left.byWatcher.get(watcher) ?? [])]) take(left, path, watcher);
+      for (const index of [tables.data, tables.children]) {
+        for (const path of [...(index.byWatcher.get(watcher) ?? [])]) removeWatch(index, path, watcher);
       }
     },
   };
 }
 
-function noWatches(): Left {
+function noWatches(): WatchIndex {
   return { byPath: new Map(), byWatcher: new Map(), recursive: 0 };
 }
 
-function leave(left: Left, path: string, watcher: WatchOwner, mode: Mode): void {
-  const watchers = left.byPath.get(path) ?? new Map<WatchOwner, Mode>();
-  left.recursive += count(mode) - count(watchers.get(watcher));
-  left.byPath.set(path, watchers.set(watcher, mode));
-  left.byWatcher.set(watcher, (left.byWatcher.get(watcher) ?? new Set()).add(path));
+function addWatch(index: WatchIndex, path: string, watcher: WatchOwner, mode: Mode): void {
+  const watchers = index.byPath.get(path) ?? new Map<WatchOwner, Mode>();
+  index.recursive += count(mode) - count(watchers.get(watcher));
+  index.byPath.set(path, watchers.set(watcher, mode));
+  index.byWatcher.set(watcher, (index.byWatcher.get(watcher) ?? new Set()).add(path));
 }
 
 /** @returns whether it was there. */
-function take(left: Left, path: string, watcher: WatchOwner): boolean {
-  const watchers = left.byPath.get(path);
+function removeWatch(index: WatchIndex, path: string, watcher: WatchOwner): boolean {
+  const watchers = index.byPath.get(path);
   const mode = watchers?.get(watcher);
   if (!watchers || mode === undefined) return false;
-  left.recursive -= count(mode);
+  index.recursive -= count(mode);
   watchers.delete(watcher);
-  if (watchers.size === 0) left.byPath.delete(path);
-  const paths = left.byWatcher.get(watcher)!;
+  if (watchers.size === 0) index.byPath.delete(path);
+  const paths = index.byWatcher.get(watcher)!;
   paths.delete(path);
-  if (paths.size === 0) left.byWatcher.delete(watcher);
+  if (paths.size === 0) index.byWatcher.delete(watcher);
   return true;
 }
 
-/** Source: `PathParentIterator.next`, which wants a slash, and goes on to the root while there are recursive watches. */
-function isWatched({ byPath, recursive }: Left, path: string): boolean | undefined {
+/** Source: `PathParentIterator.next`, which needs a slash, and walks up to the root if there are recursive watches. */
+function isWatched({ byPath, recursive }: WatchIndex, path: string): boolean | undefined {
   if (path === '') return false;
   if (!path.includes('/')) return undefined;
   if (byPath.has(path)) return true;
@@ -155,8 +159,8 @@ function count(mode: Mode | undefined): number {
   return mode === 'persistentRecursive' ? 1 : 0;
 }
 
-/** A path and all above it, the root last. */
-function withAbove(path: string): string[] {
+/** A path and its ancestors, the root last. */
+function withAncestors(path: string): string[] {
   const all: string[] = [];
   for (let at: string | undefined = path; at !== undefined; at = parentOf(at)) all.push(at);
   return all;

@@ -14,20 +14,25 @@ export interface TreeNode extends Pick<CreateTxn, 'data' | 'acl' | 'kind' | 'ttl
   mtimeMs: number;
   version: number;
   aversion: number;
-  /** How many children it ever had. Only sequence numbers show it; `Stat.cversion` is another number. */
+  /** How many children it has ever had. Only sequence numbers show it; `Stat.cversion` is a different number. */
   childrenCreated: number;
   children: JavaHashSet;
 }
 
-export type Birth = Pick<TreeNode, 'data' | 'acl' | 'kind' | 'ttlMs'>;
+export type ZnodeContent = Pick<TreeNode, 'data' | 'acl' | 'kind' | 'ttlMs'>;
 
-/** The configuration is for an administrator to change. Source: `DataTree.addConfigNode`. */
+/** Only an administrator may change the configuration. Source: `DataTree.addConfigNode`. */
 const readOnlyAcl: readonly Acl[] = [{ perms: 1, scheme: 'world', id: 'anyone' }];
 
-/** Shared by all that never had a child. */
+/** Shared by all znodes that never had a child. */
 const childless = new JavaHashSet();
 
-export function newZnode({ data, acl, kind, ttlMs }: Birth, owner: string, zxid: number, timeMs: number): TreeNode {
+export function newZnode(
+  { data, acl, kind, ttlMs }: ZnodeContent,
+  owner: string,
+  zxid: number,
+  timeMs: number,
+): TreeNode {
   return {
     data,
     acl,
@@ -47,7 +52,7 @@ export function newZnode({ data, acl, kind, ttlMs }: Birth, owner: string, zxid:
 }
 
 export function addChild(parent: TreeNode, name: string): void {
-  // Java allots a znode's children half of what a set has by default. Source: `DataNode.addChild`.
+  // Half of the default capacity. Source: `DataNode.addChild`.
   if (parent.children === childless) parent.children = new JavaHashSet(8);
   parent.children.add(name);
 }
@@ -59,7 +64,7 @@ export function statOf(znode: TreeNode): Stat {
     ctimeMs: znode.ctimeMs,
     mtimeMs: znode.mtimeMs,
     version: znode.version,
-    // Children created and deleted, worked out of those created and those there are. Source: `DataNode.copyStat`.
+    // Creations plus deletions of children. Source: `DataNode.copyStat`.
     cversion: (2 * znode.childrenCreated - znode.children.size) | 0,
     aversion: znode.aversion,
     ephemeralOwner: znode.owner,
@@ -69,16 +74,16 @@ export function statOf(znode: TreeNode): Stat {
   };
 }
 
-/** How many bytes base64 text stands for. */
+/** The decoded length of base64 text. */
 export function byteLength(base64: string | null): number {
   if (base64 === null) return 0;
   const padding = base64.endsWith('==') ? 2 : base64.endsWith('=') ? 1 : 0;
   return (base64.length / 4) * 3 - padding;
 }
 
-/** What every server begins with: its own corner of the tree. Their creation was no transaction. */
+/** The znodes that every server starts with. No transaction created them. */
 export function initialZnodes(): Map<string, TreeNode> {
-  const open: Birth = { data: '', acl: openAcl, kind: 'persistent', ttlMs: 0 };
+  const open: ZnodeContent = { data: '', acl: openAcl, kind: 'persistent', ttlMs: 0 };
   const paths = [rootPath, '/zookeeper', '/zookeeper/quota', '/zookeeper/config'];
   const znodes = new Map(paths.map((path) => [path, newZnode(open, noSession, 0, 0)]));
   for (const path of paths.slice(1)) addChild(znodes.get(parentOf(path) ?? rootPath)!, baseName(path));
