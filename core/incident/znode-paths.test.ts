@@ -22,5 +22,5 @@ test.each([
   ['a numbered registration', '/l/worker-0000000011', 'entry', 11],
   ['after 2^31 children', `/l/${uuid}__lock__-2147483648`, 'exclusive', 2 ** 31],
 ])('%s', (_whose, path, kind, number) => {
-  expect(queuePosition(path)).toEqual({ line: '/l', kind, ...(number !== undefined && { number }) });
+  expect(queuePosition(path)).toEqual({ parent: '/l', kind, ...(number !== undefined && { number }) });
 });
