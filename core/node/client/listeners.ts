@@ -4,19 +4,19 @@ import type { WatchEventType } from '../../zk/messages.ts';
 /** The session events that users can listen to. */
 export const sessionEventNames = ['connected', 'suspended', 'expired', 'authFailed', 'closed', 'notified'] as const;
 
-type Told = (typeof sessionEventNames)[number];
+type EventName = (typeof sessionEventNames)[number];
 
 /** Session events and watch notifications. */
 export type SessionEvents = {
-  [K in Told]: Omit<Extract<SessionEffect, { type: K }>, 'type' | 'watchers' | 'unwatched'>;
+  [K in EventName]: Omit<Extract<SessionEffect, { type: K }>, 'type' | 'watchers' | 'unwatched'>;
 };
 
 export type SessionListener<K extends keyof SessionEvents> = (event: SessionEvents[K]) => void;
 
-export type SessionNotice = Extract<SessionEffect, { type: Exclude<Told, 'notified'> }>;
+export type SessionNotice = Extract<SessionEffect, { type: Exclude<EventName, 'notified'> }>;
 
 /** Whether users can listen to this effect of the session machine. */
-export function isSessionEvent(effect: SessionEffect): effect is Extract<SessionEffect, { type: Told }> {
+export function isSessionEvent(effect: SessionEffect): effect is Extract<SessionEffect, { type: EventName }> {
   return (sessionEventNames as readonly string[]).includes(effect.type);
 }
 
@@ -24,12 +24,12 @@ export function isSessionEvent(effect: SessionEffect): effect is Extract<Session
 export function sessionListeners() {
   const watchers = clientWatchers();
   const listeners = Object.fromEntries(sessionEventNames.map((type) => [type, new Set()])) as {
-    [K in Told]: Set<(event: never) => void>;
+    [K in EventName]: Set<(event: never) => void>;
   };
 
-  const followers = new Set<(fate: SessionNotice) => void>();
+  const subscribers = new Set<(notice: SessionNotice) => void>();
 
-  function hear<K extends Told>(type: K, event: SessionEvents[K]): void {
+  function dispatch<K extends EventName>(type: K, event: SessionEvents[K]): void {
     for (const listener of listeners[type]) queueMicrotask(() => listener(event as never));
   }
 
@@ -41,12 +41,12 @@ export function sessionListeners() {
       return () => void listeners[type].delete(listener);
     },
     /** Listens to all session events, but not to watches. @returns a function that stops listening. */
-    follow(listener: (fate: SessionNotice) => void): () => void {
-      followers.add(listener);
-      return () => void followers.delete(listener);
+    subscribe(listener: (notice: SessionNotice) => void): () => void {
+      subscribers.add(listener);
+      return () => void subscribers.delete(listener);
     },
     /** Notifies them in a microtask, so that events stay in order with the answers to calls. */
-    tell(effect: Extract<SessionEffect, { type: Told }>): void {
+    emit(effect: Extract<SessionEffect, { type: EventName }>): void {
       // Watchers get no session events. A watcher that reads again, and so sets a new watch, would otherwise do that on
       // every reconnection, on top of the watch it still has.
       if (effect.type === 'notified') {
@@ -54,14 +54,14 @@ export function sessionListeners() {
         const changed = { type: event, path, state: 'connected' } as const;
         if (names) for (const watcher of watchers.called(names)) queueMicrotask(() => watcher(changed));
         if (unwatched) watchers.forget(unwatched);
-        return hear('notified', { event, path });
+        return dispatch('notified', { event, path });
       }
       // Internal bookkeeping fields are not passed on.
       const { type, unwatched, ...event } = { unwatched: [], ...effect };
       if (type === 'expired' || type === 'authFailed' || type === 'closed') watchers.forgetAll();
       else watchers.forget(unwatched);
-      hear(type, event as never);
-      for (const follower of followers) queueMicrotask(() => follower(effect));
+      dispatch(type, event as never);
+      for (const subscriber of subscribers) queueMicrotask(() => subscriber(effect));
     },
   };
 }
@@ -80,7 +80,7 @@ interface Entry {
   name: string;
   watcher: Watcher;
   /** Requests in flight that may set a watch. */
-  asking: number;
+  inFlight: number;
   watching: boolean;
 }
 
@@ -91,7 +91,7 @@ export function clientWatchers() {
   let named = 0;
 
   function dropIfDone(entry: Entry): void {
-    if (entry.asking > 0 || entry.watching) return;
+    if (entry.inFlight > 0 || entry.watching) return;
     byWatcher.delete(entry.watcher);
     byName.delete(entry.name);
   }
@@ -109,8 +109,8 @@ export function clientWatchers() {
   return {
     /** @returns a watcher's name, for a request that will set a watch. The same function gets the same name. */
     name(watcher: Watcher): string {
-      const entry = byWatcher.get(watcher) ?? { name: `watcher-${++named}`, watcher, asking: 0, watching: false };
-      entry.asking++;
+      const entry = byWatcher.get(watcher) ?? { name: `watcher-${++named}`, watcher, inFlight: 0, watching: false };
+      entry.inFlight++;
       byWatcher.set(watcher, entry);
       byName.set(entry.name, entry);
       return entry.name;
@@ -120,7 +120,7 @@ export function clientWatchers() {
     /** Called when the request is answered, whether or not it set a watch. */
     settle(name: string, watching: boolean): void {
       const entry = byName.get(name)!;
-      entry.asking--;
+      entry.inFlight--;
       entry.watching ||= watching;
       dropIfDone(entry);
     },

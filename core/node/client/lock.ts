@@ -74,7 +74,7 @@ export function acquireLock(session: RecipeSession, input: LockInput, { signal }
       switch (heard.type) {
         case 'held':
           stopWaiting();
-          leaveUnwatched = session.soon(() => tell('lock', { type: 'attend' }));
+          leaveUnwatched = session.defer(() => tell('lock', { type: 'attend' }));
           state = isIntruded ? 'doubtful' : 'held';
           return resolve(new Acquired(heard.token, release, now, signalOf));
         case 'doubted':

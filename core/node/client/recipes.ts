@@ -115,8 +115,8 @@ async function callRecipe<T>(
       }),
     );
   // Field by field: spread copies get several object shapes, and all code that reads them is compiled for each.
-  const { follow, now, opensAnother, soon, trace } = session;
-  const ours: RecipeSession = { submit, follow, now, opensAnother, soon, trace };
+  const { subscribe, now, opensAnother, defer, trace } = session;
+  const ours: RecipeSession = { submit, subscribe, now, opensAnother, defer, trace };
   /** The work of a leader may fail with an error of the same name, but then the recipe's own requests have not. */
   const isOurs = (error: unknown) => failure !== undefined && failure.name === (error as Error | undefined)?.name;
 

@@ -36,6 +36,23 @@ export type SubmitRequest = (request: Request, more: RequestOptions, answered: R
 
 export type ReplyCallback = (failure: ZooKeeperError | null, body: ReplyBody | null) => void;
 
+/** Settles in the reply's callback, with no promise in between: a reply must not arrive after a watch event that followed it. */
+export function promised(submit: SubmitRequest): SendRequest {
+  return <R extends Request, T>(
+    request: R,
+    read: (body: ReplyTo<R['op']>) => T | ZooKeeperError,
+    options: RequestOptions = {},
+  ) =>
+    new Promise<T>((resolve, reject) =>
+      submit(request, options, (failure, body) => {
+        if (failure) return reject(failure);
+        const result = body === null ? null : read(body as ReplyTo<R['op']>);
+        if (result instanceof ZooKeeperError) reject(result);
+        else resolve(result as T);
+      }),
+    );
+}
+
 /** How much smaller a watch request is than the `setWatches2` that renews it. */
 const renewalBytes = 27;
 

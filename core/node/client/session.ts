@@ -6,194 +6,214 @@ import { sessionMachine } from '../../machines/session/session.ts';
 import type { TraceRecord, Typed } from '../../trace/record.ts';
 import type { ErrorName } from '../../zk/errors.ts';
 import { noSession, type ClientMessage, type Request } from '../../zk/messages.ts';
-import { sessionListeners, isSessionEvent, sessionEventNames } from './listeners.ts';
-import {
-  withCreate2Fallback,
-  requestLimit,
-  type ReplyCallback,
-  type SendRequest,
-  type RequestOptions,
-  type ReplyTo,
-} from './requests.ts';
+import { type clientWatchers, sessionListeners, isSessionEvent, sessionEventNames } from './listeners.ts';
+import { withCreate2Fallback, requestLimit, type ReplyCallback, promised, type RequestOptions } from './requests.ts';
 import type { TraceWriter } from './trace-writer.ts';
 import { sessionLease } from './lease.ts';
-import { alarm, clock, soon } from '../wire/clock.ts';
+import { alarm, clock, deferredActions } from '../wire/clock.ts';
 import { actorConnections } from '../wire/zk-connection.ts';
 import { describeRequest, ZooKeeperError } from './zookeeper-error.ts';
 
 /** A top-level state of the session machine. */
 export type SessionState = 'connecting' | 'connected' | 'suspended' | 'closing' | 'expired' | 'authFailed' | 'closed';
 
-export type RecipeSession = Pick<ClientSession, 'submit' | 'follow' | 'now' | 'opensAnother' | 'soon' | 'trace'>;
+export type RecipeSession = Pick<ClientSession, 'submit' | 'subscribe' | 'now' | 'opensAnother' | 'defer' | 'trace'>;
 
-interface Asked {
-  request: Request;
-  bytes: number;
-  watcher: string | undefined;
-  nullFor: ErrorName | undefined;
-  answered: ReplyCallback;
-  /** False while it waits for a connection. */
-  sent: boolean;
-  /** Whether it is still being submitted, in which case a refusal is reported a turn later. */
-  isNew: boolean;
+interface SessionLimits {
+  /** How long to wait for the reply to `close()`. */
+  closeWithinMs: number;
+  /** The largest request that the servers accept. */
+  maxRequestBytes: number;
 }
 
-const address = 'session';
-const wires = Object.fromEntries([...sessionEventNames, 'replied'].map((type) => [type, []]));
-
-/**
- * Runs a session machine on TCP and the wall clock: hands it what comes in, and carries out what it asks for.
- * @param closeWithinMs how long to wait for the answer to `close()`.
- * @param maxRequestBytes the largest request that the servers take.
- */
+/** A client's session: requests with their replies, session events and watches, on top of the session machine. */
 export function clientSession(
   servers: readonly ServerAddress[],
   input: SessionInput,
-  { closeWithinMs, maxRequestBytes }: { closeWithinMs: number; maxRequestBytes: number },
+  { closeWithinMs, maxRequestBytes }: SessionLimits,
   trace?: TraceWriter,
 ) {
-  const machines = new Kernel({ [address]: { machine: sessionMachine, input, wires } });
-  const now = clock();
-  const bell = alarm(() => {
-    const nowMs = now();
-    take(nowMs, machines.wake(nowMs));
-  });
-  const lines = actorConnections({
-    now,
-    tell(_actor, event, why) {
-      if (why !== undefined) trouble = why;
-      if (event.type === 'received' && event.message.type !== 'notification') certain.answered();
-      deliver(event);
-    },
-  });
-  const certain = sessionLease(now);
-  const audience = sessionListeners();
-  const limit = requestLimit(maxRequestBytes);
-  const later = soon();
-  const asked = new Map<string, Asked>();
-  let askedSoFar = 0;
-  let state: SessionState = 'connecting';
+  const driver = sessionDriver(servers, input, onEffect);
+  const listeners = sessionListeners();
+  const pending = pendingRequests(driver, listeners.watchers, input.chroot ?? '', maxRequestBytes);
+  const deferred = deferredActions();
   let granted = { sessionId: noSession, timeoutMs: input.timeoutMs };
-  let trouble = 'no server has answered';
 
-  function deliver(event: Typed): void {
-    const nowMs = now();
-    take(nowMs, machines.deliver(nowMs, address, event));
-  }
-
-  /** Sends outgoing messages first, so that new requests can't overtake them, and only then notifies the callers. */
-  function take(nowMs: number, { records, requests }: Batch): void {
-    for (const { request } of requests) {
-      if (request.type === 'connect') {
-        certain.reconnecting();
-        lines.connect(address, servers[request.server]!);
-      } else if (request.type === 'send') {
-        certain.sent();
-        lines.send(address, request.message as unknown as ClientMessage);
-      } else if (request.type === 'disconnect') lines.disconnect(address);
-    }
-    const deadlineMs = machines.nextDeadlineMs();
-    bell.set(deadlineMs === undefined ? undefined : deadlineMs - nowMs);
-    for (const record of records as Omit<TraceRecord, 'seq'>[] as TraceRecord[]) {
-      if (record.kind !== 'step') continue;
-      // Nearly all steps leave the state unchanged.
-      if (record.to !== record.from) state = /^\w+/.exec(record.to)![0] as SessionState;
-      for (const effect of record.effects) pass(effect as SessionEffect);
-    }
-  }
-
-  function pass(effect: SessionEffect): void {
-    if (effect.type === 'replied') settle(effect);
+  function onEffect(effect: SessionEffect): void {
+    if (effect.type === 'replied') pending.settle(effect);
     if (effect.type === 'connected') {
       granted = { sessionId: effect.sessionId, timeoutMs: effect.timeoutMs };
-      limit.connected();
-      for (const waiting of asked.values()) waiting.sent = true;
+      pending.connected();
     }
     if (effect.type === 'expired') granted = { sessionId: noSession, timeoutMs: input.timeoutMs };
     // Closing deletes our own ephemerals. A watcher notified of that could only make requests that would go unanswered.
-    if (effect.type === 'notified' && state === 'closing') return;
-    if (isSessionEvent(effect)) audience.tell(effect);
+    if (effect.type === 'notified' && driver.state() === 'closing') return;
+    if (isSessionEvent(effect)) listeners.emit(effect);
   }
 
-  function settle({ id, error, body, watching, unwatched }: Replied): void {
-    const one = asked.get(id)!;
-    asked.delete(id);
-    if (one.watcher !== undefined) audience.watchers.settle(one.watcher, watching === true);
-    if (unwatched !== undefined) audience.watchers.forget(unwatched);
-    const { request, bytes, sent, answered } = one;
-    const tooLarge = error === 'ConnectionLoss' && sent ? limit.lost(request, bytes) : undefined;
-    if (tooLarge !== undefined) return answered(tooLarge, null);
-    if (error !== 'ConnectionLoss' && error !== 'SessionExpired') limit.answered(bytes);
-    if (error === null || error === one.nullFor) return answered(null, body);
-    const failure = new ZooKeeperError(error, describeRequest(request, error), { neverSent: !sent });
-    if (one.isNew) setImmediate(answered, failure, null);
-    else answered(failure, null);
-  }
-
-  take(now(), machines.start(now()));
-  const submit = withCreate2Fallback((request, { watcher, nullFor }, answered) => {
-    later.now();
-    let bytes: number;
-    try {
-      bytes = limit.measure(chrooted(request, input.chroot ?? ''), watcher !== undefined);
-    } catch (error) {
-      return void setImmediate(answered, error as ZooKeeperError, null);
-    }
-    const id = String(++askedSoFar);
-    const named = watcher && audience.watchers.name(watcher);
-    const sent = state === 'connected';
-    const one: Asked = { request, bytes, watcher: named, nullFor, answered, sent, isNew: true };
-    asked.set(id, one);
-    deliver(named === undefined ? { type: 'submit', id, request } : { type: 'submit', id, request, watcher: named });
-    one.isNew = false;
+  driver.start();
+  const submit = withCreate2Fallback((request, options, onReply) => {
+    deferred.flush();
+    pending.submit(request, options, onReply);
   });
-  // No promise in between: an answer must not come later than a watch event that followed it.
-  const ask: SendRequest = <R extends Request, T>(
-    request: R,
-    reads: (body: ReplyTo<R['op']>) => T | ZooKeeperError,
-    more: RequestOptions = {},
-  ) =>
-    new Promise<T>((resolve, reject) =>
-      submit(request, more, (failure, body) => {
-        if (failure) return reject(failure);
-        const answer = body === null ? null : reads(body as ReplyTo<R['op']>);
-        if (answer instanceof ZooKeeperError) reject(answer);
-        else resolve(answer as T);
-      }),
-    );
 
   return {
-    ask,
-    /** As `ask`, without a promise. */
+    request: promised(submit),
+    /** Like `request`, with a callback instead of a promise. */
     submit,
-    on: audience.on,
-    follow: audience.follow,
+    on: listeners.on,
+    subscribe: listeners.subscribe,
     /** `state` is `suspended` as soon as the clock says so, even if the machine doesn't know yet. */
-    now: () => ({
-      state: state === 'connected' && !certain.holdsFor(granted.timeoutMs) ? 'suspended' : state,
-      ...granted,
-    }),
+    now() {
+      const state = driver.state();
+      return { state: state === 'connected' && !driver.isLeased(granted.timeoutMs) ? 'suspended' : state, ...granted };
+    },
     /** Whether another session follows one that has expired. */
     opensAnother: input.behaviour?.afterExpiry === 'opensAnother',
-    /** Whether this function has a watch, or has asked for one. */
-    isWatching: audience.watchers.has,
-    /** Why there is no connection, as far as can be told. */
-    trouble: () => trouble,
-    /** Runs it shortly, or before the next request if that comes first. @returns a function that cancels it. */
-    soon: later.put,
+    /** Whether this function has a watch, or has requested one. */
+    isWatching: listeners.watchers.has,
+    /** Why the last connection failed. */
+    lastError: driver.lastError,
+    /** Runs a function shortly, or before the next request if that comes first. @returns a function that cancels it. */
+    defer: deferred.add,
     /** Where recipes record their steps, if tracing is on. */
     trace,
     close: (): Promise<void> =>
       new Promise((resolve) => {
-        if (state === 'closed') return void setImmediate(resolve);
-        const overdue = setTimeout(() => lines.disconnect(address), closeWithinMs);
-        audience.on('closed', () => {
+        if (driver.state() === 'closed') return void setImmediate(resolve);
+        const overdue = setTimeout(driver.disconnect, closeWithinMs);
+        listeners.on('closed', () => {
           clearTimeout(overdue);
           resolve();
         });
-        if (state !== 'closing') deliver({ type: 'close' });
+        if (driver.state() !== 'closing') driver.deliver({ type: 'close' });
       }),
   };
 }
 
 export type ClientSession = ReturnType<typeof clientSession>;
+
+const address = 'session';
+const wires = Object.fromEntries([...sessionEventNames, 'replied'].map((type) => [type, []]));
+
+/** Runs the session machine on TCP and the wall clock: delivers what comes in, and carries out what the machine asks for. */
+function sessionDriver(
+  servers: readonly ServerAddress[],
+  input: SessionInput,
+  onEffect: (effect: SessionEffect) => void,
+) {
+  const kernel = new Kernel({ [address]: { machine: sessionMachine, input, wires } });
+  const now = clock();
+  const lease = sessionLease(now);
+  const timer = alarm(() => {
+    const nowMs = now();
+    apply(nowMs, kernel.wake(nowMs));
+  });
+  const connections = actorConnections({
+    now,
+    deliver(_actor, event, error) {
+      if (error !== undefined) lastError = error;
+      if (event.type === 'received' && event.message.type !== 'notification') lease.answered();
+      deliver(event);
+    },
+  });
+  let state: SessionState = 'connecting';
+  let lastError = 'no server has answered';
+
+  function deliver(event: Typed): void {
+    const nowMs = now();
+    apply(nowMs, kernel.deliver(nowMs, address, event));
+  }
+
+  /** Sends outgoing messages first, so that new requests can't overtake them, and only then notifies the callers. */
+  function apply(nowMs: number, { records, requests }: Batch): void {
+    for (const { request } of requests) {
+      if (request.type === 'connect') {
+        lease.reconnecting();
+        connections.connect(address, servers[request.server]!);
+      } else if (request.type === 'send') {
+        lease.sent();
+        connections.send(address, request.message as unknown as ClientMessage);
+      } else if (request.type === 'disconnect') connections.disconnect(address);
+    }
+    const deadlineMs = kernel.nextDeadlineMs();
+    timer.set(deadlineMs === undefined ? undefined : deadlineMs - nowMs);
+    for (const record of records as Omit<TraceRecord, 'seq'>[] as TraceRecord[]) {
+      if (record.kind !== 'step') continue;
+      // Nearly all steps leave the state unchanged.
+      if (record.to !== record.from) state = /^\w+/.exec(record.to)![0] as SessionState;
+      for (const effect of record.effects) onEffect(effect as SessionEffect);
+    }
+  }
+
+  return {
+    start: () => apply(now(), kernel.start(now())),
+    deliver,
+    disconnect: () => connections.disconnect(address),
+    state: () => state,
+    isLeased: lease.holdsFor,
+    lastError: () => lastError,
+  };
+}
+
+interface PendingRequest {
+  request: Request;
+  bytes: number;
+  watcher: string | undefined;
+  nullFor: ErrorName | undefined;
+  onReply: ReplyCallback;
+  /** False while it waits for a connection. */
+  sent: boolean;
+  /** Whether `submit` is still running, in which case a failure is reported a turn later. */
+  isNew: boolean;
+}
+
+/** Hands requests to the machine, and matches its replies to their callbacks. */
+function pendingRequests(
+  driver: ReturnType<typeof sessionDriver>,
+  watchers: ReturnType<typeof clientWatchers>,
+  chroot: string,
+  maxRequestBytes: number,
+) {
+  const limit = requestLimit(maxRequestBytes);
+  const byId = new Map<string, PendingRequest>();
+  let count = 0;
+
+  return {
+    submit(request: Request, options: RequestOptions, onReply: ReplyCallback): void {
+      let bytes: number;
+      try {
+        bytes = limit.measure(chrooted(request, chroot), options.watcher !== undefined);
+      } catch (error) {
+        return void setImmediate(onReply, error as ZooKeeperError, null);
+      }
+      const id = String(++count);
+      const watcher = options.watcher && watchers.name(options.watcher);
+      const sent = driver.state() === 'connected';
+      const pending: PendingRequest = { request, bytes, watcher, nullFor: options.nullFor, onReply, sent, isNew: true };
+      byId.set(id, pending);
+      driver.deliver(
+        watcher === undefined ? { type: 'submit', id, request } : { type: 'submit', id, request, watcher },
+      );
+      pending.isNew = false;
+    },
+    /** The machine sends everything that waited for a connection. */
+    connected(): void {
+      limit.connected();
+      for (const pending of byId.values()) pending.sent = true;
+    },
+    settle({ id, error, body, watching, unwatched }: Replied): void {
+      const { request, bytes, watcher, nullFor, onReply, sent, isNew } = byId.get(id)!;
+      byId.delete(id);
+      if (watcher !== undefined) watchers.settle(watcher, watching === true);
+      if (unwatched !== undefined) watchers.forget(unwatched);
+      const tooLarge = error === 'ConnectionLoss' && sent ? limit.lost(request, bytes) : undefined;
+      if (tooLarge !== undefined) return onReply(tooLarge, null);
+      if (error !== 'ConnectionLoss' && error !== 'SessionExpired') limit.answered(bytes);
+      if (error === null || error === nullFor) return onReply(null, body);
+      const failure = new ZooKeeperError(error, describeRequest(request, error), { neverSent: !sent });
+      if (isNew) setImmediate(onReply, failure, null);
+      else onReply(failure, null);
+    },
+  };
+}

@@ -11,9 +11,9 @@ export interface Envelope {
   sent: number;
 }
 
-interface Heard {
-  asked(envelope: Envelope): void;
-  answered(envelope: Envelope): void;
+interface EndpointListener {
+  onRequest(envelope: Envelope): void;
+  onResponse(envelope: Envelope): void;
 }
 
 /** What a throttling endpoint says. Source: RFC 6585, section 4. */
@@ -24,7 +24,7 @@ const tooManyRequests = 429;
  *
  * Starts the endpoint on a free port of the loopback interface.
  */
-export async function httpEndpoint(heard: Heard) {
+export async function httpEndpoint(listener: EndpointListener) {
   const open = new Map<string, ServerResponse>();
   const agent = new Agent({ keepAlive: true });
 
@@ -35,7 +35,7 @@ export async function httpEndpoint(heard: Heard) {
     incoming.on('end', () => {
       const envelope = JSON.parse(body) as Envelope;
       open.set(String(envelope.message['call']), response);
-      heard.asked(envelope);
+      listener.onRequest(envelope);
     });
   });
   server.listen(0, '127.0.0.1');
@@ -44,19 +44,19 @@ export async function httpEndpoint(heard: Heard) {
 
   return {
     /** Takes a message to the endpoint, and in time brings back what that answers. */
-    ask(envelope: Envelope): void {
+    request(envelope: Envelope): void {
       const outgoing = request({ host: '127.0.0.1', port, method: 'POST', path: '/call', agent }, (response) => {
         let body = '';
         response.setEncoding('utf8');
         response.on('data', (chunk: string) => (body += chunk));
-        response.on('end', () => heard.answered(JSON.parse(body) as Envelope));
+        response.on('end', () => listener.onResponse(JSON.parse(body) as Envelope));
       });
       // An answer that never comes is the caller's to notice, by its own timeout.
       outgoing.on('error', () => {});
       outgoing.end(JSON.stringify(envelope));
     },
     /** Answers the call that `message.call` names. */
-    answer(envelope: Envelope): void {
+    respond(envelope: Envelope): void {
       const { call, type, retryAfterMs } = envelope.message;
       const response = open.get(String(call));
       if (!response) return;

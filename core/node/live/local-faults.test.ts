@@ -6,12 +6,12 @@ test('what reaches a participant that is stopped waits for it, in order, and nob
   const done: string[] = [];
   const pause = { type: 'pause', process: 'ana', fromMs: 0, toMs: 1 } as const;
   still.begin(pause);
-  still.reach('ana/session', () => done.push('first'));
-  still.reach('ana/lock', () => done.push('second'));
-  still.reach('anabel', () => done.push('other'));
+  still.whenRunning('ana/session', () => done.push('first'));
+  still.whenRunning('ana/lock', () => done.push('second'));
+  still.whenRunning('anabel', () => done.push('other'));
   expect(done).toEqual(['other']);
   still.end(pause);
-  still.reach('ana/lock', () => done.push('third'));
+  still.whenRunning('ana/lock', () => done.push('third'));
   expect(done).toEqual(['other', 'first', 'second', 'third']);
 });
 
@@ -20,11 +20,11 @@ test('a participant that was killed hears nothing any more, not even what had wa
   const done: string[] = [];
   const pause = { type: 'pause', process: 'ana', fromMs: 0, toMs: 2 } as const;
   still.begin(pause);
-  still.reach('ana/session', () => done.push('waited'));
+  still.whenRunning('ana/session', () => done.push('waited'));
   still.begin({ type: 'kill', process: 'ana', fromMs: 1 });
   still.end(pause);
-  still.reach('ana/lock', () => done.push('late'));
-  still.reach('bo/lock', () => done.push('bo'));
+  still.whenRunning('ana/lock', () => done.push('late'));
+  still.whenRunning('bo/lock', () => done.push('bo'));
   expect(done).toEqual(['bo']);
 });
 
@@ -33,9 +33,9 @@ test('a blocked way is blocked in both directions, and only between those two', 
   const done: string[] = [];
   const partition = { type: 'partition', between: ['ana', 'resource'], fromMs: 0, toMs: 1 } as const;
   still.begin(partition);
-  still.pass('ana/caller', 'resource', () => done.push('there'));
-  still.pass('resource', 'ana/caller', () => done.push('back'));
-  still.pass('bo/caller', 'resource', () => done.push('bo'));
+  still.whenConnected('ana/caller', 'resource', () => done.push('there'));
+  still.whenConnected('resource', 'ana/caller', () => done.push('back'));
+  still.whenConnected('bo/caller', 'resource', () => done.push('bo'));
   expect(done).toEqual(['bo']);
   still.end(partition);
   expect(done).toEqual(['bo', 'there', 'back']);

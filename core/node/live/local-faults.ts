@@ -31,14 +31,14 @@ export function localFaults() {
       if (fault.type === 'partition') goOn(blocked, wayBetween(...fault.between));
     },
     /** Does what concerns an actor: now, or when its participant goes on. */
-    reach(actor: string, happens: () => void): void {
+    whenRunning(actor: string, happens: () => void): void {
       if (dead.has(participantOf(actor))) return;
       const list = stopped.get(participantOf(actor));
       if (list) list.push(happens);
       else happens();
     },
     /** Lets a message travel from one actor to another: now, or when the way is free again. */
-    pass(from: string, to: string, travels: () => void): void {
+    whenConnected(from: string, to: string, travels: () => void): void {
       const list = blocked.get(wayBetween(participantOf(from), participantOf(to)));
       if (list) list.push(travels);
       else travels();

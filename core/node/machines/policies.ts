@@ -25,7 +25,7 @@ import type { Actors } from '../../kernel/actor.ts';
 import type { Layer } from '../../machines/stack/stack.ts';
 import type { TraceRecord } from '../../trace/record.ts';
 import { meaningOf, type ErrorMeaning } from './policy-error.ts';
-import type { Placed, StateChange } from './host.ts';
+import type { StackedPolicy, StateChange } from './host.ts';
 import { stackOver, type CallContext, type CallOptions, type Stack } from './work.ts';
 
 /** Any function, be it async or not; if it has one parameter more than it is called with, that is a CallContext. */
@@ -85,12 +85,12 @@ export function circuitBreaker<F extends WorkFunction>(
   options: (BreakerCorrectedOptions | { rules: BreakerRules }) & StackOptions = {},
 ): CircuitBreaker<F> {
   const rules = 'rules' in options ? options.rules : breakerCorrected(options);
-  const { policy, stack, placed } = lay(work, options, (below) => layers.breakerLayer(below, rules));
-  const tell = (type: string) => () => stack.host.tell(placed, { type });
+  const { policy, stack, stacked } = addPolicy(work, options, (below) => layers.breakerLayer(below, rules));
+  const tell = (type: string) => () => stack.host.command(stacked, { type });
   const byHand = Object.fromEntries(
     ['isolate', 'disable', 'observe', 'trip', 'reset'].map((type) => [type, tell(type)]),
   );
-  Object.defineProperty(policy, 'state', { get: () => stack.host.stateOf(placed), enumerable: true });
+  Object.defineProperty(policy, 'state', { get: () => stacked.free[0]!.state, enumerable: true });
   return Object.assign(policy, byHand) as unknown as CircuitBreaker<F>;
 }
 
@@ -101,12 +101,12 @@ export function circuitBreaker<F extends WorkFunction>(
 export function retry<F extends WorkFunction>(work: F, options: Partial<RetryPolicy> & StackOptions = {}): Policy<F> {
   const given = defined(options);
   const usual = { ...boundedRetry, retryOn: [...transientErrors, 'error'], whenUnsure: 'always' } as const;
-  return lay(work, options, (below) => layers.retryLayer(below, { ...usual, ...given })).policy;
+  return addPolicy(work, options, (below) => layers.retryLayer(below, { ...usual, ...given })).policy;
 }
 
 /** Goes between a retry and the layers below, and limits retries to a share of the calls. */
 export function retryBudget<F extends WorkFunction>(work: F, options: Without<RetryBudgetInput> = {}): Policy<F> {
-  return lay(work, options, (below) => layers.retryBudgetLayer(below, defined(options))).policy;
+  return addPolicy(work, options, (below) => layers.retryBudgetLayer(below, defined(options))).policy;
 }
 
 /** Limits the number of concurrent calls. */
@@ -114,12 +114,12 @@ export function bulkhead<F extends WorkFunction>(
   work: F,
   options: Without<BulkheadInput> & { maxConcurrent: number },
 ): Policy<F> {
-  return lay(work, options, (below) => layers.bulkheadLayer(below, defined(options))).policy;
+  return addPolicy(work, options, (below) => layers.bulkheadLayer(below, defined(options))).policy;
 }
 
 /** As many calls at once as are found to be good for the service. */
 export function adaptiveLimit<F extends WorkFunction>(work: F, options: Without<AdaptiveLimitInput> = {}): Policy<F> {
-  return lay(work, options, (below) => layers.adaptiveLimitLayer(below, defined(options))).policy;
+  return addPolicy(work, options, (below) => layers.adaptiveLimitLayer(below, defined(options))).policy;
 }
 
 /** Limits the rate of calls. */
@@ -127,7 +127,7 @@ export function rateLimit<F extends WorkFunction>(
   work: F,
   options: Without<LimiterPolicyInput> & Pick<LimiterPolicyInput, 'quota'>,
 ): Policy<F> {
-  return lay(work, options, (below) => layers.rateLimitLayer(below, defined(options))).policy;
+  return addPolicy(work, options, (below) => layers.rateLimitLayer(below, defined(options))).policy;
 }
 
 /**
@@ -135,42 +135,42 @@ export function rateLimit<F extends WorkFunction>(
  * function that reports `connected`, and `readTimeoutMs` for one that reports `progressed` (see CallContext).
  */
 export function timeout<F extends WorkFunction>(work: F, options: Without<CallTimeoutInput> = {}): Policy<F> {
-  return lay(work, options, (below) => layers.timeoutLayer(below, defined(options))).policy;
+  return addPolicy(work, options, (below) => layers.timeoutLayer(below, defined(options))).policy;
 }
 
 /** Makes a call once more when it is slow, and takes the first answer. Say `hedges` for what must not be done twice. */
 export function hedge<F extends WorkFunction>(work: F, options: Without<HedgeInput> = {}): Policy<F> {
   const given = defined(options);
   const usual = { totalCalls: 2, hedges: 'everything', nonFatal: [...transientErrors, 'error'] } as const;
-  return lay(work, options, (below) => layers.hedgeLayer(below, { ...usual, ...given })).policy;
+  return addPolicy(work, options, (below) => layers.hedgeLayer(below, { ...usual, ...given })).policy;
 }
 
-interface Laid {
+interface Stacking {
   stack: Stack;
-  placed: Placed;
+  stacked: StackedPolicy;
 }
 
-const laid = new WeakMap<WorkFunction, Laid>();
+const stackings = new WeakMap<WorkFunction, Stacking>();
 
 /** One more policy, over those that are there already. */
-function lay<F extends WorkFunction>(
+function addPolicy<F extends WorkFunction>(
   work: F,
   { meaningOf: meaning = meaningOf, onRecord }: StackOptions,
   layerOver: (below: Layer) => Layer,
-): Laid & { policy: Policy<F> } {
-  const below = laid.get(work);
+): Stacking & { policy: Policy<F> } {
+  const below = stackings.get(work);
   const stack = below?.stack ?? stackOver(work as unknown as (...args: unknown[]) => unknown, meaning);
   const { host, ask } = stack;
-  if (onRecord) host.onRecord(onRecord);
-  const placed = host.add(layerOver(layers.endpointLayer('')), below?.placed);
+  if (onRecord) host.machines.onRecord(onRecord);
+  const stacked = host.add(layerOver(layers.endpointLayer('')), below?.stacked);
   const asking =
     (options?: CallOptions) =>
     (...args: unknown[]) =>
-      ask(placed, args, options);
-  const { subscribe, actors } = host;
+      ask(stacked, args, options);
+  const { subscribe, actors } = host.machines;
   const policy = Object.assign(asking(), { with: asking, subscribe, actors }) as unknown as Policy<F>;
-  laid.set(policy, { stack, placed });
-  return { policy, stack, placed };
+  stackings.set(policy, { stack, stacked });
+  return { policy, stack, stacked };
 }
 
 /** The policy's own options. */

@@ -1,5 +1,5 @@
 import type { Failure, Outcome, Settled } from '../../machines/calls/layer.ts';
-import { outside, policyHost, type Host, type Placed, type CallProgress } from './host.ts';
+import { outside, PolicyHost, type StackedPolicy, type CallProgress } from './host.ts';
 import { cancelled, PolicyError, type ErrorMeaning } from './policy-error.ts';
 
 /** What a function may know of its call, and say of it: its last argument, if it has one parameter more than it is called with. */
@@ -40,8 +40,8 @@ interface Asked {
 }
 
 export interface Stack {
-  host: Host;
-  ask(policy: Placed, args: readonly unknown[], options?: CallOptions): Promise<unknown>;
+  host: PolicyHost;
+  ask(policy: StackedPolicy, args: readonly unknown[], options?: CallOptions): Promise<unknown>;
 }
 
 /** The function under a stack of policies. Its answers stay here: only their names pass through the machines. */
@@ -50,7 +50,7 @@ export function stackOver(work: Work, meaningOf: (thrown: unknown) => ErrorMeani
   /** Calls that the function is busy with, and how to stop one that takes a context. */
   const busy = new Map<string, AbortController | undefined>();
   let calls = 0;
-  const host = policyHost({ work: start, stopWork, settled, isAwaited: () => asked.size > 0 });
+  const host = new PolicyHost({ work: start, stopWork, settled, isAwaited: () => asked.size > 0 });
 
   function start({ call, from }: { call: string; from: string }, cause: number): void {
     const caller = asked.get(askedFor(call));
@@ -65,7 +65,7 @@ export function stackOver(work: Work, meaningOf: (thrown: unknown) => ErrorMeani
     const answer = (value: unknown, outcome: Outcome) => {
       if (!busy.delete(call)) return;
       caller.answers.set(call, value);
-      host.answer({ type: 'settled', call, to: from, outcome }, cause);
+      host.settle({ type: 'settled', call, to: from, outcome }, cause);
     };
     const succeed = (value: unknown) => answer(value, { type: 'succeeded', value: call });
     const fail = (thrown: unknown) => {
@@ -110,11 +110,11 @@ export function stackOver(work: Work, meaningOf: (thrown: unknown) => ErrorMeani
           asked.set(call, { args, answers: new Map(), resolve, reject });
           takeBack = () => {
             asked.delete(call);
-            host.takeBack(policy, call);
+            host.cancel(policy, call);
             reject(signal!.reason as Error);
           };
           signal?.addEventListener('abort', takeBack);
-          host.ask(policy, { ...options, type: 'call', call, from: outside });
+          host.call(policy, { ...options, type: 'call', call, from: outside });
         });
       } finally {
         signal?.removeEventListener('abort', takeBack);

@@ -5,7 +5,7 @@ import { decodeServerMessage } from '../../zk/decode.ts';
 import { encodeClientMessage } from '../../zk/encode.ts';
 import { splitFrames } from '../../zk/frames.ts';
 import { noPassword, noSession, type ClientMessage } from '../../zk/messages.ts';
-import { clientConnection, type ClientConnection } from './client-connection.ts';
+import { ClientConnection } from './client-connection.ts';
 import { traffic } from './connection-stats.ts';
 
 const greeting = {
@@ -27,7 +27,7 @@ async function lateServer(limit: number) {
   await once(listener, 'listening');
   const client = connect({ port: (listener.address() as AddressInfo).port });
   const [socket] = (await once(listener, 'connection')) as [Socket];
-  const connection: ClientConnection = clientConnection(socket, {
+  const connection: ClientConnection = new ClientConnection(socket, {
     receive(message) {
       heard.push(message);
       if (message.type !== 'connect') return;

@@ -6,181 +6,184 @@ import type { ClientMessage, ServerMessage } from '../../zk/messages.ts';
 import { WireError } from '../../zk/wire-error.ts';
 import { inboundFrames } from '../wire/inbound-frames.ts';
 import { useNative } from '../wire/native.ts';
-import { connectionStats, type TrafficCounters } from './connection-stats.ts';
+import { type ConnectionStats, statsRecorder, type TrafficCounters } from './connection-stats.ts';
 
 useNative();
 
-/** The server that a connection belongs to. */
+/** What a connection needs from its server. */
 export interface ConnectionServer {
   receive(message: ClientMessage): void;
-  /** The connection is gone; said once. */
+  /** Called once, when the socket has closed. */
   ended(): void;
-  /** The server could not cope with what a client said, which is no fault of the client's. */
+  /** Reports a bug in the server, as opposed to a malformed request. */
   failed(error: unknown): void;
-  /**
-   * @returns what answers a four-letter word, given the eight bytes after it if they are there; undefined for an
-   * unknown word.
-   */
+  /** @returns the handler of a four-letter word, which takes the next eight bytes if there are any; undefined for an unknown word. */
   answerTo(word: string): ((mask?: Uint8Array) => string) | undefined;
-  /** Whether those who wait for an answer should not ask for more. */
+  /** Whether to stop reading from clients that have requests outstanding. */
   isBusy(): boolean;
   nowMs(): number;
-  /** Of all its connections together. */
+  /** The totals of all its connections. */
   traffic: TrafficCounters;
 }
 
 const limits = {
   /** How long a connection may be without a session. Source: `zookeeper.nio.sessionlessCnxnTimeout`. */
   withoutSessionMs: 10_000,
-  /** A client that leaves this much unread is not listened to until it has caught up. */
+  /** We stop reading from a client that leaves this much unread, until it has caught up. */
   unreadBytes: 1024 * 1024,
-  /** A connection whose watches fill this much anyway is dropped. ZooKeeper would run out of memory. */
-  hopelessBytes: 64 * 1024 * 1024,
-  /** How long a client may take to read the rest of a connection that is closed. */
+  /** A connection whose watch events pile up to this size anyway is dropped. ZooKeeper would run out of memory. */
+  dropBytes: 64 * 1024 * 1024,
+  /** How long a client may take to read the rest after we close. */
   lingerMs: 5_000,
 };
 
-/**
- * A server's end of one TCP connection: a four-letter word or a handshake first, then requests, as many at a time as the client
- * reads answers to.
- */
-export function clientConnection(socket: Socket, around: ConnectionServer) {
-  const inbound = inboundFrames();
-  const peer = `${socket.remoteAddress ?? ''}:${socket.remotePort ?? 0}`;
-  const books = connectionStats(peer, around.nowMs, () => socket.writableLength, around.traffic);
-  let phase: 'fresh' | 'greeted' | 'over' = 'fresh';
-  let readOnlyByte = false;
-  let reading = false;
-  let corked = false;
+/** The server's end of one TCP connection: first a four-letter word or a handshake, then requests, with backpressure. */
+export class ClientConnection {
+  readonly #socket: Socket;
+  readonly #server: ConnectionServer;
+  readonly #inbound = inboundFrames();
+  readonly #recorder: ReturnType<typeof statsRecorder>;
+  #hasHandshake = false;
+  #isClosed = false;
+  #readOnlyByte = false;
+  #isReading = false;
+  #isCorked = false;
 
-  // What is called in between may end it, which the compiler cannot know.
-  const isOver = () => (phase as string) === 'over';
-  const mustWait = () => socket.writableLength > limits.unreadBytes || (books.isWaiting() && around.isBusy());
-
-  /** Reads what there is, until there is no more or the client has to wait. */
-  function readOn(): void {
-    // The answer to a request may come while it is being carried out.
-    if (reading || isOver()) return;
-    reading = true;
-    try {
-      while (!isOver() && !mustWait() && readOne());
-    } catch (error) {
-      // Not a word of the protocol: this client is not to be helped, and no other hears of it.
-      if (!(error instanceof WireError)) around.failed(error);
-      drop();
-    }
-    reading = false;
-    if (!isOver() && mustWait()) socket.pause();
-    else socket.resume();
-  }
-
-  /** @returns whether there was something to read. */
-  function readOne(): boolean {
-    if (phase === 'fresh' && answerWord()) return false;
-    const frame = inbound.next();
-    if (!frame) return false;
-    books.received(4 + frame.length);
-    if (phase === 'fresh') greet(frame);
-    else ask(frame);
-    return true;
-  }
-
-  /** Four letters would be the length of a frame that nobody may send. */
-  function answerWord(): boolean {
-    const letters = inbound.peek(4);
-    const answer = letters && around.answerTo(String.fromCharCode(...letters));
-    if (!answer) return false;
-    books.received(4);
-    const text = answer(inbound.peek(12)?.subarray(4));
-    socket.write(text);
-    books.sent('word', text.length);
-    close();
-    return true;
-  }
-
-  function greet(frame: Uint8Array): void {
-    const request = decodeConnectRequest(frame);
-    readOnlyByte = endsInReadOnlyByte(frame);
-    phase = 'greeted';
-    around.receive(request);
-  }
-
-  function ask(frame: Uint8Array): void {
-    const message = decodeRequest(frame);
-    books.asked(message.request.op);
-    around.receive(message);
-  }
-
-  /** Nothing happens once it is closed. */
-  function send(message: ServerMessage): void {
-    if (isOver()) return;
-    if (socket.writableLength > limits.hopelessBytes) return drop();
-    const bytes = encoded(message);
-    if (!bytes) return drop();
-    gather();
-    socket.write(bytes);
-    books.sent(message, bytes.length - 4);
-    // From now on the end of the session is the end of the connection.
-    if (message.type === 'connected' && books.account.session) socket.setTimeout(0);
-    // Who is held back waits for an answer: this may be the one.
-    if (message.type === 'reply' && socket.isPaused()) readOn();
-  }
-
-  /** What is sent in one turn goes out in one piece. */
-  function gather(): void {
-    if (corked) return;
-    corked = true;
-    socket.cork();
-    process.nextTick(() => {
-      corked = false;
-      socket.uncork();
+  constructor(socket: Socket, server: ConnectionServer) {
+    this.#socket = socket;
+    this.#server = server;
+    const peer = `${socket.remoteAddress ?? ''}:${socket.remotePort ?? 0}`;
+    this.#recorder = statsRecorder(peer, server.nowMs, () => socket.writableLength, server.traffic);
+    socket.setNoDelay(true);
+    socket.setTimeout(limits.withoutSessionMs);
+    socket.on('timeout', () => this.#drop());
+    socket.on('data', (chunk) => {
+      if (this.#isClosed) return;
+      this.#inbound.push(chunk);
+      this.#readAll();
+    });
+    socket.on('drain', () => this.#readAll());
+    // A `close` event follows every error.
+    socket.on('error', () => {});
+    socket.on('close', () => {
+      this.#markClosed();
+      server.ended();
     });
   }
 
-  function encoded(message: ServerMessage): Uint8Array | undefined {
+  get stats(): ConnectionStats {
+    return this.#recorder.stats;
+  }
+
+  /** Does nothing once the connection is closed. */
+  send(message: ServerMessage): void {
+    if (this.#isClosed) return;
+    const socket = this.#socket;
+    if (socket.writableLength > limits.dropBytes) return this.#drop();
+    const bytes = this.#encode(message);
+    if (!bytes) return this.#drop();
+    this.#corkForThisTurn();
+    socket.write(bytes);
+    this.#recorder.sent(message, bytes.length - 4);
+    // From here on, the session's timeout closes an idle connection.
+    if (message.type === 'connected' && this.stats.session) socket.setTimeout(0);
+    // This may be the reply that a paused client was waiting for.
+    if (message.type === 'reply' && socket.isPaused()) this.#readAll();
+  }
+
+  /** Closes the socket once everything has been written. */
+  close(): void {
+    if (this.#isClosed) return;
+    this.#markClosed();
+    this.#socket.setTimeout(limits.lingerMs);
+    this.#socket.destroySoon();
+  }
+
+  /** Reads until the buffer is empty or the client has to wait. */
+  #readAll(): void {
+    // A reply may be sent while its request is being handled, which calls this again.
+    if (this.#isReading || this.#isClosed) return;
+    this.#isReading = true;
     try {
-      return encodeServerMessage(message, { readOnlyByte });
+      while (this.#isOpen() && !this.#mustWait() && this.#readFrame());
     } catch (error) {
-      around.failed(error);
+      // Malformed bytes cost the client its connection, and affect no other client.
+      if (!(error instanceof WireError)) this.#server.failed(error);
+      this.#drop();
+    }
+    this.#isReading = false;
+    if (this.#isOpen() && this.#mustWait()) this.#socket.pause();
+    else this.#socket.resume();
+  }
+
+  /** A method, because the compiler would assume that the field can't change during a call. */
+  #isOpen(): boolean {
+    return !this.#isClosed;
+  }
+
+  #mustWait(): boolean {
+    return this.#socket.writableLength > limits.unreadBytes || (this.#recorder.isWaiting() && this.#server.isBusy());
+  }
+
+  /** @returns whether there was a frame. */
+  #readFrame(): boolean {
+    if (!this.#hasHandshake && this.#answerWord()) return false;
+    const frame = this.#inbound.next();
+    if (!frame) return false;
+    this.#recorder.received(4 + frame.length);
+    if (this.#hasHandshake) {
+      const message = decodeRequest(frame);
+      this.#recorder.requested(message.request.op);
+      this.#server.receive(message);
+    } else {
+      const handshake = decodeConnectRequest(frame);
+      this.#readOnlyByte = endsInReadOnlyByte(frame);
+      this.#hasHandshake = true;
+      this.#server.receive(handshake);
+    }
+    return true;
+  }
+
+  /** Read as a length, four letters exceed the frame limit, so a word can't be mistaken for a frame. */
+  #answerWord(): boolean {
+    const letters = this.#inbound.peek(4);
+    const answer = letters && this.#server.answerTo(String.fromCharCode(...letters));
+    if (!answer) return false;
+    this.#recorder.received(4);
+    const text = answer(this.#inbound.peek(12)?.subarray(4));
+    this.#socket.write(text);
+    this.#recorder.sent('word', text.length);
+    this.close();
+    return true;
+  }
+
+  /** Everything sent in one turn goes out in one write. */
+  #corkForThisTurn(): void {
+    if (this.#isCorked) return;
+    this.#isCorked = true;
+    this.#socket.cork();
+    process.nextTick(() => {
+      this.#isCorked = false;
+      this.#socket.uncork();
+    });
+  }
+
+  #encode(message: ServerMessage): Uint8Array | undefined {
+    try {
+      return encodeServerMessage(message, { readOnlyByte: this.#readOnlyByte });
+    } catch (error) {
+      this.#server.failed(error);
       return undefined;
     }
   }
 
-  function settle(): void {
-    phase = 'over';
-    books.settle();
+  #markClosed(): void {
+    this.#isClosed = true;
+    this.#recorder.closed();
   }
 
-  /** Closes it when all that was sent is out. */
-  function close(): void {
-    if (isOver()) return;
-    settle();
-    socket.setTimeout(limits.lingerMs);
-    socket.destroySoon();
+  #drop(): void {
+    this.#markClosed();
+    this.#socket.destroy();
   }
-
-  function drop(): void {
-    settle();
-    socket.destroy();
-  }
-
-  socket.setNoDelay(true);
-  socket.setTimeout(limits.withoutSessionMs);
-  socket.on('timeout', drop);
-  socket.on('data', (chunk) => {
-    if (isOver()) return;
-    inbound.push(chunk);
-    readOn();
-  });
-  socket.on('drain', readOn);
-  // That it broke is all there is to know, and `close` says so too.
-  socket.on('error', () => {});
-  socket.on('close', () => {
-    settle();
-    around.ended();
-  });
-
-  return { send, close, account: books.account };
 }
-
-export type ClientConnection = ReturnType<typeof clientConnection>;

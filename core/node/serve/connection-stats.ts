@@ -17,12 +17,12 @@ export interface ConnectionStats {
  *
  * @param total of all the connections of a server.
  */
-export function connectionStats(peer: string, nowMs: () => number, unreadBytes: () => number, total: TrafficCounters) {
+export function statsRecorder(peer: string, nowMs: () => number, unreadBytes: () => number, total: TrafficCounters) {
   const own = traffic();
-  const books = [own, total];
+  const counters = [own, total];
   /** In the order in which they came, which is that of the answers. */
   const waiting: { op: Op; atMs: number }[] = [];
-  const account: ConnectionStats = {
+  const stats: ConnectionStats = {
     peer,
     sinceMs: nowMs(),
     traffic: own,
@@ -35,39 +35,39 @@ export function connectionStats(peer: string, nowMs: () => number, unreadBytes: 
     const request = waiting.shift();
     if (!request) return;
     const atMs = nowMs();
-    account.last = { op: request.op, xid, zxid, atMs };
-    for (const book of books) {
-      book.outstanding--;
-      countLatency(book, atMs - request.atMs);
+    stats.last = { op: request.op, xid, zxid, atMs };
+    for (const counter of counters) {
+      counter.outstanding--;
+      countLatency(counter, atMs - request.atMs);
     }
   }
 
   return {
-    account,
+    stats,
     received(bytes: number): void {
-      for (const book of books) {
-        book.received++;
-        book.bytesReceived += bytes;
+      for (const counter of counters) {
+        counter.received++;
+        counter.bytesReceived += bytes;
       }
     },
-    asked(op: Op): void {
+    requested(op: Op): void {
       waiting.push({ op, atMs: nowMs() });
-      for (const book of books) book.outstanding++;
+      for (const counter of counters) counter.outstanding++;
     },
     sent(message: ServerMessage | 'word', bytes: number): void {
-      for (const book of books) {
-        book.sent++;
-        if (message !== 'word') countAnswer(book, bytes);
+      for (const counter of counters) {
+        counter.sent++;
+        if (message !== 'word') countAnswer(counter, bytes);
       }
       if (message === 'word') return;
       if (message.type === 'reply') answered(message.xid, message.zxid);
       if (message.type === 'connected' && message.sessionId !== noSession)
-        account.session = { id: message.sessionId, timeoutMs: message.timeoutMs };
+        stats.session = { id: message.sessionId, timeoutMs: message.timeoutMs };
     },
     isWaiting: () => waiting.length > 0,
     /** The connection is over: what is due will not be answered. */
-    settle(): void {
-      for (const book of books) book.outstanding -= waiting.length;
+    closed(): void {
+      for (const counter of counters) counter.outstanding -= waiting.length;
       waiting.length = 0;
     },
   };

@@ -3,7 +3,7 @@ import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { arch, freemem, homedir, hostname, release, totalmem, type, userInfo } from 'node:os';
 import { version as ownVersion } from '../wire/version.ts';
-import { clientConnection, type ClientConnection } from './client-connection.ts';
+import { ClientConnection } from './client-connection.ts';
 import { fourLetterWord, type ServerConfig } from './four-letter-words.ts';
 import { traffic } from './connection-stats.ts';
 import type { Outlet, WallClockEnsemble } from './wall-clock-ensemble.ts';
@@ -47,7 +47,7 @@ export async function servedPort(settings: PortSettings, ensemble: WallClockEnse
     }
     perAddress.set(address, others + 1);
     const id = `${server}/${++accepted}`;
-    const connection = clientConnection(socket, {
+    const connection = new ClientConnection(socket, {
       receive: (message) => ensemble.receive(server, id, message),
       ended() {
         open.delete(id);
@@ -77,7 +77,7 @@ export async function servedPort(settings: PortSettings, ensemble: WallClockEnse
       environment: serverEnvironment,
       descriptors,
       status: ensemble.status(server),
-      connections: [...open.values()].map(({ account }) => account),
+      connections: [...open.values()].map(({ stats }) => stats),
       upMs: ensemble.dateMs() - beganMs,
       nowMs: ensemble.dateMs(),
       rejected,

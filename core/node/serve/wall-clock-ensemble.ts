@@ -3,87 +3,53 @@ import { ensemble, type EnsembleOutput, type EnsembleEnvironment } from '../../s
 import { processes } from '../../sim/processes.ts';
 import type { ServerStatus } from '../../sim/quorum/status.ts';
 import type { ClientMessage, ServerMessage } from '../../zk/messages.ts';
-import { alarm, clock } from '../wire/clock.ts';
+import { alarm, clock, type Clock } from '../wire/clock.ts';
 
-/** Where what the ensemble says to a client goes. */
+/** The sending side of a client's connection. */
 export interface Outlet {
   send(message: ServerMessage): void;
   close(): void;
 }
 
+/** @returns undefined once the connection is gone. */
+type OutletOf = (connection: string) => Outlet | undefined;
 type PeerOutput = Extract<EnsembleOutput, { kind: 'peer' }>;
 
 /**
- * The simulated ensemble, on the wall clock: a loop that decides nothing.
+ * Drives the simulated ensemble by the wall clock, and decides nothing itself.
  *
- * Its time begins with it, on a clock that never steps back, and that is what it counts by; on znodes it stamps the date
- * at which it began, and as much later.
+ * The ensemble's time starts at 0 and is monotonic. Timestamps on znodes are the start date plus that time.
  *
- * What one server says to another arrives in the next turn of the event loop, so that a client may find that another
- * server does not know yet what this one has just done.
- *
- * @param outletOf the client's end of a connection, undefined when that is gone.
- * @param applied sees each transaction before clients are told of it.
+ * @param applied sees each transaction before clients are notified of it.
  */
 export function wallClockEnsemble(
   settings: Pick<EnsembleSettings, 'servers' | 'tickTimeMs'>,
-  outletOf: (connection: string) => Outlet | undefined,
+  outletOf: OutletOf,
   applied?: EnsembleEnvironment['applied'],
 ) {
   const startedMs = Date.now();
   const nowMs = clock();
   const members = ensemble(settings, { startedMs, drawOf: () => Math.random, ...(applied && { applied }) });
   for (const server of members.servers) members.setClock(0, server, 1, startedMs);
-  const outgoing: EnsembleOutput[] = [];
-  let underway: PeerOutput[] = [];
-  let carrying = false;
-  let isOver = false;
   const running = processes<() => void>();
-  const bell = alarm(ring);
-  let nextMs: number | undefined;
+  let isStopped = false;
+  const setAlarm = deadlineAlarm(
+    nowMs,
+    () => (isStopped ? undefined : members.nextDeadlineMs()),
+    () => dispatch(members.wake(nowMs())),
+  );
+  const dispatch = outputDispatcher(outletOf, deliverToPeers, setAlarm);
 
-  /** An answer may let its client's next request in, whose own outputs come after all that is still to go out. */
-  function carry(outputs: readonly EnsembleOutput[]): void {
-    for (const output of outputs) outgoing.push(output);
-    if (carrying) return;
-    carrying = true;
-    for (const output of outgoing) {
-      if (output.kind === 'send') outletOf(output.connection)?.send(output.message);
-      else if (output.kind === 'close') outletOf(output.connection)?.close();
-      else if (output.kind === 'peer') post(output);
-    }
-    outgoing.length = 0;
-    carrying = false;
-    setAlarm();
+  /** Runs a step on a server: now, or when it resumes if it is paused. */
+  function onServer(server: string, step: () => readonly EnsembleOutput[]): void {
+    const run = () => dispatch(step());
+    if (!running.defer(server, run)) run();
   }
 
-  function reach(server: string, act: () => readonly EnsembleOutput[]): void {
-    const happen = () => carry(act());
-    if (!running.defer(server, happen)) happen();
-  }
-
-  function post(output: PeerOutput): void {
-    if (underway.push(output) === 1) setImmediate(deliver);
-  }
-
-  function deliver(): void {
-    const arrived = underway;
-    underway = [];
-    if (isOver) return;
-    for (const { to, from, message } of arrived) reach(to, () => members.receiveFromPeer(nowMs(), to, from, message));
-  }
-
-  function setAlarm(): void {
-    const next = isOver ? undefined : members.nextDeadlineMs();
-    if (next === nextMs) return;
-    nextMs = next;
-    bell.set(next === undefined ? undefined : next - nowMs());
-  }
-
-  function ring(): void {
-    // A little early, perhaps: then nothing is due, and the alarm is set again.
-    nextMs = undefined;
-    carry(members.wake(nowMs()));
+  function deliverToPeers(outputs: readonly PeerOutput[]): void {
+    if (isStopped) return;
+    for (const { to, from, message } of outputs)
+      onServer(to, () => members.receiveFromPeer(nowMs(), to, from, message));
   }
 
   setAlarm();
@@ -91,13 +57,13 @@ export function wallClockEnsemble(
     servers: members.servers,
     /** @param address the client's own. */
     accepted: (server: string, connection: string, address: string) =>
-      reach(server, () => members.accepted(nowMs(), server, connection, address)),
+      onServer(server, () => members.accepted(nowMs(), server, connection, address)),
     receive: (server: string, connection: string, message: ClientMessage) =>
-      reach(server, () => members.receive(nowMs(), server, connection, message)),
+      onServer(server, () => members.receive(nowMs(), server, connection, message)),
     disconnected: (server: string, connection: string) =>
-      reach(server, () => members.disconnected(nowMs(), server, connection)),
+      onServer(server, () => members.disconnected(nowMs(), server, connection)),
     /** Ends a session as if it had not been heard from in time. @throws {Error} when no server leads. */
-    expire: (session: string) => carry(members.expire(nowMs(), session)),
+    expire: (session: string) => dispatch(members.expire(nowMs(), session)),
     /** A server's process stops; what reaches it meanwhile waits for it. */
     pause(server: string): void {
       if (!members.isUp(server)) return;
@@ -107,17 +73,17 @@ export function wallClockEnsemble(
     },
     resume(server: string): void {
       const waiting = running.resume(server);
-      carry(members.resume(nowMs(), server));
-      for (const happen of waiting) happen();
+      dispatch(members.resume(nowMs(), server));
+      for (const run of waiting) run();
     },
     kill(server: string): void {
       running.kill(server);
-      carry(members.kill(nowMs(), server));
+      dispatch(members.kill(nowMs(), server));
     },
     /** Starts a killed server again, with what was on its disk. */
     start(server: string): void {
       running.start(server);
-      carry(members.start(nowMs(), server));
+      dispatch(members.start(nowMs(), server));
     },
     isUp: members.isUp,
     /** Instants in it are dates. */
@@ -131,10 +97,58 @@ export function wallClockEnsemble(
     /** In milliseconds since 1970, on a clock that never steps back. */
     dateMs: () => startedMs + nowMs(),
     stop(): void {
-      isOver = true;
+      isStopped = true;
       setAlarm();
     },
   };
 }
 
 export type WallClockEnsemble = ReturnType<typeof wallClockEnsemble>;
+
+/**
+ * Carries out the ensemble's outputs in order. A reply may let its client's next request in; the outputs of that request queue up
+ * behind those that have yet to go out.
+ *
+ * Messages between servers arrive in the next turn of the event loop, so a client can find that one server doesn't know yet what
+ * another has just done.
+ */
+function outputDispatcher(
+  outletOf: OutletOf,
+  deliverToPeers: (outputs: readonly PeerOutput[]) => void,
+  onDrained: () => void,
+): (outputs: readonly EnsembleOutput[]) => void {
+  const queue: EnsembleOutput[] = [];
+  const inFlight: PeerOutput[] = [];
+  const arrive = () => deliverToPeers(inFlight.splice(0));
+  let isDispatching = false;
+
+  return (outputs) => {
+    for (const output of outputs) queue.push(output);
+    if (isDispatching) return;
+    isDispatching = true;
+    for (const output of queue) {
+      if (output.kind === 'send') outletOf(output.connection)?.send(output.message);
+      else if (output.kind === 'close') outletOf(output.connection)?.close();
+      else if (output.kind === 'peer' && inFlight.push(output) === 1) setImmediate(arrive);
+    }
+    queue.length = 0;
+    isDispatching = false;
+    onDrained();
+  };
+}
+
+/** @returns a function that sets the alarm to the next deadline, if that has changed. */
+function deadlineAlarm(nowMs: Clock, nextDeadlineMs: () => number | undefined, wake: () => void): () => void {
+  let setForMs: number | undefined;
+  const timer = alarm(() => {
+    // It may fire early. Then nothing is due, and it has to be set to the same deadline again.
+    setForMs = undefined;
+    wake();
+  });
+  return () => {
+    const nextMs = nextDeadlineMs();
+    if (nextMs === setForMs) return;
+    setForMs = nextMs;
+    timer.set(nextMs === undefined ? undefined : nextMs - nowMs());
+  };
+}

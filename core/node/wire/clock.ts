@@ -1,4 +1,4 @@
-/** Milliseconds since the run began, on a clock that never steps back; in whole microseconds, as in a trace. */
+/** Monotonic milliseconds since the clock was created, rounded to microseconds as in a trace. */
 export type Clock = () => number;
 
 export function clock(): Clock {
@@ -6,71 +6,74 @@ export function clock(): Clock {
   return () => Math.round((performance.now() - began) * 1000) / 1000;
 }
 
-/** The longest that a timer of Node's can be set to; beyond, it rings at once. */
-const mostMs = 2 ** 31 - 1;
+/** A delay that `setTimeout` honours: it would fire at once for one above 2³¹ − 1. */
+export function timerDelay(ms: number): number {
+  return Math.min(2 ** 31 - 1, Math.max(0, Math.ceil(ms)));
+}
 
 /**
- * Rings once, at the time it was last set to, and only after what had come in by then has been read. A process that was stopped, or busy, finds its timers due and its
- * sockets full; it must not take its own sleep for the silence of others.
+ * A one-shot timer that fires only after pending input has been read. A process that was paused or busy finds its timers due and its
+ * sockets full, and must not mistake its own pause for the silence of others.
  *
- * @param ring may be called too early, and then sets it again: put off, it is left as it was, for that is done all the time.
+ * @param fire may be called early, and must then set the alarm again. Deadlines are postponed all the time, so a later deadline
+ * leaves the timer as it is.
  */
-export function alarm(ring: () => void) {
+export function alarm(fire: () => void) {
   let timer: NodeJS.Timeout | undefined;
-  let reading: NodeJS.Immediate | undefined;
+  let afterReading: NodeJS.Immediate | undefined;
   let dueMs = Infinity;
 
   function clear(): void {
     clearTimeout(timer);
-    clearImmediate(reading);
+    clearImmediate(afterReading);
     dueMs = Infinity;
   }
 
   function wake(): void {
     dueMs = Infinity;
-    ring();
+    fire();
   }
 
   return {
-    /** @param afterMs from now, or undefined for never. Cancels the previous setting. */
+    /** @param afterMs from now, or undefined for never. */
     set(afterMs: number | undefined): void {
       if (afterMs === undefined) return clear();
-      const whole = Math.min(mostMs, Math.max(0, Math.ceil(afterMs)));
-      const laterMs = performance.now() + whole;
-      if (dueMs <= laterMs) return;
+      const delayMs = timerDelay(afterMs);
+      const newDueMs = performance.now() + delayMs;
+      if (dueMs <= newDueMs) return;
       clear();
-      dueMs = laterMs;
-      // Immediates come after the sockets have been read.
-      timer = setTimeout(() => (reading = setImmediate(wake)), whole);
+      dueMs = newDueMs;
+      // Immediates run after the sockets have been read.
+      timer = setTimeout(() => (afterReading = setImmediate(wake)), delayMs);
     },
   };
 }
 
-const momentMs = 5;
+const deferMs = 5;
 
-/** What is worth a request only if it still matters in a moment, or when the client asks for something else before that. */
-export function soon() {
+/** Delays actions that cost a request and are often cancelled right away, such as watching a lock that is released at once. */
+export function deferredActions() {
   const waiting = new Map<() => void, NodeJS.Timeout>();
 
-  function run(act: () => void): void {
-    takeBack(act);
-    act();
+  function run(action: () => void): void {
+    cancel(action);
+    action();
   }
 
-  function takeBack(act: () => void): void {
-    clearTimeout(waiting.get(act));
-    waiting.delete(act);
+  function cancel(action: () => void): void {
+    clearTimeout(waiting.get(action));
+    waiting.delete(action);
   }
 
   return {
     /** @returns a function that cancels it. */
-    put(act: () => void): () => void {
-      waiting.set(act, setTimeout(run, momentMs, act));
-      return () => takeBack(act);
+    add(action: () => void): () => void {
+      waiting.set(action, setTimeout(run, deferMs, action));
+      return () => cancel(action);
     },
-    /** Does at once what was put off. */
-    now(): void {
-      for (const act of waiting.keys()) run(act);
+    /** Runs all waiting actions now. */
+    flush(): void {
+      for (const action of waiting.keys()) run(action);
     },
   };
 }

@@ -115,13 +115,13 @@ export function dial(server: ServerAddress, heard: ConnectionListener) {
 /** What the lines need of the program around them. `why`: of an end that the actor did not ask for. */
 export interface ConnectionsContext {
   now: Clock;
-  tell(actor: string, event: ConnectionEvent, why?: string): void;
+  deliver(actor: string, event: ConnectionEvent, why?: string): void;
   /** Opens a connection; plainly unless given. */
   dial?: typeof dial;
 }
 
 /** The TCP connections of actors that are ZooKeeper clients, one each at a time: carries out what they ask of the world. */
-export function actorConnections({ now, tell, dial: dialServer = dial }: ConnectionsContext) {
+export function actorConnections({ now, deliver, dial: dialServer = dial }: ConnectionsContext) {
   const open = new Map<string, ZkConnection>();
   const ending = new Map<string, NodeJS.Immediate>();
   const heardMs = new Map<string, number>();
@@ -138,15 +138,15 @@ export function actorConnections({ now, tell, dial: dialServer = dial }: Connect
       const connection = dialServer(server, {
         opened() {
           heardMs.set(actor, now());
-          tell(actor, { type: 'opened' });
+          deliver(actor, { type: 'opened' });
         },
         received(message) {
           heardMs.set(actor, now());
-          tell(actor, { type: 'received', message: message as unknown as Typed });
+          deliver(actor, { type: 'received', message: message as unknown as Typed });
         },
         ended(why) {
           open.delete(actor);
-          tell(actor, disconnected(actor), why);
+          deliver(actor, disconnected(actor), why);
         },
       });
       open.set(actor, connection);
@@ -157,12 +157,12 @@ export function actorConnections({ now, tell, dial: dialServer = dial }: Connect
       open.delete(actor);
       const end = () => {
         ending.delete(actor);
-        tell(actor, disconnected(actor));
+        deliver(actor, disconnected(actor));
       };
       ending.set(actor, setImmediate(end));
     },
     /** A participant's process is killed: its connections close, and it hears nothing of that. */
-    die(participant: string): void {
+    kill(participant: string): void {
       for (const [actor, connection] of open) {
         if (participantOf(actor) !== participant) continue;
         connection.drop();
