@@ -67,10 +67,8 @@ describe('in a text, at 1 s and with two servers', () => {
 describe('in a script for serve', () => {
   /** The fault, its target and duration; then the delay, and the event that it waits for. */
   function meaningOf(text: string): string {
-    const { type, target, forMs, afterMs, event } = readFault(text, ['server-1', 'server-2']);
-    const onClient = type === 'pause' && !target.startsWith('server-');
-    const kind = onClient ? 'partition' : ({ cut: 'disconnect', lose: 'loseReply' }[type as string] ?? type);
-    return [kind, target, forMs, `+${afterMs}`, event?.who, event?.path, event?.lock].filter(Boolean).join(' ');
+    const { type, targets, forMs, afterMs, event } = readFault(text, ['server-1', 'server-2']);
+    return [type, ...targets, forMs, `+${afterMs}`, event?.who, event?.path, event?.lock].filter(Boolean).join(' ');
   }
 
   test.each([

@@ -1,15 +1,22 @@
 /** Turns the sentences of the fault catalogue into forms for the parser, and back into text. */
 import {
   allFaultKinds,
+  canInject,
+  classifyTarget,
+  describeRefusal,
+  roundToMicros,
   expandFault,
   faultKinds,
   serverNames,
   type Fault,
   type FaultKind,
+  type FaultTarget,
   type SentenceForm,
 } from '../../scenario/faults.ts';
+import { formatDecision } from '../../scenario/decision.ts';
+import { counted } from '../../text/count.ts';
 import { form, matchForm, type Form } from './form.ts';
-import type { Token } from './tokens.ts';
+import { tokenize, type Token } from './tokens.ts';
 
 /** A parsed fault, without its trigger. */
 export interface FaultSentence {
@@ -67,4 +74,33 @@ export function faultsOf(sentence: FaultSentence, atMs: number, servers: number)
   // A fault begins just after its trigger, except that a message which is sent at that instant can be lost.
   const fromMs = sentence.type === 'loseReply' || sentence.type === 'loseRequest' ? atMs : atMs + 0.001;
   return expandFault(sentence, fromMs, serverNames(servers));
+}
+
+/**
+ * Translates a sentence for `--decide` into link forms, which are what a trace's header stores.
+ *
+ * @param servers the ZooKeeper servers of the run.
+ * @returns `['pause:ana@2000-8000']` for `2 s: pause ana for 6 s`.
+ * @throws {RangeError} with a one-line message.
+ */
+export function decisionsInSentence(text: string, servers: readonly string[]): string[] {
+  const tokens = tokenize(text.replaceAll('’', "'"));
+  const colon = tokens.findIndex((token) => token.text === ':');
+  const fault = parseFaultSentence(tokens.slice(colon + 1));
+  if (!fault) throw new RangeError(`"${text}" is not a fault; for example: "2 s: pause ana for 6 s"`);
+  const what = text.slice(tokens[colon + 1]!.from);
+  const [time] = tokens;
+  if (colon !== 1 || time?.kind !== 'time') throw new RangeError(`"${text}" needs a time, as in "2 s: ${what}"`);
+  const { type, targets } = fault;
+  const isSupported = (target: FaultTarget) => target !== 'work' && canInject('simulator', type, target);
+  if (!targets.every((name) => isSupported(classifyTarget(type, name))))
+    throw new RangeError(describeRefusal('simulator', what));
+  const { needsServers } = faultKinds[type];
+  const faults = expandFault(fault, roundToMicros(time.value), servers);
+  if (faults.length === 0 || (needsServers && needsServers !== (servers.length > 1 ? 'several' : 'one')))
+    throw new RangeError(`"${what}" doesn't work in a run with ${counted(servers.length, 'ZooKeeper servers')}`);
+  return faults.map((fault) => {
+    const end = fault.toMs !== undefined && { toMs: roundToMicros(fault.toMs) };
+    return formatDecision({ type: 'fault', fault: { ...fault, ...end } });
+  });
 }

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
+import { serverNames } from '../../scenario/faults.ts';
 import { PortError, serve, type ServeSettings } from '../serve/serve.ts';
 import { controlPort } from '../serve/trial/control-port.ts';
 import { readScript } from '../serve/trial/fault-script.ts';
@@ -17,26 +18,32 @@ export async function serveCommand(operands: string[], options: Options): Promis
   const { script, check, out } = options;
   const control = options.control === undefined ? undefined : readNumber('control', options.control, 0, 65_535);
   const isTrial = [script, check, control, out].some((option) => option !== undefined);
-  const trial = isTrial ? await startedTrial(settings, options) : undefined;
+  const trial = isTrial ? await startScriptedTrial(settings, options) : undefined;
   const { connectString, servers, stop } = trial ?? (await listening('port', settings.host, () => serve(settings)));
-  const steering = trial && control !== undefined ? await steered(control, trial) : undefined;
+  const controller = trial && control !== undefined ? await openControlPort(control, trial) : undefined;
   const { tickTimeMs } = settings;
-  const about = { connectString, servers, tickTimeMs, pid: process.pid, ...(steering && { control: steering.url }) };
+  const about = {
+    connectString,
+    servers,
+    tickTimeMs,
+    pid: process.pid,
+    ...(controller && { control: controller.url }),
+  };
   process.stdout.write(`${options.json ? JSON.stringify(about) : connectString}\n`);
   if (!isLoopback(settings.host)) process.stderr.write(`zootrope: anyone who can reach ${settings.host} can use it\n`);
   const many = settings.servers === 1 ? 'one server' : `${settings.servers} servers`;
-  const where = steering ? `; faults: ${steering.url}` : '';
+  const where = controller ? `; faults: ${controller.url}` : '';
   process.stderr.write(`zootrope: a simulated ZooKeeper, ${many}, in memory only; Ctrl-C ends it${where}\n`);
-  await Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM'), ...(steering ? [steering.stopped] : [])]);
+  await Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM'), ...(controller ? [controller.stopped] : [])]);
   try {
     return trial ? reportTrial(trial, options) : 0;
   } finally {
-    await Promise.all([stop(), steering?.close()]);
+    await Promise.all([stop(), controller?.close()]);
   }
 }
 
-function startedTrial(settings: ServeSettings, { script, check: claims = [] }: Options): Promise<Trial> {
-  const names = Array.from({ length: settings.servers }, (_, index) => `server-${index + 1}`);
+function startScriptedTrial(settings: ServeSettings, { script, check: claims = [] }: Options): Promise<Trial> {
+  const names = serverNames(settings.servers);
   const faults =
     script === undefined
       ? []
@@ -54,7 +61,7 @@ function startedTrial(settings: ServeSettings, { script, check: claims = [] }: O
   });
 }
 
-async function steered(port: number, trial: Trial) {
+async function openControlPort(port: number, trial: Trial) {
   try {
     return await listening('control', '127.0.0.1', () => controlPort(port, trial));
   } catch (error) {
@@ -63,7 +70,7 @@ async function steered(port: number, trial: Trial) {
   }
 }
 
-/** @param option the one that chooses another port. */
+/** @param option the flag that chooses another port. */
 async function listening<T>(option: string, host: string, listen: () => Promise<T>): Promise<T> {
   try {
     return await listen();
@@ -77,7 +84,7 @@ async function listening<T>(option: string, host: string, listen: () => Promise<
 
 const reasons: Record<string, string> = {
   EADDRINUSE: 'is taken',
-  EACCES: 'is not for you to listen on',
+  EACCES: 'needs a permission that you lack',
   EADDRNOTAVAIL: 'is not an address of this machine',
 };
 

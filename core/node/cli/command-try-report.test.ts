@@ -1,29 +1,29 @@
 import { expect, test } from 'vitest';
-import { triedLines, summaryOf, type Tried } from './command-try.ts';
+import { resultLines, summaryOf, type FaultResult } from './command-try.ts';
 
-const paused = (forTime: string, broken: number, runs = 3): Tried => ({
+const paused = (forTime: string, broken: number, runs = 3): FaultResult => ({
   fault: `when somebody holds /lock: pause them for ${forTime}`,
   runs,
   broken,
   why: broken > 0 ? ['one write by ana while ben held it', '2 writes, the first by ana while ben held it'] : [],
 });
 
-test('a fault is told with how often it broke the program, and why', () => {
-  expect(triedLines(paused('2 s', 2), false)).toEqual([
+test('a fault is reported with how often it broke the program, and why', () => {
+  expect(resultLines(paused('2 s', 2), false)).toEqual([
     '✗ 2 of 3 broken  when somebody holds /lock: pause them for 2 s',
     '    one write by ana while ben held it',
   ]);
-  expect(triedLines(paused('500 ms', 0), false)).toEqual([
+  expect(resultLines(paused('500 ms', 0), false)).toEqual([
     '✓ 0 of 3 broken  when somebody holds /lock: pause them for 500 ms',
   ]);
 });
 
 test('a fault that did not happen broke nothing, and says so', () => {
-  expect(triedLines({ ...paused('2 s', 0, 0), missed: 'nobody was in line' }, false)).toEqual([
+  expect(resultLines({ ...paused('2 s', 0, 0), missed: 'nobody was in line' }, false)).toEqual([
     '– did not happen  when somebody holds /lock: pause them for 2 s',
     '    nobody was in line',
   ]);
-  expect(triedLines({ ...paused('2 s', 0, 1), missed: 'nobody was in line' }, false)[1]).toBe(
+  expect(resultLines({ ...paused('2 s', 0, 1), missed: 'nobody was in line' }, false)[1]).toBe(
     '    in the other runs it did not happen: nobody was in line',
   );
 });

@@ -31,7 +31,7 @@ test.each([
   [
     'fails',
     program('console.error("out of paper"); process.exit(3)'),
-    /ended with status 3; its last words: out of paper$/,
+    /ended with status 3; its last output: out of paper$/,
   ],
   ['fails silently', program('process.exit(3)'), /ended with status 3, and printed nothing$/],
   ['never ends', ['--limit', '3s', '--', ...program('')], /was still running after 3/],

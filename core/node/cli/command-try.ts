@@ -12,7 +12,7 @@ import { styleText } from 'node:util';
 import { counted } from '../../text/count.ts';
 import { readFault } from '../serve/trial/fault-script.ts';
 
-/** How often each fault is tried: a real program never does quite the same. */
+/** How often each fault is tried: a real program never behaves quite the same twice. */
 const times = 3;
 const longestLimitMs = 3_600_000;
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
@@ -25,7 +25,7 @@ export async function tryCommand(command: string[], options: Options): Promise<n
   for (const claim of claims) checkClaim(claim);
   const stop = new AbortController();
   const interrupt = () => stop.abort();
-  // Not once: a second signal would end us before the program has ended.
+  // Not `once`: a second signal would end us before the program has ended.
   for (const signal of signals) process.on(signal, interrupt);
   try {
     return await tryFaults({ command, claims, stop: stop.signal }, limitMs, options);
@@ -51,7 +51,7 @@ function checkClaim(claim: string): void {
 
 /** @returns the exit status: 1 if something was found. */
 async function tryFaults(subject: ProgramUnderTest, limitMs: number, { json, out }: Options): Promise<number> {
-  // With --json, what people read goes where progress does.
+  // With --json, the readable report goes to stderr.
   const output = json ? process.stderr : process.stdout;
   const say = (...lines: string[]) => void output.write(lines.map((line) => `${line}\n`).join(''));
   note('running it without faults');
@@ -60,7 +60,7 @@ async function tryFaults(subject: ProgramUnderTest, limitMs: number, { json, out
   if (action !== undefined) note(`it took ${formatDuration(tookMs)}, and ${action}`);
   if (faults.length > 0) note(`running it with ${faults.length} faults, ${times} times each`);
 
-  const tried: Tried[] = [];
+  const tried: FaultResult[] = [];
   const withoutFault = brokenIn(calm);
   let page = out !== undefined && withoutFault !== undefined ? trialPage(calm.trial) : undefined;
   for (const fault of faults) {
@@ -68,12 +68,12 @@ async function tryFaults(subject: ProgramUnderTest, limitMs: number, { json, out
       waitingFor(`fault ${tried.length + 1} of ${faults.length}`, run, (tried.length + done / times) / faults.length),
     );
     if (runs.length === 0) break;
-    tried.push(triedOf(fault, runs));
+    tried.push(resultOf(fault, runs));
     if (tried[0]!.runs === 0)
       throw new UsageError(
         `only the first run had this moment, "${fault}": let the program use the same paths in each`,
       );
-    say(...triedLines(tried.at(-1)!, output.isTTY));
+    say(...resultLines(tried.at(-1)!, output.isTTY));
     const broken = runs.find((run) => attemptHarm(run) !== undefined);
     if (out !== undefined && broken) page ??= trialPage(broken.trial);
   }
@@ -89,7 +89,7 @@ async function tryFaults(subject: ProgramUnderTest, limitMs: number, { json, out
   return found ? 1 : 0;
 }
 
-/** @returns as many runs as there is time for. */
+/** @returns the runs that finished before an interrupt. */
 async function repeated(
   subject: ProgramUnderTest,
   fault: string,
@@ -109,8 +109,8 @@ function note(text: string): void {
   process.stderr.write(`zootrope: ${text}\n`);
 }
 
-/** What several runs with the same fault came to. */
-export interface Tried {
+/** The result of several runs with the same fault, as `--json` prints it. */
+export interface FaultResult {
   fault: string;
   /** In how many runs it happened. */
   runs: number;
@@ -121,7 +121,7 @@ export interface Tried {
   missed?: string;
 }
 
-export function triedOf(fault: string, all: readonly ProgramRun[]): Tried {
+export function resultOf(fault: string, all: readonly ProgramRun[]): FaultResult {
   const planned = all.map(({ trial }) => trial.plan.all[0]!);
   const missed = planned.find(({ atMs }) => atMs === undefined);
   const runs = all.filter((_run, index) => planned[index]!.atMs !== undefined);
@@ -135,7 +135,7 @@ export function triedOf(fault: string, all: readonly ProgramRun[]): Tried {
   };
 }
 
-export function triedLines({ fault, runs, broken, why, missed }: Tried, coloured: boolean): string[] {
+export function resultLines({ fault, runs, broken, why, missed }: FaultResult, coloured: boolean): string[] {
   const share = `${broken} of ${runs} broken`;
   const [colour, head] =
     runs === 0
@@ -148,8 +148,8 @@ export function triedLines({ fault, runs, broken, why, missed }: Tried, coloured
   return [`${coloured ? styleText(colour, head) : head}  ${fault}`, ...notes.map((note) => `    ${note}`)];
 }
 
-/** @param untried faults that it was stopped before. */
-export function summaryOf(all: readonly Tried[], untried: readonly string[]): string[] {
+/** @param untried faults that an interrupt prevented. */
+export function summaryOf(all: readonly FaultResult[], untried: readonly string[]): string[] {
   if (all.length === 0) return ['Stopped before there was anything to report.'];
   const tried = all.filter(({ runs }) => runs > 0);
   const broke = tried.filter(({ broken }) => broken > 0).length;
@@ -164,14 +164,14 @@ export function summaryOf(all: readonly Tried[], untried: readonly string[]): st
   return [`${found}${rest}`, ...rangesIn(tried)];
 }
 
-/** Between which lengths a pause gets too long. Where exactly differs from run to run. */
-function rangesIn(all: readonly Tried[]): string[] {
+/** The range in which a pause starts to do harm. The exact limit differs from run to run. */
+function rangesIn(all: readonly FaultResult[]): string[] {
   const pauses = all
     .map((tried) => ({ ...tried, ...readFault(tried.fault, ['server-1']), moment: tried.fault.split(': ')[0] }))
-    .filter(({ type }) => type === 'pause');
+    .filter(({ type }) => type === 'partition');
   return pauses.flatMap((harmful) => {
     const harmless = pauses.find((pause) => {
-      return pause.moment === harmful.moment && pause.target === harmful.target && pause.broken === 0;
+      return pause.moment === harmful.moment && pause.targets[0] === harmful.targets[0] && pause.broken === 0;
     });
     if (harmful.broken === 0 || !harmless || harmless.forMs! >= harmful.forMs!) return [];
     const [from, to] = [harmless, harmful].map(({ forMs }) => formatDuration(forMs!));

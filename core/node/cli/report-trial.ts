@@ -11,10 +11,10 @@ import { saveText } from './out-file.ts';
 import { incidentPage } from './incident-output.ts';
 
 /**
- * Says how a trial ended, and draws it with `--out`.
+ * Prints how a trial ended, and draws it with `--out`.
  *
- * @returns the exit status that goes with it.
- * @throws {UsageError} when it has said so, and the picture cannot be written.
+ * @returns the exit status.
+ * @throws {UsageError} after printing, if the picture cannot be written.
  */
 export function reportTrial(trial: Trial, { out, json }: Options): number {
   const outcome = trialOutcome(trial);
@@ -43,30 +43,30 @@ function failureOf(act: () => void): UsageError | undefined {
   }
 }
 
-/** @returns the lock that a claim is about, or else the one with the worst fate, as `zootrope open` draws it; undefined if there was none. */
+/** @returns the lock that a claim is about, or else the one with the worst incident, as `zootrope open` draws it; undefined if there was none. */
 export function trialPage(trial: Trial): string | undefined {
-  const { seen, guards, plan, ensemble } = trial;
+  const { observer, claims, plan, ensemble } = trial;
   const expired = new Set(plan.all.flatMap((status) => status.expired ?? []));
-  // Whose session a fault has ended was not silent before: there is no countdown to draw.
-  const lines = seen.lines().map((line) => ({
+  // A client whose session a fault ended was not silent before, so there is no countdown to draw.
+  const lines = observer.lines().map((line) => ({
     ...line,
     ephemerals: line.ephemerals.map((ephemeral) =>
       expired.has(ephemeral.session) ? { ...ephemeral, timeoutMs: undefined } : ephemeral,
     ),
   }));
-  const guarded = guards.find(({ intrusions }) => intrusions.length > 0) ?? guards[0];
-  const incident = incidentsIn(lines).find(({ path }) => guarded === undefined || path === guarded.lock);
+  const checked = claims.find(({ violations }) => violations.length > 0) ?? claims[0];
+  const incident = incidentsIn(lines).find(({ path }) => checked === undefined || path === checked.lock);
   if (!incident) return undefined;
-  const aftermath = lateIn(incident, trial);
+  const aftermath = lateWritesIn(incident, trial);
   const isForced = !aftermath && incident.lost !== undefined && expired.has(incident.lost.ephemeral.session);
   const sentence = isForced
-    ? forcedExpiry(incident, seen.nameOf)
-    : incidentHeadline(incident, { nameOf: seen.nameOf, aftermath });
+    ? forcedExpiry(incident, observer.nameOf)
+    : incidentHeadline(incident, { nameOf: observer.nameOf, aftermath });
   const notes = plan.all.flatMap(({ fault, atMs }) =>
     atMs === undefined ? [] : [`Fault at ${new Date(atMs).toISOString().slice(11, 23)}: ${fault}`],
   );
   return incidentPage(
-    { incident, nameOf: seen.nameOf, headline: sentence, ...(aftermath && { aftermath }) },
+    { incident, nameOf: observer.nameOf, headline: sentence, ...(aftermath && { aftermath }) },
     { queues: lines, fromMs: 0, toMs: ensemble.dateMs(), transactions: 0, gaps: [], notes },
   );
 }
@@ -77,16 +77,16 @@ function forcedExpiry({ path, lost, successor }: Incident, nameOf: NameOf): Head
   return { text, lesson: successor ? 'two-holders' : 'dead-holder' };
 }
 
-/** Who writes when the lock has passed to another still believes that it holds it. */
-function lateIn({ path, lost }: Incident, { seen, guards }: Trial): Aftermath | undefined {
+/** A client that writes after the lock has passed to another still believes that it holds it. */
+function lateWritesIn({ path, lost }: Incident, { observer, claims }: Trial): Aftermath | undefined {
   if (!lost) return undefined;
   const { session } = lost.ephemeral;
   // The same client, though on a new session.
-  const name = seen.nameOf(session);
-  const writes = guards
+  const name = observer.nameOf(session);
+  const writes = claims
     .filter(({ lock }) => lock === path)
-    .flatMap(({ intrusions }) => intrusions)
-    .filter((intrusion) => intrusion.atMs >= lost.toMs && seen.nameOf(intrusion.session) === name)
+    .flatMap(({ violations }) => violations)
+    .filter((violation) => violation.atMs >= lost.toMs && observer.nameOf(violation.session) === name)
     .map(({ atMs }) => atMs);
   return writes.length === 0 ? undefined : { name, session, writes, believesUntilMs: writes.at(-1)!, clock: 'leader' };
 }

@@ -32,7 +32,7 @@ test('a test expires a session in the middle of its run, and then asks for the e
   await control.stopped;
 });
 
-test('of lines that are no faults none is taken', async () => {
+test('if one line is not a fault, none is added', async () => {
   const before = trial.plan.all.length;
   const answer = await ask('POST', '/faults', 'kill server-1\nexpire');
   expect(answer).toMatchObject({ status: 400, error: expect.stringContaining('faults:2: "expire" is not a fault') });

@@ -8,33 +8,33 @@ import { readScript } from './fault-script.ts';
 import { UsageError } from '../../wire/usage-error.ts';
 
 /**
- * Lets a test steer its trial over HTTP, from this machine only:
+ * Lets a test control its trial over HTTP, from this machine only:
  *
- *   POST /faults   one fault a line, as in a script; times count from now
+ *   POST /faults   one fault per line, as in a script; times count from now
  *   GET /state     claims, faults and clients so far
- *   POST /stop     the same for the last time, and the end
+ *   POST /stop     the same, and then ends the trial
  */
 export interface ControlPort {
   url: string;
-  /** Resolves when somebody has asked for the end. */
+  /** Resolves on `POST /stop`. */
   stopped: Promise<void>;
   close(): Promise<void>;
 }
 
-/** @param port 0 for any that is free. @throws {PortError} */
+/** @param port 0 for any free port. @throws {PortError} */
 export async function controlPort(port: number, trial: Trial): Promise<ControlPort> {
   let stop = () => {};
   const stopped = new Promise<void>((resolve) => (stop = resolve));
 
   async function answer(request: IncomingMessage): Promise<[status: number, body: unknown]> {
-    // A web page that is open on this machine is not a test.
+    // Browsers send an origin, and a web page that is open on this machine must not inject faults.
     if (request.headers.origin !== undefined) return [403, { error: 'not for web pages' }];
-    const asked = `${request.method} ${request.url}`;
-    if (asked === 'POST /faults') {
+    const route = `${request.method} ${request.url}`;
+    if (route === 'POST /faults') {
       for (const fault of readScript(await text(request), 'faults', trial.ensemble.servers)) trial.plan.add(fault);
-    } else if (asked === 'POST /stop') stop();
-    else if (asked !== 'GET /state')
-      return [404, { error: `there is no ${asked}; there are POST /faults, GET /state and POST /stop` }];
+    } else if (route === 'POST /stop') stop();
+    else if (route !== 'GET /state')
+      return [404, { error: `there is no ${route}; there are POST /faults, GET /state and POST /stop` }];
     return [200, trialOutcome(trial)];
   }
 

@@ -1,136 +1,191 @@
+import { classifyTarget, expandFault, isServer, targetsOf, type Fault } from '../../../scenario/faults.ts';
 import type { Request } from '../../../zk/messages.ts';
 import type { Serving } from '../serve.ts';
-import { anybody, roles, type ServedFault } from './fault-script.ts';
-import { type TransactionObserver, isWithin, pathsWrittenBy } from './transaction-observer.ts';
+import { anybody, roles, theLock, type ClientTrigger, type ServedFault } from './fault-script.ts';
+import { isWithin, type TransactionObserver } from './transaction-observer.ts';
 
-/** A fault, and what has come of it. */
+/** A fault and its result, as `--json` prints it. */
 export interface FaultStatus {
   fault: string;
   /** When it happened, in milliseconds since 1970; absent if it has not. */
   atMs?: number;
   /** Why it could not happen. */
   failed?: string;
-  /** The session that it ended. */
+  /** The session that it ended; of several, the last. */
   expired?: string;
 }
 
-interface Action {
-  begins(): void;
-  ends?(): void;
+interface PlannedFault {
+  fault: ServedFault;
+  status: FaultStatus;
 }
+
+type Cluster = Pick<Serving, 'ensemble' | 'network'>;
 
 export type FaultPlan = ReturnType<typeof faultPlan>;
 
-/** Has each fault happen once, when its time has come. */
-export function faultPlan({ ensemble, network }: Pick<Serving, 'ensemble' | 'network'>, seen: TransactionObserver) {
+/**
+ * Injects each fault once, when its trigger fires.
+ *
+ * @param checkedLocks the locks that `--check` names.
+ */
+export function faultPlan(cluster: Cluster, observer: TransactionObserver, checkedLocks: readonly string[]) {
+  const { ensemble } = cluster;
+  const inject = faultInjector(cluster);
   const all: FaultStatus[] = [];
-  let waiting: { fault: ServedFault; planned: FaultStatus }[] = [];
-  /** How many faults of a kind somebody has now: it recovers when the last one ends. */
-  const lasting = new Map<string, number>();
+  let waiting: PlannedFault[] = [];
 
-  /** @param doers who does at this moment what a fault waits for. */
-  function start(doers: (fault: ServedFault) => readonly string[]): void {
+  /** More than one means that `the lock` is ambiguous. */
+  function locksOf({ lock }: ClientTrigger): readonly string[] {
+    if (lock !== theLock) return lock === undefined ? [] : [lock];
+    return checkedLocks.length === 1 ? checkedLocks : observer.locks();
+  }
+
+  /** @param actors the sessions that are doing right now what a fault waits for. */
+  function trigger(actors: (event: ClientTrigger | undefined) => readonly string[]): void {
     if (waiting.length === 0) return;
-    const still: typeof waiting = [];
-    const due: (() => void)[] = [];
-    for (const pending of waiting) {
-      const { fault, planned } = pending;
-      const who = fault.event?.who ?? anybody;
-      const doer = doers(fault).find((session) => who === anybody || session === seen.sessionOf(who));
-      if (doer === undefined) still.push(pending);
-      else if (fault.afterMs === 0) due.push(() => happen(fault, planned, doer));
-      else setTimeout(happen, fault.afterMs, fault, planned, doer).unref();
-    }
-    waiting = still;
-    for (const happens of due) happens();
-  }
-
-  /** Time begins, and a waiting client may have its lock now. Called after each transaction. */
-  function look(): void {
-    start(({ event }) => {
-      if (!event) return seen.sessions();
-      return event.path === undefined ? seen.holdersOf(event.lock!) : [];
-    });
-  }
-
-  /** A client may be about to write. Called with each request, before the ensemble has it. */
-  function asked(session: string, request: Request): void {
-    start(({ event }) => {
-      if (event?.path === undefined) return [];
-      const { path, lock } = event;
-      // To queue for a lock below the path is not to write there.
-      const writes = pathsWrittenBy(request).some(
-        (written) => isWithin(written, path) && (lock === undefined || !isWithin(written, lock)),
+    const due = waiting.flatMap((planned) => {
+      const { who = anybody } = planned.fault.event ?? {};
+      const actor = actors(planned.fault.event).find(
+        (session) => who === anybody || session === observer.sessionOf(who),
       );
-      return writes && (lock === undefined || seen.holdersOf(lock).includes(session)) ? [session] : [];
+      return actor === undefined ? [] : [{ planned, actor }];
     });
-  }
-
-  function targetOf({ target, event }: ServedFault, doer: string): string | undefined {
-    if (ensemble.servers.includes(target)) return target;
-    if (target === roles.doer) return doer;
-    return target === roles.next ? seen.nextInLine(event!.lock!) : seen.sessionOf(target);
-  }
-
-  function happen(fault: ServedFault, planned: FaultStatus, doer: string): void {
-    const target = targetOf(fault, doer);
-    if (target === undefined) {
-      planned.failed = fault.target === roles.next ? 'nobody was in line' : `there was no ${fault.target}`;
-      return;
+    waiting = waiting.filter((other) => !due.some(({ planned }) => planned === other));
+    for (const { planned, actor } of due) {
+      const { event, afterMs } = planned.fault;
+      const [lock, ...others] = event ? locksOf(event) : [];
+      if (others.length > 0)
+        planned.status.failed = `there were several locks; name one of ${[lock, ...others].join(', ')}`;
+      else if (afterMs === 0) fire(planned, actor, lock);
+      else setTimeout(fire, afterMs, planned, actor, lock).unref();
     }
-    planned.atMs = Math.round(ensemble.dateMs());
-    const isOfServers = ensemble.servers.includes(target) || fault.type === 'expire';
-    // A server may be in the middle of a transaction, but not when a request is on its way.
-    if (isOfServers && fault.event?.path === undefined) queueMicrotask(() => begin(fault, target, planned));
-    else begin(fault, target, planned);
   }
 
-  function begin({ type, forMs }: ServedFault, target: string, planned: FaultStatus): void {
-    const { begins, ends } = actions(target, forMs !== undefined)[type];
-    try {
-      begins();
-      if (type === 'expire') planned.expired = target;
-    } catch (error) {
-      delete planned.atMs;
-      planned.failed = (error as Error).message;
+  function fire({ fault, status }: PlannedFault, actor: string, lock: string | undefined): void {
+    const isClient = (name: string) => classifyTarget(fault.type, name) === 'client';
+    const targets: string[] = [];
+    for (const name of fault.targets) {
+      const target = isClient(name) ? sessionOf(name, actor, lock) : name;
+      if (target === undefined) {
+        status.failed = name === roles.next ? 'nobody was in line' : `there was no ${name}`;
+        return;
+      }
+      targets.push(target);
     }
-    if (forMs === undefined || !ends) return;
-    const key = `${type} ${target}`;
-    lasting.set(key, (lasting.get(key) ?? 0) + 1);
-    setTimeout(() => {
-      lasting.set(key, lasting.get(key)! - 1);
-      if (lasting.get(key) === 0) ends();
-    }, forMs).unref();
+    status.atMs = Math.round(ensemble.dateMs());
+    const begin = () => inject({ ...fault, targets }, status);
+    // A server may be in the middle of a transaction, unless the trigger was an incoming request.
+    const affectsServers = fault.type === 'expire' || !fault.targets.every(isClient);
+    if (affectsServers && fault.event?.path === undefined) queueMicrotask(begin);
+    else begin();
   }
 
-  function actions(target: string, lasts: boolean): Record<ServedFault['type'], Action> {
-    const pause = ensemble.servers.includes(target)
-      ? { begins: () => ensemble.pause(target), ends: () => ensemble.resume(target) }
-      : { begins: () => network.hold(target), ends: () => network.release(target) };
-    return {
-      pause,
-      expire: { begins: () => ensemble.expire(target) },
-      lose: { begins: () => network.loseReply(target) },
-      kill: { begins: () => ensemble.kill(target), ends: () => ensemble.start(target) },
-      cut: {
-        begins() {
-          if (lasts) network.refuse(target);
-          network.cut(target);
-        },
-        ends: () => network.admit(target),
-      },
-    };
+  function sessionOf(name: string, actor: string, lock: string | undefined): string | undefined {
+    if (name === roles.actor) return actor;
+    return name === roles.next ? observer.nextInLine(lock!) : observer.sessionOf(name);
+  }
+
+  /** Call after each transaction: the first client may have connected, or a client may have got its lock. */
+  function onTransaction(): void {
+    trigger((event) => {
+      if (!event) return observer.sessions();
+      return event.path === undefined ? locksOf(event).flatMap(observer.holdersOf) : [];
+    });
   }
 
   return {
     all: all as readonly FaultStatus[],
-    look,
-    asked,
+    onTransaction,
+    /** Call with each request, before the ensemble has it. */
+    onRequest(session: string, request: Request): void {
+      trigger((event) => (event && isAwaitedWrite(event, session, request, observer) ? [session] : []));
+    },
     add(fault: ServedFault): void {
-      const planned: FaultStatus = { fault: fault.text };
-      all.push(planned);
-      waiting.push({ fault, planned });
-      look();
+      const status: FaultStatus = { fault: fault.text };
+      all.push(status);
+      waiting.push({ fault, status });
+      onTransaction();
     },
   };
+}
+
+function isAwaitedWrite(
+  { path, lock }: ClientTrigger,
+  session: string,
+  request: Request,
+  observer: TransactionObserver,
+): boolean {
+  if (path === undefined) return false;
+  // Queueing for a lock below the path doesn't count as writing there.
+  const writes = pathsWrittenBy(request).some(
+    (written) => isWithin(written, path) && (lock === undefined || !isWithin(written, lock)),
+  );
+  return writes && (lock === undefined || observer.holdersOf(lock).includes(session));
+}
+
+/** For a sequential znode, this is the path before the server appends its number. */
+function pathsWrittenBy(request: Request): string[] {
+  const writeOps = ['create', 'create2', 'createTTL', 'setData', 'delete'];
+  const parts = request.op === 'multi' ? request.ops : [request];
+  return parts.flatMap((part) => ('path' in part && writeOps.includes(part.op) ? [part.path] : []));
+}
+
+/** @returns a function that injects a fault whose clients are given by their sessions, and ends it on time. */
+function faultInjector(cluster: Cluster): (fault: ServedFault, status: FaultStatus) => void {
+  const { ensemble } = cluster;
+  /** Faults of one type can overlap on a target, which recovers when the last one ends. */
+  const active = new Map<string, number>();
+
+  function begin(fault: Fault): void {
+    const effect = effectOf(fault, cluster);
+    effect.begin();
+    if (fault.toMs === undefined || !effect.end) return;
+    const key = `${fault.type} ${targetsOf(fault)[0]}`;
+    active.set(key, (active.get(key) ?? 0) + 1);
+    setTimeout(() => {
+      active.set(key, active.get(key)! - 1);
+      if (active.get(key) === 0) effect.end!();
+    }, fault.toMs).unref();
+  }
+
+  return (served, status) => {
+    const leads = (server: string) => Number(ensemble.isUp(server) && ensemble.status(server).mode === 'leader');
+    const leaderLast = ensemble.servers.toSorted((a, b) => leads(a) - leads(b));
+    try {
+      for (const fault of expandFault(served, 0, leaderLast)) {
+        begin(fault);
+        if (fault.type === 'expire') status.expired = fault.process;
+      }
+    } catch (error) {
+      delete status.atMs;
+      status.failed = (error as Error).message;
+    }
+  };
+}
+
+/** The catalogue lists `serve` only for faults that are made of these. */
+function effectOf(fault: Fault, { ensemble, network }: Cluster): { begin(): void; end?(): void } {
+  const [target] = targetsOf(fault);
+  switch (fault.type) {
+    case 'pause':
+      return { begin: () => ensemble.pause(target), end: () => ensemble.resume(target) };
+    case 'kill':
+      return { begin: () => ensemble.kill(target), end: () => ensemble.start(target) };
+    case 'partition':
+      return { begin: () => network.hold(target), end: () => network.release(target) };
+    case 'expire':
+      return { begin: () => ensemble.expire(target) };
+    case 'disconnect':
+      return {
+        begin() {
+          if (fault.toMs !== undefined) network.refuse(target);
+          network.cut(target);
+        },
+        end: () => network.admit(target),
+      };
+    default:
+      if (fault.type === 'cut' && !isServer(target)) return { begin: () => network.loseReply(target) };
+      throw new Error(`serve has no effect for "${fault.type}"`);
+  }
 }

@@ -7,21 +7,38 @@ test.each([
   ['2 s: stop ana', '"stop ana" is not a fault; try expire ana'],
   ['soon: expire ana', '"soon" is not a time; try 2 s'],
   ['pause ana for ever', '"ever" is not a time'],
-  ['when ana has /lock: cut ana', '"when ana has /lock" is not a time'],
-  ['partition server-1 for 6 s', '"partition server-1 for 6 s" is not a fault'],
-  ['kill ana', 'only a server can be killed, not "ana"'],
+  ['when ana leads: cut ana', 'serve can\'t wait for "ana leads"'],
+  ['partition server-1 for 6 s', 'serve can\'t inject "partition server-1 for 6 s"'],
+  ['restart redis for 2 s', 'serve can\'t inject "restart redis for 2 s"'],
+  [
+    'kill ana',
+    'serve can\'t inject "kill ana". It supports, for clients: partition, cut, expire, lose a reply; for one server: pause, kill, cut; for the ensemble: restart the server, ',
+  ],
   ['kill server-4', 'there is no server-4; there is server-1, server-2, server-3'],
-  ['when ana writes: cut ana', '"when ana writes" is not a time'],
-  ['2 s: expire them', '"expire them" leaves open who that is; try when somebody holds /lock: expire them'],
-  ['when ana writes /report: cut the next in line', '"cut the next in line" leaves open in which line'],
-  ['expire server-1', '"expire server-1" needs a client, not a server'],
+  ['when ana writes: cut ana', 'serve can\'t wait for "ana writes"'],
+  ['2 s: expire them', '"expire them" doesn\'t say who that is; try when somebody holds /lock: expire them'],
+  ['when ana writes /report: cut the next in line', '"cut the next in line" doesn\'t say for which lock'],
+  ['expire server-1', 'serve can\'t inject "expire server-1"'],
 ])('%s is refused', (text, why) => {
   expect(() => readFault(text, servers)).toThrow(why);
 });
 
+test.each([
+  ['2 s: restart the server for 2 s', { type: 'restart', afterMs: 2000, forMs: 2000 }],
+  ['1 min: expire Ana, bo and client-3', { type: 'expire', afterMs: 60_000, targets: ['Ana', 'bo', 'client-3'] }],
+  ['when ana holds the lock: cut ana', { event: { who: 'ana', lock: 'the lock' } }],
+  ['1 s after ana gets /lock: cut ana', { afterMs: 1000, event: { who: 'ana', lock: '/lock' } }],
+])('%s is read as in a text', (text, fault) => {
+  expect(readFault(text, servers)).toMatchObject(fault);
+});
+
+test('a failover needs several servers', () => {
+  expect(() => readFault('fail over for 2 s', ['server-1'])).toThrow('needs --servers 3');
+});
+
 const read = (text: string) => readScript(text, 'faults.txt', ['server-1']);
 
-test('a script has a fault a line, and comments', () => {
+test('a script has one fault per line, and comments', () => {
   const faults = read('# ana loses her session\n\n2 s: expire ana\r\n  3 s: kill server-1\n');
   expect(faults.map(({ type, afterMs }) => [type, afterMs])).toEqual([
     ['expire', 2000],
@@ -29,6 +46,6 @@ test('a script has a fault a line, and comments', () => {
   ]);
 });
 
-test('what is wrong is said with file and line', () => {
+test('an error names the file and the line', () => {
   expect(() => read('# a comment\n2 s: stop ana')).toThrow(/^faults\.txt:2: "stop ana" is not a fault/);
 });

@@ -1,23 +1,25 @@
-import { timeIn } from '../../../trace/time-in.ts';
+/** Parses scripts for `serve`: the fault sentences of the language, with the names and events of real clients. */
+import { eventForms } from '../../../language/parse/events.ts';
+import { parseFaultSentence, type FaultSentence } from '../../../language/parse/faults.ts';
+import { form, matchForm, type Form, type Value } from '../../../language/parse/form.ts';
+import { tokenize, type Token } from '../../../language/parse/tokens.ts';
+import { canInject, classifyTarget, describeRefusal, faultKinds, isServer } from '../../../scenario/faults.ts';
 import { UsageError } from '../../wire/usage-error.ts';
 
-/** A fault for those who are served: what happens to which client or server, and when. */
-export interface ServedFault {
+/** A line of a script. Its targets are servers, names of clients, or `roles`. */
+export interface ServedFault extends FaultSentence {
   /** As it was written. */
   text: string;
   /** After the first client connected, or after `event`. */
   afterMs: number;
   event?: ClientTrigger;
-  type: 'expire' | 'pause' | 'cut' | 'lose' | 'kill';
-  /** A server, such as `server-2`, what names a client, or one of `roles`. */
-  target: string;
-  forMs?: number;
 }
 
 /** What a fault can wait for: a client holds a lock, or it writes to a path, while it holds a lock if both are given. */
 export interface ClientTrigger {
-  /** What names a client, or `anybody`. */
+  /** The name of a client, or `anybody`. */
   who: string;
+  /** A path, or `theLock`. */
   lock?: string;
   path?: string;
 }
@@ -25,69 +27,14 @@ export interface ClientTrigger {
 /** The first client that does it. */
 export const anybody = 'somebody';
 
-/** Clients as the event makes them: the one that did it, and the one that waits for its lock. */
-export const roles = { doer: 'them', next: 'the next in line' } as const;
+/** The lock that `--check` names, or else the only one in use. */
+export const theLock = 'the lock';
 
-const client = `(${roles.next}|\\S+)`;
-
-const kinds: readonly [RegExp, ServedFault['type']][] = [
-  [RegExp(`^expire ${client}$`), 'expire'],
-  // The word of sentences for what becomes of a client here: its process runs on, and nobody hears it.
-  [RegExp(`^partition (?!server-)${client} for (.+)$`), 'pause'],
-  [RegExp(`^pause ${client} for (.+)$`), 'pause'],
-  [RegExp(`^cut ${client}(?: for (.+))?$`), 'cut'],
-  [RegExp(`^lose a reply to ${client}$`), 'lose'],
-  [/^kill (\S+)(?: for (.+))?$/, 'kill'],
-];
-
-const examples = 'expire ana, pause ana for 6 s, cut ana, lose a reply to ana, kill server-1 for 5 s';
+/** The client that caused the event, and the one that waits for its lock. */
+export const roles = { actor: 'them', next: 'the next in line' } as const;
 
 /**
- * Reads `2 s: expire ana`, `when ana holds /lock: cut ana`, `1 s after ana holds /lock: pause ana for 6 s` or
- * `when somebody writes /report under /lock: expire them`. Without a time it happens at once.
- *
- * @param servers all there are.
- * @throws {RangeError} in one line.
- */
-export function readFault(text: string, servers: readonly string[]): ServedFault {
-  const [, when = '0 s', what = ''] = /^(?:(.*?):\s+)?(.*)$/.exec(text) ?? [];
-  for (const [form, type] of kinds) {
-    const [, target, duration] = form.exec(what) ?? [];
-    if (target === undefined) continue;
-    const isServer = /^server-\d+$/.test(target);
-    if (isServer && !servers.includes(target))
-      throw new RangeError(`there is no ${target}; there is ${servers.join(', ')}`);
-    if (type === 'kill' && !isServer) throw new RangeError(`only a server can be killed, not "${target}"`);
-    if (isServer && (type === 'expire' || type === 'lose'))
-      throw new RangeError(`"${what}" needs a client, not a server`);
-    const length = duration === undefined ? {} : { forMs: readTime(duration) };
-    const moment = readMoment(when);
-    if (target === roles.doer && !moment.event)
-      throw new RangeError(`"${what}" leaves open who that is; try when somebody holds /lock: ${what}`);
-    if (target === roles.next && moment.event?.lock === undefined)
-      throw new RangeError(`"${what}" leaves open in which line; try when somebody holds /lock: ${what}`);
-    return { text, ...moment, type, target, ...length };
-  }
-  throw new RangeError(`"${what}" is not a fault; try ${examples}`);
-}
-
-function readMoment(text: string): Pick<ServedFault, 'afterMs' | 'event'> {
-  const [, after, who, action = ''] = /^(?:when|(.+) after) (\S+) ((?:holds|writes) \/.*)$/.exec(text) ?? [];
-  const [, held, path, lock = held] = /^(?:holds (\/\S+)|writes (\/\S+)(?: under (\/\S+))?)$/.exec(action) ?? [];
-  if (who === undefined || (lock ?? path) === undefined) return { afterMs: readTime(text) };
-  const event = { who, ...(lock !== undefined && { lock }), ...(path !== undefined && { path }) };
-  return { afterMs: after === undefined ? 0 : readTime(after), event };
-}
-
-function readTime(text: string): number {
-  const ms = timeIn(text);
-  if (ms === undefined)
-    throw new RangeError(`"${text}" is not a time; try 2 s, 500 ms, when ana holds /lock, 1 s after ana holds /lock`);
-  return ms;
-}
-
-/**
- * Reads one fault a line; a line that begins with `#` is a comment.
+ * Parses one fault per line; a line that begins with `#` is a comment.
  *
  * @param name of the file, for errors.
  * @throws {UsageError} with file and line.
@@ -103,4 +50,93 @@ export function readScript(text: string, name: string, servers: readonly string[
       throw error;
     }
   });
+}
+
+const examples = 'expire ana, pause ana for 6 s, cut ana, lose a reply to ana, kill server-1 for 5 s';
+
+/**
+ * Parses `2 s: expire ana`, `when ana holds /lock: cut ana` or `when somebody writes /report under /lock: expire them`.
+ * A fault without a trigger happens at once.
+ *
+ * @throws {RangeError} with a one-line message.
+ */
+export function readFault(text: string, servers: readonly string[]): ServedFault {
+  const [, when = '0 s', what = ''] = /^(?:(.*?):\s+)?(.*)$/.exec(text) ?? [];
+  const sentence = parseWithAnyName(what);
+  if (!sentence) {
+    const [, duration] = / for (.+)$/.exec(what) ?? [];
+    if (duration !== undefined) parseTime(duration);
+    throw new RangeError(`"${what}" is not a fault; try ${examples}`);
+  }
+  // We can't freeze somebody else's process, so `pause` has always meant a partition for a client.
+  const isClientPause = sentence.type === 'pause' && !sentence.targets.some(isServer);
+  const fault: ServedFault = { text, ...sentence, ...(isClientPause && { type: 'partition' }), ...parseTrigger(when) };
+  for (const target of fault.targets) checkTarget(fault, target, what, servers);
+  return fault;
+}
+
+function checkTarget({ type, event }: ServedFault, target: string, what: string, servers: readonly string[]): void {
+  const kind = classifyTarget(type, target);
+  if (kind === 'server' && !servers.includes(target))
+    throw new RangeError(`there is no ${target}; there is ${servers.join(', ')}`);
+  const isOtherService = kind === 'service' && target !== 'server' && target !== 'zookeeper';
+  if (isOtherService || !canInject('serve', type, kind)) throw new RangeError(describeRefusal('serve', what));
+  if (faultKinds[type].needsServers === 'several' && servers.length === 1)
+    throw new RangeError(`"${what}" needs --servers 3`);
+  if (target === roles.actor && !event)
+    throw new RangeError(`"${what}" doesn't say who that is; try when somebody holds /lock: ${what}`);
+  if (target === roles.next && event?.lock === undefined)
+    throw new RangeError(`"${what}" doesn't say for which lock; try when somebody holds /lock: ${what}`);
+}
+
+/**
+ * A client's name can be anything without a space, such as `0x1a` or `Web.example:80`, which the tokenizer would split
+ * or put in lower case. So each word in turn is replaced by a plain name, until the sentence parses with it as its target.
+ */
+function parseWithAnyName(text: string): FaultSentence | undefined {
+  const plainName = 'some-client';
+  for (const { 0: name, index } of text.matchAll(new RegExp(`${roles.next}|\\S+`, 'g'))) {
+    const sentence = parseFaultSentence(tokenize(text.slice(0, index) + plainName + text.slice(index + name.length)));
+    if (sentence?.targets.join() === plainName) return { ...sentence, targets: [name] };
+  }
+  // It has several targets, or none.
+  const sentence = parseFaultSentence(tokenize(text.replaceAll('’', "'")));
+  if (!sentence || sentence.targets.length === 1) return sentence;
+  const asWritten = (name: string) => text.split(/[\s,]+/).find((word) => word.toLowerCase() === name) ?? name;
+  return { ...sentence, targets: sentence.targets.map(asWritten) };
+}
+
+function parseTrigger(text: string): Pick<ServedFault, 'afterMs' | 'event'> {
+  const [, after, who, action = ''] = /^(?:when|(.+?) after) (\S+) (.+)$/.exec(text) ?? [];
+  if (who === undefined) return { afterMs: parseTime(text) };
+  // Unlike a path in a text, that of a real znode may contain punctuation.
+  const tokens = action.split(' ').flatMap((word) => (word.startsWith('/') ? [pathToken(word)] : tokenize(word)));
+  const event = triggerForms.map((form) => matchForm(form, tokens)?.said).find(Boolean);
+  if (!event)
+    throw new RangeError(`serve can't wait for "${who} ${action}"; try ${who} holds /lock, or ${who} writes /report`);
+  return { afterMs: after === undefined ? 0 : parseTime(after), event: { who, ...event } };
+}
+
+const pathToken = (text: string): Token => ({ kind: 'path', text, value: 0, from: 0, to: text.length });
+
+/** The language's ways to say that a client holds a lock, and writes, which only a script can give a path. */
+const triggerForms: readonly Form<Omit<ClientTrigger, 'who'> | undefined>[] = [
+  ...eventForms.map((eventForm) => ({
+    ...eventForm,
+    build(values: readonly Value[]) {
+      const { does, path = theLock } = eventForm.build(values);
+      return does === 'hold' ? { lock: path } : undefined;
+    },
+  })),
+  form('write {path}', 'writes /report', '', ([path]) => ({ path: path!.text })),
+  form('write {path} under {path}', 'writes /report under /lock', '', ([path, lock]) => ({
+    path: path!.text,
+    lock: lock!.text,
+  })),
+];
+
+function parseTime(text: string): number {
+  const [time, ...rest] = tokenize(text);
+  if (time?.kind === 'time' && rest.length === 0) return time.value;
+  throw new RangeError(`"${text}" is not a time; try 2 s, 500 ms, when ana holds /lock, 1 s after ana holds /lock`);
 }

@@ -5,23 +5,22 @@ import type { Proposal } from '../../../sim/changes/proposal.ts';
 import type { Txn } from '../../../sim/tree/txn.ts';
 import type { LoggedChange, Transaction } from '../../../zk/disk/transaction.ts';
 import { fromBase64 } from '../../../zk/base64.ts';
-import type { Request } from '../../../zk/messages.ts';
 
-/** What the transactions of an ensemble tell of its clients: who they are, and who holds which lock. */
-export type TransactionObserver = ReturnType<typeof witness>;
+/** Learns from an ensemble's transactions who its clients are, and which of them holds which lock. */
+export type TransactionObserver = ReturnType<typeof transactionObserver>;
 
-/** Longer data is no name. */
+/** Longer data is not taken for a client's name. */
 const longestName = 40;
 
-export function witness() {
+export function transactionObserver() {
   const log = new EphemeralTracker({ path: () => true, data: true, most: 1000 });
   /** In the order in which they were opened. */
   const sessions: string[] = [];
   const names = new Map<string, string>();
   const known = new Set<string>();
 
-  /** Who has lost its session has a new one, and may write its name without being in a line again. */
-  function recognise(session: string, data: string | null, isEphemeral: boolean): void {
+  /** A client that has lost its session may write its name on a new one without queueing for the lock again. */
+  function learnName(session: string, data: string | null, isEphemeral: boolean): void {
     if (data === null || data.length > 2 * longestName) return;
     const text = Buffer.from(data, 'base64').toString();
     if (text === '' || text.length > longestName || !(isEphemeral || known.has(text))) return;
@@ -31,7 +30,7 @@ export function witness() {
     names.set(session, text);
   }
 
-  /** The znodes of those who hold a lock. */
+  /** The znodes of a lock's holders. */
   function holdingsOf(lock: string): Ephemeral[] {
     const held = incidentsIn(log.queues()).find(({ path }) => path === lock)?.holdings ?? [];
     return held.filter(({ toMs }) => toMs === Infinity).map(({ ephemeral }) => ephemeral);
@@ -42,13 +41,13 @@ export function witness() {
       const { header, txn } = proposal;
       if (txn.type === 'createSession') sessions.push(header.session);
       for (const part of txn.type === 'multi' ? txn.parts : [txn])
-        if (part.type === 'create') recognise(header.session, part.data, part.kind === 'ephemeral');
-        else if (part.type === 'setData') recognise(header.session, part.data, false);
+        if (part.type === 'create') learnName(header.session, part.data, part.kind === 'ephemeral');
+        else if (part.type === 'setData') learnName(header.session, part.data, false);
       log.add(transactionOf(proposal));
     },
     /**
      * Looks up a client by its session, by `client-2` for the second that connected, or by its name: what it writes into its
-     * ephemerals, as kazoo's locks do. Of several with that name it is the latest.
+     * ephemerals, as kazoo's locks do. If several have that name, the latest wins.
      */
     sessionOf(who: string): string | undefined {
       const [, count] = /^client-(\d+)$/.exec(who) ?? [];
@@ -62,13 +61,18 @@ export function witness() {
       incidentsIn(log.queues())
         .find(({ path }) => path === lock)
         ?.queue.ephemerals.find(({ heldFromMs, toMs }) => heldFromMs === undefined && toMs === undefined)?.session,
+    /** The paths of the locks and elections that have been used so far. */
+    locks: () =>
+      incidentsIn(log.queues())
+        .filter(({ purpose }) => purpose !== 'list')
+        .map(({ path }) => path),
     holdersOf: (lock: string) => holdingsOf(lock).map(({ session }) => session),
     holdingsOf,
     lines: () => log.queues(),
   };
 }
 
-/** @returns what a server's log would say of a transaction of the simulated ensemble. */
+/** @returns a simulated transaction as a real server would log it. */
 function transactionOf({ header, txn, asker }: Proposal): Transaction {
   const { zxid, timeMs: atMs, session } = header;
   return { zxid, atMs, session, byServer: !asker, changes: changesIn(txn) };
@@ -92,23 +96,6 @@ function changesIn(txn: Txn): readonly LoggedChange[] {
     default:
       return [];
   }
-}
-
-/** @returns the paths that a request would change. Of a sequential znode it is the one to which the server appends digits. */
-export function pathsWrittenBy(request: Request): string[] {
-  const all = request.op === 'multi' ? request.ops : [request];
-  return all.flatMap((part) => {
-    switch (part.op) {
-      case 'create':
-      case 'create2':
-      case 'createTTL':
-      case 'setData':
-      case 'delete':
-        return [part.path];
-      default:
-        return [];
-    }
-  });
 }
 
 export function isWithin(path: string, root: string): boolean {

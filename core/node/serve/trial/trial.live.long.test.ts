@@ -113,7 +113,7 @@ describe('a client that writes under the lock', () => {
     add(`${writing}: expire the next in line`);
     await ana.setData('/report', 'by ana');
     await lost;
-    expect(trial.seen.nextInLine('/lock')).toBeUndefined();
+    expect(trial.observer.nextInLine('/lock')).toBeUndefined();
   });
 });
 

@@ -1,13 +1,13 @@
 import { formatDuration } from '../../../text/duration.ts';
 import { trialOutcome, startTrial, type Trial } from '../trial/trial.ts';
 import { readFault } from '../trial/fault-script.ts';
-import { type Ended, runProgram } from './run-program.ts';
+import { type ProgramExit, runProgram } from './run-program.ts';
 
-/** What is run, and how. */
+/** The user's program. */
 export interface ProgramUnderTest {
-  /** Where a word says `{hosts}`, it is given the connect string. */
+  /** `{hosts}` in an argument is replaced by the connect string. */
   command: readonly string[];
-  /** As for a trial. Without any, the exit status of the program decides. */
+  /** As for `serve --check`. Without any, the exit status of the program decides. */
   claims: readonly string[];
   /** Ends it early. */
   stop: AbortSignal;
@@ -16,13 +16,13 @@ export interface ProgramUnderTest {
 /** How one run went. */
 export interface ProgramRun {
   trial: Trial;
-  ended: Ended;
+  ended: ProgramExit;
 }
 
 /** The environment variable with the connect string. */
 export const hostsVariable = 'ZK_CONNECT';
 
-/** Sessions last 0.4 to 4 s then, whatever clients ask for, and nobody has to wait long until one expires. */
+/** Limits sessions to between 0.4 and 4 s, whatever clients ask for, so that they expire quickly. */
 const settings = { host: '127.0.0.1', port: 0, servers: 1, tickTimeMs: 200, maxConnections: 0 } as const;
 
 /**
@@ -53,16 +53,16 @@ export function brokenIn({ trial }: ProgramRun): string | undefined {
   return trialOutcome(trial).claims.find(({ verdict }) => verdict === 'broken')?.why;
 }
 
-/** @returns what went wrong, if anything did. A program that claims are made of may end as it likes, but it has to end. */
+/** @returns what went wrong, if anything did. With claims, any exit status is fine, but the program must end. */
 export function attemptHarm(run: ProgramRun): string | undefined {
   const { trial, ended } = run;
-  const hasFailed = ended.isLate || (trial.guards.length === 0 && ended.exit !== 0);
+  const hasFailed = ended.isLate || (trial.claims.length === 0 && ended.exit !== 0);
   return brokenIn(run) ?? (hasFailed ? `it ${describeExit(ended)}` : undefined);
 }
 
 /** @returns how a program ended, to follow its name. */
-export function describeExit({ exit, signal, isLate, tookMs, lastWords }: Ended): string {
+export function describeExit({ exit, signal, isLate, tookMs, lastLine }: ProgramExit): string {
   const early = exit === null ? `was ended by ${signal}` : `ended with status ${exit}`;
   const end = isLate ? `was still running after ${formatDuration(tookMs)}` : early;
-  return lastWords === '' ? `${end}, and printed nothing` : `${end}; its last words: ${lastWords}`;
+  return lastLine === '' ? `${end}, and printed nothing` : `${end}; its last output: ${lastLine}`;
 }

@@ -4,7 +4,7 @@ import { faultsFor } from './first-run.ts';
 
 const timeoutMs = 1000;
 
-test('ten faults that matter to those who write under a lock', () => {
+test('ten faults that matter to a program that writes under a lock', () => {
   const faults = faultsFor({ lock: '/lock', path: '/report', workMs: 307, isContended: true, timeoutMs });
   expect(faults).toEqual([
     '150 ms after somebody holds /lock: pause them for 2 s',
@@ -24,7 +24,7 @@ test.each([
   ['only hold a lock', { lock: '/lock', workMs: 0, isContended: true }, 10],
   ['hold it alone', { lock: '/lock', workMs: 5000, isContended: false }, 9],
   ['only write', { path: '/report', workMs: 0, isContended: false }, 7],
-])('those who %s have theirs', (_who, scene, count) => {
-  const faults = faultsFor({ ...scene, timeoutMs });
+])('programs that %s get their own faults', (_who, work, count) => {
+  const faults = faultsFor({ ...work, timeoutMs });
   expect(new Set(faults.map((fault) => readFault(fault, ['server-1']).text)).size).toBe(count);
 });

@@ -4,18 +4,18 @@ import type { Readable } from 'node:stream';
 import { UsageError } from '../../wire/usage-error.ts';
 
 /** How a program ended. */
-export interface Ended {
+export interface ProgramExit {
   /** Null if a signal ended it. */
   exit: number | null;
   signal: NodeJS.Signals | null;
   /** It was still running when its time was up. */
   isLate: boolean;
   tookMs: number;
-  /** Of what it printed, the line that says most about its end; empty if it printed nothing. */
-  lastWords: string;
+  /** The line of its output that best explains why it ended; empty if it printed nothing. */
+  lastLine: string;
 }
 
-interface Bounds {
+interface RunLimits {
   env: NodeJS.ProcessEnv;
   limitMs: number;
   /** Ends it early. */
@@ -26,11 +26,11 @@ interface Bounds {
 const graceMs = 2000;
 
 /**
- * Runs a program in a process group of its own. All that is left of the group ends when the program does, or when we do.
+ * Runs a program in a process group of its own. The whole group is killed when the program ends, or when we do.
  *
  * @throws {UsageError} when it cannot be started.
  */
-export async function runProgram(command: readonly string[], { env, limitMs, stop }: Bounds): Promise<Ended> {
+export async function runProgram(command: readonly string[], { env, limitMs, stop }: RunLimits): Promise<ProgramExit> {
   const beganMs = performance.now();
   const child = await start(command, env);
   const exited = once(child, 'exit') as Promise<[number | null, NodeJS.Signals | null]>;
@@ -38,20 +38,20 @@ export async function runProgram(command: readonly string[], { env, limitMs, sto
   const kill = () => signalGroup(child.pid!, 'SIGKILL');
   process.once('exit', kill);
   const over = AbortSignal.any([AbortSignal.timeout(Math.ceil(limitMs)), stop]);
-  let patience: NodeJS.Timeout | undefined;
+  let killTimer: NodeJS.Timeout | undefined;
   const end = () => {
     signalGroup(child.pid!, 'SIGTERM');
-    patience = setTimeout(kill, graceMs);
+    killTimer = setTimeout(kill, graceMs);
   };
   over.addEventListener('abort', end);
   if (over.aborted) end();
   const [exit, signal] = await exited;
   const tookMs = performance.now() - beganMs;
   over.removeEventListener('abort', end);
-  clearTimeout(patience);
+  clearTimeout(killTimer);
   kill();
   process.off('exit', kill);
-  return { exit, signal, isLate: patience !== undefined && !stop.aborted, tookMs, lastWords: await output };
+  return { exit, signal, isLate: killTimer !== undefined && !stop.aborted, tookMs, lastLine: await output };
 }
 
 type Child = ChildProcessByStdio<null, Readable, Readable>;
@@ -69,7 +69,7 @@ async function start([file = '', ...args]: readonly string[], env: NodeJS.Proces
 
 const reasons: Record<string, string> = {
   ENOENT: 'there is no such program',
-  EACCES: 'it is not a program, or not yours to run',
+  EACCES: 'it is not executable, or you may not run it',
   E2BIG: 'its arguments are too long',
 };
 
@@ -77,30 +77,30 @@ function signalGroup(leader: number, signal: NodeJS.Signals): void {
   try {
     process.kill(-leader, signal);
   } catch {
-    // Nobody is left.
+    // The group has no processes left.
   }
 }
 
-const keptOutput = 8000;
+const maxOutputLength = 8000;
 
-/** @returns its last words, once it has ended. */
+/** @returns its last meaningful line, once it has ended. */
 async function outputOf(child: Child): Promise<string> {
   let text = '';
   const streams = [child.stdout, child.stderr];
   for (const stream of streams)
-    stream.setEncoding('utf8').on('data', (chunk: string) => (text = (text + chunk).slice(-keptOutput)));
+    stream.setEncoding('utf8').on('data', (chunk: string) => (text = (text + chunk).slice(-maxOutputLength)));
   const closed = Promise.all(streams.map((stream) => once(stream, 'close')));
   await once(child, 'exit');
   // A process that has left the group may keep them open.
-  const patience = setTimeout(() => streams.forEach((stream) => stream.destroy()), graceMs);
+  const killTimer = setTimeout(() => streams.forEach((stream) => stream.destroy()), graceMs);
   await closed;
-  clearTimeout(patience);
-  return lastWordsIn(text);
+  clearTimeout(killTimer);
+  return lastLineIn(text);
 }
 
 /** Java and Node print the stack after the error. */
-function lastWordsIn(output: string): string {
+function lastLineIn(output: string): string {
   const lines = output.split('\n').filter((line) => /\w/.test(line));
-  const telling = lines.filter((line) => !/^(\s|Node\.js v)/.test(line));
-  return ((telling.length > 0 ? telling : lines).at(-1) ?? '').trim().slice(0, 200);
+  const unindented = lines.filter((line) => !/^(\s|Node\.js v)/.test(line));
+  return ((unindented.length > 0 ? unindented : lines).at(-1) ?? '').trim().slice(0, 200);
 }
