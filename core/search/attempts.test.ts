@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isAmong } from './attempts.ts';
+import { isKnownHarm } from './attempts.ts';
 
 test.each([
   ['there are 2 charges', 'there are 3 charges', true],
@@ -7,5 +7,5 @@ test.each([
   ['Bo expires at 900 ms.', 'Bo expires at 3.1 s.', true],
   ['there are 2 charges', 'there is no charge', false],
 ])('“%s” and “%s” are the same harm: %s', (known, harm, isSame) => {
-  expect(isAmong([known], harm)).toBe(isSame);
+  expect(isKnownHarm([known], harm)).toBe(isSame);
 });

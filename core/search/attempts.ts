@@ -1,14 +1,14 @@
 import type { Finding } from '../check/verdict.ts';
 import type { Decision } from '../scenario/decision.ts';
 import type { TraceRecord } from '../trace/record.ts';
-import { decisionsOf, type Trouble } from './candidates.ts';
+import { decisionsOf, type Candidate } from './candidates.ts';
 
-/** What became of a run, and what happened in it. */
+/** A run's verdict and its records. */
 export interface RunEnding extends Pick<Finding, 'verdict' | 'why'> {
   records: readonly TraceRecord[];
 }
 
-/** Runs the same once more, with these decisions. */
+/** Repeats the run under search with these decisions. */
 export type RunWithDecisions = (decisions: readonly Decision[]) => RunEnding;
 
 export interface AttemptResult {
@@ -27,20 +27,20 @@ interface Judged extends Pick<RunEnding, 'verdict'> {
   shape: number;
 }
 
-/** Runs with faults, counted. */
+/** Makes, counts and caches the runs of one search. */
 export function attempts(run: RunWithDecisions) {
   const calm = run([]);
   const calmShape = shapeOf(calm.records);
-  const firsts = new Map<number, Trouble>();
+  const firsts = new Map<number, Candidate>();
   const count = { runs: 1, pairs: 0, unknown: 0, records: calm.records.length };
-  /** What came of each run so far: the longest fault at a moment is asked for again when those between are looked at. */
+  /** The second pass asks again for the longest fault at each moment. */
   const known = new Map<string, Judged>();
 
-  function judged(troubles: readonly Trouble[]): Judged {
-    const key = JSON.stringify(troubles);
+  function judge(faults: readonly Candidate[]): Judged {
+    const key = JSON.stringify(faults);
     const found = known.get(key);
     if (found) return found;
-    const { verdict, why, records } = run(troubles.flatMap(decisionsOf));
+    const { verdict, why, records } = run(faults.flatMap(decisionsOf));
     const made = { verdict, why, length: records.length, shape: shapeOf(records) };
     known.set(key, made);
     return made;
@@ -51,17 +51,17 @@ export function attempts(run: RunWithDecisions) {
     calm,
     calmShape,
     count,
-    /** One fault for each shape that harmless runs have had: what a second fault may turn into harm. */
+    /** One harmless fault for each distinct shape: the candidates for the first of two faults. */
     firsts: () => [...firsts.values()],
-    of(troubles: readonly Trouble[]): AttemptResult {
+    of(faults: readonly Candidate[]): AttemptResult {
       count.runs++;
-      if (troubles.length > 1) count.pairs++;
-      const { verdict, why, length, shape } = judged(troubles);
+      if (faults.length > 1) count.pairs++;
+      const { verdict, why, length, shape } = judge(faults);
       count.records += length;
       if (verdict === 'broken') return { harm: why ?? 'it goes wrong', shape };
       const isUnknown = verdict === 'unknown';
       if (isUnknown) count.unknown++;
-      if (troubles.length === 1 && shape !== calmShape && !firsts.has(shape)) firsts.set(shape, troubles[0]!);
+      if (faults.length === 1 && shape !== calmShape && !firsts.has(shape)) firsts.set(shape, faults[0]!);
       return { shape, isUnknown };
     },
   };
@@ -69,7 +69,7 @@ export function attempts(run: RunWithDecisions) {
 
 export type Attempts = ReturnType<typeof attempts>;
 
-/** @returns a hash of what happened in a run, but not when: two runs of one shape tell the same story. */
+/** @returns a hash of what happened in a run, but not when: two runs of one shape have the same steps in the same order. */
 export function shapeOf(records: readonly TraceRecord[]): number {
   let hash = 0x811c9dc5;
   for (const record of records) {
@@ -80,18 +80,22 @@ export function shapeOf(records: readonly TraceRecord[]): number {
   return hash >>> 0;
 }
 
-/** @returns a run that goes wrong only if it does so in another way than those known. */
-export function besides(known: readonly string[], run: RunWithDecisions): RunWithDecisions {
+/** @returns a run that counts as broken only if its harm is not among the known ones. */
+export function excludingHarms(known: readonly string[], run: RunWithDecisions): RunWithDecisions {
   return (decisions) => {
     const ending = run(decisions);
-    return ending.verdict === 'broken' && isAmong(known, ending.why ?? '')
+    return ending.verdict === 'broken' && isKnownHarm(known, ending.why ?? '')
       ? { verdict: 'holds', records: ending.records }
       : ending;
   };
 }
 
-/** More of the same is no other harm, nor is the same at another time: three charges instead of two. */
-export function isAmong(known: readonly string[], harm: string): boolean {
+/**
+ * Ignores counts and times: three charges are the same harm as two.
+ *
+ * Limitation: this compares messages, since a finding has no code for its kind of harm.
+ */
+export function isKnownHarm(known: readonly string[], harm: string): boolean {
   return known.some((knownHarm) => withoutAmounts(knownHarm) === withoutAmounts(harm));
 }
 

@@ -1,58 +1,47 @@
-import type { Decision, FaultDecision } from '../scenario/decision.ts';
+/** The faults that the search tries, and their sizes and durations. */
+import type { Decision } from '../scenario/decision.ts';
+import { faultKinds, messageFaultKinds, roundToMicros, type Fault, type SearchLabels } from '../scenario/faults.ts';
 
-/** A fault that heals: what is out of order, from when, and for how long. */
-export interface Trouble {
-  /**
-   *   lost       a message never arrives; one to or from ZooKeeper takes its connection with it, as with TCP
-   *   late       a message arrives later by so much
-   *   cut        the first can't reach the others, nor they it
-   *   frozen     the process stands still
-   *   restarted  the process is killed, and started again with what it had on its disk
-   */
-  kind: TroubleKind;
+/** The kinds of the catalogue that are tried. Of two faults that last equally long, the earlier kind is more common. */
+export const searchKinds = ['drop', 'delay', 'partition', 'pause', 'kill'] as const;
+export type SearchKind = (typeof searchKinds)[number];
+
+/** A fault that heals. A killed process is restarted with what it had on its disk. */
+export interface Candidate {
+  kind: SearchKind;
+  /** A process; the sender and receiver of a message; or a participant and those it is partitioned from. */
   targets: readonly string[];
-  /** Of a message that is lost or late: see `core/trace/message-names.ts`. */
+  /** The message that is dropped or delayed: see `core/trace/message-names.ts`. */
   message?: string;
   fromMs: number;
-  /** 0 for a lost message. */
+  /** 0 for a dropped message. */
   lastsMs: number;
-  /** What somebody frozen looks at first when it is over; by chance unless said. */
+  /** What a paused process handles first when it wakes up; random by default. */
   first?: 'timers' | 'news';
 }
 
-/** Of two faults that last equally long, the one that people meet more often comes first. */
-export const kinds = ['lost', 'late', 'cut', 'frozen', 'restarted'] as const;
-export type TroubleKind = (typeof kinds)[number];
-
-/** @returns what makes it happen to a run. */
-export function decisionsOf({ kind, targets, message = '', fromMs, lastsMs, first: looksAt }: Trouble): Decision[] {
-  const [first = '', ...others] = targets;
-  const span = { fromMs, toMs: exact(fromMs + lastsMs) };
-  const strike = (fault: FaultDecision['fault']): FaultDecision => ({ type: 'fault', fault });
-  switch (kind) {
-    case 'lost':
-      return [{ type: 'drop', message }];
-    case 'late':
-      return [{ type: 'delay', message, byMs: lastsMs }];
-    case 'cut':
-      return others.map((other) => strike({ type: 'partition', between: [first, other], ...span }));
-    case 'frozen':
-      return [strike({ type: 'pause', process: first, ...span, ...(looksAt && { first: looksAt }) })];
-    case 'restarted':
-      return [strike({ type: 'kill', process: first, ...span })];
-  }
+export function searchLabels(kind: SearchKind): SearchLabels {
+  return kind === 'drop' || kind === 'delay' ? messageFaultKinds[kind].search : faultKinds[kind].search!;
 }
 
-/** Fewer faults are smaller; of equally many, those that last for less in all; of those, the more ordinary. */
-export function bySize(a: readonly Trouble[], b: readonly Trouble[]): number {
-  const lasts = (all: readonly Trouble[]) => all.reduce((sum, { lastsMs }) => sum + lastsMs, 0);
-  const rank = (all: readonly Trouble[]) => Math.max(...all.map(({ kind }) => kinds.indexOf(kind)));
+/** @returns the decisions that inject it. */
+export function decisionsOf({ kind, targets, message = '', fromMs, lastsMs, first }: Candidate): Decision[] {
+  if (kind === 'drop') return [{ type: kind, message }];
+  if (kind === 'delay') return [{ type: kind, message, byMs: lastsMs }];
+  const [process = '', ...others] = targets;
+  const span = { fromMs, toMs: roundToMicros(fromMs + lastsMs) };
+  const faults: Fault[] =
+    kind === 'partition'
+      ? others.map((other) => ({ type: kind, between: [process, other], ...span }))
+      : [{ type: kind, process, ...span, ...(first && { first }) }];
+  return faults.map((fault) => ({ type: 'fault', fault }));
+}
+
+/** Orders by the number of faults, then by their total duration, then by how common they are. */
+export function bySize(a: readonly Candidate[], b: readonly Candidate[]): number {
+  const lasts = (all: readonly Candidate[]) => all.reduce((sum, { lastsMs }) => sum + lastsMs, 0);
+  const rank = (all: readonly Candidate[]) => Math.max(...all.map(({ kind }) => searchKinds.indexOf(kind)));
   return a.length - b.length || lasts(a) - lasts(b) || rank(a) - rank(b);
-}
-
-/** Runs count in microseconds. */
-export function exact(ms: number): number {
-  return Math.round(ms * 1000) / 1000;
 }
 
 /** How long a fault lasts: from what happens every day to what happens once a year. */
@@ -65,7 +54,7 @@ export function lengthsFrom(leastMs: number, mostMs: number): number[] {
   return mostMs < leastMs ? [] : [leastMs, ...usualMs.filter((ms) => ms > leastMs && ms < mostMs), mostMs];
 }
 
-/** Lengths that somebody would say: whole milliseconds, then hundredths, then tenths of a second. */
+/** Round durations: whole milliseconds, then hundredths, then tenths of a second. */
 function stepAt(ms: number): number {
   return ms <= 100 ? 1 : ms <= 1000 ? 10 : 100;
 }
@@ -75,8 +64,8 @@ export function shorterThan(ms: number): number {
   return Math.round(ms - stepAt(ms));
 }
 
-/** @returns a length in the middle; undefined if there is none between them. */
-export function between(lowMs: number, highMs: number): number | undefined {
+/** @returns a round duration in the middle; undefined if there is none. */
+export function durationBetween(lowMs: number, highMs: number): number | undefined {
   const step = stepAt(highMs);
   const middle = Math.round((lowMs + highMs) / 2 / step) * step;
   if (middle > lowMs && middle < highMs) return middle;

@@ -1,36 +1,37 @@
+import { roundToMicros } from '../scenario/faults.ts';
 import { messageNames } from '../trace/message-names.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { FaultRecord, SendRecord, TraceRecord } from '../trace/record.ts';
-import { exact, type TroubleKind, type Trouble } from './candidates.ts';
+import { type SearchKind, type Candidate } from './candidates.ts';
 
-/** Where in a run a fault can begin: all of it but for how long it lasts. */
-export interface InjectionPoint extends Omit<Trouble, 'lastsMs'> {
-  /** Only a heartbeat. */
+/** A place in a run where a fault can begin: a candidate without its duration. */
+export interface InjectionPoint extends Omit<Candidate, 'lastsMs'> {
+  /** Nothing but a heartbeat happens here. */
   isIdle: boolean;
 }
 
 interface Limits {
   /** Nothing begins earlier. */
   sinceMs?: number;
-  /** So many moments for each kind and participant. */
+  /** The most moments for each kind and participant. */
   each: number;
   /** Actors that no fault hits. */
   spares: readonly string[];
 }
 
 /**
- * A fault that begins while nobody does anything might as well begin later and be shorter: what counts is what it comes just before.
- * So there are as many moments as the run has instants at which somebody does, hears or sends something.
+ * A fault that begins while nothing happens could as well begin later and be shorter, so only the instants at which a
+ * participant takes a step, receives or sends need to be tried.
  */
 export function momentsIn(records: readonly TraceRecord[], { sinceMs = 0, each, spares }: Limits): InjectionPoint[] {
   const found = new Map<string, InjectionPoint[]>();
   const typical = typicalIn(records);
   const servers = [...new Set(records.flatMap((record) => (record.kind === 'session' ? [record.actor] : [])))].sort();
-  const isStruck = (who: string) => typical.has(who) && !spares.includes(who);
+  const isTarget = (who: string) => typical.has(who) && !spares.includes(who);
   const nameOf = messageNames();
 
   function add(
-    kind: TroubleKind,
+    kind: SearchKind,
     targets: readonly string[],
     fromMs: number,
     isIdle: boolean,
@@ -40,31 +41,31 @@ export function momentsIn(records: readonly TraceRecord[], { sinceMs = 0, each, 
     const list = found.get(key) ?? [];
     found.set(key, list);
     const last = list.at(-1);
-    // At one instant a process does several things, and a fault comes before all of them; but each message is one of its own.
+    // A fault comes before everything that a process does at one instant, but each message counts separately.
     if (more?.message === undefined && last?.fromMs === fromMs) last.isIdle &&= isIdle;
     else list.push({ kind, targets, fromMs, isIdle, ...more });
   }
 
   function addProcess(who: string, atMs: number, isIdle: boolean): void {
-    if (servers.includes(who)) add('frozen', [who], atMs, isIdle);
-    else for (const first of ['timers', 'news'] as const) add('frozen', [who], atMs, isIdle, { first });
-    add('restarted', [who], atMs, isIdle);
-    // A restart can't be as short as one likes, so it matters what comes before it, too.
-    add('restarted', [who], exact(atMs + 0.001), isIdle);
+    if (servers.includes(who)) add('pause', [who], atMs, isIdle);
+    else for (const first of ['timers', 'news'] as const) add('pause', [who], atMs, isIdle, { first });
+    add('kill', [who], atMs, isIdle);
+    // A restart has a minimum duration, so it also matters whether it comes just after the step.
+    add('kill', [who], roundToMicros(atMs + 0.001), isIdle);
   }
 
   function addMessage(sent: SendRecord, from: string, to: string, isIdle: boolean): void {
     const message = nameOf(sent);
-    if (sent.atMs < sinceMs || from === to || !isStruck(from) || spares.includes(to)) return;
-    add('lost', [from, to], sent.atMs, isIdle, { message });
-    add('late', [from, to], sent.atMs, isIdle, { message });
-    add('cut', cutOff(from, to, servers), sent.atMs, isIdle);
+    if (sent.atMs < sinceMs || from === to || !isTarget(from) || spares.includes(to)) return;
+    add('drop', [from, to], sent.atMs, isIdle, { message });
+    add('delay', [from, to], sent.atMs, isIdle, { message });
+    add('partition', partitionTargets(from, to, servers), sent.atMs, isIdle);
   }
 
   /** A frozen process does nothing that another fault could precede, but its freeze could last longer. */
-  function addStricken({ atMs, change, fault }: FaultRecord): void {
+  function addFaultStart({ atMs, change, fault }: FaultRecord): void {
     const { process: who, fromMs, toMs } = fault;
-    if (change === 'begins' && fromMs !== toMs && typeof who === 'string' && isStruck(who))
+    if (change === 'begins' && fromMs !== toMs && typeof who === 'string' && isTarget(who))
       addProcess(who, atMs, false);
   }
 
@@ -72,14 +73,14 @@ export function momentsIn(records: readonly TraceRecord[], { sinceMs = 0, each, 
     const who = participantOf(record.actor);
     const isIdle = isHeartbeat(record, records);
     if (record.kind === 'send') addMessage(record, who, participantOf(record.to), isIdle);
-    else if (record.kind === 'fault') addStricken(record);
-    else if (record.atMs > 0 && record.atMs >= sinceMs && isStruck(who) && acts(record, servers))
+    else if (record.kind === 'fault') addFaultStart(record);
+    else if (record.atMs > 0 && record.atMs >= sinceMs && isTarget(who) && acts(record, servers))
       addProcess(who, record.atMs, isIdle);
   }
   return [...found.values()].flatMap((list) => thinned(list, each));
 }
 
-/** @returns when an actor's process does or hears something: the moments that its freeze can come just before. */
+/** @returns when a process takes a step or receives something. */
 export function instantsOf(process: string, records: readonly TraceRecord[]): number[] {
   return records
     .filter((record) => acts(record, []) && participantOf(record.actor) === process)
@@ -91,13 +92,13 @@ function acts({ kind, actor }: TraceRecord, servers: readonly string[]): boolean
 }
 
 /** A client that can't reach one server tries the next, so a client is cut off from all servers, and a server from its peers. */
-function cutOff(from: string, to: string, servers: readonly string[]): string[] {
-  const [one, other] = servers.includes(from) && !servers.includes(to) ? [to, from] : [from, to];
-  if (!servers.includes(other)) return [one, other].sort();
-  return [one, ...servers.filter((server) => server !== one)];
+function partitionTargets(from: string, to: string, servers: readonly string[]): string[] {
+  const [isolated, other] = servers.includes(from) && !servers.includes(to) ? [to, from] : [from, to];
+  if (!servers.includes(other)) return [isolated, other].sort();
+  return [isolated, ...servers.filter((server) => server !== isolated)];
 }
 
-/** Of many alike, such as `worker-1` to `worker-60`, the first two and the last stand for all. */
+/** Among similar participants, such as `worker-1` to `worker-60`, the first two and the last stand for all. */
 function typicalIn(records: readonly TraceRecord[]): Set<string> {
   const names = new Set<string>();
   for (const { kind, actor } of records) if (kind === 'step' || kind === 'arrive') names.add(participantOf(actor));
@@ -109,7 +110,7 @@ function typicalIn(records: readonly TraceRecord[]): Set<string> {
   return new Set([...roles.values()].flatMap((alike) => [...alike.slice(0, 2), ...alike.slice(-1)]));
 }
 
-/** Pings and their answers, and what goes on in a session that is only kept alive. */
+/** Pings and their answers, and the steps that only keep a session alive. */
 function isHeartbeat(record: TraceRecord, records: readonly TraceRecord[]): boolean {
   if (record.kind === 'send') return isPing(record.message);
   if (record.kind === 'arrive') {
@@ -124,7 +125,7 @@ function isPing(message: unknown): boolean {
   return request?.op === 'ping' || body?.op === 'ping';
 }
 
-/** Where there are too many, heartbeats go first; of the rest some are kept, evenly. */
+/** If there are too many, drops heartbeats first, and then samples the rest evenly. */
 function thinned(list: readonly InjectionPoint[], most: number): InjectionPoint[] {
   if (list.length <= most) return [...list];
   const busy = list.filter(({ isIdle }) => !isIdle);

@@ -1,8 +1,9 @@
+import { roundToMicros } from '../scenario/faults.ts';
 import { UnsentMessage } from '../sim/message-faults.ts';
 import type { Attempts, RunWithDecisions } from './attempts.ts';
-import { between, bySize, decisionsOf, exact, type Trouble } from './candidates.ts';
+import { durationBetween, bySize, decisionsOf, type Candidate } from './candidates.ts';
 import { type InjectionPoint, momentsIn } from './moments.ts';
-import { type Counterexample, inLeaps, troubleAt } from './singles.ts';
+import { type Counterexample, interleaved, candidateAt } from './singles.ts';
 
 interface Limits {
   restartMs: number;
@@ -12,9 +13,9 @@ interface Limits {
 }
 
 /**
- * Adds a second fault to runs that a first has changed without harm. Rests after every run, and ends with the first harm.
+ * Adds a second fault to runs that a first one changed without harm. Yields after every run, and stops at the first harm.
  *
- * @returns whether there was time for all of them.
+ * @returns whether all pairs were tried within the limit.
  */
 export function* pairs(
   run: RunWithDecisions,
@@ -25,13 +26,13 @@ export function* pairs(
   for (const first of attempts.firsts().sort((a, b) => bySize([a], [b]))) {
     const { records } = run(decisionsOf(first));
     const moments = momentsIn(records, { sinceMs: first.fromMs, each: 8, spares });
-    for (const moment of inLeaps(moments.filter(allows))) {
-      for (const lastsMs of moment.kind === 'lost' ? [0] : [14_000, 1500]) {
-        const troubles = [first, troubleAt(moment, lastsMs)];
-        const harm = harmOf(attempts, troubles);
-        yield harm === undefined ? undefined : { troubles, harm };
+    for (const moment of interleaved(moments.filter(allows))) {
+      for (const lastsMs of moment.kind === 'drop' ? [0] : [14_000, 1500]) {
+        const faults = [first, candidateAt(moment, lastsMs)];
+        const harm = harmOf(attempts, faults);
+        yield harm === undefined ? undefined : { faults, harm };
         if (harm !== undefined) {
-          yield* shrunk({ troubles, harm }, attempts, limits);
+          yield* shrink({ faults, harm }, attempts, limits);
           return true;
         }
         if (attempts.count.pairs >= limits.pairs) return false;
@@ -42,18 +43,18 @@ export function* pairs(
 }
 
 /** Makes each of two faults as short as it can be. */
-function* shrunk(found: Counterexample, attempts: Attempts, { restartMs }: Limits): Generator<Counterexample, void> {
+function* shrink(found: Counterexample, attempts: Attempts, { restartMs }: Limits): Generator<Counterexample, void> {
   for (const at of [1, 0]) {
-    const { kind } = found.troubles[at]!;
-    let lowMs = kind === 'restarted' ? restartMs - 1 : 0;
+    const { kind } = found.faults[at]!;
+    let lowMs = kind === 'kill' ? restartMs - 1 : 0;
     for (;;) {
-      const one = found.troubles[at]!;
-      const lastsMs = kind === 'lost' ? undefined : between(lowMs, one.lastsMs);
+      const fault = found.faults[at]!;
+      const lastsMs = kind === 'drop' ? undefined : durationBetween(lowMs, fault.lastsMs);
       if (lastsMs === undefined) break;
       const before = found;
-      for (const troubles of shorter(found.troubles, at, lastsMs)) {
-        const harm = harmOf(attempts, troubles);
-        if (harm !== undefined) found = { troubles, harm };
+      for (const faults of shorter(found.faults, at, lastsMs)) {
+        const harm = harmOf(attempts, faults);
+        if (harm !== undefined) found = { faults, harm };
         yield found;
         if (harm !== undefined) break;
       }
@@ -62,21 +63,23 @@ function* shrunk(found: Counterexample, attempts: Attempts, { restartMs }: Limit
   }
 }
 
-/** @returns the same with one of the faults shorter: what begins after it comes earlier by as much, or begins when it did. */
-function shorter(troubles: readonly Trouble[], at: number, lastsMs: number): Trouble[][] {
-  const one = troubles[at]!;
-  const endMs = one.fromMs + one.lastsMs;
-  const others = troubles.with(at, { ...one, lastsMs });
-  if (troubles.every(({ fromMs }) => fromMs < endMs)) return [others];
-  const earlierBy = one.lastsMs - lastsMs;
-  const moved = others.map((two) => (two.fromMs < endMs ? two : { ...two, fromMs: exact(two.fromMs - earlierBy) }));
+/** @returns the pair with one fault shortened; a later fault either moves up by as much or keeps its time. */
+function shorter(faults: readonly Candidate[], at: number, lastsMs: number): Candidate[][] {
+  const fault = faults[at]!;
+  const endMs = fault.fromMs + fault.lastsMs;
+  const others = faults.with(at, { ...fault, lastsMs });
+  if (faults.every(({ fromMs }) => fromMs < endMs)) return [others];
+  const earlierBy = fault.lastsMs - lastsMs;
+  const moved = others.map((other) =>
+    other.fromMs < endMs ? other : { ...other, fromMs: roundToMicros(other.fromMs - earlierBy) },
+  );
   return [moved, others];
 }
 
 /** One fault may keep the other's message from being sent. */
-function harmOf(attempts: Attempts, troubles: readonly Trouble[]): string | undefined {
+function harmOf(attempts: Attempts, faults: readonly Candidate[]): string | undefined {
   try {
-    return attempts.of(troubles).harm;
+    return attempts.of(faults).harm;
   } catch (error) {
     if (error instanceof UnsentMessage) return undefined;
     throw error;

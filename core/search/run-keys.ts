@@ -1,9 +1,8 @@
-import type { Fault } from '../scenario/faults.ts';
+import { roundToMicros, type Fault } from '../scenario/faults.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { TraceRecord } from '../trace/record.ts';
 import { instantsOf } from './moments.ts';
-import { exact } from './candidates.ts';
 
 /**
  * Identifies runs that need to be made only once. A freeze that begins while its process is idle gives the same run as one that
@@ -33,24 +32,24 @@ export function runKeys(
       isPlainActor(freeze.process, calm) &&
       settingOf({ ...scenario, faults: scenario.faults.slice(0, -1) }) === calmSetting;
     if (!isOnlyChange) return settingOf(scenario);
-    const fromMs = exact(freeze.fromMs);
+    const fromMs = roundToMicros(freeze.fromMs);
     const nextMs = nextActMs(freeze.process, fromMs, seed);
     if (nextMs === undefined) return calmSetting;
     // At the freeze's own instant, a cue comes before it and a timer after it.
     if (nextMs === fromMs) return settingOf(scenario);
-    return JSON.stringify({ ...freeze, fromMs: nextMs, toMs: exact(freeze.toMs) });
+    return JSON.stringify({ ...freeze, fromMs: nextMs, toMs: roundToMicros(freeze.toMs) });
   }
 
-  return (scenario, seed) => `${seed} ${exact(scenario.endMs)} ${keyOf(scenario, seed)}`;
+  return (scenario, seed) => `${seed} ${roundToMicros(scenario.endMs)} ${keyOf(scenario, seed)}`;
 }
 
 function settingOf({ actors: _, endMs: __, ...setting }: Scenario): string {
   return JSON.stringify(setting);
 }
 
-/** Not a server, whose acts aren't all recorded, nor a process that hears of faults or is struck by another one. */
+/** Not a server, whose acts aren't all recorded, nor a process that is notified of faults or has another fault. */
 function isPlainActor(process: string, { actors, faults }: Scenario): boolean {
   const own = Object.entries(actors).filter(([address]) => participantOf(address) === process);
-  const strikesIt = (fault: Fault) => 'process' in fault && fault.process === process;
-  return own.length > 0 && !own.some(([, { hearsFaults }]) => hearsFaults) && !faults.some(strikesIt);
+  const hitsIt = (fault: Fault) => 'process' in fault && fault.process === process;
+  return own.length > 0 && !own.some(([, { hearsFaults }]) => hearsFaults) && !faults.some(hitsIt);
 }

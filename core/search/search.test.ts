@@ -36,28 +36,28 @@ const harmedBy =
   };
 
 function whole(run: RunWithDecisions, limits: Partial<Limits> = {}): SearchReport {
-  const looking = search(run, limits);
+  const steps = search(run, limits);
   for (;;) {
-    const { value, done } = looking.next();
+    const { value, done } = steps.next();
     if (done) return value;
   }
 }
 
 const smallestOf = ({ found: [best] }: SearchReport) =>
-  best?.troubles.map(({ kind, fromMs, lastsMs }) => [kind, fromMs, lastsMs]);
+  best?.faults.map(({ kind, fromMs, lastsMs }) => [kind, fromMs, lastsMs]);
 
 test('finds a planted fault, at its border to a tenth of a second', () => {
   const report = whole(
     harmedBy((pauses) => pauses.some(({ fromMs, lastsMs }) => fromMs === 37_000 && lastsMs >= 8260)),
   );
-  expect(smallestOf(report)).toEqual([['frozen', 37_000, 8300]]);
+  expect(smallestOf(report)).toEqual([['pause', 37_000, 8300]]);
   expect(report.isDone).toBe(true);
 });
 
 test('has a planted fault when its first pass ends, long before the search does', () => {
   const reports = [...search(harmedBy((pauses) => pauses.some(({ lastsMs }) => lastsMs >= 8260)))];
   const early = reports.find(({ isFirstPassDone }) => isFirstPassDone)!;
-  expect(smallestOf(early)).toEqual([['frozen', 1000, 8300]]);
+  expect(smallestOf(early)).toEqual([['pause', 1000, 8300]]);
   expect(early.runs).toBeLessThan(reports.at(-1)!.runs / 2);
 });
 
@@ -65,7 +65,7 @@ test('finds harm that a longer fault doesn’t do', () => {
   const report = whole(
     harmedBy((pauses) => pauses.some(({ fromMs, lastsMs }) => fromMs === 5000 && lastsMs > 900 && lastsMs < 2400)),
   );
-  expect(smallestOf(report)).toEqual([['frozen', 5000, 910]]);
+  expect(smallestOf(report)).toEqual([['pause', 5000, 910]]);
 });
 
 test('where a long fault leaves nothing to judge, soon tries a shorter one', () => {
@@ -81,8 +81,8 @@ test('where one fault does no harm, finds two, each as short as it can be', () =
   const long = ({ lastsMs }: { lastsMs: number }) => lastsMs >= 3000;
   const report = whole(harmedBy((pauses) => pauses.length === 2 && pauses.every(long)));
   expect(smallestOf(report)).toEqual([
-    ['frozen', expect.any(Number), 3000],
-    ['frozen', expect.any(Number), 3000],
+    ['pause', expect.any(Number), 3000],
+    ['pause', expect.any(Number), 3000],
   ]);
   expect(report.pairs).toBeGreaterThan(0);
 });
@@ -104,7 +104,7 @@ test('spares the actors it is told to', () => {
     harmedBy((pauses) => pauses.length > 0),
     { spares: ['ana'] },
   );
-  expect(report).toMatchObject({ runs: 1, found: [], tried: expect.arrayContaining([{ kind: 'frozen', moments: 0 }]) });
+  expect(report).toMatchObject({ runs: 1, found: [], tried: expect.arrayContaining([{ kind: 'pause', moments: 0 }]) });
 });
 
 test('has no run made twice, however often it asks what came of it', () => {

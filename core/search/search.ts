@@ -1,12 +1,12 @@
 import { attempts as attemptsWith, type RunEnding, type RunWithDecisions } from './attempts.ts';
 import { type InjectionPoint, momentsIn } from './moments.ts';
 import { pairs } from './pairs.ts';
-import { type Counterexample, plain, singles } from './singles.ts';
-import { bySize, type TroubleKind, kinds } from './candidates.ts';
+import { type Counterexample, withoutWakeOrder, singles } from './singles.ts';
+import { bySize, type SearchKind, searchKinds } from './candidates.ts';
 
-/** What was tried and what came of it, so far. */
+/** The progress and results of a search so far. */
 export interface SearchReport {
-  /** How the run ends without any fault. Broken: there is nothing to look for. */
+  /** How the run ends without any fault. If it is broken, there is nothing to search for. */
   calm: RunEnding;
   /** The smallest of each kind, the smallest of all first. */
   found: readonly Counterexample[];
@@ -15,7 +15,7 @@ export interface SearchReport {
   pairs: number;
   /** How many runs the check couldn't judge. */
   unknown: number;
-  tried: readonly { kind: TroubleKind; moments: number }[];
+  tried: readonly { kind: SearchKind; moments: number }[];
   /** How far the search is, from 0 to 1. */
   part: number;
   /** Every moment has had one fault of each kind. What was found by then is usually the final answer. */
@@ -31,17 +31,17 @@ export interface Limits {
   restartMs: number;
   /** Moments for each kind of fault and participant. */
   each: number;
-  /** So many records in all, whatever machine it runs on: a long run costs more than a short one. */
+  /** The budget, in records of all runs, so that it is the same on every machine. */
   records: number;
   /** Runs with two faults. */
   pairs: number;
-  /** Which faults to try; all unless said. */
+  /** Which faults to try; all by default. */
   allows: (point: InjectionPoint) => boolean;
   /** Actors that no fault hits: people and observers. */
   spares: readonly string[];
 }
 
-export const usual: Limits = {
+export const defaultLimits: Limits = {
   longestMs: 60_000,
   restartMs: 1000,
   each: 40,
@@ -52,20 +52,20 @@ export const usual: Limits = {
 };
 
 /**
- * Looks for the smallest fault that breaks a run. Everything heals, so the run goes on to its end. Rests after every run, and yields
- * what it knows so far, so the caller can stop at any point.
+ * Looks for the smallest fault that breaks a run. Everything heals, so the run goes on to its end. Yields a report after
+ * every run, so the caller can stop at any point.
  */
-export function* search(run: RunWithDecisions, asked: Partial<Limits> = {}): Generator<SearchReport, SearchReport> {
-  const limits = { ...usual, ...asked };
+export function* search(run: RunWithDecisions, options: Partial<Limits> = {}): Generator<SearchReport, SearchReport> {
+  const limits = { ...defaultLimits, ...options };
   const attempts = attemptsWith(run);
   const moments = momentsIn(attempts.calm.records, limits).filter(limits.allows);
-  const tried = kinds.map((kind) => ({ kind, moments: moments.filter((moment) => moment.kind === kind).length }));
-  const best = new Map<TroubleKind | 'pair', Counterexample>();
+  const tried = searchKinds.map((kind) => ({ kind, moments: moments.filter((moment) => moment.kind === kind).length }));
+  const best = new Map<SearchKind | 'pair', Counterexample>();
   let isFirstPassDone = false;
 
   function report(isDone = false): SearchReport {
     const { runs, pairs, unknown, records } = attempts.count;
-    const found = [...best.values()].sort((a, b) => bySize(a.troubles, b.troubles));
+    const found = [...best.values()].sort((a, b) => bySize(a.faults, b.faults));
     return {
       calm: attempts.calm,
       found,
@@ -80,26 +80,26 @@ export function* search(run: RunWithDecisions, asked: Partial<Limits> = {}): Gen
   }
 
   /** @returns whether all was tried. */
-  function* noted(looking: Generator<Counterexample | undefined, boolean>): Generator<SearchReport, boolean> {
+  function* track(steps: Generator<Counterexample | undefined, boolean>): Generator<SearchReport, boolean> {
     for (;;) {
-      const { value, done } = looking.next();
+      const { value, done } = steps.next();
       if (done) return value;
-      if (value) best.set(value.troubles.length > 1 ? 'pair' : value.troubles[0]!.kind, value);
+      if (value) best.set(value.faults.length > 1 ? 'pair' : value.faults[0]!.kind, value);
       yield report();
     }
   }
 
   if (attempts.calm.verdict === 'broken') return report(true);
   const [first, second] = singles(moments, attempts, limits);
-  const isFirstWhole = yield* noted(first);
+  const isFirstComplete = yield* track(first);
   isFirstPassDone = true;
-  const areAll = (yield* noted(second)) && isFirstWhole;
+  const areSinglesComplete = (yield* track(second)) && isFirstComplete;
   for (const [kind, found] of best)
     best.set(
       kind,
-      plain(found, (troubles) => attempts.of(troubles).harm),
+      withoutWakeOrder(found, (faults) => attempts.of(faults).harm),
     );
-  if (best.size > 0) return report(areAll);
-  const arePairs = yield* noted(pairs(run, attempts, limits));
-  return report(areAll && arePairs);
+  if (best.size > 0) return report(areSinglesComplete);
+  const arePairsComplete = yield* track(pairs(run, attempts, limits));
+  return report(areSinglesComplete && arePairsComplete);
 }

@@ -1,6 +1,13 @@
 import type { Attempts, AttemptResult } from './attempts.ts';
 import type { InjectionPoint } from './moments.ts';
-import { type TroubleKind, kinds, type Trouble, between, lengthsFrom, shorterThan } from './candidates.ts';
+import {
+  type SearchKind,
+  searchKinds,
+  type Candidate,
+  durationBetween,
+  lengthsFrom,
+  shorterThan,
+} from './candidates.ts';
 
 interface Limits {
   longestMs: number;
@@ -8,7 +15,7 @@ interface Limits {
   records: number;
 }
 
-/** Rests after every run. Returns whether there was time for all of them. */
+/** Yields after every run. Returns whether it finished within its budget. */
 type Pass = Generator<Counterexample | undefined, boolean>;
 
 /**
@@ -21,13 +28,13 @@ export function singles(
   limits: Limits,
 ): [first: Pass, second: Pass] {
   const { count } = attempts;
-  const searches = kinds.map((kind) => searchFor(kind, moments, attempts, limits));
+  const searches = searchKinds.map((kind) => searchFor(kind, moments, attempts, limits));
   let partsLeft = 2 * searches.length;
 
-  function* pass(which: 'first' | 'then'): Pass {
+  function* pass(which: 'first' | 'second'): Pass {
     let isAll = true;
     for (const search of searches) {
-      // What one leaves of its share is for the others.
+      // What a search leaves of its share goes to the later ones.
       const most = count.records + (limits.records - count.records) / partsLeft--;
       for (const found of search[which]()) {
         yield found;
@@ -39,72 +46,74 @@ export function singles(
     return isAll;
   }
 
-  return [pass('first'), pass('then')];
+  return [pass('first'), pass('second')];
 }
 
 function searchFor(
-  kind: TroubleKind,
+  kind: SearchKind,
   all: readonly InjectionPoint[],
   attempts: Attempts,
   { restartMs, longestMs }: Limits,
 ) {
   const moments = all.filter((point) => point.kind === kind);
-  if (kind === 'lost') return lost(moments, attempts);
-  return shortest(moments, attempts, kind === 'restarted' ? restartMs : 1, longestMs);
+  if (kind === 'drop') return firstHarmfulDrop(moments, attempts);
+  return shortest(moments, attempts, kind === 'kill' ? restartMs : 1, longestMs);
 }
 
-/** Whatever somebody looks at first when they wake up: if harm comes of it by itself, that needn't be said. */
-export function plain(
-  { troubles, harm }: Counterexample,
-  harmOf: (troubles: readonly Trouble[]) => string | undefined,
+/** Leaves out what a paused process handles first, if the same harm happens without saying so. */
+export function withoutWakeOrder(
+  { faults, harm }: Counterexample,
+  harmOf: (faults: readonly Candidate[]) => string | undefined,
 ): Counterexample {
-  const simple = troubles.map(({ first: _, ...one }) => one);
-  return troubles.some((trouble) => trouble.first) && harmOf(simple) === harm
-    ? { troubles: simple, harm }
-    : { troubles, harm };
+  const simple = faults.map(({ first: _, ...fault }) => fault);
+  return faults.some((fault) => fault.first) && harmOf(simple) === harm ? { faults: simple, harm } : { faults, harm };
 }
 
 /** Faults that do harm, and the harm in one sentence. */
 export interface Counterexample {
-  troubles: readonly Trouble[];
+  faults: readonly Candidate[];
   harm: string;
 }
 
-/** Every generator here rests after each run, and yields the best so far. */
-type Looking<T = void> = Generator<Counterexample | undefined, T>;
+/** Yields the best result so far after each run. */
+type Steps<T = void> = Generator<Counterexample | undefined, T>;
 
 /** Looks for the shortest fault of one kind that does harm. */
-export function shortest(moments: readonly InjectionPoint[], attempts: Attempts, leastMs: number, mostMs: number) {
-  const early = inLeaps(moments);
+function shortest(moments: readonly InjectionPoint[], attempts: Attempts, leastMs: number, mostMs: number) {
+  const early = interleaved(moments);
   let found: Counterexample | undefined;
-  let best: Trouble | undefined;
+  let best: Candidate | undefined;
   const toBeatMs = () => (best ? shorterThan(best.lastsMs) : mostMs);
-  /** What takes longer can't be judged, by what is known so far. */
+  /** Longer faults have left too little of the run to judge. */
   let judgedMs = mostMs;
 
-  function* tried(moment: InjectionPoint, lastsMs: number): Looking<AttemptResult> {
-    const trouble = troubleAt(moment, lastsMs);
-    const outcome = attempts.of([trouble]);
-    if (outcome.harm !== undefined) found = { troubles: [(best = trouble)], harm: outcome.harm };
+  function* attempt(moment: InjectionPoint, lastsMs: number): Steps<AttemptResult> {
+    const fault = candidateAt(moment, lastsMs);
+    const outcome = attempts.of([fault]);
+    if (outcome.harm !== undefined) found = { faults: [(best = fault)], harm: outcome.harm };
     yield found;
     return outcome;
   }
 
-  /** Halves the way between a length that does no harm and the best, until somebody who says it would see no difference. */
-  function* shortened(moment: InjectionPoint, noneMs = leastMs - 1): Looking {
-    for (let next = between(noneMs, best!.lastsMs); next !== undefined; next = between(noneMs, best!.lastsMs)) {
-      const { harm } = yield* tried(moment, next);
+  /** Bisects between a harmless duration and the best one, down to a round number. */
+  function* shorten(moment: InjectionPoint, noneMs = leastMs - 1): Steps {
+    for (
+      let next = durationBetween(noneMs, best!.lastsMs);
+      next !== undefined;
+      next = durationBetween(noneMs, best!.lastsMs)
+    ) {
+      const { harm } = yield* attempt(moment, next);
       if (harm === undefined) noneMs = next;
     }
   }
 
-  /** Between two lengths whose runs differ there may be one whose run is a third, and does harm. */
-  function* islands(moment: InjectionPoint, lengths: readonly number[], low: number, high: number): Looking<boolean> {
+  /** Between two durations whose runs differ in shape, there may be one with a third shape that does harm. */
+  function* islands(moment: InjectionPoint, lengths: readonly number[], low: number, high: number): Steps<boolean> {
     if (lengths.length < 3 || low === high) return false;
     const middle = Math.floor(lengths.length / 2);
-    const { harm, shape } = yield* tried(moment, lengths[middle]!);
+    const { harm, shape } = yield* attempt(moment, lengths[middle]!);
     if (harm !== undefined) {
-      yield* shortened(moment);
+      yield* shorten(moment);
       return true;
     }
     return (
@@ -114,28 +123,28 @@ export function shortest(moments: readonly InjectionPoint[], attempts: Attempts,
   }
 
   return {
-    /** Longer is worse, mostly: so each moment gets one run that beats the best. */
-    *first(): Looking {
+    /** Longer is usually worse, so each moment gets one run that is just shorter than the best. */
+    *first(): Steps {
       for (const moment of early) {
         if (toBeatMs() < leastMs) return;
-        let outcome = yield* tried(moment, Math.min(judgedMs, toBeatMs()));
+        let outcome = yield* attempt(moment, Math.min(judgedMs, toBeatMs()));
         while (outcome.isUnknown && judgedMs / 2 > leastMs) {
           judgedMs = Math.round(Math.min(judgedMs, toBeatMs()) / 2);
-          outcome = yield* tried(moment, judgedMs);
+          outcome = yield* attempt(moment, judgedMs);
         }
-        if (outcome.harm !== undefined) yield* shortened(moment);
+        if (outcome.harm !== undefined) yield* shorten(moment);
       }
     },
-    /** Then come the exceptions: a long fault does no harm, and a shorter one would. */
-    *then(): Looking {
+    /** Looks for the exceptions, where a long fault does no harm but a shorter one does. */
+    *second(): Steps {
       for (const moment of early) {
         const lengths = lengthsFrom(leastMs, toBeatMs());
         if (lengths.length < 3) return;
-        // As short as it can be, a restart is no blink of an eye.
-        const least: AttemptResult = leastMs > 1 ? yield* tried(moment, leastMs) : { shape: attempts.calmShape };
+        // Even the shortest restart can change the run.
+        const least: AttemptResult = leastMs > 1 ? yield* attempt(moment, leastMs) : { shape: attempts.calmShape };
         if (least.harm !== undefined) return;
-        const { harm, shape } = yield* tried(moment, lengths.at(-1)!);
-        if (harm !== undefined) yield* shortened(moment);
+        const { harm, shape } = yield* attempt(moment, lengths.at(-1)!);
+        if (harm !== undefined) yield* shorten(moment);
         else yield* islands(moment, lengths, least.shape, shape);
       }
     },
@@ -143,25 +152,25 @@ export function shortest(moments: readonly InjectionPoint[], attempts: Attempts,
 }
 
 /** Looks for a message whose loss does harm. */
-export function lost(moments: readonly InjectionPoint[], attempts: Attempts) {
+function firstHarmfulDrop(moments: readonly InjectionPoint[], attempts: Attempts) {
   return {
-    *first(): Looking {
+    *first(): Steps {
       for (const moment of moments) {
-        const trouble = troubleAt(moment, 0);
-        const { harm } = attempts.of([trouble]);
-        yield harm === undefined ? undefined : { troubles: [trouble], harm };
+        const fault = candidateAt(moment, 0);
+        const { harm } = attempts.of([fault]);
+        yield harm === undefined ? undefined : { faults: [fault], harm };
         if (harm !== undefined) return;
       }
     },
-    *then(): Looking {},
+    *second(): Steps {},
   };
 }
 
-export function troubleAt({ isIdle: _, ...where }: InjectionPoint, lastsMs: number): Trouble {
+export function candidateAt({ isIdle: _, ...where }: InjectionPoint, lastsMs: number): Candidate {
   return { ...where, lastsMs };
 }
 
-/** Every eighth first, then those between: wherever the harm is, an early try is near it. */
-export function inLeaps<T>(list: readonly T[]): T[] {
+/** Every eighth item first, then those in between, so that an early run is near the harm wherever it is. */
+export function interleaved<T>(list: readonly T[]): T[] {
   return [0, 4, 2, 6, 1, 3, 5, 7].flatMap((first) => list.filter((_, at) => at % 8 === first));
 }

@@ -8,7 +8,7 @@ test('every variant says in words what comes of it', () => {
   expect(everyVariant.filter(([, , { claims }]) => claims.length === 0).map(([id]) => id)).toEqual([]);
 });
 
-test('without the lesson’s own trouble, every variant reaches its goal, but for those that need none to go wrong', () => {
+test('without the lesson’s own fault, every variant reaches its goal, but for those that need none to go wrong', () => {
   const endings = everyVariant.map(([id, lesson, variant]) => {
     const { verdict, why } = subjectOf(lesson, calmRun(lesson, { variant: variant.id }))([]);
     return [id, why ?? verdict];

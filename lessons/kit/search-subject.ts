@@ -6,12 +6,12 @@ import type { Lesson } from './lesson.ts';
 import { type Choices, headerOf, scenarioOf } from './run.ts';
 
 /** @returns a run without its lesson's own fault, from which to search for others. */
-export function calmRun(lesson: Lesson, { knobs = [], ...asked }: RunRequest): Choices {
+export function calmRun(lesson: Lesson, { knobs = [], ...request }: RunRequest): Choices {
   const calm = Object.entries(lesson.story.calm).map(([knob, value]) => [knob, String(value)] as const);
-  return choose(lesson, { ...asked, knobs: [...calm, ...knobs] });
+  return choose(lesson, { ...request, knobs: [...calm, ...knobs] });
 }
 
-/** @returns a subject that repeats a run with more decisions, and judges it by its lesson's goal. */
+/** @returns a function that repeats a run with more decisions, and judges it by its lesson's goal. */
 export function subjectOf(lesson: Lesson, choices: Choices): RunWithDecisions {
   const header = headerOf(lesson, choices, { world: 'sim' });
   // The same for every run: only the decisions differ.

@@ -14,8 +14,9 @@ import { untilStopped } from './until-stopped.ts';
 
 /** `zootrope break TEXT.txt`, or `-` for standard input */
 export async function breakText(file: string, { json, another = [], ...others }: Options): Promise<number> {
-  const [stray] = Object.keys(others);
-  if (stray !== undefined) throw new UsageError(`--${stray} goes with a lesson; in a text, write a line for it`);
+  const [unsupported] = Object.keys(others);
+  if (unsupported !== undefined)
+    throw new UsageError(`--${unsupported} goes with a lesson; in a text, write a line for it`);
   const text = await readText(file);
   const played = withProgress((bar) => run(text, { simulate: simulateShowing(bar) }));
   const place = { file: nameOfText(file), firstLine: 1 };
@@ -25,27 +26,27 @@ export async function breakText(file: string, { json, another = [], ...others }:
   }
   const known: string[] = [];
   const early = earlyAnswer();
-  const look = () =>
+  const runSearch = () =>
     untilStopped(breaking(text, known), {
       best: ({ lines }) => lines?.join(', '),
       answer: json || known.length < another.length ? undefined : (found) => early.show(faultLines(found)),
     });
-  let broken = await look();
+  let broken = await runSearch();
   while (known.length < another.length && broken?.harm !== undefined) {
     known.push(broken.harm);
-    broken = await look();
+    broken = await runSearch();
   }
   const { runs = 1, isDone = true, harm = broken ? undefined : verdictOf(played)?.says, lines = [] } = broken ?? {};
   const link = broken?.text === undefined ? undefined : linkTo(broken.text);
   if (json) process.stdout.write(`${JSON.stringify({ harm: harm ?? null, add: lines, link, runs, isDone })}\n`);
   else
     early.finish(
-      broken ? pageOf(broken, known, serviceOf(played.script.settings)) : `It goes wrong as it stands: ${harm}\n`,
+      broken ? formatAnswer(broken, known, serviceOf(played.script.settings)) : `It goes wrong as it stands: ${harm}\n`,
     );
   return harm === undefined ? 0 : 1;
 }
 
-function pageOf(broken: Broken, known: readonly string[], service?: string): string {
+function formatAnswer(broken: Broken, known: readonly string[], service?: string): string {
   const { runs, isDone, text } = broken;
   const cutOff = service ? `${service}, or its server is down,` : 'ZooKeeper';
   const tried = `${formatCount(runs)} runs in which somebody is frozen, restarted or cut off from ${cutOff} for up to a minute.`;

@@ -7,10 +7,10 @@ import { type Choices, draw, play } from '../../../lessons/kit/run.ts';
 import { calmRun, subjectOf } from '../../../lessons/kit/search-subject.ts';
 import { formatCount } from '../../text/count.ts';
 import { formatDecision } from '../../scenario/decision.ts';
-import { type RunWithDecisions, besides } from '../../search/attempts.ts';
-import { search, usual, type SearchReport } from '../../search/search.ts';
-import { type Counterexample, plain } from '../../search/singles.ts';
-import { decisionsOf, type Trouble } from '../../search/candidates.ts';
+import { type RunWithDecisions, excludingHarms } from '../../search/attempts.ts';
+import { search, defaultLimits, type SearchReport } from '../../search/search.ts';
+import { type Counterexample, withoutWakeOrder } from '../../search/singles.ts';
+import { decisionsOf, searchLabels, type Candidate } from '../../search/candidates.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { readSetting } from './command-run.ts';
 import { earlyAnswer } from './early-answer.ts';
@@ -29,27 +29,27 @@ export async function breakRun([what, ...more]: string[], options: Options): Pro
   const [id = '', variant] = what.split('/', 2);
   const lesson = findLesson<Lesson>(lessons, id);
   const choices = calmRun(lesson, { variant, seed: options.seed, knobs: (options.set ?? []).map(readSetting) });
-  const words = wordsFor(lesson, choices);
+  const words = searchWording(lesson, choices);
   const known: string[] = [];
   const early = earlyAnswer();
   const another = options.another?.length ?? 0;
-  const look = () => {
-    const run = besides(known, subjectOf(lesson, choices));
+  const runSearch = () => {
+    const run = excludingHarms(known, subjectOf(lesson, choices));
     const answer = ({ found }: SearchReport) =>
-      early.show(faultLines({ lesson, choices, words }, plainIn(run, found[0]!)));
+      early.show(faultLines({ lesson, choices, words }, simplified(run, found[0]!)));
     return untilStopped(search(run, { spares: lesson.story.onlookers }), {
-      best: ({ found: [best] }) => best?.troubles.map(words.happens).join(', '),
+      best: ({ found: [best] }) => best?.faults.map(words.describe).join(', '),
       answer: options.json || known.length < another ? undefined : answer,
     });
   };
-  let report = await look();
+  let report = await runSearch();
   while (known.length < another && report.found[0]) {
     known.push(report.found[0].harm);
-    report = await look();
+    report = await runSearch();
   }
   const answer = { lesson, choices, report, known, words };
-  if (options.json) process.stdout.write(`${JSON.stringify(valueOf(answer))}\n`);
-  else early.finish(`${pageOf(answer)}The goal: ${lesson.story.goalClaim.statement}\n`);
+  if (options.json) process.stdout.write(`${JSON.stringify(answerAsJson(answer))}\n`);
+  else early.finish(`${formatAnswer(answer)}The goal: ${lesson.story.goalClaim.statement}\n`);
   return report.found.length > 0 || report.calm.verdict === 'broken' ? 1 : 0;
 }
 
@@ -57,29 +57,29 @@ interface Answer {
   lesson: Lesson;
   choices: Choices;
   report: SearchReport;
-  /** Harm that was told of before. */
+  /** Harms that earlier searches found, for `--another`. */
   known: readonly string[];
-  words: ReturnType<typeof wordsFor>;
+  words: ReturnType<typeof searchWording>;
 }
 
-function pageOf({ lesson, choices, report, known, words }: Answer): string {
+function formatAnswer({ lesson, choices, report, known, words }: Answer): string {
   const { calm, found, isDone, runs, pairs } = report;
   if (calm.verdict === 'broken')
     return `No fault is needed: ${words.harm(calm.why ?? '')}.\n  ${commandFor(lesson, choices)}\n`;
   const tried =
     `${formatCount(runs - pairs)} runs with one fault${pairs > 0 ? `, and ${formatCount(pairs)} with two` : ''}: lost and late messages, ` +
-    `cuts, freezes and restarts, none longer than ${usual.longestMs / 1000} s.`;
+    `cuts, freezes and restarts, none longer than ${defaultLimits.longestMs / 1000} s.`;
   const rest = isDone ? '' : ' There is more to try.';
   const [best, ...others] = found;
   if (!best) return `Nothing ${known.length > 0 ? 'else ' : ''}broke it in ${tried} That’s no proof.${rest}\n`;
-  const faults = others.map((counterexample) => counterexample.troubles.map(words.happens).join(', '));
+  const faults = others.map((counterexample) => counterexample.faults.map(words.describe).join(', '));
   const alternatives = faults.length > 0 ? `Or ${faults.join('; or ')}.\n` : '';
   return `${faultLines({ lesson, choices, words }, best)}${alternatives}Tried ${tried}${rest}\n`;
 }
 
 /** The fault and its harm, then a command and a link that reproduce it. */
 function faultLines({ lesson, choices, words }: Omit<Answer, 'report' | 'known'>, found: Counterexample): string {
-  const fault = found.troubles.map(words.happensWhen).join(', then ');
+  const fault = found.faults.map(words.describeWithTime).join(', then ');
   return [
     `${capitalize(fault)}: ${words.harm(found.harm)}.`,
     `  ${commandFor(lesson, choices, found)}`,
@@ -88,15 +88,15 @@ function faultLines({ lesson, choices, words }: Omit<Answer, 'report' | 'known'>
 }
 
 /** A single fault as the search will word it when it ends. */
-function plainIn(run: RunWithDecisions, found: Counterexample): Counterexample {
-  if (found.troubles.length > 1) return found;
-  return plain(found, (troubles) => {
-    const { verdict, why } = run(troubles.flatMap(decisionsOf));
+function simplified(run: RunWithDecisions, found: Counterexample): Counterexample {
+  if (found.faults.length > 1) return found;
+  return withoutWakeOrder(found, (faults) => {
+    const { verdict, why } = run(faults.flatMap(decisionsOf));
     return verdict === 'broken' ? why : undefined;
   });
 }
 
-function valueOf({ lesson, choices, report }: Answer) {
+function answerAsJson({ lesson, choices, report }: Answer) {
   const { variant, seed, knobs } = choices;
   const { calm, found, runs, pairs, unknown, tried, isDone } = report;
   return {
@@ -109,30 +109,30 @@ function valueOf({ lesson, choices, report }: Answer) {
     found: found.map((counterexample) => ({
       harm: counterexample.harm,
       decisions: decisionsFor(counterexample),
-      lastsMs: counterexample.troubles.reduce((sum, { lastsMs }) => sum + lastsMs, 0),
+      lastsMs: counterexample.faults.reduce((sum, { lastsMs }) => sum + lastsMs, 0),
       command: commandFor(lesson, choices, counterexample),
       link: linkTo(lesson, withFault(choices, counterexample)),
     })),
     runs,
     pairs,
     unknown,
-    tried,
+    tried: tried.map(({ kind, moments }) => ({ kind: searchLabels(kind).id, moments })),
     isDone,
   };
 }
 
-const withFault = (choices: Choices, { troubles }: Counterexample) => ({
+const withFault = (choices: Choices, { faults }: Counterexample) => ({
   ...choices,
-  decisions: troubles.flatMap(decisionsOf),
+  decisions: faults.flatMap(decisionsOf),
 });
-const decisionsFor = ({ troubles }: Counterexample) => troubles.flatMap(decisionsOf).map(formatDecision);
+const decisionsFor = ({ faults }: Counterexample) => faults.flatMap(decisionsOf).map(formatDecision);
 
 function commandFor(lesson: Lesson, { variant, seed, knobs }: Choices, found?: Counterexample): string {
-  const usually = defaultKnobs(lesson, variant);
+  const defaults = defaultKnobs(lesson, variant);
   return [
     `zootrope run ${lesson.id}${variant === lesson.variants[0] ? '' : `/${variant.id}`}`,
     ...(seed === lesson.seed ? [] : [`--seed ${seed}`]),
-    ...Object.entries(knobs).flatMap(([knob, value]) => (usually[knob] === value ? [] : [`--set ${knob}=${value}`])),
+    ...Object.entries(knobs).flatMap(([knob, value]) => (defaults[knob] === value ? [] : [`--set ${knob}=${value}`])),
     ...(found ? decisionsFor(found) : []).map(
       (decision) => `--decide ${decision.includes('>') ? `'${decision}'` : decision}`,
     ),
@@ -140,49 +140,38 @@ function commandFor(lesson: Lesson, { variant, seed, knobs }: Choices, found?: C
 }
 
 /** @returns functions that describe faults, and the harm they do to a run. */
-export function wordsFor(lesson: Model, choices: Choices) {
+function searchWording(lesson: Model, choices: Choices) {
   const { variant, knobs } = choices;
   const { lanes } = draw(lesson, play(lesson, choices));
   const cast = faultTargets(variant, knobs);
   const hasEnsemble = variant.scenario(knobs, { servers: 1 }).ensemble !== undefined;
 
   /** The other side of a fault: a client knows only of ZooKeeper, not which server it talks to. */
-  function otherIn({ kind, targets: [first = '', second = ''] }: Trouble): string {
+  function otherIn({ kind, targets: [first = '', second = ''] }: Candidate): string {
     if (!hasEnsemble || !second.startsWith('server-')) return whoIs(second);
     if (!first.startsWith('server-')) return 'ZooKeeper';
-    return kind === 'cut' ? 'the other servers' : whoIs(second);
+    return kind === 'partition' ? 'the other servers' : whoIs(second);
   }
 
   /** A fault without its time: `cut Ana off from ZooKeeper for 7.3 s`. */
-  function happens(trouble: Trouble): string {
-    const { kind, targets, message = '', lastsMs } = trouble;
-    const [who, other, lasts] = [whoIs(targets[0] ?? ''), otherIn(trouble), formatDuration(lastsMs)];
+  function describe(fault: Candidate): string {
+    const { kind, targets, message = '', lastsMs } = fault;
+    const [who, other, duration] = [whoIs(targets[0] ?? ''), otherIn(fault), formatDuration(lastsMs)];
     const what = `the “${message.split(':')[1] ?? 'message'}” from ${who} to ${other}`;
-    switch (kind) {
-      case 'lost':
-        return `lose ${what}`;
-      case 'late':
-        return `delay ${what} by ${lasts}`;
-      case 'cut':
-        return `cut ${who} off from ${other} for ${lasts}`;
-      case 'frozen':
-        return `freeze ${who} for ${lasts}`;
-      case 'restarted':
-        return `restart ${who} in ${lasts}`;
-    }
+    return searchLabels(kind).result({ who, other, message: what, duration });
   }
 
   return {
-    happens,
-    /** And what its victim was doing: `freeze Ana for 13 s at 3.6 s (holds the lock)`. */
-    happensWhen(trouble: Trouble): string {
-      const { targets, fromMs } = trouble;
+    describe,
+    /** With its time and what its target was doing: `freeze Ana for 13 s at 3.6 s (holds the lock)`. */
+    describeWithTime(fault: Candidate): string {
+      const { targets, fromMs } = fault;
       const lane = lanes.find(({ id }) => id === targets[0]);
       const span = lane?.spans.findLast((span) => span.fromMs <= fromMs && fromMs < span.toMs);
       const doing = span?.says && /[a-z]{3}/.test(span.says) ? ` (${span.says})` : '';
-      return `${happens(trouble)} at ${formatDuration(Math.round(fromMs / 10) * 10)}${doing}`;
+      return `${describe(fault)} at ${formatDuration(Math.round(fromMs / 10) * 10)}${doing}`;
     },
-    /** What a check says is wrong, with names as the figure has them: `the report takes a write of Ana`. */
+    /** A check's message, with the names that the figure uses: `the report takes a write of Ana`. */
     harm: (why: string) =>
       cast.reduce((text, name) => {
         const lane = lanes.find(({ id }) => id === name)?.name ?? '';

@@ -12,11 +12,11 @@ function* breaking(run: string): Generator<SearchProgress, SearchProgress> {
   const { lesson: id, ...asked } = JSON.parse(run) as RunRequest & { lesson: string };
   const lesson = findLesson(lessons, id);
   const choices = choose(lesson, asked);
-  const looking = search(subjectOf(lesson, choices), { spares: lesson.story.onlookers, records: 1_000_000 });
+  const steps = search(subjectOf(lesson, choices), { spares: lesson.story.onlookers, records: 1_000_000 });
   for (;;) {
-    const { value, done } = looking.next();
+    const { value, done } = steps.next();
     const { runs, found } = value;
-    const decisions = found[0] && [...choices.decisions, ...found[0].troubles.flatMap(decisionsOf)];
+    const decisions = found[0] && [...choices.decisions, ...found[0].faults.flatMap(decisionsOf)];
     const best = { runs, ...(decisions && { text: linkTo(lesson, { ...choices, decisions }) }) };
     if (done) return best;
     yield best;
