@@ -3,8 +3,7 @@ import { wrapLines } from '../../../core/frame/figure/lines.ts';
 import { lessons } from '../../../lessons/index.ts';
 import twoHolders from '../../../lessons/two-holders/lesson.ts';
 import { posterOf } from '../runs.ts';
-import { headTags } from './link-previews.ts';
-import { previewSvg } from './preview-svg.ts';
+import { headTags, previewSvg } from './link-previews.ts';
 
 const preview = (lesson: (typeof lessons)[number]) =>
   previewSvg({ heading: lesson.question, foot: lesson.title, figure: posterOf(lesson) });
