@@ -3,17 +3,18 @@ import type { Lane } from '../../core/frame/figure/figure.ts';
 import { withUnit } from '../../core/text/count.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { TracedCall } from '../../lessons/retry-storm/calls-for.ts';
+import { markup, trusted } from '../html.ts';
 
 type Placed = HierarchyPointNode<TracedCall>;
 
-/** Above the first row and below the last; from row to row it is 1. */
+/** The space above the first row and below the last, in rows. */
 const margin = 0.25;
 
 /**
- * Draws a question and all the calls that it sets off as a tree: a row for everyone who calls, in time from left to right. It is
- * HTML that brings its own styles and fits any size without a script.
+ * Draws a request and all the calls that it causes as a tree, with a row for each caller. The HTML brings its own styles and fits any
+ * size without a script.
  *
- * @param lanes of the run's figure: they have the names.
+ * @param lanes of the run's figure, for the callers' names.
  */
 export function callTree(calls: readonly TracedCall[], lanes: readonly Pick<Lane, 'id' | 'name'>[]): string {
   const root = placed(calls);
@@ -31,29 +32,27 @@ export function callTree(calls: readonly TracedCall[], lanes: readonly Pick<Lane
     const width = (runs[at + 1]?.[0]!.x ?? right + 0.5) - first!.x;
     return { width, look: lookOf(isForNobody), text: `${length} for ${isForNobody ? 'nobody' : rows[0]!.name}` };
   });
-  const said = rows.map(({ name, does }) => `${name}: ${does}`).join(', ');
-  return [
-    `<div class="calls" role="img" aria-label="${said}. Of these, ${sums.map(({ text }) => text).join(', ')}.">`,
-    `<style>${style}</style><div>`,
-    ...rows.map(({ name, does, top }) => `<p style="top:${top}%"><b>${name}</b> ${does}</p>`),
-    `</div><svg viewBox="${short(left)} ${-margin} ${short(right - left)} ${height}" preserveAspectRatio="none">`,
-    `<path d="${root.links().map(linkOf).join('')}"/>`,
-    ...[false, true].map((isForNobody) => `<path class="${lookOf(isForNobody)}" d="${dotsOf(root, isForNobody)}"/>`),
-    '</svg><div class="sums">',
-    ...sums.map(({ width, look, text }) => `<span class="${look}" style="flex:${short(width)}">${text}</span>`),
-    '</div></div>',
-  ].join('');
+  const callers = rows.map(({ name, does }) => `${name}: ${does}`).join(', ');
+  return markup`<div class="calls" role="img" aria-label="${callers}. Of these, ${sums.map(({ text }) => text).join(', ')}.">
+    <style>${trusted(style)}</style>
+    <div>${rows.map(({ name, does, top }) => markup`<p style="top:${top}%"><b>${name}</b> ${does}</p>`)}</div>
+    <svg viewBox="${short(left)} ${-margin} ${short(right - left)} ${height}" preserveAspectRatio="none">
+      <path d="${root.links().map(linkOf)}"/>
+      ${[false, true].map((isForNobody) => markup`<path class="${lookOf(isForNobody)}" d="${dotsOf(root, isForNobody)}"/>`)}
+    </svg>
+    <div class="sums">${sums.map(({ width, look, text }) => markup`<span class="${look}" style="flex:${short(width)}">${text}</span>`)}</div>
+  </div>`.html;
 }
 
-/** @returns the tree that the ids spell. Tries at the same call are 1 apart, and a little further from those at another. */
+/** @returns the tree that the calls' ids describe. Attempts of one call are 1 apart, and those of different calls a little more. */
 export function placed(calls: readonly TracedCall[]): Placed {
-  const spelt = stratify<TracedCall>()
+  const toTree = stratify<TracedCall>()
     .id(({ id }) => id)
     .parentId(({ id }) => (id === calls[0]?.id ? null : id.slice(0, id.lastIndexOf('.'))));
   const place = tree<TracedCall>()
     .nodeSize([1, 1])
     .separation((a, b) => (a.parent === b.parent ? 1 : 1.4));
-  return place(spelt([...calls]));
+  return place(toTree([...calls]));
 }
 
 function rowsOf(root: Placed): Placed[][] {
@@ -62,7 +61,7 @@ function rowsOf(root: Placed): Placed[][] {
   );
 }
 
-/** @returns a row, cut where calls begin or cease to be for nobody. */
+/** @returns a row, split wherever `isForNobody` changes. */
 function runsOf(row: readonly Placed[]): Placed[][] {
   const runs: Placed[][] = [];
   for (const placed of row) {
@@ -78,7 +77,7 @@ function linkOf({ source, target }: { source: Placed; target: Placed }): string 
   return `M${short(source.x)} ${source.y}c0 .6 ${aside} .4 ${aside} 1`;
 }
 
-/** A line without length is as wide and as high as its stroke, however the drawing is stretched. */
+/** Dots are zero-length lines, which keep their shape when the drawing is stretched. */
 function dotsOf(root: Placed, isForNobody: boolean): string {
   const dots = root.descendants().filter(({ data }) => data.isForNobody === isForNobody);
   return dots.map(({ x, y }) => `M${short(x)} ${y}h0`).join('');

@@ -1,43 +1,60 @@
+/** The cards that link to lessons and other pages, on the home page and in a course. */
+import { readFileSync } from 'node:fs';
 import type { Figure } from '../../core/frame/figure/figure.ts';
-import { findLesson } from '../../lessons/kit/choose.ts';
-import { game } from '../../lessons/extras/gateway/incidents.ts';
+import type { Ahead, Room } from '../../core/frame/figure/plan.ts';
+import { svgContent } from '../../core/frame/figure/svg.ts';
+import { locks } from '../../lessons/extras/playground/locks.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { CourseCard } from '../../lessons/kit/lesson-data.ts';
-import { variantOf } from '../../lessons/kit/model.ts';
-import { locks } from '../../lessons/extras/playground/locks.ts';
-import { beatsOf, idleDay, svgHtml } from './home.ts';
-import { posterOf, writtenRun } from './runs.ts';
-import type { Ahead } from '../../core/frame/figure/plan.ts';
+import { beatsIn } from '../../lessons/kit/story/markdown.ts';
+import { type Markup, markup, trusted } from '../html.ts';
+import { lessonPoster, posterOf } from './runs.ts';
 
-/** All that can be picked for a course: the lessons, then the other pages. @param root the repository. */
-export function courseCards(root: string): CourseCard[] {
-  const told = lessons.map((lesson) => {
-    const { id, question, path, minutes } = lesson;
-    return { id, question, path, minutes, beats: beatsOf(root, id), poster: svgHtml(posterOf(lesson)) };
-  });
-  const holders = findLesson(lessons, 'two-holders');
-  const run = (variant: string) => posterOf(holders, variantOf(holders, variant));
+export interface PageCard {
+  /** Relative to the site: `write.html`. */
+  file: string;
+  question: string;
+  figure: Figure;
+  minutes?: number;
+}
+
+/** Everything that can be picked for a course: the lessons, then the other pages. @param root the repository. */
+export function courseCards(root: string, pages: readonly PageCard[]): CourseCard[] {
+  const others: PageCard[] = [
+    ...pages,
+    { file: 'explore.html#/playground', question: 'The playground', figure: posterOf(locks) },
+    { file: 'explore.html#/glossary', question: 'The glossary', figure: lessonPoster('two-holders', 'corrected') },
+  ];
   return [
-    ...told,
-    page(`${game.id}.html`, game.question, idleDay(), 5),
-    page('fallacies.html', 'Eight things nobody doubts. Which of them bit you?', run('intruder'), 3),
-    page('write.html', 'Your own run, in a few sentences', writtenRun('A semaphore')),
-    page('incident.html', 'What happened to our lock last night?', run('partitioned')),
-    page('explore.html#/playground', 'The playground', posterOf(locks)),
-    page('explore.html#/glossary', 'The glossary', run('corrected')),
+    ...lessons.map((lesson) => {
+      const { id, question, path, minutes } = lesson;
+      return { id, question, path, minutes, beats: beatsOf(root, id), poster: cardSvg(posterOf(lesson)).html };
+    }),
+    ...others.map(({ file: id, question, figure, minutes = 0 }) => {
+      return { id, question, path: 'Other pages', minutes, beats: [], poster: cardSvg(figure).html };
+    }),
   ];
 }
 
-function page(id: string, question: string, figure: Figure, minutes = 0): CourseCard {
-  return { id, question, path: 'Other pages', minutes, beats: [], poster: svgHtml(figure) };
+/** @returns each beat's number, with those of the beats that it has replaced. */
+export function beatsOf(root: string, lesson: string): number[][] {
+  const markdown = readFileSync(`${root}/lessons/${lesson}/story.md`, 'utf8');
+  return beatsIn(markdown, () => undefined).map(({ number, was }) => [number, ...was]);
 }
 
-/** One event short of the answer, which is the first harm; with a question mark in its place. */
+const room = { width: 264, height: 104, isCard: true };
+
+export function cardSvg(figure: Figure, until?: Pick<Room, 'nowMs' | 'ahead'>): Markup {
+  const drawing = trusted(svgContent(figure, { ...room, ...until }));
+  return markup`<svg viewBox="0 0 ${room.width} ${room.height}" aria-hidden="true">${drawing}</svg>`;
+}
+
+/** Stops a figure just before the first harm and puts a question mark there, so that it doesn't give the answer away. */
 export function untilAnswer({ lanes, arrows, endMs }: Figure): { nowMs: number; ahead: Ahead[] } {
   const grid = lanes.find(({ cells }) => cells !== undefined);
   if (grid) return { nowMs: (grid.cells!.answers[0]?.atMs ?? endMs) - 1, ahead: [{ lanes: [grid.id], label: '?' }] };
   const [stack] = lanes.filter(({ rows }) => rows > 1);
-  // Of many calls no single one is the answer.
+  // Among many calls, no single one is the answer.
   if (stack) return { nowMs: endMs / 2, ahead: [{ lanes: [stack.id], label: '?' }] };
   const harms = [
     ...arrows.filter(({ tone }) => tone === 'harm').map(({ sentMs, to }) => ({ atMs: sentMs, lane: to })),

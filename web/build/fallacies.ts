@@ -1,11 +1,12 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
-import { svgContent, escaped } from '../../core/frame/figure/svg.ts';
+import { svgContent } from '../../core/frame/figure/svg.ts';
 import { findLesson, linkTo } from '../../lessons/kit/choose.ts';
 import { chosenBy } from '../../lessons/extras/excerpt.ts';
 import { fallacies, type Fallacy } from '../../lessons/extras/fallacies.ts';
 import { lessons } from '../../lessons/index.ts';
 import { fillIn } from '../../lessons/kit/story/numbers.ts';
 import { excerptOf, runOf } from './runs.ts';
+import { type Markup, markup, trusted } from '../html.ts';
 import { cached } from './generator/cache.ts';
 import { type Targets, targetsFor } from './target.ts';
 
@@ -15,18 +16,18 @@ export const fallacySteps: Targets = targetsFor(fallacies, (fallacy) => ({
   [`fallacy/${fallacy.believed}`]: { kind: 'step', lesson: fallacy.lesson, make: () => shownBy(fallacy) },
 }));
 
-/** The eight fallacies, each with a small run that shows otherwise. */
-export function fallaciesHtml(): string {
-  return fallacies.map(itemHtml).join('');
-}
-
-function itemHtml(fallacy: Fallacy): string {
-  const { figure, words, href, opens } = shownBy(fallacy);
-  return [
-    `<li><button type="button" aria-pressed="false"><svg viewBox="0 0 ${room.width} ${room.height}" aria-hidden="true">`,
-    `<g>${svgContent(figure, room)}</g></svg><span>${escaped(fallacy.believed)}</span></button>`,
-    `<p>${escaped(words)} <a href="${escaped(href)}">${escaped(opens)}</a></p></li>`,
-  ].join('');
+/** The eight fallacies, each with a small run that disproves it. */
+export function fallaciesHtml(): Markup[] {
+  return fallacies.map((fallacy) => {
+    const { figure, words, href, opens } = shownBy(fallacy);
+    return markup`<li>
+      <button type="button" aria-pressed="false">
+        <svg viewBox="0 0 ${room.width} ${room.height}" aria-hidden="true"><g>${trusted(svgContent(figure, room))}</g></svg>
+        <span>${fallacy.believed}</span>
+      </button>
+      <p>${words} <a href="${href}">${opens}</a></p>
+    </li>`;
+  });
 }
 
 /** @returns a fallacy's figure and words, and its link: to its lesson, or to the two runs that it compares. */

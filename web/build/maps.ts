@@ -10,8 +10,8 @@ import { cached } from './generator/cache.ts';
 import { headTags } from './previews/link-previews.ts';
 import { rasterize } from './previews/rasterize.ts';
 import { makeStory, storyStep } from './stories.ts';
-import { type Placeholders, type Targets, targetsFor } from './target.ts';
-import { dataIn } from './html.ts';
+import { type Targets, targetsFor } from './target.ts';
+import { embeddedJson, type PageParts } from '../html.ts';
 
 /**
  * A page for each lesson that has a map, `two-holders-map.html`, and the picture of its link. The page for a reader's own
@@ -33,17 +33,17 @@ function targetsOf(root: string, id: string, needs: readonly string[], atlas: ()
   const step = `maps/${id}`;
   return {
     [step]: { kind: 'step', needs, make: atlas },
-    [`${id}-map.html`]: { kind: 'page', template: 'map.html', needs: [step], make: () => mapPage(atlas()) },
+    [`${id}-map.html`]: { kind: 'page', needs: [step], make: () => mapPage(atlas()) },
     // What the page saves is also the preview of its link.
     [`${id}-map.png`]: { kind: 'file', needs: [step], make: () => rasterize(root, mapsSvg(atlas())) },
   };
 }
 
-function mapPage(atlas: Atlas): Placeholders {
+function mapPage(atlas: Atlas): PageParts {
   const { lesson: id, point, fault, sheets } = atlas;
   const description = `Every spot is a run in which ${fault}. Orange is harm, with ${sheets.length - 1} remedies beside each other.`;
   const head = headTags({ name: `${id}-map`, title: `${point} · Zootrope`, heading: point, description });
-  return { head, id, atlas: dataIn(atlas) };
+  return { head, id, atlas: embeddedJson(atlas) };
 }
 
 function mapsOfLesson(root: string, lesson: Lesson): Atlas {

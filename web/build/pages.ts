@@ -1,102 +1,236 @@
+/**
+ * The table of pages. A page is a folder in `web/pages`, with its template `page.html`, and a row here. Its HTML files, its head, its link
+ * preview, its size budget, its search entry and the home page's and courses' links to it all come from that row.
+ */
+import { readFileSync } from 'node:fs';
+import type { Figure } from '../../core/frame/figure/figure.ts';
 import { looks } from '../../core/frame/figure/looks.ts';
+import { fallacies } from '../../lessons/extras/fallacies.ts';
 import { game } from '../../lessons/extras/gateway/incidents.ts';
+import { clientNotes } from '../../lessons/extras/services/client-notes.ts';
 import { lessons } from '../../lessons/index.ts';
-import { courseCards } from './cards.ts';
+import { embeddedJson, markup, type PageParts, trusted } from '../html.ts';
+import { courseCards, type PageCard } from './cards.ts';
 import { fallaciesHtml, fallacySteps } from './fallacies.ts';
-import { doorsHtml, heroHtml, galleryHtml, idleDay, idleDayStep } from './home.ts';
-import { headTags, type Head } from './previews/link-previews.ts';
-import { posterStep } from './runs.ts';
-import { type Placeholders, type Target, type Targets, targetsFor } from './target.ts';
-import { dataIn } from './html.ts';
+import { homeParts } from './home.ts';
+import { lockMapsSvg, lockSteps, locksParts } from './locks/locks-page.ts';
+import { manualTargets } from './manual/manual-pages.ts';
+import { mapTargets } from './maps.ts';
+import { type Head, headTags, previewSvg } from './previews/link-previews.ts';
+import { rasterize } from './previews/rasterize.ts';
+import { idleDay, lessonPoster, posterSteps, writtenRun } from './runs.ts';
+import { storyTargets } from './stories.ts';
+import { type Targets, targetsFor, type Template } from './target.ts';
 
-interface Page extends Omit<Head, 'name'> {
-  /** What its HTML needs in the head before anything is painted. */
-  style?: string;
-  /** The content of its double-brace placeholders, made when the site is built: it needs no script and no run. */
-  parts?: (root: string) => Placeholders;
-  needs?: Target['needs'];
-  /** The same page under other names, each with its heading: chats show what somebody shares by the head of the page alone. */
-  shared?: Readonly<Record<string, string>>;
+/** A template with one page. Besides `parts`, it can use `{{head}}`, `{{heading}}` and `{{description}}`. */
+interface SinglePage extends Template, Head {
+  parts?: (root: string) => PageParts;
+  /** The steps that `parts` and `preview` use. */
+  needs?: readonly string[];
+  /** Its HTML contains figures, so the head needs their styles. */
+  hasFigures?: boolean;
+  /** The picture that chats show for its link: a figure under the heading, or a whole SVG. Without one, set `picture`. */
+  preview?: { foot: string; figure: () => Figure } | { svg: () => string };
+  /** Copies of the page, by name, each with its own heading: a chat previews a link from the head alone. */
+  copies?: Readonly<Record<string, string>>;
+  /** Makes it searchable. The title defaults to the heading. */
+  search?: { title?: string; place: string; keywords: string };
+  /** Lets a course include it, and optionally shows it on the home page. */
+  card?: { figure: () => Figure; minutes?: number; isOnHome?: boolean };
+  /** The text of its link in the home page's footer. */
+  link?: string;
 }
 
-const posters = [idleDayStep, ...lessons.map(posterStep)];
-/** Links to a lesson as such, `#/two-holders`, lead to its story. */
+/** A template whose pages and heads are defined elsewhere, such as one page per lesson. */
+interface PageFamily extends Template {
+  targets: (root: string) => Targets;
+}
+
+/** The home page and Explore redirect `#/two-holders` to that lesson's story. */
 const stories = lessons.map(({ id }) => id).join(' ');
 
-/** The pages that have a template to themselves, by the name of its file. */
-const pages: Readonly<Record<string, Page>> = {
-  index: {
+/** Cards and links appear in this order. */
+const table: readonly (SinglePage | PageFamily)[] = [
+  {
+    folder: 'home',
+    name: 'index',
     title: 'Zootrope: see why it broke',
     heading: 'See why it broke.',
     description:
       'Short lessons for engineers who use ZooKeeper locks, retries and circuit breakers. Every figure is a live run, and you can break it.',
-    style: looks,
-    parts: (root) => ({ hero: heroHtml(), gallery: galleryHtml(root), doors: doorsHtml(), stories }),
-    needs: posters,
+    budgetBytes: 20_000,
+    hasFigures: true,
+    parts: (root) => ({
+      ...homeParts(root, cardsOf(pages.filter(({ card }) => card?.isOnHome))),
+      links: links(),
+      stories,
+    }),
+    needs: Object.keys(posterSteps),
+    preview: { foot: 'ZooKeeper locks, retries and circuit breakers', figure: () => lessonPoster('two-holders') },
   },
-  course: {
-    picture: 'index',
-    title: 'A course · Zootrope',
-    heading: 'A course on distributed coordination',
+  // On the dev server, a prerendered first beat would take seconds and show without its styles.
+  { folder: 'story', budgetBytes: 100_000, prerender: 'build', targets: storyTargets },
+  { folder: 'map', budgetBytes: 60_000, targets: mapTargets },
+  { folder: 'manual', targets: manualTargets },
+  {
+    folder: 'explore',
+    budgetBytes: 120_000,
+    targets: () => ({ 'explore.html': { kind: 'page', make: () => ({ stories }) } }),
+  },
+  {
+    folder: 'gateway',
+    name: 'gateway',
+    title: 'Black Friday · Zootrope',
+    heading: game.question,
     description:
-      'Short lessons in which every figure is a run of the real state machines, in an order somebody chose for you.',
-    style: looks,
-    parts: (root) => ({ cards: dataIn(courseCards(root)) }),
-    needs: posters,
+      'A game of ten minutes in two and a half: decide who gets in while the model slows down, and serve as many as you can.',
+    preview: { foot: 'A game of three minutes', figure: idleDay },
+    search: { place: 'Game', keywords: 'game, play, overload, load shedding, queue limit, on call, Black Friday' },
+    card: { figure: idleDay, minutes: 5, isOnHome: true },
+    link: 'Black Friday, the game',
   },
-  fallacies: {
-    picture: 'did-it-happen',
+  {
+    folder: 'locks',
+    name: 'locks',
+    title: 'Which lock? Redis, etcd, Kubernetes, PostgreSQL and ZooKeeper · Zootrope',
+    heading: 'A lock watches a clock, a thread or a connection. Never the work.',
+    description:
+      'Look up your client: when the next one gets the lock, when the old holder finds out, and what a restart or a failover does. Every time opens its run.',
+    budgetBytes: 60_000,
+    parts: locksParts,
+    needs: Object.keys(lockSteps),
+    preview: { svg: lockMapsSvg },
+    search: {
+      title: 'Which lock? Look up your client.',
+      place: 'Reference',
+      keywords: `compare locks, comparison table, versus, vs, defaults, ${Object.values(clientNotes)
+        .map(({ service, name }) => `${service} ${name}`)
+        .join(', ')}`,
+    },
+    link: 'Locks compared',
+  },
+  {
+    folder: 'fallacies',
+    name: 'fallacies',
     title: 'The eight fallacies of distributed computing · Zootrope',
     heading: 'Eight things nobody doubts. Which of them bit you?',
     description: 'The eight fallacies of distributed computing, each with a run that shows what happens.',
-    style: looks,
+    picture: 'did-it-happen',
+    hasFigures: true,
     parts: () => ({ fallacies: fallaciesHtml() }),
     needs: Object.keys(fallacySteps),
-    shared: Object.fromEntries(
+    copies: Object.fromEntries(
       ['One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'All eight'].map((count, at) => [
         `fallacies-${at + 1}`,
         `${count} of the eight fallacies bit me. And you?`,
       ]),
     ),
+    search: {
+      title: 'The eight fallacies of distributed computing',
+      place: 'Fallacies',
+      keywords: fallacies.map(({ believed }) => believed).join(' '),
+    },
+    card: { figure: () => lessonPoster('two-holders', 'intruder'), minutes: 3, isOnHome: true },
+    link: 'Eight fallacies',
   },
-  write: {
+  {
+    folder: 'write',
+    name: 'write',
     title: 'Your own run · Zootrope',
     heading: 'Your own run, in a few sentences',
     description: 'Write who takes a lock, what goes wrong and what you expect. See it run, and whether you were right.',
-    style: looks,
+    budgetBytes: 70_000,
+    hasFigures: true,
+    prerender: 'always',
+    preview: { foot: 'Write what goes wrong, and see it run', figure: () => writtenRun('A frozen holder') },
+    search: {
+      place: 'Playground',
+      keywords: 'describe a scenario, what if, simulate, simulator, deadlock, two locks, language',
+    },
+    card: { figure: () => writtenRun('A semaphore'), isOnHome: true },
   },
-  incident: {
+  {
+    folder: 'incident',
+    name: 'incident',
     title: 'What happened to our lock? · Zootrope',
     heading: 'What happened to our lock last night?',
     description:
       'Drop the files of your ZooKeeper servers and clients, and see who held the lock, who lost it and who wrote too late. Nothing leaves your browser.',
-    style: looks,
+    budgetBytes: 70_000,
+    hasFigures: true,
+    prerender: 'always',
+    parts: (root) => ({ files: embeddedJson(exampleIncident(root)) }),
+    preview: { foot: 'Drop your ZooKeeper logs and see', figure: () => lessonPoster('two-holders') },
+    search: {
+      title: 'Who held the lock? See it in your ZooKeeper’s files.',
+      place: 'Your own logs',
+      keywords:
+        'incident report, outage, post-mortem, postmortem, last night, two jobs ran twice, transaction log, snapshot, version-2, dataDir, zootrope open',
+    },
+    card: { figure: () => lessonPoster('two-holders', 'partitioned') },
   },
-  gateway: {
-    title: 'Black Friday · Zootrope',
-    heading: game.question,
+  {
+    folder: 'course',
+    name: 'course',
+    title: 'A course · Zootrope',
+    heading: 'A course on distributed coordination',
     description:
-      'A game of ten minutes in two and a half: decide who gets in while the model slows down, and serve as many as you can.',
+      'Short lessons in which every figure is a run of the real state machines, in an order somebody chose for you.',
+    picture: 'index',
+    hasFigures: true,
+    parts: (root) => ({ cards: embeddedJson(courseCards(root, cardsOf(pages))) }),
+    needs: Object.keys(posterSteps),
+    search: {
+      title: 'A course for your team',
+      place: 'Course',
+      keywords: 'teach, curriculum, onboarding, training, workshop, playlist, handout',
+    },
   },
-};
+];
+
+export const pages: readonly SinglePage[] = table.filter((row) => 'name' in row);
 
 /** @param root the repository. */
 export function pageTargets(root: string): Targets {
-  return {
-    [idleDayStep]: { kind: 'step', make: idleDay },
-    ...fallacySteps,
-    'explore.html': { kind: 'page', template: 'explore.html', make: () => ({ stories }) },
-    ...targetsFor(Object.entries(pages), ([name, page]) => {
-      const headings = Object.entries({ [name]: page.heading, ...page.shared });
-      return targetsFor(headings, ([file, heading]) => ({
-        [`${file}.html`]: pageTarget(root, name, { ...page, heading }),
-      }));
-    }),
-  };
+  return targetsFor(table, (row) => {
+    const template: Template = { folder: row.folder, budgetBytes: row.budgetBytes, prerender: row.prerender };
+    const targets = 'targets' in row ? row.targets(root) : singlePageTargets(root, row);
+    return targetsFor(Object.entries(targets), ([name, target]) => ({
+      [name]: target.kind === 'page' ? { ...target, template } : target,
+    }));
+  });
 }
 
-function pageTarget(root: string, name: string, page: Page): Target {
-  const style = page.style === undefined ? '' : `<style>${page.style}</style>`;
-  const make = (): Placeholders => ({ head: headTags({ name, ...page }) + style, ...page.parts?.(root) });
-  return { kind: 'page', template: `${name}.html`, needs: page.needs, make };
+function singlePageTargets(root: string, page: SinglePage): Targets {
+  const { name, description, needs, preview } = page;
+  const style = page.hasFigures && markup`<style>${trusted(looks)}</style>`;
+  const targets = targetsFor(Object.entries({ [name]: page.heading, ...page.copies }), ([file, heading]) => ({
+    [`${file}.html`]: {
+      kind: 'page',
+      needs,
+      make: () => ({ head: [headTags({ ...page, heading }), style], heading, description, ...page.parts?.(root) }),
+    },
+  }));
+  if (!preview) return targets;
+  const svg = () =>
+    'svg' in preview ? preview.svg() : previewSvg({ ...preview, heading: page.heading, figure: preview.figure() });
+  return { ...targets, [`${name}.png`]: { kind: 'file', needs, make: () => rasterize(root, svg()) } };
+}
+
+function cardsOf(rows: readonly SinglePage[]): PageCard[] {
+  return rows.flatMap(({ name, heading, card }) =>
+    card ? [{ file: `${name}.html`, question: heading, figure: card.figure(), minutes: card.minutes }] : [],
+  );
+}
+
+const links = () => pages.map(({ name, link }) => link && markup`<a href="./${name}.html">${link}</a> `);
+
+/** A real lock on a real ZooKeeper, and the logs of the two jobs that wanted it. */
+function exampleIncident(root: string): { name: string; base64: string }[] {
+  return Object.entries({ 'version-2/log.1': 'log.1', 'ana.log': 'ana.log', 'ben.log': 'ben.log' }).map(
+    ([name, file]) => ({
+      name,
+      base64: readFileSync(`${root}/core/node/fixtures/two-jobs/${file}`, 'base64'),
+    }),
+  );
 }

@@ -1,19 +1,25 @@
+/** The runs and figures that several pages show. Each is simulated once and cached. */
 import type { Figure } from '../../core/frame/figure/figure.ts';
+import { run } from '../../core/language/index.ts';
+import { simulateInto } from '../../core/sim/simulate.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
+import { exampleTexts } from '../../lessons/extras/example-texts.ts';
+import { chosenBy, withLanes, type Excerpt } from '../../lessons/extras/excerpt.ts';
+import { dayWith } from '../../lessons/extras/gateway/day.ts';
+import { dayFigure } from '../../lessons/extras/gateway/poster.ts';
+import { tallying } from '../../lessons/extras/gateway/tally.ts';
 import { lessons } from '../../lessons/index.ts';
-import type { Model, Variant } from '../../lessons/kit/model.ts';
+import { findLesson } from '../../lessons/kit/choose.ts';
+import { type Model, type Variant, variantOf } from '../../lessons/kit/model.ts';
 import { choicesOf, play, draw } from '../../lessons/kit/run.ts';
 import { drawOnce } from '../../lessons/kit/story/draw-once.ts';
 import { cached } from './generator/cache.ts';
 import { type Targets, targetsFor } from './target.ts';
-import { chosenBy, withLanes, type Excerpt } from '../../lessons/extras/excerpt.ts';
-import { exampleTexts } from '../../lessons/extras/example-texts.ts';
-import { run } from '../../core/language/index.ts';
 
 /** Only one lesson's traces are kept: all of them would take gigabytes. */
 let recent = { lesson: '', runs: new Map<string, Trace>() };
 
-/** @returns a run as readers meet it, made once: pages, texts and pictures show the same ones. @param changed other than its own knobs. */
+/** @returns a variant's run with the lesson's seed. @param changed knobs that differ from the variant's. */
 export function runOf(lesson: Model, variant: Variant, changed: Knobs = {}): Trace {
   if (recent.lesson !== lesson.id) recent = { lesson: lesson.id, runs: new Map() };
   const choices = choicesOf(lesson, variant, changed);
@@ -23,19 +29,26 @@ export function runOf(lesson: Model, variant: Variant, changed: Knobs = {}): Tra
   return trace;
 }
 
-/** @returns a variant of a lesson as a figure, all of it: the first one is what stands for the lesson. */
+/** @returns the whole figure of a variant. The first variant represents the lesson. */
 export function posterOf(lesson: Model, variant: Variant | undefined = lesson.variants[0]): Figure {
   if (!variant) throw new Error(`"${lesson.id}" has nothing to draw`);
   return cached(['poster', lesson.id, variant.id], lesson.id, () => drawOnce(lesson, runOf(lesson, variant)));
 }
 
+/** `posterOf` by ids. */
+export function lessonPoster(id: string, variant?: string): Figure {
+  const lesson = findLesson(lessons, id);
+  return posterOf(lesson, variant === undefined ? undefined : variantOf(lesson, variant));
+}
+
 export const posterStep = ({ id }: Model): string => `poster/${id}`;
 
-export function posterTargets(): Targets {
-  return targetsFor(lessons, (lesson) => ({
+export const posterSteps: Targets = {
+  ...targetsFor(lessons, (lesson) => ({
     [posterStep(lesson)]: { kind: 'step', lesson: lesson.id, make: () => posterOf(lesson) },
-  }));
-}
+  })),
+  'poster/gateway': { kind: 'step', make: idleDay },
+};
 
 /** @returns the part of a run's figure that an excerpt names. */
 export function excerptOf(excerpt: Excerpt): Figure {
@@ -48,8 +61,18 @@ export function excerptOf(excerpt: Excerpt): Figure {
 
 /** @returns the figure of an example on `write.html`. @param name as on its button. */
 export function writtenRun(name: string): Figure {
-  const text = exampleTexts.find((beginning) => beginning.name === name)?.text ?? '';
+  const text = exampleTexts.find((example) => example.name === name)?.text ?? '';
   const figure = cached(['text', text], undefined, () => run(text).figure);
   if (!figure) throw new Error(`there is no run of the text "${name}"`);
   return figure;
+}
+
+/** @returns the figure of the gateway game when the player does nothing. */
+export function idleDay(): Figure {
+  return cached(['idle day'], undefined, () => {
+    const counting = tallying();
+    simulateInto(counting.sink, dayWith([]));
+    const figure = dayFigure(counting.tally, []);
+    return { ...figure, lanes: figure.lanes.slice(0, 2) };
+  });
 }

@@ -1,5 +1,17 @@
-/** The text for each double-brace placeholder of a page's template. */
+import type { PageParts } from '../html.ts';
+
+/** A page's parts as HTML, which is how the generator returns them. */
 export type Placeholders = Record<string, string>;
+
+/** What Vite's plugins need to know about a row of `pages.ts`. */
+export interface Template {
+  /** In `web/pages`. It contains `page.html`. */
+  folder: string;
+  /** The most script that the page may load before it starts, compressed. */
+  budgetBytes?: number;
+  /** When the folder's `prerender.ts` adds its parts. The dev server skips `build`. */
+  prerender?: 'always' | 'build';
+}
 
 interface Recipe<T> {
   /** Targets to make first, in parallel. They only fill the cache: without them the result is the same, and slower. */
@@ -11,8 +23,8 @@ interface Recipe<T> {
 
 /** Something that the site needs and that comes from running the lessons. */
 export type Target =
-  /** Named like its file: `two-holders.html`. */
-  | ({ kind: 'page'; template: string } & Recipe<Placeholders>)
+  /** Named like its file: `two-holders.html`. `pages.ts` adds the template. */
+  | ({ kind: 'page'; template?: Template } & Recipe<PageParts>)
   /** Named as it is imported: `zootrope:search`. */
   | ({ kind: 'module' } & Recipe<string>)
   /** Named like its file: `two-holders.png`. */
@@ -25,10 +37,10 @@ export type Targets = Record<string, Target>;
 /** A target without its code, as Vite's plugins see it. */
 export interface Listing extends Pick<Target, 'kind' | 'lesson'> {
   needs: readonly string[];
-  template?: string;
+  template?: Template;
 }
 
-/** @returns one target for each item. */
+/** @returns the targets of all items. */
 export function targetsFor<T>(items: readonly T[], named: (item: T) => Targets): Targets {
   return Object.fromEntries(items.flatMap((item) => Object.entries(named(item))));
 }

@@ -1,15 +1,13 @@
+import { fallacySteps } from './fallacies.ts';
 import { figureTargets } from './figures.ts';
 import { glossaryTargets } from './glossary.ts';
 import { lessonFileTargets } from './lesson-files.ts';
-import { locksTargets } from './locks/locks-page.ts';
-import { manualTargets } from './manual/manual-pages.ts';
-import { mapTargets } from './maps.ts';
+import { lockSteps } from './locks/locks-page.ts';
 import { pageTargets } from './pages.ts';
-import { previewTargets } from './previews/link-previews.ts';
-import { posterTargets } from './runs.ts';
+import { posterSteps } from './runs.ts';
 import { searchTargets } from './search-index.ts';
 import { statechartTargets } from './statecharts.ts';
-import { storyTargets } from './stories.ts';
+import { storySteps } from './stories.ts';
 import type { Targets } from './target.ts';
 import { textTargets } from './text-files.ts';
 
@@ -21,18 +19,16 @@ import { textTargets } from './text-files.ts';
  */
 export function targetsOf(root: string): Targets {
   return {
-    ...locksTargets(root),
+    ...lockSteps,
     ...lessonFileTargets(root),
     ...statechartTargets(),
-    ...posterTargets(),
-    ...storyTargets(root),
+    ...posterSteps,
+    ...storySteps(root),
     ...figureTargets(root),
     ...glossaryTargets(),
     ...searchTargets(root),
-    ...mapTargets(root),
+    ...fallacySteps,
     ...pageTargets(root),
-    ...manualTargets(root),
     ...textTargets(root),
-    ...previewTargets(root),
   };
 }

@@ -1,5 +1,6 @@
 /** A thread that lists the site's targets and makes them, one at a time. */
 import { parentPort, workerData } from 'node:worker_threads';
+import { partsToHtml } from '../../html.ts';
 import type { Listing, Target } from '../target.ts';
 import { targetsOf } from '../targets.ts';
 import { useDiskCache } from './cache.ts';
@@ -14,17 +15,18 @@ function listingOf(target: Target): Listing {
   return { kind, lesson, needs, template: target.kind === 'page' ? target.template : undefined };
 }
 
-async function answer(request: PoolRequest): Promise<unknown> {
+async function handle(request: PoolRequest): Promise<unknown> {
   if (request.type === 'list')
     return new Map(Object.entries(targets).map(([name, target]) => [name, listingOf(target)]));
   const target = targets[request.name]!;
+  if (target.kind === 'page') return partsToHtml(await target.make());
   const made = await target.make();
   return target.kind === 'step' ? undefined : made;
 }
 
 parentPort!.on('message', (request: PoolRequest) => {
   const reply = (message: PoolReply): void => parentPort!.postMessage(message);
-  answer(request).then(
+  handle(request).then(
     (value) => reply({ value }),
     (error: unknown) => reply({ error: error instanceof Error ? error : new Error(String(error)) }),
   );

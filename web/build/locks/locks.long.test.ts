@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { toHtml } from '../../html.ts';
 import { textIn } from '../../address/written.ts';
 import { parse } from '../../../core/language/index.ts';
 import { fateCell } from '../../../lessons/extras/services/cells.ts';
@@ -9,17 +10,17 @@ import { tablesHtml } from './tables.ts';
 
 const simulated = simulateTrials();
 const { runs: measured } = readMeasured(`${import.meta.dirname}/../../..`);
-const tables = tablesHtml(simulated, measured);
+const tables = toHtml(tablesHtml(simulated, measured));
 
-const wordsIn = (html: string): string => html.replace(/<[^>]+>/g, '').replaceAll('&nbsp;', ' ');
+const wordsIn = (html: string): string => html.replace(/<[^>]+>/g, '').replaceAll('\u00a0', ' ');
 const rowsOf = (client: string): string[][] =>
   [...tables.matchAll(new RegExp(`<tr data-client="${client}".*?</tr>`, 'g'))].map(([row]) =>
     [...row.matchAll(/<td.*?<\/td>/g)].map(([cell]) => wordsIn(cell)),
   );
 
 test.each(clients)('%s can be picked, and has a summary and a row in each table', (client) => {
-  expect(pickerHtml()).toContain(`href="#${client}"`);
-  expect(summariesHtml(simulated)).toContain(`id="${client}"`);
+  expect(toHtml(pickerHtml())).toContain(`href="#${client}"`);
+  expect(toHtml(summariesHtml(simulated))).toContain(`id="${client}"`);
   expect(rowsOf(client).map(({ length }) => length)).toEqual([5, 3, 6, 2]);
 });
 
@@ -40,7 +41,7 @@ test('an entry says what its time hides', () => {
 });
 
 test('every link to a run has a text without mistakes', () => {
-  const html = tables + summariesHtml(simulated) + servicesHtml();
+  const html = tables + toHtml([summariesHtml(simulated), servicesHtml()]);
   const hashes = new Set([...html.matchAll(/href="\.\/write\.html(#[^"]+)"/g)].map(([, hash]) => hash!));
   expect(hashes.size).toBe(simulated.length);
   for (const hash of hashes) expect(parse(textIn(hash)!).diagnostics, hash).toEqual([]);

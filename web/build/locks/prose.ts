@@ -1,4 +1,3 @@
-import { escaped } from '../../../core/frame/figure/svg.ts';
 import { presets } from '../../../core/machines/lock-service/presets.ts';
 import type { LockRules } from '../../../core/machines/lock-service/rules.ts';
 import { awayMs, fateCell, nextCell, withTermAfter } from '../../../lessons/extras/services/cells.ts';
@@ -12,15 +11,21 @@ import {
 } from '../../../lessons/extras/services/trials.ts';
 import { serviceNotes } from '../../../lessons/extras/services/service-notes.ts';
 import { type SourcedStatement, sources } from '../../../lessons/extras/services/sources.ts';
-import type { Measured } from './locks-page.ts';
+import { type HtmlContent, type Markup, markup } from '../../html.ts';
+
+/** The trials on real servers. */
+export interface Measured {
+  method: { date: string; machine: string; versions: Record<string, string> };
+  runs: TrialRuns[];
+}
 
 export const offered = Object.entries(clientNotes) as [ClientId, ClientNote][];
 
-export function factHtml({ says, from }: SourcedStatement): string {
-  const words = escaped(says).replace(/`([^`]+)`/g, '<code>$1</code>');
-  if (from === 'measured') return `${words} <span class="from">measured</span>`;
+export function factHtml({ says, from }: SourcedStatement): Markup {
+  const words = says.split('`').map((text, at) => (at % 2 === 1 ? markup`<code>${text}</code>` : text));
+  if (from === 'measured') return markup`${words} <span class="from">measured</span>`;
   const [name, href] = sources[from];
-  return `${words} <a class="from" href="${escaped(href)}">${name}</a>`;
+  return markup`${words} <a class="from" href="${href}">${name}</a>`;
 }
 
 /** @returns the address of a trial's run. */
@@ -28,14 +33,12 @@ export function runHref(client: ClientId, trouble: TroubleId): string {
   return `./write.html#${new URLSearchParams({ text: trialText(client, trouble)! }).toString()}`;
 }
 
-export function pickerHtml(): string {
-  return serviceNotes
-    .map(({ name }) => {
-      const own = offered.filter(([, { service }]) => service === name);
-      const items = own.map(([id, note]) => `<li><a href="#${id}">${escaped(note.name)}</a></li>`);
-      return `<div><h3>${name}</h3><ul>${items.join('')}</ul></div>`;
-    })
-    .join('');
+export function pickerHtml(): Markup[] {
+  return serviceNotes.map(({ name }) => {
+    const clients = offered.filter(([, { service }]) => service === name);
+    const items = clients.map(([id, note]) => markup`<li><a href="#${id}">${note.name}</a></li>`);
+    return markup`<div><h3>${name}</h3><ul>${items}</ul></div>`;
+  });
 }
 
 /** @returns what an outage does to the lock. A ZooKeeper that comes back gives every session its whole timeout. */
@@ -61,25 +64,21 @@ function timeoutOf(client: ClientId): string {
   return termMs ? ` Here its timeout is ${termMs / 1000} s.` : '';
 }
 
-/** A card for each client. The page shows the reader's. */
-export function summariesHtml(simulated: readonly TrialRuns[]): string {
-  return offered
-    .map(([client, { service, name, surprise }]) =>
-      [
-        `<div class="summary" id="${client}" data-client="${client}"><h3>${service}: ${escaped(name)}</h3>`,
-        `<p>This lock ${watchedBy(client)}.${timeoutOf(client)} ${factHtml(surprise)}</p>`,
-        `<dl>${outcomesOf(simulated, client)
-          .map(([about, says]) => `<dt>${about}</dt><dd>${says}.</dd>`)
-          .join('')}</dl>`,
-        `<p><b>What to do:</b> ${remedyOf(client)}. <a href="./which-lock.html#9">See how</a>.</p></div>`,
-      ].join(''),
-    )
-    .join('');
+/** A card for each client. The page shows the selected one. */
+export function summariesHtml(simulated: readonly TrialRuns[]): Markup[] {
+  return offered.map(
+    ([client, { service, name, surprise }]) => markup`<div class="summary" id="${client}" data-client="${client}">
+      <h3>${service}: ${name}</h3>
+      <p>This lock ${watchedBy(client)}.${timeoutOf(client)} ${factHtml(surprise)}</p>
+      <dl>${outcomesOf(simulated, client).map(([about, outcome]) => markup`<dt>${about}</dt><dd>${outcome}.</dd>`)}</dl>
+      <p><b>What to do:</b> ${remedyOf(client)}. <a href="./which-lock.html#9">See how</a>.</p>
+    </div>`,
+  );
 }
 
-function outcomesOf(simulated: readonly TrialRuns[], client: ClientId): [about: string, says: string][] {
+function outcomesOf(simulated: readonly TrialRuns[], client: ClientId): [about: string, outcome: HtmlContent][] {
   const of = (trouble: TroubleId) => runsIn(simulated, client, trouble)!;
-  const link = (trouble: TroubleId, says: string) => `<a href="${runHref(client, trouble)}">${says}</a>`;
+  const link = (trouble: TroubleId, text: string) => markup`<a href="${runHref(client, trouble)}">${text}</a>`;
   const gets = (trouble: TroubleId) => {
     const { value, says } = nextCell(of(trouble), trouble);
     if (value === 'never') return link(trouble, 'Bo never gets it');
@@ -93,15 +92,15 @@ function outcomesOf(simulated: readonly TrialRuns[], client: ClientId): [about: 
     ['Killed', gets('killed')],
     ['Stopped (SIGTERM)', gets('stopped')],
     ['Hung', gets('hung')],
-    [`Frozen for ${awayMs / 1000} s`, gets('frozen') + (isTaken ? '. She wakes up believing it’s still hers' : '')],
+    [`Frozen for ${awayMs / 1000} s`, [gets('frozen'), isTaken && '. She wakes up believing it’s still hers']],
     [
       client.startsWith('redlock') ? 'Most servers crash' : 'Server crash',
-      crash + (fate.more ? `, and its ${fate.more}` : '') + crashLimitOf(client),
+      [crash, fate.more && `, and its ${fate.more}`, crashLimitOf(client)],
     ],
   ];
 }
 
-/** @returns when a crash ends otherwise than in the trial. */
+/** @returns the conditions under which a crash ends differently than in the trial. */
 function crashLimitOf(client: ClientId): string {
   if (clientNotes[client].service === 'Redis') return ', unless Redis has an append-only file';
   const triesMs = client === 'client-go' || client === 'client-go-release' ? presets[client].triesMs : undefined;
@@ -118,23 +117,18 @@ function remedyOf(client: ClientId): string {
   return againstLateWrites + (outlastsHang ? '. Give the work a timeout' : '');
 }
 
-export function servicesHtml(): string {
-  return serviceNotes
-    .map(({ name, usual, best, advice }) =>
-      [
-        `<div><h3>${name}</h3><p>${escaped(best.says)} <a class="from" href="${runHref(usual, best.trouble)}">see the run</a></p>`,
-        `<ul>${advice.map((fact) => `<li>${factHtml(fact)}</li>`).join('')}</ul></div>`,
-      ].join(''),
-    )
-    .join('');
+export function servicesHtml(): Markup[] {
+  return serviceNotes.map(
+    ({ name, usual, best, advice }) => markup`<div>
+      <h3>${name}</h3>
+      <p>${best.says} <a class="from" href="${runHref(usual, best.trouble)}">see the run</a></p>
+      <ul>${advice.map((fact) => markup`<li>${factHtml(fact)}</li>`)}</ul>
+    </div>`,
+  );
 }
 
-export function methodHtml({ method: { date, machine, versions } }: Measured): string {
-  const run = Object.entries(versions).map(([name, version]) => `${name} ${version}`);
-  return [
-    'The maps and the bold entries are simulated. What links to a source was read there, not measured.',
-    `“Real” and “measured” mean on real servers (${escaped(`${date}; ${machine}`)}): ${escaped(run.join(', '))}. client-go ran against a small store in place of the API server. Redisson was not run. <a href="./manual-fidelity.html">How close the simulation is</a>.`,
-  ]
-    .map((says) => `<p>${says}</p>`)
-    .join('');
+export function methodHtml({ method: { date, machine, versions } }: Measured): Markup {
+  const software = Object.entries(versions).map(([name, version]) => `${name} ${version}`);
+  return markup`<p>The maps and the bold entries are simulated. What links to a source was read there, not measured.</p>
+    <p>“Real” and “measured” mean on real servers (${date}; ${machine}): ${software.join(', ')}. client-go ran against a small store in place of the API server. Redisson was not run. <a href="./manual-fidelity.html">How close the simulation is</a>.</p>`;
 }

@@ -1,4 +1,3 @@
-import { escaped } from '../../../core/frame/figure/svg.ts';
 import {
   awayMs,
   type Cell,
@@ -19,11 +18,12 @@ import {
 } from '../../../lessons/extras/services/trials.ts';
 import { serviceNotes } from '../../../lessons/extras/services/service-notes.ts';
 import type { SourcedStatement } from '../../../lessons/extras/services/sources.ts';
+import { type Markup, markup } from '../../html.ts';
 import { afterOf, factHtml, offered, runHref } from './prose.ts';
 
 interface Table {
   title: string;
-  says: string;
+  intro: string;
   /** A column for each trial, and how its runs are put in words. `calm`: the client's runs in which nothing breaks. */
   trials?: {
     columns: readonly [trouble: TroubleId, name: string, more: string][];
@@ -39,7 +39,7 @@ const away = `${awayMs / 1000} s`;
 const tables: readonly Table[] = [
   {
     title: 'When does Bo get the lock?',
-    says: `Counted from the moment something happens to Ana, who took it 2 s earlier. “Hung”: her work is stuck, but her program runs. Timeouts are set to ${timeoutOf('kazoo')} (client-go: ${timeoutOf('client-go')}, Redisson: ${timeoutOf('redisson')}). Bold is simulated: press it to open the run. Below it is what real servers did, where that was measured.`,
+    intro: `Counted from the moment something happens to Ana, who took it 2 s earlier. “Hung”: her work is stuck, but her program runs. Timeouts are set to ${timeoutOf('kazoo')} (client-go: ${timeoutOf('client-go')}, Redisson: ${timeoutOf('redisson')}). Bold is simulated: press it to open the run. Below it is what real servers did, where that was measured.`,
     trials: {
       columns: [
         ['frozen', 'Frozen', `for ${away}`],
@@ -53,7 +53,8 @@ const tables: readonly Table[] = [
   },
   {
     title: 'When does Ana find out?',
-    says: 'Until then she believes that the lock is hers. In these runs her work is done by the time she’s back, so even “at once” can be after her write. “Warned” is ZooKeeper’s SUSPENDED: the lock may soon be gone.',
+    intro:
+      'Until then she believes that the lock is hers. In these runs her work is done by the time she’s back, so even “at once” can be after her write. “Warned” is ZooKeeper’s SUSPENDED: the lock may soon be gone.',
     trials: {
       columns: [
         ['frozen', 'Frozen', 'after she wakes up'],
@@ -66,7 +67,8 @@ const tables: readonly Table[] = [
   },
   {
     title: 'Does the lock survive trouble at the server?',
-    says: 'Ana is healthy and keeps working. A restart, crash or failover takes 2 s; a stale replica has missed the last write. “Lost” means that Bo gets the lock early, while she works. Where the timeout restarts, a dead holder’s lock lasts longer, too. Redis runs without an append-only file, as it comes. With Redlock, the trouble hits a majority of its servers: it survives the loss of one in three.',
+    intro:
+      'Ana is healthy and keeps working. A restart, crash or failover takes 2 s; a stale replica has missed the last write. “Lost” means that Bo gets the lock early, while she works. Where the timeout restarts, a dead holder’s lock lasts longer, too. Redis runs without an append-only file, as it comes. With Redlock, the trouble hits a majority of its servers: it survives the loss of one in three.',
     trials: {
       columns: [
         ['restart', 'Restart', 'clean'],
@@ -82,7 +84,8 @@ const tables: readonly Table[] = [
   },
   {
     title: 'What could refuse a late write, and what can you set?',
-    says: 'No lock can stop a write to a place that has never heard of it. Send a number that grows with every holder, a fencing token, and have that place refuse older ones. If the data lives where the lock does, check the lock and write in one request.',
+    intro:
+      'No lock can stop a write to a place that has never heard of it. Send a number that grows with every holder, a fencing token, and have that place refuse older ones. If the data lives where the lock does, check the lock and write in one request.',
     facts: [
       ['The number', ({ number }) => [number]],
       ['Settings and their defaults', ({ settings }) => settings],
@@ -90,39 +93,34 @@ const tables: readonly Table[] = [
   },
 ];
 
-export function tablesHtml(simulated: readonly Simulated[], measured: readonly TrialRuns[]): string {
-  return tables.map((table) => tableHtml(table, simulated, measured)).join('');
-}
-
-function tableHtml(table: Table, simulated: readonly Simulated[], measured: readonly TrialRuns[]): string {
-  const { title, says, trials, facts = [] } = table;
-  const columns = trials?.columns ?? [];
-  const head = [
-    '<th scope="col">Client</th>',
-    ...columns.map(([, name, more]) => `<th scope="col">${name} <small>${more}</small></th>`),
-    ...facts.map(([name]) => `<th scope="col" class="words">${name}</th>`),
-  ];
-  const rows = offered.map(([client, note]) => {
-    const cells = [
-      ...columns.map(([trouble]) => trialHtml(trials!, client, trouble, simulated, measured)),
-      ...facts.map(([name, of]) => factsHtml(name, of(note))),
-    ];
-    return rowHtml(client, note, cells);
+export function tablesHtml(simulated: readonly Simulated[], measured: readonly TrialRuns[]): Markup[] {
+  return tables.map(({ title, intro, trials, facts = [] }) => {
+    const columns = trials?.columns ?? [];
+    const rows = offered.map(([client, note]) => {
+      const isUsual = serviceNotes.some(({ usual }) => usual === client);
+      return markup`<tr data-client="${client}"${isUsual && markup` class="usual"`}>
+        <th scope="row">${note.service} <small>${note.name}</small></th>
+        ${columns.map(([trouble]) => trialHtml(trials!, client, trouble, simulated, measured))}
+        ${facts.map(([name, of]) => factsHtml(name, of(note)))}
+      </tr>`;
+    });
+    return markup`<section>
+      <h2>${title}</h2><p>${intro}</p>
+      <table aria-label="${title}" style="--columns: ${columns.length || 1}">
+        <thead><tr>
+          <th scope="col">Client</th>
+          ${columns.map(([, name, more]) => markup`<th scope="col">${name} <small>${more}</small></th>`)}
+          ${facts.map(([name]) => markup`<th scope="col" class="words">${name}</th>`)}
+        </tr></thead>
+        <tbody>${rows}</tbody>
+      </table>
+      <button type="button" class="quiet more" aria-expanded="false">All ${rows.length} clients</button>
+    </section>`;
   });
-  return [
-    `<section><h2>${title}</h2><p>${says}</p><table aria-label="${title}" style="--columns: ${columns.length || 1}">`,
-    `<thead><tr>${head.join('')}</tr></thead><tbody>${rows.join('')}</tbody></table>`,
-    `<button type="button" class="quiet more" aria-expanded="false">All ${rows.length} clients</button></section>`,
-  ].join('');
 }
 
-function rowHtml(client: ClientId, { service, name }: ClientNote, cells: readonly string[]): string {
-  const look = serviceNotes.some(({ usual }) => usual === client) ? ' class="usual"' : '';
-  return `<tr data-client="${client}"${look}><th scope="row">${service} <small>${escaped(name)}</small></th>${cells.join('')}</tr>`;
-}
-
-function factsHtml(about: string, facts: readonly SourcedStatement[]): string {
-  return `<td class="words" data-about="${about}">${facts.map((fact) => `<p>${factHtml(fact)}</p>`).join('')}</td>`;
+function factsHtml(about: string, facts: readonly SourcedStatement[]): Markup {
+  return markup`<td class="words" data-about="${about}">${facts.map((fact) => markup`<p>${factHtml(fact)}</p>`)}</td>`;
 }
 
 function trialHtml(
@@ -131,16 +129,16 @@ function trialHtml(
   trouble: TroubleId,
   simulated: readonly Simulated[],
   measured: readonly TrialRuns[],
-): string {
+): Markup {
   const [runs, real] = [runsIn(simulated, client, trouble), runsIn(measured, client, trouble)];
-  if (!runs) return '<td><small>no replicas</small></td>';
+  if (!runs) return markup`<td><small>no replicas</small></td>`;
   const calm = runsIn(simulated, client, 'hung')!;
   const plain = cellOf(runs, trouble, 0, calm);
   const { says, more, tone } = explain?.(plain, runs) ?? plain;
   // Real runs have only times, so they can't confirm what was added.
-  const seen = real && cellOf(real, trouble, 1, calm).says.replace(/ s$/, '&nbsp;s');
-  const below = [more, seen && `real: <span>${seen === says && !more ? 'same' : seen}</span>`]
-    .map((line) => (line ? ` <small>${line}</small>` : ''))
-    .join('');
-  return `<td><a href="${runHref(client, trouble)}"><b${tone ? ` class="${tone}"` : ''}>${says}</b>${below}</a></td>`;
+  const seen = real && cellOf(real, trouble, 1, calm).says.replace(/ s$/, '\u00a0s');
+  const notes = [more, seen && markup`real: <span>${seen === says && !more ? 'same' : seen}</span>`];
+  return markup`<td><a href="${runHref(client, trouble)}">
+    <b${tone && markup` class="${tone}"`}>${says}</b>${notes.map((note) => note && markup` <small>${note}</small>`)}
+  </a></td>`;
 }

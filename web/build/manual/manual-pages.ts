@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { Lexer, type MarkedToken, type Token } from 'marked';
-import { escaped } from '../../../core/frame/figure/svg.ts';
 import { lessons } from '../../../lessons/index.ts';
+import { type HtmlContent, type Markup, markup, type PageParts, toHtml, trusted } from '../../html.ts';
 import { headTags } from '../previews/link-previews.ts';
 import { storyStep, makeStory } from '../stories.ts';
-import { type Placeholders, type Targets, targetsFor } from '../target.ts';
+import { type Targets, targetsFor } from '../target.ts';
 import { manualHtml, type Section, scrolling } from './manual-html.ts';
 import type { Knob } from '../../../lessons/kit/knobs.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
@@ -29,7 +29,6 @@ export function manualTargets(root: string): Targets {
   return targetsFor(pagesIn(root), ({ name, markdown }) => ({
     [`${name}.html`]: {
       kind: 'page',
-      template: 'manual.html',
       needs: markdown.includes(`on the site: ${listOfBeats}`) ? lessons.map(storyStep) : [],
       make: () => manualPage(root, name),
     },
@@ -71,7 +70,7 @@ function plain(token: Token): string {
 }
 
 /** Reads the files again: an author may have changed them since the dev server started. */
-function manualPage(root: string, name: string): Placeholders {
+function manualPage(root: string, name: string): PageParts {
   const pages = pagesIn(root);
   const page = pages.find((page) => page.name === name)!;
   const { file, title, lead, markdown } = page;
@@ -79,64 +78,55 @@ function manualPage(root: string, name: string): Placeholders {
     file,
     pages: new Map(pages.map((page) => [page.file, page.href])),
     source: process.env['SOURCE_URL'],
-    inserts: { 'the figure': () => liveFigure, [listOfBeats]: () => beatsAndKnobs(root) },
+    inserts: {
+      'the figure': () => liveFigure,
+      [listOfBeats]: () => lessons.map((lesson) => toHtml(beatsAndKnobs(root, lesson))).join('\n'),
+    },
   });
   const head = headTags({ name, title: `${title} · Zootrope`, heading: title, description: lead, picture: 'index' });
-  return { head, article, contents: contentsHtml(pages, page, sections) };
+  return { head, article: trusted(article), contents: contentsHtml(pages, page, sections) };
 }
 
 const liveFigure =
   '<zootrope-figure lesson="two-holders" beat="4" href="./two-holders.html">' +
   '<a href="./two-holders.html#4">The figure of “Two holders”</a></zootrope-figure>\n';
 
-function contentsHtml(pages: readonly Page[], current: Page, sections: readonly Section[]): string {
-  const within = sections.map(({ id, html }) => `<li><a href="#${id}"><span>${html}</span></a></li>`).join('');
+function contentsHtml(pages: readonly Page[], current: Page, sections: readonly Section[]): Markup {
+  const within = sections.map(({ id, html }) => markup`<li><a href="#${id}"><span>${trusted(html)}</span></a></li>`);
   const items = pages.map(({ href, title }) =>
     href === current.href
-      ? `<li><a href="${href}" aria-current="page">${escaped(title)}</a>${within && `<ul>${within}</ul>`}</li>`
-      : `<li><a href="${href}">${escaped(title)}</a></li>`,
+      ? markup`<li><a href="${href}" aria-current="page">${title}</a>${within.length > 0 && markup`<ul>${within}</ul>`}</li>`
+      : markup`<li><a href="${href}">${title}</a></li>`,
   );
-  return `<ul>${items.join('')}</ul>`;
+  return markup`<ul>${items}</ul>`;
 }
 
-/** @returns what `beat`, `knobs` and `variant` of a figure can be, for every lesson. @param root the repository. */
-export function beatsAndKnobs(root: string): string {
-  return lessons.map((lesson) => tablesOf(root, lesson)).join('\n');
-}
-
-function tablesOf(root: string, lesson: Lesson): string {
+/** @returns the values that an embedded figure's `beat`, `knobs` and `variant` can have. */
+function beatsAndKnobs(root: string, lesson: Lesson): Markup {
   const { id, title, variants } = lesson;
   const { beats, told } = lessonFigures(lesson, makeStory(root, lesson));
   const knobs = Object.entries<Knob>(lesson.knobs).filter(([, { isIdle }]) => !isIdle);
-  return [
-    `<details id="lesson-${id}"><summary>${code(id)} · ${escaped(title)}</summary>`,
-    table(
-      ['beat', 'shows'],
-      beats.map(({ beat, text }) => [code(beat!), `<a href="./${id}.html#${beat}">${escaped(text)}</a>`]),
-    ),
-    table(
-      ['knob', 'sets', 'default', 'takes'],
-      knobs.map(([name, knob]) => [code(name), escaped(knob.label), code(told.knobs[name]!), rangeOf(knob)]),
-    ),
-    table(
-      ['variant', 'runs'],
-      variants.map((variant) => [code(variant.id), escaped(variant.title)]),
-    ),
-    '</details>',
-  ].join('');
+  const beatRows = beats.map(({ beat, text }) => [code(beat), markup`<a href="./${id}.html#${beat}">${text}</a>`]);
+  const knobRows = knobs.map(([name, knob]) => [code(name), knob.label, code(told.knobs[name]), rangeOf(knob)]);
+  const variantRows = variants.map((variant) => [code(variant.id), variant.title]);
+  return markup`<details id="lesson-${id}">
+    <summary>${code(id)} · ${title}</summary>
+    ${table(['beat', 'shows'], beatRows)}
+    ${table(['knob', 'sets', 'default', 'takes'], knobRows)}
+    ${table(['variant', 'runs'], variantRows)}
+  </details>`;
 }
 
-function rangeOf({ min, max, unit, choices }: Knob): string {
-  if (choices) return choices.map((choice, at) => `${code(min + at)} ${escaped(choice)}`).join(', ');
-  return escaped(`${min} to ${max} ${unit}`.trim());
+function rangeOf({ min, max, unit, choices }: Knob): HtmlContent {
+  return (
+    choices?.map((choice, at) => [at > 0 && ', ', code(min + at), ` ${choice}`]) ?? `${min} to ${max} ${unit}`.trim()
+  );
 }
 
-function table(heads: string[], rows: string[][]): string {
-  const row = (cells: string[], tag: string) => `<tr>${cells.map((cell) => `<${tag}>${cell}</${tag}>`).join('')}</tr>`;
-  const body = rows.map((cells) => row(cells, 'td')).join('');
-  return scrolling(`<table><thead>${row(heads, 'th')}</thead><tbody>${body}</tbody></table>`);
+function table(heads: string[], rows: HtmlContent[][]): Markup {
+  const head = heads.map((cell) => markup`<th>${cell}</th>`);
+  const body = rows.map((cells) => markup`<tr>${cells.map((cell) => markup`<td>${cell}</td>`)}</tr>`);
+  return trusted(scrolling(markup`<table><thead><tr>${head}</tr></thead><tbody>${body}</tbody></table>`.html));
 }
 
-function code(text: string | number): string {
-  return `<code>${escaped(String(text))}</code>`;
-}
+const code = (text: HtmlContent): Markup => markup`<code>${text}</code>`;

@@ -1,12 +1,13 @@
 import { gzipSync } from 'node:zlib';
 import type { Plugin, Rolldown } from 'vite';
+import type { Generator } from '../generator/generator.ts';
 
 interface Log {
   info(message: string): void;
   warn(message: string): void;
 }
 
-/** Prints how much of its budget something uses, compressed; as a warning from 90 % on. A longer sentence never breaks the build. */
+/** Prints how much of a budget the files use, compressed, and warns from 90 % on. It never fails the build. */
 export function reportBudget(log: Log, what: string, files: readonly string[], budgetBytes: number): void {
   const bytes = files.reduce((sum, file) => sum + gzipSync(file, { level: 9 }).length, 0);
   const kB = (count: number) => (count / 1000).toFixed(1);
@@ -15,16 +16,19 @@ export function reportBudget(log: Log, what: string, files: readonly string[], b
   else log.info(line);
 }
 
-/** What each page must load before its scripts run, by the name of its file. */
-export function pageBudgets(budgets: Readonly<Record<string, number>>): Plugin {
+/** Reports the scripts that each page loads before it starts, against its budget in `pages.ts`. */
+export function pageBudgets(generator: Generator): Plugin {
   return {
     name: 'zootrope:page-budgets',
     apply: 'build',
     applyToEnvironment: ({ name }) => name === 'client',
     generateBundle: {
       order: 'post',
-      handler(_, bundle) {
-        for (const [page, budgetBytes] of Object.entries(budgets)) {
+      async handler(_, bundle) {
+        const listings = [...(await generator.list()).values()];
+        const budgets = new Map(listings.map(({ template }) => [`${template?.folder}.html`, template?.budgetBytes]));
+        for (const [page, budgetBytes] of budgets) {
+          if (budgetBytes === undefined) continue;
           const entry = Object.values(bundle).find(
             (output) => output.type === 'chunk' && output.facadeModuleId?.endsWith(`/${page}`),
           );
@@ -36,7 +40,7 @@ export function pageBudgets(budgets: Readonly<Record<string, number>>): Plugin {
   };
 }
 
-/** @returns the code of a chunk and of all that it imports at once. */
+/** @returns the code of a chunk and of its static imports. */
 function neededBy(first: string, bundle: Rolldown.OutputBundle): string[] {
   const needed = new Map<string, string>();
   const need = (file: string): void => {

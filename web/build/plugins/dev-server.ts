@@ -4,17 +4,18 @@ import type { Generator } from '../generator/generator.ts';
 
 /** What the generator is bundled from. */
 const code =
-  /^(core\/(?!node\/)|lessons\/|web\/build\/|web\/pages\/map\/(picture|areas|caption)\.).*(?<!\.test\.)(ts|json)$/;
-/** What it reads while it runs. */
-const words = /^(lessons\/.*\.(md|txt|ndjson)|e2e\/snippets\/.*|docs\/.*\.md|README\.md|CONTRIBUTING\.md)$/;
+  /^(core\/(?!node\/)|lessons\/|web\/(build\/|html\.)|web\/pages\/map\/(picture|areas|caption)\.).*(?<!\.test\.)(ts|json)$/;
+/** What the generator and the plugins read while they run. */
+const content =
+  /^(lessons\/.*\.(md|txt|ndjson)|web\/pages\/\w+\/page\.html|e2e\/snippets\/.*|docs\/.*\.md|README\.md|CONTRIBUTING\.md)$/;
 
-/** Starts on the pages that a newcomer opens first, and makes pages again when their sources change. @param root the repository. */
+/** Makes the home page and the stories ahead of time, and makes pages again when their sources change. @param root the repository. */
 export function devServer(root: string, generator: Generator): Plugin {
   return {
     name: 'zootrope:dev-server',
     apply: 'serve',
     configureServer(server) {
-      // A page reports its own failure when somebody opens it.
+      // A page reports its own failure when it is opened.
       makeAhead(generator).catch(() => undefined);
       server.watcher.add(
         ['core', 'lessons', 'docs', 'e2e/snippets', 'README.md', 'CONTRIBUTING.md'].map((path) => `${root}/${path}`),
@@ -22,7 +23,7 @@ export function devServer(root: string, generator: Generator): Plugin {
       server.watcher.on('all', (_, path) => {
         const file = normalizePath(relative(root, path));
         if (code.test(file)) void server.restart();
-        else if (words.test(file)) reload(server, generator);
+        else if (content.test(file)) reload(server, generator);
       });
     },
     transformIndexHtml: () => [

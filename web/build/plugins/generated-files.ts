@@ -1,16 +1,15 @@
+import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { readFileSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { extname, join } from 'node:path';
-import type { Plugin, Rolldown, ViteDevServer } from 'vite';
-import type { Generator } from '../generator/generator.ts';
-import type { Listing, Placeholders } from '../target.ts';
-import { fillTemplate } from '../html.ts';
-import { header, site } from './templates.ts';
-import { isWorthAWaitingPage, waitingPage } from './waiting.ts';
-import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { pathToFileURL } from 'node:url';
+import type { Plugin, Rolldown, ViteDevServer } from 'vite';
 import { bundleForNode } from '../generator/bundle.ts';
 import { hashOf, writeWhole } from '../generator/cache.ts';
+import type { Generator } from '../generator/generator.ts';
+import type { Placeholders, Template } from '../target.ts';
+import { fillTemplate, readTemplate } from './templates.ts';
+import { isWorthAWaitingPage, waitingPage } from './waiting.ts';
 
 type Content = string | Uint8Array;
 
@@ -21,26 +20,66 @@ const contentTypes: Readonly<Record<string, string>> = {
   '.png': 'image/png',
 };
 
-/** Adds the generator's pages and files to a build, and has the dev server make each when it is asked for. @param root the repository. */
+/** Adds the generator's pages and files to a build, and has the dev server make each on request. @param root the repository. */
 export function generatedFiles(root: string, generator: Generator): Plugin {
-  const prerenderer = createPrerenderer(root);
+  let prerenderer: ReturnType<typeof loadPrerenderer> | undefined;
+
+  async function fill(
+    html: string,
+    parts: Placeholders,
+    { folder, prerender }: Template,
+    isDev = false,
+  ): Promise<string> {
+    if (!prerender || (isDev && prerender === 'build')) return fillTemplate(html, { first: '', ...parts });
+    const rendered = (await (prerenderer ??= loadPrerenderer(root))).prerender(folder, parts);
+    // The page is readable without its scripts, so the fonts load first.
+    const deferred = html.replace(/ (type="module"|rel="modulepreload")/g, '$& fetchpriority="low"');
+    return fillTemplate(deferred, { ...parts, ...rendered });
+  }
+
+  async function devContent(server: ViteDevServer, name: string): Promise<Content | undefined> {
+    const listing = (await generator.list()).get(name);
+    const template = listing?.template;
+    if (!template) return listing && generator.make<Content>(name);
+    const [html, parts] = await Promise.all([
+      server.transformIndexHtml(`/${template.folder}.html`, readTemplate(root, template.folder)),
+      generator.make<Placeholders>(name),
+    ]);
+    return fill(html, parts, template, true);
+  }
+
+  async function builtContent(bundle: Rolldown.OutputBundle, name: string, template?: Template): Promise<Content> {
+    if (!template) return generator.make<Content>(name);
+    const built = bundle[`${template.folder}.html`];
+    if (built?.type !== 'asset') throw new Error(`${name} needs web/pages/${template.folder}/page.html`);
+    return fill(String(built.source), await generator.make<Placeholders>(name), template);
+  }
+
   return {
     name: 'zootrope:generated-files',
     applyToEnvironment: ({ name }) => name === 'client',
-    // Before Vite reads a template: these name scripts and styles, which it has to bundle.
-    transformIndexHtml: { order: 'pre', handler: (html) => fillTemplate(html, { site, header }) },
     configureServer(server) {
-      server.watcher.on('change', prerenderer.reset);
+      server.watcher.on('change', () => (prerenderer = undefined));
       server.middlewares.use((request, response, next) => {
-        serve({ server, generator, prerenderer }, request, response).then((isServed) => isServed || next(), next);
+        serve(request, response, (name) => devContent(server, name)).then((isServed) => isServed || next(), next);
       });
     },
     generateBundle: {
       order: 'post',
       async handler(_, bundle) {
-        const files = await builtFiles(bundle, generator, prerenderer);
-        // The fonts travel with their licence.
-        files.push(['assets/OFL.txt', readFileSync(`${root}/web/style/fonts/OFL.txt`)]);
+        const wanted = [...(await generator.list())].filter(([, { kind }]) => kind === 'page' || kind === 'file');
+        const files = new Map(
+          await Promise.all(
+            wanted.map(async ([name, { template }]) => [name, await builtContent(bundle, name, template)] as const),
+          ),
+        );
+        files.set('assets/OFL.txt', readFileSync(`${root}/web/style/fonts/OFL.txt`));
+        for (const name of Object.keys(bundle)) {
+          if (!name.endsWith('.html') || files.has(name)) continue;
+          if (!wanted.some(([, { template }]) => `${template?.folder}.html` === name))
+            throw new Error(`web/pages/${name.replace('.html', '')} has no row in web/build/pages.ts`);
+          Reflect.deleteProperty(bundle, name);
+        }
         for (const [fileName, source] of files) {
           const template = bundle[fileName];
           if (template?.type === 'asset') template.source = source;
@@ -51,42 +90,17 @@ export function generatedFiles(root: string, generator: Generator): Plugin {
   };
 }
 
-/** Removes the templates that are not pages themselves from the bundle. */
-async function builtFiles(
-  bundle: Rolldown.OutputBundle,
-  generator: Generator,
-  prerenderer: Prerenderer,
-): Promise<[name: string, content: Content][]> {
-  const listings = await generator.list();
-  async function contentOf(name: string, { template }: Listing): Promise<Content> {
-    if (template === undefined) return generator.make<Content>(name);
-    const built = bundle[template];
-    if (built?.type !== 'asset')
-      throw new Error(`${name} needs web/${template}: add it to the templates in vite.config.ts`);
-    return prerenderer.fill(template, String(built.source), await generator.make<Placeholders>(name));
-  }
-  const wanted = [...listings].filter(([, { kind }]) => kind === 'page' || kind === 'file');
-  const files = await Promise.all(
-    wanted.map(async ([name, listing]): Promise<[string, Content]> => [name, await contentOf(name, listing)]),
-  );
-  for (const { template } of listings.values())
-    if (template !== undefined && !listings.has(template)) Reflect.deleteProperty(bundle, template);
-  return files;
-}
-
-interface Serving {
-  server: ViteDevServer;
-  generator: Generator;
-  prerenderer: Prerenderer;
-}
-
 /** @returns whether the request was for a generated page or file. */
-async function serve(serving: Serving, request: IncomingMessage, response: ServerResponse): Promise<boolean> {
+async function serve(
+  request: IncomingMessage,
+  response: ServerResponse,
+  contentOf: (name: string) => Promise<Content | undefined>,
+): Promise<boolean> {
   const [path = ''] = (request.url ?? '').split('?');
   const name = path.slice(1) || 'index.html';
   const type = contentTypes[extname(name)];
   if (type === undefined || name.includes('/')) return false;
-  const content = servedContent(serving, name);
+  const content = contentOf(name);
   const isSlow = await isWorthAWaitingPage(request, content);
   const body = isSlow ? waitingPage : await content;
   if (body === undefined) return false;
@@ -98,50 +112,12 @@ async function serve(serving: Serving, request: IncomingMessage, response: Serve
   return true;
 }
 
-async function servedContent({ server, generator, prerenderer }: Serving, name: string): Promise<Content | undefined> {
-  const listing = (await generator.list()).get(name);
-  const template = listing?.template;
-  if (template === undefined) return listing && generator.make<Content>(name);
-  const [html, placeholders] = await Promise.all([
-    server.transformIndexHtml(`/${template}`, readFileSync(`${server.config.root}/${template}`, 'utf8')),
-    generator.make<Placeholders>(name),
-  ]);
-  // A story's first beat would cost seconds, and show without its styles: here they come with the scripts.
-  if (template === 'story.html') return fillTemplate(html, { ...placeholders, first: '' });
-  return prerenderer.fill(template, html, placeholders);
-}
-
-type Prerender = typeof import('../prerender.ts');
-
-export interface Prerenderer {
-  /** @returns the page. If its template has `{{first}}`, the page's own components are rendered into it. */
-  fill(template: string, html: string, placeholders: Placeholders): Promise<string>;
-  /** After a change to the components. */
-  reset(): void;
-}
-
-/** A bundle of its own, apart from the generator's: changing a component must not throw the cached runs away. */
-export function createPrerenderer(root: string): Prerenderer {
-  let loading: Promise<Prerender> | undefined;
-  return {
-    async fill(template, html, placeholders) {
-      if (!html.includes('{{first}}')) return fillTemplate(html, placeholders);
-      const { prerenderers } = await (loading ??= load(root));
-      // There is something to read without the scripts: they give way to the fonts.
-      const patient = html.replace(/ (type="module"|rel="modulepreload")/g, '$& fetchpriority="low"');
-      return fillTemplate(patient, { ...placeholders, ...prerenderers[template]?.(placeholders, root) });
-    },
-    reset() {
-      loading = undefined;
-    },
-  };
-}
-
-async function load(root: string): Promise<Prerender> {
+/** Bundled apart from the generator, so that editing a component doesn't invalidate the cached runs. */
+async function loadPrerenderer(root: string): Promise<typeof import('../prerender.ts')> {
   const plugin = svelte({ configFile: false, emitCss: false, compilerOptions: { dev: false } });
   const { code } = await bundleForNode(root, 'web/build/prerender.ts', [plugin]);
   const file = join(root, 'node_modules/.cache/zootrope/prerender.mjs');
   writeWhole(file, code);
-  // Node loads each address once.
-  return (await import(`${pathToFileURL(file).href}?${hashOf(code)}`)) as Prerender;
+  // Node caches modules by URL.
+  return (await import(`${pathToFileURL(file).href}?${hashOf(code)}`)) as typeof import('../prerender.ts');
 }

@@ -1,19 +1,60 @@
-import { posix } from 'node:path';
-import type { Plugin } from 'vite';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, posix } from 'node:path';
+import { normalizePath, type Plugin, type Rolldown } from 'vite';
+import type { Placeholders } from '../target.ts';
+
+/** Leaves unknown placeholders as they are, for a later pass. */
+export function fillTemplate(html: string, texts: Readonly<Placeholders>): string {
+  return html.replace(/\{\{(\w+)\}\}/g, (placeholder, name: string) => texts[name] ?? placeholder);
+}
+
+/** @returns a page's template, with the parts that name scripts and styles: Vite has to see those. @param root the repository. */
+export function readTemplate(root: string, folder: string): string {
+  return fillTemplate(readFileSync(`${root}/web/pages/${folder}/page.html`, 'utf8'), { site, header });
+}
+
+/** Builds each `web/pages/NAME/page.html` as if it were `web/NAME.html`, so that its URLs are relative to the site's root. */
+export function templates(root: string): Plugin {
+  const folders = readdirSync(`${root}/web/pages`).filter((folder) =>
+    existsSync(`${root}/web/pages/${folder}/page.html`),
+  );
+  const input = folders.map((folder) => normalizePath(`${root}/web/${folder}.html`));
+  const filter = { id: /\/web\/[\w-]+\.html$/ };
+  return {
+    name: 'zootrope:templates',
+    apply: 'build',
+    enforce: 'pre',
+    config: () => ({ environments: { client: { build: { rolldownOptions: { input } } } } }),
+    resolveId: { filter, handler: (id) => id },
+    load: { filter, handler: (id) => readTemplate(root, basename(id, '.html')) },
+    transformIndexHtml: { order: 'post', handler: (html, { bundle = {} }) => inlineStyles(html, bundle) },
+  };
+}
+
+/** Lets a page paint without another request. The files stay in the bundle, because lazy chunks still refer to them. */
+function inlineStyles(html: string, bundle: Rolldown.OutputBundle): string {
+  return html.replace(/<link rel="stylesheet"[^>]*href="\.\/([^"]+)"[^>]*>/g, (link, file: string) => {
+    const output = bundle[file];
+    if (output?.type !== 'asset') return link;
+    // Font URLs were relative to the style sheet.
+    const styles = String(output.source).replaceAll('url(./', `url(./${posix.dirname(file)}/`);
+    return `<style>${styles.trim()}</style>`;
+  });
+}
 
 const note =
   '<p role=alert style="margin:0;padding:16px;border-bottom:1px solid;font:17px/1.4 sans-serif">' +
   'This page needs a web server. Run <code>npx zootrope site</code>, or <code>npm start</code> in a checkout, ' +
   'and open the address it prints.</p>';
 
-/** For the head of every page. Inline, because browsers load no module for a page that is opened as a file. */
-export const openedAsFile = `<script>if(location.protocol=='file:')addEventListener('DOMContentLoaded',()=>document.body.insertAdjacentHTML('afterbegin','${note}'))</script>`;
+/** Inline, because browsers don't load modules for a page that is opened as a file. */
+const openedAsFile = `<script>if(location.protocol=='file:')addEventListener('DOMContentLoaded',()=>document.body.insertAdjacentHTML('afterbegin','${note}'))</script>`;
 
 const icon =
   "%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'%3E%3Ccircle cx='8' cy='8' r='6' fill='none' stroke='%23e69f00' stroke-width='2.5'/%3E%3Ccircle cx='8' cy='8' r='2.5' fill='%23009e73'/%3E%3C/svg%3E";
 
 /** What every page has in its head. */
-export const site = `<meta charset="utf-8" />
+const site = `<meta charset="utf-8" />
     <meta name="viewport" content="width=device-width, initial-scale=1" />
     <meta name="color-scheme" content="light dark" />
     <link rel="icon" href="data:image/svg+xml,${icon}" />
@@ -31,7 +72,7 @@ export const site = `<meta charset="utf-8" />
     <link rel="stylesheet" href="./style/fonts.css" />
     <script type="module" src="./site/main.ts"></script>`;
 
-export const header = `<header>
+const header = `<header>
       <a class="name" href="./">Zootrope</a>
       <nav aria-label="Site">
         <a href="./">All lessons</a>
@@ -39,25 +80,3 @@ export const header = `<header>
         <button type="button" id="theme"><span class="to-dark">Dark</span><span class="to-light">Light</span></button>
       </nav>
     </header>`;
-
-/**
- * Writes the styles of every page into it, so that it can paint without waiting for another file. The file stays: parts that are
- * loaded later ask for the styles of those that load them.
- */
-export function inlineStyles(): Plugin {
-  return {
-    name: 'zootrope:inline-styles',
-    apply: 'build',
-    transformIndexHtml: {
-      order: 'post',
-      handler: (html, { bundle = {} }) =>
-        html.replace(/<link rel="stylesheet"[^>]*href="\.\/([^"]+)"[^>]*>/g, (link, file: string) => {
-          const output = bundle[file];
-          if (output?.type !== 'asset') return link;
-          // Fonts stand beside the file, which is no longer where their names are read.
-          const styles = String(output.source).replaceAll('url(./', `url(./${posix.dirname(file)}/`);
-          return `<style>${styles.trim()}</style>`;
-        }),
-    },
-  };
-}

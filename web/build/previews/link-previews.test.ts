@@ -29,11 +29,11 @@ test('a question stands in as few lines as it can, about equally long', () => {
 
 test('with the address of the site a page names its picture and itself in full, without it neither', () => {
   const page = { name: 'two-holders', title: 'Two holders', heading: 'Who "writes"?', description: 'One morning.' };
-  const full = headTags(page, 'https://example.org/zootrope');
+  const full = headTags(page, 'https://example.org/zootrope').html;
   expect(full).toContain('property="og:image" content="https://example.org/zootrope/two-holders.png"');
   expect(full).toContain('<link rel="canonical" href="https://example.org/zootrope/two-holders.html">');
   expect(full).toContain('content="Who &quot;writes&quot;?"');
-  const bare = headTags(page, undefined);
+  const bare = headTags(page, undefined).html;
   expect(bare).toContain('property="og:image" content="./two-holders.png"');
   expect(bare).not.toMatch(/og:url|canonical|undefined/);
 });
