@@ -1,5 +1,6 @@
 /**
- * What a client's own log adds. The servers know when a lock was gone; only the client knows what it did after that.
+ * What a client did after it lost a lock. The servers know when the lock was lost; only the client's own log shows the
+ * rest.
  */
 import type { ClientLog, LogEntry, LossDiagnosis, LogInterval } from './client-log/client-log.ts';
 import { diagnoseLoss } from './client-log/diagnose.ts';
@@ -9,34 +10,36 @@ import type { EphemeralHolding } from './incident.ts';
 export interface Aftermath {
   name: string;
   session: string;
-  /** Its writes after the lock was gone; absent if its log says nothing of writes. */
+  /** Its writes after the loss; absent if its log never mentions writes. */
   writes?: number[];
-  /** The line that tells of the first of them. */
+  /** The line of the first of them. */
   firstWrite?: LogEntry;
-  /** When it let go of the lock by its own word, though its znode stayed until its session was over. */
+  /** When it logged a release, although its znode stayed until the session ended. */
   gaveUpMs?: number;
-  /** Until when it took the lock for its own: its last write, or when it learned that it may have lost it. */
+  /** Until when it believed that it held the lock: its last write, or when it learned that it may have lost it. */
   believesUntilMs: number;
-  /** Whose clock its writes are dated by; its own unless given. */
+  /** The clock that timed its writes; the client's own by default. */
   clock?: 'leader';
   /** A long silence in its log, around the time when the session expired. */
   silence?: { fromMs: number; toMs: number; wasPaused: boolean };
-  /** Whose silence cost the session, by its log. */
+  /** The cause of the expiry, according to its log. */
   whose?: LossDiagnosis['whose'];
-  /** Since when it knew that it may lose it, if that was before it did. */
+  /** When it learned that it might lose the lock, if that was before the loss. */
   doubtedMs?: number;
-  /** What it says of other work after the loss: perhaps a write, or one that was refused or not tried. */
+  /** Other work after the loss: possible writes, and writes that were refused or skipped. */
   work?: readonly LogEntry[];
-  /** Until when its log tells of the time after the loss: it ends, or the client let go of the lock or had it again. */
+  /** How far past the loss the evidence reaches: to the end of the log, a release, or the next acquisition. */
   seenUntilMs?: number;
-  /** When its log says nothing of the time after the loss: when it ends before that, if it does, or by how much its times are off. */
+  /**
+   * Set if the log doesn't cover the loss: with the time at which it ends, or with the unexplained offset of its clock.
+   */
   isBlind?: { endsMs?: number; strayMs?: number };
 }
 
-/** What our own client's trace says of its locks. */
+/** What a trace from zootrope/client says about its locks. */
 export interface CertaintyLog {
   name: string;
-  /** By the name of a znode, until when the client was sure of the lock that it held with it. */
+  /** By znode name, until when the client was certain that it held the lock. */
   sureUntilMs: ReadonlyMap<string, number>;
 }
 
@@ -50,11 +53,11 @@ export function aftermathFromTrace(
     : { name, session: ephemeral.session, believesUntilMs: Math.max(toMs, untilMs) };
 }
 
-/** What else the same client held. */
-export interface Elsewhere {
+/** The same client's other holdings. */
+export interface OtherHoldings {
   /** When it had this or another lock next. */
   againMs?: number | undefined;
-  /** It had another one with another session, so its writes may belong to that. */
+  /** It held another lock in another session, so its writes may belong to that one. */
   isBusy?: boolean;
 }
 
@@ -64,7 +67,7 @@ const soonMs = 3_600_000;
 export function aftermathFromLog(
   log: ClientLog,
   { ephemeral, fromMs, toMs }: EphemeralHolding,
-  { againMs = Infinity, isBusy = false }: Elsewhere = {},
+  { againMs = Infinity, isBusy = false }: OtherHoldings = {},
 ): Aftermath {
   const { name, covers, silences } = log;
   const { session, timeoutMs = 10_000, path } = ephemeral;
@@ -86,13 +89,14 @@ export function aftermathFromLog(
       entry.kind === 'wrote' && entry.atMs > ownUntilMs ? { ...entry, kind: 'mayWrite' } : entry,
     );
   const lastWriteMs = after.findLast(({ kind }) => kind === 'wrote')?.atMs ?? toMs;
-  const [doubted, noticedMs] = newsOf(log.isShared ? entries : log.entries, toMs);
+  const [doubted, noticedMs] = noticeOf(log.isShared ? entries : log.entries, toMs);
   const covered = covers.find((cover) => cover.fromMs <= toMs && cover.toMs > toMs);
-  // If its time zone is a guess, lines from after the loss may be from before it; and those from much later are about other work.
+  // If the time zone is a guess, lines that seem to follow the loss may precede it. Much later lines are about other
+  // work.
   const isSoon = after.length > 0 && after[0]!.atMs < toMs + soonMs;
   const isSeen = covered !== undefined || (isSoon && log.clock.knownBy !== 'local');
   const endsMs = covers.findLast((cover) => cover.toMs <= toMs)?.toMs;
-  const whose = whoseSilence(log, toMs);
+  const whose = causeOfExpiry(log, toMs);
   const silence = silenceIn(silences, { fromMs, toMs, timeoutMs }, whose === 'client');
   return {
     name,
@@ -108,14 +112,14 @@ export function aftermathFromLog(
   };
 }
 
-/** @returns when it opened another session without a word on the end of this one: the program may have been started again. */
+/** @returns when it opened another session without logging the end of this one, which suggests a restart. */
 function restartIn({ sessions }: ClientLog, session: string, heldFromMs: number): number {
   const own = sessions.findLast(({ id }) => id === session);
   if (!own || own.end) return Infinity;
   return sessions.find(({ fromMs }) => fromMs > Math.max(heldFromMs, own.fromMs))?.fromMs ?? Infinity;
 }
 
-/** What it did after the loss. Without a word on writes, other work may be one. */
+/** Its work after the loss. If the log never mentions writes, any other work may be one. */
 function workOf(
   after: readonly LogEntry[],
   { isBusy, mentionsWrites }: { isBusy: boolean; mentionsWrites: boolean },
@@ -130,13 +134,16 @@ function workOf(
   };
 }
 
-/** Whether a line names no path, or that of this znode. */
+/** Whether a line names this znode's path, or no path at all. */
 function mayBeAbout(text: string, path = ''): boolean {
   const named = text.match(/(?<![\w:/.])\/[\w./-]*\w/g) ?? [];
   return named.length === 0 || named.some((name) => path.startsWith(name) || name.startsWith(path));
 }
 
-/** @returns when it let go before the ensemble took it away: Curator, for one, tells its clients to as soon as the connection is lost. */
+/**
+ * @returns when it released the lock ahead of the expiry. Curator, for one, tells applications to do that on
+ * disconnection.
+ */
 function gaveUpIn(
   entries: readonly LogEntry[],
   { fromMs, toMs }: LogInterval,
@@ -147,12 +154,15 @@ function gaveUpIn(
   return isBack ? undefined : last?.atMs;
 }
 
-/** @returns what gave it doubts before the loss, and when it learned of it; `lostMs` if it had doubts, or if its log does not say. */
-function newsOf(entries: readonly LogEntry[], lostMs: number): [LogEntry | undefined, number] {
-  const isNews = ({ kind }: LogEntry) => kind === 'connected' || kind === 'disconnected' || kind === 'expired';
+/**
+ * @returns the entry that warned it before the loss, if any, and when it noticed the loss: `lostMs` if it was warned or
+ * the log doesn't say.
+ */
+function noticeOf(entries: readonly LogEntry[], lostMs: number): [LogEntry | undefined, number] {
+  const isSessionEvent = ({ kind }: LogEntry) => kind === 'connected' || kind === 'disconnected' || kind === 'expired';
   const nearest = (from: number, step: number) => {
     let at = from;
-    while (entries[at] && !isNews(entries[at]!)) at += step;
+    while (entries[at] && !isSessionEvent(entries[at]!)) at += step;
     return entries[at];
   };
   const after = indexAfter(entries, lostMs);
@@ -175,15 +185,18 @@ function indexAfter(entries: readonly LogEntry[], atMs: number): number {
 /** A client's clock may be off by this much. */
 const nearMs = 1000;
 
-function whoseSilence(log: ClientLog, lostMs: number): LossDiagnosis['whose'] | undefined {
+function causeOfExpiry(log: ClientLog, lostMs: number): LossDiagnosis['whose'] | undefined {
   const loss = log.losses.find(({ expiry }) => expiry && expiry.atMs > lostMs - nearMs);
   return loss && diagnoseLoss({ ...log, served: [], losses: [loss] })?.whose;
 }
 
-/** A silence this long, as a part of the session timeout, may have cost the session. */
+/** A silence of this share of the session timeout may have cost the session. */
 const longPart = 0.5;
 
-/** @returns a silence around the loss; not in a log that is often silent for as long, unless the process stood still. */
+/**
+ * @returns a silence around the loss. In a log that is often silent for as long, it counts only if the process was
+ * paused.
+ */
 function silenceIn(
   silences: readonly LogInterval[],
   held: LogInterval & { timeoutMs: number },

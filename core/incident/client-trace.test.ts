@@ -4,7 +4,7 @@ import { drive } from '../machines/fixtures/drive.ts';
 import { lockMachine } from '../machines/lock/lock.ts';
 import { registrarMachine } from '../machines/registry/registrar.ts';
 import type { TraceRecord, Typed } from '../trace/record.ts';
-import { clientTraceReader, linesOfTraces } from './client-trace.ts';
+import { clientTraceReader, queuesOfTraces } from './client-trace.ts';
 import { incidentsIn } from './incident.ts';
 
 const path = '/services/web/ana';
@@ -117,6 +117,6 @@ test('a lock that is taken and released within one millisecond was held', () => 
       to: '',
       effects: [effect],
     });
-  const [incident] = incidentsIn(linesOfTraces([trace], () => true));
+  const [incident] = incidentsIn(queuesOfTraces([trace], () => true));
   expect(incident!.holdings).toMatchObject([{ fromMs: 5, toMs: 5, ephemeral: { end: 'released' } }]);
 });

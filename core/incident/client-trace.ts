@@ -1,4 +1,4 @@
-/** Reads the trace that a client of ours keeps of its locks, elections and registrations. */
+/** Reads the traces that zootrope/client writes of its locks, elections and registrations. */
 import type { TraceRecord, Typed } from '../trace/record.ts';
 import { baseName } from '../zk/paths.ts';
 import type { End, Ephemeral, EphemeralQueue } from './ephemeral.ts';
@@ -7,7 +7,7 @@ import type { CertaintyLog } from './aftermath.ts';
 import { queuePosition } from './znode-paths.ts';
 import { timestampReader } from './client-log/timestamps.ts';
 import { isCutShort, readHeader, readRecord, TraceError } from '../trace/ndjson.ts';
-import { linesIn, type NamedFile, Unreadable } from './files.ts';
+import { fileName, linesIn, type NamedFile, Unreadable } from './files.ts';
 import type { HistoryQuery, ServerHistory } from './read-history.ts';
 
 /** A client's trace, when it was written, and what is wrong with the file. */
@@ -25,9 +25,9 @@ export function isTrace({ head }: Pick<NamedFile, 'head'>): boolean {
   return String.fromCharCode(...head.subarray(0, beginning.length)) === beginning;
 }
 
-/** Reads the traces of several clients, which are called by the names of their files. */
+/** Each client is named after its file. */
 export function readClientTraces(files: readonly NamedFile[]): ClientTraceFile[] {
-  const names = files.map(({ name }) => shortOf(name).replace(/(?<=.)\.[^.]*$/, ''));
+  const names = files.map(({ name }) => fileName(name).replace(/(?<=.)\.[^.]*$/, ''));
   return files.map((file, at) => {
     const isUnique = names.indexOf(names[at]!) === names.lastIndexOf(names[at]!);
     return readClientTrace(file, isUnique ? names[at]! : file.name);
@@ -35,9 +35,8 @@ export function readClientTraces(files: readonly NamedFile[]): ClientTraceFile[]
 }
 
 /**
- * Reads what one client has written, in one process after another.
+ * Reads one client's trace, to which several processes may have appended in turn.
  *
- * @param name what to call the client.
  * @throws {Unreadable} for a lesson's trace.
  */
 export function readClientTrace(file: NamedFile, name: string): ClientTraceFile {
@@ -46,10 +45,10 @@ export function readClientTrace(file: NamedFile, name: string): ClientTraceFile 
   let [fromMs, toMs, startedAtMs] = [Infinity, -Infinity, 0];
   let [count, lastMs, number] = [0, 0, 0];
   let isWhole = true;
-  /** Of a line that ends too soon. The last one does if its writer was killed. */
+  /** The number of a truncated line. That is normal for the last line, if the writer was killed. */
   let cutAt: number | undefined;
   const damaged = (line: number) =>
-    notes.push(`${shortOf(file.name)} is damaged at line ${line}; perhaps two clients have written to it`);
+    notes.push(`${fileName(file.name)} is damaged at line ${line}; perhaps two clients have written to it`);
   for (const text of linesIn(file.pieces())) {
     number++;
     if (cutAt !== undefined) damaged(cutAt);
@@ -76,22 +75,20 @@ export function readClientTrace(file: NamedFile, name: string): ClientTraceFile 
   return { trace, fromMs, toMs, notes };
 }
 
-const shortOf = (file: string) => file.replace(/^.*[/\\]/s, '');
-
 function startOf(file: string, line: string): number {
   const { lesson, startedAt } = readHeader(line);
   if (lesson === '' && startedAt !== undefined) return timestampReader({})(startedAt)!.atMs;
   throw new Unreadable(
-    `${file} is a run of the lesson "${lesson}"; zootrope check takes it, and zootrope figure draws the lesson`,
+    `${file} is a run of the lesson "${lesson}"; use zootrope check to check it, or zootrope figure to draw the lesson`,
   );
 }
 
-/** What the clients knew, where there is no server's log. */
+/** The history according to the clients, for when there is no server log. */
 export function historyOfTraces(
   traces: readonly ClientTraceFile[],
   { path: isWanted, toMs = Infinity }: HistoryQuery,
 ): ServerHistory {
-  const lines = linesOfTraces(
+  const queues = queuesOfTraces(
     traces.map(({ trace }) => trace),
     isWanted,
   ).map((line) => ({
@@ -99,7 +96,7 @@ export function historyOfTraces(
     ephemerals: line.ephemerals.filter((ephemeral) => ephemeral.fromMs <= toMs),
   }));
   return {
-    queues: lines,
+    queues,
     fromMs: Math.min(...traces.map((trace) => trace.fromMs)),
     toMs: Math.max(...traces.map((trace) => trace.toMs)),
     transactions: 0,
@@ -114,7 +111,7 @@ export interface ClientTrace extends CertaintyLog {
   sessions: Set<string>;
   /** Its own znodes, as far as it knew of them. */
   ephemerals: Ephemeral[];
-  /** By path, when it was told that another client's znode had gone. */
+  /** By path, when it was notified that another client's znode was deleted. */
   gone: Map<string, number>;
 }
 
@@ -127,28 +124,41 @@ export function clientTraceReader(name: string) {
     gone: new Map(),
   };
   const { sureUntilMs, ephemerals, gone } = trace;
-  /** By the address of the machine that looks after it. */
-  const here = new Map<string, Ephemeral>();
+  /** By the address of the machine that owns it. */
+  const byActor = new Map<string, Ephemeral>();
   const entries = new Map<string, string>();
   let [startedAtMs, lastMs, session] = [0, 0, ''];
   let timeoutMs: number | undefined;
 
-  function come(actor: string, path: string, token: number): Ephemeral {
+  function addEphemeral(actor: string, path: string, token: number): Ephemeral {
     const { kind, number = -1, leases } = queuePosition(path);
     const [heldFromMs, toMs, end, data] = [undefined, undefined, undefined, undefined];
-    const one = { path, kind, number, leases, session, token, fromMs: lastMs, heldFromMs, toMs, end, timeoutMs, data };
-    ephemerals.push(one);
-    here.set(actor, one);
-    return one;
+    const ephemeral = {
+      path,
+      kind,
+      number,
+      leases,
+      session,
+      token,
+      fromMs: lastMs,
+      heldFromMs,
+      toMs,
+      end,
+      timeoutMs,
+      data,
+    };
+    ephemerals.push(ephemeral);
+    byActor.set(actor, ephemeral);
+    return ephemeral;
   }
 
-  function go(actor: string, end: End): void {
-    const one = here.get(actor);
-    if (!one) return;
-    one.toMs = lastMs;
-    one.end = end;
-    here.delete(actor);
-    if (end !== 'unseen') doubt(one);
+  function endEphemeral(actor: string, end: End): void {
+    const ephemeral = byActor.get(actor);
+    if (!ephemeral) return;
+    ephemeral.toMs = lastMs;
+    ephemeral.end = end;
+    byActor.delete(actor);
+    if (end !== 'unseen') doubt(ephemeral);
   }
 
   function doubt(ephemeral: Ephemeral | undefined): void {
@@ -160,37 +170,37 @@ export function clientTraceReader(name: string) {
     sureUntilMs.delete(baseName(ephemeral.path));
   }
 
-  function hear(actor: string, event: Typed, to: string, effects: readonly Typed[]): void {
+  function onStep(actor: string, event: Typed, to: string, effects: readonly Typed[]): void {
     if (event.type === 'notified' && event['event'] === 'NodeDeleted' && !gone.has(event['path'] as string))
       gone.set(event['path'] as string, lastMs);
     if (event.type === 'replied' && /\benter$/.test(event['id'] as string) && event['error'] === null) {
       const { path, stat } = event['body'] as { path: string; stat: { czxid: number } };
-      come(actor, path, stat.czxid);
+      addEphemeral(actor, path, stat.czxid);
     }
     for (const effect of effects) {
       if (effect.type === 'held')
-        hold(here.get(actor) ?? come(actor, effect['path'] as string, effect['token'] as number));
-      if (effect.type === 'doubted') doubt(here.get(actor));
-      if (effect.type === 'lost') go(actor, endBy(event) ?? 'removed');
-      if (effect.type === 'released' || effect.type === 'failed') go(actor, endBy(event) ?? 'released');
+        hold(byActor.get(actor) ?? addEphemeral(actor, effect['path'] as string, effect['token'] as number));
+      if (effect.type === 'doubted') doubt(byActor.get(actor));
+      if (effect.type === 'lost') endEphemeral(actor, endBy(event) ?? 'removed');
+      if (effect.type === 'released' || effect.type === 'failed') endEphemeral(actor, endBy(event) ?? 'released');
       if (effect.type === 'submit' && effect['id'] === 'register')
         entries.set(actor, (effect['request'] as { path: string }).path);
     }
-    if (to === 'releasing') doubt(here.get(actor));
+    if (to === 'releasing') doubt(byActor.get(actor));
     const entry = entries.get(actor);
     if (entry === undefined) return;
-    if (to === 'registered' && !here.has(actor)) hold(come(actor, entry, 0));
-    // Back to registering, it has lost its entry.
+    if (to === 'registered' && !byActor.has(actor)) hold(addEphemeral(actor, entry, 0));
+    // If it is registering again, it has lost its entry.
     const end = endBy(event) ?? (to === 'withdrawn' ? 'released' : /^registering/.test(to) ? 'removed' : undefined);
-    if (end) go(actor, end);
+    if (end) endEphemeral(actor, end);
   }
 
   return {
     trace,
     /** A process began to write, perhaps after another had been killed. */
     begin(atMs: number): void {
-      // The process that wrote before this one is gone, and its session ended some time after its last word.
-      for (const actor of here.keys()) go(actor, 'unseen');
+      // The previous process is gone, and its session ended some time after its last record.
+      for (const actor of byActor.keys()) endEphemeral(actor, 'unseen');
       entries.clear();
       startedAtMs = atMs;
     },
@@ -201,19 +211,19 @@ export function clientTraceReader(name: string) {
         trace.sessions.add(session);
         if (record.expiresMs !== undefined) timeoutMs = record.expiresMs - record.atMs;
       }
-      if (record.kind === 'step') hear(record.actor, record.event, record.to, record.effects);
+      if (record.kind === 'step') onStep(record.actor, record.event, record.to, record.effects);
     },
   };
 }
 
-/** How the session ended, if that is what a machine was told. */
+/** How the session ended, if this event reports that. */
 function endBy({ type, error }: Typed): End | undefined {
   if (type === 'expired' || error === 'SessionExpired') return 'expired';
   return type === 'closed' ? 'closed' : undefined;
 }
 
-/** Puts together what several clients knew of the lines in which they stood. @param isWanted whether to follow the znode at a path. */
-export function linesOfTraces(traces: readonly ClientTrace[], isWanted: (path: string) => boolean): EphemeralQueue[] {
+/** Combines what several clients knew of their queues. @param isWanted whether to follow the znode at a path. */
+export function queuesOfTraces(traces: readonly ClientTrace[], isWanted: (path: string) => boolean): EphemeralQueue[] {
   const goneMs = new Map<string, number>();
   for (const { gone } of traces)
     for (const [path, atMs] of gone) goneMs.set(path, Math.min(atMs, goneMs.get(path) ?? Infinity));
@@ -230,14 +240,17 @@ export function linesOfTraces(traces: readonly ClientTrace[], isWanted: (path: s
   });
 }
 
-/** A client learns late that its session has expired, and a killed one never does. Others know from when on it was gone. */
+/**
+ * A client learns late that its session has expired, and a killed one never does. Other clients' traces show when its
+ * znode was gone.
+ */
 function withEnd(ephemeral: Ephemeral, goneMs: number): Ephemeral {
   const isOpen = ephemeral.end === undefined || ephemeral.end === 'unseen';
   const isEarlier = isOpen ? goneMs < Infinity : ephemeral.end === 'expired' && goneMs < ephemeral.toMs!;
   return isEarlier ? { ...ephemeral, toMs: goneMs, end: 'expired' } : ephemeral;
 }
 
-/** @returns when somebody got the lock who was behind the one that did not release it. */
+/** @returns for each contender that didn't release, when a later one first held the lock. */
 function nextHolders(all: readonly Ephemeral[]): Map<Ephemeral, number> {
   const next = new Map<Ephemeral, number>();
   let firstMs = Infinity;

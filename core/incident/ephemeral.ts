@@ -1,8 +1,8 @@
 /**
- * Why an ephemeral is gone.
+ * Why an ephemeral was deleted.
  *
  *   released   its owner deleted it             expired   the session timed out
- *   closed     its owner closed the session     unseen    it went where the log has a gap
+ *   closed     its owner closed the session     unseen    it was deleted in a gap of the log
  *   removed    another client deleted it
  */
 export type End = 'released' | 'closed' | 'removed' | 'expired' | 'unseen';
@@ -19,28 +19,29 @@ export type End = 'released' | 'closed' | 'removed' | 'expired' | 'unseen';
 export type EphemeralKind = 'exclusive' | 'shared' | 'lease' | 'entry' | 'turn';
 
 /**
- * The life of an ephemeral znode. Times are in milliseconds since 1970, by the leader's clock, and never go back: see `steadyClock`.
+ * An ephemeral znode, from creation to deletion. Times are milliseconds since 1970 by the leader's clock, made
+ * monotonic by `steadyClock`.
  */
 export interface Ephemeral {
   path: string;
   kind: EphemeralKind;
   /** Its sequence number; -1 if its name has none. */
   number: number;
-  /** Of how many leases it waits for one; absent unless its name says so. */
+  /** The size of its semaphore, if its name includes that. */
   leases: number | undefined;
   session: string;
   /** Its czxid, which serves as a lock's fencing token; 0 if it was created before the log. */
   token: number;
-  /** Of the last transaction before the gap in which it was created. */
+  /** If it was created in a gap, the last zxid before that gap. */
   fromZxid?: number | undefined;
   /** -Infinity if it was created before the log. */
   fromMs: number;
-  /** Since when it has waited for nobody, and so held what the line is for; absent if it never did. */
+  /** When it had no predecessor left to wait for, and so held the lock; absent if it never did. */
   heldFromMs: number | undefined;
   /** Absent while it exists, as is `end`. */
   toMs: number | undefined;
   end: End | undefined;
-  /** The transaction that ended it; the last one before a gap, if it went in there. */
+  /** The transaction that deleted it; if that is in a gap, the last one before the gap. */
   endZxid?: number | undefined;
   /** Which session deleted it, if that was not its own. */
   removedBy?: string | undefined;
@@ -57,18 +58,20 @@ export interface Ephemeral {
 /** The ephemerals below one znode, or those that contend with each other. */
 export interface EphemeralQueue {
   path: string;
-  /** The latest, in the order in which they went; those that still exist come last. */
+  /** The most recent ones, in order of deletion; those that still exist come last. */
   ephemerals: Ephemeral[];
   /** How many there have been in all. */
   count: number;
   /** False if there may be others, created before the log or where it has a gap. */
   isWhole: boolean;
-  /** After which transactions others are missing that no snapshot makes up for; 0 is the time before the log. */
+  /** The zxids after which there is a gap that no snapshot makes up for; 0 stands for the time before the log. */
   missedAt?: readonly number[];
-  /** Those that had gone by this zxid are not all there; who held until then is said by `heldFromMs`. */
+  /**
+   * Some ephemerals deleted up to this zxid have been dropped, so `heldFromMs` is given for the holder at that point.
+   */
   cutAt?: number;
-  /** When ZooKeeper itself deleted the znode above them, a container or one with a time to live, and nobody made it again. */
+  /** When ZooKeeper itself deleted the parent, a container or TTL znode, if it has not been created again. */
   sweptMs?: number | undefined;
-  /** The log itself records the holder, and `heldFromMs` comes from there. */
+  /** The source records the holders, so `heldFromMs` need not be inferred. */
   recordsHolders?: boolean;
 }

@@ -1,8 +1,8 @@
-/** Puts together what the servers recorded and what clients logged, and says it. */
+/** Combines the servers' record with the clients' logs, and gives each incident its headline. */
 import type { ClientLog } from './client-log/client-log.ts';
 import { type EphemeralHolding, type Incident, incidentsIn, type LockLoss } from './incident.ts';
 import {
-  type Elsewhere,
+  type OtherHoldings,
   type Aftermath,
   aftermathFromLog,
   aftermathFromTrace,
@@ -13,7 +13,7 @@ import type { ServerHistory } from './read-history.ts';
 import { incidentHeadline } from './headline.ts';
 import type { Headline } from './wording.ts';
 
-/** An incident with the names that its clients have. */
+/** An incident, with names for its clients. */
 export interface NamedIncident {
   incident: Incident;
   nameOf: NameOf;
@@ -21,7 +21,7 @@ export interface NamedIncident {
   aftermath?: Aftermath;
 }
 
-/** A client’s own log or trace, and the sessions that are its own. */
+/** A client's log or trace, and the sessions that belong to it. */
 export interface ClientEvidence {
   sessions: ReadonlySet<string>;
   log: ClientLog | CertaintyLog;
@@ -34,29 +34,29 @@ export interface ExplainOptions {
   sinceMs?: number | undefined;
 }
 
-/** @returns one for each place, the worst first. */
+/** @returns one for each location, the worst first. */
 export function explainIncidents(
-  read: ServerHistory,
+  history: ServerHistory,
   { names: fromData, evidence, sinceMs }: ExplainOptions,
 ): NamedIncident[] {
-  const incidents = incidentsIn(read.queues).flatMap((incident) => since(incident, sinceMs) ?? []);
+  const incidents = incidentsIn(history.queues).flatMap((incident) => since(incident, sinceMs) ?? []);
   const names = new Map(fromData);
   const logs = new Map<string, ClientEvidence>();
-  for (const witness of evidence)
-    for (const session of witness.sessions) {
-      names.set(session, witness.log.name);
-      logs.set(session, witness);
+  for (const client of evidence)
+    for (const session of client.sessions) {
+      names.set(session, client.log.name);
+      logs.set(session, client);
     }
   const nameOf = clientNamer(
-    incidents.flatMap(({ queue: line }) => line.ephemerals),
+    incidents.flatMap(({ queue }) => queue.ephemerals),
     names,
   );
-  const { outages = [], shownMs, isMoment } = read;
-  const holds = holdsOf(incidents, logs);
-  const told = incidents.map((whole): NamedIncident & { harm: number } => {
+  const { outages = [], shownMs, isMoment } = history;
+  const holds = holdingsByClient(incidents, logs);
+  const explained = incidents.map((whole): NamedIncident & { harm: number } => {
     const { aftermath, harm = 0, ...worst } = worstOf(whole, { logs, holds, sinceMs }) ?? {};
     const incident = { ...whole, ...worst };
-    const sentence = incidentHeadline(incident, {
+    const headline = incidentHeadline(incident, {
       nameOf,
       aftermath,
       outages,
@@ -64,13 +64,13 @@ export function explainIncidents(
       isMoment,
       ...(shownMs && { shownMs }),
     });
-    return { incident, nameOf, headline: sentence, harm, ...(aftermath && { aftermath }) };
+    return { incident, nameOf, headline, harm, ...(aftermath && { aftermath }) };
   });
   // Those in which a client’s log proves harm come first.
-  return told.sort((a, b) => b.harm - a.harm);
+  return explained.sort((a, b) => b.harm - a.harm);
 }
 
-/** Leaves out what had gone before; what was lost then is still known. */
+/** Drops what ended before `sinceMs`, except from the list of losses. */
 function since(incident: Incident, sinceMs = -Infinity): Incident | undefined {
   if (sinceMs === -Infinity) return incident;
   const isLater = ({ toMs }: { toMs?: number | undefined }) => (toMs ?? Infinity) >= sinceMs;
@@ -92,36 +92,39 @@ function worstLoss(losses: readonly LockLoss[]): LockLoss | undefined {
   return losses.findLast(({ successor }) => successor) ?? losses.at(-1);
 }
 
-/** So many are compared with clients' logs, the latest first. */
-const mostCompared = 200;
+/** Limitation: only this many of the latest losses are compared with the clients' logs. */
+const maxCompared = 200;
 
 interface Evidence {
   logs: ReadonlyMap<string, ClientEvidence>;
-  /** What each client held, anywhere, in order. */
+  /** Each client's holdings at all locations, in order. */
   holds: ReadonlyMap<ClientEvidence, readonly EphemeralHolding[]>;
   sinceMs: number | undefined;
 }
 
-function holdsOf(incidents: readonly Incident[], logs: ReadonlyMap<string, ClientEvidence>): Evidence['holds'] {
+function holdingsByClient(
+  incidents: readonly Incident[],
+  logs: ReadonlyMap<string, ClientEvidence>,
+): Evidence['holds'] {
   const holds = new Map<ClientEvidence, EphemeralHolding[]>();
   for (const { purpose, holdings } of logs.size === 0 ? [] : incidents)
     for (const holding of purpose === 'list' ? [] : holdings) {
-      const witness = logs.get(holding.ephemeral.session);
-      if (!witness) continue;
-      const some = holds.get(witness);
+      const client = logs.get(holding.ephemeral.session);
+      if (!client) continue;
+      const some = holds.get(client);
       if (some) some.push(holding);
-      else holds.set(witness, [holding]);
+      else holds.set(client, [holding]);
     }
   for (const all of holds.values()) all.sort((a, b) => a.fromMs - b.fromMs);
   return holds;
 }
 
 /** What a client writes under another lock says nothing of the one that it lost. */
-function elsewhere(
+function otherHoldings(
   { lost: { ephemeral, toMs }, successor }: LockLoss,
   log: ClientLog,
   holds: readonly EphemeralHolding[] = [],
-): Elsewhere {
+): OtherHoldings {
   // The next holder was waiting meanwhile and writes to the same log: their lines cannot be told apart.
   if (log.isShared && successor && successor.ephemeral.fromMs < toMs && holds.includes(successor))
     return { isBusy: true };
@@ -133,17 +136,20 @@ function elsewhere(
   };
 }
 
-/** @returns the loss that did most harm by a client’s own log, or what that log says of the one that the incident has. */
+/**
+ * @returns the loss that did the most harm according to a client's log; if none did any, the incident's own loss with
+ * its aftermath.
+ */
 function worstOf({ losses, lost }: Incident, { logs, holds, sinceMs = -Infinity }: Evidence) {
   const compared = losses
     .filter((loss) => loss.lost.toMs >= sinceMs && logs.has(loss.lost.ephemeral.session))
-    .slice(-mostCompared)
+    .slice(-maxCompared)
     .flatMap((loss) => {
-      const witness = logs.get(loss.lost.ephemeral.session)!;
+      const client = logs.get(loss.lost.ephemeral.session)!;
       const aftermath =
-        'sureUntilMs' in witness.log
-          ? aftermathFromTrace(witness.log, loss.lost)
-          : aftermathFromLog(witness.log, loss.lost, elsewhere(loss, witness.log, holds.get(witness)));
+        'sureUntilMs' in client.log
+          ? aftermathFromTrace(client.log, loss.lost)
+          : aftermathFromLog(client.log, loss.lost, otherHoldings(loss, client.log, holds.get(client)));
       return aftermath ? [{ ...loss, aftermath, harm: harmOf(loss, aftermath) }] : [];
     });
   const most = Math.max(...compared.map(({ harm }) => harm));
@@ -152,7 +158,7 @@ function worstOf({ losses, lost }: Incident, { logs, holds, sinceMs = -Infinity 
     : compared.find((candidate) => candidate.lost === lost);
 }
 
-/** Writes that came when somebody else held weigh most, then that two believed they held. */
+/** A write while another client held the lock is worst; next is two clients believing that they held it. */
 function harmOf({ successor }: LockLoss, { writes = [], believesUntilMs }: Aftermath): number {
   if (!successor) return 0;
   if (writes.some((atMs) => atMs >= successor.fromMs)) return 2;

@@ -1,4 +1,4 @@
-/** Draws an incident as lessons draw theirs. What the logs do not tell is left out, or drawn as unknown. */
+/** Draws an incident in the same form as a lesson. What the logs don't show is left out or drawn as unknown. */
 import {
   type Band,
   emptyLane,
@@ -21,18 +21,18 @@ export interface FigureWindow {
   toMs: number;
   /** Transactions are missing here. */
   gaps: readonly { fromMs: number; toMs: number }[];
-  /** What is later may never have been committed. */
+  /** Later transactions may never have been committed. */
   unconfirmedFromMs?: number;
   nameOf: NameOf;
   aftermath?: Aftermath;
-  /** When no client could reach the ensemble, as far as its logs tell. */
+  /** When the ensemble may have been unreachable, according to its logs. */
   outages?: readonly TimeRange[];
-  /** Whose word it is; the servers' unless said. Only clients tell what they believed. */
+  /** Set if the evidence comes from clients' traces, which show beliefs, and not from the servers. */
   source?: 'clients';
 }
 
 /** As many as a reader can follow. */
-const mostClients = 5;
+const maxClients = 5;
 
 /** Its times are in milliseconds after `fromMs`, which is its `startedAtMs`. */
 export function incidentFigure(incident: Incident, view: FigureWindow): Figure {
@@ -43,7 +43,7 @@ export function incidentFigure(incident: Incident, view: FigureWindow): Figure {
   return {
     startedAtMs: fromMs,
     endMs: toMs - fromMs,
-    lanes: lanes.map((lane) => moved(lane, view)),
+    lanes: lanes.map((lane) => clipped(lane, view)),
     bands: isExclusive ? bandsOf(incident, view) : [],
     arrows: [],
     told: [],
@@ -51,21 +51,21 @@ export function incidentFigure(incident: Incident, view: FigureWindow): Figure {
 }
 
 /** Sessions in order of appearance: those involved in the incident, then those present longest. */
-function clientsIn({ queue: line, lost, successor }: Incident, { fromMs, toMs }: FigureWindow): string[] {
+function clientsIn({ queue, lost, successor }: Incident, { fromMs, toMs }: FigureWindow): string[] {
   const lengths = new Map<string, number>();
-  for (const { session, ...one } of line.ephemerals) {
-    const lengthMs = Math.min(one.toMs ?? toMs, toMs) - Math.max(one.fromMs, fromMs);
+  for (const { session, ...span } of queue.ephemerals) {
+    const lengthMs = Math.min(span.toMs ?? toMs, toMs) - Math.max(span.fromMs, fromMs);
     if (lengthMs > 0) lengths.set(session, (lengths.get(session) ?? 0) + lengthMs);
   }
   for (const holding of [lost, successor]) if (holding) lengths.set(holding.ephemeral.session, Infinity);
-  const longest = [...lengths].sort(([, one], [, other]) => (one === other ? 0 : other - one)).slice(0, mostClients);
+  const longest = [...lengths].sort(([, a], [, b]) => (a === b ? 0 : b - a)).slice(0, maxClients);
   const chosen = new Set(longest.map(([session]) => session));
   return [...lengths.keys()].filter((session) => chosen.has(session));
 }
 
 function lockLane({ holdings, purpose, lost }: Incident, view: FigureWindow): Lane {
   const gaps = view.gaps
-    // A client that had it before and after had it all the time.
+    // A client that held it before and after a gap held it throughout.
     .filter((gap) => !holdings.some((holding) => holding.fromMs <= gap.fromMs && holding.toMs >= gap.toMs))
     .map((gap): Span => ({ ...gap, look: 'ghost', tone: 'doubtful', label: 'not in the log', says: 'unknown' }));
   const edges = gaps.flatMap(({ fromMs, toMs }) => [fromMs, toMs]);
@@ -81,7 +81,7 @@ function heldSpan(
   { ephemeral: { session, token, fromMs: sinceMs }, ...held }: EphemeralHolding,
   { nameOf, ...view }: FigureWindow,
 ): Span {
-  // Since when it held may be out of our sight, but not before it was there.
+  // The start of the holding may be unknown, but it can't precede the znode.
   const [fromMs, toMs] = [Math.max(held.fromMs, sinceMs), held.toMs];
   const isCertain = fromMs < (view.unconfirmedFromMs ?? Infinity);
   const short = `${isCertain ? '' : 'perhaps '}${nameOf(session)}’s`;
@@ -97,13 +97,13 @@ function countdownOf({ ephemeral: { timeoutMs, end }, toMs }: EphemeralHolding):
 }
 
 function clientLane(
-  { queue: line, holdings, lost }: Incident,
+  { queue, holdings, lost }: Incident,
   view: FigureWindow,
   session: string,
   isExclusive: boolean,
 ): Lane {
   const held = holdings.filter(({ ephemeral }) => ephemeral.session === session);
-  const waits = line.ephemerals.flatMap((other): Span[] => {
+  const waits = queue.ephemerals.flatMap((other): Span[] => {
     const toMs =
       held.find(({ ephemeral }) => ephemeral === other)?.fromMs ??
       Math.min(other.toMs ?? view.toMs, ...gapsIn(other, view).map((gap) => gap.fromMs));
@@ -131,7 +131,7 @@ function clientLane(
   };
 }
 
-/** Where it was in line and may have got to its head: who was before it is not in the log. */
+/** The gaps during which it was queued. It may have reached the head of the queue in one of them. */
 export function gapsIn(
   { fromMs, toMs = Infinity }: Ephemeral,
   { gaps }: Pick<FigureWindow, 'gaps'>,
@@ -147,7 +147,7 @@ const words = {
   turn: 'waits',
 } as const satisfies Record<EphemeralKind, string>;
 
-/** What the client took for true, by its own log. */
+/** What the client believed, according to its log. */
 function believed({ fromMs, toMs }: EphemeralHolding, { believesUntilMs, silence }: Aftermath): Span[] {
   const whole: Span = { fromMs, toMs: believesUntilMs, look: 'bar', tone: 'holds', says: 'believes it holds the lock' };
   return cutAt(whole, [toMs, ...(silence ? [silence.fromMs, silence.toMs] : [])]).map((part) => {
@@ -161,7 +161,7 @@ function believed({ fromMs, toMs }: EphemeralHolding, { believesUntilMs, silence
   });
 }
 
-/** That both believed is certain only with the log of the one who lost it. */
+/** Only the log of the client that lost the lock can prove that both believed they held it. */
 function bandsOf({ lost, successor }: Incident, { aftermath, fromMs }: FigureWindow): Band[] {
   if (!aftermath || !lost || !successor) return [];
   const endMs = Math.min(aftermath.believesUntilMs, successor.toMs);
@@ -179,8 +179,8 @@ function bandsOf({ lost, successor }: Incident, { aftermath, fromMs }: FigureWin
   ];
 }
 
-/** What is in view, on the figure's own clock. */
-function moved(lane: Lane, { fromMs, toMs }: FigureWindow): Lane {
+/** Clips a lane to the window, and makes its times relative to the window's start. */
+function clipped(lane: Lane, { fromMs, toMs }: FigureWindow): Lane {
   const isSeen = (range: TimeRange) => range.fromMs < toMs && range.toMs > fromMs;
   const at = <T extends { atMs: number }>(all: readonly T[]): T[] =>
     all.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs).map((mark) => ({ ...mark, atMs: mark.atMs - fromMs }));
@@ -204,19 +204,19 @@ function moved(lane: Lane, { fromMs, toMs }: FigureWindow): Lane {
 
 /** Shown on either side of a loss that is not known to have done harm, in session timeouts. */
 const reach = 2;
-/** Before a loss that did harm, so much is shown at most, as a multiple of what came after it. */
-const mostBefore = 1.5;
-/** Shown if there was no loss. */
+/** The most that is shown before a harmful loss, as a multiple of the time after it. */
+const maxBefore = 1.5;
+/** How many holders are shown if there was no loss. */
 const lastHolders = 6;
 const marginPart = 0.04;
 
 /** @param log the time that the log covers. @returns the time to draw. */
 export function incidentWindow(
-  { lost, successor, holdings, queue: line }: Incident,
+  { lost, successor, holdings, queue }: Incident,
   log: TimeRange,
   aftermath?: Aftermath,
 ): TimeRange {
-  const { fromMs, toMs } = lost ? aroundLoss() : lastOnes();
+  const { fromMs, toMs } = lost ? aroundLoss() : latestHoldings();
   const marginMs = Math.max(200, (toMs - fromMs) * marginPart);
   return { fromMs: Math.floor(fromMs - marginMs), toMs: Math.ceil(toMs + marginMs) };
 
@@ -227,7 +227,7 @@ export function incidentWindow(
     if (successor && aftermath && aftermath.believesUntilMs > successor.fromMs) {
       const silentMs = Math.min(toMs - timeoutMs, aftermath.silence?.fromMs ?? toMs);
       const harmMs = aftermath.believesUntilMs - toMs;
-      return { fromMs: Math.max(heldMs, silentMs, toMs - mostBefore * harmMs), toMs: aftermath.believesUntilMs };
+      return { fromMs: Math.max(heldMs, silentMs, toMs - maxBefore * harmMs), toMs: aftermath.believesUntilMs };
     }
     const nextMs = successor ? Math.min(successor.toMs, successor.fromMs + reach * timeoutMs) : toMs + timeoutMs;
     return {
@@ -236,9 +236,9 @@ export function incidentWindow(
     };
   }
 
-  function lastOnes(): TimeRange {
+  function latestHoldings(): TimeRange {
     const shown = holdings.slice(-lastHolders);
-    const first = shown[0]?.fromMs ?? Math.min(...line.ephemerals.map((ephemeral) => ephemeral.fromMs));
+    const first = shown[0]?.fromMs ?? Math.min(...queue.ephemerals.map((ephemeral) => ephemeral.fromMs));
     const last = shown.at(-1)?.toMs ?? log.toMs;
     return { fromMs: Math.max(first, log.fromMs), toMs: Math.min(last, log.toMs) };
   }

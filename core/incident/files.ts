@@ -1,34 +1,42 @@
-/** Tells the files of ZooKeeper servers from others, and one server's from another's. */
+/**
+ * The files that the user opened: which belong to a ZooKeeper server, to which one, and how to read text from the
+ * others.
+ */
 import { fileHeaderBytes, isTransactionLog } from '../zk/disk/log-record.ts';
 import { isSnapshot } from '../zk/disk/snapshot.ts';
 import { decodeUtf8Loosely } from '../zk/utf8.ts';
 
-/** A file, wherever it is: on a disk, or dropped on a page. */
+/** A file on disk, or one dropped on the page. */
 export interface NamedFile {
   /** With its folders, as in `zk1/version-2/log.1`. */
   name: string;
   bytes: number;
   /** Its first 300 bytes, unpacked; fewer if it is shorter. */
   head: Uint8Array;
-  /** All of it from the beginning, unpacked. */
+  /** The whole file in chunks, unpacked. */
   pieces(): Iterable<Uint8Array>;
 }
 
+/** @returns the name of a file without its folders. */
+export function fileName(path: string): string {
+  return path.replace(/^.*[/\\]/s, '');
+}
+
 export interface DiskFile extends NamedFile {
-  /** Of the first transaction in a log, and of the last that is certainly in a snapshot. */
+  /** For a log, its first transaction; for a snapshot, the last one that it certainly contains. */
   zxid: number;
 }
 
 /** The logs of one server, by ascending zxid. */
 export interface ServerLogs {
-  /** The folder, and what else tells its files from another server's. */
+  /** The folder, plus any prefix or suffix that distinguishes its files from another server's. */
   name: string;
   logs: DiskFile[];
 }
 
 export interface ServerFiles {
   servers: ServerLogs[];
-  /** Of all servers, by ascending zxid: the state is the same on each. */
+  /** The snapshots of all servers, by ascending zxid. The state is the same on each. */
   snapshots: DiskFile[];
   /** Files of other kinds. */
   others: NamedFile[];
@@ -37,10 +45,10 @@ export interface ServerFiles {
 /** After a record's header, its session and its cxid. */
 const firstZxidAt = fileHeaderBytes + 12 + 12;
 
-/** What people add to the names of copies stands before or behind `log.1`: `zk1-log.1`, `log.1.zk1`. */
+/** Copies often get a prefix or suffix: `zk1-log.1`, `log.1.zk1`. */
 const logName = /^(.*?)log\.[0-9a-f]+(.*?)(?:\.(?:gz|snappy))?$/;
 const snapshotName = /snapshot\.([0-9a-f]+)/;
-/** If it is damaged, its beginning cannot be unpacked. */
+/** Recognised by name, because the header of a damaged one can't be unpacked. */
 const packedSnapshot = /^snapshot\.[0-9a-f]+\.(gz|snappy)$/;
 
 export function serverFilesIn(files: readonly NamedFile[]): ServerFiles {
@@ -52,7 +60,7 @@ export function serverFilesIn(files: readonly NamedFile[]): ServerFiles {
     if (isTransactionLog(file.head)) {
       const zxid = zxidAt(file.head, firstZxidAt);
       if (!(zxid > 0)) {
-        // It was allocated, and nothing has been written yet.
+        // The file is preallocated, but has no transactions yet.
         others.push(file);
         continue;
       }
@@ -78,11 +86,11 @@ function zxidAt(bytes: Uint8Array, at: number): number {
 
 const [newline, carriageReturn] = [10, 13];
 
-/** @param pieces of a text; one may reuse the memory of the one before. @returns its lines. */
+/** @param pieces chunks of UTF-8 text; each may reuse the memory of the previous one. */
 export function* linesIn(pieces: Iterable<Uint8Array>): Generator<string> {
   let rest = new Uint8Array();
   for (const piece of pieces) {
-    // No other character has these bytes in it.
+    // In UTF-8, these bytes never occur inside another character.
     const end = piece.lastIndexOf(piece.includes(newline) ? newline : carriageReturn);
     if (end >= 0) yield* linesOf(joined(rest, piece.subarray(0, end)));
     rest = joined(end >= 0 ? new Uint8Array() : rest, piece.subarray(end + 1));
@@ -102,7 +110,7 @@ function joined(a: Uint8Array, b: Uint8Array): Uint8Array<ArrayBuffer> {
   return both;
 }
 
-/** Nothing can be told of these files: one line that also says what would be right. */
+/** The files can't be used. The message is one line, and says what to do instead. */
 export class Unreadable extends Error {
   override name = 'Unreadable';
 }

@@ -1,4 +1,4 @@
-/** @returns the items by their key, each group in the order of the items. */
+/** Like `Map.groupBy`, which ES2023 doesn't have. */
 export function groupBy<Item>(items: Iterable<Item>, keyOf: (item: Item) => string): Map<string, Item[]> {
   const groups = new Map<string, Item[]>();
   for (const item of items) {

@@ -1,4 +1,7 @@
-/** What to say first. Each clause is what the ensemble recorded, what a client's own log says, or marked as possible. */
+/**
+ * The first sentences of a report. Each clause comes from the ensemble's record or a client's log, or is marked as a
+ * possibility.
+ */
 import { calmSentence } from './calm-sentence.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';
 import type { Aftermath } from './aftermath.ts';
@@ -7,16 +10,16 @@ import { wallClockTime, removerOf, type Headline, type NarrationOptions, type Ti
 import { formatLongDuration } from '../text/duration.ts';
 
 export function incidentHeadline(incident: Incident, options: NarrationOptions): Headline {
-  const { text, lesson } = saying(incident, options);
+  const { text, lesson } = baseHeadline(incident, options);
   return { text: `${capitalizeName(text)}${sweptText(incident, options)}`, lesson };
 }
 
-function saying(incident: Incident, options: NarrationOptions): Headline {
+function baseHeadline(incident: Incident, options: NarrationOptions): Headline {
   if (!incident.lost) return calmSentence(incident, options);
-  return incident.purpose === 'list' ? unlisted(incident, options) : held(incident, options);
+  return incident.purpose === 'list' ? lostRegistration(incident, options) : lostLock(incident, options);
 }
 
-function unlisted({ path, lost, successor }: Incident, options: NarrationOptions): Headline {
+function lostRegistration({ path, lost, successor }: Incident, options: NarrationOptions): Headline {
   const by = successor?.ephemeral.session === lost!.ephemeral.session ? 'the same' : 'a new';
   const back = successor
     ? ` It was registered again ${formatLongDuration(successor.fromMs - lost!.toMs)} later, by ${by} session.`
@@ -25,7 +28,7 @@ function unlisted({ path, lost, successor }: Incident, options: NarrationOptions
   return { text, lesson: 'registration' };
 }
 
-function held({ path, purpose, lost, successor }: Incident, options: NarrationOptions): Headline {
+function lostLock({ path, purpose, lost, successor }: Incident, options: NarrationOptions): Headline {
   const { nameOf, aftermath } = options;
   const who = nameOf(lost!.ephemeral.session);
   const what = purpose === 'semaphore' ? `a lease of ${path}` : path;
@@ -65,10 +68,10 @@ function held({ path, purpose, lost, successor }: Incident, options: NarrationOp
   };
 }
 
-/** A client that stood still for longer is rare, and any other has noticed by then. */
+/** A longer pause is rare, and any running client has noticed the loss by then. */
 const longAloneMs = 300_000;
 
-/** Whether its own log tells what it took for true when it had lost the lock. */
+/** Whether the client's log shows what it believed after the loss. */
 function knowsAfter(aftermath: Aftermath | undefined): boolean {
   return (
     aftermath !== undefined &&
@@ -80,16 +83,16 @@ function doubtOf(lost: EphemeralHolding, who: string, options: NarrationOptions)
   if (lost.ephemeral.end === 'removed')
     return ` ${capitalizeName(who)} still had its session, and few libraries notice: both may have believed they held it.`;
   return outageBefore(lost, options)
-    ? ` If ${who} went on without a connection, both believed they held it.`
+    ? ` If ${who} kept working while disconnected, both believed they held it.`
     : ` If ${who} was still running, both believed they held it.`;
 }
 
-/** As the figure has it: in whole seconds from ten on. */
+/** Rounded as in the figure: to whole seconds from 10 s up. */
 function overlapText(ms: number): string {
   return formatLongDuration(ms < 10_000 ? ms : 1000 * Math.round(ms / 1000));
 }
 
-/** @param who whose znode or session it was, unless that has just been said. */
+/** @param who the owner of the znode or session, unless the sentence has just named it. */
 function reasonOf(lost: EphemeralHolding, options: NarrationOptions, who?: string): string {
   const { timeoutMs, end } = lost.ephemeral;
   const [it, its] = who === undefined ? ['it', 'its'] : [who, `${who}’s`];
@@ -116,7 +119,7 @@ function outageBefore(
   return outage.toMs - outage.fromMs > timeoutMs / 3 ? outage : undefined;
 }
 
-/** What its own log says of its work after the loss. */
+/** What the client's log shows of its work after the loss. */
 function workOf(aftermath: Aftermath | undefined, options: NarrationOptions): string {
   if (!aftermath) return '';
   const { writes, work = [], isBlind, name } = aftermath;
@@ -138,7 +141,7 @@ function workOf(aftermath: Aftermath | undefined, options: NarrationOptions): st
   }
   if (!writes) return ` ${name} had stopped relying on it by then.`;
   if (aftermath.doubtedMs !== undefined)
-    return ` By its own log, ${name} knew since ${wallClockTime(aftermath.doubtedMs, options)} that it might lose it, and no line after the loss is about a write.`;
+    return ` By its own log, ${name} had known since ${wallClockTime(aftermath.doubtedMs, options)} that it might lose it, and no line after the loss is about a write.`;
   const until =
     aftermath.seenUntilMs === undefined ? '' : ` between the loss and ${wallClockTime(aftermath.seenUntilMs, options)}`;
   return ` ${name}’s log mentions no write${until}.`;
@@ -151,7 +154,7 @@ function times(count: number): string {
 function sweptText({ path, queue: { sweptMs } }: Incident, options: NarrationOptions): string {
   if (sweptMs === undefined) return '';
   return (
-    ` ZooKeeper itself deleted ${path} at ${wallClockTime(sweptMs, options)}, when it had been empty for a while. Until somebody makes it ` +
-    'again, a create below it fails with NoNode.'
+    ` ZooKeeper itself deleted ${path} at ${wallClockTime(sweptMs, options)}, after it had been empty for a while. Until it is created ` +
+    'again, creating a znode below it fails with NoNode.'
   );
 }

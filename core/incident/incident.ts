@@ -1,67 +1,67 @@
-/** What became of a lock: who held it, and who lost it. */
+/** What happened to a lock: who held it, and who lost it. */
 import type { Ephemeral, EphemeralQueue } from './ephemeral.ts';
 import { groupBy } from './group-by.ts';
 import { type LockLocation, locationsIn, type Purpose } from './locations.ts';
 
-/** Who held, by the ensemble's word. What clients believed is another matter. */
+/** A holding according to the ensemble. The client may have believed something else. */
 export interface EphemeralHolding {
   ephemeral: Ephemeral;
   fromMs: number;
-  /** Infinity if they still do. */
+  /** Infinity if it is still held. */
   toMs: number;
 }
 
-/** Somebody's session expired, or another client deleted its znode, while it held. */
+/** The holder's session expired, or another client deleted its znode. */
 export interface LockLoss {
   lost: EphemeralHolding;
-  /** Who got it then. */
+  /** The next holder. */
   successor?: EphemeralHolding;
 }
 
 export interface Incident extends LockLocation {
-  /** Without those whose turn came when they had already been silent for too long. */
+  /** Without those in `absent`. */
   holdings: EphemeralHolding[];
-  /** All that are kept, in order. */
+  /** In order. */
   losses: LockLoss[];
-  /** The loss to tell first: the last one that somebody else profited from. */
+  /** The loss to report first: the last one with a successor. */
   lost?: EphemeralHolding;
   successor?: EphemeralHolding;
-  /** They were silent when their turn came, and until their sessions expired nobody could have it. */
+  /** Clients that were already silent when their turn came. They blocked the lock until their sessions expired. */
   absent: EphemeralHolding[];
-  /** Their sessions expired or their znodes were deleted, but they may only have waited. */
+  /** Clients that lost their znode, but may only have been waiting. */
   doubtful: EphemeralHolding[];
 }
 
-/** @returns one for each place, the worst first. */
-export function incidentsIn(lines: readonly EphemeralQueue[]): Incident[] {
-  return locationsIn(lines)
-    .filter(({ queue: line }) => line.ephemerals.length > 0)
+/** @returns one for each location, the worst first. */
+export function incidentsIn(queues: readonly EphemeralQueue[]): Incident[] {
+  return locationsIn(queues)
+    .filter(({ queue }) => queue.ephemerals.length > 0)
     .map(incidentAt)
     .sort((a, b) => weightOf(b) - weightOf(a) || lastMs(b) - lastMs(a));
 }
 
-function incidentAt(place: LockLocation): Incident {
-  const all = holdingsOf(place.queue).filter((holding, at, every) => !wasSwept(holding, every[at - 1]));
+function incidentAt(location: LockLocation): Incident {
+  const all = holdingsOf(location.queue).filter((holding, at, every) => !wasSwept(holding, every[at - 1]));
   // A trace records who held the lock.
   const absent = new Set(
-    place.queue.recordsHolders ? [] : all.filter((holding, at) => wasAbsent(holding, all[at - 1])),
+    location.queue.recordsHolders ? [] : all.filter((holding, at) => wasAbsent(holding, all[at - 1])),
   );
   const holdings = all.filter((holding) => !absent.has(holding));
   const ended = holdings.filter(({ ephemeral: { end } }) => end === 'expired' || end === 'removed');
   const doubtful = ended.filter(({ ephemeral }) => ephemeral.isDoubtful);
-  const heirOf = heirsIn(holdings, place.purpose);
+  const successorOf = successorFinder(holdings, location.purpose);
   const losses = ended.flatMap((lost): LockLoss[] => {
     if (lost.ephemeral.isDoubtful) return [];
-    const successor = heirOf(lost);
+    const successor = successorOf(lost);
     // An entry that its owner's next session replaces was not lost.
-    if (place.purpose === 'list' && successor && lost.ephemeral.removedBy === successor.ephemeral.session) return [];
+    if (location.purpose === 'list' && successor && lost.ephemeral.removedBy === successor.ephemeral.session) return [];
     return [successor ? { lost, successor } : { lost }];
   });
   const worst = losses.findLast(({ successor }) => successor) ?? losses.at(-1);
-  return { ...place, holdings, losses, absent: [...absent], doubtful, ...worst };
+  return { ...location, holdings, losses, absent: [...absent], doubtful, ...worst };
 }
 
-/** Servers end sessions together, those that expired within one of their ticks. */
+/** Servers expire sessions in batches, once per tick. */
 const tickMs = 2000;
 
 /**
@@ -75,10 +75,12 @@ function wasAbsent({ ephemeral, fromMs, toMs }: EphemeralHolding, before: Epheme
   return before?.ephemeral.end === 'expired' && before.toMs === fromMs && toMs - fromMs < tickMs;
 }
 
-/** Readers share what they hold: none takes it from another. */
+/** Readers share the lock, so one is never the successor of another. */
 const isReader = ({ ephemeral: { kind } }: EphemeralHolding) => kind === 'shared';
 
-/** Whether somebody deleted the whole queue, one by one: then the second had its turn for a moment only. */
+/**
+ * Whether a client deleted the whole queue, one znode at a time, so that this contender was first only for a moment.
+ */
 function wasSwept({ ephemeral, fromMs, toMs }: EphemeralHolding, before: EphemeralHolding | undefined): boolean {
   const { removedBy } = ephemeral;
   return (
@@ -89,8 +91,8 @@ function wasSwept({ ephemeral, fromMs, toMs }: EphemeralHolding, before: Ephemer
   );
 }
 
-/** @returns what finds the next holder; on a list, the next entry of the same name. */
-function heirsIn(
+/** @returns a function that finds the next holder; in a list, the next entry with the same name. */
+function successorFinder(
   holdings: readonly EphemeralHolding[],
   purpose: Purpose,
 ): (lost: EphemeralHolding) => EphemeralHolding | undefined {
@@ -100,7 +102,7 @@ function heirsIn(
       byPath.get(lost.ephemeral.path)!.find((holding) => holding !== lost && holding.fromMs >= lost.toMs);
   }
   return (lost) => {
-    // They are in the order in which they began.
+    // Holdings are sorted by their start.
     let [low, high] = [0, holdings.length];
     while (low < high) {
       const middle = (low + high) >> 1;
@@ -113,25 +115,24 @@ function heirsIn(
   };
 }
 
-/** A lost lock matters most, then one that nobody could use, then a lock more than a list. */
-function weightOf({ purpose, lost, successor, queue: line, absent, doubtful }: Incident): number {
-  const waited = line.ephemerals.length > 1 ? 1 : 0;
+/** A lost lock ranks highest. Then locks rank above lists, and a blocked lock above one that worked. */
+function weightOf({ purpose, lost, successor, queue, absent, doubtful }: Incident): number {
+  const waited = queue.ephemerals.length > 1 ? 1 : 0;
   const isStuck = absent.length + doubtful.length > 0;
   return (lost ? 16 : 0) + (purpose === 'list' ? 0 : 8) + (isStuck ? 4 : 0) + (successor ? 2 : 0) + waited;
 }
 
-/** @returns when it happened: the loss, or else when somebody last got it; -Infinity if that was before the log. */
+/** @returns the time of the loss, or else of the last acquisition; -Infinity if that was before the log. */
 export function lastMs({ lost, doubtful, holdings }: Incident): number {
   return (lost ?? doubtful.at(-1))?.toMs ?? holdings.at(-1)?.fromMs ?? -Infinity;
 }
 
-/** @returns who held, in order. */
 function holdingsOf({ ephemerals, recordsHolders }: EphemeralQueue): EphemeralHolding[] {
   return ephemerals
     .flatMap((ephemeral): EphemeralHolding[] => {
       const { heldFromMs: fromMs, toMs = Infinity } = ephemeral;
-      // Not those who were first for a moment, while all znodes of their session were deleted.
-      // A trace says that its client held, even if that took less than a millisecond.
+      // Skips contenders that were first for an instant while their session's znodes were deleted. A trace records its
+      // holdings, so there even one under a millisecond counts.
       const hasHeld = fromMs !== undefined && (fromMs < toMs || (recordsHolders === true && fromMs === toMs));
       return hasHeld ? [{ ephemeral, fromMs, toMs }] : [];
     })

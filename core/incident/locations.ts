@@ -1,6 +1,8 @@
 /**
- * Decides what a place is for by what happens there: what several clients have in turn is a lock, however it is called; what stands side by
- * side is a list of registrations. Names decide only where a place has seen too little.
+ * Infers what each path is used for, and who held it when.
+ *
+ * A znode that several clients own in turn is a lock, whatever its name; znodes that exist side by side are a list of
+ * registrations. Names decide only where there is too little history.
  */
 import type { Ephemeral, EphemeralQueue } from './ephemeral.ts';
 import { groupBy } from './group-by.ts';
@@ -12,33 +14,33 @@ export interface LockLocation {
   /** The path that the application gave to its library. */
   path: string;
   purpose: Purpose;
-  /** Its ephemerals say since when they held. */
+  /** With `heldFromMs` filled in. */
   queue: EphemeralQueue;
 }
 
-export function locationsIn(lines: readonly EphemeralQueue[]): LockLocation[] {
-  return withSemaphores(lines.flatMap(split).map((line) => ({ ...line, ephemerals: withHolders(line) })));
+export function locationsIn(queues: readonly EphemeralQueue[]): LockLocation[] {
+  return withSemaphores(queues.flatMap(split).map((queue) => ({ ...queue, ephemerals: withHolders(queue) })));
 }
 
-/** Below one znode, there may be several locks, each a znode of its own, and a list. */
-function split(line: EphemeralQueue): EphemeralQueue[] {
-  if (line.recordsHolders) return [line];
-  const queue = line.ephemerals.filter(({ kind }) => kind !== 'entry');
-  const found: EphemeralQueue[] = queue.length > 0 ? [{ ...line, ephemerals: queue }] : [];
+/** One parent may have a queue, several single-znode locks and a list below it. */
+function split(queue: EphemeralQueue): EphemeralQueue[] {
+  if (queue.recordsHolders) return [queue];
+  const contenders = queue.ephemerals.filter(({ kind }) => kind !== 'entry');
+  const found: EphemeralQueue[] = contenders.length > 0 ? [{ ...queue, ephemerals: contenders }] : [];
   const entries: Ephemeral[] = [];
-  const single = line.ephemerals.filter(({ kind }) => kind === 'entry').sort((a, b) => a.token - b.token);
-  // Those with a sequence number by what stands before it.
+  const single = queue.ephemerals.filter(({ kind }) => kind === 'entry').sort((a, b) => a.token - b.token);
+  // Sequential znodes are grouped by their prefix.
   for (const [path, all] of groupBy(single, (ephemeral) =>
     ephemeral.number < 0 ? ephemeral.path : ephemeral.path.slice(0, -10),
   )) {
     const ephemerals = all.map((ephemeral): Ephemeral => ({ ...ephemeral, kind: 'exclusive' }));
     const isPlain = all[0]!.number < 0;
-    const name = isPlain ? path : line.path;
-    const isLock = isPassedOn(all) || (isPlain && isCalledLock(path) && !standsTwice(all));
+    const name = isPlain ? path : queue.path;
+    const isLock = changesHands(all) || (isPlain && isCalledLock(path) && !everCoexist(all));
     if (isLock && !knownAt(path)?.isList)
-      // Only one client can have such a znode, so nobody is before its owner.
+      // Only one client can own such a znode, so its owner has no predecessor.
       found.push({
-        ...line,
+        ...queue,
         path: name,
         ephemerals,
         count: all.length,
@@ -46,7 +48,8 @@ function split(line: EphemeralQueue): EphemeralQueue[] {
       });
     else entries.push(...all);
   }
-  if (entries.length > 0) found.push({ ...line, ephemerals: inOrder(entries, line), count: line.count - queue.length });
+  if (entries.length > 0)
+    found.push({ ...queue, ephemerals: inOrder(entries, queue), count: queue.count - contenders.length });
   return found;
 }
 
@@ -56,27 +59,30 @@ function inOrder(some: readonly Ephemeral[], { ephemerals }: EphemeralQueue): Ep
   return ephemerals.filter((ephemeral) => chosen.has(ephemeral));
 }
 
-/** Unless it says otherwise. Source: `ZkSessionManager` of ZooKeeper's own server, with the default tick of 2 s. */
+/**
+ * Assumed if the log doesn't have the timeout. Source: `ZkSessionManager` of ZooKeeper's own server, with the default
+ * tick of 2 s.
+ */
 const leastTimeoutMs = 4000;
 
 /**
- * Whether one client after another had this, and never two at once. A program that is started again has a new session, too, but only after
- * it had stopped: another client was connected while the last owner was still heard from.
+ * Whether clients owned this in turn, and never two at once. A restarted program also has a new session, so the next
+ * owner must have been connected while the previous one was still alive.
  */
-function isPassedOn(all: readonly Ephemeral[]): boolean {
-  if (standsTwice(all)) return false;
+function changesHands(all: readonly Ephemeral[]): boolean {
+  if (everCoexist(all)) return false;
   return all.some((ephemeral, at) => {
     const next = all[at + 1];
     if (!next || next.session === ephemeral.session || ephemeral.toMs === undefined || ephemeral.end === 'unseen')
       return false;
     // An entry may be replaced by the client that created it, in its next session.
-    const isLeft = ephemeral.end === 'expired' || ephemeral.removedBy === next.session;
-    const heardMs = isLeft ? ephemeral.toMs - (ephemeral.timeoutMs ?? leastTimeoutMs) : ephemeral.toMs;
-    return (next.openedMs ?? -Infinity) < heardMs && ephemeral.fromMs !== -Infinity;
+    const wasAbandoned = ephemeral.end === 'expired' || ephemeral.removedBy === next.session;
+    const aliveUntilMs = wasAbandoned ? ephemeral.toMs - (ephemeral.timeoutMs ?? leastTimeoutMs) : ephemeral.toMs;
+    return (next.openedMs ?? -Infinity) < aliveUntilMs && ephemeral.fromMs !== -Infinity;
   });
 }
 
-function standsTwice(all: readonly Ephemeral[]): boolean {
+function everCoexist(all: readonly Ephemeral[]): boolean {
   return all.some((ephemeral, at) => {
     const next = all[at + 1];
     return next !== undefined && next.token < (ephemeral.endZxid ?? Infinity);
@@ -84,32 +90,36 @@ function standsTwice(all: readonly Ephemeral[]): boolean {
 }
 
 /** Clients queue for a semaphore's leases: kazoo's for `/pool` in `/pool-__lock__`, Curator's in `/pool/locks`. */
-function withSemaphores(lines: readonly EphemeralQueue[]): LockLocation[] {
-  const byPath = new Map(lines.map((line) => [line.path, line]));
-  const queues = new Set<EphemeralQueue>();
-  const places = lines.map((line): LockLocation => {
-    const { path } = line;
+function withSemaphores(queues: readonly EphemeralQueue[]): LockLocation[] {
+  const byPath = new Map(queues.map((queue) => [queue.path, queue]));
+  const turnQueues = new Set<EphemeralQueue>();
+  const locations = queues.map((queue): LockLocation => {
+    const { path } = queue;
     const curator = /^(.+)\/leases$/.exec(path)?.[1];
-    const queue = byPath.get(curator === undefined ? `${path}-__lock__` : `${curator}/locks`);
-    const purpose = purposeOf(line);
-    if (!queue) return { path: purpose === 'semaphore' ? (curator ?? path) : path, purpose, queue: line };
-    queues.add(queue);
-    return { path: curator ?? path, purpose: 'semaphore', queue: semaphore(line, queue) };
+    const turnQueue = byPath.get(curator === undefined ? `${path}-__lock__` : `${curator}/locks`);
+    const purpose = purposeOf(queue);
+    if (!turnQueue) return { path: purpose === 'semaphore' ? (curator ?? path) : path, purpose, queue };
+    turnQueues.add(turnQueue);
+    return { path: curator ?? path, purpose: 'semaphore', queue: semaphore(queue, turnQueue) };
   });
-  return places.filter(({ queue: line }) => !queues.has(line));
+  return locations.filter(({ queue }) => !turnQueues.has(queue));
 }
 
-function semaphore(line: EphemeralQueue, queue: EphemeralQueue): EphemeralQueue {
-  const turns = queue.ephemerals.map((ephemeral): Ephemeral => ({ ...ephemeral, kind: 'turn', heldFromMs: undefined }));
+function semaphore(queue: EphemeralQueue, turnQueue: EphemeralQueue): EphemeralQueue {
+  const turns = turnQueue.ephemerals.map((ephemeral): Ephemeral => ({
+    ...ephemeral,
+    kind: 'turn',
+    heldFromMs: undefined,
+  }));
   const bySession = groupBy(turns, ({ session }) => session);
-  const leases = line.ephemerals.map((ephemeral): Ephemeral => {
-    // Its owner leaves the queue once it knows that this lease is not one too many.
+  const leases = queue.ephemerals.map((ephemeral): Ephemeral => {
+    // Its owner leaves the queue once it knows that the lease is within the limit.
     const turn = bySession.get(ephemeral.session)?.find(({ fromMs, toMs = Infinity }) => {
       return fromMs <= ephemeral.fromMs && toMs >= ephemeral.fromMs;
     });
     return { ...ephemeral, kind: 'lease', heldFromMs: turn ? turn.toMs : ephemeral.heldFromMs };
   });
-  return { ...line, ephemerals: [...leases, ...turns], isWhole: line.isWhole && queue.isWhole };
+  return { ...queue, ephemerals: [...leases, ...turns], isWhole: queue.isWhole && turnQueue.isWhole };
 }
 
 function purposeOf({ path, ephemerals }: EphemeralQueue): Purpose {
@@ -121,22 +131,20 @@ function purposeOf({ path, ephemerals }: EphemeralQueue): Purpose {
   return isElection ? 'election' : 'lock';
 }
 
-/** Works out the holders from the queue: a contender with nobody to wait for holds the lock. */
-
-/** Something that came or went, in the order of the log. */
+/** The creation or deletion of an ephemeral. */
 interface Step {
   zxid: number;
-  one: Ephemeral;
-  comes: boolean;
+  ephemeral: Ephemeral;
+  isCreation: boolean;
 }
 
 /**
- * @returns copies of a line's ephemerals that say since when each held.
+ * @returns copies of a queue's ephemerals with `heldFromMs` filled in.
  *
- * The first in line holds, or all readers before the first writer, or as many as there are leases. All that one transaction does
- * happens at once: a session that is first and second in line does not hold twice when it ends.
+ * The holders are the first in the queue, or all readers before the first writer, or as many as there are leases. A
+ * transaction is atomic: a session that is both first and second in the queue does not hold twice when it ends.
  */
-export function withHolders({
+function withHolders({
   ephemerals,
   isWhole,
   missedAt = isWhole ? [] : [0],
@@ -148,29 +156,32 @@ export function withHolders({
     if (!waits(ephemeral)) return { ...ephemeral, heldFromMs: ephemeral.fromMs };
     return { ...ephemeral, heldFromMs: cutAt > 0 && ephemeral.token <= cutAt ? ephemeral.heldFromMs : undefined };
   });
-  const queue = new Queue(missedAt);
+  const queue = new QueueReplay(missedAt);
   const steps = all
     .filter((ephemeral) => waits(ephemeral) && (ephemeral.endZxid ?? Infinity) > cutAt)
     .flatMap((ephemeral): Step[] => {
-      const comes: Step = { zxid: ephemeral.token || (ephemeral.fromZxid ?? 0), one: ephemeral, comes: true };
+      const isCreation: Step = { zxid: ephemeral.token || (ephemeral.fromZxid ?? 0), ephemeral, isCreation: true };
       return ephemeral.endZxid === undefined
-        ? [comes]
-        : [comes, { zxid: ephemeral.endZxid, one: ephemeral, comes: false }];
+        ? [isCreation]
+        : [isCreation, { zxid: ephemeral.endZxid, ephemeral, isCreation: false }];
     })
-    .sort((a, b) => a.zxid - b.zxid || Number(b.comes) - Number(a.comes) || a.one.number - b.one.number);
+    .sort(
+      (a, b) =>
+        a.zxid - b.zxid || Number(b.isCreation) - Number(a.isCreation) || a.ephemeral.number - b.ephemeral.number,
+    );
   for (let at = 0; at < steps.length;) {
     const { zxid } = steps[at]!;
     let atMs = -Infinity;
     for (let step = steps[at]; step?.zxid === zxid; step = steps[++at]) {
       queue.apply(step);
-      atMs = Math.max(atMs, step.comes ? step.one.fromMs : step.one.toMs!);
+      atMs = Math.max(atMs, step.isCreation ? step.ephemeral.fromMs : step.ephemeral.toMs!);
     }
     queue.promote(zxid, atMs);
   }
   return all;
 }
 
-class Queue {
+class QueueReplay {
   readonly #missedAt: readonly number[];
   readonly #all: Ephemeral[] = [];
   readonly #gone = new Set<Ephemeral>();
@@ -186,19 +197,20 @@ class Queue {
     this.#missedAt = missedAt;
   }
 
-  apply({ one, comes }: Step): void {
-    if (comes) {
-      this.#all.push(one);
-      // It held when its line was cut; and the holder of the write lock may also read.
-      if (one.heldFromMs !== undefined) this.#hold(one);
-      else if (one.kind === 'shared' && this.#writer?.session === one.session) this.#hold(one, one.fromMs);
+  apply({ ephemeral, isCreation }: Step): void {
+    if (isCreation) {
+      this.#all.push(ephemeral);
+      // It held at the point where the queue was trimmed. Also, the holder of the write lock may take the read lock.
+      if (ephemeral.heldFromMs !== undefined) this.#hold(ephemeral);
+      else if (ephemeral.kind === 'shared' && this.#writer?.session === ephemeral.session)
+        this.#hold(ephemeral, ephemeral.fromMs);
       return;
     }
-    this.#gone.add(one);
-    if (!this.#holders.delete(one)) return;
-    if (this.#writer === one) this.#writer = undefined;
-    // Somebody had it and gave it back: nobody unknown was before them.
-    if (one.end === 'released' || one.end === 'closed') this.#isDoubtful = false;
+    this.#gone.add(ephemeral);
+    if (!this.#holders.delete(ephemeral)) return;
+    if (this.#writer === ephemeral) this.#writer = undefined;
+    // A client released it, so no unknown predecessor was left.
+    if (ephemeral.end === 'released' || ephemeral.end === 'closed') this.#isDoubtful = false;
   }
 
   promote(zxid: number, atMs: number): void {
@@ -207,10 +219,10 @@ class Queue {
       this.#isDoubtful = true;
     }
     for (; this.#next < this.#all.length; this.#next++) {
-      const one = this.#all[this.#next]!;
-      if (this.#gone.delete(one) || this.#holders.has(one)) continue;
-      if (!this.#isFreeFor(one)) return;
-      this.#hold(one, Math.max(atMs, one.fromMs));
+      const ephemeral = this.#all[this.#next]!;
+      if (this.#gone.delete(ephemeral) || this.#holders.has(ephemeral)) continue;
+      if (!this.#isFreeFor(ephemeral)) return;
+      this.#hold(ephemeral, Math.max(atMs, ephemeral.fromMs));
     }
   }
 
@@ -220,7 +232,7 @@ class Queue {
 
   #hold(ephemeral: Ephemeral, fromMs?: number): void {
     ephemeral.heldFromMs ??= fromMs;
-    // With the number 0, there was nobody before it.
+    // Sequence number 0 has no predecessor.
     if (this.#isDoubtful && ephemeral.number !== 0) ephemeral.isDoubtful = true;
     this.#holders.add(ephemeral);
     if (ephemeral.kind === 'exclusive') this.#writer = ephemeral;

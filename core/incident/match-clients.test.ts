@@ -38,8 +38,8 @@ function tell(log: NamedFile, session?: string) {
   const found = classifyFiles([...servers, log], () => true);
   if (session !== undefined) found.clients[0]!.session = session;
   const read = readSources(found, { path: () => true });
-  const { told } = explainSources(found, read, { sessionHint: () => 'say which one' });
-  return { says: told[0]!.headline.text, notes: read.notes.join(' '), asides: read.asides };
+  const { incidents } = explainSources(found, read, { sessionHint: () => 'say which one' });
+  return { says: incidents[0]!.headline.text, notes: read.notes.join(' '), asides: read.asides };
 }
 
 const [minuteMs, hourMs] = [60_000, 3_600_000];
@@ -76,7 +76,7 @@ test('what is no log is named, and what every server has is not', () => {
   const others = [png, textFile('incident/notes.md', 'Ana says …'), textFile('incident/myid', '1')];
   const { leftOut } = classifyFiles([...servers, ...others], () => false);
   expect(leftOut).toEqual([
-    'Left out, as neither a server nor a client wrote them: incident/shot.png (a picture), incident/notes.md',
+    'Ignored, because neither a server nor a client wrote them: incident/shot.png (a picture), incident/notes.md',
   ]);
 });
 
@@ -97,8 +97,8 @@ function saysOf(texts: Record<string, string>): string {
     [...servers, ...Object.entries(texts).map(([name, text]) => textFile(name, text))],
     () => true,
   );
-  return explainSources(found, readSources(found, { path: () => true }), { sessionHint: () => '' }).told[0]!.headline
-    .text;
+  return explainSources(found, readSources(found, { path: () => true }), { sessionHint: () => '' }).incidents[0]!
+    .headline.text;
 }
 
 test.each<[string, Record<string, string>]>([

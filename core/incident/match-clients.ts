@@ -1,5 +1,6 @@
+/** Reads clients' logs, and works out which sessions in the servers' history belong to each. */
 import type { ClientLog, LossDiagnosis, LogFile } from './client-log/client-log.ts';
-import { zoneBy, zoneByEnd } from './client-log/clock-offset.ts';
+import { zoneOfOffset, zoneOfExpiry } from './client-log/clock-offset.ts';
 import { baseName } from '../zk/paths.ts';
 import type { Ephemeral } from './ephemeral.ts';
 import { groupBy } from './group-by.ts';
@@ -8,26 +9,26 @@ import type { TimeRange } from './wording.ts';
 import type { ClientEvidence } from './explain.ts';
 import { diagnoseLoss } from './client-log/diagnose.ts';
 import { readClientLogs } from './client-log/read-client-logs.ts';
-import { linesIn, type NamedFile } from './files.ts';
+import { fileName, linesIn, type NamedFile } from './files.ts';
 
-/** A client's log, as it was given. Several with one name are one client's. */
+/** Files with the same `name` belong to one client. */
 export interface ClientFile extends Pick<NamedFile, 'pieces'> {
   /** What to call the client. */
   name: string;
   /** The file’s own name, without its folders; not for pasted lines. */
   file?: string;
-  /** If somebody said so. */
+  /** Its session, if the user named it. */
   session?: string;
 }
 
-/** What a client’s own log says of how it lost its session or its connection. */
+/** Why a client lost its session or connection, according to its log. */
 export interface DiagnosedClient {
   name: string;
   /** Absent if it lost none. */
   judgement?: LossDiagnosis;
 }
 
-/** What the names of text logs end in, with what `logrotate` and others add. */
+/** The extensions of text logs, with the suffixes that `logrotate` and others add. */
 const ending = /(?<=.)\.(log|out|txt|jsonl?|err)([.-][\w.-]*)?$/i;
 
 /** A date that `logrotate` and loggers put into the name of a file. */
@@ -39,10 +40,10 @@ export function clientOf(file: string): string {
 }
 
 /**
- * Programs of one kind call their logs the same: `host-1/app.log` and `host-2/app.log` are those of `host-1/app` and `host-2/app`. A folder
- * inside the other, such as `old`, has the same client's.
+ * Instances of one program use the same file name, so `host-1/app.log` and `host-2/app.log` belong to `host-1/app` and
+ * `host-2/app`. A nested folder, such as `old`, belongs to the same client.
  *
- * @returns whose log each file is.
+ * @returns the client's name for each file.
  */
 export function clientNames(files: readonly string[]): string[] {
   const folderOf = (file: string) =>
@@ -61,26 +62,21 @@ export function clientNames(files: readonly string[]): string[] {
   });
 }
 
-/** @returns the name of a file without its folders. */
-export function fileName(path: string): string {
-  return path.replace(/^.*[/\\]/s, '');
-}
-
-/** Whether this may be the log of a program. @param isNamed somebody named this very file, and did not only find it in a folder. */
+/** Whether this may be a program's log. @param isNamed the user named this file itself, and not just its folder. */
 export function isClientLog({ name, head }: NamedFile, isNamed: boolean): boolean {
   return head.length > 0 && !head.includes(0) && (isNamed || ending.test(name));
 }
 
 const hourMs = 3_600_000;
 
-/** How far this machine's time zone is ahead of UTC: where a log names none, it is taken for that. */
+/** This machine's offset from UTC, which is assumed for a log that names no zone. */
 // eslint-disable-next-line no-restricted-syntax -- reads the time zone, not the clock
 const aheadMs = (localMs: number): number => localMs - Date.parse(new Date(localMs).toISOString().slice(0, -1));
 
 export function readClients(
   files: readonly ClientFile[],
   ephemerals: readonly Ephemeral[],
-  hints: Omit<Hints, 'told' | 'files'>,
+  hints: Omit<Hints, 'given' | 'files'>,
 ): Matched {
   if (files.length === 0) return { evidence: [], addresses: new Map(), notes: [], clocks: [], unmatched: [] };
   const opened = ephemerals.filter(({ openedMs }) => openedMs !== undefined);
@@ -90,19 +86,19 @@ export function readClients(
   const around = ephemerals
     .filter(({ end }) => end === 'expired' || end === 'removed')
     .map(({ toMs }) => ({ fromMs: toMs! - hourMs, toMs: toMs! + hourMs }));
-  const logs = readClientLogs(files.map(logOf), { openedMs, expiredMs, around: joined(around), aheadMs });
-  const told = new Map(files.flatMap(({ name, session }) => (session === undefined ? [] : [[name, session]])));
+  const logs = readClientLogs(files.map(logOf), { openedMs, expiredMs, around: mergeIntervals(around), aheadMs });
+  const given = new Map(files.flatMap(({ name, session }) => (session === undefined ? [] : [[name, session]])));
   const named = new Map(files.flatMap(({ name, file }) => (file === undefined ? [] : [[name, file]])));
-  return matchLogsToSessions(logs, ephemerals, { ...hints, told, files: named });
+  return matchLogsToSessions(logs, ephemerals, { ...hints, given, files: named });
 }
 
-/** Every line of a log is compared with them. */
-function joined(stretches: { fromMs: number; toMs: number }[]) {
+/** Merges overlapping intervals, because every line of a log is compared with them. */
+function mergeIntervals(intervals: { fromMs: number; toMs: number }[]) {
   const all: { fromMs: number; toMs: number }[] = [];
-  for (const stretch of stretches.sort((a, b) => a.fromMs - b.fromMs)) {
+  for (const interval of intervals.sort((a, b) => a.fromMs - b.fromMs)) {
     const last = all.at(-1);
-    if (last && stretch.fromMs <= last.toMs) last.toMs = Math.max(last.toMs, stretch.toMs);
-    else all.push({ ...stretch });
+    if (last && interval.fromMs <= last.toMs) last.toMs = Math.max(last.toMs, interval.toMs);
+    else all.push({ ...interval });
   }
   return all;
 }
@@ -111,7 +107,7 @@ function logOf({ name, file, pieces }: ClientFile): LogFile {
   return { name, file, lines: () => linesIn(pieces()) };
 }
 
-/** @returns what each log says by itself; nothing of files without a loss and without a time, which are no logs. */
+/** Diagnoses each log on its own. A file with neither a loss nor a timestamp is not a log, and is left out. */
 export function diagnoseClients(files: readonly ClientFile[]): DiagnosedClient[] {
   return readClientLogs(files.map(logOf), { aheadMs }).flatMap((log): DiagnosedClient[] => {
     const judgement = diagnoseLoss(log);
@@ -120,7 +116,7 @@ export function diagnoseClients(files: readonly ClientFile[]): DiagnosedClient[]
   });
 }
 
-/** The log of a client that names no session, and those that it may have had. */
+/** A log that names no session, and the candidates. */
 export interface Unmatched {
   name: string;
   sessions: string[];
@@ -130,33 +126,33 @@ export interface Matched {
   evidence: ClientEvidence[];
   /** Clients' addresses by session, from the servers' own logs. */
   addresses: Map<string, string>;
-  /** Why the others are of no use here, a sentence each. */
+  /** Why a log was left out or may be misleading, a sentence each. */
   notes: string[];
-  /** How the times of others were converted, a sentence each. */
+  /** How times were converted, a sentence each. */
   clocks: string[];
-  /** Those for which somebody has to say it. */
+  /** Logs whose session the user has to choose. */
   unmatched: Unmatched[];
 }
 
 export interface Hints {
-  /** Sessions by the name of a log, where somebody has said so. */
-  told: ReadonlyMap<string, string>;
-  /** Files by the name of the log in them. */
+  /** The sessions that the user named, by log name. */
+  given: ReadonlyMap<string, string>;
+  /** File names, by log name. */
   files: ReadonlyMap<string, string>;
-  /** Names by session, as znodes hold them. */
+  /** Names from the znodes' data, by session. */
   fromData: ReadonlyMap<string, string>;
-  /** How to say which session a log belongs to. */
+  /** Words the advice on how to name a log's session, which differs between the command line and the page. */
   sessionHint: (session: string) => string;
 }
 
 /**
- * Finds out which sessions are whose: a client's log names its own sessions or a znode that it created, or the znode holds the client's name.
- * What a log merely mentions does not count.
+ * A log belongs to a session if it opened that session or created one of its znodes, or if the znode's data has the
+ * client's name. A mere mention doesn't count.
  */
-export function matchLogsToSessions(
+function matchLogsToSessions(
   logs: readonly ClientLog[],
   ephemerals: readonly Ephemeral[],
-  { told, files, fromData, sessionHint }: Hints,
+  { given, files, fromData, sessionHint }: Hints,
 ): Matched {
   const titleOf = ({ name }: ClientLog) => files.get(name) ?? `${name}’s log`;
   const served = logs.flatMap((log) => log.served);
@@ -173,21 +169,21 @@ export function matchLogsToSessions(
   const notes: string[] = [];
   const clocks: string[] = [];
   const unmatched: Unmatched[] = [];
-  const claims = logs.flatMap((given) => {
-    let log = given;
+  const claims = logs.flatMap((original) => {
+    let log = original;
     if (log.served.length > 0) return [];
     const own = [
-      told.get(log.name),
+      given.get(log.name),
       ...log.sessions.map(({ id }) => id),
       ...log.created.map((path) => creators.get(baseName(path))),
     ].filter((id): id is string => id !== undefined && known.has(id));
     const sessions = new Set(own.length > 0 ? own : named.get(log.name));
     if (sessions.size === 0) {
-      const offered = offeredTo(log, titleOf(log), ephemerals);
-      notes.push(offered ? `${offered.says}: ${sessionHint(offered.sessions[0]!)}` : whyUnknown(log, titleOf(log)));
+      const offered = candidatesFor(log, titleOf(log), ephemerals);
+      notes.push(offered ? `${offered.message}: ${sessionHint(offered.sessions[0]!)}` : whyUnknown(log, titleOf(log)));
       if (offered) unmatched.push({ name: log.name, sessions: offered.sessions });
     } else {
-      log = putRight(
+      log = correctClock(
         log,
         [...sessions].flatMap((session) => openedMs.get(session) ?? []),
         [...sessions].flatMap((session) => expiredMs.get(session) ?? []),
@@ -202,7 +198,7 @@ export function matchLogsToSessions(
     const [{ log }] = all as [(typeof all)[number]];
     if (all.length > 1)
       notes.push(
-        `The logs of ${all.map((claimant) => claimant.log.name).join(' and ')} both claim session ${session}, so neither counts`,
+        `The logs of ${all.map((claimant) => claimant.log.name).join(' and ')} both claim session ${session}, so both are ignored`,
       );
     else evidence.set(log, (evidence.get(log) ?? new Set<string>()).add(session));
   }
@@ -216,18 +212,18 @@ export function matchLogsToSessions(
 }
 
 /**
- * A log that names no session says nothing of its clock until somebody else says which session it had. It began to speak of it when the
- * ensemble opened it; if that differs by whole quarters of an hour, the log is from another time zone.
+ * Corrects the clock of a log that has no session ids, once its sessions are known. The log first mentions a session
+ * when the ensemble opens it; a difference of whole quarter hours means another time zone.
  */
-function putRight(log: ClientLog, openedMs: readonly number[], expiredMs: readonly number[]): ClientLog {
+function correctClock(log: ClientLog, openedMs: readonly number[], expiredMs: readonly number[]): ClientLog {
   if (log.clock.knownBy === 'record' || log.clock.knownBy === 'none') return log;
   const offs = log.sessions.flatMap(({ fromMs }) => openedMs.map((atMs) => fromMs - atMs));
-  const byOpening = offs.map((offMs) => zoneBy(offMs, nearMs)).find((zoneMs) => zoneMs !== undefined);
+  const byOpening = offs.map((offMs) => zoneOfOffset(offMs, nearMs)).find((zoneMs) => zoneMs !== undefined);
   const learnedMs = log.sessions.find(({ end }) => end === 'expired')?.toMs;
   const byEnd = log.clock.knownBy === 'local' && learnedMs !== undefined && expiredMs.length === 1;
-  const byMs = byOpening ?? (byEnd ? zoneByEnd(learnedMs, expiredMs[0]!) : undefined);
+  const byMs = byOpening ?? (byEnd ? zoneOfExpiry(learnedMs, expiredMs[0]!) : undefined);
   if (byMs === undefined) {
-    const isFar = offs.length > 0 && offs.every((offMs) => zoneBy(offMs, Infinity) === undefined);
+    const isFar = offs.length > 0 && offs.every((offMs) => zoneOfOffset(offMs, Infinity) === undefined);
     const isStray = isFar && log.sessions.every(({ opened }) => opened);
     return isStray ? { ...log, clock: { knownBy: 'none', offMs: 0, strayMs: offs[0]! } } : log;
   }
@@ -255,7 +251,7 @@ function doubtsAbout({ clock: { knownBy, strayMs } }: ClientLog, title: string):
 
 /** @returns how its times have been converted, if they have. */
 function conversionOf({ clock: { offMs } }: ClientLog, title: string): string[] {
-  const zoneMs = zoneBy(offMs, Infinity);
+  const zoneMs = zoneOfOffset(offMs, Infinity);
   // The day of a log without dates was a guess.
   if (zoneMs === undefined) return [];
   const errorMs = offMs - zoneMs;
@@ -273,31 +269,31 @@ function zoneText(zoneMs: number): string {
   return `${zoneMs > 0 ? '+' : '−'}${Math.floor(minutes / 60)}${rest}`;
 }
 
-/** Sessions that are offered for a log that names none. */
-const mostOffered = 5;
+/** How many candidates are suggested for a log that names no session. */
+const maxOffered = 5;
 /** A log may have times without fractions of a second. */
 const nearMs = 2000;
 
 function whyUnknown({ covers }: ClientLog, title: string): string {
   if (covers.length === 0) return `${title} has no line with a date and a time, and was left out`;
-  return `${title} names none of the sessions that were here, and was left out`;
+  return `${title} names none of the sessions involved, and was left out`;
 }
 
-/** @returns the sessions that a log may have had which names none. */
-function offeredTo(
+/** @returns the candidates for a log that names no session. */
+function candidatesFor(
   { sessions, covers }: ClientLog,
   title: string,
   ephemerals: readonly Ephemeral[],
-): { says: string; sessions: string[] } | undefined {
+): { message: string; sessions: string[] } | undefined {
   if (covers.length === 0 || sessions.length === 0 || sessions.some(({ id }) => id !== undefined)) return undefined;
   const byTime = ephemerals.filter(({ openedMs = NaN }) =>
     sessions.some(({ fromMs }) => Math.abs(fromMs - openedMs) < nearMs),
   );
   const all = [...new Set((byTime.length > 0 ? byTime : ephemerals).map(({ session }) => session))];
-  const offered = all.slice(0, mostOffered);
+  const offered = all.slice(0, maxOffered);
   if (offered.length === 0) return undefined;
-  const fits = byTime.length > 0 ? 'By its times, it may be' : 'There were';
-  const more = all.length > mostOffered ? ' and others' : '';
-  const says = `${title} does not say which session it had, and was left out. ${fits} ${offered.join(' or ')}${more}`;
-  return { says, sessions: offered };
+  const fits = byTime.length > 0 ? 'Judging by its times, it may be' : 'It could be';
+  const more = all.length > maxOffered ? ' and others' : '';
+  const message = `${title} does not name its session, and was left out. ${fits} ${offered.join(' or ')}${more}`;
+  return { message, sessions: offered };
 }

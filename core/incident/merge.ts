@@ -8,9 +8,9 @@ import { epochOf, isFirstOfEpoch } from '../zk/disk/zxid.ts';
 import { Unreadable } from './files.ts';
 
 export interface Findings {
-  /** This was never committed. */
+  /** Called for a transaction that was never committed. */
   discarded(transaction: Transaction): void;
-  /** More than one server has it. */
+  /** Called for a transaction that more than one server has. */
   shared(transaction: Transaction): void;
 }
 
@@ -22,13 +22,15 @@ interface Source {
   hasBegun: boolean;
 }
 
-/** A leader without followers cannot log more: it takes a thousand requests (`globalOutstandingLimit`) and waits. */
-const mostUncommitted = 10_000;
+/**
+ * More than a leader without followers can log: it accepts 1,000 requests (`globalOutstandingLimit`) and then waits.
+ */
+const maxUncommitted = 10_000;
 
 /**
  * @param logs one for each server.
- * @param snapshots zxids of all servers' snapshots. They contain only what was committed, in the order in which it was, so that all before
- * them in the same epoch was, too.
+ * @param snapshots the zxids of all servers' snapshots. A snapshot contains only committed transactions, so it proves
+ * that all earlier ones of its epoch were committed.
  * @throws {Unreadable} when the same zxid stands for two different transactions.
  */
 export function* merge(
@@ -49,11 +51,11 @@ export function* merge(
     const having = sources.filter(({ next }) => next?.zxid === zxid);
     if (having.some(({ next }) => next!.session !== session || next!.atMs !== atMs))
       throw new Unreadable(
-        `two servers disagree about transaction 0x${zxid.toString(16)}, so they are not of one ensemble; open them one by one`,
+        `two servers disagree about transaction 0x${zxid.toString(16)}, so they belong to different ensembles; open them separately`,
       );
     const isProven = zxid <= (proven.get(epochOf(zxid)) ?? -1);
-    const without = isProven ? undefined : sources.find((source) => wentOnWithout(source, zxid))?.next;
-    const isDiscarded = without && !having.some((source) => wentOnWith(source, without));
+    const without = isProven ? undefined : sources.find((source) => skipped(source, zxid))?.next;
+    const isDiscarded = without && !having.some((source) => enteredNextEpoch(source, without));
     for (const source of having) {
       source.hasBegun = true;
       source.next = source.ahead.shift() ?? source.rest.next().value;
@@ -74,15 +76,15 @@ function newestByEpoch(snapshots: readonly number[]): Map<number, number> {
 }
 
 /** Whether a server followed the next leader from its first transaction on, and never had this one. */
-function wentOnWithout({ next, hasBegun }: Source, zxid: number): boolean {
+function skipped({ next, hasBegun }: Source, zxid: number): boolean {
   return next !== undefined && hasBegun && !next.isAfterDamage && isFirstOfEpoch(next.zxid) && next.zxid > zxid;
 }
 
-/** Whether this server, too, was there when the next epoch began, so that the end of the last is part of the history. */
-function wentOnWith({ next, ahead, rest }: Source, begin: Transaction): boolean {
+/** Whether this server also entered the next epoch, which makes the end of its previous epoch part of the history. */
+function enteredNextEpoch({ next, ahead, rest }: Source, begin: Transaction): boolean {
   const epoch = epochOf(next!.zxid);
   while (epochOf((ahead.at(-1) ?? next!).zxid) === epoch) {
-    if (ahead.length === mostUncommitted) return true;
+    if (ahead.length === maxUncommitted) return true;
     const more = rest.next().value;
     if (!more) return false;
     ahead.push(more);

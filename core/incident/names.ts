@@ -6,11 +6,11 @@ export type NameOf = (session: string) => string;
 
 /** The end of a session id, long enough to tell most clients apart. The first session of every server ends in 0000. */
 const leastDigits = 4;
-/** A server looks for expired sessions this often, unless it says otherwise. */
+/** The default interval at which a server expires sessions. */
 const tickMs = 2000;
 
 /**
- * @param ephemerals of all that are mentioned together, so that no two clients have one name.
+ * @param ephemerals all that appear together, so that no two clients get the same name.
  * @param given names by session, from clients' logs or from the data of their znodes.
  */
 export function clientNamer(ephemerals: readonly Ephemeral[], given: ReadonlyMap<string, string>): NameOf {
@@ -22,21 +22,21 @@ export function clientNamer(ephemerals: readonly Ephemeral[], given: ReadonlyMap
     if (name !== undefined) own.set(session, name);
   }
   const byEnd = groupBy(sessions, (session) => session.slice(-leastDigits));
-  const twins = twinsIn(ephemerals, given);
+  const shared = sharedNames(ephemerals, given);
   return (session) => {
     if (session === '') return 'somebody';
     const isAlone = (byEnd.get(session.slice(-leastDigits))?.length ?? 1) < 2;
     const short = isAlone ? session.slice(-leastDigits) : session;
     const name = given.get(session) ?? own.get(session);
     if (name === undefined) return `client ${short}`;
-    return twins.has(name) ? `${name} (${short})` : name;
+    return shared.has(name) ? `${name} (${short})` : name;
   };
 }
 
-/** @returns names that several clients had at the same time: they are not one client's. */
-function twinsIn(ephemerals: readonly Ephemeral[], given: ReadonlyMap<string, string>): Set<string> {
-  const twins = new Set<string>();
-  if (given.size === 0) return twins;
+/** @returns names that several clients used at the same time. */
+function sharedNames(ephemerals: readonly Ephemeral[], given: ReadonlyMap<string, string>): Set<string> {
+  const shared = new Set<string>();
+  if (given.size === 0) return shared;
   const named = ephemerals.filter(({ session }) => given.has(session)).sort((a, b) => a.fromMs - b.fromMs);
   for (const [name, all] of groupBy(named, ({ session }) => given.get(session)!)) {
     let last: Ephemeral | undefined;
@@ -44,30 +44,35 @@ function twinsIn(ephemerals: readonly Ephemeral[], given: ReadonlyMap<string, st
       if (
         last &&
         last.session !== ephemeral.session &&
-        (ephemeral.openedMs ?? ephemeral.fromMs) < heardMs(last, ephemeral)
+        (ephemeral.openedMs ?? ephemeral.fromMs) < aliveUntilMs(last, ephemeral)
       )
-        twins.add(name);
+        shared.add(name);
       if (!last || (ephemeral.toMs ?? Infinity) >= (last.toMs ?? Infinity)) last = ephemeral;
     }
   }
-  return twins;
+  return shared;
 }
 
-/** Until when its client certainly ran: one that was started again may still have its old session for a while. */
-function heardMs({ fromMs, toMs = Infinity, end, timeoutMs = 10_000, removedBy }: Ephemeral, next: Ephemeral): number {
+/** Until when its client was certainly running. A restarted client's old session lives on for a while. */
+function aliveUntilMs(
+  { fromMs, toMs = Infinity, end, timeoutMs = 10_000, removedBy }: Ephemeral,
+  next: Ephemeral,
+): number {
   if (end === 'unseen') return fromMs;
-  const isLeft = end === 'expired' || removedBy === next.session;
-  return isLeft ? Math.max(fromMs, toMs - timeoutMs - tickMs) : toMs;
+  const wasAbandoned = end === 'expired' || removedBy === next.session;
+  return wasAbandoned ? Math.max(fromMs, toMs - timeoutMs - tickMs) : toMs;
 }
 
-/** The locks of lessons have the client's name in their znodes, `_c_SESSION-ana-lock-`; those of programs a number. */
+/**
+ * The lessons' locks put the client's name in the znode, `_c_SESSION-ana-lock-`; zootrope/client puts a number there.
+ */
 function ownName(session: string, path: string): string | undefined {
   if (!path.includes('/_c_')) return undefined;
   const [, id, name] = /\/_c_([0-9a-f]+)-(\D.*)-[a-z]+-\d+$/.exec(path) ?? [];
   return `0x${id}` === session ? name : undefined;
 }
 
-const longest = 40;
+const maxNameLength = 40;
 
 /** @returns names by session: kazoo, for one, writes a contender's name into its znode. */
 export function namesFromData(
@@ -82,20 +87,20 @@ export function namesFromData(
   return names;
 }
 
-/** Escape sequences of terminals, and all else that is no text. */
+/** Terminal escape sequences, control characters and bidirectional overrides. */
 // oxlint-disable-next-line no-control-regex
-const noText = /\u001b\[[0-9;?]*[ -/]*[@-~]|[\u0000-\u001f\u007f-\u009f\u200e\u200f\u202a-\u202e\u2066-\u2069]/g;
+const unprintable = /\u001b\[[0-9;?]*[ -/]*[@-~]|[\u0000-\u001f\u007f-\u009f\u200e\u200f\u202a-\u202e\u2066-\u2069]/g;
 
 /** @returns undefined for what cannot be a name, such as numbers in binary. */
 function nameIn(text: string): string | undefined {
   if (text.includes('\ufffd') || text.includes('\u0000')) return undefined;
-  const said = /^\s*\{/.test(text) ? inJson(text) : text;
-  const first = said?.split(/[\r\n]/).find((line) => line.trim() !== '');
-  const name = first?.replace(noText, '').trim();
+  const label = /^\s*\{/.test(text) ? inJson(text) : text;
+  const first = label?.split(/[\r\n]/).find((line) => line.trim() !== '');
+  const name = first?.replace(unprintable, '').trim();
   return name === undefined || name === ''
     ? undefined
-    : name.length > longest
-      ? `${name.slice(0, longest - 1)}…`
+    : name.length > maxNameLength
+      ? `${name.slice(0, maxNameLength - 1)}…`
       : name;
 }
 
@@ -105,7 +110,7 @@ function inJson(text: string): string | undefined {
   return name;
 }
 
-/** For the beginning of a sentence. Names that people gave stay as they are. */
+/** Capitalises a generated name at the start of a sentence. Names that users chose stay as they are. */
 export function capitalizeName(text: string): string {
   return text.replace(/^(client|somebody|another client)\b/, (word) => word[0]!.toUpperCase() + word.slice(1));
 }

@@ -4,17 +4,17 @@ import { escaped, svgOf } from '../frame/figure/svg.ts';
 
 const [width, margin, size, lineHeight] = [800, 16, 16, 23];
 
-interface Words {
+interface PictureOptions {
   title: string;
   lead: string;
-  /** Of the figure. */
+  /** The figure's own height. */
   height: number;
-  /** The reader’s own choice unless said. */
+  /** Follows the reader's preference by default. */
   theme?: 'light';
 }
 
-/** @returns an SVG that stands alone: what happened, in words, above the figure. */
-export function incidentSvg(figure: Figure, { title, lead, height, theme }: Words): string {
+/** @returns a standalone SVG with the headline above the figure. */
+export function incidentSvg(figure: Figure, { title, lead, height, theme }: PictureOptions): string {
   const lines = wrapped(lead, width - 4 * margin);
   const top = 40 + lines.length * lineHeight + 10;
   const text = (line: string, at: number, look = '') => `<text x="${margin}" y="${at}"${look}>${escaped(line)}</text>`;
@@ -35,11 +35,11 @@ export function incidentSvg(figure: Figure, { title, lead, height, theme }: Word
   );
 }
 
-function wrapped(text: string, most: number): string[] {
+function wrapped(text: string, maxWidth: number): string[] {
   const lines: string[] = [];
   for (const word of text.split(' ')) {
     const longer = `${lines.at(-1) ?? ''} ${word}`.trimStart();
-    if (lines.length > 0 && textWidth(longer, size) <= most) lines[lines.length - 1] = longer;
+    if (lines.length > 0 && textWidth(longer, size) <= maxWidth) lines[lines.length - 1] = longer;
     else lines.push(word);
   }
   return lines;

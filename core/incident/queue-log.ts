@@ -66,17 +66,17 @@ export class QueueLogs {
   }
 }
 
-/** Records one line: who is in it, and who was there last. Those who lost something are kept longest. */
+/** The history of one queue: its current ephemerals and the most recently deleted ones. Lost locks are kept longest. */
 export class QueueLog {
   readonly path: string;
   isWhole: boolean;
   sweptMs: number | undefined;
-  /** See `Line`. */
+  /** See `EphemeralQueue`. */
   missedAt: number[];
   #count = 0;
-  readonly #here = new LiveEphemerals();
-  /** In the order in which they went. */
-  #gone: Ephemeral[] = [];
+  readonly #live = new LiveEphemerals();
+  /** In order of deletion. */
+  #deleted: Ephemeral[] = [];
   #cutAt = 0;
 
   constructor(path: string, isWhole: boolean) {
@@ -86,12 +86,12 @@ export class QueueLog {
   }
 
   get isIdle(): boolean {
-    return this.#here.size === 0 && !this.#gone.some(isLoss);
+    return this.#live.size === 0 && !this.#deleted.some(isLoss);
   }
 
-  /** How many are kept that have gone. */
+  /** How many deleted ephemerals it keeps. */
   get kept(): number {
-    return this.#gone.length;
+    return this.#deleted.length;
   }
 
   markWhole(): void {
@@ -101,38 +101,38 @@ export class QueueLog {
 
   add(ephemeral: Ephemeral): void {
     this.#count++;
-    this.#here.add(ephemeral);
+    this.#live.add(ephemeral);
   }
 
-  /** @param one has its end already. */
+  /** @param ephemeral with its end already set. */
   remove(ephemeral: Ephemeral): void {
-    this.#here.drop();
-    // Kept when others are dropped, and nobody could tell any more.
-    if (isLoss(ephemeral) && (this.#here.first()?.token ?? Infinity) > ephemeral.token)
+    this.#live.drop();
+    // Work it out now: once its predecessors have been dropped, it can't be inferred.
+    if (isLoss(ephemeral) && (this.#live.first()?.token ?? Infinity) > ephemeral.token)
       ephemeral.heldFromMs = this.#firstSince(ephemeral);
-    this.#gone.push(ephemeral);
+    this.#deleted.push(ephemeral);
   }
 
-  /** Keeps the latest of those that have gone, and again as many of those who lost what they held. */
+  /** Keeps the `most` latest deleted ephemerals, and as many older ones that lost what they held. */
   trim(most: number): void {
-    if (this.#gone.length <= most) return;
-    const kept = this.#gone.slice(-most);
-    const old = this.#gone.slice(0, -most);
+    if (this.#deleted.length <= most) return;
+    const kept = this.#deleted.slice(-most);
+    const old = this.#deleted.slice(0, -most);
     this.#cutAt = old.at(-1)!.endZxid ?? 0;
-    this.#gone = old;
-    const there = [...kept, ...this.#here.all()].filter((ephemeral) => ephemeral.token <= this.#cutAt);
-    const first = there.reduce<Ephemeral | undefined>((a, b) => (a && a.token < b.token ? a : b), undefined);
+    this.#deleted = old;
+    const live = [...kept, ...this.#live.all()].filter((ephemeral) => ephemeral.token <= this.#cutAt);
+    const first = live.reduce<Ephemeral | undefined>((a, b) => (a && a.token < b.token ? a : b), undefined);
     if (first) first.heldFromMs = this.#firstSince(first);
     const losses = old.filter(
       (ephemeral) => isLoss(ephemeral) && (ephemeral.heldFromMs !== undefined || ephemeral.kind !== 'exclusive'),
     );
-    this.#gone = [...losses.slice(-most), ...kept];
+    this.#deleted = [...losses.slice(-most), ...kept];
   }
 
-  /** When the last one before it had gone. */
+  /** When its last predecessor was deleted. */
   #firstSince({ token, number, fromMs }: Ephemeral): number {
     // Those from before the log have no token.
-    const before = this.#gone.findLast(
+    const before = this.#deleted.findLast(
       (ephemeral) => ephemeral.token < token || (ephemeral.token === token && ephemeral.number < number),
     );
     return Math.max(fromMs, before?.toMs ?? fromMs);
@@ -141,7 +141,7 @@ export class QueueLog {
   toQueue(): EphemeralQueue {
     return {
       path: this.path,
-      ephemerals: [...this.#gone, ...this.#here.all()],
+      ephemerals: [...this.#deleted, ...this.#live.all()],
       count: this.#count,
       isWhole: this.isWhole,
       missedAt: this.missedAt,
@@ -156,29 +156,29 @@ function isLoss({ end }: Ephemeral): boolean {
 }
 
 /**
- * Ephemerals that exist, in the order in which they came. A log has millions that come and go: those that have gone are told by their end
- * and dropped together, which costs less than taking each out.
+ * The ephemerals that exist, in order of creation. A log has millions, so deleted ones are recognised by their `toMs`
+ * and removed in batches.
  */
 export class LiveEphemerals {
   #all: Ephemeral[] = [];
   #first = 0;
-  #gone = 0;
+  #deleted = 0;
 
   get size(): number {
-    return this.#all.length - this.#first - this.#gone;
+    return this.#all.length - this.#first - this.#deleted;
   }
 
   add(ephemeral: Ephemeral): void {
     this.#all.push(ephemeral);
   }
 
-  /** One of them has its end now. */
+  /** Call it after setting the end of one of them. */
   drop(): void {
-    this.#gone++;
-    for (; this.#gone > 0 && this.#all[this.#first]!.toMs !== undefined; this.#gone--) this.#first++;
-    if (this.#first + this.#gone < 16 || this.#first + this.#gone < this.#all.length / 2) return;
+    this.#deleted++;
+    for (; this.#deleted > 0 && this.#all[this.#first]!.toMs !== undefined; this.#deleted--) this.#first++;
+    if (this.#first + this.#deleted < 16 || this.#first + this.#deleted < this.#all.length / 2) return;
     this.#all = this.all();
-    [this.#first, this.#gone] = [0, 0];
+    [this.#first, this.#deleted] = [0, 0];
   }
 
   first(): Ephemeral | undefined {
@@ -186,7 +186,7 @@ export class LiveEphemerals {
   }
 
   all(): Ephemeral[] {
-    const there = this.#all.slice(this.#first);
-    return this.#gone === 0 ? there : there.filter(({ toMs }) => toMs === undefined);
+    const live = this.#all.slice(this.#first);
+    return this.#deleted === 0 ? live : live.filter(({ toMs }) => toMs === undefined);
   }
 }

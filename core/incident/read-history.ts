@@ -14,33 +14,33 @@ export interface HistoryQuery extends TrackerOptions {
   toMs?: number;
   /** Faster than the default, if the platform has one. */
   decodeText?: NonNullable<Reading['decodeText']>;
-  /** @param part of all bytes, from 0 to 1. */
+  /** @param part the share of all bytes read so far, from 0 to 1. */
   onProgress?: (part: number, atMs: number) => void;
 }
 
 export interface ServerHistory {
   queues: EphemeralQueue[];
-  /** Of the first and the last transaction. */
+  /** The times of the first and the last transaction. */
   fromMs: number;
   toMs: number;
   transactions: number;
   /** Transactions are missing here. */
   gaps: TimeRange[];
-  /** What is later is in the log of a single server, and may never have been committed. */
+  /** Later transactions are in only one server's log, and may never have been committed. */
   unconfirmedFromMs?: number;
   /** What is wrong with the files, a sentence each. */
   notes: string[];
   /** Which files were left out, and whose times were converted, a sentence each. */
   asides?: string[];
-  /** The servers unless said. */
+  /** Set if it comes from clients' traces and not from the servers. */
   source?: 'clients';
   /** Between the last transaction before a restart or a new leader, and the first after it. */
   outages?: TimeRange[];
-  /** There is no log, only what a snapshot says of one moment. */
+  /** There is no log, only a snapshot of one moment. */
   isMoment?: true;
-  /** Of clients by session, if a server's own log has them. */
+  /** Clients' addresses by session, if a server's own log has them. */
   addresses?: ReadonlyMap<string, string>;
-  /** What the leader's clock showed, where it was set back. */
+  /** Converts steady time to what the leader's clock showed. They differ if that clock was set back. */
   shownMs?: (atMs: number) => number;
 }
 
@@ -49,14 +49,14 @@ const firstEver = [1, 2 ** 32 + 1];
 /** A leader without followers gives up after syncLimit ticks, 10 s by default. */
 const loneLeaderMs = 15_000;
 const progressEvery = 20_000;
-/** Servers begin a new file after so many transactions, and after a restart. Source: `snapCount`, 100,000 by default. */
+/** A file that ends after fewer transactions suggests a restart. Source: `snapCount`, 100,000 by default. */
 const fewInFile = 10_000;
 
 export function readHistory(
   files: ServerFiles,
-  { toMs = Infinity, onProgress, ...wanted }: HistoryQuery,
+  { toMs = Infinity, onProgress, ...options }: HistoryQuery,
 ): ServerHistory {
-  const lines = new EphemeralTracker(wanted);
+  const tracker = new EphemeralTracker(options);
   const notes: string[] = [];
   const gaps: TimeRange[] = [];
   const outages: TimeRange[] = [];
@@ -69,8 +69,8 @@ export function readHistory(
   let confirmed = { zxid: snapshots.newest, atMs: -Infinity };
 
   const all = committedIn(files, {
-    data: wanted.data ?? false,
-    ...(wanted.decodeText && { decodeText: wanted.decodeText }),
+    data: options.data ?? false,
+    ...(options.decodeText && { decodeText: options.decodeText }),
     onRead: (more) => (bytes += more),
     damaged: (note) => notes.push(note),
     discarded: () => discarded++,
@@ -85,7 +85,7 @@ export function readHistory(
     if (last && isGap) gaps.push({ fromMs: last.atMs, toMs: transaction.atMs });
     if (isGap || (!last && !firstEver.includes(transaction.zxid))) {
       sinceZxid = transaction.zxid;
-      lines.addGap(last);
+      tracker.addGap(last);
     }
     const isNextLeader = last !== undefined && epochOf(transaction.zxid) > epochOf(last.zxid);
     // The next leader has kept what its predecessor committed.
@@ -94,11 +94,11 @@ export function readHistory(
       last !== undefined && inFile < fewInFile && epochOf(transaction.zxid) === 0 && starts.has(transaction.zxid);
     if (!isGap && (isNextLeader || isRestart)) outages.push({ fromMs: last!.atMs, toMs: transaction.atMs });
     inFile = starts.has(transaction.zxid) ? 1 : inFile + 1;
-    if (lines.hasOpenGap) {
-      const standing = snapshots.between(sinceZxid, transaction.zxid);
-      if (standing) lines.addSnapshot(standing);
+    if (tracker.hasOpenGap) {
+      const state = snapshots.between(sinceZxid, transaction.zxid);
+      if (state) tracker.addSnapshot(state);
     }
-    lines.add(transaction);
+    tracker.add(transaction);
     last = transaction;
     if (++transactions % progressEvery === 0) onProgress?.(bytes / totalBytes, raw);
   }
@@ -113,11 +113,11 @@ export function readHistory(
       `The clock of ZooKeeper’s leader was set back by ${formatLongDuration(byMs)} at ${formatIsoTime(clock.shown(lastMs))}: times before and after that ` +
         'cannot be compared',
     );
-  if (!last) return { ...alone(lines, snapshots), notes };
+  if (!last) return { ...fromSnapshotOnly(tracker, snapshots), notes };
   const isOpen = epochOf(last.zxid) > 0 && last.zxid > Math.max(confirmed.zxid, snapshots.newest);
   const unconfirmedFromMs = Math.max(confirmed.atMs, last.atMs - loneLeaderMs);
   return {
-    queues: lines.queues(),
+    queues: tracker.queues(),
     fromMs,
     toMs: last.atMs,
     transactions,
@@ -130,13 +130,16 @@ export function readHistory(
 }
 
 /** There is no log: the last snapshot says who held at that time. */
-function alone(lines: EphemeralTracker, snapshots: ReturnType<typeof snapshotsOf>): Omit<ServerHistory, 'notes'> {
-  lines.addGap();
-  const standing = snapshots.last();
-  if (standing) lines.addSnapshot(standing);
-  const atMs = standing?.atMs ?? NaN;
+function fromSnapshotOnly(
+  tracker: EphemeralTracker,
+  snapshots: ReturnType<typeof snapshotsOf>,
+): Omit<ServerHistory, 'notes'> {
+  tracker.addGap();
+  const state = snapshots.last();
+  if (state) tracker.addSnapshot(state);
+  const atMs = state?.atMs ?? NaN;
   return {
-    queues: standing ? lines.queues() : [],
+    queues: state ? tracker.queues() : [],
     fromMs: atMs,
     toMs: atMs,
     transactions: 0,
@@ -150,9 +153,9 @@ function snapshotsOf(all: readonly DiskFile[], notes: string[]) {
   const left = [...all];
 
   function read(file: DiskFile): SnapshotState | undefined {
-    const standing = readSnapshot(file.pieces(), file.zxid);
-    if (!standing) notes.push(`${file.name.slice(file.name.lastIndexOf('/') + 1)} is damaged, and was not used`);
-    return standing;
+    const state = readSnapshot(file.pieces(), file.zxid);
+    if (!state) notes.push(`${file.name.slice(file.name.lastIndexOf('/') + 1)} is damaged, and was not used`);
+    return state;
   }
 
   return {
@@ -165,15 +168,15 @@ function snapshotsOf(all: readonly DiskFile[], notes: string[]) {
       while (left[0] && left[0].zxid < before) {
         const next = left.shift()!;
         if (next.zxid < since && !follows(since, next.zxid)) continue;
-        const standing = read(next);
-        if (standing) return standing;
+        const state = read(next);
+        if (state) return state;
       }
       return undefined;
     },
     last(): SnapshotState | undefined {
       for (const file of all.toReversed()) {
-        const standing = read(file);
-        if (standing) return standing;
+        const state = read(file);
+        if (state) return state;
       }
       return undefined;
     },
@@ -199,8 +202,8 @@ export function committedIn({ servers, snapshots }: ServerFiles, reading: Commit
       );
 }
 
-/** Named one by one; the rest are counted. */
-const mostDamages = 3;
+/** This many damaged places in a file are listed; the rest are only counted. */
+const maxDamages = 3;
 
 /** All transactions of a server, file after file. */
 function* transactionsOf({ logs }: ServerLogs, reading: CommittedReading): Generator<Transaction, undefined> {
@@ -210,22 +213,26 @@ function* transactionsOf({ logs }: ServerLogs, reading: CommittedReading): Gener
     const short = name.split('/').slice(-2).join('/');
     let damages = 0;
     const onDamage: NonNullable<Parameters<typeof transactionsIn>[1]>['onDamage'] = ({ is, atByte, goesOn }) => {
-      if (++damages > mostDamages) return;
+      if (++damages > maxDamages) return;
       if (is === 'cut') damaged(`${short} ends in the middle of a record at byte ${atByte}`);
       else damaged(`${short} is damaged at byte ${atByte}${goesOn ? ', and was read from the next record on' : ''}`);
     };
-    for (const some of transactionsIn(counted(pieces(), onRead), { data, onDamage, ...(decodeText && { decodeText }) }))
-      for (const transaction of some) {
+    for (const batch of transactionsIn(reportingBytes(pieces(), onRead), {
+      data,
+      onDamage,
+      ...(decodeText && { decodeText }),
+    }))
+      for (const transaction of batch) {
         // After a restart, the end of one file may be repeated in the next.
         if (transaction.zxid <= last) continue;
         last = transaction.zxid;
         yield transaction;
       }
-    if (damages > mostDamages) damaged(`${short} is damaged in ${damages - mostDamages} more places`);
+    if (damages > maxDamages) damaged(`${short} is damaged in ${damages - maxDamages} more places`);
   }
 }
 
-function* counted(pieces: Iterable<Uint8Array>, onRead?: (bytes: number) => void): Generator<Uint8Array> {
+function* reportingBytes(pieces: Iterable<Uint8Array>, onRead?: (bytes: number) => void): Generator<Uint8Array> {
   for (const piece of pieces) {
     onRead?.(piece.length);
     yield piece;
@@ -233,15 +240,15 @@ function* counted(pieces: Iterable<Uint8Array>, onRead?: (bytes: number) => void
 }
 
 /**
- * Nobody knows how much time passed while a clock was set back. It is taken for longer than session timeouts are, so that nobody seems to have
- * held for too short a time to notice.
+ * The time that passed while a clock was set back is unknown. We assume more than any session timeout, so that no
+ * holding seems too short for its client to have noticed.
  */
 const unknownMs = 60_000;
-/** Leaders' clocks differ a little; that is no step. */
+/** Leaders' clocks differ a little, which doesn't count as a step. */
 const leastMs = 1000;
 
 interface Step {
-  /** From when on, in steady time, it is ahead of the leader's clock, and by how much. */
+  /** From this steady time on, steady time is `aheadMs` ahead of the leader's clock. */
   fromMs: number;
   aheadMs: number;
   /** The last time before it. */
@@ -251,10 +258,10 @@ interface Step {
 }
 
 /**
- * The time of transactions comes from their leader's clock, which can be set back, and the next leader's may be behind. Their order is that
- * of their zxids, so this makes a time of it that never goes back.
+ * Makes transaction times monotonic. They come from the leader's clock, which can be set back, and the next leader's
+ * clock may be behind.
  */
-export function steadyClock() {
+function steadyClock() {
   const steps: Step[] = [];
   let [lastMs, aheadMs] = [-Infinity, 0];
 

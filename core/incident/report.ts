@@ -8,9 +8,8 @@ import { formatDayAndTime, formatIsoTime } from './wording.ts';
 import type { NamedIncident } from './explain.ts';
 import { formatLongDuration } from '../text/duration.ts';
 
-/** What to say where people talk about an incident. All times are in UTC. */
+/** A summary to paste into a chat or a ticket. All times are in UTC. */
 export interface IncidentReport {
-  /** The answer. */
   says: string;
   when: string;
   /** A short timeline. */
@@ -24,23 +23,23 @@ export interface IncidentReport {
 }
 
 /** As many events as fit into a message. */
-const mostEvents = 8;
-const mostLosses = 8;
+const maxEvents = 8;
+const maxLosses = 8;
 
-export function reportOf(told: NamedIncident, read: ServerHistory): IncidentReport {
-  const { incident, headline: sentence } = told;
+export function reportOf(named: NamedIncident, history: ServerHistory): IncidentReport {
+  const { incident, headline } = named;
   return {
-    says: sentence.text,
-    when: incidentTime(incident, read),
-    events: timeline(told, read),
-    about: [...sessionsInvolved(told, read), ...causeOf(told), ...productOf(incident), ...asidesOf(read)],
-    losses: otherLosses(told, read),
-    doubts: doubtsOf(read, incident, toldUntilMs(incident)),
+    says: headline.text,
+    when: incidentTime(incident, history),
+    events: timeline(named, history),
+    about: [...sessionsInvolved(named, history), ...causeOf(named), ...productOf(incident), ...asidesOf(history)],
+    losses: otherLosses(named, history),
+    doubts: doubtsOf(history, incident, relevantUntilMs(incident)),
   };
 }
 
-/** Until when it matters whether the logs are right. */
-function toldUntilMs({ losses }: Incident): number {
+/** The last moment at which errors in the logs could change the report. */
+function relevantUntilMs({ losses }: Incident): number {
   const last = losses.at(-1);
   return last ? Math.max(last.lost.toMs, last.successor?.fromMs ?? 0) : Infinity;
 }
@@ -51,9 +50,9 @@ export function reportLines({ says, when, events, about, losses, doubts }: Incid
   return [says, `When: ${when}`, ...timed, ...about, ...losses, ...doubts, why];
 }
 
-function timeline(told: NamedIncident, read: ServerHistory): IncidentReport['events'] {
-  const { shownMs = (ms: number) => ms } = read;
-  const events = figureNarration(told, read).slice(-mostEvents);
+function timeline(named: NamedIncident, history: ServerHistory): IncidentReport['events'] {
+  const { shownMs = (ms: number) => ms } = history;
+  const events = figureNarration(named, history).slice(-maxEvents);
   return events.map(({ atMs, text }) => ({ time: timeOfDay(shownMs(atMs)), text }));
 }
 
@@ -75,17 +74,17 @@ export function sessionsInvolved(
   return texts.length > 0 ? [`Sessions: ${texts.join('; ')}.`] : [];
 }
 
-/** What to know of the files that makes nothing doubtful. */
+/** Notes about the files that cast no doubt on the result. */
 export function asidesOf({ asides = [] }: ServerHistory): string[] {
   return asides.map((aside) => `${aside}.`);
 }
 
 const causes = {
-  client: (name: string) => `By its own log, ${name}’s process stood still, so it sent no heartbeats.`,
+  client: (name: string) => `By its own log, ${name}’s process was paused, so it sent no heartbeats.`,
   ensemble: (name: string) => `By its own log, ${name} was running: the server or the network was silent.`,
 };
 
-/** Whose fault it was that ZooKeeper heard nothing. */
+/** Why ZooKeeper got no heartbeats. */
 function causeOf({ incident: { lost }, aftermath }: NamedIncident): string[] {
   if (!aftermath?.whose || aftermath.whose === 'unknown' || lost?.ephemeral.end !== 'expired') return [];
   return [causes[aftermath.whose](aftermath.name)];
@@ -93,21 +92,21 @@ function causeOf({ incident: { lost }, aftermath }: NamedIncident): string[] {
 
 function productOf({ path }: Incident): string[] {
   const known = knownAt(path);
-  return known ? [`${path} is ${known.is}.`] : [];
+  return known ? [`${path} is ${known.description}.`] : [];
 }
 
 /** The other times that it was lost, if there are any. */
 function otherLosses({ incident, nameOf }: NamedIncident, { shownMs = (ms) => ms }: ServerHistory): string[] {
   const others = incident.losses.filter(({ lost }) => lost !== incident.lost);
   if (others.length === 0) return [];
-  const lines = others.slice(-mostLosses).map(({ lost: { ephemeral, toMs } }) => {
+  const lines = others.slice(-maxLosses).map(({ lost: { ephemeral, toMs } }) => {
     return `  ${formatDayAndTime(shownMs(toMs))}  by ${nameOf(ephemeral.session)}${ephemeral.end === 'removed' ? ', whose znode another client deleted' : ''}`;
   });
-  const more = others.length > mostLosses ? `; the last ${mostLosses} times` : '';
+  const more = others.length > maxLosses ? `; the last ${maxLosses} times` : '';
   return [`Also lost ${others.length === 1 ? 'once' : `${others.length} times`}${more}:`, ...lines];
 }
 
-/** In few words, for a list of places. */
+/** A few words, for a list of locations. */
 export function shortOutcome({ incident: { lost }, nameOf }: NamedIncident): string {
   return lost ? `lost by ${nameOf(lost.ephemeral.session)}` : 'nobody lost it';
 }
@@ -118,31 +117,31 @@ export function incidentTime(incident: Incident, { shownMs = (ms) => ms }: Pick<
   return Number.isFinite(atMs) ? formatDayAndTime(shownMs(atMs)) : 'before these logs';
 }
 
-/** Named one by one; the rest are counted. */
-const mostGaps = 3;
+/** This many gaps are listed; the rest are only counted. */
+const maxGaps = 3;
 
-/** What the logs do not tell, and how to find out, a sentence each. @param toMs how much of them matters. */
+/** What the logs don't show and how to find out, a sentence each. @param toMs the end of the period that matters. */
 export function doubtsOf(
   { notes, gaps, unconfirmedFromMs, source, fromMs, isMoment }: ServerHistory,
-  { queue: line, purpose }: Incident,
+  { queue, purpose }: Incident,
   toMs: number,
 ): string[] {
   const doubts = [
     ...notes.map((note) => `${note}.`),
     ...gaps
-      .slice(0, mostGaps)
+      .slice(0, maxGaps)
       .map((gap) => `Transactions are missing between ${formatIsoTime(gap.fromMs)} and ${formatIsoTime(gap.toMs)}.`),
   ];
-  if (gaps.length > mostGaps) {
-    const missingMs = gaps.slice(mostGaps).reduce((sum, gap) => sum + gap.toMs - gap.fromMs, 0);
-    doubts.push(`So they are in ${gaps.length - mostGaps} more places, for ${formatLongDuration(missingMs)} in all.`);
+  if (gaps.length > maxGaps) {
+    const missingMs = gaps.slice(maxGaps).reduce((sum, gap) => sum + gap.toMs - gap.fromMs, 0);
+    doubts.push(`There are ${gaps.length - maxGaps} more gaps, of ${formatLongDuration(missingMs)} in all.`);
   }
   if (isMoment) doubts.push('There are only snapshots: what came before and after is in the transaction logs.');
   if (gaps.length > 0) doubts.push('Another server’s logs, or an older copy, may have them.');
   if (source === 'clients') doubts.push('Clients that kept no trace are not shown.');
-  else if (!line.isWhole && purpose !== 'list' && (line.missedAt ?? [0]).includes(0))
+  else if (!queue.isWhole && purpose !== 'list' && (queue.missedAt ?? [0]).includes(0))
     doubts.push(
-      `There may have been others at ${line.path}: these logs begin at ${formatIsoTime(fromMs)}, and the snapshot from before that would tell.`,
+      `There may have been other clients at ${queue.path}: these logs begin at ${formatIsoTime(fromMs)}, so add the snapshot from before then.`,
     );
   if (unconfirmedFromMs !== undefined && unconfirmedFromMs < toMs)
     doubts.push(

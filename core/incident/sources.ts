@@ -1,18 +1,10 @@
-/** From files that somebody opened, whatever they are, to what happened. */
-import {
-  type Hints,
-  type Unmatched,
-  type ClientFile,
-  clientNames,
-  isClientLog,
-  fileName,
-  readClients,
-} from './match-clients.ts';
+/** The entry point: sorts the files that the user opened, reads them, and explains the incidents in them. */
+import { type Hints, type Unmatched, type ClientFile, clientNames, isClientLog, readClients } from './match-clients.ts';
 import { namesFromData } from './names.ts';
 import { decodeUtf8Loosely } from '../zk/utf8.ts';
 import { type HistoryQuery, type ServerHistory, readHistory } from './read-history.ts';
 import { historyOfTraces, isTrace, readClientTraces, type ClientTraceFile } from './client-trace.ts';
-import { type NamedFile, type ServerFiles, serverFilesIn } from './files.ts';
+import { fileName, type NamedFile, type ServerFiles, serverFilesIn } from './files.ts';
 import { formatIsoTime } from './wording.ts';
 import { type NamedIncident, explainIncidents } from './explain.ts';
 import { isTransactionLog } from '../zk/disk/log-record.ts';
@@ -22,15 +14,15 @@ export interface IncidentSources {
   traces: ClientTraceFile[];
   /** Client logs, by the client that wrote them. */
   clients: ClientFile[];
-  /** What else there is: a sentence, if there is any. */
+  /** A sentence about the files that were ignored, if there are any. */
   leftOut: string[];
 }
 
-/** Other locks that are named where there is little room. */
+/** How many other locks a short list names. */
 export const mostOthers = 8;
 
 /**
- * @param isNamed whether somebody named this very file, and not only a folder that it is in.
+ * @param isNamed whether the user named this file itself, and not just its folder.
  * @throws {Unreadable}
  */
 export function classifyFiles(files: readonly NamedFile[], isNamed: (name: string) => boolean): IncidentSources {
@@ -47,61 +39,61 @@ export function classifyFiles(files: readonly NamedFile[], isNamed: (name: strin
   };
 }
 
-/** Whether there is anybody's word on who held: without it, logs of clients stand alone. */
+/** Whether any source records who held a lock. Clients' logs alone don't. */
 export function hasHistory({ servers, traces }: IncidentSources): boolean {
   return servers.servers.length + servers.snapshots.length + traces.length > 0;
 }
 
 /** @throws {Unreadable} */
-export function readSources({ servers, traces }: IncidentSources, asked: HistoryQuery): ServerHistory {
+export function readSources({ servers, traces }: IncidentSources, query: HistoryQuery): ServerHistory {
   return servers.servers.length + servers.snapshots.length > 0
-    ? readHistory(servers, asked)
-    : historyOfTraces(traces, asked);
+    ? readHistory(servers, query)
+    : historyOfTraces(traces, query);
 }
 
 export interface IncidentOptions extends Pick<Hints, 'sessionHint'> {
   sinceMs?: number | undefined;
-  /** Clients are called by what their znodes hold. */
+  /** Name clients by the data of their znodes. */
   data?: boolean;
 }
 
 export function explainSources(
-  found: IncidentSources,
-  read: ServerHistory,
+  sources: IncidentSources,
+  history: ServerHistory,
   options: IncidentOptions,
-): { told: NamedIncident[]; unmatched: Unmatched[] } {
-  const ephemerals = read.queues.flatMap((line) => line.ephemerals);
+): { incidents: NamedIncident[]; unmatched: Unmatched[] } {
+  const ephemerals = history.queues.flatMap((line) => line.ephemerals);
   const fromData = namesFromData(ephemerals, decodeUtf8Loosely);
-  const clients = readClients(found.clients, ephemerals, { fromData, sessionHint: options.sessionHint });
-  read.notes.push(...clients.notes);
-  read.asides = [...clients.clocks, ...found.leftOut];
-  read.addresses = clients.addresses;
-  const traces = found.traces.map(({ trace }) => ({ log: trace, sessions: trace.sessions }));
-  const told = explainIncidents(read, {
+  const clients = readClients(sources.clients, ephemerals, { fromData, sessionHint: options.sessionHint });
+  history.notes.push(...clients.notes);
+  history.asides = [...clients.clocks, ...sources.leftOut];
+  history.addresses = clients.addresses;
+  const traces = sources.traces.map(({ trace }) => ({ log: trace, sessions: trace.sessions }));
+  const incidents = explainIncidents(history, {
     names: options.data ? fromData : new Map(),
     evidence: [...traces, ...clients.evidence],
     sinceMs: options.sinceMs,
   });
-  return { told, unmatched: clients.unmatched };
+  return { incidents, unmatched: clients.unmatched };
 }
 
-/** @returns why there is nothing to tell. @param whole all that there is in these logs, if only a part was asked for. */
-export function whyNoIncidents(read: ServerHistory, whole?: ServerHistory): string {
-  const told = whole ? explainIncidents(whole, { names: new Map(), evidence: [] }) : [];
-  const there = [...new Set(told.map(({ incident }) => incident.path))];
-  const named = there.slice(0, mostOthers).join(', ');
-  const { fromMs, toMs } = whole ?? read;
+/** @returns why no incident was found. @param whole the unfiltered history, if only a part was asked for. */
+export function whyNoIncidents(history: ServerHistory, whole?: ServerHistory): string {
+  const incidents = whole ? explainIncidents(whole, { names: new Map(), evidence: [] }) : [];
+  const paths = [...new Set(incidents.map(({ incident }) => incident.path))];
+  const named = paths.slice(0, mostOthers).join(', ');
+  const { fromMs, toMs } = whole ?? history;
   const covers = Number.isFinite(fromMs) ? `, from ${formatIsoTime(fromMs)} to ${formatIsoTime(toMs)}` : '';
   return [
     `these logs have no lock, election, semaphore or registration${whole ? ' in that place and time' : ''}${covers}`,
-    there.length === 0
-      ? 'only ephemeral znodes count: a lock that is a persistent one, as ShedLock’s, cannot be told from other data'
-      : `elsewhere there are ${named}${there.length > mostOthers ? ` and ${there.length - mostOthers} more` : ''}`,
-    ...read.notes,
+    paths.length === 0
+      ? 'only ephemeral znodes count: a lock in a persistent znode, such as ShedLock’s, looks like any other data'
+      : `elsewhere there are ${named}${paths.length > mostOthers ? ` and ${paths.length - mostOthers} more` : ''}`,
+    ...history.notes,
   ].join('; ');
 }
 
-/** @returns why there is nothing to read in these files. */
+/** @returns why these files have no history. */
 export function whyNoHistory(paths: readonly string[], files: readonly NamedFile[]): string {
   const archive = files.find((file) => unusableFileKind(file) === 'an archive');
   if (archive) return `${archive.name} is an archive: unpack it, and open the folder`;
@@ -116,43 +108,44 @@ export function whyNoHistory(paths: readonly string[], files: readonly NamedFile
   return `no transaction log in ${named.join(', ')}; a server keeps them in version-2/ below its dataLogDir, or else its dataDir`;
 }
 
-/** Source: the magic numbers of these formats, as Latin-1. Office documents are archives, too, but nobody wants to unpack them. */
+/** Magic numbers, as Latin-1. Office documents are ZIP archives too, so their names are checked first. */
 const kinds: readonly [RegExp, string][] = [
   [/^(?:\u0089PNG|\u00ff\u00d8\u00ff|GIF8|RIFF[^]{4}WEBP|[^]{4}ftyp(?:heic|avif|mif1)|<svg)/, 'a picture'],
   [/^%PDF-/, 'a PDF'],
   [/^(?:PK[^\w\s]{2}|7z\u00bc\u00af)|^[^]{257}ustar/, 'an archive'],
 ];
 const document = /\.(?:docx|xlsx|pptx|od[tsp])$/i;
-/** Packed in a way that is not read here, so only the name shows it. */
+/** Compression formats that we don't read, recognised by name only. */
 const archive = /\.(?:tgz|tbz2?|txz|bz2|xz|zst|lz4|rar)$/i;
 
-/** @returns what a file is that neither a server nor a client can have written, if that shows. */
-export function unusableFileKind({ name, head }: Pick<NamedFile, 'name' | 'head'>): string | undefined {
+/** @returns the kind of a file that is clearly not a log, such as `a picture`. */
+function unusableFileKind({ name, head }: Pick<NamedFile, 'name' | 'head'>): string | undefined {
   if (document.test(name)) return 'a document';
   if (archive.test(name)) return 'an archive';
   const text = String.fromCharCode(...head);
   return kinds.find(([beginning]) => beginning.test(text))?.[1];
 }
 
-/** What a server, its administrator or an operating system has beside the logs. */
+/** Files that are normally found next to the logs, and not worth mentioning. */
 const usual =
   /^(?:\..*|myid|acceptedEpoch|currentEpoch|initialize|replace_existing|.*\.pid|.*\.cfg(?:\..*)?|log4j.*|logback.*|Thumbs\.db|desktop\.ini)$/;
-/** Nobody reads a longer list. */
-const mostNames = 5;
+const maxNames = 5;
 
-/** @param others files that nobody could use. @returns a sentence that names those which somebody may miss. */
-export function describeIgnoredFiles(others: readonly NamedFile[]): string[] {
+/** @returns a sentence naming the unused files that the user may have expected to be read. */
+function describeIgnoredFiles(others: readonly NamedFile[]): string[] {
   const missed = others.filter(({ name, bytes, head }) => {
     return bytes > 0 && !isTransactionLog(head) && !usual.test(name.slice(name.lastIndexOf('/') + 1));
   });
   if (missed.length === 0) return [];
-  const names = missed.slice(0, mostNames).map(nameWithKind).join(', ');
-  const more = missed.length > mostNames ? ` and ${missed.length - mostNames} more` : '';
-  return [`Left out, as neither a server nor a client wrote ${missed.length === 1 ? 'it' : 'them'}: ${names}${more}`];
+  const names = missed.slice(0, maxNames).map(nameWithKind).join(', ');
+  const more = missed.length > maxNames ? ` and ${missed.length - maxNames} more` : '';
+  return [
+    `Ignored, because neither a server nor a client wrote ${missed.length === 1 ? 'it' : 'them'}: ${names}${more}`,
+  ];
 }
 
 /** @returns `shot.png (a picture)` */
-export function nameWithKind(file: NamedFile): string {
+function nameWithKind(file: NamedFile): string {
   const kind = unusableFileKind(file);
   return `${file.name}${kind === undefined ? '' : ` (${kind})`}`;
 }

@@ -1,4 +1,4 @@
-/** How things are said. */
+/** Types and phrases that headlines, timelines and reports share. All times are written in UTC. */
 import { timeOfDay } from '../frame/figure/axis.ts';
 import type { Ephemeral } from './ephemeral.ts';
 import type { Aftermath } from './aftermath.ts';
@@ -10,7 +10,7 @@ export interface TimeRange {
   toMs: number;
 }
 
-/** What to say first, and the id of the lesson that explains it. */
+/** The first sentences of a report, and the id of the lesson that explains them. */
 export interface Headline {
   text: string;
   lesson: string;
@@ -19,22 +19,22 @@ export interface Headline {
 export interface NarrationOptions {
   nameOf: NameOf;
   aftermath?: Aftermath | undefined;
-  /** When no client could reach the ensemble, as far as its logs tell. */
+  /** When the ensemble may have been unreachable, according to its logs. */
   outages?: readonly TimeRange[];
-  /** Only a snapshot tells, of one moment. */
+  /** There is only a snapshot, which shows a single moment. */
   isMoment?: boolean | undefined;
-  /** Since when the reader wants to know. */
+  /** The start of the period that the user asked about. */
   sinceMs?: number | undefined;
-  /** What a clock on the wall showed; for times from before the ensemble's clock was set back. */
+  /** Converts steady time to what the leader's clock showed. They differ if that clock was set back. */
   shownMs?: (atMs: number) => number;
 }
 
-/** A time of day, as the clock on the wall showed it. */
+/** @returns `21:27:52 UTC`, as the leader's clock showed it. */
 export function wallClockTime(atMs: number, { shownMs = (ms) => ms }: NarrationOptions): string {
   return `${timeOfDay(shownMs(atMs)).slice(0, 8)} UTC`;
 }
 
-/** @returns who deleted somebody's znode. A client that keeps a trace does not learn that. */
+/** @returns who deleted the znode. A client's trace doesn't record that. */
 export function removerOf({ removedBy }: Ephemeral): string {
   return removedBy === undefined ? 'another client' : `another client, session ${removedBy},`;
 }

@@ -1,15 +1,16 @@
 /**
- * What the path of an ephemeral says by itself. What it is for is decided by what happens there (`places.ts`), where that is enough.
+ * What the path of an ephemeral alone says about its purpose. Where there is enough history, `locations.ts` goes by
+ * behaviour instead.
  *
  * Source: kazoo 2.11 `recipe/lock.py`; Curator 5 `LockInternals`, `LeaderLatch`, `InterProcessReadWriteLock`,
- * `InterProcessSemaphoreV2`; `WriteLock` and `LeaderElectionSupport` of ZooKeeper's own recipes; Hive's `ZooKeeperHiveLockManager`;
- * Solr's `LeaderElector`; Accumulo's `ServiceLock`; the gem zk's `ExclusiveLocker`; ours in core/machines/lock.
+ * `InterProcessSemaphoreV2`; `WriteLock` and `LeaderElectionSupport` of ZooKeeper's own recipes; Hive's
+ * `ZooKeeperHiveLockManager`; Solr's `LeaderElector`; Accumulo's `ServiceLock`; the gem zk's `ExclusiveLocker`; ours in
+ * core/machines/lock.
  */
 import { baseName, parentOf } from '../zk/paths.ts';
 import type { EphemeralKind } from './ephemeral.ts';
 
 export interface QueuePosition {
-  /** The path above it. */
   parent: string;
   kind: EphemeralKind;
   /** Its sequence number, if its name has one. */
@@ -18,7 +19,7 @@ export interface QueuePosition {
   leases?: number;
 }
 
-/** Of our semaphores. */
+/** The names that our own semaphores use. */
 const leaseOfMany = /-lease-of-(\d+)-lock-$/;
 
 /** The most frequent come first: a log has millions. */
@@ -31,32 +32,32 @@ const numbered: readonly [RegExp, EphemeralKind][] = [
 
 export function queuePosition(path: string): QueuePosition {
   const name = baseName(path);
-  const line = parentOf(path) ?? '/';
+  const parent = parentOf(path) ?? '/';
   const digits = digitsAtEnd(name);
-  if (digits === 0) return { parent: line, kind: 'entry' };
+  if (digits === 0) return { parent, kind: 'entry' };
   const prefix = name.slice(0, -digits);
   // After 2^31 children the number wraps to a negative one.
   const number = Number(name.slice(-digits)) >>> 0;
   const leases = prefix.includes('-lease-of-') ? leaseOfMany.exec(prefix)?.[1] : undefined;
-  if (leases !== undefined) return { parent: line, kind: 'lease', number, leases: Number(leases) };
+  if (leases !== undefined) return { parent, kind: 'lease', number, leases: Number(leases) };
   const kind = numbered.find(([names]) => names.test(prefix))?.[1];
-  return { parent: line, kind: kind ?? (isCalledQueue(line) && !ofMany.test(prefix) ? 'exclusive' : 'entry'), number };
+  return { parent, kind: kind ?? (isCalledQueue(parent) && !memberName.test(prefix) ? 'exclusive' : 'entry'), number };
 }
 
-/** What people call a znode that only one client can have, or the znode above several of them. */
-const ofOne = /(^|[-_.])(lock|mutex|leader|master|controller|primary)$|Lock$/i;
-const above = /(^|[-_.])(locks?|mutex(es)?)$|Locks?$/i;
+/** Common names for a znode that only one client can own, and for the parent of several such znodes. */
+const lockName = /(^|[-_.])(lock|mutex|leader|master|controller|primary)$|Lock$/i;
+const lockParentName = /(^|[-_.])(locks?|mutex(es)?)$|Locks?$/i;
 const election = /(^|[-_.])elections?$|Election$/i;
-/** They stand side by side, wherever they are. */
-const ofMany = /party|member|group/i;
+/** Names of group members, which never exclude each other. */
+const memberName = /party|member|group/i;
 
 export function isCalledLock(path: string): boolean {
-  return ofOne.test(baseName(path)) || above.test(baseName(parentOf(path) ?? '/'));
+  return lockName.test(baseName(path)) || lockParentName.test(baseName(parentOf(path) ?? '/'));
 }
 
-/** Where home-made locks and elections queue, with names of their own. */
+/** Whether the parent's name suggests a home-made lock or election, whose contenders may have any name. */
 function isCalledQueue(path: string): boolean {
-  return isCalledLock(path) || above.test(baseName(path)) || election.test(baseName(path));
+  return isCalledLock(path) || lockParentName.test(baseName(path)) || election.test(baseName(path));
 }
 
 /** A sequence number has ten digits, and a sign once it has wrapped. */
@@ -66,32 +67,36 @@ function digitsAtEnd(name: string): number {
 }
 
 /**
- * What widespread products use a path for. It only adds words, and decides where what happened there would allow more than one reading.
+ * A path that a well-known product uses. It adds a description, and settles cases where the history is ambiguous.
  *
- * Source: Kafka's `ZkData.scala`, HBase's `zookeeper.znode.*` settings, Hadoop's `ActiveStandbyElector`, Solr's `Overseer` and
- * `ZkStateReader`, Hive's `ZooKeeperHiveLockManager`, ClickHouse's `ReplicatedMergeTreeRestartingThread`, ShedLock's
- * `ZookeeperCuratorLockProvider`.
+ * Source: Kafka's `ZkData.scala`, HBase's `zookeeper.znode.*` settings, Hadoop's `ActiveStandbyElector`, Solr's
+ * `Overseer` and `ZkStateReader`, Hive's `ZooKeeperHiveLockManager`, ClickHouse's
+ * `ReplicatedMergeTreeRestartingThread`, ShedLock's `ZookeeperCuratorLockProvider`.
  */
-interface Known {
+interface KnownPath {
   path: RegExp;
-  /** Follows the path: `/controller is …`. */
-  is: string;
-  /** Many stand side by side, each for one process. */
+  /** Completes the sentence `/controller is …`. */
+  description: string;
+  /** Each process has its own entry. */
   isList?: true;
 }
 
-const known: readonly Known[] = [
-  { path: /(^|\/)controller$/, is: 'where Kafka’s brokers choose their controller' },
-  { path: /\/brokers\/ids(\/\d+)?$/, is: 'Kafka’s list of running brokers', isList: true },
-  { path: /^\/hbase[^/]*\/master$/, is: 'where HBase’s masters choose the active one' },
-  { path: /^\/hbase[^/]*\/rs$/, is: 'HBase’s list of running region servers', isList: true },
-  { path: /\/ActiveStandbyElectorLock$/, is: 'where Hadoop chooses the active NameNode or ResourceManager' },
-  { path: /\/overseer_elect(\/\w+)?$/, is: 'where Solr’s nodes choose their overseer' },
-  { path: /\/live_nodes$/, is: 'Solr’s list of running nodes', isList: true },
-  { path: /\/replicas\/[^/]+\/is_active$/, is: 'how a ClickHouse replica shows that it is running', isList: true },
-  { path: /_shedlock_sync$/, is: 'taken by ShedLock for a moment while it looks at a lock' },
+const knownPaths: readonly KnownPath[] = [
+  { path: /(^|\/)controller$/, description: 'where Kafka’s brokers choose their controller' },
+  { path: /\/brokers\/ids(\/\d+)?$/, description: 'Kafka’s list of running brokers', isList: true },
+  { path: /^\/hbase[^/]*\/master$/, description: 'where HBase’s masters choose the active one' },
+  { path: /^\/hbase[^/]*\/rs$/, description: 'HBase’s list of running region servers', isList: true },
+  { path: /\/ActiveStandbyElectorLock$/, description: 'where Hadoop chooses the active NameNode or ResourceManager' },
+  { path: /\/overseer_elect(\/\w+)?$/, description: 'where Solr’s nodes choose their overseer' },
+  { path: /\/live_nodes$/, description: 'Solr’s list of running nodes', isList: true },
+  {
+    path: /\/replicas\/[^/]+\/is_active$/,
+    description: 'how a ClickHouse replica shows that it is running',
+    isList: true,
+  },
+  { path: /_shedlock_sync$/, description: 'taken by ShedLock for a moment while it looks at a lock' },
 ];
 
-export function knownAt(path: string): Known | undefined {
-  return known.find((layout) => layout.path.test(path));
+export function knownAt(path: string): KnownPath | undefined {
+  return knownPaths.find((layout) => layout.path.test(path));
 }

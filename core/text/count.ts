@@ -1,4 +1,4 @@
-/** `1,520`: the same in every engine. */
+/** @returns `1,520`. Unlike `toLocaleString`, it is the same in every engine. */
 export function formatCount(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 }

@@ -1,12 +1,12 @@
-/** @returns a stretch of time as a reader says it: `340 ms`, `1.2 s`, `50 s`. */
+/** @returns `340 ms`, `1.2 s`, `50 s`. */
 export function formatDuration(ms: number): string {
   if (ms < 10) return `${trim(ms.toFixed(1))} ms`;
-  // 999.9 ms are read as 1 s, not as 1000 ms.
+  // 999.9 ms becomes 1 s, not 1000 ms.
   if (ms < 999.5) return `${ms.toFixed(0)} ms`;
   return `${ms < 20_000 ? trim((ms / 1000).toFixed(1)) : (ms / 1000).toFixed(0)} s`;
 }
 
-/** @returns a length as the bands of a figure give it: `600 ms`, `2.7 s`, and whole seconds from ten on. */
+/** @returns `600 ms`, `2.7 s`, and whole seconds from 10 s up, as on a figure's bands. */
 export function formatRoughDuration(ms: number): string {
   return ms < 10_000 ? formatDuration(ms) : `${Math.round(ms / 1000)} s`;
 }
@@ -15,7 +15,7 @@ function trim(digits: string): string {
   return digits.replace(/\.0$/, '');
 }
 
-/** @returns an instant as a clock shows it: `2.40 s`; in a run that is over in a blink, `206.4 ms`. */
+/** @returns an instant: `2.40 s`, or `206.4 ms` in a very short run. */
 export function formatClock(atMs: number, runMs = Infinity): string {
   return runMs < 400 ? `${atMs.toFixed(runMs < 60 ? 1 : 0)} ms` : `${(atMs / 1000).toFixed(2)} s`;
 }
@@ -26,7 +26,7 @@ const units = [
   ['min', 60_000],
 ] as const;
 
-/** @returns a stretch of time in real life, which may be long: `340 ms`, `50 s`, `25 min`, `9 h`, `3 days`. */
+/** @returns a duration that may be long: `340 ms`, `50 s`, `25 min`, `9 h`, `3 days`. */
 export function formatLongDuration(ms: number): string {
   const found = units.find(([, each]) => ms >= 2 * each);
   return found ? `${Math.round(ms / found[1])} ${found[0]}` : formatDuration(ms);

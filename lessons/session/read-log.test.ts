@@ -29,7 +29,7 @@ test.each([
 });
 
 test.each([9152, 9948, 62_195])('%i ms is no such thing: the process itself stood still', (ms) => {
-  expect(readLog(java(ms))?.says).toContain('Your own process stood still');
+  expect(readLog(java(ms))?.says).toContain('Your own process was paused');
   expect(verdictOf(java(ms))).toBe('broken');
 });
 
@@ -40,8 +40,11 @@ test('the timeout that the log names decides', () => {
 
 test.each([
   ['WARNING: Connection dropped: outstanding heartbeat ping not received', 'A heartbeat got no answer'],
-  ['Connection dropped: socket connection broken\nSession has expired', 'Your own process stood still'],
-  ['Unable to read additional data from server sessionid 0x1, likely server has closed socket', 'The server hung up'],
+  ['Connection dropped: socket connection broken\nSession has expired', 'Your own process was paused'],
+  [
+    'Unable to read additional data from server sessionid 0x1, likely server has closed socket',
+    'The server closed the connection',
+  ],
   ['INFO ConnectionStateManager: State change: LOST', 'These lines don’t say why'],
   ['WARN ConnectionState: Session expired event received', 'These lines don’t say why'],
   [
@@ -68,7 +71,11 @@ test.each([
     [established, hungUp, opening, `${closed}ConnectException: Connection refused`, java(9930)],
     'found no server for 9930 ms and gave up its session',
   ],
-  ['the server stopped, and an attempt timed out', [established, hungUp, opening, java(6004)], 'The server hung up'],
+  [
+    'the server stopped, and an attempt timed out',
+    [established, hungUp, opening, java(6004)],
+    'The server closed the connection',
+  ],
   [
     'one of three attempts timed out',
     [established, `${closed}IOException: reset`, opening, java(2003)],
@@ -77,7 +84,7 @@ test.each([
   ['there has never been a session', [java(9948).replace('0x100000', '0x0')], 'was trying to connect'],
 ])('a client that lost its server before was not standing still: %s', (_, lines, says) => {
   expect(readLog(lines.join('\n'))?.says).toContain(says);
-  expect(readLog(lines.join('\r\n'))?.says).not.toContain('stood still');
+  expect(readLog(lines.join('\r\n'))?.says).not.toContain('was paused');
 });
 
 test('the first silence decides, in the words of any version', () => {
@@ -85,17 +92,17 @@ test('the first silence decides, in the words of any version', () => {
   const log = [established, since393, opening, java(8012)].join('\n');
   expect(readLog(log)?.says).toContain('4006 ms is two thirds of your session timeout of 6 s');
   expect(readLog([since393, opening, java(8012)].join('\n'))?.says).toContain('4006 ms is two thirds of 6 s');
-  expect(readLog([established, java(9152)].join('\n'))?.says).toContain('Your own process stood still');
+  expect(readLog([established, java(9152)].join('\n'))?.says).toContain('Your own process was paused');
 });
 
 test('a line that can mean two things alone says so', () => {
-  expect(readLog(java(9152))?.says).toContain('Unless it had no connection at that time');
-  expect(readLog([established, java(9152)].join('\n'))?.says).not.toContain('Unless');
+  expect(readLog(java(9152))?.says).toContain('Or the client was not connected at the time');
+  expect(readLog([established, java(9152)].join('\n'))?.says).not.toContain('not connected at the time');
 });
 
 test.each([
   ['have not heard from server in 26680ms', 'two thirds of 40 s'],
-  ['likely server has closed socket', 'The server hung up'],
+  ['likely server has closed socket', 'The server closed the connection'],
   ['java.net.ConnectException: Connection refused', 'refused the connection'],
   ['ZOO_ERROR@handle_socket_error_msg connection timed out', 'heard nothing'],
 ])('a part of a line is enough: %s', (part, says) => {

@@ -1,27 +1,27 @@
-/** By how much a log is off: the ensemble has recorded the same sessions. */
+/** Works out the offset of a client's clock by comparing its log with the ensemble's record of the same sessions. */
 import type { ClockCorrection, OwnSession, ReadOptions } from './client-log.ts';
 
-/** A quarter of an hour: all zones differ by whole ones. */
+/** Every time zone is a multiple of this. */
 const quarterMs = 900_000;
-/** Nearly all differ by whole ones of these. */
+/** Nearly every time zone is a multiple of this. */
 const halfHourMs = 1_800_000;
-/** Less than this is the way to the server and back, or a log without fractions of a second. */
+/** A smaller difference is a round trip, or a log without fractions of a second. */
 const noticeableMs = 1000;
 
 /** No zone is further from UTC. */
 const furthestMs = 14 * 3_600_000;
 const dayMs = 86_400_000;
-/** A machine that nobody keeps on time is off by minutes. */
+/** A clock that is not synchronised drifts by minutes. */
 const slowMs = 300_000;
-/** So much beside a time zone: more may as well be a part of another. */
+/** The drift accepted on top of a zone's offset. With more, it could as well be another zone. */
 const slowInZoneMs = 60_000;
 
 /**
- * The log says when the client got its session, and so does the ensemble. If it took the session up again, though, it was opened earlier: then
- * the end of the session shows the time zone; or else only whole quarters of an hour, or a time before the session was there, can be the
- * clock's.
+ * Both the log and the ensemble say when the client got its session. If the client only resumed the session, though, it
+ * was opened earlier. Then the session's end shows the time zone; failing that, only a whole number of quarter hours,
+ * or a time before the session existed, can be blamed on the clock.
  */
-export function clockBy(
+export function clockCorrection(
   sessions: readonly OwnSession[],
   knownBy: ClockCorrection['knownBy'],
   { openedMs, expiredMs }: ReadOptions,
@@ -30,7 +30,7 @@ export function clockBy(
   for (const { id = '', fromMs, opened, toMs, end } of sessions) {
     const endMs = expiredMs?.get(id);
     if (!opened && knownBy === 'local' && end === 'expired' && toMs !== undefined && endMs !== undefined) {
-      const zoneMs = zoneByEnd(toMs, endMs);
+      const zoneMs = zoneOfExpiry(toMs, endMs);
       if (zoneMs !== undefined) return { knownBy: 'record', offMs: zoneMs };
       stray ??= { knownBy: 'none', offMs: 0, strayMs: toMs - endMs };
       continue;
@@ -50,14 +50,14 @@ export function clockBy(
   return stray;
 }
 
-/** @returns the time zone of a log that is off by so much, if it can be one. @param nearMs how exact its times are. */
-export function zoneBy(offMs: number, nearMs: number): number | undefined {
+/** @returns the time zone that explains this offset, if any. @param nearMs the precision of the log's times. */
+export function zoneOfOffset(offMs: number, nearMs: number): number | undefined {
   const zoneMs = quarterMs * Math.round(offMs / quarterMs);
   return Math.abs(zoneMs) <= furthestMs && Math.abs(offMs - zoneMs) < nearMs ? zoneMs : undefined;
 }
 
 /** A client learns that its session has expired soon after it has, and never before. @returns nothing if no zone is that far away. */
-export function zoneByEnd(learnedMs: number, expiredMs: number): number | undefined {
+export function zoneOfExpiry(learnedMs: number, expiredMs: number): number | undefined {
   const zoneMs = halfHourMs * Math.floor((learnedMs - expiredMs + noticeableMs) / halfHourMs) || 0;
   return Math.abs(zoneMs) <= furthestMs ? zoneMs : undefined;
 }

@@ -16,7 +16,7 @@ const java: Row[] = [
     [
       '6668 ms is two thirds of your session timeout of 10 s',
       'server or the network was silent',
-      'lived on',
+      'survived',
       '1.1 s after',
     ],
     `2026-12-17 02:10:00,123 [myid:zk1:2181] - INFO  [main-SendThread(zk1:2181):ClientCnxn$SendThread@1444] - Session establishment complete on server zk1/10.0.0.1:2181, session id = 0x10000075abc0000, negotiated timeout = 10000
@@ -30,7 +30,7 @@ org.apache.zookeeper.ClientCnxn$SessionTimeoutException: Client session timed ou
   [
     'a pause that cost the session, in Kafka’s words',
     'client',
-    ['6712 ms is more than two thirds of your session timeout of 6 s', 'stood still'],
+    ['6712 ms is more than two thirds of your session timeout of 6 s', 'was paused'],
     `[2018-11-06 23:00:00,016] INFO Session establishment complete on server zk1/10.0.0.1:2181, sessionid = 0x15b8f32a075e8e7, negotiated timeout = 6000 (org.apache.zookeeper.ClientCnxn)
 [2018-11-06 23:07:05,016] INFO Client session timed out, have not heard from server in 6712ms for sessionid 0x15b8f32a075e8e7, closing socket connection and attempting reconnect (org.apache.zookeeper.ClientCnxn)
 [2018-11-06 23:07:05,357] INFO zookeeper state changed (Disconnected) (org.I0Itec.zkclient.ZkClient)
@@ -67,7 +67,7 @@ org.apache.zookeeper.ClientCnxn$ConnectionTimeoutException: Client connection ti
   [
     'a pause longer than the session, since 3.9.3',
     'client',
-    ['23011 ms is more than two thirds', 'stood still'],
+    ['23011 ms is more than two thirds', 'was paused'],
     `2026-12-17T02:10:00.000Z INFO ClientCnxn - Session establishment complete on server zk1/10.0.0.1:2181, session id = 0x1000, negotiated timeout = 10000
 2026-12-17T02:11:23.011Z WARN ClientCnxn - Client session timed out, have not heard from server in 23011ms for session id 0x1000
 2026-12-17T02:11:23.012Z WARN ClientCnxn - Session 0x1000 for server zk1/10.0.0.1:2181, Closing socket connection. Attempting reconnect except it is a SessionExpiredException or SessionTimeoutException.`,
@@ -75,7 +75,7 @@ org.apache.zookeeper.ClientCnxn$ConnectionTimeoutException: Client connection ti
   [
     'a rolling restart',
     'ensemble',
-    ['The server hung up', 'tried 2 more times, and was refused', 'lived on'],
+    ['The server closed the connection', 'tried 2 more times, and was refused', 'survived'],
     `26/12/17 02:10:00 INFO zookeeper.ClientCnxn: Session establishment complete on server zk1/10.0.0.1:2181, sessionid = 0x1000, negotiated timeout = 30000
 26/12/17 02:11:00 INFO zookeeper.ClientCnxn: Unable to read additional data from server sessionid 0x1000, likely server has closed socket, closing socket connection and attempting reconnect
 26/12/17 02:11:01 INFO zookeeper.ClientCnxn: Opening socket connection to server zk1/10.0.0.1:2181. Will not attempt to authenticate using SASL (unknown error)
@@ -88,7 +88,7 @@ org.apache.zookeeper.ClientCnxn$ConnectionTimeoutException: Client connection ti
   [
     'a name that nobody knows',
     'ensemble',
-    ['No way led to the server'],
+    ['The server was unreachable'],
     `2026-12-17 02:10:00.000  INFO 1 --- [           main] org.apache.zookeeper.ZooKeeper           : Initiating client connection, connectString=zk-1:2181 sessionTimeout=30000 watcher=org.apache.curator.ConnectionState@1
 2026-12-17 02:10:00.200 ERROR 1 --- [main-SendThread] o.apache.zookeeper.client.StaticHostProvider : Unable to resolve address: zk-1:2181
 2026-12-17 02:10:00.201  WARN 1 --- [main-SendThread] org.apache.zookeeper.ClientCnxn          : Session 0x0 for server zk-1:2181, Closing socket connection. Attempting reconnect except it is a SessionExpiredException.
@@ -97,7 +97,7 @@ java.net.UnknownHostException: zk-1: Name or service not known`,
   [
     'Netty loses its channel',
     'ensemble',
-    ['The server hung up'],
+    ['The server closed the connection'],
     `02:11:04.123 [main-SendThread(zk1:2181)] INFO  o.a.z.ClientCnxn - Session establishment complete on server zk1/10.0.0.1:2181, session id = 0x1000, negotiated timeout = 30000
 02:12:04.123 [main-SendThread(zk1:2181)] WARN  o.a.z.ClientCnxn - Session 0x1000 for server zk1/10.0.0.1:2181, Closing socket connection. Attempting reconnect except it is a SessionExpiredException.
 org.apache.zookeeper.ClientCnxn$EndOfStreamException: channel for sessionid 0x1000 is lost`,
@@ -105,7 +105,7 @@ org.apache.zookeeper.ClientCnxn$EndOfStreamException: channel for sessionid 0x10
   [
     'the log has a garbage collection in it',
     'client',
-    ['stood still for 14.2 s', 'Detected pause in JVM'],
+    ['was paused for 14.2 s', 'Detected pause in JVM'],
     `2026-12-17 02:10:00,000 INFO  [main-SendThread(zk1:2181)] zookeeper.ClientCnxn: Session establishment complete on server zk1/10.0.0.1:2181, sessionid = 0x1000, negotiated timeout = 20000
 2026-12-17 02:11:04,000 WARN  [JvmPauseMonitor] util.JvmPauseMonitor: Detected pause in JVM or host machine (eg GC): pause of approximately 14203ms
 2026-12-17 02:11:04,010 INFO  [main-SendThread(zk1:2181)] zookeeper.ClientCnxn: Client session timed out, have not heard from server in 13400ms for sessionid 0x1000, closing socket connection and attempting reconnect`,
@@ -113,7 +113,7 @@ org.apache.zookeeper.ClientCnxn$EndOfStreamException: channel for sessionid 0x10
   [
     'a pool notices that its timer was late',
     'client',
-    ['stood still for 21 s', 'clock leap'],
+    ['was paused for 21 s', 'clock leap'],
     `2026-12-17 02:10:00.000  INFO 1 --- [main] org.apache.zookeeper.ClientCnxn : Session establishment complete on server zk1/10.0.0.1:2181, session id = 0x1000, negotiated timeout = 40000
 2026-12-17 02:11:04.100  WARN 1 --- [l-1 housekeeper] com.zaxxer.hikari.pool.HikariPool : HikariPool-1 - Thread starvation or clock leap detected (housekeeper delta=51s44ms).
 2026-12-17 02:11:04.200  WARN 1 --- [main] org.apache.zookeeper.ClientCnxn : Session 0x1000 for server zk1/10.0.0.1:2181, Closing socket connection.`,
@@ -159,7 +159,7 @@ javax.net.ssl.SSLHandshakeException: PKIX path building failed`,
   [
     'the server is full',
     'ensemble',
-    ['hung up before it gave the client a session'],
+    ['closed the connection before granting a session'],
     `2026-12-17 02:11:00,000 INFO ClientCnxn: Socket connection established to zk1/10.0.0.1:2181, initiating session
 2026-12-17 02:11:00,010 INFO ClientCnxn: Unable to read additional data from server sessionid 0x0, likely server has closed socket, closing socket connection and attempting reconnect`,
   ],
@@ -188,14 +188,14 @@ java.io.IOException: Connection reset by peer
   [
     'suspended, and lost later',
     'unknown',
-    ['20 s after', 'don’t say whose silence'],
+    ['20 s after', 'don’t show which side'],
     `2026-12-17 02:10:00,000 [main-EventThread] INFO  o.a.c.f.s.ConnectionStateManager - State change: SUSPENDED
 2026-12-17 02:10:20,000 [main-EventThread] INFO  o.a.c.f.s.ConnectionStateManager - State change: LOST`,
   ],
   [
     'suspended and back',
     'unknown',
-    ['The connection was lost', 'lived on', '2.1 s after'],
+    ['The connection was lost', 'survived', '2.1 s after'],
     `02:10:00.000 INFO ConnectionStateManager - State change: CONNECTED
 02:11:00.000 INFO ConnectionStateManager - State change: SUSPENDED
 02:11:02.100 INFO ConnectionStateManager - State change: RECONNECTED`,
@@ -221,7 +221,7 @@ const kazoo: Row[] = [
   [
     'a busy program stops, and its session is gone when it goes on',
     'client',
-    ['95 ms later the session had already expired', 'stood still', 'log is silent before that'],
+    ['95 ms later the session had already expired', 'was paused', 'log is silent before that'],
     `2026-12-17 02:10:00,000 INFO kazoo.client: Zookeeper connection established, state: CONNECTED
 ${ticks('10', 50)}
 2026-12-17 02:11:02,000 WARNING kazoo.client: Connection dropped: socket connection broken
@@ -241,7 +241,7 @@ ${ticks('10', 60)}
   [
     'a server that is down for longer than the session lasts',
     'ensemble',
-    ['hung up', 'tried 2 more times, and was refused', '14 s after the connection broke'],
+    ['closed the connection', 'tried 2 more times, and was refused', '14 s after the connection broke'],
     `WARNING 2026-12-17 02:11:00,000 kazoo.client Connection dropped: socket connection broken
 INFO 2026-12-17 02:11:00,001 kazoo.client Zookeeper connection lost
 INFO 2026-12-17 02:11:00,100 kazoo.client Connecting to 10.0.0.1(10.0.0.1):2181, use_ssl: False
@@ -254,7 +254,7 @@ WARNING 2026-12-17 02:11:14,000 kazoo.client Session has expired`,
   [
     'lines without any time',
     'client',
-    ['stood still'],
+    ['was paused'],
     `INFO:kazoo.client:Zookeeper connection established, state: CONNECTED
 WARNING:kazoo.client:Connection dropped: socket connection broken
 WARNING:kazoo.client:Session has expired`,
@@ -272,7 +272,7 @@ const c: Row[] = [
   [
     'it noticed late',
     'client',
-    ['8.1 s late', 'stood still'],
+    ['8.1 s late', 'was paused'],
     `2026-12-22 14:17:29,606:31978(0x7fccb9f956c0):ZOO_INFO@check_events@2450: session establishment complete on server [10.0.0.1:2181], sessionId=0x1000, negotiated timeout=10000
 2026-12-22 14:18:36,272:31978(0x7fccb9f956c0):ZOO_ERROR@handle_socket_error_msg@1643: Socket [10.0.0.1:2181] zk retcode=-7, errno=110(Connection timed out): connection to 10.0.0.1:2181 timed out (exceeded timeout by 8123ms)
 2026-12-22 14:18:36,372:31978(0x7fccb9f956c0):ZOO_ERROR@handle_socket_error_msg@1800: Socket [10.0.0.1:2181] zk retcode=-112, errno=116(Stale file handle): sessionId=0x1000 has expired.`,
@@ -280,7 +280,7 @@ const c: Row[] = [
   [
     'it says that it missed its own deadline',
     'client',
-    ['stood still for 12 s', 'Exceeded deadline'],
+    ['was paused for 12 s', 'Exceeded deadline'],
     `2026-12-22 14:17:29,606:1(0x7f):ZOO_INFO@check_events@2450: session establishment complete on server [10.0.0.1:2181], sessionId=0x1000, negotiated timeout=10000
 2026-12-22 14:18:36,272:1(0x7f):ZOO_WARN@zookeeper_interest@1570: Exceeded deadline by 12034ms
 2026-12-22 14:18:36,273:1(0x7f):ZOO_ERROR@handle_socket_error_msg@1800: Socket [10.0.0.1:2181] zk retcode=-4, errno=112(Host is down): failed while receiving a server response`,
@@ -288,7 +288,7 @@ const c: Row[] = [
   [
     'Mesos: the server goes away',
     'ensemble',
-    ['The server hung up'],
+    ['The server closed the connection'],
     `2014-04-05 06:40:15,000:4625(0x7f84f1ffb700):ZOO_ERROR@handle_socket_error_msg@1721: Socket [127.0.0.1:2181] zk retcode=-4, errno=112(Host is down): failed while receiving a server response
 I0405 06:40:15.001369  4645 group.cpp:418] Lost connection to ZooKeeper, attempting to reconnect ...`,
   ],
@@ -304,7 +304,7 @@ const go: Row[] = [
   [
     'silence that may be anybody’s',
     'unknown',
-    ['two thirds of its session timeout of 10 s', 'don’t say whose silence it was'],
+    ['two thirds of its session timeout of 10 s', 'don’t show which side went silent'],
     `2026/12/22 14:41:07 connected to 127.0.0.1:2181
 2026/12/22 14:41:07 authenticated: id=72057597046030337, timeout=10000
 2026/12/22 14:41:31 recv loop terminated: failed to read from connection: read tcp 127.0.0.1:51834->127.0.0.1:2181: i/o timeout
@@ -313,7 +313,7 @@ const go: Row[] = [
   [
     'the program logs all the time while nothing comes',
     'ensemble',
-    ['went on logging'],
+    ['kept logging'],
     `2026/12/17 02:09:50 Authenticated: id=72057597046030337, timeout=10000
 ${ticks('10', 60).replaceAll('-', '/').replaceAll(',500', '')}
 2026/12/17 02:11:00 Recv loop terminated: err=read tcp 127.0.0.1:51834->127.0.0.1:2181: i/o timeout`,
@@ -321,7 +321,7 @@ ${ticks('10', 60).replaceAll('-', '/').replaceAll(',500', '')}
   [
     'the server is restarted',
     'ensemble',
-    ['The server hung up', 'tried once more, and was refused', 'lived on'],
+    ['The server closed the connection', 'tried once more, and was refused', 'survived'],
     `time="2026-12-17T02:10:00Z" level=info msg="authenticated: id=72057597046030337, timeout=10000"
 time="2026-12-17T02:11:00Z" level=info msg="recv loop terminated: EOF"
 time="2026-12-17T02:11:00Z" level=info msg="failed to connect to 10.0.0.1:2181: dial tcp 10.0.0.1:2181: connect: connection refused"
@@ -333,7 +333,7 @@ const others: Row[] = [
   [
     'node-zookeeper-client never notices silence',
     'unknown',
-    ['already expired', 'don’t say whose silence it was'],
+    ['already expired', 'don’t show which side went silent'],
     `{"level":30,"time":1797473400000,"pid":812,"hostname":"w1","msg":"zookeeper state: SYNC_CONNECTED"}
 {"level":40,"time":1797473465000,"pid":812,"hostname":"w1","msg":"zookeeper state: DISCONNECTED"}
 {"level":40,"time":1797473465080,"pid":812,"hostname":"w1","msg":"zookeeper state: EXPIRED"}`,
@@ -350,7 +350,7 @@ const others: Row[] = [
   [
     'another session, though nobody says that the first one expired',
     'ensemble',
-    ['refused', 'went on with another session, 30 s after'],
+    ['refused', 'continued with a new session, 30 s after'],
     `2026/12/17 02:10:00 authenticated: id=1000, timeout=10000
 2026/12/17 02:11:00 recv loop terminated: EOF
 2026/12/17 02:11:01 failed to connect to 10.0.0.1:2181: dial tcp 10.0.0.1:2181: connect: connection refused
@@ -359,7 +359,7 @@ const others: Row[] = [
   [
     'a server ends a session',
     'unknown',
-    ['ended session 0x1000 (10.0.0.5:39560)', 'for 5 s', '4.6 s earlier', 'ended or was cut off'],
+    ['ended session 0x1000 (10.0.0.5:39560)', 'for 5 s', '4.6 s earlier', 'exited or was cut off'],
     `2026-12-22 14:14:51,140 [myid:1] - WARN  [NIOWorkerThread-3:NIOServerCnxn@371] - Unexpected exception
 EndOfStreamException: Unable to read additional data from client, it probably closed the socket: address = /10.0.0.5:39560, session = 0x1000
 	at org.apache.zookeeper.server.NIOServerCnxn.handleFailedRead(NIOServerCnxn.java:170)
@@ -394,7 +394,7 @@ kafka.zookeeper.ZooKeeperClientTimeoutException: Timed out waiting for connectio
   [
     'a server ends all sessions at once',
     'ensemble',
-    ['4 sessions at once'],
+    ['4 sessions expired at once'],
     ['0x1000', '0x1001', '0x1002', '0x1003']
       .map(
         (id) =>

@@ -1,33 +1,41 @@
-import type { ClientLog, LogEntry, LogFile, ReadOptions, Served, LogInterval, ClockCorrection } from './client-log.ts';
-import { clockBy } from './clock-offset.ts';
+import type {
+  ClientLog,
+  LogEntry,
+  LogFile,
+  ReadOptions,
+  ServedSession,
+  LogInterval,
+  ClockCorrection,
+} from './client-log.ts';
+import { clockCorrection } from './clock-offset.ts';
 import { reconstructSessions } from './sessions.ts';
 import { type LogMessage, mayBeMessage, quoted, reasonIn, parseMessage } from './messages.ts';
 import { timestampReader, type Timestamp } from './timestamps.ts';
-import { headingOf, sourceOfJson, unwrap, unwrapMore, wholeRecords, textOfJson } from './unwrap.ts';
+import { headingOf, sourceOfJson, unwrap, unwrapAfterTimestamp, joinJsonRecords, textOfJson } from './unwrap.ts';
 import { mayBeWork, workIn } from './work.ts';
 
 /**
- * Reads logs of programs that use ZooKeeper, line by line and with little memory.
+ * Reads the logs of programs that use ZooKeeper, line by line and in bounded memory.
  *
- * @returns what each process knew and did. A file with no line of any use has an entry, too, with nothing in it but what it covers.
+ * @returns one entry for each process. A file without any useful line gets an entry too, with only the time it covers.
  */
 export function readClientLogs(files: readonly LogFile[], options: ReadOptions = {}): ClientLog[] {
   const names = [...new Set(files.map(({ name }) => name))];
   return names.flatMap((name) => {
     const own = files.filter((file) => file.name === name);
-    const first = putTogether(name, own, options, 0);
+    const first = readClient(name, own, options, 0);
     const off = first.find(({ log, isPartial }) => isPartial && log.clock.offMs !== 0)?.log.clock.offMs;
-    // What was dropped was chosen by the wrong clock.
-    return (off === undefined ? first : putTogether(name, own, options, off)).map(({ log }) => log);
+    // The lines to drop were chosen with the uncorrected clock, so read again.
+    return (off === undefined ? first : readClient(name, own, options, off)).map(({ log }) => log);
   });
 }
 
-/** @param offMs how far the logs are ahead, as far as that is known. */
-function putTogether(name: string, files: readonly LogFile[], options: ReadOptions, offMs: number) {
+/** @param offMs how far the logs' clock is ahead, if known. */
+function readClient(name: string, files: readonly LogFile[], options: ReadOptions, offMs: number) {
   const processes = new Map<string, ProcessLog[]>();
   for (const file of files)
     for (const [source, parts] of readFile(file, options, offMs))
-      for (const [count, logs] of apart(parts).entries()) {
+      for (const [count, logs] of byProcess(parts).entries()) {
         const key = count === 0 ? source : `${source || name} (${count + 1})`;
         processes.set(key, [...(processes.get(key) ?? []), ...logs]);
       }
@@ -38,10 +46,10 @@ function putTogether(name: string, files: readonly LogFile[], options: ReadOptio
 }
 
 /**
- * Where the times of a log jump back, another file was appended: an older one of the same process, or, if both cover the same time, that of
- * another process, as `kubectl logs -l` prints them.
+ * Where times jump back, another file was appended: an older one from the same process or, if both cover the same time,
+ * one from another process, as `kubectl logs -l` prints them.
  */
-function apart(parts: readonly ProcessLog[]): ProcessLog[][] {
+function byProcess(parts: readonly ProcessLog[]): ProcessLog[][] {
   const processes: ProcessLog[][] = [];
   for (const part of parts) {
     const overlaps = ({ span }: ProcessLog) => span.fromMs < part.span.toMs && part.span.fromMs < span.toMs;
@@ -52,12 +60,12 @@ function apart(parts: readonly ProcessLog[]): ProcessLog[][] {
   return processes;
 }
 
-/** What comes later in a line is data. */
+/** The rest of a longer line is payload. */
 const longestLine = 10_000;
 /** Threads may write their lines a little out of order. */
 const jumpMs = 60_000;
 
-/** @returns by process, what it wrote; in several parts if times jump back. */
+/** @returns each process's lines, in several parts if the times jump back. */
 function readFile({ lines, file }: LogFile, options: ReadOptions, offMs: number): Map<string, ProcessLog[]> {
   const { around = [], openedMs } = options;
   const nearMs = around.at(-1)?.toMs ?? (openedMs?.size ? Math.max(...openedMs.values()) : options.nearMs);
@@ -68,16 +76,16 @@ function readFile({ lines, file }: LogFile, options: ReadOptions, offMs: number)
   const found = new Map<string, ProcessLog[]>();
   let last = '';
   let heading: string | undefined;
-  for (const raw of wholeRecords(lines())) {
+  for (const raw of joinJsonRecords(lines())) {
     const { source: pod = heading, text: line } = unwrap(raw.length > longestLine ? raw.slice(0, longestLine) : raw);
     const next = headingOf(line);
     heading = next ?? heading;
     if (line === '' || next !== undefined) continue;
-    const stampIn = stampReaders.get(pod ?? '') ?? timestampReader(near);
-    if (!stampReaders.has(pod ?? '')) stampReaders.set(pod ?? '', stampIn);
-    const stamp = stampIn(line);
+    const readTimestamp = stampReaders.get(pod ?? '') ?? timestampReader(near);
+    if (!stampReaders.has(pod ?? '')) stampReaders.set(pod ?? '', readTimestamp);
+    const stamp = readTimestamp(line);
     const isJson = line.startsWith('{');
-    const rest = stamp && !isJson ? unwrapMore(line.slice(stamp.end)) : { source: undefined, text: line };
+    const rest = stamp && !isJson ? unwrapAfterTimestamp(line.slice(stamp.end)) : { source: undefined, text: line };
     const source = pod ?? (isJson ? sourceOfJson(line) : rest.source) ?? (stamp ? '' : last);
     let reader = readers.get(source);
     if (!reader || (stamp && stamp.atMs < reader.log.span.toMs - jumpMs)) {
@@ -94,26 +102,26 @@ function readFile({ lines, file }: LogFile, options: ReadOptions, offMs: number)
 function clientLogOf(name: string, parts: readonly ProcessLog[], options: ReadOptions): ClientLog {
   const inOrder = parts.toSorted((a, b) => a.span.fromMs - b.span.fromMs);
   const knownBy = inOrder.find((log) => log.knownBy !== 'none')?.knownBy ?? 'none';
-  const { sessions } = reconstructSessions(inOrder.flatMap(({ said }) => said));
-  const clock = clockBy(sessions, knownBy, options) ?? { knownBy, offMs: 0 };
-  const logs = clock.offMs === 0 ? inOrder : inOrder.map((log) => earlier(log, clock.offMs));
-  const said = logs.flatMap((log) => log.said);
-  const { entries, ...told } = reconstructSessions(said);
+  const { sessions } = reconstructSessions(inOrder.flatMap(({ messages }) => messages));
+  const clock = clockCorrection(sessions, knownBy, options) ?? { knownBy, offMs: 0 };
+  const logs = clock.offMs === 0 ? inOrder : inOrder.map((log) => shifted(log, clock.offMs));
+  const messages = logs.flatMap((log) => log.messages);
+  const { entries, ...reconstructed } = reconstructSessions(messages);
   return {
-    ...told,
+    ...reconstructed,
     name,
     clock,
     covers: logs.map(({ span }) => span).filter(({ fromMs }) => !Number.isNaN(fromMs)),
     silences: logs.flatMap(({ silences }) => silences),
-    entries: [...entries, ...workOnce(logs)].sort((a, b) => a.atMs - b.atMs),
+    entries: [...entries, ...distinctWork(logs)].sort((a, b) => a.atMs - b.atMs),
     mentionsWrites: logs.some(({ work }) => work.some(({ kind }) => kind === 'wrote')),
-    served: servedIn(said),
-    refusals: [...new Set(said.filter(({ kind }) => kind === 'serverRefused').map(({ text }) => text))],
+    served: servedIn(messages),
+    refusals: [...new Set(messages.filter(({ kind }) => kind === 'serverRefused').map(({ text }) => text))],
   };
 }
 
-/** Files may overlap, as a copy does that was taken earlier: what is in both was done once. */
-function workOnce(logs: readonly ProcessLog[]): LogEntry[] {
+/** Files may overlap, such as a log and an earlier copy of it. An entry that is in both counts once. */
+function distinctWork(logs: readonly ProcessLog[]): LogEntry[] {
   const keyOf = ({ atMs, text }: LogEntry) => `${atMs} ${text}`;
   return logs.flatMap(({ work, span }, at) => {
     const before = logs.slice(0, at).filter((log) => log.span.toMs >= span.fromMs);
@@ -122,61 +130,64 @@ function workOnce(logs: readonly ProcessLog[]): LogEntry[] {
   });
 }
 
-function earlier({ span, silences, said, work, ...log }: ProcessLog, byMs: number): ProcessLog {
+function shifted({ span, silences, messages, work, ...log }: ProcessLog, byMs: number): ProcessLog {
   const moved = ({ fromMs, toMs }: LogInterval) => ({ fromMs: fromMs - byMs, toMs: toMs - byMs });
   const at = <T extends { atMs: number }>(entry: T) => ({ ...entry, atMs: entry.atMs - byMs });
-  return { ...log, span: moved(span), silences: silences.map(moved), said: said.map(at), work: work.map(at) };
+  return { ...log, span: moved(span), silences: silences.map(moved), messages: messages.map(at), work: work.map(at) };
 }
 
-function servedIn(said: readonly LogMessage[]): Served[] {
-  const served = new Map<string, Served>();
-  for (const { kind, session, address, timeoutMs, atMs } of said) {
+function servedIn(messages: readonly LogMessage[]): ServedSession[] {
+  const served = new Map<string, ServedSession>();
+  for (const { kind, session, address, timeoutMs, atMs } of messages) {
     if (session === undefined || (kind !== 'serverAccepted' && kind !== 'serverClosed' && kind !== 'serverExpired'))
       continue;
-    const one = served.get(session) ?? { session, address, timeoutMs, hungUpMs: undefined, expiredMs: undefined };
-    one.address ??= address;
-    one.timeoutMs ??= timeoutMs;
-    if (kind === 'serverClosed') one.hungUpMs = atMs;
-    if (kind === 'serverExpired') one.expiredMs = atMs;
-    served.set(session, one);
+    const entry = served.get(session) ?? { session, address, timeoutMs, hungUpMs: undefined, expiredMs: undefined };
+    entry.address ??= address;
+    entry.timeoutMs ??= timeoutMs;
+    if (kind === 'serverClosed') entry.hungUpMs = atMs;
+    if (kind === 'serverExpired') entry.expiredMs = atMs;
+    served.set(session, entry);
   }
   return [...served.values()];
 }
 
-/** What one process wrote into one file, as far as it matters. */
-export interface ProcessLog {
+/** The relevant lines that one process wrote to one file. */
+interface ProcessLog {
   span: LogInterval;
   silences: LogInterval[];
   knownBy: Exclude<ClockCorrection['knownBy'], 'record'>;
-  said: LogMessage[];
+  messages: LogMessage[];
   work: LogEntry[];
-  /** Whether the log was so long that work was left out. */
+  /** Whether entries were dropped because the log is very long. */
   isPartial: boolean;
 }
 
 /** A library's own lines at any level. */
 const isLibrary =
   /org\.apache\.(?:zookeeper|curator)\b|\bClientCnxn\b|\bkazoo\.(?:client|protocol|handlers)|\bZOO_[A-Z]+@|\bo\.a\.(?:z|c)\./;
-/** A line that belongs to the one before, though a collector has put a time before it. */
-const isMore = /^(?:\s{2,}at |\s?\t|\s*Caused by|\s*(?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b)/;
+/** A continuation of the previous line, even if a collector has put a timestamp before it. */
+const isContinuation = /^(?:\s{2,}at |\s?\t|\s*Caused by|\s*(?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b)/;
 /** `java.util.logging` writes the time into a line of its own. */
 const isMessage = /^(?:SEVERE|WARNING|INFO|CONFIG|FINE|FINER|FINEST): /;
-/** After so many lines, only work at times that matter is looked for; after so many entries, they are no longer quoted. */
+/**
+ * After this many lines, work is only looked for in the intervals of interest; after this many entries, their text is
+ * dropped.
+ */
 const manyLines = 200_000;
 const manyQuotes = 200_000;
-/** Garbage collections are many, and most cost nobody a session. */
+/** Garbage collections are frequent, and short ones never cost a session. */
 const shortestPauseMs = 1000;
-const mostSilences = 10_000;
-/** After so many failed attempts in a row, only their number is kept. */
-const mostInRow = 60;
+const maxSilences = 10_000;
+/** After this many failed attempts in a row, only their number is kept. */
+const maxInRow = 60;
 
-/** @param matters whether work at this time is to be kept when there is much of it. */
-export function processReader(matters: (atMs: number) => boolean, file?: string) {
+/** @param matters whether to keep work at this time in a very long log. */
+function processReader(matters: (atMs: number) => boolean, file?: string) {
   const log: ProcessLog = {
     span: { fromMs: NaN, toMs: NaN },
     silences: [],
     knownBy: 'none',
-    said: [],
+    messages: [],
     work: [],
     isPartial: false,
   };
@@ -188,9 +199,9 @@ export function processReader(matters: (atMs: number) => boolean, file?: string)
   /** A failure that the next lines may explain. */
   let failure: LogMessage | undefined;
 
-  function pass({ atMs, knownBy }: Timestamp): void {
+  function advanceClock({ atMs, knownBy }: Timestamp): void {
     if (atMs - lastMs >= shortestMs) log.silences.push({ fromMs: lastMs, toMs: atMs });
-    if (log.silences.length > mostSilences) {
+    if (log.silences.length > maxSilences) {
       shortestMs *= 2;
       log.silences = log.silences.filter(({ fromMs, toMs }) => toMs - fromMs >= shortestMs);
     }
@@ -200,33 +211,35 @@ export function processReader(matters: (atMs: number) => boolean, file?: string)
     lastMs = atMs;
   }
 
-  function addSaid(said: LogMessage): void {
-    const last = log.said.at(-1);
-    if (said.kind === 'active' && last?.kind === 'active' && last.session === said.session) return;
-    if (said.kind === 'paused' && said.pausedMs! < shortestPauseMs) return;
-    row = said.kind === 'failed' || said.kind === 'connecting' || said.kind === 'handshake' ? row + 1 : 0;
-    if (row <= mostInRow) log.said.push(said);
-    else if (said.kind === 'failed') log.said.findLast(({ kind }) => kind === 'failed')!.repeats++;
+  function addMessage(message: LogMessage): void {
+    const last = log.messages.at(-1);
+    if (message.kind === 'active' && last?.kind === 'active' && last.session === message.session) return;
+    if (message.kind === 'paused' && message.pausedMs! < shortestPauseMs) return;
+    row = message.kind === 'failed' || message.kind === 'connecting' || message.kind === 'handshake' ? row + 1 : 0;
+    if (row <= maxInRow) log.messages.push(message);
+    else if (message.kind === 'failed') log.messages.findLast(({ kind }) => kind === 'failed')!.repeats++;
   }
 
   return {
     log,
-    /** @param line without its time. One that has none was written at the last time or later. */
+    /** @param line without its timestamp. A line that has none gets the previous line's. */
     read(line: string, stamp: Timestamp | undefined): void {
-      if (stamp) pass(stamp);
+      if (stamp) advanceClock(stamp);
       const isSkipped = ++count > manyLines && !matters(lastMs);
       log.isPartial ||= isSkipped;
-      const says = mayBeMessage(line);
-      if (!says && !failure && (isSkipped || !mayBeWork.test(line))) return;
+      const isCandidate = mayBeMessage(line);
+      if (!isCandidate && !failure && (isSkipped || !mayBeWork.test(line))) return;
       const text = line.startsWith('{') ? textOfJson(line) : line;
-      const belongs = isMore.test(text) || (!stamp && !Number.isNaN(lastMs) && !isMessage.test(text));
-      const said = says ? parseMessage(text, lastMs) : undefined;
-      if (failure && belongs && (!said || /^(?:failed|timedOut)$/.test(said.kind))) return explain(failure, said, text);
-      // An exception that is the verdict itself: no connection was lost here.
-      if (failure && belongs && said?.kind === 'expired') log.said = log.said.filter((message) => message !== failure);
-      failure = said?.kind === 'failed' ? said : undefined;
-      if (said) return addSaid(said);
-      if (isMore.test(text) || Number.isNaN(lastMs) || isSkipped || isLibrary.test(text)) return;
+      const continues = isContinuation.test(text) || (!stamp && !Number.isNaN(lastMs) && !isMessage.test(text));
+      const message = isCandidate ? parseMessage(text, lastMs) : undefined;
+      if (failure && continues && (!message || /^(?:failed|timedOut)$/.test(message.kind)))
+        return explain(failure, message, text);
+      // The exception reports the expiry itself, so no connection was lost here.
+      if (failure && continues && message?.kind === 'expired')
+        log.messages = log.messages.filter((other) => other !== failure);
+      failure = message?.kind === 'failed' ? message : undefined;
+      if (message) return addMessage(message);
+      if (isContinuation.test(text) || Number.isNaN(lastMs) || isSkipped || isLibrary.test(text)) return;
       const kind = workIn(text);
       if (kind) log.work.push({ atMs: lastMs, kind, text: log.work.length < manyQuotes ? quoted(text) : '', file });
     },
@@ -234,8 +247,9 @@ export function processReader(matters: (atMs: number) => boolean, file?: string)
 }
 
 /** The exception below a failure says more about it. */
-function explain(failure: LogMessage, said: LogMessage | undefined, text: string): void {
-  if (failure.why === 'unknown') failure.why = said?.kind === 'timedOut' ? 'silent' : (said?.why ?? reasonIn(text));
-  failure.silentMs ??= said?.silentMs;
-  if (said?.kind === 'failed') failure.text = said.text;
+function explain(failure: LogMessage, message: LogMessage | undefined, text: string): void {
+  if (failure.why === 'unknown')
+    failure.why = message?.kind === 'timedOut' ? 'silent' : (message?.why ?? reasonIn(text));
+  failure.silentMs ??= message?.silentMs;
+  if (message?.kind === 'failed') failure.text = message.text;
 }

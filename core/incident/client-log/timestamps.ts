@@ -1,9 +1,9 @@
-/** Reads the times in a log, in the forms in which loggers and those who collect their lines write them. */
+/** Parses the timestamps in a log, in the formats that common loggers and log collectors write. */
 import type { ClockCorrection, ReadOptions } from './client-log.ts';
 
 export interface Timestamp {
   atMs: number;
-  /** How much the time says of itself. */
+  /** Whether the timestamp includes a date and a zone. */
   knownBy: Exclude<ClockCorrection['knownBy'], 'record'>;
   /** Where the rest of the line begins. */
   end: number;
@@ -37,12 +37,12 @@ const forms: readonly RegExp[] = [
   form(String.raw`^\W{0,2}`, clock),
 ];
 
-/** The time of a JSON line, or of one of `key=value`. Its message may have others in it. */
+/** The time field of a JSON or `key=value` line. The message may contain other times. */
 const field =
   /(?:^|[{,\s])"?(?:@?timestamp|time|ts|t|@t|date|datetime|asctime|[Tt]ime[Ss]tamp|timeMillis|event_?[Tt]ime|epochSecond|__REALTIME_TIMESTAMP)"?\s*[:=]\s*"?(?=\d|[A-Z][a-z]{2})/;
 const epochField = /^(?<epoch>\d{10}(?:\.\d{1,9})?|\d{13}|\d{16}|\d{19})(?![\d-])/;
 
-/** Names that mean one thing everywhere, with the minutes that they are ahead of UTC. CST, IST and BST don't. */
+/** Unambiguous zone names, with their offset from UTC in minutes. CST, IST and BST are ambiguous. */
 const zones = new Map(
   [
     ...['Z 0', 'UTC 0', 'GMT 0', 'WET 0', 'WEST 60', 'CET 60', 'CEST 120', 'EET 120', 'EEST 180', 'MSK 180', 'JST 540'],
@@ -57,16 +57,16 @@ const indentedTime = /^\s+(?:\d+\s+)?\[?\d{4}[-/]\d\d[-/]\d\d[T ]/;
 type Groups = Record<string, string | undefined>;
 type Near = Pick<ReadOptions, 'aheadMs' | 'nearMs'>;
 
-/** @returns what reads the time of one line after another; those that belong to the line before have none. */
+/** @returns a function that parses the timestamp of each line in turn. Continuation lines have none. */
 export function timestampReader(near: Near): (line: string) => Timestamp | undefined {
-  /** Where the first time stood. One far behind it belongs to the message. */
+  /** The column of the first timestamp. One far to the right of it is part of the message. */
   let column: number | undefined;
   let usual = forms[0]!;
   let minute: Minute | undefined;
   let lastMs = near.nearMs ?? 0;
-  /** The last one that named its year. */
+  /** The last timestamp that included a year. */
   let datedMs: number | undefined;
-  /** Once a time has stood in a line that is not indented, those that are belong to the line before. */
+  /** Once an unindented line has had a timestamp, indented lines are continuations. */
   let isFlush = false;
 
   function find(line: string): { groups: Groups; from: number; end: number } | undefined {
@@ -105,19 +105,19 @@ export function timestampReader(near: Near): (line: string) => Timestamp | undef
   };
 }
 
-interface Read extends Pick<Timestamp, 'atMs' | 'knownBy'> {
+interface ParsedTime extends Pick<Timestamp, 'atMs' | 'knownBy'> {
   /** The zone as it follows the time. */
   zone: string;
 }
 
-function stampOf(groups: Groups, after: string, { aheadMs, nearMs }: Near, lastMs: number): Read | undefined {
+function stampOf(groups: Groups, after: string, { aheadMs, nearMs }: Near, lastMs: number): ParsedTime | undefined {
   if (groups['epoch']) return { atMs: epochMs(groups['epoch']), knownBy: 'zone', zone: '' };
   const hours = (Number(groups['h']) % (groups['half'] ? 12 : 24)) + (groups['half'] === 'PM' ? 12 : 0);
   const timeMs = 1000 * (3600 * hours + 60 * Number(groups['min']) + Number(groups['s'])) + partMs(groups['part']);
   const dateMs = dateOf(groups, nearMs);
   if (dateMs === undefined) {
     if (groups['a'] !== undefined) return undefined;
-    // Without a date, a great step back is midnight.
+    // Without a date, a large step back means that midnight has passed.
     const day = Math.floor(lastMs / dayMs) + (timeMs < (lastMs % dayMs) - 43_200_000 ? 1 : 0);
     return { atMs: dayMs * day + timeMs, knownBy: 'none', zone: '' };
   }
@@ -137,11 +137,11 @@ function dateOf(groups: Groups, nearMs: number | undefined): number | undefined 
   if (a !== undefined) {
     const likely = c!.length === 2 ? (['ymd', 'dmy', 'mdy'] as const) : (['dmy', 'mdy'] as const);
     const american = mark === '/' && half !== undefined;
-    return inSomeOrder([a, b, c].map(Number), american ? ['mdy', 'dmy'] : likely, nearMs);
+    return ambiguousDate([a, b, c].map(Number), american ? ['mdy', 'dmy'] : likely, nearMs);
   }
   if (name === undefined) return undefined;
   const number = /\d/.test(name) ? Number(name) : monthNames.indexOf(name) + 1;
-  return year === undefined ? withoutYear(number, Number(day), nearMs) : utcMs(Number(year), number, Number(day));
+  return year === undefined ? dateWithoutYear(number, Number(day), nearMs) : utcMs(Number(year), number, Number(day));
 }
 
 /** Seconds, or milliseconds, microseconds or nanoseconds, since 1970. */
@@ -154,13 +154,13 @@ function epochMs(digits: string): number {
 
 const partMs = (digits = '') => Number(digits.slice(0, 3).padEnd(3, '0'));
 
-/** What most lines share with the line before: it saves looking for the time again. */
-interface Minute extends Read {
+/** The timestamp up to its minute. Most lines share it with the previous line, which saves parsing it again. */
+interface Minute extends ParsedTime {
   text: string;
   column: number;
 }
 
-function minuteOf(time: string, column: number, { atMs, knownBy, zone }: Read): Minute | undefined {
+function minuteOf(time: string, column: number, { atMs, knownBy, zone }: ParsedTime): Minute | undefined {
   const [, text, seconds, part] = /^(.*:\d\d:)(\d\d)(?:[.,](\d+))?$/s.exec(time) ?? [];
   return text === undefined
     ? undefined
@@ -188,8 +188,8 @@ const dayMs = 86_400_000;
 /** Months count from 1. */
 const utcMs = (year: number, month: number, day: number): number => Date.UTC(year, month - 1, day);
 
-/** @param nearMs a time near that of the log. @returns the latest year in which the log would not be much younger than that. */
-function withoutYear(month: number, day: number, nearMs: number | undefined): number {
+/** Guesses the year: the latest one in which the date is not far past `nearMs`. */
+function dateWithoutYear(month: number, day: number, nearMs: number | undefined): number {
   if (nearMs === undefined) return utcMs(2000, month, day);
   const year = 1970 + Math.floor(nearMs / dayMs / 365.2425);
   const found = [year + 1, year, year - 1].map((candidate) => utcMs(candidate, month, day));
@@ -199,11 +199,11 @@ function withoutYear(month: number, day: number, nearMs: number | undefined): nu
 const orders = { ymd: [0, 1, 2], dmy: [2, 1, 0], mdy: [2, 0, 1] } as const;
 
 /**
- * Three numbers whose order nobody named, such as `05/12/2026`.
+ * Parses a date whose order is ambiguous, such as `05/12/2026`.
  *
- * @param likely the orders in which they may stand, the most likely first: it counts unless another is nearer to `nearMs`.
+ * @param likely the possible orders. The first wins unless another gives a date closer to `nearMs`.
  */
-function inSomeOrder(
+function ambiguousDate(
   numbers: readonly number[],
   likely: readonly (keyof typeof orders)[],
   nearMs: number | undefined,

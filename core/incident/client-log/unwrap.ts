@@ -1,12 +1,12 @@
-/** Takes off what terminals, containers and collectors put around a line. */
+/** Strips what terminals, containers and log collectors add to a line. */
 
 export interface Unwrapped {
-  /** Whose line it is, if that is written there: a pod, a service of docker compose. */
+  /** The pod or docker compose service that the line is prefixed with. */
   source: string | undefined;
   text: string;
 }
 
-// oxlint-disable-next-line no-control-regex -- terminals are told their colours with control characters
+// oxlint-disable-next-line no-control-regex -- colour codes are control characters
 const colours = /\u001b\[[\d;]*[A-Za-z]/g;
 const levels = /^(?:trace|debug|info|notice|warn|warning|error|fatal|severe|critical|main)$/i;
 /** The names that `kubectl logs --prefix`, `docker compose logs`, `docker service logs`, stern and grep put before each line. */
@@ -17,12 +17,12 @@ const prefixes = [
   /^([\w./-]+)\.log(?:[.-][\w.-]+)?:(?:\d+:(?!\d\d:\d\d[ .,]))?(?! )/,
 ];
 
-/** @returns whose lines follow, if this is the heading that `tail` puts above each of several files. */
+/** @returns the file's name, if this is the heading that `tail` prints above each of several files. */
 export function headingOf(line: string): string | undefined {
   return line.startsWith('==> ') ? /^==> (.+?)(?:\.log(?:[.-][\w.-]+)?)? <==$/.exec(line)?.[1] : undefined;
 }
 
-/** @param line as UTF-8; what was UTF-16 has a zero byte after each letter. */
+/** @param line decoded as UTF-8, so that UTF-16 text has a zero byte after each letter. */
 export function unwrap(line: string): Unwrapped {
   let text = line;
   if (text.includes('\0')) text = text.replaceAll('\0', '').replace(/^\ufffd+/, '');
@@ -38,8 +38,11 @@ export function unwrap(line: string): Unwrapped {
   return { source: undefined, text };
 }
 
-/** What follows the time: `host app[812]: ` in a journal, `stdout F ` in a container's file, `app[worker.1]: ` and the like in a cloud. */
-export function unwrapMore(text: string): Unwrapped {
+/**
+ * Strips what follows the timestamp: `host app[812]: ` in a journal, `stdout F ` in a container's file, `app[worker.1]:
+ * ` and the like on cloud platforms.
+ */
+export function unwrapAfterTimestamp(text: string): Unwrapped {
   const [cloud, instance] =
     /^ (?:\[(APP\/[^\]]+)\] ?(?:OUT|ERR) |(app\[[\w.-]+\]): )/.exec(text)?.filter(Boolean) ?? [];
   if (cloud !== undefined) return { source: instance, text: text.slice(cloud.length) };
@@ -51,7 +54,7 @@ export function unwrapMore(text: string): Unwrapped {
   return { source: undefined, text: isContainer ? text.slice(' stdout F '.length) : text };
 }
 
-/** The fields in which loggers have a message and what belongs to it. */
+/** The fields in which JSON loggers put the message and its details. */
 const fields =
   'logger loggerName logger_name name msg message @m log MESSAGE textPayload jsonPayload event text short_message body err error exception stack_trace thrown stack exc_info extendedStackTrace'.split(
     ' ',
@@ -69,7 +72,7 @@ export function textOfJson(line: string): string {
   return values.map((value) => asText(value)).join(' ');
 }
 
-/** @returns whose line this is: a pod, or a process on its host. */
+/** @returns the pod, or the host and process, that wrote the line. */
 export function sourceOfJson(line: string): string | undefined {
   const pod = /"pod_name":\s*"([^"]+)"/.exec(line)?.[1];
   const pid = pod ?? /"_?(?:pid|PID)":\s*"?(\d+)/.exec(line)?.[1];
@@ -84,12 +87,12 @@ function asText(value: unknown): string {
 }
 
 /**
- * `jq` and the command lines of clouds print JSON over many lines: one record after another, or a list of them, perhaps in an envelope such
- * as `{ "events": [`.
+ * `jq` and cloud command-line tools print JSON over many lines: one record after another, or a list of them, perhaps in
+ * an envelope such as `{ "events": [`.
  *
- * @returns each such record as one line; the lines of any other log as they are.
+ * @returns each such record as one line. The lines of any other log pass through.
  */
-export function* wholeRecords(lines: Iterable<string>): Generator<string> {
+export function* joinJsonRecords(lines: Iterable<string>): Generator<string> {
   let count = 0;
   let isJson = false;
   let record: string[] = [];

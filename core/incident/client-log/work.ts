@@ -1,7 +1,12 @@
-/** What an application says of its own work. No list of words is complete: "possible" is what a line says at the least. */
+/**
+ * Classifies the lines that an application logs about its own work.
+ *
+ * Limitation: this goes by English keywords, and no list of them is complete. A doubtful line is classified as
+ * `mayWrite`.
+ */
 import type { WorkEvent } from './client-log.ts';
 
-/** A word of its own, not a part of a path, of a file's name or of a class. */
+/** A whole word, not part of a path, a file name or a class name. */
 const word = (words: string) => String.raw`(?<![\w.$/-])(?:${words})(?![\w$/-]|\.\w)`;
 
 const written = 'wrote|written|writ(?:e|es|ing)|overwr(?:ote|itten|iting)|rewr(?:ote|iting)';
@@ -23,7 +28,7 @@ const isChanged = new RegExp(
 const gap = String.raw`(?:\s+[\w'’"-]+){0,3}?\s+`;
 
 /** `write lock`, `write timeout`: no work at all. */
-const isThing =
+const isCompoundNoun =
   /\bwrites?[ -](?:lock|access|permission|timeout|buffer|latency|mode|concern|thread|quorum|ahead|rate|cache|load|path)s?\b|\bread[/ -]write\b/i;
 const isSkipped = new RegExp(
   [
@@ -49,7 +54,7 @@ const isPlanned = new RegExp(
 );
 
 /** `write error: broken pipe`, `rejected write of page 3`: something went wrong, though not in a form that is known. */
-const isTroubled = new RegExp(
+const isProblem = new RegExp(
   [
     String.raw`\b(?:writ(?:e|ing)\b.*\b(?:reject|refus|den[iy]|fenc(?:ed|ing off)|blocked|unsuccessful|broken pipe|connection reset|timeout\b|discard|dropped|queued|pending)`,
     String.raw`|write (?:error|fail)|(?:reject|refus|deny|denied|discard|drop|abort|block(?:ed|ing)|roll(?:ed|ing) back)\w*${gap}writ)`,
@@ -65,10 +70,7 @@ const isMention = new RegExp(
   'i',
 );
 
-const isUnsure = new RegExp(
-  [isPlanned, isTroubled, isMention, /\bwrites\b/].map(({ source }) => source).join('|'),
-  'i',
-);
+const isUnsure = new RegExp([isPlanned, isProblem, isMention, /\bwrites\b/].map(({ source }) => source).join('|'), 'i');
 
 const held = 'lock|mutex|lease|leadership|leader latch|semaphore|permit';
 const isAcquired = new RegExp(
@@ -90,20 +92,20 @@ const isReleased = new RegExp(
   'i',
 );
 
-const isOfLocks = /lock|mutex|lease|lead|semaphore|permit|master|primary|controller|active|resign|step|release/i;
+const isAboutLocks = /lock|mutex|lease|lead|semaphore|permit|master|primary|controller|active|resign|step|release/i;
 const isNegative =
   /\b(?:no|not|never|fail|unable|could|can|did|refus|error|exception|reject|den|abort|forbid|declin|timed|rolled|conflict|skip|ignor|suppress|stop|without|won|refrain|instead|paus|\w+n['’]t|suspend|halt|nothing|avoid|postpon|cancel|dry|would|disabl|0\b)/i;
 /** `did not stop writing` */
-const isTwiceNegative = /\b(?:not|never|\w+n['’]t)\s+(?:stop|skip|fail|refus|cancel|paus|halt|avoid)/i;
-/** The logger's name may be all that stands before it. */
+const isDoubleNegative = /\b(?:not|never|\w+n['’]t)\s+(?:stop|skip|fail|refus|cancel|paus|halt|avoid)/i;
+/** Just `released`, perhaps after the logger's name. */
 const isBareRelease = (text: string) => /\breleased\W*$/i.test(text) && text.trim().split(/\s+/, 5).length < 5;
 
-/** Most lines have none of these words, and one look is enough. */
-export const mayBeWork = new RegExp(`${isChanged.source}|${isOfLocks.source}`, 'i');
+/** A fast pre-filter: most lines have none of these words. */
+export const mayBeWork = new RegExp(`${isChanged.source}|${isAboutLocks.source}`, 'i');
 
-/** @returns what an entry says that its program did; nothing for most. */
+/** @returns what the line says the program did; undefined for most lines. */
 export function workIn(text: string): WorkEvent | undefined {
-  if (isOfLocks.test(text)) {
+  if (isAboutLocks.test(text)) {
     if (
       (isReleased.test(text) || isBareRelease(text)) &&
       !/\b(?:not|fail\w*|unable|before|until|waiting)\b/i.test(text)
@@ -113,8 +115,8 @@ export function workIn(text: string): WorkEvent | undefined {
   }
   if (!isChanged.test(text)) return undefined;
   const isWrite = isWritten.test(text);
-  if (isWrite && isThing.test(text)) return undefined;
-  const isDenied = isNegative.test(text) && !isTwiceNegative.test(text);
+  if (isWrite && isCompoundNoun.test(text)) return undefined;
+  const isDenied = isNegative.test(text) && !isDoubleNegative.test(text);
   if (isDenied && isRefused.test(text)) return 'refused';
   if (isDenied && isSkipped.test(text)) return 'skipped';
   const isSure = isWrite && !isUnsure.test(text);

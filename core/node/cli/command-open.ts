@@ -12,11 +12,11 @@ import {
   whyNoIncidents,
   whyNoHistory,
 } from '../../incident/sources.ts';
-import { clientOf, diagnoseClients, fileName } from '../../incident/match-clients.ts';
+import { clientOf, diagnoseClients } from '../../incident/match-clients.ts';
 import type { HistoryQuery, ServerHistory } from '../../incident/read-history.ts';
 import { isTrace, readClientTrace } from '../../incident/client-trace.ts';
 import { shortOutcome, reportLines, reportOf, incidentTime } from '../../incident/report.ts';
-import { type NamedFile, serverFilesIn, Unreadable } from '../../incident/files.ts';
+import { fileName, type NamedFile, serverFilesIn, Unreadable } from '../../incident/files.ts';
 import type { NamedIncident } from '../../incident/explain.ts';
 import { filesAt } from '../incident/find-files.ts';
 import { fastText, useNative } from '../wire/native.ts';
@@ -40,22 +40,22 @@ export function openCommand(paths: string[], options: Options): number {
   if (!hasHistory(found)) return alone(found, paths, options);
   const asked = askedBy(options, found.clients.length > 0);
   const read = readAll(found, asked);
-  const { told } = explainSources(found, read, {
+  const { incidents } = explainSources(found, read, {
     sinceMs: asked.fromMs,
     data: options.data ?? false,
     sessionHint: (session) => `give the right one in place of the name, as in --client ${session}=FILE`,
   });
-  const [first] = told;
+  const [first] = incidents;
   if (!first) throw new UsageError(whyNoIncidents(read, readAll(found, { ...asked, path: () => true })));
   if (options.json) {
     if (options.out !== undefined) savePicture(options.out, first, read);
-    process.stdout.write(`${JSON.stringify(incidentJson(told, read))}\n`);
+    process.stdout.write(`${JSON.stringify(incidentJson(incidents, read))}\n`);
     return 0;
   }
   process.stdout.write(`${reportLines(reportOf(first, read), whyLine(first)).join('\n')}\n`);
   const out = options.out ?? freeName();
   savePicture(out, first, read);
-  process.stdout.write(`The picture: ${out}\n${othersIn(told, read)}`);
+  process.stdout.write(`The picture: ${out}\n${othersIn(incidents, read)}`);
   showFile(out);
   return 0;
 }
@@ -168,8 +168,8 @@ function readAll(found: Opened, asked: HistoryQuery): ServerHistory {
   });
 }
 
-function savePicture(out: string, told: NamedIncident, read: ServerHistory): void {
-  saveText(out, /\.svg$/i.test(out) ? incidentPicture(told, read) : incidentPage(told, read));
+function savePicture(out: string, incidents: NamedIncident, read: ServerHistory): void {
+  saveText(out, /\.svg$/i.test(out) ? incidentPicture(incidents, read) : incidentPage(incidents, read));
 }
 
 /** A picture that nobody named replaces no other. */
@@ -194,7 +194,10 @@ function othersIn([, ...others]: readonly NamedIncident[], read: ServerHistory):
   if (others.length === 0) return '';
   const lines = others
     .slice(0, mostOthers)
-    .map((told) => `  ${incidentTime(told.incident, read)}  ${told.incident.path}  ${shortOutcome(told)}`);
+    .map(
+      (incidents) =>
+        `  ${incidentTime(incidents.incident, read)}  ${incidents.incident.path}  ${shortOutcome(incidents)}`,
+    );
   if (others.length > mostOthers) lines.push(`  and ${others.length - mostOthers} more; --json has them all`);
   return ['', 'Also in these logs; --path draws another:', ...lines, ''].join('\n');
 }

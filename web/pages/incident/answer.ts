@@ -71,7 +71,7 @@ export function openIncident(
     if (session !== undefined) client.session = session;
     if (client.name === pasted) delete client.file;
   }
-  const { told, unmatched } = explainSources(found, read, { sessionHint: () => 'say which one' });
+  const { incidents: told, unmatched } = explainSources(found, read, { sessionHint: () => 'say which one' });
   if (told.length === 0) throw new Unreadable(whyNoIncidents(read));
   return {
     judged: [],
