@@ -87,7 +87,7 @@ describe.skipIf(server === '')('on an ensemble that is not ours', () => {
     await isContended();
     await zk.delete(await zk.create(`${home}/model-gate/other-`, '', { mode: 'ephemeralSequential' }));
     child.kill('SIGINT');
-    expect((await done).stderr).toBe(`zootrope: ${home}/model-gate stays, as somebody else uses it\n`);
+    expect((await done).stderr).toBe(`zootrope: ${home}/model-gate was kept, because another client uses it\n`);
     expect(await below()).toEqual([`${home}/model-gate`]);
   });
 

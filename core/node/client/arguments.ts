@@ -8,7 +8,11 @@ import { setImmediate } from 'node:timers/promises';
 import type { Watcher } from './listeners.ts';
 import { ZooKeeperError } from './zookeeper-error.ts';
 
-/** @param sequential the server will append a number. Below a chroot, the ensemble would take a malformed path for another. */
+/**
+ * Validated here because, with a chroot in front, the server would take a malformed path for a different one.
+ *
+ * @param sequential the server will append a number.
+ */
 export function validPath(path: unknown, sequential = false): string {
   if (typeof path !== 'string')
     throw new ArgumentError(`a path must be text such as '/jobs', not ${formatValue(path)}`);
@@ -68,7 +72,7 @@ export function validAcl(acl: unknown): RequestedAcl[] {
   });
 }
 
-/** @throws {WrongArgument} for anything but an object with these fields: an ignored option would only be noticed much later. */
+/** @throws {ArgumentError} for anything but an object with these fields: an ignored option would only be noticed much later. */
 export function validOptions(given: unknown, names: readonly string[], what = 'options'): void {
   if (!isRecord(given, names))
     throw new ArgumentError(`${what} must be { ${names.join(', ')} }, not ${formatValue(given)}`);
@@ -111,13 +115,13 @@ export function isData(data: unknown): data is Data {
   return data === null || typeof data === 'string' || ArrayBuffer.isView(data) || isAnyArrayBuffer(data);
 }
 
-/** @throws {WrongArgument} without echoing the value, which may be a password. */
+/** @throws {ArgumentError} without echoing the value, which may be a password. */
 export function validData(data: unknown): Data {
   if (isData(data)) return data;
-  throw new ArgumentError(`data must be text, bytes or null, not of the type ${typeof data}`);
+  throw new ArgumentError(`data must be text, bytes or null, not of type ${typeof data}`);
 }
 
-/** Encodes data for a message. @throws {WrongArgument} */
+/** Encodes data for a message. @throws {ArgumentError} */
 export function base64(data: Data): string | null {
   if (validData(data) === null) return null;
   const buffer = ArrayBuffer.isView(data)
@@ -142,7 +146,7 @@ const fields = {
   setData: ['op', 'path', 'data', 'version'],
 };
 
-/** One of a multi, as it travels. */
+/** Validates one operation of a multi, and returns it in message form. */
 export function validOperation(given: Operation): MultiOp {
   const op = validWord((given as Operation | null)?.op, fields, 'op');
   validOptions(given, fields[op], op);
@@ -194,10 +198,10 @@ export class ArgumentError extends TypeError {}
 /** Makes each function fail as its callers expect: with a rejected promise and an error that names the call. */
 export function rejecting<Calls extends object>(calls: Calls): Calls {
   const all = Object.entries(calls as Record<string, (...given: unknown[]) => Promise<unknown>>);
-  return Object.fromEntries(all.map(([name, call]) => [name, rejectingOne(name, call)])) as Calls;
+  return Object.fromEntries(all.map(([name, call]) => [name, rejectingCall(name, call)])) as Calls;
 }
 
-function rejectingOne(name: string, call: (...given: unknown[]) => Promise<unknown>) {
+function rejectingCall(name: string, call: (...given: unknown[]) => Promise<unknown>) {
   return (...given: unknown[]): Promise<unknown> => {
     try {
       return call(...given);

@@ -29,7 +29,7 @@ export interface Follow {
 }
 
 export function clientFollow(session: ClientSession, { getData, exists }: Operations): Follow {
-  const goesOn = () => session.opensAnother && !['closing', 'closed'].includes(session.now().state);
+  const willReconnect = () => session.opensAnother && !['closing', 'closed'].includes(session.now().state);
 
   const follow: Follow['follow'] = (
     path,
@@ -40,45 +40,45 @@ export function clientFollow(session: ClientSession, { getData, exists }: Operat
     validFunction(listener, 'a listener');
     validFunction(ended, 'ended');
     return new Promise((resolve, reject) => {
-      let told: Znode | null | undefined;
+      let last: Znode | null | undefined;
       let hasStopped = false;
       /** A read was lost with its connection, or its session. */
       let isBehind = false;
 
       // Avoids a promise: otherwise a change right after an answer would be reported before that answer.
       function read(): void {
-        if (!hasStopped) getData(path, changed).then(tell, fail);
+        if (!hasStopped) getData(path, changed).then(report, fail);
       }
 
       /** A missing znode can't be read, but `exists` sets a watch for it. */
-      function look(): void {
-        if (!hasStopped) exists(path, changed).then((stat) => (stat ? read() : tell(null)), fail);
+      function checkExists(): void {
+        if (!hasStopped) exists(path, changed).then((stat) => (stat ? read() : report(null)), fail);
       }
 
       function changed({ type }: WatchedEvent): void {
-        if (type === 'NodeDeleted') look();
+        if (type === 'NodeDeleted') checkExists();
         else read();
       }
 
-      function tell(znode: Znode | null): void {
-        if (hasStopped || (told !== undefined && isSame(znode, told))) return;
-        told = znode;
+      function report(znode: Znode | null): void {
+        if (hasStopped || (last !== undefined && isSame(znode, last))) return;
+        last = znode;
         resolve(stop);
         listener(znode);
       }
 
       function fail(error: ZooKeeperError): void {
-        if (error.name === 'NoNode') return look();
+        if (error.name === 'NoNode') return checkExists();
         if (error.name !== 'ConnectionLoss' && error.name !== 'SessionExpired') return end(error);
         isBehind = true;
         // A session that had already ended sends no more events.
-        if (error.name === 'SessionExpired' && told === undefined && !goesOn()) end(error);
+        if (error.name === 'SessionExpired' && last === undefined && !willReconnect()) end(error);
       }
 
       function end(error: ZooKeeperError): void {
         if (hasStopped) return;
         stop();
-        if (told === undefined) reject(error);
+        if (last === undefined) reject(error);
         else ended(error);
       }
 
@@ -87,7 +87,7 @@ export function clientFollow(session: ClientSession, { getData, exists }: Operat
         for (const stopListening of listening) stopListening();
       }
 
-      const over = (name: 'SessionExpired' | 'AuthFailed') =>
+      const fatal = (name: 'SessionExpired' | 'AuthFailed') =>
         new ZooKeeperError(name, `follow ${path}`, { definite: true });
       const listening = [
         session.on('connected', () => {
@@ -95,11 +95,11 @@ export function clientFollow(session: ClientSession, { getData, exists }: Operat
           isBehind = false;
           read();
         }),
-        session.on('expired', () => !session.opensAnother && end(over('SessionExpired'))),
-        session.on('authFailed', () => end(over('AuthFailed'))),
+        session.on('expired', () => !session.opensAnother && end(fatal('SessionExpired'))),
+        session.on('authFailed', () => end(fatal('AuthFailed'))),
         session.on('closed', () => {
           stop();
-          reject(over('SessionExpired'));
+          reject(fatal('SessionExpired'));
         }),
       ];
       read();

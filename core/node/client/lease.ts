@@ -1,6 +1,6 @@
 import type { Clock } from '../wire/clock.ts';
 
-/** By both clocks. */
+/** A moment on both clocks. */
 interface Instant {
   steadyMs: number;
   dayMs: number;

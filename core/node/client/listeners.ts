@@ -96,7 +96,7 @@ export function clientWatchers() {
     byName.delete(entry.name);
   }
 
-  /** They have no watch left. */
+  /** Call it for watchers that have no watch left. */
   function forget(names: Iterable<string>): void {
     for (const name of names) {
       const entry = byName.get(name);

@@ -59,7 +59,7 @@ export function acquireLock(session: RecipeSession, input: LockInput, { signal }
     signal?.throwIfAborted();
     let state: LockState = 'held';
     let isIntruded = false;
-    let leaveUnwatched = () => {};
+    let cancelWatch = () => {};
     /** The state it entered when it was no longer certainly held. */
     let ended: Exclude<LockState, 'held'> | undefined;
     /** Created lazily: few callers want the signal, and creating it takes longer than taking the lock. */
@@ -67,35 +67,37 @@ export function acquireLock(session: RecipeSession, input: LockInput, { signal }
     let released: Promise<void> | undefined;
     let confirm = () => {};
     const actors = { lock: { machine: lockMachine, input, wires } };
-    const { tell, leave } = runRecipe(session, actors, ({ effects }) => (effects as LockEffect[]).forEach(hear));
-    const stopWaiting = whenAborted(signal, () => tell('lock', { type: 'cancel' }));
+    const { deliver, unsubscribe } = runRecipe(session, actors, ({ effects }) =>
+      (effects as LockEffect[]).forEach(onEffect),
+    );
+    const stopWaiting = whenAborted(signal, () => deliver('lock', { type: 'cancel' }));
 
-    function hear(heard: LockEffect): void {
-      switch (heard.type) {
+    function onEffect(effect: LockEffect): void {
+      switch (effect.type) {
         case 'held':
           stopWaiting();
-          leaveUnwatched = session.defer(() => tell('lock', { type: 'attend' }));
+          cancelWatch = session.defer(() => deliver('lock', { type: 'attend' }));
           state = isIntruded ? 'doubtful' : 'held';
-          return resolve(new Acquired(heard.token, release, now, signalOf));
+          return resolve(new HeldLock(effect.token, release, currentState, signalOf));
         case 'doubted':
           return become('doubtful');
         case 'lost':
-          leave();
+          unsubscribe();
           return become('lost');
         case 'released':
-          leave();
+          unsubscribe();
           return confirm();
         case 'failed':
           stopWaiting();
-          leave();
-          return reject(heard.why === 'cancelled' ? (signal!.reason as Error) : refusal(heard, input.path));
+          unsubscribe();
+          return reject(effect.why === 'cancelled' ? (signal!.reason as Error) : lockError(effect, input.path));
         case 'intruded':
           if (isIntruded) return;
           isIntruded = true;
-          process.emitWarning(refusal({ why: 'intruded', by: heard.by }, input.path).message);
+          process.emitWarning(lockError({ why: 'intruded', by: effect.by }, input.path).message);
           return become('doubtful');
         case 'puzzled':
-          return warnOf(heard.name, input.path);
+          return warnOfUnknownLock(effect.name, input.path);
         case 'submit':
         case 'queued':
         case 'unwelcome':
@@ -104,7 +106,7 @@ export function acquireLock(session: RecipeSession, input: LockInput, { signal }
 
     function become(next: Exclude<LockState, 'held'>): void {
       state = next;
-      leaveUnwatched();
+      cancelWatch();
       end(next);
     }
 
@@ -114,7 +116,7 @@ export function acquireLock(session: RecipeSession, input: LockInput, { signal }
     }
 
     /** A process that was paused doesn't know yet that its session was suspended. */
-    function now(): LockState {
+    function currentState(): LockState {
       return state === 'held' && session.now().state !== 'connected' ? 'doubtful' : state;
     }
 
@@ -122,24 +124,24 @@ export function acquireLock(session: RecipeSession, input: LockInput, { signal }
       released ??= new Promise((resolve) => {
         confirm = resolve;
         become('released');
-        tell('lock', { type: 'release' });
+        deliver('lock', { type: 'release' });
       });
       return released;
     }
 
     function signalOf(): AbortSignal {
       certain ??= new AbortController();
-      if (now() === 'doubtful') end('doubtful');
+      if (currentState() === 'doubtful') end('doubtful');
       else if (ended) end(ended);
       return certain.signal;
     }
 
-    tell('lock', { type: 'acquire' });
+    deliver('lock', { type: 'acquire' });
   });
 }
 
 /** A class, because the engine keeps per-object accessors until its next full garbage collection. */
-class Acquired implements Lock {
+class HeldLock implements Lock {
   readonly token: number;
   readonly release: () => Promise<void>;
   readonly #state: () => LockState;
@@ -172,7 +174,7 @@ const calls: Record<Recipe, string> = {
 };
 
 /** @internal */
-export function refusal({ why, by }: { why: WhyFailed; by?: Intruder }, path: string): ZooKeeperError {
+export function lockError({ why, by }: { why: WhyFailed; by?: Intruder }, path: string): ZooKeeperError {
   if (by) {
     const instead = by.instead ? `${calls[by.instead]} or another path` : 'another path';
     const what = `${by.who} is in use on ${path}, and both could hold it at the same time: use ${instead}`;
@@ -182,15 +184,15 @@ export function refusal({ why, by }: { why: WhyFailed; by?: Intruder }, path: st
   return new ZooKeeperError(name, `lock ${path}`, { definite: true });
 }
 
-const warnedOf = new Set<string>();
+const warnedPaths = new Set<string>();
 
 /**
  * Warns about a contender from an unknown lock library, once per path.
  *
  * @internal
  */
-export function warnOf(name: string, path: string): void {
-  if (warnedOf.has(path)) return;
-  warnedOf.add(path);
-  process.emitWarning(`"${name}" on ${path} is of an unknown kind of lock, and both may hold it at the same time`);
+export function warnOfUnknownLock(name: string, path: string): void {
+  if (warnedPaths.has(path)) return;
+  warnedPaths.add(path);
+  process.emitWarning(`"${name}" on ${path} belongs to an unknown kind of lock, so both may hold it at the same time`);
 }

@@ -51,7 +51,7 @@ export interface Operations {
   /** Like create, but also returns the new znode's stat, whose czxid is a fencing token. */
   create2(path: string, data?: Data, options?: CreateOptions): Promise<{ path: string; stat: Stat }>;
   delete(path: string, version?: number): Promise<void>;
-  /** @returns null when it does not. */
+  /** @returns null if the znode doesn't exist. */
   exists(path: string, watcher?: Watcher): Promise<Stat | null>;
   getData(path: string, watcher?: Watcher): Promise<{ data: Buffer | null; stat: Stat }>;
   setData(path: string, data: Data, version?: number): Promise<Stat>;
@@ -72,73 +72,75 @@ export interface Operations {
   removeWatches(path: string, table?: WatchTable): Promise<void>;
   /** The paths of this session's ephemerals that start with the prefix. */
   getEphemerals(prefix?: string): Promise<string[]>;
-  /** How many znodes there are below. */
+  /** The number of descendants. */
   getAllChildrenNumber(path: string): Promise<number>;
   whoAmI(): Promise<ClientInfo[]>;
 }
 
 const nothing = () => undefined;
 
-export function clientOperations(ask: SendRequest): Operations {
+export function clientOperations(send: SendRequest): Operations {
   return {
     create: (path, data, options) => {
       const znode = newZnode(path, data, options);
       const name = (body: { path: string }) => body.path;
-      return 'ttlMs' in znode ? ask({ op: 'createTTL', ...znode }, name) : ask({ op: 'create', ...znode }, name);
+      return 'ttlMs' in znode ? send({ op: 'createTTL', ...znode }, name) : send({ op: 'create', ...znode }, name);
     },
     create2: (path, data, options) => {
       const znode = newZnode(path, data, options);
-      const born = (body: { path: string; stat: Stat }) => ({ path: body.path, stat: body.stat });
-      return 'ttlMs' in znode ? ask({ op: 'createTTL', ...znode }, born) : ask({ op: 'create2', ...znode }, born);
+      const withStat = (body: { path: string; stat: Stat }) => ({ path: body.path, stat: body.stat });
+      return 'ttlMs' in znode
+        ? send({ op: 'createTTL', ...znode }, withStat)
+        : send({ op: 'create2', ...znode }, withStat);
     },
     delete: (path, version = -1) =>
-      ask({ op: 'delete', path: validPath(path), version: validNumber(version, 'a version') }, nothing),
+      send({ op: 'delete', path: validPath(path), version: validNumber(version, 'a version') }, nothing),
     exists: (path, given) => {
-      const [request, more] = watching('exists', path, given);
-      return ask(request, ({ stat }): Stat | null => stat, { ...more, nullFor: 'NoNode' });
+      const [request, options] = watching('exists', path, given);
+      return send(request, ({ stat }): Stat | null => stat, { ...options, nullFor: 'NoNode' });
     },
     getData: (path, given) => {
-      const [request, more] = watching('getData', path, given);
-      return ask(request, ({ data, stat }) => ({ data: bytes(data), stat }), more);
+      const [request, options] = watching('getData', path, given);
+      return send(request, ({ data, stat }) => ({ data: bytes(data), stat }), options);
     },
     setData: (path, data, version = -1) => {
       const written = { path: validPath(path), data: base64(data), version: validNumber(version, 'a version') };
-      return ask({ op: 'setData', ...written }, ({ stat }) => stat);
+      return send({ op: 'setData', ...written }, ({ stat }) => stat);
     },
     getChildren: (path, given) => {
-      const [request, more] = watching('getChildren', path, given);
-      return ask(request, ({ children }) => [...children], more);
+      const [request, options] = watching('getChildren', path, given);
+      return send(request, ({ children }) => [...children], options);
     },
     getChildren2: (path, given) => {
-      const [request, more] = watching('getChildren2', path, given);
-      return ask(request, ({ children, stat }) => ({ children: [...children], stat }), more);
+      const [request, options] = watching('getChildren2', path, given);
+      return send(request, ({ children, stat }) => ({ children: [...children], stat }), options);
     },
-    getAcl: (path) => ask({ op: 'getACL', path: validPath(path) }, ({ acl, stat }) => ({ acl, stat })),
+    getAcl: (path) => send({ op: 'getACL', path: validPath(path) }, ({ acl, stat }) => ({ acl, stat })),
     setAcl: (path, acl, version = -1) => {
       const written = { path: validPath(path), acl: validAcl(acl), version: validNumber(version, 'a version') };
-      return ask({ op: 'setACL', ...written }, ({ stat }) => stat);
+      return send({ op: 'setACL', ...written }, ({ stat }) => stat);
     },
-    sync: (path) => ask({ op: 'sync', path: validPath(path) }, nothing),
+    sync: (path) => send({ op: 'sync', path: validPath(path) }, nothing),
     multi: (operations) => {
       if (!Array.isArray(operations))
         throw new ArgumentError(`operations must be a list, not ${formatValue(operations)}`);
       const ops = Array.from(operations as Operation[], validOperation);
-      return ask({ op: 'multi', ops }, ({ results }) => {
-        const wrong = results.findIndex((result) => result.op === 'error' && result.error !== null);
-        return wrong < 0 ? results : failedMulti(ops, results, wrong);
+      return send({ op: 'multi', ops }, ({ results }) => {
+        const failedAt = results.findIndex((result) => result.op === 'error' && result.error !== null);
+        return failedAt < 0 ? results : failedMulti(ops, results, failedAt);
       });
     },
-    addAuth: (scheme, auth) => ask({ op: 'auth', scheme: validText(scheme, 'a scheme'), auth: base64(auth) }, nothing),
+    addAuth: (scheme, auth) => send({ op: 'auth', scheme: validText(scheme, 'a scheme'), auth: base64(auth) }, nothing),
     addWatch: (path, mode, watcher) => {
       const request = { op: 'addWatch', path: validPath(path), mode: validWord(mode, watchModes, 'mode') } as const;
-      return ask(request, nothing, { watcher: validWatcher(watcher) });
+      return send(request, nothing, { watcher: validWatcher(watcher) });
     },
     removeWatches: (path, table = 'any') =>
-      ask({ op: 'removeWatches', path: validPath(path), table: validWord(table, watchTables, 'table') }, nothing),
+      send({ op: 'removeWatches', path: validPath(path), table: validWord(table, watchTables, 'table') }, nothing),
     getEphemerals: (prefix = '') =>
-      ask({ op: 'getEphemerals', prefix: validText(prefix, 'a prefix') }, ({ ephemerals }) => ephemerals),
-    getAllChildrenNumber: (path) => ask({ op: 'getAllChildrenNumber', path: validPath(path) }, ({ count }) => count),
-    whoAmI: () => ask({ op: 'whoAmI' }, ({ clients }) => clients),
+      send({ op: 'getEphemerals', prefix: validText(prefix, 'a prefix') }, ({ ephemerals }) => ephemerals),
+    getAllChildrenNumber: (path) => send({ op: 'getAllChildrenNumber', path: validPath(path) }, ({ count }) => count),
+    whoAmI: () => send({ op: 'whoAmI' }, ({ clients }) => clients),
   };
 }
 

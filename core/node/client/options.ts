@@ -25,7 +25,7 @@ export interface ClientOptions {
 }
 
 /** The longest time that the protocol and Node's timers can express, and also the largest request. */
-const most = 2 ** 31 - 1;
+const maxInt32 = 2 ** 31 - 1;
 
 interface Settings extends Required<Omit<ClientOptions, 'trace' | 'auth'>> {
   auth: Credential[];
@@ -50,9 +50,9 @@ export function readOptions(options: ClientOptions): Settings {
   const { timeoutMs = 10_000, closeWithinMs = 2000, behaviour = clientPresets.zooKeeper38, trace } = options;
   const { connectWithinMs = timeoutMs, maxRequestBytes = maxFrameBytes, auth = [] } = options;
   for (const [name, value] of Object.entries({ timeoutMs, connectWithinMs, closeWithinMs, maxRequestBytes })) {
-    if (Number.isInteger(value) && value >= 1 && value <= most) continue;
+    if (Number.isInteger(value) && value >= 1 && value <= maxInt32) continue;
     const unit = name === 'maxRequestBytes' ? 'bytes' : 'milliseconds';
-    throw new TypeError(`${name} must be a whole number of ${unit} from 1 to ${most}, not ${String(value)}`);
+    throw new TypeError(`${name} must be a whole number of ${unit} from 1 to ${maxInt32}, not ${String(value)}`);
   }
   if (trace !== undefined && typeof trace !== 'string' && !((trace as unknown) instanceof URL))
     throw new TypeError(`trace must be the name of a file, not ${formatValue(trace)}`);

@@ -239,7 +239,7 @@ describe.skipIf(server === '')('on a real ZooKeeper', () => {
       await waiting;
       expect([held[0]!.state, third!.state]).toEqual(['held', 'held']);
       await expect(ana.semaphore(path, 0)).rejects.toThrow(
-        new TypeError('permits must be a whole number from 1, not 0'),
+        new TypeError('permits must be a positive whole number, not 0'),
       );
     });
   });

@@ -50,16 +50,16 @@ export interface Recipes {
 }
 
 /** @param makeRoot creates the client's chroot znode. */
-export function clientRecipes(session: ClientSession, makeRoot: () => Promise<void>): Recipes {
-  let asked = 0;
+export function clientRecipes(session: ClientSession, createChroot: () => Promise<void>): Recipes {
+  let contenders = 0;
   /** Each call is a separate contender, so that calls exclude each other. */
   const on = (path: string, amongOthers: Recipe) => ({
     path: validPath(path),
-    contender: String(++asked),
+    contender: String(++contenders),
     amongOthers,
     listsAtOnce: true,
   });
-  const call = <T>(run: (session: RecipeSession) => Promise<T>) => callRecipe(session, makeRoot, run);
+  const call = <T>(run: (session: RecipeSession) => Promise<T>) => callRecipe(session, createChroot, run);
   const acquire = (input: LockInput, waiting: LockOptions) => call((session) => acquireLock(session, input, waiting));
 
   return {
@@ -73,7 +73,7 @@ export function clientRecipes(session: ClientSession, makeRoot: () => Promise<vo
     },
     semaphore(path, permits, options) {
       if (!Number.isInteger(permits) || permits < 1)
-        throw new TypeError(`permits must be a whole number from 1, not ${String(permits)}`);
+        throw new TypeError(`permits must be a positive whole number, not ${String(permits)}`);
       // The name includes the number of permits, for people reading server logs. Curator's contenders look for its
       // suffix.
       const input = { permits, kind: `-lease-of-${permits}-lock-`, ...on(path, 'semaphore') };
@@ -82,11 +82,11 @@ export function clientRecipes(session: ClientSession, makeRoot: () => Promise<vo
     },
     lead(path, work, options) {
       const [input, waiting] = [writeLock(on(path, 'lock'), kazooKinds), validSignal(options)];
-      validFunction(work, 'the work of a leader');
+      validFunction(work, 'work');
       return call((session) => lead(session, input, work, waiting));
     },
-    register(path, data = '', ...more: unknown[]) {
-      if (more[0] !== undefined) throw new ArgumentError('a registration can have no options');
+    register(path, data = '', ...options: unknown[]) {
+      if (options[0] !== undefined) throw new ArgumentError('a registration takes no options');
       const entry = [validPath(path), validData(data)] as const;
       return call((session) => register(session, ...entry));
     },
@@ -94,38 +94,38 @@ export function clientRecipes(session: ClientSession, makeRoot: () => Promise<vo
 }
 
 /**
- * Runs a recipe, and does what its machines cannot. They get only an error's name; the caller gets the full error. They
- * get it in order with watch events, once the session has finished its current step. And they create missing parts of a
- * path, but cannot name the client's own root.
+ * Runs a recipe, and adds what its machines can't do. They see only an error's name, while the caller gets the full
+ * error. Replies reach them in order with watch events, after the session's current step. And they create missing
+ * parents, but can't name the chroot.
  *
- * @param makeRoot creates that root if it is missing.
+ * @param createChroot creates the chroot znode if it is missing.
  */
 async function callRecipe<T>(
   session: ClientSession,
-  makeRoot: () => Promise<void>,
+  createChroot: () => Promise<void>,
   run: (session: RecipeSession) => Promise<T>,
 ): Promise<T> {
   /** Why the last request failed; undefined if it did not. */
   let failure: ZooKeeperError | undefined;
-  const submit: SubmitRequest = (request, more, answered) =>
-    session.submit(request, more, (error, body) =>
+  const submit: SubmitRequest = (request, options, onReply) =>
+    session.submit(request, options, (error, body) =>
       queueMicrotask(() => {
         failure = error ?? undefined;
-        answered(error, body);
+        onReply(error, body);
       }),
     );
   // Field by field: spread copies get several object shapes, and all code that reads them is compiled for each.
   const { subscribe, now, opensAnother, defer, trace } = session;
-  const ours: RecipeSession = { submit, subscribe, now, opensAnother, defer, trace };
+  const recipeSession: RecipeSession = { submit, subscribe, now, opensAnother, defer, trace };
   /** The work of a leader may fail with an error of the same name, but then the recipe's own requests have not. */
   const isOurs = (error: unknown) => failure !== undefined && failure.name === (error as Error | undefined)?.name;
 
   try {
-    return await run(ours);
+    return await run(recipeSession);
   } catch (error) {
     if (!isOurs(error)) return rejectNextTurn(error);
     if (failure!.name !== 'NoNode') return rejectNextTurn(failure!.name === 'MarshallingError' ? failure : error);
   }
-  await makeRoot();
-  return run(ours);
+  await createChroot();
+  return run(recipeSession);
 }

@@ -18,25 +18,25 @@ export function register(session: RecipeSession, path: string, data: Data): Prom
     let registered = false;
     let withdrawn: Promise<void> | undefined;
     let confirm = () => {};
-    const { tell, leave } = runRecipe(session, { registrar }, hear);
+    const { deliver, unsubscribe } = runRecipe(session, { registrar }, onStep);
 
-    function hear(step: RecipeStep): void {
+    function onStep(step: RecipeStep): void {
       if (step.to === 'withdrawn') {
-        leave();
+        unsubscribe();
         return confirm();
       }
       registered ||= step.to === 'registered';
       if (registered) return resolve({ withdraw, [Symbol.asyncDispose]: withdraw });
       const error = refused(step);
       if (error === undefined) return;
-      leave();
+      unsubscribe();
       reject(new ZooKeeperError(error, `register ${path}`, { definite: true }));
     }
 
     function withdraw(): Promise<void> {
       withdrawn ??= new Promise((resolve) => {
         confirm = resolve;
-        tell('registrar', { type: 'withdraw' });
+        deliver('registrar', { type: 'withdraw' });
       });
       return withdrawn;
     }

@@ -14,11 +14,11 @@ export type ReplyTo<O extends Op> = ReplyBody extends infer B
     : never
   : never;
 
-/** Sends a request; `reads` turns the reply into a result or an error. Fails with a ZooKeeperError. */
+/** Sends a request; `read` turns the reply into a result or an error. Fails with a ZooKeeperError. */
 export type SendRequest = <R extends Request, T>(
   request: R,
-  reads: (body: ReplyTo<R['op']>) => T | ZooKeeperError,
-  more?: RequestOptions,
+  read: (body: ReplyTo<R['op']>) => T | ZooKeeperError,
+  options?: RequestOptions,
 ) => Promise<T>;
 
 export interface RequestOptions {
@@ -32,7 +32,7 @@ export interface RequestOptions {
  * Sends a request, and passes on the reply's body synchronously, in the middle of the session's step. A `null` body
  * stands for the error that counts as an answer.
  */
-export type SubmitRequest = (request: Request, more: RequestOptions, answered: ReplyCallback) => void;
+export type SubmitRequest = (request: Request, options: RequestOptions, onReply: ReplyCallback) => void;
 
 export type ReplyCallback = (failure: ZooKeeperError | null, body: ReplyBody | null) => void;
 
@@ -56,21 +56,21 @@ export function promised(submit: SubmitRequest): SendRequest {
 /** How much smaller a watch request is than the `setWatches2` that renews it. */
 const renewalBytes = 27;
 
-/** Every server takes this much. */
-const leastBytes = 1024;
+/** Every server accepts a request of this size. */
+const alwaysAcceptedBytes = 1024;
 
-/** The network may break a few connections at the worst moment, but hardly this many in a row. */
-const mostBreaks = 3;
+/** The network may break a few connections at just the wrong moment, but hardly this many in a row. */
+const maxBreaks = 3;
 
 /**
  * Limits the size of requests. A server hangs up on a request larger than its `jute.maxbuffer`, so we must not send
  * one: it would disrupt everything else this client does, and a recipe would resend it on each new connection.
  *
- * @param mostBytes the configured limit; a server's may be lower.
+ * @param maxBytes the configured limit; a server's may be lower.
  */
-export function requestLimit(mostBytes: number) {
+export function requestLimit(maxBytes: number) {
   /** The largest request that a server has answered: whatever breaks a connection, it is not that size. */
-  let harmlessBytes = leastBytes;
+  let harmlessBytes = alwaysAcceptedBytes;
   /** Consecutive connections that broke during a large request, and the smallest such request. */
   let breaks = 0;
   let suspectBytes = Infinity;
@@ -83,11 +83,11 @@ export function requestLimit(mostBytes: number) {
      * @throws {ZooKeeperError} when it can't be encoded, or is too large.
      */
     measure(request: Request, watches: boolean): number {
-      const most = mostBytesOf(request);
-      if (most <= leastBytes && most <= mostBytes) return most;
+      const most = upperBoundOf(request);
+      if (most <= alwaysAcceptedBytes && most <= maxBytes) return most;
       const bytes = bytesOf(request);
-      if (bytes + (watches ? renewalBytes : 0) <= mostBytes) return bytes;
-      const limit = `a server takes ${mostBytes} (maxRequestBytes, its jute.maxbuffer)`;
+      if (bytes + (watches ? renewalBytes : 0) <= maxBytes) return bytes;
+      const limit = `a server takes ${maxBytes} (maxRequestBytes, its jute.maxbuffer)`;
       throw new ZooKeeperError(
         'MarshallingError',
         `${describeRequest(request)}: the request has ${bytes} bytes, and ${limit}`,
@@ -111,7 +111,7 @@ export function requestLimit(mostBytes: number) {
         breaks++;
         suspectBytes = Math.min(suspectBytes, bytes);
       }
-      if (breaks < mostBreaks || bytes < suspectBytes) return undefined;
+      if (breaks < maxBreaks || bytes < suspectBytes) return undefined;
       const why = `${breaks} connections in a row broke under requests of this size, ${bytes} bytes`;
       const what = `${describeRequest(request)}: ${why}; the server’s jute.maxbuffer may be smaller`;
       return new ZooKeeperError('MarshallingError', what, { definite: false });
@@ -123,7 +123,7 @@ export function requestLimit(mostBytes: number) {
 const plainBytes = 100;
 
 /** @returns an upper bound on the request's size, or Infinity if only encoding will tell: it may not be encodable. */
-function mostBytesOf(request: Request): number {
+function upperBoundOf(request: Request): number {
   switch (request.op) {
     case 'create2':
       return request.data === '' && !request.acl && typeof request.mode === 'string'
@@ -155,34 +155,36 @@ function bytesOf(request: Request): number {
 type Create2 = Extract<Request, { op: 'create' | 'create2' }>;
 
 /**
- * Lets a client ask ZooKeeper 3.4 for create2, which came with 3.5: after the first refusal, it creates the znode and then asks for
- * its stat. Locks need that, since its czxid is their fencing token.
+ * Emulates create2, which came with ZooKeeper 3.5, on older servers: after the first refusal, it creates the znode and
+ * then reads its stat. Locks need the stat, because the czxid is their fencing token.
  */
 export function withCreate2Fallback(submit: SubmitRequest): SubmitRequest {
   let isOld = false;
 
-  return (request, more, answered) => {
-    if (request.op !== 'create2') return submit(request, more, answered);
-    const createAsBefore = () => createThenLook(submit, request, answered);
-    if (isOld) return createAsBefore();
-    submit(request, more, (failure, body) => {
-      if (failure?.name !== 'Unimplemented') return answered(failure, body);
+  return (request, options, onReply) => {
+    if (request.op !== 'create2') return submit(request, options, onReply);
+    const createTheOldWay = () => createThenStat(submit, request, onReply);
+    if (isOld) return createTheOldWay();
+    submit(request, options, (failure, body) => {
+      if (failure?.name !== 'Unimplemented') return onReply(failure, body);
       isOld = true;
       // The server hangs up on an unknown operation, so the first such request is lost.
-      queueMicrotask(() => submit({ op: 'exists', path: '/', watch: false }, {}, () => queueMicrotask(createAsBefore)));
+      queueMicrotask(() =>
+        submit({ op: 'exists', path: '/', watch: false }, {}, () => queueMicrotask(createTheOldWay)),
+      );
     });
   };
 }
 
 /** 3.4 has no containers either, so a znode that would have been one stays when it is empty. */
-function createThenLook(submit: SubmitRequest, { path, data, mode, acl }: Create2, answered: ReplyCallback): void {
+function createThenStat(submit: SubmitRequest, { path, data, mode, acl }: Create2, onReply: ReplyCallback): void {
   const before = mode === 'container' ? 'persistent' : mode;
   submit({ op: 'create', path, data, mode: before, ...(acl && { acl }) }, {}, (failure, body) => {
-    if (failure) return answered(failure, null);
-    const { path: made } = body as ReplyBody & { op: 'create' };
-    const look = { op: 'exists', path: made, watch: false } as const;
+    if (failure) return onReply(failure, null);
+    const { path: created } = body as ReplyBody & { op: 'create' };
+    const exists = { op: 'exists', path: created, watch: false } as const;
     const found: ReplyCallback = (failure, body) =>
-      answered(failure, body && { op: 'create2', path: made, stat: (body as ReplyBody & { op: 'exists' }).stat });
-    queueMicrotask(() => submit(look, {}, found));
+      onReply(failure, body && { op: 'create2', path: created, stat: (body as ReplyBody & { op: 'exists' }).stat });
+    queueMicrotask(() => submit(exists, {}, found));
   });
 }

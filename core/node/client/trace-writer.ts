@@ -7,7 +7,7 @@ import type { SessionEvents } from './listeners.ts';
  * Records what a client's recipes do, for `zootrope open` to draw.
  *
  * Appends to the file, so that what an earlier process wrote stays. Each batch is written at once: a process that is
- * killed leaves all it did. When the disk is full, the trace ends with a warning and the client goes on.
+ * killed leaves all it did. When the disk is full, the trace ends with a warning and the client continues.
  *
  * @throws when the file cannot be written.
  */

@@ -7,22 +7,22 @@ export class ZooKeeperError extends Error {
   override readonly name: ErrorName;
   /** ZooKeeper's number for it, such as -101. */
   readonly code: number;
-  /** False when the request was sent and its outcome is unknown, as after ConnectionLoss: look before you try again. */
+  /** False when the request was sent and its outcome is unknown, as after ConnectionLoss: check before you retry. */
   readonly definite: boolean;
   /** For a multi: the result of each operation. */
   readonly results?: readonly MultiResult[];
 
   /**
    * @param what the request, such as `getData /a`.
-   * @param more sets `definite` when more is known than the name implies.
+   * @param details sets `definite` when more is known than the name implies.
    */
   constructor(
     name: ErrorName,
     what: string,
-    more: { neverSent?: boolean; definite?: boolean; results?: readonly MultiResult[] } = {},
+    details: { neverSent?: boolean; definite?: boolean; results?: readonly MultiResult[] } = {},
   ) {
     const { code } = errors[name];
-    const { neverSent = false, definite = errors[name].definite, results } = more;
+    const { neverSent = false, definite = errors[name].definite, results } = details;
     super(definite ? what : `${what} (${neverSent ? 'never sent' : 'it may have happened'})`);
     this.name = name;
     this.code = code;
@@ -31,10 +31,10 @@ export class ZooKeeperError extends Error {
   }
 }
 
-/** Longer than any path that somebody would read. */
-const mostLetters = 300;
+/** A longer path is truncated in messages. */
+const maxPathLength = 300;
 
-/** What a request wanted, such as `getData /a`, and what was missing for it. */
+/** Describes a request for an error message, such as `getData /a`, with a hint if the error has a usual cause. */
 export function describeRequest(request: Request, error?: ErrorName | null): string {
   const what = 'path' in request ? `${request.op} ${short(request.path)}` : request.op;
   if (error === 'Unimplemented')
@@ -47,5 +47,5 @@ export function describeRequest(request: Request, error?: ErrorName | null): str
 }
 
 function short(path: string): string {
-  return path.length > mostLetters ? `${path.slice(0, mostLetters)}…` : path;
+  return path.length > maxPathLength ? `${path.slice(0, maxPathLength)}…` : path;
 }

@@ -6,30 +6,31 @@ import { unpackedSnappy } from '../../zk/disk/snappy.ts';
 import { UsageError } from '../wire/usage-error.ts';
 
 /** Enough for `INCIDENT/DAY/SERVER/dataDir/version-2` in a folder of copies. */
-const deepest = 8;
+const maxDepth = 8;
 
 /**
- * Finds files in files and folders, through links. Snapshots beside a given file are found, too.
+ * Lists the given files and the files in the given folders, following links. Snapshots next to a given log are
+ * included.
  *
- * @param note what could not be read, a sentence each.
- * @throws {UsageError} for what was named and is not there, or cannot be read.
+ * @param note is called with a sentence for each file that can't be read.
+ * @throws {UsageError} for a given path that doesn't exist or can't be read.
  */
 export function filesAt(paths: readonly string[], note: (text: string) => void): NamedFile[] {
   const seen = new Set<string>();
   const found: NamedFile[] = [];
 
-  function take(path: string, depth: number, isNamed: boolean): void {
-    const there = isNamed ? statSync(path, { throwIfNoEntry: false }) : statOf(path);
-    if (!there && isNamed) throw new UsageError(`there is no ${path}`);
-    if (!there || seen.has(idOf(there))) return;
-    if (!there.isDirectory() && !there.isFile()) return;
+  function visit(path: string, depth: number, isNamed: boolean): void {
+    const stats = isNamed ? statSync(path, { throwIfNoEntry: false }) : statOf(path);
+    if (!stats && isNamed) throw new UsageError(`${path} does not exist`);
+    if (!stats || seen.has(idOf(stats))) return;
+    if (!stats.isDirectory() && !stats.isFile()) return;
     readable(path, isNamed, () => {
-      if (there.isDirectory()) {
-        seen.add(idOf(there));
-        if (depth > 0) for (const name of readdirSync(path).sort()) take(join(path, name), depth - 1, false);
+      if (stats.isDirectory()) {
+        seen.add(idOf(stats));
+        if (depth > 0) for (const name of readdirSync(path).sort()) visit(join(path, name), depth - 1, false);
       } else {
-        const file = fileAt(path, there.size, note);
-        seen.add(idOf(there));
+        const file = fileAt(path, stats.size, note);
+        seen.add(idOf(stats));
         found.push(file);
       }
     });
@@ -43,15 +44,15 @@ export function filesAt(paths: readonly string[], note: (text: string) => void):
       if (code !== 'EACCES' && code !== 'EPERM') throw error;
       if (isNamed)
         throw new UsageError(`cannot read ${path}: permission denied; it belongs to the user that ZooKeeper runs as`);
-      // Only root may look into it, and it has nothing of ZooKeeper’s.
+      // Only root can read lost+found, and it holds nothing of ZooKeeper's.
       if (basename(path) !== 'lost+found') note(`${path} was left out: permission denied`);
     }
   }
 
-  for (const path of paths) take(path, deepest, true);
+  for (const path of paths) visit(path, maxDepth, true);
   for (const path of paths)
     if (/^log\./.test(basename(path)) && statOf(path)?.isFile())
-      for (const name of namesBeside(path)) take(join(dirname(path), name), 0, false);
+      for (const name of namesBeside(path)) visit(join(dirname(path), name), 0, false);
   return found;
 }
 
@@ -63,7 +64,7 @@ function namesBeside(path: string): string[] {
   }
 }
 
-/** @returns undefined for a link to nowhere. */
+/** @returns undefined for a dangling link. */
 function statOf(path: string): Stats | undefined {
   try {
     return statSync(path);

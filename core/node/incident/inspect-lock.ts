@@ -1,3 +1,4 @@
+/** Reads the current holders and waiters of a lock from a running ensemble, for `zootrope who`. */
 import { EphemeralTracker } from '../../incident/ephemeral-tracker.ts';
 import { type Incident, incidentsIn } from '../../incident/incident.ts';
 import type { SnapshotState } from '../../zk/disk/snapshot-file.ts';
@@ -10,74 +11,78 @@ import { addressesOf, type ServerAddress } from '../wire/servers.ts';
 type Znode = SnapshotState['ephemerals'][number];
 
 /** Where the recipes of kazoo and Curator keep the contenders for a path. */
-const lines = ['', '-__lock__', '/leases', '/locks'];
+const queueSuffixes = ['', '-__lock__', '/leases', '/locks'];
 
-interface Looking {
-  /** Whether to read what znodes hold. */
+interface InspectOptions {
+  /** Whether to read the znodes' data. */
   data: boolean;
-  /** Called when somebody has come or gone since. */
+  /** Called when a contender has joined or left since. */
   onChange?: () => void;
 }
 
-/** What there is at a path at this moment. */
+/** The state of a path at this moment. */
 export interface LockSnapshot {
-  /** Who contends for it, if anybody does. */
+  /** Its contenders, if it has any. */
   incident?: Incident;
-  /** Since when somebody has held it, as far as the znodes tell: by session. */
+  /** By session, when the holder got the lock, where the znodes show that. */
   heldSinceMs: ReadonlyMap<string, number>;
   /** The znode itself; undefined if there is none. */
   stat: Stat | undefined;
-  /** The lowest znode above it that exists, with what is in it; only if the znode itself does not. */
+  /** If the znode doesn't exist, its nearest existing ancestor with that one's children. */
   nearest?: { path: string; names: string[] };
-  /** Paths below it that somebody holds; only if nobody holds it. */
+  /** If it has no holder, the child paths that have one. */
   below: string[];
 }
 
 /** The most znodes below a path that are inspected. */
-const mostBelow = 50;
+const maxBelow = 50;
 
-export async function inspectLock(zk: ZooKeeper, path: string, { data, onChange }: Looking): Promise<LockSnapshot> {
-  /** By path of the line, the zxid of the last that came or went. */
-  const lastCame = new Map<string, number>();
+export async function inspectLock(
+  zk: ZooKeeper,
+  path: string,
+  { data, onChange }: InspectOptions,
+): Promise<LockSnapshot> {
+  /** By queue path, the zxid of the last change to its children. */
+  const lastChange = new Map<string, number>();
 
   async function znodeAt(at: string): Promise<Znode[]> {
     const stat = await zk.exists(at);
     if (!stat || stat.ephemeralOwner === '0x0') return [];
-    const held = data ? await ifThere(zk.getData(at)) : undefined;
+    const held = data ? await ifExists(zk.getData(at)) : undefined;
     return [
       { path: at, owner: stat.ephemeralOwner, czxid: stat.czxid, ctimeMs: stat.ctimeMs, data: held?.data ?? null },
     ];
   }
 
-  async function lineAt(at: string): Promise<Znode[]> {
-    // Leaves a watch for its creation, where there is nothing yet.
+  async function queueAt(at: string): Promise<Znode[]> {
+    // If it doesn't exist, this sets a watch for its creation.
     const stat = await zk.exists(at, onChange);
     if (!stat) return [];
-    const names = (await ifThere(zk.getChildren(at, onChange))) ?? [];
+    const names = (await ifExists(zk.getChildren(at, onChange))) ?? [];
     const all = (await Promise.all(names.map((name) => znodeAt(joinPath(at, name))))).flat();
-    lastCame.set(at, stat.pzxid);
+    lastChange.set(at, stat.pzxid);
     return all;
   }
 
   // Otherwise, this server may be behind.
   await zk.sync(path);
-  const found = await Promise.all([znodeAt(path), ...lines.map((suffix) => lineAt(path + suffix))]);
+  const found = await Promise.all([znodeAt(path), ...queueSuffixes.map((suffix) => queueAt(path + suffix))]);
   const incident = incidentOf(path, found.flat(), data);
   const stat = (await zk.exists(path)) ?? undefined;
   return {
     ...(incident && { incident }),
-    heldSinceMs: incident ? heldSince(incident, lastCame) : new Map(),
+    heldSinceMs: incident ? heldSince(incident, lastChange) : new Map(),
     stat,
     ...(!stat && !incident && { nearest: await nearestAbove(zk, path) }),
     below: incident || !stat ? [] : await heldBelow(),
   };
 
   async function heldBelow(): Promise<string[]> {
-    const names = (await ifThere(zk.getChildren(path))) ?? [];
+    const names = (await ifExists(zk.getChildren(path))) ?? [];
     const there = await Promise.all(
-      names.slice(0, mostBelow).map(async (name) => {
+      names.slice(0, maxBelow).map(async (name) => {
         const at = joinPath(path, name);
-        const children = (await ifThere(zk.getChildren(at))) ?? [];
+        const children = (await ifExists(zk.getChildren(at))) ?? [];
         const [first] = children;
         return first !== undefined && (await znodeAt(joinPath(at, first))).length > 0 ? [at] : [];
       }),
@@ -87,10 +92,10 @@ export async function inspectLock(zk: ZooKeeper, path: string, { data, onChange 
 }
 
 function incidentOf(path: string, ephemerals: readonly Znode[], data: boolean): Incident | undefined {
-  const seen = new EphemeralTracker({ path: () => true, data });
-  seen.addSnapshot({ zxid: Infinity, sessions: new Map(), ephemerals });
-  const incidents = incidentsIn(seen.queues());
-  const own = incidents.find((incident) => lines.some((suffix) => incident.path === path + suffix));
+  const tracker = new EphemeralTracker({ path: () => true, data });
+  tracker.addSnapshot({ zxid: Infinity, sessions: new Map(), ephemerals });
+  const incidents = incidentsIn(tracker.queues());
+  const own = incidents.find((incident) => queueSuffixes.some((suffix) => incident.path === path + suffix));
   const [first] = incidents;
   if (own || !first) return own;
   // Each znode in it is a lock of its own.
@@ -103,14 +108,14 @@ function incidentOf(path: string, ephemerals: readonly Znode[], data: boolean): 
 }
 
 /**
- * A znode does not say since when it has been first in line. Without a number, or with the number 0, it never waited; and if nobody has gone
- * since it came, nobody was before it.
+ * A znode doesn't record when it became first in the queue. But it never waited if it has no number or the number 0, or
+ * if no sibling has been deleted since it was created.
  */
-function heldSince({ queue: line }: Incident, lastCame: ReadonlyMap<string, number>): Map<string, number> {
+function heldSince({ queue }: Incident, lastChange: ReadonlyMap<string, number>): Map<string, number> {
   const since = new Map<string, number>();
-  for (const { heldFromMs, number, kind, fromMs, session, path, token } of line.ephemerals) {
+  for (const { heldFromMs, number, kind, fromMs, session, path, token } of queue.ephemerals) {
     if (heldFromMs === undefined) continue;
-    const isLast = lastCame.get(parentOf(path) ?? '/') === token;
+    const isLast = lastChange.get(parentOf(path) ?? '/') === token;
     if (number <= 0 || kind === 'entry' || isLast) since.set(session, fromMs);
   }
   return since;
@@ -118,14 +123,14 @@ function heldSince({ queue: line }: Incident, lastCame: ReadonlyMap<string, numb
 
 async function nearestAbove(zk: ZooKeeper, path: string): Promise<{ path: string; names: string[] }> {
   for (let at = parentOf(path); at !== undefined; at = parentOf(at)) {
-    const names = await ifThere(zk.getChildren(at));
+    const names = await ifExists(zk.getChildren(at));
     if (names) return { path: at, names };
   }
   return { path: '', names: [] };
 }
 
 /** @returns undefined if the znode has gone meanwhile. */
-async function ifThere<T>(reading: Promise<T>): Promise<T | undefined> {
+async function ifExists<T>(reading: Promise<T>): Promise<T | undefined> {
   try {
     return await reading;
   } catch (error) {
@@ -144,17 +149,18 @@ export interface Connection {
   silentMs: number;
 }
 
-const patienceMs = 2000;
+const wordTimeoutMs = 2000;
 
 /**
- * Asks a server for its connections, with the four-letter word `cons`.
+ * Lists a server's connections with the four-letter word `cons`.
  *
- * @param ownSession has just had an answer from this server: its clock counts from an instant that only the server knows.
+ * @param ownSession a session that has just had a reply from this server. It serves as "now", because the server's
+ * clock has an unknown origin.
  * @returns connections by session; none if the server does not allow the word.
  */
 export async function connectionsOf(server: ServerAddress, ownSession: string): Promise<Map<string, Connection>> {
   const addresses = await addressesOf(server.host);
-  const answers = await Promise.all(addresses.map(({ address }) => ask({ ...server, host: address }, 'cons')));
+  const answers = await Promise.all(addresses.map(({ address }) => sendWord({ ...server, host: address }, 'cons')));
   // Where a name stands for several servers, the session is on one of them.
   const ours = answers.find((answer) => answer.includes(ownSession)) ?? '';
   const lines = [...ours.matchAll(/\/(\S+)\[\d*\]\((.*)\)/g)].map(([, address, facts]) => {
@@ -170,12 +176,12 @@ export async function connectionsOf(server: ServerAddress, ownSession: string): 
   return connections;
 }
 
-/** @returns what the server says before it hangs up; nothing if it says nothing in time. */
-async function ask({ host, port }: ServerAddress, word: string): Promise<string> {
+/** @returns the server's response; empty if it doesn't answer in time. */
+async function sendWord({ host, port }: ServerAddress, word: string): Promise<string> {
   const socket = dial({ host, port });
   let answer = '';
   socket.setEncoding('utf8').on('data', (text) => (answer += String(text)));
-  socket.setTimeout(patienceMs, () => socket.destroy());
+  socket.setTimeout(wordTimeoutMs, () => socket.destroy());
   socket.write(word);
   await once(socket, 'close').catch(() => undefined);
   return answer;

@@ -11,35 +11,41 @@ import { authXid, noSession, type Reply, type Request, type MultiOp } from '../.
 import { base64 } from '../client/operations.ts';
 
 /**
- * A run's stay on an ensemble that is not ours: below a znode, with credentials, and leaving nothing behind. The machines
- * know none of that, so it isn't in the trace either.
+ * Keeps a run from disturbing a real ensemble: it applies a chroot and credentials, and cleans up afterwards. The
+ * machines know none of this, so it isn't in the trace.
  */
 export interface EnsembleSandbox {
   dial: typeof dial;
   /** Creates the chroot where it is missing. @throws {Unreachable} */
-  arrive(): Promise<void>;
+  setUp(): Promise<void>;
   /** Closes the sessions whose connections are open. */
   closeSessions(): Promise<void>;
   /** Closes all other sessions and deletes what the run created. @returns what could not be done, a line each. */
-  leave(): Promise<string[]>;
+  cleanUp(): Promise<string[]>;
 }
 
-interface VisitSettings extends ConnectString {
+interface SandboxSettings extends ConnectString {
   auth: readonly PlainCredential[];
-  /** Hears that the ensemble forbids what the run does. */
+  /** Called when the ensemble denies a request of the run. */
   denied: (error: Unreachable) => void;
 }
 
-/** How long to wait for an answer at the end before the next way is tried. */
+/** How long each cleanup step waits for a reply. */
 const answerWithinMs = 3000;
 
-export function ensembleSandbox({ servers, chroot, auth, denied }: VisitSettings): EnsembleSandbox {
+export function ensembleSandbox({ servers, chroot, auth, denied }: SandboxSettings): EnsembleSandbox {
   const sessions = new Map<string, string>();
-  const left = footprint();
-  const lines = new Set<GuestLine>();
-  const guest = { chroot, auth, sessions, left, denied: (error: string, what: string) => denied(refusal(error, what)) };
+  const created = createdZnodes();
+  const connections = new Set<SandboxConnection>();
+  const shared = {
+    chroot,
+    auth,
+    sessions,
+    created,
+    denied: (error: string, what: string) => denied(denial(error, what)),
+  };
 
-  /** Does something in a session of its own, on the real root. */
+  /** Runs `act` in a separate session, without the chroot. */
   async function housekeeping<T>(act: (zk: ZooKeeper) => Promise<T>): Promise<T> {
     const zk = await connect(servers.map(hostPort).join(','), { auth, connectWithinMs: answerWithinMs });
     try {
@@ -51,67 +57,68 @@ export function ensembleSandbox({ servers, chroot, auth, denied }: VisitSettings
 
   /** Creates every znode of a path that is missing. */
   async function ensure(zk: ZooKeeper, path: string): Promise<void> {
-    for (const part of [...ancestorsOf(path), path]) if ((await zk.exists(part)) === null) await left.create(zk, part);
+    for (const part of [...ancestorsOf(path), path])
+      if ((await zk.exists(part)) === null) await created.create(zk, part);
   }
 
   return {
-    dial(server, heard) {
-      const line = guestLine(guest, server, heard);
-      lines.add(line);
-      return line;
+    dial(server, listener) {
+      const connection = sandboxConnection(shared, server, listener);
+      connections.add(connection);
+      return connection;
     },
-    async arrive() {
+    async setUp() {
       if (chroot === '') return;
       try {
         await housekeeping((zk) => ensure(zk, chroot));
       } catch (error) {
-        if (error instanceof ZooKeeperError) throw refusal(error.name, error.message);
+        if (error instanceof ZooKeeperError) throw denial(error.name, error.message);
         throw error;
       }
     },
     async closeSessions() {
-      const patience = delay(answerWithinMs, undefined, { ref: false });
-      await Promise.race([patience, Promise.all([...lines].map((line) => line.closeSession()))]);
+      const timeout = delay(answerWithinMs, undefined, { ref: false });
+      await Promise.race([timeout, Promise.all([...connections].map((connection) => connection.closeSession()))]);
     },
-    async leave() {
+    async cleanUp() {
       try {
         const open = [...sessions].map(([sessionId, password]) => ({ sessionId, password }));
         await Promise.all(open.map((session) => closeSession(servers, session, answerWithinMs * servers.length)));
-        return left.isEmpty() ? [] : await housekeeping(left.erase);
+        return created.isEmpty() ? [] : await housekeeping(created.erase);
       } catch (error) {
-        return [`could not tidy up, sessions end with their timeout: ${(error as Error).message}`];
+        return [`could not clean up, so the sessions will expire by themselves: ${(error as Error).message}`];
       }
     },
   };
 }
 
 const remedies: Partial<Record<string, string>> = {
-  NoAuth: 'use --auth, or a znode where you may: --on HOST:PORT/PATH',
-  SessionClosedRequireSaslAuth: 'it takes only clients that log in with SASL, which zootrope cannot',
+  NoAuth: 'use --auth, or a znode that you may write to: --on HOST:PORT/PATH',
+  SessionClosedRequireSaslAuth: 'it requires SASL authentication, which zootrope does not support',
   Unimplemented: 'this needs ZooKeeper 3.5 or newer',
 };
 
-/** @param what such as `create2 /app`, where the 2 is the protocol's. */
-function refusal(error: string, what: string): Unreachable {
+/** @param what such as `create2 /app`. Users know that operation as `create`. */
+function denial(error: string, what: string): Unreachable {
   const refuses = error === 'NoAuth' ? 'does not permit' : 'refuses';
   const remedy = remedies[error] === undefined ? '' : `; ${remedies[error]}`;
   return new Unreachable(`${error}: the ensemble ${refuses} "${what.replace(/^create2/, 'create')}"${remedy}`);
 }
 
-/** What the connections of one visit share. */
-export interface Guest {
-  /** The znode that the run takes for the root; empty for the real one. */
+/** What the connections of one sandbox share. */
+interface SharedState {
+  /** Empty for the real root. */
   chroot: string;
   auth: readonly PlainCredential[];
   /** Passwords of the sessions that are open, by session id. */
   sessions: Map<string, string>;
-  left: Footprint;
-  /** Hears of every request that the ensemble refuses to us whatever it holds, such as `create /report-lock`. */
+  created: CreatedZnodes;
+  /** Called for each request that the ensemble denies, such as `create /report-lock`. */
   denied(error: ErrorName, what: string): void;
 }
 
-/** Errors that say nothing of the znodes or the run: the ensemble doesn't let us do what the run does, or doesn't know how. */
-const refusals: ReadonlySet<ErrorName> = new Set<ErrorName>([
+/** Errors that don't depend on the run: the ensemble forbids the request or doesn't support it. */
+const denials: ReadonlySet<ErrorName> = new Set<ErrorName>([
   'NoAuth',
   'AuthFailed',
   'SessionClosedRequireSaslAuth',
@@ -129,74 +136,78 @@ export interface PlainCredential {
 }
 
 /** A connection whose client knows neither the chroot nor the credentials. */
-export interface GuestLine extends ZkConnection {
-  /** Closes the session that it carries. Done when the server has said so, or the connection is gone. */
+interface SandboxConnection extends ZkConnection {
+  /** Closes its session. Resolves when the server confirms or the connection ends. */
   closeSession(): Promise<void>;
 }
 
-/** No machine counts this far. */
+/** An xid that no machine will reach. */
 const lastXid = 2 ** 31 - 1;
 
-export function guestLine(guest: Guest, server: ServerAddress, heard: ConnectionListener): GuestLine {
-  const { chroot, auth, sessions, left } = guest;
+function sandboxConnection(
+  shared: SharedState,
+  server: ServerAddress,
+  listener: ConnectionListener,
+): SandboxConnection {
+  const { chroot, auth, sessions, created } = shared;
   const asked = new Map<number, Request>();
   let sessionId = noSession;
   let closing = false;
   let finish!: () => void;
   const finished = new Promise<void>((resolve) => (finish = resolve));
 
-  const line = dial(server, {
-    opened: heard.opened,
+  const connection = dial(server, {
+    opened: listener.opened,
     ended(why) {
       finish();
-      heard.ended(why);
+      listener.ended(why);
     },
     received(message) {
       if (message.type === 'reply') return answered(message);
       if (message.type === 'notification')
-        return heard.received({ ...message, path: stripChroot(message.path, chroot) });
+        return listener.received({ ...message, path: stripChroot(message.path, chroot) });
       sessions.delete(sessionId);
       sessionId = message.sessionId;
       if (sessionId !== noSession) sessions.set(sessionId, message.password);
       for (const credential of auth)
-        line.send({
+        connection.send({
           type: 'request',
           xid: authXid,
           request: { op: 'auth', scheme: credential.scheme, auth: base64(credential.auth) },
         });
       if (closing) ask(lastXid, { op: 'closeSession' });
-      heard.received(message);
+      listener.received(message);
     },
   });
 
   function ask(xid: number, request: Request): void {
     asked.set(xid, request);
-    left.asked(request);
-    line.send({ type: 'request', xid, request });
+    created.asked(request);
+    connection.send({ type: 'request', xid, request });
   }
 
   function answered(reply: Reply): void {
     const request = asked.get(reply.xid) ?? { op: 'auth', scheme: '', auth: null };
     asked.delete(reply.xid);
-    if (reply.error !== null && refusals.has(reply.error))
-      guest.denied(reply.error, 'path' in request ? `${request.op} ${request.path}` : request.op);
+    if (reply.error !== null && denials.has(reply.error))
+      shared.denied(reply.error, 'path' in request ? `${request.op} ${request.path}` : request.op);
     if (reply.xid === authXid) return;
-    left.answered(request, reply);
+    created.answered(request, reply);
     if (request.op === 'closeSession') {
       sessions.delete(sessionId);
       finish();
     }
-    heard.received(reply.error === null ? { ...reply, body: unchrooted(reply.body, chroot) } : reply);
+    listener.received(reply.error === null ? { ...reply, body: unchrooted(reply.body, chroot) } : reply);
   }
 
   return {
     send(message) {
       if (message.type === 'request') return ask(message.xid, chrooted(message.request, chroot));
       sessionId = message.sessionId;
-      line.send(message);
+      connection.send(message);
     },
     drop() {
-      line.drop();
+      connection.drop();
       finish();
     },
     closeSession() {
@@ -210,17 +221,17 @@ export function guestLine(guest: Guest, server: ServerAddress, heard: Connection
 type Create = Extract<MultiOp, { mode: unknown }>;
 
 /** The znodes that a run creates and that outlive its sessions. */
-export function footprint() {
-  const made = new Set<string>();
+function createdZnodes() {
+  const paths = new Set<string>();
   /** How many znodes we may have created below each, by its path. */
-  const births = new Map<string, number>();
+  const childrenCreated = new Map<string, number>();
   /** How many times we have changed the data of each. */
   const writes = new Map<string, number>();
 
   function count(request: Request, by: 1 | -1): void {
     for (const { path } of createsIn(request)) {
       const parent = parentOf(path) ?? path;
-      births.set(parent, (births.get(parent) ?? 0) + by);
+      childrenCreated.set(parent, (childrenCreated.get(parent) ?? 0) + by);
     }
     for (const operation of operationsIn(request))
       if (operation.op === 'setData') writes.set(operation.path, (writes.get(operation.path) ?? 0) + by);
@@ -230,7 +241,7 @@ export function footprint() {
     const stat = await zk.exists(path);
     if (stat === null) return true;
     // cversion counts every child that came or went, and there are none left.
-    const hadOurChildren = stat.numChildren === 0 && stat.cversion / 2 <= (births.get(path) ?? 0);
+    const hadOurChildren = stat.numChildren === 0 && stat.cversion / 2 <= (childrenCreated.get(path) ?? 0);
     return hadOurChildren && stat.version === (writes.get(path) ?? 0);
   }
 
@@ -241,46 +252,47 @@ export function footprint() {
   function answered(request: Request, { error, body }: Reply): void {
     if (error !== null) return count(request, -1);
     const results = 'results' in body ? body.results : [body];
-    for (const [index, one] of operationsIn(request).entries()) {
+    for (const [index, operation] of operationsIn(request).entries()) {
       const result = results[index];
-      if (isCreate(one) && !isEphemeral(one) && result && 'path' in result) made.add(result.path);
+      if (isCreate(operation) && !isEphemeral(operation) && result && 'path' in result) paths.add(result.path);
     }
   }
 
   return {
     asked,
     answered,
-    /** Creates a persistent znode for the run, unless it is there by now. */
+    /** Creates a persistent znode for the run, unless it already exists. */
     async create(zk: ZooKeeper, path: string): Promise<void> {
       count({ op: 'create', path, data: '', mode: 'persistent' }, 1);
       try {
-        made.add(await zk.create(path));
+        paths.add(await zk.create(path));
       } catch (error) {
         if ((error as Error).name !== 'NodeExists') throw error;
       }
     },
-    isEmpty: () => made.size === 0,
+    isEmpty: () => paths.size === 0,
     /**
-     * Deletes them, but for those that somebody else has used: with children, or former children, or data that are not ours.
-     * @returns a line about each that stays.
+     * Deletes them, except those that another client has used: with current or former children, or data, that aren't
+     * ours.
+     * @returns a line about each one that stays.
      */
     async erase(zk: ZooKeeper): Promise<string[]> {
       await zk.sync(rootPath);
       const stays: string[] = [];
-      for (const path of [...made].sort(deepestFirst))
+      for (const path of [...paths].sort(deepestFirst))
         try {
           if (await isOursAlone(zk, path)) await zk.delete(path, writes.get(path) ?? 0);
-          else stays.push(`${path} stays, as somebody else uses it`);
+          else stays.push(`${path} was kept, because another client uses it`);
         } catch (error) {
           const { name } = error as Error;
-          if (name !== 'NoNode') stays.push(`${path} stays, as it cannot be deleted: ${name}`);
+          if (name !== 'NoNode') stays.push(`${path} could not be deleted: ${name}`);
         }
       return stays;
     },
   };
 }
 
-export type Footprint = ReturnType<typeof footprint>;
+type CreatedZnodes = ReturnType<typeof createdZnodes>;
 
 function deepestFirst(a: string, b: string): number {
   return b.split('/').length - a.split('/').length;

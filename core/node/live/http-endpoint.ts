@@ -16,13 +16,12 @@ interface EndpointListener {
   onResponse(envelope: Envelope): void;
 }
 
-/** What a throttling endpoint says. Source: RFC 6585, section 4. */
+/** Source: RFC 6585, section 4. */
 const tooManyRequests = 429;
 
 /**
- * A real HTTP endpoint for one actor: what is posted to it arrives by POST, what it posts back is the response.
- *
- * Starts the endpoint on a free port of the loopback interface.
+ * A real HTTP endpoint for one actor, on a free loopback port. Messages to the actor are POSTs, and its messages back
+ * are the responses.
  */
 export async function httpEndpoint(listener: EndpointListener) {
   const open = new Map<string, ServerResponse>();
@@ -43,7 +42,7 @@ export async function httpEndpoint(listener: EndpointListener) {
   const { port } = server.address() as AddressInfo;
 
   return {
-    /** Takes a message to the endpoint, and in time brings back what that answers. */
+    /** Posts a message to the endpoint. The response goes to `onResponse`. */
     request(envelope: Envelope): void {
       const outgoing = request({ host: '127.0.0.1', port, method: 'POST', path: '/call', agent }, (response) => {
         let body = '';
@@ -51,7 +50,7 @@ export async function httpEndpoint(listener: EndpointListener) {
         response.on('data', (chunk: string) => (body += chunk));
         response.on('end', () => listener.onResponse(JSON.parse(body) as Envelope));
       });
-      // An answer that never comes is the caller's to notice, by its own timeout.
+      // The caller notices a missing response by its own timeout.
       outgoing.on('error', () => {});
       outgoing.end(JSON.stringify(envelope));
     },

@@ -1,11 +1,11 @@
 /**
- * Policies around an async function: the machines of the lessons, at work in a program.
+ * The lessons' machines as policies around an async function.
  *
  *     const quote = retry(circuitBreaker(fetchQuote), { totalCalls: 3 });
  *     await quote('ACME');
  *
- * Policies around policies are one stack: one kernel, one clock, one record. What the function returns or throws comes out as
- * it is; what a policy ends by itself comes as a PolicyError.
+ * Nested policies form one stack, with one kernel, one clock and one sequence of records. The function's results and
+ * errors pass through unchanged; a call that a policy ends fails with a PolicyError.
  */
 
 import {
@@ -28,10 +28,12 @@ import { meaningOf, type ErrorMeaning } from './policy-error.ts';
 import type { StackedPolicy, StateChange } from './host.ts';
 import { stackOver, type CallContext, type CallOptions, type Stack } from './work.ts';
 
-/** Any function, be it async or not; if it has one parameter more than it is called with, that is a CallContext. */
+/**
+ * Any function, async or not. If it declares one more parameter than it is called with, that one gets a CallContext.
+ */
 export type WorkFunction = (...args: never[]) => unknown;
 
-/** The arguments that a caller gives: all of the function's but a last CallContext. */
+/** The function's parameters without a trailing CallContext. */
 export type ArgumentsOf<F extends WorkFunction> =
   Parameters<F> extends [...infer Given, CallContext] ? Given : Parameters<F> extends infer All ? All : never;
 
@@ -39,17 +41,17 @@ export interface Policy<F extends WorkFunction> {
   (...args: ArgumentsOf<F> extends unknown[] ? ArgumentsOf<F> : never): Promise<Awaited<ReturnType<F>>>;
   /** The same policy, with extra options for its calls. */
   with(options: CallOptions): (...args: Parameters<Policy<F>>) => Promise<Awaited<ReturnType<F>>>;
-  /** Hears when a policy of the stack changes its state. @returns stops listening. */
+  /** Listens to state changes of every policy in the stack. @returns a function that stops listening. */
   subscribe(listener: (change: StateChange) => void): () => void;
-  /** The machines of the stack as they are now, as replaying its record wants them. */
+  /** The stack's current machines, for replaying its records. */
   actors(): Actors;
 }
 
-/** What can be said where the stack begins, at the function itself. */
+/** Options for the whole stack. `meaningOf` applies only on the innermost policy. */
 export interface StackOptions {
   /** Classifies an error that the function throws. By default, goes by Node's error codes and HTTP status codes. */
   meaningOf?: (thrown: unknown) => ErrorMeaning;
-  /** Hears every step of every machine: the records of a trace. */
+  /** Called with every step of every machine, as a trace record. */
   onRecord?: (record: TraceRecord) => void;
 }
 
@@ -57,21 +59,21 @@ export type BreakerState = 'closed' | 'open' | 'halfOpen' | 'isolated' | 'disabl
 
 export interface CircuitBreaker<F extends WorkFunction> extends Policy<F> {
   readonly state: BreakerState;
-  /** Lets nothing through, until told otherwise. */
+  /** Rejects every call until the next manual command. */
   isolate(): void;
-  /** Lets everything through, and does not count. */
+  /** Allows every call, without recording outcomes. */
   disable(): void;
-  /** Lets everything through, and counts. */
+  /** Allows every call, and records outcomes. */
   observe(): void;
-  /** Opens. */
+  /** Opens the breaker. */
   trip(): void;
-  /** Begins again, closed. */
+  /** Closes the breaker and clears its history. */
   reset(): void;
 }
 
 type Without<Input> = Partial<Omit<Input, 'name'>> & StackOptions;
 
-/** Programs have relied on a breaker that stays open for up to a minute; that of the lessons tries again sooner. */
+/** Existing programs rely on a breaker that stays open for up to a minute. The lessons' breaker retries sooner. */
 export function breakerCorrected({
   openForMs = { firstMs: 5000, factor: 2, maxMs: 60_000 },
   ...options
@@ -79,19 +81,19 @@ export function breakerCorrected({
   return corrected({ openForMs, ...options });
 }
 
-/** @param options rules as data (`rules`, such as a preset's), or those that hold with a few changes. */
+/** @param options either complete `rules`, such as a preset's, or changes to the corrected rules. */
 export function circuitBreaker<F extends WorkFunction>(
   work: F,
   options: (BreakerCorrectedOptions | { rules: BreakerRules }) & StackOptions = {},
 ): CircuitBreaker<F> {
   const rules = 'rules' in options ? options.rules : breakerCorrected(options);
   const { policy, stack, stacked } = addPolicy(work, options, (below) => layers.breakerLayer(below, rules));
-  const tell = (type: string) => () => stack.host.command(stacked, { type });
-  const byHand = Object.fromEntries(
-    ['isolate', 'disable', 'observe', 'trip', 'reset'].map((type) => [type, tell(type)]),
+  const send = (type: string) => () => stack.host.command(stacked, { type });
+  const commands = Object.fromEntries(
+    ['isolate', 'disable', 'observe', 'trip', 'reset'].map((type) => [type, send(type)]),
   );
   Object.defineProperty(policy, 'state', { get: () => stacked.free[0]!.state, enumerable: true });
-  return Object.assign(policy, byHand) as unknown as CircuitBreaker<F>;
+  return Object.assign(policy, commands) as unknown as CircuitBreaker<F>;
 }
 
 /**
@@ -117,7 +119,7 @@ export function bulkhead<F extends WorkFunction>(
   return addPolicy(work, options, (below) => layers.bulkheadLayer(below, defined(options))).policy;
 }
 
-/** As many calls at once as are found to be good for the service. */
+/** Adapts the concurrency limit to what the service can handle. */
 export function adaptiveLimit<F extends WorkFunction>(work: F, options: Without<AdaptiveLimitInput> = {}): Policy<F> {
   return addPolicy(work, options, (below) => layers.adaptiveLimitLayer(below, defined(options))).policy;
 }
@@ -138,7 +140,10 @@ export function timeout<F extends WorkFunction>(work: F, options: Without<CallTi
   return addPolicy(work, options, (below) => layers.timeoutLayer(below, defined(options))).policy;
 }
 
-/** Makes a call once more when it is slow, and takes the first answer. Say `hedges` for what must not be done twice. */
+/**
+ * Sends a second call when the first is slow, and takes the first answer. Set `hedges` for work that must not be done
+ * twice.
+ */
 export function hedge<F extends WorkFunction>(work: F, options: Without<HedgeInput> = {}): Policy<F> {
   const given = defined(options);
   const usual = { totalCalls: 2, hedges: 'everything', nonFatal: [...transientErrors, 'error'] } as const;
@@ -152,7 +157,7 @@ interface Stacking {
 
 const stackings = new WeakMap<WorkFunction, Stacking>();
 
-/** One more policy, over those that are there already. */
+/** Adds a policy to the stack that `work` belongs to, or starts a new stack. */
 function addPolicy<F extends WorkFunction>(
   work: F,
   { meaningOf: meaning = meaningOf, onRecord }: StackOptions,
@@ -163,12 +168,12 @@ function addPolicy<F extends WorkFunction>(
   const { host, ask } = stack;
   if (onRecord) host.machines.onRecord(onRecord);
   const stacked = host.add(layerOver(layers.endpointLayer('')), below?.stacked);
-  const asking =
+  const caller =
     (options?: CallOptions) =>
     (...args: unknown[]) =>
       ask(stacked, args, options);
   const { subscribe, actors } = host.machines;
-  const policy = Object.assign(asking(), { with: asking, subscribe, actors }) as unknown as Policy<F>;
+  const policy = Object.assign(caller(), { with: caller, subscribe, actors }) as unknown as Policy<F>;
   stackings.set(policy, { stack, stacked });
   return { policy, stack, stacked };
 }

@@ -3,21 +3,21 @@ import type { Failure } from '../../machines/calls/layer.ts';
 const reasons: Record<string, string> = {
   rejected: 'the circuit breaker is open',
   full: 'there are too many calls at once',
-  shed: 'there would not have been time for it',
+  shed: 'it could not have finished before its deadline',
   timeout: 'it took too long',
-  throttled: 'there were too many calls in this time',
-  overBudget: 'there were too many retries already',
-  cancelled: 'nobody waits for it any more',
+  throttled: 'the rate limit was reached',
+  overBudget: 'the retry budget is used up',
+  cancelled: 'the caller is no longer waiting',
 };
 
-/** A call that a policy has ended; what the function itself throws comes as it was thrown. */
+/** A policy ended the call. Errors that the function throws are not wrapped. */
 export class PolicyError extends Error {
   override readonly name = 'PolicyError';
   /** In one word: `rejected` by a breaker, `full`, `timeout`, `shed`, `throttled`, `overBudget`, `cancelled`. */
   readonly error: string;
   /** True: it certainly did not happen. False: it may have. */
   readonly definite: boolean;
-  /** Not before this long from now, if anybody knows. */
+  /** How long to wait before retrying, if known. */
   readonly retryAfterMs: number | undefined;
 
   constructor({ error, definite, retryAfterMs }: Omit<Failure, 'type'>) {
@@ -28,7 +28,7 @@ export class PolicyError extends Error {
   }
 }
 
-/** Why a function is told to stop. */
+/** The reason with which a function's signal is aborted. */
 export function cancelled(): PolicyError {
   return new PolicyError({ error: 'cancelled', definite: false });
 }
@@ -36,7 +36,7 @@ export function cancelled(): PolicyError {
 /** What an error says about the call. */
 export type ErrorMeaning = Pick<Failure, 'error' | 'definite' | 'retryAfterMs'>;
 
-/** Of Node's system errors, those that say what happened to the request. */
+/** The system errors that show what happened to the request. */
 const systemErrors: Record<string, ErrorMeaning> = {
   ECONNREFUSED: { error: 'refused', definite: true },
   ENOTFOUND: { error: 'refused', definite: true },
@@ -46,7 +46,10 @@ const systemErrors: Record<string, ErrorMeaning> = {
   ETIMEDOUT: { error: 'timeout', definite: false },
 };
 
-/** As far as can be told without knowing who threw it: Node's codes, HTTP's 429 and 503, what waits give up with; else `error`. */
+/**
+ * The default classification: by Node's error codes, HTTP 429 and 503, and timeout or abort errors. Anything else is
+ * `error`.
+ */
 export function meaningOf(thrown: unknown): ErrorMeaning {
   if (typeof thrown !== 'object' || thrown === null) return { error: 'error', definite: false };
   const { error, definite, retryAfterMs, code, status, name } = thrown as Record<string, unknown>;

@@ -2,24 +2,26 @@ import type { Failure, Outcome, Settled } from '../../machines/calls/layer.ts';
 import { outside, PolicyHost, type StackedPolicy, type CallProgress } from './host.ts';
 import { cancelled, PolicyError, type ErrorMeaning } from './policy-error.ts';
 
-/** What a function may know of its call, and say of it: its last argument, if it has one parameter more than it is called with. */
+/** Passed to a function as its last argument, if it declares one more parameter than it is called with. */
 export interface CallContext {
-  /** Aborted when nobody waits for this call any more. */
+  /** Aborts when the caller no longer waits for this call. */
   readonly signal: AbortSignal;
-  /** Its name: `call#3.1` is the first that a retry makes for `call#3`. */
+  /** The call's name: `call#3.1` is a retry policy's first attempt at `call#3`. */
   readonly call: string;
   /**
-   * Call it once there is a connection, before anything is sent: a `timeout` with a `connectTimeoutMs` knows that what ends
-   * earlier certainly did not happen. Does nothing when the call is over.
+   * Call it once connected, before sending anything. A `timeout` with a `connectTimeoutMs` then knows that a call that
+   * ended earlier certainly did not happen. Does nothing after the call has ended.
    */
   readonly connected: () => void;
-  /** Call it at each part of the answer: a `timeout` with a `readTimeoutMs` waits for the next. Does nothing when the call is over. */
+  /**
+   * Call it for each part of the response, to restart the `readTimeoutMs` of a `timeout`. Does nothing after the call
+   * has ended.
+   */
   readonly progressed: () => void;
 }
 
-/** What a caller may say about a call. */
 export interface CallOptions {
-  /** Takes the call back: the caller hears the signal's reason, and the function is told to stop. */
+  /** Cancels the call: it rejects with the signal's reason, and the function's own signal aborts. */
   signal?: AbortSignal;
   /** The caller's own deadline, from now. */
   leftMs?: number;
@@ -31,9 +33,9 @@ export interface CallOptions {
 
 type Work = (...args: unknown[]) => unknown;
 
-interface Asked {
+interface PendingCall {
   args: readonly unknown[];
-  /** What the function answered, values and errors alike, by the name of the call that was made of this one. */
+  /** The function's results and errors, by the name of the attempt. */
   answers: Map<string, unknown>;
   resolve(value: unknown): void;
   reject(reason: unknown): void;
@@ -44,22 +46,22 @@ export interface Stack {
   ask(policy: StackedPolicy, args: readonly unknown[], options?: CallOptions): Promise<unknown>;
 }
 
-/** The function under a stack of policies. Its answers stay here: only their names pass through the machines. */
+/** Connects a function to a stack of policies. Its results stay here; only their names pass through the machines. */
 export function stackOver(work: Work, meaningOf: (thrown: unknown) => ErrorMeaning): Stack {
-  const asked = new Map<string, Asked>();
-  /** Calls that the function is busy with, and how to stop one that takes a context. */
+  const pending = new Map<string, PendingCall>();
+  /** The running calls, each with a controller if the function takes a context. */
   const busy = new Map<string, AbortController | undefined>();
   let calls = 0;
-  const host = new PolicyHost({ work: start, stopWork, settled, isAwaited: () => asked.size > 0 });
+  const host = new PolicyHost({ work: start, stopWork, settled, isAwaited: () => pending.size > 0 });
 
   function start({ call, from }: { call: string; from: string }, cause: number): void {
-    const caller = asked.get(askedFor(call));
-    // Nobody waits any more; this policy is about to hear so.
+    const caller = pending.get(rootCallOf(call));
+    // The caller has cancelled, and this policy is about to learn that.
     if (!caller) return;
     const { args } = caller;
     const controller = work.length > args.length ? new AbortController() : undefined;
     busy.set(call, controller);
-    const tell = (type: CallProgress['type']) => () => {
+    const reporter = (type: CallProgress['type']) => () => {
       if (busy.has(call)) host.progress({ type, call }, cause);
     };
     const answer = (value: unknown, outcome: Outcome) => {
@@ -73,7 +75,7 @@ export function stackOver(work: Work, meaningOf: (thrown: unknown) => ErrorMeani
       answer(thrown, outcome);
     };
     const contextOf = ({ signal }: AbortController): CallContext => {
-      return { signal, call, connected: tell('connected'), progressed: tell('progressed') };
+      return { signal, call, connected: reporter('connected'), progressed: reporter('progressed') };
     };
     try {
       const value = controller ? work(...args, contextOf(controller)) : work(...args);
@@ -91,9 +93,9 @@ export function stackOver(work: Work, meaningOf: (thrown: unknown) => ErrorMeani
   }
 
   function settled({ call, outcome }: Settled): void {
-    const caller = asked.get(call);
+    const caller = pending.get(call);
     if (!caller) return;
-    asked.delete(call);
+    pending.delete(call);
     const answered = causeOf(outcome);
     if (outcome.type === 'succeeded') caller.resolve(caller.answers.get(answered!));
     else caller.reject(answered === undefined ? new PolicyError(outcome) : caller.answers.get(answered));
@@ -104,34 +106,36 @@ export function stackOver(work: Work, meaningOf: (thrown: unknown) => ErrorMeani
     async ask(policy, args, { signal, ...options } = {}) {
       signal?.throwIfAborted();
       const call = `call#${++calls}`;
-      let takeBack = () => {};
+      let cancel = () => {};
       try {
         return await new Promise((resolve, reject) => {
-          asked.set(call, { args, answers: new Map(), resolve, reject });
-          takeBack = () => {
-            asked.delete(call);
+          pending.set(call, { args, answers: new Map(), resolve, reject });
+          cancel = () => {
+            pending.delete(call);
             host.cancel(policy, call);
             reject(signal!.reason as Error);
           };
-          signal?.addEventListener('abort', takeBack);
+          signal?.addEventListener('abort', cancel);
           host.call(policy, { ...options, type: 'call', call, from: outside });
         });
       } finally {
-        signal?.removeEventListener('abort', takeBack);
+        signal?.removeEventListener('abort', cancel);
       }
     },
   };
 }
 
-/** A failure that also says which call it was of: policies pass it on as it is, or say another of their own. */
+/**
+ * A failure that names the attempt it came from. A policy either passes it on unchanged or replaces it with its own.
+ */
 type CausedFailure = Failure & { cause?: string };
 
 function causeOf(outcome: Outcome): string | undefined {
   return outcome.type === 'succeeded' ? outcome.value : (outcome as CausedFailure).cause;
 }
 
-/** `call#3`, of `call#3.1.2`, which a policy makes for it. */
-function askedFor(call: string): string {
+/** @returns `call#3` for `call#3.1.2`. */
+function rootCallOf(call: string): string {
   return call.split('.', 1)[0]!;
 }
 

@@ -3,20 +3,21 @@ import type { Outlet, WallClockEnsemble } from './wall-clock-ensemble.ts';
 
 interface Link {
   server: string;
-  /** Absent until the client has asked for one again, or was given its first. */
+  /** Absent until the client has resumed a session or been granted one. */
   session?: string;
   isCut?: true;
 }
 
 /**
- * What lies between clients and servers, and can fail. A client is named by its session, whatever connection it is on.
+ * The network between clients and servers, where faults are injected. A client is identified by its session, whichever
+ * connection it uses.
  *
- * @param socketOf where what the network delivers to a client goes.
- * @param asked sees each request of a session before the ensemble does, and may have the network fail at once.
+ * @param socketOf finds a connection's socket.
+ * @param onRequest sees each request of a session before the ensemble does, and may inject a fault at that moment.
  */
 export function clientNetwork(
   socketOf: (connection: string) => Outlet | undefined,
-  asked: (session: string, request: Request) => void = () => {},
+  onRequest: (session: string, request: Request) => void = () => {},
 ) {
   const links = new Map<string, Link>();
   const held = new Map<string, (() => void)[]>();
@@ -38,7 +39,7 @@ export function clientNetwork(
   }
 
   return {
-    /** The ensemble as clients reach it. */
+    /** Wraps the ensemble so that clients reach it through this network. */
     before: (ensemble: WallClockEnsemble): WallClockEnsemble => ({
       ...ensemble,
       accepted(server, connection, address) {
@@ -49,7 +50,7 @@ export function clientNetwork(
       receive(server, connection, message) {
         const link = links.get(connection);
         if (link && message.type === 'connect' && message.sessionId !== noSession) link.session = message.sessionId;
-        if (link?.session !== undefined && message.type === 'request') asked(link.session, message.request);
+        if (link?.session !== undefined && message.type === 'request') onRequest(link.session, message.request);
         if (link?.isCut || refused.has(link?.session ?? '')) return socketOf(connection)?.close();
         pass(connection, () => ensemble.receive(server, connection, message));
       },
@@ -58,7 +59,7 @@ export function clientNetwork(
         links.delete(connection);
       },
     }),
-    /** The client's end of a connection; undefined when that is gone. */
+    /** @returns undefined once the connection is gone. */
     outletOf(connection: string): Outlet | undefined {
       const socket = socketOf(connection);
       return (
@@ -68,7 +69,7 @@ export function clientNetwork(
         }
       );
     },
-    /** Silence both ways, on new connections too. What is said meanwhile arrives, in order, when it is over. */
+    /** Holds back traffic in both directions, on new connections too. `release` delivers it in order. */
     hold: (session: string) => void held.set(session, held.get(session) ?? []),
     release(session: string): void {
       const waiting = held.get(session) ?? [];
@@ -83,10 +84,10 @@ export function clientNetwork(
         socketOf(connection)?.close();
       }
     },
-    /** Closes new ones at once, until they are admitted again. */
+    /** Closes new connections at once, until `admit`. */
     refuse: (target: string) => void refused.add(target),
     admit: (target: string) => void refused.delete(target),
-    /** The next reply is lost, and its connection with it: TCP has no holes in the middle. */
+    /** Loses the next reply and closes its connection, since TCP can't skip data. */
     loseReply: (session: string) => void losing.add(session),
   };
 }

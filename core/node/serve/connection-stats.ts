@@ -1,6 +1,6 @@
 import { noSession, type Op, type ServerMessage } from '../../zk/messages.ts';
 
-/** What the four-letter words say of a connection. */
+/** What the four-letter words report about a connection. */
 export interface ConnectionStats {
   /** `127.0.0.1:40312` */
   readonly peer: string;
@@ -12,15 +12,11 @@ export interface ConnectionStats {
   last?: { op: Op; xid: number; zxid: number; atMs: number };
 }
 
-/**
- * The account of one connection: what passed, what is due. It adds to that of the whole server too.
- *
- * @param total of all the connections of a server.
- */
+/** Counts one connection's traffic, and adds it to the server's `total`. */
 export function statsRecorder(peer: string, nowMs: () => number, unreadBytes: () => number, total: TrafficCounters) {
   const own = traffic();
   const counters = [own, total];
-  /** In the order in which they came, which is that of the answers. */
+  /** In order of arrival, which is also the order of the replies. */
   const waiting: { op: Op; atMs: number }[] = [];
   const stats: ConnectionStats = {
     peer,
@@ -65,7 +61,7 @@ export function statsRecorder(peer: string, nowMs: () => number, unreadBytes: ()
         stats.session = { id: message.sessionId, timeoutMs: message.timeoutMs };
     },
     isWaiting: () => waiting.length > 0,
-    /** The connection is over: what is due will not be answered. */
+    /** The outstanding requests will never be answered. */
     closed(): void {
       for (const counter of counters) counter.outstanding -= waiting.length;
       waiting.length = 0;
@@ -74,8 +70,8 @@ export function statsRecorder(peer: string, nowMs: () => number, unreadBytes: ()
 }
 
 /**
- * What has passed through a connection, or through all of a server's, counted as ZooKeeper counts it: a frame is a
- * packet, and the latency of a request is the time from its arrival to its answer, in whole milliseconds.
+ * The traffic of a connection or a server, counted as ZooKeeper does: a frame is a packet, and a request's latency is
+ * the time from its arrival to its reply, in whole milliseconds.
  *
  * Source: `ServerStats`, `ServerCnxn` and `AvgMinMaxCounter` of Apache ZooKeeper 3.8.
  */
@@ -86,20 +82,20 @@ export interface TrafficCounters {
   /** Requests taken and not answered yet. */
   outstanding: number;
   latency: { lastMs: number; minMs: number; maxMs: number; totalMs: number; count: number };
-  /** Of answers, in bytes; -1 before the first. */
+  /** Response sizes; -1 before the first. */
   answerBytes: { last: number; min: number; max: number };
 }
 
 export function traffic(): TrafficCounters {
-  return { outstanding: 0, ...nothingYet() };
+  return { outstanding: 0, ...zeroCounters() };
 }
 
-/** Counts from zero again, as `srst` and `crst` ask; what is under way stays so. */
+/** For `srst` and `crst`. Outstanding requests stay counted. */
 export function reset(counted: TrafficCounters): void {
-  Object.assign(counted, nothingYet());
+  Object.assign(counted, zeroCounters());
 }
 
-function nothingYet(): Omit<TrafficCounters, 'outstanding'> {
+function zeroCounters(): Omit<TrafficCounters, 'outstanding'> {
   return {
     received: 0,
     sent: 0,
@@ -124,7 +120,7 @@ function countAnswer({ answerBytes }: TrafficCounters, bytes: number): void {
   answerBytes.max = Math.max(answerBytes.max, bytes);
 }
 
-/** As Java writes it: to four places, and always at least one. */
+/** Formatted like Java: up to four decimals, and always at least one. */
 export function averageMs({ latency: { totalMs, count } }: TrafficCounters): string {
   const average = count === 0 ? 0 : Math.round((totalMs / count) * 10_000) / 10_000;
   return Number.isInteger(average) ? average.toFixed(1) : String(average);

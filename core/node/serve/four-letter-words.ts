@@ -3,7 +3,7 @@ import type { ServerStatus } from '../../sim/quorum/status.ts';
 import { type ConnectionStats, averageMs, reset, type TrafficCounters } from './connection-stats.ts';
 import type { Op } from '../../zk/messages.ts';
 
-/** What a server can be asked about by four-letter words. */
+/** Everything that the four-letter words report. */
 export interface ServerReport {
   status: ServerStatus;
   traffic: TrafficCounters;
@@ -12,42 +12,42 @@ export interface ServerReport {
   /** As in `3.8.0-zootrope-0.1.0, built on 2024-12-29 17:54 UTC`. */
   version: string;
   environment: () => Record<string, string>;
-  /** Open file descriptors; -1 where there is no telling. */
+  /** Open file descriptors; -1 if unknown. */
   descriptors: () => { now: number; max: number };
-  /** The date. */
+  /** Milliseconds since 1970. */
   nowMs: number;
   upMs: number;
-  /** Connections turned away because their address had too many. */
+  /** Connections refused because their address had too many. */
   rejected: number;
-  /** What the server would log, as a bit mask. Nothing here logs by it. */
+  /** The mask of `gtmk` and `stmk`. It has no effect here. */
   trace: { mask: bigint };
 }
 
 export interface ServerConfig {
   port: number;
-  /** From 1 on; 0 for one that is alone. */
+  /** Starts at 1; 0 for a standalone server. */
   serverId: number;
   tickTimeMs: number;
   maxConnections: number;
-  /** Everyone of the ensemble, by ascending id, itself included: their hosts. */
+  /** The hosts of all servers, this one included, by ascending id. */
   members: readonly string[];
 }
 
 /**
- * What a ZooKeeper server answers to those who do not speak its protocol, in the form that tools have learnt to read.
- * They are all allowed, as by `4lw.commands.whitelist=*`.
+ * ZooKeeper's admin commands, in the format that existing tools parse. All are allowed, as with
+ * `4lw.commands.whitelist=*`.
  *
  * Source: `org.apache.zookeeper.server.command` of Apache ZooKeeper 3.8, and what 3.8.0 answers.
  *
- * @returns how to answer it, given the eight bytes after it if they are there; undefined for a word that is none of them.
+ * @returns the word's handler, which takes the next eight bytes if there are any; undefined for an unknown word.
  */
 export function fourLetterWord(word: string): Answer | undefined {
   const answer = Object.hasOwn(words, word) ? words[word]! : undefined;
   if (!answer || isAlwaysAnswered(word)) return answer;
-  return (asked, mask) => (asked.status.mode === undefined ? notServing : answer(asked, mask));
+  return (report, mask) => (report.status.mode === undefined ? notServing : answer(report, mask));
 }
 
-type Answer = (asked: ServerReport, mask?: Uint8Array) => string;
+type Answer = (report: ServerReport, mask?: Uint8Array) => string;
 
 const isAlwaysAnswered = (word: string) => ['ruok', 'envi', 'gtmk', 'stmk'].includes(word);
 
@@ -55,13 +55,13 @@ const notServing = 'This ZooKeeper instance is not currently serving requests\n'
 
 const words: Record<string, Answer> = {
   ruok: () => 'imok',
-  srvr: (asked) => lines([`Zookeeper version: ${asked.version}`, ...serverLines(asked)]),
-  stat: (asked) => {
-    const clients = asked.connections.map(connectionSummary);
-    return lines([`Zookeeper version: ${asked.version}`, 'Clients:', ...clients, '', ...serverLines(asked)]);
+  srvr: (report) => lines([`Zookeeper version: ${report.version}`, ...serverLines(report)]),
+  stat: (report) => {
+    const clients = report.connections.map(connectionSummary);
+    return lines([`Zookeeper version: ${report.version}`, 'Clients:', ...clients, '', ...serverLines(report)]);
   },
   envi: ({ environment }) => lines(['Environment:', ...pairs(environment(), '=')]),
-  mntr: (asked) => lines(pairs(monitored(asked), '\t').map((line) => `zk_${line}`)),
+  mntr: (report) => lines(pairs(monitored(report), '\t').map((line) => `zk_${line}`)),
   conf: ({ config }) => lines(pairs(configured(config), '=')) + membership(config),
   cons: ({ connections }) => lines([...connections.map(connectionLine), '']),
   dump: ({ status, connections }) => lines(dump(status, connections)),
@@ -71,7 +71,7 @@ const words: Record<string, Answer> = {
   // Nothing is kept on a disk.
   dirs: () => 'datadir_size: 0\nlogdir_size: 0\n',
   isro: () => 'rw',
-  // The digests of the tree that a server keeps of every 128th zxid, which this one does not work out.
+  // Limitation: ZooKeeper lists a digest of the tree for every 128th zxid, and we compute none.
   hash: () => '',
   gtmk: ({ trace }) => String(trace.mask),
   stmk({ trace }, mask) {
@@ -129,7 +129,7 @@ function configured({ members, ...config }: ServerConfig): Record<string, string
     maxSessionTimeout: 20 * config.tickTimeMs,
     clientPortListenBacklog: -1,
     serverId: config.serverId,
-    // The servers hear each other without a port of their own.
+    // The servers talk to each other in memory, so they have no ports for that.
     ...(members.length > 1 && {
       initLimit: defaultSettings.initLimit,
       syncLimit: defaultSettings.syncLimit,
@@ -147,21 +147,21 @@ function membership({ members }: ServerConfig): string {
 }
 
 /**
- * What `mntr` shows, without the `zk_` in front: ZooKeeper's gauges, and of its several hundred counters those that
- * there is something to count for. What is not here is not a zero that nobody counted.
+ * What `mntr` shows, without the `zk_` prefix: ZooKeeper's gauges, and those of its several hundred counters that apply
+ * here. The others are omitted, not reported as zero.
  *
  * Source: `MonitorCommand`, `ZooKeeperServer.dumpMonitorValues` and `ServerMetrics`.
  */
-function monitored(asked: ServerReport): Record<string, string | number> {
-  const { status, traffic, connections, config } = asked;
+function monitored(report: ServerReport): Record<string, string | number> {
+  const { status, traffic, connections, config } = report;
   const { latency, answerBytes } = traffic;
-  const open = asked.descriptors();
+  const open = report.descriptors();
   const owned = status.ephemerals.reduce((sum, { paths }) => sum + paths.length, 0);
   const { leading } = status;
   const many = config.members.length > 1;
   const sizes = leading?.proposalBytes;
   return {
-    version: asked.version,
+    version: report.version,
     server_state: status.mode ?? 'looking',
     ...(many && { peer_state: `${leading ? 'leading' : 'following'} - broadcast` }),
     ephemerals_count: owned,
@@ -186,26 +186,26 @@ function monitored(asked: ServerReport): Record<string, string | number> {
     open_file_descriptor_count: open.now,
     ...(sizes && { last_proposal_size: sizes.last }),
     ...(leading && { pending_syncs: leading.pendingSyncs }),
-    ...(leading && { leader_uptime: Math.floor(asked.nowMs - status.servingSinceMs) }),
+    ...(leading && { leader_uptime: Math.floor(report.nowMs - status.servingSinceMs) }),
     local_sessions: 0,
-    uptime: Math.floor(asked.upMs),
+    uptime: Math.floor(report.upMs),
     max_latency: latency.maxMs,
     ...(leading && { learners: leading.learners }),
     min_client_response_size: answerBytes.min,
     ...(many && { quorum_size: config.members.length }),
-    connection_rejected: asked.rejected,
+    connection_rejected: report.rejected,
     bytes_received_count: traffic.bytesReceived,
   };
 }
 
 /** A connection as `stat` shows it. Source: `ServerCnxn.dumpConnectionInfo`. */
-export function connectionSummary(account: ConnectionStats): string {
-  return `${address(account)}(${packets(account)})`;
+function connectionSummary(stats: ConnectionStats): string {
+  return `${address(stats)}(${packets(stats)})`;
 }
 
-export function connectionLine(account: ConnectionStats): string {
-  const { session, last, traffic, sinceMs } = account;
-  if (!session) return connectionSummary(account);
+function connectionLine(stats: ConnectionStats): string {
+  const { session, last, traffic, sinceMs } = stats;
+  if (!session) return connectionSummary(stats);
   const { lastMs, minMs, maxMs } = traffic.latency;
   const facts = {
     sid: session.id,
@@ -220,10 +220,10 @@ export function connectionLine(account: ConnectionStats): string {
     maxlat: maxMs,
   };
   const words = Object.entries(facts).map(([key, value]) => `${key}=${value}`);
-  return `${address(account)}(${[packets(account), ...words].join(',')})`;
+  return `${address(stats)}(${[packets(stats), ...words].join(',')})`;
 }
 
-/** In brackets, what ZooKeeper would wait for on the socket: 1 to read, 4 to write, 0 for a word such as this. */
+/** The brackets hold the socket's interest set: 1 to read, 4 to write, 0 for the connection that sent the word. */
 function address({ peer, session, unreadBytes }: ConnectionStats): string {
   return ` /${peer}[${session ? 1 + (unreadBytes > 0 ? 4 : 0) : 0}]`;
 }
@@ -267,7 +267,7 @@ const operations: Partial<Record<Op, string>> = {
 };
 
 /** Sessions, their ephemerals and their connections. Source: `DumpCommand`, `SessionTrackerImpl.dumpSessions`. */
-export function dump(status: ServerStatus, connections: readonly ConnectionStats[]): string[] {
+function dump(status: ServerStatus, connections: readonly ConnectionStats[]): string[] {
   const { ephemerals } = status;
   return [
     'SessionTracker dump:',
@@ -280,7 +280,7 @@ export function dump(status: ServerStatus, connections: readonly ConnectionStats
   ];
 }
 
-/** Of the sessions whose time it keeps. */
+/** For a server that tracks session expiry itself. */
 function sessionSets({ sessions }: ServerStatus): string[] {
   return expirySets(
     'Session Sets',
@@ -299,7 +299,7 @@ function globalSessions({ sessions }: ServerStatus): string[] {
   ];
 }
 
-/** Those that expire at the same instant together. Source: `ExpiryQueue.dump`. */
+/** Groups items by their expiry time. Source: `ExpiryQueue.dump`. */
 function expirySets<Item>(
   title: string,
   items: readonly Item[],
@@ -316,7 +316,9 @@ function expirySets<Item>(
   ];
 }
 
-/** A connection without a session is given this long, and looked at as often. Source: `NIOServerCnxnFactory`. */
+/**
+ * The timeout of a connection without a session, and also the interval of the check. Source: `NIOServerCnxnFactory`.
+ */
 const sessionlessTimeoutMs = 10_000;
 
 function connectionExpiresMs({ session, last, sinceMs }: ConnectionStats): number {
@@ -329,21 +331,21 @@ function connectionAddress({ peer, session }: ConnectionStats): string {
 }
 
 /** These three show data watches only. Source: `DataTree.dumpWatchesSummary`. */
-export function watchSummary(status: ServerStatus): string[] {
+function watchSummary(status: ServerStatus): string[] {
   const watches = dataWatches(status);
   const sessions = groups(watches, ({ session }) => session).length;
   const paths = groups(watches, ({ path }) => path).length;
   return [`${sessions} connections watching ${paths} paths`, `Total watches:${watches.length}`];
 }
 
-export function watchesBySession(status: ServerStatus): string[] {
+function watchesBySession(status: ServerStatus): string[] {
   return groups(dataWatches(status), ({ session }) => session).flatMap(([session, watches]) => [
     session,
     ...watches.map(({ path }) => `\t${path}`),
   ]);
 }
 
-export function watchesByPath(status: ServerStatus): string[] {
+function watchesByPath(status: ServerStatus): string[] {
   return groups(dataWatches(status), ({ path }) => path).flatMap(([path, watches]) => [
     path,
     ...watches.map(({ session }) => `\t${session}`),

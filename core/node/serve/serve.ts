@@ -16,24 +16,24 @@ export interface ServeSettings {
 }
 
 export interface Serving {
-  /** `127.0.0.1:2181,127.0.0.1:2182`, as clients want it. */
+  /** Such as `127.0.0.1:2181,127.0.0.1:2182`. */
   connectString: string;
   servers: readonly { host: string; port: number }[];
-  /** Both can be made to fail. */
+  /** Faults are injected through these two. */
   ensemble: WallClockEnsemble;
   network: ClientNetwork;
   stop(): Promise<void>;
 }
 
-/** Sees what clients do, and may have something fail at that moment. */
+/** Observes the clients, and may inject a fault at that moment. */
 export interface ServeObserver {
-  /** Called with each request of a session, before the ensemble has it. */
+  /** Called with each request of a session, before the ensemble gets it. */
   onRequest?: (session: string, request: Request) => void;
-  /** Called with each transaction, before clients are told of it. */
+  /** Called with each transaction, before clients are notified of it. */
   applied?: EnsembleEnvironment['applied'];
 }
 
-/** A port cannot be listened on; `code` is the system's word for why. */
+/** Listening on a port failed; `code` is the system's error code. */
 export class PortError extends Error {
   override name = 'PortError';
   readonly port: number;
@@ -47,7 +47,7 @@ export class PortError extends Error {
 }
 
 /**
- * Puts the simulated ensemble behind TCP sockets, for any ZooKeeper client. Nothing of it outlives the process.
+ * Puts the simulated ensemble behind TCP sockets, for any ZooKeeper client. All state is in memory.
  *
  * @throws {PortError}
  */

@@ -14,31 +14,31 @@ export interface PortSettings extends ServerConfig {
   host: string;
 }
 
-/** Requests not answered yet, above which those who wait for one are not listened to. Source: `globalOutstandingLimit`. */
+/**
+ * Above this many outstanding requests, we stop reading from clients that have one. Source: `globalOutstandingLimit`.
+ */
 const outstandingLimit = 1000;
 
 /** Requests, packets from clients, sessions and warnings. Source: `ZooTrace`. */
 const defaultTraceMask = 306n;
 
 /**
- * The port of one server.
+ * Accepts the clients of one server.
  *
- * Listens for the clients of one server.
- *
- * @throws what `listen` throws, when there is no listening on that port.
+ * @throws the error of `listen`.
  */
 export async function servedPort(settings: PortSettings, ensemble: WallClockEnsemble) {
   const { host, server, maxConnections } = settings;
   const open = new Map<string, ClientConnection>();
   const perAddress = new Map<string, number>();
-  const counted = traffic();
+  const totals = traffic();
   const trace = { mask: defaultTraceMask };
   const beganMs = ensemble.dateMs();
   let accepted = 0;
   let rejected = 0;
 
   function accept(socket: Socket): void {
-    const address = plain(socket.remoteAddress ?? '');
+    const address = withoutIpv6Prefix(socket.remoteAddress ?? '');
     const others = perAddress.get(address) ?? 0;
     if (maxConnections > 0 && others >= maxConnections) {
       rejected++;
@@ -58,19 +58,19 @@ export async function servedPort(settings: PortSettings, ensemble: WallClockEnse
       failed: (error) => void process.stderr.write(`zootrope: ${server}: ${(error as Error).stack}\n`),
       answerTo(word) {
         const answer = fourLetterWord(word);
-        return answer && ((mask) => answer(asked(), mask));
+        return answer && ((mask) => answer(report(), mask));
       },
-      isBusy: () => counted.outstanding > outstandingLimit,
+      isBusy: () => totals.outstanding > outstandingLimit,
       nowMs: ensemble.dateMs,
-      traffic: counted,
+      traffic: totals,
     });
     open.set(id, connection);
     ensemble.accepted(server, id, address);
   }
 
-  function asked() {
+  function report() {
     return {
-      traffic: counted,
+      traffic: totals,
       trace,
       config: { ...settings, port },
       version: serverVersion(),
@@ -90,7 +90,7 @@ export async function servedPort(settings: PortSettings, ensemble: WallClockEnse
   const { port } = listener.address() as AddressInfo;
   return {
     port,
-    /** The client's end of a connection; undefined when it is gone, or is another server's. */
+    /** @returns undefined if the connection is gone or belongs to another server. */
     outletOf: (connection: string): Outlet | undefined => open.get(connection),
     async close(): Promise<void> {
       listener.close();
@@ -102,18 +102,18 @@ export async function servedPort(settings: PortSettings, ensemble: WallClockEnse
 
 export type ServedPort = Awaited<ReturnType<typeof servedPort>>;
 
-/** An IPv4 address as it is, also on a port that takes both kinds. */
-function plain(address: string): string {
+/** Strips the prefix that IPv4 addresses get on a dual-stack port. */
+function withoutIpv6Prefix(address: string): string {
   return address.replace(/^::ffff:(?=\d+\.)/, '');
 }
 
-/** The protocol and the behaviour are those of this release. */
-const spoken = '3.8.0';
+/** The ZooKeeper release whose protocol and behaviour we follow. */
+const emulatedVersion = '3.8.0';
 
-/** As ZooKeeper writes its own: what it speaks, whose build it is, and when that was made. */
+/** In ZooKeeper's format: version, build and build time. */
 function serverVersion(): string {
   const built = statSync(new URL(import.meta.url)).mtime.toISOString();
-  return `${spoken}-zootrope-${ownVersion()}, built on ${built.slice(0, 10)} ${built.slice(11, 16)} UTC`;
+  return `${emulatedVersion}-zootrope-${ownVersion()}, built on ${built.slice(0, 10)} ${built.slice(11, 16)} UTC`;
 }
 
 /** What `envi` shows. Tools look for a Java version; `<NA>` is what Java writes for a property that is not there. Source: `org.apache.zookeeper.Environment`. */
@@ -137,7 +137,7 @@ function serverEnvironment(): Record<string, string> {
   };
 }
 
-/** A container may run as a user that nobody has named. */
+/** A container may run under a user id that has no name. */
 function userName(): string {
   try {
     return userInfo().username;
@@ -146,7 +146,7 @@ function userName(): string {
   }
 }
 
-/** How many file descriptors this process has open, and how many it may; -1 where there is no /proc to tell. */
+/** The number of open file descriptors and their limit; -1 without /proc. */
 function descriptors(): { now: number; max: number } {
   try {
     const max = /^Max open files +(\d+)/m.exec(readFileSync('/proc/self/limits', 'utf8'))?.[1];

@@ -10,8 +10,8 @@ export interface FileLine {
   share: number;
 }
 
-const pieceBytes = 1024 * 1024;
-/** No line of a trace or a log comes near this; a file of another kind may have no newline at all. */
+const chunkBytes = 1024 * 1024;
+/** No line of a trace or log comes near this, but a binary file may have no newline at all. */
 const longestLine = 64 * 1024 * 1024;
 
 /** Reads a file line by line, a piece at a time. @throws {UsageError} when it cannot be read. */
@@ -19,18 +19,19 @@ export function* fileLines(file: string): Generator<FileLine, void> {
   const descriptor = withFileErrors(file, () => openSync(file, 'r'));
   try {
     const { size } = fstatSync(descriptor);
-    const piece = Buffer.allocUnsafe(pieceBytes);
+    const chunk = Buffer.allocUnsafe(chunkBytes);
     const decoder = new StringDecoder('utf8');
-    let read = 0;
+    let bytesRead = 0;
     let rest = '';
     for (;;) {
-      const length = withFileErrors(file, () => readSync(descriptor, piece));
+      const length = withFileErrors(file, () => readSync(descriptor, chunk));
       if (length === 0) break;
-      read += length;
-      const lines = (rest + decoder.write(piece.subarray(0, length))).split('\n');
+      bytesRead += length;
+      const lines = (rest + decoder.write(chunk.subarray(0, length))).split('\n');
       rest = lines.pop()!;
-      if (rest.length > longestLine) throw new UsageError(`${file} is not a text: one of its lines never ends`);
-      for (const text of lines) yield { text, ended: true, share: size === 0 ? 0 : read / size };
+      if (rest.length > longestLine)
+        throw new UsageError(`${file} is not a text file: it has a line of more than 64 MB`);
+      for (const text of lines) yield { text, ended: true, share: size === 0 ? 0 : bytesRead / size };
     }
     rest += decoder.end();
     if (rest !== '') yield { text: rest, ended: false, share: 1 };
@@ -45,10 +46,10 @@ const reasons: Record<string, string> = {
   EACCES: 'permission denied',
 };
 
-/** Does something that reads a file. @throws {UsageError} that says why the file cannot be read. */
-export function withFileErrors<T>(file: string, act: () => T): T {
+/** Runs `read`, and turns a file system error into a UsageError that names the file. */
+export function withFileErrors<T>(file: string, read: () => T): T {
   try {
-    return act();
+    return read();
   } catch (error) {
     const code = String((error as NodeJS.ErrnoException).code);
     throw new UsageError(`cannot read ${file}: ${reasons[code] ?? code}`);

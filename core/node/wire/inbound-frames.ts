@@ -1,22 +1,25 @@
 import { maxFrameBytes } from '../../zk/frames.ts';
 import { WireError } from '../../zk/wire-error.ts';
 
-/** What an idle connection may keep hold of. */
-const roomWhenIdleBytes = 64 * 1024;
+/** The largest buffer that an idle connection keeps. */
+const idleBufferBytes = 64 * 1024;
 
 /**
- * What a connection has received and its server has not read yet. Frames come out one at a time, so that a server may
- * stop between two of them, and an oversized one does not take those before it along.
+ * Buffers a connection's input. Frames come out one at a time, so that a server can stop between two of them, and an
+ * oversized frame doesn't discard those before it.
  *
- * @param maxBytes of one frame; ZooKeeper's `jute.maxbuffer`.
+ * @param maxBytes the limit for one frame; ZooKeeper's `jute.maxbuffer`.
  */
 export function inboundFrames(maxBytes = maxFrameBytes) {
-  // A Buffer, for Node reads text out of nothing else.
+  // A Buffer, because only that has Node's fast text decoding.
   let bytes = Buffer.alloc(0);
   let from = 0;
   let to = 0;
 
-  /** Makes room by moving what is unread to the front, or to a buffer of twice the size: each byte moves a few times. */
+  /**
+   * Moves the unread bytes to the front, or to a buffer of twice the size, so that each byte is copied only a few
+   * times.
+   */
   function makeRoom(length: number): void {
     if (to + length <= bytes.length) return;
     const unread = bytes.subarray(from, to);
@@ -28,26 +31,26 @@ export function inboundFrames(maxBytes = maxFrameBytes) {
     bytes = target;
   }
 
-  function letGo(): void {
+  function reset(): void {
     from = to = 0;
-    if (bytes.length > roomWhenIdleBytes) bytes = Buffer.alloc(0);
+    if (bytes.length > idleBufferBytes) bytes = Buffer.alloc(0);
   }
 
   return {
     push(chunk: Uint8Array): void {
-      if (from === to) letGo();
+      if (from === to) reset();
       makeRoom(chunk.length);
       bytes.set(chunk, to);
       to += chunk.length;
     },
-    /** The first bytes, without taking them; undefined while there are fewer. */
+    /** The first bytes, without consuming them; undefined while there are fewer. */
     peek: (length: number): Uint8Array | undefined =>
       to - from < length ? undefined : bytes.subarray(from, from + length),
     /**
-     * The next frame, without its length. It lies in memory that the next `push` may write over: decode it before.
+     * The next frame, without its length prefix. The next `push` may overwrite it, so decode it first.
      *
-     * @returns undefined until a whole one is there.
-     * @throws {WireError} on a frame of a negative length or longer than `maxBytes`, as soon as its length is there.
+     * @returns undefined until a whole frame has arrived.
+     * @throws {WireError} as soon as a length prefix is negative or exceeds `maxBytes`.
      */
     next(): Uint8Array | undefined {
       if (to - from < 4) return undefined;

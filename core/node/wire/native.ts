@@ -5,7 +5,7 @@ export const nodeBase64: NativeBase64 = {
   encode: (bytes) => bufferOf(bytes).toString('base64'),
   decode(text) {
     const { buffer, byteOffset, length } = Buffer.from(text, 'base64');
-    // Not a Buffer: messages would differ by where they came from.
+    // A plain Uint8Array, so that messages compare equal whichever codec decoded them.
     return new Uint8Array(buffer, byteOffset, length);
   },
 };
@@ -14,7 +14,7 @@ export function nodeUtf8(bytes: Uint8Array, from: number, to: number): string {
   return bufferOf(bytes).toString('utf8', from, to);
 }
 
-/** @returns the same for many texts in the same bytes, such as a file's. */
+/** @returns a UTF-8 decoder that is fast for many strings in the same buffer, such as a chunk of a file. */
 export function fastText() {
   let last: Uint8Array | undefined;
   let buffer: Buffer = Buffer.alloc(0);
@@ -24,7 +24,7 @@ export function fastText() {
   };
 }
 
-/** From now on, Node reads and writes text and base64 for all of this process. */
+/** Makes the whole process use Node's native UTF-8 and base64 codecs. */
 export function useNative(): void {
   useNativeBase64(nodeBase64);
   useNativeUtf8(nodeUtf8);

@@ -2,7 +2,7 @@ import { noPassword, noSession } from '../../zk/messages.ts';
 import { perAddress, type ServerAddress } from './servers.ts';
 import { dial } from './zk-connection.ts';
 
-/** The ensemble cannot be used: no server answers as a ZooKeeper would, or it forbids what we ask. */
+/** The ensemble cannot be used: no server answers like a ZooKeeper, or it denies our requests. */
 export class Unreachable extends Error {
   override name = 'Unreachable';
 }
@@ -13,8 +13,8 @@ interface Session {
 }
 
 /**
- * Greets each server in turn until one of them grants a session, and gives that back.
- * @param timeoutMs for all of them together.
+ * Tries each server in turn until one grants a session, and closes that session again.
+ * @param timeoutMs for all servers together.
  * @throws {Unreachable}
  */
 export async function checkReachable(servers: readonly ServerAddress[], timeoutMs: number): Promise<void> {
@@ -34,7 +34,7 @@ export async function closeSession(
   const reasons: string[] = [];
   const attempts = await perAddress(servers, timeoutMs);
   for (const server of attempts) {
-    const reason = await greet(server, session, Math.ceil(timeoutMs / attempts.length));
+    const reason = await tryServer(server, session, Math.ceil(timeoutMs / attempts.length));
     if (reason === undefined) return;
     reasons.push(`${server.host}:${server.port} (${reason})`);
   }
@@ -42,7 +42,7 @@ export async function closeSession(
 }
 
 /** @returns why the server does not answer, or undefined when it does. */
-function greet(server: ServerAddress, session: Session, timeoutMs: number): Promise<string | undefined> {
+function tryServer(server: ServerAddress, session: Session, timeoutMs: number): Promise<string | undefined> {
   return new Promise((resolve) => {
     const connection = dial(server, {
       opened: () => connection.send({ type: 'connect', lastZxidSeen: 0, timeoutMs, ...session }),

@@ -21,7 +21,7 @@ export interface ConnectString {
   chroot: string;
 }
 
-/** What `--on` takes in place of `sim`. @throws {UsageError} */
+/** Parses the value of `--on` when it isn't `sim`. @throws {UsageError} */
 export function readOnOption(text: string): ConnectString {
   try {
     return readConnectString(text);
@@ -31,8 +31,8 @@ export function readOnOption(text: string): ConnectString {
 }
 
 /**
- * `HOST[:PORT][,HOST[:PORT]]…[/CHROOT]`, as other clients take it: port 2181 unless given, an IPv6 address in brackets, and nothing
- * said by spaces or by a comma too many.
+ * Parses `HOST[:PORT][,HOST[:PORT]]…[/CHROOT]` as other clients do: the port defaults to 2181, an IPv6 address goes in
+ * brackets, and spaces and extra commas are ignored.
  *
  * Source: `ConnectStringParser` of Apache ZooKeeper 3.8.
  *
@@ -59,8 +59,8 @@ const defaultPort = 2181;
 
 /** @throws {TypeError} that does not repeat what may be a password. */
 function readServer(entry: string): ServerAddress {
-  if (entry.includes('@')) throw new TypeError(`${rule}, without a user: credentials are shown with auth`);
-  if (isIPv6(entry)) throw new TypeError(`${rule}, and an IPv6 address has brackets: [${entry}]`);
+  if (entry.includes('@')) throw new TypeError(`${rule}, without a user: pass credentials with auth`);
+  if (isIPv6(entry)) throw new TypeError(`${rule}, and an IPv6 address needs brackets: [${entry}]`);
   const [, inBrackets, name, port = ''] = /^(?:\[([^\]]+)\]|([^\s:[\]]+))(?::(\d*))?$/.exec(entry) ?? [];
   const host = inBrackets ?? name ?? '';
   const isHost = inBrackets === undefined ? /^[\p{L}\p{N}._-]+$/u.test(host) : isIP(host) > 0;
@@ -71,8 +71,8 @@ function readServer(entry: string): ServerAddress {
 }
 
 /**
- * By server, the addresses behind its name that were tried so far, in the order of their last attempt. One name may stand for all
- * servers, as in Kubernetes, and one of these may take connections and say nothing: it must not keep a client from the others.
+ * For each server, the addresses of its name that were tried, least recent first. One name may stand for all servers,
+ * as in Kubernetes, and one that accepts connections but never answers must not keep the client from the others.
  */
 const tried = new WeakMap<ServerAddress, Set<string>>();
 
@@ -84,10 +84,10 @@ export function noteTried(server: ServerAddress, address: string): void {
 }
 
 /**
- * Resolves the name again for each connection. First comes an address never tried, at random, or else the one that was tried least
- * recently; Node goes on to the next when nobody takes its connection.
+ * Resolves the name again for each connection. It prefers a random untried address, and then the least recently tried.
+ * Node moves on to the next address if one refuses.
  *
- * Source: `StaticHostProvider.resolve` of Apache ZooKeeper 3.8, which takes one at random each time.
+ * Source: `StaticHostProvider.resolve` of Apache ZooKeeper 3.8, which picks one at random each time.
  */
 export function lookupFor(server: ServerAddress): LookupFunction {
   return (name, options, done) => {
@@ -107,14 +107,16 @@ export function lookupFor(server: ServerAddress): LookupFunction {
 }
 
 /**
- * Lists a server as often as its name has addresses, so that a client takes its time for each. An IPv4 and an IPv6 address
- * are taken for those of one machine.
+ * Repeats each server once for each of its addresses, so that the client allows time for all of them. An IPv4 and an
+ * IPv6 address count as one machine.
  *
- * @param withinMs how long to wait for the answer; without one, each counts once.
+ * @param withinMs how long to wait for DNS; after that, each server counts once.
  */
 export async function perAddress(servers: readonly ServerAddress[], withinMs: number): Promise<ServerAddress[]> {
   const waiting = new AbortController();
-  const all = Promise.all(servers.map(async (server) => Array<ServerAddress>(await machinesOf(server)).fill(server)));
+  const all = Promise.all(
+    servers.map(async (server) => Array<ServerAddress>(await countMachines(server)).fill(server)),
+  );
   const late = delay(withinMs, servers, { signal: waiting.signal });
   try {
     return (await Promise.race([all, late])).flat();
@@ -123,13 +125,13 @@ export async function perAddress(servers: readonly ServerAddress[], withinMs: nu
   }
 }
 
-async function machinesOf({ host }: ServerAddress): Promise<number> {
+async function countMachines({ host }: ServerAddress): Promise<number> {
   const found = await addressesOf(host);
   const ofFamily = (family: number) => found.filter((address) => address.family === family).length;
   return Math.max(1, ofFamily(4), ofFamily(6));
 }
 
-/** @returns none for a name that nobody knows. */
+/** @returns an empty list for an unknown name. */
 export async function addressesOf(host: string): Promise<LookupAddress[]> {
   if (isIP(host) > 0) return [{ address: host, family: isIP(host) }];
   return dns.promises.lookup(host, { all: true }).catch(() => []);

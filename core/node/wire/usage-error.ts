@@ -1,4 +1,4 @@
-/** Something in what the user typed, or in a file they named, is wrong: one line that also says what would be right. */
+/** A mistake in the command line or in a file that it names. The message is one line, and says what to do instead. */
 export class UsageError extends Error {
   override name = 'UsageError';
 }

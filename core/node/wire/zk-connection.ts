@@ -14,29 +14,29 @@ import type { Clock } from './clock.ts';
 
 useNative();
 
-/** One TCP connection to one server: messages out and in. It knows no session, no timeout, no retry. */
+/** One TCP connection to one server. It knows nothing about sessions, timeouts or retries. */
 export type ZkConnection = ReturnType<typeof dial>;
 
 export interface ConnectionListener {
   opened(): void;
   received(message: ServerMessage): void;
-  /** It ended, or never came about. Said once, and nothing after it. */
+  /** The connection ended or could not be opened. Called once, and last. */
   ended(why: string): void;
 }
 
-/** The longest reply we take: a listing of 10^5 names is twice ZooKeeper's own default, and no reason to hang up. */
+/** Far above ZooKeeper's default, which a listing of 100,000 names already exceeds. */
 const maxReplyBytes = 64 * 1024 * 1024;
 
-/** What is read at a time, into the same memory: a buffer for every piece that comes would cost more than the piece. */
-const roomForReadingBytes = 16 * 1024;
+/** Reads reuse one buffer: allocating one for each chunk would cost more than handling the chunk. */
+const readBufferBytes = 16 * 1024;
 
-/** Opens a connection. Bytes that are not ZooKeeper's end it. */
-export function dial(server: ServerAddress, heard: ConnectionListener) {
-  const asked = new Map<number, Op>();
-  // Of this connection alone: half a frame that was left of the last one would be taken for the beginning of the handshake.
+/** Opens a connection. Bytes that aren't the ZooKeeper protocol end it. */
+export function dial(server: ServerAddress, listener: ConnectionListener) {
+  const pendingOps = new Map<number, Op>();
+  // Not shared between connections: half a frame left from the last one would corrupt the handshake.
   const inbound = inboundFrames(maxReplyBytes);
-  let greeted = false;
-  let over = false;
+  let hasHandshake = false;
+  let isClosed = false;
   let outgoing: Uint8Array[] = [];
   let reading = false;
   const socket = connect({
@@ -44,104 +44,104 @@ export function dial(server: ServerAddress, heard: ConnectionListener) {
     port: server.port,
     lookup: lookupFor(server),
     noDelay: true,
-    onread: { buffer: new Uint8Array(roomForReadingBytes), callback: hear },
+    onread: { buffer: new Uint8Array(readBufferBytes), callback: onData },
   });
 
   function end(why: string): void {
-    if (over) return;
-    over = true;
+    if (isClosed) return;
+    isClosed = true;
     socket.destroy();
-    heard.ended(why);
+    listener.ended(why);
   }
 
   function read(frame: Uint8Array): ServerMessage {
-    if (!greeted) {
-      greeted = true;
+    if (!hasHandshake) {
+      hasHandshake = true;
       return decodeConnectResponse(frame);
     }
-    const message = decodeServerMessage(frame, (xid) => asked.get(xid));
-    if (message.type === 'reply') asked.delete(message.xid);
+    const message = decodeServerMessage(frame, (xid) => pendingOps.get(xid));
+    if (message.type === 'reply') pendingOps.delete(message.xid);
     return message;
   }
 
-  function hear(length: number, buffer: Uint8Array): boolean {
+  function onData(length: number, buffer: Uint8Array): boolean {
     reading = true;
     try {
       inbound.push(buffer.subarray(0, length));
-      for (let frame = inbound.next(); frame && !over; frame = inbound.next()) heard.received(read(frame));
+      for (let frame = inbound.next(); frame && !isClosed; frame = inbound.next()) listener.received(read(frame));
     } catch (error) {
       if (!(error instanceof WireError)) throw error;
       end(error.message);
     } finally {
       reading = false;
     }
-    leave();
+    flush();
     return true;
   }
 
-  /** What is sent in one go leaves in one piece: a system call each would cost more than all the rest. */
-  function leave(): void {
-    if (over || outgoing.length === 0) return;
-    const leaving = outgoing;
+  /** Batches messages into one write, because a system call for each would dominate the cost. */
+  function flush(): void {
+    if (isClosed || outgoing.length === 0) return;
+    const batch = outgoing;
     outgoing = [];
-    socket.write(leaving.length === 1 ? leaving[0]! : Buffer.concat(leaving));
+    socket.write(batch.length === 1 ? batch[0]! : Buffer.concat(batch));
   }
 
   socket.on('connect', () => {
     noteTried(server, socket.remoteAddress ?? '');
-    heard.opened();
+    listener.opened();
   });
   socket.on('error', (error) => end(error.message));
   socket.on('close', () => end('the connection was closed'));
 
   return {
-    /** @throws {WireError} for a message that the protocol has no bytes for; nothing of it is sent. */
+    /** @throws {WireError} for a message that can't be encoded; none of it is sent. */
     send(message: ClientMessage): void {
       const bytes = encodeClientMessage(message);
-      if (message.type === 'request') asked.set(message.xid, message.request.op);
+      if (message.type === 'request') pendingOps.set(message.xid, message.request.op);
       outgoing.push(bytes);
-      // What is said in answer to a message leaves when all that has come is read; anything else when this turn is over.
-      if (!reading && outgoing.length === 1) process.nextTick(leave);
+      // While reading, the flush happens after the last frame; otherwise at the end of this turn.
+      if (!reading && outgoing.length === 1) process.nextTick(flush);
     },
-    /** Drops it at once: what was said before still leaves, and nothing more is heard. */
+    /** Flushes and closes at once. The listener is not called again. */
     drop(): void {
-      leave();
-      over = true;
+      flush();
+      isClosed = true;
       socket.destroy();
     },
   };
 }
 
-/** What the lines need of the program around them. `why`: of an end that the actor did not ask for. */
-export interface ConnectionsContext {
+interface ConnectionsContext {
   now: Clock;
-  deliver(actor: string, event: ConnectionEvent, why?: string): void;
-  /** Opens a connection; plainly unless given. */
+  /** @param error why the connection ended, unless the actor asked for that. */
+  deliver(actor: string, event: ConnectionEvent, error?: string): void;
+  /** Replaces the plain `dial`. */
   dial?: typeof dial;
 }
 
-/** The TCP connections of actors that are ZooKeeper clients, one each at a time: carries out what they ask of the world. */
+/** Manages one TCP connection for each actor that is a ZooKeeper client. */
 export function actorConnections({ now, deliver, dial: dialServer = dial }: ConnectionsContext) {
   const open = new Map<string, ZkConnection>();
   const ending = new Map<string, NodeJS.Immediate>();
-  const heardMs = new Map<string, number>();
+  const lastContactMs = new Map<string, number>();
 
-  /** Chance comes from outside: here it is the machine's own. */
+  /** Machines have no randomness of their own, so the event brings a draw for their backoff. */
   function disconnected(actor: string): ConnectionEvent {
-    const silentMs = Math.round(1000 * (now() - (heardMs.get(actor) ?? 0))) / 1000;
+    const silentMs = Math.round(1000 * (now() - (lastContactMs.get(actor) ?? 0))) / 1000;
     return { type: 'disconnected', draw: Math.random(), silentMs };
   }
 
   return {
     connect(actor: string, server: ServerAddress): void {
-      if (!heardMs.has(actor)) heardMs.set(actor, now());
+      if (!lastContactMs.has(actor)) lastContactMs.set(actor, now());
       const connection = dialServer(server, {
         opened() {
-          heardMs.set(actor, now());
+          lastContactMs.set(actor, now());
           deliver(actor, { type: 'opened' });
         },
         received(message) {
-          heardMs.set(actor, now());
+          lastContactMs.set(actor, now());
           deliver(actor, { type: 'received', message: message as unknown as Typed });
         },
         ended(why) {
@@ -161,13 +161,13 @@ export function actorConnections({ now, deliver, dial: dialServer = dial }: Conn
       };
       ending.set(actor, setImmediate(end));
     },
-    /** A participant's process is killed: its connections close, and it hears nothing of that. */
+    /** Closes a killed participant's connections without notifying its actors. */
     kill(participant: string): void {
       for (const [actor, connection] of open) {
         if (participantOf(actor) !== participant) continue;
         connection.drop();
         open.delete(actor);
-        heardMs.delete(actor);
+        lastContactMs.delete(actor);
       }
       for (const [actor, end] of ending) {
         if (participantOf(actor) !== participant) continue;
@@ -175,9 +175,9 @@ export function actorConnections({ now, deliver, dial: dialServer = dial }: Conn
         ending.delete(actor);
       }
     },
-    /** Whether an actor has yet to hear of a connection, be it that it has ended. */
+    /** Whether a connection may still deliver an event, including its end. */
     busy: () => open.size > 0 || ending.size > 0,
-    /** Drops them all; nobody hears of it. */
+    /** Closes all connections without notifying the actors. */
     close(): void {
       for (const connection of open.values()) connection.drop();
       for (const end of ending.values()) clearImmediate(end);
