@@ -1,23 +1,36 @@
+/** Documents that list lessons. */
 import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { lessons } from '../../index.ts';
 
-const text = (file: string) => readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8');
+const pathOf = (file: string) => fileURLToPath(new URL(`../../../${file}`, import.meta.url));
+const read = (file: string) => readFileSync(pathOf(file), 'utf8');
 
-test('the README has every lesson with its question, in the order of the site', () => {
-  const rows = text('README.md').matchAll(/^\| `([a-z-]+)` *\| (.*?) *\|$/gm);
-  expect([...rows].map(([, id, question]) => ({ id, question }))).toEqual(
-    lessons.map(({ id, question }) => ({ id, question })),
-  );
+/** Padded as Prettier would pad it. */
+function markdownTable([head = [], ...rows]: readonly string[][]): string {
+  const widths = head.map((_, column) => Math.max(...[head, ...rows].map((row) => row[column]!.length)));
+  const line = (cells: string[]) => `| ${cells.map((cell, column) => cell.padEnd(widths[column]!)).join(' | ')} |\n`;
+  return [head, widths.map((width) => '-'.repeat(width)), ...rows].map(line).join('');
+}
+
+test('the README lists every lesson with its question, in order (else: npm run update-lesson ID)', async () => {
+  const table = /^\| lesson +\|.*\n(\|.*\n)+/m;
+  const rows = lessons.map(({ id, question }) => [`\`${id}\``, question.replaceAll('|', '\\|')]);
+  const readme = read('README.md');
+  expect(readme).toMatch(table);
+  const updated = readme.replace(table, () => markdownTable([['lesson', 'its question'], ...rows]));
+  await expect(updated).toMatchFileSnapshot(pathOf('README.md'));
 });
 
-test('docs/systems.md says where a reader meets each system, and names no run that there isn’t', () => {
-  const [, places = ''] = /^## Where a reader meets it$(.*?)^## /ms.exec(text('docs/systems.md')) ?? [];
-  const named = [...places.matchAll(/`([a-z-]+)(?:\/([a-z-]+))?`/g)];
+test('the table of lessons in docs/systems.md names only runs that exist', () => {
+  const [, section = ''] = /^## Where a reader meets it$(.*?)^## /ms.exec(read('docs/systems.md')) ?? [];
+  const named = [...section.matchAll(/`([a-z-]+)(?:\/([a-z-]+))?`/g)].map(
+    ([, id, variant = 'as-written']) => `${id}/${variant}`,
+  );
   const runs = lessons.flatMap(({ id, variants, earlier }) =>
     [...variants, ...(earlier?.variants ?? [])].map((variant) => `${id}/${variant.id}`),
   );
-  expect(
-    named.map(([, id, variant = 'as-written']) => `${id}/${variant}`).filter((run) => !runs.includes(run)),
-  ).toEqual([]);
+  expect(named.length, 'the section is missing, or names no run').toBeGreaterThan(0);
+  expect(named.filter((run) => !runs.includes(run))).toEqual([]);
 });
