@@ -1,7 +1,7 @@
 import { handedOn } from '../../core/check/handed-on.ts';
 import { all, reached } from '../../core/check/verdict.ts';
 import { type HolderGate, lockHolder, resource } from '../../core/cast/zookeeper.ts';
-import { ms } from '../kit/knobs.ts';
+import { ms, seconds } from '../kit/knobs.ts';
 import { lock } from '../../core/lanes/lock.ts';
 import { lesson } from '../kit/lesson.ts';
 import { hears } from '../kit/story/events.ts';
@@ -99,6 +99,15 @@ export default lesson({
   },
   danger: { workMs: [2000, 18_000], atMs: [1500, 10_000], killedAfterMs: [0, 0] },
   calm: { fate: isLeftAlone },
+  text: {
+    write: (knobs) => `ana and bo take /lock, work ${seconds(knobs.workMs)}, stop when expired
+session timeout ${seconds(knobs.sessionTimeoutMs)}
+5 s: ana's work hangs
+65 s: kill ana
+expect bo holds the lock after 65 s
+show 82 s`,
+    lanes: ['lock', 'bo'],
+  },
   outcome: [lostAlive, stuckInLine, turnSpoiled, handover],
   goal: 'work-goes-on',
   inTime: handedOn(1000),

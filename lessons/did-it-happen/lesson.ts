@@ -13,7 +13,7 @@ import { statementMachine } from '../../core/machines/idempotency/statement.ts';
 import { corrected, type RetryPolicy } from '../../core/machines/retry/policy.ts';
 import { endpointLayer, retryLayer } from '../../core/machines/stack/layers.ts';
 import { stack, type Layer } from '../../core/machines/stack/stack.ts';
-import { choice, count, ms } from '../kit/knobs.ts';
+import { choice, count, ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { at, topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
@@ -182,6 +182,13 @@ export default lesson({
   danger: { network: [0, 2], serviceMs: [100, 6000, 'low'] },
   calm: { network: 0, serviceMs: 1000 },
   onlookers: ['ana'],
+  text: {
+    write: (knobs) => `1 s: shop pays the bank, gives up after ${seconds(knobs.tryMs)}, tries ${knobs.tries} times
+the bank takes ${seconds(knobs.serviceMs)}
+expect 3 charges
+show 14 s`,
+    lanes: ['shop', 'bank'],
+  },
   outcome: [chargeCount(() => 1), toldOfPayment('ana/asker', 'bank/charges')],
   goal: 'pays-once',
   claims: {

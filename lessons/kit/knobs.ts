@@ -46,3 +46,8 @@ export function choice(label: string, choices: readonly [string, string, ...stri
  * half of the values in the lowest eighth.
  */
 export type Danger<K extends string> = Partial<Record<K, readonly [least: number, most: number, mostly?: 'low']>>;
+
+/** A duration for a lesson's text, without rounding: `4.25 s`. */
+export function seconds(ms: number): string {
+  return `${ms / 1000} s`;
+}

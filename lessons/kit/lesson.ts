@@ -4,7 +4,7 @@ import type { Actors } from '../../core/kernel/actor.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
 import { assembleScenario, startCues, type Cue, type EnsembleSettings } from '../../core/scenario/scenario.ts';
 import type { Knobs } from '../../core/trace/record.ts';
-import { latencyKnob, type Danger, type Knob } from './knobs.ts';
+import { latencyKnob, type Danger, type Knob, defaultKnobs } from './knobs.ts';
 import type { DangerMap } from './map/danger-map.ts';
 import { baseline, type Claim, type Edition, type LogReading, type Model, type Variant } from './model.ts';
 import { byGoal } from './outcome/note.ts';
@@ -17,8 +17,7 @@ export interface Lesson extends Model {
   minutes: number;
   /** Explains lines from a reader's own log. Returns undefined for lines it doesn't recognize. */
   readLog?: ((log: string) => LogReading | undefined) | undefined;
-  /** The story's run in the sentence language, where the language can express it. */
-  text?: ((knobs: Knobs) => string) | undefined;
+  text?: LessonText<string> | undefined;
   /** See `LessonParts` for these fields. */
   story: {
     events: Readonly<Record<string, Event>>;
@@ -37,6 +36,25 @@ export interface Lesson extends Model {
     /** For each claim id, the variants that it applies to. */
     claims: Readonly<Record<string, readonly string[]>>;
   };
+}
+
+/** The story's run in the sentence language, for “Try it with your numbers”. */
+export interface LessonText<K extends string> {
+  write: (knobs: Settings<K>) => string;
+  /** The lanes that the text draws too, which a test compares. `session=entry` names a lane that the text calls `entry`. */
+  lanes: readonly string[];
+  /** Narrows the settings at which the test compares them. Defaults to the whole range of each knob that the text uses. */
+  ranges?: Partial<Record<K, readonly [min: number, max: number]>>;
+}
+
+/** @returns the lesson's text with these knobs changed, or the unchanged text if it can't express every change. */
+export function textForKnobs(lesson: Lesson, changed: Knobs = {}): string | undefined {
+  const defaults = defaultKnobs(lesson);
+  const write = (knobs: Knobs) => lesson.text?.write({ ...defaults, ...knobs });
+  const isExpressed = Object.entries(changed).every(
+    ([id, value]) => value === defaults[id] || write({ [id]: value }) !== write({}),
+  );
+  return write(isExpressed ? changed : {});
 }
 
 /** False for playground sets and earlier editions, which have no story. */
@@ -79,7 +97,7 @@ interface EditionParts<K extends string, C extends string = string> extends RunP
   /** Defaults to one server with a 2 s tick. Ignored if no actor has a session. */
   ensemble?: EnsembleSettings | ((knobs: Settings<NoInfer<K>>) => EnsembleSettings);
   /** When a run that is still going is stopped. Defaults to 10 minutes. */
-  endMs?: number;
+  endMs?: number | ((knobs: Settings<NoInfer<K>>) => number);
   /** One-way network delay; 10 by default. Null if no actor uses the network. */
   latencyMs?: number | null;
   /** By id, in the order in which the story presents them. Each becomes a variant. */
@@ -98,8 +116,7 @@ interface LessonParts<K extends string, C extends string>
   /** `omniscient` if the run does something that can't be done to a real ensemble. Defaults to `client`. */
   vantage?: Model['vantage'];
   seed?: number;
-  /** The story's run in the sentence language, for “Try it with your numbers”. A test compares the two. */
-  text?: (knobs: Settings<NoInfer<K>>) => string;
+  text?: LessonText<NoInfer<K>>;
   /** What Explore and `zootrope run` say about a run. Defaults to whether the goal holds. */
   outcome?: Model['outcome'];
   /** A smaller run for which the same claims hold. Tests repeat it under many seeds when the story's run is too slow. */
@@ -140,7 +157,7 @@ export function lesson<K extends string, C extends string>(parts: LessonParts<K,
     ...(parts.turns && { turns: parts.turns }),
     minutes: 6,
     readLog: parts.readLog,
-    text: parts.text as Lesson['text'],
+    text: parts.text,
     story: {
       events: parts.events ?? {},
       goal: goal.check,
@@ -200,7 +217,7 @@ function buildVariant<K extends string>(parts: EditionParts<K>, id: string, vari
         ],
         faults: faults?.(knobs, place),
         latencyMs: knobs.latencyMs,
-        endMs,
+        endMs: typeof endMs === 'function' ? endMs(knobs) : endMs,
       });
     },
   };

@@ -45,7 +45,7 @@ export const bothLead: BandOf = (lanes, arrows, run) =>
     return { ...band, label: `${nameOf(old)} is ignored`, short: 'ignored' };
   });
 
-/** From the end of one leader to the beginning of the next. Bo is the last: once his work is over, no leader is missing. */
+/** From the end of one leader to the beginning of the next. In the earlier edition Bo resigns at the end, which is not a gap. */
 export const nobodyLeads: BandOf = (lanes, _arrows, run) => {
   const overMs = effectsIn(stepsOf(run, 'bo/orders'), 'resign')[0]?.atMs ?? Infinity;
   const led = lanes.filter(({ id }) => between.includes(id)).flatMap(({ spans }) => spans.filter(leads));

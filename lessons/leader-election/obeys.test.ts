@@ -54,19 +54,27 @@ test.each([
   expect(drawn(variant).bands.map(({ label }) => label)).toEqual(labels);
 });
 
-test.each(lesson.variants.map(({ id }) => id))('%s: the run ends by itself within a minute', (variant) => {
-  const end = simulate(variant).records.at(-1)!;
-  expect(end).toMatchObject({ kind: 'end', why: 'quiet' });
-  expect(end.atMs).toBeLessThan(60_000);
+test.each(lesson.variants.map(({ id }) => id))('%s: Bo gives orders until the run ends, within a minute', (variant) => {
+  const { records } = run(variant, [['everyMs', '500']]);
+  const endMs = records.at(-1)!.atMs;
+  const lastOrder = records.findLast(({ actor, kind }) => actor === 'bo/orders' && kind === 'send')!;
+  expect(endMs - lastOrder.atMs).toBeLessThanOrEqual(500);
+  expect(endMs).toBeLessThan(60_000);
+});
+
+test('Ana still gives orders after Bo’s election, however many she has given before', () => {
+  expect(ordersInTurn(run('as-written', [['everyMs', '1000']])).verdict).toBe('broken');
 });
 
 function run(variant: string, knobs: readonly (readonly [string, string])[] = []): Trace {
   return play(lesson, choose(lesson, { variant, knobs }));
 }
 
-test.each(['as-written', 'steps-down'])('%s: the end of Bo’s work is no gap between leaders', (variant) => {
-  const { bands } = draw(lesson, run(variant), 60_000);
-  expect(bands.map(({ label }) => label)).toEqual(drawn(variant).bands.map(({ label }) => label));
+test.each(['as-written', 'steps-down'])('%s: the end of the run is not a gap between leaders', (variant) => {
+  for (const edition of [lesson, lesson.earlier]) {
+    const { bands } = draw(edition, play(edition, choose(edition, { variant })), 60_000);
+    expect(bands.map(({ label }) => label)).toEqual(drawn(variant).bands.map(({ label }) => label));
+  }
 });
 
 test('to step down too late looks worse than too early', () => {

@@ -4,7 +4,7 @@ import type { Actors } from '../../core/kernel/actor.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
 import { lockHolder, resource, stayingConnected } from '../../core/cast/zookeeper.ts';
 import { kazooLockHolder } from '../../core/cast/kazoo.ts';
-import { choice, ms } from '../kit/knobs.ts';
+import { choice, ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { beliefs } from '../../core/lanes/beliefs.ts';
 import { stuckInLine, handover } from '../kit/outcome/locks.ts';
@@ -93,6 +93,20 @@ export default lesson({
   // Close to the moment at which he gives up: any earlier, and a heartbeat may be lost in place of the request.
   danger: { cutFromMs: [5600, 6300], cutForMs: [1000, 1000] },
   calm: { cutForMs: 0 },
+  text: {
+    write: (knobs) => `ana takes /lock, works 12 s, stays connected
+bo takes /lock, gives up after ${seconds(knobs.patienceMs)}, works 2 s, stays connected
+8 s: cleo takes /lock, works 4 s, stays connected
+9 s: dan takes /lock, works 4 s, stays connected
+session timeout ${seconds(knobs.sessionTimeoutMs)}
+${seconds(knobs.cutFromMs)}: lose a request of bo
+expect cleo never holds the lock
+show 30 s`,
+    lanes: ['ana', 'cleo', 'dan'],
+    // Limitation: the text loses Bo's next request whenever it comes, the lesson only within `cutForMs`.
+    // The runs agree if a heartbeat falls in that time.
+    ranges: { cutForMs: [5000, 5000], sessionTimeoutMs: [4000, 14_000] },
+  },
   outcome: [stuckInLine, handover],
   goal: 'somebody-gets-it',
   inTime: handedOn(1000),

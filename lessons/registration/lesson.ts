@@ -5,7 +5,7 @@ import { entered, isComplete, askedPath, znodeChanges } from '../../core/facts/s
 import type { RegistrarInput } from '../../core/machines/registry/registrar.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
 import { lookup, registered } from '../../core/cast/registries.ts';
-import { choice, ms } from '../kit/knobs.ts';
+import { choice, ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 import { seesZnodes } from '../../core/facts/lock-queue.ts';
@@ -90,6 +90,14 @@ export default lesson({
   },
   calm: { goneMs: 0 },
   onlookers: ['a-client'],
+  text: {
+    write: (knobs) => `ana registers /services/ana
+session timeout ${seconds(knobs.sessionTimeoutMs)}
+${seconds(knobs.goneFromMs)}: kill ana for ${seconds(knobs.goneMs)}
+expect ana is missing at the end
+show 25 s`,
+    lanes: ['entry', 'ana'],
+  },
   outcome: [stillListed, aside(expiredSessions)],
   goal: 'found-again',
   claims: {

@@ -3,7 +3,7 @@ import { askerLane, calls } from '../../core/lanes/calls.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Backoff } from '../../core/machines/retry/backoff.ts';
 import { behindRetries, type Retries } from '../../core/cast/retries.ts';
-import { count, ms } from '../kit/knobs.ts';
+import { count, ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { enters, hears, last, emits } from '../kit/story/events.ts';
 import { tries } from '../../core/lanes/tries.ts';
@@ -130,6 +130,22 @@ export default lesson({
   danger: { stumbleMs: [500, 19_000, 'low'], stumbleFromMs: [10_000, 10_000], perSecond: [2, 2] },
   calm: { stumbleMs: 0, perSecond: 2, stumbleFromMs: 10_000 },
   onlookers: ['ana', 'users'],
+  text: {
+    write(knobs) {
+      const { tries, stumbleFromMs } = knobs;
+      const fastAtFirst = stumbleFromMs > 0 ? `the model takes ${serviceMs} ms\n${seconds(stumbleFromMs)}: ` : '';
+      return `1 s: ana calls the app, gives up after ${seconds(knobs.patienceMs)}
+the app calls the framework, tries ${tries} times
+the framework calls the library, tries ${tries} times
+the library calls the model, gives up after ${seconds(knobs.tryMs)}, tries ${tries} times
+${fastAtFirst}the model takes ${seconds(slowMs)}
+expect ${tries * tries * tries} calls
+show 70 s`;
+    },
+    lanes: ['ana', 'app', 'framework', 'library', 'the-model=service'],
+    // The text draws a slow model as silent only if calls to it time out.
+    ranges: { tryMs: [200, 1900] },
+  },
   outcome: [storm],
   goal: 'gets-up',
   claims: {

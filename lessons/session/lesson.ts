@@ -6,7 +6,7 @@ import type { RegistrarInput } from '../../core/machines/registry/registrar.ts';
 import { clientPresets } from '../../core/machines/session/behaviour.ts';
 import { cutOff } from '../../core/scenario/faults.ts';
 import { lookup, registered } from '../../core/cast/registries.ts';
-import { choice, ms } from '../kit/knobs.ts';
+import { choice, ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { ana, anasSession } from './lanes.ts';
 import { listing } from './listing.ts';
@@ -103,6 +103,14 @@ export default lesson({
   },
   calm: { silenceMs: 0 },
   onlookers: ['a-client'],
+  text: {
+    write: (knobs) => `ana registers /services/ana
+session timeout ${seconds(knobs.sessionTimeoutMs)}
+${seconds(knobs.silentFromMs)}: partition ana for ${seconds(knobs.silenceMs)}
+expect ana is missing before 15 s
+show 25 s`,
+    lanes: ['session=entry'],
+  },
   outcome: [stillListed, aside(expiredSessions), lostConnections],
   goal: 'back-on-the-list',
   claims: {

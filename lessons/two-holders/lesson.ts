@@ -10,7 +10,7 @@ import type { LockHolderInput } from '../../core/machines/lock/holder.ts';
 import { cutOff } from '../../core/scenario/faults.ts';
 import { lockHolder, resource, sessionActor } from '../../core/cast/zookeeper.ts';
 import { kazooLockHolder, kazooPlace } from '../../core/cast/kazoo.ts';
-import { ms } from '../kit/knobs.ts';
+import { ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { refused, writtenLate } from '../kit/story/events.ts';
 import { twoHolders, lateWrite } from '../kit/outcome/locks.ts';
@@ -125,6 +125,13 @@ export default lesson({
     harm: 'Ana writes over Bo',
   },
   calm: { silenceMs: 0 },
+  text: {
+    write: (knobs) => `ana and bo take /report-lock, work ${seconds(knobs.workMs)}, write the report
+session timeout ${seconds(knobs.sessionTimeoutMs)}
+${seconds(knobs.silentFromMs)}: pause ana for ${seconds(knobs.silenceMs)}
+expect a late write`,
+    lanes: ['lock', 'ana', 'bo', 'resource'],
+  },
   outcome: [twoHolders, lateWrite],
   goal: 'no-late-write',
   claims: {

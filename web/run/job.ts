@@ -56,7 +56,15 @@ export interface RunReplies {
   save: { kind: 'saved'; ndjson: string };
   draw: { kind: 'drawn'; figure: Figure };
   check: { kind: 'checked'; seed: number; findings: ClaimFinding[] };
-  try: { kind: 'tried'; figure: Figure; html: string; isSought: boolean; isHarmed: boolean; knobs: Knobs };
+  try: {
+    kind: 'tried';
+    figure: Figure;
+    html: string;
+    isSought: boolean;
+    isHarmed: boolean;
+    knobs: Knobs;
+    text: string | undefined;
+  };
   find: RunReplies['try'];
   'full-size': { kind: 'part'; figure: Figure; findings: ClaimFinding[] };
   strokes: { kind: 'stroke'; stroke: Stroke };

@@ -1,5 +1,5 @@
 import type { Knobs, Trace } from '../../core/trace/record.ts';
-import { type Lesson, isLesson } from '../../lessons/kit/lesson.ts';
+import { type Lesson, isLesson, textForKnobs } from '../../lessons/kit/lesson.ts';
 import type { Model, Variant } from '../../lessons/kit/model.ts';
 import { replyToTry, isCalledFor } from '../../lessons/kit/story/turn.ts';
 import { choicesOf, draw, play } from '../../lessons/kit/run.ts';
@@ -19,6 +19,7 @@ export function tried(lesson: Model, variant: Variant, changed: Knobs, task: Tas
     ...replyToTry(told, task.answers, trace, () => run({ ...changed, ...task.oneLess })),
     isHarmed: told.story.goal(trace).verdict === 'broken',
     knobs: changed,
+    text: textForKnobs(told, changed),
   };
 }
 

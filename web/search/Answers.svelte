@@ -1,5 +1,6 @@
 <!-- Search results: keywords find lessons, a log line is explained, and sentences are run. -->
 <script lang="ts">
+  import type { Lesson } from '../../lessons/kit/lesson.ts';
   import { entries } from 'zootrope:search';
   import { queryKind } from './kind-of.ts';
   import { createSearch } from './search.ts';
@@ -16,12 +17,16 @@
     return [...ranked.filter((entry) => entry !== files).slice(0, 2), files];
   });
 
+  const logReaders = import.meta.glob<NonNullable<Lesson['readLog']>>('../../lessons/*/read-log.ts', {
+    import: 'readLog',
+  });
+
   $effect(() => {
     const log = text;
     if (kind !== 'log') meaning = undefined;
     else
-      void import('../../lessons/session/read-log.ts').then(({ readLog }) => {
-        if (log === text) meaning = readLog(log)?.says;
+      void Promise.all(Object.values(logReaders).map((load) => load())).then((readers) => {
+        if (log === text) meaning = readers.map((readLog) => readLog(log)).find(Boolean)?.says;
       });
   });
 

@@ -1,8 +1,7 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
 import type { Knobs, Trace } from '../../../core/trace/record.ts';
 import { isTerm } from './glossary.ts';
-import { defaultKnobs } from '../knobs.ts';
-import type { Lesson } from '../lesson.ts';
+import { type Lesson, textForKnobs } from '../lesson.ts';
 import { baseline, variantOf, type Model } from '../model.ts';
 import type { TurnReply, Beat, Choice, Offer, Story, ReaderTurn, DangerLabel, RemediesBeat, Remedy } from './story.ts';
 import { drawOnce } from './draw-once.ts';
@@ -60,7 +59,7 @@ export function storyOf(lesson: Lesson, markdown: string, means: Means): Story {
     figure: context.figure(baseline),
     beats: beats.map((beat) => compileBeat(context, beat)),
     next: { id: means.next.id, question: means.next.question },
-    knobs: defaultKnobs(lesson),
+    text: textForKnobs(lesson),
   };
   if (lesson.story.map) story.map = lesson.story.map.link;
   if (problems.length > 0) throw new StoryError(problems.join('\n'));

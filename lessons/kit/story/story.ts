@@ -12,8 +12,8 @@ export interface Story {
   /** The story's run; each `watch` beat plays more of it. */
   figure: Figure;
   beats: Beat[];
-  /** The knobs of the story's run. */
-  knobs: Knobs;
+  /** The story's run in the sentence language. Absent if the lesson has no text. */
+  text?: string | undefined;
   /** The text of the link to its map: `See every freeze`. Absent if it has no map. */
   map?: string;
   /** The winning remedy in each library; the build adds them. */

@@ -1,24 +1,22 @@
 <!-- The links at the end of a story: the next lesson, Explore, Share and Again. -->
 <script lang="ts">
-  import type { Knobs } from '../../../core/trace/record.ts';
   import type { Story } from '../../../lessons/kit/story/story.ts';
   import { textFragment } from '../../address/written.ts';
   import { copyLink } from '../../storage/copy-link.ts';
-  import { ownSentences } from './own-sentences.ts';
   import { stepLink, parseCourse, stepAfter, exploreLink } from '../course/course.ts';
 
   interface Props {
     story: Story;
-    /** What the reader has set under “your turn”. */
-    changed: Knobs;
+    /** The run from “your turn” as a text, if the reader changed it. */
+    ownText: string | undefined;
   }
   interface Onward {
     href: string;
     lead?: string;
     text: string;
   }
-  const { story, changed }: Props = $props();
-  const sentences = $derived(ownSentences(story, changed));
+  const { story, ownText }: Props = $props();
+  const sentences = $derived(ownText ?? story.text);
   let shared = $state('Share');
   const nextOnSite: Onward = $derived({
     href: `./${story.next.id}.html`,

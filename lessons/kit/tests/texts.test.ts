@@ -1,0 +1,106 @@
+/** A lesson and its text describe the same run twice, so they are compared at many settings. */
+import { describe, expect, test } from 'vitest';
+import type { Figure, Span } from '../../../core/frame/figure/figure.ts';
+import { run } from '../../../core/language/index.ts';
+import { streams } from '../../../core/sim/server/streams.ts';
+import type { Knobs } from '../../../core/trace/record.ts';
+import { lessons } from '../../index.ts';
+import { findLesson } from '../choose.ts';
+import { runOf } from '../fixtures/means.ts';
+import { defaultKnobs } from '../knobs.ts';
+import { textForKnobs, type Lesson } from '../lesson.ts';
+import { baseline } from '../model.ts';
+import { draw } from '../run.ts';
+
+/** The two runs draw different network delays. */
+const toleranceMs = 50;
+
+/** Draws a value for each knob that the text expresses, or for which it gives a range. */
+function randomKnobs(lesson: Lesson, seed: number): Knobs {
+  const random = streams(seed)('text');
+  const drawn = Object.entries(lesson.knobs).flatMap(([id, knob]) => {
+    const range = lesson.text!.ranges?.[id];
+    if (!range && textForKnobs(lesson, { [id]: knob.value + 1 }) === textForKnobs(lesson)) return [];
+    const [min, max] = range ?? [knob.min, knob.max];
+    const { step = 1 } = knob;
+    return [[id, min + step * Math.floor(random() * ((max - min) / step + 1))] as const];
+  });
+  return { ...defaultKnobs(lesson), ...Object.fromEntries(drawn) };
+}
+
+function barsOf({ lanes }: Figure, id: string, endMs: number): Span[] {
+  const { spans } = lanes.find((lane) => lane.id === id)!;
+  const visible = spans.filter(({ look, fromMs }) => look !== 'none' && fromMs < endMs);
+  return visible.map((span) => ({ ...span, toMs: Math.min(span.toMs, endMs) }));
+}
+
+/** A lesson's own lane may highlight part of a bar, such as the time left in a session. It's still one bar. */
+function joined(bars: readonly Span[]): Span[] {
+  const whole: Span[] = [];
+  for (const bar of bars) {
+    const last = whole.at(-1);
+    if (last?.toMs === bar.fromMs && last.look === bar.look && last.says === bar.says) last.toMs = bar.toMs;
+    else whole.push({ ...bar });
+  }
+  return whole;
+}
+
+function expectSameLanes(lesson: Lesson, knobs: Knobs): void {
+  const text = lesson.text!.write(knobs);
+  const { figure: ofText, diagnostics } = run(text);
+  expect(diagnostics, text).toEqual([]);
+  const ofLesson = draw(lesson, runOf(lesson, baseline, lesson.seed, knobs), ofText!.endMs);
+  for (const lane of lesson.text!.lanes) {
+    const [id = '', idInText = id] = lane.split('=');
+    const [expected, found] = [barsOf(ofLesson, id, ofText!.endMs), barsOf(ofText!, idInText, ofText!.endMs)];
+    // Lanes with different ids also differ in tone.
+    const bars = id === idInText ? expected : joined(expected);
+    const style = ({ look, tone, wrong = false }: Span) => (id === idInText ? [look, tone, wrong] : [look]);
+    expect(found.map(style), `${lane}\n${text}`).toEqual(bars.map(style));
+    const gapsMs = bars.flatMap(({ fromMs, toMs }, at) => [fromMs - found[at]!.fromMs, toMs - found[at]!.toMs]);
+    expect(Math.max(0, ...gapsMs.map(Math.abs)), `${lane}\n${text}`).toBeLessThanOrEqual(toleranceMs);
+  }
+}
+
+describe.each(lessons.filter(({ text }) => text))('$id', (lesson) => {
+  test('its text expects what happens', () => {
+    const { judged = [] } = run(textForKnobs(lesson)!, { draws: false });
+    expect(judged.map(({ holds }) => holds)).toEqual([true]);
+  });
+
+  test('its text draws the same lanes at 8 random settings, and at the defaults', () => {
+    for (let seed = 1; seed <= 8; seed++) expectSameLanes(lesson, randomKnobs(lesson, seed));
+    const defaults = Object.entries(defaultKnobs(lesson)).map(([id, value]) => {
+      const [, max = value] = lesson.text!.ranges?.[id] ?? [];
+      return [id, Math.min(value, max)] as const;
+    });
+    expectSameLanes(lesson, Object.fromEntries(defaults));
+  });
+});
+
+test('orphan-lock draws Bo’s empty place in ZooKeeper’s lane, and its text draws it in his own', () => {
+  const lesson = findLesson(lessons, 'orphan-lock');
+  const ghostSeconds = (figure: Figure, id: string) =>
+    barsOf(figure, id, 30_000)
+      .filter(({ look }) => look === 'ghost')
+      .flatMap(({ fromMs, toMs }) => [Math.round(fromMs / 1000), Math.round(toMs / 1000)]);
+  expect(ghostSeconds(draw(lesson, runOf(lesson, baseline)), 'place')).toEqual([6, 30]);
+  expect(ghostSeconds(run(textForKnobs(lesson)!).figure!, 'bo')).toEqual([6, 30]);
+});
+
+describe('the text for a reader’s knobs', () => {
+  const textOf = (id: string, changed?: Knobs) => textForKnobs(findLesson(lessons, id), changed);
+
+  test('has their numbers', () => {
+    expect(textOf('two-holders', { silenceMs: 14_900 })).toContain('pause ana for 14.9 s');
+    expect(textOf('did-it-happen', { network: 0, serviceMs: 1500 })).toContain('the bank takes 1.5 s');
+  });
+
+  test('is the story’s if it can’t express one of their changes', () => {
+    expect(textOf('did-it-happen', { network: 2, serviceMs: 1000 })).toBe(textOf('did-it-happen'));
+  });
+
+  test('is undefined for a lesson without a text', () => {
+    expect(textOf('clocks')).toBeUndefined();
+  });
+});
