@@ -25,7 +25,8 @@ test('the README lists every lesson with its question, in order (else: npm run u
 
 test('the table of lessons in docs/systems.md names only runs that exist', () => {
   const [, section = ''] = /^## Where a reader meets it$(.*?)^## /ms.exec(read('docs/systems.md')) ?? [];
-  const named = [...section.matchAll(/`([a-z-]+)(?:\/([a-z-]+))?`/g)].map(
+  const table = section.split('\n').filter((line) => line.startsWith('|'));
+  const named = [...table.join().matchAll(/`([a-z-]+)(?:\/([a-z-]+))?`/g)].map(
     ([, id, variant = 'as-written']) => `${id}/${variant}`,
   );
   const runs = lessons.flatMap(({ id, variants, earlier }) =>
