@@ -1,4 +1,4 @@
-/** Actors and faults for locks on other services than ZooKeeper. */
+/** Actors and faults for locks on services other than ZooKeeper. */
 
 import type { Actors } from '../kernel/actor.ts';
 import { lockHolderMachine, type LockHolderInput } from '../machines/lock/holder.ts';
@@ -8,7 +8,7 @@ import type { LockRules, ServerFailure } from '../machines/lock-service/rules.ts
 import type { Fault } from '../scenario/faults.ts';
 import type { Cue } from '../scenario/scenario.ts';
 
-/** The service at the address `name`. @param followers who hears whose the lock is. */
+/** The service at the address `name`. @param followers the actors that are told who holds the lock. */
 export function lockService(name: string, rules: LockRules, followers: string[] = []): Actors {
   const wires = { leased: followers, ended: followers };
   const input = { name, rules };
@@ -33,19 +33,19 @@ export function serviceHolder(input: LockHolderInput, client: Client, at = input
   };
 }
 
-/** A client library at `address`, for the program at `asker`. */
-export function serviceLock(address: string, asker: string, input: LockClientInput): Actors {
-  const wires = { held: [asker], lost: [asker], released: [asker], failed: [asker] };
+/** A client library at `address`, for the program at `program`. */
+export function serviceLock(address: string, program: string, input: LockClientInput): Actors {
+  const wires = { held: [program], lost: [program], released: [program], failed: [program] };
   return { [address]: { machine: lockClientMachine, input, clocked: true, wires } };
 }
 
-/** What a scenario needs for one trouble. */
+/** What a scenario needs for one fault of a service or its clients. */
 export interface ServiceFault {
   faults: Fault[];
   cues: Cue[];
 }
 
-/** SIGTERM, as in a deployment: each of the process's clients gets its chance to let go. */
+/** SIGTERM, as in a deployment: each of the process's clients gets a chance to release its lock. */
 export function terminated(process: string, atMs: number, locks = [`${process}/lock`]): ServiceFault {
   return {
     cues: locks.map((to) => ({ atMs, to, event: { type: 'terminate' } })),
@@ -53,7 +53,7 @@ export function terminated(process: string, atMs: number, locks = [`${process}/l
   };
 }
 
-/** The service is away from here to here. */
+/** The service is down between these times. */
 export function outageOf(service: string, outage: ServerFailure, fromMs: number, toMs: number): ServiceFault {
   return {
     cues: [{ atMs: fromMs, to: service, event: { type: 'goingDown', outage } }],

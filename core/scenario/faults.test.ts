@@ -1,5 +1,8 @@
 /** Walks over every row of the catalogue, so a new fault is tested without a test of its own. */
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { choose } from '../../lessons/kit/choose.ts';
+import { play } from '../../lessons/kit/run.ts';
+import twoHolders from '../../lessons/two-holders/lesson.ts';
 import { run } from '../language/index.ts';
 import { decisionsInSentence, formatFaultSentence, parseFaultSentence } from '../language/parse/faults.ts';
 import { tokenize } from '../language/parse/tokens.ts';
@@ -96,6 +99,14 @@ test.each([
   ['1.1 s: partition ana for 2.2 s', 2, ['partition:ana,server-1@1100-3300', 'partition:ana,server-2@1100-3300']],
 ])('--decide "%s" is stored in link form', (text, servers, links) => {
   expect(decisionsInSentence(text, serverNames(servers))).toEqual(links);
+});
+
+test('a lesson injects the link form of every fault, and the header of its trace gives the same run', () => {
+  const links = [...simulatedFaults.values()].map(({ link }) => link.example);
+  const trace = play(twoHolders, choose(twoHolders, { decisions: links }));
+  const injected = trace.records.flatMap((record) => (record.kind === 'fault' ? [record.fault.type] : []));
+  expect(new Set(injected)).toEqual(new Set(simulatedFaults.keys()));
+  expect(play(twoHolders, choose(twoHolders, { decisions: trace.header.decisions! }))).toEqual(trace);
 });
 
 test.each([

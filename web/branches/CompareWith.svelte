@@ -1,4 +1,4 @@
-<!-- Which run is laid below this one: a branch, a variant, or a run on a real ZooKeeper. -->
+<!-- Chooses the run to compare this one with: a branch, a variant, or a run on a real ZooKeeper. -->
 <script lang="ts">
   import { askingFor } from '../../lessons/kit/choose.ts';
   import { besideOf, familyKey, type RunAddress, runKey } from '../address/address.ts';

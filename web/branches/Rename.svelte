@@ -1,4 +1,4 @@
-<!-- Gives the branch on the page a name of the reader's own. -->
+<!-- Renames the current branch. -->
 <script lang="ts">
   import { tick } from 'svelte';
 

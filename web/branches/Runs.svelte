@@ -1,4 +1,4 @@
-<!-- The reader's runs as small figures; a press opens one. -->
+<!-- The reader's runs as small figures; a click opens one. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { SvelteMap } from 'svelte/reactivity';
@@ -19,7 +19,7 @@
     const shown = list.find(({ isCurrent }) => isCurrent);
     if (shown && visit.loader.current && !visit.drag.isActive) figures.set(runKey(shown.address), visit.found!.figure);
   });
-  /** One at a time, after the run on the page. One that cannot be drawn keeps its name. */
+  /** Draws them one at a time, after the current run. One that can't be drawn shows only its name. */
   $effect(() => {
     const key = missingKey;
     if (key === '') return;
@@ -30,7 +30,7 @@
     return () => controller.abort();
   });
 
-  /** Up and down walk the runs; left and right are the page's, and step in time. */
+  /** Up and down move between runs. Left and right are left to the page, which steps through time. */
   function walk(event: KeyboardEvent): void {
     const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
     if (step === undefined) return;

@@ -10,7 +10,7 @@ import { endingAt, lastChange, wordsOfAll } from './decisions.ts';
 
 export type RunHistory = ReturnType<typeof createRuns>;
 
-/** @returns how a run differs from the lesson's own, decisions apart: `Number the holders`, `Session timeout: 20 s`. */
+/** @returns how a run differs from the lesson's own, apart from decisions: `Number the holders`, `Session timeout: 20 s`. */
 export function describeChanges({ lesson, variant, knobs, seed }: RunAddress): string[] {
   const usual = defaultKnobs(lesson, variant);
   const turned = Object.entries(lesson.knobs).filter(([id]) => knobs[id] !== usual[id]);
@@ -21,7 +21,7 @@ export function describeChanges({ lesson, variant, knobs, seed }: RunAddress): s
   ];
 }
 
-/** A time between a knob's steps was drawn by lot: its last digits mean nothing to a reader. */
+/** A time between a knob's steps was drawn at random, so its last digits mean nothing to a reader. */
 function roundedText(knob: Knob, value: number): string {
   const isDrawn = knob.unit === 'ms' && (value - knob.min) % (knob.step ?? 1) !== 0;
   return isDrawn ? formatDuration(value) : valueText(knob, value);
@@ -59,17 +59,17 @@ export function createRuns(runOf: () => RunAddress, visit: ExploreState) {
     return changes === '' ? own : [{ address: usual, name: first, isCurrent: false }, ...own];
   });
 
-  /** A branch is kept as soon as its messages can be named: the run that it left has them, too. Steps of a drag are not. */
+  /** Stores a branch as soon as its messages can be named, which its parent run also allows. The steps of a drag aren't stored. */
   $effect(() => {
     const before = visit.found?.index.header;
     const isNext = before?.variant === run.variant.id && idOf(before.decisions ?? []) === idOf(parent);
     if ((visit.loader.current || isNext) && !visit.drag.isActive) untrack(() => branches.add(current));
   });
 
-  /** @returns none for a kept branch that this lesson cannot run. */
-  function addressOf({ decisions: asked }: Branch): RunAddress[] {
+  /** @returns nothing for a stored branch that this lesson can't run. */
+  function addressOf({ decisions: stored }: Branch): RunAddress[] {
     try {
-      const { decisions } = choose(run.lesson, { ...askingFor(run), decisions: asked });
+      const { decisions } = choose(run.lesson, { ...askingFor(run), decisions: stored });
       return [{ ...run, decisions, beside: null }];
     } catch {
       return [];
@@ -85,14 +85,14 @@ export function createRuns(runOf: () => RunAddress, visit: ExploreState) {
       return list.find(({ isCurrent }) => isCurrent)?.name ?? '';
     },
     rename: (name: string) => branches.rename(idOf(made), name),
-    /** Takes back the last decision, and forgets its branch; without one, goes back to the lesson's run. */
+    /** Undoes the last decision and deletes its branch; if there is none, goes back to the lesson's run. */
     undo(): void {
       if (made.length === 0) return visit.go(usual);
       const decisions = run.decisions.slice(0, parent.length);
       branches.remove(idOf(made));
       visit.go({ ...run, decisions, beside: null, atMs: null });
     },
-    /** The same branch, with another end to its last fault. */
+    /** Moves the end of the branch's last fault. */
     resize(toMs: number): void {
       if (!visit.drag.isActive) branches.remove(idOf(made));
       visit.drag.move({ ...run, decisions: endingAt(run.decisions, toMs), atMs: null });

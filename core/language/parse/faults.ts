@@ -10,6 +10,7 @@ import {
   serverNames,
   type Fault,
   type FaultKind,
+  type FaultMapLabels,
   type FaultTarget,
   type SentenceForm,
 } from '../../scenario/faults.ts';
@@ -67,6 +68,14 @@ export function formatFaultSentence({ type, targets, forMs, byMs = 0 }: FaultSen
     .replace('{time}', `${Math.abs(byMs) / 1000} s`)
     .replace(/\{\w+\}/, () => targets.join(' and '));
   return `${atMs / 1000} s: ${sentence}`;
+}
+
+/** @returns the first fault of a text that has a duration and a map, with the map's labels. */
+export function findMappedFault<Line extends { fault: FaultSentence }>(
+  lines: readonly Line[],
+): (Line & { labels: FaultMapLabels }) | undefined {
+  const found = lines.find(({ fault }) => fault.forMs !== undefined && faultKinds[fault.type].map);
+  return found && { ...found, labels: faultKinds[found.fault.type].map! };
 }
 
 /** @returns the `Fault`s that a sentence of a text becomes on ZooKeeper, where the last server wins the first election. */

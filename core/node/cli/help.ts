@@ -37,7 +37,8 @@ docs/sentences.md has the language.
 
   --seed N             seeds the random numbers of the run (default: the lesson's own seed)
   --set KNOB=VALUE     changes a setting that "zootrope lessons" lists; may be repeated
-  --decide WHAT        interferes with the run; may be repeated. Times are in ms: pause:ana@2000-8000, kill:server-1@2000,
+  --decide WHAT        interferes with the run; may be repeated. A fault sentence with a time, "2 s: pause ana for 6 s", or a
+                       link form with times in ms: pause:ana@2000-8000, kill:server-1@2000, expire:ana@2000,
                        partition:ana,server-1@2000-8000, serviceMs=8000@15000. In simulation also drop:N, delay:N+500 and
                        twice:N, for the message sent in record N of the trace
   --full-size          for thundering-herd: a reported case at its real size, 100,000 tasks and 1,000 workers

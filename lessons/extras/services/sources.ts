@@ -1,7 +1,7 @@
-/** Something said about a service or a client, with how it is known. Code stands in backticks. */
+/** A statement about a service or a client, with its source. Code is in backticks. */
 export interface SourcedStatement {
   says: string;
-  /** Seen on real servers, or read there. */
+  /** Measured on real servers, or the document that says so. */
   from: 'measured' | keyof typeof sources;
 }
 
@@ -15,7 +15,7 @@ const redisDocs = github(
 );
 const postgresDocs = 'https://www.postgresql.org/docs/15';
 
-/** What was read: the name of its link, and its address. */
+/** The documents, each with its link text and URL. */
 export const sources = {
   redis: ['Redis docs', redisDocs],
   redlockDispute: ['both sides', `${redisDocs}#analysis-of-redlock`],

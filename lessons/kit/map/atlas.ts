@@ -15,10 +15,11 @@ export interface Atlas extends DangerMap {
   /** `write` for a text. */
   lesson: string;
   title: string;
-  /** Of the lesson, where the runs of each remedy are: readers come from there. */
+  /** The beat of the lesson with the runs of each remedy, which links to the maps. */
   beat: number;
-  /** The run that the lesson tells, or the text as it is, and where the axis of its figure ends. */
+  /** The spot of the lesson's own run, or of the text as written. */
   told: MapPoint;
+  /** Where the time axis of that run's figure ends. */
   axisMs: number;
   sheets: RemedyMap[];
   /** For readers who come without a lesson that explains the maps. */
@@ -34,15 +35,15 @@ export interface MapLabels {
   /** Before the shortest fault that does harm: `can write late if frozen`. */
   harmIf: string;
   /** What a blank map says after the number of its runs: `freezes, and`, `no late write`. */
-  blank: readonly [says: string, limit: string];
+  blank: readonly [fault: string, limit: string];
 }
 
 /** The map of one remedy. */
 export interface RemedyMap {
-  /** Of its variant. */
+  /** The id of its variant. */
   id: string;
   title: string;
-  /** Which the remedy turns. */
+  /** The knobs that the remedy sets. */
   knobs: Knobs;
   /** The text with the remedy, on the map of a text. */
   text?: string;
@@ -88,7 +89,7 @@ export function atlasOf(
   };
 }
 
-/** @returns those of a remedy's runs that have the fault of the map; none where they differ in more than it shows. */
+/** @returns the remedy's runs that have the map's fault; none if they also vary in something that the map doesn't show. */
 function dotsOf(lesson: Lesson, map: DangerMap, variant: Variant, runs: number): Dot[] {
   const { begins, lasts, knobs = {} } = map;
   const shown = [begins[0], lasts[0], ...Object.keys(knobs)];
@@ -96,8 +97,8 @@ function dotsOf(lesson: Lesson, map: DangerMap, variant: Variant, runs: number):
   return [...strokesOf(lesson, variant, runs)]
     .filter((stroke) => Object.entries(knobs).every(([id, value]) => (stroke.knobs[id] ?? value) === value))
     .map((stroke) => {
-      const of = { ...defaultKnobs(lesson), ...stroke.knobs };
-      return { beginsMs: of[begins[0]]!, lastsMs: of[lasts[0]]!, outcome: stroke.outcome };
+      const values = { ...defaultKnobs(lesson), ...stroke.knobs };
+      return { beginsMs: values[begins[0]]!, lastsMs: values[lasts[0]]!, outcome: stroke.outcome };
     });
 }
 

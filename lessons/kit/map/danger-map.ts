@@ -3,10 +3,10 @@ import { defaultKnobs } from '../knobs.ts';
 import type { Lesson } from '../lesson.ts';
 import type { Variant } from '../model.ts';
 
-/** A knob that is a time, and between which values the map shows it. */
+/** A time knob, and the range that the map shows. */
 export type Side<K extends string = string> = readonly [knob: K, leastMs: number, mostMs: number];
 
-/** From left to right when the fault begins, from bottom to top how long it lasts. */
+/** The x axis is when the fault begins, and the y axis is how long it lasts. */
 export interface Sides<K extends string = string> {
   begins: Side<K>;
   lasts: Side<K>;
@@ -14,15 +14,15 @@ export interface Sides<K extends string = string> {
 
 /** A map of one fault. There is one for each remedy. */
 export interface DangerMap<K extends string = string> extends Sides<K> {
-  /** What else differs from the run that is told. */
+  /** Other knobs that differ from the lesson's own run. */
   knobs?: Partial<Readonly<Record<K, number>>>;
-  /** What the maps say, seen beside each other: their heading. */
+  /** The heading: what the maps show when compared. */
   point: string;
   /** The link to them: `See every freeze`. */
   link: string;
   /** What happens in every run, as it ends a sentence: `Ana freezes`. */
   fault: string;
-  /** The same of one run, with both knobs in braces: `Ana freezes at {silentFromMs} for {silenceMs}`. */
+  /** The same for one run, with both knobs in braces: `Ana freezes at {silentFromMs} for {silenceMs}`. */
   spot: string;
   /** What orange means: `Ana writes over Bo`. */
   harm: string;
@@ -34,13 +34,13 @@ export interface MapPoint {
   lastsMs: number;
 }
 
-/** @returns the spot of the run that the lesson tells. */
+/** @returns the spot of the lesson's own run. */
 export function toldSpot(lesson: Lesson, { begins: [begins], lasts: [lasts] }: DangerMap): MapPoint {
   const knobs = defaultKnobs(lesson);
   return { beginsMs: knobs[begins]!, lastsMs: knobs[lasts]! };
 }
 
-/** @returns a spot on the map: none is off it, or more exact than anybody needs. */
+/** @returns the spot, clamped to the map and rounded. */
 export function onMap({ begins, lasts }: Sides, { beginsMs, lastsMs }: MapPoint): MapPoint {
   const within = ([, leastMs, mostMs]: Side, ms: number) => {
     const stepMs = mostMs < 5000 ? 10 : 100;
@@ -50,7 +50,7 @@ export function onMap({ begins, lasts }: Sides, { beginsMs, lastsMs }: MapPoint)
 }
 
 /**
- * @param remedy keeps the knobs turned that it turns.
+ * @param remedy its knobs take precedence.
  * @returns the knobs of the run at a spot.
  */
 export function knobsAt(

@@ -7,7 +7,7 @@ const [columns, rows] = [33, 17];
 function refined(harmAt: (column: number, row: number) => boolean, storyAt = (_column: number, _row: number) => 0) {
   const map = emptyLattice(columns, rows);
   for (const step of [8, 4, 2, 1])
-    refine(map, step, (column, row) => ({ harm: Number(harmAt(column, row)), story: storyAt(column, row) }));
+    refine(map, step, (column, row) => ({ harm: Number(harmAt(column, row)), shape: storyAt(column, row) }));
   const truth = Array.from({ length: columns * rows }, (_, at) =>
     Number(harmAt(at % columns, Math.floor(at / columns))),
   );

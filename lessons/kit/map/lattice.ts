@@ -11,32 +11,32 @@ export interface Lattice {
 }
 
 export interface CellResult {
-  /** The greater the worse. */
+  /** Higher is worse. */
   harm: number;
   /** What happened in the run, but not when: see `shapeOf`. */
-  story: number;
+  shape: number;
 }
 
 export function emptyLattice(columns: number, rows: number): Lattice {
   return { columns, rows, spots: Array<undefined>(columns * rows).fill(undefined), ran: new Set(), sure: new Set() };
 }
 
-/** So far apart there is a run at every spot, whatever is around it. */
+/** At this step or coarser, every spot gets a run. */
 const alwaysRun = 8;
 /** Neighbours further apart than this may have an island between them: they agree only if the same happened in both. */
-const besideEachOther = 4;
+const adjacentStep = 4;
 /** On a straight border, a spot is inferred from spots at most this far away on either side. */
 const reach = 4;
 /** Where harm comes and goes this often in a row, it has a rhythm, such as of heartbeats, and more islands may hide between the runs. */
 const ragged = 3;
 
 /**
- * Makes every `step`th spot known. @param step half of what it was the last time; at first a power of two from 8 that divides both
+ * Makes every `step`th spot known. @param step half of the previous first; the first is a power of two from 8 that divides both
  * sides, counted without their last spot.
  */
 export function refine(map: Lattice, step: number, run: (column: number, row: number) => CellResult): void {
   const { columns, spots, ran, sure } = map;
-  const settle = (at: number, known: CellResult | undefined) => {
+  const resolve = (at: number, known: CellResult | undefined) => {
     spots[at] = known ?? run(at % columns, Math.floor(at / columns));
     if (!known) ran.add(at);
     sure.add(at);
@@ -46,7 +46,7 @@ export function refine(map: Lattice, step: number, run: (column: number, row: nu
   for (const at of level) {
     if (spots[at]) continue;
     if (step < alwaysRun) spots[at] = agreedAround(map, at, 2 * step);
-    if (!spots[at]) settle(at, agreedInLine(map, at, step));
+    if (!spots[at]) resolve(at, agreedInLine(map, at, step));
   }
   // Checks both sides of every border, so an island that was hit once is followed along its shore.
   for (let before = -1; before < sure.size + ran.size;) {
@@ -54,10 +54,10 @@ export function refine(map: Lattice, step: number, run: (column: number, row: nu
     for (const at of level) {
       if (ran.has(at) || !isAtBorder(map, at, step)) continue;
       const agreed = agreedInLine(map, at, step);
-      if (!agreed || !sure.has(at)) settle(at, agreed);
+      if (!agreed || !sure.has(at)) resolve(at, agreed);
     }
     for (const at of rows.filter((row) => changesIn(map, row) >= ragged).flat())
-      if (!ran.has(at)) settle(at, undefined);
+      if (!ran.has(at)) resolve(at, undefined);
   }
 }
 
@@ -75,7 +75,7 @@ function coarsestFirst(rows: readonly (readonly number[])[], columns: number): n
       if (!byStep.has(step)) byStep.set(step, []);
       byStep.get(step)!.push(at);
     }
-  return [...byStep].sort(([one], [other]) => other - one).flatMap(([, spots]) => spots);
+  return [...byStep].sort(([a], [b]) => b - a).flatMap(([, spots]) => spots);
 }
 
 function changesIn({ spots }: Lattice, row: readonly number[]): number {
@@ -88,8 +88,8 @@ function lowestBit(place: number): number {
 }
 
 /**
- * @returns how it ends to the left and right of a spot, or below and above it, if both are sure, the same happened there, and no border
- * beside them bends.
+ * @returns the result on both sides of a spot, in its row or its column, if both are sure and equal, and no border beside
+ * them bends.
  */
 function agreedInLine({ columns, spots, ran, sure }: Lattice, at: number, step: number): CellResult | undefined {
   if (step >= reach) return undefined;
@@ -102,12 +102,12 @@ function agreedInLine({ columns, spots, ran, sure }: Lattice, at: number, step: 
     if (apart > reach || !ends.every((end) => sure.has(end))) continue;
     // If both ends needed a run, the border isn't straight here.
     if (apart === 1 && ends.every((end) => ran.has(end))) continue;
-    const [one, other] = ends.map((end) => spots[end]!) as [CellResult, CellResult];
+    const [first, other] = ends.map((end) => spots[end]!) as [CellResult, CellResult];
     const bends = (by: number) => {
-      const harm = spots[at + by]?.harm ?? one.harm;
-      return harm !== one.harm && ends.some((end) => spots[end + by]?.harm !== harm);
+      const harm = spots[at + by]?.harm ?? first.harm;
+      return harm !== first.harm && ends.some((end) => spots[end + by]?.harm !== harm);
     };
-    if (one.harm === other.harm && one.story === other.story && !bends(across) && !bends(-across)) return one;
+    if (first.harm === other.harm && first.shape === other.shape && !bends(across) && !bends(-across)) return first;
   }
   return undefined;
 }
@@ -121,7 +121,7 @@ function agreedAround({ columns, rows, spots }: Lattice, at: number, wide: numbe
   const [right, up] = [reachOf(column, columns), reachOf(row, rows) * columns];
   const first = spots[corner]!;
   const isLike = (result: CellResult) =>
-    result.harm === first.harm && (wide <= besideEachOther || result.story === first.story);
+    result.harm === first.harm && (wide <= adjacentStep || result.shape === first.shape);
   return isLike(spots[corner + right]!) && isLike(spots[corner + up]!) && isLike(spots[corner + up + right]!)
     ? first
     : undefined;

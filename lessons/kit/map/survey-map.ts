@@ -12,59 +12,61 @@ export interface RunAt {
 }
 
 const coarsest = 16;
-/** Tried to see whether chance decides. */
+/** Tried to see whether the harm depends on the seed. */
 const otherSeeds = [1, 2, 3];
 
 /**
- * Surveys a map from coarse to fine, with runs along its borders only. Rests after each step, and yields what is known by then.
+ * Surveys a map from coarse to fine, with runs along its borders only. Yields the result so far after each step.
  *
  * @param finest how far apart runs may be along a border: 1, 2, 4 …
  */
 export function* surveyMap(map: Sides, runAt: RunAt, seed: number, finest = 1): Generator<Survey, void> {
   const known = new Map<string, Judged>();
-  const judged = judging(runAt);
+  const judged = cachedJudge(runAt);
   let seeds = [seed];
   let runs = 0;
 
-  function endingOf(spot: MapPoint, under: number): Judged {
+  function endingOf(spot: MapPoint, runSeed: number): Judged {
     runs++;
-    return judged(spot, under);
+    return judged(spot, runSeed);
   }
-  /** Who has to know about another seed asks again for spots that had a run. */
-  function once(column: number, row: number, under: number) {
-    const key = `${column},${row},${under}`;
-    const ending = known.get(key) ?? endingOf(spotAt(map, column, row), under);
+  /** Cached, because a second seed makes the survey start over. */
+  function cachedEnding(column: number, row: number, runSeed: number) {
+    const key = `${column},${row},${runSeed}`;
+    const ending = known.get(key) ?? endingOf(spotAt(map, column, row), runSeed);
     known.set(key, ending);
     return ending;
   }
   function endingAt(column: number, row: number): CellResult {
-    const endings = seeds.map((seed) => once(column, row, seed));
+    const endings = seeds.map((seed) => cachedEnding(column, row, seed));
     const harmed = endings.filter(({ isHarmed }) => isHarmed).length;
     return {
       harm: harmed === 0 ? 0 : harmed < endings.length ? 1 : 2,
-      story: endings.reduce((story, { shape }) => Math.imul(story, 31) + shape, 0),
+      shape: endings.reduce((hash, { shape }) => Math.imul(hash, 31) + shape, 0),
     };
   }
   const isHarm = (spot: MapPoint) => seeds.some((seed) => endingOf(spot, seed).isHarmed);
-  const seen = (step: number, border: Border | undefined): Survey => {
+  const snapshot = (step: number, border: Border | undefined): Survey => {
     return { step, spots: digitsOf(lattice, step), runs, ...(border && { border }) };
   };
 
   let lattice = emptyLattice(size.columns, size.rows);
   refine(lattice, coarsest, endingAt);
-  yield seen(coarsest, outermost(map, lattice, coarsest)?.border);
+  yield snapshot(coarsest, outermost(map, lattice, coarsest)?.border);
   const samples = evenly(harmedIn(lattice), 3).map((at) => [at % size.columns, Math.floor(at / size.columns)] as const);
-  const lucky = otherSeeds.find((other) => samples.some(([column, row]) => !once(column, row, other).isHarmed));
-  if (lucky !== undefined) {
-    seeds = [seed, lucky];
+  const harmlessSeed = otherSeeds.find((other) =>
+    samples.some(([column, row]) => !cachedEnding(column, row, other).isHarmed),
+  );
+  if (harmlessSeed !== undefined) {
+    seeds = [seed, harmlessSeed];
     lattice = emptyLattice(size.columns, size.rows);
     refine(lattice, coarsest, endingAt);
   }
   for (let step = coarsest / 2; step >= finest; step /= 2) {
     refine(lattice, step, endingAt);
-    if (step > finest) yield seen(step, outermost(map, lattice, step)?.border);
+    if (step > finest) yield snapshot(step, outermost(map, lattice, step)?.border);
   }
-  yield seen(finest, borderOf(map, lattice, finest, isHarm));
+  yield snapshot(finest, borderOf(map, lattice, finest, isHarm));
 }
 
 interface Judged {
@@ -72,7 +74,7 @@ interface Judged {
   shape: number;
 }
 
-function judging(runAt: RunAt): (spot: MapPoint, seed: number) => Judged {
+function cachedJudge(runAt: RunAt): (spot: MapPoint, seed: number) => Judged {
   const made = new Map<string, Judged>();
   return (spot, seed) => {
     const key = runAt.keyOf?.(spot, seed);
@@ -104,7 +106,7 @@ function outermost(map: Sides, lattice: Lattice, step: number) {
   if (harmed.length === 0) return undefined;
   const rowOf = (at: number) => Math.floor(at / size.columns);
   const [lowest, highest] = [rowOf(harmed[0]!), rowOf(harmed.at(-1)!)];
-  // A fault of no length is none.
+  // The bottom row has no fault at all.
   const is = lowest <= step && highest < size.rows - 1 ? 'most' : 'least';
   const row = is === 'most' ? highest : lowest;
   const columns = new Set(harmed.filter((at) => Math.abs(rowOf(at) - row) <= step).map((at) => at % size.columns));
@@ -112,7 +114,7 @@ function outermost(map: Sides, lattice: Lattice, step: number) {
   return { border, row, columns };
 }
 
-/** To a tenth of a second: looks beyond the outermost harm on the map, wherever it comes near to that. */
+/** Finds the border to a tenth of a second, by bisecting beyond the outermost harm in the columns that come close to it. */
 function borderOf(map: Sides, lattice: Lattice, step: number, isHarm: (spot: MapPoint) => boolean): Border | undefined {
   const found = outermost(map, lattice, step);
   if (!found) return undefined;

@@ -2,7 +2,7 @@ import type { Side, Sides, MapPoint } from './danger-map.ts';
 
 /** What is known of one remedy's map, as plain data. */
 export interface Survey {
-  /** Every so many spots of `size` are known, in both directions. */
+  /** The distance between known spots of `size`, in both directions. */
   step: number;
   /**
    * A digit for each, row by row from the shortest fault. 0: no harm; 1: harm under one seed and not under another, such as when it
@@ -11,7 +11,7 @@ export interface Survey {
   spots: string;
   /** How many spots were tried. Those with the same run count separately. */
   runs: number;
-  /** The shortest fault that does harm; or the longest, where it is short ones that do. Absent without harm. */
+  /** The shortest fault that does harm; or the longest, if only short ones do. Absent without harm. */
   border?: Border;
 }
 
@@ -31,17 +31,17 @@ export function spotAt({ begins, lasts }: Sides, column: number, row: number): M
   return { beginsMs: between(begins, column / (size.columns - 1)), lastsMs: between(lasts, row / (size.rows - 1)) };
 }
 
-/** @returns how many spots of a survey stand beside each other, and how many such rows there are. */
+/** @returns the number of known columns and rows. */
 export function sizeOf({ step }: Pick<Survey, 'step'>): [columns: number, rows: number] {
   return [(size.columns - 1) / step + 1, (size.rows - 1) / step + 1];
 }
 
-/** @returns how bad the end of each run is, row by row from the shortest fault. */
+/** @returns the harm digit of each run, row by row from the shortest fault. */
 export function harmsIn({ spots }: Survey): number[] {
   return Array.from(spots, Number);
 }
 
-/** @returns how bad the end is of the run next to a spot. */
+/** @returns the harm digit of the run nearest to a spot. */
 export function harmAt(survey: Survey, { begins, lasts }: Sides, { beginsMs, lastsMs }: MapPoint): number {
   const [columns, rows] = sizeOf(survey);
   const near = ([, leastMs, mostMs]: Side, ms: number, count: number) =>

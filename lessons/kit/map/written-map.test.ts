@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { exampleTexts } from '../../extras/example-texts.ts';
-import { run } from '../../../core/language/index.ts';
-import { mapLink } from './lasting-faults.ts';
+import { parse, run } from '../../../core/language/index.ts';
+import { findMappedFault } from '../../../core/language/parse/faults.ts';
 import { harmOf, writtenRunAt, writtenRuns } from './written-run.ts';
 import { writtenAtlas } from './written-map.ts';
 
+const mapLink = (text: string) => findMappedFault(parse(text).script.faults)?.labels.link;
 const example = (name: string) => exampleTexts.find((beginning) => beginning.name === name)!.text;
 const atlasOf = (...lines: string[]) => writtenAtlas(lines.join('\n'));
 
@@ -116,4 +117,11 @@ describe('on a service', () => {
     const at = (beginsMs: number) => writtenRunAt(text, atlas, { beginsMs, lastsMs: 1000 }).isHarmed;
     expect([at(3000), at(20_000)]).toEqual([true, false]);
   });
+});
+
+test('a closed connection has a map, whose texts keep the word for it', () => {
+  const text = 'ana takes /lock, works 1 s\n1 s: cut ana for 2 s';
+  const atlas = writtenAtlas(text)!;
+  expect(atlas.fault).toBe('Ana has no connection');
+  expect(writtenRunAt(text, atlas, { beginsMs: 500, lastsMs: 1000 }).text).toContain('0.5 s: cut ana for 1 s');
 });

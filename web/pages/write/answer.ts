@@ -15,6 +15,8 @@ export interface TextAnswer {
   /** Also there if all that isn’t understood is something expected. */
   figure?: Figure;
   verdict?: Verdict;
+  /** The label of the link to the map of its fault, if that has one. */
+  mapLink?: string;
   /** One for each `expect` line. */
   judged: readonly { line: number; holds: boolean; says: string }[];
   /** Lines of faults that change nothing. */

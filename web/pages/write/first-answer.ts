@@ -2,6 +2,7 @@ import { companyOf, runKindOf, type RunKind, type StageOf } from '../../../core/
 import { runScript, type TextRun } from '../../../core/language/run.ts';
 import { readPlain } from '../../../core/language/parse/parse-text.ts';
 import { settle } from '../../../core/language/build/validate.ts';
+import { findMappedFault } from '../../../core/language/parse/faults.ts';
 import { verdictOf } from '../../../core/language/judge/verdict.ts';
 import type { TextAnswer } from './answer.ts';
 
@@ -34,6 +35,7 @@ export async function firstAnswer(text: string): Promise<TextAnswer | undefined>
 export function answerOf(text: string, played: TextRun): TextAnswer {
   const { figure, judged = [], script } = played;
   const verdict = verdictOf(played);
+  const mapLink = findMappedFault(script.faults)?.labels.link;
   return {
     text,
     diagnostics: [],
@@ -42,5 +44,6 @@ export function answerOf(text: string, played: TextRun): TextAnswer {
     ...(script.title !== undefined && { title: script.title }),
     ...(figure && { figure }),
     ...(verdict && { verdict }),
+    ...(mapLink !== undefined && { mapLink }),
   };
 }

@@ -1,4 +1,3 @@
-import { mapLink } from '../../../lessons/kit/map/lasting-faults.ts';
 import type { TextAnswer } from './answer.ts';
 
 /** The sentence under the text, and its button. */
@@ -23,6 +22,7 @@ export function sayingOf({
   meant,
   verdict,
   cure,
+  mapLink,
 }: Omit<TextAnswer, 'judged' | 'vain'>): StatusLine | undefined {
   if (text.trim() === '') return { is: 'empty', says: 'Write who does what, or start with an example.' };
   const [first, ...others] = diagnostics;
@@ -49,13 +49,12 @@ export function sayingOf({
     verdict.offer === undefined
       ? cure
       : { label: `Add “${verdict.offer}”`, text: `${text.trimEnd()}\n${verdict.offer}` };
-  const map = mapLink(text);
   return {
     is: verdict.is,
     says,
     ...(lead !== undefined && { lead }),
     ...(offer && { offer }),
     ...(verdict.isWell && { well: text }),
-    ...(map !== undefined && { map: { label: map, text } }),
+    ...(mapLink !== undefined && { map: { label: mapLink, text } }),
   };
 }

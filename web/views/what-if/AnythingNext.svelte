@@ -1,4 +1,4 @@
-<!-- Of nobody in particular: the messages that are on their way, the timers that are due, and who there is. -->
+<!-- The menu when nothing is selected: messages in flight, pending timers and all participants. -->
 <script lang="ts">
   import type { Cast } from '../../../core/frame/stage/cast.ts';
   import type { Flight } from '../../../core/frame/stage/messages.ts';

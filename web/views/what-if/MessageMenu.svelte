@@ -1,4 +1,4 @@
-<!-- What may become of one message. -->
+<!-- The faults that can be injected into one message. -->
 <script lang="ts">
   import { formatDuration } from '../../../core/text/duration.ts';
   import type { Flight, Flights } from '../../../core/frame/stage/messages.ts';

@@ -1,4 +1,4 @@
-<!-- What may come next, of one sort, soonest first: a row each, which can be pressed. -->
+<!-- Pending timers or messages as clickable rows, soonest first. -->
 <script lang="ts">
   import type { NextRow } from './options.ts';
 

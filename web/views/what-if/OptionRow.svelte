@@ -1,4 +1,4 @@
-<!-- One thing that may be decided: a button, what goes with it, and in words why not where it cannot be. -->
+<!-- One menu entry: a button, its fields, and the reason if it is disabled. -->
 <script lang="ts" generics="T">
   import type { Snippet } from 'svelte';
   import type { Option } from './options.ts';

@@ -1,6 +1,6 @@
 <!--
-  What may happen next, and what the reader makes of it: a menu beside the message or the node that was clicked, or by
-  keyboard a list of both. Hears clicks in the figure it is given; decides nothing but which decision is meant.
+  The “what if” menu, beside the message or node that was clicked, or as a list of both when opened by keyboard.
+  Listens for clicks in the given figure, and reports the chosen decisions.
 -->
 <script lang="ts">
   import { tick } from 'svelte';
@@ -33,16 +33,16 @@
     figure: HTMLElement | undefined;
     /** Whose menu opens first when none was clicked. */
     selected: string | null;
-    /** Called before anything is asked: the run must stand still. */
+    /** Called before the menu opens, so that playback pauses. */
     onask: () => void;
     onbranch: (decisions: Decision[]) => void;
     onseek: (atMs: number) => void;
-    /** What brought this record about? */
+    /** Asks what caused a record. */
     onwhy: (seq: number) => void;
   }
   const { run, index, nowMs, figure, selected, onask, onbranch, onseek, onwhy }: Props = $props();
 
-  /** The menu's own, and how far it stays from what it is about; in pixels. */
+  /** The menu's width, and its distance from its subject, in pixels. */
   const [width, gap] = [332, 12];
   let dialog = $state<HTMLDialogElement>();
   let subject = $state.raw<WhatIfSubject | null>(null);
@@ -62,18 +62,18 @@
   const message = $derived(asked === null ? undefined : flights.all.find(({ seq }) => seq === asked));
   const node = $derived(subject?.kind === 'node' ? subject.name : null);
   const timers = $derived(subject === null || message ? [] : timersDueAt(index.lives, nowMs, node));
-  /** What can be asked about: the message, or the last that its node did. */
-  const puzzle = $derived(asked ?? (node === null ? null : lastOf(index.why, node, nowMs)));
+  /** The record that “why” explains: the message, or the node's last step. */
+  const explainable = $derived(asked ?? (node === null ? null : lastOf(index.why, node, nowMs)));
 
-  /** Of what the reader has selected, or of everything. */
+  /** Opens the menu for the selection, or the general one. */
   export function open(): void {
-    const stands = selected === null ? null : figure?.querySelector(`[data-node="${selected}"]`);
-    const { right, top } = (stands ?? figure)?.getBoundingClientRect() ?? { right: 0, top: 0 };
+    const element = selected === null ? null : figure?.querySelector(`[data-node="${selected}"]`);
+    const { right, top } = (element ?? figure)?.getBoundingClientRect() ?? { right: 0, top: 0 };
     if (selected === null) void ask({ kind: 'next' }, { x: right, y: Math.max(0, top) + 80 });
     else void ask({ kind: 'node', name: selected }, { x: right, y: top });
   }
 
-  /** Of somebody whose bar was pressed. */
+  /** Opens the short menu for a participant whose bar was clicked. */
   export function strike(name: string, at: MenuPosition): void {
     void ask({ kind: 'bar', name }, at);
   }
@@ -109,20 +109,20 @@
   $effect(() => {
     const box = figure;
     if (!box) return;
-    const hear = (event: MouseEvent) => {
+    const onclick = (event: MouseEvent) => {
       const at = { x: event.clientX, y: event.clientY };
       const found = subjectAt(event.target);
-      // A click on a name selects it; what if is then asked of the selection.
+      // A click on a name selects it; the menu then opens for the selection.
       if (!found || (event.type === 'click' && found.kind === 'node')) return;
       event.stopPropagation();
       event.preventDefault();
       void ask(found, at);
     };
-    box.addEventListener('click', hear, true);
-    box.addEventListener('contextmenu', hear, true);
+    box.addEventListener('click', onclick, true);
+    box.addEventListener('contextmenu', onclick, true);
     return () => {
-      box.removeEventListener('click', hear, true);
-      box.removeEventListener('contextmenu', hear, true);
+      box.removeEventListener('click', onclick, true);
+      box.removeEventListener('contextmenu', onclick, true);
     };
   });
 
@@ -187,8 +187,8 @@
         />
       {/if}
       <footer>
-        {#if puzzle !== null}
-          <button type="button" class="plain" onclick={() => why(puzzle)}>why?</button>
+        {#if explainable !== null}
+          <button type="button" class="plain" onclick={() => why(explainable)}>why?</button>
         {/if}
         {#if subject.kind !== 'next'}
           <button type="button" class="plain" onclick={() => (subject = { kind: 'next' })}>all that may happen</button>
