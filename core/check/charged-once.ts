@@ -1,6 +1,7 @@
-import type { RecordOf, Trace } from '../trace/record.ts';
-import { isComplete, stepsOf } from '../facts/steps.ts';
-import { type Check, didNotHappen } from './verdict.ts';
+import type { Trace } from '../trace/record.ts';
+import { isSuccess } from '../facts/calls.ts';
+import { isComplete, stepsOf, stepsWith, effectsIn } from '../facts/steps.ts';
+import { type Check, didNotHappen, holdsSoFar } from './verdict.ts';
 
 /**
  * Each order is charged exactly once. Measures the total number of charges.
@@ -10,9 +11,9 @@ import { type Check, didNotHappen } from './verdict.ts';
  */
 export function chargedOnce(bank: string, ordersIn: (trace: Trace) => number = () => 1): Check {
   return (trace) => {
-    const [charges, expected] = [chargesOf(trace, bank), ordersIn(trace)];
+    const [charges, expected] = [stepsWith(trace, 'charged', bank), ordersIn(trace)];
     const found = { measured: charges.length, expected, unit: 'charges' };
-    if (charges.length === expected) return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found };
+    if (charges.length === expected) return holdsSoFar(trace, found);
     if (charges.length < expected && !isComplete(trace)) return { verdict: 'unknown', ...found };
     const records = charges.slice(expected).map(({ seq }) => seq);
     const count = ['is no charge', 'is one charge'][charges.length] ?? `are ${charges.length} charges`;
@@ -24,7 +25,7 @@ export function chargedOnce(bank: string, ordersIn: (trace: Trace) => number = (
 /** There is more than one charge. Measures the total number. */
 export function chargedAgain(bank: string): Check {
   return (trace) => {
-    const charges = chargesOf(trace, bank);
+    const charges = stepsWith(trace, 'charged', bank);
     const found = { measured: charges.length, unit: 'charges' };
     if (charges.length < 2) return didNotHappen(trace, 'nobody is charged again', found);
     return { verdict: 'holds', records: charges.slice(1).map(({ seq }) => seq), ...found };
@@ -37,7 +38,7 @@ export function chargedAgain(bank: string): Check {
  */
 export function toldOfCharge(payer: string, bank: string): Check {
   return (trace) => {
-    const { told, hasWorked, charges, found } = tellingOf(trace, payer, bank);
+    const { told, hasWorked, charges, found } = answerOf(trace, payer, bank);
     if (!told || !isComplete(trace)) return { verdict: 'unknown', why: `${payer} is told nothing` };
     if (hasWorked === charges.length > 0) return { verdict: 'holds', ...found };
     const why = hasWorked ? 'a payment that never happened “worked”' : 'a payment that happened “failed”';
@@ -48,19 +49,19 @@ export function toldOfCharge(payer: string, bank: string): Check {
 /** The customer is told that it failed, and in the end there is a charge, or none. Measures the charges made by then. */
 export function toldItFailed(payer: string, bank: string, is: 'charged' | 'not charged'): Check {
   return (trace) => {
-    const { told, hasWorked, charges, found } = tellingOf(trace, payer, bank);
-    const isSo = told && !hasWorked && charges.length > 0 === (is === 'charged');
+    const { told, hasWorked, charges, found } = answerOf(trace, payer, bank);
+    const happens = told && !hasWorked && charges.length > 0 === (is === 'charged');
     // A charge may still come.
-    if (!isSo || (is === 'not charged' && !isComplete(trace)))
+    if (!happens || (is === 'not charged' && !isComplete(trace)))
       return didNotHappen(trace, `${payer} is not told that it failed and ${is}`, found);
     return { verdict: 'holds', records: [told.seq], ...found };
   };
 }
 
-function tellingOf(trace: Trace, payer: string, bank: string) {
+function answerOf(trace: Trace, payer: string, bank: string) {
   const told = stepsOf(trace, payer).find(({ event }) => event.type === 'settled');
-  const charges = chargesOf(trace, bank);
-  const hasWorked = (told?.event['outcome'] as { type: string } | undefined)?.type === 'succeeded';
+  const charges = stepsWith(trace, 'charged', bank);
+  const hasWorked = isSuccess(told?.event);
   const soFar = charges.filter(({ seq }) => seq < (told?.seq ?? Infinity));
   return { told, hasWorked, charges, found: { measured: soFar.length, unit: 'charges' } };
 }
@@ -71,23 +72,12 @@ function tellingOf(trace: Trace, payer: string, bank: string) {
  */
 export function oneChargeFor(requests: readonly string[], bank: string): Check {
   return (trace) => {
-    const charges = chargesOf(trace, bank);
-    const served = new Set(
-      trace.records.flatMap((record) =>
-        record.kind !== 'step'
-          ? []
-          : record.effects
-              .filter(({ type, outcome }) => type === 'settled' && (outcome as { type: string }).type === 'succeeded')
-              .map(({ call }) => String(call)),
-      ),
-    );
+    const charges = stepsWith(trace, 'charged', bank);
+    const settled = effectsIn(stepsOf(trace), 'settled').map(({ effect }) => effect);
+    const served = new Set(settled.filter(isSuccess).map(({ call }) => String(call)));
     const found = { measured: charges.length, unit: 'charges' };
-    const isSo = charges.length === 1 && requests.every((request) => served.has(request));
-    if (!isSo || !isComplete(trace)) return didNotHappen(trace, 'not everyone is served for one charge', found);
+    const happens = charges.length === 1 && requests.every((request) => served.has(request));
+    if (!happens || !isComplete(trace)) return didNotHappen(trace, 'not everyone is served for one charge', found);
     return { verdict: 'holds', ...found };
   };
-}
-
-function chargesOf(trace: Trace, bank: string): RecordOf<'step'>[] {
-  return stepsOf(trace, bank).filter(({ effects }) => effects.some(({ type }) => type === 'charged'));
 }

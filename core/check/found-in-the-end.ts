@@ -1,8 +1,9 @@
 import type { Trace, TraceRecord } from '../trace/record.ts';
-import { seesZnodes } from '../facts/lock-queue.ts';
+import { deathOf } from '../facts/faults.ts';
+import { seesZnodes, requestedPath, znodeChanges } from '../facts/znodes.ts';
 import { participantOf } from '../trace/participant-of.ts';
-import { askedPath, znodeChanges, deathOf, entered, isComplete } from '../facts/steps.ts';
-import { type Check, didNotHappen, type Finding } from './verdict.ts';
+import { entered, endMsOf, stepsOf } from '../facts/steps.ts';
+import { type Check, didNotHappen, type Finding, holdsSoFar } from './verdict.ts';
 
 /**
  * At the end of the run, a client that looks a service up finds its entry. Measures how long the entry has been missing
@@ -14,11 +15,11 @@ export const foundInTheEnd: Check = (trace) => {
   const entry = entryIn(trace);
   if (!entry) return { verdict: 'unknown', why: 'nobody looks a service up' };
   const { isThere, since } = entry;
-  const measured = isThere ? 0 : Math.round(trace.records.at(-1)!.atMs - (since?.atMs ?? 0));
+  const measured = isThere ? 0 : Math.round(endMsOf(trace) - (since?.atMs ?? 0));
   const found = { measured, expected: 0, unit: 'ms' };
   const records = since ? [since.seq] : [];
   if (!isThere) return { verdict: 'broken', why: 'nobody finds the service in the end', records, ...found };
-  return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found };
+  return holdsSoFar(trace, found);
 };
 
 /**
@@ -28,21 +29,21 @@ export const foundInTheEnd: Check = (trace) => {
 export const registeredInVain: Check = (trace) => {
   const { verdict, records = [], measured = 0 } = foundInTheEnd(trace);
   const found: Pick<Finding, 'measured' | 'unit'> = { measured, unit: 'ms' };
-  const last = trace.records.findLast(({ kind, actor }) => kind === 'step' && actor.endsWith('/registrar'));
-  const believes = last?.kind === 'step' && last.to === 'registered' && !deathOf(trace, participantOf(last.actor));
+  const last = stepsOf(trace, 'registrar').at(-1);
+  const believes = last?.to === 'registered' && !deathOf(trace, participantOf(last.actor));
   if (verdict !== 'broken' || !believes) return didNotHappen(trace, 'nobody is registered in vain', found);
   return { verdict: 'holds', records, ...found };
 };
 
 interface Entry {
   isThere: boolean;
-  /** The record that made it so; undefined if the entry never existed. */
+  /** The record that created or deleted it; undefined if the entry never existed. */
   since: TraceRecord | undefined;
 }
 
 /** @returns undefined if no client looks for an entry. */
 function entryIn(trace: Trace): Entry | undefined {
-  const path = askedPath(trace, 'lookup', 'look');
+  const path = requestedPath(trace, 'lookup', 'look');
   if (path !== undefined && seesZnodes(trace)) {
     const since = znodeChanges(trace, path).findLast(({ change }) => change !== 'changed');
     return { isThere: since?.change === 'created', since };

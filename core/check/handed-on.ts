@@ -1,7 +1,15 @@
 import type { Trace } from '../trace/record.ts';
-import { endOf, hadTheLock, type QueueEntry, placesOf } from '../facts/lock-queue.ts';
-import { entered, isComplete, stepsOf } from '../facts/steps.ts';
-import { type Check, didNotHappen, type Finding } from './verdict.ts';
+import {
+  endOf,
+  hadTheLock,
+  type QueueEntry,
+  placesOf,
+  handoversOf,
+  openPlaces,
+  type Handover,
+} from '../facts/lock-queue.ts';
+import { isComplete, stepsOf, endMsOf, effectsIn, stepsInto } from '../facts/steps.ts';
+import { type Check, didNotHappen, type Finding, holdsSoFar } from './verdict.ts';
 
 const tickMs = 2000;
 
@@ -12,7 +20,7 @@ const tickMs = 2000;
  * @param limitMs unlimited by default: the lock only has to be handed on.
  */
 export function handedOn(limitMs = Infinity): Check {
-  return (trace) => inVain(trace) ?? inTime(trace, handoversOf(trace), limitMs);
+  return (trace) => stalled(trace) ?? inTime(trace, handoversOf(trace), limitMs);
 }
 
 /**
@@ -24,35 +32,35 @@ export function passedOn(limitMs = Infinity, how?: 'closed'): Check {
   return (trace) => {
     const handovers = handoversOf(trace).filter(({ from }) => how === undefined || hasClosed(from));
     if (handovers.length === 0) return didNotHappen(trace, 'the lock was not handed on');
-    return inVain(trace) ?? inTime(trace, handovers, limitMs);
+    return stalled(trace) ?? inTime(trace, handovers, limitMs);
   };
 }
 
-/** The lock is handed on, however late, and in the end nobody waits for it. */
+/** The lock is handed on, however late, and no client is left waiting at the end. */
 export const handedOnToAll: Check = (trace) => {
   const found = passedOn()(trace);
-  const waiting = placesOf(trace).find((place) => !place.heard && !endOf(place));
+  const waiting = openPlaces(trace).find(({ heard }) => !heard);
   if (found.verdict !== 'holds' || !waiting) return found;
-  const isInVain = heldWhileHung(trace).verdict === 'holds';
-  return { verdict: isInVain ? 'broken' : 'unknown', why: `${waiting.who} still waits for the lock in the end` };
+  const isBlocked = heldWhileHung(trace).verdict === 'holds';
+  return { verdict: isBlocked ? 'broken' : 'unknown', why: `${waiting.who} still waits for the lock in the end` };
 };
 
 function inTime(trace: Trace, handovers: readonly Handover[], limitMs: number): Finding {
   const longest = handovers.reduce<Handover | undefined>((a, b) => (a && a.freeMs >= b.freeMs ? a : b), undefined);
   const found = { measured: Math.round(longest?.freeMs ?? 0), unit: 'ms' };
-  if (!longest || longest.freeMs <= limitMs) return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found };
+  if (!longest || longest.freeMs <= limitMs) return holdsSoFar(trace, found);
   const why = `the next holder had to wait ${found.measured} ms for a free lock`;
   return { verdict: 'broken', why, records: [longest.to.heard!.seq], ...found };
 }
 
 /** At the end of the run the lock is unused, yet a client is waiting. */
-function inVain(trace: Trace): Finding | undefined {
+function stalled(trace: Trace): Finding | undefined {
   const places = placesOf(trace);
-  const open = places.filter((place) => !endOf(place));
+  const open = openPlaces(trace);
   const [next] = open;
   if (!next || open.some(({ heard }) => heard) || !isComplete(trace)) return undefined;
   const ends = places.flatMap((place) => (hadTheLock(place, places) ? [endOf(place)?.atMs ?? 0] : []));
-  const freeMs = trace.records.at(-1)!.atMs - Math.max((next.asked ?? next.came)!.atMs, ...ends);
+  const freeMs = endMsOf(trace) - Math.max((next.asked ?? next.came)!.atMs, ...ends);
   // Until then, whatever blocks the lock may still expire with its session.
   if (freeMs <= longestSessionMs(trace))
     return { verdict: 'unknown', why: `the run is over before ${next.who} can have the lock` };
@@ -60,12 +68,8 @@ function inVain(trace: Trace): Finding | undefined {
 }
 
 /** @returns how long ZooKeeper may keep a silent session, or 0 if there are no sessions. It checks once per tick. */
-function longestSessionMs({ records }: Trace): number {
-  const granted = records.flatMap((record) =>
-    record.kind !== 'step'
-      ? []
-      : record.effects.flatMap(({ type, timeoutMs }) => (type === 'connected' ? [Number(timeoutMs) + tickMs] : [])),
-  );
+function longestSessionMs(trace: Trace): number {
+  const granted = effectsIn(stepsOf(trace), 'connected').map(({ effect }) => Number(effect['timeoutMs']) + tickMs);
   return granted.reduce((a, b) => Math.max(a, b), 0);
 }
 
@@ -73,57 +77,24 @@ function hasClosed({ left }: QueueEntry): boolean {
   return left?.kind === 'step' && left.event.type === 'close';
 }
 
-/** The lock passing from one holder to the next. */
-interface Handover {
-  from: QueueEntry;
-  to: QueueEntry;
-  /** How long the next holder waited while the lock was unused. */
-  freeMs: number;
-}
-
-/** @returns the handovers, in the order in which the next holders came. */
-export function handoversOf(trace: Trace): Handover[] {
-  const places = placesOf(trace);
-  const hadIt = places.filter((place) => hadTheLock(place, places));
-  return hadIt.flatMap((to) => {
-    const heardSeq = to.heard?.seq ?? -Infinity;
-    // A client that never learned it had the lock still held it until its place ended.
-    const before = hadIt.filter((place) => (place.heard?.seq ?? endSeq(place)) < heardSeq);
-    const [from] = before.sort((a, b) => endSeq(b) - endSeq(a));
-    return from ? [{ from, to, freeMs: freeMs(from, to) }] : [];
-  });
-}
-
-function endSeq(place: QueueEntry): number {
-  return endOf(place)?.seq ?? Infinity;
-}
-
-function freeMs(from: QueueEntry, { heard, came, asked }: QueueEntry): number {
-  const end = endOf(from);
-  // They overlap, or nobody was in line.
-  if (!end || end.seq > heard!.seq || (came && came.seq > end.seq)) return 0;
-  return heard!.atMs - Math.max(end.atMs, came ? 0 : (asked?.atMs ?? heard!.atMs));
-}
-
 /**
  * At the end a holder's work hangs, its session keeps the lock alive, and another client still waits. Measures how long
  * that client has waited.
  */
 export const heldWhileHung: Check = (trace) => {
-  const open = placesOf(trace).filter((place) => !endOf(place));
+  const open = openPlaces(trace);
   const hung = open.find(({ who, heard }) => heard && stepsOf(trace, `${who}/caller`).at(-1)?.to.endsWith('.hanging'));
   const waiting = open.find(({ heard }) => !heard);
   const since = waiting?.asked ?? waiting?.came;
   if (!hung || !since || !isComplete(trace)) return didNotHappen(trace, 'nobody waits for a hung holder in the end');
-  return { verdict: 'holds', measured: Math.round(trace.records.at(-1)!.atMs - since.atMs), unit: 'ms' };
+  return { verdict: 'holds', measured: Math.round(endMsOf(trace) - since.atMs), unit: 'ms' };
 };
 
-/** A client that asks for the lock gets it. Measures how long that took, or how long it waited in vain. */
+/** A client that asks for the lock gets it. Measures how long that took, or how long it waited without success. */
 export function getsTheLock(who: string): Check {
   return (trace) => {
-    const own = trace.records.filter((record) => record.kind === 'step' && record.actor === `${who}/lock`);
-    const asked = own.find((record) => record.kind === 'step' && record.event.type === 'acquire');
-    const got = own.find((record) => entered(record, 'lock', 'held'));
+    const asked = stepsOf(trace, `${who}/lock`).find(({ event }) => event.type === 'acquire');
+    const [got] = stepsInto(trace, `${who}/lock`, 'held');
     const end = got ?? trace.records.at(-1);
     if (!asked || !end) return { verdict: 'unknown', why: `${who} never asks for the lock` };
     const found = { measured: Math.round(end.atMs - asked.atMs), unit: 'ms' };

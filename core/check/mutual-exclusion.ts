@@ -1,75 +1,32 @@
-import { participantOf } from '../trace/participant-of.ts';
-import { isComplete, killed } from '../facts/steps.ts';
-import type { Check, Finding } from './verdict.ts';
+import { type Check, holdsSoFar } from './verdict.ts';
+import { findOverlaps, beliefsOf, lengthIn } from '../facts/overlaps.ts';
 
-/**
- * Never do more than `permits` clients believe at the same time that they hold.
- *
- * A belief begins and ends in the client's own machine: a client in doubt no longer believes, and a client that
- * hasn't been told still does. A dead client believes nothing. One belief may begin at the instant another ends: that is no overlap.
- */
+/** Never do more than `permits` clients believe at the same time that they hold the lock. */
 export function mutualExclusion(permits = 1): Check {
   return (trace) => {
-    const believers = new Set<string>();
-    /** One too many, since this instant. */
-    let begun: { atMs: number; finding: Finding } | undefined;
-    for (const record of trace.records) {
-      if (begun && record.atMs > begun.atMs) break;
-      believers.delete(`${killed(record) ?? ''}/lock`);
-      if (record.kind === 'step' && record.actor.endsWith('/lock')) {
-        const { actor, atMs, seq, to } = record;
-        if (to !== 'held') believers.delete(actor);
-        else if (!believers.has(actor)) {
-          const others = [...believers].map(participantOf).join(', ');
-          const why = `${others} still ${believers.size === 1 ? 'believes it holds' : 'believe they hold'} the lock when ${participantOf(actor)} takes it`;
-          believers.add(actor);
-          const found = { measured: believers.size, expected: permits };
-          begun ??= { atMs, finding: { verdict: 'broken', why, records: [seq], ...found } };
-        }
-      }
-      if (believers.size <= permits) begun = undefined;
-    }
-    return begun?.finding ?? { verdict: isComplete(trace) ? 'holds' : 'unknown', expected: permits };
+    const [first] = findOverlaps(beliefsOf(trace, 'lock'), permits);
+    if (!first) return holdsSoFar(trace, { expected: permits });
+    const [others, last] = [first.beliefs.slice(0, -1).map(({ who }) => who), first.beliefs.at(-1)!];
+    const believe = others.length === 1 ? 'believes it holds' : 'believe they hold';
+    const why = `${others.join(', ')} still ${believe} the lock when ${last.who} takes it`;
+    return { verdict: 'broken', why, records: [last.seq], measured: first.beliefs.length, expected: permits };
   };
 }
 
-/** What a client believes in each state, in words. */
-const beliefs: Readonly<Record<string, string>> = { held: 'holds', leading: 'leads' };
-
 /**
- * No two actors whose address ends in `/machine` believe at the same time that they hold: that is, are in `held` or a
- * substate. Measures the total time during which two or more do. One belief may begin at the instant another ends, and
- * a dead actor believes nothing.
+ * No two participants believe at the same time that they hold, or that they lead. Measures the total time during which
+ * two or more do.
  *
- * @param state the state to check instead of `held`, such as `leading`.
+ * @param machine whose states count: `lock`, `election`.
  */
-export function beliefsApart(machine: string, state: 'held' | 'leading' = 'held'): Check {
+export function beliefsApart(machine: string): Check {
   return (trace) => {
-    const believers = new Map<string, number>();
-    let overlapMs = 0;
-    let sinceMs = 0;
-    let first: { seq: number; why: string } | undefined;
-    let begun: { seq: number; why: string } | undefined;
-    for (const record of trace.records) {
-      const { actor, atMs, seq } = record;
-      if (believers.size > 1 && atMs > sinceMs) {
-        overlapMs += atMs - sinceMs;
-        first ??= begun;
-      }
-      sinceMs = atMs;
-      believers.delete(`${killed(record) ?? ''}/${machine}`);
-      if (record.kind !== 'step' || !actor.endsWith(`/${machine}`)) continue;
-      if (record.to !== state && !record.to.startsWith(`${state}.`)) believers.delete(actor);
-      else if (!believers.has(actor)) {
-        believers.set(actor, seq);
-        const [other] = believers.keys();
-        const why = `${participantOf(other!)} still believes it ${beliefs[state]} when ${participantOf(actor)} begins to`;
-        if (believers.size === 2) begun = { seq, why };
-      }
-    }
-    const measured = Math.round(overlapMs * 1000) / 1000;
-    const found = { measured, expected: 0, unit: 'ms' };
-    if (first) return { verdict: 'broken', why: first.why, records: [first.seq], ...found };
-    return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found };
+    const overlaps = findOverlaps(beliefsOf(trace, machine));
+    const totalMs = overlaps.reduce((sum, overlap) => sum + lengthIn(trace, overlap), 0);
+    const found = { measured: Math.round(totalMs * 1000) / 1000, expected: 0, unit: 'ms' };
+    const [earlier, later] = overlaps[0]?.beliefs ?? [];
+    if (!earlier || !later) return holdsSoFar(trace, found);
+    const why = `${earlier.who} still believes it ${machine === 'election' ? 'leads' : 'holds'} when ${later.who} begins to`;
+    return { verdict: 'broken', why, records: [later.seq], ...found };
   };
 }

@@ -12,12 +12,17 @@ export interface Finding {
   records?: number[];
   measured?: number;
   expected?: number;
-  /** Of both: `ms`, `calls`. */
+  /** The unit of `measured` and `expected`: `ms`, `calls`. */
   unit?: string;
 }
 
 /** Looks at a trace, whatever recorded it, and says whether an invariant holds there. */
 export type Check = (trace: Trace) => Finding;
+
+/** No violation was found. In a trace that was cut short, one may still come. */
+export function holdsSoFar(trace: Trace, found: Omit<Finding, 'verdict'> = {}): Finding {
+  return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found };
+}
 
 /**
  * The claimed event did not happen within the trace. If the trace was cut short, it may have happened later.

@@ -33,7 +33,7 @@ test('writes in the order of the holders hold', () => {
 test('a write taken after one of a later holder breaks it', () => {
   expect(writesInOrder(told([takes('ana'), takes('bo'), writes('bo'), writes('ana')]))).toMatchObject({
     verdict: 'broken',
-    why: 'the resource takes a write of ana after one of bo, who took the lock later',
+    why: 'ana writes over bo',
     records: [3],
   });
 });

@@ -1,7 +1,11 @@
-import type { RecordOf } from '../trace/record.ts';
-import { oncePerTrace } from './steps.ts';
+/** What a circuit breaker did. Limitation: a trace is assumed to have at most one. */
 
-/** What a breaker did in one step, according to its own records. */
+import { isSuccess } from './calls.ts';
+import { oncePerTrace, stepsOf, type Interval } from './steps.ts';
+import { textOf } from '../trace/fields.ts';
+import type { Typed, Trace } from '../trace/record.ts';
+
+/** What a breaker did in one step. */
 export interface BreakerStep {
   seq: number;
   atMs: number;
@@ -17,37 +21,61 @@ export interface BreakerStep {
   ended: { call: string; ok: boolean } | null;
 }
 
-/** @returns the steps of the trace's only breaker; empty if there is none. */
-export const breakerLife = oncePerTrace(({ records }): readonly BreakerStep[] =>
-  records
-    .filter(
-      (record): record is RecordOf<'step'> =>
-        record.kind === 'step' && (record.actor === 'breaker' || record.actor.endsWith('/breaker')),
-    )
-    .map(breakerStep),
+export const breakerSteps = oncePerTrace((trace): readonly BreakerStep[] =>
+  stepsOf(trace, 'breaker').map(({ seq, atMs, event, from, to, effects }) => {
+    const callsIn = (test: (effect: Typed) => boolean) => effects.filter(test).map(({ call }) => String(call));
+    return {
+      seq,
+      atMs,
+      begins: from === null,
+      from: (from ?? to).split('.', 1)[0]!,
+      to: to.split('.', 1)[0]!,
+      passed: callsIn(({ type }) => type === 'call'),
+      rejected: callsIn(({ type, outcome }) => type === 'settled' && textOf(outcome, 'error') === 'rejected'),
+      ended: event.type === 'settled' ? { call: String(event['call']), ok: isSuccess(event) } : null,
+    };
+  }),
 );
 
-function breakerStep({ seq, atMs, event, from, to, effects }: RecordOf<'step'>): BreakerStep {
-  const callsOf = (keep: (effect: (typeof effects)[number]) => boolean) =>
-    effects.filter(keep).map((effect) => String(effect['call']));
-  const passed = callsOf(({ type }) => type === 'call');
-  const rejected = callsOf((effect) => effect.type === 'settled' && outcomeOf(effect).error === 'rejected');
+export function openingsOf(trace: Trace): BreakerStep[] {
+  return breakerSteps(trace).filter(({ from, to }) => from !== 'open' && to === 'open');
+}
+
+/** `by-hand` stands for all states that an operator sets. */
+export type BreakerPosition = 'closed' | 'open' | 'half-open' | 'by-hand';
+
+const positions: Readonly<Record<string, BreakerPosition>> = { closed: 'closed', open: 'open', halfOpen: 'half-open' };
+
+export interface Breaker {
+  moves: readonly { atMs: number; from: BreakerPosition; to: BreakerPosition }[];
+  /** The calls that it let through. `endedMs` is null for one that never ends. */
+  calls: readonly { atMs: number; endedMs: number | null; ok: boolean }[];
+  rejectedMs: readonly number[];
+}
+
+/** @returns null if the trace has no breaker. */
+export const breakerOf = oncePerTrace((trace): Breaker | null => {
+  const steps = breakerSteps(trace);
+  if (steps.length === 0) return null;
+  const calls = new Map<string, Breaker['calls'][number]>();
+  for (const { atMs, passed, ended } of steps) {
+    const call = ended && calls.get(ended.call);
+    if (call?.endedMs === null) Object.assign(call, { endedMs: atMs, ok: ended?.ok });
+    for (const id of passed) calls.set(id, { atMs, endedMs: null, ok: false });
+  }
+  const moves = steps
+    .map(({ atMs, from, to }) => ({ atMs, from: positions[from] ?? 'by-hand', to: positions[to] ?? 'by-hand' }))
+    .filter(({ from, to }) => from !== to);
   return {
-    seq,
-    atMs,
-    begins: from === null,
-    from: headOf(from ?? to),
-    to: headOf(to),
-    passed,
-    rejected,
-    ended: event.type === 'settled' ? { call: String(event['call']), ok: outcomeOf(event).type === 'succeeded' } : null,
+    moves,
+    calls: [...calls.values()],
+    rejectedMs: steps.flatMap(({ atMs, rejected }) => rejected.map(() => atMs)),
   };
-}
+});
 
-function outcomeOf(told: { [field: string]: unknown }): { type?: string; error?: string } {
-  return told['outcome'] ?? {};
-}
-
-function headOf(path: string): string {
-  return path.split('.')[0]!;
+/** @returns when a breaker was in a position. @param moves all of its moves, or only those that count. */
+export function periodsIn(position: BreakerPosition, moves: Breaker['moves']): Interval[] {
+  return [{ atMs: 0, to: moves[0]?.from ?? 'closed' }, ...moves].flatMap(({ atMs, to }, at) =>
+    to === position ? [{ fromMs: atMs, toMs: moves[at]?.atMs ?? Infinity }] : [],
+  );
 }

@@ -1,39 +1,69 @@
-import type { RecordOf, Trace, TraceRecord } from '../trace/record.ts';
-import { participantOf } from '../trace/participant-of.ts';
-import { killed } from './steps.ts';
+/** Requests, and the answers that they got. */
 
-/** A call, according to its caller's records. */
-export interface CallMade {
-  asked: RecordOf<'step'>;
-  /** The step at which the caller got the answer or an error. */
-  settled?: RecordOf<'step'>;
-  /** The record at which the caller stopped waiting: the call settled, its process was killed, or the run ended. */
-  over: TraceRecord;
+import { faultRecordsOf, killed } from './faults.ts';
+import { type Interval, type Step, stepsOf } from './steps.ts';
+import { textOf } from '../trace/fields.ts';
+import { participantOf } from '../trace/participant-of.ts';
+import type { Typed, TraceRecord, Trace } from '../trace/record.ts';
+
+/** Lasts until the answer arrives. */
+export interface RequestInterval extends Interval {
+  request: Typed;
+  /** The step that made the request. */
+  sent: Step;
+  answer?: Step;
 }
 
-/** @returns the calls that the machine at this address made, in order. A killed caller stops waiting and gets no answer. */
-export function callsOf({ records }: Trace, maker: string): CallMade[] {
-  const calls: CallMade[] = [];
-  const open = new Map<unknown, CallMade>();
-  const last = records.at(-1)!;
-  for (const record of records) {
-    if (killed(record) === participantOf(maker)) {
-      for (const call of open.values()) call.over = record;
-      open.clear();
-    }
-    if (record.kind !== 'step' || record.actor !== maker) continue;
-    const { event, effects } = record;
-    const answered = event.type === 'settled' ? open.get(event['call']) : undefined;
-    if (answered) {
-      Object.assign(answered, { settled: record, over: record });
-      open.delete(event['call']);
-    }
-    for (const { type, call } of effects) {
-      if (type !== 'call') continue;
-      const made = { asked: record, over: last };
-      calls.push(made);
-      open.set(call, made);
+/**
+ * @param request the type of the effects that make a request: `call`.
+ * @param answer the type of the events that answer them: `settled`. The two share an id.
+ */
+export function requestsIn(steps: readonly Step[], request = 'call', answer = 'settled'): RequestInterval[] {
+  const requests: RequestInterval[] = [];
+  const byId = new Map<string | undefined, RequestInterval>();
+  for (const step of steps) {
+    const pending = step.event.type === answer && byId.get(idOf(step.event));
+    if (pending && !pending.answer) Object.assign(pending, { toMs: step.atMs, answer: step });
+    for (const effect of step.effects) {
+      if (effect.type !== request) continue;
+      requests.push({ fromMs: step.atMs, toMs: Infinity, request: effect, sent: step });
+      byId.set(idOf(effect), requests.at(-1)!);
     }
   }
-  return calls;
+  return requests;
+}
+
+function idOf(message: Typed): string | undefined {
+  return textOf(message, 'id') ?? textOf(message, 'call');
+}
+
+/** @param settled an event or effect that carries the outcome of a call. */
+export function isSuccess(settled: Typed | undefined): boolean {
+  return textOf(settled?.['outcome'], 'type') === 'succeeded';
+}
+
+/** @returns whether a call got an answer that isn't an error. */
+export function isAnswered({ answer }: Pick<RequestInterval, 'answer'>): boolean {
+  return isSuccess(answer?.event);
+}
+
+export interface CallMade extends Pick<RequestInterval, 'sent' | 'answer'> {
+  /** The record at which the caller stopped waiting: the call settled, its process was killed, or the run ended. */
+  end: TraceRecord;
+  tookMs: number;
+}
+
+/** @returns the calls of the machine at this address, in order. A killed caller stops waiting and gets no answer. */
+export function callsOf(trace: Trace, caller: string): CallMade[] {
+  const deaths = faultRecordsOf(trace).filter((record) => killed(record) === participantOf(caller));
+  return requestsIn(stepsOf(trace, caller)).map(({ sent, answer }) => {
+    const death = deaths.find(({ seq }) => seq > sent.seq && seq < (answer?.seq ?? Infinity));
+    const end = death ?? answer ?? trace.records.at(-1)!;
+    return { sent, ...(answer && !death && { answer }), end, tookMs: end.atMs - sent.atMs };
+  });
+}
+
+/** @returns the steps at which the machine at this address, or any machine, received a call. */
+export function callsTo(trace: Trace, address?: string): Step[] {
+  return stepsOf(trace, address).filter(({ event }) => event.type === 'call');
 }

@@ -1,54 +1,102 @@
+/** The faults of a run, and the outages that they cause. */
+
+import { oncePerTrace, type Interval, type Step, stepsOf } from './steps.ts';
+import { participantOf } from '../trace/participant-of.ts';
 import type { RecordOf, Trace, TraceRecord } from '../trace/record.ts';
-import { restarted } from './steps.ts';
+
+/** The fields that readers use. A trace may come from another release, so its faults aren't limited to today's kinds. */
+interface RecordedFault {
+  type: string;
+  process?: string;
+  /** For a fault of the network; a partition lists the isolated side first. */
+  between?: readonly string[];
+  toMs?: number;
+}
+
+export function faultOf({ fault }: RecordOf<'fault'>): RecordedFault {
+  return fault;
+}
+
+/** @returns the process that a fault hits, or both ends of the link. A file may have anything in these fields. */
+export function targetsOf({ fault: { process, between } }: RecordOf<'fault'>): string[] {
+  if (Array.isArray(between)) return between.map(String);
+  return typeof process === 'string' ? [process] : [];
+}
+
+export const faultRecordsOf = oncePerTrace(({ records }): readonly RecordOf<'fault'>[] =>
+  records.filter((record) => record.kind === 'fault'),
+);
+
+/** @returns when a process was dead, frozen or cut off. */
+export function faultIntervals(trace: Trace, type: 'kill' | 'pause' | 'partition', process: string): Interval[] {
+  const intervals: Interval[] = [];
+  for (const record of faultRecordsOf(trace)) {
+    if (record.fault.type !== type || !targetsOf(record).includes(process)) continue;
+    const last = intervals.at(-1);
+    // A client cut off from several servers has one partition per server.
+    if (record.change === 'begins' && last?.fromMs !== record.atMs)
+      intervals.push({ fromMs: record.atMs, toMs: Infinity });
+    else if (record.change === 'ends' && last) last.toMs = record.atMs;
+  }
+  return intervals;
+}
+
+/** @returns the participant that is killed at this record. Its machines get no event, so their last states are stale. */
+export function killed(record: TraceRecord): string | undefined {
+  const isKill = record.kind === 'fault' && record.change === 'begins' && record.fault.type === 'kill';
+  return isKill ? faultOf(record).process : undefined;
+}
+
+/** The first event of a machine whose process was killed and started again, with its memory lost. */
+export const restarted = 'restart-of-process';
+
+/** @returns the record at which this participant was killed, unless it was restarted. */
+export function deathOf(trace: Trace, who: string): TraceRecord | undefined {
+  const death = faultRecordsOf(trace).findLast((record) => killed(record) === who);
+  const isRestart = ({ seq, event, actor }: Step) =>
+    seq > death!.seq && event.type === restarted && participantOf(actor) === who;
+  return death && !stepsOf(trace).some(isRestart) ? death : undefined;
+}
 
 /** A period during which a service doesn't answer as it should. Two may overlap. */
-export interface Outage {
+export interface Outage extends Interval {
   seq: number;
   /** `cut`: the service may be healthy, but a client can't reach it. */
   how: 'broke' | 'hung' | 'lostInstance' | 'cut';
-  fromMs: number;
-  /** Infinity if it lasts to the end of the run. */
-  toMs: number;
-  /** With which it ended. */
+  /** The record that ended it. */
   over?: TraceRecord;
 }
 
-const byFault: Readonly<Record<string, Outage['how']>> = { kill: 'broke', pause: 'hung', partition: 'cut' };
+const outageByFault: Readonly<Record<string, Outage['how']>> = { kill: 'broke', pause: 'hung', partition: 'cut' };
 
 /** @returns the outages in order, from the events sent to the service and the faults in its process and network. */
 export function outagesOf({ records }: Trace, service: string): Outage[] {
   const outages: Outage[] = [];
-  /** Ongoing outages, by cause. */
-  const lasting = new Map<string, Outage>();
+  /** By cause: a fault, or `event` for what the scenario sent to the service. */
+  const ongoing = new Map<string, Outage>();
   const end = (cause: string, over: TraceRecord) => {
-    const outage = lasting.get(cause);
+    const outage = ongoing.get(cause);
     if (outage) Object.assign(outage, { toMs: over.atMs, over });
-    lasting.delete(cause);
+    ongoing.delete(cause);
   };
   const begin = (cause: string, how: Outage['how'], { seq, atMs }: TraceRecord) => {
     const outage: Outage = { seq, how, fromMs: atMs, toMs: Infinity };
-    lasting.set(cause, outage);
+    ongoing.set(cause, outage);
     outages.push(outage);
   };
   for (const record of records) {
     if (record.kind === 'step' && record.actor === service) {
       const { type } = record.event;
-      const isSick = type === 'broke' || type === 'hung' || type === 'lostInstance';
-      if (isSick || type === 'recovered' || type === 'restarted') end('told', record);
-      if (isSick) begin('told', type, record);
-      // A new process has forgotten what the old one was told, and nothing blocks it.
-      if (type === restarted) for (const [cause, { how }] of lasting) if (how !== 'cut') end(cause, record);
+      const isFailure = type === 'broke' || type === 'hung' || type === 'lostInstance';
+      if (isFailure || type === 'recovered' || type === 'restarted') end('event', record);
+      if (isFailure) begin('event', type, record);
+      // A restart ends every outage except those of the network.
+      if (type === restarted) for (const [cause, { how }] of ongoing) if (how !== 'cut') end(cause, record);
     }
-    const how = record.kind === 'fault' && strikes(record, service) ? byFault[record.fault.type] : undefined;
-    if (record.kind !== 'fault' || !how) continue;
-    const cause = JSON.stringify(record.fault);
-    if (record.change === 'begins') begin(cause, how, record);
+    if (record.kind !== 'fault' || !targetsOf(record).includes(service)) continue;
+    const [how, cause] = [outageByFault[record.fault.type], JSON.stringify(record.fault)];
+    if (how && record.change === 'begins') begin(cause, how, record);
     else end(cause, record);
   }
   return outages;
-}
-
-function strikes({ fault }: RecordOf<'fault'>, service: string): boolean {
-  const { process, between = [] } = fault as { process?: string; between?: readonly string[] };
-  return process === service || between.includes(service);
 }

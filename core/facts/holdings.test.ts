@@ -1,17 +1,12 @@
 import { expect, test } from 'vitest';
 import type { Trace } from '../trace/record.ts';
 import { asClientsSawIt, gatePath, lockRun } from '../frame/fixtures/lock-run.ts';
-import { znodesOf } from '../frame/views/znode-tree.ts';
-import { queueOf } from './holdings.ts';
-import { sessionsOf } from './sessions.ts';
-
-function queueIn(trace: Trace) {
-  const sessions = sessionsOf(trace);
-  return queueOf(trace, sessions, znodesOf(trace, sessions));
-}
+import { endMsOf } from './steps.ts';
+import { playedSet } from '../frame/fixtures/played-set.ts';
+import { queueOf, holdingsOf } from './holdings.ts';
 
 function standing(trace: Trace, ...instants: number[]) {
-  const { contenders } = queueIn(trace);
+  const { contenders } = queueOf(trace);
   const isThere = (atMs: number) =>
     contenders.filter((contender) => contender.createdMs <= atMs && contender.deletedMs > atMs);
   return instants.map((atMs) => isThere(atMs).map(({ participant }) => participant));
@@ -22,7 +17,7 @@ test('contenders stand in line from creation to deletion', () => {
 });
 
 test('the one behind watches the one before it, until that is gone', () => {
-  expect(queueIn(lockRun()).watches).toEqual([
+  expect(queueOf(lockRun()).watches).toEqual([
     { participant: 'caller-2', path: gatePath(1), setMs: 42, firedMs: 1048 },
   ]);
 });
@@ -30,12 +25,28 @@ test('the one behind watches the one before it, until that is gone', () => {
 test('clients alone know of a znode when its creator has heard of it', () => {
   const seen = asClientsSawIt(lockRun());
   expect(standing(seen, 27, 28, 500, 1052)).toEqual([[], ['caller-1'], ['caller-1', 'caller-2'], ['caller-2']]);
-  expect(queueIn(seen).watches).toMatchObject([{ participant: 'caller-2', path: gatePath(1), setMs: 46 }]);
+  expect(queueOf(seen).watches).toMatchObject([{ participant: 'caller-2', path: gatePath(1), setMs: 46 }]);
 });
 
 test('how many may hold shows in how many znodes a contender watches', () => {
   const trace = lockRun();
   const watch = trace.records.find(({ kind }) => kind === 'watch')!;
   trace.records.push({ ...watch, path: gatePath(2) } as never);
-  expect(queueIn(trace).permits).toBe(2);
+  expect(queueOf(trace).permits).toBe(2);
+});
+
+test('a client whose znode is gone does not hold the lock, whatever it believes', () => {
+  const [trace] = playedSet('locks', 'lock', ['pause:ana@1000-15000'], [['holders', '2']]);
+  const [ana, bo, ...more] = holdingsOf(trace, endMsOf(trace));
+  expect([ana?.participant, bo?.participant, more.length]).toEqual(['ana', 'bo', 0]);
+  expect(ana!.toMs).toBeLessThan(15_000);
+});
+
+test('a semaphore has as many holders as permits', () => {
+  const [trace] = playedSet('gates', 'semaphore');
+  const turns = holdingsOf(trace, endMsOf(trace));
+  const most = Math.max(
+    ...turns.map(({ fromMs }) => turns.filter((turn) => turn.fromMs <= fromMs && turn.toMs > fromMs).length),
+  );
+  expect([queueOf(trace).permits, most, turns.length]).toEqual([5, 5, 20]);
 });

@@ -1,6 +1,9 @@
 import type { RecordOf, Trace, TraceRecord } from '../trace/record.ts';
 import { participantOf } from '../trace/participant-of.ts';
-import { entered, killed, oncePerTrace } from './steps.ts';
+import { entered, oncePerTrace, effectsIn, stepsOf } from './steps.ts';
+import { killed } from './faults.ts';
+import { textOf } from '../trace/fields.ts';
+import { seesZnodes } from './znodes.ts';
 
 /** A contender's place in the line for a lock, with the records that describe it. */
 export interface QueueEntry {
@@ -9,13 +12,13 @@ export interface QueueEntry {
   path?: string;
   /** The client asked for the lock. */
   asked?: TraceRecord;
-  /** The znode was made. */
+  /** The znode was created. */
   came?: TraceRecord;
   /** The client learned that it had the lock, while it still had it. */
   heard?: TraceRecord;
   /** The client let go or gave up, closed its session, or was killed. Its znode may stay for a while. */
   left?: TraceRecord;
-  /** The znode went. */
+  /** The znode was deleted. */
   gone?: TraceRecord;
 }
 
@@ -30,19 +33,19 @@ export const placesOf = oncePerTrace((trace): readonly QueueEntry[] => {
     const dead = killed(record);
     if (dead !== undefined) line.leave(dead, record);
     if (record.kind === 'znode') line.change(record);
-    if (record.kind === 'step') line.hear(record);
+    if (record.kind === 'step') line.step(record);
   }
   return line.places;
 });
 
-/** @returns whether the ensemble's own records are in the trace, and not only what clients saw of it. */
-export function seesZnodes({ records }: Trace): boolean {
-  return records.some(({ kind }) => kind === 'znode');
-}
-
 /** @returns the record at which a holder stopped using the lock or lost it; undefined if it still has it. */
 export function endOf({ left, gone }: QueueEntry): TraceRecord | undefined {
   return left && gone ? (left.seq < gone.seq ? left : gone) : (left ?? gone);
+}
+
+/** @returns the places that still exist, and are still wanted, at the end of the trace. */
+export function openPlaces(trace: Trace): QueueEntry[] {
+  return placesOf(trace).filter((place) => !endOf(place));
 }
 
 /** @returns whether the place was removed while its client still wanted it. */
@@ -60,14 +63,12 @@ export function hadTheLock(place: QueueEntry, places: readonly QueueEntry[]): bo
 const isLock = ({ actor }: TraceRecord) => /\/\w*lock$/.test(actor);
 
 /** @returns the paths under which locks request or have a place. Other sequential ephemerals are not places. */
-function linesOf({ records }: Trace): ReadonlySet<string> {
-  const paths = records.filter(isLock).flatMap((record) =>
-    record.kind !== 'step'
-      ? []
-      : record.effects.map(({ type, path, request }) => {
-          const { mode, path: asked } = (request ?? {}) as { mode?: string; path?: string };
-          return type === 'held' ? path : mode === 'ephemeralSequential' ? asked : undefined;
-        }),
+function linesOf(trace: Trace): ReadonlySet<string> {
+  const paths = effectsIn(stepsOf(trace).filter(isLock), 'held', 'submit').map(
+    ({ effect: { type, path, request } }) => {
+      if (type === 'held') return path;
+      return textOf(request, 'mode') === 'ephemeralSequential' ? textOf(request, 'path') : undefined;
+    },
   );
   return new Set(paths.filter((path) => typeof path === 'string').map(parentOf));
 }
@@ -81,14 +82,14 @@ const unwanted = /^(idle|releasing|cleaning|lost|failed)/;
 
 class Line {
   places: QueueEntry[] = [];
-  /** By session, whose it is. */
+  /** The participant, by session id. */
   readonly #owners = new Map<string, string>();
   readonly #seen = new Set<string>();
   readonly #seesZnodes: boolean;
   readonly #lines: ReadonlySet<string>;
 
-  constructor(seesZnodes: boolean, lines: ReadonlySet<string>) {
-    this.#seesZnodes = seesZnodes;
+  constructor(hasZnodes: boolean, lines: ReadonlySet<string>) {
+    this.#seesZnodes = hasZnodes;
     this.#lines = lines;
   }
 
@@ -99,9 +100,9 @@ class Line {
   change(record: RecordOf<'znode'>): void {
     const { path, change, owner, zxid } = record;
     // Every server records the change; the first record is from the first server to apply it.
-    const news = `${zxid} ${change} ${path}`;
-    if (this.#seen.has(news) || owner === '0x0' || !this.#lines.has(parentOf(path))) return;
-    this.#seen.add(news);
+    const key = `${zxid} ${change} ${path}`;
+    if (this.#seen.has(key) || owner === '0x0' || !this.#lines.has(parentOf(path))) return;
+    this.#seen.add(key);
     const place = this.#at(path);
     if (change === 'deleted' && place) place.gone = record;
     if (change !== 'created') return;
@@ -110,7 +111,7 @@ class Line {
     this.places = [...this.places.filter((place) => place !== asked), { ...asked, who, path, came: record }];
   }
 
-  hear(record: RecordOf<'step'>): void {
+  step(record: RecordOf<'step'>): void {
     const { actor, event, effects, to } = record;
     const who = participantOf(actor);
     if (actor.endsWith('/session')) {
@@ -145,8 +146,44 @@ class Line {
   /** Infers from what clients are told that a place is gone: their own, or their predecessor's. */
   #infer(own: QueueEntry | undefined, record: RecordOf<'step'>): void {
     const { event } = record;
-    const isToldOfNext = event.type === 'notified' && event['event'] === 'NodeDeleted';
-    const place = isToldOfNext ? this.#at(event['path']) : event.type === 'expired' && own?.heard ? own : undefined;
+    const isPredecessorDeleted = event.type === 'notified' && event['event'] === 'NodeDeleted';
+    const place = isPredecessorDeleted
+      ? this.#at(event['path'])
+      : event.type === 'expired' && own?.heard
+        ? own
+        : undefined;
     if (place) place.gone ??= record;
   }
+}
+
+/** The lock passing from one holder to the next. */
+export interface Handover {
+  from: QueueEntry;
+  to: QueueEntry;
+  /** How long the next holder waited while the lock was unused. */
+  freeMs: number;
+}
+
+/** @returns the handovers, in the order in which the next holders joined the line. */
+export function handoversOf(trace: Trace): Handover[] {
+  const places = placesOf(trace);
+  const hadIt = places.filter((place) => hadTheLock(place, places));
+  return hadIt.flatMap((to) => {
+    const heardSeq = to.heard?.seq ?? -Infinity;
+    // A client that never learned it had the lock still held it until its place ended.
+    const before = hadIt.filter((place) => (place.heard?.seq ?? endSeq(place)) < heardSeq);
+    const [from] = before.sort((a, b) => endSeq(b) - endSeq(a));
+    return from ? [{ from, to, freeMs: freeMs(from, to) }] : [];
+  });
+}
+
+function endSeq(place: QueueEntry): number {
+  return endOf(place)?.seq ?? Infinity;
+}
+
+function freeMs(from: QueueEntry, { heard, came, asked }: QueueEntry): number {
+  const end = endOf(from);
+  // The holders overlap, or no client was waiting.
+  if (!end || end.seq > heard!.seq || (came && came.seq > end.seq)) return 0;
+  return heard!.atMs - Math.max(end.atMs, came ? 0 : (asked?.atMs ?? heard!.atMs));
 }

@@ -1,30 +1,54 @@
-import type { Trace, Typed } from '../trace/record.ts';
-import { fieldOf, numberOf, textOf } from '../trace/fields.ts';
+/** ZooKeeper sessions: who owns them, when they expire, and what they watch. */
+
+import { oncePerTrace } from './steps.ts';
+import { textOf, numberOf, fieldOf } from '../trace/fields.ts';
 import { machineOf, participantOf } from '../trace/participant-of.ts';
+import type { Trace, RecordOf, Typed } from '../trace/record.ts';
 
 export interface Sessions {
-  /** Whose a session id is. */
+  /** The participant, by session id. */
   owners: ReadonlyMap<string, string>;
-  /** By participant: for how long without a word from them ZooKeeper keeps the first session that they were given. */
+  /** By participant: the timeout that ZooKeeper granted for its first session. */
   leaseMs: ReadonlyMap<string, number>;
 }
 
-export function sessionsOf({ records }: Trace): Sessions {
+/** Reads both the server's reply and the client's step: a tap has no steps, and checks get a trace without messages. */
+export const sessionsOf = oncePerTrace(({ records }): Sessions => {
   const owners = new Map<string, string>();
   const leaseMs = new Map<string, number>();
-  for (const record of records) {
-    if (record.kind !== 'arrive' || machineOf(record.actor) !== 'session') continue;
-    const message = record.message ?? fieldOf(records[record.cause ?? -1], 'message');
-    const id = textOf(message, 'sessionId');
-    if (textOf(message, 'type') !== 'connected' || id === undefined) continue;
-    const who = participantOf(record.actor);
+  const add = (actor: string, message: unknown) => {
+    const id = textOf(message, 'type') === 'connected' ? textOf(message, 'sessionId') : undefined;
+    if (id === undefined || machineOf(actor) !== 'session') return;
+    const who = participantOf(actor);
     owners.set(id, who);
     if (!leaseMs.has(who)) leaseMs.set(who, numberOf(message, 'timeoutMs') ?? 0);
+  };
+  for (const record of records) {
+    if (record.kind === 'arrive') add(record.actor, record.message ?? fieldOf(records[record.cause ?? -1], 'message'));
+    if (record.kind === 'step' && record.from !== record.to)
+      for (const effect of record.effects) add(record.actor, effect);
   }
   return { owners, leaseMs };
+});
+
+/** @returns the ensemble's records of a participant's sessions. A client's trace has none. */
+export function sessionRecordsOf(trace: Trace, who: string): RecordOf<'session'>[] {
+  const { owners } = sessionsOf(trace);
+  return trace.records.filter(
+    (record): record is RecordOf<'session'> => record.kind === 'session' && owners.get(record.session) === who,
+  );
 }
 
-/** Someone watches a path, until it fires or the watcher goes. */
+/** @returns when the ensemble expired whose session. The client may learn of it much later, or never. */
+export const expiriesOf = oncePerTrace((trace): readonly { who: string; record: RecordOf<'session'> }[] =>
+  trace.records.flatMap((record) => {
+    if (record.kind !== 'session' || record.change !== 'expired') return [];
+    const who = sessionsOf(trace).owners.get(record.session);
+    return who === undefined ? [] : [{ who, record }];
+  }),
+);
+
+/** A watch on a path, from when it is set until it fires. */
 export interface Watching {
   participant: string;
   path: string;
@@ -32,42 +56,46 @@ export interface Watching {
   firedMs: number;
 }
 
-export function watchesOf(trace: Trace, sessions: Sessions): Watching[] {
-  const seen = trace.records.some(({ kind }) => kind === 'watch') ? byEnsemble(trace, sessions) : byClients(trace);
+export function watchesOf(trace: Trace): Watching[] {
+  const changes = trace.records.some(({ kind }) => kind === 'watch') ? seenByEnsemble(trace) : seenByClients(trace);
   const watches: Watching[] = [];
-  const watching = new Map<string, Watching>();
-  for (const { atMs, path, participant, isSet } of seen) {
-    // A watch that is set again takes the place of the one that went with its server.
-    const before = watching.get(`${participant} ${path}`);
+  const latest = new Map<string, Watching>();
+  for (const { atMs, path, participant, isSet } of changes) {
+    // After a reconnect, the client sets its watches again: the new one replaces the old.
+    const before = latest.get(`${participant} ${path}`);
     if (before) before.firedMs = Math.min(before.firedMs, atMs);
     if (!isSet) continue;
     const watch = { participant, path, setMs: atMs, firedMs: Infinity };
-    watching.set(`${participant} ${path}`, watch);
+    latest.set(`${participant} ${path}`, watch);
     watches.push(watch);
   }
   return watches;
 }
 
-interface Watched {
+interface WatchChange {
   atMs: number;
   path: string;
   participant: string;
-  /** Or else it has fired. */
+  /** False when it fires. */
   isSet: boolean;
 }
 
-function byEnsemble({ records }: Trace, { owners }: Sessions): Watched[] {
-  return records.flatMap((record) => {
-    if (record.kind !== 'watch') return [];
-    const { atMs, path, session, change } = record;
-    return [{ atMs, path, participant: owners.get(session) ?? '', isSet: change === 'set' }];
-  });
+function seenByEnsemble(trace: Trace): WatchChange[] {
+  const { owners } = sessionsOf(trace);
+  return trace.records
+    .filter((record) => record.kind === 'watch')
+    .map(({ atMs, path, session, change }) => ({
+      atMs,
+      path,
+      participant: owners.get(session) ?? '',
+      isSet: change === 'set',
+    }));
 }
 
-/** What clients can know: a watch is armed once its reply is in. */
-function byClients({ records }: Trace): Watched[] {
+/** For a client, a watch is set once the reply has arrived. */
+function seenByClients({ records }: Trace): WatchChange[] {
   const pending = new Map<string, Typed>();
-  return records.flatMap((record): Watched[] => {
+  return records.flatMap((record): WatchChange[] => {
     if (machineOf(record.actor) !== 'session') return [];
     const participant = participantOf(record.actor);
     const keyOf = (message: unknown) => `${participant} ${numberOf(message, 'xid') ?? ''}`;

@@ -1,82 +1,109 @@
-import { participantOf } from '../trace/participant-of.ts';
-import type { RecordOf, Trace, TraceRecord } from '../trace/record.ts';
+/**
+ * The steps of a trace, from which the other files of this folder read their facts.
+ *
+ * A fact is plain data without any wording. Checks, lanes, outcomes and verdicts all use the same facts, so they can't
+ * disagree about what happened.
+ */
 
-/** @returns whether the trace covers the run to its end: nobody stopped it, and its recorder was not killed. */
+import { machineOf, participantOf } from '../trace/participant-of.ts';
+import type { RecordOf, Trace, TraceRecord, Typed } from '../trace/record.ts';
+
+export type Step = RecordOf<'step'>;
+
+/** Half-open. `toMs` is Infinity if the interval hasn't ended by the end of the trace. */
+export interface Interval {
+  fromMs: number;
+  toMs: number;
+}
+
+/** Caches `read` for each trace, and reads again when the trace has grown. Callers share the result and must not modify it. */
+export function oncePerTrace<T>(read: (trace: Trace) => T): (trace: Trace) => T {
+  const cache = new WeakMap<Trace, { records: Trace['records']; length: number; value: T }>();
+  return (trace) => {
+    const { records } = trace;
+    const cached = cache.get(trace);
+    if (cached?.records === records && cached.length === records.length) return cached.value;
+    const value = read(trace);
+    cache.set(trace, { records, length: records.length, value });
+    return value;
+  };
+}
+
+/** @returns whether the trace covers the whole run: it wasn't stopped, and its recorder wasn't killed. */
 export function isComplete({ records }: Trace): boolean {
   const last = records.at(-1);
   return last?.kind === 'end' && last.why !== 'stopped';
 }
 
-/** @returns the steps of the machine at `actor`. */
-export function stepsOf({ records }: Trace, actor: string): RecordOf<'step'>[] {
-  return records.filter((record): record is RecordOf<'step'> => record.kind === 'step' && record.actor === actor);
+export function endMsOf({ records }: Trace): number {
+  return records.at(-1)?.atMs ?? 0;
 }
 
-/** @returns the steps at which some actor's machine `machine` (the part after the slash) entered a state. */
-export function stepsInto(trace: Trace, machine: string, state: string): RecordOf<'step'>[] {
-  return trace.records.filter((record): record is RecordOf<'step'> => entered(record, machine, state));
+/** All steps, and the steps by address (`ana/lock`) and by machine (`lock`). */
+const stepIndex = oncePerTrace(({ records }) => {
+  const all: Step[] = [];
+  const byName = new Map<string, Step[]>();
+  const listOf = (name: string) => byName.get(name) ?? byName.set(name, []).get(name)!;
+  const listsByActor = new Map<string, Step[][]>();
+  for (const record of records) {
+    if (record.kind !== 'step') continue;
+    const { actor } = record;
+    let lists = listsByActor.get(actor);
+    if (!lists) listsByActor.set(actor, (lists = [all, ...[...new Set([actor, machineOf(actor)])].map(listOf)]));
+    for (const list of lists) list.push(record);
+  }
+  return { all, byName };
+});
+
+/** @param name an address (`ana/lock`), or a machine of any participant (`lock`). All steps by default. */
+export function stepsOf(trace: Trace, name?: string): readonly Step[] {
+  const { all, byName } = stepIndex(trace);
+  return name === undefined ? all : (byName.get(name) ?? []);
 }
 
-/** @returns whether a machine with this name or address entered the state, or a substate, at this record. */
-export function entered(record: TraceRecord, machine: string, state: string): boolean {
+/** @returns the steps at which an actor entered a state or one of its substates. @param name as in `stepsOf`. */
+export function stepsInto(trace: Trace, name: string, state: string): Step[] {
+  return stepsOf(trace, name).filter((step) => entered(step, name, state));
+}
+
+/** @returns the steps that emit an effect of this type. @param name as in `stepsOf`. */
+export function stepsWith(trace: Trace, effect: string, name?: string): Step[] {
+  return stepsOf(trace, name).filter(({ effects }) => effects.some(({ type }) => type === effect));
+}
+
+/** @returns whether an actor with this address or machine name entered the state, or a substate, at this record. */
+export function entered(record: TraceRecord, name: string, state: string): boolean {
   return (
     record.kind === 'step' &&
-    (record.actor === machine || record.actor.endsWith(`/${machine}`)) &&
     isWithin(record.to, state) &&
-    !isWithin(record.from ?? '', state)
+    !isWithin(record.from ?? '', state) &&
+    (record.actor === name || machineOf(record.actor) === name)
   );
 }
 
-function isWithin(path: string, state: string): boolean {
-  return path === state || path.startsWith(`${state}.`);
+/** @param path a step's `from` or `to`. Of parallel regions, only the first counts. */
+export function isWithin(path: string, state: string): boolean {
+  return path.startsWith(state) && (path.length === state.length || path[state.length] === '.');
 }
 
-/** @returns the participant killed at this record. A dead process believes nothing, though its machines are never told. */
-export function killed(record: TraceRecord): string | undefined {
-  if (record.kind !== 'fault' || record.change !== 'begins' || record.fault.type !== 'kill') return undefined;
-  return String(record.fault['process']);
+export interface TimedEffect {
+  atMs: number;
+  who: string;
+  effect: Typed;
 }
 
-/** The first event of a machine whose process was killed and started again: what it had in memory is gone. */
-export const restarted = 'restart-of-process';
-
-/** @returns the record at which this participant was killed, unless it was restarted. */
-export function deathOf({ records }: Trace, who: string): TraceRecord | undefined {
-  const died = records.findLast((record) => killed(record) === who);
-  const isBack = (record: TraceRecord) =>
-    record.kind === 'step' && record.event.type === restarted && participantOf(record.actor) === who;
-  return died && !records.some((record) => record.seq > died.seq && isBack(record)) ? died : undefined;
+/** @param types of effects, such as `charged`. */
+export function effectsIn(steps: readonly Step[], ...types: string[]): TimedEffect[] {
+  const found: TimedEffect[] = [];
+  for (const { atMs, actor, effects } of steps)
+    for (const effect of effects)
+      if (types.includes(effect.type)) found.push({ atMs, who: participantOf(actor), effect });
+  return found;
 }
 
-/** Several checks read the same long trace. @returns `read`, cached per trace and recomputed when the trace has grown. */
-export function oncePerTrace<T>(read: (trace: Trace) => T): (trace: Trace) => T {
-  const known = new WeakMap<Trace, { length: number; found: T }>();
-  return (trace) => {
-    const { length } = trace.records;
-    const last = known.get(trace);
-    if (last?.length === length) return last.found;
-    const found = read(trace);
-    known.set(trace, { length, found });
-    return found;
-  };
-}
-
-/** @returns a znode's changes in order. Every server records each one; only the first server's record is kept. */
-export function znodeChanges(trace: Trace, path: string): RecordOf<'znode'>[] {
-  const changes = new Map<number, RecordOf<'znode'>>();
-  for (const record of trace.records)
-    if (record.kind === 'znode' && record.path === path && !changes.has(record.zxid)) changes.set(record.zxid, record);
-  return [...changes.values()].sort((a, b) => a.zxid - b.zxid);
-}
-
-/** @returns the path that this actor's machine asks for with requests of this id. */
-export function askedPath({ records }: Trace, machine: string, id: string): string | undefined {
-  for (const record of records) {
-    if (record.kind !== 'step' || !record.actor.endsWith(`/${machine}`)) continue;
-    const asked = record.effects.find((effect) => effect.type === 'submit' && effect['id'] === id);
-    if (asked) return (asked['request'] as { path: string }).path;
-  }
-  return undefined;
+/** @returns when the message that caused a step was sent. Needs a trace with all its records. */
+export function sentMs({ records }: Trace, { atMs, cause }: Step): number {
+  return records[records[cause ?? -1]?.cause ?? -1]?.atMs ?? atMs;
 }
 
 /**

@@ -2,9 +2,9 @@ import type { Trace, TraceHeader } from '../trace/record.ts';
 import { type Cast, castOf } from './stage/cast.ts';
 import { queueOf, type Queue } from '../facts/holdings.ts';
 import { sessionsOf, type Sessions } from '../facts/sessions.ts';
-import { znodesOf, type Znodes } from './views/znode-tree.ts';
+import { znodesOf, type Znodes } from '../facts/znodes.ts';
 
-/** What lanes look up in a trace. Separate from `TraceIndex`, so that pages that only draw figures load less code. */
+/** The facts that views look up in a trace. */
 export interface RunIndex {
   header: TraceHeader;
   cast: Cast;
@@ -15,17 +15,13 @@ export interface RunIndex {
 
 type Parts<T> = { [Name in keyof T]: (all: T) => T[Name] };
 
-export function indexRun(trace: Trace): RunIndex {
-  return whenAsked<RunIndex>(partsOfRun(trace));
-}
-
 export function partsOfRun(trace: Trace): Parts<RunIndex> {
   return {
     header: () => trace.header,
     cast: () => castOf(trace),
     sessions: () => sessionsOf(trace),
-    queue: ({ sessions, znodes }) => queueOf(trace, sessions, znodes),
-    znodes: ({ sessions }) => znodesOf(trace, sessions),
+    queue: () => queueOf(trace),
+    znodes: () => znodesOf(trace),
   };
 }
 

@@ -1,58 +1,41 @@
-import type { Band, Lane, Span } from '../frame/figure/figure.ts';
-import { faultIntervals, type BandOf } from '../frame/figure/run.ts';
-
-/** A shorter overlap is only the news on its way, and isn't shown unless it does harm. */
-export const worthNamingMs = 500;
+import type { Band } from '../frame/figure/figure.ts';
+import { breakerOf, periodsIn } from '../facts/breaker.ts';
+import { faultIntervals } from '../facts/faults.ts';
+import { beliefsOf, findOverlaps, intersect, noticeableMs, joinIntervals } from '../facts/overlaps.ts';
+import type { Interval } from '../facts/steps.ts';
+import { isIn } from '../frame/figure/spans.ts';
+import type { BandOf } from '../frame/figure/run.ts';
 
 /**
- * Any two of these believe at the same time that they hold what only one can have. It does harm once one of them has written over
- * the other meanwhile.
+ * Two of these believe at the same time that they hold what only one can have. The band shows harm from the first
+ * harmful write within it.
  *
  * @param label `both think they hold it`; `short` where there is little room: `two holders`.
+ * @param machine whose states tell what they believe.
  */
-export function bothHold(names: readonly string[], label: string, short: string): BandOf {
-  return (lanes, arrows) => {
-    const harms = arrows.flatMap(({ tone, arrivedMs }) => (tone === 'harm' ? [arrivedMs ?? Infinity] : []));
-    const isHeld = ({ look, tone }: Span) => tone === 'holds' && (look === 'bar' || look === 'hatched');
+export function bothHold(names: readonly string[], label: string, short: string, machine = 'lock'): BandOf {
+  return (_lanes, arrows, { trace, endMs }) => {
+    const harmsMs = arrows.flatMap(({ tone, arrivedMs }) => (tone === 'harm' ? [arrivedMs ?? Infinity] : []));
+    const beliefs = beliefsOf(trace, machine);
     const pairs = names.flatMap((name, at) => names.slice(at + 1).map((other): [string, string] => [name, other]));
     return pairs
-      .flatMap((pair) => clashes(lanes, pair, (mine, yours) => isHeld(mine) && isHeld(yours), harms, { label, short }))
-      .filter(({ fromMs, toMs, harmsFromMs }) => toMs - fromMs >= worthNamingMs || harmsFromMs !== undefined);
+      .flatMap((between) => {
+        const overlaps = findOverlaps(beliefs.filter(({ who }) => between.includes(who)));
+        return bandsAt(intersect(overlaps, [{ fromMs: 0, toMs: endMs }]), { between, label, short }, harmsMs);
+      })
+      .filter(({ fromMs, toMs, harmsFromMs }) => toMs - fromMs >= noticeableMs || harmsFromMs !== undefined);
   };
 }
 
-/** Servers always learn of a change one after the other. */
-const worthShowingMs = 100;
-
-/** Two servers have different values. It does harm once somebody has acted on the older. */
-export function disagree(a: string, b: string, label: string, short: string): BandOf {
-  return (lanes) => {
-    const harms = lanes.flatMap(({ spans }) => spans.filter(({ tone }) => tone === 'harm').map(({ fromMs }) => fromMs));
-    const bands = clashes(lanes, [a, b], (mine, yours) => mine.says !== yours.says, harms, { label, short });
-    return bands.filter(({ fromMs, toMs }) => toMs - fromMs >= worthShowingMs);
-  };
-}
-
-/** @param harms instants from which on a clash does harm. */
-function clashes(
-  lanes: readonly Lane[],
-  between: [string, string],
-  isClash: (mine: Span, yours: Span) => boolean,
-  harms: readonly number[],
-  words: Pick<Band, 'label' | 'short'>,
+/** @param harmsMs a band shows harm from the first of these instants within it. */
+export function bandsAt(
+  intervals: readonly Interval[],
+  { between, ...labels }: Pick<Band, 'between' | 'label' | 'short'>,
+  harmsMs: readonly number[],
 ): Band[] {
-  const [ours = [], theirs = []] = between.map((id) => lanes.find((lane) => lane.id === id)?.spans);
-  const bands: Band[] = [];
-  for (const mine of ours)
-    for (const yours of theirs) {
-      const [fromMs, toMs] = [Math.max(mine.fromMs, yours.fromMs), Math.min(mine.toMs, yours.toMs)];
-      if (toMs <= fromMs || !isClash(mine, yours)) continue;
-      if (bands.at(-1)?.toMs === fromMs) bands.at(-1)!.toMs = toMs;
-      else bands.push({ between, fromMs, toMs, ...words });
-    }
-  return bands.map((band) => {
-    const harmsFromMs = harms.find((atMs) => atMs >= band.fromMs && atMs < band.toMs);
-    return { ...band, ...(harmsFromMs !== undefined && { harmsFromMs }) };
+  return joinIntervals(intervals).map((interval) => {
+    const harmsFromMs = harmsMs.find((atMs) => isIn([interval], atMs));
+    return { between, ...interval, ...labels, ...(harmsFromMs !== undefined && { harmsFromMs }) };
   });
 }
 
@@ -65,27 +48,32 @@ export function harms(between: [string, string], label: string, short: string): 
       .map(({ fromMs, toMs }) => ({ between, fromMs, toMs, harmsFromMs: fromMs, label, short }));
 }
 
-/** A breaker lets calls through to a service that hangs: callers wait. */
-export function waitsOn([breaker, service]: [string, string], label: string, short: string): BandOf {
-  const isClash = (mine: Span, yours: Span) => mine.says === 'closed' && yours.look === 'silent';
-  return (lanes) =>
-    clashes(lanes, [breaker, service], isClash, [], { label, short }).map((band) => {
-      return { ...band, harmsFromMs: band.fromMs };
-    });
+/** A closed breaker lets calls through to a service that hangs, so callers wait. */
+export function waitsOn(between: [breaker: string, service: string], label: string, short: string): BandOf {
+  return (lanes, _arrows, { trace }) => {
+    const moves = breakerOf(trace)?.moves;
+    const silent = lanes.find(({ id }) => id === between[1])?.spans.filter(({ look }) => look === 'silent') ?? [];
+    const waits = moves ? intersect(periodsIn('closed', moves), silent) : [];
+    return bandsAt(
+      waits,
+      { between, label, short },
+      waits.map(({ fromMs }) => fromMs),
+    );
+  };
 }
 
-/** The network is down between somebody and ZooKeeper: neither knows of the other. @param between the lanes that can’t reach each other. */
+/** The network is down between a client and ZooKeeper. @param between the lanes that can’t reach each other. */
 export function outage(who: string, between: [string, string]): BandOf {
   return (_lanes, _arrows, run) =>
-    faultIntervals(run, 'partition', who).map((stretch): Band => {
+    faultIntervals(run.trace, 'partition', who).map((stretch): Band => {
       return { between, ...stretch, tone: 'doubtful', label: 'network down', short: 'down' };
     });
 }
 
-/** A lock that is free for less than this is on its way to the next. */
+/** A lock that is free for less than this is just being handed over. */
 const soonMs = 500;
 
-/** Somebody waits for the lock, nobody holds it, and an empty place is first in line. Harm when that never ends. */
+/** A client waits while no client works under the lock. That is harm if it lasts to the end of the figure. */
 export function nobodyGetsIt(between: [string, string], label: string, short: string): BandOf {
   return (lanes, _arrows, { endMs }) => {
     const all = lanes.flatMap(({ spans }) => spans);

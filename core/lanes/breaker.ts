@@ -1,30 +1,29 @@
 import type { TraceHeader } from '../trace/record.ts';
 import type { Arrow, Lane, Span } from '../frame/figure/figure.ts';
-import type { LaneOf, RunView } from '../frame/figure/run.ts';
+import type { LaneOf } from '../frame/figure/run.ts';
 import { service } from './calls.ts';
 import { during, inTurn, isIn, type Look } from '../frame/figure/spans.ts';
-import { type StateMark, wordsFor } from '../frame/reading/words.ts';
 import { added, type Counts, countsOf, emptyWindow, type Threshold } from '../machines/breaker/window.ts';
 import type { BreakerRules } from '../machines/breaker/rules.ts';
 import { counted } from '../text/count.ts';
-import { breakerLife } from '../facts/breaker.ts';
+import { type BreakerPosition, type Breaker, breakerOf } from '../facts/breaker.ts';
 
-const looks: Readonly<Record<Switch, Look>> = {
+const looks: Readonly<Record<BreakerPosition, Look>> = {
   closed: { look: 'bar', tone: 'holds', says: 'closed' },
   open: { look: 'bar', tone: 'harm', says: 'open' },
   'half-open': { look: 'thin', tone: 'calls', says: 'half-open' },
   'by-hand': { look: 'thin', tone: 'calls', says: 'set by hand' },
 };
 
-/** Half-open, it refuses calls while its probes are under way: longer than this, and it does so as an open one does. */
+/** A half-open breaker refuses calls while its probes are in flight. After this long, it is drawn like an open one. */
 const probeMs = 2000;
 
 /**
- * How a circuit breaker stands, and above it what it counts and how much of that opens it. To refuse calls keeps load off a service
- * that is down, and does harm in front of one that is well.
+ * A circuit breaker's state and, above it, what it counts and the threshold at which it opens. Refusing calls protects a
+ * service that is down, and is harm in front of a healthy one.
  *
  * @param countsOf reads what it counts.
- * @param limitMs after which callers of the service give up.
+ * @param limitMs the callers' timeout.
  */
 export function breaker(
   name: string,
@@ -32,7 +31,7 @@ export function breaker(
   limitMs = 0,
 ): LaneOf {
   return (run) => {
-    const life = breakerOf(run);
+    const life = breakerOf(run.trace);
     if (!life) return { id: 'breaker', name };
     const { moves, rejectedMs, calls } = life;
     const states = [{ atMs: 0, to: moves[0]?.from ?? 'closed' }, ...moves];
@@ -57,47 +56,7 @@ export function breaker(
   };
 }
 
-/** How the switch stands. Where somebody has set it by hand, the state's own words say how. */
-export type Switch = 'closed' | 'open' | 'half-open' | 'by-hand';
-
-/** A call that the breaker let through. */
-interface Call {
-  atMs: number;
-  /** Null: never. */
-  endedMs: number | null;
-  ok: boolean;
-}
-
-export interface Breaker {
-  moves: readonly { atMs: number; from: Switch; to: Switch }[];
-  calls: readonly Call[];
-  rejectedMs: readonly number[];
-}
-
-export function breakerOf({ trace, words }: RunView): Breaker | null {
-  const life = breakerLife(trace);
-  const actor = trace.records[life[0]?.seq ?? -1]?.actor;
-  if (actor === undefined) return null;
-  const calls = new Map<string, Call>();
-  for (const { atMs, passed, ended } of life) {
-    const call = ended && calls.get(ended.call);
-    if (call?.endedMs === null) Object.assign(call, { endedMs: atMs, ok: ended?.ok });
-    for (const id of passed) calls.set(id, { atMs, endedMs: null, ok: false });
-  }
-  const known: Record<string, Switch> = {};
-  const switchAt = (state: string) => (known[state] ??= switches[wordsFor(words, actor, state).mark] ?? 'by-hand');
-  const states = life.map(({ atMs, from, to }) => ({ atMs, from: switchAt(from), to: switchAt(to) }));
-  return {
-    moves: states.filter(({ from, to }) => from !== to),
-    calls: [...calls.values()],
-    rejectedMs: life.flatMap(({ atMs, rejected }) => rejected.map(() => atMs)),
-  };
-}
-
-/** A closed breaker serves, an open one makes callers wait, and one that is half-open does not know yet. */
-const switches: Partial<Record<StateMark, Switch>> = { holds: 'closed', waits: 'open', doubtful: 'half-open' };
-
-/** What a breaker counts while it is closed, by its own rules, and how much of it opens it: failures, or their share of its calls. */
+/** What a closed breaker counts under its rules, failures or their share of the calls, and the threshold. */
 export function countsOfBreaker(
   { calls, moves }: Breaker,
   { window: kind, trips: [trip] }: BreakerRules,

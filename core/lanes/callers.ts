@@ -1,22 +1,23 @@
 import { participantOf } from '../trace/participant-of.ts';
-import { type LaneOf, type LaneRead, stepsOf } from '../frame/figure/run.ts';
-import { asksIn } from './messages.ts';
+import type { LaneOf, LaneRead } from '../frame/figure/run.ts';
+import { requestsIn } from '../facts/calls.ts';
+import { stepsOf } from '../facts/steps.ts';
 import { markOf } from './states.ts';
 import type { Mark, Span } from '../frame/figure/figure.ts';
 import { textOf } from '../trace/fields.ts';
 import { type LookChange, ground, inTurn } from '../frame/figure/spans.ts';
 
 /**
- * A thin row for each of many callers, in the order in which they are served: how long they waited for it, and each call
- * that was refused meanwhile.
+ * A thin row for each of many callers, in the order in which they are served: how long each waited, with a
+ * tick for each refused call.
  */
 export function callers(id: string, name: string): LaneOf {
   return (run) => {
-    const served = asksIn(stepsOf(run, 'model'), 'work', 'worked');
+    const served = requestsIn(stepsOf(run.trace, 'model'), 'work', 'worked');
     const works = new Map(
       served.toReversed().map((work) => [participantOf(String(work.request['id']).replace(/#.*$/, '')), work]),
     );
-    const steps = stepsOf(run, 'caller').filter((step) => markOf(run, step) !== 'idle');
+    const steps = stepsOf(run.trace, 'caller').filter((step) => markOf(run, step) !== 'idle');
     const all = [...new Set(steps.map(({ actor }) => actor))].map((caller): CallerTurn => {
       const calls = steps.filter(({ actor }) => actor === caller);
       const { fromMs = Infinity, toMs = Infinity } = works.get(participantOf(caller)) ?? {};
@@ -33,13 +34,13 @@ export interface CallerTurn {
   askedMs: number;
   fromMs: number;
   toMs: number;
-  /** What came to nothing meanwhile. */
+  /** When it made a wasted request. */
   wastedMs: readonly number[];
-  /** What the row looks like until then. */
+  /** How the row looks while it waits. */
   waits: Pick<Span, 'tone' | 'says'>;
 }
 
-/** A thin row for each of many, with their turn, and a mark for each thing that came to nothing. */
+/** A thin row for each caller, with its wait, its turn, and a tick for each wasted request. */
 export function turns(all: readonly CallerTurn[], says: string): Pick<LaneRead, 'rows' | 'spans' | 'marks'> {
   return {
     rows: all.length,
@@ -57,14 +58,14 @@ export function turns(all: readonly CallerTurn[], says: string): Pick<LaneRead, 
 export function limit(name: string): LaneOf {
   return (run) => {
     let waiting = 0;
-    const steps = stepsOf(run, 'limiter');
+    const steps = stepsOf(run.trace, 'limiter');
     const first = steps.findIndex(({ event }) => event.type === 'acquire');
     if (first === -1) return undefined;
     const states = steps.slice(first).map(({ atMs, event, effects }): LookChange => {
-      const told = (type: string) => effects.filter(({ message }) => textOf(message, 'type') === type).length;
-      if (told('throttled') > 0) return { atMs, ...ground('harm', 'refuses the rest') };
+      const sent = (type: string) => effects.filter(({ message }) => textOf(message, 'type') === type).length;
+      if (sent('throttled') > 0) return { atMs, ...ground('harm', 'refuses the rest') };
       waiting += event.type === 'acquire' ? 1 : 0;
-      waiting -= told('admitted');
+      waiting -= sent('admitted');
       const look = waiting > 0 ? ground('waits', 'makes them wait') : ground('holds', 'lets everyone through');
       return { atMs, ...look };
     });

@@ -1,6 +1,7 @@
 import type { Span } from '../frame/figure/figure.ts';
-import { asksIn, isAnswered } from './messages.ts';
-import { stepsOf, type LaneOf } from '../frame/figure/run.ts';
+import { requestsIn, isAnswered } from '../facts/calls.ts';
+import { stepsOf } from '../facts/steps.ts';
+import type { LaneOf } from '../frame/figure/run.ts';
 import { during, ground, inTurn, type Look } from '../frame/figure/spans.ts';
 import { stopAt, markOf, statesOf } from './states.ts';
 import { formatDuration } from '../text/duration.ts';
@@ -9,23 +10,23 @@ import { type StateMark, wordsFor } from '../frame/reading/words.ts';
 
 const late = { look: 'bar', tone: 'harm', label: 'waiting too long', says: 'waits too long' } as const;
 const unanswered = { look: 'thin', tone: 'harm', label: 'no answer', says: 'gets no answer' } as const;
-/** What share of the run a row takes at least: most answers come too soon to be seen. */
+/** The minimum length of a row, as a fraction of the run: most answers come too soon to be visible. */
 const leastShare = 1 / 80;
 const answered = { look: 'thin', tone: 'holds', says: 'is answered' } as const;
 const turnedAway = { look: 'thin', tone: 'done', label: 'turned away', says: 'is turned away' } as const;
 
-/** More rows can't be told apart: of many calls every second has one, or every third, and so on. */
+/** More rows would be too thin to see. With more calls, only every second or third is drawn. */
 const mostRows = 150;
 
 /**
  * A thin row for each call, in the order in which they are made: how long it waits, and whether it is answered or turned away.
  *
- * @param address of their caller; a run without has no such lane.
- * @param patienceMs to wait for longer is harm. Unless it is given, a call does harm that isn’t answered.
+ * @param address of the caller. The lane is left out if it makes no call.
+ * @param patienceMs a longer wait is harm. Without it, a call that gets no answer is harm.
  */
 export function calls(id: string, name: string, address: string, patienceMs?: number): LaneOf {
   return (run) => {
-    const made = asksIn(stepsOf(run, address), 'call', 'settled').filter(({ fromMs }) => fromMs < run.endMs);
+    const made = requestsIn(stepsOf(run.trace, address)).filter(({ fromMs }) => fromMs < run.endMs);
     if (made.length === 0) return undefined;
     const every = Math.ceil(made.length / mostRows);
     const shown = made.filter((_, at) => at % every === 0);
@@ -46,10 +47,10 @@ export function calls(id: string, name: string, address: string, patienceMs?: nu
   };
 }
 
-/** Somebody who waits for an answer: until it comes, or until they leave. @param address of the asker: `ana/asker`. */
+/** A caller that waits until its answer comes or it leaves. @param address of the asker: `ana/asker`. */
 export function askerLane(id: string, name: string, address: string): LaneOf {
   return (run) => {
-    const steps = stepsOf(run, address).filter(({ from, to }) => from !== to);
+    const steps = stepsOf(run.trace, address).filter(({ from, to }) => from !== to);
     if (steps.length === 0) return undefined;
     const answered = steps.filter((step) => markOf(run, step) === 'done');
     const left = steps.filter((step) => markOf(run, step) === 'lost');
@@ -59,20 +60,20 @@ export function askerLane(id: string, name: string, address: string): LaneOf {
 }
 
 /**
- * How a service really is, whatever a breaker in front of it makes of that; with a cross for each call that fails by chance. A run
- * without it has no such lane.
+ * A service's real health, whatever a breaker concludes, with a mark for each call that fails at random. Left out if
+ * the run has no such actor.
  *
- * @param limitMs after which callers give up: a service that takes longer is as good as none.
+ * @param limitMs the callers' timeout. A slower service is drawn as hanging.
  */
 export function service(name: string, address = 'service', limitMs = 0): LaneOf {
   return (run) => {
-    const steps = stepsOf(run, address);
+    const steps = stepsOf(run.trace, address);
     if (steps.length === 0) return undefined;
     let [serviceMs, failing] = [0, 0];
     const looks = steps.map(({ atMs, to, event }) => {
       if (event.type === 'slow') serviceMs = numberOf(event, 'serviceMs') ?? 0;
       if (event.type === 'fails') failing = numberOf(event, 'failing') ?? 0;
-      return { atMs, ...(unwell[wordsFor(run.words, address, to).mark] ?? atWork(serviceMs, failing, limitMs)) };
+      return { atMs, ...(unwell[wordsFor(run.words, address, to).mark] ?? answering(serviceMs, failing, limitMs)) };
     });
     const failures = steps.filter(({ effects }, at) => {
       return looks[at]!.tone === well.tone && effects.some(({ message }) => textOf(message, 'type') === 'refused');
@@ -82,8 +83,8 @@ export function service(name: string, address = 'service', limitMs = 0): LaneOf 
 }
 
 const well: Look = { look: 'ground', tone: 'holds', says: 'healthy' };
-/** How a service is that answers: too slow for its callers, or failing at half of the calls, it isn’t healthy. */
-function atWork(serviceMs: number, failing: number, limitMs: number): Look {
+/** A service that answers is still unhealthy if it is too slow for its callers or fails half of the calls. */
+function answering(serviceMs: number, failing: number, limitMs: number): Look {
   const takes = `takes ${formatDuration(serviceMs)}`;
   const fails = `fails ${Math.round(1000 * failing) / 10}% of calls`;
   if (limitMs > 0 && serviceMs >= limitMs) return { ...ground('done', takes), look: 'silent' };

@@ -1,52 +1,53 @@
-import { nameOf } from '../text/names.ts';
+import { requestsIn } from '../facts/calls.ts';
+import { listingsOf } from '../facts/holdings.ts';
+import { stepsOf } from '../facts/steps.ts';
 import type { Arrow } from '../frame/figure/figure.ts';
-import { arrowOf, asksIn } from './messages.ts';
-import { type LaneOf, type RunView, stepsOf } from '../frame/figure/run.ts';
+import { arrowOf } from './messages.ts';
+import type { LaneOf, RunView } from '../frame/figure/run.ts';
 import { during } from '../frame/figure/spans.ts';
 import { beliefs } from './beliefs.ts';
-import { listingsOf } from './session.ts';
 import { owned } from './lock.ts';
 import { silencesOf } from './silences.ts';
 
 /**
- * Somebody's entry on a list, as others find it: a ghost once the process that made it is dead, a gap where it has gone. The gap
- * does harm while its owner runs and thinks that it is there.
+ * A service's registry entry as clients find it: a ghost once its process is dead, and a gap once it is deleted. The gap
+ * is harm while the service runs and believes that it is registered.
  */
 export function entry(who: string, name: string, id = 'entry'): LaneOf {
   return (run) => {
-    const listings = listingsOf(run).filter(({ participant }) => participant === who);
+    const listings = listingsOf(run.trace).filter(({ participant }) => participant === who);
     const left = { label: 'left by the dead process', short: 'old', says: 'left over' };
     const spans = owned(
       run,
       listings,
-      () => ({ label: nameOf(who), says: 'on the list' }),
+      () => ({ label: run.nameOf(who), says: 'on the list' }),
       'missing',
       () => left,
     );
-    const counted = (registration(who)(run)?.spans ?? []).filter(({ look }) => look === 'bar');
+    const believed = (registration(who)(run)?.spans ?? []).filter(({ look }) => look === 'bar');
     return {
       id,
       name,
-      spans: during(spans, counted, ({ look }) => look === 'gap' && { tone: 'harm' }),
+      spans: during(spans, believed, ({ look }) => look === 'gap' && { tone: 'harm' }),
       wedges: silencesOf(run, listings),
       arrows: attempts(run, who, id),
     };
   };
 }
 
-/** What a service believes of its entry. */
+/** What a service believes about its entry. */
 export function registration(who: string): LaneOf {
   return beliefs(who, {
     machine: 'registrar',
-    holdings: listingsOf,
+    holdings: ({ trace }) => listingsOf(trace),
     says: 'still thinks so',
     truth: () => 'it’s gone',
   });
 }
 
-/** Each time somebody tries to make their entry; the first, with which a run begins, goes without saying. */
+/** An arrow for each attempt to create the entry, after the first successful one. */
 function attempts(run: RunView, who: string, entry: string): Arrow[] {
-  const tries = asksIn(stepsOf(run, `${who}/registrar`), 'submit', 'replied').filter(
+  const tries = requestsIn(stepsOf(run.trace, `${who}/registrar`), 'submit', 'replied').filter(
     ({ request }) => request['id'] === 'register',
   );
   const first = tries.findIndex(({ answer }) => answer?.event['error'] === null);

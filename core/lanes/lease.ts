@@ -1,27 +1,28 @@
 import type { RecordOf, Trace, TraceRecord } from '../trace/record.ts';
 import { numberOf } from '../trace/fields.ts';
-import { nameOf } from '../text/names.ts';
+import { leasesOf } from '../facts/holdings.ts';
+import { stepsOf } from '../facts/steps.ts';
+import { fencingNumbersOf } from './lock.ts';
 import type { Span, Wedge } from '../frame/figure/figure.ts';
 import { arrowsOf } from './messages.ts';
-import { stepsOf, type LaneOf, type RunView } from '../frame/figure/run.ts';
+import type { LaneOf, RunView } from '../frame/figure/run.ts';
 import { ground } from '../frame/figure/spans.ts';
 import type { Matter } from './beliefs.ts';
-import { fencingNumbersOf, leasesOf } from './holdings.ts';
 
-/** Slower than this, a message is worth an arrow. */
+/** Only messages that take at least this long, or are lost, get an arrow. */
 const slowMs = 300;
 
 /**
- * Whose the lease is, by the word and the clock of its grantor, and what was lost on the way to them or back, or took long.
+ * Who holds the lease according to its grantor and the grantor's clock, with lost and slow messages.
  *
- * @param grantor its address; a run without has no such lane.
+ * @param grantor its address. The lane is left out if the run has no such actor.
  */
 export function lease(grantor: string, name: string): LaneOf {
   return (run) => {
-    if (stepsOf(run, grantor).length === 0) return undefined;
-    const { during } = fencingNumbersOf(run);
-    const spans = leasesOf(run).map((holding): Span => {
-      const whose = `${nameOf(holding.participant)}’s`;
+    if (stepsOf(run.trace, grantor).length === 0) return undefined;
+    const { during } = fencingNumbersOf(run.trace);
+    const spans = leasesOf(run.trace).map((holding): Span => {
+      const whose = `${run.nameOf(holding.participant)}’s`;
       const { fromMs, toMs } = holding;
       return { ...ground('holds', whose), fromMs, toMs, number: during(holding) };
     });
@@ -30,27 +31,27 @@ export function lease(grantor: string, name: string): LaneOf {
       const label = sent.message.type === 'granted' ? 'yes' : arrivedMs === null ? 'lost' : undefined;
       return { [sent.to === grantor ? 'to' : 'from']: 'lease', label };
     });
-    const wedges = countsOf(run, grantor, 'restOfTerm', 'by the server’s clock');
+    const wedges = countdownsOf(run, grantor, 'restOfTerm', 'by the server’s clock');
     return { id: 'lease', name, spans, wedges, arrows };
   };
 }
 
-/** That they hold the lease: by their own clock, which runs out under their lane. */
+/** The belief in holding a lease, with the holder's own countdown under its lane. */
 export const leased: Matter = {
   machine: 'lock',
-  holdings: leasesOf,
+  holdings: ({ trace }) => leasesOf(trace),
   says: 'still acts as holder',
-  wedges: (run, who) => countsOf(run, `${who}/lock`, 'restOfLease', `by ${nameOf(who)}’s clock`),
+  wedges: (run, who) => countdownsOf(run, `${who}/lock`, 'restOfLease', `by ${run.nameOf(who)}’s clock`),
 };
 
-/** A count that is begun again all the time is not worth a wedge. */
+/** A countdown that is reset before this fraction of it has passed isn't drawn. */
 const worthShowing = 0.5;
 
-/** How a lease runs out by somebody's clock. @param delay what their machine calls that wait. */
-function countsOf(run: RunView, actor: string, delay: string, label: string): Wedge[] {
+/** How a lease runs out by one actor's clock. @param delay the name of that timer in its machine. */
+function countdownsOf(run: RunView, actor: string, delay: string, label: string): Wedge[] {
   const counts: (Wedge & { stoppedMs: number })[] = [];
   const isOurs = (timer: string) => timer.startsWith(delay);
-  for (const step of stepsOf(run, actor)) {
+  for (const step of stepsOf(run.trace, actor)) {
     const last = counts.at(-1);
     if (step.cancelled?.some(isOurs) && last) last.stoppedMs = Math.min(last.stoppedMs, step.atMs);
     const [, dueMs] = Object.entries(step.set ?? {}).find(([timer]) => isOurs(timer)) ?? [];
@@ -62,7 +63,7 @@ function countsOf(run: RunView, actor: string, delay: string, label: string): We
   );
 }
 
-/** A holder may count a lease from when it asked for it: then it is over within its term from there. */
+/** A holder may count its lease from the request instead of the answer. Then it is due within one term of the request. */
 function countedFrom({ records }: Trace, answer: RecordOf<'step'>, dueMs: number): number {
   const termMs = numberOf(answer.event, 'termMs') ?? 0;
   let asked: TraceRecord | undefined = answer;

@@ -1,5 +1,6 @@
-import { nameOf } from '../text/names.ts';
-import { effectsIn, type LaneOf, stepsOf, type Step } from '../frame/figure/run.ts';
+import { queueOf } from '../facts/holdings.ts';
+import { effectsIn, stepsOf, type Step } from '../facts/steps.ts';
+import type { LaneOf } from '../frame/figure/run.ts';
 import { during } from '../frame/figure/spans.ts';
 import { beliefs } from './beliefs.ts';
 import { stopAt, markOf } from './states.ts';
@@ -10,24 +11,24 @@ import { type CallerTurn, turns } from './callers.ts';
 const soonMs = 500;
 
 /**
- * Somebody in line for the lock: what they believe and, once they have given up, the place that stays behind in the line.
+ * A client in line for the lock: what it believes and, once it has given up, the place that it leaves behind.
  *
  * @param who a participant: `bo`.
  */
 export function inLine(who: string): LaneOf {
   return (run) => {
     const lane = beliefs(who)(run);
-    const [gaveUp] = effectsIn(stepsOf(run, `${who}/lock`), 'failed');
+    const [gaveUp] = effectsIn(stepsOf(run.trace, `${who}/lock`), 'failed');
     if (!lane || !gaveUp) return lane;
     const { spans = [], marks = [] } = lane;
     const { atMs: fromMs } = gaveUp;
-    const left = run.index.queue.contenders
-      .filter(
+    const left = queueOf(run.trace)
+      .contenders.filter(
         (contender) =>
           contender.participant === who && contender.createdMs < fromMs && contender.deletedMs > fromMs + soonMs,
       )
       .map(({ deletedMs }) => ({ fromMs, toMs: deletedMs }));
-    const label = `${nameOf(who)}’s place, empty`;
+    const label = `${run.nameOf(who)}’s place, empty`;
     return {
       ...lane,
       spans: during(spans, left, { look: 'ghost', tone: 'waits', label, short: 'empty', says: 'gave up' }),
@@ -37,14 +38,14 @@ export function inLine(who: string): LaneOf {
 }
 
 /**
- * A thin row for each who wants the lock, in the order in which they get it. The first look tells somebody their place and the last
- * that it's their turn: those between are wasted, and marked.
+ * A thin row for each contender, in the order in which they get the lock. A contender's first `getChildren` finds its
+ * place and the last one finds that it is first. Those in between are wasted, and get a mark.
  */
 export function waitingLine(id: string, name: string): LaneOf {
   return (run) => {
-    const locks = new Set(stepsOf(run, 'lock').map(({ actor }) => actor));
+    const locks = new Set(stepsOf(run.trace, 'lock').map(({ actor }) => actor));
     const all = [...locks].flatMap((lock): CallerTurn[] => {
-      const steps = stepsOf(run, lock);
+      const steps = stepsOf(run.trace, lock);
       const asked = steps.find(({ event }) => event.type === 'acquire');
       if (!asked) return [];
       const isHeld = (step: Step) => markOf(run, step) === 'holds';

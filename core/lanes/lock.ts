@@ -1,20 +1,23 @@
-import { nameOf } from '../text/names.ts';
-import { faultIntervals, type LaneOf, type RunView } from '../frame/figure/run.ts';
-import { fencingNumbersOf, type Holding, holdingsOf } from './holdings.ts';
+import { faultIntervals } from '../facts/faults.ts';
+import { type Holding, holdingsOf, grantsOf } from '../facts/holdings.ts';
+import { checksTokens } from '../facts/writes.ts';
+import { machineOf } from '../trace/participant-of.ts';
+import type { Trace } from '../trace/record.ts';
+import type { LaneOf, RunView } from '../frame/figure/run.ts';
 import { silencesOf } from './silences.ts';
 import type { Span } from '../frame/figure/figure.ts';
 import { during, type Look } from '../frame/figure/spans.ts';
 
-/** Whose the lock is. */
+/** Who holds the lock. */
 export function lock(name: string): LaneOf {
   return (run) => {
-    const holdings = holdingsOf(run);
-    const { during } = fencingNumbersOf(run);
+    const holdings = holdingsOf(run.trace, run.endMs);
+    const { during } = fencingNumbersOf(run.trace);
     const spans = owned(
       run,
       holdings,
       (holding) => {
-        const whose = `${nameOf(holding.participant)}’s`;
+        const whose = `${run.nameOf(holding.participant)}’s`;
         return { label: whose, says: whose, number: during(holding) };
       },
       'nobody’s',
@@ -25,11 +28,11 @@ export function lock(name: string): LaneOf {
 }
 
 /**
- * Whose something is: ZooKeeper's word, whatever anybody believes. What a killed process had stays until its session ends.
+ * Who holds something according to ZooKeeper, whatever clients believe. A killed process keeps it until its session ends.
  *
- * @param lookOf the label is also what the lane's head says.
- * @param left what it is called once its owner is dead.
- * @param free what the head says while it is nobody's.
+ * @param lookOf the label and caption of a holding.
+ * @param left the same, once its owner is dead.
+ * @param free the caption while it has no owner.
  */
 export function owned(
   run: RunView,
@@ -41,14 +44,31 @@ export function owned(
   return holdings.flatMap((holding, at): Span[] => {
     const { participant, fromMs, toMs } = holding;
     const span: Span = { fromMs, toMs, look: 'ground', tone: 'holds', says: '', ...lookOf(holding, at) };
-    const deaths = faultIntervals(run, 'kill', participant).filter(
+    const deaths = faultIntervals(run.trace, 'kill', participant).filter(
       (death) => left && death.toMs > fromMs && death.fromMs < toMs,
     );
     const ghosts = deaths.slice(0, 1).map((death) => ({ fromMs: death.fromMs, toMs }));
     const gap = { fromMs: toMs, toMs: holdings[at + 1]?.fromMs ?? Infinity };
     return [
-      ...during([span], ghosts, { look: 'ghost', ...left?.(nameOf(participant)) }),
+      ...during([span], ghosts, { look: 'ghost', ...left?.(run.nameOf(participant)) }),
       { ...gap, look: 'gap', tone: 'done', says: free },
     ];
   });
+}
+
+/**
+ * Fencing tokens are zxids, which are too long to read, so they are shown as 1, 2, 3 in order of size. None are shown
+ * if the resource doesn't check them.
+ */
+export function fencingNumbersOf(trace: Trace) {
+  const grants = checksTokens(trace) ? grantsOf(trace).filter(({ step }) => machineOf(step.actor) === 'lock') : [];
+  const tokens = [...new Set(grants.map(({ token = 0 }) => token))].sort((a, b) => a - b);
+  const of = (token: number | undefined) => tokens.indexOf(token ?? NaN) + 1 || undefined;
+  return {
+    of,
+    during({ participant, fromMs, toMs }: Holding): number | undefined {
+      const grant = grants.find(({ who, step }) => who === participant && step.atMs >= fromMs && step.atMs <= toMs);
+      return grant && of(grant.token ?? 0);
+    },
+  };
 }

@@ -1,11 +1,11 @@
-import type { RecordOf, Typed } from '../trace/record.ts';
+import type { RecordOf } from '../trace/record.ts';
+import type { RequestInterval } from '../facts/calls.ts';
+import type { Step } from '../facts/steps.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Arrow } from '../frame/figure/figure.ts';
-import type { RunView, Step } from '../frame/figure/run.ts';
-import { textOf } from '../trace/fields.ts';
-import type { Interval } from '../frame/figure/spans.ts';
+import type { RunView } from '../frame/figure/run.ts';
 
-/** A message on its way, and the step that it led to. */
+/** A message, and the step that it caused. */
 export interface Message {
   sent: RecordOf<'send'>;
   arrivedMs: number | null;
@@ -13,7 +13,7 @@ export interface Message {
 }
 
 /**
- * Draws what somebody sends and gets.
+ * Draws the messages that a participant sends and receives.
  *
  * @param lookOf says how a message differs from any other; undefined where it isn’t worth an arrow.
  */
@@ -39,41 +39,7 @@ export function arrowsOf(
   });
 }
 
-/** Somebody asks for something, and waits until the answer comes. */
-export interface RequestInterval extends Interval {
-  request: Typed;
-  answer?: Step;
-}
-
-/**
- * @param request the type of the effects that ask: `call`.
- * @param answer the type of the events that answer them: `settled`. The two have an id in common.
- */
-export function asksIn(steps: readonly Step[], request: string, answer: string): RequestInterval[] {
-  const asks: RequestInterval[] = [];
-  const open = new Map<string | undefined, RequestInterval>();
-  for (const step of steps) {
-    const asked = step.event.type === answer && open.get(idOf(step.event));
-    if (asked && !asked.answer) Object.assign(asked, { toMs: step.atMs, answer: step });
-    for (const effect of step.effects) {
-      if (effect.type !== request) continue;
-      const ask = { fromMs: step.atMs, toMs: Infinity, request: effect };
-      open.set(idOf(effect), ask);
-      asks.push(ask);
-    }
-  }
-  return asks;
-}
-
-function idOf(message: Typed): string | undefined {
-  return textOf(message, 'id') ?? textOf(message, 'call');
-}
-
-/** The way to the one that is asked: it ends when the answer is there. */
+/** Draws a request as one arrow, which ends when the answer arrives. */
 export function arrowOf({ fromMs, toMs, answer }: RequestInterval, from: string, to: string): Arrow {
   return { from, to, sentMs: fromMs, arrivedMs: answer ? toMs : null, tone: 'calls' };
-}
-
-export function isAnswered({ answer }: RequestInterval): boolean {
-  return textOf(answer?.event['outcome'], 'type') === 'succeeded';
 }

@@ -1,16 +1,18 @@
 import { textOf } from '../trace/fields.ts';
-import { effectsIn, type LaneOf, stepsOf } from '../frame/figure/run.ts';
+import type { LaneOf } from '../frame/figure/run.ts';
+import { requestsIn } from '../facts/calls.ts';
+import { effectsIn, stepsOf } from '../facts/steps.ts';
 import { type LookChange, ground, inTurn, blank } from '../frame/figure/spans.ts';
 import { stopAt, markOf } from './states.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Arrow, Mark, Span } from '../frame/figure/figure.ts';
-import { arrowsOf, asksIn, type Message } from './messages.ts';
+import { arrowsOf, type Message } from './messages.ts';
 
 /**
- * Somebody who waits for an answer, with a cross where they give up and try again, and what they make of it in the end.
+ * A payer's attempts, with a mark for each timeout, and what it reports in the end.
  *
  * @param address of the retry.
- * @param concludes what is said of a success and of a failure: `Thank you`; where there is little room, its last word.
+ * @param concludes the message for a success and for a failure: `Thank you`. Its last word is the short label.
  */
 export function attemptsLane(
   id: string,
@@ -19,7 +21,7 @@ export function attemptsLane(
   concludes: Record<'succeeded' | 'failed', string>,
 ): LaneOf {
   return (run) => {
-    const steps = stepsOf(run, address).filter(({ from, to }) => from !== to);
+    const steps = stepsOf(run.trace, address).filter(({ from, to }) => from !== to);
     const gaveUp = steps.filter(
       (step, i) => i > 0 && markOf(run, steps[i - 1]!) === 'calls' && step.event.type !== 'settled',
     );
@@ -40,8 +42,8 @@ export function attemptsLane(
 }
 
 /**
- * A bank at work on charges for one purchase: a dot for each that it has made, and each but the first is harm. With the messages
- * between it and the customer, of which those that nobody waits for any more come too late.
+ * A bank's charges for one purchase, with its messages to and from the customer. Each charge is a dot, and all but the
+ * first are harm. A reply that has no effect on its receiver is labelled as too late.
  *
  * @param address of the service that charges: `bank/charges`.
  * @param lookOf labels the messages that aren't about a charge.
@@ -49,8 +51,8 @@ export function attemptsLane(
 export function charges(name: string, address: string, lookOf?: (message: Message) => Partial<Arrow>): LaneOf {
   return (run) => {
     const id = participantOf(address);
-    const steps = stepsOf(run, address);
-    const works = asksIn(steps, 'work', 'worked').map(({ fromMs, toMs }): Span => {
+    const steps = stepsOf(run.trace, address);
+    const works = requestsIn(steps, 'work', 'worked').map(({ fromMs, toMs }): Span => {
       return { fromMs, toMs, look: 'bar', tone: 'calls', says: 'charges' };
     });
     const made = effectsIn(steps, 'charged');

@@ -2,19 +2,20 @@ import { fieldOf, textOf } from '../trace/fields.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Wedge } from '../frame/figure/figure.ts';
 import type { RunView } from '../frame/figure/run.ts';
-import type { Holding } from './holdings.ts';
+import type { Holding } from '../facts/holdings.ts';
+import { sessionRecordsOf, sessionsOf } from '../facts/sessions.ts';
 
-/** A client pings after a third of its session timeout; a silence longer than this part of it is worth a wedge. */
+/** A client pings after a third of its session timeout; a silence longer than this fraction of it is drawn. */
 const worthShowing = 0.5;
 
 /**
- * @returns how ZooKeeper counts while it hears nothing from somebody who has the lock. The count begins with the last
- * message that it got, not with whatever silenced the client, and ends when ZooKeeper ends the session.
+ * @returns ZooKeeper's countdowns for silent holders. Each starts with the last message that ZooKeeper received, not
+ * with the fault, and ends when it expires the session.
  */
 export function silencesOf(run: RunView, holdings: readonly Holding[]): Wedge[] {
   return holdings.flatMap((holding) => {
     const { participant, fromMs, toMs } = holding;
-    const counts = run.index.header.vantage === 'client' ? seenByClient(run, holding) : seenByServer(run, participant);
+    const counts = run.trace.header.vantage === 'client' ? seenByClient(run, holding) : seenByServer(run, participant);
     return counts
       .filter(({ fromMs: beginsMs, endsMs }) => endsMs > fromMs && beginsMs < toMs)
       .map(({ fromMs: beginsMs, endsMs, dueMs }): Wedge => {
@@ -24,18 +25,17 @@ export function silencesOf(run: RunView, holdings: readonly Holding[]): Wedge[] 
   });
 }
 
-interface Count {
+interface Countdown {
   fromMs: number;
   dueMs: number;
   endsMs: number;
 }
 
-function seenByServer({ trace, index, endMs }: RunView, participant: string): Count[] {
-  const counts: Count[] = [];
-  /** By session: a process that was started again has another than before. */
-  const lasts = new Map<string, Count>();
-  for (const record of trace.records) {
-    if (record.kind !== 'session' || index.sessions.owners.get(record.session) !== participant) continue;
+function seenByServer({ trace, endMs }: RunView, participant: string): Countdown[] {
+  const counts: Countdown[] = [];
+  /** By session, because a restarted process has a new one. */
+  const lasts = new Map<string, Countdown>();
+  for (const record of sessionRecordsOf(trace, participant)) {
     const last = lasts.get(record.session);
     if (last) last.endsMs = record.atMs;
     if (last && record.change === 'expired') last.dueMs = record.atMs;
@@ -48,8 +48,8 @@ function seenByServer({ trace, index, endMs }: RunView, participant: string): Co
   return counts.filter(({ fromMs, dueMs, endsMs }) => endsMs - fromMs > worthShowing * (dueMs - fromMs));
 }
 
-/** All that a client can tell: when a server last answered it, and that somebody else had the lock later. */
-function seenByClient({ trace, index, endMs }: RunView, holding: Holding): Count[] {
+/** A client's trace shows only when a server last answered it, and that another client had the lock later. */
+function seenByClient({ trace, endMs }: RunView, holding: Holding): Countdown[] {
   const { participant, fromMs, toMs, session } = holding;
   let [sinceMs, current] = [fromMs, session];
   for (const { kind, actor, atMs, ...record } of trace.records) {
@@ -58,7 +58,7 @@ function seenByClient({ trace, index, endMs }: RunView, holding: Holding): Count
     if (session !== undefined && textOf(message, 'type') === 'connected') current = textOf(message, 'sessionId');
     if (textOf(message, 'type') === 'reply' && current === session) sinceMs = atMs;
   }
-  const leaseMs = index.sessions.leaseMs.get(participant) ?? Infinity;
+  const leaseMs = sessionsOf(trace).leaseMs.get(participant) ?? Infinity;
   const isLong = toMs < endMs && toMs - sinceMs > worthShowing * leaseMs;
   return isLong ? [{ fromMs: sinceMs, dueMs: toMs, endsMs: toMs }] : [];
 }

@@ -1,55 +1,47 @@
-import { nameOf } from '../text/names.ts';
+import { termsIn } from '../facts/holdings.ts';
+import { sentMs } from '../facts/steps.ts';
+import { writesOf, type ResourceWrite, checksTokens } from '../facts/writes.ts';
+import { fencingNumbersOf } from './lock.ts';
 import type { Arrow, Span } from '../frame/figure/figure.ts';
 import { arrowsOf } from './messages.ts';
-import { sentMs, type LaneOf, type RunView } from '../frame/figure/run.ts';
-import { ground, inTurn } from '../frame/figure/spans.ts';
-import { fencingNumbersOf, resourceOf, type WriteMet } from './holdings.ts';
+import type { LaneOf, RunView } from '../frame/figure/run.ts';
+import { ground, inTurn, type LookChange } from '../frame/figure/spans.ts';
 
 /**
- * What the resource behind a lock has stored, whose it is, and the writes that it was sent. A late write, one by an earlier
- * holder over that of a later, is harm, and so is one by somebody who hasn't seen the last.
+ * The content of the resource behind a lock, and the writes that it received. Late writes and lost updates are harm.
  *
  * @param id of the lane.
  * @param what is written: `numbers`.
  */
 export function stored(id: string, name: string, what: string): LaneOf {
   return (run) => {
-    const writes = resourceOf(run)?.writes ?? [];
+    const writes = writesOf(run.trace);
     const contents = writes
-      .filter(({ taken }) => taken)
-      .map(({ atMs, who, late, loses }) => {
-        const whose = `${nameOf(who)}’s`;
-        return {
-          atMs,
-          ...(late || loses
-            ? ground('harm', `${whose} old ${what}`, whose)
-            : ground('done', `${whose} ${what}`, whose)),
-        };
+      .filter(({ isAccepted }) => isAccepted)
+      .map(({ atMs, who, lateAfter, overwrites }): LookChange => {
+        const whose = `${run.nameOf(who)}’s`;
+        const isOld = lateAfter !== undefined || overwrites !== undefined;
+        return { atMs, ...ground(isOld ? 'harm' : 'done', `${whose} ${isOld ? 'old ' : ''}${what}`, whose) };
       });
-    const numbers = fencingNumbersOf(run);
-    const arrows = writes.map((write, at): Arrow => {
-      const newest = Math.max(
-        0,
-        ...writes.slice(0, at).map((write) => (write.taken ? (numbers.of(write.token) ?? 0) : 0)),
-      );
-      const arrow = writeArrow(run, id, write, numbers.of(write.token), newest);
-      if (write.late) return { ...arrow, tone: 'harm', label: 'late write', short: 'late' };
-      return write.loses ? { ...arrow, tone: 'harm', label: 'lost update', short: 'lost' } : arrow;
+    const numbers = fencingNumbersOf(run.trace);
+    let newest = 0;
+    const arrows = writes.map((write): Arrow => {
+      const number = numbers.of(write.token);
+      const arrow = writeArrow(run, id, write, number, newest);
+      if (write.isAccepted) newest = Math.max(newest, number ?? 0);
+      if (write.lateAfter !== undefined) return { ...arrow, tone: 'harm', label: 'late write', short: 'late' };
+      return write.overwrites ? { ...arrow, tone: 'harm', label: 'lost update', short: 'lost' } : arrow;
     });
     const lost = arrowsOf(run, 'resource', ({ sent, arrivedMs }) => {
       return sent.to === 'resource' && arrivedMs === null ? { to: id } : undefined;
     });
-    return {
-      id,
-      name,
-      spans: [...inTurn([{ atMs: 0, ...ground('done', 'empty') }, ...contents]), ...refusalsOf(arrows)],
-      arrows: [...arrows, ...lost],
-    };
+    const spans = [...inTurn([{ atMs: 0, ...ground('done', 'empty') }, ...contents]), ...refusalsOf(arrows)];
+    return { id, name, spans, arrows: [...arrows, ...lost] };
   };
 }
 
-/** A refusal changes nothing, but the lane’s head says so. */
-export function refusalsOf(arrows: readonly Arrow[]): Span[] {
+/** A refusal changes nothing in the lane, except for its caption. */
+function refusalsOf(arrows: readonly Arrow[]): Span[] {
   return arrows
     .filter(({ refused }) => refused)
     .map(({ arrivedMs, label = '' }) => ({
@@ -61,22 +53,53 @@ export function refusalsOf(arrows: readonly Arrow[]): Span[] {
     }));
 }
 
-/** A write, with the number that it carries. @param newest the greatest number that has come before. */
-export function writeArrow(
-  run: RunView,
-  to: string,
-  write: WriteMet,
-  number: number | undefined,
-  newest: number,
-): Arrow {
+/** A write, with the number that it carries. @param newest the greatest number so far. */
+function writeArrow(run: RunView, to: string, write: ResourceWrite, number: number | undefined, newest: number): Arrow {
   const label = number ? `${number} < ${newest}: refused` : 'refused';
   return {
     from: write.who,
     to,
-    sentMs: sentMs(run, run.trace.records[write.seq]!),
+    sentMs: sentMs(run.trace, write.step),
     arrivedMs: write.atMs,
     tone: 'calls',
     number,
-    ...(!write.taken && { refused: true, label, short: 'refused' }),
+    ...(!write.isAccepted && { refused: true, label, short: 'refused' }),
+  };
+}
+
+/**
+ * Whose orders a resource follows, with the orders that change that or are refused. Obeying a leader that has been
+ * replaced is harm.
+ *
+ * @param id the address of a resource: `shop`.
+ * @param what the leader decides: `prices`.
+ */
+export function obeys(id: string, name: string, what: string): LaneOf {
+  return (run) => {
+    const terms = termsIn(run.trace);
+    const checks = checksTokens(run.trace, id);
+    const followed: LookChange[] = [];
+    const arrows: Arrow[] = [];
+    let [latest, obeyed] = [0, ''];
+    for (const write of writesOf(run.trace, id)) {
+      const { atMs, who, token, isAccepted, isAnnouncement } = write;
+      // A zxid is too long to read, so terms are numbered 1, 2, 3.
+      const number = checks ? terms.findIndex(({ epoch }) => epoch === (token ?? null)) + 1 : undefined;
+      const tone = terms.findLast((term) => term.atMs <= atMs)?.who === who ? 'done' : 'harm';
+      latest = Math.max(latest, number ?? 0);
+      // The first leader's announcement isn't drawn: it replaces no other leader.
+      if ((isAccepted && who === obeyed && followed.at(-1)?.tone === tone) || (isAnnouncement && number === 1))
+        continue;
+      const arrow = writeArrow(run, id, write, number, latest);
+      // Until there is a second leader, there is nothing to compare a number with.
+      if (atMs < (terms[1]?.atMs ?? 0)) delete arrow.number;
+      if (isAccepted && tone === 'harm') arrow.tone = tone;
+      if (isAccepted && isAnnouncement) arrow.label = `tells ${name[0]!.toLowerCase()}${name.slice(1)}`;
+      arrows.push(arrow);
+      if (!isAccepted || isAnnouncement) continue;
+      obeyed = who;
+      followed.push({ atMs, ...ground(tone, `${run.nameOf(who)}’s ${what}`, `${run.nameOf(who)}’s`) });
+    }
+    return { id, name, spans: [...inTurn(followed), ...refusalsOf(arrows)], arrows };
   };
 }

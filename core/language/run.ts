@@ -1,16 +1,14 @@
 import { figureOf } from '../frame/figure/figure-of.ts';
 import type { Figure } from '../frame/figure/figure.ts';
-import type { RunView } from '../frame/figure/run.ts';
-import { indexRun } from '../frame/run-index.ts';
+import { type RunView, viewOf } from '../frame/figure/run.ts';
+import { namingOf } from '../text/names.ts';
 import { faultsOf } from './parse/faults.ts';
 import { type Scenario, assembleScenario, startCues } from '../scenario/scenario.ts';
 import { simulate as simulateQuietly } from '../sim/simulate.ts';
 import { traceVersion, type Trace, type TraceHeader } from '../trace/record.ts';
 import { wordsOf } from '../cast/words.ts';
-import { asWritten } from './judge/as-written.ts';
 import { expectedMs } from './build/covered.ts';
-import { timesOf } from './judge/happened.ts';
-import { atWork } from './judge/jobs.ts';
+import { timesOf, atWork } from './judge/happened.ts';
 import { judge, type Judgement } from './judge/judge.ts';
 import { serviceAddress, type Setup } from './build/setup.ts';
 import type { Expectation, Diagnostic, ScheduledFault, Script } from './parse/script.ts';
@@ -70,11 +68,10 @@ export function runScript(
     waiting = waiting.filter((fault) => fault !== next.planned);
     run = runOf(script, setup, struck, simulate, seed);
   }
-  const named = asWritten(setup.names);
   const judged = script.expects.map((expectation) => ({
     line: expectation.line,
     text: expectation.text,
-    ...named(judge(expectation, run, setup)),
+    ...judge(expectation, run, setup),
   }));
   const scenario = scenarioOf(script, setup, struck);
   return {
@@ -85,7 +82,7 @@ export function runScript(
     run,
     judged,
     idle: waiting,
-    ...(draws && { figure: named(drawn(script, setup, run, struck)) }),
+    ...(draws && { figure: drawn(script, setup, run, struck) }),
   };
 }
 
@@ -95,10 +92,8 @@ function workingFrom(atMs: number, { fault: strike }: ScheduledFault, run: RunVi
 }
 
 /** @returns what a trace of this text is read with. */
-export function runIn(trace: Trace, { actors }: Setup): RunView {
-  const words = wordsOf(actors);
-  const index = indexRun(trace);
-  return { trace, index, words, endMs: index.cast.endMs };
+export function runIn(trace: Trace, { actors, names }: Setup): RunView {
+  return viewOf(trace, wordsOf(actors), namingOf(names));
 }
 
 function runOf(script: Script, setup: Setup, struck: readonly Struck[], simulate: Simulate, seed: number): RunView {
@@ -142,7 +137,12 @@ const expiryMs = 5000;
 
 /** The time axis ends a little after the last change that it shows, or the last fault: that nothing comes of one is worth seeing. */
 function drawn({ settings }: Script, setup: Setup, run: RunView, struck: readonly Struck[]): Figure {
-  const whole = figureOf(run.trace, { lanes: setup.lanes, bands: setup.bands, words: run.words });
+  const whole = figureOf(run.trace, {
+    lanes: setup.lanes,
+    bands: setup.bands,
+    words: run.words,
+    naming: namingOf(setup.names),
+  });
   const edges = whole.lanes.flatMap(({ spans, marks }) => [
     ...spans.flatMap(({ look, fromMs, toMs }) => (look === 'none' ? [] : [fromMs, toMs])),
     ...marks.map(({ atMs }) => atMs),
@@ -154,7 +154,13 @@ function drawn({ settings }: Script, setup: Setup, run: RunView, struck: readonl
     mayBeStuck &&
     whole.lanes.some(({ spans }) => spans.some(({ tone, toMs }) => tone === 'waits' && toMs >= whole.endMs));
   const endMs = settings.showMs ?? roundedUp(Math.max(lastMs * 1.08, isStuck ? Math.max(0, ...faults) + stuckMs : 0));
-  return figureOf(run.trace, { lanes: setup.lanes, bands: setup.bands, words: run.words, endMs });
+  return figureOf(run.trace, {
+    lanes: setup.lanes,
+    bands: setup.bands,
+    words: run.words,
+    naming: namingOf(setup.names),
+    endMs,
+  });
 }
 
 /** Long enough to see that a wait outlasts any usual timeout. */

@@ -25,3 +25,28 @@ export function byName(a: string, b: string): number {
   if (wordA !== wordB) return wordA < wordB ? -1 : 1;
   return Number(numberA) - Number(numberB);
 }
+
+/** How one run refers to its participants. */
+export interface Naming {
+  nameOf: (participant: string) => string;
+  whoIs: (participant: string) => string;
+  /** For a sentence that may begin with a name. */
+  capitalize: (sentence: string) => string;
+}
+
+export const plainNaming: Naming = { nameOf, whoIs, capitalize };
+
+/**
+ * An author who wrote `billing-2` looks for that spelling, not for `Billing 2`. So if any name of a text looks like a
+ * host name, all of them are kept as written, even at the start of a sentence.
+ */
+export function namingOf(names: readonly string[]): Naming {
+  if (!names.some((name) => /[-_\d]/.test(name))) return plainNaming;
+  const written = new Set(names);
+  const asWritten = (participant: string) => (written.has(participant) ? participant : nameOf(participant));
+  return {
+    nameOf: asWritten,
+    whoIs: (participant) => (whoIs(participant) === nameOf(participant) ? asWritten(participant) : whoIs(participant)),
+    capitalize: (sentence) => (written.has(/^[\w-]*/.exec(sentence)![0]) ? sentence : capitalize(sentence)),
+  };
+}

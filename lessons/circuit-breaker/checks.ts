@@ -1,10 +1,12 @@
-import { breakerLife } from '../../core/facts/breaker.ts';
-import { outagesOf } from '../../core/facts/faults.ts';
-import { deathOf, isComplete } from '../../core/facts/steps.ts';
-import { type Check, didNotHappen, type Finding } from '../../core/check/verdict.ts';
+import { breakerSteps, openingsOf } from '../../core/facts/breaker.ts';
+import { isIn } from '../../core/frame/figure/spans.ts';
+import type { Trace } from '../../core/trace/record.ts';
+import { outagesOf, deathOf } from '../../core/facts/faults.ts';
+import { isComplete, endMsOf } from '../../core/facts/steps.ts';
+import { type Check, didNotHappen, type Finding, holdsSoFar } from '../../core/check/verdict.ts';
 
-/** How many calls it looks at, and how long one may go without an answer before that is as bad as a failure. */
-const looksAt = 20;
+/** How many recent calls are judged, and after how long an unanswered call counts as failed. */
+const windowSize = 20;
 const silentMs = 1000;
 
 /**
@@ -18,13 +20,13 @@ export function opensOnlyWhenSick(share: number): Check {
     const calls = new Map<string, { atMs: number; ok: boolean | null }>();
     let lowest = 1;
     let openings = 0;
-    for (const { seq, atMs, from, to, passed, ended } of breakerLife(trace)) {
-      const told = ended && calls.get(ended.call);
-      if (told) told.ok = ended.ok;
+    for (const { seq, atMs, from, to, passed, ended } of breakerSteps(trace)) {
+      const admitted = ended && calls.get(ended.call);
+      if (admitted) admitted.ok = ended.ok;
       if (from === 'closed' && to === 'open') {
         const known = [...calls.values()]
           .filter((call) => call.ok !== null || atMs - call.atMs > silentMs)
-          .slice(-looksAt);
+          .slice(-windowSize);
         const bad = known.filter(({ ok }) => !ok);
         const found = known.length > 0 ? bad.length / known.length : 0;
         lowest = Math.min(lowest, found);
@@ -44,12 +46,12 @@ function percent(found: number, share: number): Pick<Finding, 'measured' | 'expe
   return { measured: Math.round(found * 100), expected: share * 100, unit: '% failed' };
 }
 
-/** Closed, it opens at the `count`-th failure since it closed, and at no other: however long ago the first of them was. */
+/** The breaker opens at exactly the `count`-th failure since it closed, however long ago the first of them was. */
 export function opensAtFailure(count: number): Check {
   return (trace) => {
     let failures = 0;
     let openings = 0;
-    for (const { seq, begins, from, to, ended } of breakerLife(trace)) {
+    for (const { seq, begins, from, to, ended } of breakerSteps(trace)) {
       if (begins || (to === 'closed' && from !== 'closed')) failures = 0;
       else if (ended && !ended.ok) failures++;
       const isLate = from === 'closed' && to === 'closed' && failures >= count;
@@ -66,14 +68,14 @@ export function opensAtFailure(count: number): Check {
 }
 
 /**
- * It is closed while the service is well, and open soon after an outage begins that lasts for long enough.
+ * The breaker is closed while the service is healthy, and opens soon after the start of an outage that lasts long enough.
  *
- * @param withinMs how soon. It may open as late as this, though the outage is over by then.
+ * @param withinMs how soon. It may open this late even if the outage is over by then.
  */
 export function opensInTime(withinMs: number): Check {
   return (trace) => {
     const outages = outagesOf(trace, 'service');
-    const openings = breakerLife(trace).filter(({ from, to }) => from !== 'open' && to === 'open');
+    const openings = openingsOf(trace);
     const early = openings.find(({ atMs }) => {
       return !outages.some(({ fromMs, toMs }) => fromMs <= atMs && atMs <= Math.max(toMs, fromMs + withinMs));
     });
@@ -82,7 +84,7 @@ export function opensInTime(withinMs: number): Check {
     const long = outages.find(({ fromMs, toMs }) => toMs - fromMs > withinMs);
     if (!long) return { verdict: 'holds' };
     // It may have been open before.
-    const before = breakerLife(trace).findLast(({ atMs }) => atMs < long.fromMs);
+    const before = breakerSteps(trace).findLast(({ atMs }) => atMs < long.fromMs);
     if (before?.to === 'open') return { verdict: 'holds', measured: 0, expected: withinMs, unit: 'ms' };
     const opening = openings.find(({ atMs }) => atMs >= long.fromMs);
     if (!opening) return { verdict: 'broken', why: 'it never opens', records: [long.seq] };
@@ -92,32 +94,36 @@ export function opensInTime(withinMs: number): Check {
   };
 }
 
-/** While the service is well, it turns nobody away. Measures what share of all calls it refuses then. */
-export const refusesNobody: Check = (trace) => {
-  const life = breakerLife(trace);
-  const outages = outagesOf(trace, 'service');
-  const isWell = (atMs: number) => !outages.some(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs);
-  const refusals = life.filter(({ atMs, rejected }) => rejected.length > 0 && isWell(atMs));
+/** @returns the steps that refuse calls while the service is healthy, how many calls they refuse, and the number of all calls. */
+export function needlessRefusals(trace: Trace) {
+  const [steps, outages] = [breakerSteps(trace), outagesOf(trace, 'service')];
+  const refusals = steps.filter(({ atMs, rejected }) => rejected.length > 0 && !isIn(outages, atMs));
   const refused = refusals.reduce((sum, { rejected }) => sum + rejected.length, 0);
-  const calls = life.reduce((sum, { passed, rejected }) => sum + passed.length + rejected.length, 0);
+  const calls = steps.reduce((sum, { passed, rejected }) => sum + passed.length + rejected.length, 0);
+  return { refusals, refused, calls };
+}
+
+/** The breaker refuses no call while the service is healthy. Measures the share of all calls that it refuses then. */
+export const refusesNobody: Check = (trace) => {
+  const { refusals, refused, calls } = needlessRefusals(trace);
   const found = { measured: Math.round((100 * refused) / Math.max(calls, 1)), expected: 0, unit: '%' };
-  if (refused === 0) return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found };
+  if (refused === 0) return holdsSoFar(trace, found);
   const records = refusals.slice(0, 10).map(({ seq }) => seq);
   return { verdict: 'broken', why: `it refuses ${refused} of ${calls} calls`, records, ...found };
 };
 
 /**
- * The service hangs, and the breaker opens soon. Measures how soon. One that is over before the breaker has to open counts only if it
- * does, and one that begins while it is open doesn't.
+ * The service hangs, and the breaker opens soon. Measures how soon. A hang shorter than
+ * `withinMs` counts only if the breaker opens, and one that begins while it is open doesn't count.
  *
  * @param withinMs at most.
  */
 export function opensOnceHung(withinMs: number): Check {
   return (trace) => {
-    const life = breakerLife(trace);
+    const life = breakerSteps(trace);
     const hung = outagesOf(trace, 'service').flatMap(({ how, seq, fromMs, toMs }) => {
       const isOpen = life.findLast(({ atMs }) => atMs < fromMs)?.to === 'open';
-      const opening = life.find(({ atMs, from, to }) => atMs >= fromMs && from !== 'open' && to === 'open');
+      const opening = openingsOf(trace).find(({ atMs }) => atMs >= fromMs);
       const measured = (opening?.atMs ?? Infinity) - fromMs;
       const counts = how === 'hung' && !isOpen && (toMs - fromMs > withinMs || measured <= withinMs);
       return counts ? [{ seq, opening, measured }] : [];
@@ -137,7 +143,7 @@ export function opensOnceHung(withinMs: number): Check {
 export function closedWhileHung(forMs: number): Check {
   return (trace) => {
     const endMs = (deathOf(trace, 'breaker') ?? trace.records.at(-1))?.atMs ?? 0;
-    const life = breakerLife(trace);
+    const life = breakerSteps(trace);
     for (const { how, seq, fromMs, toMs } of outagesOf(trace, 'service')) {
       const [untilMs, before] = [Math.min(toMs, endMs), life.findLast(({ atMs }) => atMs < fromMs)?.to ?? 'closed'];
       const states = [before, ...life.filter(({ atMs }) => atMs >= fromMs && atMs <= untilMs).map(({ to }) => to)];
@@ -155,8 +161,8 @@ export function closedWhileHung(forMs: number): Check {
  */
 export function stuckHalfOpen(forMs: number): Check {
   return (trace) => {
-    const life = breakerLife(trace);
-    const endMs = trace.records.at(-1)?.atMs ?? 0;
+    const life = breakerSteps(trace);
+    const endMs = endMsOf(trace);
     const wellMs = Math.max(0, ...outagesOf(trace, 'service').map(({ toMs }) => toMs));
     const answered = new Set(life.map(({ ended }) => ended?.call));
     const probe = life.findLast(({ to, passed }) => to === 'halfOpen' && passed.some((call) => !answered.has(call)));

@@ -1,8 +1,10 @@
 import type { BandOf, LaneOf } from '../../core/frame/figure/run.ts';
 import { harms } from '../../core/lanes/bands.ts';
 import { service } from '../../core/lanes/calls.ts';
+import { periodsIn, breakerOf } from '../../core/facts/breaker.ts';
+import { isIn } from '../../core/frame/figure/spans.ts';
 
-/** How the service really is. The first of its ticks says what they are. */
+/** The service's real health, with a note that explains its first mark. */
 export function failingService(name: string): LaneOf {
   return (run) => {
     const lane = service(name)(run);
@@ -15,7 +17,8 @@ export function failingService(name: string): LaneOf {
 export function namingRefusals(breaker: LaneOf): LaneOf {
   return (run) => {
     const lane = breaker(run);
-    const pauses = lane?.spans?.filter(({ tone, says }) => tone === 'harm' && says === 'open') ?? [];
+    const open = periodsIn('open', breakerOf(run.trace)?.moves ?? []);
+    const pauses = lane?.spans?.filter(({ tone, fromMs }) => tone === 'harm' && isIn(open, fromMs)) ?? [];
     return lane && { ...lane, notes: pauses.map(({ fromMs }) => ({ atMs: fromMs, text: 'refuses calls' })) };
   };
 }

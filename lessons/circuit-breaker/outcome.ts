@@ -1,27 +1,28 @@
 /** When a circuit breaker opened, and whether it had a reason to. */
 
-import { breakerLife } from '../../core/facts/breaker.ts';
+import { breakerSteps, openingsOf } from '../../core/facts/breaker.ts';
+import { isIn } from '../../core/frame/figure/spans.ts';
 import { outagesOf } from '../../core/facts/faults.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { at, timeOf, times, topic } from '../kit/outcome/note.ts';
 import type { LessonFindings, OutcomeNote, OutcomeReader } from '../kit/outcome/outcome.ts';
-import { closedWhileHung, opensOnlyWhenSick, stuckHalfOpen } from './checks.ts';
+import { needlessRefusals, closedWhileHung, opensOnlyWhenSick, stuckHalfOpen } from './checks.ts';
 
 /** How long a breaker may take to notice an outage, or the end of one. */
 const noticesMs = 10_000;
 
 export const breakerOutcome: OutcomeReader = (trace, judged) => {
-  const openings = breakerLife(trace).filter(({ from, to }) => from !== 'open' && to === 'open');
+  const openings = openingsOf(trace);
   const [first] = openings;
   const opened = topic('opened', 'The breaker opens');
   const when = first && `${times(openings.length)}, ${openings.length > 1 ? 'first ' : ''}${at(first.atMs)}`;
   return [
     ...stuck(trace),
-    ...deaf(trace, judged),
+    ...missedOutage(trace, judged),
     refusals(trace, judged),
-    ...rush(trace),
+    ...probeBurst(trace),
     first
       ? opened('plain', when!, `The breaker opens ${openings.length > 1 ? when : at(first.atMs)}.`, first.atMs)
       : opened('plain', 'never', 'The breaker stays closed.'),
@@ -38,9 +39,9 @@ function stuck(trace: Trace): OutcomeNote[] {
 /** More test calls than this at a time are a load of their own. */
 const mostProbes = 20;
 
-function rush(trace: Trace): OutcomeNote[] {
+function probeBurst(trace: Trace): OutcomeNote[] {
   let [probes, most] = [0, 0];
-  for (const { to, passed } of breakerLife(trace)) {
+  for (const { to, passed } of breakerSteps(trace)) {
     probes = to === 'halfOpen' ? probes + passed.length : 0;
     most = Math.max(most, probes);
   }
@@ -49,7 +50,7 @@ function rush(trace: Trace): OutcomeNote[] {
 }
 
 /** The breaker lets callers wait for a service that is down. */
-function deaf(trace: Trace, { goal }: LessonFindings): OutcomeNote[] {
+function missedOutage(trace: Trace, { goal }: LessonFindings): OutcomeNote[] {
   const note = topic('deaf', 'Outage noticed');
   const hung = closedWhileHung(noticesMs)(trace);
   const atMs = outagesOf(trace, 'service')[0]?.fromMs;
@@ -58,24 +59,19 @@ function deaf(trace: Trace, { goal }: LessonFindings): OutcomeNote[] {
   const after = goal.measured === undefined ? undefined : formatDuration(goal.measured);
   if (goal.verdict !== 'broken') return after && goal.measured! > 0 ? [note('well', `after ${after}`)] : [];
   if (after) return [note('harm', `only after ${after}`, `The breaker takes ${after} to notice the outage.`, atMs)];
-  const isOutage = !breakerLife(trace).some(({ seq, to }) => seq === goal.records?.[0] && to === 'open');
+  const isOutage = !breakerSteps(trace).some(({ seq, to }) => seq === goal.records?.[0] && to === 'open');
   return isOutage ? [note('harm', 'no', 'The service is down, and the breaker never opens.', atMs)] : [];
 }
 
 /** A breaker that opened for a reason refuses calls for a while after the outage, too. That is its price, and no harm. */
 function refusals(trace: Trace, { goal }: LessonFindings): OutcomeNote {
   const note = topic('refused', 'Refused while the service is healthy');
-  const life = breakerLife(trace);
-  const outages = outagesOf(trace, 'service');
-  const isDown = (atMs: number) => outages.some(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs);
-  const refusing = life.filter(({ atMs, rejected }) => rejected.length > 0 && !isDown(atMs));
-  const count = refusing.reduce((sum, { rejected }) => sum + rejected.length, 0);
-  const total = life.reduce((sum, { passed, rejected }) => sum + passed.length + rejected.length, 0);
+  const { refusals: refusing, refused: count, calls: total } = needlessRefusals(trace);
   const answer = count === 0 ? 'none' : `${formatCount(count)} of ${counted(total, 'calls')}`;
   const found = goal.verdict === 'unknown' ? opensOnlyWhenSick(0.5)(trace) : goal;
-  const early = life.find(({ seq, to }) => seq === found.records?.[0] && to === 'open');
+  const early = breakerSteps(trace).find(({ seq, to }) => seq === found.records?.[0] && to === 'open');
   const price = `The breaker opens, and still refuses ${counted(count, 'calls')} after the service is back.`;
-  if (!early || goal.measured !== undefined || isDown(early.atMs))
+  if (!early || goal.measured !== undefined || isIn(outagesOf(trace, 'service'), early.atMs))
     return count === 0 ? note('well', answer) : note('open', answer, price, refusing[0]!.atMs);
   return note('harm', answer, `The breaker opens in front of a healthy service, ${at(early.atMs)}.`, early.atMs);
 }

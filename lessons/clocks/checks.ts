@@ -1,8 +1,8 @@
-import { entered, isComplete, stepsOf } from '../../core/facts/steps.ts';
+import { isComplete, stepsOf, stepsWith, stepsInto } from '../../core/facts/steps.ts';
 import { didNotHappen, type Check, type Finding } from '../../core/check/verdict.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { stepsWith, timeOf, topic } from '../kit/outcome/note.ts';
+import { timeOf, topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 /**
@@ -17,7 +17,7 @@ export function lastWriteKept(store: string): Check {
     if (!last || stored.length === 0 || !isComplete(trace)) return { verdict: 'unknown' };
     if (stored.includes(last.id)) return { verdict: 'holds' };
     const [winner, loser] = [outcomes.get(stored[0]!)!, outcomes.get(last.id)];
-    // Lost on its way: no clock has decided that.
+    // The write was lost in transit, which has nothing to do with clocks.
     if (!loser) return { ...didNotHappen(trace, `the ${last.id} never reaches the ${store}`), records: [last.seq] };
     const why = `the ${last.id} was written last, and the ${winner.id} is stored`;
     return { verdict: 'broken', why, records: [last.seq, loser.seq], ...olderBy(winner, loser) };
@@ -40,7 +40,7 @@ export function replacedBy(store: string, lost: string, instead: string): Check 
 export function ships(warehouse: string): Check {
   return (trace) => {
     const steps = stepsOf(trace, warehouse);
-    if (steps.some((step) => entered(step, warehouse, 'shipped'))) return { verdict: 'holds' };
+    if (stepsInto(trace, warehouse, 'shipped').length > 0) return { verdict: 'holds' };
     return { ...didNotHappen(trace, 'the parcel doesn’t leave'), records: steps.slice(-1).map(({ seq }) => seq) };
   };
 }
@@ -55,12 +55,10 @@ interface Outcome {
 
 /** @returns the write that was made last, whether or not it has arrived; what is stored in the end; and what became of each. */
 function writesTo(store: string, trace: Trace) {
-  const posted = trace.records.flatMap(({ seq, ...record }) =>
-    record.kind !== 'step'
-      ? []
-      : record.effects
-          .filter(({ type, to }) => type === 'post' && to === store)
-          .map(({ message }) => ({ seq, ...(message as { type: string; id: string; replaces?: number }) })),
+  const posted = stepsOf(trace).flatMap(({ seq, effects }) =>
+    effects
+      .filter(({ type, to }) => type === 'post' && to === store)
+      .map(({ message }) => ({ seq, ...(message as { type: string; id: string; replaces?: number }) })),
   );
   const refusals = stepsOf(trace, store).flatMap(({ effects }) => effects.filter(({ type }) => type === 'refused'));
   // A refused write isn't lost: its writer is told.
@@ -68,13 +66,13 @@ function writesTo(store: string, trace: Trace) {
     ({ type, id, replaces }) =>
       type !== 'read' && !refusals.some((refusal) => refusal['id'] === id && refusal['replaces'] === replaces),
   );
-  const told = stepsOf(trace, store).flatMap(({ seq, effects }) =>
+  const results = stepsOf(trace, store).flatMap(({ seq, effects }) =>
     effects
       .filter(({ type }) => type === 'kept' || type === 'dropped')
       .map((effect) => ({ ...(effect as unknown as Outcome), seq })),
   );
-  const outcomes = new Map(told.map((outcome) => [outcome.id, outcome]));
-  return { last: made.at(-1), stored: told.at(-1)?.stored ?? [], outcomes };
+  const outcomes = new Map(results.map((outcome) => [outcome.id, outcome]));
+  return { last: made.at(-1), stored: results.at(-1)?.stored ?? [], outcomes };
 }
 
 function olderBy(winner: Outcome, loser: Outcome): Pick<Finding, 'measured' | 'unit'> {

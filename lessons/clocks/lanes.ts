@@ -1,12 +1,13 @@
 import { nameOf } from '../../core/text/names.ts';
-import { type LaneOf, type RunView, sentMs, stepsOf } from '../../core/frame/figure/run.ts';
+import type { LaneOf, RunView } from '../../core/frame/figure/run.ts';
+import { sentMs, stepsOf } from '../../core/facts/steps.ts';
 import { type LookChange, ground, inTurn, type Look, blank } from '../../core/frame/figure/spans.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import type { Arrow } from '../../core/frame/figure/figure.ts';
 import { fieldOf, numberOf, textOf } from '../../core/trace/fields.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 
-/** What somebody has seen or saved in a store that keeps the later stamp, until it is replaced; or what they think they have. */
+/** What a client has read or saved in a last-write-wins store, until it is replaced; or what it wrongly believes it saved. */
 export function saved(who: string, store: string): LaneOf {
   return (run) => {
     const writes = stampedWrites(run, store);
@@ -43,7 +44,7 @@ export function stampedValue(id: string, name: string): LaneOf {
       const number = replaces === undefined ? undefined : replaces + 1;
       return { atMs, ...ground(tone, says, stored.length > 1 ? 'both' : stored[0]), number };
     });
-    // Somebody looks, and their server hears of what is stored.
+    // On a read, the reader's server learns what is stored.
     const reads = stampedReads(run, id).map(({ who, atMs }): Arrow => {
       const words = writes.some((write) => write.who === who) && { label: `${nameOf(who)} looks`, short: 'looks' };
       return { from: id, to: who, sentMs: atMs, arrivedMs: atMs, tone: 'calls', ...words };
@@ -56,7 +57,7 @@ export function stampedValue(id: string, name: string): LaneOf {
 /** Where the parcel goes. A run without a warehouse has no such lane. @param right the address that it should go to. */
 export function parcel(warehouse: string, right: string): LaneOf {
   return (run) => {
-    const steps = stepsOf(run, warehouse);
+    const steps = stepsOf(run.trace, warehouse);
     const answers = steps.filter(({ from }) => from === 'reading');
     const changes = answers.map(({ atMs, to, event }): LookChange => {
       if (to === 'undecided') return { atMs, ...ground('waits', 'held: two addresses', 'held') };
@@ -101,13 +102,13 @@ export interface StampedWrite {
   isRefused: boolean;
   /** All that is stored afterwards. */
   stored: readonly string[];
-  /** It isn’t stored, though all that is was made before it. */
+  /** It isn't stored, although everything that is stored is older. */
   isLost: boolean;
 }
 
 /** @param store its address. @returns the writes in the order in which they got there. */
 function stampedWrites(run: RunView, store: string): StampedWrite[] {
-  const writes = stepsOf(run, store).flatMap((step) => {
+  const writes = stepsOf(run.trace, store).flatMap((step) => {
     const outcome = step.effects.find(({ type }) => ['kept', 'dropped', 'refused'].includes(type));
     if (!outcome) return [];
     const time = numberOf(outcome, 'time');
@@ -116,7 +117,7 @@ function stampedWrites(run: RunView, store: string): StampedWrite[] {
       {
         who: participantOf(textOf(step.event, 'from') ?? ''),
         what: textOf(outcome, 'id') ?? '',
-        madeMs: sentMs(run, step),
+        madeMs: sentMs(run.trace, step),
         atMs: step.atMs,
         stampedMs: isCount ? undefined : time,
         count: isCount ? time : undefined,
@@ -132,9 +133,9 @@ function stampedWrites(run: RunView, store: string): StampedWrite[] {
   });
 }
 
-/** Somebody looked at what is stored. */
+/** The reads, and what each one returned. */
 function stampedReads(run: RunView, store: string): { who: string; what: string; atMs: number }[] {
-  return stepsOf(run, store).flatMap(({ atMs, event, effects }) => {
+  return stepsOf(run.trace, store).flatMap(({ atMs, event, effects }) => {
     const [who, what] = [textOf(event, 'by'), textOf(fieldOf(effects[0], 'message'), 'id')];
     return event.type !== 'read' || who === undefined || what === undefined ? [] : [{ who, what, atMs }];
   });

@@ -1,7 +1,10 @@
-import { getsTheLock, handoversOf } from '../../core/check/handed-on.ts';
-import { endOf, hadTheLock, isRobbed, placesOf, seesZnodes } from '../../core/facts/lock-queue.ts';
-import { isComplete, killed, stepsInto, stepsOf } from '../../core/facts/steps.ts';
-import { didNotHappen, type Finding } from '../../core/check/verdict.ts';
+import { getsTheLock } from '../../core/check/handed-on.ts';
+import { killed } from '../../core/facts/faults.ts';
+import { seesZnodes } from '../../core/facts/znodes.ts';
+import { numberOf } from '../../core/trace/fields.ts';
+import { handoversOf, endOf, hadTheLock, isRobbed, placesOf } from '../../core/facts/lock-queue.ts';
+import { isComplete, stepsInto, stepsOf, effectsIn } from '../../core/facts/steps.ts';
+import { didNotHappen, type Finding, holdsSoFar } from '../../core/check/verdict.ts';
 import { formatRoughDuration } from '../../core/text/duration.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { stuckInLine } from '../kit/outcome/locks.ts';
@@ -23,27 +26,27 @@ export function boGetsHisTurn(trace: Trace): Finding {
   return { ...found, verdict: isComplete(trace) ? 'broken' : 'unknown', why: 'bo doesn’t finish his work' };
 }
 
-/** Nobody loses the lock who is alive and has not let go of it. */
+/** No live holder loses the lock without releasing it. */
 export function keptWhileAlive(trace: Trace): Finding {
   for (const { who, seq } of lossesOf(trace))
     return { verdict: 'broken', why: `${who} is alive and loses the lock`, records: [seq] };
-  return { verdict: isComplete(trace) ? 'holds' : 'unknown' };
+  return holdsSoFar(trace);
 }
 
-/** Where the ensemble's records are missing, a lock that another has is lost. */
+/** In a client's trace, a holder has also lost the lock once another client acquires it. */
 function lossesOf(trace: Trace): { who: string; seq: number }[] {
   const places = placesOf(trace);
-  const robbed = places.filter((place) => isRobbed(place) && hadTheLock(place, places));
-  const losses = robbed.map(({ who, gone }) => ({ who, seq: gone!.seq }));
+  const evicted = places.filter((place) => isRobbed(place) && hadTheLock(place, places));
+  const losses = evicted.map(({ who, gone }) => ({ who, seq: gone!.seq }));
   if (seesZnodes(trace)) return losses;
   const holders = places.filter(({ heard }) => heard);
-  const usurped = holders.flatMap((place) => {
+  const replaced = holders.flatMap((place) => {
     const next = holders.find(
       ({ heard }) => heard!.seq > place.heard!.seq && heard!.seq < (endOf(place)?.seq ?? Infinity),
     );
     return next ? [{ who: place.who, seq: next.heard!.seq }] : [];
   });
-  return [...losses, ...usurped].sort((a, b) => a.seq - b.seq);
+  return [...losses, ...replaced].sort((a, b) => a.seq - b.seq);
 }
 
 /**
@@ -53,14 +56,12 @@ function lossesOf(trace: Trace): { who: string; seq: number }[] {
 export function staysWithTheDead(trace: Trace): Finding {
   const dead = placesOf(trace).find(({ who, heard, left }) => heard && left && killed(left) === who);
   if (!dead) return didNotHappen(trace, 'no holder is killed');
-  // A client's trace doesn't tell when the znode went, but who had the lock next.
+  // A client's trace doesn't show when the znode was deleted, only who had the lock next.
   const next = handoversOf(trace).find(({ from }) => from === dead)?.to.heard;
   const end = dead.gone ?? next;
   if (!end) return didNotHappen(trace, 'the lock stays with the dead holder until the end of the run');
-  const granted = stepsOf(trace, `${dead.who}/session`).flatMap(({ effects }) =>
-    effects.flatMap(({ type, timeoutMs }) => (type === 'connected' ? [Number(timeoutMs)] : [])),
-  );
-  const [stayedMs, timeoutMs] = [end.atMs - dead.left!.atMs, granted.at(-1) ?? 0];
+  const granted = effectsIn(stepsOf(trace, `${dead.who}/session`), 'connected').at(-1)?.effect;
+  const [stayedMs, timeoutMs] = [end.atMs - dead.left!.atMs, numberOf(granted, 'timeoutMs') ?? 0];
   const found = { measured: Math.round(stayedMs), unit: 'ms' };
   if (stayedMs >= timeoutMs / 2 && stayedMs <= timeoutMs * 2) return { verdict: 'holds', ...found };
   return { verdict: 'broken', why: `it stays for ${found.measured} ms`, records: [end.seq], ...found };

@@ -1,5 +1,7 @@
 import type { Band, Mark } from '../../core/frame/figure/figure.ts';
-import { type BandOf, effectsIn, faultIntervals, type LaneOf, stepsOf } from '../../core/frame/figure/run.ts';
+import type { BandOf, LaneOf } from '../../core/frame/figure/run.ts';
+import { faultIntervals } from '../../core/facts/faults.ts';
+import { effectsIn, stepsOf } from '../../core/facts/steps.ts';
 import { cutAt, during, inTurn, blank } from '../../core/frame/figure/spans.ts';
 import { fieldOf, textOf } from '../../core/trace/fields.ts';
 import { nobodyGetsIt } from '../../core/lanes/bands.ts';
@@ -9,12 +11,12 @@ import { patienceMs } from './checks.ts';
 
 /** A tick for each ping of Ana's client, which knows nothing of her work. */
 export const heartbeats: LaneOf = (run) => {
-  const steps = stepsOf(run, 'ana/session');
+  const steps = stepsOf(run.trace, 'ana/session');
   const marks = effectsIn(steps, 'send')
     .filter(({ effect }) => textOf(fieldOf(effect['message'], 'request'), 'op') === 'ping')
     .map(({ atMs }): Mark => ({ atMs, look: 'tick', tone: 'calls' }));
   const stops = [
-    ...faultIntervals(run, 'kill', 'ana').map(({ fromMs }) => fromMs),
+    ...faultIntervals(run.trace, 'kill', 'ana').map(({ fromMs }) => fromMs),
     ...effectsIn(steps, 'closed').map(({ atMs }) => atMs),
   ];
   const changes = [
@@ -31,7 +33,7 @@ export function worker(who: string): LaneOf {
   return (run) => {
     const lane = beliefs(who)(run);
     if (!lane) return undefined;
-    const steps = stepsOf(run, `${who}/caller`);
+    const steps = stepsOf(run.trace, `${who}/caller`);
     const ends = steps.filter(({ event }) => event.type.includes('.holdDeadline.'));
     const marks = ends.map(({ atMs, from }): Mark => {
       return { atMs, look: 'stop', tone: from?.endsWith('.hanging') ? 'done' : 'harm' };
@@ -54,7 +56,7 @@ export function worker(who: string): LaneOf {
  * a crash would have been over.
  */
 export const standstill: BandOf = (lanes, arrows, run) => {
-  const killedMs = faultIntervals(run, 'kill', 'ana').map(({ fromMs }) => fromMs);
+  const killedMs = faultIntervals(run.trace, 'kill', 'ana').map(({ fromMs }) => fromMs);
   const sessionTimeoutMs = Number(run.trace.header.knobs['sessionTimeoutMs']);
   return nobodyGetsIt(['ana', 'bo'], 'nobody works', 'no work')(lanes, arrows, run)
     .flatMap((band) => cutAt(band, killedMs))

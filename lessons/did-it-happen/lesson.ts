@@ -1,9 +1,9 @@
 import { asker, bank } from '../../core/cast/calls.ts';
 import { chargedAgain, chargedOnce, toldItFailed, toldOfCharge } from '../../core/check/charged-once.ts';
-import { stepsOf as stepsInTrace } from '../../core/facts/steps.ts';
+import { stepsOf } from '../../core/facts/steps.ts';
 import { all } from '../../core/check/verdict.ts';
 import type { Arrow } from '../../core/frame/figure/figure.ts';
-import { stepsOf, type LaneOf } from '../../core/frame/figure/run.ts';
+import type { LaneOf } from '../../core/frame/figure/run.ts';
 import { textOf } from '../../core/trace/fields.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Message } from '../../core/lanes/messages.ts';
@@ -70,7 +70,7 @@ function asked({ sent: { actor, to, message } }: Message): Partial<Arrow> {
 const theBank: LaneOf = (run) => {
   const lane = charges('The bank', account, asked)(run);
   if (!lane) return undefined;
-  const repeats = stepsOf(run, account).filter(
+  const repeats = stepsOf(run.trace, account).filter(
     ({ event, effects }) => event.type === 'call' && effects.some(({ type }) => type === 'settled'),
   );
   const isRepeat = ({ from, sentMs }: Arrow) => from === lane.id && repeats.some(({ atMs }) => atMs === sentMs);
@@ -91,7 +91,7 @@ const silence = (knobs: Partial<Knobs>) => ({ knobs: { tries: 1, serviceMs: 1000
 function toldOfPayment(payer: string, bank: string): OutcomeReader {
   return (trace) => {
     const note = topic('told', 'Ana is told');
-    const told = stepsInTrace(trace, payer).find(({ event }) => event.type === 'settled');
+    const told = stepsOf(trace, payer).find(({ event }) => event.type === 'settled');
     if (!told) return [note('open', 'nothing', 'Ana never hears how it ended.')];
     const hasWorked = (told.event['outcome'] as { type: string }).type === 'succeeded';
     const answer = `it ${hasWorked ? 'worked' : 'failed'}, ${at(told.atMs)}`;

@@ -2,8 +2,11 @@ import { fieldOf, numberOf, textOf } from '../../core/trace/fields.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Typed } from '../../core/trace/record.ts';
 import type { Mark } from '../../core/frame/figure/figure.ts';
-import { arrowOf, asksIn } from '../../core/lanes/messages.ts';
-import { faultIntervals, type LaneOf, type RunView, type Step, stepsOf } from '../../core/frame/figure/run.ts';
+import { arrowOf } from '../../core/lanes/messages.ts';
+import { requestsIn } from '../../core/facts/calls.ts';
+import { faultIntervals } from '../../core/facts/faults.ts';
+import { type Step, stepsOf, stepsWith } from '../../core/facts/steps.ts';
+import type { LaneOf, RunView } from '../../core/frame/figure/run.ts';
 import { during, ground, inTurn, isIn, type Look } from '../../core/frame/figure/spans.ts';
 import { crossAt } from '../../core/lanes/states.ts';
 import { shipmentsIn } from './checks.ts';
@@ -22,11 +25,11 @@ export function oneRequest(id: string, name: string, key: string, orders: Record
     const isOurs = (message: object) => [fieldOf(message, 'call'), fieldOf(message, 'id')].includes(id);
     const all = handlingIn(run);
     const steps = all.filter(({ event, effects }) => [event, ...effects].some(isOurs));
-    const locks = stepsOf(run, 'order-lock').filter(({ event }) => isOurs(event));
+    const locks = stepsOf(run.trace, 'order-lock').filter(({ event }) => isOurs(event));
     const label = locks.some(({ to }) => to === 'waiting') && { label: waiting.says };
     const asked = steps[0] ?? locks[0];
     if (!asked) return undefined;
-    const charges = stepsOf(run, 'charges').filter(({ effects }) => effects.some(({ type }) => type === 'charged'));
+    const charges = stepsWith(run.trace, 'charged', 'charges');
     const dots = charges.flatMap(({ atMs, effects }, i): Mark[] => {
       // Requests that share a charge are all answered in this step. It belongs to the first.
       const first = effects.find(({ type }) => type === 'settled');
@@ -45,10 +48,10 @@ export function oneRequest(id: string, name: string, key: string, orders: Record
       }),
     ]);
     const isOpen = spans.at(-1)!.look !== 'ground';
-    const deaths = faultIntervals(run, 'kill', participantOf(asked.actor)).filter(
+    const deaths = faultIntervals(run.trace, 'kill', participantOf(asked.actor)).filter(
       ({ toMs }) => isOpen && toMs > asked.atMs,
     );
-    const [lookUp] = asksIn(steps, 'consult', 'consulted').filter(({ request }) => isOurs(request));
+    const [lookUp] = requestsIn(steps, 'consult', 'consulted').filter(({ request }) => isOurs(request));
     const status = textOf(fieldOf(lookUp?.answer?.event['result'], 'record'), 'status');
     const isClaimed = status === 'inProgress';
     const arrows = lookUp?.answer ? [{ ...arrowOf(lookUp, id, key), ...(isClaimed && { refused: true }) }] : [];
@@ -73,9 +76,9 @@ const chargedDead = { text: 'charged, though its server has died', short: 'died,
 const paying: Look = { look: 'bar', tone: 'calls', says: 'asks the bank' };
 
 /** The steps that handle requests. A shop that keeps no keys only calls the bank, with a timeout. */
-function handlingIn(run: RunView): Step[] {
-  const steps = stepsOf(run, 'idempotency');
-  return steps.length > 0 ? steps : stepsOf(run, 'timeout');
+function handlingIn(run: RunView): readonly Step[] {
+  const steps = stepsOf(run.trace, 'idempotency');
+  return steps.length > 0 ? steps : stepsOf(run.trace, 'timeout');
 }
 
 /** Whose receipt it is: the key of the first request that got it. */
@@ -95,11 +98,11 @@ function endingOf(outcome: unknown, { paysAgain, shipsAgain, isFree }: Harms): L
   return ground(!receipt ? 'done' : paysAgain ? 'harm' : 'holds', says);
 }
 
-/** What a store has under an idempotency key: nothing, though somebody has asked; a claim, which may have expired; or that it has been paid. */
+/** What a store has under an idempotency key: nothing, a claim (which may have expired), or the payment. */
 export function storedKey(id: string, name: string): LaneOf {
   return (run) => {
-    const asked = asksIn(stepsOf(run, 'idempotency'), 'consult', 'consulted');
-    if (stepsOf(run, 'store').length === 0) return undefined;
+    const asked = requestsIn(stepsOf(run.trace, 'idempotency'), 'consult', 'consulted');
+    if (stepsOf(run.trace, 'store').length === 0) return undefined;
     const changes = asked
       .filter(({ answer }) => answer)
       .sort((a, b) => a.toMs - b.toMs)

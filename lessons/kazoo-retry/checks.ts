@@ -1,6 +1,6 @@
-import { callsOf } from '../../core/facts/calls.ts';
-import { isComplete, stepsInto } from '../../core/facts/steps.ts';
-import type { Check, Finding } from '../../core/check/verdict.ts';
+import { callsOf, isAnswered } from '../../core/facts/calls.ts';
+import { stepsInto } from '../../core/facts/steps.ts';
+import { type Check, type Finding, holdsSoFar } from '../../core/check/verdict.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { at, topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
@@ -17,24 +17,22 @@ export function boGetsThePage(trace: Trace): Finding {
 type Ending = 'anything' | 'an answer';
 
 /**
- * No call takes longer than its deadline, and a tenth of a second for good measure. One that is never answered takes until the end of
- * the run, or of its caller. Measures the longest.
+ * No call takes longer than its deadline, plus 100 ms of grace. An unanswered call lasts until the run ends or
+ * its caller is killed. Measures the longest.
  *
  * @param caller its address.
- * @param knob which has the deadline.
+ * @param knob the name of the deadline's knob.
  * @param ending which calls are looked at: all, or only those that were answered in the end.
  */
 export function callsInTime(caller: string, knob: string, ending: Ending = 'anything'): Check {
   return (trace) => {
     const expected = Number(trace.header.knobs[knob]) + 100;
-    const calls = callsOf(trace, caller).flatMap(({ asked, settled, over }) => {
-      const outcome = settled?.event['outcome'] as { type: string } | undefined;
-      const counts = ending === 'anything' || outcome?.type === 'succeeded';
-      return counts ? [{ seq: over.seq, tookMs: over.atMs - asked.atMs }] : [];
-    });
+    const calls = callsOf(trace, caller)
+      .filter((call) => ending === 'anything' || isAnswered(call))
+      .map(({ end, tookMs }) => ({ seq: end.seq, tookMs }));
     const longest = calls.reduce((a, b) => (b.tookMs > a.tookMs ? b : a), { seq: 0, tookMs: 0 });
     const found: Omit<Finding, 'verdict'> = { measured: Math.round(longest.tookMs), expected, unit: 'ms' };
-    if (longest.tookMs <= expected) return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found };
+    if (longest.tookMs <= expected) return holdsSoFar(trace, found);
     const why = `a call takes ${Math.round(longest.tookMs)} ms`;
     return { verdict: 'broken', why, records: [longest.seq], ...found };
   };

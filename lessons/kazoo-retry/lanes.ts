@@ -1,9 +1,11 @@
 import type { Span } from '../../core/frame/figure/figure.ts';
-import { faultIntervals, type LaneOf, stepsOf } from '../../core/frame/figure/run.ts';
+import type { LaneOf } from '../../core/frame/figure/run.ts';
+import { requestsIn, isAnswered } from '../../core/facts/calls.ts';
+import { faultIntervals } from '../../core/facts/faults.ts';
+import { stepsOf } from '../../core/facts/steps.ts';
 import { during, blank } from '../../core/frame/figure/spans.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import { askerLane } from '../../core/lanes/calls.ts';
-import { asksIn, isAnswered } from '../../core/lanes/messages.ts';
 import { connection } from '../../core/lanes/session.ts';
 import { markOf } from '../../core/lanes/states.ts';
 
@@ -21,7 +23,7 @@ export const kazoo: LaneOf = (run) => {
   );
   return {
     ...lane,
-    spans: during(named, faultIntervals(run, 'partition', 'ana'), ({ look }) => look === 'bar' && unaware),
+    spans: during(named, faultIntervals(run.trace, 'partition', 'ana'), ({ look }) => look === 'bar' && unaware),
   };
 };
 
@@ -30,7 +32,7 @@ const overdue = { tone: 'harm', label: 'past the deadline', short: 'overdue', sa
 /** Ana's call to ZooKeeper, and how it ends. It does harm from its deadline on. */
 export const call: LaneOf = (run) => {
   const deadlineMs = Number(run.trace.header.knobs['deadlineMs']);
-  const asks = asksIn(stepsOf(run, shop), 'call', 'settled');
+  const asks = requestsIn(stepsOf(run.trace, shop));
   const ends = asks.flatMap((ask) => {
     const [took, what] = [formatDuration(ask.toMs - ask.fromMs), isAnswered(ask) ? 'answer' : 'error'];
     return ask.toMs <= run.endMs ? [{ atMs: ask.toMs, text: `${what} after ${took}`, what }] : [];
@@ -51,7 +53,7 @@ export const call: LaneOf = (run) => {
 /** The customer: he gets his page, or he leaves for good. */
 export const customer: LaneOf = (run) => {
   const lane = askerLane('bo', 'Bo', 'bo/asker')(run);
-  const last = stepsOf(run, 'bo/asker').findLast(({ from, to }) => from !== to);
+  const last = stepsOf(run.trace, 'bo/asker').findLast(({ from, to }) => from !== to);
   if (!lane || !last || markOf(run, last) === 'waits') return lane;
   const says = markOf(run, last) === 'lost' ? 'has left' : 'has his page';
   const tone = markOf(run, last) === 'lost' ? 'harm' : 'holds';

@@ -1,29 +1,29 @@
 import { counted } from '../../core/text/count.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { callsOf } from '../../core/facts/calls.ts';
-import { isComplete, restarted, stepsOf } from '../../core/facts/steps.ts';
-import { type Check, didNotHappen } from '../../core/check/verdict.ts';
+import { isComplete, stepsOf, type Step } from '../../core/facts/steps.ts';
+import { restarted } from '../../core/facts/faults.ts';
+import { textOf } from '../../core/trace/fields.ts';
+import { type Check, didNotHappen, holdsSoFar } from '../../core/check/verdict.ts';
 
 interface Call {
   seq: number;
-  /** Until the answer or the error; of one that had neither, until the end of the run, or of the caller. */
   tookMs: number;
   error: string | undefined;
 }
 
 /** In the order in which they were answered, or asked if they never were. */
 function callsBy(trace: Trace, asker: string): Call[] {
-  const calls = callsOf(trace, asker).map(({ asked, settled, over }): Call => {
-    const { error } = (settled?.event['outcome'] ?? {}) as { error?: string };
-    return { seq: (settled ?? asked).seq, tookMs: over.atMs - asked.atMs, error };
+  const calls = callsOf(trace, asker).map(({ sent, answer, tookMs }): Call => {
+    return { seq: (answer ?? sent).seq, tookMs, error: textOf(answer?.event['outcome'], 'error') };
   });
   return calls.sort((a, b) => a.seq - b.seq);
 }
 
-/** What a caller is told that is turned away. */
+/** The errors that mean that a call was turned away. */
 const refusals = ['full', 'rejected', 'refused', 'throttled', 'shed', 'overBudget'];
 
-/** Nobody waits for longer than this, for an answer or for an error. Measures the longest wait. */
+/** No caller waits longer than this, for an answer or for an error. Measures the longest wait. */
 export function answeredWithin(asker: string, withinMs: number): Check {
   return (trace) => {
     const calls = callsBy(trace, asker);
@@ -41,7 +41,7 @@ export function answeredWithin(asker: string, withinMs: number): Check {
   };
 }
 
-/** Nobody is turned away. Measures how many are. */
+/** No call is turned away. Measures how many are. */
 export function noneTurnedAway(asker: string): Check {
   return (trace) => {
     const calls = callsBy(trace, asker);
@@ -54,14 +54,13 @@ export function noneTurnedAway(asker: string): Check {
   };
 }
 
-/** A store that hung and has recovered is asked again. @param customers at whose calls it could be; without them, at any time. */
+/** A store that hung and has recovered is asked again. @param customers if given, it has to be asked only if they call again. */
 export function askedAgain(store: string, customers?: string): Check {
   return (trace) => {
     const steps = stepsOf(trace, store);
     const recovers = steps.findLast(({ event }) => event.type === 'recovered');
     if (!recovers || !isComplete(trace)) return { verdict: 'unknown' };
-    const isWanted = ({ seq, effects }: { seq: number; effects: readonly { type: string }[] }) =>
-      seq > recovers.seq && effects.some(({ type }) => type === 'call');
+    const isWanted = ({ seq, effects }: Step) => seq > recovers.seq && effects.some(({ type }) => type === 'call');
     if (customers !== undefined && !stepsOf(trace, customers).some(isWanted))
       return didNotHappen(trace, 'nobody comes once it has recovered');
     const calls = steps.filter(({ event, seq }) => event.type === 'call' && seq > recovers.seq).length;
@@ -71,7 +70,7 @@ export function askedAgain(store: string, customers?: string): Check {
   };
 }
 
-/** A server never has more calls than this, those that it works on included. Measures the most that it had. */
+/** A server never has more calls than this, including those in progress. Measures the most that it had. */
 export function queueAtMost(server: string, limit: number): Check {
   return (trace) => {
     let [now, peak, peakAt] = [0, 0, 0];
@@ -83,6 +82,6 @@ export function queueAtMost(server: string, limit: number): Check {
     }
     const found = { measured: peak, expected: limit, unit: 'calls' };
     if (peak > limit) return { verdict: 'broken', why: `it has ${peak} calls at once`, records: [peakAt], ...found };
-    return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found };
+    return holdsSoFar(trace, found);
   };
 }

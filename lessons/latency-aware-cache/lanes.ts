@@ -1,13 +1,14 @@
 import type { Mark } from '../../core/frame/figure/figure.ts';
-import { type LaneOf, stepsOf } from '../../core/frame/figure/run.ts';
+import type { LaneOf } from '../../core/frame/figure/run.ts';
+import { requestsIn, isAnswered } from '../../core/facts/calls.ts';
+import { stepsOf } from '../../core/facts/steps.ts';
 import { isIn } from '../../core/frame/figure/spans.ts';
 import { service } from '../../core/lanes/calls.ts';
-import { asksIn, isAnswered } from '../../core/lanes/messages.ts';
 
 /** A tick for each call that gets an error. A run without any has no such lane. @param address of their caller. */
 export function refusals(id: string, name: string, address: string): LaneOf {
   return (run) => {
-    const marks = asksIn(stepsOf(run, address), 'call', 'settled')
+    const marks = requestsIn(stepsOf(run.trace, address))
       .filter((call) => call.answer !== undefined && !isAnswered(call))
       .map(({ toMs }): Mark => ({ atMs: toMs, look: 'tick', tone: 'harm' }));
     return marks.length === 0 ? undefined : { id, name, marks, counts: 'customers' };
@@ -18,7 +19,7 @@ export function refusals(id: string, name: string, address: string): LaneOf {
 export function oldAnswers(id: string, name: string, store: string): LaneOf {
   return (run) => {
     const hangs = service(store, store)(run)?.spans?.filter(({ look }) => look === 'silent') ?? [];
-    const marks = stepsOf(run, 'cache')
+    const marks = stepsOf(run.trace, 'cache')
       .filter(({ event, effects }) => event.type === 'call' && effects.some(({ type }) => type === 'settled'))
       .filter(({ atMs }) => isIn(hangs, atMs))
       .map(({ atMs }): Mark => ({ atMs, look: 'tick', tone: 'holds' }));

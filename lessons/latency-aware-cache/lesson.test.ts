@@ -103,7 +103,7 @@ test('while Redis hangs, most customers get an old price, as the story says', ()
   const trace = runOf(lesson, 'both');
   const { hangFromMs, hangMs } = trace.header.knobs;
   const came = callsOf(trace, 'customers/calls').filter(
-    ({ asked }) => asked.atMs >= hangFromMs! && asked.atMs < hangFromMs! + hangMs!,
+    ({ sent }) => sent.atMs >= hangFromMs! && sent.atMs < hangFromMs! + hangMs!,
   );
   const { marks } = draw(lesson, trace).lanes.find(({ id }) => id === 'old')!;
   expect(marks.length).toBeGreaterThan(came.length / 2);

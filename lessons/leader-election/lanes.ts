@@ -1,7 +1,10 @@
 import type { Band, Span } from '../../core/frame/figure/figure.ts';
-import { type BandOf, effectsIn, type LaneOf, stepsOf } from '../../core/frame/figure/run.ts';
+import type { BandOf, LaneOf } from '../../core/frame/figure/run.ts';
+import { noticeableMs } from '../../core/facts/overlaps.ts';
+import { effectsIn, stepsOf, sentMs } from '../../core/facts/steps.ts';
+import { writesOf } from '../../core/facts/writes.ts';
 import { nameOf } from '../../core/text/names.ts';
-import { bothHold, worthNamingMs } from '../../core/lanes/bands.ts';
+import { bothHold } from '../../core/lanes/bands.ts';
 import { beliefs, leading } from '../../core/lanes/beliefs.ts';
 import { stopAt } from '../../core/lanes/states.ts';
 
@@ -13,7 +16,7 @@ export const seamlessMs = 100;
 const leads = ({ look, tone }: Span) => tone === 'holds' && (look === 'bar' || look === 'hatched');
 const stepsDown = ({ look, tone }: Span) => look === 'thin' && (tone === 'calls' || tone === 'doubtful');
 
-/** A candidate's lane. One who steps down while cut off keeps trying to tell ZooKeeper: that isn't drawn. */
+/** A candidate's lane. A leader that steps down while cut off keeps trying to tell ZooKeeper, which isn't drawn. */
 export function candidate(who: string, pronoun: string): LaneOf {
   const mistaken = { label: `still thinks ${pronoun} leads`, short: `thinks ${pronoun} leads` };
   return (run) => {
@@ -34,20 +37,25 @@ export function candidate(who: string, pronoun: string): LaneOf {
 
 /** Both believe that they lead. If the new leader begins by telling everyone, the old one is ignored. */
 export const bothLead: BandOf = (lanes, arrows, run) =>
-  bothHold(between, 'both lead', 'two lead')(lanes, arrows, run).map((band): Band => {
-    const told = arrows.find(
-      ({ label, sentMs }) => label?.startsWith('tells') && Math.abs(sentMs - band.fromMs) < worthNamingMs,
+  bothHold(
+    between,
+    'both lead',
+    'two lead',
+    'election',
+  )(lanes, arrows, run).map((band): Band => {
+    const announcement = writesOf(run.trace, ({ isAccepted, isAnnouncement }) => isAccepted && isAnnouncement).find(
+      ({ step }) => Math.abs(sentMs(run.trace, step) - band.fromMs) < noticeableMs,
     );
-    // Whoever picks the moment to step down has failed as soon as two lead.
-    if (!told && run.trace.header.knobs['stepsDownAtMs']) return { ...band, tone: 'harm' };
-    if (!told || band.harmsFromMs !== undefined) return band;
-    const old = between.find((who) => who !== told.from)!;
+    // A reader who picks the moment to step down has failed as soon as two lead.
+    if (!announcement && run.trace.header.knobs['stepsDownAtMs']) return { ...band, tone: 'harm' };
+    if (!announcement || band.harmsFromMs !== undefined) return band;
+    const old = between.find((who) => who !== announcement.who)!;
     return { ...band, label: `${nameOf(old)} is ignored`, short: 'ignored' };
   });
 
 /** From the end of one leader to the beginning of the next. In the earlier edition Bo resigns at the end, which is not a gap. */
 export const nobodyLeads: BandOf = (lanes, _arrows, run) => {
-  const overMs = effectsIn(stepsOf(run, 'bo/orders'), 'resign')[0]?.atMs ?? Infinity;
+  const overMs = effectsIn(stepsOf(run.trace, 'bo/orders'), 'resign')[0]?.atMs ?? Infinity;
   const led = lanes.filter(({ id }) => between.includes(id)).flatMap(({ spans }) => spans.filter(leads));
   return led.flatMap(({ toMs: fromMs }): Band[] => {
     if (fromMs >= overMs) return [];

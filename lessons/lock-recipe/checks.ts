@@ -1,41 +1,25 @@
-import { endOf, placesOf } from '../../core/facts/lock-queue.ts';
-import { isComplete, stepsInto, stepsOf } from '../../core/facts/steps.ts';
-import { didNotHappen, type Check } from '../../core/check/verdict.ts';
+import { openPlaces } from '../../core/facts/lock-queue.ts';
+import { writesOf } from '../../core/facts/writes.ts';
+import { isComplete, stepsInto, stepsOf, effectsIn } from '../../core/facts/steps.ts';
+import { didNotHappen, type Check, holdsSoFar } from '../../core/check/verdict.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
-import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { at, no, topic, who } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
-/** A write by `who`, who had read before `over` wrote. */
-interface LostUpdate {
-  seq: number;
-  atMs: number;
-  who: string;
-  over: string;
+/** The writes by `who`, who had last read before `over` wrote. */
+export function lostUpdatesIn(trace: Trace): { seq: number; atMs: number; who: string; over: string }[] {
+  return writesOf(trace).flatMap(({ step: { seq, atMs }, who, overwrites }) =>
+    overwrites ? [{ seq, atMs, who, over: overwrites.who }] : [],
+  );
 }
 
-export function lostUpdatesIn(trace: Trace): LostUpdate[] {
-  const lost: LostUpdate[] = [];
-  /** The last writer that each reader has seen. */
-  const seen = new Map<string, string | undefined>();
-  let over: string | undefined;
-  for (const { seq, atMs, event } of stepsOf(trace, 'resource')) {
-    const who = participantOf(String(event['from']));
-    if (event.type === 'read') seen.set(who, over);
-    if (event.type !== 'write') continue;
-    if (over !== undefined && seen.has(who) && seen.get(who) !== over) lost.push({ seq, atMs, who, over });
-    over = who;
-  }
-  return lost;
-}
-
-/** Nobody writes over an update that they haven't read. Measures how often somebody does. */
+/** No client overwrites an update that it hasn't read. Measures the lost updates. */
 export const noLostUpdate: Check = (trace) => {
   const lost = lostUpdatesIn(trace);
   const found = { measured: lost.length, expected: 0, unit: 'lost updates' };
   const [first] = lost;
-  if (!first) return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found };
+  if (!first) return holdsSoFar(trace, found);
   const why = `${first.who} writes over an update of ${first.over}, without having read it`;
   return { verdict: 'broken', why, records: [first.seq], ...found };
 };
@@ -48,21 +32,18 @@ export const noLostUpdate: Check = (trace) => {
 export function requestsATurn(most: number): Check {
   return (trace) => {
     const turns = stepsInto(trace, 'lock', 'held').length;
-    let measured = 0;
-    for (const record of trace.records)
-      if (record.kind === 'step' && record.actor.endsWith('/lock'))
-        measured += record.effects.filter(({ type }) => type === 'submit').length;
+    const measured = effectsIn(stepsOf(trace, 'lock'), 'submit').length;
     const found = { measured, expected: most * turns, unit: 'requests' };
     if (!isComplete(trace) || turns === 0) return { verdict: 'unknown', ...found };
     if (measured <= most * turns) return { verdict: 'holds', ...found };
-    const waiting = placesOf(trace).filter((place) => !place.heard && !endOf(place)).length;
+    const waiting = openPlaces(trace).filter(({ heard }) => !heard).length;
     if (measured <= most * (turns + waiting))
       return { verdict: 'unknown', why: `${waiting} still wait for their turn`, ...found };
     return { verdict: 'broken', why: `${counted(turns, 'turns')} cost ${counted(measured, 'requests')}`, ...found };
   };
 }
 
-/** Which locks were told that a znode has gone, and which of all were waiting when the first of them was. */
+/** The locks that were notified of one znode's deletion, and all that were waiting at the first notification. */
 interface Waking {
   woken: Map<string, number>;
   waited: ReadonlySet<string>;
@@ -71,16 +52,14 @@ interface Waking {
 function wakingsIn(trace: Trace): Waking[] {
   const waiting = new Set<string>();
   const wakings = new Map<unknown, Waking>();
-  for (const record of trace.records) {
-    const { actor, seq } = record;
-    if (record.kind !== 'step' || !actor.endsWith('/lock')) continue;
-    if (record.event.type === 'notified') {
-      const path = record.event['path'];
+  for (const { actor, seq, event, to } of stepsOf(trace, 'lock')) {
+    if (event.type === 'notified') {
+      const path = event['path'];
       const waking = wakings.get(path) ?? { woken: new Map<string, number>(), waited: new Set(waiting) };
       wakings.set(path, waking);
       waking.woken.set(actor, seq);
     }
-    if (record.to.endsWith('.waiting')) waiting.add(actor);
+    if (to.endsWith('.waiting')) waiting.add(actor);
     else waiting.delete(actor);
   }
   return [...wakings.values()];
@@ -98,7 +77,7 @@ export function wokenAtOnce(most: number): Check {
     const found = { measured: herd.length, expected: most };
     if (herd.length > most)
       return { verdict: 'broken', why: `one znode wakes ${herd.length} locks`, records: herd.slice(0, 10), ...found };
-    return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found };
+    return holdsSoFar(trace, found);
   };
 }
 

@@ -1,12 +1,14 @@
-import type { Arrow, Span } from '../../core/frame/figure/figure.ts';
-import { type BandOf, effectsIn, type LaneOf, type RunView, stepsOf } from '../../core/frame/figure/run.ts';
+import type { Arrow } from '../../core/frame/figure/figure.ts';
+import { holdingsOf } from '../../core/facts/holdings.ts';
+import { effectsIn, stepsOf } from '../../core/facts/steps.ts';
+import { stopAt } from '../../core/lanes/states.ts';
+import type { BandOf, LaneOf, RunView } from '../../core/frame/figure/run.ts';
 import { type LookChange, during, ground, inTurn } from '../../core/frame/figure/spans.ts';
 import { textOf } from '../../core/trace/fields.ts';
 import { nameOf } from '../../core/text/names.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import { bothHold } from '../../core/lanes/bands.ts';
 import { beliefs } from '../../core/lanes/beliefs.ts';
-import { type Holding, holdingsOf } from '../../core/lanes/holdings.ts';
 import { stored } from '../../core/lanes/stored.ts';
 
 const intrudes = {
@@ -17,14 +19,17 @@ const intrudes = {
   says: 'has no lock',
 } as const;
 
-/** Somebody in line: whom they watch, the news that wakes them up, and whether they are right to think that it's their turn. */
+/** A contender: whom it watches, the notification that wakes it, and whether it is right to believe that it holds the lock. */
 export function contender(who: string): LaneOf {
   // A belief counts as false from the end of a holding to the next, so also before the first.
-  const holdings = (run: RunView): Holding[] => [{ participant: who, fromMs: 0, toMs: 0 }, ...holdingsOf(run)];
+  const holdings = ({ trace, endMs }: RunView) => [
+    { participant: who, fromMs: 0, toMs: 0 },
+    ...holdingsOf(trace, endMs),
+  ];
   return (run) => {
     const lane = beliefs(who, { machine: 'lock', holdings, says: 'acts as holder' })(run);
     if (!lane) return undefined;
-    const steps = stepsOf(run, `${who}/lock`);
+    const steps = stepsOf(run.trace, `${who}/lock`);
     let { spans = [] } = lane;
     for (const { atMs: fromMs, effect } of effectsIn(steps, 'submit')) {
       if (effect['id'] !== 'watch') continue;
@@ -37,7 +42,6 @@ export function contender(who: string): LaneOf {
     }
     const gaveUp = effectsIn(steps, 'failed');
     const gone = gaveUp.map(({ atMs }) => ({ fromMs: atMs, toMs: Infinity }));
-    const stops = gaveUp.map(({ atMs }) => ({ atMs, look: 'stop', tone: 'done' }) as const);
     const arrows = steps
       .filter(({ event }) => event.type === 'notified')
       .map(({ atMs, event }): Arrow => {
@@ -57,22 +61,18 @@ export function contender(who: string): LaneOf {
       spans: during(spans, gone, { says: 'gave up' }).map((span) =>
         span.wrong && span.look === 'bar' ? { ...span, ...intrudes } : span,
       ),
-      marks: [...(lane.marks ?? []), ...stops],
+      marks: [...(lane.marks ?? []), ...gaveUp.map(stopAt)],
       arrows,
     };
   };
 }
 
-/** Two are at work, with the lock or without. The band names them, because it may cross the lane of a third. */
+/** Two clients work at once, with the lock or without. The band names them, because it may cross the lane of a third. */
 export function bothWork(names: readonly string[]): BandOf {
-  const atWork = (span: Span): Span => (span.tone === 'harm' ? { ...span, tone: 'holds' } : span);
-  return (lanes, arrows, run) => {
-    const working = lanes.map((lane) => ({ ...lane, spans: lane.spans.map(atWork) }));
-    return bothHold(names, 'both work', 'both in')(working, arrows, run).map((band) => {
-      const both = band.between.map((who) => nameOf(who)).join(' and ');
-      return { ...band, label: `${both} ${band.label}` };
+  return (lanes, arrows, run) =>
+    bothHold(names, 'both work', 'both in')(lanes, arrows, run).map((band) => {
+      return { ...band, label: `${band.between.map(run.nameOf).join(' and ')} ${band.label}` };
     });
-  };
 }
 
 /** `/lock/bo-lock-0000000001` → `bo` */
@@ -88,7 +88,7 @@ function countsIn(run: RunView): LookChange[] {
   const changes: LookChange[] = [{ atMs: 0, ...ground('done', `${inStock} left`, `${inStock}`) }];
   const read = new Map<string, number>();
   let [count, really] = [inStock, inStock];
-  for (const { atMs, event } of stepsOf(run, 'resource')) {
+  for (const { atMs, event } of stepsOf(run.trace, 'resource')) {
     const who = participantOf(String(event['from']));
     if (event.type === 'read') read.set(who, count);
     if (event.type !== 'write') continue;
@@ -102,7 +102,7 @@ function countsIn(run: RunView): LookChange[] {
   return changes;
 }
 
-/** The stock count. Whoever writes over it may hold the lock by right, so no write is called late. */
+/** The stock count. The client that overwrites it may be the rightful holder, so no write is labelled as late. */
 export const stock: LaneOf = (run) => {
   const lane = stored('resource', 'The stock', 'count')(run);
   const named = (arrow: Arrow) => (arrow.tone === 'harm' ? { ...arrow, label: 'overwrites', short: undefined } : arrow);

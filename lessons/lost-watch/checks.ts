@@ -1,4 +1,5 @@
-import { deathOf, isComplete, stepsOf } from '../../core/facts/steps.ts';
+import { isComplete, stepsOf } from '../../core/facts/steps.ts';
+import { deathOf } from '../../core/facts/faults.ts';
 import { didNotHappen, type Check } from '../../core/check/verdict.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import type { RecordOf, Trace } from '../../core/trace/record.ts';
@@ -7,7 +8,7 @@ import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 export const [writer, follower] = ['bo/writer', 'ana/follower'];
 
-/** A price, from the step in which somebody wrote, read or used it. */
+/** A price, with the step that wrote, read or used it. */
 export interface Price {
   step: RecordOf<'step'>;
   value: string;

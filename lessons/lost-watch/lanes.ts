@@ -1,15 +1,11 @@
 import type { Arrow, Band, Mark, Span } from '../../core/frame/figure/figure.ts';
-import {
-  effectsIn,
-  faultIntervals,
-  stepsOf,
-  type BandOf,
-  type LaneOf,
-  type RunView,
-} from '../../core/frame/figure/run.ts';
-import { during, ground, inTurn, isIn, blank, type LookChange, type Interval } from '../../core/frame/figure/spans.ts';
-import { worthNamingMs } from '../../core/lanes/bands.ts';
-import { asksIn, type RequestInterval } from '../../core/lanes/messages.ts';
+import type { BandOf, LaneOf, RunView } from '../../core/frame/figure/run.ts';
+import { requestsIn, type RequestInterval } from '../../core/facts/calls.ts';
+import { faultIntervals } from '../../core/facts/faults.ts';
+import { noticeableMs } from '../../core/facts/overlaps.ts';
+import { expiriesOf } from '../../core/facts/sessions.ts';
+import { effectsIn, stepsOf, type Interval } from '../../core/facts/steps.ts';
+import { during, ground, inTurn, isIn, blank, type LookChange } from '../../core/frame/figure/spans.ts';
 import { silencesOf } from '../../core/lanes/silences.ts';
 import { crossAt } from '../../core/lanes/states.ts';
 import { follower, pricesOf, writer, type Price } from './checks.ts';
@@ -17,11 +13,11 @@ import { follower, pricesOf, writer, type Price } from './checks.ts';
 /** The price in ZooKeeper. Each change goes to Ana, or gets no further than a session without a watch. */
 export const price: LaneOf = (run) => {
   const prices = pricesOf(run.trace, writer);
-  const told = stepsOf(run, follower).filter(({ event }) => event.type === 'notified');
+  const told = stepsOf(run.trace, follower).filter(({ event }) => event.type === 'notified');
   const unwatched = sessionSpans(run).filter(({ tone }) => tone !== 'holds');
   const missed = prices.slice(1).filter(({ step }) => isIn(unwatched, step.atMs));
   // Low bars have no room for a price, so the arrows say it.
-  const priceAt = (atMs: number) => prices.findLast(({ step }) => step.atMs <= atMs + worthNamingMs)?.value ?? 'fires';
+  const priceAt = (atMs: number) => prices.findLast(({ step }) => step.atMs <= atMs + noticeableMs)?.value ?? 'fires';
   const arrow = (atMs: number): Arrow => ({ from: 'price', to: 'ana', sentMs: atMs, arrivedMs: atMs, tone: 'calls' });
   return {
     id: 'price',
@@ -42,7 +38,7 @@ export const price: LaneOf = (run) => {
 
 /** @returns the prices that Ana has read because she has a new session. */
 function readsOnReturn(run: RunView): Price[] {
-  const moves = stepsOf(run, follower).filter(({ from, to }) => from !== to);
+  const moves = stepsOf(run.trace, follower).filter(({ from, to }) => from !== to);
   const known = pricesOf(run.trace, follower);
   return moves
     .filter(({ to }, at) => to === 'following' && moves[at - 1]?.event.type === 'connected')
@@ -71,9 +67,9 @@ function setsWatch({ request, answer }: RequestInterval): boolean {
 }
 
 function sessionSpans(run: RunView): Span[] {
-  const opened = effectsIn(stepsOf(run, 'ana/session'), 'connected');
+  const opened = effectsIn(stepsOf(run.trace, 'ana/session'), 'connected');
   const firsts = opened.filter(({ effect }, at) => effect['sessionId'] !== opened[at - 1]?.effect['sessionId']);
-  const watches = asksIn(stepsOf(run, follower), 'submit', 'replied').filter(setsWatch);
+  const watches = requestsIn(stepsOf(run.trace, follower), 'submit', 'replied').filter(setsWatch);
   const changes = firsts.flatMap(({ atMs, effect }, at): LookChange[] => {
     const endsMs = Math.min(expiryOf(run, effect['sessionId'], atMs), firsts[at + 1]?.atMs ?? Infinity);
     const watchedMs = watches.find(({ toMs }) => toMs >= atMs && toMs < endsMs)?.toMs ?? Infinity;
@@ -90,17 +86,15 @@ function sessionSpans(run: RunView): Span[] {
 
 /** @returns when ZooKeeper ended a session or, if that is earlier or all that the trace has, when its client gave it up. */
 function expiryOf(run: RunView, id: unknown, sinceMs: number): number {
-  const ended = run.trace.records.find(
-    (record) => record.kind === 'session' && record.change === 'expired' && record.session === id,
-  );
-  const known = effectsIn(stepsOf(run, 'ana/session'), 'expired').find(({ atMs }) => atMs > sinceMs);
+  const ended = expiriesOf(run.trace).find(({ record }) => record.session === id)?.record;
+  const known = effectsIn(stepsOf(run.trace, 'ana/session'), 'expired').find(({ atMs }) => atMs > sinceMs);
   return Math.min(ended?.atMs ?? Infinity, known?.atMs ?? Infinity);
 }
 
-/** For this long after a change, the news may still be on its way. */
+/** For this long after a change, the notification may still be in flight. */
 const newsMs = 100;
 
-/** @returns when Ana's price is an old one, and the news is overdue. */
+/** @returns when Ana's price is an old one, and the notification is overdue. */
 function staleIn({ trace }: RunView): Interval[] {
   const reads = pricesOf(trace, follower);
   return pricesOf(trace, writer)
@@ -114,7 +108,7 @@ function staleIn({ trace }: RunView): Interval[] {
 
 /** The price that Ana has in memory. */
 export const ana: LaneOf = (run) => {
-  const killed = faultIntervals(run, 'kill', 'ana');
+  const killed = faultIntervals(run.trace, 'kill', 'ana');
   const known = pricesOf(run.trace, follower).map(({ step, value }): LookChange => {
     return { atMs: step.atMs, ...ground('holds', `charges ${value}`, value) };
   });
@@ -127,7 +121,11 @@ export const ana: LaneOf = (run) => {
       says: `still charges ${short}`,
     };
   });
-  spans = during(spans, faultIntervals(run, 'pause', 'ana'), { look: 'hatched', label: 'frozen', says: 'frozen' });
+  spans = during(spans, faultIntervals(run.trace, 'pause', 'ana'), {
+    look: 'hatched',
+    label: 'frozen',
+    says: 'frozen',
+  });
   spans = during(spans, killed, { ...blank, says: 'killed' });
   return { id: 'ana', name: 'Ana', spans, marks: killed.map(({ fromMs }) => crossAt({ atMs: fromMs })) };
 };

@@ -1,30 +1,27 @@
 import type { Arrow, Band, Span } from '../../core/frame/figure/figure.ts';
-import {
-  type BandOf,
-  effectsIn,
-  faultIntervals,
-  type LaneOf,
-  type RunView,
-  stepsOf,
-} from '../../core/frame/figure/run.ts';
-import { during, ground, type Look } from '../../core/frame/figure/spans.ts';
+import type { BandOf, LaneOf, RunView } from '../../core/frame/figure/run.ts';
+import { faultIntervals } from '../../core/facts/faults.ts';
+import { queueOf } from '../../core/facts/holdings.ts';
+import { effectsIn, stepsOf } from '../../core/facts/steps.ts';
+import { during, ground, type Look, isIn } from '../../core/frame/figure/spans.ts';
 import { textOf } from '../../core/trace/fields.ts';
 import { nameOf } from '../../core/text/names.ts';
 import { nobodyGetsIt } from '../../core/lanes/bands.ts';
 import { beliefs } from '../../core/lanes/beliefs.ts';
-import { statesOf } from '../../core/lanes/states.ts';
+import { statesOf, markOf, stopAt } from '../../core/lanes/states.ts';
 
 /** A place that is cleared within this time was never left empty. */
 const soonMs = 500;
 
-const gaveUpMs = (run: RunView, who: string) => effectsIn(stepsOf(run, `${who}/lock`), 'failed')[0]?.atMs ?? Infinity;
+const gaveUpMs = (run: RunView, who: string) =>
+  effectsIn(stepsOf(run.trace, `${who}/lock`), 'failed')[0]?.atMs ?? Infinity;
 
 const elsewhere: Look = {
   ...ground('done', 'back, same session', 'back again'),
   says: 'does other things',
 };
 
-/** Somebody who waits for the lock and gives up, and how their connection is from then on. */
+/** A client that waits for the lock and gives up, and the state of its connection from then on. */
 export function waiter(who: string): LaneOf {
   return (run) => {
     const lane = beliefs(who)(run);
@@ -33,14 +30,21 @@ export function waiter(who: string): LaneOf {
     const session = statesOf(run, `${who}/session`);
     const broken = session.filter(({ tone }) => tone === 'doubtful');
     const connected = session.filter(({ tone }) => tone === 'holds');
-    const ifGone = (look: Partial<Look>) => (span: Span) => span.says === 'gave up' && look;
+    const lock = stepsOf(run.trace, `${who}/lock`);
+    const away = (['pause', 'kill'] as const).flatMap((type) => faultIntervals(run.trace, type, who));
+    const isIdle = ({ fromMs }: Span) =>
+      markOf(
+        run,
+        lock.findLast((step) => step.atMs <= fromMs)!,
+      ) === 'idle' && !isIn(away, fromMs);
+    const ifGone = (look: Partial<Look>) => (span: Span) => span.fromMs >= atMs && isIdle(span) && look;
     let { spans = [] } = lane;
-    spans = during(spans, [{ fromMs: atMs, toMs: Infinity }], ({ says }) => says === 'done' && { says: 'gave up' });
+    spans = during(spans, [{ fromMs: atMs, toMs: Infinity }], (span) => isIdle(span) && { says: 'gave up' });
     spans = during(spans, broken, ifGone({ look: 'thin', tone: 'doubtful' }));
     return {
       ...lane,
       spans: during(spans, connected, ifGone(elsewhere)),
-      marks: [...(lane.marks ?? []), { atMs, look: 'stop', tone: 'done' }],
+      marks: [...(lane.marks ?? []), stopAt({ atMs })],
       notes: broken.slice(0, 1).map(({ fromMs }) => ({ atMs: fromMs, text: 'connection breaks' })),
     };
   };
@@ -51,7 +55,7 @@ export function withRestart(laneOf: LaneOf): LaneOf {
   return (run) => {
     const lane = laneOf(run);
     if (!lane) return undefined;
-    const notes = faultIntervals(run, 'kill', lane.id)
+    const notes = faultIntervals(run.trace, 'kill', lane.id)
       .filter(({ fromMs }) => fromMs === run.trace.header.knobs['restartedAtMs'])
       .map(({ fromMs }) => ({ atMs: fromMs, text: 'restart' }));
     return notes.length > 0 ? { ...lane, notes: [...(lane.notes ?? []), ...notes] } : lane;
@@ -61,7 +65,7 @@ export function withRestart(laneOf: LaneOf): LaneOf {
 /** Nobody gets the lock. That is harm, too, if it only ends because the owner of the empty place is killed. */
 export function stuckBehind(who: string, between: [string, string]): BandOf {
   return (lanes, arrows, run) => {
-    const killedMs = faultIntervals(run, 'kill', who)[0]?.fromMs ?? Infinity;
+    const killedMs = faultIntervals(run.trace, 'kill', who)[0]?.fromMs ?? Infinity;
     const bands = nobodyGetsIt(between, 'nobody gets the lock', 'stuck')(lanes, arrows, run);
     return bands.map((band): Band => {
       const { fromMs, toMs } = band;
@@ -70,10 +74,10 @@ export function stuckBehind(who: string, between: [string, string]): BandOf {
   };
 }
 
-/** Their place in line, as ZooKeeper has it, and each request to delete it. */
+/** A client's place in line according to ZooKeeper, and each request to delete it. */
 export function place(who: string): LaneOf {
   return (run) => {
-    const own = run.index.queue.contenders.find(({ participant }) => participant === who);
+    const own = queueOf(run.trace).contenders.find(({ participant }) => participant === who);
     if (!own) return undefined;
     const { createdMs: fromMs, deletedMs: toMs } = own;
     const whose = `${nameOf(who)}’s place`;
@@ -92,9 +96,9 @@ export function place(who: string): LaneOf {
   };
 }
 
-/** @param goneMs when the place went: a request that was sent long before has not arrived. */
+/** @param goneMs when the place was deleted. A request sent long before that was lost. */
 function deletes(run: RunView, who: string, goneMs: number): Arrow[] {
-  const sent = effectsIn(stepsOf(run, `${who}/session`), 'send').filter(
+  const sent = effectsIn(stepsOf(run.trace, `${who}/session`), 'send').filter(
     ({ effect }) => textOf((effect['message'] as { request?: unknown }).request, 'op') === 'delete',
   );
   return sent.map(({ atMs: sentMs }, at): Arrow => {

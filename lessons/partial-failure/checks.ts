@@ -1,4 +1,4 @@
-import { entered, isComplete, stepsOf } from '../../core/facts/steps.ts';
+import { isComplete, stepsOf, stepsInto } from '../../core/facts/steps.ts';
 import { didNotHappen, type Check, type Finding } from '../../core/check/verdict.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { at, timeOf, times, topic } from '../kit/outcome/note.ts';
@@ -9,7 +9,7 @@ export const delivered = 1;
 
 /** The orders that were paid, and the stock's last change with the count after it. */
 function booksIn(trace: Trace) {
-  const sales = trace.records.filter((record) => entered(record, 'order', 'paid'));
+  const sales = stepsInto(trace, 'order', 'paid');
   const change = stepsOf(trace, 'stock').findLast(({ effects }) => effects[0]?.type === 'has');
   return { sales, change, count: Number(change?.effects[0]!['count'] ?? delivered) };
 }
@@ -25,7 +25,7 @@ export const booksAddUp: Check = (trace) => {
   if (sales.length + count === delivered) return { verdict: 'holds', ...found };
   const { seq } = change ?? sales[0]!;
   if (sales.length + count > delivered) return broken('the stock counts a book that isn’t there', seq);
-  const refusal = trace.records.find((record) => entered(record, 'order', 'refused'));
+  const [refusal] = stepsInto(trace, 'order', 'refused');
   return broken('the book is on the shelf, and can’t be sold', refusal?.seq ?? seq);
 };
 

@@ -1,14 +1,15 @@
 import type { Arrow, Mark } from '../../core/frame/figure/figure.ts';
-import { effectsIn, type LaneOf, type RunView, type Step, stepsOf } from '../../core/frame/figure/run.ts';
+import type { LaneOf, RunView } from '../../core/frame/figure/run.ts';
+import { effectsIn, type Step, stepsOf, stepsInto } from '../../core/facts/steps.ts';
 import { type LookChange, ground, inTurn, type Look, blank } from '../../core/frame/figure/spans.ts';
 import { nameOf } from '../../core/text/names.ts';
 import { arrowsOf, type Message } from '../../core/lanes/messages.ts';
 import { bookLost, delivered } from './checks.ts';
 
-/** What becomes of somebody's order. It does harm to pay for a book that isn't there, or to be refused one that is. */
+/** A customer's order. Paying for a book that isn't there is harm, and so is being refused one that is. */
 export function order(who: string): LaneOf {
   return (run) => {
-    const steps = stepsOf(run, `${who}/order`).filter(({ from, to }) => from !== to);
+    const steps = stepsOf(run.trace, `${who}/order`).filter(({ from, to }) => from !== to);
     const changes = steps.map((step): LookChange => ({ atMs: step.atMs, ...lookOf(run, step) }));
     const failures = steps.filter(({ from, to }) => from === 'paying' && to === 'undoing');
     const marks = failures.map(({ atMs }): Mark => ({ atMs, look: 'stop', tone: 'done' }));
@@ -17,7 +18,7 @@ export function order(who: string): LaneOf {
 }
 
 function lookOf(run: RunView, step: Step): Look {
-  const said = (look: Look['look'], tone: Look['tone'], says: string, short?: string): Look => {
+  const labelled = (look: Look['look'], tone: Look['tone'], says: string, short?: string): Look => {
     return { look, tone, says, label: says, short };
   };
   switch (step.to) {
@@ -26,11 +27,11 @@ function lookOf(run: RunView, step: Step): Look {
     case 'paying':
       return { look: 'thin', tone: 'waits', says: 'charges the card' };
     case 'undoing':
-      return said('thin', 'doubtful', step.from === 'paying' ? 'card declined' : 'timed out');
+      return labelled('thin', 'doubtful', step.from === 'paying' ? 'card declined' : 'timed out');
     case 'paid':
-      return salesIn(run).indexOf(step) < delivered
-        ? said('bar', 'holds', 'paid')
-        : said('bar', 'harm', 'paid, but no book', 'no book');
+      return stepsInto(run.trace, 'order', 'paid').indexOf(step) < delivered
+        ? labelled('bar', 'holds', 'paid')
+        : labelled('bar', 'harm', 'paid, but no book', 'no book');
     case 'refused':
       return ground(bookLost(run.trace).verdict === 'holds' ? 'harm' : 'done', 'sold out');
     default:
@@ -38,16 +39,12 @@ function lookOf(run: RunView, step: Step): Look {
   }
 }
 
-function salesIn(run: RunView): Step[] {
-  return stepsOf(run, 'order').filter(({ from, to }) => from !== to && to === 'paid');
-}
-
 /** The stock's count, and the messages that change it or are lost. A count that is too high is amber until it does harm. */
 export function stock(id: string, name: string): LaneOf {
   return (run) => {
     const holders = new Set<unknown>();
     const changes: LookChange[] = [{ atMs: 0, ...counted(delivered, false) }];
-    for (const step of stepsOf(run, id)) {
+    for (const step of stepsOf(run.trace, id)) {
       const [change] = effectsIn([step], 'has');
       if (!change) continue;
       holders[step.event.type === 'take' ? 'add' : 'delete'](step.event['order']);
@@ -57,28 +54,27 @@ export function stock(id: string, name: string): LaneOf {
     const [lostAt] = bookLost(run.trace).records ?? [];
     const lostMs = run.trace.records[lostAt ?? -1]?.atMs;
     if (lostMs !== undefined) changes.push({ atMs: lostMs, ...ground('harm', '0, and it’s on the shelf', '0') });
+    const firstUndoMs = run.trace.records.find(
+      (record) => record.kind === 'send' && record.message.type === 'undo',
+    )?.atMs;
     // A lost message comes first, so that its label gets the best spot.
-    const arrows = arrowsOf(run, id, arrowOf).sort((a, b) => (a.arrivedMs ?? 0) - (b.arrivedMs ?? 0));
-    return { id, name, spans: inTurn(changes), arrows: arrows.map(namingRetries) };
+    const arrows = arrowsOf(run, id, (message) => arrowOf(message, firstUndoMs));
+    return { id, name, spans: inTurn(changes), arrows: arrows.sort((a, b) => (a.arrivedMs ?? 0) - (b.arrivedMs ?? 0)) };
   };
-}
-
-function namingRetries(arrow: Arrow, _at: number, all: readonly Arrow[]): Arrow {
-  const isRetry = all.some(({ label, sentMs }) => label?.startsWith('undo') && sentMs < arrow.sentMs);
-  return isRetry && arrow.label === 'undo' ? { ...arrow, label: 'undo again', short: 'again' } : arrow;
 }
 
 function counted(count: number, isTooHigh: boolean): Look {
   return ground(isTooHigh ? 'waits' : 'done', `${count} left`, String(count));
 }
 
-/** Of the stock's answers, only those that are lost are drawn. */
-function arrowOf({ sent, arrivedMs, heard }: Message): Partial<Arrow> | undefined {
+/** The stock's answers are drawn only if they are lost. */
+function arrowOf({ sent, arrivedMs, heard }: Message, firstUndoMs = Infinity): Partial<Arrow> | undefined {
   const { type } = sent.message;
   const what = type === 'take' ? 'order' : type === 'undo' ? 'undo' : 'answer';
   if (arrivedMs === null) return { label: `${what} lost`, short: what === 'answer' ? 'no reply' : 'lost' };
   if (what === 'answer') return undefined;
   const isIdle = heard?.effects[0]?.type !== 'has';
   if (what === 'order') return isIdle ? { refused: true } : {};
-  return isIdle ? { refused: true, label: 'nothing to undo', short: 'ignored' } : { label: 'undo' };
+  if (isIdle) return { refused: true, label: 'nothing to undo', short: 'ignored' };
+  return sent.atMs > firstUndoMs ? { label: 'undo again', short: 'again' } : { label: 'undo' };
 }

@@ -1,14 +1,15 @@
 import type { Band } from '../../core/frame/figure/figure.ts';
-import { type BandOf, effectsIn, type LaneOf, stepsOf } from '../../core/frame/figure/run.ts';
-import { worthNamingMs } from '../../core/lanes/bands.ts';
+import type { BandOf, LaneOf } from '../../core/frame/figure/run.ts';
+import { listingsOf } from '../../core/facts/holdings.ts';
+import { noticeableMs } from '../../core/facts/overlaps.ts';
+import { effectsIn, stepsOf } from '../../core/facts/steps.ts';
 import { registration } from '../../core/lanes/entry.ts';
-import { listingsOf } from '../../core/lanes/session.ts';
 
 /** What Ana believes, and when her client replaces an expired session. A false belief has no label: the band needs the room. */
 export const ana: LaneOf = (run) => {
   const lane = registration('ana')(run);
   if (!lane) return undefined;
-  const steps = stepsOf(run, 'ana/session');
+  const steps = stepsOf(run.trace, 'ana/session');
   const opened = effectsIn(steps, 'connected');
   const notes = effectsIn(steps, 'expired').flatMap((expired) => {
     const next = opened.find(({ atMs }) => atMs >= expired.atMs);
@@ -21,10 +22,10 @@ export const ana: LaneOf = (run) => {
 /** Ana has no entry. That does harm once she runs and counts on one. */
 export const notFound: BandOf = (lanes, _arrows, run) => {
   const harms = lanes.flatMap(({ spans }) => spans.filter(({ tone }) => tone === 'harm'));
-  return listingsOf(run).flatMap(({ toMs: fromMs }, at, listings): Band[] => {
+  return listingsOf(run.trace).flatMap(({ toMs: fromMs }, at, listings): Band[] => {
     const toMs = Math.min(listings[at + 1]?.fromMs ?? Infinity, run.endMs);
     const harm = harms.find((span) => span.fromMs >= fromMs && span.fromMs < toMs);
-    if (!harm && toMs - fromMs < worthNamingMs) return [];
+    if (!harm && toMs - fromMs < noticeableMs) return [];
     const words = { label: 'nobody finds her', short: 'not found' };
     return [{ between: ['entry', 'ana'], fromMs, toMs, ...words, ...(harm && { harmsFromMs: harm.fromMs }) }];
   });

@@ -1,14 +1,14 @@
 import { participantOf } from '../../core/trace/participant-of.ts';
 import { foundInTheEnd, registeredInVain } from '../../core/check/found-in-the-end.ts';
 import { reached, type Finding } from '../../core/check/verdict.ts';
-import { entered, isComplete, askedPath, znodeChanges } from '../../core/facts/steps.ts';
+import { entered, isComplete } from '../../core/facts/steps.ts';
+import { requestedPath, znodeChanges, seesZnodes } from '../../core/facts/znodes.ts';
 import type { RegistrarInput } from '../../core/machines/registry/registrar.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
 import { lookup, registered } from '../../core/cast/registries.ts';
 import { choice, ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
-import { seesZnodes } from '../../core/facts/lock-queue.ts';
 import { entry } from '../../core/lanes/entry.ts';
 import { expiredSessions, stillListed } from '../kit/outcome/sessions.ts';
 import { aside } from '../kit/outcome/note.ts';
@@ -153,7 +153,7 @@ export function registersOwnEntry(trace: Trace): Finding {
  * session in which somebody is told so; one that was asked for without an answer may have been made.
  */
 function ownersOf(trace: Trace): (record: TraceRecord, present: string | undefined) => string | undefined {
-  const path = askedPath(trace, 'registrar', 'register');
+  const path = requestedPath(trace, 'registrar', 'register');
   if (path !== undefined && seesZnodes(trace)) {
     const entries = znodeChanges(trace, path).filter(({ change }) => change === 'created');
     // It may have gone before they hear that it is there.

@@ -1,5 +1,6 @@
 import { stepsOf } from '../../core/facts/steps.ts';
 import type { Trace } from '../../core/trace/record.ts';
+import { callsTo } from '../../core/facts/calls.ts';
 
 /** A question, or a try of some layer to have it answered. */
 export interface TracedCall {
@@ -10,16 +11,13 @@ export interface TracedCall {
   isForNobody: boolean;
 }
 
-/** @returns a question and all the calls that it sets off, in their order. @throws {RangeError} when nobody asks it. */
+/** @returns a question and all the calls that it causes, in order. @throws {RangeError} if the run has no such question. */
 export function callsFor(question: string, trace: Trace): TracedCall[] {
   const [asker = ''] = question.split('#', 1);
-  const left = stepsOf(trace, asker).find(({ to }) => to === 'gone');
-  const calls = trace.records.flatMap((record): TracedCall[] => {
-    if (record.kind !== 'step' || record.event.type !== 'call') return [];
-    const [id, from] = [String(record.event['call']), String(record.event['from'])];
-    const isPart = id === question || id.startsWith(`${question}.`);
-    return isPart ? [{ id, from, isForNobody: left !== undefined && record.seq > left.seq }] : [];
-  });
+  const leftSeq = stepsOf(trace, asker).find(({ to }) => to === 'gone')?.seq ?? Infinity;
+  const calls = callsTo(trace)
+    .map(({ seq, event }) => ({ id: String(event['call']), from: String(event['from']), isForNobody: seq > leftSeq }))
+    .filter(({ id }) => id === question || id.startsWith(`${question}.`));
   if (calls.length === 0) throw new RangeError(`nobody asks "${question}" in this run`);
   return calls;
 }

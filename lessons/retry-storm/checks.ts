@@ -1,6 +1,7 @@
-import { outagesOf } from '../../core/facts/faults.ts';
-import { deathOf, isComplete, stepsInto, stepsOf } from '../../core/facts/steps.ts';
-import type { Check } from '../../core/check/verdict.ts';
+import { outagesOf, deathOf } from '../../core/facts/faults.ts';
+import { requestsIn, isAnswered, callsTo } from '../../core/facts/calls.ts';
+import { isComplete, stepsInto, stepsOf, endMsOf } from '../../core/facts/steps.ts';
+import { type Check, holdsSoFar } from '../../core/check/verdict.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
@@ -11,35 +12,31 @@ import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 const inTimeMs = 5000;
 
 /**
- * After a stumble of the model, those who ask get their answers again: half of them at least, from `withinMs` after it is well.
- * Measures what share does.
+ * From `withinMs` after the model has recovered, at least half of the questions are answered in time. Measures that
+ * share.
  *
- * @param asker who asks, and hears `settled`.
+ * @param asker the address of the caller.
  */
 export function answersAgain(asker: string, model: string, withinMs: number): Check {
   return (trace) => {
     const well = wellAgain(trace, model);
-    const endMs = trace.records.at(-1)?.atMs ?? 0;
+    const endMs = endMsOf(trace);
     if (!well || !isComplete(trace)) return { verdict: 'unknown', why: 'the model never gets well' };
-    const askedMs = new Map<string, number>();
-    let answered = 0;
-    for (const { atMs, event, effects } of stepsOf(trace, asker)) {
-      for (const { type, call } of effects)
-        if (type === 'call' && atMs >= well.atMs + withinMs && atMs < endMs - inTimeMs) askedMs.set(String(call), atMs);
-      const isAnswer = event.type === 'settled' && (event['outcome'] as { type: string }).type === 'succeeded';
-      if (isAnswer && atMs - (askedMs.get(String(event['call'])) ?? -Infinity) <= inTimeMs) answered++;
-    }
-    if (askedMs.size === 0) return { verdict: 'unknown', why: 'nobody asks so late' };
-    const found = { measured: Math.round((100 * answered) / askedMs.size), expected: 100, unit: '%' };
-    if (2 * answered >= askedMs.size) return { verdict: 'holds', ...found };
-    const why = `${answered} of the last ${askedMs.size} questions are answered`;
+    const calls = requestsIn(stepsOf(trace, asker)).filter(
+      ({ fromMs }) => fromMs >= well.atMs + withinMs && fromMs < endMs - inTimeMs,
+    );
+    const answered = calls.filter((call) => isAnswered(call) && call.toMs - call.fromMs <= inTimeMs).length;
+    if (calls.length === 0) return { verdict: 'unknown', why: 'nobody asks so late' };
+    const found = { measured: Math.round((100 * answered) / calls.length), expected: 100, unit: '%' };
+    if (2 * answered >= calls.length) return { verdict: 'holds', ...found };
+    const why = `${answered} of the last ${calls.length} questions are answered`;
     return { verdict: 'broken', why, records: [well.seq], ...found };
   };
 }
 
 /**
- * @returns when the model got well: it was told to be quick again, or what stopped its process has ended, whichever came last; undefined
- * if it is stopped to the end.
+ * @returns the record at which the model recovered: its slowdown or the last fault of its process ended, whichever is
+ * later. Undefined if it never does.
  */
 function wellAgain(trace: Trace, model: string): TraceRecord | undefined {
   const [, quick] = stepsOf(trace, model).filter(({ event }) => event.type === 'slow');
@@ -52,8 +49,7 @@ function wellAgain(trace: Trace, model: string): TraceRecord | undefined {
 export function callsForOne(server: string, expected: number): Check {
   return (trace) => {
     const calls = new Map<string, number>();
-    for (const { event } of stepsOf(trace, server)) {
-      if (event.type !== 'call') continue;
+    for (const { event } of callsTo(trace, server)) {
       // `ana/asker#1.3.2` is the second try of the third try at the question `ana/asker#1`.
       const question = String(event['call']).split('.', 1)[0]!;
       calls.set(question, (calls.get(question) ?? 0) + 1);
@@ -69,7 +65,7 @@ export function callsForOne(server: string, expected: number): Check {
 /** Of the calls that the server gets, at most this share are another try of the layer above it. Measures that share. */
 export function repeatsAtMost(server: string, share: number): Check {
   return (trace) => {
-    const calls = stepsOf(trace, server).filter(({ event }) => event.type === 'call');
+    const calls = callsTo(trace, server);
     // The last number of a call's name counts the tries.
     const again = calls.filter(({ event }) => !String(event['call']).endsWith('.1'));
     const found = { measured: Math.round((100 * again.length) / Math.max(1, calls.length)), expected: 100 * share };
@@ -81,16 +77,14 @@ export function repeatsAtMost(server: string, share: number): Check {
   };
 }
 
-/** Once somebody who asked has left, or is dead, the server gets no call for them. @param asker their address, with which names of calls begin. */
+/** Once a caller has left or is dead, the server gets no more calls for it. @param asker its address, which begins the ids of its calls. */
 export function noneForNobody(server: string, asker: string): Check {
   return (trace) => {
     const left = stepsOf(trace, asker).find(({ to }) => to === 'gone') ?? deathOf(trace, participantOf(asker));
     const isTheirs = (call: unknown) => typeof call !== 'string' || call.startsWith(`${asker}#`);
-    const calls = stepsOf(trace, server).filter(
-      ({ event, seq }) => event.type === 'call' && isTheirs(event['call']) && left && seq > left.seq,
-    );
+    const calls = callsTo(trace, server).filter(({ event, seq }) => isTheirs(event['call']) && left && seq > left.seq);
     const found = { measured: calls.length, expected: 0, unit: 'calls' };
-    if (calls.length === 0) return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found };
+    if (calls.length === 0) return holdsSoFar(trace, found);
     const records = calls.slice(0, 10).map(({ seq }) => seq);
     return {
       verdict: 'broken',

@@ -1,5 +1,7 @@
 import { numberOf } from '../../core/trace/fields.ts';
-import { type LaneOf, type RunView, stepsOf } from '../../core/frame/figure/run.ts';
+import type { LaneOf, RunView } from '../../core/frame/figure/run.ts';
+import { callsTo } from '../../core/facts/calls.ts';
+import { stepsOf } from '../../core/facts/steps.ts';
 import { ground, inTurn } from '../../core/frame/figure/spans.ts';
 
 const fast = { look: 'ground', tone: 'holds', label: 'fast', says: 'fast' } as const;
@@ -7,7 +9,7 @@ const slow = { look: 'silent', tone: 'done', label: 'slow', says: 'slow' } as co
 
 /** When a server is told how long a call takes. */
 function changesOf(run: RunView, server: string): { atMs: number; serviceMs: number }[] {
-  return stepsOf(run, server).flatMap(({ atMs, event }) => {
+  return stepsOf(run.trace, server).flatMap(({ atMs, event }) => {
     const serviceMs = event.type === 'slow' ? numberOf(event, 'serviceMs') : undefined;
     return serviceMs === undefined ? [] : [{ atMs, serviceMs }];
   });
@@ -30,13 +32,13 @@ const seconds = 3;
 /**
  * How many calls a second a server gets, against how many it can serve.
  *
- * @param users their address; a run without has no such lane.
+ * @param users their address. The lane is left out if the run has no such actor.
  * @param serviceMs how long it takes for a call when it is fast.
  */
 export function load(id: string, name: string, server: string, users: string, serviceMs: number): LaneOf {
   return (run) => {
-    if (stepsOf(run, users).length === 0) return undefined;
-    const calls = stepsOf(run, server).filter(({ event }) => event.type === 'call');
+    if (stepsOf(run.trace, users).length === 0) return undefined;
+    const calls = callsTo(run.trace, server);
     const stairs = Array.from({ length: Math.ceil(run.endMs / 1000) }, (_, second) => {
       const atMs = 1000 * second;
       const recent = calls.filter((call) => call.atMs <= atMs && call.atMs > atMs - 1000 * seconds);

@@ -1,5 +1,5 @@
-import { isComplete } from '../../core/facts/steps.ts';
-import type { Check } from '../../core/check/verdict.ts';
+import { isComplete, stepsWith } from '../../core/facts/steps.ts';
+import { type Check, holdsSoFar } from '../../core/check/verdict.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { no, share, timeOf, topic } from '../kit/outcome/note.ts';
@@ -16,21 +16,20 @@ interface Bill {
   isSecond: boolean;
 }
 
-export function billsIn({ records }: Trace): Bill[] {
+export function billsIn(trace: Trace): Bill[] {
   const billed = new Set<unknown>();
-  return records.flatMap((record) => {
-    const item = record.kind === 'step' && record.effects.find(({ type }) => type === 'did')?.['item'];
-    if (!item) return [];
+  return stepsWith(trace, 'did').map(({ seq, atMs, actor, effects }) => {
+    const item = effects.find(({ type }) => type === 'did')?.['item'];
     const isSecond = billed.has(item);
     billed.add(item);
-    return [{ seq: record.seq, atMs: record.atMs, who: participantOf(record.actor), isSecond }];
+    return { seq, atMs, who: participantOf(actor), isSecond };
   });
 }
 
 export const nobodyTwice: Check = (trace) => {
   const seconds = billsIn(trace).filter(({ isSecond }) => isSecond);
   const [first] = seconds;
-  if (!first) return { verdict: isComplete(trace) ? 'holds' : 'unknown' };
+  if (!first) return holdsSoFar(trace);
   const why = `${first.who} bills a customer who already has a bill`;
   return { verdict: 'broken', why, records: [first.seq], measured: seconds.length, unit: 'customers' };
 };

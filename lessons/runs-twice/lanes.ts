@@ -1,6 +1,7 @@
-import { isComplete } from '../../core/facts/steps.ts';
+import { isComplete, effectsIn, stepsOf } from '../../core/facts/steps.ts';
+import { faultIntervals } from '../../core/facts/faults.ts';
 import type { Arrow } from '../../core/frame/figure/figure.ts';
-import { effectsIn, faultIntervals, stepsOf, type LaneOf } from '../../core/frame/figure/run.ts';
+import type { LaneOf } from '../../core/frame/figure/run.ts';
 import { ground, inTurn, type LookChange } from '../../core/frame/figure/spans.ts';
 import { beliefs } from '../../core/lanes/beliefs.ts';
 import { stopAt } from '../../core/lanes/states.ts';
@@ -10,7 +11,7 @@ import { billsIn, customers } from './checks.ts';
 export function replica(who: string): LaneOf {
   return (run) => {
     const lane = beliefs(who)(run);
-    const steps = stepsOf(run, `${who}/job`);
+    const steps = stepsOf(run.trace, `${who}/job`);
     const skips = steps.filter(({ from, to }) => to === 'skipped' && from !== to);
     const notes = skips.map(({ atMs, from }) => ({ atMs, text: `${whySkipped[from ?? '']}: skips`, short: 'skips' }));
     // Ana's job is due on time.
@@ -47,8 +48,8 @@ export const billed: LaneOf = (run) => {
     });
   else if (firsts.length < customers && isComplete(run.trace)) {
     // It's final once the last replica has made up its mind, or is dead.
-    const decidedMs = stepsOf(run, 'job').findLast(({ from, to }) => from !== to)?.atMs ?? 0;
-    const atMs = Math.max(decidedMs, faultIntervals(run, 'kill', 'ana')[0]?.fromMs ?? 0);
+    const decidedMs = stepsOf(run.trace, 'job').findLast(({ from, to }) => from !== to)?.atMs ?? 0;
+    const atMs = Math.max(decidedMs, faultIntervals(run.trace, 'kill', 'ana')[0]?.fromMs ?? 0);
     changes.push({ atMs, ...ground('harm', some(customers - firsts.length, 'never billed'), 'left out') });
   }
   const arrows = bills.map(({ who, atMs, isSecond }): Arrow => {
@@ -59,7 +60,7 @@ export const billed: LaneOf = (run) => {
 
 /** Today's znode. Only runs in which somebody looks for it have this lane. */
 export const note: LaneOf = (run) => {
-  const steps = stepsOf(run, 'job');
+  const steps = stepsOf(run.trace, 'job');
   if (effectsIn(steps, 'submit').length === 0) return undefined;
   const written = steps.find(({ event }) => event['id'] === 'write-note' && event['error'] === null);
   const changes: LookChange[] = [{ atMs: 0, look: 'gap', tone: 'done', says: 'not there' }];

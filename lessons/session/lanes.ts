@@ -1,7 +1,8 @@
 import type { Span } from '../../core/frame/figure/figure.ts';
-import { effectsIn, stepsOf, type LaneOf, type RunView } from '../../core/frame/figure/run.ts';
-import { during, inTurn, isIn, type Interval } from '../../core/frame/figure/spans.ts';
-import type { RecordOf } from '../../core/trace/record.ts';
+import type { LaneOf, RunView } from '../../core/frame/figure/run.ts';
+import { sessionRecordsOf } from '../../core/facts/sessions.ts';
+import { effectsIn, stepsOf, type Interval } from '../../core/facts/steps.ts';
+import { during, inTurn, isIn } from '../../core/frame/figure/spans.ts';
 import { connection, session } from '../../core/lanes/session.ts';
 import { statesOf } from '../../core/lanes/states.ts';
 
@@ -24,17 +25,9 @@ export const anasSession: LaneOf = (run) => {
   return lane && { ...lane, spans };
 };
 
-/** @returns what ZooKeeper has noted of Ana's sessions. A recording has none of it. */
-function countsOf({ trace, index }: RunView): RecordOf<'session'>[] {
-  return trace.records.filter(
-    (record): record is RecordOf<'session'> =>
-      record.kind === 'session' && index.sessions.owners.get(record.session) === 'ana',
-  );
-}
-
 /** @returns her sessions after the first, whether or not she has an entry in them. */
 function laterSessionsOf(run: RunView): Interval[] {
-  const counts = countsOf(run);
+  const counts = sessionRecordsOf(run.trace, 'ana');
   return [...new Set(counts.map((count) => count.session))].slice(1).map((id) => {
     const own = counts.filter((count) => count.session === id);
     return { fromMs: own[0]!.atMs, toMs: own.find(({ expiresMs }) => expiresMs === undefined)?.atMs ?? Infinity };
@@ -43,7 +36,7 @@ function laterSessionsOf(run: RunView): Interval[] {
 
 /** @returns from each Disconnected until ZooKeeper hears from Ana again. */
 function remaindersOf(run: RunView): (Interval & { leftMs: number })[] {
-  const counts = countsOf(run);
+  const counts = sessionRecordsOf(run.trace, 'ana');
   const disconnections = statesOf(run, 'ana/session').filter(isDisconnected);
   return disconnections.flatMap(({ fromMs }) => {
     const dueMs = counts.findLast(({ atMs }) => atMs <= fromMs)?.expiresMs;
@@ -55,7 +48,7 @@ function remaindersOf(run: RunView): (Interval & { leftMs: number })[] {
 /** Ana's connection, in the words of her log. */
 export const ana: LaneOf = (run) => {
   const lane = connection('ana')(run);
-  const expiries = effectsIn(stepsOf(run, 'ana/session'), 'expired');
+  const expiries = effectsIn(stepsOf(run.trace, 'ana/session'), 'expired');
   const spans = (lane?.spans ?? []).map((span): Span => {
     if (isDisconnected(span)) return { label: 'Disconnected', ...span };
     const isExpired = span.look === 'none' && expiries.some(({ atMs }) => isIn([span], atMs));

@@ -1,9 +1,9 @@
-import { seesZnodes } from '../../core/facts/lock-queue.ts';
-import { askedPath, isComplete, oncePerTrace, znodeChanges } from '../../core/facts/steps.ts';
-import { didNotHappen, type Check, type Finding } from '../../core/check/verdict.ts';
+import { seesZnodes, requestedPath, znodeChanges } from '../../core/facts/znodes.ts';
+import { isComplete, oncePerTrace, stepsWith, stepsOf, type Step } from '../../core/facts/steps.ts';
+import { didNotHappen, type Check, type Finding, holdsSoFar } from '../../core/check/verdict.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { RecordOf, Trace, TraceRecord } from '../../core/trace/record.ts';
-import { at, no, stepsWith, timeOf, topic } from '../kit/outcome/note.ts';
+import { at, no, timeOf, topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 /**
@@ -11,16 +11,16 @@ import type { OutcomeReader } from '../kit/outcome/outcome.ts';
  * read begins with that. Measures how long ago the change was when the first such read began.
  */
 export const readsLatest: Check = (trace) =>
-  judged(trace, 'reads', (step) => {
+  judgeUses(trace, 'reads', (step) => {
     const read = step.effects.find(({ type }) => type === 'knows');
     return read && step.actor.endsWith('/reader')
       ? { began: readBegan(trace, step), version: Number(read['version']) }
       : undefined;
   });
 
-/** Nobody acts on a value when there is a newer one. Measures how long there has been. */
+/** No client acts on a value when there is a newer one. Measures how long the newer one has existed. */
 export const actsOnLatest: Check = (trace) =>
-  judged(trace, 'acts on', (step) => {
+  judgeUses(trace, 'acts on', (step) => {
     const act = step.effects.find(({ type }) => type === 'acts');
     return act && { began: step, version: Number(act['version']) };
   });
@@ -29,9 +29,7 @@ export const actsOnLatest: Check = (trace) =>
 export const readsTold: Check = (trace) => {
   const told = new Map<string, number>();
   let reads = 0;
-  for (const record of trace.records) {
-    if (record.kind !== 'step' || !record.actor.endsWith('/reader')) continue;
-    const { actor, seq, event, effects } = record;
+  for (const { actor, seq, event, effects } of stepsOf(trace, 'reader')) {
     if (event.type === 'told') told.set(actor, Number(event['version']));
     const read = effects.find(({ type }) => type === 'knows');
     const wanted = told.get(actor);
@@ -42,11 +40,11 @@ export const readsTold: Check = (trace) => {
     return { verdict: 'broken', why, records: [seq] };
   }
   if (reads === 0) return didNotHappen(trace, 'nobody reads what they were told of');
-  return { verdict: isComplete(trace) ? 'holds' : 'unknown' };
+  return holdsSoFar(trace);
 };
 
 interface Use {
-  /** From then on, it should have been the latest. */
+  /** The value should have been the latest one at this record. */
   began: TraceRecord;
   version: number;
 }
@@ -58,26 +56,23 @@ interface Change {
   zxid: number;
 }
 
-function readBegan(trace: Trace, { seq, actor }: RecordOf<'step'>): TraceRecord {
-  const own = trace.records.filter((record) => record.kind === 'step' && record.actor === actor && record.seq <= seq);
-  const asked = own.findLastIndex((record) => record.kind === 'step' && record.seq < seq && record.to === 'reading');
-  const synced = own[asked];
-  const isSynced = synced?.kind === 'step' && synced.from === 'syncing';
-  const sync = isSynced
-    ? own.slice(0, asked).findLast((record) => record.kind === 'step' && record.to === 'syncing')
-    : undefined;
-  return sync ?? synced ?? own.at(-1)!;
+function readBegan(trace: Trace, { seq, actor }: Step): Step {
+  const own = stepsOf(trace, actor).filter((step) => step.seq <= seq);
+  const read = own.findLast((step) => step.seq < seq && step.to === 'reading');
+  const sync =
+    read?.from === 'syncing' ? own.findLast((step) => step.seq < read.seq && step.to === 'syncing') : undefined;
+  return sync ?? read ?? own.at(-1)!;
 }
 
 /** @returns the changes to the value: by the znode, or, in a client's trace, by what its writer was told. */
 function changesIn(trace: Trace): Change[] {
-  const path = askedPath(trace, 'writer', 'write');
+  const path = requestedPath(trace, 'writer', 'write');
   if (path !== undefined && seesZnodes(trace))
     return znodeChanges(trace, path).map(({ seq, atMs, zxid }, version) => ({ seq, atMs, zxid, version }));
   return knownIn(trace).filter(({ isConfirmation }) => isConfirmation);
 }
 
-/** Somebody knows the value: it was read, or written and confirmed. */
+/** A value that a client knows, because it read it or its write was confirmed. */
 export interface Known extends Change {
   who: string;
   value: string;
@@ -99,15 +94,15 @@ export const knownIn = oncePerTrace((trace): readonly Known[] =>
   }),
 );
 
-function judged(trace: Trace, does: string, useIn: (step: RecordOf<'step'>) => Use | undefined): Finding {
+function judgeUses(trace: Trace, does: string, useIn: (step: RecordOf<'step'>) => Use | undefined): Finding {
   const changes = changesIn(trace);
   let uses = 0;
-  for (const record of trace.records) {
-    const use = record.kind === 'step' ? useIn(record) : undefined;
-    if (record.kind !== 'step' || !use) continue;
+  for (const record of stepsOf(trace)) {
+    const use = useIn(record);
+    if (!use) continue;
     uses++;
     const { began, version } = use;
-    // A mark of their own is no newer value.
+    // The reader's own mark doesn't count as a newer value.
     const own = (record.event['body'] as { stat?: { mzxid: number } } | null | undefined)?.stat?.mzxid;
     const newer = changes.find((change) => change.seq < began.seq && change.version > version && change.zxid !== own);
     if (!newer) continue;

@@ -1,11 +1,16 @@
-import { type LaneOf, type RunView, stepsOf } from '../../core/frame/figure/run.ts';
+import type { LaneOf, RunView, BandOf } from '../../core/frame/figure/run.ts';
+import { type RequestInterval, requestsIn } from '../../core/facts/calls.ts';
+import { intersect } from '../../core/facts/overlaps.ts';
+import { stepsOf } from '../../core/facts/steps.ts';
+import { bandsAt } from '../../core/lanes/bands.ts';
+import type { RecordOf } from '../../core/trace/record.ts';
 import { type LookChange, during, ground, inTurn, type Look, blank } from '../../core/frame/figure/spans.ts';
 import { nameOf } from '../../core/text/names.ts';
 import { machineOf, participantOf } from '../../core/trace/participant-of.ts';
 import { wordsFor } from '../../core/frame/reading/words.ts';
 import { fieldOf, numberOf, textOf } from '../../core/trace/fields.ts';
 import type { Arrow } from '../../core/frame/figure/figure.ts';
-import { arrowOf, arrowsOf, type RequestInterval, asksIn } from '../../core/lanes/messages.ts';
+import { arrowOf, arrowsOf } from '../../core/lanes/messages.ts';
 import { type Known, knownIn } from './checks.ts';
 
 /**
@@ -17,19 +22,47 @@ import { type Known, knownIn } from './checks.ts';
 export function copy(server: string, name: string, path: string, marked: string): LaneOf {
   return (run) => {
     const known = knownValues(run);
-    const changes = run.trace.records.filter(
-      (record) => record.kind === 'znode' && record.actor === server && record.path === path,
-    );
     let value = '';
     const spans = inTurn(
-      changes.map((change, version) => {
-        const written = known.find(({ zxid }) => 'zxid' in change && zxid === change.zxid)?.value;
+      changesAt(run, server, path).map((change, version) => {
+        const written = known.find(({ zxid }) => zxid === change.zxid)?.value;
         value = written ?? `${value}, ${marked}`;
         const short = written?.split(' ', 1)[0] ?? marked;
         return { ...ground(version === 0 ? 'done' : 'holds', value, short), atMs: change.atMs };
       }),
     );
     return { id: server, name, spans };
+  };
+}
+
+function changesAt({ trace }: RunView, server: string, path: string): RecordOf<'znode'>[] {
+  return trace.records
+    .filter((record) => record.kind === 'znode')
+    .filter((change) => change.actor === server && change.path === path);
+}
+
+/** Servers always learn of a change one after the other, so a shorter disagreement isn't drawn. */
+const worthShowingMs = 100;
+
+/** Two servers have different versions of a znode. That is harm once a client has acted on the older one. */
+export function disagree(between: [string, string], path: string): BandOf {
+  return (lanes, _arrows, run) => {
+    const [ours = [], theirs = []] = between.map((server) =>
+      changesAt(run, server, path).map(({ zxid, atMs }, at, all) => {
+        return { zxid, fromMs: atMs, toMs: Math.min(all[at + 1]?.atMs ?? Infinity, run.endMs) };
+      }),
+    );
+    const apart = ours.flatMap((version) =>
+      intersect(
+        [version],
+        theirs.filter(({ zxid }) => zxid !== version.zxid),
+      ),
+    );
+    const harmsMs = lanes.flatMap(({ spans }) =>
+      spans.filter(({ tone }) => tone === 'harm').map(({ fromMs }) => fromMs),
+    );
+    const bands = bandsAt(apart, { between, label: 'they disagree', short: 'differ' }, harmsMs);
+    return bands.filter(({ fromMs, toMs }) => toMs - fromMs >= worthShowingMs);
   };
 }
 
@@ -42,7 +75,7 @@ export function numbered(laneOf: LaneOf): LaneOf {
 }
 
 /**
- * What somebody knows of a znode's value, from their last read or write; what they ask of servers, and tell each other.
+ * What a client knows of a znode's value from its last read or write, with its requests and its messages to others.
  *
  * @param actor a reader or a writer: `bo/reader`.
  * @param did what was done with the value: `shipped to the`.
@@ -52,7 +85,7 @@ export function knowledgeLane(actor: string, did = ''): LaneOf {
     const id = participantOf(actor);
     const name = nameOf(id);
     const known = knownValues(run).filter(({ who }) => who === id);
-    const steps = stepsOf(run, actor);
+    const steps = stepsOf(run.trace, actor);
     const states = steps.map(({ atMs, to }): LookChange => {
       const { mark, word } = wordsFor(run.words, actor, to);
       const last = known.findLast((entry) => entry.atMs <= atMs);
@@ -75,7 +108,7 @@ export function knowledgeLane(actor: string, did = ''): LaneOf {
   };
 }
 
-/** To act on a value that has been replaced does harm. */
+/** Acting on a value that has been replaced is harm. */
 function acted(did: string, value: string, isOutdated: boolean): Look {
   // After a second change, what was the new value is out of date, too.
   const says = `${did} ${isOutdated ? value.replace(/^new /, 'outdated ') : value}`;
@@ -83,13 +116,13 @@ function acted(did: string, value: string, isOutdated: boolean): Look {
   return isOutdated ? { ...ground('harm', says, short), look: 'bar' } : ground('holds', says, short);
 }
 
-/** @returns what somebody asked of servers, and told others without them. @param actor `ana/writer`. */
+/** @returns a client's requests to servers, and its direct messages to other clients. @param actor `ana/writer`. */
 function requestsOf(run: RunView, actor: string): Arrow[] {
   const who = participantOf(actor);
   const told = arrowsOf(run, who, ({ sent }) => {
     return sent.actor === actor ? { label: `tells ${nameOf(participantOf(sent.to))}` } : undefined;
   });
-  const asked = asksIn(stepsOf(run, actor), 'submit', 'replied').flatMap((ask) => {
+  const asked = requestsIn(stepsOf(run.trace, actor), 'submit', 'replied').flatMap((ask) => {
     const op = textOf(ask.request['request'], 'op');
     return op === 'getData' ? readIn(run, ask, who) : op === 'setData' ? writeIn(run, ask, actor) : [];
   });
@@ -130,7 +163,7 @@ function writeIn({ trace }: RunView, ask: RequestInterval, actor: string): Arrow
   return [{ ...arrow, refused: true, label: `${asks} refused`, short: 'refused' }];
 }
 
-/** @returns what everybody knew, and when a newer value was confirmed: Infinity, never. */
+/** @returns each value that a client knew, and when a newer one was confirmed (Infinity if never). */
 function knownValues({ trace }: RunView): (Known & { outdatedMs: number })[] {
   const known = knownIn(trace);
   return known.map((other) => {

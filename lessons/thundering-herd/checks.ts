@@ -1,32 +1,20 @@
-import { callsOf } from '../../core/facts/calls.ts';
-import { isComplete } from '../../core/facts/steps.ts';
-import type { Check } from '../../core/check/verdict.ts';
-import { textOf } from '../../core/trace/fields.ts';
+import { callsOf, isSuccess } from '../../core/facts/calls.ts';
+import { stepsWith } from '../../core/facts/steps.ts';
+import { type Check, holdsSoFar } from '../../core/check/verdict.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import { formatDuration } from '../../core/text/duration.ts';
-import type { RecordOf, Trace } from '../../core/trace/record.ts';
-import { stepsWith, timeOf, topic } from '../kit/outcome/note.ts';
+import { timeOf, topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 export const shop = 'shop/poller';
 /** The task that is added while the workers are idle. */
 export const newTask = 'task-new';
 
-function announcing({ records }: Trace, effect: string, task?: string): RecordOf<'step'>[] {
-  return records.filter(
-    (record): record is RecordOf<'step'> =>
-      record.kind === 'step' &&
-      record.effects.some((event) => event.type === effect && (task === undefined || event['task'] === task)),
-  );
-}
-
 /** Every read of the shop is answered in time. Measures those that aren't. */
 export const shopIsServed: Check = (trace) => {
-  const failed = callsOf(trace, shop).flatMap(({ settled }) =>
-    settled && textOf(settled.event['outcome'], 'type') !== 'succeeded' ? [settled.seq] : [],
-  );
+  const failed = callsOf(trace, shop).flatMap(({ answer }) => (answer && !isSuccess(answer.event) ? [answer.seq] : []));
   const found = { measured: failed.length, expected: 0, unit: 'pages' };
-  if (failed.length === 0) return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found };
+  if (failed.length === 0) return holdsSoFar(trace, found);
   return {
     verdict: 'broken',
     why: `the shop can’t serve ${counted(failed.length, 'pages')}`,
@@ -37,11 +25,11 @@ export const shopIsServed: Check = (trace) => {
 
 /** Fewer claims fail than there are workers. Measures those that fail. */
 export const fewClaimsFail: Check = (trace) => {
-  const missed = announcing(trace, 'missed');
+  const missed = stepsWith(trace, 'missed');
   const workers = trace.header.knobs['poolSize']!;
   const found = { measured: missed.length, unit: 'failed claims' };
   const tooMany = missed[workers - 1];
-  if (!tooMany) return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found };
+  if (!tooMany) return holdsSoFar(trace, found);
   const why = `${counted(workers, 'workers')} make ${counted(missed.length, 'failed claims')}`;
   return { verdict: 'broken', why, records: [tooMany.seq], ...found };
 };
@@ -51,7 +39,9 @@ export function newTaskTaken(withinMs: number): Check {
   return (trace) => {
     const addedMs = trace.header.knobs['newTaskAtMs'];
     if (!addedMs) return { verdict: 'holds' };
-    const [claimed] = announcing(trace, 'claimed', newTask);
+    const claimed = stepsWith(trace, 'claimed').find(({ effects }) =>
+      effects.some(({ type, task }) => type === 'claimed' && task === newTask),
+    );
     const end = claimed ?? trace.records.at(-1)!;
     const found = { measured: Math.round(end.atMs - addedMs), unit: 'ms' };
     if (found.measured <= withinMs) return { verdict: claimed ? 'holds' : 'unknown', ...found };

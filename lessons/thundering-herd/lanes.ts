@@ -1,14 +1,15 @@
 import type { Mark, Span } from '../../core/frame/figure/figure.ts';
-import { effectsIn, type LaneOf, type RunView, stepsOf } from '../../core/frame/figure/run.ts';
+import type { LaneOf, RunView } from '../../core/frame/figure/run.ts';
+import { requestsIn, isAnswered } from '../../core/facts/calls.ts';
+import { effectsIn, stepsOf } from '../../core/facts/steps.ts';
 import { during, ground, inTurn } from '../../core/frame/figure/spans.ts';
 import { textOf } from '../../core/trace/fields.ts';
-import { asksIn, isAnswered } from '../../core/lanes/messages.ts';
 import { statesOf } from '../../core/lanes/states.ts';
 import { shop } from './checks.ts';
 
 /** A thin row for each worker: green while it works, blue while it asks ZooKeeper, and amber while it sleeps or waits. */
 export const workers: LaneOf = (run) => {
-  const all = [...new Set(stepsOf(run, 'worker').map(({ actor }) => actor))];
+  const all = [...new Set(stepsOf(run.trace, 'worker').map(({ actor }) => actor))];
   const spans = all.flatMap((worker, row) =>
     statesOf(run, worker)
       .filter(({ look }) => look !== 'none')
@@ -16,7 +17,7 @@ export const workers: LaneOf = (run) => {
   );
   const lane = { id: 'workers', name: 'The workers', rows: all.length, spans };
   if (run.trace.header.variant !== 'watch') return lane;
-  const changes = effectsIn(stepsOf(run, 'worker'), 'submit').filter(({ effect }) => effect['id'] === 'finish');
+  const changes = effectsIn(stepsOf(run.trace, 'worker'), 'submit').filter(({ effect }) => effect['id'] === 'finish');
   // A line across all rows for each task that ends.
   const marks = changes.flatMap(({ atMs }) => all.map((_, row): Mark => ({ atMs, look: 'tick', tone: 'harm', row })));
   // A label is drawn across neighbouring rows, which have to follow each other in the list.
@@ -37,8 +38,8 @@ function named(span: Span): Span[] {
 }
 
 /** For each second, the requests that are answered in it and those that still wait at its end, heartbeats included. */
-function requestsIn(run: RunView): number[] {
-  const steps = stepsOf(run, 'session');
+function requestsPerSecond(run: RunView): number[] {
+  const steps = stepsOf(run.trace, 'session');
   const sent = effectsIn(steps, 'send').filter(({ effect }) => textOf(effect['message'], 'type') === 'request');
   const answered = steps.filter(({ event }) => textOf(event['message'], 'type') === 'reply');
   const before = (all: readonly { atMs: number }[], second: number) =>
@@ -58,7 +59,7 @@ export const load: LaneOf = (run) => {
   return {
     id: 'zookeeper',
     name: 'ZooKeeper',
-    stairs: requestsIn(run).map((count, second) => ({ atMs: 1000 * second, count })),
+    stairs: requestsPerSecond(run).map((count, second) => ({ atMs: 1000 * second, count })),
     ...(hasLimit && { limit: { count: capacity, label: `limit: ${capacity}/s` } }),
   };
 };
@@ -68,7 +69,7 @@ const failing = ground('harm', 'times out');
 
 /** How the shop's last read has ended. */
 export const shopFront: LaneOf = (run) => {
-  const reads = asksIn(stepsOf(run, shop), 'call', 'settled').filter(({ answer }) => answer);
+  const reads = requestsIn(stepsOf(run.trace, shop)).filter(({ answer }) => answer);
   const looks = reads.map((read) => ({ atMs: read.toMs, ...(isAnswered(read) ? well : failing) }));
   return { id: 'shop', name: 'The shop', spans: inTurn(looks) };
 };

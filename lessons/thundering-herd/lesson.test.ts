@@ -39,7 +39,7 @@ test('with a task for everybody, no claim fails and the shop is served', () => {
 test('it is the queue that harms the shop: a server with room to spare answers the same workers and the shop', () => {
   const roomy = run('as-written', { capacity: 500 });
   expect(shopIsServed(roomy).verdict).toBe('holds');
-  expect(Math.max(...callsOf(roomy, shop).map(({ asked, over }) => over.atMs - asked.atMs))).toBeLessThan(60);
+  expect(Math.max(...callsOf(roomy, shop).map(({ tookMs }) => tookMs))).toBeLessThan(60);
 });
 
 test.each([

@@ -1,5 +1,6 @@
-import { isComplete, restarted, stepsInto, stepsOf } from '../../core/facts/steps.ts';
-import { didNotHappen, type Check, type Finding } from '../../core/check/verdict.ts';
+import { isComplete, stepsInto, stepsOf } from '../../core/facts/steps.ts';
+import { restarted } from '../../core/facts/faults.ts';
+import { didNotHappen, type Check, type Finding, holdsSoFar } from '../../core/check/verdict.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { at, share, timeOf, topic } from '../kit/outcome/note.ts';
@@ -35,12 +36,12 @@ export function allServedIn(count: number, [fromMs, toMs]: readonly [number, num
 interface Load {
   calls: number;
   throttles: number[];
-  /** The most calls that were served at the same time, and the record at which it came to that. */
+  /** The most calls that were served at the same time, and the record at which that was reached. */
   peak: number;
   peakAt: number | undefined;
 }
 
-/** What came to the model, as its own steps tell. */
+/** The model's load, from its own steps. */
 function loadOf(trace: Trace): Load {
   const load: Load = { calls: 0, throttles: [], peak: 0, peakAt: undefined };
   let serving = 0;
@@ -49,7 +50,7 @@ function loadOf(trace: Trace): Load {
     if (event.type === 'worked') serving--;
     if (event.type === restarted) serving = 0;
     if (effects.some(({ type }) => type === 'work')) serving++;
-    // One that asks for chance before it works has taken the call.
+    // A model that draws a random number before it works has accepted the call.
     if (event.type === 'call' && !effects.some(({ type }) => type === 'work' || type === 'draw'))
       load.throttles.push(seq);
     if (serving > load.peak) [load.peak, load.peakAt] = [serving, seq];
@@ -60,7 +61,7 @@ function loadOf(trace: Trace): Load {
 export const neverThrottled: Check = (trace) => {
   const { throttles } = loadOf(trace);
   const found = { measured: throttles.length, expected: 0, unit: 'refused' };
-  if (throttles.length === 0) return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found };
+  if (throttles.length === 0) return holdsSoFar(trace, found);
   return {
     verdict: 'broken',
     why: `the model throttled ${counted(throttles.length, 'calls')}`,
@@ -84,7 +85,7 @@ export function servesAtMost(limit: number): Check {
     const found = { measured: peak, expected: limit, unit: 'at once' };
     if (peak > limit && peakAt !== undefined)
       return { verdict: 'broken', why: `the model served ${peak} calls at once`, records: [peakAt], ...found };
-    return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found };
+    return holdsSoFar(trace, found);
   };
 }
 

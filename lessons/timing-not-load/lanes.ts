@@ -1,5 +1,6 @@
 import type { Span } from '../../core/frame/figure/figure.ts';
-import { type LaneOf, stepsOf } from '../../core/frame/figure/run.ts';
+import type { LaneOf } from '../../core/frame/figure/run.ts';
+import { callsTo } from '../../core/facts/calls.ts';
 import { type LookChange, ground, inTurn } from '../../core/frame/figure/spans.ts';
 import { callers } from '../../core/lanes/callers.ts';
 
@@ -31,7 +32,7 @@ const awaited: Readonly<Record<string, string>> = { semaphore: 'a permit', lock:
 export function modelLoad(id: string, name: string): LaneOf {
   return (run) => {
     const { limit, retryMs } = run.trace.header.knobs;
-    const calls = stepsOf(run, 'model').filter(({ event }) => event.type === 'call');
+    const calls = callsTo(run.trace, 'model');
     const refused = calls.filter(({ effects }) => !effects.some(({ type }) => type === 'work' || type === 'draw'));
     const keepsUp = { ...ground('holds', `${limit} at a time`), label: `serves ${limit} at a time` };
     const refuses = { ...ground('harm', 'refuses calls', 'refuses'), label: `serves ${limit}, refuses the rest` };

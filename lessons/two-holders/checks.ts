@@ -1,6 +1,7 @@
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 import { endOf, isRobbed, placesOf } from '../../core/facts/lock-queue.ts';
-import { entered } from '../../core/facts/steps.ts';
+import { stepsInto } from '../../core/facts/steps.ts';
+import { faultRecordsOf, faultOf } from '../../core/facts/faults.ts';
 import { type Check, didNotHappen } from '../../core/check/verdict.ts';
 
 /**
@@ -11,9 +12,7 @@ import { type Check, didNotHappen } from '../../core/check/verdict.ts';
  */
 export function toldOnlyAfter(who: string): Check {
   return (trace) => {
-    const told = trace.records.find(
-      (record) => record.actor === `${who}/session` && entered(record, 'session', 'expired'),
-    );
+    const [told] = stepsInto(trace, `${who}/session`, 'expired');
     const taken = takenFrom(who, trace);
     const healedMs = taken && cutUntilMs(who, taken, trace);
     if (!told || !taken || healedMs === undefined)
@@ -25,7 +24,7 @@ export function toldOnlyAfter(who: string): Check {
   };
 }
 
-/** @returns when another had the lock that `who` had lost: as soon as they were first in line, or, in a client's trace, when they heard. */
+/** @returns when another client got the lock that `who` lost: once it was first in line or, in a client's trace, was told. */
 function takenFrom(who: string, trace: Trace): TraceRecord | undefined {
   const places = placesOf(trace);
   const own = places.filter((place) => place.who === who);
@@ -36,18 +35,12 @@ function takenFrom(who: string, trace: Trace): TraceRecord | undefined {
   return next?.heard;
 }
 
-/** @returns when the silence ended that had begun before then; undefined if there was none. */
-function cutUntilMs(who: string, before: TraceRecord, { records }: Trace): number | undefined {
-  const ends = records.flatMap((record) => {
-    if (record.kind !== 'fault' || record.change !== 'begins' || record.seq > before.seq) return [];
-    const {
-      type,
-      between = [],
-      process,
-      toMs,
-    } = record.fault as { type: string; between?: string[]; process?: string; toMs?: number };
+/** @returns when the partition or pause ends that a client is in at this record; undefined if it is in none. */
+function cutUntilMs(who: string, at: TraceRecord, trace: Trace): number | undefined {
+  const endsMs = faultRecordsOf(trace).flatMap((record) => {
+    const { type, between = [], process, toMs = 0 } = faultOf(record);
     const isCut = between.includes(who) || (type === 'pause' && process === who);
-    return isCut && toMs !== undefined && toMs > before.atMs ? [toMs] : [];
+    return isCut && record.change === 'begins' && record.seq <= at.seq && toMs > at.atMs ? [toMs] : [];
   });
-  return ends.length > 0 ? Math.max(...ends) : undefined;
+  return endsMs.length > 0 ? Math.max(...endsMs) : undefined;
 }

@@ -1,52 +1,51 @@
 import { isComplete } from '../../core/facts/steps.ts';
-import { didNotHappen, type Check } from '../../core/check/verdict.ts';
+import { didNotHappen, type Check, holdsSoFar } from '../../core/check/verdict.ts';
+import { isLate } from '../../core/facts/writes.ts';
 import type { Service } from '../../core/machines/lock-service/presets.ts';
-import type { Trace } from '../../core/trace/record.ts';
 import { at, inWords, topic, who } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 import { boGotMs, historiesOf, type History } from './history.ts';
 
-export const isWrittenLate = ({ writes }: History): boolean => writes.some(({ fate }) => fate === 'late');
+export const isWrittenLate = ({ writes }: History): boolean => writes.some(isLate);
 
 /** Neither of them has finished the job, and Ana has the lock to the end. */
 export const isStuck = ({ turns, writes }: History): boolean =>
-  turns.at(-1)?.who === 'ana' && turns.at(-1)?.toMs === Infinity && writes.length === 0;
+  turns.at(-1)?.participant === 'ana' && turns.at(-1)?.toMs === Infinity && writes.length === 0;
 
 const namesOf = (histories: readonly History[]) => histories.map(({ service }) => service).join(', ');
-const fine = (trace: Trace) => ({ verdict: isComplete(trace) ? 'holds' : 'unknown' }) as const;
 
 /** No report takes a write by an earlier holder after one by a later. */
 export const noLateWrite: Check = (trace) => {
   const harmed = historiesOf(trace).filter(isWrittenLate);
-  if (harmed.length === 0) return fine(trace);
-  const records = harmed.flatMap(({ writes }) => writes.filter(({ fate }) => fate === 'late').map(({ seq }) => seq));
+  if (harmed.length === 0) return holdsSoFar(trace);
+  const records = harmed.flatMap(({ writes }) => writes.filter(isLate).map(({ step }) => step.seq));
   const why = `a report takes a write by an earlier holder after one by a later, with ${namesOf(harmed)}`;
   return { verdict: 'broken', why, records: records.sort((a, b) => a - b) };
 };
 
 export const nobodyStuck: Check = (trace) => {
   const stuck = historiesOf(trace).filter(isStuck);
-  if (stuck.length === 0 || !isComplete(trace)) return fine(trace);
+  if (stuck.length === 0 || !isComplete(trace)) return holdsSoFar(trace);
   return { verdict: 'broken', why: `Bo never gets the lock, with ${namesOf(stuck)}` };
 };
 
-/** Of the locks in the run, it happens with these and with no other. */
+/** It happens with these of the run's locks, and with no other. */
 export function exactly(happens: (history: History) => boolean, ...expected: Service[]): Check {
   return (trace) => {
     const odd = historiesOf(trace).filter((history) => happens(history) !== expected.includes(history.service));
-    return odd.length === 0 ? fine(trace) : didNotHappen(trace, `it is the other way round with ${namesOf(odd)}`);
+    return odd.length === 0 ? holdsSoFar(trace) : didNotHappen(trace, `it is the other way round with ${namesOf(odd)}`);
   };
 }
 
 /** One fact for each lock. */
 export const eachLock: OutcomeReader = (trace) => {
   const histories = historiesOf(trace);
-  const namesOf = (isSo: (history: History) => boolean) =>
-    inWords(histories.filter(isSo).map(({ service }) => service));
-  const isRefused = ({ writes }: History) => writes.some(({ fate }) => fate === 'refused');
+  const namesOf = (test: (history: History) => boolean) =>
+    inWords(histories.filter(test).map(({ service }) => service));
+  const isRefused = ({ writes }: History) => writes.some(({ isAccepted }) => !isAccepted);
   return histories.map((history) => {
     const note = topic(history.id, history.service);
-    const { who: writer = '', atMs = 0 } = history.writes.find(({ fate }) => fate !== 'taken') ?? {};
+    const { who: writer = '', atMs = 0 } = history.writes.find((write) => isLate(write) || !write.isAccepted) ?? {};
     if (isWrittenLate(history))
       return note(
         'harm',

@@ -1,6 +1,9 @@
 import type { Arrow, Span } from '../../core/frame/figure/figure.ts';
-import { faultIntervals, stepsOf, type LaneOf, type RunView } from '../../core/frame/figure/run.ts';
-import { ground, inTurn, isIn, blank, type Look, type Interval } from '../../core/frame/figure/spans.ts';
+import type { LaneOf, RunView } from '../../core/frame/figure/run.ts';
+import { faultIntervals } from '../../core/facts/faults.ts';
+import { stepsOf, type Interval } from '../../core/facts/steps.ts';
+import { isLate } from '../../core/facts/writes.ts';
+import { ground, inTurn, isIn, blank, type Look } from '../../core/frame/figure/spans.ts';
 import { nameOf } from '../../core/text/names.ts';
 import { crossAt, statesOf } from '../../core/lanes/states.ts';
 import { inWords } from '../kit/outcome/note.ts';
@@ -12,16 +15,16 @@ const titleOf = ({ service, rules }: ServiceLock): string => `${service} (a ${ru
 
 /** When Ana does no work, or none that the servers hear of. */
 function absencesOf(run: RunView): Record<'frozen' | 'killed' | 'hangs' | 'cutOff', Interval[]> {
-  const hang = stepsOf(run).find(({ event }) => event.type === 'hang');
+  const hang = stepsOf(run.trace).find(({ event }) => event.type === 'hang');
   return {
-    frozen: faultIntervals(run, 'pause', 'ana'),
-    killed: faultIntervals(run, 'kill', 'ana'),
+    frozen: faultIntervals(run.trace, 'pause', 'ana'),
+    killed: faultIntervals(run.trace, 'kill', 'ana'),
     hangs: hang ? [{ fromMs: hang.atMs, toMs: Infinity }] : [],
-    cutOff: faultIntervals(run, 'partition', 'ana'),
+    cutOff: faultIntervals(run.trace, 'partition', 'ana'),
   };
 }
 
-/** News takes a moment to travel: what lasts no longer than this isn't drawn. */
+/** Messages take a moment, so anything shorter than this isn't drawn. */
 const blinkMs = 60;
 
 /** @param stretches a look can only change where one of these begins or ends. */
@@ -31,7 +34,7 @@ function sampled(stretches: readonly Interval[], lookAt: (atMs: number) => Look)
   return inTurn(lasting.map((atMs) => ({ ...lookAt(atMs), atMs })));
 }
 
-const holderAt = ({ turns }: History, atMs: number) => turns.find((turn) => isIn([turn], atMs))?.who;
+const holderAt = ({ turns }: History, atMs: number) => turns.find((turn) => isIn([turn], atMs))?.participant;
 
 /** What Ana does, and when she is wrong about a lock. */
 export const ana: LaneOf = (run) => {
@@ -67,7 +70,7 @@ export function lockLane({ id }: ServiceLock): LaneOf {
     const history = historiesOf(run.trace).find((history) => history.id === id);
     if (!history) return undefined;
     const absences = absencesOf(run);
-    const down = faultIntervals(run, 'kill', id);
+    const down = faultIntervals(run.trace, 'kill', id);
     const written = history.writes.map(({ atMs }) => ({ fromMs: atMs, toMs: Infinity }));
     const stretches = [...history.turns, ...written, ...down, ...Object.values(absences).flat()];
     const spans = sampled(stretches, (atMs): Look => {
@@ -92,9 +95,9 @@ function outcomeAt(history: History, atMs: number): Look {
   const last = writes.at(-1);
   const who = nameOf(last?.who ?? '');
   const holder = holderAt(history, atMs);
-  if (last?.fate === 'late') return { ...ground('harm', `${who}’s late write`, 'late write'), says: 'late write' };
-  // A refusal before anybody has written says less than whose the lock is.
-  if (last?.fate === 'refused' && (writes.length > 1 || !holder))
+  if (last && isLate(last)) return { ...ground('harm', `${who}’s late write`, 'late write'), says: 'late write' };
+  // Before the first accepted write, the holder matters more than a refusal.
+  if (last?.isAccepted === false && (writes.length > 1 || !holder))
     return { ...ground('done', `${who} is refused`, 'refused'), says: 'refused' };
   if (history.service === 'Kubernetes' && last && last.who === holder)
     return ground('holds', `${who} stays leader`, `${who} leads`);
@@ -105,12 +108,12 @@ function outcomeAt(history: History, atMs: number): Look {
 /** Ana's writes that come too late. */
 function arrowsOf({ id, writes }: History): Arrow[] {
   return writes
-    .filter(({ who, fate }) => who === 'ana' && fate !== 'taken')
-    .map(({ atMs, fate }) => ({
+    .filter((write) => write.who === 'ana' && (isLate(write) || !write.isAccepted))
+    .map(({ atMs, isAccepted }) => ({
       from: 'ana',
       to: id,
       sentMs: atMs,
       arrivedMs: atMs,
-      ...(fate === 'late' ? { tone: 'harm' } : { tone: 'calls', refused: true }),
+      ...(isAccepted ? { tone: 'harm' } : { tone: 'calls', refused: true }),
     }));
 }

@@ -1,4 +1,4 @@
-import { isComplete } from '../../core/check/steps.ts';
+import { isComplete } from '../../core/facts/steps.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import { figureOf } from '../../core/frame/figure/figure-of.ts';
 import type { Words } from '../../core/frame/reading/words.ts';

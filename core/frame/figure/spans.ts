@@ -1,9 +1,5 @@
 import type { Lane, Span, Tone } from './figure.ts';
-
-export interface Interval {
-  fromMs: number;
-  toMs: number;
-}
+import type { Interval } from '../../facts/steps.ts';
 
 /** How a span looks, apart from its start and end. */
 export type Look = Omit<Span, keyof Interval>;

@@ -3,16 +3,18 @@ import type { Figure } from '../figure/figure.ts';
 import { simulatedFaults } from '../../scenario/faults.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { numberOf } from '../../trace/fields.ts';
-import { nameOf, whoIs } from '../../text/names.ts';
 import { participantOf } from '../../trace/participant-of.ts';
-import type { Sessions } from '../../facts/sessions.ts';
+import { sessionsOf } from '../../facts/sessions.ts';
+import { targetsOf } from '../../facts/faults.ts';
+import { type Naming, plainNaming } from '../../text/names.ts';
 
 /** Captions for expired sessions, and for what happens to participants without a lane. @param shown ids of the lanes. */
-export function worldEvents({ records }: Trace, { owners }: Sessions, shown: readonly string[]): Figure['told'] {
-  return records.filter(mayNeedCaption).flatMap((record): Figure['told'] => {
+export function worldEvents(trace: Trace, shown: readonly string[], naming: Naming): Figure['told'] {
+  const { nameOf, whoIs } = naming;
+  return trace.records.filter(mayNeedCaption).flatMap((record): Figure['told'] => {
     const { atMs } = record;
     if (record.kind === 'session' && record.change === 'expired') {
-      const whose = nameOf(owners.get(record.session) ?? 'a client');
+      const whose = nameOf(sessionsOf(trace).owners.get(record.session) ?? 'a client');
       return [{ atMs, text: `ZooKeeper ends ${whose}’s session`, decisive: true }];
     }
     if (record.kind === 'step' && record.event.type === 'slow' && !shown.includes(participantOf(record.actor))) {
@@ -20,9 +22,8 @@ export function worldEvents({ records }: Trace, { owners }: Sessions, shown: rea
       return [{ atMs, text: `a call to ${whoIs(participantOf(record.actor))} now takes ${takes}`, decisive: true }];
     }
     if (record.kind !== 'fault') return [];
-    const { process, between = [process] } = record.fault as { process?: string; between?: string[] };
-    const isShown = between.some((who) => shown.includes(who!));
-    return isShown ? [] : [{ atMs, text: faultWords(record), decisive: true }];
+    const isShown = targetsOf(record).some((who) => shown.includes(who));
+    return isShown ? [] : [{ atMs, text: faultWords(record, naming), decisive: true }];
   });
 }
 
@@ -31,10 +32,9 @@ function mayNeedCaption(record: TraceRecord): boolean {
 }
 
 /** @returns what a fault does and to which actor, or that it has ended: a sentence without its capital and full stop. */
-export function faultWords({ fault, change }: RecordOf<'fault'>): string {
-  const { process, between } = fault;
-  const targets: unknown[] = Array.isArray(between) ? between : [typeof process === 'string' ? process : ''];
-  const [who = '', other = ''] = targets.map((target) => whoIs(String(target)));
+export function faultWords(record: RecordOf<'fault'>, { whoIs } = plainNaming): string {
+  const { fault, change } = record;
+  const [who = '', other = ''] = targetsOf(record).map(whoIs);
   // A trace from elsewhere may have faults that the catalogue lacks.
   const captions = simulatedFaults.get(fault.type)?.caption(who, other);
   return captions?.[change === 'begins' ? 0 : 1] ?? `${fault.type} of ${who} ${change}`;

@@ -2,33 +2,37 @@ import type { Trace, TraceRecord } from '../../trace/record.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
 import { setFrom, timeline, type Timeline } from '../reading/timeline.ts';
 import { alone, wordsFor, type StateWords, type Words } from '../reading/words.ts';
+import { faultOf } from '../../facts/faults.ts';
 
-/** What each participant does, over time: as the one of its machines says that speaks for it. */
+/** What each participant does over time, according to its most important machine that isn't idle. */
 export type Activity = ReadonlyMap<string, Timeline<StateWords>>;
 
-/** Of several machines that aren't idle, the first of these speaks, or else any other. */
-const speakers = ['kill', 'pause', 'election', 'worker', 'lock', 'quorum', 'log', 'caller', 'client', 'calls'];
+/** Most important first. Machines that aren't listed come after these. */
+const priorities = ['kill', 'pause', 'election', 'worker', 'lock', 'quorum', 'log', 'caller', 'client', 'calls'];
 
 export function activityOf({ records }: Trace, words: Words): Activity {
   const lines = new Map<string, Timeline<StateWords>>();
   const machines = new Map<string, Map<string, StateWords>>();
   for (const record of records) {
-    const said = saidBy(record, words);
-    if (!said) continue;
-    const { who, machine, doing } = said;
+    const change = stateAfter(record, words);
+    if (!change) continue;
+    const { who, machine, doing } = change;
     const own = machines.get(who) ?? new Map<string, StateWords>();
     const line = lines.get(who) ?? timeline<StateWords>();
     machines.set(who, own.set(machine, doing));
-    const [last, next] = [line.values.at(-1), speaking(own)];
-    // Equal words are one stretch, though each may be an object of its own.
+    const [last, next] = [line.values.at(-1), mainState(own)];
+    // Reuse the last object for an equal description, so that the timeline merges the two.
     setFrom(line, record.atMs, last?.word === next.word ? last : next);
     lines.set(who, line);
   }
   return lines;
 }
 
-/** A process that is stopped, and a server that leads or follows, are told as if by a machine of their own. */
-function saidBy(record: TraceRecord, words: Words): { who: string; machine: string; doing: StateWords } | undefined {
+/** Faults of a process and the role of a server are treated as if they were machines. */
+function stateAfter(
+  record: TraceRecord,
+  words: Words,
+): { who: string; machine: string; doing: StateWords } | undefined {
   const who = participantOf(record.actor);
   if (record.kind === 'step')
     return { who, machine: machineOf(record.actor), doing: alone(wordsFor(words, record.actor, record.to)) };
@@ -37,7 +41,7 @@ function saidBy(record: TraceRecord, words: Words): { who: string; machine: stri
     return doing && { who, machine: 'server', doing };
   }
   if (record.kind !== 'fault') return undefined;
-  const { type, process } = record.fault;
+  const { type, process } = faultOf(record);
   const doing = faultDoing[type];
   if (!doing || typeof process !== 'string') return undefined;
   return { who: process, machine: type, doing: record.change === 'begins' ? doing : idle };
@@ -54,10 +58,10 @@ const serverDoing: Readonly<Record<string, StateWords>> = {
   leading: { mark: 'holds', word: 'leads' },
 };
 
-function speaking(machines: ReadonlyMap<string, StateWords>): StateWords {
+function mainState(machines: ReadonlyMap<string, StateWords>): StateWords {
   const others = [...machines.keys()].filter((machine) => machine !== 'session' && !(machine in faultDoing));
-  // A session speaks for a participant that has nothing else.
-  const order = [...speakers, ...(others.length > 0 ? others : ['session'])];
-  const speaker = order.find((machine) => (machines.get(machine) ?? idle).mark !== 'idle');
-  return machines.get(speaker ?? '') ?? idle;
+  // The session counts only for a participant that has no other machine.
+  const order = [...priorities, ...(others.length > 0 ? others : ['session'])];
+  const first = order.find((machine) => (machines.get(machine) ?? idle).mark !== 'idle');
+  return machines.get(first ?? '') ?? idle;
 }

@@ -4,15 +4,15 @@ import { machineOf, participantOf } from '../../trace/participant-of.ts';
 import { countUntil } from '../reading/timeline.ts';
 import type { Activity } from './activity.ts';
 
-/** Who takes part in a run, as a reader counts them. */
+/** The participants of a run, grouped as the views show them. */
 export interface Cast {
-  /** Those who call a service; where nobody does, all whose machines take a step: `peers`. */
+  /** The participants that call a service. In a run without a service, all that take a step. */
   callers: readonly string[];
-  /** Nobody here calls a service: there are only machines that speak to each other. */
+  /** True if the run has no service, only machines that exchange messages. */
   peers?: boolean;
   /** The actors they talk to: servers, then gates, with the service last. */
   others: readonly string[];
-  /** What they want something of; null where there is nothing of the kind. */
+  /** The service that they call, if any. */
   service: (typeof services)[number] | null;
   endMs: number;
 }
@@ -22,23 +22,23 @@ const services = ['model', 'resource', 'service'] as const;
 export function castOf({ records }: Trace): Cast {
   const calling = new Set<string>();
   const stepping = new Set<string>();
-  /** Those with nothing but a session only prepare the stage for the others, where there are any. */
+  /** Participants with more than a session. The rest only set up the run, and are listed last. */
   const busy = new Set<string>();
-  const speaking = new Set<string>();
+  const messaging = new Set<string>();
   for (const record of records) {
     const [machine, who] = [machineOf(record.actor), participantOf(record.actor)];
     if (machine === 'caller' || machine === 'client') calling.add(who);
     if (record.kind === 'step') stepping.add(who);
     if (record.kind === 'step' && machine !== 'session') busy.add(who);
-    if (record.kind === 'send') speaking.add(who).add(participantOf(record.to));
-    if (record.kind === 'ensemble') speaking.add(who);
+    if (record.kind === 'send') messaging.add(who).add(participantOf(record.to));
+    if (record.kind === 'ensemble') messaging.add(who);
   }
-  const service = services.find((each) => stepping.has(each) || speaking.has(each)) ?? null;
+  const service = services.find((each) => stepping.has(each) || messaging.has(each)) ?? null;
   const peers = [...stepping].filter((who) => who !== service);
   peers.sort((a, b) => Number(busy.has(b)) - Number(busy.has(a)) || byName(a, b));
   const isCalled = calling.size > 0 && service !== null;
   const callers = isCalled ? [...calling].sort(byName) : peers;
-  const others = [...speaking, ...stepping].filter((who) => who !== service && !callers.includes(who));
+  const others = [...messaging, ...stepping].filter((who) => who !== service && !callers.includes(who));
   return {
     callers,
     ...(!isCalled && { peers: true }),
@@ -48,14 +48,14 @@ export function castOf({ records }: Trace): Cast {
   };
 }
 
-/** The order in which callers are drawn, and when each stretch of it is over. */
+/** The order in which callers are drawn, and when they finish. */
 export interface CallerOrder {
   names: readonly string[];
   /** `throughMs[i]`: when the first `i + 1` are all done. Ascending. */
   throughMs: readonly number[];
 }
 
-/** Callers in the order in which they get to call; where nothing holds them up, in the order in which they begin. */
+/** Callers in the order in which they get to call; if nothing makes them wait, in the order in which they begin. */
 export function callerOrder(activity: Activity, cast: Cast): CallerOrder {
   const beginsAt = (name: string): number => {
     const line = activity.get(name);
@@ -65,7 +65,7 @@ export function callerOrder(activity: Activity, cast: Cast): CallerOrder {
     const line = activity.get(name);
     return line?.timesMs[line.values.findIndex(({ mark }) => mark === 'done')] ?? Infinity;
   };
-  // Where all begin together, the first few milliseconds are chance: counting them as order would only shuffle names.
+  // If all begin together, their order is random, and sorting by it would only shuffle the names.
   const began = new Map(cast.callers.map((name) => [name, beginsAt(name)]));
   const spread = Math.max(...began.values()) - Math.min(...began.values());
   const names =

@@ -5,23 +5,23 @@ import { isHandshake, numberOf, operationOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { countUntil } from '../reading/timeline.ts';
 
-/** One message on its way, as both ends of it are known. */
+/** One message, with its sender and its receiver. */
 export interface Flight {
-  /** The `seq` of the send, or of the arrival where nobody saw the sending. */
+  /** The `seq` of the send, or of the arrival if the send wasn't recorded. */
   seq: number;
-  /** As decisions call it; absent where nobody saw the sending. */
+  /** Its name in decisions; absent if the send wasn't recorded. */
   name?: string;
   from: string;
   to: string;
   sentMs: number;
-  /** When it arrives; where it is lost, when that is known; null while nothing says. */
+  /** When it arrives or is recorded as lost; null if the trace has neither. */
   endMs: number | null;
   lost: boolean;
   kind: 'request' | 'reply' | 'notification';
   label: string;
   /** Keeps a session alive or opens it: not drawn unless asked for. */
   background: boolean;
-  /** The sender was told no. */
+  /** A reply that refuses a request. */
   refusal: boolean;
 }
 
@@ -31,7 +31,7 @@ export interface Flights {
   sentMs: readonly number[];
   /** The longest that any of them takes: how far back one must look for those still on the way. */
   longestMs: number;
-  /** The usual time on the way. */
+  /** The median time in flight. */
   medianMs: number;
 }
 
@@ -70,7 +70,7 @@ function isQuestion({ type }: Typed): boolean {
   return type === 'call' || type === 'request';
 }
 
-/** Among equals, a message counts as an answer if its sender has just heard from its recipient. */
+/** Between peers, a message counts as an answer if a message from its recipient caused it. */
 function isAnswer({ cause }: TraceRecord, to: string, records: readonly TraceRecord[]): boolean {
   const step = records[cause ?? -1];
   const heard = records[step?.cause ?? -1];
@@ -106,7 +106,7 @@ function nameReply(flight: Flight, message: Typed, pending: Map<string, string>)
   }
 }
 
-/** @param message as a decision names it. */
+/** @param message its `seq`, or its name in decisions. */
 export function flightNamed({ all }: Flights, message: string | number): Flight | undefined {
   return all.find(({ seq, name }) => seq === message || name === message);
 }

@@ -3,13 +3,12 @@ import type { Draft } from '../../trace/record.ts';
 import { append } from '../../trace/append.ts';
 import { asClientsSawIt, gatePath, lockRun } from '../fixtures/lock-run.ts';
 import { queueOf } from '../../facts/holdings.ts';
-import { sessionsOf } from '../../facts/sessions.ts';
-import { treeAt, znodesOf, fold } from './znode-tree.ts';
+import { treeAt, fold } from './znode-tree.ts';
+import { znodesOf } from '../../facts/znodes.ts';
 
 function treeOf(trace = lockRun()) {
-  const sessions = sessionsOf(trace);
-  const znodes = znodesOf(trace, sessions);
-  const queue = queueOf(trace, sessions, znodes);
+  const znodes = znodesOf(trace);
+  const queue = queueOf(trace);
   return (atMs: number, sinceMs = atMs) => treeAt(znodes, queue, atMs, sinceMs);
 }
 

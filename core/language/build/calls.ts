@@ -44,8 +44,8 @@ export function callStage(company: Participants): Setup {
     actors: Object.assign({}, ...clients, actors) as Setup['actors'],
     starts: inTurns(parts, gapMs),
     lanes: [
-      service(called(target), 'service', limitMs),
-      ...names.map((name) => calls(name, called(name), `${name}/calls`)),
+      service(called(target, [...names, target]), 'service', limitMs),
+      ...names.map((name) => calls(name, called(name, [...names, target]), `${name}/calls`)),
     ],
     bands: [],
   };
@@ -67,7 +67,7 @@ function behindOne(
     actors: behindBreaker(names, rules, { perSecond: (1000 * names.length) / everyMs, forMs, failing: 0, limitMs }),
     starts: inTurns(parts, everyMs),
     lanes: [
-      service(called(target), 'service', limitMs),
+      service(called(target, [...names, target]), 'service', limitMs),
       breaker('The breaker', (found) => countsOfBreaker(found, rules), limitMs),
     ],
     bands: [

@@ -1,5 +1,5 @@
-import { type RunView, stepsOf } from '../../frame/figure/run.ts';
-import { nameOf } from '../../text/names.ts';
+import type { RunView } from '../../frame/figure/run.ts';
+import { stepsOf } from '../../facts/steps.ts';
 import { pathsIn } from './participants.ts';
 import { holdingsAt, lockAddress, type Locks } from './locks-by-path.ts';
 import type { Participant } from './setup.ts';
@@ -13,7 +13,7 @@ interface Waiting {
 /** Some who wait for each other when the run ends. */
 export function deadlocksIn(run: RunView, names: readonly string[], locks: Locks): { atMs: number; says: string }[] {
   const waiting = names.flatMap((who): Waiting[] => {
-    const last = stepsOf(run, `${who}/errand`).at(-1);
+    const last = stepsOf(run.trace, `${who}/errand`).at(-1);
     const asked = last?.effects.find(({ type }) => type === 'acquire')?.['to'];
     const path = locks.paths.find((path) => lockAddress(who, path, locks) === asked);
     return last && path !== undefined ? [{ who, path, sinceMs: last.atMs }] : [];
@@ -26,7 +26,7 @@ export function deadlocksIn(run: RunView, names: readonly string[], locks: Locks
     const ring = [first];
     for (let next = blocker(first); next && !ring.includes(next); next = blocker(next)) ring.push(next);
     if (blocker(ring.at(-1)!) !== first) continue;
-    const [one, ...others] = ring.map((each) => `${nameOf(each.who)} waits for ${each.path}`);
+    const [one, ...others] = ring.map((each) => `${run.nameOf(each.who)} waits for ${each.path}`);
     const all = [one!, ...others.slice(0, -1)].join(', ');
     return [{ atMs: Math.max(...ring.map(({ sinceMs }) => sinceMs)), says: `${all}, and ${others.at(-1)!}` }];
   }
@@ -75,5 +75,5 @@ export function whyNoDeadlock(
   );
   if (Math.max(...begins) >= starts[next.name]!) return undefined;
   const all = begins.length === 2 ? 'both locks' : 'all locks';
-  return `${nameOf(one.name)} has ${all} before ${nameOf(next.name)} begins`;
+  return `${run.nameOf(one.name)} has ${all} before ${run.nameOf(next.name)} begins`;
 }

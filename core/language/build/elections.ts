@@ -5,7 +5,7 @@ import { resourceMachine } from '../../machines/lock/resource.ts';
 import { elector, kazooElector } from '../../cast/elections.ts';
 import { bothHold } from '../../lanes/bands.ts';
 import { beliefs, leading } from '../../lanes/beliefs.ts';
-import { obeys } from '../../lanes/orders.ts';
+import { obeys } from '../../lanes/stored.ts';
 import { asksMore, type Participants } from './participants.ts';
 import { behaviours, zooKeeperFaultTypes, actionOf, startsOf, titled, type Setup } from './setup.ts';
 
@@ -47,7 +47,7 @@ export function electionStage({ parts, things, settings }: Participants): Setup 
       ...names.map((name) => beliefs(name, leading)),
       ...(what === undefined ? [] : [obeys(what, titled(what), what)]),
     ],
-    bands: [bothHold(names, 'both lead', 'two lead')],
+    bands: [bothHold(names, 'both lead', 'two lead', 'election')],
     ...(what !== undefined && { written: { address: what, name: what } }),
   };
 }

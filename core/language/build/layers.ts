@@ -26,11 +26,12 @@ export function layerStage({ parts, things, forMs }: Participants): Setup {
   const asks = `${first.name}/${everyMs === undefined ? 'asker' : 'calls'}`;
   const below = stack('', layers, { callers: [asks], callsAtOnce: everyMs ? atOnce(row, everyMs) : 1 });
   const [top] = Object.keys(below) as [string];
+  const names = [...row.map(({ name }) => name), target];
   const tried = (participant: Participant) =>
-    tries(participant.name, called(participant.name), asks, `${participant.name}/retry`);
+    tries(participant.name, called(participant.name, names), asks, `${participant.name}/retry`);
   return {
     ...setup,
-    names: [...row.map(({ name }) => name), target],
+    names,
     actors: {
       ...(everyMs === undefined
         ? asker(first.name, top, { patienceMs: isPlain && limitMs > 0 ? limitMs : 600_000 })
@@ -40,11 +41,11 @@ export function layerStage({ parts, things, forMs }: Participants): Setup {
     },
     starts: { [first.name]: first.atMs ?? 200 },
     lanes: [
-      ...(isPlain ? [askerLane(first.name, called(first.name), asks)] : []),
+      ...(isPlain ? [askerLane(first.name, called(first.name, names), asks)] : []),
       ...(everyMs === undefined
         ? (isPlain ? row.slice(1) : row).map(tried)
-        : [calls(first.name, called(first.name), asks)]),
-      service(called(target), 'service', patienceOf(last)[0]),
+        : [calls(first.name, called(first.name, names), asks)]),
+      service(called(target, names), 'service', patienceOf(last)[0]),
     ],
     bands: [],
   };

@@ -1,5 +1,5 @@
 import type { RunView } from '../../frame/figure/run.ts';
-import { byZnodes, type Holding } from '../../lanes/holdings.ts';
+import { type Holding, holdingsOf } from '../../facts/holdings.ts';
 import type { Participant } from './setup.ts';
 
 export interface Locks {
@@ -17,8 +17,7 @@ export function lockAddress(name: string, path: string, { paths, guard }: Locks)
   return `${name}/lock${path === guard ? '' : `-${paths.indexOf(path) + 1}`}`;
 }
 
-/** Who had one of several locks, in order. */
-export function holdingsAt({ index: { queue }, endMs }: RunView, lock: string): Holding[] {
-  const contenders = queue.contenders.filter(({ path }) => path.startsWith(`${lock}/`));
-  return byZnodes({ ...queue, contenders, permits: 1 }, endMs).sort((a, b) => a.fromMs - b.fromMs);
+/** Who held one of several locks, in order. */
+export function holdingsAt({ trace, endMs }: RunView, path: string): Holding[] {
+  return holdingsOf(trace, endMs, { path, permits: 1 });
 }

@@ -1,11 +1,12 @@
-import { type LaneOf, effectsIn, stepsOf } from '../../frame/figure/run.ts';
+import type { LaneOf, RunView } from '../../frame/figure/run.ts';
+import { holdingsOf } from '../../facts/holdings.ts';
+import { effectsIn, stepsOf } from '../../facts/steps.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import type { LockHolderInput } from '../../machines/lock/holder.ts';
 import { lockHolder, resource, stayingConnected } from '../../cast/zookeeper.ts';
 import { kazooLockHolder } from '../../cast/kazoo.ts';
 import { bothHold } from '../../lanes/bands.ts';
 import { beliefs } from '../../lanes/beliefs.ts';
-import { byZnodes } from '../../lanes/holdings.ts';
 import { inLine, waitingLine } from '../../lanes/line.ts';
 import { lock } from '../../lanes/lock.ts';
 import { stopAt } from '../../lanes/states.ts';
@@ -59,7 +60,6 @@ export function lockStage({ parts, things, settings }: Participants): Setup {
     paths: [path],
     permits,
     lanes,
-    ...(isCrowd && { unseen: names.map(one) }),
     holds: 'lock',
     faultTypes: [...zooKeeperFaultTypes, 'hang'],
     ...(parts.some(({ actions }) => actionOf(actions, 'stay')) && { restMs: 2 * sessionTimeoutMs + totalMs(parts) }),
@@ -92,7 +92,7 @@ function nounOf(what: string): string {
 
 /** The index guesses the permits from the watches: where nobody had to wait, it can't know. */
 function permitted(who: string, permits: number): LaneOf {
-  const holdings = ({ index: { queue }, endMs }: Parameters<LaneOf>[0]) => byZnodes({ ...queue, permits }, endMs);
+  const holdings = ({ trace, endMs }: RunView) => holdingsOf(trace, endMs, { permits });
   const lane = beliefs(who, {
     machine: 'lock',
     holdings,
@@ -101,7 +101,7 @@ function permitted(who: string, permits: number): LaneOf {
   });
   return (run) => {
     const read = lane(run);
-    const gaveUp = effectsIn(stepsOf(run, `${who}/lock`), 'failed').map(stopAt);
+    const gaveUp = effectsIn(stepsOf(run.trace, `${who}/lock`), 'failed').map(stopAt);
     return read && { ...read, marks: [...(read.marks ?? []), ...gaveUp] };
   };
 }

@@ -51,8 +51,11 @@ export function paymentStage({ parts, things }: Participants): Setup {
     })),
     faultTypes: ['pause', 'kill', 'partition', 'loseReply', 'loseRequest'],
     lanes: [
-      attemptsLane(name, called(name), `${name}/retry`, { succeeded: 'Thank you', failed: 'Payment failed' }),
-      charges(called(bank), charging),
+      attemptsLane(name, called(name, [name, bank]), `${name}/retry`, {
+        succeeded: 'Thank you',
+        failed: 'Payment failed',
+      }),
+      charges(called(bank, [name, bank]), charging),
     ],
     bands: [],
     inject({ type, forMs }, fromMs) {

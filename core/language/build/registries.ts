@@ -1,4 +1,4 @@
-import { nameOf } from '../../text/names.ts';
+import { namingOf } from '../../text/names.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { lookup, registered } from '../../cast/registries.ts';
 import { harms } from '../../lanes/bands.ts';
@@ -28,7 +28,10 @@ export function registryStage({ parts, settings }: Participants): Setup {
     restMs: 2 * timeoutMs,
     actors: Object.assign({}, ...actors) as Actors,
     starts: Object.fromEntries(parts.flatMap(({ name, atMs }) => (atMs === undefined ? [] : [[name, atMs]]))),
-    lanes: names.flatMap((name) => [entry(name, `${nameOf(name)}’s entry`, entryOf(name, names)), registration(name)]),
+    lanes: names.flatMap((name) => [
+      entry(name, `${namingOf(names).nameOf(name)}’s entry`, entryOf(name, names)),
+      registration(name),
+    ]),
     bands: names.map((name) => harms([entryOf(name, names), name], 'running, and nobody finds it', 'not found')),
   };
 }

@@ -15,7 +15,7 @@ import {
 } from '../../cast/services.ts';
 import { bothHold } from '../../lanes/bands.ts';
 import { beliefs, leading, type Matter } from '../../lanes/beliefs.ts';
-import { leasesOf } from '../../lanes/holdings.ts';
+import { leasesOf } from '../../facts/holdings.ts';
 import { stored } from '../../lanes/stored.ts';
 import { familyOf, isErrand, pathsIn, type Participants } from './participants.ts';
 import { errandsDone, stepsOfActions } from './steps.ts';
@@ -44,17 +44,18 @@ export function serviceStage({ parts, things, settings }: Participants): Setup {
   const holders = parts.map((part) => (hasSteps ? errand(part, rules, paths) : holder(part, rules)));
   const matter: Matter = {
     machine: 'lock',
-    holdings: leasesOf,
+    holdings: ({ trace }) => leasesOf(trace),
     ...(isElection ? { says: leading.says, truth: leading.truth! } : { says: 'still acts as holder' }),
   };
   return {
     names,
     permits: 1,
+    believer: 'lock',
     ...(isElection ? { holds: 'election', restMs: 2 * (rules.termMs ?? 10_000) } : { holds: 'lock', paths }),
     ...(rules.termMs !== undefined && { termMs: rules.termMs }),
     isRead: parts.some(({ actions }) => actionOf(actions, 'read')),
     isGuarded: isElection || parts.every(({ actions }) => actionOf(actions, 'take') ?? !actionOf(actions, 'write')),
-    holdings: leasesOf,
+    holdings: ({ trace }) => leasesOf(trace),
     ...(hasSteps && { jobs: (run) => errandsDone(run, parts) }),
     faultTypes: injectableKinds('lockService', 'client', 'server', 'service', ...(hasSteps ? [] : ['work' as const])),
     inject: (fault, atMs) => (fault.type === 'hang' ? undefined : serviceFaults(fault, atMs + 0.001, names)),

@@ -1,11 +1,10 @@
-import { capitalize } from '../../text/sentence.ts';
+import type { Holding } from '../../facts/holdings.ts';
 import type { BandOf, LaneOf, RunView } from '../../frame/figure/run.ts';
-import { nameOf } from '../../text/names.ts';
+import { nameOf, namingOf } from '../../text/names.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { injectableKinds, type Fault } from '../../scenario/faults.ts';
 import type { Cue, EnsembleSettings } from '../../scenario/scenario.ts';
 import { type ClientBehaviour, clientPresets } from '../../machines/session/behaviour.ts';
-import type { Holding } from '../../lanes/holdings.ts';
 import type { Action } from '../parse/actions.ts';
 import type { Client } from '../parse/services.ts';
 import type { FaultSentence } from '../parse/faults.ts';
@@ -22,8 +21,6 @@ export interface Setup {
   /** With nobody to say that it is over, a run ends this long after the last that was done to it. */
   restMs?: number;
   lanes: readonly LaneOf[];
-  /** The beliefs of actors that the figure has no room for. */
-  unseen?: readonly LaneOf[];
   bands: readonly BandOf[];
   /** Who can be struck, beside servers. */
   names: readonly string[];
@@ -39,6 +36,8 @@ export interface Setup {
   termMs?: number;
   /** What a belief is about: `holds the lock`. */
   holds: 'lock' | 'election' | 'registrar' | undefined;
+  /** The machine whose states tell what a participant believes, if it isn't named like `holds`. */
+  believer?: string;
   /** Who has it, where that isn't ZooKeeper's word. */
   holdings?: (run: RunView, path?: string) => readonly Holding[];
   /** The locks, where there are any. */
@@ -155,9 +154,9 @@ export function serviceChanges<Does extends Change['does']>(
 }
 
 /** Somebody or something that takes part: `The bank`, `Payments`. */
-export function called(name: string): string {
-  const known = nameOf(name);
-  return known === name ? titled(name) : capitalize(known);
+export function called(name: string, names: readonly string[]): string {
+  const naming = namingOf(names);
+  return nameOf(name) === name ? titled(name) : naming.capitalize(naming.nameOf(name));
 }
 
 /** `report` → `The report`; a path stays what it is. */

@@ -1,11 +1,11 @@
 import type { RunView, LaneOf } from '../../frame/figure/run.ts';
-import { nameOf } from '../../text/names.ts';
+import type { Holding } from '../../facts/holdings.ts';
+import { joinIntervals } from '../../facts/overlaps.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { errandMachine } from '../../machines/lock/errand.ts';
 import { lockMachine } from '../../machines/lock/lock.ts';
 import { resource, sessionActor } from '../../cast/zookeeper.ts';
 import { beliefs } from '../../lanes/beliefs.ts';
-import type { Holding } from '../../lanes/holdings.ts';
 import { owned } from '../../lanes/lock.ts';
 import { stored } from '../../lanes/stored.ts';
 import { pathsIn, type Participants } from './participants.ts';
@@ -61,6 +61,7 @@ export function errandStage({ parts, things, settings }: Participants): Setup {
     isRead: parts.some(({ actions }) => actionOf(actions, 'read')),
     permits: 1,
     holds: 'lock',
+    believer: 'errand',
     holdings: (run, path) => (path === undefined ? paths : [path]).flatMap((lockPath) => holdingsAt(run, lockPath)),
     jobs: (run) => errandsDone(run, parts),
     deadlocks: (run) => deadlocksIn(run, names, locks),
@@ -84,24 +85,18 @@ export function errandStage({ parts, things, settings }: Participants): Setup {
 
 const says = 'still thinks it has a lock';
 
-/** When somebody had any lock: what touches is one. */
+/** When a participant held any of the locks. */
 function merged(run: RunView, who: string, paths: readonly string[]): Holding[] {
-  const all: Holding[] = [];
   const own = paths.flatMap((path) => holdingsAt(run, path)).filter(({ participant }) => participant === who);
-  for (const holding of own.sort((a, b) => a.fromMs - b.fromMs)) {
-    const last = all.at(-1);
-    if (last && holding.fromMs <= last.toMs) last.toMs = Math.max(last.toMs, holding.toMs);
-    else all.push({ ...holding });
-  }
-  return all;
+  return joinIntervals(own.sort((a, b) => a.fromMs - b.fromMs)).map((interval) => ({ participant: who, ...interval }));
 }
 
 /** Whose a lock is, by its path. */
 function lockLane(path: string): LaneOf {
   return (run) => {
     const look = ({ participant }: Holding) => ({
-      label: `${nameOf(participant)}’s`,
-      says: `${nameOf(participant)}’s`,
+      label: `${run.nameOf(participant)}’s`,
+      says: `${run.nameOf(participant)}’s`,
     });
     const left = (owner: string) => ({
       label: `${owner}’s, who is dead`,

@@ -1,4 +1,5 @@
-import { stepsOf, type RunView } from '../../frame/figure/run.ts';
+import type { RunView } from '../../frame/figure/run.ts';
+import { stepsOf } from '../../facts/steps.ts';
 import type { ErrandStep } from '../../machines/lock/errand.ts';
 import { lockAddress, type Locks } from './locks-by-path.ts';
 import { actionOf, type Participant } from './setup.ts';
@@ -42,7 +43,7 @@ export function errandsDone(run: RunView, parts: readonly Participant[]): { who:
   return parts.flatMap(({ name: who, actions }) => {
     const times = actionOf(actions, 'repeat')?.times ?? 1;
     const works = actions.filter(({ does }) => does === 'work').length * (actionOf(actions, 'write')?.times ?? 1);
-    const steps = stepsOf(run, `${who}/errand`);
+    const steps = stepsOf(run.trace, `${who}/errand`);
     const ends = steps.filter(({ to }) => to === 'done');
     if (times === 1 || works === 0)
       return ends.flatMap(({ atMs }) => Array.from({ length: times }, () => ({ who, atMs })));

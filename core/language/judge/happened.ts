@@ -1,20 +1,31 @@
-import { participantOf } from '../../trace/participant-of.ts';
-import { effectsIn, faultIntervals, stepsOf, type RunView, type Step } from '../../frame/figure/run.ts';
-import type { Interval } from '../../frame/figure/spans.ts';
-import { breakerOf } from '../../lanes/breaker.ts';
-import { byZnodes, type Holding, resourceOf } from '../../lanes/holdings.ts';
-import { listingsOf } from '../../lanes/session.ts';
-import type { ScriptEvent } from '../parse/events.ts';
-import { jobsDone } from './jobs.ts';
-import type { Setup } from '../build/setup.ts';
+/** Maps the events that a text can name to the facts of a run. */
 
-/** Of `somebody`, it says who. */
-interface Time extends Interval {
+import { breakerOf, type BreakerPosition, periodsIn } from '../../facts/breaker.ts';
+import { faultIntervals } from '../../facts/faults.ts';
+import { type Holding, listingsOf, holdingsOf } from '../../facts/holdings.ts';
+import { joinIntervals, beliefsOf, intersect, lapsesOf } from '../../facts/overlaps.ts';
+import { expiriesOf } from '../../facts/sessions.ts';
+import { type Interval, effectsIn, stepsOf, type Step } from '../../facts/steps.ts';
+import { type ResourceWrite, writesOf } from '../../facts/writes.ts';
+import type { RunView } from '../../frame/figure/run.ts';
+import { isIn } from '../../frame/figure/spans.ts';
+import type { Setup } from '../build/setup.ts';
+import type { ScriptEvent } from '../parse/events.ts';
+import { textOf } from '../../trace/fields.ts';
+import type { Trace, Typed } from '../../trace/record.ts';
+
+/** `who` is set for an event of `somebody`. */
+interface EventTime extends Interval {
   who?: string;
 }
 
-/** @returns when this happened or was true, according to the authority on it, not to what an actor believes. */
-export function timesOf(event: ScriptEvent, run: RunView, setup: Setup): Time[] {
+/** Notifications always take a moment, so a shorter gap or false belief is ignored. */
+export const momentMs = 100;
+
+export const wholeRun: Interval = { fromMs: 0, toMs: Infinity };
+
+/** @returns when an event happened or a state held, according to the authority on it, not to what an actor believes. */
+export function timesOf(event: ScriptEvent, run: RunView, setup: Setup): EventTime[] {
   const { who, count, isAgain, does, isState } = event;
   if (count) return timesTogether(event, count, run, setup);
   if (who === 'somebody')
@@ -22,197 +33,205 @@ export function timesOf(event: ScriptEvent, run: RunView, setup: Setup): Time[] 
       .flatMap((name) => timesOf({ ...event, who: name }, run, setup).map((time) => ({ ...time, who: name })))
       .sort((a, b) => a.fromMs - b.fromMs);
   const all = allTimesOf(event, run, setup);
-  // A breaker is closed before it ever opens: the first time that it closes, it is closed again.
+  // A breaker starts closed, so the first time that it closes is already “again”.
   return isAgain && (does !== 'close' || isState) ? all.slice(1) : all;
 }
 
-/** When so many are in a state at the same time; or, of what isn't one, when so many have done it. */
+/** When this many participants are in a state at once or, for an instantaneous event, when this many have done it. */
 function timesTogether(
   { count: _, ...event }: ScriptEvent,
   { least, most }: { least: number; most: number },
   run: RunView,
   setup: Setup,
 ): Interval[] {
-  const [all, isState] = [setup.names, event.isState];
-  const times = all.map((who) => {
+  const times = setup.names.map((who) => {
     const own = timesOf({ ...event, who }, run, setup);
-    return isState ? own : own.slice(0, 1).map(({ fromMs }) => ({ fromMs, toMs: Infinity }));
+    return event.isState ? own : own.slice(0, 1).map(({ fromMs }) => ({ fromMs, toMs: Infinity }));
   });
   const edges = times.flat().flatMap(({ fromMs, toMs }) => [fromMs, toMs]);
-  const moments = [...new Set([0, ...edges])].filter((atMs) => atMs <= run.endMs).sort((a, b) => a - b);
-  const together: Interval[] = [];
-  for (const [at, fromMs] of moments.entries()) {
-    const there = times.filter((own) =>
-      own.some((interval) => interval.fromMs <= fromMs && fromMs < interval.toMs),
-    ).length;
-    if (there < Math.min(least, all.length) || there > most) continue;
-    const last = together.at(-1);
-    const toMs = moments[at + 1] ?? Infinity;
-    if (last?.toMs === fromMs) last.toMs = toMs;
-    else together.push({ fromMs, toMs });
-  }
-  return together;
+  const instants = [...new Set([0, ...edges])].filter((atMs) => atMs <= run.endMs).sort((a, b) => a - b);
+  const matching = instants.flatMap((fromMs, at) => {
+    const count = times.filter((own) => isIn(own, fromMs)).length;
+    return count < Math.min(least, times.length) || count > most
+      ? []
+      : [{ fromMs, toMs: instants[at + 1] ?? Infinity }];
+  });
+  return joinIntervals(matching);
 }
 
 function allTimesOf({ who, does, path, isState, lasts }: ScriptEvent, run: RunView, setup: Setup): Interval[] {
-  const at = (...instants: number[]) => instants.map((atMs) => ({ fromMs: atMs, toMs: atMs }));
-  const own = ({ participant }: { participant: string }) => participant === who;
+  const { trace } = run;
+  const instants = (events: readonly { atMs: number }[]) => events.map(({ atMs }) => ({ fromMs: atMs, toMs: atMs }));
+  const isOwn = ({ participant }: Holding) => participant === who;
   switch (does) {
     case 'hold':
     case 'lead': {
-      const holders = holdersOf(run, setup, path).map((holder) => (does === 'lead' ? whileAlive(holder, run) : holder));
-      return who === 'nobody' ? freeTimes(holders, run) : holders.filter(own);
+      const holdings = holdersOf(run, setup, path).map((holding) =>
+        does === 'lead' ? untilKilled(holding, trace) : holding,
+      );
+      return who === 'nobody' ? freeTimes(holdings, run) : holdings.filter(isOwn);
     }
     case 'write':
-      return at(...writesOf(run, setup).flatMap((write) => (write.who === who && write.taken ? [write.atMs] : [])));
-    case 'expire':
-      return at(
-        ...run.trace.records.flatMap((record) => {
-          const isOwn = record.kind === 'session' && run.index.sessions.owners.get(record.session) === who;
-          return isOwn && record.change === 'expired' ? [record.atMs] : [];
-        }),
-      );
-    case 'giveUp':
-      return at(...effectsIn(locksOf(run, who), 'failed').map(({ atMs }) => atMs), ...settledOf(run, who, 'failed'));
-    case 'succeed':
-      return at(...settledOf(run, who, 'succeeded'));
-    case 'letGo':
-      return at(...lettingGo(run, who, holdersOf(run, setup).filter(own)));
-    case 'done': {
-      const done = jobsDone(run, setup).filter((other) => other.who === who);
-      const ends = done.slice((setup.rounds?.[who] ?? 1) - 1);
-      // Who is done stays so.
-      return ends.map(({ atMs }) => ({ fromMs: atMs, toMs: isState ? Infinity : atMs }));
-    }
     case 'refuse':
-      return at(...writesOf(run, setup).flatMap((write) => (write.who === who && !write.taken ? [write.atMs] : [])));
+      return instants(
+        writesIn(run, setup).filter((write) => write.who === who && write.isAccepted === (does === 'write')),
+      );
+    case 'expire':
+      return instants(expiriesOf(trace).flatMap((expiry) => (expiry.who === who ? [expiry.record] : [])));
+    case 'giveUp':
+      return instants([...effectsIn(lockStepsOf(trace, who), 'failed'), ...callsSettled(trace, who, false)]);
+    case 'succeed':
+      return instants(callsSettled(trace, who, true));
+    case 'letGo':
     case 'lose': {
-      const own = holdersOf(run, setup).filter(({ participant }) => participant === who);
-      const letGo = lettingGo(run, who, own);
-      return at(...own.flatMap(({ toMs }) => (toMs >= run.endMs || letGo.includes(toMs) ? [] : [toMs])));
+      const releases = lockStepsOf(trace, who).filter(
+        ({ event, to }) => event.type === 'release' || (event.type === 'terminate' && to === 'releasing'),
+      );
+      const isWanted = (holding: Holding) =>
+        does === 'letGo' ? isReleased(holding, releases) : holding.toMs < run.endMs && !isReleased(holding, releases);
+      return instants(
+        holdersOf(run, setup)
+          .filter(isOwn)
+          .filter(isWanted)
+          .map(({ toMs }) => ({ atMs: toMs })),
+      );
+    }
+    case 'done': {
+      const jobs = jobsDone(run, setup).filter((job) => job.who === who);
+      return jobs
+        .slice((setup.rounds?.[who] ?? 1) - 1)
+        .map(({ atMs }) => ({ fromMs: atMs, toMs: isState ? Infinity : atMs }));
     }
     case 'findable':
-      return listingsOf(run).filter(own);
+      return listingsOf(trace).filter(isOwn);
     case 'missing':
-      return gapsIn(listingsOf(run).filter(own));
+      return gapsAfter(listingsOf(trace).filter(isOwn));
     case 'open':
     case 'close':
-      return switchedTo(run, does === 'open' ? 'open' : 'closed', isState, lasts);
+      return breakerTimes(trace, does === 'open' ? 'open' : 'closed', isState, lasts);
     case 'charge':
-      return at(...effectsIn(stepsOf(run, `${who}/charges`), 'charged').map(({ atMs }) => atMs));
+      return instants(effectsIn(stepsOf(trace, `${who}/charges`), 'charged'));
   }
 }
 
-/** A dead leader leads nobody, although its znode stays until its session ends. */
-function whileAlive(office: Holding, run: RunView): Holding {
-  const death = faultIntervals(run, 'kill', office.participant).find(({ toMs }) => toMs > office.fromMs);
-  return { ...office, toMs: Math.max(office.fromMs, Math.min(office.toMs, death?.fromMs ?? Infinity)) };
-}
-
-/** Of several locks, each has a machine. */
-function locksOf(run: RunView, who: string): Step[] {
-  return stepsOf(run).filter(({ actor }) => actor === `${who}/lock` || actor.startsWith(`${who}/lock-`));
-}
-
-/** The holdings that an actor ended on purpose. Releasing a lock that is already gone counts as losing it. */
-function lettingGo(run: RunView, who: string, holdings: readonly Interval[]): number[] {
-  const asked = locksOf(run, who).flatMap(({ atMs, event, to }) =>
-    event.type === 'release' || (event.type === 'terminate' && to === 'releasing') ? [atMs] : [],
-  );
-  return holdings.flatMap(({ fromMs, toMs }) => (asked.some((atMs) => fromMs <= atMs && atMs <= toMs) ? [toMs] : []));
-}
-
-/** Who holds the lock or a permit, according to the grantor. */
+/** Who holds the lock or a permit, according to the grantor, in order. */
 export function holdersOf(run: RunView, { permits, holdings }: Setup, path?: string): Holding[] {
-  const all = holdings?.(run, path) ?? byZnodes({ ...run.index.queue, permits }, run.endMs);
-  return [...all].sort((a, b) => a.fromMs - b.fromMs);
+  return holdings?.(run, path).toSorted((a, b) => a.fromMs - b.fromMs) ?? holdingsOf(run.trace, run.endMs, { permits });
 }
 
-export function writesOf(run: RunView, { written }: Setup) {
-  return written ? (resourceOf(run, written.address)?.writes ?? []) : [];
+export function writesIn({ trace }: RunView, { written }: Setup): ResourceWrite[] {
+  return written ? writesOf(trace, written.address) : [];
 }
 
-/** By those who don't have the lock any more. */
-export function strayWrites(run: RunView, setup: Setup) {
-  const holders = holdersOf(run, setup);
-  const isHis = (who: string, atMs: number) =>
-    holders.some((holder) => holder.participant === who && holder.fromMs <= atMs && atMs <= holder.toMs);
-  return writesOf(run, setup).filter(({ who, atMs, taken }) => taken && !isHis(who, atMs));
+/** The accepted writes by participants that didn't hold the lock at that time. */
+export function strayWrites(run: RunView, setup: Setup): ResourceWrite[] {
+  const holdings = holdersOf(run, setup);
+  const holds = ({ who, atMs }: ResourceWrite) =>
+    holdings.some(({ participant, fromMs, toMs }) => participant === who && fromMs <= atMs && atMs <= toMs);
+  return writesIn(run, setup).filter((write) => write.isAccepted && !holds(write));
 }
 
-/** When the caller learned the outcome, or left. */
-function settledOf(run: RunView, who: string, type: string): number[] {
-  const breaker = stepsOf(run, `${who}/client`).length > 0 ? breakerOf(run) : null;
-  // All who call through one are told alike.
-  if (breaker) {
-    const ended = breaker.calls.flatMap(({ endedMs, ok }) =>
-      endedMs !== null && ok === (type === 'succeeded') ? [endedMs] : [],
-    );
-    return [...ended, ...(type === 'failed' ? breaker.rejectedMs : [])].sort((a, b) => a - b);
-  }
-  const heard = ['asker', 'calls', 'client'].flatMap((machine) => stepsOf(run, `${who}/${machine}`));
-  if (heard.length === 0)
-    return effectsIn(stepsOf(run, `${who}/retry`), 'settled').flatMap(({ atMs, effect }) =>
-      typeOf(effect) === type ? [atMs] : [],
-    );
-  const isTold = ({ event }: Step) => event.type === 'settled' && typeOf(event) === type;
-  return heard.flatMap((step) => (isTold(step) || (type === 'failed' && step.to === 'gone') ? [step.atMs] : []));
-}
-
-const typeOf = ({ outcome }: Record<string, unknown>) => (outcome as { type: string }).type;
-
-function gapsIn(stretches: readonly Interval[]): Interval[] {
-  return stretches.flatMap(({ toMs }, at) => {
-    const next = stretches[at + 1]?.fromMs ?? Infinity;
-    return toMs < next ? [{ fromMs: toMs, toMs: next }] : [];
+/** @returns for each participant, the first time within `part` that it believes it holds what it has lost. */
+export function falseBeliefs(run: RunView, setup: Setup, part = wholeRun): (Interval & { who: string })[] {
+  const { trace, endMs } = run;
+  const machine = setup.believer ?? setup.holds;
+  if (machine === undefined) return [];
+  const beliefs = beliefsOf(trace, machine);
+  const holdings = setup.holds === 'registrar' ? listingsOf(trace) : holdersOf(run, setup);
+  const counts = ({ fromMs, toMs }: Interval) =>
+    Math.min(toMs, endMs) - fromMs > momentMs && fromMs < part.toMs && toMs > part.fromMs;
+  return setup.names.flatMap((who) => {
+    const own = joinIntervals(beliefs.filter((belief) => belief.who === who));
+    const first = intersect(own, lapsesOf(trace, who, holdings)).find(counts);
+    return first ? [{ who, ...first }] : [];
   });
 }
 
-/** When nobody had it. @param holdings in order; with permits they overlap. */
+/** A dead leader doesn't lead, although its znode stays until its session ends. */
+function untilKilled(term: Holding, trace: Trace): Holding {
+  const death = faultIntervals(trace, 'kill', term.participant).find(({ toMs }) => toMs > term.fromMs);
+  return { ...term, toMs: Math.max(term.fromMs, Math.min(term.toMs, death?.fromMs ?? Infinity)) };
+}
+
+/** A participant with several locks has a machine for each. */
+function lockStepsOf(trace: Trace, who: string): Step[] {
+  return stepsOf(trace).filter(({ actor }) => actor === `${who}/lock` || actor.startsWith(`${who}/lock-`));
+}
+
+/** Whether its holder ended it on purpose. Releasing a lock that is already gone counts as losing it. */
+function isReleased({ fromMs, toMs }: Holding, releases: readonly Step[]): boolean {
+  return releases.some(({ atMs }) => fromMs <= atMs && atMs <= toMs);
+}
+
+/** When the caller learned that a call succeeded; or that it failed, or left without an answer. */
+function callsSettled(trace: Trace, who: string, succeeded: boolean): { atMs: number }[] {
+  const breaker = stepsOf(trace, `${who}/client`).length > 0 ? breakerOf(trace) : null;
+  // Limitation: callers that share a breaker aren't told apart.
+  if (breaker) {
+    const ended = breaker.calls.flatMap(({ endedMs, ok }) => (endedMs !== null && ok === succeeded ? [endedMs] : []));
+    return [...ended, ...(succeeded ? [] : breaker.rejectedMs)].sort((a, b) => a - b).map((atMs) => ({ atMs }));
+  }
+  const matches = (message: Typed) =>
+    message.type === 'settled' && textOf(message['outcome'], 'type') === (succeeded ? 'succeeded' : 'failed');
+  const steps = ['asker', 'calls', 'client'].flatMap((machine) => stepsOf(trace, `${who}/${machine}`));
+  if (steps.length === 0)
+    return effectsIn(stepsOf(trace, `${who}/retry`), 'settled').filter(({ effect }) => matches(effect));
+  return steps.filter(({ event, to }) => matches(event) || (!succeeded && to === 'gone'));
+}
+
+function gapsAfter(intervals: readonly Interval[]): Interval[] {
+  return intervals
+    .map(({ toMs }, at) => ({ fromMs: toMs, toMs: intervals[at + 1]?.fromMs ?? Infinity }))
+    .filter(({ fromMs, toMs }) => fromMs < toMs);
+}
+
+/** When the lock had no holder. @param holdings in order; with permits they overlap. */
 function freeTimes(holdings: readonly Interval[], { trace, endMs }: RunView): Interval[] {
   const last = trace.records.at(-1);
-  // A run that nothing stops ends when the last session has.
+  // If the run ended because nothing was left to do, the lock stays free for ever.
   const untilMs = last?.kind === 'end' && last.why === 'quiet' ? Infinity : endMs;
   const free: Interval[] = [];
   let fromMs = 0;
   for (const holding of [...holdings, { fromMs: untilMs, toMs: untilMs }]) {
-    if (holding.fromMs - fromMs > worthSayingMs) free.push({ fromMs, toMs: holding.fromMs });
+    if (holding.fromMs - fromMs > momentMs) free.push({ fromMs, toMs: holding.fromMs });
     fromMs = Math.max(fromMs, holding.toMs);
   }
   return free;
 }
 
 /**
- * @param isState to count how it begins, too.
- * @param lasts until it is closed: one that is half-open tries whether it can be.
+ * @param isState whether the position in which it starts counts.
+ * @param lasts whether it counts as open until it closes, through any half-open periods.
  */
-function switchedTo(run: RunView, to: string, isState = false, lasts = false): Interval[] {
-  const all = breakerOf(run)?.moves ?? [];
-  const turned = lasts
-    ? all.filter((change) => change.to === 'closed' || (change.to === 'open' && change.from === 'closed'))
-    : all;
-  const moves = isState ? [{ atMs: 0, to: turned[0]?.from ?? 'closed' }, ...turned] : turned;
-  return moves.flatMap((move, at) =>
-    move.to === to ? [{ fromMs: move.atMs, toMs: moves[at + 1]?.atMs ?? Infinity }] : [],
-  );
+function breakerTimes(trace: Trace, position: BreakerPosition, isState = false, lasts = false): Interval[] {
+  const all = breakerOf(trace)?.moves ?? [];
+  const moves = lasts ? all.filter(({ from, to }) => to === 'closed' || (to === 'open' && from === 'closed')) : all;
+  const startsThere = (moves[0]?.from ?? 'closed') === position;
+  return periodsIn(position, moves).slice(startsThere && !isState ? 1 : 0);
 }
 
-/** How long something has to last before that is worth a word: news always takes a moment. */
-const worthSayingMs = 100;
+/** Who finished a round of work, and when, in order. */
+export function jobsDone(run: RunView, { jobs, names }: Setup): { who: string; atMs: number }[] {
+  const endsRound = ({ from, to, event }: Step) =>
+    (event.type === 'written' || event.type === 'refused') && from !== to && !to.startsWith('calling');
+  const roundsOf = (who: string) =>
+    stepsOf(run.trace, `${who}/caller`)
+      .filter(endsRound)
+      .map(({ atMs }) => ({ who, atMs }));
+  return (jobs?.(run) ?? names.flatMap(roundsOf)).sort((a, b) => a.atMs - b.atMs);
+}
 
-/** @returns from when to when somebody thinks that they hold what they no longer have. @param part of the run that counts. */
-export function wrongOf(
-  run: RunView,
-  { lanes, unseen = [], names }: Setup,
-  part: Interval = { fromMs: 0, toMs: Infinity },
-): { who: string; fromMs: number; toMs: number }[] {
-  return [...lanes, ...unseen].flatMap((lane) => {
-    const read = lane(run);
-    if (!read || !names.includes(participantOf(read.id))) return [];
-    const wrong = (read.spans ?? []).filter((span) => {
-      const isLong = Math.min(span.toMs, run.endMs) - span.fromMs > worthSayingMs;
-      return span.wrong && isLong && span.fromMs < part.toMs && span.toMs > part.fromMs;
-    });
-    return wrong.slice(0, 1).map(({ fromMs, toMs }) => ({ who: read.id, fromMs, toMs }));
-  });
+/** When a participant is working, with the lock or without. A pause counts, since the work continues after it. */
+export function atWork({ trace }: RunView, who: string): Interval[] {
+  const periods: Interval[] = [];
+  for (const { atMs, to } of ['caller', 'errand'].flatMap((machine) => stepsOf(trace, `${who}/${machine}`))) {
+    const [last, works] = [periods.at(-1), /^(?:calling|working)/.test(to)];
+    if (works && last?.toMs !== Infinity) periods.push({ fromMs: atMs, toMs: Infinity });
+    else if (!works && last?.toMs === Infinity) last.toMs = atMs;
+  }
+  const kills = faultIntervals(trace, 'kill', who);
+  return periods.map((period) => ({
+    ...period,
+    toMs: kills.find(({ fromMs }) => isIn([period], fromMs))?.fromMs ?? period.toMs,
+  }));
 }

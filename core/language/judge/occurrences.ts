@@ -1,112 +1,244 @@
-import { nameOf } from '../../text/names.ts';
-import { stepsOf, type RunView } from '../../frame/figure/run.ts';
-import type { Interval } from '../../frame/figure/spans.ts';
-import { breakerOf } from '../../lanes/breaker.ts';
-import { holdersOf, strayWrites, timesOf, writesOf, wrongOf } from './happened.ts';
-import type { Counter } from '../parse/events.ts';
-import { clock } from './wording.ts';
-import { called, type Setup } from '../build/setup.ts';
-import { tallyOf } from './counters.ts';
+/** Maps what a text can count, such as `late writes` or `holders`, to the facts of a run. */
 
-export const whole: Interval = { fromMs: 0, toMs: Infinity };
+import { describeLateWrite } from '../../check/writes-in-order.ts';
+import { breakerOf } from '../../facts/breaker.ts';
+import { callsTo, requestsIn, isAnswered } from '../../facts/calls.ts';
+import type { Holding } from '../../facts/holdings.ts';
+import { intersect } from '../../facts/overlaps.ts';
+import { type Interval, stepsOf } from '../../facts/steps.ts';
+import type { ResourceWrite } from '../../facts/writes.ts';
+import type { RunView } from '../../frame/figure/run.ts';
+import { isIn } from '../../frame/figure/spans.ts';
+import { type Setup, called } from '../build/setup.ts';
+import { wholeRun, writesIn, strayWrites, falseBeliefs, timesOf, holdersOf, atWork, jobsDone } from './happened.ts';
+import { resourceName } from './wording.ts';
+import type { Counter } from '../parse/events.ts';
+import { formatDuration } from '../../text/duration.ts';
+import { formatList } from '../../text/sentence.ts';
+import { participantOf } from '../../trace/participant-of.ts';
+import type { Trace } from '../../trace/record.ts';
 
 interface Occurrence {
   atMs: number;
-  /** Of what lasts. */
+  /** For something that lasts. */
   toMs?: number;
+  /** A sentence without its full stop. */
   says: string;
 }
 
-/** What there is of a thing in a run, in order. */
-export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, setup: Setup, part = whole): Occurrence[] {
+/** @returns the occurrences of a counter, in order. A tally counts as one. */
+export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, setup: Setup, part = wholeRun): Occurrence[] {
   const tally = tallyOf(id, run, setup);
   if (tally) return tally.count > 0 ? [{ atMs: tally.atMs ?? 0, says: tally.says }] : [];
-  const what = setup.written ? ` the ${setup.written.name}`.replace('the /', '/') : '';
-  const writes = writesOf(run, setup);
-  const told = (all: typeof writes, how: string) =>
-    all.map(({ atMs, who }) => ({ atMs, says: `${nameOf(who)} ${how}` }));
+  const { trace, nameOf } = run;
+  const resource = resourceName(setup);
+  const what = resource === undefined ? '' : ` ${resource}`;
+  const accepted = () => writesIn(run, setup).filter(({ isAccepted }) => isAccepted);
+  const described = (writes: readonly ResourceWrite[], predicate: string) =>
+    writes.map(({ atMs, who }) => ({ atMs, says: `${nameOf(who)} ${predicate}` }));
   switch (id) {
     case 'write':
-      return told(
-        writes.filter(({ taken }) => taken),
-        `writes${what}`,
-      );
-    case 'lateWrite': {
-      const late = writes.filter((write, at) => write.taken && (write.late || isOutdated(at, run, setup)));
-      return late.map(({ atMs, who }) => {
-        const last = writes.findLast((write) => write.atMs < atMs && write.taken && write.who !== who);
-        return { atMs, says: `${nameOf(who)} writes${what} over ${nameOf(last?.who ?? 'somebody')}’s` };
-      });
-    }
+      return described(accepted(), `writes${what}`);
+    case 'lateWrite':
+      return lateWrites(accepted(), run, setup);
     case 'lostUpdate':
-      return writes.flatMap(({ atMs, who, loses }) => {
-        if (!loses) return [];
-        const read = `read${what} at ${clock(loses.readMs)}`;
-        return [
-          { atMs, says: `${nameOf(who)}, who ${read}, overwrites ${nameOf(loses.who)}’s of ${clock(loses.atMs)}` },
-        ];
+      return accepted().flatMap(({ atMs, who, overwrites }) => {
+        if (!overwrites) return [];
+        const read = `read${what} at ${formatDuration(overwrites.readMs)}`;
+        const lost = `${nameOf(overwrites.who)}’s of ${formatDuration(overwrites.atMs)}`;
+        return [{ atMs, says: `${nameOf(who)}, who ${read}, overwrites ${lost}` }];
       });
     case 'refusedWrite':
-      return told(
-        writes.filter(({ taken }) => !taken),
+      return described(
+        writesIn(run, setup).filter(({ isAccepted }) => !isAccepted),
         'is refused, since the token is too old',
       );
     case 'strayWrite':
-      return told(strayWrites(run, setup), `writes${what} without the lock`);
+      return described(strayWrites(run, setup), `writes${what} without the lock`);
     case 'falseHolder':
     case 'falseLeader':
-      return wrongOf(run, setup, part).map(({ who, fromMs, toMs }) => {
+      return falseBeliefs(run, setup, part).map(({ who, fromMs, toMs }) => {
         const lost = id === 'falseLeader' ? 'no longer leads' : 'has lost the lock';
         return { atMs: fromMs, toMs, says: `${nameOf(who)} ${lost} and doesn’t know it` };
       });
-    case 'charge':
-      return timesOf({ who: participant(setup.served), does: 'charge' }, run, setup).map(({ fromMs }) => {
-        return { atMs: fromMs, says: `${called(participant(setup.served))} charges` };
-      });
+    case 'charge': {
+      const who = participantOf(setup.served ?? '');
+      const charges = timesOf({ who, does: 'charge' }, run, setup);
+      return charges.map(({ fromMs }) => ({ atMs: fromMs, says: `${called(who, setup.names)} charges` }));
+    }
     case 'call':
-      return stepsOf(run, setup.served)
-        .filter(({ event }) => event.type === 'call')
-        .map(({ atMs }) => ({ atMs, says: 'a call comes' }));
+      return callsTo(trace, setup.served).map(({ atMs }) => ({ atMs, says: 'a call comes' }));
     case 'deadlock':
       return setup.deadlocks?.(run) ?? [];
     case 'refusedCall':
-      return (breakerOf(run)?.rejectedMs ?? []).map((atMs) => ({ atMs, says: 'the breaker refuses a call' }));
+      return (breakerOf(trace)?.rejectedMs ?? []).map((atMs) => ({ atMs, says: 'the breaker refuses a call' }));
     default:
       return [];
   }
 }
 
-/** What an earlier leader says, once there is another. */
-function isOutdated(at: number, run: RunView, setup: Setup): boolean {
-  if (setup.holds !== 'election') return false;
-  const { atMs, who } = writesOf(run, setup)[at]!;
-  return holdersOf(run, setup).findLast(({ fromMs }) => fromMs <= atMs)?.participant !== who;
+/** In an election, a write by a leader that has been replaced counts too, even if its successor hasn't written yet. */
+function lateWrites(accepted: readonly ResourceWrite[], run: RunView, setup: Setup): Occurrence[] {
+  const terms = setup.holds === 'election' ? holdersOf(run, setup) : undefined;
+  return accepted.flatMap(({ atMs, who, lateAfter }) => {
+    const isReplaced = terms !== undefined && terms.findLast(({ fromMs }) => fromMs <= atMs)?.participant !== who;
+    if (lateAfter === undefined && !isReplaced) return [];
+    const other = lateAfter ?? accepted.findLast((write) => write.atMs < atMs && write.who !== who)?.who ?? 'somebody';
+    return [{ atMs, says: describeLateWrite(run.nameOf(who), run.nameOf(other), resourceName(setup)) }];
+  });
 }
 
-const participant = (address = '') => address.replace(/\/.*/, '');
-
-/** A write without the lock does no harm if nobody has written since: until the next pause. */
-export function nearly({ id }: Counter, run: RunView, setup: Setup): Occurrence | undefined {
-  if (id !== 'lateWrite' || setup.holds !== 'lock' || writesOf(run, setup).some(({ taken }) => !taken))
+/** A write without the lock isn't late if no other holder has written yet, but that is luck. */
+export function nearMiss({ id }: Counter, run: RunView, setup: Setup): Occurrence | undefined {
+  if (id !== 'lateWrite' || setup.holds !== 'lock' || writesIn(run, setup).some(({ isAccepted }) => !isAccepted))
     return undefined;
   const [stray] = occurrences({ id: 'strayWrite' }, run, setup);
-  return stray && { ...stray, says: `${stray.says}, at ${clock(stray.atMs)}, but overwrites nothing newer.` };
+  return stray && { ...stray, says: `${stray.says}, at ${formatDuration(stray.atMs)}, but overwrites nothing newer.` };
 }
 
-/** Why there is none, or what became of the writes instead: `: Ana is refused at 22 s`. */
-export function insteadOf({ id }: Counter, run: RunView, setup: Setup): string {
+/** Why a counter is 0, or what happened instead: `: Ana is refused at 22 s`. */
+export function whyNone({ id }: Counter, run: RunView, setup: Setup): string {
   const why = id === 'deadlock' ? setup.noDeadlock?.(run) : undefined;
   if (why !== undefined) return `: ${why}`;
-  const writes = writesOf(run, setup);
-  const refused = writes.find(({ taken }) => !taken);
+  const writes = writesIn(run, setup);
+  const refused = writes.find(({ isAccepted }) => !isAccepted);
   if ((id !== 'lateWrite' && id !== 'strayWrite') || writes.length === 0) return '';
-  if (refused) return `: ${nameOf(refused.who)} is refused at ${clock(refused.atMs)}`;
-  const firsts = writes.filter(({ who }, at) => writes.findIndex((write) => write.who === who) === at).slice(0, 3);
-  return `: ${firsts.map(({ who, atMs }, at) => `${nameOf(who)}${at === 0 ? ' writes' : ''} at ${clock(atMs)}`).join(', ')}`;
+  if (refused) return `: ${run.nameOf(refused.who)} is refused at ${formatDuration(refused.atMs)}`;
+  const firsts = writes.filter(({ who }, at) => writes.findIndex((write) => write.who === who) === at);
+  return `: ${whoAndWhen(firsts.slice(0, 3), run, ' writes')}`;
 }
 
-/** `Ana at 3 s, Bo at 6 s` */
-export function whoWrote(writes: ReturnType<typeof writesOf>, these: readonly Occurrence[]): string {
-  const all = writes.filter((write) => write.taken && these.some(({ atMs }) => atMs === write.atMs));
-  return all.map(({ who, atMs }) => `${nameOf(who)} at ${clock(atMs)}`).join(', ');
+/** `Ana writes at 3 s, Bo at 6 s`. @param verb follows the first name. */
+export function whoAndWhen(events: readonly { who: string; atMs: number }[], { nameOf }: RunView, verb = ''): string {
+  return events
+    .map(({ who, atMs }, at) => `${nameOf(who)}${at === 0 ? verb : ''} at ${formatDuration(atMs)}`)
+    .join(', ');
+}
+
+/** A count with its explanation, for a counter that isn't a list of events. */
+interface Tally {
+  count: number;
+  /** A sentence without its full stop. */
+  says: string;
+  atMs?: number;
+  /** The count would be higher if it went by what the participants believe. */
+  isClose?: boolean;
+}
+
+const tallies: Partial<Record<Counter['id'], (run: RunView, setup: Setup, part: Interval) => Tally>> = {
+  holder: holdersAtOnce,
+  leader: holdersAtOnce,
+  worker: workersAtOnce,
+  job: jobs,
+  failedCall: failedCalls,
+};
+
+/** @returns undefined for a counter of single events. @param part of the run that counts. */
+export function tallyOf(id: Counter['id'], run: RunView, setup: Setup, part = wholeRun): Tally | undefined {
+  return tallies[id]?.(run, setup, part);
+}
+
+/** The most holders of one lock at the same time, according to the grantor. */
+function holdersAtOnce(run: RunView, setup: Setup, part: Interval): Tally {
+  const { paths = [], permits, holds } = setup;
+  const { nameOf } = run;
+  const has = holds === 'election' ? 'leads' : permits > 1 ? 'has a permit' : 'has the lock';
+  const most = (paths.length > 1 ? paths : [undefined])
+    .map((path) => mostAtOnce(holdersOf(run, setup, path), part))
+    .reduce((a, b) => (b.length > a.length ? b : a));
+  const atMs = most.at(-1)?.fromMs;
+  if (atMs === undefined) return { count: 0, says: `nobody ever ${has}` };
+  if (most.length > 1) {
+    const all = most.map(({ participant }) => nameOf(participant));
+    const have = holds === 'election' ? 'lead' : permits > 1 ? 'have a permit' : 'have the lock';
+    const who = all.length > 3 ? `${all.length}, from ${all[0]} to ${all.at(-1)},` : formatList(all);
+    return { count: most.length, says: `${who} ${have} at ${formatDuration(atMs)}`, atMs };
+  }
+  const holdings = holdersOf(run, setup);
+  const since = ({ fromMs }: Holding) => `from ${formatDuration(fromMs)}`;
+  const [mistaken] = falseBeliefs(run, setup);
+  if (mistaken) {
+    const { who, fromMs } = mistaken;
+    const next = holdings.find((holding) => holding.fromMs >= fromMs - 1000 && holding.participant !== who);
+    const truth = next ? `only ${nameOf(next.participant)} ${has} ${since(next)} on` : `nobody else ${has}`;
+    return {
+      count: 1,
+      says: `${truth}: ${nameOf(who)} has lost it and doesn’t know that`,
+      atMs: fromMs,
+      isClose: true,
+    };
+  }
+  const changes = holdings.filter(({ participant }, at) => participant !== holdings[at - 1]?.participant);
+  const turns = changes.slice(0, 3).map((holding) => `${nameOf(holding.participant)} ${since(holding)}`);
+  const [stray] = holds === 'lock' && setup.isGuarded !== false ? strayWrites(run, setup) : [];
+  const but = stray ? `. But ${whoAndWhen([stray], run, ' writes without it')}` : '';
+  return {
+    count: 1,
+    says: `only one at a time ${has}: ${turns.join(', ')}${but}`,
+    atMs,
+    ...(stray && { isClose: true }),
+  };
+}
+
+function workersAtOnce(run: RunView, { names }: Setup, part: Interval): Tally {
+  const periods = names.flatMap((participant) =>
+    atWork(run, participant).map((period) => ({ ...period, participant })),
+  );
+  const most = mostAtOnce(periods, part);
+  const atMs = most.at(-1)?.fromMs;
+  if (atMs === undefined) return { count: 0, says: 'nobody is at work' };
+  if (most.length === 1) return { count: 1, says: 'only one at a time is at work' };
+  const who =
+    most.length > 3 ? `${most.length} of them` : formatList(most.map(({ participant }) => run.nameOf(participant)));
+  return { count: most.length, says: `${who} are at work at ${formatDuration(atMs)}`, atMs };
+}
+
+function mostAtOnce(all: readonly Holding[], part: Interval): readonly Holding[] {
+  const holdings = all.flatMap((holding) => intersect([holding], [part]).map((within) => ({ ...holding, ...within })));
+  return holdings
+    .map(({ fromMs }) => holdings.filter((holding) => holding.fromMs <= fromMs && fromMs < holding.toMs))
+    .reduce((a, b) => (b.length > a.length ? b : a), []);
+}
+
+function jobs(run: RunView, setup: Setup, part: Interval): Tally {
+  const all = jobsDone(run, setup).filter(({ atMs }) => isIn([part], atMs));
+  const [first] = all;
+  if (!first) return { count: 0, says: 'nobody comes to the end of the work' };
+  const more = all.length > 3 ? `, and ${all.length - 3} more` : '';
+  return {
+    count: all.length,
+    says: `${whoAndWhen(all.slice(0, 3), run, ' has done the work')}${more}`,
+    atMs: first.atMs,
+  };
+}
+
+/** Calls that fail for their caller, or never end. Each counts at its end, or at its start if it has none. */
+function failedCalls({ trace }: RunView, { names }: Setup, part: Interval): Tally {
+  const breaker = breakerOf(trace);
+  const counts = ({ atMs }: CallResult) => isIn([part], atMs);
+  const refused = (breaker?.rejectedMs ?? []).map((atMs) => ({ atMs, failed: true })).filter(counts);
+  const passed = breaker?.calls.map(({ atMs, endedMs, ok }) => ({ atMs: endedMs ?? atMs, failed: !ok }));
+  const made = [...(passed ?? names.flatMap((who) => callResults(trace, who))).filter(counts), ...refused];
+  const failed = made.filter((call) => call.failed);
+  if (failed.length === 0)
+    return { count: 0, says: made.length === 1 ? 'the call is answered' : `all ${made.length} calls are answered` };
+  const atMs = Math.min(...failed.map((call) => call.atMs));
+  const refusals = refused.length > 0 ? `; the breaker refuses ${refused.length} of them` : '';
+  const fail = made.length === 1 ? 'the call fails' : `${failed.length} of ${made.length} calls fail, the first`;
+  return { count: failed.length, says: `${fail} at ${formatDuration(atMs)}${refusals}`, atMs };
+}
+
+interface CallResult {
+  atMs: number;
+  failed: boolean;
+}
+
+/** A call also fails if its caller leaves without the answer. */
+function callResults(trace: Trace, who: string): CallResult[] {
+  const asker = stepsOf(trace, `${who}/asker`);
+  const leftMs = asker.find(({ to }) => to === 'gone')?.atMs;
+  return [...requestsIn(asker), ...requestsIn(stepsOf(trace, `${who}/calls`))].map((call) => ({
+    atMs: leftMs ?? call.answer?.atMs ?? call.fromMs,
+    failed: leftMs !== undefined || !isAnswered(call),
+  }));
 }

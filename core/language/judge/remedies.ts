@@ -4,7 +4,7 @@ import type { Counter } from '../parse/events.ts';
 import { presetOf } from '../build/preset-of.ts';
 import type { Expectation, Script } from '../parse/script.ts';
 
-/** @returns sentences that may help, and aren't there yet. */
+/** @returns sentences that may fix a text and that it doesn't have yet. */
 export function remediesFor({ declarations, settings }: Script): string[] {
   const has = (does: Action['does']) =>
     declarations.some(({ actions }) => actions.some((action) => action.does === does));
@@ -15,20 +15,20 @@ export function remediesFor({ declarations, settings }: Script): string[] {
   const paying = who('pay').flatMap(({ names }) => names);
   const id = presetOf(settings);
   const preset: Preset | undefined = id && presets[id];
-  // To listen helps only where a client has news and its usual program ignores that.
-  const news = preset ? preset.insistsMs !== undefined && 'expired' : 'disconnected';
+  // Stopping helps only if the client gets a notification that its usual program ignores.
+  const notification = preset ? preset.insistsMs !== undefined && 'expired' : 'disconnected';
   return [
     ...(written && !has('check') ? [`the ${written.what} checks tokens`] : []),
     ...(paying.length > 0 && !has('useKey')
       ? [`${paying.join(' and ')} ${paying.length > 1 ? 'use' : 'uses'} a key`]
       : []),
-    ...(news && working.length > 0 && !has('stopWhen') && !has('goOn')
-      ? [`${working.join(' and ')} ${working.length > 1 ? 'stop' : 'stops'} when ${news}`]
+    ...(notification && working.length > 0 && !has('stopWhen') && !has('goOn')
+      ? [`${working.join(' and ')} ${working.length > 1 ? 'stop' : 'stops'} when ${notification}`]
       : []),
   ];
 }
 
-/** @returns a text with one more sentence about those who take part. */
+/** @returns the text with a sentence added after its last declaration. */
 export function withSentence(text: string, { declarations }: Script, sentence: string): string {
   return text
     .split('\n')
@@ -36,7 +36,7 @@ export function withSentence(text: string, { declarations }: Script, sentence: s
     .join('\n');
 }
 
-/** Whether something went wrong, be it expected or not. @param holds whether it is as expected. */
+/** Whether harm was done, expected or not. @param holds whether the expectation is met. */
 export function isHarm(claim: Expectation['claim'], holds: boolean): boolean {
   if (!isAboutHarm(claim)) return false;
   const { counter, least, most } = claim;
@@ -44,7 +44,7 @@ export function isHarm(claim: Expectation['claim'], holds: boolean): boolean {
   return holds ? least > 0 : most === 0;
 }
 
-/** Whether something is counted that nobody wants to have. */
+/** Whether an expectation counts something harmful. */
 export function isAboutHarm(claim: Expectation['claim']): claim is Extract<Expectation['claim'], { counter: Counter }> {
   return (
     'counter' in claim &&

@@ -1,50 +1,50 @@
-import { capitalize } from '../../text/sentence.ts';
-import { nameOf } from '../../text/names.ts';
-import { asWritten } from './as-written.ts';
-import { holdersOf, timesOf } from './happened.ts';
+import type { Interval } from '../../facts/steps.ts';
+import type { Judgement } from './judge.ts';
+import type { Script } from '../parse/script.ts';
+import { formatDuration } from '../../text/duration.ts';
+import { holdersOf, timesOf, jobsDone } from './happened.ts';
 import { counters, type Counter } from '../parse/events.ts';
-import { jobsDone } from './jobs.ts';
-import { occurrences } from './occurrences.ts';
-import { clock, stretch } from './wording.ts';
+import { occurrences, tallyOf } from './occurrences.ts';
+import { formatInterval } from './wording.ts';
 import type { TextRun } from '../index.ts';
 import type { RunView } from '../../frame/figure/run.ts';
-import type { Interval } from '../../frame/figure/spans.ts';
 import { called, type Setup } from '../build/setup.ts';
-import { tallyOf } from './counters.ts';
 
-/** What a page says of a run: one sentence. */
+/** The result of a text's run, in one sentence. */
 export interface Verdict {
   /** `open`: nothing was expected. */
   is: 'true' | 'untrue' | 'open';
+  /** The whole verdict: `lead` and `detail`, if it has them. */
   says: string;
-  /** A claim that would be true, for a text without any. */
+  /** The answer to what was expected: `True.`, `Not quite.` */
+  lead?: string;
+  detail?: string;
+  /** For a text without an expectation: one that would be true. */
   offer?: string;
-  /** All is as expected, and no harm is done: one may ask what would break it. */
+  /** Everything is as expected and no harm is done, so a search for faults makes sense. */
   isWell?: boolean;
 }
 
-/** @returns nothing for a text with mistakes, which speak for themselves. Names are as they were written. */
-export function verdictOf(played: TextRun): Verdict | undefined {
-  return played.setup && asWritten(played.setup.names)(plainVerdictOf(played));
+type Remark = Pick<Verdict, 'says' | 'offer' | 'isWell'>;
+
+function answer(is: Verdict['is'], lead: string, { says: detail }: Judgement): Verdict {
+  return { is, says: `${lead} ${detail}`, lead, detail };
 }
 
-function plainVerdictOf(played: TextRun): Verdict | undefined {
-  const { judged, idle = [], run, setup } = played;
+/** @returns undefined for a text with diagnostics. */
+export function verdictOf({ script, judged, idle = [], run, setup }: TextRun): Verdict | undefined {
   if (!judged || !run || !setup) return undefined;
   const [late] = idle;
   if (late) return { is: 'untrue', says: `Line ${late.line} never happens: there is no such moment in this run.` };
   const wrong = judged.find(({ holds }) => !holds);
-  if (wrong) return { is: 'untrue', says: `${wrong.isClose ? 'Not quite' : 'Not true'}. ${wrong.says}` };
+  if (wrong) return answer('untrue', wrong.isClose ? 'Not quite.' : 'Not true.', wrong);
   const lucky = judged.find(({ isClose }) => isClose);
-  if (lucky) return { is: 'true', says: `Only by luck. ${lucky.says}` };
-  // Of several that are true, the one with something to see says most.
-  const told = judged.find(({ atMs }) => atMs !== undefined) ?? judged[0];
-  if (!told) return openOf(played);
-  return {
-    is: 'true',
-    says: `True. ${told.says}`,
-    isWell: !harmIn(run, setup) && !emptyHanded(run, setup) && !failures(run, setup),
-  };
+  if (lucky) return answer('true', 'Only by luck.', lucky);
+  // Of several true expectations, prefer one that the figure can show.
+  const shown = judged.find(({ atMs }) => atMs !== undefined) ?? judged[0];
+  if (!shown) return { is: 'open', ...remarkOn(script, run, setup) };
+  const isWell = !harmIn(run, setup) && !emptyHanded(run, setup) && !failures(run, setup);
+  return { ...answer('true', 'True.', shown), isWell };
 }
 
 const harms: readonly Counter['id'][] = [
@@ -57,52 +57,53 @@ const harms: readonly Counter['id'][] = [
   'refusedCall',
 ];
 
-function openOf(played: TextRun): Verdict {
-  const { run, setup } = played;
-  const isWritten = setup!.written !== undefined;
-  const well = { isWell: true, says: 'Nothing goes wrong.', ...(isWritten && { offer: 'expect no late write' }) };
-  return { is: 'open', ...(troubleIn(run!, setup!) ?? doneBefore(played) ?? well) };
-}
-
-/** That nothing comes of a fault says little if all are done before it. */
-function doneBefore({ script: told, run, setup }: TextRun): Omit<Verdict, 'is'> | undefined {
-  const firstMs = Math.min(...told.faults.map(({ when }) => ('atMs' in when ? when.atMs : 0)));
-  if (setup!.holds !== 'lock' || told.faults.length === 0) return undefined;
-  const lastMs = Math.max(...jobsDone(run!, setup!).map(({ atMs }) => atMs));
-  return lastMs < firstMs ? { says: `Everybody is done at ${clock(lastMs)}, before anything breaks.` } : undefined;
-}
-
-/** @returns what didn't go well, in a sentence, and a claim that would not be true without it. */
-function troubleIn(run: RunView, setup: Setup): Omit<Verdict, 'is'> | undefined {
+/** For a text without an expectation: the worst thing that happened, and an expectation that describes it. */
+function remarkOn(script: Script, run: RunView, setup: Setup): Remark {
+  const well = { isWell: true, says: 'Nothing goes wrong.', ...(setup.written && { offer: 'expect no late write' }) };
   return (
     failures(run, setup) ??
     harmIn(run, setup) ??
     emptyHanded(run, setup) ??
     lossIn(run, setup) ??
-    unfinished(run, setup)
+    unfinished(run, setup) ??
+    doneBeforeFaults(script, run, setup) ??
+    well
   );
 }
 
-/** Calls and payments of which somebody hears that they failed. */
-function failures(run: RunView, setup: Setup): Omit<Verdict, 'is'> | undefined {
+/** A harmless fault proves little if all work was done before it. */
+function doneBeforeFaults({ faults }: Script, run: RunView, setup: Setup): Remark | undefined {
+  if (setup.holds !== 'lock' || faults.length === 0) return undefined;
+  const firstMs = Math.min(...faults.map(({ when }) => ('atMs' in when ? when.atMs : 0)));
+  const lastMs = Math.max(...jobsDone(run, setup).map(({ atMs }) => atMs));
+  return lastMs < firstMs
+    ? { says: `Everybody is done at ${formatDuration(lastMs)}, before anything breaks.` }
+    : undefined;
+}
+
+/** Calls and payments that failed for their caller. */
+function failures(run: RunView, setup: Setup): Remark | undefined {
   const { names, holds, served } = setup;
   if (holds !== undefined || served === undefined) return undefined;
   const calls = tallyOf('failedCall', run, setup)!;
   if (calls.count > 0) {
     const isRefused = occurrences({ id: 'refusedCall' }, run, setup).length > 0;
-    return { says: sentence(calls.says), offer: `expect a ${isRefused ? 'refused' : 'failed'} call` };
+    return { says: `${run.capitalize(calls.says)}.`, offer: `expect a ${isRefused ? 'refused' : 'failed'} call` };
   }
   const [who = ''] = names;
   const [failed] = timesOf({ who, does: 'giveUp' }, run, setup);
   const charges = occurrences({ id: 'charge' }, run, setup);
   if (!failed || charges.length > 1) return undefined;
-  const charged = charges[0] ? `, and is charged at ${clock(charges[0].atMs)}` : ', and isn’t charged';
+  const charged = charges[0] ? `, and is charged at ${formatDuration(charges[0].atMs)}` : ', and isn’t charged';
   const though = served === 'service' ? '' : charged;
-  return { says: `${called(who)} gives up at ${clock(failed.fromMs)}${though}.`, offer: `expect ${who} gives up` };
+  return {
+    says: `${called(who, names)} gives up at ${formatDuration(failed.fromMs)}${though}.`,
+    offer: `expect ${who} gives up`,
+  };
 }
 
-/** Somebody lost what they had before they let go of it: who has it then? */
-function lossIn(run: RunView, setup: Setup): Omit<Verdict, 'is'> | undefined {
+/** A participant lost the lock or the lead without releasing it, and who has it afterwards. */
+function lossIn(run: RunView, setup: Setup): Remark | undefined {
   const { names, holds, permits } = setup;
   if (holds === 'registrar') return absence(run, setup);
   if (holds === undefined || permits > 1) return undefined;
@@ -113,16 +114,18 @@ function lossIn(run: RunView, setup: Setup): Omit<Verdict, 'is'> | undefined {
   if (!first) return undefined;
   const next = holdersOf(run, setup).find(({ fromMs }) => fromMs >= first.fromMs);
   const [what, has] = holds === 'election' ? ['the lead', 'leads'] : ['the lock', 'has it'];
-  const then = next ? `${nameOf(next.participant)} ${has} ${stretch(next, run)}` : `nobody ${has} after that`;
+  const then = next
+    ? `${run.nameOf(next.participant)} ${has} ${formatInterval(next, run)}`
+    : `nobody ${has} after that`;
   const offer = next && holds === 'election' ? `${next.participant} leads` : `${first.who} loses the lock`;
   return {
-    says: `${nameOf(first.who)} loses ${what} at ${clock(first.fromMs)}, and ${then}.`,
+    says: `${run.nameOf(first.who)} loses ${what} at ${formatDuration(first.fromMs)}, and ${then}.`,
     offer: `expect ${offer}`,
   };
 }
 
-/** Somebody who had the lock, and didn't come to the end of the work. */
-function unfinished(run: RunView, setup: Setup): Omit<Verdict, 'is'> | undefined {
+/** A participant that got the lock but didn't finish its work. */
+function unfinished(run: RunView, setup: Setup): Remark | undefined {
   if (setup.holds !== 'lock') return undefined;
   const jobs = jobsDone(run, setup);
   const who = setup.names.find((name) => !jobs.some((job) => job.who === name));
@@ -130,43 +133,37 @@ function unfinished(run: RunView, setup: Setup): Omit<Verdict, 'is'> | undefined
   return who === undefined
     ? undefined
     : {
-        says: `${nameOf(who)} doesn’t come to the end of the work.`,
+        says: `${run.nameOf(who)} doesn’t come to the end of the work.`,
         ...(jobs.length > 0 && { offer: `expect the job runs ${count}` }),
       };
 }
 
-const sentence = (says: string) => `${capitalize(says)}.`;
-
-/** @returns what went wrong, in a sentence, and the claim that it does. */
-export function harmIn(
-  run: RunView,
-  setup: Setup,
-  ids: readonly Counter['id'][] = harms,
-): Omit<Verdict, 'is'> | undefined {
+/** @returns the first harm in a sentence, and the expectation that describes it. */
+export function harmIn(run: RunView, setup: Setup, ids: readonly Counter['id'][] = harms): Remark | undefined {
   for (const counter of counters) {
     const all = occurrences(counter, run, setup);
     const [first, second] = all;
     if (counter.id === 'charge' && second)
       return { says: `The same is paid ${all.length} times.`, offer: `expect ${all.length} ${counter.plural}` };
-    if (!first || !ids.includes(counter.id) || !canBe(counter.id, setup)) continue;
-    return { says: sentence(first.says), offer: `expect a ${counter.singular}` };
+    if (!first || !ids.includes(counter.id) || !appliesTo(counter.id, setup)) continue;
+    return { says: `${run.capitalize(first.says)}.`, offer: `expect a ${counter.singular}` };
   }
   return undefined;
 }
 
-/** @returns who never gets the lock, or is on no list in the end. */
-export function emptyHanded(run: RunView, setup: Setup): Omit<Verdict, 'is'> | undefined {
+/** @returns a participant that never gets the lock, or isn't registered at the end. */
+export function emptyHanded(run: RunView, setup: Setup): Remark | undefined {
   const { names, holds } = setup;
   const without =
     names.length > 6 || holds !== 'lock'
       ? undefined
       : names.find((who) => timesOf({ who, does: 'hold' }, run, setup).length === 0);
   if (without)
-    return { says: `${nameOf(without)} never gets the lock.`, offer: `expect ${without} never holds the lock` };
+    return { says: `${run.nameOf(without)} never gets the lock.`, offer: `expect ${without} never holds the lock` };
   return holds === 'registrar' ? absence(run, setup, ({ toMs }) => toMs === Infinity) : undefined;
 }
 
-/** Who was on the list, and isn't any more. */
+/** A participant whose registry entry went missing. */
 function absence(run: RunView, setup: Setup, counts: (gap: Interval) => boolean = () => true) {
   const gaps = setup.names.flatMap((who) =>
     timesOf({ who, does: 'missing' }, run, setup).map((gap) => ({ who, ...gap })),
@@ -174,12 +171,15 @@ function absence(run: RunView, setup: Setup, counts: (gap: Interval) => boolean 
   const missing = gaps.find(counts);
   if (!missing) return undefined;
   const { who, fromMs, toMs } = missing;
-  const [until, end] = toMs === Infinity ? ['on', ' at the end'] : [`to ${clock(toMs)}`, ''];
-  return { says: `${nameOf(who)} is missing from ${clock(fromMs)} ${until}.`, offer: `expect ${who} is missing${end}` };
+  const [until, end] = toMs === Infinity ? ['on', ' at the end'] : [`to ${formatDuration(toMs)}`, ''];
+  return {
+    says: `${run.nameOf(who)} is missing from ${formatDuration(fromMs)} ${until}.`,
+    offer: `expect ${who} is missing${end}`,
+  };
 }
 
-/** Whether a harm is one of this kind of run: who is listed for too long has lost no lock. */
-function canBe(id: Counter['id'], { isGuarded, holds }: Setup): boolean {
+/** Whether a harm applies to this kind of run: a service with a missing entry, for example, isn't a false holder. */
+function appliesTo(id: Counter['id'], { isGuarded, holds }: Setup): boolean {
   if (id === 'falseHolder') return holds === 'lock';
   if (id === 'falseLeader') return holds === 'election';
   return isGuarded !== false || !id.endsWith('Write');

@@ -1,27 +1,26 @@
 import { capitalize } from '../../text/sentence.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { RunView } from '../../frame/figure/run.ts';
-import type { Interval } from '../../frame/figure/spans.ts';
+import type { Interval } from '../../facts/steps.ts';
 import { inPlural, isPlural } from '../parse/form.ts';
 import type { ScriptEvent } from '../parse/events.ts';
 import { called, type Setup } from '../build/setup.ts';
 
-/** Of a run that was stopped, nobody knows what would have come after it. */
+/** Qualifies a “never” if the run hit its time limit: the event might have come later. */
 export function upToTheEnd({ trace, endMs }: RunView): string {
   const last = trace.records.at(-1);
-  return last?.kind === 'end' && last.why === 'time' ? ` up to ${clock(endMs)}, where this run ends` : '';
+  return last?.kind === 'end' && last.why === 'time' ? ` up to ${formatDuration(endMs)}, where this run ends` : '';
 }
 
-/** A happening as a sentence without its end, and the one that says it never was. */
-export function saying(
+/** An event as a sentence without its full stop, and its negation. */
+export function describeEvent(
   { who, does, path, isAgain, isState, count }: ScriptEvent,
   setup: Setup,
 ): { does: string; never: string } {
-  const name = count || who === 'somebody' ? capitalize(who) : called(who);
-  const what = setup.written ? ` the ${setup.written.name}`.replace('the /', '/') : '';
+  const name = count || who === 'somebody' ? capitalize(who) : called(who, setup.names);
   const words = {
     hold: setup.permits > 1 ? 'has a permit' : `has ${path ?? 'the lock'}`,
-    write: `writes${what}`,
+    write: setup.written ? `writes ${resourceName(setup)}` : 'writes',
     lead: 'leads',
     lose: 'loses the lock',
     expire: 'loses the session',
@@ -42,25 +41,29 @@ export function saying(
   return { does: `${name} ${words}${again}`, never: `${name} ${never}${again}` };
 }
 
-export function stretch({ fromMs, toMs }: Interval, { endMs }: RunView): string {
-  if (fromMs === toMs) return `at ${clock(fromMs)}`;
-  return toMs >= endMs ? `from ${clock(fromMs)} on` : `from ${clock(fromMs)} to ${clock(toMs)}`;
+export function formatInterval({ fromMs, toMs }: Interval, { endMs }: RunView): string {
+  if (fromMs === toMs) return `at ${formatDuration(fromMs)}`;
+  return toMs >= endMs
+    ? `from ${formatDuration(fromMs)} on`
+    : `from ${formatDuration(fromMs)} to ${formatDuration(toMs)}`;
 }
 
-/** An instant of the run: `22 s`, `850 ms`. */
-export function clock(atMs: number): string {
-  return formatDuration(atMs);
+/** Formats a time that is compared with a limit, with more digits if the two would otherwise look equal. */
+export function formatNearLimit(atMs: number, limitMs: number): string {
+  return formatDuration(atMs) === formatDuration(limitMs) && atMs !== limitMs
+    ? `${Math.round(atMs) / 1000} s`
+    : formatDuration(atMs);
 }
 
-/** An instant that is compared with a limit. Rounded, it might read like the limit, or like one on its other side. */
-export function clockBeside(atMs: number, limitMs: number): string {
-  return clock(atMs) === clock(limitMs) && atMs !== limitMs ? `${Math.round(atMs) / 1000} s` : clock(atMs);
-}
-
-/** Somebody may be late only because they start late, which the text needn't have said: `, since Bo starts only at 1 s`. */
+/** Explains a delay that is only due to a late start, which the text may not mention: `, since Bo starts only at 1 s`. */
 export function lateStart({ who }: ScriptEvent, atMs: number, limitMs: number, { names, starts }: Setup): string {
   const [last] = (names.includes(who) ? [who] : names).toSorted((a, b) => starts[b]! - starts[a]!);
   const startMs = starts[last!] ?? 0;
-  const isWhy = atMs >= limitMs && startMs > 500 && startMs <= atMs && atMs - startMs < 300;
-  return isWhy ? `, since ${called(last!)} starts only at ${clock(startMs)}` : '';
+  const isCause = atMs >= limitMs && startMs > 500 && startMs <= atMs && atMs - startMs < 300;
+  return isCause ? `, since ${called(last!, names)} starts only at ${formatDuration(startMs)}` : '';
+}
+
+/** `the report`, or a path as it is. Undefined if the text writes to nothing. */
+export function resourceName({ written }: Setup): string | undefined {
+  return written && (written.name.startsWith('/') ? written.name : `the ${written.name}`);
 }

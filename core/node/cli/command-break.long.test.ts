@@ -10,9 +10,7 @@ test('names the smallest fault, and the command that brings it back', async () =
   expect(exit).toBe(1);
   const answer = stdout.split('\n').slice(0, 3).join('\n');
   expect(stderr).toBe(`${answer}\nzootrope: still looking for a smaller fault; Ctrl-C stops\n`);
-  expect(stdout).toMatch(
-    /^Freeze Ana for 11.8 s at 290 ms \(asks for the lock\): the report takes a write of Ana after one of Bo/,
-  );
+  expect(stdout).toMatch(/^Freeze Ana for 11.8 s at 290 ms \(asks for the lock\): Ana writes over Bo/);
   const [, command = ''] = /^ {2}zootrope (run .*)$/m.exec(stdout) ?? [];
   const again = await zootrope(...command.split(' '), '--json');
   expect(JSON.parse(again.stdout)).toHaveProperty(

@@ -1,8 +1,8 @@
 import { opensAtFailure, opensOnlyWhenSick } from '../checks.ts';
-import { reached, type Check, type Finding } from '../../../core/check/verdict.ts';
+import { reached, type Check, type Finding, holdsSoFar } from '../../../core/check/verdict.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import type { Claim } from '../../kit/model.ts';
-import { breakerLife, type BreakerStep } from '../../../core/facts/breaker.ts';
+import { breakerSteps, type BreakerStep } from '../../../core/facts/breaker.ts';
 import { isComplete, stepsOf } from '../../../core/facts/steps.ts';
 
 /** How many calls a breaker of this edition needs to close again. */
@@ -65,7 +65,7 @@ export const claims = {
 function triesAtMost(count: number): Check {
   return (trace) => {
     let [tried, most, mostAt] = [0, 0, -1];
-    for (const { seq, from, to, passed } of breakerLife(trace)) {
+    for (const { seq, from, to, passed } of breakerSteps(trace)) {
       if (to !== from) tried = 0;
       if (to === 'halfOpen') tried += passed.length;
       if (tried > most) [most, mostAt] = [tried, seq];
@@ -73,7 +73,7 @@ function triesAtMost(count: number): Check {
     const found = { measured: most, expected: count, unit: 'probes' };
     if (most > count)
       return { verdict: 'broken', why: `half-open, it lets ${most} calls through`, records: [mostAt], ...found };
-    return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found };
+    return holdsSoFar(trace, found);
   };
 }
 
@@ -82,7 +82,7 @@ const closesOnTrials: Check = (trace) => {
   let trials = new Set<string>();
   let succeeded = 0;
   let closings = 0;
-  for (const { seq, from, to, passed, ended } of breakerLife(trace)) {
+  for (const { seq, from, to, passed, ended } of breakerSteps(trace)) {
     if (from === 'halfOpen') succeeded += Number(ended?.ok === true && trials.has(ended.call));
     if (from === 'halfOpen' && to === 'closed') {
       closings++;
@@ -100,7 +100,7 @@ function hearsSilence(calls: number, silentMs: number): Check {
   return (trace) => {
     const open = new Map<string, number>();
     let most = 0;
-    for (const { seq, atMs, to, passed, ended } of breakerLife(trace)) {
+    for (const { seq, atMs, to, passed, ended } of breakerSteps(trace)) {
       if (ended) open.delete(ended.call);
       if (to === 'closed' && passed.length > 0) {
         const silent = [...open.values()].filter((sinceMs) => atMs - sinceMs > silentMs).length;
@@ -122,14 +122,14 @@ const decidesAtOnce: Check = (trace) => {
     ({ event, effects }) => event.type === 'call' && !effects.some(({ type }) => type === 'call' || type === 'settled'),
   );
   const found = { measured: waits.length, expected: 0, unit: 'calls kept waiting' };
-  if (waits.length === 0) return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found };
+  if (waits.length === 0) return holdsSoFar(trace, found);
   const records = waits.slice(0, 10).map(({ seq }) => seq);
   return { verdict: 'broken', why: `${waits.length} calls wait for the breaker to decide`, records, ...found };
 };
 
 /** It was open, and is closed again at the end. */
 const opensAndCloses: Check = (trace) => {
-  const life = breakerLife(trace);
+  const life = breakerSteps(trace);
   const measured = life.filter(({ from, to }) => to === 'open' && from !== 'open').length;
   const found = { measured, unit: 'openings' };
   if (!isComplete(trace)) return { verdict: 'unknown', ...found };
@@ -158,7 +158,7 @@ export interface SteadyCalls {
  */
 function availabilityAbout({ failing: p, openMs, perSecond }: SteadyCalls): Check {
   return (trace) => {
-    const life = breakerLife(trace);
+    const life = breakerSteps(trace);
     const end = life.findLastIndex(({ from, to }) => from === 'open' && to !== 'open');
     const cycles = life.slice(0, end);
     const openings = cycles.filter(({ from, to }) => to === 'open' && from !== 'open').length;
@@ -175,7 +175,7 @@ function availabilityAbout({ failing: p, openMs, perSecond }: SteadyCalls): Chec
 /** As many calls succeed as the service itself would answer well: the breaker costs nothing. */
 function costsNothing(failing: number): Check {
   return (trace) => {
-    const life = breakerLife(trace);
+    const life = breakerSteps(trace);
     const calls = life.reduce((sum, { passed, rejected }) => sum + passed.length + rejected.length, 0);
     if (calls === 0 || !isComplete(trace)) return { verdict: 'unknown' };
     const expected = 1 - failing;

@@ -37,7 +37,7 @@ export const elections = setOf({
   outcome: [leaders],
   figure: {
     lanes: names.map((name) => beliefs(name, leading)),
-    bands: [bothHold(names, 'both lead', 'two lead')],
+    bands: [bothHold(names, 'both lead', 'two lead', 'election')],
   },
   knobs: {
     electors: { label: 'Candidates', unit: '', value: 3, min: 1, max: 5 },

@@ -1,7 +1,8 @@
 /** Nodes that agree on one sequence of commands, and somebody who proposes them. */
 
-import { stepsOf as stepsInTrace } from '../../../core/facts/steps.ts';
-import { effectsIn, stepsOf, type LaneOf } from '../../../core/frame/figure/run.ts';
+import { stepsOf, effectsIn, stepsWith } from '../../../core/facts/steps.ts';
+import { faultOf } from '../../../core/facts/faults.ts';
+import type { LaneOf } from '../../../core/frame/figure/run.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { bothHold } from '../../../core/lanes/bands.ts';
 import { beliefs, type Matter } from '../../../core/lanes/beliefs.ts';
@@ -12,7 +13,7 @@ import { counted } from '../../../core/text/count.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { Knobs, Trace } from '../../../core/trace/record.ts';
 import { overlap } from '../../kit/outcome/locks.ts';
-import { at, inWords, share, stepsWith, topic, who } from '../../kit/outcome/note.ts';
+import { at, inWords, share, topic, who } from '../../kit/outcome/note.ts';
 import type { OutcomeNote, OutcomeReader } from '../../kit/outcome/outcome.ts';
 import { knobValue, named, networkKnobs, setOf, staged } from './set.ts';
 
@@ -33,7 +34,7 @@ const leading: Matter = {
   machine: 'log',
   // Each leads until another is elected, which it may not hear of.
   holdings(run) {
-    const elected = effectsIn(stepsOf(run), 'elected');
+    const elected = effectsIn(stepsOf(run.trace), 'elected');
     return elected.map(({ atMs, who }, at) => {
       return { participant: who, fromMs: atMs, toMs: elected[at + 1]?.atMs ?? Infinity };
     });
@@ -44,7 +45,7 @@ const leading: Matter = {
 
 /** How many commands are decided: the leader is the first to know. */
 const decided: LaneOf = (run) => {
-  const committed = effectsIn(stepsOf(run), 'committed').filter(({ effect }) => effect['command']);
+  const committed = effectsIn(stepsOf(run.trace), 'committed').filter(({ effect }) => effect['command']);
   const first = new Map(committed.toReversed().map(({ atMs, effect }) => [effect['id'], atMs]));
   const stairs = [...first.values()].sort((a, b) => a - b).map((atMs, i) => ({ atMs, count: i + 1 }));
   return { id: 'decided', name: 'Decided', stairs, counts: 'commands' };
@@ -78,7 +79,7 @@ const logOutcome: OutcomeReader = (trace) => {
     leader('plain', `${who(last.actor)}, ${at(last.atMs)}`, heading, last.atMs),
     commands,
     ...whileCutOff(trace),
-    overlap(trace, 'Two leaders', 'log', 'up.leader'),
+    overlap(trace, 'Two leaders', 'log'),
   ];
 };
 
@@ -87,7 +88,7 @@ function whileCutOff(trace: Trace): OutcomeNote[] {
   const elections = stepsWith(trace, 'elected');
   const cuts = trace.records.flatMap((record) => {
     if (record.kind !== 'fault' || record.change !== 'begins' || record.fault.type !== 'partition') return [];
-    const { between, toMs = Infinity } = record.fault as unknown as { between: string[]; toMs?: number };
+    const { between = [], toMs = Infinity } = faultOf(record);
     const leader = participantOf(elections.findLast(({ seq }) => seq < record.seq)?.actor ?? '');
     const other = between.find((name) => name !== leader)!;
     return between.includes(leader) ? [{ leader, other, fromMs: record.atMs, toMs }] : [];
@@ -98,7 +99,7 @@ function whileCutOff(trace: Trace): OutcomeNote[] {
   const [fromMs, toMs] = [own.at(-1)!.fromMs, Math.min(...own.map((cut) => cut.toMs))];
   const others = [...new Set(own.map(({ other }) => who(other)))];
   const nodes = new Set(trace.records.map(({ actor }) => actor).filter((actor) => actor.endsWith('/log'))).size;
-  const decided = stepsInTrace(trace, `${first.leader}/log`)
+  const decided = stepsOf(trace, `${first.leader}/log`)
     .filter(({ atMs, to }) => atMs > fromMs && atMs < toMs && to.startsWith('up.leader'))
     .flatMap(({ effects }) => effects.filter((effect) => effect.type === 'committed' && effect['command'])).length;
   const from = others.length === nodes - 1 ? 'everyone' : inWords(others);
@@ -116,7 +117,7 @@ export const logs = setOf({
   outcome: [logOutcome],
   figure: {
     lanes: [decided, ...nodes.map((node) => beliefs(node, leading))],
-    bands: [bothHold(nodes, 'both think they lead', 'two leaders')],
+    bands: [bothHold(nodes, 'both think they lead', 'two leaders', 'log')],
   },
   knobs: {
     commands: { label: 'Commands proposed', unit: '', value: 24, min: 0, max: 200 },

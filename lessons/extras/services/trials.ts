@@ -1,6 +1,8 @@
 /** One trial for every client, written in sentences: Ana has had the lock for 2 s, Bo waits, and something goes wrong. */
 
-import { effectsIn, faultIntervals, stepsOf, type RunView } from '../../../core/frame/figure/run.ts';
+import type { RunView } from '../../../core/frame/figure/run.ts';
+import { faultIntervals } from '../../../core/facts/faults.ts';
+import { effectsIn, stepsOf } from '../../../core/facts/steps.ts';
 import { textOf } from '../../../core/trace/fields.ts';
 import type { Discovery } from '../../../core/machines/lock-service/lock-client.ts';
 import { presets, usualPreset, type PresetId } from '../../../core/machines/lock-service/presets.ts';
@@ -100,9 +102,9 @@ export function runTrial(client: ClientId, trouble: TroubleId, seed: number): Se
   const fromMs = timesOf({ who: 'ana', does: 'hold' }, view, setup)[0]!.fromMs + heldMs;
   const untilMs = fromMs + watchedMs;
   const watched = <T extends { atMs: number }>(all: T[]) => all.find(({ atMs }) => atMs <= untilMs);
-  const next = watched(effectsIn(stepsOf(view, 'bo/lock'), 'held'));
+  const next = watched(effectsIn(stepsOf(view.trace, 'bo/lock'), 'held'));
   const told = watched(newsOf(view));
-  const warned = watched(effectsIn(stepsOf(view, 'ana/session'), 'suspended'));
+  const warned = watched(effectsIn(stepsOf(view.trace, 'ana/session'), 'suspended'));
   const bothUntilMs = Math.min(untilMs, believesUntilMs(view, 'ana'), believesUntilMs(view, 'bo'));
   return {
     nextMs: next ? Math.round(next.atMs - fromMs) : null,
@@ -116,9 +118,9 @@ export function runTrial(client: ClientId, trouble: TroubleId, seed: number): Se
 
 /** A client of ZooKeeper finds out when its session expires: by a timer of its own, or by the server's word. */
 function newsOf(run: RunView): { atMs: number; how: Discovery }[] {
-  const session = stepsOf(run, 'ana/session');
+  const session = stepsOf(run.trace, 'ana/session');
   if (session.length === 0)
-    return effectsIn(stepsOf(run, 'ana/lock'), 'lost').map(({ atMs, effect }) => {
+    return effectsIn(stepsOf(run.trace, 'ana/lock'), 'lost').map(({ atMs, effect }) => {
       return { atMs, how: textOf(effect, 'how') as Discovery };
     });
   return session
@@ -129,7 +131,7 @@ function newsOf(run: RunView): { atMs: number; how: Discovery }[] {
 /** Until the program is out of its work, or dead. */
 function believesUntilMs(run: RunView, who: string): number {
   const working = statesOf(run, `${who}/caller`).findLast(({ tone }) => tone === 'calls');
-  return Math.min(working?.toMs ?? 0, faultIntervals(run, 'kill', who)[0]?.fromMs ?? Infinity);
+  return Math.min(working?.toMs ?? 0, faultIntervals(run.trace, 'kill', who)[0]?.fromMs ?? Infinity);
 }
 
 /** The runs of one trial, simulated or real. */

@@ -1,4 +1,4 @@
-import { indexRun } from '../../../core/frame/run-index.ts';
+import { viewOf } from '../../../core/frame/figure/run.ts';
 import type { Figure } from '../../../core/frame/figure/figure.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
 import { runKeys } from '../../../core/search/run-keys.ts';
@@ -33,7 +33,7 @@ export function writtenRuns(text: string, sides: Sides): RunAt {
     simulate({ header: { ...calm.run!.trace.header, seed }, scenario });
   const runAt: RunAt = (spot, seed) => {
     const trace = traceOf(scenarioAt(spot), seed);
-    const run = { trace, index: indexRun(trace), words, endMs: trace.records.at(-1)!.atMs };
+    const run = viewOf(trace, words);
     return { isHarmed: harm.isIn(run, setup), records: trace.records };
   };
   if (harm.readsFaults) return runAt;

@@ -1,17 +1,12 @@
 /** What became of calls: answered, late, refused or charged. */
 
-import { callsOf, type CallMade } from '../../../core/facts/calls.ts';
-import { isComplete } from '../../../core/facts/steps.ts';
+import { callsOf, type CallMade, isAnswered } from '../../../core/facts/calls.ts';
+import { isComplete, stepsWith } from '../../../core/facts/steps.ts';
 import { counted, formatCount } from '../../../core/text/count.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import type { Trace } from '../../../core/trace/record.ts';
-import { share, stepsWith, times, topic } from './note.ts';
+import { share, times, topic } from './note.ts';
 import type { OutcomeNote, OutcomeReader } from './outcome.ts';
-
-const tookMs = ({ asked, over }: CallMade) => over.atMs - asked.atMs;
-
-const isAnswered = ({ settled }: CallMade) =>
-  (settled?.event['outcome'] as { type?: string } | undefined)?.type === 'succeeded';
 
 /**
  * @param callers matches their addresses.
@@ -24,7 +19,7 @@ export function callOutcomes(callers: RegExp, patience: number | string): Outcom
     if (made.length === 0) return [topic('answered', 'Calls')('plain', 'none', 'Nobody makes a call.')];
     const answered = made.filter(isAnswered).length;
     const heading = `${share(answered, made.length, 'calls', ['is answered', 'are answered'])}.`;
-    const failed = made.filter((call) => call.settled && !isAnswered(call)).length;
+    const failed = made.filter((call) => call.answer && !isAnswered(call)).length;
     const fail = `${share(failed, made.length, 'calls', ['fails or is turned away', 'fail or are turned away'])}.`;
     // Against a deadline, an error in time is what the caller asked for.
     const failures = topic('failed', 'Failed or turned away')(
@@ -40,17 +35,17 @@ export function callOutcomes(callers: RegExp, patience: number | string): Outcom
   };
 }
 
-const longestOf = (made: readonly CallMade[]) => made.reduce((a, b) => (tookMs(b) > tookMs(a) ? b : a));
+const longestOf = (made: readonly CallMade[]) => made.reduce((a, b) => (b.tookMs > a.tookMs ? b : a));
 
 function waits(made: readonly CallMade[], patienceMs: number): OutcomeNote[] {
   const limit = `longer than ${formatDuration(patienceMs)}`;
   const note = topic('late', `Waited ${limit}`);
-  const late = made.filter((call) => tookMs(call) > patienceMs);
+  const late = made.filter((call) => call.tookMs > patienceMs);
   const slowest = longestOf(made);
-  const length = `${formatDuration(tookMs(slowest))}${slowest.settled ? '' : ', and no answer'}`;
+  const length = `${formatDuration(slowest.tookMs)}${slowest.answer ? '' : ', and no answer'}`;
   const longest = topic('longest', 'Longest wait')('plain', length);
   if (late.length === 0) return [note('well', 'nobody'), longest];
-  const firstMs = late.reduce((first, { asked }) => Math.min(first, asked.atMs), Infinity) + patienceMs;
+  const firstMs = late.reduce((first, { sent }) => Math.min(first, sent.atMs), Infinity) + patienceMs;
   const heading = `${share(late.length, made.length, 'calls', ['waits', 'wait'])} ${limit}.`;
   return [note('harm', counted(late.length, 'calls'), heading, firstMs), longest];
 }
@@ -60,14 +55,14 @@ const graceMs = 100;
 
 function overdue(made: readonly CallMade[], deadlineMs: number): OutcomeNote[] {
   const note = topic('late', 'Deadline missed');
-  const late = made.filter((call) => tookMs(call) > deadlineMs + graceMs);
+  const late = made.filter((call) => call.tookMs > deadlineMs + graceMs);
   const slowest = longestOf(made);
-  const length = formatDuration(tookMs(slowest));
+  const length = formatDuration(slowest.tookMs);
   const longest = topic('longest', 'Longest call')('plain', length);
   if (late.length === 0) return [note('well', 'no', 'Every call returns by its deadline.'), longest];
-  const what = slowest.settled ? `takes ${length}` : `hasn’t returned after ${length}`;
+  const what = slowest.answer ? `takes ${length}` : `hasn’t returned after ${length}`;
   const heading = `A call with a deadline of ${formatDuration(deadlineMs)} ${what}.`;
-  return [note('harm', times(late.length), heading, late[0]!.asked.atMs + deadlineMs), longest];
+  return [note('harm', times(late.length), heading, late[0]!.sent.atMs + deadlineMs), longest];
 }
 
 /** @param ordersIn how many charges there should be. */

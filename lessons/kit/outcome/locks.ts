@@ -1,51 +1,40 @@
 /** Who held a lock or led, and what that did to the resource. */
 
-import { handedOn, handoversOf, heldWhileHung } from '../../../core/check/handed-on.ts';
-import { endOf, placesOf } from '../../../core/facts/lock-queue.ts';
-import { isComplete, killed, stepsOf } from '../../../core/facts/steps.ts';
-import { lateWritesIn } from '../../../core/check/writes-in-order.ts';
-import type { Interval } from '../../../core/frame/figure/spans.ts';
-import { worthNamingMs } from '../../../core/lanes/bands.ts';
+import { handedOn, heldWhileHung } from '../../../core/check/handed-on.ts';
+import { noticeableMs, findOverlaps, beliefsOf, lengthIn } from '../../../core/facts/overlaps.ts';
+import { writesOf, isLate } from '../../../core/facts/writes.ts';
+import { handoversOf, openPlaces } from '../../../core/facts/lock-queue.ts';
+import { isComplete, stepsWith } from '../../../core/facts/steps.ts';
+import { describeLateWrite } from '../../../core/check/writes-in-order.ts';
 import { formatRoughDuration } from '../../../core/text/duration.ts';
-import type { RecordOf, Trace } from '../../../core/trace/record.ts';
-import { at, no, stepsWith, times, topic, who } from './note.ts';
+import type { Trace } from '../../../core/trace/record.ts';
+import { at, no, times, topic, who } from './note.ts';
 import type { OutcomeNote, OutcomeReader } from './outcome.ts';
 
-export const twoHolders: OutcomeReader = (trace) => [overlap(trace, 'Two holders', 'lock', 'held')];
+export const twoHolders: OutcomeReader = (trace) => [overlap(trace, 'Two holders', 'lock')];
 
 export const lateWrite: OutcomeReader = (trace) => {
   const note = topic('late-write', 'Late write');
-  const [late] = lateWritesIn(trace, ({ actor }) => actor === 'resource').late;
+  const writes = writesOf(trace);
+  const [late, refused, last] = [writes.find(isLate), writes.find(({ isAccepted }) => !isAccepted), writes.at(-1)];
   if (late) {
-    const { atMs } = late.taken;
-    return [note('harm', `yes, ${at(atMs)}`, `${who(late.who)} writes over ${who(late.after)}, ${at(atMs)}.`, atMs)];
+    const heading = `${describeLateWrite(who(late.who), who(late.lateAfter))}, ${at(late.atMs)}.`;
+    return [note('harm', `yes, ${at(late.atMs)}`, heading, late.atMs)];
   }
-  const answered = (type: string) => stepsOf(trace, 'resource').filter((step) => answers(step, type));
-  const [refused, last] = [answered('refused')[0], answered('written').at(-1)];
   if (refused)
-    return [note('well', `refused, ${at(refused.atMs)}`, `${writer(refused)}’s late write is refused.`, refused.atMs)];
+    return [note('well', `refused, ${at(refused.atMs)}`, `${who(refused.who)}’s late write is refused.`, refused.atMs)];
   // “No harm done” would hide that the lock has failed.
-  if (overlap(trace, 'Two holders', 'lock', 'held').is === 'open' && isComplete(trace))
+  if (overlap(trace, 'Two holders', 'lock').is === 'open' && isComplete(trace))
     return [note('open', 'no', 'Two holders at once, but no late write this time.')];
-  const isAlone = last && answered('written').every((record) => writer(record) === writer(last));
-  const heading = !last ? 'Nobody writes.' : isAlone ? `Only ${writer(last)} writes.` : `${writer(last)} writes last.`;
-  return [no(trace, note, heading)];
+  if (!last) return [no(trace, note, 'Nobody writes.')];
+  const isAlone = writes.every((write) => write.who === last.who);
+  return [no(trace, note, isAlone ? `Only ${who(last.who)} writes.` : `${who(last.who)} writes last.`)];
 };
 
-function answers({ event, effects }: RecordOf<'step'>, type: string): boolean {
-  return (
-    event.type === 'write' && effects.some(({ message }) => (message as { type?: string } | undefined)?.type === type)
-  );
-}
-
-function writer({ event }: RecordOf<'step'>): string {
-  return who(String(event['from']));
-}
-
-/** Somebody is still waiting when the run ends, and will wait forever. */
+/** Whether a client is still waiting when the run ends, and whether it would wait for ever. */
 export const stuckInLine: OutcomeReader = (trace) => {
   const note = topic('stuck', 'Stuck in line');
-  const open = placesOf(trace).filter((place) => !endOf(place));
+  const open = openPlaces(trace);
   const [waiting, holding] = [open.find(({ heard }) => !heard), open.find(({ heard }) => heard)];
   if (!waiting) return [no(trace, note)];
   const name = who(waiting.who);
@@ -56,7 +45,7 @@ export const stuckInLine: OutcomeReader = (trace) => {
   return [note('open', `${name}, when the run ends`, `${name} is still waiting when the run ends.`)];
 };
 
-/** The longest time for which the lock was unused while somebody waited for it. */
+/** The longest time for which the lock was unused while a client waited for it. */
 export const handover: OutcomeReader = (trace, { goal, inTime }) => {
   const note = topic('handover', 'Longest wait for an unused lock');
   const [longest] = handoversOf(trace).toSorted((a, b) => b.freeMs - a.freeMs);
@@ -69,7 +58,7 @@ export const handover: OutcomeReader = (trace, { goal, inTime }) => {
 };
 
 export const leaders: OutcomeReader = (trace) => {
-  const two = overlap(trace, 'Two leaders', 'election', 'leading');
+  const two = overlap(trace, 'Two leaders', 'election');
   const terms = stepsWith(trace, 'lead');
   const note = topic('leader', 'Last to be elected');
   const last = terms.at(-1);
@@ -82,35 +71,17 @@ export const leaders: OutcomeReader = (trace) => {
 };
 
 /**
- * Whether two believed at the same time what can be true of only one. By itself, that does no harm. The lengths are those of the
- * figure's bands.
+ * Whether two participants believed at the same time that they hold or lead. By itself, that does no harm.
  *
- * @param machine the end of their addresses: `lock`.
- * @param state in which it believes, substates included.
+ * @param machine whose states count: `lock`.
  */
-export function overlap(trace: Trace, label: string, machine: string, state: string): OutcomeNote {
+export function overlap(trace: Trace, label: string, machine: string): OutcomeNote {
   const note = topic('two-believe', label);
-  const all = overlapsIn(trace, machine, state);
-  const shown = all.filter(({ fromMs, toMs }) => toMs - fromMs >= worthNamingMs);
+  const all = findOverlaps(beliefsOf(trace, machine));
+  const shown = all.filter((interval) => lengthIn(trace, interval) >= noticeableMs);
   const [first] = shown;
   if (!first) return all[0] ? note('plain', 'only for a moment', undefined, all[0].fromMs) : no(trace, note);
-  const longest = formatRoughDuration(Math.max(...shown.map(({ fromMs, toMs }) => toMs - fromMs)));
+  const longest = formatRoughDuration(Math.max(...shown.map((interval) => lengthIn(trace, interval))));
   const answer = shown.length === 1 ? `yes, for ${longest}` : `${times(shown.length)}, for up to ${longest}`;
   return note('open', answer, undefined, first.fromMs);
-}
-
-function overlapsIn({ records }: Trace, machine: string, state: string): Interval[] {
-  const believers = new Set<string>();
-  const stretches: Interval[] = [];
-  let ongoing: Interval | undefined;
-  for (const record of records) {
-    const { actor, atMs } = record;
-    if (ongoing) ongoing.toMs = atMs;
-    believers.delete(`${killed(record) ?? ''}/${machine}`);
-    if (record.kind === 'step' && actor.endsWith(`/${machine}`))
-      believers[`${record.to}.`.startsWith(`${state}.`) ? 'add' : 'delete'](actor);
-    if (believers.size < 2) ongoing = undefined;
-    else if (!ongoing) stretches.push((ongoing = { fromMs: atMs, toMs: atMs }));
-  }
-  return stretches.filter(({ fromMs, toMs }) => toMs > fromMs);
 }

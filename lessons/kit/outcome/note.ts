@@ -5,7 +5,7 @@ import { formatDuration } from '../../../core/text/duration.ts';
 import { whoIs } from '../../../core/text/names.ts';
 import { capitalize } from '../../../core/text/sentence.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
-import type { RecordOf, Trace } from '../../../core/trace/record.ts';
+import type { Trace } from '../../../core/trace/record.ts';
 import type { OutcomeFact, OutcomeNote, OutcomeReader } from './outcome.ts';
 
 /** @returns a function that words the possible answers to one question, such as `Late write`. */
@@ -33,13 +33,6 @@ export function timeOf({ records }: Trace, found: Finding): number | undefined {
 /** @returns the owner of an address, as in a sentence: `Ana`, `the website`. */
 export function who(address: string): string {
   return whoIs(participantOf(address));
-}
-
-export function stepsWith({ records }: Trace, effect: string): RecordOf<'step'>[] {
-  return records.filter(
-    (record): record is RecordOf<'step'> =>
-      record.kind === 'step' && record.effects.some(({ type }) => type === effect),
-  );
 }
 
 /** @returns the answer for something that didn't happen. In a trace that was cut short, it still may. */

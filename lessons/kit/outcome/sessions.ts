@@ -4,18 +4,13 @@ import { registeredInVain } from '../../../core/check/found-in-the-end.ts';
 import { stepsInto } from '../../../core/facts/steps.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
-import { at, inWords, no, stepsWith, timeOf, topic, who } from './note.ts';
+import { at, inWords, no, timeOf, topic, who } from './note.ts';
+import { expiriesOf } from '../../../core/facts/sessions.ts';
 import type { OutcomeReader } from './outcome.ts';
 
-/** By ZooKeeper's records where the trace has them: a client may be told much later, or never. */
+/** By ZooKeeper's records if the trace has them, and otherwise by what the clients were told. */
 function expiriesIn(trace: Trace): { name: string; atMs: number }[] {
-  const owners = new Map<unknown, string>();
-  for (const { actor, effects } of stepsWith(trace, 'connected'))
-    for (const { sessionId } of effects) if (sessionId !== undefined) owners.set(sessionId, actor);
-  const ended = trace.records.flatMap((record) => {
-    const actor = record.kind === 'session' && record.change === 'expired' && owners.get(record.session);
-    return actor ? [{ actor, atMs: record.atMs }] : [];
-  });
+  const ended = expiriesOf(trace).map(({ who: actor, record }) => ({ actor, atMs: record.atMs }));
   const all = ended.length > 0 ? ended : stepsInto(trace, 'session', 'expired');
   return all.map(({ actor, atMs }) => ({ name: who(actor), atMs }));
 }

@@ -1,6 +1,9 @@
 import type { Fault } from '../../../core/scenario/faults.ts';
-import type { Knobs, RecordOf, Trace, TraceRecord } from '../../../core/trace/record.ts';
-import { entered, stepsOf } from '../../../core/facts/steps.ts';
+import type { Knobs, Trace, TraceRecord } from '../../../core/trace/record.ts';
+import { targetsOf } from '../../../core/facts/faults.ts';
+import { expiriesOf, sessionRecordsOf } from '../../../core/facts/sessions.ts';
+import { writesOf } from '../../../core/facts/writes.ts';
+import { entered } from '../../../core/facts/steps.ts';
 import type { Check } from '../../../core/check/verdict.ts';
 
 /** Something that a story can wait for: `ana-freezes`, `late-write`. */
@@ -27,12 +30,16 @@ const common: Readonly<Record<string, (name: string) => Event>> = {
   'gives-up': (name) => emits(`${name}/lock`, 'failed'),
   'is-disconnected': (name) => enters(`${name}/session`, 'suspended'),
   'is-told': (name) => enters(`${name}/session`, 'expired'),
-  'is-expired': expires,
-  'is-last-heard': isLastHeard,
+  // ZooKeeper ends the session, which its client may learn much later.
+  'is-expired': (name) => ({ find: (trace) => expiriesOf(trace).find(({ who }) => who === name)?.record }),
+  // ZooKeeper counts the silence from here.
+  'is-last-heard': (name) => ({
+    find: (trace) => sessionRecordsOf(trace, name).findLast(({ change }) => change === 'touched'),
+  }),
 };
 
 /**
- * @param name one of the lesson's own events, or one that may happen in any.
+ * @param name one of the lesson's own events, or a common one.
  * @returns the record at which it first happens, if it does. @throws {RangeError} when there is no such event.
  */
 export function recordOf(name: string, own: Readonly<Record<string, Event>>, trace: Trace): TraceRecord | undefined {
@@ -48,30 +55,12 @@ function eventOf(name: string, own: Readonly<Record<string, Event>>): Event {
   throw new RangeError(`no event "${name}"; there are: ${known.join(', ')}`);
 }
 
-/** ZooKeeper ends the session, which its client may only learn much later. */
-function expires(name: string): Lookup {
-  return { find: (trace) => sessionChanges(name, 'expired', trace)[0] };
-}
-
-/** The last time that ZooKeeper hears from a client: it counts the silence from here. */
-function isLastHeard(name: string): Lookup {
-  return { find: (trace) => sessionChanges(name, 'touched', trace).at(-1) };
-}
-
-function sessionChanges(name: string, change: RecordOf<'session'>['change'], trace: Trace): TraceRecord[] {
-  const effects = stepsOf(trace, `${name}/session`).flatMap((step) => step.effects);
-  const own = new Set(effects.filter(({ type }) => type === 'connected').map(({ sessionId }) => sessionId));
-  return trace.records.filter(
-    (record) => record.kind === 'session' && record.change === change && own.has(record.session),
-  );
-}
-
 function fault(type: Fault['type'], name: string, change: 'begins' | 'ends'): Match {
-  return (record) => {
-    if (record.kind !== 'fault' || record.change !== change || record.fault.type !== type) return false;
-    const { process, between = [process] } = record.fault as { process?: unknown; between?: unknown[] };
-    return between.includes(name);
-  };
+  return (record) =>
+    record.kind === 'fault' &&
+    record.change === change &&
+    record.fault.type === type &&
+    targetsOf(record).includes(name);
 }
 
 /** A machine, given by its address, enters a state or one of its substates. */
@@ -107,26 +96,12 @@ export function citedBy(check: Check): Lookup {
   };
 }
 
-/** The resource takes a write from `who` after one from `other`, who took the lock later. */
+/** The resource accepts a write from `who` after one from `other`, who took the lock later. */
 export function writtenLate(who: string, other: string): Lookup {
-  return {
-    find({ records }) {
-      const earlier = records.find((record) => answered(record, other, 'written'));
-      return earlier && records.find((record) => record.seq > earlier.seq && answered(record, who, 'written'));
-    },
-  };
+  return { find: (trace) => writesOf(trace).find((write) => write.who === who && write.lateAfter === other)?.step };
 }
 
 /** The resource refuses a write from `who`: its fencing token is too old. */
-export function refused(who: string): Match {
-  return (record) => answered(record, who, 'refused');
-}
-
-function answered(record: TraceRecord, who: string, answer: 'written' | 'refused'): boolean {
-  return (
-    record.kind === 'step' &&
-    record.actor === 'resource' &&
-    record.event['from'] === `${who}/caller` &&
-    record.effects.some(({ message }) => (message as { type?: string } | undefined)?.type === answer)
-  );
+export function refused(who: string): Lookup {
+  return { find: (trace) => writesOf(trace).find((write) => write.who === who && !write.isAccepted)?.step };
 }

@@ -1,4 +1,5 @@
-import { isComplete, restarted, stepsOf } from '../../../core/facts/steps.ts';
+import { isComplete, stepsOf } from '../../../core/facts/steps.ts';
+import { restarted } from '../../../core/facts/faults.ts';
 import { type Check, didNotHappen, type Finding } from '../../../core/check/verdict.ts';
 
 /**

@@ -1,8 +1,8 @@
 import { asker } from '../../../core/cast/calls.ts';
-import { stepsOf as stepsInTrace } from '../../../core/facts/steps.ts';
+import { stepsOf, effectsIn } from '../../../core/facts/steps.ts';
 import { reached } from '../../../core/check/verdict.ts';
 import type { Arrow, Span } from '../../../core/frame/figure/figure.ts';
-import { effectsIn, stepsOf, type LaneOf } from '../../../core/frame/figure/run.ts';
+import type { LaneOf } from '../../../core/frame/figure/run.ts';
 import { during, ground, inTurn, type Look } from '../../../core/frame/figure/spans.ts';
 import { fieldOf, textOf } from '../../../core/trace/fields.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
@@ -71,7 +71,7 @@ const answerLost = { second: fates.indexOf('answer lost') };
 const toldOfChange: OutcomeReader = (trace) => {
   const goal = told(trace);
   const note = topic('told', 'Ana is told');
-  const settled = stepsInTrace(trace, 'ana/asker').find(({ event }) => event.type === 'settled');
+  const settled = stepsOf(trace, 'ana/asker').find(({ event }) => event.type === 'settled');
   if (!settled) return [note(goal.verdict === 'broken' ? 'harm' : 'open', 'nothing', 'Ana never hears how it ended.')];
   const { type, error } = settled.event['outcome'] as { type: string; error?: string };
   const word = type === 'succeeded' ? 'it worked' : error === 'unknown' ? 'the result is unknown' : 'it failed';
@@ -165,11 +165,11 @@ export const earlier: Edition = {
  */
 function counter(id: string, name: string, asker: string): LaneOf {
   return (run) => {
-    const changes = effectsIn(stepsOf(run, id), 'has').map(({ atMs, effect }) => {
+    const changes = effectsIn(stepsOf(run.trace, id), 'has').map(({ atMs, effect }) => {
       return { atMs, ...has(String(effect['value']).replace('-', '−')) };
     });
     const spans = inTurn([{ atMs: 0, ...has('0') }, ...changes]);
-    const failed = stepsOf(run, asker).find(({ event }) => isFailure(event['outcome']));
+    const failed = stepsOf(run.trace, asker).find(({ event }) => isFailure(event['outcome']));
     const wrong = failed ? [{ fromMs: failed.atMs, toMs: Infinity }] : [];
     const isKept = ({ label, toMs }: Span) => label !== '0' && toMs === Infinity;
     return {

@@ -1,9 +1,9 @@
 import { counted } from '../../../core/text/count.ts';
-import { isComplete, oncePerTrace } from '../../../core/facts/steps.ts';
-import type { Check } from '../../../core/check/verdict.ts';
+import { isComplete, oncePerTrace, stepsOf } from '../../../core/facts/steps.ts';
+import { type Check, holdsSoFar } from '../../../core/check/verdict.ts';
 import type { Typed } from '../../../core/trace/record.ts';
 import type { Cells } from '../../../core/frame/figure/figure.ts';
-import { type LaneOf, stepsOf } from '../../../core/frame/figure/run.ts';
+import type { LaneOf } from '../../../core/frame/figure/run.ts';
 
 /** For each task that a worker of a pool gets, at most this many claims fail, on average. Measures all that fail. */
 export function failedClaimsATask(most: number): Check {
@@ -80,7 +80,7 @@ export function longestSession(mostMs: number): Check {
     }
     const found = { measured, expected: mostMs, unit: 'ms' };
     if (measured === 0) return { verdict: 'unknown', why: 'nobody has a session', ...found };
-    if (measured <= mostMs) return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found };
+    if (measured <= mostMs) return holdsSoFar(trace, found);
     return { verdict: 'broken', why: `a session lasts for ${measured} ms`, records: longer, ...found };
   };
 }
@@ -106,7 +106,7 @@ export function tasksDone(count: number): Check {
 /** A cell for each worker of a task pool: whether it got a task when it first tried to claim one. */
 export function firstTries(id: string, name: string): LaneOf {
   return (run) => {
-    const workers = new Set(stepsOf(run, 'worker').map(({ actor }) => actor));
+    const workers = new Set(stepsOf(run.trace, 'worker').map(({ actor }) => actor));
     const answers: Cells['answers'] = [];
     for (const { got, ...one } of firstTriesOf(run.trace)) {
       const atMs = Math.round(one.atMs);

@@ -1,6 +1,7 @@
 /** Nodes that write and tell each other, and stamp all of it with four clocks: wall, Lamport, vector and hybrid. */
 
-import { stepsOf, type LaneOf } from '../../../../core/frame/figure/run.ts';
+import type { LaneOf } from '../../../../core/frame/figure/run.ts';
+import { stepsOf, stepsWith } from '../../../../core/facts/steps.ts';
 import { nameOf } from '../../../../core/text/names.ts';
 import type { Actors } from '../../../../core/kernel/actor.ts';
 import { clockNodeMachine } from '../../../../core/machines/clock/node.ts';
@@ -11,12 +12,11 @@ import type { Knobs } from '../../../../core/trace/record.ts';
 import { arrowsOf } from '../../../../core/lanes/messages.ts';
 import { choice } from '../../../kit/knobs.ts';
 import { named, networkKnobs, setOf, staged, knobValue, tally } from '../set.ts';
-import { stepsWith } from '../../../kit/outcome/note.ts';
 
 /** A node with a dot for each write, and what it tells the others. */
 function telling(name: string): LaneOf {
   return (run) => {
-    const steps = stepsOf(run, name);
+    const steps = stepsOf(run.trace, name);
     const writes = steps.filter(({ event }) => event.type === 'write');
     const arrows = arrowsOf(run, name, ({ sent }) => (sent.actor === name ? { label: 'tells' } : undefined));
     const marks = writes.map(({ atMs }) => ({ atMs, look: 'dot', tone: 'holds' }) as const);

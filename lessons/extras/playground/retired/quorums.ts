@@ -12,7 +12,7 @@ import type { Knobs } from '../../../../core/trace/record.ts';
 import { choice } from '../../../kit/knobs.ts';
 import { named, networkKnobs, setOf, staged, knobValue, tally } from '../set.ts';
 import { activityLane } from '../../../../core/lanes/states.ts';
-import { stepsWith } from '../../../kit/outcome/note.ts';
+import { stepsWith } from '../../../../core/facts/steps.ts';
 
 const machines = {
   asWritten: { coordinator: quorumAsWrittenMachine, replica: quorumReplicaMachine },

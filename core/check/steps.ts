@@ -1,1 +1,0 @@
-export { isComplete } from '../facts/steps.ts';
