@@ -4,7 +4,7 @@ import { askingFor, choose } from '../../lessons/kit/choose.ts';
 import { defaultKnobs, type Knob } from '../../lessons/kit/knobs.ts';
 import { familyKey, type RunAddress, usualRun } from '../address/address.ts';
 import type { ExploreState } from '../pages/explore/visit.svelte.ts';
-import { valueText, settingText } from '../views/knobs/amounts.ts';
+import { valueText, settingText } from '../views/knobs/knob-text.ts';
 import { type Branch, createBranches, idOf, parentBranch, withBranch } from './branches.svelte.ts';
 import { endingAt, lastChange, wordsOfAll } from './decisions.ts';
 

@@ -1,7 +1,7 @@
 import { svgContent, escaped } from '../../core/frame/figure/svg.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Stop, FigureTurn } from '../build/figures.ts';
-import type { StopList } from './asked.ts';
+import type { StopList } from './attributes.ts';
 
 export interface EmbeddedFigure extends StopList {
   title: string;

@@ -6,7 +6,7 @@ import { variantOf, type Model } from '../../lessons/kit/model.ts';
 import { draw, play } from '../../lessons/kit/run.ts';
 import { tried } from '../run/reader-turn.ts';
 import type { FigureRun, LessonFigures, FigureTurn } from '../build/figures.ts';
-import { wordsIn } from './asked.ts';
+import { wordsIn } from './attributes.ts';
 
 /** Runs a lesson in the page: somebody else's may not have our worker. What `embed/LESSON-live.js` exports. */
 export function live(lesson: Lesson) {

@@ -1,6 +1,6 @@
 import { run } from '../../core/language/index.ts';
 import { verdictOf } from '../../core/language/judge/verdict.ts';
-import { courseOf, type AttributeReader } from './asked.ts';
+import { courseOf, type AttributeReader } from './attributes.ts';
 import type { EmbeddedFigure } from './figure.ts';
 
 /**

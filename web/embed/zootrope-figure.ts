@@ -1,7 +1,7 @@
 import files, { looks, parts } from 'zootrope:figures';
 import type { FigureRun } from '../build/figures.ts';
 import tokens from '../style/tokens.css?inline';
-import { courseOf, isReady, lessonLink, type AttributeReader, shadowTokens } from './asked.ts';
+import { courseOf, isReady, lessonLink, type AttributeReader, shadowTokens } from './attributes.ts';
 import css from './figure.css?inline';
 import { showFigure, type EmbeddedFigure } from './figure.ts';
 import type { LessonFile } from './live.ts';

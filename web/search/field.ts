@@ -1,4 +1,4 @@
-import { queryKind } from './kind-of.ts';
+import { queryKind } from './query-kind.ts';
 
 /**
  * Shows results as the reader types. Enter opens the first one, or starts a new line in a run; Escape clears the field.
@@ -6,7 +6,7 @@ import { queryKind } from './kind-of.ts';
 export function answerIn(target: HTMLElement, field: HTMLTextAreaElement): void {
   let loading: Promise<(text: string) => void> | undefined;
   async function answer(): Promise<void> {
-    loading ??= import('./answers.svelte.ts').then(({ mountAnswers }) => mountAnswers(target));
+    loading ??= import('./mount-results.svelte.ts').then(({ mountResults }) => mountResults(target));
     (await loading)(field.value);
   }
 

@@ -4,7 +4,7 @@ import { exampleTexts } from '../../lessons/extras/example-texts.ts';
 import { createGenerator } from '../build/generator/generator.ts';
 import type { SearchEntry } from '../build/search-index.ts';
 import queries from './fixtures/queries.json' with { type: 'json' };
-import { queryKind } from './kind-of.ts';
+import { queryKind } from './query-kind.ts';
 import { createSearch } from './search.ts';
 
 /** As the site has them: the build has made all stories already, and they are in its cache. */

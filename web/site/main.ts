@@ -1,5 +1,5 @@
 /** What every page does. Presses are caught at the document, since some pages replace their header. */
-import { writeStored } from '../storage/kept.ts';
+import { writeStored } from '../storage/storage.ts';
 
 document.addEventListener('click', ({ target }) => {
   if (!(target instanceof Element)) return;

@@ -7,7 +7,7 @@ import { type Words, wordsFor } from '../reading/words.ts';
 import type { Sessions } from '../../facts/sessions.ts';
 import { firedTimer, type Lives } from '../views/statechart-life.ts';
 import { countUntil, createStringTable } from '../reading/timeline.ts';
-import { isNarrated, tellingOf } from './why-telling.ts';
+import { isNarrated, tellingOf } from './record-caption.ts';
 
 /** The cause of each record, in typed arrays indexed by `seq` to keep it small. */
 export interface CauseIndex {

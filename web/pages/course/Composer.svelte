@@ -1,6 +1,6 @@
 <!-- Edits a course: its name, and the order and notes of its lessons, pages and links. -->
 <script lang="ts">
-  import { copyLink } from '../../storage/copy-link.ts';
+  import { copyLink } from '../../storage/clipboard.ts';
   import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
   import { hostOf, describeLength, stepFrom, titleOf } from './entries.ts';
   import type { Course, CourseStep } from './course.ts';

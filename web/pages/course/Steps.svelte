@@ -1,6 +1,6 @@
 <!-- A course's steps and the reader's progress. Printed, it is a handout with every URL. -->
 <script lang="ts">
-  import { writeStored, readStored, seenOf } from '../../storage/kept.ts';
+  import { writeStored, readStored, seenOf } from '../../storage/storage.ts';
   import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
   import { formatCourse, stepLink, type Course } from './course.ts';
   import { cardForStep, hostOf, describeLength, titleOf } from './entries.ts';

@@ -5,7 +5,7 @@
   import type { TraceIndex } from '../../../core/frame/trace-index.ts';
   import { besideOf, type RunAddress } from '../../address/address.ts';
   import { wordsOfAll } from '../../branches/decisions.ts';
-  import Poster from './Poster.svelte';
+  import CursorFigure from './CursorFigure.svelte';
   import type { RunResult } from '../../run/job.ts';
   import { readRecorded, runOnce } from '../../run/runner.ts';
   import { failureMessage } from '../../worker.ts';
@@ -68,7 +68,7 @@
   {@const figures = [found.figure, other.figure] as const}
   {#each figures as figure, i (i)}
     <h2>{titles[i]}</h2>
-    <Poster {figure} title={titles[i] ?? ''} beside={figures[1 - i]!} {nowMs} {onseek} />
+    <CursorFigure {figure} title={titles[i] ?? ''} beside={figures[1 - i]!} {nowMs} {onseek} />
   {/each}
 {/if}
 

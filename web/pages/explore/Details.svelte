@@ -5,7 +5,7 @@
   import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
   import { variantOf, type LogReading } from '../../../lessons/kit/model.ts';
   import { type RunAddress, runKey } from '../../address/address.ts';
-  import { writeStored, readStored } from '../../storage/kept.ts';
+  import { writeStored, readStored } from '../../storage/storage.ts';
   import Claims from '../../views/claims/Claims.svelte';
   import FullSize from '../../views/claims/FullSize.svelte';
   import LogField from '../../views/log/LogField.svelte';

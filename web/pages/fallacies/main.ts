@@ -1,5 +1,5 @@
-import { copyLink } from '../../storage/copy-link.ts';
-import { writeStored, readStored } from '../../storage/kept.ts';
+import { copyLink } from '../../storage/clipboard.ts';
+import { writeStored, readStored } from '../../storage/storage.ts';
 
 /** Each can be crossed out; which ones are is kept on the reader's machine. */
 const buttons = [...document.querySelectorAll<HTMLButtonElement>('li button')];

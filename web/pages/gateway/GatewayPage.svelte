@@ -15,8 +15,8 @@
   } from '../../../lessons/extras/gateway/incidents.ts';
   import { dayFigure } from '../../../lessons/extras/gateway/poster.ts';
   import Figure from '../../figure/Figure.svelte';
-  import { copyLink } from '../../storage/copy-link.ts';
-  import { readStored } from '../../storage/kept.ts';
+  import { copyLink } from '../../storage/clipboard.ts';
+  import { readStored } from '../../storage/storage.ts';
   import { keepTime } from '../../play/player.svelte.ts';
   import Counts from './Counts.svelte';
   import Dials from './Dials.svelte';

@@ -7,7 +7,7 @@ import {
 } from '../../../lessons/extras/gateway/incidents.ts';
 import { scoreOf, type Tally } from '../../../lessons/extras/gateway/tally.ts';
 import type { KnobTurn } from '../../../core/scenario/decision.ts';
-import { writeStored, readStored } from '../../storage/kept.ts';
+import { writeStored, readStored } from '../../storage/storage.ts';
 import { askOnce, createWorker, failureMessage } from '../../worker.ts';
 
 const worker = createWorker<readonly KnobTurn[], Tally>(

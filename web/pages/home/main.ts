@@ -1,5 +1,5 @@
 // The page is complete without this script, which adds the field's answers, dropped files, and the reader's progress.
-import { seenOf } from '../../storage/kept.ts';
+import { seenOf } from '../../storage/storage.ts';
 import { answerIn } from '../../search/field.ts';
 import { droppedIn } from '../incident/dropped.ts';
 

@@ -4,9 +4,9 @@
   import type { Card } from '../../../lessons/kit/lesson-data.ts';
   import { pasted } from './answer.ts';
   import { type FileSelection, droppedIn, type ExampleIncident, exampleFiles } from './dropped.ts';
-  import Judged from './Judged.svelte';
-  import Opening from './Opening.svelte';
-  import Told from './Told.svelte';
+  import ClientDiagnosis from './ClientDiagnosis.svelte';
+  import DropForm from './DropForm.svelte';
+  import Report from './Report.svelte';
   import { type IncidentResult, createReading } from './reading.svelte.ts';
 
   interface Props {
@@ -121,7 +121,7 @@
     {/if}
   </div>
   {#if answered?.found.is === 'told'}
-    <Told
+    <Report
       {...answered.found}
       names={answered.names}
       isExample={answered.isExample}
@@ -133,9 +133,9 @@
       onclose={again}
     />
   {:else if answered?.found.is === 'judged'}
-    <Judged {...answered.found} names={answered.names} {isOpen} onopen={open} onclose={again} />
+    <ClientDiagnosis {...answered.found} names={answered.names} {isOpen} onopen={open} onclose={again} />
   {:else}
-    <Opening {example} {still} {isOver} onopen={open} onpaste={paste} onexample={openExample} />
+    <DropForm {example} {still} {isOver} onopen={open} onpaste={paste} onexample={openExample} />
   {/if}
 </div>
 

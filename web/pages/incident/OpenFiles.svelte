@@ -1,6 +1,6 @@
 <!-- The open files, with buttons to add more or start again. -->
 <script lang="ts">
-  import Choose from './Choose.svelte';
+  import FileButtons from './FileButtons.svelte';
   import type { FileSelection } from './dropped.ts';
 
   interface Props {
@@ -23,7 +23,7 @@
     {isExample ? 'An example: ' : ''}{shown}{more}
     {#if !isExample && !isOpen}<span>These files are closed now. To add others, open them all again.</span>{/if}
   </p>
-  {#if !isExample && isOpen}<Choose {onopen} isQuiet />{/if}
+  {#if !isExample && isOpen}<FileButtons {onopen} isQuiet />{/if}
   <button type="button" class="quiet" onclick={onclose}>{isExample ? 'Open your own files' : 'Start again'}</button>
 </div>
 

@@ -5,7 +5,7 @@
   import { onMap, type MapPoint } from '../../../lessons/kit/map/danger-map.ts';
   import { harmsIn } from '../../../lessons/kit/map/survey.ts';
   import { download } from '../../views/share/download.ts';
-  import { createRun } from '../map/run.svelte.ts';
+  import { createRun } from '../map/map-state.svelte.ts';
   import RunBelow from '../map/RunBelow.svelte';
   import Sheet from '../map/Sheet.svelte';
   import Swatch from '../map/Swatch.svelte';

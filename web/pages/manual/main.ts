@@ -1,4 +1,4 @@
-import { copyText } from '../../storage/copy-link.ts';
+import { copyText } from '../../storage/clipboard.ts';
 
 const here = new URL('.', location.href).href;
 

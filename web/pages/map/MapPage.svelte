@@ -6,9 +6,9 @@
   import { onMap, type MapPoint } from '../../../lessons/kit/map/danger-map.ts';
   import { harmsIn } from '../../../lessons/kit/map/survey.ts';
   import { textFragment, textIn } from '../../address/written.ts';
-  import { copyLink } from '../../storage/copy-link.ts';
+  import { copyLink } from '../../storage/clipboard.ts';
   import { download } from '../../views/share/download.ts';
-  import { formatPlace, parsePlace, type MapSelection, createRun, type TextSurveys } from './run.svelte.ts';
+  import { formatPlace, parsePlace, type MapSelection, createRun, type TextSurveys } from './map-state.svelte.ts';
   import RunBelow from './RunBelow.svelte';
   import Sheet from './Sheet.svelte';
   import Swatch from './Swatch.svelte';

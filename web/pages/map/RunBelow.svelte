@@ -5,7 +5,7 @@
   import { knobsAt } from '../../../lessons/kit/map/danger-map.ts';
   import { harmAt, type Survey } from '../../../lessons/kit/map/survey.ts';
   import Figure from '../../figure/Figure.svelte';
-  import type { SelectedRun } from './run.svelte.ts';
+  import type { SelectedRun } from './map-state.svelte.ts';
 
   interface Props {
     atlas: Atlas;

@@ -5,7 +5,7 @@
   import type { Dot, MapLabels } from '../../../lessons/kit/map/atlas.ts';
   import type { DangerMap, MapPoint } from '../../../lessons/kit/map/danger-map.ts';
   import { size, spotAt, type Survey } from '../../../lessons/kit/map/survey.ts';
-  import { areasOf, captionOf, mapTicks } from './areas.ts';
+  import { areasOf, captionOf, mapTicks } from './chart.ts';
 
   interface Props {
     title: string;

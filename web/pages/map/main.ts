@@ -3,7 +3,7 @@ import type { Atlas } from '../../../lessons/kit/map/atlas.ts';
 import { textIn } from '../../address/written.ts';
 import MapPage from './MapPage.svelte';
 import NoMap from './NoMap.svelte';
-import { surveyText } from './run.svelte.ts';
+import { surveyText } from './map-state.svelte.ts';
 
 const [data, target] = ['atlas', 'app'].map((id) => document.getElementById(id));
 if (!data || !target) throw new Error('map.html has no #atlas or no #app');

@@ -3,9 +3,9 @@ import { atlasOf } from '../../../lessons/kit/map/atlas.ts';
 import { size, type Survey } from '../../../lessons/kit/map/survey.ts';
 import twoHolders from '../../../lessons/two-holders/lesson.ts';
 import { textFragment, textIn } from '../../address/written.ts';
-import { areasOf, captionOf } from './areas.ts';
+import { areasOf, captionOf } from './chart.ts';
 import { mapsSvg } from './picture.ts';
-import { formatPlace, parsePlace } from './run.svelte.ts';
+import { formatPlace, parsePlace } from './map-state.svelte.ts';
 
 /** Long faults do harm; the longest only with bad luck. */
 const digits = (columns: number, rows: number) =>

@@ -4,7 +4,7 @@ import { wrapLines } from '../../../core/frame/figure/shape.ts';
 import { escaped } from '../../../core/frame/figure/svg.ts';
 import type { Atlas, MapNote, RemedyMap } from '../../../lessons/kit/map/atlas.ts';
 import { harmsIn } from '../../../lessons/kit/map/survey.ts';
-import { areasOf, type AreaKind, captionOf, mapTicks } from './areas.ts';
+import { areasOf, type AreaKind, captionOf, mapTicks } from './chart.ts';
 
 const { ground, panel, ink, soft, hair, violated, 'violated-ink': harmInk, 'holds-ink': wellInk } = colours.light;
 /** The size of a link preview, for which it is also used. */

@@ -9,8 +9,8 @@
   import Pair from './Pair.svelte';
   import Prose from './Prose.svelte';
   import Remedies from './Remedies.svelte';
-  import type { createTelling } from './telling.svelte.ts';
-  import Tomorrow from './Tomorrow.svelte';
+  import type { createTelling } from './navigation.svelte.ts';
+  import Snippets from './Snippets.svelte';
   import type { createTrial } from './trial.svelte.ts';
   import Trial from './Trial.svelte';
 
@@ -39,7 +39,7 @@
 {:else if step}
   <Figure figure={step.figure} title="The run with {step.name}" />
 {:else if pair && beat.kind === 'end' && story.snippets?.length}
-  <Tomorrow snippets={story.snippets}><Pair figures={pair} /></Tomorrow>
+  <Snippets snippets={story.snippets}><Pair figures={pair} /></Snippets>
 {:else if pair}
   <Pair figures={pair} />
 {:else if 'tree' in beat && !telling.plays}

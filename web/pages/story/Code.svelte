@@ -1,7 +1,7 @@
 <!-- A snippet to copy, with notes on the library and the versions that it was tested with. -->
 <script lang="ts">
   import type { Snippet } from '../../../lessons/kit/story/story.ts';
-  import { copyText } from '../../storage/copy-link.ts';
+  import { copyText } from '../../storage/clipboard.ts';
   import Prose from './Prose.svelte';
 
   const { snippet }: { snippet: Snippet } = $props();

@@ -5,7 +5,7 @@
   import { type Fifty, waitMsOf } from './fifty.svelte.ts';
   import Legend from './Legend.svelte';
   import RemedyRow from './RemedyRow.svelte';
-  import Strokes from './Strokes.svelte';
+  import RunBars from './RunBars.svelte';
 
   interface Props {
     lesson: string;
@@ -37,7 +37,7 @@
         saysWhy={fifty.isFull && digit > 0 && ![fifty.picked?.id, fifty.winner?.id].includes(remedy.id)}
         onpick={() => onpick(remedy)}
       >
-        <Strokes {lesson} {beat} {remedy} strokes={strokes ?? []} {longestMs} />
+        <RunBars {lesson} {beat} {remedy} strokes={strokes ?? []} {longestMs} />
       </RemedyRow>
     {/each}
   </ul>

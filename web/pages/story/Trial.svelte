@@ -5,9 +5,9 @@
   import { formatDuration } from '../../../core/text/duration.ts';
   import type { Offer } from '../../../lessons/kit/story/story.ts';
   import Figure from '../../figure/Figure.svelte';
-  import { settingText } from '../../views/knobs/amounts.ts';
-  import Offers from './Offers.svelte';
-  import { avoidOverlaps, besideArrow, besideLane } from './spots.ts';
+  import { settingText } from '../../views/knobs/knob-text.ts';
+  import OfferMenu from './OfferMenu.svelte';
+  import { avoidOverlaps, besideArrow, besideLane } from './button-position.ts';
   import type { TurnState } from './trial.svelte.ts';
 
   const { trial }: { trial: TurnState } = $props();
@@ -61,7 +61,7 @@
     <div class="hands" class:below={!plan?.isWide}>
       {#each avoidOverlaps(hands) as { lane, offers: here, isHeld, left, top } (lane.id)}
         <div class="hand" class:held={isHeld} style:--left="{left}px" style:--top="{top}px">
-          <Offers
+          <OfferMenu
             name={lane.name}
             offers={here}
             taken={edits.taken}

@@ -1,6 +1,6 @@
 import type { Beat, Choice, EarlierQuestion, Story } from '../../../lessons/kit/story/story.ts';
 import { idOfChoice } from '../../../lessons/kit/story/markdown.ts';
-import { writeStored, readStored } from '../../storage/kept.ts';
+import { writeStored, readStored } from '../../storage/storage.ts';
 import type { Figure, Lane } from '../../../core/frame/figure/figure.ts';
 import type { Ahead } from '../../../core/frame/figure/plan.ts';
 

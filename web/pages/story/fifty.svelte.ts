@@ -1,6 +1,6 @@
 import type { Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
 import type { RemediesBeat, Remedy } from '../../../lessons/kit/story/story.ts';
-import { keepInTab, keptInTab } from '../../storage/kept.ts';
+import { keepInTab, keptInTab } from '../../storage/storage.ts';
 import { createRunWorker } from '../../run/job.ts';
 import { ask, failureMessage } from '../../worker.ts';
 import { formatRoughDuration } from '../../../core/text/duration.ts';

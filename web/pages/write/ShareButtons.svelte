@@ -3,7 +3,7 @@
   import type { Figure } from '../../../core/frame/figure/figure.ts';
   import { svgOf } from '../../../core/frame/figure/svg.ts';
   import { textFragment } from '../../address/written.ts';
-  import { copyLink, copyText } from '../../storage/copy-link.ts';
+  import { copyLink, copyText } from '../../storage/clipboard.ts';
   import { download } from '../../views/share/download.ts';
 
   interface Props {

@@ -4,7 +4,7 @@
   import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
   import { textFragment, textIn } from '../../address/written.ts';
   import Figure from '../../figure/Figure.svelte';
-  import { writeStored, readStored } from '../../storage/kept.ts';
+  import { writeStored, readStored } from '../../storage/storage.ts';
   import { ask, createWorker, failureMessage } from '../../worker.ts';
   import type { TextAnswer } from './answer.ts';
   import Field from './Field.svelte';

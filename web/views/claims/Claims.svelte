@@ -4,7 +4,7 @@
   import type { RunResult } from '../../run/job.ts';
   import { runTask } from '../../run/runner.ts';
   import { failureMessage } from '../../worker.ts';
-  import { inThisRun } from './in-this-run.ts';
+  import { inThisRun } from './finding-text.ts';
 
   const { run, found }: { run: RunAddress; found: RunResult } = $props();
   const { findings, outcome } = $derived(found);

@@ -5,7 +5,7 @@
   import type { RunReplies } from '../../run/job.ts';
   import { runTask } from '../../run/runner.ts';
   import { failureMessage } from '../../worker.ts';
-  import { inThisRun } from './in-this-run.ts';
+  import { inThisRun } from './finding-text.ts';
 
   const { run }: { run: RunAddress } = $props();
   let part = $state.raw<RunReplies['full-size']>();

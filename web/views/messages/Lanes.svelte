@@ -5,7 +5,7 @@
   import { windowOf } from '../../../core/frame/views/lanes.ts';
   import type { ViewProps } from '../view-props.ts';
   import { gesturesOn } from './gestures.ts';
-  import { placingOf, type TimeWindow } from './placing.ts';
+  import { placingOf, type TimeWindow } from './geometry.ts';
   import Plot from './Plot.svelte';
 
   interface Props extends Pick<

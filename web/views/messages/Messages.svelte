@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
   import type { Flight } from '../../../core/frame/stage/messages.ts';
-  import { lineAt, batchLines, type MessageLine, type Placing } from './placing.ts';
+  import { lineAt, batchLines, type MessageLine, type Placing } from './geometry.ts';
 
   interface Props {
     flights: readonly Flight[];

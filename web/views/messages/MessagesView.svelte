@@ -4,7 +4,7 @@
   import { nameOf } from '../../../core/text/names.ts';
   import type { ViewProps } from '../view-props.ts';
   import Lanes from './Lanes.svelte';
-  import { stretchAround, type TimeWindow } from './placing.ts';
+  import { stretchAround, type TimeWindow } from './geometry.ts';
 
   const { index, names, endMs, nowMs, ...rest }: ViewProps = $props();
 

@@ -5,7 +5,7 @@
   import type { ToldIndex } from '../../../core/frame/narration/moments.ts';
   import { knotsOf } from '../../../core/frame/narration/why.ts';
   import Messages from './Messages.svelte';
-  import type { Placing } from './placing.ts';
+  import type { Placing } from './geometry.ts';
 
   interface Props {
     index: ToldIndex;

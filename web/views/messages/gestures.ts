@@ -1,7 +1,7 @@
 import { scaleLinear } from 'd3-scale';
 import { select, type Selection } from 'd3-selection';
 import { zoom, zoomTransform, type D3ZoomEvent } from 'd3-zoom';
-import { stretchUnder, transformTo, type Placing, type TimeWindow } from './placing.ts';
+import { stretchUnder, transformTo, type Placing, type TimeWindow } from './geometry.ts';
 
 type Drawn = Selection<SVGSVGElement, unknown, null, undefined>;
 

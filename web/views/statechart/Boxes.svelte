@@ -1,7 +1,7 @@
 <!-- A machine's nested states: the active ones, the previous ones, and those that the previewed row would enter. -->
 <script lang="ts">
   import type { Chart, ChartLayout, ChartNow } from '../../../core/frame/views/statechart.ts';
-  import { plainly } from './plainly.ts';
+  import { plainly } from './machine-display.ts';
 
   interface Props {
     chart: Chart;

@@ -7,7 +7,7 @@
   import { lifeAt, nextInto } from '../../../core/frame/views/statechart-life.ts';
   import type { ViewProps } from '../view-props.ts';
   import Boxes from './Boxes.svelte';
-  import { mainActor, plainly } from './plainly.ts';
+  import { mainActor, plainly } from './machine-display.ts';
   import Rows from './Rows.svelte';
   import { charts } from 'zootrope:statecharts';
 

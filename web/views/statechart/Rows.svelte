@@ -2,7 +2,7 @@
 <script lang="ts">
   import { formatDuration } from '../../../core/text/duration.ts';
   import type { ChartNow, RowNow } from '../../../core/frame/views/statechart.ts';
-  import { fit, plainly } from './plainly.ts';
+  import { fit, plainly } from './machine-display.ts';
 
   interface Props {
     now: ChartNow;

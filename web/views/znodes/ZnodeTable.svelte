@@ -2,7 +2,7 @@
 <script lang="ts">
   import { nameOf } from '../../../core/text/names.ts';
   import { shortName, type ZnodeNow } from '../../../core/frame/views/znode-tree.ts';
-  import Lasting from './Lasting.svelte';
+  import ZnodeIcon from './ZnodeIcon.svelte';
 
   interface Props {
     rows: readonly ZnodeNow[];
@@ -30,7 +30,7 @@
       <tr class:selected={row.owner !== '' && row.owner === selected} class={row.news}>
         <th scope="row" title={row.path}>
           <span class="name" style:padding-left="{row.depth * 16}px">
-            <Lasting ephemeral={row.ephemeral} />
+            <ZnodeIcon ephemeral={row.ephemeral} />
             <span class="unseen">{row.ephemeral ? 'ephemeral' : 'persistent'}</span>
             <span class="mono">{row.depth === 0 ? '/' : ''}{shortName(row.name)}</span>
             {#if row.news}<small>{news[row.news]}</small>{/if}

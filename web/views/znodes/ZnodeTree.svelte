@@ -4,7 +4,7 @@
   import { countUntil } from '../../../core/frame/reading/timeline.ts';
   import { treeAt, fold } from '../../../core/frame/views/znode-tree.ts';
   import type { ViewProps } from '../view-props.ts';
-  import Lasting from './Lasting.svelte';
+  import ZnodeIcon from './ZnodeIcon.svelte';
   import ZnodeTable from './ZnodeTable.svelte';
 
   const { index, nowMs, selected, onselect }: ViewProps = $props();
@@ -35,7 +35,7 @@
   </div>
   <p class="label">
     {#if more > 0}and {more} more ·{/if}
-    <Lasting /> persistent · <Lasting ephemeral /> ephemeral, goes with its session ·
+    <ZnodeIcon /> persistent · <ZnodeIcon ephemeral /> ephemeral, goes with its session ·
     {index.znodes.known === 'by the ensemble' ? 'as the ensemble has them' : 'as its clients know them'}
   </p>
 </div>

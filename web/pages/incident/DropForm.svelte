@@ -1,7 +1,7 @@
 <!-- The form for dropping files, next to an example of the result. -->
 <script lang="ts">
   import Figure from '../../figure/Figure.svelte';
-  import Choose from './Choose.svelte';
+  import FileButtons from './FileButtons.svelte';
   import type { FileSelection, ExampleIncident } from './dropped.ts';
 
   interface Props {
@@ -26,7 +26,7 @@
         <strong>Drop a server’s <code>version-2</code> folder here</strong>, and the logs of the clients that used the
         lock. A folder with all of that in it works, too.
       </p>
-      <p class="buttons"><Choose {onopen} /></p>
+      <p class="buttons"><FileButtons {onopen} /></p>
     </div>
     <p class="private">Nothing leaves your browser: the files are read on this machine.</p>
     <form

@@ -5,12 +5,12 @@
   import { reportLines } from '../../../core/incident/report.ts';
   import type { Card } from '../../../lessons/kit/lesson-data.ts';
   import Figure from '../../figure/Figure.svelte';
-  import { copyText } from '../../storage/copy-link.ts';
+  import { copyText } from '../../storage/clipboard.ts';
   import { download, pngOf } from '../../views/share/download.ts';
   import type { IncidentView, LocationSummary } from './answer.ts';
   import type { FileSelection } from './dropped.ts';
   import OpenFiles from './OpenFiles.svelte';
-  import Places from './Places.svelte';
+  import PathList from './PathList.svelte';
 
   interface Props {
     places: readonly LocationSummary[];
@@ -118,7 +118,7 @@
       {/if}
       <h2>{why}</h2>
       <p><a href="./{lesson.id}.html">{lesson.question}</a> A lesson of {lesson.minutes} minutes.</p>
-      {#if isOpen && places.length > 1}<Places {places} {place} {onpick} />{/if}
+      {#if isOpen && places.length > 1}<PathList {places} {place} {onpick} />{/if}
     </section>
   </div>
 </article>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { FigureRun, LessonFigures } from '../build/figures.ts';
-import { courseOf, isReady, lessonLink, type AttributeReader } from './asked.ts';
+import { courseOf, isReady, lessonLink, type AttributeReader } from './attributes.ts';
 
 const events = [
   { atMs: 290, text: 'Ana: holds the lock.', decisive: true },

@@ -9,7 +9,7 @@ import {
   lineAt,
   batchLines,
   type MessageLine,
-} from './placing.ts';
+} from './geometry.ts';
 import type { Flight } from '../../../core/frame/stage/messages.ts';
 
 const wide = placingOf(836, 7, { fromMs: 0, toMs: 1000 });

@@ -1,7 +1,7 @@
 import { svgOf } from '../../../core/frame/figure/svg.ts';
 import { formatAddress, type RunAddress } from '../../address/address.ts';
 import { frameOf, snippetOf } from '../../embed/snippet.ts';
-import { copyText } from '../../storage/copy-link.ts';
+import { copyText } from '../../storage/clipboard.ts';
 import { requestFigure, saveOnce } from '../../run/runner.ts';
 import { download, pngOf } from './download.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { plainly, fit } from './plainly.ts';
+import { plainly, fit } from './machine-display.ts';
 import type { RowNow } from '../../../core/frame/views/statechart.ts';
 
 test.each([

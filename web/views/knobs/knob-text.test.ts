@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { choice, ms } from '../../../lessons/kit/knobs.ts';
-import { valueText, valueTyped } from './amounts.ts';
+import { valueText, valueTyped } from './knob-text.ts';
 
 const freeze = ms('Frozen for', 20_000, { min: 0, max: 90_000, step: 500 });
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { xOf } from '../../../core/frame/figure/axis.ts';
 import { emptyLane, type Arrow } from '../../../core/frame/figure/figure.ts';
 import { planOf } from '../../../core/frame/figure/plan.ts';
-import { avoidOverlaps, besideArrow } from './spots.ts';
+import { avoidOverlaps, besideArrow } from './button-position.ts';
 
 const lanes = ['shop', 'bank'].map((id) => ({ ...emptyLane, id, name: id }));
 const plan = planOf({ endMs: 10_000, lanes, arrows: [], bands: [], told: [] }, { width: 800, height: 400 });

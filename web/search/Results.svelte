@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Lesson } from '../../lessons/kit/lesson.ts';
   import { entries } from 'zootrope:search';
-  import { queryKind } from './kind-of.ts';
+  import { queryKind } from './query-kind.ts';
   import { createSearch } from './search.ts';
 
   const { text }: { text: string } = $props();
@@ -47,7 +47,7 @@
   {/if}
 </div>
 {#if kind === 'run'}
-  {#await import('./Ran.svelte') then { default: Ran }}<div class="found"><Ran {text} /></div>{/await}
+  {#await import('./TextRun.svelte') then { default: TextRun }}<div class="found"><TextRun {text} /></div>{/await}
 {:else if found.length > 0}
   <ol class="found" aria-label="Found">
     {#each found as { title, place, href } (href)}

@@ -1,6 +1,6 @@
 import { prefersReducedMotion } from 'svelte/motion';
 import type { Beat, Story } from '../../../lessons/kit/story/story.ts';
-import { type BeatNumbers, see } from '../../storage/kept.ts';
+import { type BeatNumbers, see } from '../../storage/storage.ts';
 
 /**
  * The reader's position in a story. The URL names the beat, so that Back, a reload and a link all show it.

@@ -5,7 +5,7 @@
   import { lastChange, lastingOf } from '../../branches/decisions.ts';
   import { type MenuPosition, stepOf } from '../../views/what-if/options.ts';
   import Compare from './Compare.svelte';
-  import Poster from './Poster.svelte';
+  import CursorFigure from './CursorFigure.svelte';
   import { busyMs, pressable, type ExploreState } from './visit.svelte.ts';
 
   interface Props {
@@ -69,7 +69,7 @@
   {#if found && run.beside}
     <Compare {run} {found} nowMs={player.atMs} onseek={player.halt} onend={extend} />
   {:else if found}
-    <Poster
+    <CursorFigure
       figure={{ ...found.figure, endMs }}
       title={run.variant.title}
       nowMs={visit.isMoved ? player.atMs : null}

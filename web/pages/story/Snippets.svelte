@@ -6,7 +6,7 @@
   import type { Snippet as Children } from 'svelte';
   import type { Snippet } from '../../../lessons/kit/story/story.ts';
   import Code from './Code.svelte';
-  import { readStored, writeStored } from '../../storage/kept.ts';
+  import { readStored, writeStored } from '../../storage/storage.ts';
 
   const { snippets, children }: { snippets: readonly Snippet[]; children: Children } = $props();
 

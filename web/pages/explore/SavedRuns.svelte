@@ -1,6 +1,6 @@
 <!-- Runs that were saved with an earlier release's Keep button. Branches are saved automatically. -->
 <script lang="ts">
-  import { readStored } from '../../storage/kept.ts';
+  import { readStored } from '../../storage/storage.ts';
 
   const { lesson }: { lesson: string } = $props();
 

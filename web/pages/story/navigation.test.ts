@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { beatIn, playMs } from './telling.svelte.ts';
+import { beatIn, playMs } from './navigation.svelte.ts';
 
 test.each([
   ['', 0],

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Story } from '../../../lessons/kit/story/story.ts';
   import { textFragment } from '../../address/written.ts';
-  import { copyLink } from '../../storage/copy-link.ts';
+  import { copyLink } from '../../storage/clipboard.ts';
   import { stepLink, parseCourse, stepAfter, exploreLink } from '../course/course.ts';
 
   interface Props {

@@ -1,10 +1,10 @@
 import { flushSync, mount } from 'svelte';
-import Answers from './Answers.svelte';
+import Results from './Results.svelte';
 
 /** @returns a function that synchronously shows the results for a query. */
-export function mountAnswers(target: HTMLElement): (text: string) => void {
+export function mountResults(target: HTMLElement): (text: string) => void {
   const props = $state({ text: '' });
-  mount(Answers, { target, props });
+  mount(Results, { target, props });
   return (text) => {
     props.text = text.trim();
     flushSync();
