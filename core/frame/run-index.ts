@@ -26,7 +26,7 @@ export function partsOfRun(trace: Trace): Parts<RunIndex> {
 }
 
 /** Computes each property on first access and caches it: a figure needs few of them, and a trace may be long. */
-export function whenAsked<T extends object>(parts: Parts<T>): T {
+export function lazyObject<T extends object>(parts: Parts<T>): T {
   const all = {} as T;
   for (const name of Object.keys(parts) as (keyof T)[])
     Object.defineProperty(all, name, {

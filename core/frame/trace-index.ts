@@ -1,6 +1,6 @@
 import type { Trace } from '../trace/record.ts';
 import type { Words } from './reading/words.ts';
-import { partsOfRun, whenAsked, type RunIndex } from './run-index.ts';
+import { partsOfRun, lazyObject, type RunIndex } from './run-index.ts';
 import { type CallerOrder, callerOrder } from './stage/cast.ts';
 import { activityOf, type Activity } from './stage/activity.ts';
 import { flightsOf, type Flights } from './stage/messages.ts';
@@ -16,7 +16,7 @@ export interface TraceIndex extends RunIndex {
 
 /** @param words for every actor, by address. */
 export function indexTrace(trace: Trace, words: Words): TraceIndex {
-  return whenAsked<TraceIndex>({
+  return lazyObject<TraceIndex>({
     ...partsOfRun(trace),
     activity: () => activityOf(trace, words),
     line: ({ activity, cast }) => callerOrder(activity, cast),

@@ -10,7 +10,7 @@ function rangeOf(all: (number | null)[]): string {
   return [...new Set(ends)].join(' to ');
 }
 
-function toldOf(times: (number | null)[], isAtRelease: boolean): string {
+function describeEvents(times: (number | null)[], isAtRelease: boolean): string {
   return `${rangeOf(times)}${isAtRelease ? ' at release' : ''}`;
 }
 
@@ -27,11 +27,11 @@ function rowOf(runs: RealRun[]): string[] {
     client === 'etcd-command'
       ? [trials[0]!.isLate ? 'writes late' : '-', `writes at ${rangeOf(runs.map(({ wroteMs }) => wroteMs))}`]
       : [
-          toldOf(
+          describeEvents(
             trials.map(({ toldMs }) => toldMs),
             trials.some(({ how }) => how === 'release'),
           ),
-          toldOf(
+          describeEvents(
             runs.map(({ toldMs }) => toldMs),
             runs.some(({ isToldAtRelease }) => isToldAtRelease),
           ),

@@ -23,8 +23,8 @@ export interface Excerpt {
 /** @throws {ChoiceError} for a lesson, variant, knob or decision that doesn't exist. */
 export function chosenBy({ lesson: id, variant, knobs = {}, decisions = [] }: Excerpt): [Model, Choices] {
   const lesson = findLesson<Model>([...lessons, ...sets], id);
-  const turned = Object.entries(knobs).map(([knob, value]): [string, string] => [knob, String(value)]);
-  return [lesson, choose(lesson, { variant, knobs: turned, decisions })];
+  const overrides = Object.entries(knobs).map(([knob, value]): [string, string] => [knob, String(value)]);
+  return [lesson, choose(lesson, { variant, knobs: overrides, decisions })];
 }
 
 /** @returns these lanes, and what is drawn between them. @throws {RangeError} for a lane that the figure doesn't have. */

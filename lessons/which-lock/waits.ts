@@ -1,6 +1,6 @@
 /** How long Bo waits when Ana freezes: simulated, and as measured on real servers. Only the site's build draws these. */
 
-import { toldOf } from '../../core/frame/figure/figure-of.ts';
+import { describeEvents } from '../../core/frame/figure/figure-of.ts';
 import { emptyLane, type Figure, type Lane } from '../../core/frame/figure/figure.ts';
 import { ground } from '../../core/frame/figure/spans.ts';
 import { usualPreset } from '../../core/machines/lock-service/presets.ts';
@@ -37,7 +37,7 @@ export const waits: Readonly<Record<string, () => Figure>> = {
 
 function barsOf(waitsMs: readonly number[][]): Figure {
   const figure = { endMs, lanes: locks.map((lock, at) => barOf(lock, waitsMs[at]!)), bands: [], arrows: [] };
-  return { ...figure, told: toldOf(figure, []) };
+  return { ...figure, told: describeEvents(figure, []) };
 }
 
 /** As long as the longest wait. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { divergenceOf } from '../../core/frame/branches/divergence.ts';
 import type { Flight } from '../../core/frame/stage/messages.ts';
-import { toldIndexOf, type ToldIndex } from '../../core/frame/narration/moments.ts';
+import { indexWithMoments, type NarratedIndex } from '../../core/frame/narration/moments.ts';
 import { choose } from '../../lessons/kit/choose.ts';
 import { lessons } from '../../lessons/index.ts';
 import { draw, play, scenarioOf } from '../../lessons/kit/run.ts';
@@ -14,15 +14,15 @@ function smallKnobs(lesson: Lesson): [id: string, value: string][] {
   return Object.entries(small).flatMap(([id, value]) => (id in lesson.knobs ? [[id, String(value)]] : []));
 }
 
-function indexOf(lesson: Lesson, variant: string, decisions: readonly string[]): ToldIndex {
+function indexOf(lesson: Lesson, variant: string, decisions: readonly string[]): NarratedIndex {
   const choices = choose(lesson, { variant, knobs: smallKnobs(lesson), decisions });
   const scenario = scenarioOf(lesson, choices);
   const trace = play(lesson, choices, scenario);
-  return toldIndexOf(trace, wordsOf(scenario.actors), draw(lesson, trace));
+  return indexWithMoments(trace, wordsOf(scenario.actors), draw(lesson, trace));
 }
 
 /** A message that is lost takes its connection with it, and so what is under way on it. */
-function sinceOnItsConnection({ flights }: ToldIndex, lost: Flight): number {
+function sinceOnItsConnection({ flights }: NarratedIndex, lost: Flight): number {
   const ends = [lost.from, lost.to];
   const shared = flights.all.filter(({ from, to }) => ends.includes(from) && ends.includes(to));
   const underWay = shared.filter(({ sentMs, endMs }) => sentMs <= lost.sentMs && (endMs ?? 0) >= lost.sentMs);

@@ -1,6 +1,6 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Room } from '../../core/frame/figure/plan.ts';
-import { element, type Element, elementsOf, markupOf, toldIn } from '../../core/frame/figure/svg.ts';
+import { element, type Element, elementsOf, markupOf, describeInWords } from '../../core/frame/figure/svg.ts';
 import { locks } from '../../lessons/extras/playground/locks.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
@@ -22,7 +22,7 @@ function hero(): Markup[] {
   const firstWrite = figure.arrows[0]!;
   const nowMs = firstWrite.sentMs - 100;
   const ahead = [{ lanes: [firstWrite.to], label: 'Who writes?' }];
-  return responsiveSvg(rooms, toldIn(figure, nowMs), (room) =>
+  return responsiveSvg(rooms, describeInWords(figure, nowMs), (room) =>
     inLayers(elementsOf(figure, { ...room, nowMs, ahead }, (_, look) => ({ 'data-look': look }))),
   );
 }

@@ -7,7 +7,7 @@ import { exampleTexts } from '../../lessons/extras/example-texts.ts';
 import { chosenBy, withLanes, type Excerpt } from '../../lessons/extras/excerpt.ts';
 import { dayWith } from '../../lessons/extras/gateway/day.ts';
 import { dayFigure } from '../../lessons/extras/gateway/poster.ts';
-import { tallying } from '../../lessons/extras/gateway/tally.ts';
+import { createTally } from '../../lessons/extras/gateway/tally.ts';
 import { lessons } from '../../lessons/index.ts';
 import { findLesson } from '../../lessons/kit/choose.ts';
 import { type Model, type Variant, variantOf } from '../../lessons/kit/model.ts';
@@ -70,7 +70,7 @@ export function writtenRun(name: string): Figure {
 /** @returns the figure of the gateway game when the player does nothing. */
 export function idleDay(): Figure {
   return cached(['idle day'], undefined, () => {
-    const counting = tallying();
+    const counting = createTally();
     simulateInto(counting.sink, dayWith([]));
     const figure = dayFigure(counting.tally, []);
     return { ...figure, lanes: figure.lanes.slice(0, 2) };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { FigureRun, LessonFigures } from '../build/figures.ts';
-import { courseOf, isReady, lessonLink, type AttributeReader } from './attributes.ts';
+import { stopsFor, isPrebuilt, lessonLink, type AttributeReader } from './attributes.ts';
 
 const events = [
   { atMs: 290, text: 'Ana: holds the lock.', decisive: true },
@@ -35,7 +35,7 @@ test.each([
   [{ at: '26000' }, told, 25_000, 'Bo: holds the lock.'],
   [{}, run('corrected'), 25_000, 'corrected'],
 ])('%j begins where it says', (given, shown, atMs, text) => {
-  const { stops, at } = courseOf(attributes(given), lesson, shown);
+  const { stops, at } = stopsFor(attributes(given), lesson, shown);
   expect(stops[at]).toMatchObject({ atMs, text });
   expect(stops.map((stop) => stop.atMs)).toEqual(stops.map((stop) => stop.atMs).sort((a, b) => a - b));
 });
@@ -44,7 +44,7 @@ test.each([
   [{ beat: '3' }, '"two-holders" shows no beat "3" here; it shows: 1, 4'],
   [{ at: 'noon' }, '"at" takes a time, such as 12s, not "noon"'],
 ])('%j says what would be right', (given, problem) => {
-  expect(() => courseOf(attributes(given), lesson, told)).toThrow(problem);
+  expect(() => stopsFor(attributes(given), lesson, told)).toThrow(problem);
 });
 
 test.each([
@@ -55,7 +55,7 @@ test.each([
   [{ knobs: 'silenceMs=5000' }, false],
   [{ do: 'drop:120' }, false],
 ])('%j needs no simulator: %s', (given, expected) => {
-  expect(isReady(attributes(given), lesson, told)).toBe(expected);
+  expect(isPrebuilt(attributes(given), lesson, told)).toBe(expected);
 });
 
 const page = 'https://blog.example/post';

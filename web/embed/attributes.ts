@@ -10,35 +10,35 @@ export interface StopList {
 }
 
 /** Whether the attributes ask for exactly this prebuilt run, so that the simulator isn't needed. */
-export function isReady(read: AttributeReader, { seed, earlier }: LessonFigures, { knobs }: FigureRun): boolean {
+export function isPrebuilt(read: AttributeReader, { seed, earlier }: LessonFigures, { knobs }: FigureRun): boolean {
   const asked = new Map(wordsIn(read('knobs')).map((word) => word.split('=', 2) as [string, string]));
-  const isOwn = [...asked].some(([id, value]) => !Object.hasOwn(knobs, id) || value !== String(knobs[id]));
+  const hasCustomKnobs = [...asked].some(([id, value]) => !Object.hasOwn(knobs, id) || value !== String(knobs[id]));
   const isEarlier = earlier?.every((id) => asked.has(id)) && !Object.keys(knobs).every((id) => asked.has(id));
-  return (read('seed') ?? String(seed)) === String(seed) && !read('do') && !isOwn && !isEarlier;
+  return (read('seed') ?? String(seed)) === String(seed) && !read('do') && !hasCustomKnobs && !isEarlier;
 }
 
 /**
  * The story's run stops at its beats; any other run stops at its decisive events and at its end.
  * @throws {RangeError} for an unknown beat or an invalid time.
  */
-export function courseOf(
+export function stopsFor(
   read: AttributeReader,
   { id, told, beats }: LessonFigures,
   { figure, title }: FigureRun,
 ): StopList {
-  const isTold = figure === told.figure;
-  const stops: Stop[] = isTold
+  const isStoryRun = figure === told.figure;
+  const stops: Stop[] = isStoryRun
     ? [...beats]
     : [...figure.told.filter(({ decisive }) => decisive), { atMs: figure.endMs, text: title }];
   const [beat, time] = [read('beat'), read('at')];
   if (beat !== null) {
     const at = stops.findIndex((stop) => [stop.beat, ...(stop.was ?? [])].map(String).includes(beat));
-    const there = beats.map((beat) => beat.beat).join(', ');
-    if (at === -1) throw new RangeError(`"${id}" shows no beat "${beat}" here; it shows: ${there}`);
+    const known = beats.map((beat) => beat.beat).join(', ');
+    if (at === -1) throw new RangeError(`"${id}" shows no beat "${beat}" here; it shows: ${known}`);
     return { stops, at };
   }
   // A story starts at its question; any other run is shown in full.
-  if (time === null) return { stops, at: isTold ? 0 : stops.length - 1 };
+  if (time === null) return { stops, at: isStoryRun ? 0 : stops.length - 1 };
   const atMs = timeIn(time) ?? (/^\d+(\.\d+)?$/.test(time) ? Number(time) : undefined);
   if (atMs === undefined) throw new RangeError(`"at" takes a time, such as 12s, not "${time}"`);
   const asked = Math.min(atMs, figure.endMs);

@@ -18,7 +18,7 @@ export interface EmbeddedFigure extends StopList {
  * Renders a figure with its text and buttons. @param onRest called whenever the figure stops.
  * @returns a function that removes it.
  */
-export function showFigure(room: HTMLElement, shown: EmbeddedFigure, rests: (stop: Stop) => void): () => void {
+export function showFigure(container: HTMLElement, shown: EmbeddedFigure, onRest: (stop: Stop) => void): () => void {
   const { title, caption, stops, href, turn } = shown;
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   svg.setAttribute('role', 'img');
@@ -26,23 +26,23 @@ export function showFigure(room: HTMLElement, shown: EmbeddedFigure, rests: (sto
   const picture = make('div', { className: 'picture' }, svg);
   const back = make('button', { type: 'button', textContent: 'Back', onclick: () => go(at - 1) });
   const next = make('button', { type: 'button', textContent: 'Next', onclick: () => go(at + 1) });
-  const hand = turn && slider(turn, (value) => void attempt(value));
-  const ways = make('div', { className: 'ways' }, back, next, hand?.element ?? '');
-  if (href !== null) ways.append(make('a', { href, target: '_top', textContent: 'Open the lesson' }));
+  const control = turn && slider(turn, (value) => void attempt(value));
+  const controls = make('div', { className: 'ways' }, back, next, control?.element ?? '');
+  if (href !== null) controls.append(make('a', { href, target: '_top', textContent: 'Open the lesson' }));
   // Every possible text is laid out invisibly behind the current one, as generated content, so that the height never
   // changes.
   const answers = (turn?.answers ?? []).map(({ html }) => html.replace(/<.*?>/g, ''));
-  const unseen = [...stops.map(({ text }) => text), ...answers].map((text) => {
-    const room = make('p', { ariaHidden: 'true' });
-    room.dataset['text'] = text;
-    return room;
+  const spacers = [...stops.map(({ text }) => text), ...answers].map((text) => {
+    const container = make('p', { ariaHidden: 'true' });
+    container.dataset['text'] = text;
+    return container;
   });
   const box = make(
     'figure',
     { ariaLabel: title },
-    make('div', { className: 'words' }, ...unseen, words),
+    make('div', { className: 'words' }, ...spacers, words),
     picture,
-    ways,
+    controls,
   );
   if (caption) box.append(make('figcaption', { textContent: caption }));
 
@@ -62,12 +62,12 @@ export function showFigure(room: HTMLElement, shown: EmbeddedFigure, rests: (sto
     box.classList.remove('plays');
     draw();
     words.innerHTML = html;
-    const told = figure.told.filter(({ atMs }) => atMs <= nowMs);
-    svg.setAttribute('aria-label', told.map(({ text }) => text).join(' ') || title);
+    const events = figure.told.filter(({ atMs }) => atMs <= nowMs);
+    svg.setAttribute('aria-label', events.map(({ text }) => text).join(' ') || title);
     back.ariaDisabled = String(at <= 0);
     next.ariaDisabled = String(at >= stops.length - 1);
-    if (hand) hand.element.hidden = !stops[at]?.isTurn;
-    rests({ ...stops[at], atMs: nowMs, text: words.textContent });
+    if (control) control.element.hidden = !stops[at]?.isTurn;
+    onRest({ ...stops[at], atMs: nowMs, text: words.textContent });
   }
 
   /** Plays forward to a stop, or jumps back to one. A press during playback skips to the end. */
@@ -80,7 +80,7 @@ export function showFigure(room: HTMLElement, shown: EmbeddedFigure, rests: (sto
     if (!stop) return;
     const fromMs = nowMs;
     [at, figure] = [to, shown.figure];
-    hand?.reset();
+    control?.reset();
     const set = (part: number) => {
       nowMs = fromMs + part * (stop.atMs - fromMs);
       if (part < 1) draw();
@@ -92,11 +92,11 @@ export function showFigure(room: HTMLElement, shown: EmbeddedFigure, rests: (sto
   }
 
   async function attempt(value: number): Promise<void> {
-    const tried = await turn?.attempt(value);
+    const result = await turn?.attempt(value);
     // The reader may have moved on meanwhile.
-    if (!tried || !stops[at]?.isTurn || hand?.value() !== value) return;
-    figure = tried.figure;
-    rest(tried.html);
+    if (!result || !stops[at]?.isTurn || control?.value() !== value) return;
+    figure = result.figure;
+    rest(result.html);
   }
 
   box.addEventListener('keydown', (event) => {
@@ -106,7 +106,7 @@ export function showFigure(room: HTMLElement, shown: EmbeddedFigure, rests: (sto
     go(at + step);
   });
   const sizes = new ResizeObserver(draw);
-  room.replaceChildren(box);
+  container.replaceChildren(box);
   rest();
   sizes.observe(picture);
   return () => {
@@ -167,17 +167,17 @@ function slider(
   element.append(text, input);
   element.hidden = true;
 
-  function say(): void {
+  function updateLabel(): void {
     input.ariaValueText = `${input.valueAsNumber / 1000} s`;
     text.textContent = `${label} ${input.ariaValueText}`;
   }
   function reset(): void {
     input.value = String(value);
-    say();
+    updateLabel();
   }
 
   input.addEventListener('input', () => {
-    say();
+    updateLabel();
     moved(input.valueAsNumber);
   });
   // Slide decks would treat the drag as a swipe.

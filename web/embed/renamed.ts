@@ -15,20 +15,20 @@ export function renamed(names: string, shown: EmbeddedFigure): EmbeddedFigure {
     return to === '' ? [] : [[nameOf(from), to] as const];
   });
   if (pairs.length === 0) throw new RangeError(`"names" takes pairs of names, such as ana=scheduler-a, not "${names}"`);
-  const told = new Map(pairs);
-  const all = [...told.keys()];
-  const stranger = all.find((name) => !shown.figure.lanes.some((lane) => lane.name === name));
-  if (stranger !== undefined) throw new RangeError(`this figure has no participant "${stranger}"`);
+  const newNames = new Map(pairs);
+  const all = [...newNames.keys()];
+  const unknown = all.find((name) => !shown.figure.lanes.some((lane) => lane.name === name));
+  if (unknown !== undefined) throw new RangeError(`this figure has no participant "${unknown}"`);
   const any = new RegExp(`(?<![\\w-])(?:${all.map((name) => name.replace(/\W/g, '\\$&')).join('|')})(?![\\w-])`, 'g');
-  const put = <Said>(said: Said): Said =>
-    JSON.parse(JSON.stringify(said), (key, value: unknown) => {
-      if (typeof value !== 'string') return value;
-      return value.replace(any, (name) => (key === 'html' ? escaped(told.get(name)!) : told.get(name)!));
-    }) as Said;
+  const rename = <T>(value: T): T =>
+    JSON.parse(JSON.stringify(value), (key, field: unknown) => {
+      if (typeof field !== 'string') return field;
+      return field.replace(any, (name) => (key === 'html' ? escaped(newNames.get(name)!) : newNames.get(name)!));
+    }) as T;
   const { figure, stops, title, turn } = shown;
   return {
     ...shown,
-    ...put({ figure, stops, title }),
-    ...(turn && { turn: { ...put(turn), attempt: async (value) => put(await turn.attempt(value)) } }),
+    ...rename({ figure, stops, title }),
+    ...(turn && { turn: { ...rename(turn), attempt: async (field) => rename(await turn.attempt(field)) } }),
   };
 }

@@ -1,6 +1,6 @@
 import { run } from '../../core/language/index.ts';
 import { verdictOf } from '../../core/language/judge/verdict.ts';
-import { courseOf, type AttributeReader } from './attributes.ts';
+import { stopsFor, type AttributeReader } from './attributes.ts';
 import type { EmbeddedFigure } from './figure.ts';
 
 /**
@@ -18,7 +18,7 @@ export function written(text: string, read: AttributeReader): EmbeddedFigure {
   const variant = { id: 'text', title: says, knobs: {}, figure: played.figure! };
   const caption = read('caption') ?? played.script.title;
   // A text has no story, so the figure stops at each decisive event and ends with the verdict.
-  const course = courseOf(
+  const course = stopsFor(
     read,
     { id: 'text', title: says, seed: 7, told: { ...variant, figure: { ...variant.figure } }, beats: [] },
     variant,

@@ -1,7 +1,7 @@
 import files, { looks, parts } from 'zootrope:figures';
 import type { FigureRun } from '../build/figures.ts';
 import tokens from '../style/tokens.css?inline';
-import { courseOf, isReady, lessonLink, type AttributeReader, shadowTokens } from './attributes.ts';
+import { stopsFor, isPrebuilt, lessonLink, type AttributeReader, shadowTokens } from './attributes.ts';
 import css from './figure.css?inline';
 import { showFigure, type EmbeddedFigure } from './figure.ts';
 import type { LessonFile } from './live.ts';
@@ -28,7 +28,7 @@ async function fileOf(lesson: string): Promise<LessonFile> {
 async function runOf(read: AttributeReader, { default: lesson, variants, live }: LessonFile): Promise<FigureRun> {
   const id = read('variant') ?? lesson.told.id;
   const run = id === lesson.told.id ? lesson.told : (await variants()).default[id];
-  return run && isReady(read, lesson, run) ? run : (await live()).default.run(read);
+  return run && isPrebuilt(read, lesson, run) ? run : (await live()).default.run(read);
 }
 
 /** The element's text, or nothing if its content is the fallback picture of a lesson’s figure. */
@@ -38,27 +38,27 @@ function textIn(element: HTMLElement): string {
 }
 
 /** The `words` attribute replaces the text of the first stop. */
-function worded(shown: EmbeddedFigure, text: string | null): EmbeddedFigure {
+function withCustomText(shown: EmbeddedFigure, text: string | null): EmbeddedFigure {
   if (text === null) return shown;
   return { ...shown, stops: shown.stops.map((stop, at) => (at === shown.at ? { ...stop, text } : stop)) };
 }
 
-async function shownFor(read: AttributeReader, text: string): Promise<EmbeddedFigure> {
+async function loadFigure(read: AttributeReader, text: string): Promise<EmbeddedFigure> {
   const missing = () => notLoaded('a file of this figure');
   if (text !== '') return (await parts.sentences().catch(missing)).written(text, read);
-  const shown = await shownLesson(read);
+  const shown = await loadLessonFigure(read);
   const names = read('names');
   return names === null ? shown : (await parts.names().catch(missing)).renamed(names, shown);
 }
 
-async function shownLesson(read: AttributeReader): Promise<EmbeddedFigure> {
+async function loadLessonFigure(read: AttributeReader): Promise<EmbeddedFigure> {
   const file = await fileOf(read('lesson') ?? '');
   const { id, title, told, turn, site } = file.default;
   const run = await runOf(read, file);
   const { figure } = run;
   const attempt = async (value: number) => (await file.live()).default.attempt(run, turn!, value, figure.endMs);
   return {
-    ...courseOf(read, file.default, run),
+    ...stopsFor(read, file.default, run),
     figure,
     title: run === told ? title : `${title}: ${run.title}`,
     caption: read('caption'),
@@ -84,76 +84,76 @@ function figureClass(): CustomElementConstructor {
   return class extends HTMLElement {
     static readonly observedAttributes = 'lesson variant beat at seed knobs do href caption names words'.split(' ');
 
-    #room: HTMLElement | undefined;
-    #end: (() => void) | undefined;
+    #container: HTMLElement | undefined;
+    #dispose: (() => void) | undefined;
     /** A token for the latest update. The results of earlier updates are discarded. */
-    #asked: object | undefined;
+    #latest: object | undefined;
     /** The element's text may still be being parsed when it connects, and may be edited later. */
     readonly #words = new MutationObserver(() => {
-      if (!this.hasAttribute('lesson')) this.#ask();
+      if (!this.hasAttribute('lesson')) this.#update();
     });
 
     connectedCallback(): void {
-      this.#room ??= this.#furnish();
+      this.#container ??= this.#createShadow();
       this.#words.observe(this, { childList: true, characterData: true, subtree: true });
-      this.#ask();
+      this.#update();
     }
     disconnectedCallback(): void {
       this.#words.disconnect();
-      this.#asked = undefined;
+      this.#latest = undefined;
       this.#clear();
     }
     attributeChangedCallback(): void {
-      if (this.#asked) this.#ask();
+      if (this.#latest) this.#update();
     }
 
-    #furnish(): HTMLElement {
+    #createShadow(): HTMLElement {
       const root = this.attachShadow({ mode: 'open' });
       root.adoptedStyleSheets = [sheet];
-      const room = document.createElement('div');
-      room.className = 'room';
-      room.append(document.createElement('slot'));
+      const container = document.createElement('div');
+      container.className = 'room';
+      container.append(document.createElement('slot'));
       // Keys pressed in a figure must not reach the page, where they could turn slides. Shortcuts still do.
       for (const type of ['keydown', 'keypress', 'keyup'] as const)
-        room.addEventListener(type, (event) => {
+        container.addEventListener(type, (event) => {
           if (!event.ctrlKey && !event.metaKey && !event.altKey) event.stopPropagation();
         });
-      root.append(room);
-      return room;
+      root.append(container);
+      return container;
     }
     #clear(): void {
-      this.#end?.();
-      this.#end = undefined;
+      this.#dispose?.();
+      this.#dispose = undefined;
       if (this.shadowRoot) this.shadowRoot.adoptedStyleSheets = [sheet];
-      this.#room?.replaceChildren(document.createElement('slot'));
+      this.#container?.replaceChildren(document.createElement('slot'));
     }
     /** Waits for a microtask, so that setting several attributes causes only one update. */
-    #ask(): void {
-      const asked = (this.#asked = {});
-      const isAsked = () => this.#asked === asked;
+    #update(): void {
+      const token = (this.#latest = {});
+      const isLatest = () => this.#latest === token;
       queueMicrotask(() => {
-        if (!isAsked()) return;
-        shownFor((attribute) => this.getAttribute(attribute), textIn(this)).then(
-          (shown) => isAsked() && this.#show(worded(shown, this.getAttribute('words'))),
-          (error: unknown) => isAsked() && this.#say(error),
+        if (!isLatest()) return;
+        loadFigure((attribute) => this.getAttribute(attribute), textIn(this)).then(
+          (shown) => isLatest() && this.#show(withCustomText(shown, this.getAttribute('words'))),
+          (error: unknown) => isLatest() && this.#showError(error),
         );
       });
     }
     #show(shown: EmbeddedFigure): void {
       this.#clear();
-      this.#end = showFigure(this.#room!, shown, (detail) =>
+      this.#dispose = showFigure(this.#container!, shown, (detail) =>
         this.dispatchEvent(new CustomEvent('zootrope-rest', { bubbles: true, composed: true, detail })),
       );
     }
     /** Keeps the fallback picture, and adds a note for the page's author. */
-    #say(error: unknown): void {
+    #showError(error: unknown): void {
       this.#clear();
       const note = Object.assign(document.createElement('p'), { className: 'wrong' });
       note.textContent = `${name}: ${error instanceof Error ? error.message : String(error)}`;
       this.shadowRoot!.adoptedStyleSheets = [sheet, shrunk];
       // Plain text in a lesson's figure is only a fallback for when the script doesn't run.
-      if (this.hasAttribute('lesson') && this.childElementCount === 0) this.#room?.replaceChildren();
-      this.#room?.append(note);
+      if (this.hasAttribute('lesson') && this.childElementCount === 0) this.#container?.replaceChildren();
+      this.#container?.append(note);
     }
   };
 }

@@ -20,7 +20,7 @@
   let [width, height] = $state([0, 0]);
   const room = $derived({ ...rest, grips, width, height });
   const shapes = $derived(width > 0 && height > 0 ? shapesOf(figure, room) : []);
-  const told = $derived(figure.told.filter(({ atMs }) => atMs <= (rest.nowMs ?? figure.endMs)));
+  const events = $derived(figure.told.filter(({ atMs }) => atMs <= (rest.nowMs ?? figure.endMs)));
   let dragged = $state('');
 
   function moveTo(grip: DragGrip, atMs: number): void {
@@ -95,7 +95,7 @@
     <svelte:element this={"style"}>{looks}</svelte:element>
     <g aria-hidden="true">{@render drawn()}</g>
     {#each grips as grip (grip.id)}
-      {@const shape = shapes.find((one) => one.is === 'grip' && one.id === grip.id)}
+      {@const shape = shapes.find((other) => other.is === 'grip' && other.id === grip.id)}
       {#if shape?.is === 'grip'}
         <rect
           class="handle"
@@ -121,7 +121,7 @@
     {/each}
   </svg>
   <ol class="unseen">
-    {#each told as { atMs, text } (`${atMs} ${text}`)}<li>{text}</li>{/each}
+    {#each events as { atMs, text } (`${atMs} ${text}`)}<li>{text}</li>{/each}
   </ol>
 </div>
 

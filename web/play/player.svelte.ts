@@ -1,6 +1,6 @@
 import { prefersReducedMotion } from 'svelte/motion';
 import { countUntil } from '../../core/frame/reading/timeline.ts';
-import type { ToldIndex } from '../../core/frame/narration/moments.ts';
+import type { NarratedIndex } from '../../core/frame/narration/moments.ts';
 import { idleOf, paceOf, type Idle, type Pace, speedAt } from '../../core/frame/time/pace.ts';
 
 /** The most time that one tick may cover, so that a tab that was asleep doesn't jump to the end. */
@@ -12,7 +12,7 @@ export type Player = ReturnType<typeof createPlayer>;
 
 /** The cursor in a run, and the ways to move it. Independent of what is drawn. */
 export function createPlayer() {
-  let index = $state.raw<ToldIndex | null>(null);
+  let index = $state.raw<NarratedIndex | null>(null);
   let atMs = $state(0);
   let playing = $state(false);
   /** The end of the run that this one is compared with, which may be later than its own. */
@@ -28,13 +28,13 @@ export function createPlayer() {
   const decisiveMs = $derived(moments.filter(({ decisive }) => decisive).map((moment) => moment.atMs));
   /** The time before the first moment is paced as an interval of its own. */
   const pace = $derived(paceOf([...moments.slice(0, 1).map((moment) => moment.atMs), ...decisiveMs], endMs));
-  const course = $derived<Playback>({ endMs, idle, pace, stopsMs: stopsAfter(decisiveMs, startMs, endMs) });
+  const playback = $derived<Playback>({ endMs, idle, pace, stopsMs: stopsAfter(decisiveMs, startMs, endMs) });
 
   function seek(toMs: number): void {
     atMs = Math.min(endMs, Math.max(0, toMs));
   }
 
-  function load(next: ToldIndex, toMs: number): void {
+  function load(next: NarratedIndex, toMs: number): void {
     index = next;
     playing = false;
     seek(toMs);
@@ -43,10 +43,10 @@ export function createPlayer() {
   function tick(onScreenMs: number): void {
     if (!playing || !index) return;
     owedMs += Math.min(onScreenMs, longestTickMs);
-    const isCalm = prefersReducedMotion.current;
-    if (isCalm && owedMs < leapEveryMs) return;
+    const reducesMotion = prefersReducedMotion.current;
+    if (reducesMotion && owedMs < leapEveryMs) return;
     const now = { atMs, playing };
-    const next = isCalm ? leap(now, owedMs, course, index.momentsMs) : advance(now, owedMs, course);
+    const next = reducesMotion ? leap(now, owedMs, playback, index.momentsMs) : advance(now, owedMs, playback);
     owedMs = 0;
     seek(next.atMs);
     playing = next.playing;
@@ -55,7 +55,7 @@ export function createPlayer() {
   /** Pauses, and goes to the nearest instant in a direction, or to that end of the run if there is none. */
   function step(instants: readonly number[], direction: 1 | -1): void {
     playing = false;
-    const to = direction === 1 ? instants[countUntil(instants, atMs)] : instants.findLast((each) => each < atMs);
+    const to = direction === 1 ? instants[countUntil(instants, atMs)] : instants.findLast((frameMs) => frameMs < atMs);
     seek(to ?? (direction === 1 ? endMs : 0));
   }
 
@@ -132,9 +132,9 @@ function rateAt({ pace, idle = [] }: Playback, atMs: number): number {
 }
 
 /** @returns where the cursor is after `onScreenMs` of playing; it halts at the next decisive moment. */
-export function advance({ atMs }: Playing, onScreenMs: number, course: Playback): Playing {
-  const { endMs, idle = [], stopsMs } = course;
-  const far = atMs + onScreenMs * rateAt(course, atMs);
+export function advance({ atMs }: Playing, onScreenMs: number, playback: Playback): Playing {
+  const { endMs, idle = [], stopsMs } = playback;
+  const far = atMs + onScreenMs * rateAt(playback, atMs);
   // Stop at the end of an idle interval, so that its speed doesn't carry over.
   const next = Math.min(far, idle.find(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs)?.toMs ?? far);
   const stop = stopsMs.find((stopMs) => stopMs > atMs && stopMs <= next);
@@ -143,23 +143,23 @@ export function advance({ atMs }: Playing, onScreenMs: number, course: Playback)
 }
 
 /** Like `advance`, but for reduced motion: jumps from moment to moment. */
-export function leap(now: Playing, onScreenMs: number, course: Playback, momentsMs: readonly number[]): Playing {
-  const far = advance(now, onScreenMs, course);
+export function leap(now: Playing, onScreenMs: number, playback: Playback, momentsMs: readonly number[]): Playing {
+  const far = advance(now, onScreenMs, playback);
   if (!far.playing) return far;
   const last =
     momentsMs.findLast((atMs) => atMs <= far.atMs && atMs > now.atMs) ?? momentsMs.find((atMs) => atMs > far.atMs);
-  if (last === undefined) return { atMs: course.endMs, playing: false };
-  return { atMs: last, playing: !course.stopsMs.includes(last) };
+  if (last === undefined) return { atMs: playback.endMs, playing: false };
+  return { atMs: last, playing: !playback.stopsMs.includes(last) };
 }
 
 /** Calls `tick` on each frame with the elapsed time; a hidden tab gets no frames. @returns a function that stops it. */
 export function keepTime(tick: (onScreenMs: number) => void): () => void {
   // A frame's timestamp can precede the call that requested it, so the first frame only starts the clock.
   let lastMs: number | null = null;
-  let frame = requestAnimationFrame(function each(nowMs) {
+  let frame = requestAnimationFrame(function frameMs(nowMs) {
     if (lastMs !== null) tick(nowMs - lastMs);
     lastMs = nowMs;
-    frame = requestAnimationFrame(each);
+    frame = requestAnimationFrame(frameMs);
   });
   return () => cancelAnimationFrame(frame);
 }
@@ -169,7 +169,7 @@ export function keepTime(tick: (onScreenMs: number) => void): () => void {
  *
  * @returns whether the key was handled.
  */
-export function obey({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent, player: Player): boolean {
+export function handlePlaybackKey({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent, player: Player): boolean {
   if (ctrlKey || metaKey || altKey) return false;
   const element = target instanceof HTMLElement ? target : null;
   if (element?.closest('dialog, select, textarea, input:not([type="range"])')) return false;

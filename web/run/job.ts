@@ -1,6 +1,6 @@
 import type { Finding } from '../../core/check/verdict.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
-import type { ToldIndex } from '../../core/frame/narration/moments.ts';
+import type { NarratedIndex } from '../../core/frame/narration/moments.ts';
 import type { Decision } from '../../core/scenario/decision.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import type { RunOutcome } from '../../lessons/kit/outcome/outcome.ts';
@@ -39,7 +39,7 @@ export type RunTask =
 export type ClaimFinding = Finding & { id: string; statement: string };
 
 export interface RunResult {
-  index: ToldIndex;
+  index: NarratedIndex;
   /** Which machine runs at each address. */
   machines: Record<string, string>;
   figure: Figure;

@@ -2,7 +2,7 @@ import { isComplete } from '../../core/facts/steps.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import { figureOf } from '../../core/frame/figure/figure-of.ts';
 import type { Words } from '../../core/frame/reading/words.ts';
-import { toldIndexOf } from '../../core/frame/narration/moments.ts';
+import { indexWithMoments } from '../../core/frame/narration/moments.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { readTrace, writeTrace } from '../../core/trace/ndjson.ts';
 import type { Trace } from '../../core/trace/record.ts';
@@ -88,7 +88,7 @@ function runOf(lesson: Model, variant: Variant, trace: Trace, actors: Actors): R
   const words = wordsOf(actors);
   const figure = wholeFigure(lesson, trace, words);
   return {
-    index: toldIndexOf(trace, words, figure),
+    index: indexWithMoments(trace, words, figure),
     figure,
     // Machines cannot be sent to the page, their ids can: they name the statecharts that it draws.
     machines: Object.fromEntries(Object.entries(actors).map(([address, { machine }]) => [address, machine.id])),

@@ -1,12 +1,12 @@
 <!-- The home page's search field, as a dialog for all other pages. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { answerIn } from './field.ts';
+  import { attachSearch } from './field.ts';
 
   let dialog: HTMLDialogElement;
   let field: HTMLTextAreaElement;
   let answers: HTMLElement;
-  onMount(() => answerIn(answers, field));
+  onMount(() => attachSearch(answers, field));
 
   export function open(): void {
     if (!dialog.open) dialog.showModal();

@@ -25,15 +25,15 @@
     }
   }
 
-  const mistake = $derived(answer?.diagnostics[0]);
-  const says = $derived(
-    mistake ? `Line ${mistake.line}: ${mistake.message}.` : (answer?.verdict?.says ?? 'Running it…'),
+  const diagnostic = $derived(answer?.diagnostics[0]);
+  const summary = $derived(
+    diagnostic ? `Line ${diagnostic.line}: ${diagnostic.message}.` : (answer?.verdict?.says ?? 'Running it…'),
   );
 </script>
 
-<p role="status">{failure ? `The run failed: ${failure}.` : says}</p>
+<p role="status">{failure ? `The run failed: ${failure}.` : summary}</p>
 {#if answer?.figure}<div class="run"><Figure figure={answer.figure} title="Your run" /></div>{/if}
-<a href="./write.html{textFragment(text)}">{mistake ? 'Correct it on the page for sentences' : 'Open this run'}</a>
+<a href="./write.html{textFragment(text)}">{diagnostic ? 'Correct it on the page for sentences' : 'Open this run'}</a>
 
 <style>
   p {

@@ -3,7 +3,7 @@ import { queryKind } from './query-kind.ts';
 /**
  * Shows results as the reader types. Enter opens the first one, or starts a new line in a run; Escape clears the field.
  */
-export function answerIn(target: HTMLElement, field: HTMLTextAreaElement): void {
+export function attachSearch(target: HTMLElement, field: HTMLTextAreaElement): void {
   let loading: Promise<(text: string) => void> | undefined;
   async function answer(): Promise<void> {
     loading ??= import('./mount-results.svelte.ts').then(({ mountResults }) => mountResults(target));

@@ -11,7 +11,7 @@ export function readStored(key: string): string | null {
   }
 }
 
-export function keysKept(start: string): string[] {
+export function storedKeys(start: string): string[] {
   try {
     const keys = Object.keys(localStorage).filter((key) => key.startsWith(prefix + start));
     return keys.map((key) => key.slice(prefix.length));
@@ -38,7 +38,7 @@ export function seenOf(lesson: string, beats: BeatNumbers): number {
 }
 
 /** Records that the reader has reached the beat at this index. */
-export function see(lesson: string, beats: BeatNumbers, at: number): void {
+export function markSeen(lesson: string, beats: BeatNumbers, at: number): void {
   if (at + 1 > seenOf(lesson, beats)) writeStored(`seen:${lesson}/story`, String(beats[at]?.[0]));
 }
 
@@ -46,7 +46,7 @@ export function see(lesson: string, beats: BeatNumbers, at: number): void {
  * Caches a value for as long as the tab is open, so that it survives following a link and coming back.
  * @param source what the value was computed from. A new release of the site may change it, which invalidates the value.
  */
-export function keepInTab(key: string, source: unknown, value: unknown): void {
+export function cacheInTab(key: string, source: unknown, value: unknown): void {
   try {
     sessionStorage.setItem(prefix + key, JSON.stringify({ source: JSON.stringify(source), value }));
   } catch {
@@ -55,7 +55,7 @@ export function keepInTab(key: string, source: unknown, value: unknown): void {
 }
 
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the caller knows what it stored
-export function keptInTab<T>(key: string, source: unknown): T | undefined {
+export function readFromTab<T>(key: string, source: unknown): T | undefined {
   try {
     const found = JSON.parse(sessionStorage.getItem(prefix + key) ?? '{}') as { source?: string; value?: T };
     return found.source === JSON.stringify(source) ? found.value : undefined;

@@ -1,11 +1,11 @@
 import type { Component } from 'svelte';
-import type { ToldIndex } from '../../core/frame/narration/moments.ts';
+import type { NarratedIndex } from '../../core/frame/narration/moments.ts';
 import type { ViewProps } from './view-props.ts';
 
 export interface View {
   id: string;
   title: string;
-  applies: (index: ToldIndex) => boolean;
+  applies: (index: NarratedIndex) => boolean;
   load: () => Promise<{ default: Component<ViewProps> }>;
 }
 

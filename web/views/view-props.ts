@@ -1,8 +1,8 @@
-import type { ToldIndex } from '../../core/frame/narration/moments.ts';
+import type { NarratedIndex } from '../../core/frame/narration/moments.ts';
 
 /** The props of every view in `registry.ts`. A view uses only those that it needs. */
 export interface ViewProps {
-  index: ToldIndex;
+  index: NarratedIndex;
   /** Which machine runs at each address. */
   machines: Readonly<Record<string, string>>;
   /** The participants that have a lane. */

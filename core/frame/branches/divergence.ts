@@ -1,7 +1,7 @@
 import { capitalize } from '../../text/sentence.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Flight } from '../stage/messages.ts';
-import type { Moment, ToldIndex } from '../narration/moments.ts';
+import type { Moment, NarratedIndex } from '../narration/moments.ts';
 import { whoIs } from '../../text/names.ts';
 
 export interface Divergence {
@@ -10,7 +10,7 @@ export interface Divergence {
   sentence: string;
 }
 
-type Read = Pick<ToldIndex, 'moments' | 'flights'>;
+type Comparable = Pick<NarratedIndex, 'moments' | 'flights'>;
 
 /**
  * Finds the first visible difference between two runs: in a moment, or in the delivery of a message.
@@ -19,16 +19,16 @@ type Read = Pick<ToldIndex, 'moments' | 'flights'>;
  * @param there the run that it is compared with.
  * @returns undefined if the runs look the same.
  */
-export function divergenceOf(here: Read, there: Read): Divergence | undefined {
-  const [moments, flights] = [partedMoments(here.moments, there.moments), partedFlights(here, there)];
+export function divergenceOf(here: Comparable, there: Comparable): Divergence | undefined {
+  const [moments, flights] = [momentDivergence(here.moments, there.moments), flightDivergence(here, there)];
   if (moments && flights) return flights.atMs <= moments.atMs ? flights : moments;
   return moments ?? flights;
 }
 
-function partedMoments(here: readonly Moment[], there: readonly Moment[]): Divergence | undefined {
-  const parted = firstPair(here, there, sameMoment);
-  if (!parted) return undefined;
-  const [ours, theirs] = parted;
+function momentDivergence(here: readonly Moment[], there: readonly Moment[]): Divergence | undefined {
+  const pair = firstMismatch(here, there, sameMoment);
+  if (!pair) return undefined;
+  const [ours, theirs] = pair;
   const [hereMs, thereMs] = [ours?.atMs ?? Infinity, theirs?.atMs ?? Infinity];
   const atMs = Math.min(hereMs, thereMs);
   if (hereMs === thereMs) return { atMs, sentence: `Here: “${ours?.caption}” There: “${theirs?.caption}”` };
@@ -41,23 +41,23 @@ function sameMoment(a: Moment, b: Moment): boolean {
 }
 
 /** Ignores background messages such as heartbeats, which aren't drawn. */
-function partedFlights(here: Read, there: Read): Divergence | undefined {
-  const seen = ({ flights }: Read) => flights.all.filter(({ background }) => !background);
-  const parted = firstPair(seen(here), seen(there), alike);
-  if (!parted) return undefined;
-  const [ours, theirs] = parted;
+function flightDivergence(here: Comparable, there: Comparable): Divergence | undefined {
+  const visible = ({ flights }: Comparable) => flights.all.filter(({ background }) => !background);
+  const pair = firstMismatch(visible(here), visible(there), alike);
+  if (!pair) return undefined;
+  const [ours, theirs] = pair;
   if (ours && theirs && sameSend(ours, theirs))
-    return { atMs: ours.sentMs, sentence: `${capitalize(messageOf(ours))} ${messageFaultsOf(ours, theirs)}.` };
+    return { atMs: ours.sentMs, sentence: `${capitalize(messageOf(ours))} ${compareDelivery(ours, theirs)}.` };
   const first = !theirs || (ours && ours.sentMs <= theirs.sentMs) ? ours : theirs;
   if (!first) return undefined;
   const where = first === ours ? 'this run' : 'the other run';
   return { atMs: first.sentMs, sentence: `${capitalize(messageOf(first))} is sent only in ${where}.` };
 }
 
-function firstPair<T>(here: readonly T[], there: readonly T[], same: (a: T, b: T) => boolean) {
+function firstMismatch<T>(here: readonly T[], there: readonly T[], same: (a: T, b: T) => boolean) {
   for (let i = 0; i < Math.max(here.length, there.length); i++) {
-    const [one, other] = [here[i], there[i]];
-    if (one === undefined || other === undefined || !same(one, other)) return [one, other] as const;
+    const [a, b] = [here[i], there[i]];
+    if (a === undefined || b === undefined || !same(a, b)) return [a, b] as const;
   }
   return undefined;
 }
@@ -74,14 +74,14 @@ function messageOf({ label, from, to, kind }: Flight): string {
   return kind === 'request' ? `${whoIs(from)}’s “${label}” request` : `the “${label}” message to ${whoIs(to)}`;
 }
 
-function messageFaultsOf(here: Flight, there: Flight): string {
-  const [one, other] = [fateOf(here), fateOf(there)];
-  if (one !== other) return `${one} here, and ${other} there`;
+function compareDelivery(here: Flight, there: Flight): string {
+  const [a, b] = [describeDelivery(here), describeDelivery(there)];
+  if (a !== b) return `${a} here, and ${b} there`;
   const later = (here.endMs ?? Infinity) > (there.endMs ?? Infinity);
   return `arrives a little ${later ? 'later' : 'earlier'} here than there`;
 }
 
-function fateOf({ lost, sentMs, endMs }: Flight): string {
+function describeDelivery({ lost, sentMs, endMs }: Flight): string {
   if (lost) return 'is lost';
   return endMs === null ? 'does not arrive' : `takes ${formatDuration(endMs - sentMs)}`;
 }

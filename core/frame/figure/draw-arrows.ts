@@ -42,9 +42,9 @@ function lineOf(sheet: Sheet, arrow: Arrow): Line[] {
   const end = edgeOf(target, arrivedMs ?? sentMs, -down) - down * (arrow.refused ? 7 : 1);
   const hasArrived = arrivedMs !== null && arrivedMs <= sheet.nowMs;
   // A lost message is drawn a third of the way.
-  const way = hasArrived ? 1 : arrivedMs === null ? 0.36 : (sheet.nowMs - sentMs) / (arrivedMs - sentMs);
+  const progress = hasArrived ? 1 : arrivedMs === null ? 0.36 : (sheet.nowMs - sentMs) / (arrivedMs - sentMs);
   const from: Point = [x(sheet, sentMs), start];
-  const to: Point = [x(sheet, Math.min(arrivedMs ?? sentMs, sheet.nowMs)), start + (end - start) * way];
+  const to: Point = [x(sheet, Math.min(arrivedMs ?? sentMs, sheet.nowMs)), start + (end - start) * progress];
   return [{ arrow, from, to, hasArrived, boxes: boxesAlong(from, to) }];
 }
 
@@ -102,8 +102,8 @@ function numberArrow(sheet: Sheet, own: Line, lines: readonly Line[]): void {
   const { arrow, from, boxes } = own;
   if (arrow.number === undefined) return;
   // Messages sent to several recipients at once share one line.
-  const together = lines.filter((line) => line.arrow.from === arrow.from && Math.abs(line.from[0] - from[0]) < 4);
-  const besides = [...boxes, ...together.flatMap((line) => line.boxes)];
+  const group = lines.filter((line) => line.arrow.from === arrow.from && Math.abs(line.from[0] - from[0]) < 4);
+  const besides = [...boxes, ...group.flatMap((line) => line.boxes)];
   const spots = [0.4, 0.55, 0.7, 0.25, 0.85, 0.6].map((part) => along(own, part));
   drawNumber(sheet, arrow.number, spots, besides);
 }

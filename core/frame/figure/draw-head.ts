@@ -14,12 +14,12 @@ export function drawHead(sheet: Sheet, place: LanePosition): void {
     !isWide && height < 20 && lane.spans.some(({ look, label }) => look === 'ground' && label !== undefined);
   // Next to a question, the current status would read as its answer.
   const isAsking = (sheet.room.ahead ?? []).length > 0;
-  const now = sheet.room.showsNow || isCounted || (isLow && !isAsking) ? nowIn(lane, sheet.nowMs) : undefined;
+  const status = sheet.room.showsNow || isCounted || (isLow && !isAsking) ? statusAt(lane, sheet.nowMs) : undefined;
   // Stairs without a bar have their name beside them.
   const centre = (height === 0 ? y - stairs / 2 : y + height / 2) + nameSize * 0.36;
   const middle = lane.cells ? y + 26 : lane.rows > 1 ? y + 20 : centre;
   const above = y - 6 - (lane.stairs.length > 0 ? stairs : 0);
-  const base = !isWide ? above : now ? middle - 10 : middle;
+  const base = !isWide ? above : status ? middle - 10 : middle;
   const at: TextAnchor[] = [[isWide ? 0 : axis.left, base]];
   // Stairs start low, so if there is no room above them, the name goes over their first steps.
   if (!isWide && height === 0) at.push([axis.left, base + nameSize + 4]);
@@ -28,17 +28,17 @@ export function drawHead(sheet: Sheet, place: LanePosition): void {
     look: 'strong halo ink',
     isName: true,
   });
-  if (!now || !name) return;
+  if (!status || !name) return;
   // The final status goes above the lane's end. Next to the name, it would read as the initial one.
   const after: TextAnchor =
     sheet.room.showsNow || isCounted ? [name.x + name.width + 8, base] : [axis.right, base, 'end'];
   const spots: TextAnchor[] = [isWide ? [0, base + 21] : after];
   // A total may be placed on its own: after the playhead, or at the other end.
   if (!isWide && isCounted) spots.push([x(sheet, sheet.nowMs) + 8, base], [axis.right, base, 'end']);
-  write(sheet, [now.says], spots, { size: 14, look: `halo ${now.tone}` });
+  write(sheet, [status.says], spots, { size: 14, look: `halo ${status.tone}` });
 }
 
-function nowIn(
+function statusAt(
   { spans, marks, counts, stairs, rows, cells }: Lane,
   nowMs: number,
 ): { says: string; tone: string } | undefined {

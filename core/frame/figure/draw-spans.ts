@@ -178,10 +178,10 @@ function nameRows(sheet: Sheet, place: LanePosition): void {
   const roomiest = new Map<string, { box: Box; span: Span }>();
   for (const [i, span] of named.entries()) {
     const { label = '', row: first = 0 } = span;
-    const together = named.slice(i, i + count).filter((span, at) => span.label === label && span.row === first + at);
-    if (together.length < count) continue;
-    const left = x(sheet, Math.max(...together.map(({ fromMs }) => fromMs)));
-    const right = x(sheet, Math.min(...together.map(({ toMs }) => toMs)));
+    const group = named.slice(i, i + count).filter((span, at) => span.label === label && span.row === first + at);
+    if (group.length < count) continue;
+    const left = x(sheet, Math.max(...group.map(({ fromMs }) => fromMs)));
+    const right = x(sheet, Math.min(...group.map(({ toMs }) => toMs)));
     const box = { x: left, y: place.y + first * row, width: right - left, height: count * row };
     if (box.width > (roomiest.get(label)?.box.width ?? 0)) roomiest.set(label, { box, span });
   }

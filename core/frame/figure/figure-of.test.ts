@@ -12,7 +12,7 @@ import { stored } from '../../lanes/stored.ts';
 import { callers } from '../../lanes/callers.ts';
 import { byHand } from '../fixtures/by-hand.ts';
 import { burstRun } from '../fixtures/lock-run.ts';
-import { figureOf, toldOf } from './figure-of.ts';
+import { figureOf, describeEvents } from './figure-of.ts';
 import { emptyLane, type Figure, type Lane } from './figure.ts';
 
 function draw([trace, words]: [Trace, Words]): Figure {
@@ -159,7 +159,7 @@ test('what is counted is told each time that there is half as many again, and in
     return { atMs: 10 * (i + 1), look: 'tick', tone: i < 3 ? 'calls' : 'harm' } as const;
   });
   const lane: Lane = { ...emptyLane, id: 'app', name: 'The app', marks, counts: 'tries' };
-  expect(lines({ told: toldOf({ lanes: [lane], bands: [], arrows: [], endMs: 300 }, []) })).toEqual([
+  expect(lines({ told: describeEvents({ lanes: [lane], bands: [], arrows: [], endMs: 300 }, []) })).toEqual([
     '10 The app: 1 try.',
     '20 The app: 2 tries.',
     '30 The app: 3 tries.',

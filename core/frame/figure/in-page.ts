@@ -1,7 +1,7 @@
 import type { Figure } from './figure.ts';
 import { painted, paintOf, type Theme } from './paint.ts';
 import type { Room } from './plan.ts';
-import { element, elementsOf, toldIn, type Element } from './svg.ts';
+import { element, elementsOf, describeInWords, type Element } from './svg.ts';
 
 /** Below this width of its column, in pixels, a page shows the narrow drawing. */
 const narrowBelow = 560;
@@ -36,7 +36,7 @@ export function inPage(figure: Figure, title: string, theme?: Theme): Element[] 
       ...elementsOf(figure, room, (is, look) => paintOf(is, look, theme)),
     );
   };
-  const words = [element('title', {}, title), element('desc', {}, toldIn(figure))];
+  const words = [element('title', {}, title), element('desc', {}, describeInWords(figure))];
   return [
     drawing(wide, `(100% - ${narrowBelow - 1}px)*999`, { role: 'img' }, ...words),
     drawing(narrow, `(${narrowBelow}px - 100%)*999`, { 'aria-hidden': 'true' }),

@@ -16,9 +16,12 @@ import { line, placeText, textBox, x, type Sheet } from './sheet.ts';
  * scaled: bars and gaps shrink, type stays legible, and labels that don't fit are left out.
  */
 export function shapesOf(figure: Figure, room: Room): Shape[] {
-  const whole = planOf(figure, room);
-  const nowMs = Math.min(room.nowMs ?? figure.endMs, whole.axis.toMs);
-  const plan = { ...whole, places: whole.places.map((place) => ({ ...place, lane: unasked(place.lane, room) })) };
+  const fullPlan = planOf(figure, room);
+  const nowMs = Math.min(room.nowMs ?? figure.endMs, fullPlan.axis.toMs);
+  const plan = {
+    ...fullPlan,
+    places: fullPlan.places.map((place) => ({ ...place, lane: hideAnswer(place.lane, room) })),
+  };
   const sheet: Sheet = { plan, room, nowMs, shapes: [], bars: [], lines: [], taken: [] };
   const { places } = plan;
   drawNew(sheet);
@@ -26,7 +29,10 @@ export function shapesOf(figure: Figure, room: Room): Shape[] {
   drawBands(sheet, figure);
   for (const place of places) drawSpans(sheet, place);
   for (const place of places) for (const draw of [drawWedges, drawStairs, drawMarks]) draw(sheet, place);
-  const arrows = drawArrows(sheet, { ...figure, arrows: figure.arrows.filter((arrow) => !isAsked(arrow, room)) });
+  const arrows = drawArrows(sheet, {
+    ...figure,
+    arrows: figure.arrows.filter((arrow) => !isHiddenByQuestion(arrow, room)),
+  });
   drawAhead(sheet);
   if (!room.isCard) {
     drawNow(sheet);
@@ -41,17 +47,17 @@ export function shapesOf(figure: Figure, room: Room): Shape[] {
 }
 
 /** Hides what a question asks about: any count still running in the lane, of time or of numbers. */
-function unasked(lane: Lane, { ahead = [] }: Room): Lane {
-  const asked = ahead.find((question) => question.lanes.includes(lane.id));
+function hideAnswer(lane: Lane, { ahead = [] }: Room): Lane {
+  const question = ahead.find((question) => question.lanes.includes(lane.id));
   // Stairs reveal a count's progress even without a label.
-  if (!asked || (asked.fromMs === undefined && lane.stairs.length > 0)) return lane;
-  const { fromMs = Infinity } = asked;
+  if (!question || (question.fromMs === undefined && lane.stairs.length > 0)) return lane;
+  const { fromMs = Infinity } = question;
   const { counts: _, ...rest } = laneUntil(lane, fromMs);
   return { ...rest, wedges: rest.wedges.filter(({ toMs, stoppedMs = toMs }) => stoppedMs <= fromMs) };
 }
 
 /** The question may also be about a message's fate. */
-function isAsked({ to, sentMs }: Arrow, { ahead = [] }: Room): boolean {
+function isHiddenByQuestion({ to, sentMs }: Arrow, { ahead = [] }: Room): boolean {
   return ahead.some(({ lanes, fromMs = Infinity }) => lanes.includes(to) && fromMs <= sentMs);
 }
 

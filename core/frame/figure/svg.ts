@@ -31,13 +31,13 @@ export function svgOf(figure: Figure, { title, description, theme, ...room }: Sv
     : `svg{${tokensOf('light')}}@media(prefers-color-scheme:dark){svg{${tokensOf('dark')}}}`;
   return (
     `<svg xmlns="http://www.w3.org/2000/svg" role="img" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">` +
-    `<title>${escaped(title)}</title><desc>${escaped(description ?? toldIn(figure, nowMs))}</desc>` +
+    `<title>${escaped(title)}</title><desc>${escaped(description ?? describeInWords(figure, nowMs))}</desc>` +
     `<style>${style}${looks}</style>${svgContent(figure, room)}</svg>`
   );
 }
 
 /** @returns what happens in a figure, in sentences. */
-export function toldIn({ told, endMs }: Figure, nowMs = endMs): string {
+export function describeInWords({ told, endMs }: Figure, nowMs = endMs): string {
   return told.flatMap(({ atMs, text }) => (atMs <= nowMs ? [text] : [])).join(' ');
 }
 

@@ -15,7 +15,7 @@ export interface Moment {
 }
 
 /** A trace index with the run's moments and causes. */
-export interface ToldIndex extends TraceIndex {
+export interface NarratedIndex extends TraceIndex {
   why: CauseIndex;
   moments: readonly Moment[];
   momentsMs: readonly number[];
@@ -24,7 +24,7 @@ export interface ToldIndex extends TraceIndex {
 }
 
 /** Adds causes, and the moments that the figure reports. Drawing a figure needs neither. */
-export function toldIndexOf(trace: Trace, words: Words, { told, endMs }: Figure): ToldIndex {
+export function indexWithMoments(trace: Trace, words: Words, { told, endMs }: Figure): NarratedIndex {
   const index = indexTrace(trace, words);
   const why = whyOf(trace, words, index.sessions, index.lives);
   const moments = told.map(({ atMs, text, decisive = false }) => momentOf(why, atMs, text, decisive));
@@ -38,16 +38,16 @@ function momentOf(why: CauseIndex, roundedMs: number, caption: string, decisive:
   return { atMs, seq, caption, who: why.words[why.who[seq] ?? 0] ?? '', decisive };
 }
 
-const most = 5;
+const maxKeyMoments = 5;
 
 /** @returns at most five moments that summarize a run: harmful ones first, then its beginning and its end. */
-export function chiefOf(moments: readonly Moment[], isHarm: (moment: Moment) => boolean): readonly Moment[] {
-  if (moments.length <= most) return moments;
+export function keyMoments(moments: readonly Moment[], isHarm: (moment: Moment) => boolean): readonly Moment[] {
+  if (moments.length <= maxKeyMoments) return moments;
   const marked = moments.filter((moment) => moment.decisive || isHarm(moment));
   const all = marked.length > 0 ? marked : moments;
   // If two moments are within 50 ms, the later one describes the result of both.
   const apart = all.filter((moment, i) => (all[i + 1]?.atMs ?? Infinity) - moment.atMs > 50);
   const ends = [moments.at(-1)!, moments[0]!];
   const byRank = new Set([...all.filter(isHarm), ...apart.slice(0, 3), ...apart.toReversed(), ...all, ...ends]);
-  return [...byRank].slice(0, most).sort((a, b) => a.atMs - b.atMs);
+  return [...byRank].slice(0, maxKeyMoments).sort((a, b) => a.atMs - b.atMs);
 }

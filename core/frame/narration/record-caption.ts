@@ -8,43 +8,43 @@ import { shortName } from '../views/znode-tree.ts';
 
 /** A sentence about a record, with the placeholders `{who}` and `{other}` for names. */
 export interface RecordCaption {
-  says: string;
+  caption: string;
   /** The other actor it mentions; empty if there is none. */
   other: string;
 }
 
-export function tellingOf(record: TraceRecord, words: Words, owners: ReadonlyMap<string, string>): RecordCaption {
+export function captionOf(record: TraceRecord, words: Words, owners: ReadonlyMap<string, string>): RecordCaption {
   const owner = (session: string) => owners.get(session) ?? 'some-client';
   switch (record.kind) {
     case 'step':
-      return { says: stepSays(record, words), other: '' };
+      return { caption: stepCaption(record, words), other: '' };
     case 'send':
-      return { says: sendSays(record), other: participantOf(record.to) };
+      return { caption: sendCaption(record), other: participantOf(record.to) };
     case 'arrive':
-      return { says: '{who} hears from {other}.', other: participantOf(record.from) };
+      return { caption: '{who} hears from {other}.', other: participantOf(record.from) };
     case 'lost':
       return {
-        says: `The message to {who} is ${record.why === 'loss' ? 'lost' : 'lost with its connection'}.`,
+        caption: `The message to {who} is ${record.why === 'loss' ? 'lost' : 'lost with its connection'}.`,
         other: '',
       };
     case 'znode':
       return {
-        says: `{who} ${znodeWords[record.change]} ${shortName(record.path.slice(record.path.lastIndexOf('/') + 1))}.`,
+        caption: `{who} ${znodeWords[record.change]} ${shortName(record.path.slice(record.path.lastIndexOf('/') + 1))}.`,
         other: '',
       };
     case 'session':
-      return { says: `{who} ${sessionWords[record.change]} {other}.`, other: owner(record.session) };
+      return { caption: `{who} ${sessionWords[record.change]} {other}.`, other: owner(record.session) };
     case 'watch':
       return {
-        says: `{who} ${record.change === 'set' ? 'notes' : 'fires'} a watch of {other}.`,
+        caption: `{who} ${record.change === 'set' ? 'notes' : 'fires'} a watch of {other}.`,
         other: owner(record.session),
       };
     case 'ensemble':
-      return { says: `{who}: ${spaced(record.change)}.`, other: record.server ?? '' };
+      return { caption: `{who}: ${spaced(record.change)}.`, other: record.server ?? '' };
     case 'fault':
-      return { says: `${faultWords(record)}.`, other: '' };
+      return { caption: `${faultWords(record)}.`, other: '' };
     case 'end':
-      return { says: 'The run is over.', other: '' };
+      return { caption: 'The run is over.', other: '' };
   }
 }
 
@@ -59,19 +59,19 @@ const sessionWords: Record<RecordOf<'session'>['change'], string> = {
   refused: 'refuses a session to',
 };
 
-function stepSays({ actor, event, from, to }: RecordOf<'step'>, words: Words): string {
+function stepCaption({ actor, event, from, to }: RecordOf<'step'>, words: Words): string {
   // The `caller` machine is the participant's own code, so it goes by the participant's name.
   const subject = actor.includes('/') && machineOf(actor) !== 'caller' ? `{who}’s ${machineOf(actor)}` : '{who}';
-  const heard = eventWord(event.type);
-  if (from === null || heard === '') return `${subject} begins.`;
-  const wait = /^after (.*)/.exec(heard)?.[1];
-  const told = heard === 'start' ? 'starts' : `gets “${heard}”`;
-  const what = wait === undefined ? told : `goes on after its ${spaced(wait)}`;
+  const word = eventWord(event.type);
+  if (from === null || word === '') return `${subject} begins.`;
+  const wait = /^after (.*)/.exec(word)?.[1];
+  const trigger = word === 'start' ? 'starts' : `gets “${word}”`;
+  const what = wait === undefined ? trigger : `goes on after its ${spaced(wait)}`;
   const [before, now] = [from, to].map((state) => wordsFor(words, actor, state).word);
   return before === now ? `${subject} ${what}.` : `${subject} ${what}, and now ${now}.`;
 }
 
-function sendSays({ message }: RecordOf<'send'>): string {
+function sendCaption({ message }: RecordOf<'send'>): string {
   const operation = operationOf(message);
   if (isHandshake(message))
     return message.type === 'connect'

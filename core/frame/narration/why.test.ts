@@ -47,7 +47,7 @@ test('the chain of a record goes back to its first cause, past timers, and leave
 });
 
 test('each link is a sentence', () => {
-  expect(chainOf(whyIn(story()), 5).links.map(({ says }) => says)).toEqual([
+  expect(chainOf(whyIn(story()), 5).links.map(({ caption }) => caption)).toEqual([
     'Ana’s session gets “begin”, and now waits.',
     'Ana freezes.',
     'Ana’s session goes on after its nap, and now asks.',
@@ -73,7 +73,7 @@ test('why a write came late: meanwhile the writer’s session expired, and anoth
   const why = whyOf(trace, words, sessions, lives);
   const late = trace.records.findLast(({ kind, actor }) => kind === 'step' && actor === 'resource')!;
   const meanwhile = chainOf(why, late.seq).links.filter(({ by }) => by === 'meanwhile');
-  expect(meanwhile.map(({ says }) => says)).toEqual([
+  expect(meanwhile.map(({ caption }) => caption)).toEqual([
     'Ana freezes.',
     'Server 1 expires the session of Ana.',
     expect.stringMatching(/^Bo’s lock gets .*holds/),
@@ -95,7 +95,7 @@ test('what a server does at one instant is told in its order: session over, znod
   add({ kind: 'watch', change: 'fired', path, session: '0xb' });
   add({ kind: 'send', to: 'bo/session', message: { type: 'notification', event: 'NodeDeleted', path } });
   const { links } = chainOf(whyIn(trace), 9);
-  expect(links.slice(-4).map(({ seq, says }) => [seq, says])).toEqual([
+  expect(links.slice(-4).map(({ seq, caption }) => [seq, caption])).toEqual([
     [6, 'Server 1 expires the session of some client.'],
     [7, 'Server 1 deletes one-0000000001.'],
     [8, 'Server 1 fires a watch of some client.'],

@@ -7,7 +7,7 @@ import { type Words, wordsFor } from '../reading/words.ts';
 import type { Sessions } from '../../facts/sessions.ts';
 import { firedTimer, type Lives } from '../views/statechart-life.ts';
 import { countUntil, createStringTable } from '../reading/timeline.ts';
-import { isNarrated, tellingOf } from './record-caption.ts';
+import { isNarrated, captionOf } from './record-caption.ts';
 
 /** The cause of each record, in typed arrays indexed by `seq` to keep it small. */
 export interface CauseIndex {
@@ -18,16 +18,16 @@ export interface CauseIndex {
   atMs: Float64Array;
   /** The participant, the caption and the other participant, as indexes into `words`. */
   who: Int32Array;
-  says: Int32Array;
+  caption: Int32Array;
   other: Int32Array;
   /** 1 if the record gets a line in a chain: see `isNarrated`. */
-  told: Uint8Array;
+  narrated: Uint8Array;
   words: readonly string[];
   /** Events that may have affected an actor that was only waiting, and which actors they affected. */
-  news: readonly News[];
+  disturbances: readonly Disturbance[];
 }
 
-interface News {
+interface Disturbance {
   seq: number;
   affected: readonly string[];
 }
@@ -40,30 +40,30 @@ export function whyOf({ records }: Trace, words: Words, { owners }: Sessions, li
     waited: new Uint8Array(count),
     atMs: new Float64Array(count),
     who: new Int32Array(count),
-    says: new Int32Array(count),
+    caption: new Int32Array(count),
     other: new Int32Array(count),
-    told: new Uint8Array(count),
-    news: newsOf(records, words, owners),
+    narrated: new Uint8Array(count),
+    disturbances: findDisturbances(records, words, owners),
   };
   const causeOf = causeFinder(lives);
   records.forEach((record, seq) => {
     const cause = causeOf(record);
-    const { says, other } = tellingOf(record, words, owners);
+    const { caption, other } = captionOf(record, words, owners);
     why.causes[seq] = cause?.seq ?? -1;
     why.waited[seq] = cause?.waited ? 1 : 0;
     why.atMs[seq] = record.atMs;
     why.who[seq] = intern(participantOf(record.actor));
-    why.says[seq] = intern(says);
+    why.caption[seq] = intern(caption);
     why.other[seq] = intern(other);
-    why.told[seq] = isNarrated(record) ? 1 : 0;
+    why.narrated[seq] = isNarrated(record) ? 1 : 0;
   });
   return { ...why, words: strings };
 }
 
 /** Faults, session expiries, and a lock being taken while another client believes that it holds it. */
-function newsOf(records: Trace['records'], words: Words, owners: Sessions['owners']): News[] {
+function findDisturbances(records: Trace['records'], words: Words, owners: Sessions['owners']): Disturbance[] {
   const holders = new Set<string>();
-  return records.flatMap((record): News[] => {
+  return records.flatMap((record): Disturbance[] => {
     const { seq } = record;
     if (record.kind === 'fault') return [{ seq, affected: affectedBy(record) }];
     if (record.kind === 'session' && record.change === 'expired')
@@ -93,7 +93,7 @@ export interface Knot {
 
 /** A record of a chain, with its caption. */
 export interface CauseLink extends Knot {
-  says: string;
+  caption: string;
   /** `waiting`: only time passed since the previous link. `meanwhile`: something that happened during such a wait. */
   by: 'cause' | 'waiting' | 'meanwhile';
 }
@@ -110,27 +110,27 @@ export interface Chain {
 export function chainOf(why: CauseIndex, seq: number): Chain {
   const seqs = [seq];
   for (let cause = why.causes[seq] ?? -1; cause >= 0; cause = why.causes[cause] ?? -1) seqs.unshift(cause);
-  const told = seqs.filter((each, i) => i === 0 || each === seq || why.told[each] === 1 || why.waited[each] === 1);
+  const narrated = seqs.filter((at, i) => i === 0 || at === seq || why.narrated[at] === 1 || why.waited[at] === 1);
   return {
-    links: told.flatMap((each) => [...meanwhile(why, each), linkOf(why, each)]),
+    links: narrated.flatMap((at) => [...meanwhile(why, at), linkOf(why, at)]),
     effects: effectsOf(why, seq).slice(0, 6),
     seqs: new Set(seqs),
-    who: new Set(seqs.map((each) => why.words[why.who[each] ?? 0] ?? '')),
+    who: new Set(seqs.map((at) => why.words[why.who[at] ?? 0] ?? '')),
   };
 }
 
 /** @returns the last narrated record of a participant (of any, if `who` is null), or null if there is none yet. */
 export function lastOf(why: CauseIndex, who: string | null, atMs: number): number | null {
   const place = why.words.indexOf(who ?? '');
-  let seq = why.atMs.findLastIndex((each) => each <= atMs);
-  while (seq >= 0 && !((who === null || why.who[seq] === place) && why.told[seq] === 1)) seq -= 1;
+  let seq = why.atMs.findLastIndex((at) => at <= atMs);
+  while (seq >= 0 && !((who === null || why.who[seq] === place) && why.narrated[seq] === 1)) seq -= 1;
   return seq >= 0 ? seq : null;
 }
 
 /** @returns the records of a chain that are shown. */
 export function knotsOf(why: CauseIndex, seqs: ReadonlySet<number>): Knot[] {
   return [...seqs]
-    .filter((seq) => why.told[seq] === 1 || why.waited[seq] === 1)
+    .filter((seq) => why.narrated[seq] === 1 || why.waited[seq] === 1)
     .map((seq) => ({ seq, atMs: why.atMs[seq] ?? 0, who: why.words[why.who[seq] ?? 0] ?? '' }));
 }
 
@@ -138,19 +138,24 @@ export function knotsOf(why: CauseIndex, seqs: ReadonlySet<number>): Knot[] {
 function meanwhile(why: CauseIndex, seq: number): CauseLink[] {
   if (why.waited[seq] !== 1) return [];
   const [since, affected] = [why.causes[seq] ?? 0, [why.words[why.other[seq] ?? 0], why.words[why.who[seq] ?? 0]]];
-  return why.news
-    .filter((news) => news.seq > since && news.seq < seq && news.affected.some((name) => affected.includes(name)))
-    .map((news) => linkOf(why, news.seq, 'meanwhile'));
+  return why.disturbances
+    .filter(
+      (disturbances) =>
+        disturbances.seq > since &&
+        disturbances.seq < seq &&
+        disturbances.affected.some((name) => affected.includes(name)),
+    )
+    .map((disturbances) => linkOf(why, disturbances.seq, 'meanwhile'));
 }
 
 /** The first narrated record on each causal path that leads away from `seq`. */
-function effectsOf({ causes, told, ...why }: CauseIndex, seq: number): CauseLink[] {
+function effectsOf({ causes, narrated, ...why }: CauseIndex, seq: number): CauseLink[] {
   const open = new Set([seq]);
   const effects: CauseLink[] = [];
-  for (let each = seq + 1; each < causes.length; each += 1) {
-    if (!open.has(causes[each] ?? -1)) continue;
-    if (told[each] === 1) effects.push(linkOf({ causes, told, ...why }, each));
-    else open.add(each);
+  for (let at = seq + 1; at < causes.length; at += 1) {
+    if (!open.has(causes[at] ?? -1)) continue;
+    if (narrated[at] === 1) effects.push(linkOf({ causes, narrated, ...why }, at));
+    else open.add(at);
   }
   return effects;
 }
@@ -158,13 +163,13 @@ function effectsOf({ causes, told, ...why }: CauseIndex, seq: number): CauseLink
 function linkOf(why: CauseIndex, seq: number, by?: CauseLink['by']): CauseLink {
   const word = (places: Int32Array) => why.words[places[seq] ?? 0] ?? '';
   const [who, other] = [word(why.who), word(why.other)];
-  const says = word(why.says).replace('{who}', whoIs(who)).replace('{other}', whoIs(other));
+  const caption = word(why.caption).replace('{who}', whoIs(who)).replace('{other}', whoIs(other));
   return {
     seq,
     who,
     atMs: why.atMs[seq] ?? 0,
     by: by ?? (why.waited[seq] === 1 ? 'waiting' : 'cause'),
-    says: capitalize(says),
+    caption: capitalize(caption),
   };
 }
 
@@ -181,42 +186,42 @@ interface Cause {
  * watcher is notified).
  */
 function causeFinder(lives: Lives): (record: TraceRecord) => Cause | null {
-  const heardOf = new Map<string, number>();
-  const lately = new Map<string, TraceRecord>();
-  const justNow = <K extends RecordKind>(record: TraceRecord, kind: K): RecordOf<K> | undefined => {
-    const found = lately.get(`${record.actor} ${kind}`);
+  const lastSeen = new Map<string, number>();
+  const latest = new Map<string, TraceRecord>();
+  const atSameInstant = <K extends RecordKind>(record: TraceRecord, kind: K): RecordOf<K> | undefined => {
+    const found = latest.get(`${record.actor} ${kind}`);
     return found?.atMs === record.atMs ? (found as RecordOf<K>) : undefined;
   };
   return (record) => {
-    const since = sinceOf(record, lives, heardOf);
-    if (record.kind === 'session') heardOf.set(record.session, record.seq);
-    lately.set(`${record.actor} ${record.kind}`, record);
+    const since = waitStart(record, lives, lastSeen);
+    if (record.kind === 'session') lastSeen.set(record.session, record.seq);
+    latest.set(`${record.actor} ${record.kind}`, record);
     if (record.cause === null && since !== undefined) return { seq: since, waited: true };
-    const seq = stepOf(record, justNow)?.seq ?? record.cause;
+    const seq = serverCause(record, atSameInstant)?.seq ?? record.cause;
     return seq === null ? null : { seq, waited: false };
   };
 }
 
-type JustNow = <K extends RecordKind>(record: TraceRecord, kind: K) => RecordOf<K> | undefined;
+type FindAtSameInstant = <K extends RecordKind>(record: TraceRecord, kind: K) => RecordOf<K> | undefined;
 
 /** The record that led to this one, on the same server at the same instant. */
-function stepOf(record: TraceRecord, justNow: JustNow): TraceRecord | undefined {
+function serverCause(record: TraceRecord, atSameInstant: FindAtSameInstant): TraceRecord | undefined {
   if (record.kind === 'znode' && record.cause === null) {
-    const session = justNow(record, 'session');
+    const session = atSameInstant(record, 'session');
     return session?.session === record.owner ? session : undefined;
   }
   if (record.kind === 'watch' && record.change === 'fired') {
-    const znode = justNow(record, 'znode');
+    const znode = atSameInstant(record, 'znode');
     return znode?.path.startsWith(record.path) ? znode : undefined;
   }
   if (record.kind !== 'send' || record.message.type !== 'notification') return undefined;
-  const watch = justNow(record, 'watch');
+  const watch = atSameInstant(record, 'watch');
   return watch?.change === 'fired' && watch.path === record.message['path'] ? watch : undefined;
 }
 
 /** The record that set the timer that fired, or the last record of the session that expired. */
-function sinceOf(record: TraceRecord, lives: Lives, heardOf: ReadonlyMap<string, number>): number | undefined {
-  if (record.kind === 'session' && record.change === 'expired') return heardOf.get(record.session);
+function waitStart(record: TraceRecord, lives: Lives, lastSeen: ReadonlyMap<string, number>): number | undefined {
+  if (record.kind === 'session' && record.change === 'expired') return lastSeen.get(record.session);
   if (record.kind !== 'step') return undefined;
   const fired = firedTimer(record.event.type);
   const wait = lives.byActor.get(record.actor)?.waits.find(({ timer }) => timer === fired);

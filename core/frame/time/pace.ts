@@ -1,4 +1,4 @@
-import type { ToldIndex } from '../narration/moments.ts';
+import type { NarratedIndex } from '../narration/moments.ts';
 
 /**
  * The playback speed. The interval between two decisive moments takes a few seconds on screen, whether it lasts 40 ms
@@ -14,7 +14,7 @@ const longestOnScreenMs = 15_000;
 /** Intervals shorter than this get less screen time, down to a third of the minimum. */
 const longEnoughMs = 100;
 /** This fraction of an interval's own length is added to its screen time. */
-const share = 0.4;
+const lengthShare = 0.4;
 
 export function paceOf(decisiveMs: readonly number[], endMs: number): Pace {
   return { stopsMs: [...new Set([0, ...decisiveMs.filter((atMs) => atMs > 0 && atMs < endMs), endMs])] };
@@ -24,10 +24,10 @@ export function paceOf(decisiveMs: readonly number[], endMs: number): Pace {
 export function speedAt({ stopsMs }: Pace, atMs: number): number {
   const after = stopsMs.findIndex((stop) => stop > atMs);
   const next = after === -1 ? stopsMs.length - 1 : after;
-  const stretchMs = (stopsMs[next] ?? 0) - (stopsMs[next - 1] ?? 0);
-  if (stretchMs <= 0) return 1;
-  const leastMs = shortestOnScreenMs * (0.35 + 0.65 * Math.min(1, stretchMs / longEnoughMs));
-  return stretchMs / Math.min(longestOnScreenMs, leastMs + share * stretchMs);
+  const intervalMs = (stopsMs[next] ?? 0) - (stopsMs[next - 1] ?? 0);
+  if (intervalMs <= 0) return 1;
+  const leastMs = shortestOnScreenMs * (0.35 + 0.65 * Math.min(1, intervalMs / longEnoughMs));
+  return intervalMs / Math.min(longestOnScreenMs, leastMs + lengthShare * intervalMs);
 }
 
 /** An interval in which nothing visible happens. */
@@ -41,7 +41,7 @@ const leastMs = 1000;
 const leastShare = 0.06;
 
 /** @returns the intervals without moments or visible messages, in order. */
-export function idleOf({ momentsMs, flights }: Pick<ToldIndex, 'momentsMs' | 'flights'>, endMs: number): Idle[] {
+export function idleOf({ momentsMs, flights }: Pick<NarratedIndex, 'momentsMs' | 'flights'>, endMs: number): Idle[] {
   const busy = [
     ...momentsMs.map((atMs) => [atMs, atMs] as const),
     ...flights.all.flatMap(({ background, sentMs, endMs }) => (background ? [] : [[sentMs, endMs ?? sentMs] as const])),

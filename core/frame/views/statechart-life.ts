@@ -44,7 +44,7 @@ export function livesOf({ records }: Trace): Lives {
     life.seqs.push(record.seq);
     life.states.push(intern(record.to));
     life.events.push(intern(record.event.type));
-    noteWaits(life.waits, record);
+    recordTimers(life.waits, record);
   }
   return { words: strings, byActor };
 }
@@ -56,17 +56,17 @@ export function firedTimer(eventType: string): string | undefined {
 }
 
 /** Ends timers before starting new ones: re-entering a state restarts its timer, and a new process has no timers. */
-function noteWaits(
+function recordTimers(
   waits: TimerHistory[],
   { atMs, seq, event, from, set = {}, cancelled = [] }: RecordOf<'step'>,
 ): void {
-  const over = [...cancelled, ...Object.keys(set), firedTimer(event.type)];
+  const ended = [...cancelled, ...Object.keys(set), firedTimer(event.type)];
   for (const wait of waits) {
     const last = wait.untilMs.length - 1;
-    if ((from === null || over.includes(wait.timer)) && wait.untilMs[last] === Infinity) wait.untilMs[last] = atMs;
+    if ((from === null || ended.includes(wait.timer)) && wait.untilMs[last] === Infinity) wait.untilMs[last] = atMs;
   }
   for (const [timer, dueMs] of Object.entries(set)) {
-    let wait = waits.find((each) => each.timer === timer);
+    let wait = waits.find((history) => history.timer === timer);
     if (!wait) waits.push((wait = { timer, fromMs: [], dueMs: [], untilMs: [], seqs: [] }));
     wait.fromMs.push(atMs);
     wait.dueMs.push(dueMs);
@@ -99,7 +99,7 @@ export function lifeAt({ words, byActor }: Lives, actor: string, atMs: number): 
   const life = byActor.get(actor);
   const last = life ? countUntil(life.timesMs, atMs) - 1 : -1;
   if (!life || last < 0) return { state: null, before: null, event: '', sinceMs: 0, seq: -1, waits: [] };
-  const word = (place: number | undefined) => words[place ?? -1] ?? '';
+  const word = (index: number | undefined) => words[index ?? -1] ?? '';
   return {
     state: word(life.states[last]),
     before: last === 0 ? null : word(life.states[last - 1]),
@@ -119,13 +119,13 @@ export function nextInto(
 ): number | null {
   const life = byActor.get(actor);
   if (!life) return null;
-  const isIn = (place: number) =>
-    (words[life.states[place] ?? -1] ?? '')
+  const isIn = (index: number) =>
+    (words[life.states[index] ?? -1] ?? '')
       .split(' + ')
       .some((leaf) => paths.some((path) => leaf === path || leaf.startsWith(`${path}.`)));
-  for (let place = countUntil(life.timesMs, atMs); place < life.timesMs.length; place += 1)
-    if (isIn(place) && !(place > 0 && isIn(place - 1) && life.states[place] === life.states[place - 1]))
-      return life.timesMs[place] ?? null;
+  for (let index = countUntil(life.timesMs, atMs); index < life.timesMs.length; index += 1)
+    if (isIn(index) && !(index > 0 && isIn(index - 1) && life.states[index] === life.states[index - 1]))
+      return life.timesMs[index] ?? null;
   return null;
 }
 
@@ -152,13 +152,13 @@ export function timersDueAt({ byActor }: Lives, atMs: number, who: string | null
     const [participant, machine] = [participantOf(actor), machineOf(actor)];
     if (who !== null && participant !== who) return [];
     const running = waits.flatMap((wait) => waitAt(wait, atMs) ?? []);
-    return running.map(({ timer, dueMs }) => ({ what: wordsOf(timer), who: participant, machine, actor, dueMs }));
+    return running.map(({ timer, dueMs }) => ({ what: delayName(timer), who: participant, machine, actor, dueMs }));
   });
   return found.sort((a, b) => a.dueMs - b.dueMs);
 }
 
 /** `pingInterval@connected.sending` → `ping interval`. */
-function wordsOf(timer: string): string {
+function delayName(timer: string): string {
   const [delay = ''] = timer.split('@');
   return spaced(delay);
 }

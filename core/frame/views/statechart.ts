@@ -73,7 +73,7 @@ export function leavesOf(state: string | null): string[] {
 
 export function chartAt(chart: Chart, life: LifeNow): ChartNow {
   const current = new Set(leavesOf(life.state));
-  const within = new Set([...current].flatMap(around));
+  const within = new Set([...current].flatMap(withAncestors));
   const open = chart.states.filter(({ path }) => life.state !== null && (path === '' || within.has(path)));
   const innermostFirst = [...open].sort((a, b) => depthOf(b.path) - depthOf(a.path));
   return {
@@ -90,7 +90,7 @@ function rowAt(row: ChartRow, path: string, { waits }: LifeNow): RowNow {
 }
 
 /** @returns a state and its ancestors, without the machine itself. */
-function around(path: string): string[] {
+function withAncestors(path: string): string[] {
   const keys = path.split('.');
   return keys.map((_, i) => keys.slice(0, i + 1).join('.'));
 }
@@ -132,7 +132,10 @@ function rowsOf(node: AnyStateNode): ChartRow[] {
     const event = eventName(String(transition.eventType));
     found.events.set(event, [...(found.events.get(event) ?? []), ...(guard === undefined ? [] : [guard])]);
   }
-  const rows = [...byTarget.values()].map(({ row, events }) => ({ says: [...events].map(saidOf).join(', '), ...row }));
+  const rows = [...byTarget.values()].map(({ row, events }) => ({
+    says: [...events].map(eventLabel).join(', '),
+    ...row,
+  }));
   return rows.sort((a, b) => Number(a.targets.length === 0) - Number(b.targets.length === 0));
 }
 
@@ -150,7 +153,7 @@ function transitionsOf(node: AnyStateNode): { transition: AnyTransitionDefinitio
   );
 }
 
-function saidOf([event, guards]: [string, string[]]): string {
+function eventLabel([event, guards]: [string, string[]]): string {
   return guards.length === 0 ? event : `${event} [${guards.join(' | ')}]`;
 }
 

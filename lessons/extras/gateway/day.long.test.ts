@@ -5,7 +5,7 @@ import { writeTrace } from '../../../core/trace/ndjson.ts';
 import { type Trace, traceVersion } from '../../../core/trace/record.ts';
 import { dayWith } from './day.ts';
 import { formatMoves, movesOf, parseMoves, type GameSetting, type GameSettings } from './incidents.ts';
-import { scoreOf, type Tally, tallying, worstOf } from './tally.ts';
+import { scoreOf, type Tally, createTally, worstOf } from './tally.ts';
 
 const tallies = new Map<string, Tally>();
 
@@ -13,7 +13,7 @@ const tallies = new Map<string, Tally>();
 function played(moves: readonly KnobTurn[]): Tally {
   const key = JSON.stringify(moves);
   if (!tallies.has(key)) {
-    const counting = tallying();
+    const counting = createTally();
     simulateInto(counting.sink, dayWith(moves));
     tallies.set(key, counting.tally);
   }

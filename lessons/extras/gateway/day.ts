@@ -21,11 +21,11 @@ const callsAtOnce = 260;
 /** @returns the seed and scenario of the day with these moves. */
 export function dayWith(moves: readonly KnobTurn[]): { seed: number; scenario: Scenario } {
   const actors = shop();
-  const happens: Cue[] = incidents
+  const incidentCues: Cue[] = incidents
     .flatMap(({ cues }) => cues)
     .map(([at, to, event]) => ({ atMs: 1000 * at, to: to === 'model' ? model : people, event }));
   const changes = moves.flatMap((move) => changesOf(actors, move));
-  const script = [{ atMs: 0, to: people, event: { type: 'start' } }, ...happens, ...changes];
+  const script = [{ atMs: 0, to: people, event: { type: 'start' } }, ...incidentCues, ...changes];
   script.sort((a, b) => a.atMs - b.atMs);
   return { seed: 7, scenario: { actors, script, faults: [], network: { latencyMs: [0, 0], loss: 0 }, endMs } };
 }
@@ -44,7 +44,7 @@ function shop(): StackActors {
 }
 
 /** The new configuration of each layer that a setting affects. Only “retries without a key” turns keys off. */
-const told: Record<GameSetting, (value: number) => Readonly<Record<string, object>>> = {
+const reconfigurations: Record<GameSetting, (value: number) => Readonly<Record<string, object>>> = {
   line: (queueLength) => ({ bulkhead: { queueLength } }),
   atOnce: (maxConcurrent) => ({ bulkhead: { maxConcurrent } }),
   hangUpMs: (totalMs) => ({ timeout: { totalMs } }),
@@ -53,7 +53,7 @@ const told: Record<GameSetting, (value: number) => Readonly<Record<string, objec
 
 /** A layer that handles one call at a time has an instance per call (`shop/retry-17`), and each is reconfigured. */
 function changesOf(actors: StackActors, { knob, value, atMs }: KnobTurn): Cue[] {
-  const changes = told[knob as GameSetting](value);
+  const changes = reconfigurations[knob as GameSetting](value);
   return Object.keys(actors).flatMap((to) => {
     const change = changes[/(\w+)(-\d+)?$/.exec(to)![1]!];
     return change ? { atMs, to, event: { type: 'reconfigured', ...change } } : [];

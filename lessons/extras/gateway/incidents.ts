@@ -144,11 +144,11 @@ export const incidents: readonly GameIncident[] = [
 export const game = { id: 'gateway', title: 'A game', question: 'Black Friday. How many can you serve?' };
 
 /** Starts every link, so that a day without moves has a link too. */
-const sign = 'played';
+const linkPrefix = 'played';
 
 /** @returns what a player did, as it appears in a link: `played&line=80@30000&tries=3@250000`. */
 export function formatMoves(moves: readonly KnobTurn[]): string {
-  return [sign, ...moves.map(formatDecision)].join('&');
+  return [linkPrefix, ...moves.map(formatDecision)].join('&');
 }
 
 /** @returns the moves in a link; undefined if any of them is invalid. */
@@ -156,7 +156,7 @@ export function parseMoves(text: string): readonly KnobTurn[] | undefined {
   try {
     const [first, ...rest] = text.split('&');
     const moves = rest.map(parseDecision);
-    return first === sign && moves.every(isMove) ? moves : undefined;
+    return first === linkPrefix && moves.every(isMove) ? moves : undefined;
   } catch {
     return undefined;
   }
@@ -171,8 +171,8 @@ function isMove(decision: ReturnType<typeof parseDecision>): decision is KnobTur
 
 /** @returns the shop's settings after these moves. */
 export function settingsAfter(moves: readonly KnobTurn[]): GameSettings {
-  const opening = Object.entries(settings).map(([id, { value }]) => [id, value] as const);
-  return Object.fromEntries([...opening, ...moves.map(({ knob, value }) => [knob, value] as const)]) as GameSettings;
+  const defaults = Object.entries(settings).map(([id, { value }]) => [id, value] as const);
+  return Object.fromEntries([...defaults, ...moves.map(({ knob, value }) => [knob, value] as const)]) as GameSettings;
 }
 
 /** @returns the moves that follow all of the colleague's advice, or all remedies, each at the start of its incident. */
@@ -187,19 +187,19 @@ export function movesAt({ from, ...incident }: GameIncident, which: 'advice' | '
 
 /** @returns the settings that are unlocked by now: the line, and any that an incident has mentioned. */
 export function offeredAt(nowMs: number): GameSetting[] {
-  const begun = incidents.filter(({ from }) => 1000 * from <= nowMs);
-  const named = begun.flatMap(({ advice, remedy }) => Object.keys({ ...advice.settings, ...remedy.settings }));
-  return (Object.keys(settings) as GameSetting[]).filter((id) => id === 'line' || named.includes(id));
+  const started = incidents.filter(({ from }) => 1000 * from <= nowMs);
+  const mentioned = started.flatMap(({ advice, remedy }) => Object.keys({ ...advice.settings, ...remedy.settings }));
+  return (Object.keys(settings) as GameSetting[]).filter((id) => id === 'line' || mentioned.includes(id));
 }
 
 /** @returns a value for display: `40`, `2 s`, `two`. */
-export function valueText(setting: GameSetting, value: number): string {
+export function formatSetting(setting: GameSetting, value: number): string {
   const { unit, choices }: Knob = settings[setting];
   return choices?.[value] ?? (unit === 'ms' ? `${value / 1000} s` : String(value));
 }
 
 export function changeText(setting: GameSetting, value: number): string {
-  const text = valueText(setting, value);
+  const text = formatSetting(setting, value);
   return {
     line: `line ${text}`,
     atOnce: `${text} at once`,

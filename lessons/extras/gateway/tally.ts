@@ -29,7 +29,7 @@ export function scoreOf({ orders, chargedAgainMs }: Tally, nowMs = Infinity): nu
 }
 
 /** Counts during the run, so that its tens of thousands of records don't have to be kept. */
-export function tallying(): { sink: Sink; tally: Tally } {
+export function createTally(): { sink: Sink; tally: Tally } {
   const orders = new Map<string, Order>();
   const [charged, keyed] = [new Set<string>(), new Set<string>()];
   const chargedAgainMs: number[] = [];

@@ -21,7 +21,7 @@ import { timeIn } from '../../../core/trace/time-in.ts';
 import { isCalledFor, setBy, runsPerStep, turnIn } from './turn.ts';
 
 /** The services that the site's build provides to `storyOf`. */
-export interface Means {
+export interface BuildServices {
   /** Runs a variant under the lesson's own seed, with its own knobs unless others are given. */
   simulate: (variant: string, knobs?: Knobs) => Trace;
   /** The variant's run on a real ensemble, if there is one. */
@@ -43,13 +43,13 @@ class StoryError extends Error {
 }
 
 /** Compiles a lesson's `story.md`. @throws {StoryError} when the text doesn't match the lesson. */
-export function storyOf(lesson: Lesson, markdown: string, means: Means): Story {
-  const problems = uncheckedClaims(lesson, means.code);
+export function storyOf(lesson: Lesson, markdown: string, services: BuildServices): Story {
+  const problems = uncheckedClaims(lesson, services.code);
   const report: ReportProblem = (line, problem) => problems.push(`lessons/${lesson.id}/story.md:${line}: ${problem}`);
   const beats = beatsIn(markdown.replace(/(?<=\w)'(?=\w)/g, '’'), report);
   if (beats[0]?.kind !== 'ask') report(beats[0]?.line ?? 1, 'the first beat must be a question: "## ask: …?"');
   if (beats.at(-1)?.kind !== 'end') report(beats.at(-1)?.line ?? 1, 'the last beat is "## end: …"');
-  const context = createContext(lesson, means, report);
+  const context = createContext(lesson, services, report);
   const story: Story = {
     id: lesson.id,
     title: lesson.title,
@@ -58,7 +58,7 @@ export function storyOf(lesson: Lesson, markdown: string, means: Means): Story {
     description: beats[0] ? plainText(context, beats[0].body) : '',
     figure: context.figure(baseline),
     beats: beats.map((beat) => compileBeat(context, beat)),
-    next: { id: means.next.id, question: means.next.question },
+    next: { id: services.next.id, question: services.next.question },
     text: textForKnobs(lesson),
   };
   if (lesson.story.map) story.map = lesson.story.map.link;
@@ -69,7 +69,7 @@ export function storyOf(lesson: Lesson, markdown: string, means: Means): Story {
 /** What every part of compiling a story needs. */
 interface Context {
   lesson: Lesson;
-  means: Means;
+  services: BuildServices;
   report: ReportProblem;
   attempt: Attempt;
   /** By the name of a variant, `recorded`, or `recorded/VARIANT`. Each run is made only once. */
@@ -77,13 +77,15 @@ interface Context {
   figure: (run: string) => Figure;
 }
 
-function createContext(lesson: Lesson, means: Means, report: ReportProblem): Context {
+function createContext(lesson: Lesson, services: BuildServices, report: ReportProblem): Context {
   const traces = new Map<string, Trace>();
   function runOf(name: string): Trace {
     const known = traces.get(name);
     if (known) return known;
     const [, variant = baseline] = /^recorded(?:\/(.+))?$/.exec(name) ?? [];
-    const trace = name.startsWith('recorded') ? means.recorded(variant) : means.simulate(variantOf(lesson, name).id);
+    const trace = name.startsWith('recorded')
+      ? services.recorded(variant)
+      : services.simulate(variantOf(lesson, name).id);
     if (!trace) throw new RangeError(`there is no recording of "${variant}": npm run record ${lesson.id}/${variant}`);
     traces.set(name, trace);
     return trace;
@@ -97,11 +99,11 @@ function createContext(lesson: Lesson, means: Means, report: ReportProblem): Con
       return fallback;
     }
   };
-  return { lesson, means, report, attempt, runOf, figure: (run) => drawOnce(lesson, runOf(run)) };
+  return { lesson, services, report, attempt, runOf, figure: (run) => drawOnce(lesson, runOf(run)) };
 }
 
 function compileBeat(context: Context, text: BeatText): Beat {
-  const { lesson, means, report, attempt, runOf, figure } = context;
+  const { lesson, services, report, attempt, runOf, figure } = context;
   const { kind, items, line } = text;
   const run = settingOf(text, 'run');
   const variant = run ? attempt(run.line, baseline, () => variantOf(lesson, run.text).id) : baseline;
@@ -110,21 +112,23 @@ function compileBeat(context: Context, text: BeatText): Beat {
     ...(text.was.length > 0 && { was: text.was }),
     ...(variant !== baseline && { run: { variant, figure: figure(variant) } }),
     heading: plainText(context, { text: text.heading, line }),
-    html: means.html(fillNumbers(context, text.body), 'blocks'),
+    html: services.html(fillNumbers(context, text.body), 'blocks'),
   };
   switch (kind) {
     case 'ask':
       return { ...common, kind, ...playback(context, text, variant), ...question(context, text, variant) };
     case 'watch': {
       const call = settingOf(text, 'tree');
-      const tree = call && attempt(call.line, '', () => means.tree(call.text, runOf(baseline), figure(baseline).lanes));
+      const tree =
+        call && attempt(call.line, '', () => services.tree(call.text, runOf(baseline), figure(baseline).lanes));
       return { ...common, kind, ...playback(context, text, variant), ...(tree !== undefined && { tree }) };
     }
     case 'your turn': {
       const steps = settingOf(text, 'steps');
       if (!steps || text.settings.length > 1) return { ...common, kind: 'your-turn', turn: readerTurn(context, text) };
       const replies = items.map((item) => turnReply(context, item));
-      const simulateSteps = () => runsPerStep(steps.text, lesson, replies, (knobs) => means.simulate(baseline, knobs));
+      const simulateSteps = () =>
+        runsPerStep(steps.text, lesson, replies, (knobs) => services.simulate(baseline, knobs));
       return { ...common, kind: 'steps', ...attempt(steps.line, { label: '', steps: [] }, simulateSteps) };
     }
     case 'remedies':
@@ -169,20 +173,20 @@ function compileChoice(context: Context, item: Item): Choice {
 }
 
 function readerTurn(context: Context, { settings, items, line }: BeatText): ReaderTurn {
-  const { lesson, means, report, attempt, runOf, figure } = context;
+  const { lesson, services, report, attempt, runOf, figure } = context;
   const lanes = figure(baseline).lanes.map(({ id }) => id);
   const turn = turnIn(settings, lesson, lanes, runOf(baseline), attempt);
   if (turn.offers.length + turn.grips.length === 0 && !turn.stepped)
     report(line, '"your turn" needs "press LANE: WORDS", "drag LANE: KNOB" or "steps: KNOB 1, 2, 3"');
-  const runs = turn.offers.map(({ knobs }) => means.simulate(baseline, { ...turn.knobs, ...knobs }));
+  const runs = turn.offers.map(({ knobs }) => services.simulate(baseline, { ...turn.knobs, ...knobs }));
   return { ...turn, answers: items.map((item) => turnReply(context, item, turn.offers, runs)) };
 }
 
 /** A reply's numbers are filled in for each try. This only checks that they can be, in the first run that it fits. */
 function turnReply(context: Context, item: Item, offers: readonly Offer[] = [], runs: Trace[] = []): TurnReply {
-  const { lesson, means, attempt, runOf } = context;
+  const { lesson, services, attempt, runOf } = context;
   const knobs = setBy(offers.find(({ words }) => [words, `just ${words}`].includes(item.key)));
-  const reply = { when: item.key, html: means.html(item.text, 'inline'), ...(knobs && { knobs }) };
+  const reply = { when: item.key, html: services.html(item.text, 'inline'), ...(knobs && { knobs }) };
   const findRun = () => [runOf(baseline), ...runs].find((trace) => isCalledFor(reply, lesson, trace));
   fillNumbers(context, item, attempt(item.line, undefined, findRun));
   return reply;
@@ -190,10 +194,10 @@ function turnReply(context: Context, item: Item, offers: readonly Offer[] = [], 
 
 /** The key names a run or a chart, optionally with a title: `frozen`, `as-written [Network down]`. */
 function titledFigure(context: Context, kind: BeatText['kind'], item: Item) {
-  const { lesson, means, attempt, runOf, figure } = context;
+  const { lesson, services, attempt, runOf, figure } = context;
   return attempt(item.line, { title: '', note: '', figure: figure(baseline) }, () => {
     const [, run = item.key, title] = /^(\S+) \[(.+)\]$/.exec(item.key) ?? [];
-    const chart = means.charts[run];
+    const chart = services.charts[run];
     if (chart) return { title: title ?? run, note: inlineHtml(context, item), figure: chart() };
     const { header } = runOf(run);
     const defaultTitle = header.ensemble ?? (kind === 'real' ? 'Simulated' : variantOf(lesson, header.variant).title);
@@ -211,7 +215,7 @@ function fillNumbers({ lesson, attempt, runOf }: Context, { text, line }: Locate
 }
 
 function inlineHtml(context: Context, text: Located, trace?: Trace): string {
-  return context.means.html(fillNumbers(context, text, trace), 'inline');
+  return context.services.html(fillNumbers(context, text, trace), 'inline');
 }
 
 /** Strips links and emphasis. */
@@ -274,11 +278,11 @@ function dangerOf({ story, knobs }: Lesson): DangerLabel {
  */
 function uncheckedClaims({ id, variants, story }: Lesson, code: string): string[] {
   const known = variants.map((variant) => variant.id);
-  return Object.entries(story.claims).flatMap(([claim, made]) => {
-    const stranger = made.find((variant) => !known.includes(variant));
-    if (stranger === undefined && (made.length > 0 || claim === story.goalClaim.id)) return [];
+  return Object.entries(story.claims).flatMap(([claim, appliesTo]) => {
+    const unknown = appliesTo.find((variant) => !known.includes(variant));
+    if (unknown === undefined && (appliesTo.length > 0 || claim === story.goalClaim.id)) return [];
     const line = code.slice(0, code.search(new RegExp(`['"]?\\b${claim}\\b['"]?: \\{`))).split('\n').length;
-    const why = stranger === undefined ? 'no variant' : `"${stranger}"; the variants are: ${known.join(', ')}`;
+    const why = unknown === undefined ? 'no variant' : `"${unknown}"; the variants are: ${known.join(', ')}`;
     return [`lessons/${id}/lesson.ts:${line}: nothing checks the claim "${claim}": it applies to ${why}`];
   });
 }

@@ -67,12 +67,12 @@ export function turnIn(
       if (setting.key === 'press' && !['set', 'drag'].includes(settings[at + 1]?.key ?? ''))
         throw new RangeError('"press" needs "set:" or "drag" below it, or it does nothing');
     });
-  const toldKnobs = trace.header.knobs;
+  const storyKnobs = trace.header.knobs;
   for (const { knobs, grips } of [turn, ...turn.offers])
     for (const id of grips.flatMap(({ knob, after }) => [knob, after]))
-      if (typeof id === 'string') knobs[id] ??= turn.knobs[id] ?? toldKnobs[id]!;
+      if (typeof id === 'string') knobs[id] ??= turn.knobs[id] ?? storyKnobs[id]!;
   for (const offer of turn.offers) {
-    const header = { ...trace.header, knobs: { ...toldKnobs, ...turn.knobs, ...offer.knobs } };
+    const header = { ...trace.header, knobs: { ...storyKnobs, ...turn.knobs, ...offer.knobs } };
     offer.words = fillIn(offer.words, lesson, { ...trace, header }, () => trace);
   }
   return turn;

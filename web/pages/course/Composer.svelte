@@ -20,7 +20,7 @@
   /** The course whose link was copied last. */
   let copied = $state.raw<Course>();
 
-  function turn(id: string): void {
+  function toggle(id: string): void {
     onchange({ name, steps: picked.includes(id) ? steps.filter(({ to }) => to !== id) : [...steps, { to: id }] });
   }
 
@@ -52,7 +52,7 @@
   anywhere else.
 </p>
 <div class="both">
-  <Picker {cards} {picked} onturn={turn} />
+  <Picker {cards} {picked} ontoggle={toggle} />
   <section class="course" aria-label="The course">
     <input
       aria-label="Name of the course"

@@ -5,9 +5,9 @@
   interface Props {
     cards: readonly CourseCard[];
     picked: readonly string[];
-    onturn: (id: string) => void;
+    ontoggle: (id: string) => void;
   }
-  const { cards, picked, onturn }: Props = $props();
+  const { cards, picked, ontoggle }: Props = $props();
   const paths = $derived([...new Set(cards.map(({ path }) => path))]);
 </script>
 
@@ -18,7 +18,7 @@
       {#each cards.filter((card) => card.path === path) as { id, question, minutes } (id)}
         <li>
           <label>
-            <input type="checkbox" checked={picked.includes(id)} onchange={() => onturn(id)} />
+            <input type="checkbox" checked={picked.includes(id)} onchange={() => ontoggle(id)} />
             {question}
             {#if minutes > 0}<small>{minutes} min</small>{/if}
           </label>

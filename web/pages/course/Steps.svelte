@@ -26,7 +26,7 @@
   }
 
   const next = $derived(steps.find(({ isDone }) => !isDone) ?? steps[0]);
-  const hasBegun = $derived(steps.some(({ seen, isDone }) => seen > 0 || isDone));
+  const hasStarted = $derived(steps.some(({ seen, isDone }) => seen > 0 || isDone));
 
   const inFull = (link: string) => new URL(link, location.href).href;
 
@@ -43,7 +43,8 @@
     <p>{describeLength(course.steps, cards)}</p>
     {#if next}
       {@const host = hostOf(next.step.to)}
-      <a class="strong" href={next.href} rel="noreferrer" onclick={() => open(next)}>{hasBegun ? 'Go on' : 'Begin'}</a>
+      <a class="strong" href={next.href} rel="noreferrer" onclick={() => open(next)}>{hasStarted ? 'Go on' : 'Begin'}</a
+      >
       {#if host}<p class="away">Opens {host}</p>{/if}
     {/if}
     <button type="button" class="quiet" onclick={onchange}>Change this course</button>

@@ -31,9 +31,12 @@
     if (isReal) return ['Simulated', `On ${other?.index.header.ensemble ?? 'a real ensemble'}`] as const;
     if (!beside || beside.variant !== run.variant) return [run.variant.title, beside?.variant.title ?? ''] as const;
     const shared = run.kept ?? run.decisions.length - 1;
-    const told = (decisions: RunAddress['decisions'], { flights }: TraceIndex) =>
+    const describe = (decisions: RunAddress['decisions'], { flights }: TraceIndex) =>
       wordsOfAll(decisions, { lesson: run.lesson, flights }) || 'Without that';
-    return [told(run.decisions.slice(shared), found.index), told(run.instead ?? [], (other ?? found).index)] as const;
+    return [
+      describe(run.decisions.slice(shared), found.index),
+      describe(run.instead ?? [], (other ?? found).index),
+    ] as const;
   });
 
   $effect(() => {

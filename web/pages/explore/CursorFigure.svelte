@@ -25,7 +25,7 @@
     lanes?: readonly Lane[];
     onseek: (atMs: number) => void;
     /** @param atMs null for a press on the name, or by keyboard. */
-    onpress?: (lane: Lane, atMs: number | null, spot: MenuPosition) => void;
+    onpress?: (lane: Lane, atMs: number | null, position: MenuPosition) => void;
   }
   const { nowMs, isCut = false, lanes = [], onseek, onpress, ...drawn }: Props = $props();
   const { figure, grips = [] } = $derived(drawn);

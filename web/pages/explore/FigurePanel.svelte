@@ -12,7 +12,7 @@
     run: RunAddress;
     visit: ExploreState;
     /** Called after the cursor has moved to the pressed instant. */
-    onpress: (name: string, spot: MenuPosition) => void;
+    onpress: (name: string, position: MenuPosition) => void;
     /** Moves the end of the last fault. */
     onresize: (toMs: number) => void;
   }
@@ -22,11 +22,11 @@
   const lanes = $derived(found ? pressable(found) : []);
   const fault = $derived(lastingOf(lastChange(run.decisions)));
   /** The axis is fixed during a drag. */
-  let held = $state.raw<{ toMs: number; endMs: number; stepMs: number } | null>(null);
-  const toMs = $derived(held?.toMs ?? fault?.toMs ?? 0);
+  let dragged = $state.raw<{ toMs: number; endMs: number; stepMs: number } | null>(null);
+  const toMs = $derived(dragged?.toMs ?? fault?.toMs ?? 0);
   const lane = $derived(lanes.find(({ id }) => id === fault?.who));
-  const endMs = $derived(held?.endMs ?? Math.max(found?.figure.endMs ?? 0, lane ? 1.05 * toMs : 0));
-  const stepMs = $derived(held?.stepMs ?? stepOf(found?.figure.endMs ?? 0));
+  const endMs = $derived(dragged?.endMs ?? Math.max(found?.figure.endMs ?? 0, lane ? 1.05 * toMs : 0));
+  const stepMs = $derived(dragged?.stepMs ?? stepOf(found?.figure.endMs ?? 0));
   const grips = $derived.by(() => {
     if (!fault || !lane) return [];
     const label = `${Number(((toMs - fault.fromMs) / 1000).toFixed(3))} s`;
@@ -35,19 +35,19 @@
   });
 
   function drag(_: string, atMs: number): void {
-    held = { toMs: atMs, endMs, stepMs };
+    dragged = { toMs: atMs, endMs, stepMs };
     onresize(Math.round(1000 * atMs) / 1000);
   }
   function rest(): void {
-    held = null;
+    dragged = null;
     visit.drag.end();
   }
 
-  function press(pressed: Lane, atMs: number | null, spot: MenuPosition): void {
+  function press(pressed: Lane, atMs: number | null, position: MenuPosition): void {
     const round = (ms: number) => Math.round((5 * ms) / stepMs) * (stepMs / 5);
     if (atMs !== null) player.halt(round(atMs));
     else if (!visit.isMoved) player.halt(round(busyMs(pressed, endMs)));
-    onpress(pressed.id, spot);
+    onpress(pressed.id, position);
   }
 
   /** A link may point to an instant that only the longer of two runs has. */

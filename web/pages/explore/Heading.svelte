@@ -30,13 +30,13 @@
   let heading = $state<HTMLElement>();
 
   /** The button disappears when it is pressed, so move the focus to the heading. */
-  function andBack(act: () => void): void {
+  function runAndRefocus(act: () => void): void {
     act();
     heading?.focus({ preventScroll: true });
   }
 </script>
 
-{#snippet undo()}<button type="button" onclick={() => andBack(onundo)}>undo</button>{/snippet}
+{#snippet undo()}<button type="button" onclick={() => runAndRefocus(onundo)}>undo</button>{/snippet}
 
 <div class="says">
   <h1 tabindex="-1" bind:this={heading}>
@@ -50,10 +50,12 @@
     <p class="hint no-print">
       {#if visit.isCut}
         The run up to {formatDuration(player.atMs)}.
-        <button type="button" onclick={() => andBack(visit.showAll)}>Show all of it</button>
+        <button type="button" onclick={() => runAndRefocus(visit.showAll)}>Show all of it</button>
       {:else if run.beside}
         Two runs on one axis.
-        <button type="button" onclick={() => andBack(() => visit.go({ ...run, beside: null }))}>Stop comparing</button>
+        <button type="button" onclick={() => runAndRefocus(() => visit.go({ ...run, beside: null }))}
+          >Stop comparing</button
+        >
       {:else if change[0]}
         {actionText(change[0])}
         {#if canDrag}Drag the end, or {@render undo()}.{:else}You can {@render undo()} that.{/if}

@@ -26,7 +26,7 @@
   const linkTo = (variant: VariantData) =>
     formatAddress({ ...asVariant(run, variant), decisions: [], atMs: null, beside: null });
 
-  const asked = $derived(JSON.stringify({ lesson: run.lesson.id, ...askingFor(run) }));
+  const request = $derived(JSON.stringify({ lesson: run.lesson.id, ...askingFor(run) }));
   const start = () => new Worker(new URL('./break.worker.ts', import.meta.url), { type: 'module' });
 </script>
 
@@ -45,7 +45,7 @@
     <li><button type="button" onclick={onwhatif}>A message is lost, or something else fails …</button></li>
   {/if}
   {#if isWell}
-    <li><WhatBreaks text={asked} onput={(link: string) => visit.open(link.slice(link.indexOf('#')))} {start} /></li>
+    <li><WhatBreaks text={request} onput={(link: string) => visit.open(link.slice(link.indexOf('#')))} {start} /></li>
   {/if}
 </ul>
 

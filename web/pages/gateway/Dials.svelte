@@ -2,7 +2,7 @@
 <script lang="ts">
   import {
     settings,
-    valueText,
+    formatSetting,
     type GameSetting,
     type GameSettings,
   } from '../../../lessons/extras/gateway/incidents.ts';
@@ -29,14 +29,14 @@
       </fieldset>
     {:else}
       <label>
-        {label} <b>{valueText(id, value)}</b>
+        {label} <b>{formatSetting(id, value)}</b>
         <input
           type="range"
           {min}
           {max}
           step={'step' in rest ? rest.step : 1}
           {value}
-          aria-valuetext={valueText(id, value)}
+          aria-valuetext={formatSetting(id, value)}
           oninput={({ currentTarget }) => (dragged = { id, value: currentTarget.valueAsNumber })}
           onchange={({ currentTarget }) => {
             dragged = undefined;

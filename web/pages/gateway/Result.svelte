@@ -5,7 +5,7 @@
   import { dayFigure } from '../../../lessons/extras/gateway/poster.ts';
   import { scoreOf, type Tally, worstOf } from '../../../lessons/extras/gateway/tally.ts';
   import Figure from '../../figure/Figure.svelte';
-  import { bestScore, keepBetter, runDay } from './game.svelte.ts';
+  import { bestScore, saveIfBest, runDay } from './game.svelte.ts';
 
   interface Props {
     tally: Tally;
@@ -22,14 +22,14 @@
     // Another day may have started by the time the best one has been run again.
     const day = [score, moves] as const;
     // A failure is shown below, and leaves the stored best day as it is.
-    before.then((best) => keepBetter(...day, best)).catch(() => undefined);
+    before.then((best) => saveIfBest(...day, best)).catch(() => undefined);
   });
 
-  const inWords = (count: number) => count.toLocaleString('en');
+  const formatNumber = (count: number) => count.toLocaleString('en');
   const ordersOf = (day: Tally) => ({ ...dayFigure(day, []), lanes: dayFigure(day, []).lanes.slice(0, 1) });
 </script>
 
-<h1>{inWords(score)} of {inWords(tally.orders.length)}.{isShared ? ' Can you beat that?' : ''}</h1>
+<h1>{formatNumber(score)} of {formatNumber(tally.orders.length)}.{isShared ? ' Can you beat that?' : ''}</h1>
 {#if isShared}
   <p>
     Somebody ran the shop for a day, and this is how many they served. Each order waits for an AI model, and after
@@ -41,7 +41,7 @@
   {#if !isShared}
     <p>
       {#if worst}
-        What hurt most: <b>{worst.incident.title}</b> You could have served {inWords(worst.missed)} more. {worst
+        What hurt most: <b>{worst.incident.title}</b> You could have served {formatNumber(worst.missed)} more. {worst
           .incident.remedy.says}
       {:else}
         We couldn’t have done it better.
@@ -53,10 +53,10 @@
     {/if}
     <p>Say no early, and the rest get an answer.</p>
   {/if}
-  {#if bestBefore > 0}<p class="small">Your best day before: {inWords(bestBefore)}</p>{/if}
-  <p class="small">With our settings: {inWords(scoreOf(ours))} served.</p>
+  {#if bestBefore > 0}<p class="small">Your best day before: {formatNumber(bestBefore)}</p>{/if}
+  <p class="small">With our settings: {formatNumber(scoreOf(ours))} served.</p>
   <figure>
-    <figcaption class="small">Your colleague’s day: {inWords(scoreOf(advised))} served.</figcaption>
+    <figcaption class="small">Your colleague’s day: {formatNumber(scoreOf(advised))} served.</figcaption>
     <div><Figure title="The day as your colleague would have it" figure={ordersOf(advised)} isCard /></div>
   </figure>
 {:catch error}

@@ -120,7 +120,7 @@ export async function bestScore(): Promise<number> {
   return moves ? scoreOf(await runDay(moves)) : Number(readStored(scoreKey) ?? 0);
 }
 
-export function keepBetter(score: number, moves: readonly KnobTurn[], best: number): void {
+export function saveIfBest(score: number, moves: readonly KnobTurn[], best: number): void {
   writeStored(scoreKey, String(Math.max(score, best)));
   if (score > best) writeStored(movesKey, formatMoves(moves));
 }

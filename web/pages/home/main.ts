@@ -1,10 +1,10 @@
 // The page is complete without this script, which adds the field's answers, dropped files, and the reader's progress.
 import { seenOf } from '../../storage/storage.ts';
-import { answerIn } from '../../search/field.ts';
+import { attachSearch } from '../../search/field.ts';
 import { droppedIn } from '../incident/dropped.ts';
 
 const field = document.querySelector<HTMLTextAreaElement>('#ask')!;
-answerIn(document.getElementById('answers')!, field);
+attachSearch(document.getElementById('answers')!, field);
 // On a phone the keyboard takes half of the screen, and the answers need the other half.
 field.addEventListener('focus', () => innerWidth <= 700 && field.closest('section')!.scrollIntoView());
 document.getElementById('example')!.addEventListener('click', () => void typeExample());

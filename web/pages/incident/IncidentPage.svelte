@@ -21,24 +21,24 @@
   const { example, lessons = [], still = '', dropped }: Props = $props();
   const reading = createReading(show);
   /** The result in the current history entry. */
-  let answered = $state.raw<IncidentResult>();
+  let result = $state.raw<IncidentResult>();
   let isOver = $state(false);
   let page = $state<HTMLElement>();
   const { part, why } = $derived({ part: reading.part, why: reading.why });
   /** The history stores results, but not files. */
-  const isOpen = $derived(answered?.openedAtMs === reading.openedAtMs);
+  const isOpen = $derived(result?.openedAtMs === reading.openedAtMs);
 
   onMount(() => {
-    answered = (history.state as IncidentResult | null) ?? undefined;
+    result = (history.state as IncidentResult | null) ?? undefined;
     if (dropped) open(dropped);
-    else if (!answered && location.hash === '#example') openExample();
+    else if (!result && location.hash === '#example') openExample();
     return reading.close;
   });
 
   /** The first result adds a history entry, so that Back leads to the form. Later ones replace it. */
   function show(next: IncidentResult): void {
-    const write = answered ? 'replaceState' : 'pushState';
-    answered = next;
+    const write = result ? 'replaceState' : 'pushState';
+    result = next;
     try {
       history[write](next, '');
     } catch {
@@ -49,12 +49,12 @@
 
   function goTo({ state }: PopStateEvent): void {
     reading.stop();
-    answered = (state as IncidentResult | null) ?? undefined;
+    result = (state as IncidentResult | null) ?? undefined;
   }
 
   /** Further files are added to the open ones, unless those are the example. */
   function open(chosen: FileSelection): void {
-    reading.open(chosen, isOpen && !answered?.isExample);
+    reading.open(chosen, isOpen && !result?.isExample);
   }
 
   function openExample(): void {
@@ -82,14 +82,14 @@
 
   function again(): void {
     reading.stop();
-    answered = undefined;
+    result = undefined;
     history.pushState(null, '', location.pathname);
   }
 
   // Keyboard and screen reader users continue at the answer.
   let wasThere = false;
   $effect(() => {
-    const isThere = answered !== undefined;
+    const isThere = result !== undefined;
     if (isThere === wasThere) return;
     wasThere = isThere;
     void tick().then(() => {
@@ -120,11 +120,11 @@
       <p class="wrong"><span>Nothing to show:</span> {why}.</p>
     {/if}
   </div>
-  {#if answered?.found.is === 'told'}
+  {#if result?.found.is === 'told'}
     <Report
-      {...answered.found}
-      names={answered.names}
-      isExample={answered.isExample}
+      {...result.found}
+      names={result.names}
+      isExample={result.isExample}
       {isOpen}
       {lessons}
       onopen={open}
@@ -132,8 +132,8 @@
       onmatch={reading.match}
       onclose={again}
     />
-  {:else if answered?.found.is === 'judged'}
-    <ClientDiagnosis {...answered.found} names={answered.names} {isOpen} onopen={open} onclose={again} />
+  {:else if result?.found.is === 'judged'}
+    <ClientDiagnosis {...result.found} names={result.names} {isOpen} onopen={open} onclose={again} />
   {:else}
     <DropForm {example} {still} {isOver} onopen={open} onpaste={paste} onexample={openExample} />
   {/if}

@@ -62,7 +62,7 @@ export function openIncident(
   if (!hasHistory(found)) {
     const judged = diagnoseClients(found.clients);
     if (judged.length > 0) return { judged, leftOut: found.leftOut, places: [], unmatched: [], incidentAt: noPlace };
-    throw new Unreadable(whyNone(files, found.clients.length === files.length));
+    throw new Unreadable(explainNothing(files, found.clients.length === files.length));
   }
   // Clients are also recognised by what their znodes hold.
   const read = readSources(found, { path: () => true, data: found.clients.length > 0 });
@@ -83,13 +83,13 @@ export function openIncident(
       outcome: shortOutcome(named),
     })),
     incidentAt(place) {
-      const one = told[place]!;
+      const located = told[place]!;
       return {
-        report: reportOf(one, read),
-        drawing: drawIncident(one, read),
-        lesson: one.headline.lesson,
-        isLoss: one.incident.lost !== undefined,
-        needsLog: one.incident.lost !== undefined && one.incident.purpose !== 'list' && !one.aftermath,
+        report: reportOf(located, read),
+        drawing: drawIncident(located, read),
+        lesson: located.headline.lesson,
+        isLoss: located.incident.lost !== undefined,
+        needsLog: located.incident.lost !== undefined && located.incident.purpose !== 'list' && !located.aftermath,
       };
     },
   };
@@ -99,7 +99,7 @@ function noPlace(): never {
   throw new Error('logs of clients alone have no places');
 }
 
-function whyNone(files: readonly NamedFile[], areLogs: boolean): string {
+function explainNothing(files: readonly NamedFile[], areLogs: boolean): string {
   if (files.length === 0) return 'there are no files in this folder; a server keeps them in version-2';
   if (areLogs)
     return (

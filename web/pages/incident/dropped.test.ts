@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type FileSelection, together } from './dropped.ts';
+import { type FileSelection, mergeSelections } from './dropped.ts';
 
 function chosen(...texts: [name: string, text: string][]): FileSelection {
   const files = texts.map(([name, text]) => ({ name, blob: new Blob([text]) }));
@@ -9,12 +9,12 @@ function chosen(...texts: [name: string, text: string][]): FileSelection {
 const namesIn = ({ files }: FileSelection) => files.map(({ name }) => name);
 
 test('two servers’ folders stay apart, though both are called version-2', () => {
-  const both = together(chosen(['version-2/log.1', 'a']), chosen(['version-2/log.1', 'bb'], ['ana.log', 'c']));
+  const both = mergeSelections(chosen(['version-2/log.1', 'a']), chosen(['version-2/log.1', 'bb'], ['ana.log', 'c']));
   expect(namesIn(both)).toEqual(['version-2/log.1', '2-version-2/log.1', 'ana.log']);
   expect(both.names).toEqual(['version-2', '2-version-2', 'ana.log']);
 });
 
 test('what is dropped twice counts once', () => {
   const once = chosen(['version-2/log.1', 'a']);
-  expect(together(once, chosen(['version-2/log.1', 'a']))).toBe(once);
+  expect(mergeSelections(once, chosen(['version-2/log.1', 'a']))).toBe(once);
 });

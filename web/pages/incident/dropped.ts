@@ -51,9 +51,9 @@ async function filesIn(entry: FileSystemEntry, depth: number): Promise<Dropped[]
 }
 
 /** Merges two selections. If names collide, as two servers' `version-2` folders do, the later one gets a number. */
-export function together(before: FileSelection, more: FileSelection): FileSelection {
-  const known = new Set(before.files.map(markOf));
-  const fresh = more.files.filter((file) => !known.has(markOf(file)));
+export function mergeSelections(before: FileSelection, more: FileSelection): FileSelection {
+  const known = new Set(before.files.map(fingerprint));
+  const fresh = more.files.filter((file) => !known.has(fingerprint(file)));
   if (fresh.length === 0 && more.files.length > 0) return before;
   const names = [...before.names];
   const renamed = new Map<string, string>();
@@ -71,7 +71,7 @@ export function together(before: FileSelection, more: FileSelection): FileSelect
 }
 
 /** Identifies a file that was chosen twice. */
-function markOf({ name, blob }: Dropped): string {
+function fingerprint({ name, blob }: Dropped): string {
   return [name, blob.size, blob instanceof File ? blob.lastModified : ''].join(' ');
 }
 

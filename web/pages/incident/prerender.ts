@@ -1,5 +1,5 @@
 import { render } from 'svelte/server';
-import { svgContent, toldIn } from '../../../core/frame/figure/svg.ts';
+import { svgContent, describeInWords } from '../../../core/frame/figure/svg.ts';
 import { embeddedJson, type PageParts, responsiveSvg, toHtml, trusted } from '../../html.ts';
 import { openIncident } from './answer.ts';
 import type { ExampleIncident } from './dropped.ts';
@@ -17,6 +17,6 @@ export function prerender(parts: Record<string, string>): PageParts {
   });
   const example: ExampleIncident = { files, incident: openIncident(opened, () => true).incidentAt(0) };
   const { figure } = example.incident.drawing;
-  const still = toHtml(responsiveSvg(rooms, toldIn(figure), (room) => svgContent(figure, room)));
+  const still = toHtml(responsiveSvg(rooms, describeInWords(figure), (room) => svgContent(figure, room)));
   return { first: trusted(render(IncidentPage, { props: { example, still } }).body), example: embeddedJson(example) };
 }

@@ -1,5 +1,5 @@
 import { ask, askOnce, createWorker, failureMessage, type LazyWorker } from '../../worker.ts';
-import { type FileSelection, together } from './dropped.ts';
+import { type FileSelection, mergeSelections } from './dropped.ts';
 import type { OpenJob, OpenReply } from './open.worker.ts';
 
 /** Plain data, so that it can be stored in the browser’s history. */
@@ -15,7 +15,7 @@ export interface IncidentResult {
 const startWorker = () => new Worker(new URL('./open.worker.ts', import.meta.url), { type: 'module' });
 
 /** The files that are being read, and those that gave the last answer. Each set of files has its own worker, which keeps them open. */
-export function createReading(onanswer: (answered: IncidentResult) => void) {
+export function createReading(onanswer: (result: IncidentResult) => void) {
   let chosen: FileSelection = { files: [], names: [] };
   let openedAtMs = $state(0);
   let why = $state('');
@@ -73,7 +73,7 @@ export function createReading(onanswer: (answered: IncidentResult) => void) {
     /** @param isMore adds them to the open files instead of replacing those. */
     open(more: FileSelection, isMore: boolean): void {
       if (!isMore) sessions = {};
-      void read(isMore ? together(chosen, more) : more);
+      void read(isMore ? mergeSelections(chosen, more) : more);
     },
     /** Assigns a log to the session that the reader picked. */
     match(client: string, session: string): void {

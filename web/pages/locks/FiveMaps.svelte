@@ -42,8 +42,8 @@
   const unbroken = (text: string): string => text.replace(/ s$/, '\u00a0s').replace('–', '–\u2060');
 
   async function save(): Promise<void> {
-    const { mapsSvg: pictureOf } = await import('../map/picture.ts');
-    download('which-lock.svg', pictureOf(atlas), 'image/svg+xml');
+    const { mapsSvg } = await import('../map/picture.ts');
+    download('which-lock.svg', mapsSvg(atlas), 'image/svg+xml');
   }
 </script>
 
@@ -86,7 +86,7 @@
         {atlas}
         shown={run.shown}
         failure={run.failure}
-        surveyOf={(id) => sheets.find((one) => one.id === id)!.survey}
+        surveyOf={(id) => sheets.find((sheet) => sheet.id === id)!.survey}
       />
     </div>
   {/if}

@@ -8,7 +8,13 @@
   import { textFragment, textIn } from '../../address/written.ts';
   import { copyLink } from '../../storage/clipboard.ts';
   import { download } from '../../views/share/download.ts';
-  import { formatPlace, parsePlace, type MapSelection, createRun, type TextSurveys } from './map-state.svelte.ts';
+  import {
+    formatSelection,
+    parseSelection,
+    type MapSelection,
+    createRun,
+    type TextSurveys,
+  } from './map-state.svelte.ts';
   import RunBelow from './RunBelow.svelte';
   import Sheet from './Sheet.svelte';
   import Swatch from './Swatch.svelte';
@@ -26,7 +32,7 @@
   const surveyOf = (id: string) => live?.surveys[id] ?? sheets.find((sheet) => sheet.id === id)!.survey;
   const run = createRun(atlas, live?.worker);
 
-  const first = parsePlace(location.hash, atlas);
+  const first = parseSelection(location.hash, atlas);
   let place = $state.raw(first);
   let shared = $state('Share');
   const surveys = $derived(sheets.map(({ id }) => surveyOf(id)));
@@ -45,23 +51,23 @@
     show({ ...next, ...onMap(atlas, next) });
     shared = 'Share';
     // Replace the entry, so that Back leaves the page instead of going through every spot that was pressed.
-    history.replaceState(null, '', formatPlace(place, atlas));
+    history.replaceState(null, '', formatSelection(place, atlas));
   }
 
   function follow(): void {
     const other = textIn(location.hash) ?? text;
-    if (other === text) show(parsePlace(location.hash, atlas));
+    if (other === text) show(parseSelection(location.hash, atlas));
     else location.reload();
   }
 
   async function share(): Promise<void> {
-    if (await copyLink(new URL(formatPlace(place, atlas), location.href).href)) shared = 'Link copied';
+    if (await copyLink(new URL(formatSelection(place, atlas), location.href).href)) shared = 'Link copied';
   }
 
   async function save(): Promise<void> {
-    const { mapsSvg: pictureOf } = await import('./picture.ts');
+    const { mapsSvg } = await import('./picture.ts');
     const now = { ...atlas, sheets: sheets.map((sheet) => ({ ...sheet, survey: surveyOf(sheet.id) })) };
-    download(`${lesson}-map.svg`, pictureOf(now), 'image/svg+xml');
+    download(`${lesson}-map.svg`, mapsSvg(now), 'image/svg+xml');
   }
 </script>
 

@@ -15,7 +15,7 @@
   }
   const { atlas, shown, failure, surveyOf }: Props = $props();
 
-  function sayOf({ spot }: SelectedRun): string {
+  function describeSpot({ spot }: SelectedRun): string {
     const knobs = knobsAt(atlas, spot);
     return atlas.spot.replace(/\{(\w+)\}/g, (_, knob: string) => formatDuration(knobs[knob]!));
   }
@@ -30,7 +30,7 @@
   <p id="told" aria-live="polite">
     {#if shown}
       <strong>{shown.sheet.title}.</strong>
-      {sayOf(shown)}: <b class:harmed={shown.isHarmed}>{endingOf(shown)}</b>
+      {describeSpot(shown)}: <b class:harmed={shown.isHarmed}>{endingOf(shown)}</b>
     {:else if failure}
       <span role="alert">The run failed: {failure}.</span>
     {/if}
@@ -39,7 +39,7 @@
     <a class="quiet" href={shown.href}>{shown.sheet.text === undefined ? 'Explore this run' : 'Open as text'}</a>
   {/if}
   <div class="figure">
-    {#if shown}<Figure figure={shown.figure} title="{shown.sheet.title}. {sayOf(shown)}" />{/if}
+    {#if shown}<Figure figure={shown.figure} title="{shown.sheet.title}. {describeSpot(shown)}" />{/if}
   </div>
 </section>
 

@@ -5,7 +5,7 @@ import twoHolders from '../../../lessons/two-holders/lesson.ts';
 import { textFragment, textIn } from '../../address/written.ts';
 import { areasOf, captionOf } from './chart.ts';
 import { mapsSvg } from './picture.ts';
-import { formatPlace, parsePlace } from './map-state.svelte.ts';
+import { formatSelection, parseSelection } from './map-state.svelte.ts';
 
 /** Long faults do harm; the longest only with bad luck. */
 const digits = (columns: number, rows: number) =>
@@ -24,17 +24,17 @@ const atlas = atlasOf(twoHolders, twoHolders.story.map!, { number: 6, runs: 2 },
 describe('the address of a spot', () => {
   test('keeps the remedy and the run', () => {
     const place = { sheet: 'long-session', beginsMs: 2500, lastsMs: 43_000 };
-    expect(formatPlace(place, atlas)).toBe('#/long-session?silentFromMs=2500&silenceMs=43000');
-    expect(parsePlace(formatPlace(place, atlas), atlas)).toEqual(place);
+    expect(formatSelection(place, atlas)).toBe('#/long-session?silentFromMs=2500&silenceMs=43000');
+    expect(parseSelection(formatSelection(place, atlas), atlas)).toEqual(place);
   });
 
   test.each(['', '#', '#/nobody?silenceMs=soon', '#x=%'])('"%s" is the run that is told', (hash) => {
-    expect(parsePlace(hash, atlas)).toEqual({ sheet: 'as-written', beginsMs: 2000, lastsMs: 20_000 });
+    expect(parseSelection(hash, atlas)).toEqual({ sheet: 'as-written', beginsMs: 2000, lastsMs: 20_000 });
   });
 
   test('is never off the map', () => {
     const far = '#/corrected?silentFromMs=1&silenceMs=999999';
-    expect(parsePlace(far, atlas)).toEqual({ sheet: 'corrected', beginsMs: 500, lastsMs: 64_000 });
+    expect(parseSelection(far, atlas)).toEqual({ sheet: 'corrected', beginsMs: 500, lastsMs: 64_000 });
   });
 });
 
@@ -42,9 +42,9 @@ test('the address of a spot on the map of a text has the text, where other pages
   const text = 'ana takes /lock?\n2 s: pause ana for 20 s';
   const own = { ...atlas, sheets: atlas.sheets.map((sheet) => ({ ...sheet, text })) };
   const place = { sheet: 'corrected', beginsMs: 2500, lastsMs: 43_000 };
-  expect(textIn(formatPlace(place, own))).toBe(text);
-  expect(parsePlace(formatPlace(place, own), own)).toEqual(place);
-  expect(parsePlace(textFragment(text), own)).toEqual({ sheet: 'as-written', beginsMs: 2000, lastsMs: 20_000 });
+  expect(textIn(formatSelection(place, own))).toBe(text);
+  expect(parseSelection(formatSelection(place, own), own)).toEqual(place);
+  expect(parseSelection(textFragment(text), own)).toEqual({ sheet: 'as-written', beginsMs: 2000, lastsMs: 20_000 });
 });
 
 test('an area has a corner only where its border turns', () => {

@@ -81,20 +81,20 @@ function linesIn(notes: readonly MapNote[]): number {
   return notes.length + notes.filter(({ more }) => more).length;
 }
 
-function noteOf({ about, says, more, tone }: MapNote, y: number, right: number): string {
+function noteOf({ about, says: content, more, tone }: MapNote, y: number, right: number): string {
   const colour = tone ? tones[tone] : ink;
   return [
     text(0, y, about, small, soft),
-    text(right, y, says, `${sans} font-weight="700" font-size="17" text-anchor="end"`, colour),
+    text(right, y, content, `${sans} font-weight="700" font-size="17" text-anchor="end"`, colour),
     more ? text(right, y + noteHeight - 3, more, `${small} text-anchor="end"`, colour) : '',
   ].join('');
 }
 
-function keyOf(x: number, ending: AreaKind, says: string): string {
+function keyOf(x: number, ending: AreaKind, content: string): string {
   const sign = `<rect x="${x}" y="${height - 53}" width="17" height="17" rx="3" fill="${fills[ending]}"/>`;
-  return sign + text(x + 26, height - 38, says, small);
+  return sign + text(x + 26, height - 38, content, small);
 }
 
-function text(x: number, y: number, says: string, look: string, fill = ink): string {
-  return `<text x="${x}" y="${y}" ${look} fill="${fill}">${escaped(says)}</text>`;
+function text(x: number, y: number, content: string, look: string, fill = ink): string {
+  return `<text x="${x}" y="${y}" ${look} fill="${fill}">${escaped(content)}</text>`;
 }

@@ -9,22 +9,22 @@
   import Pair from './Pair.svelte';
   import Prose from './Prose.svelte';
   import Remedies from './Remedies.svelte';
-  import type { createTelling } from './navigation.svelte.ts';
+  import type { createNavigation } from './navigation.svelte.ts';
   import Snippets from './Snippets.svelte';
   import type { createTrial } from './trial.svelte.ts';
   import Trial from './Trial.svelte';
 
   interface Props {
     story: Story;
-    telling: ReturnType<typeof createTelling>;
+    navigation: ReturnType<typeof createNavigation>;
     question: string;
     trial: ReturnType<typeof createTrial> | null;
     fifty: Fifty | null;
     step: Steps['steps'][number] | undefined;
     onpick: (remedy: Remedy) => void;
   }
-  const { story, telling, question, trial, fifty, step, onpick }: Props = $props();
-  const beat = $derived(telling.beat);
+  const { story, navigation, question, trial, fifty, step, onpick }: Props = $props();
+  const beat = $derived(navigation.beat);
   const compared = $derived(story.beats.find((beat) => beat.kind === 'compare')?.figures);
   /** The end shows what went wrong and what would have helped: its own two runs, or those that were compared. */
   const pair = $derived('figures' in beat ? (beat.figures.length > 0 ? beat.figures : compared) : null);
@@ -42,14 +42,14 @@
   <Snippets snippets={story.snippets}><Pair figures={pair} /></Snippets>
 {:else if pair}
   <Pair figures={pair} />
-{:else if 'tree' in beat && !telling.plays}
+{:else if 'tree' in beat && !navigation.plays}
   <Prose html={beat.tree!} />
 {:else}
   <Figure
     {figure}
     title="The run so far"
-    nowMs={telling.nowMs}
-    newFromMs={prefersReducedMotion.current && beat.kind === 'watch' ? telling.sinceMs : undefined}
+    nowMs={navigation.nowMs}
+    newFromMs={prefersReducedMotion.current && beat.kind === 'watch' ? navigation.sinceMs : undefined}
     showsNow={beat.kind === 'watch' || (beat.kind === 'ask' && (innerWidth.current ?? 0) > 900)}
     ahead={beat.kind === 'ask' ? upcomingParts(figure, beat.restsMs, question, beat.box) : []}
   />

@@ -5,22 +5,22 @@
 
   interface Props {
     choices: readonly Choice[];
-    said: string | null;
+    chosen: string | null;
     onanswer: (answer: string) => void;
   }
-  const { choices, said, onanswer }: Props = $props();
+  const { choices, chosen, onanswer }: Props = $props();
 </script>
 
 <ol>
   {#each choices as { text }, i (text)}
     <li>
-      <button type="button" aria-pressed={text === said} onclick={() => onanswer(text)}>
+      <button type="button" aria-pressed={text === chosen} onclick={() => onanswer(text)}>
         {text} <kbd class="digit" aria-hidden="true">{i + 1}</kbd>
       </button>
     </li>
   {/each}
 </ol>
-<button type="button" class="quiet" aria-pressed={said === notSure} onclick={() => onanswer(notSure)}>
+<button type="button" class="quiet" aria-pressed={chosen === notSure} onclick={() => onanswer(notSure)}>
   Not sure: show me
 </button>
 

@@ -10,7 +10,7 @@
     /** The run from “your turn” as a text, if the reader changed it. */
     ownText: string | undefined;
   }
-  interface Onward {
+  interface NextLink {
     href: string;
     lead?: string;
     text: string;
@@ -18,15 +18,15 @@
   const { story, ownText }: Props = $props();
   const sentences = $derived(ownText ?? story.text);
   let shared = $state('Share');
-  const nextOnSite: Onward = $derived({
+  const nextOnSite: NextLink = $derived({
     href: `./${story.next.id}.html`,
     lead: 'Next lesson',
     text: story.next.question,
   });
-  const onward = $derived(nextInCourse() ?? nextOnSite);
+  const next = $derived(nextInCourse() ?? nextOnSite);
 
   /** A reader who came from a course continues with it. */
-  function nextInCourse(): Onward | undefined {
+  function nextInCourse(): NextLink | undefined {
     const link = new URLSearchParams(location.search).get('course');
     const course = parseCourse(link ?? '');
     const step = stepAfter(course, story.id);
@@ -42,9 +42,9 @@
 </script>
 
 <div>
-  <a class="strong" href={onward.href}
-    >{#if onward.lead}<small>{onward.lead}</small>{/if}
-    {onward.text}</a
+  <a class="strong" href={next.href}
+    >{#if next.lead}<small>{next.lead}</small>{/if}
+    {next.text}</a
   >
   <span>
     <a class="quiet" class:spare={sentences} href={exploreLink(story.id, 'as-written', story.figure.endMs)}

@@ -13,21 +13,21 @@
   }
   const { name, offers, taken, isOnly, onpress }: Props = $props();
   let isOpen = $state(false);
-  let room: HTMLElement;
+  let container: HTMLElement;
 
-  async function turn(open: boolean): Promise<void> {
+  async function setOpen(open: boolean): Promise<void> {
     isOpen = open;
     await tick();
-    room.querySelector('button')?.focus();
+    container.querySelector('button')?.focus();
   }
 
   async function press(offer: Offer): Promise<void> {
-    if (isOpen) await turn(false);
+    if (isOpen) await setOpen(false);
     onpress(offer);
   }
 
   function leave({ target }: Event): void {
-    if (!room.contains(target as Node)) isOpen = false;
+    if (!container.contains(target as Node)) isOpen = false;
   }
 </script>
 
@@ -35,11 +35,11 @@
   onpointerdown={leave}
   onfocusin={leave}
   onkeydown={({ key }) => {
-    if (key === 'Escape' && isOpen) void turn(false);
+    if (key === 'Escape' && isOpen) void setOpen(false);
   }}
 />
 
-<div role="group" aria-label={name} class:open={isOpen} bind:this={room}>
+<div role="group" aria-label={name} class:open={isOpen} bind:this={container}>
   {#if isOpen || offers.length === 1}
     {#each offers as offer (offer.words)}
       <button type="button" class:only={isOnly} aria-pressed={taken.includes(offer)} onclick={() => press(offer)}
@@ -47,7 +47,7 @@
       >
     {/each}
   {:else}
-    <button type="button" onclick={() => turn(true)}>Change {name.replace(/^The /, 'the ')}</button>
+    <button type="button" onclick={() => setOpen(true)}>Change {name.replace(/^The /, 'the ')}</button>
   {/if}
 </div>
 

@@ -9,16 +9,16 @@
     isOpen: boolean;
   }
   const { answer, beat, isOpen }: Props = $props();
-  const { question, said, earlier } = $derived(answer);
+  const { question, chosen, earlier } = $derived(answer);
 </script>
 
-{#if said === null}
+{#if chosen === null}
   <p>
-    {#if earlier}This lesson used to ask: “{earlier.question}” You said: <b>{earlier.said}</b><br />{/if}
+    {#if earlier}This lesson used to ask: “{earlier.question}” You said: <b>{earlier.chosen}</b><br />{/if}
     <a class="start" href="#{beat}">Start with the {earlier ? 'new ' : ''}question</a>
   </p>
 {:else if isOpen}
-  <p><a href="#{beat}">{question} You said: <b>{said}</b></a></p>
+  <p><a href="#{beat}">{question} You said: <b>{chosen}</b></a></p>
 {/if}
 
 <style>

@@ -34,7 +34,7 @@
         late={beat.outcomes?.late}
         isPicked={remedy.id === fifty.picked?.id}
         isWinner={remedy.id === fifty.winner?.id}
-        saysWhy={fifty.isFull && digit > 0 && ![fifty.picked?.id, fifty.winner?.id].includes(remedy.id)}
+        explains={fifty.isFull && digit > 0 && ![fifty.picked?.id, fifty.winner?.id].includes(remedy.id)}
         onpick={() => onpick(remedy)}
       >
         <RunBars {lesson} {beat} {remedy} strokes={strokes ?? []} {longestMs} />

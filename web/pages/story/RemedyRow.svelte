@@ -18,12 +18,12 @@
     isPicked: boolean;
     isWinner: boolean;
     /** Shows its explanation here, because all remedies have run and the verdict covers other ones. */
-    saysWhy: boolean;
+    explains: boolean;
     onpick: () => void;
     /** Draws the strokes. */
     children: Snippet;
   }
-  const { remedy, digit, strokes, runs, late, isPicked, isWinner, saysWhy, onpick, children }: Props = $props();
+  const { remedy, digit, strokes, runs, late, isPicked, isWinner, explains, onpick, children }: Props = $props();
   const isOffered = $derived(digit > 0 && !strokes);
   const name = $derived(remedy.name.replace(/(?<=\d) (?=m?s\b)/g, '\u00a0'));
 </script>
@@ -42,7 +42,7 @@
   {:else}
     <div class="runs">
       {@render children()}
-      {#if saysWhy}<p class="why"><Prose html={remedy.why} /></p>{/if}
+      {#if explains}<p class="why"><Prose html={remedy.why} /></p>{/if}
     </div>
     <p class="sum">
       {#if strokes?.length === runs}<b>{wellIn(strokes)}</b> <small>of {runs}</small>

@@ -14,7 +14,7 @@
   const { offers, edits, runner } = $derived(trial);
   const figure = $derived(runner.reply?.figure);
   let [width, height] = $state([0, 0]);
-  let room: HTMLElement;
+  let container: HTMLElement;
   $effect(() => {
     if (!runner.reply) runner.run();
   });
@@ -32,34 +32,34 @@
     trial.press(offer);
     await tick();
     if (edits.taken.includes(offer) && offer.grips.length > 0)
-      [...room.querySelectorAll<SVGElement>('[role=slider]')].at(-1)?.focus();
+      [...container.querySelectorAll<SVGElement>('[role=slider]')].at(-1)?.focus();
   }
 
   const plan = $derived(figure && width > 0 ? planOf(figure, { width, height, grips }) : null);
   /** On a phone, they all go below the figure. */
-  const hands = $derived.by(() => {
+  const buttons = $derived.by(() => {
     if (!plan || !figure) return [];
     const { arrows } = figure;
     return plan.places.flatMap((place) => {
       const { lane } = place;
       const here = offers.filter((offer) => offer.lane === lane.id);
-      const held = grips.filter((grip) => grip.lane === lane.id);
+      const handles = grips.filter((grip) => grip.lane === lane.id);
       // An offer whose handle is already shown needs no button.
-      if (here.length === 0 || (here.length === 1 && here[0]!.grips.length > 0 && held.length > 0)) return [];
+      if (here.length === 0 || (here.length === 1 && here[0]!.grips.length > 0 && handles.length > 0)) return [];
       const words = here.length === 1 ? here[0]!.words : `Change ${lane.name}`;
       const atArrow = besideArrow(plan, arrows, lane.id, words);
-      const heldMs = held.map(({ atMs }) => atMs);
-      const spot = atArrow ?? besideLane(plan, place, words, heldMs);
-      return [{ lane, words, offers: here, isHeld: held.length > 0 || atArrow !== undefined, ...spot }];
+      const handlesMs = handles.map(({ atMs }) => atMs);
+      const position = atArrow ?? besideLane(plan, place, words, handlesMs);
+      return [{ lane, words, offers: here, isHeld: handles.length > 0 || atArrow !== undefined, ...position }];
     });
   });
 </script>
 
-<div class="trial" bind:this={room} bind:clientWidth={width} bind:clientHeight={height}>
+<div class="trial" bind:this={container} bind:clientWidth={width} bind:clientHeight={height}>
   {#if figure}
     <Figure {figure} title="The run as you left it" {grips} ondrag={trial.moveTo} onrest={trial.letGo} />
     <div class="hands" class:below={!plan?.isWide}>
-      {#each avoidOverlaps(hands) as { lane, offers: here, isHeld, left, top } (lane.id)}
+      {#each avoidOverlaps(buttons) as { lane, offers: here, isHeld, left, top } (lane.id)}
         <div class="hand" class:held={isHeld} style:--left="{left}px" style:--top="{top}px">
           <OfferMenu
             name={lane.name}

@@ -27,29 +27,29 @@ export function createAnswer({ id, beats, earlier }: Story) {
   const ask = beats.find((beat) => beat.kind === 'ask');
   const choices = ask?.choices ?? [];
   const stored = readAnswer(readStored(key), choices, earlier);
-  let said = $state(stored.said);
+  let chosen = $state(stored.chosen);
 
   return {
-    get said() {
-      return said;
+    get chosen() {
+      return chosen;
     },
     /** Their answer to the lesson's earlier question, until they answer the current one. */
     get earlier() {
-      return said === null ? stored.earlier : undefined;
+      return chosen === null ? stored.earlier : undefined;
     },
     /** The story's reply; for a reader who wasn't sure, the right answer. */
     get reply(): (Pick<Choice, 'reply' | 'right'> & { lead: string }) | null {
-      const choice = ask?.choices.find(({ text, right }) => (said === notSure ? right : text === said));
+      const choice = ask?.choices.find(({ text, right }) => (chosen === notSure ? right : text === chosen));
       if (!choice) return null;
       const { text, reply, right } = choice;
       // The reader made no guess, so don't call it right.
-      if (said === notSure) return { lead: `The answer: ${text}`, reply: reply.replace(/^Right\. /, ''), right };
+      if (chosen === notSure) return { lead: `The answer: ${text}`, reply: reply.replace(/^Right\. /, ''), right };
       return { lead: `You said: ${text}`, reply: right ? reply : withNo(reply), right };
     },
     /** The last sentence of the heading. */
     question: /[^.!?]+\?$/.exec(ask?.heading ?? '')?.[0].trim() ?? '',
-    say(answer: string): void {
-      said = answer;
+    choose(answer: string): void {
+      chosen = answer;
       writeStored(key, choices.find(({ text }) => text === answer)?.id ?? (earlier ? notSureAgain : notSure));
     },
   };
@@ -68,13 +68,13 @@ export function readAnswer(
   text: string | null,
   choices: EarlierQuestion['choices'],
   earlier?: EarlierQuestion,
-): { said: string | null; earlier?: { question: string; said: string } } {
-  if (text === null) return { said: null };
+): { chosen: string | null; earlier?: { question: string; chosen: string } } {
+  if (text === null) return { chosen: null };
   const among = (all: typeof choices) =>
     text === notSure ? notSure : all.find(({ id }) => id === idOfChoice(text))?.text;
   const before = earlier && among(earlier.choices);
-  if (earlier && before) return { said: null, earlier: { question: earlier.heading, said: before } };
-  return { said: text === notSureAgain ? notSure : (among(choices) ?? null) };
+  if (earlier && before) return { chosen: null, earlier: { question: earlier.heading, chosen: before } };
+  return { chosen: text === notSureAgain ? notSure : (among(choices) ?? null) };
 }
 
 /**
@@ -83,12 +83,17 @@ export function readAnswer(
  * for its answer, or its owner is dead), the question starts from then.
  */
 export function upcomingParts(figure: Figure, nowMs: number, question: string, box?: readonly string[]): Ahead[] {
-  const asked = box ? figure.lanes.filter(({ id }) => box.includes(id)) : figure.lanes.slice(-1);
-  const announced = figure.lanes.flatMap((lane) => (asked.includes(lane) ? [] : faultAhead(lane, nowMs, figure.endMs)));
+  const questioned = box ? figure.lanes.filter(({ id }) => box.includes(id)) : figure.lanes.slice(-1);
+  const announced = figure.lanes.flatMap((lane) =>
+    questioned.includes(lane) ? [] : faultAhead(lane, nowMs, figure.endMs),
+  );
   // On a phone, one box across so many lanes would cover their names.
-  if (asked.length > 3) return [...announced, ...asked.map(({ id }) => ({ lanes: [id], label: '?' }))];
-  const fromMs = asked.length === 1 ? unknownSince(figure, asked[0]!, nowMs) : undefined;
-  return [...announced, { lanes: asked.map(({ id }) => id), label: question, ...(fromMs !== undefined && { fromMs }) }];
+  if (questioned.length > 3) return [...announced, ...questioned.map(({ id }) => ({ lanes: [id], label: '?' }))];
+  const fromMs = questioned.length === 1 ? unknownSince(figure, questioned[0]!, nowMs) : undefined;
+  return [
+    ...announced,
+    { lanes: questioned.map(({ id }) => id), label: question, ...(fromMs !== undefined && { fromMs }) },
+  ];
 }
 
 function faultAhead({ id, spans }: Lane, nowMs: number, endMs: number): Ahead[] {

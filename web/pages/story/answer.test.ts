@@ -14,27 +14,27 @@ test.each([
   ['Only Bo', 'Bo alone'],
   ['Not sure', 'Not sure'],
   ['nobody', null],
-])('%s is kept: the reader said %s', (text, said) => {
-  expect(readAnswer(text, choices)).toEqual({ said });
+])('%s is kept: the reader said %s', (text, chosen) => {
+  expect(readAnswer(text, choices)).toEqual({ chosen });
 });
 
 test.each([
   ['Ana’s', 'Ana’s'],
   ['cleo', 'Cleo, of course'],
   ['Not sure', 'Not sure'],
-])('%s, said to an earlier question, stays with that question', (text, said) => {
-  expect(readAnswer(text, choices, earlier)).toEqual({ said: null, earlier: { question: 'Who’s first?', said } });
+])('%s, said to an earlier question, stays with that question', (text, chosen) => {
+  expect(readAnswer(text, choices, earlier)).toEqual({ chosen: null, earlier: { question: 'Who’s first?', chosen } });
 });
 
 test('an answer to today’s question is not taken for an earlier one', () => {
-  expect(readAnswer('only-bo', choices, earlier)).toEqual({ said: 'Bo alone' });
-  expect(readAnswer('not-sure-again', choices, earlier)).toEqual({ said: 'Not sure' });
+  expect(readAnswer('only-bo', choices, earlier)).toEqual({ chosen: 'Bo alone' });
+  expect(readAnswer('not-sure-again', choices, earlier)).toEqual({ chosen: 'Not sure' });
 });
 
 test.each([
   ['Nobody tells her.', 'No. Nobody tells her.'],
   ['No message comes.', 'No. No message comes.'],
   ['No: it stays.', 'No: it stays.'],
-])('a wrong answer is told so, once: %s', (reply, said) => {
-  expect(withNo(reply)).toBe(said);
+])('a wrong answer is told so, once: %s', (reply, chosen) => {
+  expect(withNo(reply)).toBe(chosen);
 });

@@ -4,7 +4,7 @@ import type { LanePosition, FigureGeometry } from '../../../core/frame/figure/pl
 import { textWidth } from '../../../core/frame/figure/shape.ts';
 
 /** A button's position in a figure: its left edge and vertical centre. */
-interface Spot {
+interface ButtonPosition {
   left: number;
   top: number;
 }
@@ -22,10 +22,10 @@ export function besideLane(
   { axis, bottom }: FigureGeometry,
   { lane, y, height }: LanePosition,
   words: string,
-  heldMs: readonly number[],
-): Spot {
+  handlesMs: readonly number[],
+): ButtonPosition {
   const shown = lane.spans.filter(({ look }) => look !== 'none').map(({ toMs }) => toMs);
-  const left = xOf(axis, Math.max(0, ...shown, ...heldMs)) + 14;
+  const left = xOf(axis, Math.max(0, ...shown, ...handlesMs)) + 14;
   const isClear = left + widthOf(words) <= axis.right;
   const under = y + height + 26;
   const beside = lane.rows > 1 ? y + 22 : y + height / 2;
@@ -43,7 +43,7 @@ export function besideArrow(
   arrows: readonly Arrow[],
   lane: string,
   words: string,
-): Spot | undefined {
+): ButtonPosition | undefined {
   const name = /^Lose the (.+)/.exec(words)?.[1];
   if (name === undefined) return undefined;
   const inOrder = arrows.toSorted((a, b) => a.sentMs - b.sentMs);
@@ -67,7 +67,7 @@ export function besideArrow(
 }
 
 /** @returns the buttons, each moved down if it would cover the one before. */
-export function avoidOverlaps<T extends Spot & { words: string }>(buttons: readonly T[]): T[] {
+export function avoidOverlaps<T extends ButtonPosition & { words: string }>(buttons: readonly T[]): T[] {
   return buttons.map((button, i) => {
     const last = buttons[i - 1];
     const isAcross =

@@ -1,6 +1,6 @@
 import type { Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
 import type { RemediesBeat, Remedy } from '../../../lessons/kit/story/story.ts';
-import { keepInTab, keptInTab } from '../../storage/storage.ts';
+import { cacheInTab, readFromTab } from '../../storage/storage.ts';
 import { createRunWorker } from '../../run/job.ts';
 import { ask, failureMessage } from '../../worker.ts';
 import { formatRoughDuration } from '../../../core/text/duration.ts';
@@ -25,7 +25,7 @@ export function createFifty(lesson: string, beat: RemediesBeat) {
   let failure = $state('');
   const worker = createRunWorker<'strokes'>();
   const isDone = ({ id }: Remedy) => strokes[id]?.length === runs;
-  const save = () => keepInTab(key, beat, { strokes, picked });
+  const save = () => cacheInTab(key, beat, { strokes, picked });
 
   async function run({ id }: Remedy): Promise<void> {
     if (strokes[id]) return;
@@ -61,7 +61,7 @@ export function createFifty(lesson: string, beat: RemediesBeat) {
     /** Runs the baseline, and restores the results from before the reader left the page. */
     open(): void {
       if (strokes[baseline.id]) return;
-      const left = keptInTab<Results>(key, beat);
+      const left = readFromTab<Results>(key, beat);
       picked = left?.picked ?? null;
       for (const remedy of remedies) {
         const had = left?.strokes[remedy.id];

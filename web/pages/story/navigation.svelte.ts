@@ -1,13 +1,13 @@
 import { prefersReducedMotion } from 'svelte/motion';
 import type { Beat, Story } from '../../../lessons/kit/story/story.ts';
-import { type BeatNumbers, see } from '../../storage/storage.ts';
+import { type BeatNumbers, markSeen } from '../../storage/storage.ts';
 
 /**
  * The reader's position in a story. The URL names the beat, so that Back, a reload and a link all show it.
  *
  * @param hash the URL's fragment.
  */
-export function createTelling({ id, beats, figure }: Story, hash: string) {
+export function createNavigation({ id, beats, figure }: Story, hash: string) {
   const numbers = beats.map(({ number, was = [] }) => [number, ...was]);
   let at = $state(beatIn(hash, numbers));
   /** How far the figure has played towards the beat, from 0 to 1. */
@@ -36,15 +36,15 @@ export function createTelling({ id, beats, figure }: Story, hash: string) {
 
   /** Stores the reader's progress for the home page. */
   function remember(): void {
-    see(id, numbers, at);
+    markSeen(id, numbers, at);
   }
 
   function play(): void {
     const lastsMs = playMs((restsMs(at) - sinceMs) / (figure.endMs - (figure.startMs ?? 0)));
-    const began = performance.now();
+    const startedMs = performance.now();
     played = 0;
     const tick = () => {
-      played = Math.min(1, (performance.now() - began) / lastsMs);
+      played = Math.min(1, (performance.now() - startedMs) / lastsMs);
       if (played < 1) frame = requestAnimationFrame(tick);
     };
     frame = requestAnimationFrame(tick);

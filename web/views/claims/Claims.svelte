@@ -4,24 +4,24 @@
   import type { RunResult } from '../../run/job.ts';
   import { runTask } from '../../run/runner.ts';
   import { failureMessage } from '../../worker.ts';
-  import { inThisRun } from './finding-text.ts';
+  import { describeFinding } from './finding-text.ts';
 
   const { run, found }: { run: RunAddress; found: RunResult } = $props();
   const { findings, outcome } = $derived(found);
 
   const seeds = Array.from({ length: 50 }, (_, i) => i + 1);
-  let through = $state(0);
+  let checked = $state(0);
   let held = $state.raw<Record<string, { held: number; firstBroken: number | null }>>({});
   let stop = $state.raw<AbortController | null>(null);
   let failure = $state('');
 
   async function check(): Promise<void> {
-    [through, held, failure] = [0, {}, ''];
+    [checked, held, failure] = [0, {}, ''];
     const controller = new AbortController();
     stop = controller;
     try {
       for await (const { findings, seed } of runTask(run, { kind: 'check', seeds }, controller.signal)) {
-        through += 1;
+        checked += 1;
         const before = held;
         held = Object.fromEntries(
           findings.map(({ id, verdict }) => {
@@ -49,15 +49,15 @@
   <h2>What the lesson says</h2>
   <ul>
     {#each findings as finding (finding.id)}
-      {@const many = held[finding.id]}
+      {@const tally = held[finding.id]}
       {@const { statement, verdict, didNotOccur, why } = finding}
       <li>
         <p>{statement}</p>
-        <p class="label">{inThisRun(finding)}</p>
+        <p class="label">{describeFinding(finding)}</p>
         {#if verdict !== 'holds' && !didNotOccur && why !== undefined}<p class="label">{why}</p>{/if}
-        {#if many}
+        {#if tally}
           <p class="label many">
-            True in {many.held} of {through} runs{#if many.firstBroken !== null}, but not with seed {many.firstBroken}{/if}.
+            True in {tally.held} of {checked} runs{#if tally.firstBroken !== null}, but not with seed {tally.firstBroken}{/if}.
           </p>
         {/if}
       </li>
@@ -66,11 +66,11 @@
   <div class="many-seeds no-print">
     {#if stop}
       <button type="button" onclick={() => stop?.abort()}>Stop</button>
-      <progress max={seeds.length} value={through} aria-label="Seeds checked"></progress>
-      <span class="label" aria-live="polite">{through} of {seeds.length}</span>
+      <progress max={seeds.length} value={checked} aria-label="Seeds checked"></progress>
+      <span class="label" aria-live="polite">{checked} of {seeds.length}</span>
     {:else}
       <button type="button" onclick={check}>Try {seeds.length} runs</button>
-      <span class="label" aria-live="polite">{through === seeds.length ? 'done' : ''}</span>
+      <span class="label" aria-live="polite">{checked === seeds.length ? 'done' : ''}</span>
     {/if}
   </div>
   {#if failure}<p role="alert">The runs failed: {failure}.</p>{/if}

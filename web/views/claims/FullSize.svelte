@@ -5,7 +5,7 @@
   import type { RunReplies } from '../../run/job.ts';
   import { runTask } from '../../run/runner.ts';
   import { failureMessage } from '../../worker.ts';
-  import { inThisRun } from './finding-text.ts';
+  import { describeFinding } from './finding-text.ts';
 
   const { run }: { run: RunAddress } = $props();
   let part = $state.raw<RunReplies['full-size']>();
@@ -35,7 +35,7 @@
 {#if part}
   <div class="figure"><Figure figure={part.figure} title="The run at full size, so far" /></div>
   {#each part.findings as finding (finding.id)}
-    <p>{finding.statement} <span class="label">{inThisRun(finding)}</span></p>
+    <p>{finding.statement} <span class="label">{describeFinding(finding)}</span></p>
   {/each}
 {/if}
 

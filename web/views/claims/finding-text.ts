@@ -5,7 +5,7 @@ import type { ClaimFinding } from '../../run/job.ts';
 const words = { holds: 'True', broken: 'False', unknown: 'Unknown' };
 
 /** @returns `False in this run: measured 27 calls, expected 9 calls.` */
-export function inThisRun({ verdict, didNotOccur, measured, expected, unit }: ClaimFinding): string {
+export function describeFinding({ verdict, didNotOccur, measured, expected, unit }: ClaimFinding): string {
   const beside = expected === undefined ? '' : `, expected ${amount(expected, unit)}`;
   const measure = measured === undefined ? '' : `: measured ${amount(measured, unit)}${beside}`;
   return `${didNotOccur ? 'It did not happen' : words[verdict]} in this run${measure}.`;

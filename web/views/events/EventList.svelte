@@ -1,7 +1,7 @@
 <!-- The run as a list of events in words. -->
 <script lang="ts">
   import { formatClock } from '../../../core/text/duration.ts';
-  import { type Moment, chiefOf } from '../../../core/frame/narration/moments.ts';
+  import { type Moment, keyMoments } from '../../../core/frame/narration/moments.ts';
   import type { Chain } from '../../../core/frame/narration/why.ts';
   import Why from '../why/Why.svelte';
 
@@ -23,7 +23,7 @@
 
   /** Figures round to whole milliseconds. */
   const isHarm = ({ atMs }: Moment) => harmsMs.some((harmMs) => Math.abs(harmMs - atMs) < 1);
-  const shown = $derived(isFull ? moments : chiefOf(moments, isHarm));
+  const shown = $derived(isFull ? moments : keyMoments(moments, isHarm));
   const current = $derived(nowMs === null ? undefined : shown.findLast(({ atMs }) => atMs <= nowMs));
   const timeOf = (atMs: number) =>
     isFull || atMs < 1000 ? formatClock(atMs, moments.at(-1)?.atMs) : `${Number((atMs / 1000).toFixed(1))} s`;

@@ -5,7 +5,7 @@
   import { windowOf } from '../../../core/frame/views/lanes.ts';
   import type { ViewProps } from '../view-props.ts';
   import { gesturesOn } from './gestures.ts';
-  import { placingOf, type TimeWindow } from './geometry.ts';
+  import { plotGeometry, type TimeWindow } from './geometry.ts';
   import Plot from './Plot.svelte';
 
   interface Props extends Pick<
@@ -24,18 +24,18 @@
   const id = $props.id();
 
   const rows = $derived([...names, ...index.cast.others]);
-  const placing = $derived(placingOf(Math.max(280, width || 836), rows.length, view));
+  const geometry = $derived(plotGeometry(Math.max(280, width || 836), rows.length, view));
   const shown = $derived(windowOf(index, rows, view.fromMs, view.toMs));
-  const now = $derived(placing.inside(nowMs));
-  const line = (x: number) => `M${x} 23V${placing.height - 21}`;
+  const now = $derived(geometry.inside(nowMs));
+  const line = (x: number) => `M${x} 23V${geometry.height - 21}`;
 
   function seek(event: MouseEvent): void {
     const x = event.clientX - (event.currentTarget as Element).getBoundingClientRect().left;
-    if (x >= placing.left && x <= placing.right) onseek(placing.atMs(x));
+    if (x >= geometry.left && x <= geometry.right) onseek(geometry.atMs(x));
   }
   function move(svg: SVGSVGElement): void {
     const gestures = gesturesOn(svg, { onmove: (to) => onmove(to), onrelease: () => onrelease() });
-    $effect(() => gestures.follow(placing, view, endMs));
+    $effect(() => gestures.follow(geometry, view, endMs));
   }
   function point(event: PointerEvent): void {
     const { left, top } = (event.currentTarget as Element).getBoundingClientRect();
@@ -43,12 +43,12 @@
   }
 </script>
 
-<div class="lanes" bind:clientWidth={width} style:height="{placing.height}px">
+<div class="lanes" bind:clientWidth={width} style:height="{geometry.height}px">
   <!-- Keyboard users have the event list and the scrubber. -->
   <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
   <svg
-    width={placing.width}
-    height={placing.height}
+    width={geometry.width}
+    height={geometry.height}
     role="img"
     aria-label="Messages between lanes, from {formatClock(view.fromMs)} to {formatClock(view.toMs)}"
     onclick={seek}
@@ -57,24 +57,28 @@
     {@attach move}
   >
     <clipPath id="{id}-plot">
-      <rect x={placing.left - 6} width={placing.right - placing.left + 8} height={placing.height} />
+      <rect x={geometry.left - 6} width={geometry.right - geometry.left + 8} height={geometry.height} />
     </clipPath>
-    {#each placing.ticks as { x, text } (text)}
+    {#each geometry.ticks as { x, text } (text)}
       <path d={line(x)} class="grid" />
-      <text {x} y={placing.height - 6} text-anchor="middle">{text}</text>
+      <text {x} y={geometry.height - 6} text-anchor="middle">{text}</text>
     {/each}
     {#each rows as row, i (row)}
-      <path d="M{placing.left} {placing.across(i)}H{placing.right}" class="lane" class:selected={row === selected} />
+      <path d="M{geometry.left} {geometry.across(i)}H{geometry.right}" class="lane" class:selected={row === selected} />
     {/each}
     <g clip-path="url(#{id}-plot)">
-      <Plot {index} {shown} {placing} {selected} {lit} {pointer} />
-      <path d={line(placing.x(nowMs))} class="now" />
+      <Plot {index} {shown} {geometry} {selected} {lit} {pointer} />
+      <path d={line(geometry.x(nowMs))} class="now" />
     </g>
   </svg>
-  <span class="pill" style:left="{Math.min(placing.width - 36, Math.max(36, now))}px">{formatClock(nowMs)}</span>
+  <span class="pill" style:left="{Math.min(geometry.width - 36, Math.max(36, now))}px">{formatClock(nowMs)}</span>
   <ul aria-label="Lanes">
     {#each rows as row, i (row)}
-      <li class:above={!placing.isWide} style:top="{placing.across(i) - (placing.isWide ? 20 : 44)}px" data-node={row}>
+      <li
+        class:above={!geometry.isWide}
+        style:top="{geometry.across(i) - (geometry.isWide ? 20 : 44)}px"
+        data-node={row}
+      >
         <button
           type="button"
           aria-pressed={row === selected}

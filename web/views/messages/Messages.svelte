@@ -3,11 +3,11 @@
 -->
 <script lang="ts">
   import type { Flight } from '../../../core/frame/stage/messages.ts';
-  import { lineAt, batchLines, type MessageLine, type Placing } from './geometry.ts';
+  import { lineAt, batchLines, type MessageLine, type PlotGeometry } from './geometry.ts';
 
   interface Props {
     flights: readonly Flight[];
-    placing: Placing;
+    geometry: PlotGeometry;
     laneOf: (participant: string) => number;
     /** Messages to and from this participant are drawn as calls. */
     service: string | null;
@@ -15,8 +15,8 @@
     lit: ReadonlySet<number>;
     pointer: { x: number; y: number } | null;
   }
-  const { flights, placing, laneOf, service, selected, lit, pointer }: Props = $props();
-  const { x } = $derived(placing);
+  const { flights, geometry, laneOf, service, selected, lit, pointer }: Props = $props();
+  const { x } = $derived(geometry);
   /** Messages narrower than this, in pixels, get no end marker. */
   const shortest = 5;
 
@@ -37,7 +37,7 @@
   const plain = $derived(batchLines(lines.filter((line) => !isChosen(line))));
   const chosen = $derived(lines.filter(isChosen));
   /** The message under the pointer. */
-  const aimed = $derived(pointer && lineAt(lines, pointer));
+  const hovered = $derived(pointer && lineAt(lines, pointer));
 </script>
 
 {#each plain as { key, tone, short, lost, lines, filled, hollow } (key)}
@@ -55,11 +55,11 @@
     {/if}
   </g>
 {/each}
-{#if aimed}
-  {@const { start, end } = aimed}
-  <g class="mine {aimed.tone}">
+{#if hovered}
+  {@const { start, end } = hovered}
+  <g class="mine {hovered.tone}">
     <path d="M{start.x} {start.y}L{end.x} {end.y}" class="message" />
-    <path d="M{start.x} {start.y}L{end.x} {end.y}" class="hit" data-message={aimed.flight.seq} />
+    <path d="M{start.x} {start.y}L{end.x} {end.y}" class="hit" data-message={hovered.flight.seq} />
   </g>
 {/if}
 

@@ -4,7 +4,7 @@
   import { nameOf } from '../../../core/text/names.ts';
   import type { ViewProps } from '../view-props.ts';
   import Lanes from './Lanes.svelte';
-  import { stretchAround, type TimeWindow } from './geometry.ts';
+  import { windowAround, type TimeWindow } from './geometry.ts';
 
   const { index, names, endMs, nowMs, ...rest }: ViewProps = $props();
 
@@ -17,7 +17,7 @@
   let moved = $state.raw<{ aroundMs: number; cursorMs: number; isHeld: boolean } | null>(null);
   /** Once the cursor moves, the view follows it again. */
   const aroundMs = $derived(moved && (moved.isHeld || moved.cursorMs === nowMs) ? moved.aroundMs : nowMs);
-  const view = $derived(stretchAround(aroundMs, lengthMs, Math.max(1, endMs)));
+  const view = $derived(windowAround(aroundMs, lengthMs, Math.max(1, endMs)));
   const hidden = $derived(index.cast.callers.length - names.length);
 
   function move({ fromMs, toMs }: TimeWindow): void {

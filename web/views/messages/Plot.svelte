@@ -2,22 +2,22 @@
 <!-- Elements are keyed by index, so that moving the cursor updates them instead of recreating them. -->
 <script lang="ts">
   import type { Bar, LaneWindow } from '../../../core/frame/views/lanes.ts';
-  import type { ToldIndex } from '../../../core/frame/narration/moments.ts';
+  import type { NarratedIndex } from '../../../core/frame/narration/moments.ts';
   import { knotsOf } from '../../../core/frame/narration/why.ts';
   import Messages from './Messages.svelte';
-  import type { Placing } from './geometry.ts';
+  import type { PlotGeometry } from './geometry.ts';
 
   interface Props {
-    index: ToldIndex;
+    index: NarratedIndex;
     shown: LaneWindow;
-    placing: Placing;
+    geometry: PlotGeometry;
     selected: string | null;
     lit: ReadonlySet<number>;
     pointer: { x: number; y: number } | null;
   }
-  const { index, shown, placing, selected, lit, pointer }: Props = $props();
+  const { index, shown, geometry, selected, lit, pointer }: Props = $props();
 
-  const { across, x, bar, inside } = $derived(placing);
+  const { across, x, bar, inside } = $derived(geometry);
   const names = $derived(shown.lanes.map(({ name }) => name));
   const laneOf = (participant: string) => across(names.indexOf(participant));
   const thickness: Record<Bar['mark'], number> = {
@@ -38,14 +38,14 @@
 </script>
 
 {#each shown.lanes as { bars }, lane (lane)}
-  {#each bars as one, i (i)}
-    <rect {...bar(one.fromMs, one.toMs, across(lane), thickness[one.mark])} class="bar" data-mark={one.mark} />
-    {#if hasRoom(one)}
-      <text x={inside(one.fromMs) + 4} y={across(lane) - 10} class="word" data-mark={one.mark}>{one.word}</text>
+  {#each bars as span, i (i)}
+    <rect {...bar(span.fromMs, span.toMs, across(lane), thickness[span.mark])} class="bar" data-mark={span.mark} />
+    {#if hasRoom(span)}
+      <text x={inside(span.fromMs) + 4} y={across(lane) - 10} class="word" data-mark={span.mark}>{span.word}</text>
     {/if}
   {/each}
 {/each}
-<Messages flights={shown.flights} {placing} {laneOf} service={index.cast.service} {selected} {lit} {pointer} />
+<Messages flights={shown.flights} {geometry} {laneOf} service={index.cast.service} {selected} {lit} {pointer} />
 {#each knots as { seq, atMs, who } (seq)}
   <circle cx={x(atMs)} cy={laneOf(who)} r="5.5" class="knot" />
 {/each}

@@ -2,9 +2,9 @@ import { scaleLinear } from 'd3-scale';
 import { zoomIdentity } from 'd3-zoom';
 import { expect, test } from 'vitest';
 import {
-  placingOf,
-  stretchAround,
-  stretchUnder,
+  plotGeometry,
+  windowAround,
+  windowUnder,
   transformTo,
   lineAt,
   batchLines,
@@ -12,7 +12,7 @@ import {
 } from './geometry.ts';
 import type { Flight } from '../../../core/frame/stage/messages.ts';
 
-const wide = placingOf(836, 7, { fromMs: 0, toMs: 1000 });
+const wide = plotGeometry(836, 7, { fromMs: 0, toMs: 1000 });
 
 test('time runs to the right, and a place has its instant', () => {
   expect([wide.x(0), wide.x(1000)]).toEqual([96, 822]);
@@ -21,12 +21,12 @@ test('time runs to the right, and a place has its instant', () => {
 });
 
 test('marks have the digits that they need to differ', () => {
-  const near = placingOf(836, 7, { fromMs: 21_200, toMs: 21_260 });
+  const near = plotGeometry(836, 7, { fromMs: 21_200, toMs: 21_260 });
   expect(near.ticks.slice(0, 2).map(({ text }) => text)).toEqual(['21.20 s', '21.21 s']);
 });
 
 test('a phone has its lanes below their names, and as wide as the screen', () => {
-  const phone = placingOf(328, 7, { fromMs: 0, toMs: 1000 });
+  const phone = plotGeometry(328, 7, { fromMs: 0, toMs: 1000 });
   expect([phone.isWide, phone.x(0), phone.x(1000)]).toEqual([false, 6, 314]);
 });
 
@@ -38,13 +38,13 @@ test('what lies far outside is cut, and a bar is never too short to be seen', ()
 
 test('the cursor is always on view, and the stretch never leaves the run', () => {
   for (const atMs of [0, 1, 999, 49_999, 50_000]) {
-    const { fromMs, toMs } = stretchAround(atMs, 6000, 50_000);
+    const { fromMs, toMs } = windowAround(atMs, 6000, 50_000);
     expect([fromMs >= 0, fromMs <= atMs, atMs <= toMs, toMs <= 50_000]).toEqual([true, true, true, true]);
   }
 });
 
 test('a single mark is a whole second, and has no digits', () => {
-  expect(placingOf(280, 3, { fromMs: 940, toMs: 1070 }).ticks.map(({ text }) => text)).toEqual(['1 s']);
+  expect(plotGeometry(280, 3, { fromMs: 940, toMs: 1070 }).ticks.map(({ text }) => text)).toEqual(['1 s']);
 });
 
 test('a view that is moved by hand goes on from where it was, and ends with the run', () => {
@@ -52,18 +52,18 @@ test('a view that is moved by hand goes on from where it was, and ends with the 
   const view = { fromMs: 12_000, toMs: 14_500 };
   const transform = transformTo(view, whole);
   expect(transform.k).toBeCloseTo(20);
-  expect(stretchUnder(transform, whole)).toEqual(view);
+  expect(windowUnder(transform, whole)).toEqual(view);
   // As far as a finger goes from one end of the plot to the other.
-  expect(stretchUnder(transform.translate(-726 / transform.k, 0), whole)).toEqual({ fromMs: 14_500, toMs: 17_000 });
-  expect(stretchUnder(zoomIdentity, whole)).toEqual({ fromMs: 0, toMs: 50_000 });
+  expect(windowUnder(transform.translate(-726 / transform.k, 0), whole)).toEqual({ fromMs: 14_500, toMs: 17_000 });
+  expect(windowUnder(zoomIdentity, whole)).toEqual({ fromMs: 0, toMs: 50_000 });
 });
 
 test('an end of the run that a hand has reached has its mark', () => {
   const whole = scaleLinear([0, 50_000], [96, 822]);
   for (const scale of [3, 7, 11, 13.7]) {
     const ends = [96 - scale * 96, 822 - scale * 822].map((x) => {
-      const { fromMs, toMs } = stretchUnder(zoomIdentity.translate(x, 0).scale(scale), whole);
-      return placingOf(836, 7, stretchAround((fromMs + toMs) / 2, toMs - fromMs, 50_000)).ticks;
+      const { fromMs, toMs } = windowUnder(zoomIdentity.translate(x, 0).scale(scale), whole);
+      return plotGeometry(836, 7, windowAround((fromMs + toMs) / 2, toMs - fromMs, 50_000)).ticks;
     });
     expect([ends[0]?.[0]?.x, ends[1]?.at(-1)?.x], `${scale} times`).toEqual([96, 822]);
   }

@@ -8,7 +8,7 @@ export interface TimeWindow {
   toMs: number;
 }
 
-export type Placing = ReturnType<typeof placingOf>;
+export type PlotGeometry = ReturnType<typeof plotGeometry>;
 
 /** Below this width, names go above their lanes instead of beside them. */
 const wideFrom = 520;
@@ -16,7 +16,7 @@ const wideFrom = 520;
 const beyond = 40;
 
 /** Maps instants and lanes to screen coordinates. */
-export function placingOf(width: number, lanes: number, { fromMs, toMs }: TimeWindow) {
+export function plotGeometry(width: number, lanes: number, { fromMs, toMs }: TimeWindow) {
   const isWide = width >= wideFrom;
   const [left, right, step] = [isWide ? 96 : 6, width - 14, isWide ? 40 : 58];
   const time = scaleLinear([fromMs, Math.max(toMs, fromMs + 1)], [left, right]);
@@ -50,7 +50,7 @@ export function placingOf(width: number, lanes: number, { fromMs, toMs }: TimeWi
 }
 
 /** Centres the window on the cursor, except near the ends of the run. */
-export function stretchAround(atMs: number, lengthMs: number, endMs: number): TimeWindow {
+export function windowAround(atMs: number, lengthMs: number, endMs: number): TimeWindow {
   const fromMs = Math.max(0, Math.min(atMs - lengthMs / 2, endMs - lengthMs));
   return { fromMs, toMs: fromMs + lengthMs };
 }
@@ -63,7 +63,7 @@ export function transformTo({ fromMs, toMs }: TimeWindow, whole: ScaleLinear<num
 }
 
 /** @returns the window that a zoom transform shows. */
-export function stretchUnder(transform: ZoomTransform, whole: ScaleLinear<number, number>): TimeWindow {
+export function windowUnder(transform: ZoomTransform, whole: ScaleLinear<number, number>): TimeWindow {
   const [fromMs = 0, toMs = 0] = transform.rescaleX(whole).domain().map(exactly);
   return { fromMs, toMs };
 }
@@ -73,7 +73,7 @@ function exactly(atMs: number): number {
   return Math.round(atMs * 1024) / 1024;
 }
 
-interface Spot {
+interface Point {
   x: number;
   y: number;
 }
@@ -82,14 +82,14 @@ interface Spot {
 export interface MessageLine {
   flight: Flight;
   tone: 'call' | 'talk' | 'no';
-  start: Spot;
-  end: Spot;
+  start: Point;
+  end: Point;
   /** There is no room for an end marker. */
   short: boolean;
 }
 
 /** Messages that look the same, batched into one set of paths. */
-export interface Strokes {
+export interface LineBatch {
   key: string;
   tone: MessageLine['tone'];
   short: boolean;
@@ -101,15 +101,15 @@ export interface Strokes {
 }
 
 /** Batches messages by appearance, so that the number of SVG elements doesn't grow with the number of messages. */
-export function batchLines(lines: readonly MessageLine[]): Strokes[] {
-  const found = new Map<string, Strokes>();
+export function batchLines(lines: readonly MessageLine[]): LineBatch[] {
+  const found = new Map<string, LineBatch>();
   for (const { flight, tone, start, end, short } of lines) {
     const key = `${tone} ${short ? 'short' : 'long'} ${flight.lost ? 'lost' : ''}`;
-    const strokes = found.get(key) ?? { key, tone, short, lost: flight.lost, lines: '', filled: '', hollow: '' };
-    found.set(key, strokes);
-    strokes.lines += `M${round(start.x)} ${round(start.y)}L${round(end.x)} ${round(end.y)}`;
+    const batch = found.get(key) ?? { key, tone, short, lost: flight.lost, lines: '', filled: '', hollow: '' };
+    found.set(key, batch);
+    batch.lines += `M${round(start.x)} ${round(start.y)}L${round(end.x)} ${round(end.y)}`;
     if (flight.endMs === null || flight.lost || short) continue;
-    strokes[flight.kind === 'request' ? 'filled' : 'hollow'] += `M${round(end.x - 3)} ${round(end.y)}${circle}`;
+    batch[flight.kind === 'request' ? 'filled' : 'hollow'] += `M${round(end.x - 3)} ${round(end.y)}${circle}`;
   }
   return [...found.values()];
 }
@@ -124,7 +124,7 @@ function round(place: number): number {
 const reach = 6;
 
 /** @returns the nearest message within reach of a point. Short ones are skipped, since they can't be told apart. */
-export function lineAt(lines: readonly MessageLine[], { x, y }: Spot): MessageLine | undefined {
+export function lineAt(lines: readonly MessageLine[], { x, y }: Point): MessageLine | undefined {
   let [nearest, least]: [MessageLine | undefined, number] = [undefined, reach];
   for (const line of lines) {
     if (line.short) continue;

@@ -1,7 +1,7 @@
 <!-- A machine's nested states: the active ones, the previous ones, and those that the previewed row would enter. -->
 <script lang="ts">
   import type { Chart, ChartLayout, ChartNow } from '../../../core/frame/views/statechart.ts';
-  import { plainly } from './machine-display.ts';
+  import { toPlainEnglish } from './machine-display.ts';
 
   interface Props {
     chart: Chart;
@@ -33,7 +33,7 @@
       style:height="{height}px"
     >
       <span class="name">
-        {#if state?.initial}<i class="initial"></i>{:else if state?.final}<i class="final"></i>{/if}{plainly(
+        {#if state?.initial}<i class="initial"></i>{:else if state?.final}<i class="final"></i>{/if}{toPlainEnglish(
           state?.name ?? '',
         )}
       </span>

@@ -7,7 +7,7 @@
   import { lifeAt, nextInto } from '../../../core/frame/views/statechart-life.ts';
   import type { ViewProps } from '../view-props.ts';
   import Boxes from './Boxes.svelte';
-  import { mainActor, plainly } from './machine-display.ts';
+  import { mainActor, toPlainEnglish } from './machine-display.ts';
   import Rows from './Rows.svelte';
   import { charts } from 'zootrope:statecharts';
 
@@ -16,14 +16,16 @@
   const actors = $derived([...index.lives.byActor.keys()]);
   const participants = $derived([...new Set(actors.map(participantOf))].sort(byName));
   const main = $derived(mainActor(index.lives, index.header.lesson));
-  let asked = $state('');
+  let chosenName = $state('');
   const who = $derived(
-    [selected, asked, participantOf(main)].find((name) => name && participants.includes(name)) ?? participants[0] ?? '',
+    [selected, chosenName, participantOf(main)].find((name) => name && participants.includes(name)) ??
+      participants[0] ??
+      '',
   );
   const own = $derived(actors.filter((actor) => participantOf(actor) === who));
   /** The same kind of machine stays selected when the participant changes. */
-  let wanted = $state('');
-  const actor = $derived(own.find((each) => machineOf(each) === (wanted || machineOf(main))) ?? own[0] ?? '');
+  let chosenMachine = $state('');
+  const actor = $derived(own.find((item) => machineOf(item) === (chosenMachine || machineOf(main))) ?? own[0] ?? '');
 
   const chartId = $derived(machines[actor] ?? machineOf(actor));
   let chart = $state.raw<Chart | null>(null);
@@ -45,12 +47,12 @@
   const layout = $derived(
     chart && (width >= 800 ? chart.layouts.wide : width >= 640 ? chart.layouts.middle : chart.layouts.narrow),
   );
-  const next = $derived(row && now?.rows.some((each) => each.row === row?.row) ? row.row.enters : []);
+  const next = $derived(row && now?.rows.some((item) => item.row === row?.row) ? row.row.enters : []);
   const where = $derived(leavesOf(life.state).join(' and ') || 'not started');
   const before = $derived(leavesOf(life.before).join(' and '));
 
-  function look(name: string): void {
-    asked = name;
+  function selectParticipant(name: string): void {
+    chosenName = name;
     onselect(name);
   }
   function follow({ row }: RowNow): void {
@@ -73,26 +75,29 @@
   {/if}
   <div class="side">
     <div class="choice">
-      <select aria-label="Whose machine" value={who} onchange={(event) => look(event.currentTarget.value)}>
+      <select aria-label="Whose machine" value={who} onchange={(event) => selectParticipant(event.currentTarget.value)}>
         {#each participants as name (name)}<option value={name}>{nameOf(name)}</option>{/each}
       </select>
       <div role="group" aria-label="Which of its machines">
-        {#each own.length > 1 ? own : [] as each (each)}
-          <button type="button" class="plain" aria-pressed={each === actor} onclick={() => (wanted = machineOf(each))}
-            >{plainly(machineOf(each))}</button
+        {#each own.length > 1 ? own : [] as item (item)}
+          <button
+            type="button"
+            class="plain"
+            aria-pressed={item === actor}
+            onclick={() => (chosenMachine = machineOf(item))}>{toPlainEnglish(machineOf(item))}</button
           >
         {/each}
       </div>
     </div>
     {#if eventWord(life.event)}<p class="label heard" class:lit={lit.has(life.seq)}>
-        Last event: {plainly(eventWord(life.event))}
+        Last event: {toPlainEnglish(eventWord(life.event))}
       </p>{/if}
     {#if now}<Rows
         {now}
         {nowMs}
         room={small ? Infinity : 222}
         least={small || finger.current ? 40 : 30}
-        onpreview={(each: RowNow | null) => (row = each)}
+        onpreview={(item: RowNow | null) => (row = item)}
         onfollow={follow}
       />{/if}
   </div>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { formatDuration } from '../../../core/text/duration.ts';
   import type { ChartNow, RowNow } from '../../../core/frame/views/statechart.ts';
-  import { fit, plainly } from './machine-display.ts';
+  import { countFittingRows, toPlainEnglish } from './machine-display.ts';
 
   interface Props {
     now: ChartNow;
@@ -21,34 +21,36 @@
 
   const leading = $derived(now.rows.filter(({ row }) => row.targets.length > 0));
   /** As many as fit; transitions of outer states come last. */
-  const shown = $derived(all ? leading : leading.slice(0, fit(leading, width - 110, room, least)));
-  const staying = $derived(now.rows.filter(({ row }) => row.targets.length === 0).map(({ row }) => plainly(row.says)));
+  const shown = $derived(all ? leading : leading.slice(0, countFittingRows(leading, width - 110, room, least)));
+  const staying = $derived(
+    now.rows.filter(({ row }) => row.targets.length === 0).map(({ row }) => toPlainEnglish(row.says)),
+  );
   const last = (path: string) => path.slice(path.lastIndexOf('.') + 1);
   const targetOf = ({ row, path }: RowNow) =>
-    row.targets[0] === path ? 'starts over' : plainly(row.targets.map(last).join(' and '));
+    row.targets[0] === path ? 'starts over' : toPlainEnglish(row.targets.map(last).join(' and '));
 </script>
 
 <ul bind:clientWidth={width} style:--least="{least}px" aria-label="What may come next">
-  {#each shown as each (`${each.path} ${each.row.targets.join()}`)}
+  {#each shown as transition (`${transition.path} ${transition.row.targets.join()}`)}
     <li>
       <button
         type="button"
-        onpointerenter={() => onpreview(each)}
+        onpointerenter={() => onpreview(transition)}
         onpointerleave={() => onpreview(null)}
-        onfocus={() => onpreview(each)}
+        onfocus={() => onpreview(transition)}
         onblur={() => onpreview(null)}
-        onclick={() => onfollow(each)}
+        onclick={() => onfollow(transition)}
       >
-        <span class="says">{plainly(each.row.says)}</span>
+        <span class="says">{toPlainEnglish(transition.row.says)}</span>
         <span class="target">
           <span class="unseen">leads to</span><span aria-hidden="true">→</span>
-          {targetOf(each)}
-          {#if each.dueMs !== null}
-            <small>{each.dueMs > nowMs ? `in ${formatDuration(each.dueMs - nowMs)}` : 'due'}</small>
+          {targetOf(transition)}
+          {#if transition.dueMs !== null}
+            <small>{transition.dueMs > nowMs ? `in ${formatDuration(transition.dueMs - nowMs)}` : 'due'}</small>
           {/if}
         </span>
-        {#if each.part !== null}
-          <span class="track"><span class="bar" style:transform="scaleX({each.part})"></span></span>
+        {#if transition.part !== null}
+          <span class="track"><span class="bar" style:transform="scaleX({transition.part})"></span></span>
         {/if}
       </button>
     </li>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { plainly, fit } from './machine-display.ts';
+import { toPlainEnglish, countFittingRows } from './machine-display.ts';
 import type { RowNow } from '../../../core/frame/views/statechart.ts';
 
 test.each([
@@ -9,7 +9,7 @@ test.each([
   ['replied [else]', 'replied otherwise'],
   ['at once [done(enter)]', 'at once if done enter'],
 ])('%s reads “%s”', (code, words) => {
-  expect(plainly(code)).toBe(words);
+  expect(toPlainEnglish(code)).toBe(words);
 });
 
 const row = (says: string, part: number | null = null): RowNow => {
@@ -18,12 +18,12 @@ const row = (says: string, part: number | null = null): RowNow => {
 const rows = ['one', 'two', 'three', 'four'].map((says) => row(says));
 
 test('rows of one line fit as often as their height goes into the room', () => {
-  expect(fit(rows, 200, 120)).toBe(4);
-  expect(fit(rows, 200, 119)).toBe(3);
-  expect(fit(rows, 200, 119, 40)).toBe(2);
+  expect(countFittingRows(rows, 200, 120)).toBe(4);
+  expect(countFittingRows(rows, 200, 119)).toBe(3);
+  expect(countFittingRows(rows, 200, 119, 40)).toBe(2);
 });
 test('long events and waits take more of it', () => {
-  expect(fit([row('replied '.repeat(12)), ...rows], 200, 120)).toBe(2);
-  expect(fit([row('one', 0.5), ...rows.slice(1)], 200, 120)).toBe(3);
+  expect(countFittingRows([row('replied '.repeat(12)), ...rows], 200, 120)).toBe(2);
+  expect(countFittingRows([row('one', 0.5), ...rows.slice(1)], 200, 120)).toBe(3);
 });
-test('one is always there', () => expect(fit(rows, 200, 0)).toBe(1));
+test('one is always there', () => expect(countFittingRows(rows, 200, 0)).toBe(1));

@@ -3,7 +3,7 @@ import { machineOf } from '../../../core/trace/participant-of.ts';
 import type { RowNow } from '../../../core/frame/views/statechart.ts';
 
 /** Turns a transition's label into plain English: `after gap [isEven | else]` → `after gap if even or otherwise`. */
-export function plainly(code: string): string {
+export function toPlainEnglish(code: string): string {
   return code
     .replaceAll(' [else]', ' otherwise')
     .replaceAll('| else', '| otherwise')
@@ -39,7 +39,7 @@ const sizes = { line: 15, bar: 6, letter: 6.8 };
  * @param least the height of a single-line row.
  * @returns how many rows fit; at least one.
  */
-export function fit(rows: readonly RowNow[], across: number, room: number, least = 30): number {
+export function countFittingRows(rows: readonly RowNow[], across: number, room: number, least = 30): number {
   let left = room;
   const rest = rows.findIndex(({ row, part }) => {
     const lines = Math.max(1, Math.ceil((row.says.length * sizes.letter) / Math.max(60, across)));

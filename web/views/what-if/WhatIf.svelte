@@ -6,7 +6,7 @@
   import { tick } from 'svelte';
   import { flightsBetween } from '../../../core/frame/stage/messages.ts';
   import { timersDueAt } from '../../../core/frame/views/statechart-life.ts';
-  import type { ToldIndex } from '../../../core/frame/narration/moments.ts';
+  import type { NarratedIndex } from '../../../core/frame/narration/moments.ts';
   import type { Decision } from '../../../core/scenario/decision.ts';
   import { lastOf } from '../../../core/frame/narration/why.ts';
   import type { RunAddress } from '../../address/address.ts';
@@ -27,7 +27,7 @@
 
   interface Props {
     run: RunAddress;
-    index: ToldIndex;
+    index: NarratedIndex;
     nowMs: number;
     /** The element in which messages and nodes are drawn. */
     figure: HTMLElement | undefined;

@@ -29,14 +29,14 @@
 <!-- If it was opened from the figure, it may be off screen. -->
 <div class="why" {@attach intoView}>
   <ol aria-label="Causes">
-    {#each shown as { link: { seq, atMs, who, says, by }, i } (seq)}
+    {#each shown as { link: { seq, atMs, who, caption, by }, i } (seq)}
       <li class={by} class:asked={i === last}>
         <button type="button" onclick={() => onseek(atMs, who)}>
           <span class="at mono">{(atMs / 1000).toFixed(3)} s</span>
           <span>
             {#if by === 'waiting'}<em>nothing came for {lagOf(i)}:</em>{:else if by === 'meanwhile'}<em>meanwhile:</em
               >{/if}
-            {says}
+            {caption}
           </span>
         </button>
       </li>
@@ -50,11 +50,11 @@
   {#if chain.effects.length > 0}
     <h3 class="label">What it caused</h3>
     <ul>
-      {#each chain.effects as { seq, atMs, says } (seq)}
+      {#each chain.effects as { seq, atMs, caption } (seq)}
         <li>
           <button type="button" onclick={() => onask(seq)}>
             <span class="at mono">{(atMs / 1000).toFixed(3)} s</span>
-            <span>{says}</span>
+            <span>{caption}</span>
           </button>
         </li>
       {/each}
