@@ -3,7 +3,7 @@ import { isHandshake, operationOf, textOf } from '../../trace/fields.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
 import { faultWords } from './world-events.ts';
 import { spaced, wordsFor, type Words } from '../reading/words.ts';
-import { eventWord, leavesOf } from '../views/statechart.ts';
+import { delayOf, eventWord, leavesOf } from '../views/statechart.ts';
 import { shortName } from '../views/znode-tree.ts';
 
 /** A sentence about a record, with the placeholders `{who}` and `{other}` for names. */
@@ -64,8 +64,8 @@ function stepCaption({ actor, event, from, to }: RecordOf<'step'>, words: Words)
   const subject = actor.includes('/') && machineOf(actor) !== 'caller' ? `{who}’s ${machineOf(actor)}` : '{who}';
   const word = eventWord(event.type);
   if (from === null || word === '') return `${subject} begins.`;
-  const wait = /^after (.*)/.exec(word)?.[1];
-  const trigger = word === 'start' ? 'starts' : `gets “${word}”`;
+  const wait = delayOf(event.type);
+  const trigger = event.type === 'start' ? 'starts' : `gets “${word}”`;
   const what = wait === undefined ? trigger : `goes on after its ${spaced(wait)}`;
   const [before, now] = [from, to].map((state) => wordsFor(words, actor, state).word);
   return before === now ? `${subject} ${what}.` : `${subject} ${what}, and now ${now}.`;

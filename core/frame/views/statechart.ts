@@ -102,8 +102,7 @@ function depthOf(path: string): number {
 /** @returns an event type for display: `after pingInterval`, `replied`. */
 export function eventWord(event: string): string {
   if (event === 'start-of-run' || event === 'restart-of-process' || event === '') return '';
-  const after = /^xstate\.after\.([^.]+)\./.exec(event);
-  return after ? `after ${after[1]}` : event;
+  return eventName(event);
 }
 
 /** Extracts the statechart from a machine's definition: the machine first, then its states, parents before children. */
@@ -157,7 +156,8 @@ function eventLabel([event, guards]: [string, string[]]): string {
   return guards.length === 0 ? event : `${event} [${guards.join(' | ')}]`;
 }
 
-function delayOf(eventType: string): string | undefined {
+/** @returns the name of the delay, if the event comes from a timer. */
+export function delayOf(eventType: string): string | undefined {
   return /^xstate\.after\.([^.]+)\./.exec(eventType)?.[1];
 }
 

@@ -129,7 +129,11 @@ function compileBeat(context: Context, text: BeatText): Beat {
       const replies = items.map((item) => turnReply(context, item));
       const simulateSteps = () =>
         runsPerStep(steps.text, lesson, replies, (knobs) => services.simulate(baseline, knobs));
-      return { ...common, kind: 'steps', ...attempt(steps.line, { label: '', steps: [] }, simulateSteps) };
+      return {
+        ...common,
+        kind: 'steps',
+        ...attempt(steps.line, { label: '', isChoice: false, steps: [] }, simulateSteps),
+      };
     }
     case 'remedies':
       return { ...common, kind, ...remediesIn(text, lesson, (why) => inlineHtml(context, why), report) };

@@ -132,13 +132,13 @@ export interface SteppedKnob {
   /** The knob's label: `Calls a second`. */
   label: string;
   knob: string;
+  /** Its values are named choices, not amounts. */
+  isChoice: boolean;
   steps: { value: number; name: string }[];
 }
 
 /** A stepped knob whose runs are all generated at build time. */
-export interface Steps {
-  /** The knob's label: `Calls a second`. */
-  label: string;
+export interface Steps extends Pick<SteppedKnob, 'label' | 'isChoice'> {
   steps: { name: string; html: string; isHarmed: boolean; figure: Figure }[];
 }
 

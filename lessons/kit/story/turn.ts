@@ -105,7 +105,7 @@ function steppedIn(text: string, lesson: Lesson): SteppedKnob {
     const value = valueIn(`${knob} ${text}`, lesson)[knob]!;
     return { value, name: found.choices?.[value - found.min] ?? amountOf(value, found.unit) };
   });
-  return { label: found.label, knob, steps };
+  return { label: found.label, knob, isChoice: found.choices !== undefined, steps };
 }
 
 /** Simulates each of a knob's values at build time, so that the reader doesn't wait for long runs. */
@@ -115,7 +115,7 @@ export function runsPerStep(
   answers: readonly TurnReply[],
   simulate: (knobs: Knobs) => Trace,
 ): Steps {
-  const { label, knob, steps } = steppedIn(text, lesson);
+  const { label, knob, isChoice, steps } = steppedIn(text, lesson);
   const runs = steps.map(({ name, value }) => {
     const trace = simulate({ [knob]: value });
     return {
@@ -125,7 +125,7 @@ export function runsPerStep(
       figure: drawOnce(lesson, trace),
     };
   });
-  return { label, steps: runs };
+  return { label, isChoice, steps: runs };
 }
 
 /**

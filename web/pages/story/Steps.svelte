@@ -3,16 +3,16 @@
   interface Props {
     label: string;
     names: readonly string[];
+    isChoice: boolean;
     at: number;
   }
-  let { label, names, at = $bindable() }: Props = $props();
+  let { label, names, isChoice, at = $bindable() }: Props = $props();
   const id = $props.id();
-  const isAmount = $derived(names.some((name) => /^\d/.test(name)));
   /** The arrow keys change the knob here, not the beat. */
   const onkeydown = (event: KeyboardEvent) => event.stopPropagation();
 </script>
 
-{#if isAmount}
+{#if !isChoice}
   <label class="knob">
     <span>{label}</span>
     <span class="track" style:--share={at / Math.max(1, names.length - 1)}>

@@ -35,6 +35,6 @@ test.each([
   ['Nobody tells her.', 'No. Nobody tells her.'],
   ['No message comes.', 'No. No message comes.'],
   ['No: it stays.', 'No: it stays.'],
-])('a wrong answer is told so, once: %s', (reply, chosen) => {
-  expect(withNo(reply)).toBe(chosen);
+])('the reply to a wrong answer says no exactly once: %s', (reply, expected) => {
+  expect(withNo(reply)).toBe(expected);
 });
