@@ -3,7 +3,7 @@ import { breakerRun } from './fixtures/breaker-run.ts';
 import { byHand } from './fixtures/by-hand.ts';
 import { indexTrace } from './trace-index.ts';
 
-test('what nobody asks for is not computed, and what is asked for is computed once', () => {
+test('each part is computed lazily, and only once', () => {
   const index = indexTrace(breakerRun(), byHand);
   const isMade = (part: string) => 'value' in Object.getOwnPropertyDescriptor(index, part)!;
   expect(index.line).toBe(index.line);

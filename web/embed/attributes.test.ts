@@ -43,7 +43,7 @@ test.each([
 test.each([
   [{ beat: '3' }, '"two-holders" shows no beat "3" here; it shows: 1, 4'],
   [{ at: 'noon' }, '"at" takes a time, such as 12s, not "noon"'],
-])('%j says what would be right', (given, problem) => {
+])('%j is rejected with the valid values', (given, problem) => {
   expect(() => stopsFor(attributes(given), lesson, told)).toThrow(problem);
 });
 

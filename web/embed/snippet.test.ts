@@ -13,7 +13,7 @@ const snippet = (variant?: string, ...knobs: [string, string][]) => {
   return snippetOf(run, draw(lesson, trace), 'https://zootrope.example/explore.html?x#/y');
 };
 
-test('the code says all of the run, whatever the lesson’s own choices become, and brings a picture', () => {
+test('the snippet spells out the whole run, including defaults, and has a picture', () => {
   const code = snippet();
   expect(code).toMatch(
     /^<script type="module" src="https:\/\/zootrope.example\/embed\/zootrope-figure.js"><\/script>\n/,

@@ -6,7 +6,7 @@ const text = `ana and bo take /report-lock, work 4.5 s, write the report
   2 s: pause ana for 20 s
   expect a late write`;
 
-test('a text rests at its events, and at its end says whether it is true', () => {
+test('a text stops at its events, and ends with its verdict', () => {
   const { stops, at, title, caption, figure } = written(text, read({}));
   expect(stops.length).toBeGreaterThan(2);
   expect(stops[at]).toEqual({ atMs: figure.endMs, text: 'True. Ana writes the report over Bo’s, at 22 s.' });
@@ -18,7 +18,7 @@ test('a text rests at its events, and at its end says whether it is true', () =>
   });
 });
 
-test('what is not understood is said with its line and what would be', () => {
+test('a text that doesn’t parse is reported with its line and a suggestion', () => {
   expect(() => written('\nana grabs /lock', read({}))).toThrow(
     'line 2: “grabs /lock” isn’t understood. Try: ana takes /lock',
   );

@@ -18,11 +18,11 @@ function withFlight(index: typeof burst, i: number, change: object) {
   return { ...index, flights: { ...index.flights, all } };
 }
 
-test('a run does not part from itself', () => {
+test('a run does not diverge from itself', () => {
   expect(divergenceOf(burst, read(burstRun()))).toBeUndefined();
 });
 
-test('a message that is lost in one of them is where they part, told from either side', () => {
+test('runs diverge at a message that only one of them loses, in either order', () => {
   const lost = withFlight(burst, 1, { lost: true, endMs: 0 });
   expect(divergenceOf(lost, burst)).toEqual({
     atMs: 0,
@@ -31,7 +31,7 @@ test('a message that is lost in one of them is where they part, told from either
   expect(divergenceOf(burst, lost)?.sentence).toBe('Caller 2’s “call” request takes 10 ms here, and is lost there.');
 });
 
-test('a message that takes longer parts them where it is sent: from there on it moves otherwise', () => {
+test('runs diverge when a slower message is sent', () => {
   const late = withFlight(burst, 2, { endMs: 510 });
   expect(divergenceOf(late, burst)).toMatchObject({
     atMs: 0,
@@ -39,7 +39,7 @@ test('a message that takes longer parts them where it is sent: from there on it 
   });
 });
 
-test('where the difference is too small for words of its own, later is said to be later', () => {
+test('a difference that rounding hides is reported as “a little later”', () => {
   const late = withFlight(burst, 2, { endMs: 10.001 });
   expect(divergenceOf(late, burst)?.sentence).toBe('Caller 3’s “call” request arrives a little later here than there.');
   expect(divergenceOf(burst, late)?.sentence).toBe(
@@ -54,12 +54,12 @@ test('a moment that only one of them has', () => {
   expect(divergenceOf(short, burst)?.sentence).toBe(`There: “${caption}” Not here.`);
 });
 
-test('two variants part with the first thing that is to be seen of either', () => {
+test('two variants diverge at the first visible event of either', () => {
   const parted = divergenceOf(burst, read(lockRun()));
   expect(parted?.atMs).toBe(0);
 });
 
-test('what only keeps a session alive parts nothing', () => {
+test('background messages cause no divergence', () => {
   const lock = read(lockRun());
   const ping = lock.flights.all.findIndex(({ label }) => label === 'ping');
   expect(divergenceOf(withFlight(lock, ping, { endMs: 700 }), lock)).toBeUndefined();

@@ -52,7 +52,7 @@ describe.each([
   });
 });
 
-test('beside its name stands how many have got nothing so far', () => {
+test('the lane’s head counts the empty answers so far', () => {
   const textsAt = (nowMs: number, ahead: Room['ahead'] = []) =>
     shapesOf(figure, { width: 750, height: 650, nowMs, ahead }).flatMap((shape) =>
       shape.is === 'text' ? shape.text : [],

@@ -14,7 +14,7 @@ const labels = (nowMs: number) =>
     shape.is === 'text' && shape.text === 'too long' ? [shape] : [],
   );
 
-test('a label stands once in a stack, on the rows with the most room for it', () => {
+test('a label appears once in a stack, on the rows with the most room for it', () => {
   const [label, ...others] = labels(10_000);
   expect(others).toEqual([]);
   expect(label!.y).toBeGreaterThan(200);

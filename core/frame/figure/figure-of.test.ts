@@ -31,7 +31,7 @@ function lane({ lanes }: Figure, id: string): string[] {
 
 const frozen = draw(holdersRun());
 
-test('the lock is whose ZooKeeper says it is, and a belief is wrong from when that has changed', () => {
+test('the lock lane shows ZooKeeper’s holder, and a belief becomes wrong when that changes', () => {
   expect(lane(frozen, 'lock')).toEqual([
     '0.3–12.0 ground holds Ana’s',
     '12.0–21.1 ground holds Bo’s',
@@ -61,7 +61,7 @@ test('ZooKeeper counts from the last message it got, not from the fault', () => 
   expect(wedge!.stoppedMs).toBeUndefined();
 });
 
-test('a silence that ends in time stops the count, and takes the lock from nobody', () => {
+test('a silence that ends in time stops the countdown, and the holder keeps the lock', () => {
   const short = draw(holdersRun({ frozenMs: 6000 }));
   expect(short.lanes[0]!.wedges[0]).toMatchObject({ toMs: 12_000, stoppedMs: expect.closeTo(8010, -2) as number });
   expect(short.bands).toEqual([]);
@@ -77,7 +77,7 @@ test('what is stored stays until the next write is taken, and a late one is harm
   expect(frozen.arrows.map(({ from, tone }) => `${from} ${tone}`)).toEqual(['bo calls', 'bo calls', 'ana harm']);
 });
 
-test('fencing numbers stand on the lock and on each write, and say why one is refused', () => {
+test('fencing numbers appear on the lock and on each write, and explain a refusal', () => {
   const fenced = draw(holdersRun({ checks: true }));
   expect(lane(fenced, 'lock').slice(0, 2)).toEqual(['0.3–12.0 ground holds Ana’s 1', '12.0–21.1 ground holds Bo’s 2']);
   expect(fenced.arrows.map(({ number, refused, label }) => [number, refused ?? false, label])).toEqual([
@@ -119,7 +119,7 @@ test('a figure is a few kB', () => {
 const lines = ({ told }: Pick<Figure, 'told'>) =>
   told.map(({ atMs, text, decisive }) => `${atMs} ${decisive ? '! ' : ''}${text}`);
 
-test('a figure is told in the words that stand in it, and what ZooKeeper decides', () => {
+test('a figure’s events use its own labels, and include ZooKeeper’s decisions', () => {
   const [trace, words] = holdersRun();
   const lanes = [lock('The lock'), beliefs('ana'), beliefs('bo'), stored('report', 'The report', 'numbers')];
   const bands = [bothHold(['ana', 'bo'], 'both think they hold it', 'two')];
@@ -145,7 +145,7 @@ test('a figure is told in the words that stand in it, and what ZooKeeper decides
   ]);
 });
 
-test('of many alike it is told when something first becomes of one', () => {
+test('in a stack, only the first row to reach a state is reported', () => {
   const lanes = [callers('callers', 'The callers')];
   expect(lines(figureOf(burstRun(), { lanes, words: byHand }))).toEqual([
     '0 The callers: one waits.',
@@ -154,7 +154,7 @@ test('of many alike it is told when something first becomes of one', () => {
   ]);
 });
 
-test('what is counted is told each time that there is half as many again, and in the end; decisive from its first harm on', () => {
+test('a count is reported each time it grows by half, and at the end; its first harm is decisive', () => {
   const marks = Array.from({ length: 20 }, (_, i) => {
     return { atMs: 10 * (i + 1), look: 'tick', tone: i < 3 ? 'calls' : 'harm' } as const;
   });

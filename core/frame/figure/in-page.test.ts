@@ -22,7 +22,7 @@ const figure: Figure = {
   told: [{ atMs: 100, text: 'Ana takes the lock.' }],
 };
 
-test('a drawing for somebody’s page needs no style sheet and no name, and is light or dark as the page', () => {
+test('a drawing for another site needs no style sheet, class or id, and follows the page’s theme', () => {
   const [wide = '', narrow = ''] = inPage(figure, 'Who?').map(markupOf);
   expect(wide).toContain('<title>Who?</title><desc>Ana takes the lock.</desc>');
   expect(wide).toContain('fill="#009e73" style="fill:light-dark(#009e73,#2fbf95)"');
@@ -30,7 +30,7 @@ test('a drawing for somebody’s page needs no style sheet and no name, and is l
   expect(wide + narrow).not.toMatch(/<style|data-look|var\(| (id|class)=|undefined|NaN/);
 });
 
-test('a theme is for good', () => {
+test('a fixed theme ignores the page’s', () => {
   const [dark = ''] = inPage(figure, 'Who?', 'dark').map(markupOf);
   expect(dark).toContain('fill="#2fbf95"');
   expect(dark).not.toContain('light-dark');

@@ -173,7 +173,7 @@ const report: Figure = {
   ],
 };
 
-test('on a phone what is stored in the end stands beside the name of a lane that is too low for words', () => {
+test('on a phone, a lane that is too low for labels shows its final value beside its name', () => {
   const textsIn = (height: number) => textsOf(shapesOf(report, { width: 320, height })).map(({ text }) => text);
   expect(textsIn(60)).toContain('Ana’s old numbers');
   expect(textsIn(60)).not.toContain('Bo’s numbers');
@@ -188,7 +188,7 @@ test('words above the first lane have their room, also where the figure is low',
   );
 });
 
-test('the words of a band come before those of a count that runs out', () => {
+test('a band’s label takes priority over a countdown’s', () => {
   const bar: Span = { fromMs: 0, toMs: 20_000, look: 'bar', tone: 'holds', says: 'leads' };
   const wedges = [{ fromMs: 4000, toMs: 14_000, label: 'time left' }];
   const lanes = ['ana', 'bo'].map((id): Lane => {
@@ -230,7 +230,7 @@ test('what a question asks about is not drawn', () => {
   expect(textsIn(10_000)).toEqual(['Bo’s numbers']);
 });
 
-test('what is new is shaded behind all else for a reader who has not seen it come', () => {
+test('new content is shaded in the background for a reader who didn’t see it appear', () => {
   const shaded = (newFromMs?: number) => {
     const [first] = shapesOf(report, { width: 800, height: 100, newFromMs });
     return first && 'look' in first && first.look === 'new';

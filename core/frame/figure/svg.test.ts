@@ -26,7 +26,7 @@ const figure: Figure = {
   ],
 };
 
-test('a picture names itself, and tells no more than it shows', () => {
+test('a picture has a title, and describes only what it shows', () => {
   const svg = svgOf(figure, { width: 600, height: 200, nowMs: 5000, title: 'Who writes?' });
   expect(svg).toContain('<title>Who writes?</title><desc>Ana takes the lock.</desc>');
   expect(svg).toContain('>Ana &amp; Bo</text>');

@@ -33,7 +33,7 @@ function whyIn(trace: Trace) {
   return whyOf(trace, words, sessionsOf(trace), livesOf(trace));
 }
 
-test('the chain of a record goes back to its first cause, past timers, and leaves out what only passes through', () => {
+test('a chain goes back to the root cause, through timers, and skips messages in transit', () => {
   const { links, seqs, who } = chainOf(whyIn(story()), 5);
   expect(links.map(({ seq, by }) => [seq, by])).toEqual([
     [0, 'cause'],
@@ -56,7 +56,7 @@ test('each link is a sentence', () => {
   ]);
 });
 
-test('a session that is over was over for want of news since the last of it', () => {
+test('a session’s expiry is traced to the last time it was heard from', () => {
   expect(
     chainOf(whyIn(story()), 6)
       .links.slice(-2)
@@ -81,12 +81,12 @@ test('why a write came late: meanwhile the writer’s session expired, and anoth
   ]);
 });
 
-test('forwards, the first records worth telling that it brought about', () => {
+test('a record’s effects are the first narrated records that it caused', () => {
   expect(chainOf(whyIn(story()), 3).effects.map(({ seq }) => seq)).toEqual([5]);
   expect(chainOf(whyIn(story()), 6).effects).toEqual([]);
 });
 
-test('what a server does at one instant is told in its order: session over, znode gone, watch fired, owner notified', () => {
+test('events within one instant on a server are chained: session expired, znode deleted, watch fired, owner notified', () => {
   const trace = story();
   const at = { atMs: 22, actor: 'server-1' };
   const path = '/lock/one-0000000001';
@@ -103,14 +103,14 @@ test('what a server does at one instant is told in its order: session over, znod
   ]);
 });
 
-test('what a participant did last, as far as it is worth telling, can be asked about', () => {
+test('finds a participant’s last narrated record', () => {
   const why = whyIn(story());
   expect([-1, 3, 9, 10, 30].map((atMs) => lastOf(why, 'ana', atMs))).toEqual([null, 0, 0, 3, 3]);
   expect(lastOf(why, 'server-1', 11)).toBeNull();
   expect(lastOf(why, 'nobody', 30)).toBeNull();
 });
 
-test('on a time axis a chain shows at its records, each with whose it is', () => {
+test('a chain’s points on the time axis have their records’ times and participants', () => {
   const why = whyIn(story());
   expect(knotsOf(why, chainOf(why, 5).seqs)).toEqual([
     { seq: 0, atMs: 0, who: 'ana' },

@@ -11,15 +11,15 @@ function line() {
   return line;
 }
 
-test('of several words at one instant the last counts, and what changes nothing is not noted', () => {
+test('the last value at an instant wins, and an unchanged value adds no entry', () => {
   expect(line().timesMs).toEqual([0, 20, 80]);
 });
 
-test('counts the instants that have come', () => {
+test('counts the instants up to a time', () => {
   expect([0, 1, 3, 9].map((atMs) => countUntil([1, 3, 3, 8], atMs))).toEqual([0, 1, 3, 4]);
 });
 
-test('the last stretch ends with the run', () => {
+test('the last interval ends with the run', () => {
   expect(spans(line(), 90)).toEqual([
     { fromMs: 0, toMs: 20, value: 'idle' },
     { fromMs: 20, toMs: 80, value: 'holds' },

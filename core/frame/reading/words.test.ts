@@ -10,6 +10,6 @@ test.each([
   expect(wordsFor(words, 'ana/lease', state)).toEqual({ mark, word });
 });
 
-test('by itself, a state is what somebody is', () => {
+test('without a name, a state drops its “is”', () => {
   expect(alone({ mark: 'doubtful', word: 'is half-open' })).toEqual({ mark: 'doubtful', word: 'half-open' });
 });

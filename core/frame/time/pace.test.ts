@@ -13,13 +13,13 @@ test('forty milliseconds and forty-eight seconds both take a few seconds on scre
   expect(onScreenMs(2000, 50_000)).toBeLessThanOrEqual(15_000);
 });
 
-test('at a decisive moment the next stretch has begun, and the end goes on at the speed that led to it', () => {
+test('a decisive moment starts the next interval, and the end keeps the last interval’s speed', () => {
   expect(speedAt(pace, 40)).toBe(speedAt(pace, 1999));
   expect(speedAt(pace, 50_000)).toBe(speedAt(pace, 2000));
   expect(speedAt(paceOf([], 0), 0)).toBe(1);
 });
 
-test('where nothing is to be seen the run is idle, whatever keeps sessions alive', () => {
+test('a run is idle while nothing visible happens, despite heartbeats', () => {
   const index = indexTrace(lockRun(), byHand);
   expect(idleOf({ ...index, momentsMs: [] }, 2076)).toEqual([]);
   const sparse = {

@@ -14,19 +14,19 @@ test('a machine is where its last event led, and says where it was before', () =
   });
 });
 
-test('before its first event it is nowhere; so is a machine that is not in the run', () => {
+test('a machine has no state before its first event, or if it isn’t in the run', () => {
   expect(lifeAt(burst, 'caller-3/caller', -1).state).toBeNull();
   expect(lifeAt(burst, 'nobody/lock', 5).state).toBeNull();
 });
 
-test('a wait fills between the setting of its timer and the instant it comes due', () => {
+test('a timer’s progress grows from when it is set until it is due', () => {
   expect(lifeAt(burst, 'caller-3/caller', 520).waits).toEqual([
     { timer: 'retryWait', fromMs: 20, dueMs: 1020, part: 0.5 },
   ]);
   expect(lifeAt(burst, 'caller-3/caller', 19).waits).toEqual([]);
 });
 
-test('a timer ends when it goes off, when it is taken back, and with its process', () => {
+test('a timer ends when it fires, when it is cancelled, or with its process', () => {
   const trace = lockRun();
   const step: Pick<StepRecord, 'kind' | 'actor' | 'cause' | 'effects'> = {
     kind: 'step',
@@ -60,7 +60,7 @@ const lives = livesOf({
   ],
 });
 
-test('the timers that run are told soonest first, in words, with whose they are', () => {
+test('running timers are listed soonest first, with their names and owners', () => {
   expect(timersDueAt(lives, 100).map(({ what, who, machine, dueMs }) => [what, who, machine, dueMs])).toEqual([
     ['ping interval', 'ana', 'session', 400],
     ['deadline', 'ana', 'session', 600],
@@ -68,12 +68,12 @@ test('the timers that run are told soonest first, in words, with whose they are'
   ]);
 });
 
-test('one that was taken back is none; of one participant there are only its own', () => {
+test('cancelled timers are left out, and the list can be limited to one participant', () => {
   expect(timersDueAt(lives, 300).map(({ what }) => what)).toEqual(['ping interval', 'patience']);
   expect(timersDueAt(lives, 300, 'bo').map(({ what }) => what)).toEqual(['patience']);
 });
 
-test('one that went off is over, and before it was set it was not there', () => {
+test('a timer isn’t listed before it is set or after it has fired', () => {
   const burst = livesOf(burstRun());
   expect(timersDueAt(burst, 520, 'caller-3')).toMatchObject([{ what: 'retry wait', dueMs: 1020 }]);
   expect(timersDueAt(burst, 19, 'caller-3')).toEqual([]);

@@ -20,14 +20,14 @@ const chart: Chart = {
 };
 const life: LifeNow = { state: 'shut.lock + shut.bell', before: 'open', event: 'close', sinceMs: 3, seq: 7, waits: [] };
 
-test('innermost states are current, those around them hold too, and what was left is told', () => {
+test('reports the current leaf states, their ancestors, and the states that were just exited', () => {
   const now = chartAt(chart, life);
   expect([...now.current]).toEqual(['shut.lock', 'shut.bell']);
   expect([...now.within]).toEqual(['shut', 'shut.lock', 'shut.bell']);
   expect([...now.left]).toEqual(['open']);
 });
 
-test('what may be heard now is told innermost first, as it is asked', () => {
+test('transitions are listed innermost first, in order of priority', () => {
   expect(chartAt(chart, life).rows.map(({ row, path }) => [path, row.says])).toEqual([
     ['shut.lock', 'after spring'],
     ['shut', 'open'],
@@ -35,17 +35,17 @@ test('what may be heard now is told innermost first, as it is asked', () => {
   ]);
 });
 
-test('a row that a timer leads along says how much of the wait is over', () => {
+test('a timer’s row has its elapsed fraction', () => {
   const waits = [{ timer: 'spring@shut.lock', fromMs: 3, dueMs: 7, part: 0.25 }];
   expect(chartAt(chart, { ...life, waits }).rows[0]).toMatchObject({ part: 0.25, dueMs: 7 });
   expect(chartAt(chart, life).rows[0]).toMatchObject({ part: null, dueMs: null });
 });
 
-test('before the run nothing holds and nothing can be heard', () => {
+test('before the run there are no active states and no transitions', () => {
   expect(chartAt(chart, { ...life, state: null, before: null })).toMatchObject({ rows: [], current: new Set() });
 });
 
-test('a timer is told by the name of its delay', () => {
+test('a timer is named after its delay', () => {
   expect(eventWord('xstate.after.pingInterval.session.connected')).toBe('after pingInterval');
   expect(eventWord('start-of-run')).toBe('');
 });

@@ -12,7 +12,7 @@ function treeOf(trace = lockRun()) {
   return (atMs: number, sinceMs = atMs) => treeAt(znodes, queue, atMs, sinceMs);
 }
 
-test('an ephemeral sequential znode says whose it is, when it was made, and who watches it', () => {
+test('an ephemeral sequential znode has its owner, its czxid and its watchers', () => {
   expect(treeOf()(50)[0]).toMatchObject({
     path: gatePath(1),
     name: gatePath(1).slice(1),
@@ -26,7 +26,7 @@ test('an ephemeral sequential znode says whose it is, when it was made, and who 
   });
 });
 
-test('what has just been made is news, and what has just gone still stands as a ghost', () => {
+test('a new znode is marked as new, and one that was just deleted stays as a ghost', () => {
   const tree = treeOf();
   expect(tree(24, 20).map(({ news }) => news)).toEqual(['created']);
   expect(tree(1048, 1044).map(({ path, news }) => [path, news])).toEqual([
@@ -36,7 +36,7 @@ test('what has just been made is news, and what has just gone still stands as a 
   expect(tree(1060, 1048).map(({ path }) => path)).toEqual([gatePath(2)]);
 });
 
-test('a znode stands under its parent; a change of its data is news', () => {
+test('a znode is listed under its parent, and a change of its data is marked', () => {
   const trace = lockRun();
   const world = (atMs: number, change: string, path: string, zxid: number, owner = '0x0') =>
     append(trace, [{ atMs, actor: 'server-1', kind: 'znode', cause: null, change, path, zxid, owner } as Draft], null);
@@ -51,7 +51,7 @@ test('a znode stands under its parent; a change of its data is news', () => {
   ]);
 });
 
-test('where only clients were seen, a znode is there once its maker has heard so', () => {
+test('in a client-only trace, a znode appears when its creator gets the reply', () => {
   const tree = treeOf(asClientsSawIt(lockRun()));
   expect(tree(27)).toEqual([]);
   expect(tree(28).map(({ path }) => path)).toEqual([gatePath(1)]);
@@ -60,7 +60,8 @@ test('where only clients were seen, a znode is there once its maker has heard so
 
 const rows = [1, 2, 3, 4, 5];
 
-test('what fits is all there', () => expect(fold(rows, 5, () => false)).toEqual({ shown: rows, more: 0 }));
-test('of more, the first', () => expect(fold(rows, 3, () => false)).toEqual({ shown: [1, 2, 3], more: 2 }));
-test('the one in hand is never left out', () =>
+test('all rows are shown if they fit', () => expect(fold(rows, 5, () => false)).toEqual({ shown: rows, more: 0 }));
+test('otherwise the first ones are shown', () =>
+  expect(fold(rows, 3, () => false)).toEqual({ shown: [1, 2, 3], more: 2 }));
+test('the selected row is never left out', () =>
   expect(fold(rows, 3, (row) => row === 5)).toEqual({ shown: [1, 2, 5], more: 2 }));

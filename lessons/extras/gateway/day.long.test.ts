@@ -104,4 +104,4 @@ test.each([
   ...['line=80', 'line=-1@0', 'line=2.5@0', 'toString=1@0', 'retries=1@700000', 'drop:3'].map(
     (move) => `played&${move}`,
   ),
-])('a link that says “%s” is nobody’s day', (link) => expect(parseMoves(link)).toBeUndefined());
+])('the link “%s” is rejected', (link) => expect(parseMoves(link)).toBeUndefined());

@@ -80,13 +80,13 @@ test('the fifty runs are sorted by a time, or by a number of something', () => {
   expect(storyOf(line, text, means).beats[2]).toMatchObject({ danger: { isTime: false } });
 });
 
-test('a slider beside settings is enough of a turn', () => {
+test('a “your turn” beat needs only a slider and settings', () => {
   const turn = '## your turn: Freeze her.\nset: workMs 1 s\nsteps: silenceMs 5000, 20000\nHow long?\n- else: Fine.\n\n';
   const { beats } = storyOf(lesson, whole.replace('## end', `${turn}## end`), means);
   expect(beats[2]).toMatchObject({ kind: 'your-turn', turn: { stepped: { knob: 'silenceMs' } } });
 });
 
-test('the steps of a knob come with their runs, and each with what is said to it', () => {
+test('each step of a knob has its run and its reply', () => {
   const turn =
     '## your turn: Freeze her.\nsteps: silenceMs 5000, 20000\nHow long?\n- late-write: {silenceMs}: late.\n- else: Fine.\n\n';
   const told = (text: string) => storyOf(lesson, whole.replace('## end', `${text}## end`), means);
@@ -208,7 +208,12 @@ test.each([
     '## quiz: Both',
     /:7: unknown kind of beat "quiz"; expected one of: ask, /,
   ],
-  ['a setting of another beat', 'until: ana-freezes', 'lane: ana', /:2: "ask" has no setting "lane:"; its settings are: until/],
+  [
+    'a setting of another beat',
+    'until: ana-freezes',
+    'lane: ana',
+    /:2: "ask" has no setting "lane:"; its settings are: until/,
+  ],
   ['an axis that ends at no time', 'until: ana-freezes', 'until: ana-freezes\naxis: soon', /:3: "axis" takes the time/],
   ['an unknown number', '{silenceMs}', '{pauseMs}', /:5: no event "pauseMs"/],
   [
@@ -233,10 +238,10 @@ test.each([
 const trace = runOf(breaker, 'stuck');
 const say = (text: string) => fillIn(text, breaker, trace, () => trace);
 
-test('words say between which values the fifty runs differ', () => {
+test('a danger placeholder gives the knob’s range in the fifty runs', () => {
   expect(say('{danger/perSecond}, {danger/outageFromMs}')).toBe('2 to 6\u00a0calls a second, 20\u00a0s to 105\u00a0s');
 });
 
-test('what does not differ between them is named, with what does', () => {
+test('an unknown danger knob is reported with the valid ones', () => {
   expect(() => say('{danger/openMs}')).toThrow('unknown danger knob "openMs"; expected one of: outage, outageFromMs');
 });

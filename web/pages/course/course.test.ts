@@ -42,7 +42,7 @@ test.each([
   'https://',
   'https://[',
   'https://wiki.example@other.example/',
-])('“%s” is no step, and its note goes with it', (go) => {
+])('“%s” isn’t a valid step, and its note is dropped too', (go) => {
   const link = new URLSearchParams([
     ['note', 'Nobody’s'],
     ['go', 'session'],

@@ -55,7 +55,7 @@ test('an area has a corner only where its border turns', () => {
   expect(areasOf(empty, 60, 80).map(({ d }) => d)).toEqual(['', '']);
 });
 
-test('nothing is called safe: what is said is how often harm was looked for', () => {
+test('a caption never says “safe”, only how many runs were tried', () => {
   const said = (survey: Survey) => Object.values(captionOf(survey)).join(' ').trim();
   expect(said(empty)).toBe('none found in 385 runs');
   expect(said(harmful)).toBe('harm from 27 s');

@@ -22,7 +22,7 @@ const lane = (id: string, spans: Span[] = []): Lane => ({
 const ana = lane('ana', [frozen(2000, 12_000), frozen(12_000, 22_000)]);
 const figure: Figure = { endMs: 25_000, lanes: [ana, lane('report')], bands: [], arrows: [], told: [] };
 
-test('a question says how long a fault lasts that begins with it, and what is asked', () => {
+test('a question shows the length of a fault that starts with it, and the question’s text', () => {
   expect(upcomingParts(figure, 2000, 'Who writes?')).toEqual([
     { lanes: ['ana'], toMs: 22_000, label: 'frozen for 20 s' },
     { lanes: ['report'], label: 'Who writes?' },
@@ -33,7 +33,7 @@ test('a fault that is still to come is not given away', () => {
   expect(upcomingParts(figure, 1000, 'Who writes?')).toEqual([{ lanes: ['report'], label: 'Who writes?' }]);
 });
 
-test('what ZooKeeper last heard is certain: what a question asks about begins there', () => {
+test('a question starts at the last heartbeat that ZooKeeper received', () => {
   const wedge = { fromMs: 3000, toMs: 13_000, label: 'time left' };
   const silent = { ...figure, lanes: [{ ...lane('Ana’s session'), wedges: [wedge] }, ana] };
   const [asked] = upcomingParts(silent, 11_000, 'Is Ana’s session gone?', ['Ana’s session']);
@@ -41,7 +41,7 @@ test('what ZooKeeper last heard is certain: what a question asks about begins th
   expect(upcomingParts(silent, 14_000, 'Is Ana’s session gone?', ['Ana’s session'])[0]).not.toHaveProperty('fromMs');
 });
 
-test('while an answer is waited for, all that has happened since is the question', () => {
+test('a question covers the whole wait for an answer', () => {
   const arrow = { tone: 'calls', from: 'shop', to: 'bank', sentMs: 1000, arrivedMs: 1010 } as const;
   const waits: Span = { fromMs: 1000, toMs: 9000, look: 'thin', tone: 'waits', says: 'waits for an answer' };
   const shop = { ...figure, lanes: [lane('shop', [waits]), lane('bank')], arrows: [arrow] };

@@ -14,7 +14,7 @@ test.each([
   ['Only Bo', 'Bo alone'],
   ['Not sure', 'Not sure'],
   ['nobody', null],
-])('%s is kept: the reader said %s', (text, chosen) => {
+])('the stored answer %s reads as %s', (text, chosen) => {
   expect(readAnswer(text, choices)).toEqual({ chosen });
 });
 
@@ -22,7 +22,7 @@ test.each([
   ['Ana’s', 'Ana’s'],
   ['cleo', 'Cleo, of course'],
   ['Not sure', 'Not sure'],
-])('%s, said to an earlier question, stays with that question', (text, chosen) => {
+])('the answer %s to an earlier question stays with that question', (text, chosen) => {
   expect(readAnswer(text, choices, earlier)).toEqual({ chosen: null, earlier: { question: 'Who’s first?', chosen } });
 });
 

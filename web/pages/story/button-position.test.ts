@@ -16,7 +16,7 @@ const arrow = (from: string, to: string, sentMs: number): Arrow => ({
 const [request, answer] = [arrow('shop', 'bank', 2000), arrow('bank', 'shop', 3000)];
 const after = (atMs: number) => xOf(plan.axis, atMs) + 10;
 
-test('an offer to lose a message stands beside it, on the side that is free', () => {
+test('an offer to lose a message is placed beside it, on the free side', () => {
   expect(besideArrow(plan, [request, answer], 'shop', 'Lose the request')?.left).toBeLessThan(after(2000) - 100);
   expect(besideArrow(plan, [request, answer], 'bank', 'Lose the answer')?.left).toBe(after(3000));
 });
@@ -40,7 +40,7 @@ test('other offers stay with their lane', () => {
   expect(besideArrow(plan, [request], 'shop', 'Restart the shop')).toBeUndefined();
 });
 
-test('two buttons that want the same place stand one under the other', () => {
+test('two buttons that would overlap are stacked', () => {
   const topsWith = (left: number) =>
     avoidOverlaps([0, left].map((left) => ({ left, top: 100, words: 'Lose the answer' }))).map(({ top }) => top);
   expect([topsWith(20), topsWith(200)]).toEqual([

@@ -14,7 +14,7 @@ test('offers about different things add up', () => {
   expect(press(untouched, freeze, kill)).toEqual({ taken: [freeze, kill], knobs: { silenceMs: 5000, fate: 1 } });
 });
 
-test('of two that set the same knob the later one counts', () => {
+test('if two offers set the same knob, the later one wins', () => {
   expect(press(untouched, kill, hang)).toEqual({ taken: [hang], knobs: { silenceMs: 0, fate: 2 } });
 });
 

@@ -10,7 +10,7 @@ test('long times are shown in seconds, short ones in milliseconds, and a choice 
   expect(valueText(choice('Checks', ['no', 'yes']), 1)).toBe('yes');
 });
 
-test('a typed number goes to the nearest step, and an impossible one nowhere', () => {
+test('a typed number snaps to the nearest step, and an invalid one is rejected', () => {
   expect([14.4, 0, 90, 91, -1, NaN].map((typed) => valueTyped(freeze, typed))).toEqual([
     14_500,
     0,

@@ -14,13 +14,13 @@ import type { Flight } from '../../../core/frame/stage/messages.ts';
 
 const wide = plotGeometry(836, 7, { fromMs: 0, toMs: 1000 });
 
-test('time runs to the right, and a place has its instant', () => {
+test('time runs to the right, and a position maps back to its instant', () => {
   expect([wide.x(0), wide.x(1000)]).toEqual([96, 822]);
   expect(wide.atMs(wide.x(345))).toBeCloseTo(345);
   expect(wide.ticks.map(({ text }) => text)).toEqual(['0.0 s', '0.2 s', '0.4 s', '0.6 s', '0.8 s', '1.0 s']);
 });
 
-test('marks have the digits that they need to differ', () => {
+test('ticks have enough decimals to differ', () => {
   const near = plotGeometry(836, 7, { fromMs: 21_200, toMs: 21_260 });
   expect(near.ticks.slice(0, 2).map(({ text }) => text)).toEqual(['21.20 s', '21.21 s']);
 });
@@ -36,7 +36,7 @@ test('what lies far outside is cut, and a bar is never too short to be seen', ()
   expect(wide.bar(500, 500, 46, 10).width).toBe(1.5);
 });
 
-test('the cursor is always on view, and the stretch never leaves the run', () => {
+test('the cursor is always visible, and the window stays within the run', () => {
   for (const atMs of [0, 1, 999, 49_999, 50_000]) {
     const { fromMs, toMs } = windowAround(atMs, 6000, 50_000);
     expect([fromMs >= 0, fromMs <= atMs, atMs <= toMs, toMs <= 50_000]).toEqual([true, true, true, true]);
@@ -47,7 +47,7 @@ test('a single mark is a whole second, and has no digits', () => {
   expect(plotGeometry(280, 3, { fromMs: 940, toMs: 1070 }).ticks.map(({ text }) => text)).toEqual(['1 s']);
 });
 
-test('a view that is moved by hand goes on from where it was, and ends with the run', () => {
+test('a gesture continues from the current window, and stops at the ends of the run', () => {
   const whole = scaleLinear([0, 50_000], [96, 822]);
   const view = { fromMs: 12_000, toMs: 14_500 };
   const transform = transformTo(view, whole);
@@ -58,7 +58,7 @@ test('a view that is moved by hand goes on from where it was, and ends with the 
   expect(windowUnder(zoomIdentity, whole)).toEqual({ fromMs: 0, toMs: 50_000 });
 });
 
-test('an end of the run that a hand has reached has its mark', () => {
+test('a window that is dragged to an end of the run has a tick there', () => {
   const whole = scaleLinear([0, 50_000], [96, 822]);
   for (const scale of [3, 7, 11, 13.7]) {
     const ends = [96 - scale * 96, 822 - scale * 822].map((x) => {
@@ -85,7 +85,7 @@ const line = (seq: number, x: number, more: Partial<Flight> = {}, short = false)
   return { flight: flight(seq, more), tone: 'talk', start: { x, y: 0 }, end: { x: x + 10, y: 100 }, short };
 };
 
-test('messages that look the same are one drawing, with their ends filled or hollow', () => {
+test('messages that look the same are batched, with filled or hollow ends', () => {
   const drawn = batchLines([
     line(1, 0),
     line(2, 50, { kind: 'reply' }),
@@ -101,7 +101,7 @@ test('messages that look the same are one drawing, with their ends filled or hol
   expect(drawn.slice(1).map(({ filled, hollow }) => filled + hollow)).toEqual(['', '']);
 });
 
-test('the nearest line is meant, within reach; a short one never', () => {
+test('the nearest line within reach is hit, but never a short one', () => {
   const lines = [line(1, 0), line(2, 8), line(3, 300), line(4, 200, {}, true)];
   expect(lineAt(lines, { x: 6, y: 50 })?.flight.seq).toBe(1);
   expect(lineAt(lines, { x: 12, y: 50 })?.flight.seq).toBe(2);

@@ -17,13 +17,13 @@ const row = (says: string, part: number | null = null): RowNow => {
 };
 const rows = ['one', 'two', 'three', 'four'].map((says) => row(says));
 
-test('rows of one line fit as often as their height goes into the room', () => {
+test('single-line rows fill the available height', () => {
   expect(countFittingRows(rows, 200, 120)).toBe(4);
   expect(countFittingRows(rows, 200, 119)).toBe(3);
   expect(countFittingRows(rows, 200, 119, 40)).toBe(2);
 });
-test('long events and waits take more of it', () => {
+test('long events and timers take more height', () => {
   expect(countFittingRows([row('replied '.repeat(12)), ...rows], 200, 120)).toBe(2);
   expect(countFittingRows([row('one', 0.5), ...rows.slice(1)], 200, 120)).toBe(3);
 });
-test('one is always there', () => expect(countFittingRows(rows, 200, 0)).toBe(1));
+test('at least one row always fits', () => expect(countFittingRows(rows, 200, 0)).toBe(1));
