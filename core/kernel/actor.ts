@@ -1,22 +1,25 @@
 import type { AnyStateMachine } from 'xstate';
 import type { StepRecord, Typed } from '../trace/record.ts';
 import type { Agenda, AgendaEntry } from './agenda.ts';
-import type { Moved, Situation, Stepper, TimerCommand } from './xstate.ts';
+import type { SteppedState, MachineState, Stepper, TimerCommand } from './xstate.ts';
 
 /** A running machine: what the kernel runs at an address such as `caller-3/lock`. */
 export interface Actor {
   machine: AnyStateMachine;
   input: object;
   /**
-   * Which actors receive each type of effect: `{ submit: ['caller-3/session'] }`. An effect wired to nobody (`[]`) is
-   * an announcement: it is recorded but not carried out. An effect with a `to` goes only to that actor.
+   * Which actors receive each type of effect: `{ submit: ['caller-3/session'] }`. An effect with no subscribers (`[]`)
+   * is only recorded. An effect with a `to` goes only to that actor.
    */
   wires?: Record<string, string[]>;
   /** Adds `nowMs`, the time of delivery, to every event. For machines that need to know how old things are. */
   clocked?: boolean;
   /** The context fields that it persists before it emits anything. After a restart, the new machine gets them in its input. */
   disk?: readonly string[];
-  /** The simulator tells it of every fault, and after a restart of those that last. For a server with its own rules for them. */
+  /**
+   * Receives every fault as an event, and the active ones again after a restart. For servers that model faults
+   * themselves.
+   */
   hearsFaults?: boolean;
 }
 
@@ -65,24 +68,24 @@ export interface ActorInstance {
   /** The recipients of each type of effect: the actor's wires, once resolved. */
   readonly subscribers: Map<string, readonly ActorInstance[]>;
   /** Undefined before its first step. */
-  situation: Situation | undefined;
+  state: MachineState | undefined;
   readonly timers: AgendaEntry<Timer>[];
 }
 
 export interface Timer {
-  resident: ActorInstance;
+  instance: ActorInstance;
   timer: string;
   event: Typed;
 }
 
 type TimersOfStep = Pick<StepRecord, 'set' | 'cancelled'>;
 
-export function resident(address: string, actor: Actor, stepper: Stepper): ActorInstance {
-  return { address, actor, stepper, subscribers: new Map(), situation: undefined, timers: [] };
+export function createInstance(address: string, actor: Actor, stepper: Stepper): ActorInstance {
+  return { address, actor, stepper, subscribers: new Map(), state: undefined, timers: [] };
 }
 
 /** An event as its machine receives it: a clocked actor also gets the time. */
-export function heardBy({ actor }: ActorInstance, event: Typed, nowUs: number): Typed {
+export function eventFor({ actor }: ActorInstance, event: Typed, nowUs: number): Typed {
   if (!actor.clocked) return event;
   // Equivalent to `{ ...event, nowMs }`, which is slow when it adds a field.
   const copy: Record<string, unknown> = {};
@@ -92,20 +95,20 @@ export function heardBy({ actor }: ActorInstance, event: Typed, nowUs: number): 
 }
 
 /** Takes one step. The caller still has to set its timers. */
-export function stepActor(instance: ActorInstance, event: Typed): Moved {
-  const { stepper, situation: before, actor } = instance;
+export function stepActor(instance: ActorInstance, event: Typed): SteppedState {
+  const { stepper, state: before, actor } = instance;
   const moved = before ? stepper.step(before, event) : stepper.begin(actor.input);
-  instance.situation = moved;
+  instance.state = moved;
   return moved;
 }
 
 /** Resets the machine for a new process: it is back before its first step, with what was on its disk. */
-export function beginAgain(instance: ActorInstance): void {
-  const { actor, situation } = instance;
-  instance.situation = undefined;
+export function resetInstance(instance: ActorInstance): void {
+  const { actor, state: situation } = instance;
+  instance.state = undefined;
   if (!actor.disk || !situation) return;
-  const kept = Object.entries(situation.context).filter(([field]) => actor.disk!.includes(field));
-  instance.actor = { ...actor, input: { ...actor.input, ...Object.fromEntries(kept) } };
+  const persisted = Object.entries(situation.context).filter(([field]) => actor.disk!.includes(field));
+  instance.actor = { ...actor, input: { ...actor.input, ...Object.fromEntries(persisted) } };
 }
 
 /** Syncs the agenda with the timers that a machine set and cancelled. @returns those timers, if any. */
@@ -119,12 +122,12 @@ export function setTimers(
   let set: Record<string, number> | undefined;
   let cancelled: string[] | undefined;
   /** Cancelled timers. One that is set again in the same step is only postponed. */
-  let idle: AgendaEntry<Timer>[] | undefined;
+  let reusable: AgendaEntry<Timer>[] | undefined;
   for (const command of commands) {
     const { timer } = command;
-    const pending = taken(instance, timer);
+    const pending = takeTimer(instance, timer);
     if (pending) {
-      idle = idle ? [...idle, pending] : [pending];
+      reusable = reusable ? [...reusable, pending] : [pending];
       cancelled = cancelled ? [...cancelled, timer] : [timer];
     }
     if (command.kind === 'cancelTimer') continue;
@@ -132,11 +135,11 @@ export function setTimers(
     if (command.afterMs === Infinity) continue;
     const dueUs = nowUs + Math.round(command.afterMs * 1000);
     const { event } = command;
-    const again = idle && putOff(idle, agenda, dueUs, command);
-    instance.timers.push(again ?? agenda.add(dueUs, { resident: instance, timer, event }));
+    const reused = reusable && postpone(reusable, agenda, dueUs, command);
+    instance.timers.push(reused ?? agenda.add(dueUs, { instance, timer, event }));
     (set ??= {})[timer] = dueUs / 1000;
   }
-  if (idle) for (const entry of idle) agenda.remove(entry);
+  if (reusable) for (const entry of reusable) agenda.remove(entry);
   if (set === undefined) return cancelled && { cancelled };
   // A timer that was set again doesn't count as cancelled.
   const gone = cancelled?.filter((timer) => !Object.hasOwn(set, timer)) ?? [];
@@ -144,21 +147,21 @@ export function setTimers(
 }
 
 /** @returns the entry of a timer that was just cancelled, reused with a later deadline. */
-function putOff(
-  idle: AgendaEntry<Timer>[],
+function postpone(
+  reusable: AgendaEntry<Timer>[],
   agenda: Agenda<Timer>,
   dueUs: number,
   { timer, event }: Pick<Timer, 'timer' | 'event'>,
 ): AgendaEntry<Timer> | undefined {
-  const entry = idle.find(({ item }) => item.timer === timer && item.event === event);
+  const entry = reusable.find(({ item }) => item.timer === timer && item.event === event);
   if (!entry) return undefined;
-  drop(idle, idle.indexOf(entry));
+  drop(reusable, reusable.indexOf(entry));
   agenda.move(entry, dueUs);
   return entry;
 }
 
 /** Removes a timer that has fired or been cancelled. A machine never has more than a few. */
-export function taken({ timers }: ActorInstance, timer: string): AgendaEntry<Timer> | undefined {
+export function takeTimer({ timers }: ActorInstance, timer: string): AgendaEntry<Timer> | undefined {
   for (let at = timers.length - 1; at >= 0; at--) {
     const entry = timers[at]!;
     if (entry.item.timer !== timer) continue;

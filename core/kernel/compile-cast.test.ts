@@ -5,13 +5,13 @@ import type { Typed } from '../trace/record.ts';
 import { compile } from './compile.ts';
 import { cast, inputs, plausible } from './fixtures/plausible.ts';
 import { twice } from './fixtures/twice.ts';
-import { loadMachine, type Moved } from './xstate.ts';
+import { loadMachine, type SteppedState } from './xstate.ts';
 
 const allOf = ({ root }: AnyStateMachine) =>
   [...new Set(root.events as string[])].filter((type) => !type.startsWith('xstate.'));
 
 /** Some events make no sense where they come: then both steppers must fail, and the machine stays where it is. */
-function surviving(step: () => Moved, stay: Moved): Moved {
+function surviving(step: () => SteppedState, stay: SteppedState): SteppedState {
   try {
     return step();
   } catch (error) {
@@ -32,7 +32,7 @@ describe.each(cast)('$name', ({ machine, exports }) => {
     fc.assert(
       fc.property(fc.constantFrom(...starts), fc.array(event, { maxLength: 25 }), (input, events) => {
         const waits = new Map<string, Typed>();
-        let now: Moved | undefined;
+        let now: SteppedState | undefined;
         try {
           now = stepper.begin(input);
         } catch (error) {

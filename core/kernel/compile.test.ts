@@ -5,13 +5,13 @@ import type { Typed } from '../trace/record.ts';
 import { compile } from './compile.ts';
 import { randomEvents, randomMachine } from './fixtures/random-machine.ts';
 import { twice } from './fixtures/twice.ts';
-import { type Moved, type Stepper } from './xstate.ts';
+import { type SteppedState, type Stepper } from './xstate.ts';
 
 /** Runs a machine; of its waits, those that are under way may be over. */
 function run(stepper: Stepper, events: readonly (string | number)[]): number {
   let steps = 0;
   const waits = new Map<string, Typed>();
-  const follow = (moved: Moved) => {
+  const follow = (moved: SteppedState) => {
     for (const command of moved.timers) {
       if (command.kind === 'setTimer') waits.set(command.timer, command.event);
       if (command.kind === 'cancelTimer') waits.delete(command.timer);
@@ -67,11 +67,11 @@ test.each([
     'state "(machine).a" invokes',
   ],
   ['an action of its own', createMachine({ entry: { type: 'shout' } }), 'state "(machine)" does "shout"'],
-  ['a wildcard', createMachine({ on: { '*': {} } }), 'state "(machine)" hears whatever comes'],
+  ['a wildcard', createMachine({ on: { '*': {} } }), 'state "(machine)" has a wildcard transition'],
   [
     'an end within another state',
     createMachine({ initial: 'a', states: { a: { initial: 'b', states: { b: { type: 'final' } } } } }),
-    'state "(machine).a.b" ends only a part',
+    'state "(machine).a.b" is a nested final state',
   ],
 ])('%s is left to XState, by name', (_what, machine, reason) => {
   expect(() => compile(machine)).toThrow(reason);

@@ -56,7 +56,7 @@ export function ancestors(node: AnyStateNode, until?: AnyStateNode): AnyStateNod
  * The parts of a transition that determine which states it exits and enters. Follows SCXML ("Algorithm for SCXML
  * Interpretation", computeExitSet and computeEntrySet) as XState 5 implements it, for machines without history.
  */
-export interface Leap {
+export interface Edge {
   source: AnyStateNode;
   /** Undefined for a targetless transition. */
   target: readonly AnyStateNode[] | undefined;
@@ -64,51 +64,51 @@ export interface Leap {
 }
 
 /** The state that stays active while everything below it is exited and entered; undefined if even the root is re-entered. */
-function domainOf({ source, target = [], reenter }: Leap): AnyStateNode | undefined {
+function domainOf({ source, target = [], reenter }: Edge): AnyStateNode | undefined {
   if (!reenter && target.every((node) => node === source || isDescendant(node, source))) return source;
   const all = [...target, source];
   const common = ancestors(all[0]!).find((above) => all.slice(1).every((node) => isDescendant(node, above)));
   return common ?? (reenter ? undefined : rootOf(source));
 }
 
-export function exitSet(leaps: readonly Leap[], active: Iterable<AnyStateNode>): Set<AnyStateNode> {
-  const left = new Set<AnyStateNode>();
-  for (const leap of leaps) {
-    if (!leap.target?.length) continue;
-    const domain = domainOf(leap);
-    if (leap.reenter && leap.source === domain) left.add(domain);
-    for (const node of active) if (isDescendant(node, domain)) left.add(node);
+export function exitSet(edges: readonly Edge[], active: Iterable<AnyStateNode>): Set<AnyStateNode> {
+  const exited = new Set<AnyStateNode>();
+  for (const edge of edges) {
+    if (!edge.target?.length) continue;
+    const domain = domainOf(edge);
+    if (edge.reenter && edge.source === domain) exited.add(domain);
+    for (const node of active) if (isDescendant(node, domain)) exited.add(node);
   }
-  return left;
+  return exited;
 }
 
-export function entrySet(leaps: readonly Leap[]): Set<AnyStateNode> {
+export function entrySet(edges: readonly Edge[]): Set<AnyStateNode> {
   const entered = new Set<AnyStateNode>();
-  for (const leap of leaps) {
-    const domain = domainOf(leap);
-    for (const target of leap.target ?? []) {
-      if (leap.source !== target || leap.source !== domain || leap.reenter) entered.add(target);
+  for (const edge of edges) {
+    const domain = domainOf(edge);
+    for (const target of edge.target ?? []) {
+      if (edge.source !== target || edge.source !== domain || edge.reenter) entered.add(target);
       addBelow(target, entered);
     }
-    for (const target of leap.target ?? []) {
+    for (const target of edge.target ?? []) {
       const above = ancestors(target, domain);
       if (domain?.type === 'parallel') above.push(domain);
-      addAbove(above, !leap.source.parent && leap.reenter ? undefined : domain, entered);
+      addAbove(above, !edge.source.parent && edge.reenter ? undefined : domain, entered);
     }
   }
   return entered;
 }
 
 /** When transitions exit the same state, drops the outer or later one. */
-export function withoutConflicts<L extends Leap>(leaps: readonly L[], active: Iterable<AnyStateNode>): L[] {
+export function withoutConflicts<L extends Edge>(edges: readonly L[], active: Iterable<AnyStateNode>): L[] {
   const kept = new Set<L>();
-  const left = (leap: L) => exitSet([leap], active);
-  for (const leap of leaps) {
-    const rivals = [...kept].filter((other) => intersect(left(leap), left(other)));
-    const firstStronger = rivals.find((other) => !isDescendant(leap.source, other.source));
+  const exitsOf = (edge: L) => exitSet([edge], active);
+  for (const edge of edges) {
+    const rivals = [...kept].filter((other) => intersect(exitsOf(edge), exitsOf(other)));
+    const firstStronger = rivals.find((other) => !isDescendant(edge.source, other.source));
     if (firstStronger) continue;
     for (const rival of rivals) kept.delete(rival);
-    kept.add(leap);
+    kept.add(edge);
   }
   return [...kept];
 }

@@ -88,7 +88,7 @@ test('one who joins later begins then, hears and waits as the others do', () => 
   expect(steps(machines.wake(150))).toEqual(['ana/eye off', 'ana/lamp off', 'anabel off', 'bo off']);
   expect(() => machines.join(160, 'bo', actor)).toThrow('there is already an actor at "bo"');
   expect(() => machines.join(160, 'cy', { ...actor, wires: { told: ['dee'] } })).toThrow(
-    'wired to "dee", who is not here',
+    'wired to "dee", which does not exist',
   );
 });
 
@@ -103,7 +103,7 @@ test('a wait for ever is no reason to wake up', () => {
   expect(machines.deliver(1, 'ana', { type: 'poke' }).records[0]).not.toHaveProperty('cancelled');
 });
 
-test('machines that keep each other busy for ever, in no time, are an error and not a full memory', () => {
+test('an endless loop of events in no time throws instead of filling the memory', () => {
   const poking = setup({ types: { events: {} as { type: 'poke' }, emitted: {} as { type: 'poke' } } }).createMachine({
     initial: 'ready',
     states: { ready: { on: { poke: { actions: emit({ type: 'poke' }) } } } },
@@ -111,5 +111,5 @@ test('machines that keep each other busy for ever, in no time, are an error and 
   const pokes = (to: string) => ({ machine: poking, input: {}, wires: { poke: [to] } });
   const machines = new Kernel({ ana: pokes('bo'), bo: pokes('ana') });
   machines.start(0);
-  expect(() => machines.deliver(1, 'ana', { type: 'poke' })).toThrow('keep each other busy for ever');
+  expect(() => machines.deliver(1, 'ana', { type: 'poke' })).toThrow('is in an endless loop of events');
 });

@@ -12,11 +12,11 @@ import { joinEvent, Kernel, restartEvent, startEvent, type Batch } from './kerne
  */
 export function replay(trace: Trace, actors: Actors): Trace {
   const late = new Set(trace.records.flatMap((record) => (isJoin(record) ? [record.actor] : [])));
-  const again = replayer(actors, late);
+  const rerun = replayer(actors, late);
   const records: TraceRecord[] = [];
   for (let record = trace.records[0]; record; record = trace.records[records.length])
-    records.push(again.foreseen() ?? again.next(record));
-  for (let more = again.foreseen(); more; more = again.foreseen()) records.push(more);
+    records.push(rerun.foreseen() ?? rerun.next(record));
+  for (let more = rerun.foreseen(); more; more = rerun.foreseen()) records.push(more);
   return { header: trace.header, records };
 }
 
@@ -26,7 +26,7 @@ export function replay(trace: Trace, actors: Actors): Trace {
  * @param late the actors that join during the run.
  */
 export function replayer(actors: Actors, late: ReadonlySet<string> = new Set()) {
-  const machines = new Kernel(Object.fromEntries(Object.entries(actors).filter(([address]) => !late.has(address))));
+  const kernel = new Kernel(Object.fromEntries(Object.entries(actors).filter(([address]) => !late.has(address))));
   let steps: TraceRecord[] = [];
   let taken = 0;
   let length = 0;
@@ -47,14 +47,14 @@ export function replayer(actors: Actors, late: ReadonlySet<string> = new Set()) 
     next(record: TraceRecord): TraceRecord {
       if (record.kind !== 'step') {
         length++;
-        if (record.kind === 'fault') stopOrGoOn(machines, record);
+        if (record.kind === 'fault') freezeOrThaw(kernel, record);
         return record;
       }
-      const heardNow = heard(machines, record, actors).records;
-      if (heardNow.length === 0)
+      const drafts = redeliver(kernel, record, actors).records;
+      if (drafts.length === 0)
         throw new Error(`record ${record.seq}: no timer of "${record.actor}" is due at ${record.atMs} ms`);
       steps = [];
-      append({ records }, heardNow, record.cause);
+      append({ records }, drafts, record.cause);
       taken = 1;
       return steps[0]!;
     },
@@ -64,11 +64,11 @@ export function replayer(actors: Actors, late: ReadonlySet<string> = new Set()) 
 export type Replayer = ReturnType<typeof replayer>;
 
 /** The timers of a stopped or dead process do not fire. */
-function stopOrGoOn(machines: Kernel, { change, fault }: FaultRecord): void {
+function freezeOrThaw(kernel: Kernel, { change, fault }: FaultRecord): void {
   const { type, process } = fault;
   if (typeof process !== 'string') return;
-  if (change === 'begins' && (type === 'pause' || type === 'kill')) machines.freeze(process);
-  if (change === 'ends' && type === 'pause') machines.thaw(process);
+  if (change === 'begins' && (type === 'pause' || type === 'kill')) kernel.freeze(process);
+  if (change === 'ends' && type === 'pause') kernel.thaw(process);
 }
 
 function isJoin(record: TraceRecord): boolean {
@@ -76,11 +76,11 @@ function isJoin(record: TraceRecord): boolean {
 }
 
 /** Delivers this step's external event to the machines again. */
-function heard(machines: Kernel, record: StepRecord, actors: Actors): Batch {
+function redeliver(kernel: Kernel, record: StepRecord, actors: Actors): Batch {
   const { atMs, actor, event } = record;
-  if (isJoin(record)) return machines.join(atMs, actor, actors[actor]!);
-  if (event.type === startEvent.type) return machines.start(atMs);
-  if (event.type === restartEvent.type) return machines.restart(atMs, participantOf(actor));
-  if (event.type.startsWith('xstate.after.')) return machines.wake(atMs);
-  return machines.deliver(atMs, actor, event);
+  if (isJoin(record)) return kernel.join(atMs, actor, actors[actor]!);
+  if (event.type === startEvent.type) return kernel.start(atMs);
+  if (event.type === restartEvent.type) return kernel.restart(atMs, participantOf(actor));
+  if (event.type.startsWith('xstate.after.')) return kernel.wake(atMs);
+  return kernel.deliver(atMs, actor, event);
 }

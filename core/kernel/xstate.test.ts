@@ -39,7 +39,7 @@ describe('what would not replay is refused by name', () => {
     ['a raised event that waits without an id', inState(raise({ type: 'later' }, { delay: 10 })), 'xstate.raise'],
     ['an action of its own', inState({ type: 'custom' }), 'custom'],
   ])('%s', (_what, machine, name) => {
-    expect(() => begin(loadMachine(machine), {})).toThrow(`"${name}" is not for core`);
+    expect(() => begin(loadMachine(machine), {})).toThrow(`"${name}" is not allowed`);
   });
 
   test('an invoked actor', () => {
@@ -68,16 +68,16 @@ describe('what would fail in silence is refused when it is loaded', () => {
       initial: 'a',
       states: { a: { on: { touch: 'a' }, after: { 100: 'b' } }, b: {} },
     });
-    expect(() => loadMachine(machine)).toThrow('goes to itself on "touch" without reenter');
+    expect(() => loadMachine(machine)).toThrow('targets itself on "touch" without reenter');
   });
 
-  test('a region that takes its neighbour along when it goes back into itself', () => {
+  test('a region that restarts its sibling when it re-enters itself', () => {
     const machine = createMachine({
       id: 'odd',
       type: 'parallel',
       states: { a: { on: { go: { target: 'a', reenter: true } } }, b: { after: { 100: {} } } },
     });
-    expect(() => loadMachine(machine)).toThrow('state "odd.a" goes back into itself on "go"');
+    expect(() => loadMachine(machine)).toThrow('state "odd.a" re-enters itself on "go"');
   });
 
   test('more than one assign in a transition', () => {
@@ -86,7 +86,7 @@ describe('what would fail in silence is refused when it is loaded', () => {
       initial: 'a',
       states: { a: { on: { go: { target: 'b', actions: [assign({}), assign({})] } } }, b: {} },
     });
-    expect(() => loadMachine(machine)).toThrow('state "odd.a" does two assigns on "go"');
+    expect(() => loadMachine(machine)).toThrow('state "odd.a" has two assigns on "go"');
   });
 });
 

@@ -43,7 +43,7 @@ function toCommand(action: Action): Command {
 }
 
 export function refuseAction(type: string): Error {
-  return new Error(`"${type}" is not for core: a machine may emit, and wait with "after"`);
+  return new Error(`"${type}" is not allowed: a machine may only emit, and wait with "after"`);
 }
 
 /** `xstate.after.readTimeout.session.connected.hearing` → `readTimeout@connected.hearing`. */
@@ -53,7 +53,7 @@ export function timerName(id: string): string {
 }
 
 /** A machine's current state: the parts of XState's snapshot that matter here. */
-export interface Situation {
+export interface MachineState {
   value: StateValue;
   /** `value` as text. */
   path: string;
@@ -64,9 +64,9 @@ export interface Situation {
 /** Steps one machine. There are two implementations, tested to match: XState itself (the reference) and compile.ts. */
 export interface Stepper {
   /** The first step: into the initial state. */
-  begin(input: object): Moved;
-  /** One step: the machine hears an event. Pure. */
-  step(situation: Situation, event: Typed): Moved;
+  begin(input: object): SteppedState;
+  /** Handles one event. Pure. */
+  step(state: MachineState, event: Typed): SteppedState;
 }
 
 /** What a machine asks for in a step: effects, and timers to set and to cancel, each in order. */
@@ -75,10 +75,10 @@ export interface StepOutput {
   timers: readonly TimerCommand[];
 }
 
-/** Where a machine is after a step, and what it asks for. */
-export interface Moved extends Situation, StepOutput {}
+/** A machine's state after a step, and the step's output. */
+export interface SteppedState extends MachineState, StepOutput {}
 
-/** The same, as XState says it. */
+/** The same in XState's terms. */
 export interface StepResult extends StepOutput {
   snapshot: AnyMachineSnapshot;
 }
@@ -122,22 +122,22 @@ export function stepMachine(machine: AnyStateMachine, snapshot: AnyMachineSnapsh
 
 /** XState, as a stepper. */
 export function reference(machine: AnyStateMachine): Stepper {
-  const moved = ({ snapshot, effects, timers }: StepResult): Moved & Snapshotted => {
+  const moved = ({ snapshot, effects, timers }: StepResult): SteppedState & Snapshotted => {
     const value = snapshot.value as StateValue;
     const { status } = snapshot;
     return { value, path: statePath(value), context: snapshot.context as object, status, effects, timers, snapshot };
   };
   return {
     begin: (input) => moved(begin(machine, input)),
-    step: (situation, event) => moved(stepMachine(machine, (situation as Snapshotted).snapshot, event)),
+    step: (state, event) => moved(stepMachine(machine, (state as Snapshotted).snapshot, event)),
   };
 }
 
-interface Snapshotted extends Situation {
+interface Snapshotted extends MachineState {
   snapshot: AnyMachineSnapshot;
 }
 
-/** @throws what XState caught on the way, and for an action that is not for core. */
+/** @throws the error that XState caught, or for an action that a machine must not use. */
 function catching(run: () => AnyMachineSnapshot): StepResult {
   caught.length = 0;
   const snapshot = run();
@@ -184,9 +184,7 @@ function undefinedDelay({ implementations }: AnyStateMachine, node: AnyStateNode
 function stuckWait(node: AnyStateNode): string | undefined {
   if (node.after.length === 0) return undefined;
   const stuck = transitionsOf(node).find(({ reenter, target }) => !reenter && target?.includes(node));
-  return (
-    stuck && `goes to itself on "${stuck.eventType}" without reenter: its wait would go on as if nothing had happened`
-  );
+  return stuck && `targets itself on "${stuck.eventType}" without reenter, so its timer would not restart`;
 }
 
 /** A region of a parallel state that re-enters itself re-enters the other regions too, and restarts their timers. */
@@ -195,7 +193,7 @@ function reenteredRegion(node: AnyStateNode): string | undefined {
   const reentered = transitionsOf(node).find(({ reenter, target }) => reenter && target?.includes(node));
   return (
     reentered &&
-    `goes back into itself on "${reentered.eventType}" and takes the regions beside it along: put a state inside it`
+    `re-enters itself on "${reentered.eventType}", which restarts its sibling regions: put a state inside it`
   );
 }
 
@@ -211,7 +209,7 @@ function secondAssign({ implementations }: AnyStateMachine, node: AnyStateNode):
     const done = [...actions, ...target.flatMap(({ entry }) => entry)];
     return done.filter((action) => assigns(action)).length > 1;
   });
-  return twice && `does two assigns on "${twice.eventType}": put them into one`;
+  return twice && `has two assigns on "${twice.eventType}": merge them`;
 }
 
 function transitionsOf(node: AnyStateNode) {

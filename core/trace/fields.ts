@@ -1,6 +1,6 @@
 import type { Typed } from './record.ts';
 
-/** Readers of fields that a trace does not promise: a field of another type is a field that is not there. */
+/** Reads a field that the trace schema doesn't guarantee. A value of the wrong type counts as missing. */
 export function textOf(value: unknown, field: string): string | undefined {
   const found = fieldOf(value, field);
   return typeof found === 'string' ? found : undefined;
@@ -15,13 +15,13 @@ export function fieldOf(value: unknown, field: string): unknown {
   return typeof value === 'object' && value !== null ? (value as Record<string, unknown>)[field] : undefined;
 }
 
-/** Whether a message shakes hands for one call: a session's `connect` and `connected` name no call. */
+/** Whether a message is part of one call's handshake. A session's `connect` and `connected` name no call. */
 export function isHandshake(message: Typed): boolean {
-  const isOne = message.type === 'connect' || message.type === 'connected';
-  return isOne && textOf(message, 'call') !== undefined;
+  const isConnect = message.type === 'connect' || message.type === 'connected';
+  return isConnect && textOf(message, 'call') !== undefined;
 }
 
-/** A ZooKeeper request or reply names its operation inside; every other message is its own name. */
+/** The op of a ZooKeeper request or reply, or the type of any other message. */
 export function operationOf(message: Typed): string {
   const inner =
     message.type === 'request' ? message['request'] : message.type === 'reply' ? message['body'] : undefined;

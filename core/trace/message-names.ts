@@ -10,10 +10,10 @@ import type { SendRecord, Typed } from './record.ts';
 export function messageNames(): (sent: Pick<SendRecord, 'actor' | 'to' | 'message'>) => string {
   const counts = new Map<string, number>();
   return ({ actor, to, message }) => {
-    const sort = `${participantOf(actor)}>${participantOf(to)}:${operationOf(message)}`;
-    const count = (counts.get(sort) ?? 0) + 1;
-    counts.set(sort, count);
-    return `${sort}:${count}`;
+    const kind = `${participantOf(actor)}>${participantOf(to)}:${operationOf(message)}`;
+    const count = (counts.get(kind) ?? 0) + 1;
+    counts.set(kind, count);
+    return `${kind}:${count}`;
   };
 }
 

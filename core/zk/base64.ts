@@ -3,21 +3,21 @@ import { WireError } from './wire-error.ts';
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const sextets = new Map(Array.from(alphabet, (letter, value) => [letter, value]));
 
-/** What a platform has of its own: the same result, a hundred times as fast. */
+/** The platform's own codec, which is a hundred times as fast. */
 export interface NativeBase64 {
   encode(bytes: Uint8Array): string;
-  /** May make anything of what is not base64. */
+  /** May return anything for invalid input. */
   decode(text: string): Uint8Array;
 }
 
 let native: NativeBase64 | undefined;
 
-/** Core knows the language and nothing else, so programs on a platform that has base64 hand it in. */
-export function useNativeBase64(ofPlatform: NativeBase64 | undefined): void {
-  native = ofPlatform;
+/** Core uses no platform APIs, so programs pass theirs in. */
+export function useNativeBase64(codec: NativeBase64 | undefined): void {
+  native = codec;
 }
 
-/** How data travels inside a message: messages are JSON, and a znode's data are any bytes. */
+/** Messages are JSON and znode data is binary, so it travels as base64. */
 export function toBase64(bytes: Uint8Array): string {
   if (native) return native.encode(bytes);
   let text = '';
@@ -31,14 +31,14 @@ export function toBase64(bytes: Uint8Array): string {
   return text;
 }
 
-/** @throws {WireError} on a letter outside the alphabet, a length that is no multiple of 4, or bits after the end. */
+/** @throws {WireError} on a character outside the alphabet, a length that isn't a multiple of 4, or trailing bits. */
 export function fromBase64(text: string): Uint8Array {
   if (native) {
     const bytes = native.decode(text);
     if (native.encode(bytes) === text) return bytes;
-    // It is not base64: what follows finds out why.
+    // Invalid. The code below reports why.
   }
-  if (text.length % 4 !== 0) throw new WireError(`not base64: ${text.length} letters are no multiple of 4`);
+  if (text.length % 4 !== 0) throw new WireError(`not base64: ${text.length} characters is not a multiple of 4`);
   const padding = text.endsWith('==') ? 2 : text.endsWith('=') ? 1 : 0;
   const bytes = new Uint8Array((3 * text.length) / 4 - padding);
   for (let at = 0, byte = 0; at < text.length; at += 4) {

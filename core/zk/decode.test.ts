@@ -41,7 +41,7 @@ describe('what cannot be read is refused by name', () => {
     [
       'a reply that nobody waits for',
       () => decodeServerMessage(reply(7, 1n, 0), nothing),
-      'a reply to xid 7, under which nothing was asked',
+      'a reply to xid 7, which has no pending request',
     ],
     [
       'a code that is in no table',
@@ -56,7 +56,7 @@ describe('what cannot be read is refused by name', () => {
     [
       'an event of a watch that was taken back',
       () => decodeServerMessage(reply(-1, -1n, 0, 5), nothing),
-      'event 5 is not one that this codec knows',
+      'unknown watch event 5',
     ],
     [
       'a result of nothing that can be in a multi',

@@ -1,6 +1,5 @@
 /**
- * Bytes to messages, in both directions, once the handshake is over: what a client reads from a socket, and what a
- * server does. They throw a `WireError` and nothing else, whatever the bytes.
+ * Decodes frames after the handshake, in both directions. Whatever the input, these functions throw only `WireError`.
  *
  * Source: `zookeeper.jute`, `ClientCnxn` and `FinalRequestProcessor` of Apache ZooKeeper 3.8.
  */
@@ -18,9 +17,9 @@ import { WireError } from './wire-error.ts';
 const headerBytes = 8;
 
 /**
- * A frame of a client. createContainer comes out as the create2 that it is answered as, and what cannot be read as
- * `unreadable`, because a server answers that too. Bytes after the request are passed over, and text that is not UTF-8
- * is read as U+FFFD, as a server does.
+ * Decodes a client's frame. createContainer becomes a create2, which is how it is answered. A malformed request becomes
+ * `unreadable`, because a server answers that too. Like a server, this ignores trailing bytes and reads invalid UTF-8
+ * as U+FFFD.
  *
  * @throws {WireError} when there is no header.
  */
@@ -32,7 +31,7 @@ export function decodeRequest(frame: Uint8Array): RequestMessage {
   return { type: 'request', xid, request: readRequest(jute, code) ?? unreadable(code, body) };
 }
 
-/** @returns undefined for a code that is not in our table, and for bytes that it cannot read. */
+/** @returns undefined for an unknown op code or a malformed body. */
 function readRequest(jute: JuteReader, code: number): Request | undefined {
   const op = code === createContainerCode ? 'create2' : wordFor(opCodes, code);
   if (op === undefined) return undefined;
@@ -50,13 +49,13 @@ function unreadable(code: number, body: Uint8Array): Request {
 }
 
 /**
- * A frame of a server.
+ * Decodes a server's frame.
  *
- * A code that is not in our table is refused rather than called SystemError: a trace must not hold a word that the
- * server never said. The connection that is dropped for it leaves the outcome as open as that word would have.
+ * An unknown error code is rejected rather than mapped to SystemError, so that a trace never shows an error that the
+ * server didn't send. Dropping the connection leaves the outcome just as uncertain.
  *
- * @param opOf what was asked under an xid, undefined if nothing was; the bytes of a reply do not say. Not asked about
- *   pings and auths, each of which share one xid.
+ * @param opOf the op of the pending request with an xid, which the reply doesn't include. Not called for pings and
+ * auths, which have fixed xids.
  * @throws {WireError}
  */
 export function decodeServerMessage(frame: Uint8Array, opOf: (xid: number) => Op | undefined): Reply | Notification {
@@ -66,7 +65,7 @@ export function decodeServerMessage(frame: Uint8Array, opOf: (xid: number) => Op
   const zxid = jute.exactLong('zxid');
   const code = jute.int('error');
   const op = opUnder(xid, opOf);
-  if (op === undefined) throw new WireError(`a reply to xid ${xid}, under which nothing was asked`);
+  if (op === undefined) throw new WireError(`a reply to xid ${xid}, which has no pending request`);
   if (code === 0) {
     const body = readReplyBody(jute, op);
     jute.end(`a reply to ${op}`);
@@ -81,20 +80,17 @@ export function decodeServerMessage(frame: Uint8Array, opOf: (xid: number) => Op
 function opUnder(xid: number, opOf: (xid: number) => Op | undefined): Op | undefined {
   if (xid === pingXid) return 'ping';
   if (xid === authXid) return 'auth';
-  // Lost watches may be asked for in several requests, all of which go under one xid.
+  // Restoring watches can take several requests, which all share one xid.
   return opOf(xid) ?? (xid === setWatchesXid ? 'setWatches' : undefined);
 }
 
-/**
- * The header of a notification and its state are not looked at: a message says only what fired. Up to 3.8 that zxid is
- * -1; since 3.9 it is the zxid of the change.
- */
+/** Ignores the header and the connection state. The header's zxid is -1 up to 3.8, and that of the change since 3.9. */
 function readNotification(jute: JuteReader): Notification {
   jute.long('zxid');
   jute.int('error');
   const code = jute.int('event');
   const event = wordFor(watchEventCodes, code);
-  if (event === undefined) throw new WireError(`event ${code} is not one that this codec knows`);
+  if (event === undefined) throw new WireError(`unknown watch event ${code}`);
   jute.int('state');
   const path = jute.ustring('path');
   jute.end('a notification');

@@ -2,8 +2,7 @@ import { toBase64 } from './base64.ts';
 import { encodeUtf8 } from './utf8.ts';
 
 /**
- * The id by which access control lists know the owner of a password: `ana:hush` becomes
- * `ana:2DEmUEDE7Qk6mQuJrgAGyKtJR7A=`. The name is a part of what is hashed.
+ * The ACL id for a name and password: `ana:hush` becomes `ana:2DEmUEDE7Qk6mQuJrgAGyKtJR7A=`. The name is hashed too.
  *
  * Source: `DigestAuthenticationProvider.generateDigest`.
  */
@@ -13,7 +12,7 @@ export function digestId(namePassword: string): string {
 }
 
 /**
- * SHA-1, by which ZooKeeper's digest scheme stores a password. It keeps nobody out today; it is what is on the wire.
+ * SHA-1, which ZooKeeper's digest scheme uses. It is here for compatibility, and isn't secure.
  *
  * Source: RFC 3174.
  */
@@ -36,7 +35,7 @@ export function sha1(message: Uint8Array): Uint8Array {
 
 const constants = [0x5a827999, 0x6ed9eba1, 0x8f1bbcdc, 0xca62c1d6];
 
-/** A bit that ends the message, zeros to the end of a block, and the length in bits. */
+/** Appends a 1 bit, zeros to the end of a block, and the length in bits. */
 function pad(message: Uint8Array): DataView {
   const padded = new DataView(new ArrayBuffer(64 * Math.ceil((message.length + 9) / 64)));
   new Uint8Array(padded.buffer).set(message);

@@ -1,8 +1,8 @@
 /**
- * Messages to bytes, in both directions: what a client puts on a socket, and what a server does.
+ * Encodes messages, in both directions.
  *
- * Each function returns one whole frame, its length in front. They throw a `WireError` for a value that the protocol
- * has no bytes for: an xid beyond 32 bits, a zxid beyond 2^53, data that are not base64.
+ * Each function returns one frame with its length prefix. They throw a `WireError` for a value that can't be encoded:
+ * an xid beyond 32 bits, a zxid beyond 2^53, or data that isn't base64.
  *
  * Source: `zookeeper.jute`, `ClientCnxn` and `FinalRequestProcessor` of Apache ZooKeeper 3.8.
  */
@@ -20,7 +20,7 @@ import { writeRequestBody } from './request-body.ts';
 import { opCodes, syncConnected, watchEventCodes } from './wire-codes.ts';
 
 /**
- * A create of a container goes out as createContainer, whichever create it was, as in `ZooKeeper.create`.
+ * Any create of a container is sent as createContainer, as in `ZooKeeper.create`.
  *
  * @throws {WireError}
  */
@@ -36,8 +36,8 @@ export function encodeClientMessage(message: ClientMessage): Uint8Array {
 }
 
 /**
- * @param readOnlyByte whether a connect response ends in the readOnly byte: it must when the client's request did
- *   (`endsInReadOnlyByte`), and it must not when that did not.
+ * @param readOnlyByte whether a connect response ends in the readOnly byte. It must match the client's request: see
+ * `endsInReadOnlyByte`.
  * @throws {WireError}
  */
 export function encodeServerMessage(message: ServerMessage, { readOnlyByte = true } = {}): Uint8Array {

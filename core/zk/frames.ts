@@ -1,12 +1,12 @@
 /**
- * Cuts a stream of bytes into frames, as a value: carry + chunk → whole frames + carry.
+ * Splits a byte stream into frames, without state: carry + chunk → whole frames + carry.
  *
- * A new connection starts with `noCarry`. Carrying half a frame over into the next connection is how one npm client
- * comes to read a handshake as a length, and to believe that its session has expired.
+ * A new connection must start with `noCarry`. One npm client carries half a frame over, misreads the handshake, and
+ * concludes that its session has expired.
  */
 import { WireError } from './wire-error.ts';
 
-/** What ZooKeeper calls `jute.maxbuffer`, and its default: the longest frame that its own client and server take. */
+/** The default of `jute.maxbuffer`: the longest frame that ZooKeeper's own client and server accept. */
 export const maxFrameBytes = 0xfffff;
 
 export const noCarry = new Uint8Array(0);
@@ -19,8 +19,8 @@ export interface Split {
 }
 
 /**
- * @param maxBytes raise it to read the reply to a getChildren of very many: a server does not limit what it sends.
- * @throws {WireError} on a frame of a negative length or longer than `maxBytes`, as soon as its length is there.
+ * @param maxBytes raise it to read a very large getChildren reply. A server doesn't limit what it sends.
+ * @throws {WireError} as soon as it sees a length that is negative or above `maxBytes`.
  */
 export function splitFrames(carry: Uint8Array, chunk: Uint8Array, maxBytes = maxFrameBytes): Split {
   const bytes = carry.length === 0 ? chunk : joined(carry, chunk);

@@ -17,7 +17,7 @@ export function writeConnectRequest(jute: JuteWriter, request: ConnectRequest): 
   jute.int(request.timeoutMs, 'timeoutMs');
   jute.long(fromHexId(request.sessionId, 'sessionId'));
   jute.buffer(fromBase64(request.password));
-  // Would a server without a quorum do? No: it could give us no lock.
+  // readOnly: a server without a quorum couldn't grant a lock.
   jute.bool(false);
 }
 
@@ -66,7 +66,7 @@ function readProtocolVersion(jute: JuteReader): void {
   if (version !== 0) throw new WireError(`protocol version ${version}: there is only 0`);
 }
 
-/** Who, the proof of it, and the readOnly byte of clients and servers since 3.4, which a message does not show. */
+/** The session id and password. Skips the readOnly byte, which is sent since 3.4. */
 function readSession(jute: JuteReader): { sessionId: string; password: string } {
   const sessionId = toHexId(jute.long('sessionId'));
   const password = toBase64(jute.buffer('password') ?? new Uint8Array(0));

@@ -1,10 +1,9 @@
 import { WireError } from './wire-error.ts';
 
 /**
- * The protocol's 64-bit integers as a message shows them: what is counted (zxids, times) as a number, what is only
- * compared (session ids) as lower-case hex.
+ * Messages show 64-bit counters (zxids, times) as numbers, and 64-bit ids (sessions) as lower-case hex.
  *
- * @throws {WireError} naming `what`, when the integer is beyond 2^53 and a number would only be near it.
+ * @throws {WireError} naming `what`, when the integer is beyond 2^53 and would lose precision.
  */
 export function toNumber(value: bigint, what: string): number {
   const number = Number(value);
@@ -13,8 +12,8 @@ export function toNumber(value: bigint, what: string): number {
   return number;
 }
 
-/** The nearest that has an exact number: for what is only compared with what is far smaller. */
-export function toNearNumber(value: bigint): number {
+/** Clamps to the safe integer range, for values that are only compared with much smaller ones. */
+export function toClampedNumber(value: bigint): number {
   return Math.max(Number.MIN_SAFE_INTEGER, Math.min(Number(value), Number.MAX_SAFE_INTEGER));
 }
 

@@ -2,8 +2,8 @@
  * Jute, ZooKeeper's serialisation: big-endian integers, everything of variable length after a 4-byte count, where
  * -1 stands for null.
  *
- * Every read names what it reads, so that a refusal says which field was wrong. No length that the bytes claim is
- * believed before it is compared with the bytes that are there.
+ * Every read names its field, for error messages. Every length is checked against the remaining input before it is
+ * used.
  *
  * Source: `org.apache.jute.BinaryInputArchive` and `BinaryOutputArchive` of Apache ZooKeeper 3.8.
  */
@@ -11,7 +11,7 @@ import { toNumber } from './int64.ts';
 import { decodeUtf8 } from './utf8.ts';
 import { WireError } from './wire-error.ts';
 
-/** A class, and no function full of functions: every frame has a reader, and all of them would be made for each one. */
+/** A class rather than closures, because there is one reader for every frame. */
 export class JuteReader {
   readonly #bytes: Uint8Array;
   readonly #decodeText: typeof decodeUtf8;
@@ -20,9 +20,9 @@ export class JuteReader {
   readonly #to: number;
 
   /**
-   * @param decodeText what to make of a text's bytes.
-   * @param forNull what to read where a string is null that must not be; absent: that is an error.
-   * @param from where to begin, and `to` where to end, for bytes of which this is only a part.
+   * @param decodeText decodes the bytes of a string.
+   * @param forNull what a required string reads as if it is null. Without this, null is an error.
+   * @param from with `to`, the range of `bytes` to read.
    */
   constructor(bytes: Uint8Array, decodeText = decodeUtf8, forNull?: string, from = 0, to = bytes.length) {
     this.#bytes = bytes;
@@ -60,7 +60,7 @@ export class JuteReader {
     return this.#bytes[this.#take(1, what)] !== 0;
   }
 
-  /** A copy, so that what was read stays when the socket's buffer goes. */
+  /** Returns a copy, because the socket's buffer may be reused. */
   buffer(what: string): Uint8Array | null {
     const length = this.#length(what);
     if (length === null) return null;
@@ -85,11 +85,15 @@ export class JuteReader {
     return this.#decodeText(this.#bytes, from, from + length);
   }
 
-  /** A negative count other than -1 stands for no items. @param leastBytes what the smallest item takes: more items than fit are refused before the first is read. */
-  vector<Item>(what: string, leastBytes: number, readItem: () => Item): Item[] | null {
+  /**
+   * A negative count other than -1 means no items.
+   *
+   * @param minItemBytes used to reject a count that can't fit, before any item is read.
+   */
+  vector<Item>(what: string, minItemBytes: number, readItem: () => Item): Item[] | null {
     const length = this.#count(what);
     if (length === null) return null;
-    if (length * leastBytes > this.left())
+    if (length * minItemBytes > this.left())
       throw new WireError(`${what} has ${length} items, and ${this.left()} bytes are left`);
     const items: Item[] = [];
     for (let index = 0; index < length; index++) items.push(readItem());
@@ -127,20 +131,20 @@ export class JuteReader {
   }
 }
 
-const rememberedIds = 1024;
-const remembered: { high: number; low: number; text: string }[] = [];
+const idCacheSize = 1024;
+const idCache: { high: number; low: number; text: string }[] = [];
 
-/** Remembers the latest: a log names few sessions, each a million times, and a text that is not new is found faster in a map. */
+/** Cached, because a log repeats a few session ids millions of times, and a reused string is a faster map key. */
 function hexOf(high: number, low: number): string {
-  const place = (low ^ (low >>> 16)) % rememberedIds;
-  const last = remembered[place];
+  const place = (low ^ (low >>> 16)) % idCacheSize;
+  const last = idCache[place];
   if (last?.high === high && last.low === low) return last.text;
   const text = high === 0 ? `0x${low.toString(16)}` : `0x${high.toString(16)}${low.toString(16).padStart(8, '0')}`;
-  remembered[place] = { high, low, text };
+  idCache[place] = { high, low, text };
   return text;
 }
 
-/** By hand: a DataView would be one more object for every frame. */
+/** A DataView would be one more allocation for every frame. */
 function int32(bytes: Uint8Array, at: number): number {
   return (bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!;
 }

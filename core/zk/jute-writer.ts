@@ -1,10 +1,10 @@
 import { encodeUtf8 } from './utf8.ts';
 import { WireError } from './wire-error.ts';
 
-/** @returns what `write` wrote, behind the 4-byte length that the wire wants in front of every message. */
+/** @returns what `write` wrote, with the 4-byte length prefix that every message needs. */
 export function writeFrame(write: (jute: JuteWriter) => void): Uint8Array {
   const writer = spare ?? new JuteWriter();
-  // What throws half-way takes its writer along, and a frame that is written within another gets a writer of its own.
+  // If `write` throws, the writer is discarded. A nested call gets a new one.
   spare = undefined;
   writer.begin();
   write(writer);
@@ -24,9 +24,9 @@ export class JuteWriter {
   }
 
   /**
-   * What was written since the beginning; the next frame comes behind it.
+   * Finishes the current frame. The next one starts right after it.
    *
-   * @throws {WireError} when something without a length was written: no frame after it would have one either.
+   * @throws {WireError} when a value without a length was written, which would corrupt all later frames too.
    */
   frame(): Uint8Array {
     const begin = this.#begin;
@@ -73,7 +73,7 @@ export class JuteWriter {
     for (const item of items) writeItem(item);
   }
 
-  /** Writes a text of which every character is one byte, as those of most are. @returns whether it was one. */
+  /** The fast path for ASCII text. @returns false, having written nothing, for any other text. */
   #ascii(text: string): boolean {
     const from = this.#grow(4 + text.length);
     for (let index = 0; index < text.length; index++) {
@@ -112,8 +112,8 @@ export class JuteWriter {
   }
 }
 
-/** Frames lie side by side in pieces of memory of this size: one of its own for each would be dearer than what is put into it. */
+/** Frames share slabs of this size, because allocating a buffer for each would cost more than filling it. */
 const slabBytes = 8 * 1024;
 
-/** One for all frames: nearly always they are written one after another. */
+/** Reused, because frames are nearly always written one after another. */
 let spare: JuteWriter | undefined;

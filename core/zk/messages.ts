@@ -1,9 +1,8 @@
 /**
- * What a ZooKeeper client and server say to each other, as plain JSON values.
+ * The messages between a ZooKeeper client and server, as plain JSON values.
  *
- * 64-bit session ids are hex strings (`0x100000a1b2c0000`); zxids are numbers, exact up to epoch 2^21
- * (the codec refuses more); data is base64. Only the wire codec knows bytes and BigInt. What can be asked for is in
- * requests.ts, what is answered in replies.ts.
+ * 64-bit session ids are hex strings (`0x100000a1b2c0000`). Zxids are numbers, exact up to epoch 2^21 (the codec
+ * rejects more). Data is base64. Only the wire codec deals with bytes and BigInt.
  *
  * Source: `zookeeper.jute` and `ZooDefs.OpCode` of Apache ZooKeeper 3.8.
  */
@@ -25,7 +24,7 @@ export interface ConnectRequest {
   password: string;
 }
 
-/** The server's answer to it; `timeoutMs` 0 and `sessionId` `0x0` say that the session has expired. */
+/** `timeoutMs` 0 and `sessionId` `0x0` mean that the session has expired. */
 export interface ConnectResponse {
   type: 'connected';
   timeoutMs: number;
@@ -63,7 +62,7 @@ export const pingXid = -2;
 export const notificationXid = -1;
 /** The xid of every auth. Source: `ClientCnxn.AUTHPACKET_XID`. */
 export const authXid = -4;
-/** The xid under which a client asks for its watches again. Source: `ClientCnxn.SET_WATCHES_XID`. */
+/** The xid with which a client restores its watches. Source: `ClientCnxn.SET_WATCHES_XID`. */
 export const setWatchesXid = -8;
 export const noSession = '0x0';
 /** Sixteen zero bytes in base64: the password of no session. */

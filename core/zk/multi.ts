@@ -1,5 +1,5 @@
 /**
- * Many operations in one request, and what each came to: a header before each, and one after the last.
+ * The operations and results of a multi: a header before each, and one after the last.
  *
  * Source: `MultiOperationRecord` and `MultiResponse` of Apache ZooKeeper 3.8.
  */
@@ -22,14 +22,14 @@ export function writeOps(jute: JuteWriter, ops: readonly SingleOp[]): void {
   writeEnd(jute);
 }
 
-/** @throws {WireError} on one that reads: a multi may not. */
+/** @throws {WireError} if an operation is a read. */
 export function readMultiOps(jute: JuteReader): MultiOp[] {
   const ops = readOps(jute);
   if (!ops.every(writes)) throw new WireError('a multi that reads');
   return ops;
 }
 
-/** @throws {WireError} on one that writes: a multiRead may not. */
+/** @throws {WireError} if an operation is a write. */
 export function readReadOps(jute: JuteReader): ReadOp[] {
   const ops = readOps(jute);
   if (!ops.every(reads)) throw new WireError('a multiRead that writes');
@@ -77,7 +77,7 @@ function readError(jute: JuteReader) {
   return error ?? null;
 }
 
-/** Each item is at least a header long, so that no more are read than there are bytes. */
+/** Every item has a header, so the input's size bounds the number of items. */
 function readAll<Item>(jute: JuteReader, read: (code: number) => Item): Item[] {
   const items: Item[] = [];
   for (;;) {

@@ -1,10 +1,10 @@
 /**
- * Names in order, as they were when they were listed. Lists of the same set, taken one after the other, share all parts
- * that have not changed: to list a hundred thousand children costs no more than to list a few.
+ * An immutable list of names. Successive listings of a set share their unchanged parts, so listing a hundred thousand
+ * children again costs no more than listing a few.
  */
 export class NameList implements Iterable<string> {
   readonly length: number;
-  /** In all of them together. */
+  /** The total length of all names. */
   readonly characters: number;
   readonly #parts: readonly (readonly string[])[];
 
@@ -14,13 +14,12 @@ export class NameList implements Iterable<string> {
     this.characters = characters;
   }
 
-  /** @returns the name at this place, from 0; undefined beyond the end. */
   at(index: number): string | undefined {
     const [part, place] = this.#find(index);
     return this.#parts[part]?.[place];
   }
 
-  /** @returns the same list without the name at this place. */
+  /** @returns a copy without the name at this index. */
   without(index: number): NameList {
     const [part, place] = this.#find(index);
     const left = this.#parts[part];
@@ -45,7 +44,7 @@ export class NameList implements Iterable<string> {
   }
 }
 
-/** A list of names as an ensemble gives it: a long one, of a simulated ensemble, shares with others what is alike. */
+/** A list of children. The simulator returns long ones as a `NameList`. */
 export type Names = readonly string[] | NameList;
 
 export function charactersIn(names: Names): number {

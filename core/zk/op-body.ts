@@ -1,11 +1,11 @@
 /**
- * The records of the operations that can stand alone as well as in a multi.
+ * The encoding of the operations that can be sent alone or in a multi, and of their results.
  *
  * Source: `zookeeper.jute` of Apache ZooKeeper 3.8.
  */
 import { readRequestedAcl, writeAcl } from './acl.ts';
 import { readData, writeData } from './data.ts';
-import { fromNumber, toNearNumber } from './int64.ts';
+import { fromNumber, toClampedNumber } from './int64.ts';
 import type { JuteReader } from './jute-reader.ts';
 import type { JuteWriter } from './jute-writer.ts';
 import type { CreateMode, MultiOp, ReadOp } from './messages.ts';
@@ -15,7 +15,7 @@ export type SingleOp = MultiOp | ReadOp;
 
 const names = ['create', 'create2', 'createTTL', 'delete', 'check', 'setData', 'getData', 'getChildren'] as const;
 
-/** The code under which an operation goes out; a container under its own, whichever create asks for it. */
+/** The op code on the wire. Any create of a container uses createContainer. */
 export function codeOf(op: SingleOp): number {
   const makesContainer = (op.op === 'create' || op.op === 'create2') && op.mode === 'container';
   return makesContainer || ('asContainer' in op && op.asContainer) ? createContainerCode : opCodes[op.op];
@@ -49,7 +49,7 @@ export function writeOp(jute: JuteWriter, op: SingleOp): void {
   }
 }
 
-/** @param code what the operation went under. */
+/** @param code the op code on the wire. */
 export function readOp(jute: JuteReader, op: SingleOp['op'], code: number): SingleOp {
   const path = jute.ustring('path');
   switch (op) {
@@ -61,7 +61,7 @@ export function readOp(jute: JuteReader, op: SingleOp['op'], code: number): Sing
     }
     case 'createTTL': {
       const fields = { data: readData(jute), ...readRequestedAcl(jute), mode: readMode(jute, code) };
-      return { op, path, ...fields, ttlMs: toNearNumber(jute.long('ttlMs')) };
+      return { op, path, ...fields, ttlMs: toClampedNumber(jute.long('ttlMs')) };
     }
     case 'setData':
       return { op, path, data: readData(jute), version: jute.int('version') };

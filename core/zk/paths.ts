@@ -1,5 +1,5 @@
 /**
- * What may name a znode.
+ * Znode paths.
  *
  * Source: `org.apache.zookeeper.common.PathUtils.validatePath` of Apache ZooKeeper 3.8.
  */
@@ -7,8 +7,8 @@
 export const rootPath = '/';
 
 /**
- * @param sequential the server will append digits before it looks, so that such a path may end in a slash.
- * @returns why the path may not name a znode, or undefined when it may. Indices count UTF-16 units, as Java's do.
+ * @param sequential the server appends digits before it validates, so such a path may end in a slash.
+ * @returns why the path is invalid, or undefined if it is valid. Indices count UTF-16 units, as in Java.
  */
 export function validatePath(path: string, { sequential = false } = {}): string | undefined {
   const whole = sequential ? `${path}1` : path;
@@ -23,19 +23,19 @@ export function validatePath(path: string, { sequential = false } = {}): string 
   return whole.split('/').some((name) => name === '.' || name === '..') ? 'a relative path' : undefined;
 }
 
-/** @returns the path above, or undefined for the root, which has none. */
+/** @returns undefined for the root. */
 export function parentOf(path: string): string | undefined {
   if (path === rootPath) return undefined;
   return path.slice(0, Math.max(1, path.lastIndexOf('/')));
 }
 
-/** @returns the paths above, from the top, without the root. */
+/** @returns the ancestors from the top down, without the root. */
 export function ancestorsOf(path: string): string[] {
   const names = path.split('/').slice(1, -1);
   return names.map((_name, at) => `/${names.slice(0, at + 1).join('/')}`);
 }
 
-/** @returns the last name of a path: what the parent calls this child. Empty for the root. */
+/** @returns the last component of a path, which is empty for the root. */
 export function baseName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
@@ -44,7 +44,7 @@ export function joinPath(parent: string, name: string): string {
   return parent === rootPath ? `/${name}` : `${parent}/${name}`;
 }
 
-/** Control characters, surrogates and private use, specials: by UTF-16 unit, so that no emoji names a znode either. */
+/** Control characters, surrogates, private use and specials. Checked by UTF-16 unit, which also rules out emoji. */
 function isForbidden(unit: number): boolean {
   return (
     unit <= 0x1f ||

@@ -1,11 +1,11 @@
 /**
- * What follows the header of a request: one record of zookeeper.jute for each op.
+ * The body of a request: one record of zookeeper.jute for each op.
  *
  * Source: `zookeeper.jute` of Apache ZooKeeper 3.8.
  */
 import { readRequestedAcl, writeAcl } from './acl.ts';
 import { readData, writeData } from './data.ts';
-import { fromNumber, toNearNumber } from './int64.ts';
+import { fromNumber, toClampedNumber } from './int64.ts';
 import type { JuteReader } from './jute-reader.ts';
 import type { JuteWriter } from './jute-writer.ts';
 import type { Op, Request } from './messages.ts';
@@ -75,7 +75,7 @@ export function writeRequestBody(jute: JuteWriter, request: ReadableRequest): vo
   }
 }
 
-/** @param code under which the op came. */
+/** @param code the op code on the wire. */
 export function readRequestBody(jute: JuteReader, op: Exclude<Op, 'unreadable'>, code: number): ReadableRequest {
   switch (op) {
     case 'create':
@@ -106,7 +106,7 @@ export function readRequestBody(jute: JuteReader, op: Exclude<Op, 'unreadable'>,
       return { op, ops: readReadOps(jute) };
     case 'auth':
       jute.int('type');
-      // To a server, a null scheme is one that it does not know, like the empty one.
+      // A server treats a null scheme like an empty one: as unknown.
       return { op, scheme: jute.nullableString('scheme') ?? '', auth: readData(jute, 'auth') };
     case 'setWatches':
     case 'setWatches2':
@@ -118,7 +118,7 @@ export function readRequestBody(jute: JuteReader, op: Exclude<Op, 'unreadable'>,
       return { op, path: jute.ustring('path'), table: readWord(jute, watchTables, 'table') };
     case 'reconfig': {
       const [joining, leaving, members] = ['joining', 'leaving', 'members'].map((what) => jute.nullableString(what));
-      const configId = toNearNumber(jute.long('configId'));
+      const configId = toClampedNumber(jute.long('configId'));
       return { op, joining: joining!, leaving: leaving!, members: members!, configId };
     }
     case 'sasl':
@@ -138,7 +138,7 @@ const watchLists = {
 type WatchList = (typeof watchLists)['setWatches2'][number];
 
 function readSetWatches(jute: JuteReader, op: 'setWatches' | 'setWatches2'): ReadableRequest {
-  const relativeZxid = toNearNumber(jute.long('relativeZxid'));
+  const relativeZxid = toClampedNumber(jute.long('relativeZxid'));
   const leastBytes = 4;
   const lists = watchLists[op].map((list) => {
     // Servers accept a persistent watch on a null path, which nothing can trigger.
@@ -154,6 +154,6 @@ function readSetWatches(jute: JuteReader, op: 'setWatches' | 'setWatches2'): Rea
 function readWord<Word extends string>(jute: JuteReader, table: Record<Word, number>, what: string): Word {
   const code = jute.int(what);
   const word = wordFor(table, code);
-  if (word === undefined) throw new WireError(`${what} ${code} means nothing`);
+  if (word === undefined) throw new WireError(`unknown ${what} ${code}`);
   return word;
 }

@@ -1,13 +1,13 @@
 /**
- * What a client may ask of a server.
+ * Client requests.
  *
  * Source: `zookeeper.jute` and `ZooDefs.OpCode` of Apache ZooKeeper 3.8.
  */
 
 /**
- * How a znode lives and is named. Source: `CreateMode`. A number stands for flags that have no such meaning: a
- * create with those gets BadArguments, but for 4. That asks for a container where only createContainer makes one, and
- * gets a persistent znode; within a multi it gets the container.
+ * A znode's lifetime and naming. Source: `CreateMode`. A number stands for invalid flags, which get BadArguments. The
+ * exception is 4, the container flag, on an op other than createContainer: that creates a persistent znode, or within a
+ * multi a container.
  */
 export type CreateMode =
   | 'persistent'
@@ -26,14 +26,14 @@ export interface Acl {
   id: string;
 }
 
-/** An ACL entry as it arrives. Some clients send `auth` with a null id; any other null is an error, which one depends on the scheme. */
+/** An ACL entry as it arrives. Some clients send `auth` with a null id. Any other null is an error. */
 export interface RequestedAcl {
   perms: number;
   scheme: string | null;
   id: string | null;
 }
 
-/** In which of a server’s two tables a watch is. Source: `Watcher.WatcherType`. */
+/** Which of a server’s two watch tables is meant. Source: `Watcher.WatcherType`. */
 export type WatchTable = 'children' | 'data' | 'any';
 
 /** Source: `AddWatchMode`. */
@@ -41,15 +41,15 @@ export type WatchMode = 'persistent' | 'persistentRecursive';
 
 export type MultiOp =
   /**
-   * `acl` absent means world:anyone with every permission; a container goes out as createContainer. That has flags too,
-   * and makes a container whatever they say, unless within a multi: `asContainer` when they say something else.
+   * Without `acl`, world:anyone has every permission. A container is sent as createContainer, which outside a multi
+   * creates a container whatever its flags are. `asContainer` marks such a request whose flags disagree.
    */
   | { op: 'create' | 'create2'; path: string; data: Data; mode: CreateMode; acl?: RequestedAcl[]; asContainer?: true }
   | { op: 'createTTL'; path: string; data: Data; mode: CreateMode; ttlMs: number; acl?: RequestedAcl[] }
   | { op: 'delete' | 'check'; path: string; version: number }
   | { op: 'setData'; path: string; data: Data; version: number };
 
-/** What can be one of a multiRead; there, no watch is left. */
+/** The operations allowed in a multiRead, where they set no watch. */
 export type ReadOp = { op: 'getData' | 'getChildren'; path: string; watch: boolean };
 
 /** Base64; null is not the same as empty, and comes back as null. */
@@ -61,14 +61,14 @@ export type Request =
   | ReadOp
   | { op: 'exists' | 'getChildren2'; path: string; watch: boolean }
   | { op: 'getACL' | 'sync' | 'getAllChildrenNumber'; path: string }
-  /** The caller's own, by the beginning of their paths; all of them for an empty one. */
+  /** The session's own ephemerals whose paths start with `prefix`. */
   | { op: 'getEphemerals'; prefix: string }
   | { op: 'setACL'; path: string; version: number; acl?: RequestedAcl[] }
   | { op: 'multi'; ops: MultiOp[] }
   | { op: 'multiRead'; ops: ReadOp[] }
-  /** `auth`: base64 of what the scheme wants to know, for digest `name:password`. */
+  /** `auth` is the credentials in base64: `name:password` for digest. */
   | { op: 'auth'; scheme: string; auth: Data }
-  /** Asks for watches again that another connection had left, and for what they missed since `relativeZxid`. */
+  /** Restores a previous connection's watches, and fires those that missed a change after `relativeZxid`. */
   | ({ op: 'setWatches' } & LostWatches)
   | ({ op: 'setWatches2'; persistentWatches: string[]; persistentRecursiveWatches: string[] } & LostWatches)
   | { op: 'addWatch'; path: string; mode: WatchMode }
@@ -78,16 +78,16 @@ export type Request =
   | { op: 'whoAmI' }
   | { op: 'ping' | 'closeSession' }
   /**
-   * A request under a code that the codec does not know, or whose bytes it cannot read; `body` is base64. `hasNull`: it could
-   * be read if a string in it were not null, to which servers have other answers.
+   * A request with an unknown op code or a malformed body, which is in base64. `hasNull` means that its only defect is
+   * a null string, which servers answer differently.
    */
   | { op: 'unreadable'; code: number; body: string; hasNull?: true };
 
 interface LostWatches {
   relativeZxid: number;
-  /** Left by getData, or by exists on what was there. */
+  /** Set by getData, or by exists on an existing znode. */
   dataWatches: string[];
-  /** Left by exists on what was not there. */
+  /** Set by exists on a missing znode. */
   existWatches: string[];
   childWatches: string[];
 }

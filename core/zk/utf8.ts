@@ -1,6 +1,6 @@
 import { WireError } from './wire-error.ts';
 
-/** What a character's first byte says: how many bytes it takes, and which the second may be. */
+/** For a range of lead bytes: the length of the sequence, and the valid range of its second byte. */
 interface Form {
   from: number;
   to: number;
@@ -9,7 +9,7 @@ interface Form {
   second: readonly [number, number];
 }
 
-/** Neither too long nor too large a form, nor half a surrogate pair, is well-formed. Source: Unicode, table 3-7. */
+/** These ranges exclude overlong forms, surrogates and values above U+10FFFF. Source: Unicode, table 3-7. */
 const forms: readonly Form[] = [
   { from: 0x00, to: 0x7f, bytes: 1, payload: 0x7f, second: [0x80, 0xbf] },
   { from: 0xc2, to: 0xdf, bytes: 2, payload: 0x1f, second: [0x80, 0xbf] },
@@ -21,11 +21,11 @@ const forms: readonly Form[] = [
   { from: 0xf1, to: 0xf3, bytes: 4, payload: 0x07, second: [0x80, 0xbf] },
 ];
 
-/** What the first byte of a character says, by the number of bytes the character takes. */
+/** The marker bits of a lead byte, by the length of the sequence. */
 const leads = [0, 0x00, 0xc0, 0xe0, 0xf0];
 
 /**
- * Text to UTF-8, where the platform's own TextEncoder is out of reach: core knows the language and nothing else.
+ * Encodes text as UTF-8. Core uses no platform APIs, so it has no TextEncoder.
  *
  * @throws {WireError} on half a surrogate pair, which has no UTF-8.
  */
@@ -44,29 +44,29 @@ export function encodeUtf8(text: string): Uint8Array {
   return bytes.slice(0, length);
 }
 
-/** What a platform has of its own, and several times as fast: what is not UTF-8 it reads as U+FFFD. */
+/** The platform's own decoder, which is several times as fast. It must read invalid input as U+FFFD. */
 export type NativeUtf8 = (bytes: Uint8Array, from: number, to: number) => string;
 
 let native: NativeUtf8 | undefined;
 
-export function useNativeUtf8(ofPlatform: NativeUtf8 | undefined): void {
-  native = ofPlatform;
+export function useNativeUtf8(decoder: NativeUtf8 | undefined): void {
+  native = decoder;
 }
 
-/** @throws {WireError} on anything that is not well-formed UTF-8; nothing is replaced by a question mark. */
+/** @throws {WireError} on malformed UTF-8, instead of replacing it. */
 export function decodeUtf8(bytes: Uint8Array, from = 0, to = bytes.length): string {
   return decode(bytes, from, to, (at) => {
     throw new WireError(`not UTF-8: no character is written as the bytes at ${at}`);
   });
 }
 
-/** Reads as U+FFFD what is not UTF-8, once for each beginning of a character: so does a server, which is in Java. */
+/** Replaces each malformed sequence with U+FFFD, as a Java server does. */
 export function decodeUtf8Loosely(bytes: Uint8Array, from = 0, to = bytes.length): string {
   return decode(bytes, from, to, () => '\ufffd');
 }
 
-/** This many ASCII characters are converted at once; one at a time, the string would be a chain of as many pieces. */
-const mostAtOnce = 256;
+/** ASCII is converted in runs of this length. Appending single characters would build a long rope. */
+const maxAsciiRun = 256;
 
 /** A reused buffer of code units: a fresh list would be several times as large as the text. */
 const units: number[] = [];
@@ -75,12 +75,12 @@ function decode(bytes: Uint8Array, from: number, to: number, replacement: (at: n
   if (native) {
     const text = native(bytes, from, to);
     if (!text.includes('\ufffd')) return text;
-    // Written so, or not UTF-8: what follows finds out.
+    // Either a literal U+FFFD or malformed input. The code below tells them apart.
   }
   let text = '';
   for (let at = from; at < to;) {
     // Most of what is read is ASCII.
-    const ascii = asciiAt(bytes, at, Math.min(to, at + mostAtOnce));
+    const ascii = asciiAt(bytes, at, Math.min(to, at + maxAsciiRun));
     if (ascii !== '') {
       text += ascii;
       at += ascii.length;
@@ -95,7 +95,7 @@ function decode(bytes: Uint8Array, from: number, to: number, replacement: (at: n
   return text;
 }
 
-/** From a plain array: engines make text of that several times as fast as of a piece of bytes. */
+/** Engines build a string from a plain array several times as fast as from a typed array. */
 function asciiAt(bytes: Uint8Array, from: number, to: number): string {
   let length = 0;
   for (let at = from; at < to && bytes[at]! < 0x80; at++) units[length++] = bytes[at]!;
@@ -103,7 +103,7 @@ function asciiAt(bytes: Uint8Array, from: number, to: number): string {
   return String.fromCharCode.apply(null, units);
 }
 
-/** @returns how many bytes of a character are as they should be: as many as it takes, when it is one. */
+/** @returns how many bytes of the sequence are valid: its full length if it is well-formed. */
 function wellFormed(bytes: Uint8Array, at: number, to: number, { bytes: length, second }: Form): number {
   let [least, most] = second;
   for (let rest = 1; rest < length; rest++) {

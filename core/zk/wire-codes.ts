@@ -1,5 +1,5 @@
 /**
- * The numbers that stand for words on the wire.
+ * The numeric codes of the wire protocol.
  *
  * Source: `ZooDefs.OpCode`, `CreateMode`, `AddWatchMode`, `Watcher.WatcherType` and `Watcher.Event.EventType` of
  * Apache ZooKeeper 3.8.
@@ -37,10 +37,10 @@ export const opCodes = {
   whoAmI: 107,
 } as const satisfies Record<Exclude<Op, 'unreadable'>, number>;
 
-/** Creates a container; laid out as a create, answered as a create2. An op of its own so that old servers refuse it. */
+/** Encoded like a create and answered like a create2. It has its own op code so that old servers reject it. */
 export const createContainerCode = 19;
 
-/** Heads an operation's error in the answer to a multi. */
+/** The type of an error result in the reply to a multi. */
 export const errorCode = -1;
 
 export const createFlags = {

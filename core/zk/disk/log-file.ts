@@ -2,11 +2,11 @@ import { WireError } from '../wire-error.ts';
 import { fileHeaderBytes, findRecord, isTransactionLog, nextRecord } from './log-record.ts';
 import { type Reading, readTransaction, type Transaction } from './transaction.ts';
 
-/** Where something is wrong: the server did not finish writing a record, `cut`, or one is `damaged`. */
+/** A bad record: `cut` if the server didn't finish writing it, otherwise `damaged`. */
 export interface Damage {
   is: 'cut' | 'damaged';
   atByte: number;
-  /** Whether there were more transactions behind it. */
+  /** Whether valid transactions follow it. */
   goesOn: boolean;
 }
 
@@ -17,16 +17,16 @@ export interface LogReadOptions extends Reading {
 const firstBytes = 512 * 1024;
 
 /**
- * Reads a transaction log, some transactions at a time. The server may still be writing to it. Damaged records are passed over.
+ * Reads a transaction log in batches, skipping damaged records. The server may still be writing to it.
  *
- * @param pieces the file from its beginning. A piece has to last only until the next is taken.
+ * @param pieces the file in chunks. A chunk's memory may be reused once the next is requested.
  */
 export function* transactionsIn(
   pieces: Iterable<Uint8Array>,
   { onDamage, ...reading }: LogReadOptions = {},
 ): Generator<readonly Transaction[], void> {
   let buffer = new Uint8Array(firstBytes);
-  // `at` and `length` count in the buffer, which begins at `offset` in the file.
+  // `at` and `length` are relative to the buffer, which starts at `offset` in the file.
   let [at, length, offset] = [fileHeaderBytes, 0, 0];
   let damage: Omit<Damage, 'goesOn'> | undefined;
   let isPadding = false;
@@ -61,7 +61,7 @@ export function* transactionsIn(
         at = piece.next;
       } else if (piece.is === 'end') isPadding = true;
       else {
-        // The last record may be cut off; or its length is damaged, and others stand behind it.
+        // Either the last record is cut off, or its length is damaged and more records follow.
         damage ??= { is: piece.is === 'cut' || piece.is === 'more' ? 'cut' : 'damaged', atByte: offset + at };
         at++;
       }
@@ -70,7 +70,7 @@ export function* transactionsIn(
 
   for (const piece of pieces) {
     if (length + piece.length > buffer.length) {
-      // Before the first piece, `at` is ahead of what is there.
+      // Before the first chunk, `at` is beyond `length`.
       const done = Math.min(at, length);
       const needed = length - done + piece.length;
       const whole = needed > buffer.length ? new Uint8Array(2 * needed) : buffer;

@@ -13,9 +13,9 @@ export const fileHeaderBytes = 16;
 const recordHeaderBytes = 12;
 const endOfRecord = 0x42;
 /** The header of every transaction: session, cxid, zxid, time and type. */
-const leastBytes = 32;
+const minRecordBytes = 32;
 /** Far above `jute.maxbuffer`, so a longer record means that its length is damaged. */
-const mostBytes = 256 * 1024 * 1024;
+const maxRecordBytes = 256 * 1024 * 1024;
 
 export function isTransactionLog(bytes: Uint8Array): boolean {
   return logMagic.every((byte, at) => bytes[at] === byte);
@@ -38,7 +38,7 @@ export function nextRecord(bytes: Uint8Array, at: number, length = bytes.length)
   if (uint32(bytes, at) !== 0) return { is: 'damaged' };
   // No transaction has a checksum of 0, so this is padding.
   if (size === 0) return { is: uint32(bytes, at + 4) === 0 ? 'end' : 'damaged' };
-  if (size > mostBytes) return { is: 'damaged' };
+  if (size > maxRecordBytes) return { is: 'damaged' };
   const from = at + recordHeaderBytes;
   const to = from + size;
   if (to >= length) return { is: 'more' };
@@ -47,14 +47,14 @@ export function nextRecord(bytes: Uint8Array, at: number, length = bytes.length)
   return { is: 'record', from, to, next: to + 1 };
 }
 
-/** In search of a record, a longer one would be a coincidence. */
-const mostLikelyBytes = 4 * 1024 * 1024;
+/** When scanning for a record, a greater length is taken to be a coincidence. */
+const maxPlausibleBytes = 4 * 1024 * 1024;
 
 /**
- * Looks for the next record behind a damaged one.
+ * Scans for the next valid record after a damaged one.
  *
  * @param isLast whether the file ends with these bytes.
- * @returns where it begins; or, with `isFound` false, where to go on looking once there are more bytes.
+ * @returns its offset or, if `isFound` is false, where to resume when more bytes arrive.
  */
 export function findRecord(
   bytes: Uint8Array,
@@ -66,7 +66,7 @@ export function findRecord(
     // Most positions are ruled out by their first byte.
     if (bytes[at] !== 0 || uint32(bytes, at) !== 0) continue;
     const size = uint32(bytes, at + 8);
-    if (size < leastBytes || size > mostLikelyBytes) continue;
+    if (size < minRecordBytes || size > maxPlausibleBytes) continue;
     if (at + recordHeaderBytes + size >= length) {
       if (isLast) continue;
       return { at, isFound: false };

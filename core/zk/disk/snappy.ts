@@ -1,5 +1,5 @@
 /**
- * Unpacks a block of Snappy: a length, then pieces that are either literal or a copy of what came up to 4 GB before.
+ * Snappy decompression. A block is a length, followed by literals and copies of earlier output.
  *
  * Source: Snappy's `format_description.txt`.
  */
@@ -8,19 +8,19 @@ import { WireError } from '../wire-error.ts';
 /** @throws {WireError} when it is damaged. */
 function unpackSnappy(packed: Uint8Array): Uint8Array {
   let [at, length] = [0, 0];
-  for (let worth = 1; ; worth *= 128) {
+  for (let weight = 1; ; weight *= 128) {
     const byte = packed[at++] ?? 0;
-    length += (byte & 0x7f) * worth;
+    length += (byte & 0x7f) * weight;
     if (byte < 0x80) break;
   }
-  // No more than 64 times as long as it was packed: damaged, it could ask for gigabytes.
+  // Snappy expands by at most 64 times. A damaged length could otherwise allocate gigabytes.
   if (length > 64 * packed.length) throw new WireError('a block of Snappy with a wrong length');
   const whole = new Uint8Array(length);
   let filled = 0;
 
   const number = (bytes: number): number => {
-    let [value, worth] = [0, 1];
-    for (let left = bytes; left > 0; left--, worth *= 256) value += (packed[at++] ?? 0) * worth;
+    let [value, weight] = [0, 1];
+    for (let left = bytes; left > 0; left--, weight *= 256) value += (packed[at++] ?? 0) * weight;
     return value;
   };
 
@@ -38,8 +38,9 @@ function unpackSnappy(packed: Uint8Array): Uint8Array {
     }
     const count = kind === 1 ? (rest & 7) + 4 : rest + 1;
     const back = kind === 1 ? (rest >> 3) * 256 + number(1) : number(kind === 2 ? 2 : 4);
-    if (back === 0 || back > filled || filled + count > length) throw new WireError('a copy of nothing in Snappy');
-    // Byte by byte: what is copied may contain the beginning of the copy.
+    if (back === 0 || back > filled || filled + count > length)
+      throw new WireError('a block of Snappy with an invalid copy');
+    // Byte by byte, because source and destination may overlap.
     for (const end = filled + count; filled < end; filled++) whole[filled] = whole[filled - back]!;
   }
   if (filled !== length) throw new WireError('a block of Snappy that ends early');

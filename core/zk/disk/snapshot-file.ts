@@ -4,7 +4,7 @@ import { WireError } from '../wire-error.ts';
 import { adler32 } from './adler32.ts';
 import { readSessions, readZnode, skipAcls } from './snapshot.ts';
 
-/** What a snapshot says: sessions and ephemerals at a zxid. */
+/** The sessions and ephemerals in a snapshot. */
 export interface SnapshotState {
   zxid: number;
   /** Timeouts by session. */
@@ -15,11 +15,11 @@ export interface SnapshotState {
 }
 
 /** A record that claims to be longer is damaged. */
-const mostBytes = 256 * 1024 * 1024;
+const maxRecordBytes = 256 * 1024 * 1024;
 
 /**
- * @param pieces the file from its beginning, unpacked. A piece has to last only until the next is taken.
- * @param zxid of its name.
+ * @param pieces the uncompressed file in chunks. A chunk's memory may be reused once the next is requested.
+ * @param zxid the one in the file's name.
  * @returns undefined when it is damaged.
  */
 export function readSnapshot(pieces: Iterable<Uint8Array>, zxid: number): SnapshotState | undefined {
@@ -79,11 +79,11 @@ function recordsIn(pieces: Iterator<Uint8Array>) {
           at = buffer.length - jute.left();
           return value;
         } catch (error) {
-          if (!(error instanceof WireError) || buffer.length - at > mostBytes || !fill()) throw error;
+          if (!(error instanceof WireError) || buffer.length - at > maxRecordBytes || !fill()) throw error;
         }
       }
     },
-    /** Of everything read so far. */
+    /** Covers everything read so far. */
     checksum(): number {
       add();
       return sum;

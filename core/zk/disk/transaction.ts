@@ -1,5 +1,5 @@
 /**
- * One transaction of the log: who asked for it, when the leader received it, and what it changed.
+ * One transaction of the log: the session that requested it, when the leader received it, and what it changed.
  *
  * Reads, watches, heartbeats and connections are not logged. A failed write is, as a transaction without changes.
  *
@@ -14,9 +14,9 @@ export interface Transaction {
   zxid: number;
   /** By the leader's clock, in milliseconds since 1970. */
   atMs: number;
-  /** Whose request it was. */
+  /** The session that sent the request. */
   session: string;
-  /** No client asked for it: on a closed session, this means that the session expired. */
+  /** Whether the server initiated it. For a closed session, this means that the session expired. */
   byServer: boolean;
   changes: readonly LoggedChange[];
   /** A damaged record precedes it in this log, so others may be missing. */
@@ -45,7 +45,7 @@ const deleteContainerCode = 20;
 export interface Reading {
   /** Faster than the default, if the platform has one. */
   decodeText?: (bytes: Uint8Array, from?: number, to?: number) => string;
-  /** Whether to read what znodes hold; skipped by default. */
+  /** Whether to read znode data, which is skipped by default. */
   data?: boolean;
 }
 
