@@ -8,11 +8,7 @@
  */
 
 import type { ErrorName } from './errors.ts';
-import type { ReplyBody } from './replies.ts';
-import type { Request } from './requests.ts';
-
-export type { Acl, CreateMode, MultiOp, Op, ReadOp, Request, RequestedAcl, WatchMode, WatchTable } from './requests.ts';
-export type { ClientInfo, MultiResult, OpResult, ReplyBody, Stat } from './replies.ts';
+import type { Names } from './name-list.ts';
 
 /** First frame of a connection. `sessionId` `0x0` asks for a new session. */
 export interface ConnectRequest {
@@ -67,3 +63,152 @@ export const setWatchesXid = -8;
 export const noSession = '0x0';
 /** Sixteen zero bytes in base64: the password of no session. */
 export const noPassword = 'AAAAAAAAAAAAAAAAAAAAAA==';
+
+// Client requests.
+
+/**
+ * A znode's lifetime and naming. Source: `CreateMode`. A number stands for invalid flags, which get BadArguments. The
+ * exception is 4, the container flag, on an op other than createContainer: that creates a persistent znode, or within a
+ * multi a container.
+ */
+export type CreateMode =
+  | 'persistent'
+  | 'persistentSequential'
+  | 'ephemeral'
+  | 'ephemeralSequential'
+  | 'container'
+  | 'persistentWithTtl'
+  | 'persistentSequentialWithTtl'
+  | number;
+
+export interface Acl {
+  /** Bit mask: read 1, write 2, create 4, delete 8, admin 16. */
+  perms: number;
+  scheme: string;
+  id: string;
+}
+
+/** An ACL entry as it arrives. Some clients send `auth` with a null id. Any other null is an error. */
+export interface RequestedAcl {
+  perms: number;
+  scheme: string | null;
+  id: string | null;
+}
+
+/** Which of a server’s two watch tables is meant. Source: `Watcher.WatcherType`. */
+export type WatchTable = 'children' | 'data' | 'any';
+
+/** Source: `AddWatchMode`. */
+export type WatchMode = 'persistent' | 'persistentRecursive';
+
+export type MultiOp =
+  /**
+   * Without `acl`, world:anyone has every permission. A container is sent as createContainer, which outside a multi
+   * creates a container whatever its flags are. `asContainer` marks such a request whose flags disagree.
+   */
+  | { op: 'create' | 'create2'; path: string; data: Data; mode: CreateMode; acl?: RequestedAcl[]; asContainer?: true }
+  | { op: 'createTTL'; path: string; data: Data; mode: CreateMode; ttlMs: number; acl?: RequestedAcl[] }
+  | { op: 'delete' | 'check'; path: string; version: number }
+  | { op: 'setData'; path: string; data: Data; version: number };
+
+/** The operations allowed in a multiRead, where they set no watch. */
+export type ReadOp = { op: 'getData' | 'getChildren'; path: string; watch: boolean };
+
+/** Base64; null is not the same as empty, and comes back as null. */
+type Data = string | null;
+
+/** One operation, named as in `ZooDefs.OpCode`. */
+export type Request =
+  | MultiOp
+  | ReadOp
+  | { op: 'exists' | 'getChildren2'; path: string; watch: boolean }
+  | { op: 'getACL' | 'sync' | 'getAllChildrenNumber'; path: string }
+  /** The session's own ephemerals whose paths start with `prefix`. */
+  | { op: 'getEphemerals'; prefix: string }
+  | { op: 'setACL'; path: string; version: number; acl?: RequestedAcl[] }
+  | { op: 'multi'; ops: MultiOp[] }
+  | { op: 'multiRead'; ops: ReadOp[] }
+  /** `auth` is the credentials in base64: `name:password` for digest. */
+  | { op: 'auth'; scheme: string; auth: Data }
+  /** Restores a previous connection's watches, and fires those that missed a change after `relativeZxid`. */
+  | ({ op: 'setWatches' } & LostWatches)
+  | ({ op: 'setWatches2'; persistentWatches: string[]; persistentRecursiveWatches: string[] } & LostWatches)
+  | { op: 'addWatch'; path: string; mode: WatchMode }
+  | { op: 'checkWatches' | 'removeWatches'; path: string; table: WatchTable }
+  | { op: 'reconfig'; joining: string | null; leaving: string | null; members: string | null; configId: number }
+  | { op: 'sasl'; token: Data }
+  | { op: 'whoAmI' }
+  | { op: 'ping' | 'closeSession' }
+  /**
+   * A request with an unknown op code or a malformed body, which is in base64. `hasNull` means that its only defect is
+   * a null string, which servers answer differently.
+   */
+  | { op: 'unreadable'; code: number; body: string; hasNull?: true };
+
+interface LostWatches {
+  relativeZxid: number;
+  /** Set by getData, or by exists on an existing znode. */
+  dataWatches: string[];
+  /** Set by exists on a missing znode. */
+  existWatches: string[];
+  childWatches: string[];
+}
+
+export type Op = Request['op'];
+
+// Replies to successful requests.
+
+export interface Stat {
+  czxid: number;
+  mzxid: number;
+  /** Milliseconds since 1970 on a real server; virtual milliseconds since start in simulation. */
+  ctimeMs: number;
+  mtimeMs: number;
+  version: number;
+  cversion: number;
+  aversion: number;
+  /** The session that owns an ephemeral, `0x0` for any other znode. */
+  ephemeralOwner: string;
+  dataLength: number;
+  numChildren: number;
+  pzxid: number;
+}
+
+/** The result of an operation that can be sent alone or in a multi. */
+export type OpResult =
+  | { op: 'create'; path: string }
+  | { op: 'create2'; path: string; stat: Stat }
+  | { op: 'setData'; stat: Stat }
+  /** `data` is null if the znode was created with null. */
+  | { op: 'getData'; data: string | null; stat: Stat }
+  | { op: 'getChildren'; children: Names }
+  | { op: 'delete' | 'check' };
+
+/**
+ * The result of one operation in a multi. A failed multi has only errors: null for the operations before the one that
+ * failed, and RuntimeInconsistency for those after it. In a multiRead, each succeeds or fails by itself.
+ */
+export type MultiResult = OpResult | { op: 'error'; error: ErrorName | null };
+
+/** An authenticated identity of a connection. Source: `AuthUtil.getClientInfos`. */
+export interface ClientInfo {
+  scheme: string;
+  user: string;
+}
+
+/** The body of a reply to each operation, when it succeeded. */
+export type ReplyBody =
+  | OpResult
+  | { op: 'createTTL'; path: string; stat: Stat }
+  | { op: 'exists' | 'setACL'; stat: Stat }
+  | { op: 'getChildren2'; children: Names; stat: Stat }
+  | { op: 'getACL'; acl: Acl[]; stat: Stat }
+  | { op: 'getAllChildrenNumber'; count: number }
+  | { op: 'getEphemerals'; ephemerals: string[] }
+  | { op: 'sync'; path: string }
+  | { op: 'multi' | 'multiRead'; results: MultiResult[] }
+  | { op: 'reconfig'; data: string | null; stat: Stat }
+  | { op: 'whoAmI'; clients: ClientInfo[] }
+  | { op: 'sasl'; token: string | null }
+  | { op: 'auth' | 'setWatches' | 'setWatches2' | 'addWatch' | 'checkWatches' | 'removeWatches' }
+  | { op: 'ping' | 'closeSession' };

@@ -4,13 +4,11 @@
  * Source: `zookeeper.jute` of Apache ZooKeeper 3.8.
  */
 import { readRequestedAcl, writeAcl } from './acl.ts';
-import { readData, writeData } from './data.ts';
+import { readData, writeData, readMultiOps, readReadOps, writeOps, readOp, writeOp } from './op-body.ts';
 import { fromNumber, toClampedNumber } from './int64.ts';
 import type { JuteReader } from './jute-reader.ts';
 import type { JuteWriter } from './jute-writer.ts';
 import type { Op, Request } from './messages.ts';
-import { readMultiOps, readReadOps, writeOps } from './multi.ts';
-import { readOp, writeOp } from './op-body.ts';
 import { watchTables, watchModes, wordFor } from './wire-codes.ts';
 import { WireError } from './wire-error.ts';
 
