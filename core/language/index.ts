@@ -1,47 +1,55 @@
-import type { RunView } from '../frame/figure/run.ts';
-import { timesOf } from './judge/happened.ts';
-import { occurrences } from './judge/occurrences.ts';
-import { readExpected } from './parse/parse-expectation.ts';
+/**
+ * The language: a few sentences become a run, a figure and a verdict. The folders are the stages of the pipeline.
+ *
+ *   text ──parse/──▶ Script ──build/──▶ Setup ──run.ts──▶ trace and figure ──judge/──▶ judgements
+ *            │                  │
+ *            └── Diagnostics ───┴──suggest/──▶ Diagnostics with suggestions
+ *
+ * parse/ tokenizes, and matches each sentence against tables of forms. build/ validates the script and wires machines into actors and
+ * lanes, with one file for each kind of run. run.ts simulates, and asks judge/ whether the expectations hold.
+ *
+ * parse/ and build/ import no later stage. Only this file imports suggest/, and only a text with diagnostics goes through it, so a valid
+ * text never depends on its heuristics. lazy.ts is the same pipeline for a page that must load little code.
+ */
+import { buildSetup } from './build/builders.ts';
+import type { Setup } from './build/setup.ts';
+import { validate } from './build/validate.ts';
+import type { Diagnostic } from './parse/diagnostic.ts';
+import { parseText } from './parse/parse-text.ts';
+import type { Script } from './parse/script.ts';
 import { runScript, type RunOptions, type TextRun } from './run.ts';
-import { settle } from './build/validate.ts';
-import { stageOf } from './build/setups.ts';
-import { tokenize } from './parse/tokens.ts';
-import { parse } from './suggest/diagnose.ts';
+import { diagnose } from './suggest/diagnose.ts';
 
-export { parse };
 export { runIn, type TextRun, type Simulate } from './run.ts';
 
-/**
- * From a text to its run: nothing but the text and the seed decides it.
- *
- * @param without the line of a fault that is left out.
- */
-export function run(text: string, { without, ...options }: RunOptions & { without?: number } = {}): TextRun {
-  const { script: whole, diagnostics } = parse(text);
-  if (diagnostics.length > 0) return { script: whole, diagnostics };
-  const script = { ...whole, faults: whole.faults.filter(({ line }) => line !== without) };
-  const settled = settle(script, stageOf);
-  const { setup } = settled;
-  if (!setup || settled.diagnostics.length > 0) return { script, diagnostics: settled.diagnostics };
-  return runScript(script, setup, options);
+/** Parses and validates a text. It has a `setup` if there are no diagnostics; otherwise `script` has only the sentences that parse. */
+export function parse(text: string): { script: Script; setup?: Setup; diagnostics: readonly Diagnostic[] } {
+  const { script, diagnostics } = parseText(text);
+  const built = diagnostics.length === 0 ? validate(script, buildSetup) : undefined;
+  return built?.diagnostics.length === 0 ? { script, ...built } : { script, diagnostics: diagnose(text) };
 }
 
-/** @returns the lines of faults that make no difference to the run: their author meant something else. */
-export function ineffectiveFaults(text: string, { run: whole, script }: TextRun, options: RunOptions = {}): number[] {
-  const stepsIn = (view: RunView | undefined) =>
+/**
+ * Runs a text. The result depends only on the text and the seed.
+ *
+ * @param without the line of a fault to leave out.
+ */
+export function run(text: string, { without, ...options }: RunOptions & { without?: number } = {}): TextRun {
+  const { script, setup, diagnostics } = parse(text);
+  if (!setup) return { script, diagnostics };
+  if (without === undefined) return runScript(script, setup, options);
+  // The setup is built again, because the faults decide how long clients keep calling.
+  const rest = { ...script, faults: script.faults.filter(({ line }) => line !== without) };
+  return runScript(rest, validate(rest, buildSetup).setup!, options);
+}
+
+/** @returns the lines of the faults that change nothing in the run. Their author probably meant something else. */
+export function ineffectiveFaults(text: string, result: TextRun, options: RunOptions = {}): number[] {
+  const stepsOf = ({ run: view }: TextRun) =>
     JSON.stringify(
       view?.trace.records.flatMap((record) => (record.kind === 'step' ? [[record.actor, record.atMs, record.to]] : [])),
     );
-  const all = stepsIn(whole);
-  const lines = script.faults.map(({ line }) => line);
-  return lines.filter((line) => stepsIn(run(text, { ...options, without: line, draws: false }).run) === all);
-}
-
-/** @returns when something was first so that can stand after `expect`: `bo holds the lock`, `a late write`. */
-export function happenedFirst(what: string, { script, run: view, setup }: TextRun): number | undefined {
-  const names = script.declarations.flatMap((cast) => cast.names).concat(setup?.names ?? []);
-  const { claim } = readExpected(`expect ${what}`, tokenize(`expect ${what}`), names);
-  if (!view || !setup) return undefined;
-  if ('counter' in claim) return occurrences(claim.counter, view, setup)[0]?.atMs;
-  return timesOf(claim.event, view, setup)[0]?.fromMs;
+  const steps = stepsOf(result);
+  const lines = result.script.faults.map(({ line }) => line);
+  return lines.filter((line) => stepsOf(run(text, { ...options, without: line, draws: false })) === steps);
 }

@@ -7,11 +7,12 @@ import { type Scenario, assembleScenario, startCues } from '../scenario/scenario
 import { simulate as simulateQuietly } from '../sim/simulate.ts';
 import { traceVersion, type Trace, type TraceHeader } from '../trace/record.ts';
 import { wordsOf } from '../cast/words.ts';
-import { expectedMs } from './build/covered.ts';
+import { expectedMs } from './build/participants.ts';
 import { timesOf, atWork } from './judge/happened.ts';
 import { judge, type Judgement } from './judge/judge.ts';
 import { serviceAddress, type Setup } from './build/setup.ts';
-import type { Expectation, Diagnostic, ScheduledFault, Script } from './parse/script.ts';
+import type { Diagnostic } from './parse/diagnostic.ts';
+import type { Expectation, ScheduledFault, Script } from './parse/script.ts';
 
 export type Simulate = typeof simulateQuietly;
 

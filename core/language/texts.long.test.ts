@@ -1,8 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { happenedFirst, run, type TextRun } from './index.ts';
-import { normalizedLines } from './parse/tokens.ts';
-import { parse } from './suggest/diagnose.ts';
+import { parse, run, type TextRun } from './index.ts';
+import { timesOf } from './judge/happened.ts';
+import { occurrences } from './judge/occurrences.ts';
+import { diagnosticCodes } from './parse/diagnostic.ts';
+import { parseExpectation } from './parse/parse-expectation.ts';
+import { normalizedLines, tokenize } from './parse/tokens.ts';
 import { verdictOf } from './judge/verdict.ts';
 
 interface Text {
@@ -18,17 +21,32 @@ const fixture = <Of>(name: string): Of[] =>
 
 const held = ({ judged = [] }: TextRun) => judged.map(({ holds }) => holds);
 
+/** @param what anything that can follow `expect`: `bo holds the lock`, `a late write`. */
+function happenedFirst(what: string, { script, run: view, setup }: TextRun): number | undefined {
+  const names = script.declarations.flatMap((declaration) => declaration.names).concat(setup!.names);
+  const { claim } = parseExpectation(`expect ${what}`, tokenize(`expect ${what}`), names);
+  if ('counter' in claim) return occurrences(claim.counter, view!, setup!)[0]?.atMs;
+  return timesOf(claim.event, view!, setup!)[0]?.fromMs;
+}
+
+/** Runs a text, and checks that each of its diagnostics has a code. */
+function runChecked(text: string): TextRun {
+  const result = run(text);
+  for (const { code, message } of result.diagnostics) expect(diagnosticCodes, message).toContain(code);
+  return result;
+}
+
 const texts = fixture<Text>('texts');
 
 test.each(texts.filter(({ diagnostics }) => !diagnostics))('$text', ({ text, expect: wanted = [], events = [] }) => {
-  const played = run(text);
-  expect([played.diagnostics, held(played)]).toEqual([[], wanted]);
+  const result = run(text);
+  expect([result.diagnostics, held(result)]).toEqual([[], wanted]);
   for (const { what, atMs, withinMs } of events)
-    expect(Math.abs(happenedFirst(what, played)! - atMs), what).toBeLessThanOrEqual(withinMs);
+    expect(Math.abs(happenedFirst(what, result)! - atMs), what).toBeLessThanOrEqual(withinMs);
 });
 
 test.each(texts.filter(({ diagnostics }) => diagnostics))('corrected: $text', ({ text, diagnostics: wanted = [] }) => {
-  const { diagnostics } = run(text);
+  const { diagnostics } = runChecked(text);
   expect(diagnostics.map(({ line }) => line)).toEqual(wanted.map(({ line }) => line));
   for (const [at, { suggestion, has = [] }] of wanted.entries()) {
     const found = diagnostics[at]!;
@@ -39,41 +57,41 @@ test.each(texts.filter(({ diagnostics }) => diagnostics))('corrected: $text', ({
 
 interface Guess {
   text: string;
-  /** What is true once all that is offered is taken. */
+  /** The result of each `expect` once all suggestions are accepted. */
   pressed?: boolean[];
-  /** What is then said of a text that expects nothing. */
+  /** Part of the verdict then, for a text that expects nothing. */
   verdict?: string;
-  /** Why it can't be said, where nothing leads to it. */
+  /** Part of the message, for a text that gets no suggestion. */
   says?: string;
 }
 
 /** Written by a model that had seen eight examples, and nothing of the language. */
 test.each(fixture<Guess>('guesses'))('guessed: $text', ({ text, pressed, verdict = '', says }) => {
-  let played = run(text);
+  let result = runChecked(text);
   if (says !== undefined) {
-    expect(played.diagnostics.map((diagnostic) => diagnostic.message).join('\n')).toContain(says);
+    expect(result.diagnostics.map((diagnostic) => diagnostic.message).join('\n')).toContain(says);
     return;
   }
-  if (played.diagnostics.length > 0) played = run(withOffers(text, played));
-  expect([played.diagnostics, held(played)]).toEqual([[], pressed]);
-  expect(verdictOf(played)?.says).toContain(verdict);
+  if (result.diagnostics.length > 0) result = run(withSuggestions(text, result));
+  expect([result.diagnostics, held(result)]).toEqual([[], pressed]);
+  expect(verdictOf(result)?.says).toContain(verdict);
 });
 
 test.each([
   ['', '', true, 'Ana waits for /b, and Bo waits for /a'],
   ['1 s: ', '3 s: ', false, 'There is no deadlock: Ana has both locks before Bo begins'],
-])('two who take the same locks in another order, %jana … %jbo …', (first, next, holds, says) => {
+])('two clients take the same locks in opposite orders, %jana … %jbo …', (first, next, holds, says) => {
   const text = `${first}ana takes /a, takes /b, works 2 s\n${next}bo takes /b, takes /a, works 2 s\nexpect a deadlock`;
   const [judged] = run(text).judged!;
   expect(judged).toMatchObject({ holds, says: expect.stringContaining(says) as string });
 });
 
-test('one line that can’t be put right leaves the offers for the others', () => {
+test('a line that can’t be fixed doesn’t suppress the suggestions for the others', () => {
   const { diagnostics } = parse('ana and bo take /lock, pay the bank\nat 2s freeze ana for 20s\nexpect a late write');
   expect(diagnostics.map(({ suggestion }) => suggestion)).toEqual([undefined, '2 s: pause ana for 20 s']);
 });
 
-test('the offer for “always a leader” says that a frozen leader counts', () => {
+test('the suggestion for “always a leader” says that a frozen leader counts', () => {
   const { diagnostics } = parse(
     'ana and bo stand for leader\n4 s: pause ana for 20 s\nexpect there is always a leader',
   );
@@ -85,7 +103,7 @@ test('a text about calls gets no examples about locks, even if its only call isn
   expect(diagnostics[1]!.message).toContain('expect no failed call');
 });
 
-function withOffers(text: string, { diagnostics }: TextRun): string {
+function withSuggestions(text: string, { diagnostics }: TextRun): string {
   const [first] = diagnostics;
   if (first?.replacesText) return first.suggestion!;
   const lines = normalizedLines(text);
@@ -96,6 +114,17 @@ function withOffers(text: string, { diagnostics }: TextRun): string {
 test('“the leader” is the one who stood first, not the one who is named first', () => {
   const { diagnostics } = parse('3 s: ana stands for leader\nbo stands for leader\n8 s: kill the leader');
   expect(diagnostics.map(({ suggestion }) => suggestion)).toEqual(['8 s: kill bo']);
+});
+
+test.each([
+  ['ana takes /lock\nexpect ana dances', 'unknown-event'],
+  ['ana takes /lock\nkill bob', 'unknown-name'],
+  ['ana takes /lock\nsession timeout 1 s', 'invalid-setting'],
+  ['ana takes /lock\nexpect a charge', 'needs-payment'],
+  ['ana takes /lock\nbo pays the bank', 'mixed-topics'],
+  ['ana reads from a queue', 'unsupported'],
+])('the code for %j is %s', (text, code) => {
+  expect(parse(text).diagnostics).toMatchObject([{ code }]);
 });
 
 test('to increment is to read and to write', () => {

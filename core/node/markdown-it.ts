@@ -4,7 +4,7 @@ export type { FenceOptions };
 
 type Rule = (tokens: never, at: number, settings: never, env: never, renderer: never) => string;
 
-/** What is needed of markdown-it, which this package doesn’t depend on. */
+/** The part of markdown-it’s API that is used here. This package doesn’t depend on it. */
 interface MarkdownIt {
   renderer: { rules: Record<string, Rule | undefined> };
 }
@@ -13,7 +13,7 @@ interface Token {
   content: string;
   map: [number, number] | null;
 }
-/** Where a page comes from, as VitePress and Eleventy say it. */
+/** Where VitePress and Eleventy put the path of a page. */
 interface Env {
   realPath?: string;
   path?: string;

@@ -2,7 +2,7 @@ import { fenceFigure, type FenceOptions } from './docs/fence-figure.ts';
 
 export type { FenceOptions };
 
-/** What is needed of a Markdown tree (mdast). */
+/** The fields of an mdast node that are used here. */
 interface Node {
   type: string;
   lang?: string | null;
@@ -24,7 +24,7 @@ function draw(node: Node, file: string, options: FenceOptions | undefined): void
   }
   const firstLine = (node.position?.start.line ?? 0) + 1;
   const { tagName, properties, children } = fenceFigure(node.value ?? '', { file, firstLine }, options);
-  // MDX takes no HTML as text, so the figure comes as elements.
+  // MDX doesn't accept raw HTML, so the figure is passed as elements.
   node.type = 'zootrope';
   node.data = { hName: tagName, hProperties: properties, hChildren: children };
   delete node.value;

@@ -3,14 +3,14 @@ import { fenceMarkup, type FenceOptions } from './docs/fence-figure.ts';
 
 export type { FenceOptions };
 
-/** What is needed of a code block. */
+/** The fields of a code block that are used here. */
 interface Code {
   lang?: string | null;
   value: string;
   position?: { start: { line: number } } | undefined;
 }
 
-/** Draws the fences named `zootrope`, for Sätteri, which Astro 7 reads Markdown with: `mdastPlugins: [zootrope()]`. */
+/** Draws the fences named `zootrope`, for Sätteri, Astro 7’s Markdown processor: `mdastPlugins: [zootrope()]`. */
 export default function zootrope(options?: FenceOptions) {
   return {
     name: 'zootrope',

@@ -3,34 +3,44 @@ import { breakerAsWritten, type BreakerRules } from '../../machines/breaker/rule
 import { arrivalsMachine } from '../../machines/workload/arrivals.ts';
 import { asWritten } from '../../machines/retry/policy.ts';
 import { endpointLayer, retryLayer, timeoutLayer } from '../../machines/stack/layers.ts';
-import { stack } from '../../machines/stack/stack.ts';
-import { behindBreaker } from '../../cast/breaker.ts';
+import { stack, type Layer } from '../../machines/stack/stack.ts';
+import { behindBreaker, outageCues } from '../../cast/breaker.ts';
 import { countsOfBreaker, breaker } from '../../lanes/breaker.ts';
 import { harms, waitsOn } from '../../lanes/bands.ts';
-import { calls, service } from '../../lanes/calls.ts';
+import { calls, service, askerLane } from '../../lanes/calls.ts';
 import type { Action } from '../parse/actions.ts';
-import { isLayered, type Participants } from './participants.ts';
-import { layerStage } from './layers.ts';
-import { served } from './served.ts';
-import { called, actionOf, type Participant, type Setup } from './setup.ts';
-import { triesOf } from './tries-of.ts';
+import { power } from '../../machines/reproducible-math.ts';
+import type { Actors } from '../../kernel/actor.ts';
+import { asker } from '../../cast/calls.ts';
+import { tries } from '../../lanes/tries.ts';
+import { flakyServiceMachine } from '../../machines/workload/flaky-service.ts';
+import {
+  callChain,
+  calleeOf,
+  findAction,
+  isCallChain,
+  retriesOf,
+  type Participant,
+  type Participants,
+} from './participants.ts';
+import { called, mergeActors, serviceChanges, type Setup } from './setup.ts';
 
-/** Callers of a service that may fail or hang, with what they make of that: a timeout, tries, a breaker that they share. */
-export function callStage(company: Participants): Setup {
-  const { parts, things, forMs } = company;
-  const [{ actions }] = parts as [Participant];
-  const { target, everyMs } = actionOf(actions, 'call')!;
-  const rules = rulesOf(things.flatMap((thing) => thing.actions));
-  if (rules) return behindOne(parts, served(target, things), forMs, rules);
-  if (isLayered(parts) || (parts.length === 1 && everyMs === undefined)) return layerStage(company);
-  const { setup, actors } = served(target, things);
-  const [limitMs, tries] = [actionOf(actions, 'giveUp')?.ms ?? 0, triesOf(actions)];
-  const names = parts.map((part) => part.name);
+/** Callers of a service that may fail or hang. They can have a timeout, retries or a shared breaker. */
+export function callSetup(participants: Participants): Setup {
+  const { clients, resources, forMs } = participants;
+  const [{ actions }] = clients as [Participant];
+  const { target, everyMs } = findAction(actions, 'call')!;
+  const rules = breakerRules(resources.flatMap((resource) => resource.actions));
+  if (rules) return breakerSetup(clients, calledService(target, resources), forMs, rules);
+  if (isCallChain(clients) || (clients.length === 1 && everyMs === undefined)) return chainSetup(participants);
+  const { setup, actors } = calledService(target, resources);
+  const [limitMs, tries] = [findAction(actions, 'giveUp')?.ms ?? 0, retriesOf(actions)];
+  const names = clients.map((client) => client.name);
   // Without a rate, each calls once.
   const gapMs = everyMs ?? 1;
   const count = everyMs === undefined ? 1 : Math.ceil(forMs / gapMs);
   const callsAtOnce = Math.min(count, Math.ceil(60_000 / gapMs));
-  const clients = names.map((name) => {
+  const callers = names.map((name) => {
     const input = { name: `${name}/calls`, gapMs, calls: count };
     const limited =
       limitMs > 0 ? timeoutLayer(endpointLayer('service'), { totalMs: limitMs }) : endpointLayer('service');
@@ -41,8 +51,8 @@ export function callStage(company: Participants): Setup {
   return {
     ...setup,
     names: [...names, target],
-    actors: Object.assign({}, ...clients, actors) as Setup['actors'],
-    starts: inTurns(parts, gapMs),
+    actors: mergeActors([...callers, actors]),
+    starts: staggeredStarts(clients, gapMs),
     lanes: [
       service(called(target, [...names, target]), 'service', limitMs),
       ...names.map((name) => calls(name, called(name, [...names, target]), `${name}/calls`)),
@@ -51,21 +61,21 @@ export function callStage(company: Participants): Setup {
   };
 }
 
-function behindOne(
-  parts: readonly Participant[],
-  { target, setup }: ReturnType<typeof served>,
+function breakerSetup(
+  clients: readonly Participant[],
+  { target, setup }: ReturnType<typeof calledService>,
   forMs: number,
   rules: BreakerRules,
 ): Setup {
-  const [{ actions }] = parts as [Participant];
-  const { everyMs = 1000 } = actionOf(actions, 'call')!;
-  const limitMs = actionOf(actions, 'giveUp')?.ms ?? 0;
-  const names = parts.map((part) => part.name);
+  const [{ actions }] = clients as [Participant];
+  const { everyMs = 1000 } = findAction(actions, 'call')!;
+  const limitMs = findAction(actions, 'giveUp')?.ms ?? 0;
+  const names = clients.map((client) => client.name);
   return {
     ...setup,
     names: [...names, target, 'breaker'],
     actors: behindBreaker(names, rules, { perSecond: (1000 * names.length) / everyMs, forMs, failing: 0, limitMs }),
-    starts: inTurns(parts, everyMs),
+    starts: staggeredStarts(clients, everyMs),
     lanes: [
       service(called(target, [...names, target]), 'service', limitMs),
       breaker('The breaker', (found) => countsOfBreaker(found, rules), limitMs),
@@ -77,16 +87,16 @@ function behindOne(
   };
 }
 
-/** Several who call equally often do so evenly. */
-function inTurns(parts: readonly Participant[], everyMs: number): Setup['starts'] {
+/** Spreads the callers evenly over one interval. */
+function staggeredStarts(clients: readonly Participant[], everyMs: number): Setup['starts'] {
   return Object.fromEntries(
-    parts.map(({ name, atMs }, at) => [name, atMs ?? 200 + Math.round((at * everyMs) / parts.length)]),
+    clients.map(({ name, atMs }, at) => [name, atMs ?? 200 + Math.round((at * everyMs) / clients.length)]),
   );
 }
 
-/** How the breaker is set, if there is one: like a simple one of one's own, cockatiel's or resilience4j's. */
-function rulesOf(actions: readonly Action[]): BreakerRules | undefined {
-  const [failures, share] = [actionOf(actions, 'open'), actionOf(actions, 'openAt')];
+/** The sentence chooses the breaker: cockatiel's for failures in a row, a homemade one for a count, resilience4j's for a rate. */
+function breakerRules(actions: readonly Action[]): BreakerRules | undefined {
+  const [failures, share] = [findAction(actions, 'open'), findAction(actions, 'openAt')];
   if (failures?.inARow) return cockatielConsecutive({ threshold: failures.failures, halfOpenAfterMs: failures.forMs });
   if (failures)
     return breakerAsWritten({
@@ -105,4 +115,104 @@ function rulesOf(actions: readonly Action[]): BreakerRules | undefined {
     failureRateThreshold: percent,
     waitDurationInOpenStateMs: forMs,
   });
+}
+
+/** A chain of callers that ends at a service, each with its own timeout and retries. The first may make just one call. */
+function chainSetup({ clients, resources, forMs }: Participants): Setup {
+  const chain = callChain(clients);
+  const [first, last] = [chain[0]!, chain.at(-1)!];
+  const { target, setup, actors } = calledService(calleeOf(last)!, resources);
+  const { everyMs } = findAction(first.actions, 'call')!;
+  const [limitMs, times] = timeoutAndTries(first);
+  // A caller with one call and one try needs no layers of its own.
+  const onlyWaits = everyMs === undefined && times === 1;
+  const bottom: Layer = { ...endpointLayer('service'), name: `${last.name}/call` };
+  const layers = (onlyWaits ? chain.slice(1) : chain).reduceRight(addLayer, bottom);
+  const source = `${first.name}/${everyMs === undefined ? 'asker' : 'calls'}`;
+  const below = stack('', layers, { callers: [source], callsAtOnce: everyMs ? maxCallsAtOnce(chain, everyMs) : 1 });
+  const [top] = Object.keys(below) as [string];
+  const names = [...chain.map(({ name }) => name), target];
+  const triesLane = (participant: Participant) =>
+    tries(participant.name, called(participant.name, names), source, `${participant.name}/retry`);
+  return {
+    ...setup,
+    names,
+    actors: {
+      ...(everyMs === undefined
+        ? asker(first.name, top, { patienceMs: onlyWaits && limitMs > 0 ? limitMs : 600_000 })
+        : arrivals(source, everyMs, forMs, top)),
+      ...below,
+      ...actors,
+    },
+    starts: { [first.name]: first.atMs ?? 200 },
+    lanes: [
+      ...(onlyWaits ? [askerLane(first.name, called(first.name, names), source)] : []),
+      ...(everyMs === undefined
+        ? (onlyWaits ? chain.slice(1) : chain).map(triesLane)
+        : [calls(first.name, called(first.name, names), source)]),
+      service(called(target, names), 'service', timeoutAndTries(last)[0]),
+    ],
+    bands: [],
+  };
+}
+
+/** Each concurrent call needs its own actors, which slow the run down, so this is a tight bound. */
+function maxCallsAtOnce(chain: readonly Participant[], everyMs: number): number {
+  const longestMs = chain.reduceRight((belowMs, client) => {
+    const [limitMs, times] = timeoutAndTries(client);
+    const fixedMs = findAction(client.actions, 'wait')?.ms;
+    const waitsMs = Array.from({ length: times - 1 }, (_, at) => fixedMs ?? Math.min(10_000, 1000 * power(2, at)));
+    return times * Math.min(limitMs || Infinity, belowMs) + waitsMs.reduce((sum, ms) => sum + ms, 0);
+  }, Infinity);
+  return Math.ceil(Math.min(60_000, longestMs) / everyMs) + 1;
+}
+
+function timeoutAndTries({ actions }: Participant): [limitMs: number, times: number] {
+  return [findAction(actions, 'giveUp')?.ms ?? 0, findAction(actions, 'try')?.times ?? 1];
+}
+
+/** A caller that gives up doesn't cancel, so the layers below keep working on the call. */
+function addLayer(below: Layer, client: Participant): Layer {
+  const [totalMs] = timeoutAndTries(client);
+  const tries = retriesOf(client.actions);
+  const wait = {
+    ...timeoutLayer(below, { totalMs, callersDeadline: 'ignored', onTimeout: 'abandons' }),
+    spreads: tries.totalCalls,
+  };
+  const limited = totalMs > 0 ? { ...wait, name: `${client.name}/timeout` } : below;
+  return { ...retryLayer(limited, { ...asWritten, ...tries }), name: `${client.name}/retry` };
+}
+
+function arrivals(name: string, gapMs: number, forMs: number, below: string): Actors {
+  const input = { name, gapMs, calls: Math.ceil(forMs / gapMs) };
+  return { [name]: { machine: arrivalsMachine, input, wires: { call: [below] } } };
+}
+
+/** The called service, at the address `service` for every caller: its health, and the faults it can suffer. */
+function calledService(target: string, resources: readonly Participant[]) {
+  const actors: Actors = { service: { machine: flakyServiceMachine, input: { failing: 0 } } };
+  const declarations = resources.filter(({ name }) => name === target);
+  const setup: Pick<Setup, 'permits' | 'holds' | 'served' | 'cues' | 'faultTypes' | 'inject' | 'partitionable'> = {
+    permits: 1,
+    holds: undefined,
+    served: 'service',
+    cues: [
+      ...serviceChanges(declarations, 'last', (action) => ({
+        to: 'service',
+        event: { type: 'slow', serviceMs: action?.ms ?? 0 },
+      })),
+      ...serviceChanges(declarations, 'fail', (action) => ({
+        to: 'service',
+        event: { type: 'fails', failing: action ? action.calls / action.of : 0 },
+      })),
+    ],
+    faultTypes: ['pause', 'kill', 'partition'],
+    partitionable: target,
+    inject({ type, targets, forMs }, fromMs) {
+      if (!targets.includes(target)) return undefined;
+      // Its callers hear nothing either way.
+      return { cues: outageCues(type === 'kill' ? 'broke' : 'hung', fromMs, fromMs + (forMs ?? Infinity)) };
+    },
+  };
+  return { target, actors, setup };
 }

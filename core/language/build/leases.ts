@@ -7,24 +7,24 @@ import { bothHold } from '../../lanes/bands.ts';
 import { beliefs } from '../../lanes/beliefs.ts';
 import { lease, leased } from '../../lanes/lease.ts';
 import { stored } from '../../lanes/stored.ts';
-import { isErrand, type Participants } from './participants.ts';
-import { errandsDone, stepsOfActions } from './steps.ts';
-import { actionOf, startsOf, titled, type Setup } from './setup.ts';
+import { finishedJobs, stepListOf } from './steps.ts';
+import { findAction, findInAny, needsStepLists, startTimes, type Participants } from './participants.ts';
+import { mergeActors, titled, type Setup } from './setup.ts';
 
-/** Some who work under a lock that runs out by itself, as one in Redis does, renewed or not, and write. */
-export function leaseStage({ parts, things }: Participants): Setup {
-  const { path, leaseMs: termMs = 0 } = parts.flatMap(({ actions }) => actionOf(actions, 'take') ?? [])[0]!;
-  const isFree = isErrand(parts);
-  const checks = things.some(({ actions }) => actionOf(actions, 'check'));
-  const what = parts.map(({ actions }) => actionOf(actions, 'write')?.what).find((other) => other !== undefined);
-  const names = parts.map(({ name }) => name);
-  const holders = parts.map(({ name, actions }): Actors => {
-    const renews = actionOf(actions, 'renew');
+/** Clients that work and write under a lock with a TTL, which they may renew. */
+export function leaseSetup({ clients, resources }: Participants): Setup {
+  const { path, leaseMs: termMs = 0 } = findInAny(clients, 'take')!;
+  const hasSteps = needsStepLists(clients);
+  const checks = findInAny(resources, 'check') !== undefined;
+  const what = findInAny(clients, 'write')?.what;
+  const names = clients.map(({ name }) => name);
+  const holders = clients.map(({ name, actions }): Actors => {
+    const renews = findAction(actions, 'renew');
     const renewMs = renews ? (renews.everyMs ?? termMs / 3) : 1000 * termMs;
     const lease = { termMs, renewMs, answerMs: 5000, waits: true, drift: 0, jitter: 0 };
-    if (isFree) {
+    if (hasSteps) {
       const [errand, lock] = [`${name}/errand`, `${name}/lock`];
-      const input = { name, steps: stepsOfActions(name, actions, { paths: [path], guard: path }) };
+      const input = { name, steps: stepListOf(name, actions, { paths: [path], guard: path }) };
       const wires = { acquire: [lock], release: [lock], close: [] };
       return { [errand]: { machine: errandMachine, input, wires }, ...leaseOf(name, errand, lease) };
     }
@@ -32,10 +32,10 @@ export function leaseStage({ parts, things }: Participants): Setup {
       {
         name,
         resource: 'resource',
-        workMs: actionOf(actions, 'work')?.ms ?? 0,
-        writes: actionOf(actions, 'write')?.times ?? 1,
-        rounds: actionOf(actions, 'repeat')?.times ?? 1,
-        stopsOn: actionOf(actions, 'stopWhen') ? 'loss' : 'nothing',
+        workMs: findAction(actions, 'work')?.ms ?? 0,
+        writes: findAction(actions, 'write')?.times ?? 1,
+        rounds: findAction(actions, 'repeat')?.times ?? 1,
+        stopsOn: findAction(actions, 'stopWhen') ? 'loss' : 'nothing',
       },
       lease,
     );
@@ -43,12 +43,12 @@ export function leaseStage({ parts, things }: Participants): Setup {
   return {
     names,
     paths: [path],
-    isRead: parts.some(({ actions }) => actionOf(actions, 'read')),
-    isGuarded: parts.every(({ actions }) => actionOf(actions, 'take') ?? !actionOf(actions, 'write')),
+    isRead: findInAny(clients, 'read') !== undefined,
+    isGuarded: clients.every(({ actions }) => findAction(actions, 'take') ?? !findAction(actions, 'write')),
     permits: 1,
     holds: 'lock',
     holdings: leased.holdings,
-    ...(isFree && { jobs: (run) => errandsDone(run, parts) }),
+    ...(hasSteps && { jobs: (run) => finishedJobs(run, clients) }),
     faultTypes: ['pause', 'kill', 'partition'],
     inject({ type, targets, forMs }, fromMs) {
       const [toMs, lasts] = [fromMs + (forMs ?? 600_000), forMs === undefined ? {} : { toMs: fromMs + forMs }];
@@ -62,11 +62,10 @@ export function leaseStage({ parts, things }: Participants): Setup {
     },
     actors: {
       ...grantor({ termMs }),
-      ...(Object.assign({}, ...holders) as Actors),
+      ...mergeActors(holders),
       resource: { machine: resourceMachine, input: { checks } },
     },
-    // Without work, they still start far enough apart that the network can't change their order.
-    starts: startsOf(parts, Math.min(...parts.map(({ actions }) => actionOf(actions, 'work')?.ms ?? 400))),
+    starts: startTimes(clients),
     lanes: [
       lease('grantor', 'The lock'),
       ...names.map((name) => beliefs(name, leased)),

@@ -12,49 +12,51 @@ import { lock } from '../../lanes/lock.ts';
 import { stopAt } from '../../lanes/states.ts';
 import { stored } from '../../lanes/stored.ts';
 import { total } from '../../lanes/counts.ts';
-import { asksMore, type Participants } from './participants.ts';
-import { behaviours, zooKeeperFaultTypes, actionOf, startsOf, titled, type Participant, type Setup } from './setup.ts';
+import {
+  exceedsKazoo,
+  findAction,
+  findInAny,
+  startTimes,
+  type Participant,
+  type Participants,
+} from './participants.ts';
+import { mergeActors, sessionOptions, titled, zooKeeperFaultTypes, type Setup } from './setup.ts';
 
-/** More than so many share one lane. */
-const mostLanes = 6;
+/** With more clients, the figure shows totals instead of a lane for each. */
+const maxLanes = 6;
 
-/** Some who work under one lock, or under a semaphore, and write. */
-export function lockStage({ parts, things, settings }: Participants): Setup {
-  const { sessionTimeoutMs = 10_000, servers = 1, client } = settings;
-  const path = actionOf(parts[0]!.actions, 'take')!.path;
+/** Clients that work and write under one ZooKeeper lock or semaphore. */
+export function lockSetup({ clients, resources, settings }: Participants): Setup {
+  const { timeoutMs: sessionTimeoutMs, servers, ...behaviour } = sessionOptions(settings);
+  const path = findAction(clients[0]!.actions, 'take')!.path;
   const permits =
-    actionOf(things.find(({ name }) => name === path || `/${name}` === path)?.actions ?? [], 'permit')?.count ?? 1;
-  const what = parts.map(({ actions }) => actionOf(actions, 'write')?.what).find((other) => other !== undefined);
-  const checks = things.some(({ actions }) => actionOf(actions, 'check'));
-  const isPlain = !asksMore({ parts, things }) && (client ?? 'kazoo') === 'kazoo';
-  const actors = parts.map(({ name, actions }): Actors => {
-    const news = actionOf(actions, 'stopWhen')?.news;
+    findAction(resources.find(({ name }) => name === path || `/${name}` === path)?.actions ?? [], 'permit')?.count ?? 1;
+  const what = findInAny(clients, 'write')?.what;
+  const checks = findInAny(resources, 'check') !== undefined;
+  const usesKazoo = !exceedsKazoo({ clients, resources }) && (settings.client ?? 'kazoo') === 'kazoo';
+  const actors = clients.map(({ name, actions }): Actors => {
+    const news = findAction(actions, 'stopWhen')?.news;
     const input: LockHolderInput = {
       name,
       resource: 'resource',
-      workMs: actionOf(actions, 'work')?.ms ?? 0,
-      writes: actionOf(actions, 'write')?.times ?? 1,
-      rounds: actionOf(actions, 'repeat')?.times ?? 1,
+      workMs: findAction(actions, 'work')?.ms ?? 0,
+      writes: findAction(actions, 'write')?.times ?? 1,
+      rounds: findAction(actions, 'repeat')?.times ?? 1,
       stopsOn: news === 'disconnected' ? 'doubt' : news === 'expired' ? 'loss' : 'nothing',
     };
-    const withinMs = actionOf(actions, 'giveUp')?.ms;
+    const withinMs = findAction(actions, 'giveUp')?.ms;
     const gate = { path, sessionTimeoutMs, servers };
-    const holder = isPlain
-      ? kazooLockHolder(input, { ...gate, path: shallow(path), ...(withinMs && { acquireTimeoutMs: withinMs }) })
-      : lockHolder(input, {
-          ...gate,
-          ...(client && { behaviour: behaviours[client]! }),
-          permits,
-          ...(withinMs && { acquireWithinMs: withinMs }),
-        });
-    return actionOf(actions, 'stay') ? stayingConnected(holder) : holder;
+    const holder = usesKazoo
+      ? kazooLockHolder(input, { ...gate, path: flatPath(path), ...(withinMs && { acquireTimeoutMs: withinMs }) })
+      : lockHolder(input, { ...gate, ...behaviour, permits, ...(withinMs && { acquireWithinMs: withinMs }) });
+    return findAction(actions, 'stay') ? stayingConnected(holder) : holder;
   });
-  const names = parts.map(({ name }) => name);
-  const isCrowd = names.length > mostLanes;
-  const one = (name: string) => (permits === 1 ? inLine(name) : permitted(name, permits));
+  const names = clients.map(({ name }) => name);
+  const isCrowd = names.length > maxLanes;
+  const laneOf = (name: string) => (permits === 1 ? inLine(name) : permitLane(name, permits));
   const lanes: LaneOf[] = isCrowd
     ? [total('zookeeper', 'ZooKeeper', 'requests', 'submit'), waitingLine('workers', 'The line')]
-    : [...(permits === 1 ? [lock('The lock')] : []), ...names.map(one)];
+    : [...(permits === 1 ? [lock('The lock')] : []), ...names.map(laneOf)];
   return {
     names,
     paths: [path],
@@ -62,10 +64,9 @@ export function lockStage({ parts, things, settings }: Participants): Setup {
     lanes,
     holds: 'lock',
     faultTypes: [...zooKeeperFaultTypes, 'hang'],
-    ...(parts.some(({ actions }) => actionOf(actions, 'stay')) && { restMs: 2 * sessionTimeoutMs + totalMs(parts) }),
-    actors: { ...(Object.assign({}, ...actors) as Actors), ...resource({ checks }) },
-    // Without work, they still start far enough apart that the network can't change their order.
-    starts: startsOf(parts, Math.min(...parts.map(({ actions }) => actionOf(actions, 'work')?.ms ?? 400))),
+    ...(findInAny(clients, 'stay') && { restMs: 2 * sessionTimeoutMs + totalMs(clients) }),
+    actors: { ...mergeActors(actors), ...resource({ checks }) },
+    starts: startTimes(clients),
     bands: permits === 1 && !isCrowd ? [bothHold(names, 'both think they hold it', 'false holder')] : [],
     ...(what !== undefined && { written: { address: 'resource', name: what } }),
     ...(what !== undefined && !isCrowd && { lanes: [...lanes, stored('resource', titled(what), nounOf(what))] }),
@@ -73,25 +74,29 @@ export function lockStage({ parts, things, settings }: Participants): Setup {
 }
 
 /** How long all of them take, one after the other. */
-function totalMs(parts: readonly Participant[]): number {
-  return parts.reduce((sum, { actions }) => {
-    const [work, write, repeat] = [actionOf(actions, 'work'), actionOf(actions, 'write'), actionOf(actions, 'repeat')];
+function totalMs(clients: readonly Participant[]): number {
+  return clients.reduce((sum, { actions }) => {
+    const [work, write, repeat] = [
+      findAction(actions, 'work'),
+      findAction(actions, 'write'),
+      findAction(actions, 'repeat'),
+    ];
     return sum + (work?.ms ?? 0) * (write?.times ?? 1) * (repeat?.times ?? 1);
   }, 0);
 }
 
-/** kazoo’s lock makes its own znode, and none above it. */
-function shallow(path: string): string {
+/** kazoo’s lock creates its own znode, but no parents. */
+function flatPath(path: string): string {
   return `/${path.slice(1).replaceAll('/', '-')}`;
 }
 
-/** A path is too long to stand on a bar. */
+/** A path is too long for the label of a bar. */
 function nounOf(what: string): string {
   return what.startsWith('/') ? 'data' : what;
 }
 
-/** The index guesses the permits from the watches: where nobody had to wait, it can't know. */
-function permitted(who: string, permits: number): LaneOf {
+/** Passes `permits` on, because it is otherwise inferred from watches, which fails when no client had to wait. */
+function permitLane(who: string, permits: number): LaneOf {
   const holdings = ({ trace, endMs }: RunView) => holdingsOf(trace, endMs, { permits });
   const lane = beliefs(who, {
     machine: 'lock',

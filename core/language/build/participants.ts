@@ -1,97 +1,178 @@
-import { callingMs } from './covered.ts';
-import { actionOf, partsOf, type Participant, type Setup } from './setup.ts';
+/** Reads a script's declarations as participants, and answers the questions that validation and the builders share. */
+import type { RetryPolicy } from '../../machines/retry/policy.ts';
+import type { Action } from '../parse/actions.ts';
+import type { Declaration, Script } from '../parse/script.ts';
 import { serviceOf } from '../parse/services.ts';
-import type { Settings } from '../parse/settings.ts';
-import type { Script } from '../parse/script.ts';
+import { maxRunMs, type Settings } from '../parse/settings.ts';
 
-/** What somebody does first, and what a text is about therefore. */
-const families = ['take', 'stand', 'register', 'call', 'pay'] as const;
-export type Family = (typeof families)[number];
-
-/** An actor that reads and writes is in the same family as those that do so under a lock. */
-export function familyOf({ actions }: Participant): Family | undefined {
-  const own = actions.flatMap(({ does }) => families.filter((family) => family === does));
-  return own[0] ?? (actionOf(actions, 'read') ? 'take' : undefined);
+/** A client or a resource, with the actions of all its declarations. */
+export interface Participant {
+  name: string;
+  line: number;
+  /** The whole line. */
+  text?: string;
+  atMs: number | undefined;
+  isCrowd: boolean;
+  actions: readonly Action[];
 }
 
-/** All that machines and lanes are made of. */
+/** The input of a builder. */
 export interface Participants {
-  parts: readonly Participant[];
-  things: readonly Participant[];
+  /** Those that act: they take a lock, stand for leader, register, call or pay. */
+  clients: readonly Participant[];
+  /** Those that only have properties: a lock, a report, a called service, a breaker. */
+  resources: readonly Participant[];
   settings: Settings;
-  /** How long calls go on. */
+  /** How long clients keep calling. */
   forMs: number;
 }
 
-export function companyOf(script: Script): Participants {
+export function participantsOf(script: Script): Participants {
   const { declarations, settings } = script;
-  const all = partsOf(declarations).map((part) => timed(part, settings));
-  const [parts, things] = [all.filter(familyOf), all.filter((participant) => !familyOf(participant))];
-  return { parts, things, settings, forMs: callingMs(script) };
+  const all = groupByName(declarations).map((participant) => withTtl(participant, settings));
+  const resources = all.filter((participant) => !topicOf(participant));
+  return { clients: all.filter(topicOf), resources, settings, forMs: callingMs(script) };
 }
 
-/** Said once, how long a lock lasts is true of all who take it. */
-function timed(part: Participant, { ttlMs }: Settings): Participant {
-  if (ttlMs === undefined) return part;
-  const actions = part.actions.map((action) => (action.does === 'take' ? { leaseMs: ttlMs, ...action } : action));
-  return { ...part, actions };
+/** A later sentence can add to an earlier one: `the shop uses a key`. */
+export function groupByName(declarations: readonly Declaration[]): Participant[] {
+  const all: Participant[] = [];
+  for (const { names, ...declaration } of declarations)
+    for (const name of names) {
+      const known = all.find((participant) => participant.name === name);
+      const adds = known && declaration.atMs === undefined && !topicIn(declaration.actions);
+      if (adds) known.actions = [...known.actions, ...declaration.actions];
+      else all.push({ name, atMs: undefined, ...declaration });
+    }
+  return all;
 }
 
-/** Each kind of run has machines of its own, in the file of that name. */
-export type RunKind = 'services' | 'leases' | 'errands' | 'locks' | 'elections' | 'registries' | 'payments' | 'calls';
-export type StageOf = (company: Participants) => Setup;
-
-export function runKindOf({ parts, settings }: Participants): RunKind {
-  const family = familyOf(parts[0]!)!;
-  if (serviceOf(settings) && (family === 'take' || family === 'stand')) return 'services';
-  if (family !== 'take')
-    return ({ stand: 'elections', register: 'registries', pay: 'payments', call: 'calls' } as const)[family];
-  if (parts.some(({ actions }) => actionOf(actions, 'take')?.leaseMs)) return 'leases';
-  return isErrand(parts) ? 'errands' : 'locks';
+/** The `ttl` setting applies to every lock that has no TTL of its own. */
+function withTtl(participant: Participant, { ttlMs }: Settings): Participant {
+  if (ttlMs === undefined) return participant;
+  const actions = participant.actions.map((action) =>
+    action.does === 'take' ? { leaseMs: ttlMs, ...action } : action,
+  );
+  return { ...participant, actions };
 }
 
-/** Whether somebody takes more than a lock, works and writes: several locks, or the same in another order. */
-export function isErrand(parts: readonly Participant[]): boolean {
-  const isFree = ({ actions }: Participant) =>
-    actions[0]!.does !== 'take' ||
-    actions.some(({ does }) => does === 'read') ||
-    actions.filter(({ does }) => does === 'take').length > 1 ||
-    actions.some(({ does }) => does === 'letGo');
-  return parts.some(isFree) || pathsIn(parts).length > 1;
+/** A client's first action. All clients of a text share one. */
+export const topics = ['take', 'stand', 'register', 'call', 'pay'] as const;
+export type Topic = (typeof topics)[number];
+
+export function topicIn(actions: readonly Action[]): Topic | undefined {
+  return actions.flatMap(({ does }) => topics.filter((topic) => topic === does))[0];
 }
 
-/** The locks that somebody takes. */
-export function pathsIn(parts: readonly Participant[]): string[] {
-  return [
-    ...new Set(
-      parts.flatMap(({ actions }) => actions.flatMap((action) => (action.does === 'take' ? [action.path] : []))),
-    ),
-  ];
+/** A client that reads and writes without a lock belongs with those that take one. */
+export function topicOf({ actions }: Participant): Topic | undefined {
+  return topicIn(actions) ?? (findAction(actions, 'read') ? 'take' : undefined);
 }
 
-/** Whether kazoo's lock won't do: it gives no token, has one permit, and doesn't say when it is in doubt. */
-export function asksMore({ parts, things }: Pick<Participants, 'parts' | 'things'>): boolean {
-  const asks = things.some(({ actions }) => actionOf(actions, 'check') ?? actionOf(actions, 'permit'));
-  return asks || parts.some(({ actions }) => actionOf(actions, 'stopWhen'));
+/** Each kind has a builder, in the file of that name. */
+export type RunKind =
+  'services' | 'leases' | 'step-lists' | 'locks' | 'elections' | 'registries' | 'payments' | 'calls';
+
+export function runKindOf({ clients, settings }: Participants): RunKind {
+  const topic = topicOf(clients[0]!)!;
+  if (serviceOf(settings) && (topic === 'take' || topic === 'stand')) return 'services';
+  if (topic !== 'take')
+    return ({ stand: 'elections', register: 'registries', pay: 'payments', call: 'calls' } as const)[topic];
+  if (clients.some(({ actions }) => findAction(actions, 'take')?.leaseMs)) return 'leases';
+  return needsStepLists(clients) ? 'step-lists' : 'locks';
 }
+
+export function findAction<Does extends Action['does']>(actions: readonly Action[], does: Does) {
+  return actions.find((action): action is Extract<Action, { does: Does }> => action.does === does);
+}
+
+/** @returns the first action of this kind that any of the participants has. */
+export function findInAny<Does extends Action['does']>(participants: readonly Participant[], does: Does) {
+  return findAction(allActions(participants), does);
+}
+
+export const allActions = (participants: readonly Participant[]): Action[] =>
+  participants.flatMap(({ actions }) => actions);
+
+export function lockPaths(clients: readonly Participant[]): string[] {
+  return [...new Set(allActions(clients).flatMap((action) => (action.does === 'take' ? [action.path] : [])))];
+}
+
+/** Whether the clients do more than take one lock, work and write: several locks, a read, or another order. */
+export function needsStepLists(clients: readonly Participant[]): boolean {
+  const isCustom = ({ actions: [first, ...others] }: Participant) =>
+    first!.does !== 'take' || others.some(({ does }) => does === 'read' || does === 'take' || does === 'letGo');
+  return clients.some(isCustom) || lockPaths(clients).length > 1;
+}
+
+/** kazoo's lock gives no token, has one permit, and doesn't tell its holder of a lost connection. */
+export function exceedsKazoo({ clients, resources }: Pick<Participants, 'clients' | 'resources'>): boolean {
+  return Boolean(findInAny(resources, 'check') ?? findInAny(resources, 'permit') ?? findInAny(clients, 'stopWhen'));
+}
+
+export const calleeOf = ({ actions }: Participant): string | undefined => findAction(actions, 'call')?.target;
 
 /** Whether a callee calls another in turn. */
-export function isLayered(parts: readonly Participant[]): boolean {
-  return parts.some(({ name }) => parts.some((part) => targetOf(part) === name));
+export function isCallChain(clients: readonly Participant[]): boolean {
+  return clients.some(({ name }) => clients.some((client) => calleeOf(client) === name));
 }
 
-/** @returns those who call each other, from the first on; fewer than there are where they don’t stand in one row. */
-export function inOrder(parts: readonly Participant[]): Participant[] {
-  const row: Participant[] = [];
-  let next = parts.find(({ name }) => !parts.some((part) => targetOf(part) === name));
-  while (next && !row.includes(next)) {
-    row.push(next);
-    const target = targetOf(next);
-    next = parts.find(({ name }) => name === target);
+/** @returns the clients that call each other, from the first caller on. Clients outside that chain are left out. */
+export function callChain(clients: readonly Participant[]): Participant[] {
+  const chain: Participant[] = [];
+  let next = clients.find(({ name }) => !clients.some((client) => calleeOf(client) === name));
+  while (next && !chain.includes(next)) {
+    chain.push(next);
+    const callee = calleeOf(next);
+    next = clients.find(({ name }) => name === callee);
   }
-  return row;
+  return chain;
 }
 
-export function targetOf({ actions }: Participant): string | undefined {
-  return actionOf(actions, 'call')?.target;
+/** How often a client tries, and its wait between tries if the text gives one. */
+export function retriesOf(
+  actions: readonly Action[],
+): Pick<RetryPolicy, 'totalCalls'> & Partial<Pick<RetryPolicy, 'backoff'>> {
+  const wait = findAction(actions, 'wait');
+  const totalCalls = findAction(actions, 'try')?.times ?? 1;
+  return { totalCalls, ...(wait && { backoff: { kind: 'fixed', baseMs: wait.ms } }) };
+}
+
+/**
+ * Clients start in the order of the text, each while the one before is still working.
+ *
+ * @param shortestMs the shortest work. Without work, they still start far enough apart that the network can't reorder them.
+ */
+export function startTimes(
+  clients: readonly Participant[],
+  shortestMs = Math.min(...clients.map(({ actions }) => findAction(actions, 'work')?.ms ?? 400)),
+): Record<string, number> {
+  const gapMs = Math.min(800, Math.round(shortestMs / 2)) || 1;
+  const crowd = clients.filter(({ isCrowd }) => isCrowd).length;
+  return Object.fromEntries(
+    clients.map(({ name, atMs, isCrowd }, at) => {
+      const together = at === 0 ? 200 : 300 + Math.round((200 * at) / crowd);
+      return [name, atMs ?? (isCrowd ? together : 200 + at * gapMs)];
+    }),
+  );
+}
+
+/** A run must last past every time that an expectation names, or its verdict would be wrong. */
+export function expectedMs({ expects }: Pick<Script, 'expects'>): number {
+  const times = expects.flatMap(({ claim: { bound } }) => (bound && 'atMs' in bound.than ? [bound.than.atMs] : []));
+  return Math.max(0, ...times.filter((atMs) => atMs < Infinity).map((atMs) => atMs + 1000));
+}
+
+/** Calls go on until a breaker has had time to close after the last fault, and for at least a minute. */
+function callingMs({ settings, faults, declarations, expects }: Script): number {
+  if (settings.showMs !== undefined) return settings.showMs;
+  const durationOf = (action: Action, ...kinds: Action['does'][]) =>
+    kinds.includes(action.does) && 'forMs' in action ? (action.forMs ?? 0) : 0;
+  const opensMs = declarations.flatMap(({ actions }) => actions.map((action) => durationOf(action, 'open', 'openAt')));
+  const faultsMs = faults.map(({ when, fault }) => ('atMs' in when ? when.atMs : when.byMs) + (fault.forMs ?? 0));
+  const changesMs = declarations.flatMap(({ atMs = 0, actions }) =>
+    actions.map((action) => atMs + durationOf(action, 'last', 'fail')),
+  );
+  const lastMs = Math.max(0, ...faultsMs, ...changesMs) + 2 * Math.max(0, ...opensMs) + 5000;
+  return Math.min(maxRunMs, Math.max(60_000, lastMs, expectedMs({ expects })));
 }

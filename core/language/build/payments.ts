@@ -6,31 +6,30 @@ import { endpointLayer, retryLayer } from '../../machines/stack/layers.ts';
 import { stack } from '../../machines/stack/stack.ts';
 import { asker } from '../../cast/calls.ts';
 import { attemptsLane, charges } from '../../lanes/payments.ts';
-import type { Participants } from './participants.ts';
-import { called, serviceChanges, actionOf, type Setup } from './setup.ts';
-import { triesOf } from './tries-of.ts';
+import { findAction, retriesOf, type Participants } from './participants.ts';
+import { called, serviceChanges, type Setup } from './setup.ts';
 
-/** How long a charge takes unless that is said. */
-const usualMs = 100;
+const defaultChargeMs = 100;
 
-/** Somebody who pays over the network, and tries again when no answer comes. */
-export function paymentStage({ parts, things }: Participants): Setup {
-  const { name, actions, atMs = 200 } = parts[0]!;
-  const bank = actionOf(actions, 'pay')!.target;
-  const its = things.filter((thing) => thing.name === bank);
-  const key = actionOf(actions, 'useKey') ? 'order-17' : undefined;
-  const tryTimeoutMs = actionOf(actions, 'giveUp')?.ms;
+/** A client that pays over the network, and retries when no answer comes. */
+export function paymentSetup({ clients, resources }: Participants): Setup {
+  const { name, actions, atMs = 200 } = clients[0]!;
+  const bank = findAction(actions, 'pay')!.target;
+  const declarations = resources.filter((resource) => resource.name === bank);
+  const key = findAction(actions, 'useKey') ? 'order-17' : undefined;
+  const tryTimeoutMs = findAction(actions, 'giveUp')?.ms;
   const policy = {
     ...corrected,
     deadlineMs: Infinity,
     backoff: { kind: 'exponential', baseMs: 1000, factor: 2 } as const,
-    ...triesOf(actions),
+    ...retriesOf(actions),
     whenUnsure: 'always' as const,
     tryTimeoutMs: tryTimeoutMs ?? 10_000,
   };
+  const names = [name, bank];
   const [api, charging] = [`${bank}/api`, `${bank}/charges`];
   return {
-    names: [name, bank],
+    names,
     permits: 1,
     holds: undefined,
     served: charging,
@@ -40,26 +39,23 @@ export function paymentStage({ parts, things }: Participants): Setup {
       [api]: { machine: endpointMachine, input: { name: api }, wires: { call: [charging] } },
       [charging]: {
         machine: chargeMachine,
-        input: { serviceMs: usualMs, knowsKeys: key !== undefined },
+        input: { serviceMs: defaultChargeMs, knowsKeys: key !== undefined },
         wires: { settled: [api], charged: [] },
       },
     } satisfies Actors,
     starts: { customer: atMs },
-    cues: serviceChanges(its, 'last', (action) => ({
+    cues: serviceChanges(declarations, 'last', (action) => ({
       to: charging,
-      event: { type: 'slow', serviceMs: action?.ms ?? usualMs },
+      event: { type: 'slow', serviceMs: action?.ms ?? defaultChargeMs },
     })),
     faultTypes: ['pause', 'kill', 'partition', 'loseReply', 'loseRequest'],
     lanes: [
-      attemptsLane(name, called(name, [name, bank]), `${name}/retry`, {
-        succeeded: 'Thank you',
-        failed: 'Payment failed',
-      }),
-      charges(called(bank, [name, bank]), charging),
+      attemptsLane(name, called(name, names), `${name}/retry`, { succeeded: 'Thank you', failed: 'Payment failed' }),
+      charges(called(bank, names), charging),
     ],
     bands: [],
     inject({ type, forMs }, fromMs) {
-      // A cut takes one message: the first that the second sends to the first.
+      // A `cut` between a and b loses the next message from b to a.
       const toMs = fromMs + (forMs ?? 600_000);
       if (type === 'loseReply') return { faults: [{ type: 'cut', between: [name, bank], fromMs, toMs }] };
       if (type === 'loseRequest') return { faults: [{ type: 'cut', between: [bank, name], fromMs, toMs }] };

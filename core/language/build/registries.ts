@@ -3,40 +3,39 @@ import type { Actors } from '../../kernel/actor.ts';
 import { lookup, registered } from '../../cast/registries.ts';
 import { harms } from '../../lanes/bands.ts';
 import { entry, registration } from '../../lanes/entry.ts';
-import type { Participants } from './participants.ts';
-import { behaviours, zooKeeperFaultTypes, actionOf, type Setup } from './setup.ts';
+import { findAction, type Participants } from './participants.ts';
+import { mergeActors, sessionOptions, zooKeeperFaultTypes, type Setup } from './setup.ts';
 
-/** Services that put themselves on a list, and somebody who looks each of them up there. */
-export function registryStage({ parts, settings }: Participants): Setup {
-  const { sessionTimeoutMs: timeoutMs = 10_000, servers = 1, client } = settings;
-  const its = { timeoutMs, servers, ...(client && { behaviour: behaviours[client]! }) };
-  const names = parts.map(({ name }) => name);
-  const actors = parts.map(({ name, actions }): Actors => {
-    const { path, again } = actionOf(actions, 'register')!;
-    const strategy = actionOf(actions, 'waitForOld') ? 'ownEntry' : again ? 'everySession' : 'once';
-    const isShared = parts.some((part) => part.name !== name && actionOf(part.actions, 'register')!.path === path);
-    // Of several on one list, each has an entry of its own below it.
+/** Services that register in ZooKeeper, each with a client that looks it up. */
+export function registrySetup({ clients, settings }: Participants): Setup {
+  const session = sessionOptions(settings);
+  const names = clients.map(({ name }) => name);
+  const { nameOf } = namingOf(names);
+  const actors = clients.map(({ name, actions }): Actors => {
+    const { path, again } = findAction(actions, 'register')!;
+    const strategy = findAction(actions, 'waitForOld') ? 'ownEntry' : again ? 'everySession' : 'once';
+    const isShared = clients.some(
+      (client) => client.name !== name && findAction(client.actions, 'register')!.path === path,
+    );
+    // Services that share a path each get a child of it.
     const own = isShared ? `${path}/${name}` : path;
-    const reader = parts.length === 1 ? 'a-client' : `a-client-of-${name}`;
-    return { ...registered(name, { path: own, strategy }, its), ...lookup(reader, own, servers) };
+    const reader = clients.length === 1 ? 'a-client' : `a-client-of-${name}`;
+    return { ...registered(name, { path: own, strategy }, session), ...lookup(reader, own, session.servers) };
   });
   return {
     names,
     permits: 1,
     holds: 'registrar',
     faultTypes: zooKeeperFaultTypes,
-    restMs: 2 * timeoutMs,
-    actors: Object.assign({}, ...actors) as Actors,
-    starts: Object.fromEntries(parts.flatMap(({ name, atMs }) => (atMs === undefined ? [] : [[name, atMs]]))),
-    lanes: names.flatMap((name) => [
-      entry(name, `${namingOf(names).nameOf(name)}’s entry`, entryOf(name, names)),
-      registration(name),
-    ]),
+    restMs: 2 * session.timeoutMs,
+    actors: mergeActors(actors),
+    starts: Object.fromEntries(clients.flatMap(({ name, atMs }) => (atMs === undefined ? [] : [[name, atMs]]))),
+    lanes: names.flatMap((name) => [entry(name, `${nameOf(name)}’s entry`, entryOf(name, names)), registration(name)]),
     bands: names.map((name) => harms([entryOf(name, names), name], 'running, and nobody finds it', 'not found')),
   };
 }
 
-/** @returns the lane of somebody's entry. */
+/** @returns the id of the lane for a service's entry. */
 function entryOf(name: string, names: readonly string[]): string {
   return names.length === 1 ? 'entry' : `${name}-entry`;
 }

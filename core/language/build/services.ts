@@ -15,33 +15,47 @@ import {
 } from '../../cast/services.ts';
 import { bothHold } from '../../lanes/bands.ts';
 import { beliefs, leading, type Matter } from '../../lanes/beliefs.ts';
-import { leasesOf } from '../../facts/holdings.ts';
 import { stored } from '../../lanes/stored.ts';
-import { familyOf, isErrand, pathsIn, type Participants } from './participants.ts';
-import { errandsDone, stepsOfActions } from './steps.ts';
-import { longestMs } from '../parse/limits.ts';
-import { unfitFor } from './not-on-service.ts';
-import { presetOf } from './preset-of.ts';
-import { serviceLane } from './service-lane.ts';
-import { actionOf, serviceAddress, startsOf, titled, type Participant, type Setup } from './setup.ts';
+import { finishedJobs, stepListOf } from './steps.ts';
+import { maxRunMs } from '../parse/settings.ts';
+import { checkServiceSupport, presetOf } from './service-support.ts';
 import type { FaultSentence } from '../parse/faults.ts';
+import type { Span } from '../../frame/figure/figure.ts';
+import type { LaneOf } from '../../frame/figure/run.ts';
+import { faultIntervals, faultRecordsOf } from '../../facts/faults.ts';
+import { leasesOf } from '../../facts/holdings.ts';
+import { fencingNumbersOf } from '../../lanes/lock.ts';
+import { during, ground, blank } from '../../frame/figure/spans.ts';
+import {
+  findAction,
+  findInAny,
+  lockPaths,
+  needsStepLists,
+  startTimes,
+  topicOf,
+  type Participant,
+  type Participants,
+} from './participants.ts';
+import { mergeActors, serviceAddress, titled, type Setup } from './setup.ts';
 
-/** Some who work under a lock of Redis, etcd, Kubernetes or PostgreSQL, or lead while they have it, and write. */
-export function serviceStage({ parts, things, settings }: Participants): Setup {
+/** Clients that work, or lead, while they hold a lock on Redis, etcd, Kubernetes or PostgreSQL. */
+export function serviceSetup({ clients, resources, settings }: Participants): Setup {
   const id = presetOf(settings)!;
   const { service } = presets[id];
-  const termMs = parts.flatMap(({ actions }) => actionOf(actions, 'take')?.leaseMs ?? [])[0] ?? settings.ttlMs;
-  const checks = things.some(({ actions }) => actionOf(actions, 'check'));
+  const termMs = clients.flatMap(({ actions }) => findAction(actions, 'take')?.leaseMs ?? [])[0] ?? settings.ttlMs;
+  const checks = findInAny(resources, 'check') !== undefined;
   const preset: Preset = termMs === undefined ? presets[id] : withTerm<Preset>(presets[id], termMs);
   // Redis hands out no number, but the script that takes the lock can count.
-  const counts = checks && service === 'Redis';
-  const rules = counts ? { ...preset, number: 'INCR' } : preset;
-  const isElection = familyOf(parts[0]!) === 'stand';
-  const hasSteps = !isElection && isErrand(parts);
-  const paths = pathsIn(parts);
-  const what = parts.map(({ actions }) => actionOf(actions, 'write')?.what).find((other) => other !== undefined);
-  const names = parts.map(({ name }) => name);
-  const holders = parts.map((part) => (hasSteps ? errand(part, rules, paths) : holder(part, rules)));
+  const usesIncr = checks && service === 'Redis';
+  const rules = usesIncr ? { ...preset, number: 'INCR' } : preset;
+  const isElection = topicOf(clients[0]!) === 'stand';
+  const hasSteps = !isElection && needsStepLists(clients);
+  const paths = lockPaths(clients);
+  const what = findInAny(clients, 'write')?.what;
+  const names = clients.map(({ name }) => name);
+  const holders = clients.map((client) =>
+    hasSteps ? stepListActors(client, rules, paths) : holderActors(client, rules),
+  );
   const matter: Matter = {
     machine: 'lock',
     holdings: ({ trace }) => leasesOf(trace),
@@ -53,25 +67,22 @@ export function serviceStage({ parts, things, settings }: Participants): Setup {
     believer: 'lock',
     ...(isElection ? { holds: 'election', restMs: 2 * (rules.termMs ?? 10_000) } : { holds: 'lock', paths }),
     ...(rules.termMs !== undefined && { termMs: rules.termMs }),
-    isRead: parts.some(({ actions }) => actionOf(actions, 'read')),
-    isGuarded: isElection || parts.every(({ actions }) => actionOf(actions, 'take') ?? !actionOf(actions, 'write')),
+    isRead: findInAny(clients, 'read') !== undefined,
+    isGuarded:
+      isElection || clients.every(({ actions }) => findAction(actions, 'take') ?? !findAction(actions, 'write')),
     holdings: ({ trace }) => leasesOf(trace),
-    ...(hasSteps && { jobs: (run) => errandsDone(run, parts) }),
+    ...(hasSteps && { jobs: (run) => finishedJobs(run, clients) }),
     faultTypes: injectableKinds('lockService', 'client', 'server', 'service', ...(hasSteps ? [] : ['work' as const])),
     inject: (fault, atMs) => (fault.type === 'hang' ? undefined : serviceFaults(fault, atMs + 0.001, names)),
-    unfit: (script) => unfitFor(script, id),
+    check: (script) => checkServiceSupport(script, id),
     actors: {
       ...lockService(serviceAddress, rules),
-      ...(Object.assign({}, ...holders) as Actors),
+      ...mergeActors(holders),
       resource: { machine: resourceMachine, input: { checks } },
     },
-    // Without work, they still start far enough apart that the network can't change their order.
-    starts: startsOf(
-      parts,
-      isElection ? 1600 : Math.min(...parts.map(({ actions }) => actionOf(actions, 'work')?.ms ?? 400)),
-    ),
+    starts: startTimes(clients, isElection ? 1600 : undefined),
     lanes: [
-      serviceLane(counts ? 'Redis with INCR' : service),
+      serviceLane(usesIncr ? 'Redis with INCR' : service),
       ...names.map((name) => beliefs(name, matter)),
       ...(what === undefined ? [] : [stored('resource', titled(what), what.startsWith('/') ? 'data' : what)]),
     ],
@@ -84,39 +95,39 @@ export function serviceStage({ parts, things, settings }: Participants): Setup {
   };
 }
 
-function clientOf({ actions }: Participant, rules: Preset) {
-  const acquireWithinMs = actionOf(actions, 'giveUp')?.ms;
+function clientOptions({ actions }: Participant, rules: Preset) {
+  const acquireWithinMs = findAction(actions, 'giveUp')?.ms;
   return { service: serviceAddress, rules, ...(acquireWithinMs !== undefined && { acquireWithinMs }) };
 }
 
-function holder(part: Participant, rules: Preset): Actors {
-  const { name, actions } = part;
-  const write = actionOf(actions, 'write');
-  const holdWithinMs = actionOf(actions, 'stepDown')?.ms;
+function holderActors(client: Participant, rules: Preset): Actors {
+  const { name, actions } = client;
+  const write = findAction(actions, 'write');
+  const holdWithinMs = findAction(actions, 'stepDown')?.ms;
   // client-go calls OnStoppedLeading, in which the usual program exits.
-  const listens = actionOf(actions, 'stopWhen') ?? (rules.service === 'Kubernetes' && !actionOf(actions, 'goOn'));
-  const everyMs = write?.everyMs ?? 2 * longestMs;
+  const listens = findAction(actions, 'stopWhen') ?? (rules.service === 'Kubernetes' && !findAction(actions, 'goOn'));
+  const everyMs = write?.everyMs ?? 2 * maxRunMs;
   const input: LockHolderInput = {
     name,
     resource: 'resource',
     stopsOn: listens ? 'loss' : 'nothing',
-    ...(actionOf(actions, 'stand')
-      ? { workMs: everyMs, writes: Math.ceil(longestMs / everyMs) }
-      : { workMs: actionOf(actions, 'work')?.ms ?? 0, writes: write?.times ?? 1 }),
-    rounds: actionOf(actions, 'repeat')?.times ?? 1,
+    ...(findAction(actions, 'stand')
+      ? { workMs: everyMs, writes: Math.ceil(maxRunMs / everyMs) }
+      : { workMs: findAction(actions, 'work')?.ms ?? 0, writes: write?.times ?? 1 }),
+    rounds: findAction(actions, 'repeat')?.times ?? 1,
     ...(holdWithinMs !== undefined && { holdWithinMs }),
   };
-  return serviceHolder(input, clientOf(part, rules));
+  return serviceHolder(input, clientOptions(client, rules));
 }
 
-function errand(part: Participant, rules: Preset, paths: string[]): Actors {
-  const { name, actions } = part;
+function stepListActors(client: Participant, rules: Preset, paths: string[]): Actors {
+  const { name, actions } = client;
   const [address, lock] = [`${name}/errand`, `${name}/lock`];
-  const input = { name, steps: stepsOfActions(name, actions, { paths, guard: paths[0] }) };
+  const input = { name, steps: stepListOf(name, actions, { paths, guard: paths[0] }) };
   const wires = { acquire: [lock], release: [lock], close: [] };
   return {
     [address]: { machine: errandMachine, input, wires },
-    ...serviceLock(lock, address, { ...clientOf(part, rules), name, listens: false }),
+    ...serviceLock(lock, address, { ...clientOptions(client, rules), name, listens: false }),
   };
 }
 
@@ -128,7 +139,7 @@ function serviceFaults(fault: FaultSentence, fromMs: number, names: readonly str
 
 function faultsFor(process: string, fault: FaultSentence, fromMs: number, names: readonly string[]): ServiceFault {
   const { type, forMs } = fault;
-  const toMs = fromMs + (forMs ?? longestMs);
+  const toMs = fromMs + (forMs ?? maxRunMs);
   const only = (...faults: Fault[]): ServiceFault => ({ faults, cues: [] });
   const silence = (process === serviceAddress ? names : [process]).map((client): Fault => ({
     type: 'partition',
@@ -141,7 +152,7 @@ function faultsFor(process: string, fault: FaultSentence, fromMs: number, names:
       return terminated(process, fromMs);
     case 'partition':
       return only(...silence);
-    // Requests take no notice of a closed connection, so a partition stands for the time without a new one.
+    // Requests don't notice a closed connection, so a partition stands for the time without a new one.
     case 'disconnect':
       return only({ type: 'disconnect', process, fromMs }, ...(forMs === undefined ? [] : silence));
     case 'restart':
@@ -152,4 +163,32 @@ function faultsFor(process: string, fault: FaultSentence, fromMs: number, names:
     default:
       return only(...expandFault({ ...fault, targets: [process] }, fromMs, [serviceAddress]));
   }
+}
+
+/** Who holds the lock, and when its server is down or frozen. */
+function serviceLane(name: string): LaneOf {
+  return (run) => {
+    const numbers = fencingNumbersOf(run.trace);
+    const grants = leasesOf(run.trace);
+    const free = (fromMs: number, toMs = Infinity): Span[] =>
+      fromMs < toMs ? [{ ...blank, says: 'free', fromMs, toMs }] : [];
+    let spans = [
+      ...free(0, grants[0]?.fromMs),
+      ...grants.flatMap((grant, at): Span[] => {
+        const { participant, fromMs, toMs } = grant;
+        const look = ground('holds', `${run.nameOf(participant)}’s`);
+        return [{ ...look, fromMs, toMs, number: numbers.during(grant) }, ...free(toMs, grants[at + 1]?.fromMs)];
+      }),
+    ];
+    for (const [type, says] of [
+      ['pause', 'frozen'],
+      ['kill', 'down'],
+    ] as const) {
+      const away = { look: 'hatched', tone: 'done', label: says, short: says, says, number: undefined } as const;
+      spans = during(spans, faultIntervals(run.trace, type, serviceAddress), away);
+    }
+    const jumps = faultRecordsOf(run.trace).filter(({ fault }) => fault.type === 'skew');
+    const notes = jumps.map(({ atMs }) => ({ atMs, text: 'clock jumps', short: 'clock' }));
+    return { id: serviceAddress, name, spans, notes };
+  };
 }

@@ -1,146 +1,102 @@
-import type { Holding } from '../../facts/holdings.ts';
 import type { BandOf, LaneOf, RunView } from '../../frame/figure/run.ts';
 import { nameOf, namingOf } from '../../text/names.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { injectableKinds, type Fault } from '../../scenario/faults.ts';
 import type { Cue, EnsembleSettings } from '../../scenario/scenario.ts';
 import { type ClientBehaviour, clientPresets } from '../../machines/session/behaviour.ts';
+import type { Holding } from '../../facts/holdings.ts';
 import type { Action } from '../parse/actions.ts';
 import type { Client } from '../parse/services.ts';
 import type { FaultSentence } from '../parse/faults.ts';
-import type { Declaration, Diagnostic, Script } from '../parse/script.ts';
+import type { Diagnostic } from '../parse/diagnostic.ts';
+import type { Settings } from '../parse/settings.ts';
+import type { Script } from '../parse/script.ts';
+import type { Participant, Participants } from './participants.ts';
 
-/** Who takes part, and how that is drawn: what a family of sentences makes of a text. */
+/** What a script is built into: the actors to run, the lanes to draw, and what judge/ needs to read the trace. */
 export interface Setup {
   actors: Actors;
-  /** When each begins, by name. */
+  /** Start times in ms, by name. */
   starts: Record<string, number>;
-  /** What else the script has: how a thing is, from a moment on. */
+  /** Scheduled changes, such as a service becoming slow. */
   cues?: readonly Cue[];
   ensemble?: EnsembleSettings;
-  /** With nobody to say that it is over, a run ends this long after the last that was done to it. */
+  /** For actors that never finish: the run ends this long after the last fault. */
   restMs?: number;
   lanes: readonly LaneOf[];
   bands: readonly BandOf[];
-  /** Who can be struck, beside servers. */
+  /** The possible targets of a fault, besides servers. */
   names: readonly string[];
-  /** What can be done to them. */
   faultTypes: readonly FaultSentence['type'][];
-  /** The only one who can be partitioned, if not all can. */
-  cutOff?: string;
-  /** What a strike is in this family, where it isn't what it is among clients of ZooKeeper. */
-  inject?: (strike: FaultSentence, fromMs: number) => { faults?: Fault[]; cues?: Cue[] } | undefined;
-  /** What a text says that doesn't go with this family. */
-  unfit?: (script: Script) => Diagnostic[];
-  /** How long a lock of a service lasts without a renewal, if there is a limit. */
+  /** Set if only this participant can be partitioned. */
+  partitionable?: string;
+  /** Translates a fault for this kind of run. Undefined means the same as for a ZooKeeper client. */
+  inject?: (fault: FaultSentence, fromMs: number) => { faults?: Fault[]; cues?: Cue[] } | undefined;
+  /** Validation that needs this kind's lazily loaded code. */
+  check?: (script: Script) => Diagnostic[];
+  /** How long a service's lock lasts without a renewal, if there is a limit. */
   termMs?: number;
-  /** What a belief is about: `holds the lock`. */
+  /** What the clients compete for. */
   holds: 'lock' | 'election' | 'registrar' | undefined;
   /** The machine whose states tell what a participant believes, if it isn't named like `holds`. */
   believer?: string;
-  /** Who has it, where that isn't ZooKeeper's word. */
+  /** Who really holds it. By default this is read from the znodes. */
   holdings?: (run: RunView, path?: string) => readonly Holding[];
-  /** The locks, where there are any. */
+  /** The paths of the locks. */
   paths?: readonly string[];
-  /** Whether there is a lock that all take who write: unless said, there is. */
+  /** Whether all writers take one common lock; true by default. */
   isGuarded?: boolean;
-  /** Whether somebody reads it before. */
+  /** Whether any client reads the resource. */
   isRead?: boolean;
-  /** Some who wait for each other for ever. */
   deadlocks?: (run: RunView) => { atMs: number; says: string }[];
-  /** Why there is none where one could be expected. */
+  /** Explains why clients that could deadlock didn't. */
   noDeadlock?: (run: RunView) => string | undefined;
-  /** Who has come to the end of their work, and when, where that isn't whenever they let go. */
+  /** Who finished a job, and when. By default, releasing the lock finishes one. */
   jobs?: (run: RunView) => { who: string; atMs: number }[];
-  /** How often each does it. */
+  /** How many jobs each client runs. */
   rounds?: Readonly<Record<string, number>>;
-  /** How many may hold. */
   permits: number;
-  /** The address of what they write to, and what they call it. */
+  /** The resource that is written, and its name in the text. */
   written?: { address: string; name: string };
   /** The name of the service that answers calls. */
   served?: string;
 }
 
-/** Where Redis, etcd, Kubernetes or PostgreSQL is in a run. */
+export type SetupBuilder = (participants: Participants) => Setup;
+
+/** The actor for Redis, etcd, Kubernetes or PostgreSQL. */
 export const serviceAddress = 'lock-service';
 
-/** What is done to a service as a whole. */
-export const serverFaultTypes: Setup['faultTypes'] = injectableKinds('simulator', 'service');
-
-/** What can be done to ZooKeeper and its clients. */
 export const zooKeeperFaultTypes: Setup['faultTypes'] = injectableKinds('simulator', 'client', 'server', 'service');
 
-/** How each client deals with its session. */
-export const behaviours: Partial<Record<Client, ClientBehaviour>> = {
+/** How each client library deals with its session. */
+const behaviours: Partial<Record<Client, ClientBehaviour>> = {
   kazoo: clientPresets.kazoo28,
   curator: clientPresets.curator59,
   'curator-5-8': clientPresets.curator5,
   zookeeper: clientPresets.zooKeeper394,
 };
 
-/** Somebody who takes part, with all that is said of them. */
-export interface Participant {
-  name: string;
-  line: number;
-  /** The whole line. */
-  text?: string;
-  atMs: number | undefined;
-  isCrowd: boolean;
-  actions: readonly Action[];
+/** The options of a ZooKeeper client's session. Without `client` in the text, the cast chooses the behaviour. */
+export function sessionOptions({ sessionTimeoutMs: timeoutMs = 10_000, servers = 1, client }: Settings) {
+  return { timeoutMs, servers, ...(client && { behaviour: behaviours[client]! }) };
 }
 
-/** A later sentence can add to an earlier one: `the shop uses a key`. */
-export function partsOf(declarations: readonly Declaration[]): Participant[] {
-  const parts: Participant[] = [];
-  for (const { names, ...cast } of declarations)
-    for (const name of names) {
-      const known = parts.find((part) => part.name === name);
-      const adds = known && cast.atMs === undefined && !cast.actions.some(({ does }) => begins.includes(does));
-      if (adds) known.actions = [...known.actions, ...cast.actions];
-      else parts.push({ name, atMs: undefined, ...cast });
-    }
-  return parts;
-}
-
-/** What somebody does first. */
-const begins: readonly Action['does'][] = ['take', 'stand', 'register', 'call', 'pay'];
-
-/** @returns what somebody does of one kind, if they do it. */
-export function actionOf<Does extends Action['does']>(actions: readonly Action[], does: Does) {
-  return actions.find((action): action is Extract<Action, { does: Does }> => action.does === does);
-}
-
-/**
- * Who is named first comes first, and the next while that one is still at work.
- *
- * @param shortestMs how long the shortest work takes.
- */
-export function startsOf(parts: readonly Participant[], shortestMs: number): Record<string, number> {
-  const gapMs = Math.min(800, Math.round(shortestMs / 2)) || 1;
-  const crowd = parts.filter(({ isCrowd }) => isCrowd).length;
-  return Object.fromEntries(
-    parts.map(({ name, atMs, isCrowd }, at) => {
-      const together = at === 0 ? 200 : 300 + Math.round((200 * at) / crowd);
-      return [name, atMs ?? (isCrowd ? together : 200 + at * gapMs)];
-    }),
-  );
-}
+export const mergeActors = (groups: readonly Actors[]): Actors => Object.assign({}, ...groups) as Actors;
 
 type Change = Extract<Action, { does: 'last' | 'fail' }>;
 
 /**
- * How a service changes: `10 s: payments takes 3 s` from then on, and `… for 20 s` until it is again as it was.
+ * Cues for a service's latency or failure rate. `10 s: payments takes 3 s` lasts from then on, and `… for 20 s` reverts afterwards.
  *
- * @param its lines.
- * @param cueOf what tells it so; without an action, that it is as a service is unless something is said.
+ * @param cueOf makes the cue for an action; without an action, the cue that restores the default.
  */
 export function serviceChanges<Does extends Change['does']>(
-  its: readonly Participant[],
+  declarations: readonly Participant[],
   does: Does,
   cueOf: (action?: Extract<Change, { does: Does }>) => Omit<Cue, 'atMs'>,
 ): Cue[] {
-  const all = its.flatMap(({ actions, atMs = 0 }) => {
+  const all = declarations.flatMap(({ actions, atMs = 0 }) => {
     const action = actions.find((action): action is Extract<Change, { does: Does }> => action.does === does);
     return action ? [{ atMs, action, forMs: action.forMs }] : [];
   });
@@ -153,7 +109,7 @@ export function serviceChanges<Does extends Change['does']>(
   });
 }
 
-/** Somebody or something that takes part: `The bank`, `Payments`. */
+/** A participant's name at the start of a sentence: `The bank`, `Payments`. */
 export function called(name: string, names: readonly string[]): string {
   const naming = namingOf(names);
   return nameOf(name) === name ? titled(name) : naming.capitalize(naming.nameOf(name));

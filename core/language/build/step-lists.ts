@@ -1,43 +1,41 @@
-import type { RunView, LaneOf } from '../../frame/figure/run.ts';
-import type { Holding } from '../../facts/holdings.ts';
+import type { LaneOf, RunView } from '../../frame/figure/run.ts';
 import { joinIntervals } from '../../facts/overlaps.ts';
+import { stepsOf } from '../../facts/steps.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { errandMachine } from '../../machines/lock/errand.ts';
 import { lockMachine } from '../../machines/lock/lock.ts';
 import { resource, sessionActor } from '../../cast/zookeeper.ts';
 import { beliefs } from '../../lanes/beliefs.ts';
+import type { Holding } from '../../facts/holdings.ts';
 import { owned } from '../../lanes/lock.ts';
 import { stored } from '../../lanes/stored.ts';
-import { pathsIn, type Participants } from './participants.ts';
-import { crossingMs, deadlocksIn, whyNoDeadlock } from './deadlocks.ts';
-import { errandsDone, stepsOfActions } from './steps.ts';
-import { holdingsAt, lockAddress, takes, type Locks } from './locks-by-path.ts';
-import { behaviours, zooKeeperFaultTypes, actionOf, startsOf, titled, type Setup } from './setup.ts';
+import { finishedJobs, stepListOf, holdingsAt, lockAddress, takes, type Locks } from './steps.ts';
+import { findAction, findInAny, lockPaths, startTimes, type Participant, type Participants } from './participants.ts';
+import { mergeActors, sessionOptions, titled, zooKeeperFaultTypes, type Setup } from './setup.ts';
 
-/** Some who go through steps of their own, with one lock or several. */
-export function errandStage({ parts, things, settings }: Participants): Setup {
-  const { sessionTimeoutMs: timeoutMs = 10_000, servers = 1, client } = settings;
-  const own = { timeoutMs, servers, ...(client && { behaviour: behaviours[client]! }) };
-  const paths = pathsIn(parts);
-  const writers = parts.filter(({ actions }) => actionOf(actions, 'write'));
+/** Clients that each go through their own list of steps, with one ZooKeeper lock or several. */
+export function stepListSetup({ clients, resources, settings }: Participants): Setup {
+  const session = sessionOptions(settings);
+  const paths = lockPaths(clients);
+  const writers = clients.filter(({ actions }) => findAction(actions, 'write'));
   const guard = paths.find((path) => writers.every(({ actions }) => takes(actions, path)));
   const locks: Locks = { paths, guard };
-  const names = parts.map(({ name }) => name);
-  const what = parts.map(({ actions }) => actionOf(actions, 'write')?.what).find((other) => other !== undefined);
-  const actors = parts.map(({ name, actions }): Actors => {
+  const names = clients.map(({ name }) => name);
+  const what = findInAny(clients, 'write')?.what;
+  const actors = clients.map(({ name, actions }): Actors => {
     const taken = paths.filter((path) => takes(actions, path));
-    const [errand, its] = [`${name}/errand`, taken.map((path) => lockAddress(name, path, locks))];
-    const script = { held: [errand], failed: [errand], released: [errand], queued: [], doubted: [], lost: [] };
-    const wires = { submit: [`${name}/session`], ...script };
+    const [errand, lockAddresses] = [`${name}/errand`, taken.map((path) => lockAddress(name, path, locks))];
+    const notices = { held: [errand], failed: [errand], released: [errand], queued: [], doubted: [], lost: [] };
+    const wires = { submit: [`${name}/session`], ...notices };
     return {
       [errand]: {
         machine: errandMachine,
-        input: { name, steps: stepsOfActions(name, actions, locks) },
-        wires: { acquire: its, release: its, close: [`${name}/session`] },
+        input: { name, steps: stepListOf(name, actions, locks) },
+        wires: { acquire: lockAddresses, release: lockAddresses, close: [`${name}/session`] },
       },
       ...Object.fromEntries(
         taken.map((path, at) => {
-          const withinMs = actionOf(actions, 'giveUp')?.ms;
+          const withinMs = findAction(actions, 'giveUp')?.ms;
           const input = {
             path,
             contender: name,
@@ -48,34 +46,36 @@ export function errandStage({ parts, things, settings }: Participants): Setup {
           return [lockAddress(name, path, locks), { machine: lockMachine, input, wires, clocked: true }];
         }),
       ),
-      ...sessionActor(name, own, its),
+      ...sessionActor(name, session, lockAddresses),
     };
   });
-  const steps = parts.flatMap(({ name, actions }) => stepsOfActions(name, actions, locks));
+  const steps = clients.flatMap(({ name, actions }) => stepListOf(name, actions, locks));
   const lastingMs = steps.map((step) => (step.does === 'work' ? step.ms : 0));
-  const starts = startsOf(parts, Math.min(...lastingMs.filter((ms) => ms > 0), 1600, ...crossingMs(parts)));
+  const starts = startTimes(clients, Math.min(...lastingMs.filter((ms) => ms > 0), 1600, ...crossingMs(clients)));
   return {
     names,
     paths,
     isGuarded: guard !== undefined,
-    isRead: parts.some(({ actions }) => actionOf(actions, 'read')),
+    isRead: findInAny(clients, 'read') !== undefined,
     permits: 1,
     holds: 'lock',
     believer: 'errand',
     holdings: (run, path) => (path === undefined ? paths : [path]).flatMap((lockPath) => holdingsAt(run, lockPath)),
-    jobs: (run) => errandsDone(run, parts),
+    jobs: (run) => finishedJobs(run, clients),
     deadlocks: (run) => deadlocksIn(run, names, locks),
-    noDeadlock: (run) => whyNoDeadlock(run, parts, starts),
+    noDeadlock: (run) => whyNoDeadlock(run, clients, starts),
     faultTypes: zooKeeperFaultTypes,
-    restMs: lastingMs.reduce((sum, ms) => sum + ms, 0) + timeoutMs,
+    restMs: lastingMs.reduce((sum, ms) => sum + ms, 0) + session.timeoutMs,
     actors: {
-      ...(Object.assign({}, ...actors) as Actors),
-      ...resource({ checks: things.some(({ actions }) => actionOf(actions, 'check')) }),
+      ...mergeActors(actors),
+      ...resource({ checks: findInAny(resources, 'check') !== undefined }),
     },
     starts,
     lanes: [
       ...paths.map(lockLane),
-      ...names.map((name) => beliefs(name, { machine: 'errand', holdings: (run) => merged(run, name, paths), says })),
+      ...names.map((name) =>
+        beliefs(name, { machine: 'errand', holdings: (run) => holdingsOfAnyLock(run, name, paths), says }),
+      ),
       ...(what === undefined ? [] : [stored('resource', titled(what), what)]),
     ],
     bands: [],
@@ -85,13 +85,11 @@ export function errandStage({ parts, things, settings }: Participants): Setup {
 
 const says = 'still thinks it has a lock';
 
-/** When a participant held any of the locks. */
-function merged(run: RunView, who: string, paths: readonly string[]): Holding[] {
+function holdingsOfAnyLock(run: RunView, who: string, paths: readonly string[]): Holding[] {
   const own = paths.flatMap((path) => holdingsAt(run, path)).filter(({ participant }) => participant === who);
   return joinIntervals(own.sort((a, b) => a.fromMs - b.fromMs)).map((interval) => ({ participant: who, ...interval }));
 }
 
-/** Whose a lock is, by its path. */
 function lockLane(path: string): LaneOf {
   return (run) => {
     const look = ({ participant }: Holding) => ({
@@ -105,4 +103,78 @@ function lockLane(path: string): LaneOf {
     });
     return { id: path, name: path, spans: owned(run, holdingsAt(run, path), look, 'nobody’s', left) };
   };
+}
+
+interface Waiting {
+  who: string;
+  path: string;
+  sinceMs: number;
+}
+
+/** Finds a cycle of clients that wait for each other when the run ends. */
+function deadlocksIn(run: RunView, names: readonly string[], locks: Locks): { atMs: number; says: string }[] {
+  const waiting = names.flatMap((who): Waiting[] => {
+    const last = stepsOf(run.trace, `${who}/errand`).at(-1);
+    const asked = last?.effects.find(({ type }) => type === 'acquire')?.['to'];
+    const path = locks.paths.find((path) => lockAddress(who, path, locks) === asked);
+    return last && path !== undefined ? [{ who, path, sinceMs: last.atMs }] : [];
+  });
+  const blocker = ({ path }: Waiting) => {
+    const holder = holdingsAt(run, path).findLast(({ toMs }) => toMs >= run.endMs);
+    return waiting.find(({ who }) => who === holder?.participant);
+  };
+  for (const first of waiting) {
+    const ring = [first];
+    for (let next = blocker(first); next && !ring.includes(next); next = blocker(next)) ring.push(next);
+    if (blocker(ring.at(-1)!) !== first) continue;
+    const [one, ...others] = ring.map((each) => `${run.nameOf(each.who)} waits for ${each.path}`);
+    const all = [one!, ...others.slice(0, -1)].join(', ');
+    return [{ atMs: Math.max(...ring.map(({ sinceMs }) => sinceMs)), says: `${all}, and ${others.at(-1)!}` }];
+  }
+  return [];
+}
+
+/**
+ * An author who writes crossing lock orders wants to see the deadlock, so each client must start before the previous one has all its locks.
+ *
+ * @returns how long each client works before its last lock; empty if the orders don't cross.
+ */
+function crossingMs(clients: readonly Participant[]): number[] {
+  const next = new Map<string, Set<string>>();
+  for (const client of clients) {
+    const order = lockPaths([client]);
+    for (const [at, path] of order.entries())
+      next.set(path, new Set([...(next.get(path) ?? []), ...order.slice(at + 1)]));
+  }
+  const leadsTo = (path: string, goal: string, seen: readonly string[] = []): boolean =>
+    [...next.get(path)!].some(
+      (successor) =>
+        successor === goal || (!seen.includes(successor) && leadsTo(successor, goal, [...seen, successor])),
+    );
+  if (![...next.keys()].some((path) => leadsTo(path, path))) return [];
+  return clients.map(({ actions }) => {
+    const untilLast = actions.slice(
+      0,
+      actions.findLastIndex(({ does }) => does === 'take'),
+    );
+    return untilLast.reduce((sum, action) => sum + (action.does === 'work' ? action.ms : 0), 0);
+  });
+}
+
+/** When clients take locks in different orders, an early starter may get all of its locks before the next asks for any. */
+function whyNoDeadlock(
+  run: RunView,
+  clients: readonly Participant[],
+  starts: Readonly<Record<string, number>>,
+): string | undefined {
+  const orders = clients.map((client) => lockPaths([client]));
+  const firsts = new Set(orders.map(([first]) => first));
+  const [one, next] = clients;
+  if (!one || !next || firsts.size < clients.length || orders.some(({ length }) => length < 2)) return undefined;
+  const begins = orders[0]!.map(
+    (path) => holdingsAt(run, path).find(({ participant }) => participant === one.name)?.fromMs ?? Infinity,
+  );
+  if (Math.max(...begins) >= starts[next.name]!) return undefined;
+  const all = begins.length === 2 ? 'both locks' : 'all locks';
+  return `${run.nameOf(one.name)} has ${all} before ${run.nameOf(next.name)} begins`;
 }

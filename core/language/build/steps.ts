@@ -1,11 +1,31 @@
 import type { RunView } from '../../frame/figure/run.ts';
 import { stepsOf } from '../../facts/steps.ts';
 import type { ErrandStep } from '../../machines/lock/errand.ts';
-import { lockAddress, type Locks } from './locks-by-path.ts';
-import { actionOf, type Participant } from './setup.ts';
+import { holdingsOf, type Holding } from '../../facts/holdings.ts';
+import { findAction, type Participant } from './participants.ts';
+
+export interface Locks {
+  paths: readonly string[];
+  /** A lock that all writers take, if there is one. */
+  guard: string | undefined;
+}
+
+export function takes(actions: Participant['actions'], path: string): boolean {
+  return actions.some((action) => action.does === 'take' && action.path === path);
+}
+
+/** The guard's machine is at the plain `NAME/lock`, where the lanes look to decide whose write is late. */
+export function lockAddress(name: string, path: string, { paths, guard }: Locks): string {
+  return `${name}/lock${path === guard ? '' : `-${paths.indexOf(path) + 1}`}`;
+}
+
+/** The holders of one of several locks, in order. */
+export function holdingsAt({ trace, endMs }: RunView, path: string): Holding[] {
+  return holdingsOf(trace, endMs, { path, permits: 1 });
+}
 
 /** An actor's steps, in order. If it repeats them, it releases everything between rounds. */
-export function stepsOfActions(name: string, actions: Participant['actions'], locks: Locks): ErrandStep[] {
+export function stepListOf(name: string, actions: Participant['actions'], locks: Locks): ErrandStep[] {
   let held: string[] = [];
   let work: ErrandStep[] = [];
   const letGo = (path: string): ErrandStep => ({ does: 'letGo', lock: lockAddress(name, path, locks) });
@@ -33,16 +53,16 @@ export function stepsOfActions(name: string, actions: Participant['actions'], lo
         return [];
     }
   });
-  const rounds = actionOf(actions, 'repeat')?.times ?? 1;
+  const rounds = findAction(actions, 'repeat')?.times ?? 1;
   const round = [...steps, ...held.toReversed().map(letGo)];
   return rounds === 1 ? steps : Array.from({ length: rounds }, () => round).flat();
 }
 
-/** Who has gone through all of their steps, once for each time that they do so. */
-export function errandsDone(run: RunView, parts: readonly Participant[]): { who: string; atMs: number }[] {
-  return parts.flatMap(({ name: who, actions }) => {
-    const times = actionOf(actions, 'repeat')?.times ?? 1;
-    const works = actions.filter(({ does }) => does === 'work').length * (actionOf(actions, 'write')?.times ?? 1);
+/** One entry for each time that a client gets through its steps. */
+export function finishedJobs(run: RunView, clients: readonly Participant[]): { who: string; atMs: number }[] {
+  return clients.flatMap(({ name: who, actions }) => {
+    const times = findAction(actions, 'repeat')?.times ?? 1;
+    const works = actions.filter(({ does }) => does === 'work').length * (findAction(actions, 'write')?.times ?? 1);
     const steps = stepsOf(run.trace, `${who}/errand`);
     const ends = steps.filter(({ to }) => to === 'done');
     if (times === 1 || works === 0)

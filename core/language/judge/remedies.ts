@@ -1,7 +1,7 @@
 import { presets, type Preset } from '../../machines/lock-service/presets.ts';
 import type { Action } from '../parse/actions.ts';
 import type { Counter } from '../parse/events.ts';
-import { presetOf } from '../build/preset-of.ts';
+import { presetOf } from '../build/service-support.ts';
 import type { Expectation, Script } from '../parse/script.ts';
 
 /** @returns sentences that may fix a text and that it doesn't have yet. */

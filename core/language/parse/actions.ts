@@ -1,10 +1,10 @@
-import { form, type Form } from './form.ts';
+import { firstWord, form, type Form } from './form.ts';
 
-/** What somebody does, or what a thing is like. */
+/** One clause of a declaration: what a participant does, or a property of a resource. */
 export type Action =
-  /** `leaseMs`: after which it is free again by itself. */
+  /** `leaseMs` is the lock's TTL. */
   | { does: 'take'; path: string; leaseMs?: number }
-  /** Unless said, three times in each term. */
+  /** By default, three times per TTL. */
   | { does: 'renew'; everyMs?: number }
   /** Without a path, the one taken last. */
   | { does: 'letGo'; path?: string }
@@ -28,16 +28,16 @@ export type Action =
   | { does: 'useKey' }
   | { does: 'permit'; count: number }
   | { does: 'check' }
-  /** `forMs`: after which it is again as it was. */
+  /** A service's latency or failure rate, which reverts after `forMs`. */
   | { does: 'last'; ms: number; forMs?: number }
   | { does: 'fail'; calls: number; of: number; forMs?: number }
   | { does: 'open'; failures: number; inARow: boolean; forMs: number }
   | { does: 'openAt'; percent: number; least: number; window: { calls: number } | { ms: number }; forMs: number };
 
-const stopWhen = (news: 'disconnected' | 'expired', like: string) =>
-  form<Action>(`stop when ${news}`, `stop when ${news}`, like, () => ({ does: 'stopWhen', news }));
+const stopWhen = (news: 'disconnected' | 'expired', synonyms: string) =>
+  form<Action>(`stop when ${news}`, `stop when ${news}`, synonyms, () => ({ does: 'stopWhen', news }));
 
-/** In the order in which they are taught. */
+/** Completions are offered in this order. */
 export const actionForms: readonly Form<Action>[] = [
   form('take {path}', 'take /lock', 'acquire lock grab get hold obtain enter want need share claim use', ([path]) => ({
     does: 'take',
@@ -242,3 +242,5 @@ export const actionForms: readonly Form<Action>[] = [
     ([n, time]) => ({ does: 'open', failures: n!.value, inARow: true, forMs: time!.value }),
   ),
 ];
+
+export const actionVerbs = [...new Set(actionForms.map(firstWord))];

@@ -16,7 +16,7 @@ import {
 } from '../../scenario/faults.ts';
 import { formatDecision } from '../../scenario/decision.ts';
 import { counted } from '../../text/count.ts';
-import { form, matchForm, type Form } from './form.ts';
+import { form, matchAny, type Form } from './form.ts';
 import { tokenize, type Token } from './tokens.ts';
 
 /** A parsed fault, without its trigger. */
@@ -55,7 +55,7 @@ export const commonStrikeForms: readonly Form<FaultSentence>[] = formsWhere(({ s
 
 /** @returns undefined if the tokens are not a fault. */
 export function parseFaultSentence(tokens: readonly Token[]): FaultSentence | undefined {
-  return strikeForms.map((form) => matchForm(form, tokens)?.said).find(Boolean);
+  return matchAny(strikeForms, tokens);
 }
 
 /** @returns `2 s: pause ana for 6 s`, which parses to the same fault. */

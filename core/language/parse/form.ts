@@ -2,19 +2,19 @@ import { hostNamed } from './services.ts';
 import type { Token } from './tokens.ts';
 
 /**
- * One way to say something: `pause {who} for {time}`. Words stand for themselves, the first of them also with the ending that it has
- * after a name (`takes`).
+ * A rule of the grammar, such as `pause {who} for {time}`. Words match themselves, the first also in the third person (`takes`).
+ * Articles are ignored, and braces are slots:
  *
  *   {time} 20 s   {count} 3   {share} 50 %   {path} /lock   {word} report   {thing} a word or a path   {who} ana, or ana and bo
  *   {server} server, or Redis
  */
-export interface Form<Said> {
+export interface Form<Node> {
   pattern: string;
-  /** The same with values, for those who have written none. */
+  /** The pattern with sample values, for suggestions and completions. */
   example: string;
-  /** What others may write for its words: never taken, but it leads to the right sentence. */
+  /** Never accepted by the parser; they steer suggestions towards this form. */
   synonyms: readonly string[];
-  build: (values: readonly Value[]) => Said;
+  build: (values: readonly Value[]) => Node;
 }
 
 export interface Value {
@@ -24,22 +24,18 @@ export interface Value {
   names: readonly string[];
 }
 
-export function form<Said>(
-  says: string,
-  example: string,
-  like: string,
-  read: (values: readonly Value[]) => Said,
-): Form<Said> {
-  return { pattern: says, example, synonyms: like.split(' ').filter(Boolean), build: read };
+export function form<Node>(pattern: string, example: string, synonyms: string, build: Form<Node>['build']): Form<Node> {
+  return { pattern, example, synonyms: synonyms.split(' ').filter(Boolean), build };
 }
+
+export const firstWord = ({ pattern }: Form<unknown>): string => pattern.split(' ')[0]!;
 
 const articles = ['the', 'a', 'an', 'its', 'their'];
 
-/** After these, `a` is somebody’s name. */
+/** Before one of these words, `a` is a name. */
 const afterNames =
   /^(and|for|at|to|before|after|never|is|take|stand|register|call|pay|hold|write|lead|expire|let|give|work|get|lose|fail)s?$/;
 
-/** @returns the tokens without articles, which say nothing here. */
 export function withoutArticles(tokens: readonly Token[]): Token[] {
   return tokens.filter(({ kind, text }, at) => {
     if (kind !== 'word' || !articles.includes(text)) return true;
@@ -48,22 +44,28 @@ export function withoutArticles(tokens: readonly Token[]): Token[] {
   });
 }
 
-/** Whether a word is this verb, as it stands after one name or several. */
+/** Whether a word is this verb, in the singular or the plural. */
 export function isVerb(word: string, verb: string): boolean {
   if (word === verb || word === `${verb}s` || word === `${verb}es`) return true;
   return (verb.endsWith('y') && word === `${verb.slice(0, -1)}ies`) || (verb === 'have' && word === 'has');
 }
 
-/** @returns what the tokens say in this form; undefined if they are of another. Nothing may be left over. */
-export function matchForm<Said>(
-  { pattern: says, build: read }: Form<Said>,
-  tokens: readonly Token[],
-): { said: Said } | undefined {
-  const values = valuesIn(says.split(' '), withoutArticles(tokens), true);
-  return values && { said: read(values) };
+/** The form must use up all the tokens. */
+export function matchForm<Node>({ pattern, build }: Form<Node>, tokens: readonly Token[]): Node | undefined {
+  const values = matchParts(pattern.split(' '), withoutArticles(tokens), true);
+  return values && build(values);
 }
 
-function valuesIn(
+/** The first form that matches wins. */
+export function matchAny<Node>(forms: readonly Form<Node>[], tokens: readonly Token[]): Node | undefined {
+  for (const form of forms) {
+    const node = matchForm(form, tokens);
+    if (node) return node;
+  }
+  return undefined;
+}
+
+function matchParts(
   [part, ...parts]: readonly string[],
   tokens: readonly Token[],
   isFirst: boolean,
@@ -71,22 +73,22 @@ function valuesIn(
   const [token, ...rest] = tokens;
   if (part === undefined) return token ? undefined : [];
   if (!token) return undefined;
-  if (part === '{who}') return namesIn(parts, tokens);
+  if (part === '{who}') return matchNames(parts, tokens);
   if (!fits(part, token, isFirst)) return undefined;
-  const others = valuesIn(parts, rest, false);
+  const others = matchParts(parts, rest, false);
   return others && part.startsWith('{') ? [{ ...token, names: [] }, ...others] : others;
 }
 
-function namesIn(parts: readonly string[], tokens: readonly Token[]): Value[] | undefined {
+function matchNames(parts: readonly string[], tokens: readonly Token[]): Value[] | undefined {
   const names: string[] = [];
   for (const [at, { kind, text }] of tokens.entries()) {
-    const isBetween = text === ',' || text === 'and';
-    if (isBetween ? names.length === 0 : kind !== 'word') return undefined;
-    if (isBetween) continue;
+    const isSeparator = text === ',' || text === 'and';
+    if (isSeparator ? names.length === 0 : kind !== 'word') return undefined;
+    if (isSeparator) continue;
     names.push(text);
     const next = tokens[at + 1]?.text;
     if (next === ',' || next === 'and') continue;
-    const others = valuesIn(parts, tokens.slice(at + 1), false);
+    const others = matchParts(parts, tokens.slice(at + 1), false);
     return others && [{ kind: 'who', text: names.join(' and '), value: 0, names }, ...others];
   }
   return undefined;
@@ -113,10 +115,15 @@ function fits(part: string, { kind, text, value }: Token, isFirst: boolean): boo
   }
 }
 
+/** `take /lock` → `takes /lock` */
+export function inSingular(text: string): string {
+  return text.replace(/^\S*/, (verb) => (verb === 'try' ? 'tries' : verb.endsWith('s') ? verb : `${verb}s`));
+}
+
 /** `is listed` → `are listed`, `holds the lock` → `hold the lock` */
 export function inPlural(does: string): string {
   return does.replace(/^(?:is|has)\b/, (verb) => (verb === 'is' ? 'are' : 'have')).replace(/^(\w+[^s])s /, '$1 ');
 }
 
-/** Whether `2` or `at least 2` is meant, and not `at most 1`. */
+/** True for `2` and `at least 2`, false for `at most 1`. */
 export const isPlural = (who: string) => /^(?:at \w+ )?(?!1$)\d+$/.test(who);

@@ -1,12 +1,12 @@
-import { isVerb, matchForm, withoutArticles } from './form.ts';
-import { eventForms, counters, type ScriptEvent, type Counter } from './events.ts';
-import { meant } from './nearest.ts';
-import { cut, happeningOf, replaceTokens } from './parse-line.ts';
-import { Slip, type Bound, type Assertion, type Expectation } from './script.ts';
-import { tokenize, type Token } from './tokens.ts';
+import { notUnderstood, ParseError } from './diagnostic.ts';
+import { counters, eventForms, parseEvent, type Counter, type ScriptEvent } from './events.ts';
+import { isVerb, matchAny, withoutArticles } from './form.ts';
+import { nearestWord } from './nearest.ts';
+import type { Assertion, Bound, Expectation } from './script.ts';
+import { replaceTokens, sourceText, tokenize, type Token } from './tokens.ts';
 
 /** `expect a late write`, `expect at most 3 calls`, `expect bo never holds the lock`, `expect no failed call after 30 s`. */
-export function readExpected(
+export function parseExpectation(
   line: string,
   [, ...tokens]: readonly Token[],
   names: readonly string[],
@@ -14,21 +14,21 @@ export function readExpected(
 ): Omit<Expectation, 'line'> {
   const text = line.trim();
   const by = tokens.findIndex(({ text }, at) => isLimit(text) && tokens[at + 1]?.kind === 'time');
-  if (by !== -1) throw otherLimit(line, tokens[by]!, tokens[by + 1]!, faultMs);
+  if (by !== -1) throw wrongTimeLimit(line, tokens[by]!, tokens[by + 1]!, faultMs);
   const at = tokens.findIndex((token, i) => isBound(token, tokens[i + 1]));
   const own = at === -1 ? tokens : tokens.slice(0, at);
   const is = tokens[at]?.text as Bound['is'] | undefined;
-  if (withoutArticles(own).length === 0) throw new Slip('Expect what?', 'expect no late write');
-  const counted = jobIn(own, names) ?? amountOf(own);
-  const counter = thingOf(counted);
+  if (withoutArticles(own).length === 0) throw new ParseError('syntax', 'Expect what?', 'expect no late write');
+  const counted = parseJobCount(own, names) ?? parseAmount(own);
+  const counter = findCounter(counted);
   const claim: Assertion = counter
     ? { counter, least: counted.least, most: counted.most }
-    : (ofSeveral(line, own, names, is) ?? ofOne(line, own, names, is));
-  return { text, claim: within(claim, is && boundOf(line, tokens.slice(at), names, claim)) };
+    : (parseGroup(line, own, names, is) ?? parseSingle(line, own, names, is));
+  return { text, claim: withBound(claim, is && parseBound(line, tokens.slice(at), names, claim)) };
 }
 
-/** How many have done something by some time shows only then. */
-function within(claim: Assertion, bound: Bound | undefined): Assertion {
+/** An upper limit on how many have done something can only be checked at the end of the period. */
+function withBound(claim: Assertion, bound: Bound | undefined): Assertion {
   const most = 'event' in claim ? claim.event.count?.most : undefined;
   const isTally = most !== undefined && most < Infinity && 'how' in claim && claim.how === 'ever';
   if (isTally && bound?.is !== 'after')
@@ -37,43 +37,45 @@ function within(claim: Assertion, bound: Bound | undefined): Assertion {
 }
 
 /** `bo never holds the lock`, `the breaker opens 3 times`. */
-function ofOne(
+function parseSingle(
   line: string,
   tokens: readonly Token[],
   names: readonly string[],
   is: Bound['is'] | undefined,
 ): Assertion {
   const [who] = withoutArticles(tokens);
-  if (!names.includes(who!.text) && !isAnybody(who!.text)) throw notCounted(line, tokens, names);
-  const often = timesIn(tokens);
-  if (often) return { event: happeningOf(line, often.rest, names), least: often.least, most: often.most };
-  const how = howIn(tokens);
+  if (!names.includes(who!.text) && !isAnybody(who!.text)) throw uncheckable(line, tokens, names);
+  const often = parseRepetitions(tokens);
+  if (often) return { event: parseEvent(line, often.rest, names), least: often.least, most: often.most };
+  const how = quantifierIn(tokens);
   const does = tokens.filter(({ text }, at) => at === 0 || (text !== how && !(is === 'at' && text === 'still')));
-  const event = happeningOf(line, does, names);
-  // At a time, a lock may be nobody's.
+  const event = parseEvent(line, does, names);
+  // `nobody holds the lock at 5 s` is about that instant; any other `nobody` means never.
   const isFree = is === 'at' && (event.does === 'hold' || event.does === 'lead');
   if (who!.text === 'nobody' && !isFree) return { event: { ...event, who: 'somebody' }, how: 'never' };
-  return how === 'ever' && is === undefined ? ofAll(event) : { event, how };
+  return how === 'ever' && is === undefined ? unboundedAssertion(event) : { event, how };
 }
 
-/** `everybody is done`, `at least 2 are always listed`: of several, a state is one that they are in at the same time. */
-function ofSeveral(
+/** `everybody is done`, `at least 2 are always listed`. A group must be in a state at the same time. */
+function parseGroup(
   line: string,
   tokens: readonly Token[],
   names: readonly string[],
   is: Bound['is'] | undefined,
 ): Assertion | undefined {
   const isAll = isEverybody(tokens[0]?.text);
-  const { least, most, rest } = isAll ? { least: Infinity, most: Infinity, rest: tokens.slice(1) } : amountOf(tokens);
-  const how = howIn(rest);
+  const { least, most, rest } = isAll
+    ? { least: Infinity, most: Infinity, rest: tokens.slice(1) }
+    : parseAmount(tokens);
+  const how = quantifierIn(rest);
   const does = rest
     .filter(({ text }) => text !== how)
     .map((token) => (token.text === 'are' ? { ...token, text: 'is' } : token));
-  if (rest.length === tokens.length || !eventForms.some((form) => matchForm(form, does))) return undefined;
-  const who = isAll ? 'everybody' : cut(line, tokens.slice(0, -rest.length));
-  const { isState, ...found } = happeningOf(line, [{ ...tokens[0]!, kind: 'word' }, ...does], names);
+  if (rest.length === tokens.length || !matchAny(eventForms, does)) return undefined;
+  const who = isAll ? 'everybody' : sourceText(line, tokens.slice(0, -rest.length));
+  const { isState, ...found } = parseEvent(line, [{ ...tokens[0]!, kind: 'word' }, ...does], names);
   const event: ScriptEvent = { ...found, who, count: { least, most } };
-  // By some time, each has been in it.
+  // Here it is enough that each has been in the state at some point.
   if (how === 'ever' && (!isState || is === 'before' || (is === undefined && isAll))) return { event, how };
   return { event: { ...event, isState: true }, how: is === 'at' ? 'ever' : how === 'never' ? how : 'always' };
 }
@@ -81,14 +83,14 @@ function ofSeveral(
 const isEverybody = (word?: string) => word === 'everybody' || word === 'everyone';
 const isAnybody = (word: string) => word === 'nobody' || word === 'somebody';
 
-const howIn = (tokens: readonly Token[]) =>
+const quantifierIn = (tokens: readonly Token[]) =>
   (tokens.find(({ text }) => text === 'never' || text === 'always')?.text as 'never' | 'always' | undefined) ?? 'ever';
 
-/** `at 5 s` is one, and `at most` isn't. */
+/** `at 5 s` starts a bound, and `at most` doesn't. */
 const isBound = ({ text }: Token, next?: Token) =>
   text === 'before' || text === 'after' || (text === 'at' && !['most', 'least', 'once'].includes(next?.text ?? ''));
 
-function boundOf(line: string, tokens: readonly Token[], names: readonly string[], claim: Assertion): Bound {
+function parseBound(line: string, tokens: readonly Token[], names: readonly string[], claim: Assertion): Bound {
   const [first, ...than] = tokens;
   const is = first!.text as Bound['is'];
   if (than.length === 1 && than[0]!.kind === 'time') return { is, than: { atMs: than[0]!.value } };
@@ -99,16 +101,17 @@ function boundOf(line: string, tokens: readonly Token[], names: readonly string[
     return { is, than: { after: { ...claim.event, who: only.text } } };
   if (is === 'at' || than.length === 0 || than[0]!.kind === 'number') {
     const time = than[0]?.kind === 'number' ? `${than[0].text} s` : '15 s';
-    throw new Slip(
+    throw new ParseError(
+      'syntax',
       `${is === 'at' ? 'At' : is === 'before' ? 'Before' : 'After'} what time?`,
       replaceTokens(line, tokens, `${is} ${time}`),
     );
   }
-  return { is, than: { after: happeningOf(line, than, names) } };
+  return { is, than: { after: parseEvent(line, than, names) } };
 }
 
-/** Without a time. What stays as it is, is so at the end. */
-function ofAll(event: ScriptEvent): Assertion {
+/** `stays closed` means that it never opens, and `stays open` that it is open at the end. */
+function unboundedAssertion(event: ScriptEvent): Assertion {
   if (!event.lasts) return { event, how: 'ever' };
   return event.does === 'close'
     ? { event: { who: event.who, does: 'open' }, how: 'never' }
@@ -117,25 +120,24 @@ function ofAll(event: ScriptEvent): Assertion {
 
 const isLimit = (word: string) => ['by', 'within', 'until', 'till', 'in'].includes(word);
 
-/** `within 20 s` counts from what breaks, and `before 30 s` from the beginning of the run. */
-function otherLimit(line: string, word: Token, time: Token, faultMs = 0): Slip {
-  if (word.text !== 'within' || faultMs === 0)
-    return new Slip(`“${word.text}” isn’t understood`, replaceTokens(line, [word], 'before'));
+/** `within 20 s` counts from the fault, and `before 30 s` from the beginning of the run. */
+function wrongTimeLimit(line: string, word: Token, time: Token, faultMs = 0): ParseError {
+  if (word.text !== 'within' || faultMs === 0) return notUnderstood(word.text, replaceTokens(line, [word], 'before'));
   const atS = (faultMs + time.value) / 1000;
-  const says = `Times count from the beginning of the run, and something breaks at ${faultMs / 1000} s`;
-  return new Slip(says, replaceTokens(line, [word, time], `before ${atS} s`));
+  const message = `Times count from the beginning of the run, and the fault is at ${faultMs / 1000} s`;
+  return new ParseError('syntax', message, replaceTokens(line, [word, time], `before ${atS} s`));
 }
 
 interface Amount {
   least: number;
   most: number;
-  /** What there is so many of. */
+  /** The tokens that say what is counted. */
   rest: readonly Token[];
 }
 
-/** `the job runs twice`, whatever they call it. */
-function jobIn(tokens: readonly Token[], names: readonly string[]): Amount | undefined {
-  const often = timesIn(tokens);
+/** `the job runs twice`, with any noun for the job. */
+function parseJobCount(tokens: readonly Token[], names: readonly string[]): Amount | undefined {
+  const often = parseRepetitions(tokens);
   const [job, runs, ...more] = often ? withoutArticles(often.rest) : [];
   const isJob =
     job?.kind === 'word' && !names.includes(job.text) && isVerb(runs?.text ?? '', 'run') && more.length === 0;
@@ -143,17 +145,17 @@ function jobIn(tokens: readonly Token[], names: readonly string[]): Amount | und
 }
 
 /** `… at most twice`, `… exactly 3 times`. */
-function timesIn(tokens: readonly Token[]): Amount | undefined {
+function parseRepetitions(tokens: readonly Token[]): Amount | undefined {
   const number = tokens.length - 2;
   if (tokens[number]?.kind !== 'number' || !/^times?$/.test(tokens[number + 1]!.text)) return undefined;
   const isBound = tokens[number - 2]?.text === 'at' && ['most', 'least'].includes(tokens[number - 1]!.text);
   const isExact = ['exactly', 'only', 'just'].includes(tokens[number - 1]?.text ?? '');
   const at = number - (isBound ? 2 : isExact ? 1 : 0);
-  const { least, most } = amountOf(tokens.slice(isBound ? at : number));
+  const { least, most } = parseAmount(tokens.slice(isBound ? at : number));
   return { least, most, rest: tokens.slice(0, at) };
 }
 
-function amountOf(tokens: readonly Token[]): Amount {
+function parseAmount(tokens: readonly Token[]): Amount {
   const [first, second, third] = tokens;
   const of = (least: number, most: number, words: number) => ({ least, most, rest: tokens.slice(words) });
   if (first?.text === 'no') return of(0, 0, 1);
@@ -166,24 +168,25 @@ function amountOf(tokens: readonly Token[]): Amount {
   return of(1, Infinity, 0);
 }
 
-function thingOf({ rest, least, most }: Amount): Counter | undefined {
-  const said = rest.map(({ text }) => text).join(' ');
-  const counter = counters.find(({ singular: one, plural: many }) => said === one || said === many);
+function findCounter({ rest, least, most }: Amount): Counter | undefined {
+  const phrase = rest.map(({ text }) => text).join(' ');
+  const counter = counters.find(({ singular, plural }) => phrase === singular || phrase === plural);
   // According to ZooKeeper there is never more than one, so an author who expects one means those that believe they are.
   const isRival =
     (counter?.id === 'holder' || counter?.id === 'leader') && least < 2 && (most < 2 || most === Infinity);
   return isRival ? undefined : counter;
 }
 
-function notCounted(line: string, all: readonly Token[], names: readonly string[]): Slip {
-  const tokens = (jobIn(all, names) ?? amountOf(all)).rest;
-  const whole = `“${line.trim().replace(/^\S+ /, '')}” can’t be checked`;
+/** The error for an expectation that names no counter and no participant, with the nearest counter as its suggestion. */
+function uncheckable(line: string, all: readonly Token[], names: readonly string[]): ParseError {
+  const tokens = (parseJobCount(all, names) ?? parseAmount(all)).rest;
+  const message = `“${line.trim().replace(/^\S+ /, '')}” can’t be checked`;
   const words = tokens.map(({ text }) => text);
   const scored = counters
     .filter(({ id }) => !['holder', 'leader', 'job', 'worker'].includes(id))
     .map((counter) => {
       const own = counter.singular.split(' ').filter((word) => word !== 'the' && word !== 'lock');
-      const hits = words.filter((word) => own.includes(word) || meant(word, own) !== undefined).length;
+      const hits = words.filter((word) => own.includes(word) || nearestWord(word, own) !== undefined).length;
       return {
         counter,
         score: 2 * hits + words.filter((word) => counter.synonyms.includes(word)).length - own.length / 10,
@@ -191,26 +194,25 @@ function notCounted(line: string, all: readonly Token[], names: readonly string[
     });
   const { counter, score } = scored.reduce((a, b) => (b.score > a.score ? b : a));
   const number = all.find(({ kind }, at) => kind === 'number' && at > 0);
-  // One leader is no false leader.
+  // `exactly 1 leader` must not become `1 false leader`.
   if (number && scored.some((candidate) => candidate.score > 1) && !counter.id.startsWith('false')) {
-    const said = `${number.text} ${number.value === 1 ? counter.singular : counter.plural}`;
-    return new Slip(whole, replaceTokens(line, all, said));
+    const phrase = `${number.text} ${number.value === 1 ? counter.singular : counter.plural}`;
+    return new ParseError('uncheckable', message, replaceTokens(line, all, phrase));
   }
   const isCount = all.length > tokens.length;
-  const name = isCount ? undefined : meant(withoutArticles(all)[0]?.text ?? '', names);
+  const [who] = withoutArticles(all);
+  const name = isCount ? undefined : nearestWord(who?.text ?? '', names);
   if (name !== undefined)
-    return new Slip(
-      `Nobody is called ${withoutArticles(all)[0]!.text}`,
-      replaceTokens(line, withoutArticles(all).slice(0, 1), name),
-    );
+    return new ParseError('unknown-name', `Unknown name “${who!.text}”`, replaceTokens(line, [who!], name));
   const isNo = words.some((word) => ['no', 'not', 'never', 'without', 'one', 'only', '1'].includes(word));
-  const amount = all.length > tokens.length ? cut(line, all.slice(0, all.length - tokens.length)) : isNo ? 'no' : 'a';
+  const amount =
+    all.length > tokens.length ? sourceText(line, all.slice(0, all.length - tokens.length)) : isNo ? 'no' : 'a';
   const count = /^\d|^a$|^an$|^no$|^at /.test(amount) ? amount : 'a';
   const noun = /\d/.test(count) && !/ 1$|^1$/.test(count) ? counter.plural : counter.singular;
   if (counter.id === 'charge' && words.some((word) => /^(double|twice|duplicate)/.test(word)))
-    return new Slip(whole, replaceTokens(line, all, 'at least 2 charges'));
-  // A write, a charge or a call there is in nearly every run: to expect one would check nothing.
+    return new ParseError('uncheckable', message, replaceTokens(line, all, 'at least 2 charges'));
+  // Nearly every run has a write, a charge or a call, so expecting one would check nothing.
   const saysNothing = count === 'a' && ['write', 'charge', 'call'].includes(counter.id);
-  if (score <= 0 || saysNothing) return new Slip(whole);
-  return new Slip(whole, replaceTokens(line, all, `${count} ${noun}`));
+  if (score <= 0 || saysNothing) return new ParseError('uncheckable', message);
+  return new ParseError('uncheckable', message, replaceTokens(line, all, `${count} ${noun}`));
 }

@@ -1,102 +1,123 @@
 import { actionForms } from './actions.ts';
-import { isVerb, matchForm, withoutArticles } from './form.ts';
-import { findHost } from './services.ts';
-import { readLine, subjectsOf } from './parse-line.ts';
-import { textLimits, normalizedLines, sentencesIn, type Written, tokenize } from './tokens.ts';
-import { settingForms, type Settings } from './settings.ts';
+import { diagnosticAt, ParseError, type Diagnostic } from './diagnostic.ts';
 import { commonStrikeForms, strikeForms } from './faults.ts';
-import { Slip, type Declaration, type Expectation, type ScheduledFault, type Script } from './script.ts';
+import { firstWord, isVerb, matchForm, withoutArticles } from './form.ts';
+import { parseSentence, parseSubjects } from './parse-sentence.ts';
+import type { Declaration, Expectation, ScheduledFault, Script } from './script.ts';
+import { findHost } from './services.ts';
+import { settingForms, type Settings } from './settings.ts';
+import { normalizedLines, splitSentences, tokenize, type SourceSentence } from './tokens.ts';
 
-/** @returns what a text tells that has no mistakes; undefined for any other, which `read` puts right. Most texts are opened, not written. */
-export function readPlain(text: string): Script | undefined {
-  const lines = normalizedLines(text.slice(0, 2 * textLimits.characters));
-  if (text.length > textLimits.characters || lines.length > textLimits.lines) return undefined;
-  const sentences = sentencesIn(lines);
-  const [script, names] = [nothingTold(), namesIn(sentences)];
-  try {
-    for (const sentence of sentences) add(script, sentence, names);
-    return script;
-  } catch (error) {
-    if (error instanceof Slip) return undefined;
-    throw error;
-  }
+/** The figure of a longer text would be unreadable. */
+export const textLimits = { lines: 40, characters: 4000 } as const;
+
+/** The first stage of the pipeline. The script has the sentences that parse, and each of the others has a diagnostic. */
+export function parseText(text: string): { script: Script; diagnostics: Diagnostic[] } {
+  const tooLong = checkLength(text);
+  if (tooLong) return { script: emptyScript(), diagnostics: [tooLong] };
+  const sentences = splitSentences(normalizedLines(text));
+  const { script, errors } = parseSentences(sentences, guessNames(sentences));
+  return { script, diagnostics: errors.map(([{ line }, { code, message }]) => ({ line, code, message })) };
 }
 
-/** A text as far as it has been read. */
-interface Telling extends Script {
+export function checkLength(text: string): Diagnostic | undefined {
+  const { lines, characters } = textLimits;
+  const count = normalizedLines(text.slice(0, 2 * characters)).length;
+  if (text.length <= characters && count <= lines) return undefined;
+  const message = `That’s too long: a text has at most ${lines} lines and ${characters} characters`;
+  return diagnosticAt(Math.min(count, lines + 1), 'limit', message);
+}
+
+interface MutableScript extends Script {
   declarations: Declaration[];
   faults: ScheduledFault[];
   expects: Expectation[];
 }
 
-export const nothingTold = (): Telling => ({ declarations: [], settings: {}, lines: {}, faults: [], expects: [] });
+export const emptyScript = (): MutableScript => ({
+  declarations: [],
+  settings: {},
+  lines: {},
+  faults: [],
+  expects: [],
+});
 
-/** Adds what a sentence says. @throws {Slip} with the sentence that would be right. */
-export function add(
-  script: Telling,
-  { line, text, before, after }: Written,
+/** Takes `names` and `faultMs` as `parseSentence` does. */
+export function parseSentences(
+  sentences: readonly SourceSentence[],
   names: readonly string[],
   faultMs?: number,
-): void {
+): { script: Script; errors: [SourceSentence, ParseError][] } {
+  const script = emptyScript();
+  const errors: [SourceSentence, ParseError][] = [];
+  for (const sentence of sentences) {
+    try {
+      addSentence(script, sentence, names, faultMs);
+    } catch (error) {
+      if (!(error instanceof ParseError)) throw error;
+      errors.push([sentence, error]);
+    }
+  }
+  return { script, errors };
+}
+
+function addSentence(script: MutableScript, source: SourceSentence, names: readonly string[], faultMs?: number): void {
+  const { line, text, before, after } = source;
   const { declarations, settings, lines, faults, expects } = script;
   if (text.startsWith('#')) {
     if (script.title === undefined && declarations.length + faults.length + expects.length === 0)
       script.title = text.replace(/^[\s#]+/, '').trim();
     return;
   }
-  const said = readLine(text, names, faultMs);
-  const on = 'cast' in said ? said.on : 'setting' in said ? said.setting.on : undefined;
+  const sentence = parseSentence(text, names, faultMs);
+  const on = 'declaration' in sentence ? sentence.on : 'setting' in sentence ? sentence.setting.on : undefined;
   if (on) {
-    if ((settings.on ??= on) !== on) throw new Slip(`A text runs on one service, and this one is on ${settings.on}`);
+    if ((settings.on ??= on) !== on)
+      throw new ParseError('invalid-setting', `A text runs on one service, and this one is on ${settings.on}`);
     lines.on ??= line;
   }
-  if ('cast' in said) declarations.push({ line, text: `${before}${text}${after && `.${after}`}`, ...said.cast });
-  else if ('planned' in said) faults.push({ line, ...said.planned });
-  else if ('expected' in said) expects.push({ line, ...said.expected });
+  if ('declaration' in sentence)
+    declarations.push({ line, text: `${before}${text}${after && `.${after}`}`, ...sentence.declaration });
+  else if ('scheduled' in sentence) faults.push({ line, ...sentence.scheduled });
+  else if ('expectation' in sentence) expects.push({ line, ...sentence.expectation });
   else if (!on) {
-    const [key] = Object.keys(said.setting) as (keyof Settings)[];
-    if (settings[key!] !== undefined) throw new Slip('That was said before');
-    Object.assign(settings, said.setting);
+    const [key] = Object.keys(sentence.setting) as (keyof Settings)[];
+    if (settings[key!] !== undefined) throw new ParseError('duplicate', 'That’s already set');
+    Object.assign(settings, sentence.setting);
     lines[key!] = line;
   }
 }
 
-/** Words that begin other sentences than those about who takes part. */
-const otherWords = [...commonStrikeForms, ...settingForms]
-  .flatMap(({ pattern: says, synonyms: like }) => [says.split(' ')[0]!, ...like])
-  // Many are called that.
+/** Words that start a fault or a setting. `client` is also a common name. */
+const keywords = [...commonStrikeForms, ...settingForms]
+  .flatMap((form) => [firstWord(form), ...form.synonyms])
   .filter((word) => word !== 'client');
 
-/** What somebody does, in the words of the language and in those of others. */
-const verbs = actionForms.flatMap(({ pattern: says, synonyms: like }) => [says.split(' ')[0]!, ...like]);
+const verbsAndSynonyms = actionForms.flatMap((form) => [firstWord(form), ...form.synonyms]);
 
-/** Who takes part, as far as can be told before every line is understood. */
-export function namesIn(sentences: readonly Written[]): string[] {
-  const found = sentences.flatMap(({ text }) => {
-    const tokens = withoutArticles(findHost(tokenize(text)).rest);
-    const colon = tokens.findIndex(({ text }) => text === ':');
-    const own = tokens.slice(colon + 1);
-    const isFault = strikeForms.some((form) => matchForm(form, own));
-    const isOther =
-      isFault || isWork.test(text) || settingForms.some((form) => matchForm(form, own)) || /^(#|expect)/i.test(text);
-    const { subjects, at } = subjectsOf(own);
-    if (isOther || !verbs.some((verb) => isVerb(own[at]?.text ?? '', verb)) || otherWords.includes(subjects[0] ?? ''))
-      return [];
-    // Those who are called or paid take part as well. In `100 calls for 30 s`, nobody is called.
-    const called = own.flatMap(({ text }, i) =>
-      /^(call|pay)s?$/.test(text) && own[i - 1]?.text !== 'of' && own[i - 1]?.kind !== 'number' && own[i + 1]
-        ? [own[i + 1]!.text]
-        : [],
-    );
-    return [...subjects, ...called];
-  });
-  return [...new Set(found)].filter((name) => !name.startsWith('/') && !isPronoun.test(name));
-}
-
-/** `the job runs for 2 min` is about all who do it. */
-export const isWork =
+/** `the job runs for 2 min` is about all participants, and declares none. */
+export const jobDuration =
   /^(?:the|each|every|its|their|one) (?:jobs?|work|tasks?|runs?|exports?|imports?|backups?) (?:run|take|last|need)s?(?: for)? (\d\S* ?[a-z]*)$/i;
 
-/** Words that stand for somebody, and things that nobody is called. */
-const isPronoun =
+const notAName =
   /^(and|but|so|then|both|all|they|each|everyone|everybody|it|he|she|we|one|another|nobody|somebody|redis|zookeeper|etcd|kubernetes|heartbeats?|set|what|who|how|when|which|why|can|if)$/;
+
+/** Finds the participants' names without parsing, since a name may be used before its declaration or in a line with a typo. */
+export function guessNames(sentences: readonly SourceSentence[]): string[] {
+  const found = sentences.flatMap(({ text }) => {
+    const all = withoutArticles(findHost(tokenize(text)).rest);
+    const tokens = all.slice(all.findIndex(({ text }) => text === ':') + 1);
+    const isFaultOrSetting = [...strikeForms, ...settingForms].some((form) => matchForm<unknown>(form, tokens));
+    if (isFaultOrSetting || jobDuration.test(text) || /^(#|expect)/i.test(text)) return [];
+    const { subjects, verbAt } = parseSubjects(tokens);
+    const hasVerb = verbsAndSynonyms.some((verb) => isVerb(tokens[verbAt]?.text ?? '', verb));
+    if (!hasVerb || keywords.includes(subjects[0] ?? '')) return [];
+    // A service that is called or paid has a name too. In `100 calls for 30 s`, `calls` is a noun.
+    const callees = tokens.flatMap(({ text }, i) => {
+      const isCall = /^(call|pay)s?$/.test(text) && tokens[i - 1]?.text !== 'of' && tokens[i - 1]?.kind !== 'number';
+      return isCall ? (tokens[i + 1]?.text ?? []) : [];
+    });
+    return [...subjects, ...callees];
+  });
+  return [...new Set(found)].filter((name) => !name.startsWith('/') && !notAName.test(name));
+}

@@ -4,7 +4,7 @@ import type { Token } from './tokens.ts';
 /** Where a lock lives. */
 export type LockHost = Service | 'ZooKeeper';
 
-const places = new Map<string, LockHost>([
+const hosts = new Map<string, LockHost>([
   ['zookeeper', 'ZooKeeper'],
   ['redis', 'Redis'],
   ['etcd', 'etcd'],
@@ -14,11 +14,11 @@ const places = new Map<string, LockHost>([
   ['postgresql', 'PostgreSQL'],
 ]);
 
-export const hostWords = [...places.keys()];
+export const hostWords = [...hosts.keys()];
 
-export const hostNamed = (word = ''): LockHost | undefined => places.get(word.toLowerCase());
+export const hostNamed = (word = ''): LockHost | undefined => hosts.get(word.toLowerCase());
 
-/** Repeats what the presets say, which a page loads only for a text that needs them. */
+/** Duplicates the presets' ids, so that a page needn't load the presets for a text on ZooKeeper. */
 export const clientsOn = {
   ZooKeeper: ['kazoo', 'curator', 'curator-5-8', 'zookeeper'],
   Redis: ['redis-py', 'redis-py-default', 'redlock', 'redlock-using', 'redisson'],
@@ -30,21 +30,21 @@ export const clientsOn = {
 export type Client = (typeof clientsOn)[LockHost][number];
 
 export function hostOfClient(client: string | undefined): LockHost | undefined {
-  return (Object.keys(clientsOn) as LockHost[]).find((place) =>
-    clientsOn[place].some((candidate) => candidate === client),
+  return (Object.keys(clientsOn) as LockHost[]).find((host) =>
+    clientsOn[host].some((candidate) => candidate === client),
   );
 }
 
-/** @returns nothing for a text on ZooKeeper. A client implies its service. */
+/** @returns undefined for a text on ZooKeeper. A client implies its service. */
 export function serviceOf({ on, client }: { on?: LockHost; client?: Client }): Service | undefined {
-  const place = on ?? hostOfClient(client);
-  return place === 'ZooKeeper' ? undefined : place;
+  const host = on ?? hostOfClient(client);
+  return host === 'ZooKeeper' ? undefined : host;
 }
 
 /**
  * Finds `on Redis` at the start of a sentence, as a clause, or after the lock. In `write the report on Postgres` it isn't about the lock.
  *
- * @returns the place, and the sentence without it.
+ * @returns the host, and the sentence without it.
  */
 export function findHost(tokens: readonly Token[]): { on?: LockHost; rest: readonly Token[] } {
   const at = tokens.findIndex(({ text }, i) => text === 'on' && hostNamed(tokens[i + 1]?.text));

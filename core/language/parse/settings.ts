@@ -1,15 +1,18 @@
+import { ParseError } from './diagnostic.ts';
 import { form, type Form } from './form.ts';
-import type { Client, LockHost } from './services.ts';
+import { nearestWord } from './nearest.ts';
+import { clientsOn, type Client, type LockHost } from './services.ts';
+import { formatTime } from './tokens.ts';
 
-/** What holds for the whole run. */
+/** Options that apply to the whole run. */
 export interface Settings {
   sessionTimeoutMs?: number;
   latencyMs?: number;
   servers?: number;
   showMs?: number;
-  /** After which a lock is free again by itself. */
+  /** A lock expires after this long. */
   ttlMs?: number;
-  /** Whose client and lock they use. */
+  /** The client library whose behaviour is simulated. */
   client?: Client;
   /** ZooKeeper, unless this or the client says otherwise. */
   on?: LockHost;
@@ -20,9 +23,7 @@ export const settingForms: readonly Form<Settings>[] = [
     'session timeout {time}',
     'session timeout 10 s',
     'expiry expires sessions timeouts lease duration leaseduration',
-    ([time]) => ({
-      sessionTimeoutMs: time!.value,
-    }),
+    ([time]) => ({ sessionTimeoutMs: time!.value }),
   ),
   form('network delay {time}', 'network delay 10 ms', 'latency ping lag', ([time]) => ({ latencyMs: time!.value })),
   form('{count} servers', '3 servers', 'ensemble nodes zookeepers quorum', ([count]) => ({ servers: count!.value })),
@@ -30,3 +31,21 @@ export const settingForms: readonly Form<Settings>[] = [
   form('ttl {time}', 'ttl 10 s', '', ([time]) => ({ ttlMs: time!.value })),
   form('show {time}', 'show 30 s', 'until end axis run duration stop', ([time]) => ({ showMs: time!.value })),
 ];
+
+export const maxRunMs = 600_000;
+
+/** @throws {ParseError} for a value that can't be run, or that ZooKeeper would silently change. */
+export function checkSetting(setting: Settings): void {
+  const { sessionTimeoutMs = 10_000, servers = 1, latencyMs = 0, showMs = 0, client = 'kazoo' } = setting;
+  const invalid = (message: string, suggestion: string) => new ParseError('invalid-setting', message, suggestion);
+  const clients = Object.values(clientsOn).flat();
+  if (!clients.includes(client))
+    throw invalid(`The clients are ${clients.join(', ')}`, `client ${nearestWord(client, clients) ?? 'zookeeper'}`);
+  const sessions = `ZooKeeper allows sessions of 4 s to 40 s, not ${formatTime(sessionTimeoutMs)}`;
+  if (sessionTimeoutMs < 4000) throw invalid(sessions, 'session timeout 4 s');
+  if (sessionTimeoutMs > 40_000) throw invalid(sessions, 'session timeout 40 s');
+  if (![1, 3, 5].includes(servers))
+    throw invalid(`There can be 1, 3 or 5 servers, not ${servers}`, `${servers > 4 ? 5 : 3} servers`);
+  if (latencyMs > 1000) throw invalid(`A message takes 1 s at most, not ${formatTime(latencyMs)}`, 'network delay 1 s');
+  if (showMs > maxRunMs) throw invalid('A run lasts 10 min at most', 'show 10 min');
+}

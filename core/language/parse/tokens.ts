@@ -1,17 +1,16 @@
-/** A sentence of a text, without what means nothing: bullets, quotes, the kind of its spaces and its full stop. */
-export interface Written {
+/** The lexer: a text becomes lines, a line sentences, and a sentence tokens. */
+
+/** A sentence without its bullet, quotes and full stop. */
+export interface SourceSentence {
   /** From 1. */
   line: number;
   text: string;
-  /** Of the same line, what stands before and after it: a line can have several sentences. */
+  /** The rest of its line, which may have several sentences. */
   before: string;
   after: string;
 }
 
-/** Longer texts are no figure that anybody can read. */
-export const textLimits = { lines: 40, characters: 4000 } as const;
-
-/** @returns the lines as one would type them, whatever they were pasted from. A title keeps its marks. */
+/** Removes what pasting brings along: odd line ends and spaces, quotes and bullets. A title keeps its punctuation. */
 export function normalizedLines(text: string): string[] {
   return text
     .replace(/^\uFEFF/, '')
@@ -21,11 +20,11 @@ export function normalizedLines(text: string): string[] {
         .replace(/[\u200B-\u200D\u2060\uFEFF]/g, '')
         .replace(/[\t\u00A0\u1680\u2000-\u200A\u202F\u205F\u3000]/g, ' ')
         .trim();
-      return spaced.startsWith('#') ? spaced : typed(spaced);
+      return spaced.startsWith('#') ? spaced : normalize(spaced);
     });
 }
 
-function typed(line: string): string {
+function normalize(line: string): string {
   return (
     line
       .replace(/[\u2018\u2019\u02BC]/g, "'")
@@ -39,8 +38,8 @@ function typed(line: string): string {
   );
 }
 
-/** Each line as its sentences: one ends with the line, or with a full stop. */
-export function sentencesIn(lines: readonly string[]): Written[] {
+/** A sentence ends with its line or with a full stop. */
+export function splitSentences(lines: readonly string[]): SourceSentence[] {
   return lines.flatMap((whole, at) => {
     const line = at + 1;
     if (whole === '') return [];
@@ -61,14 +60,13 @@ export function sentencesIn(lines: readonly string[]): Written[] {
   });
 }
 
-/** A piece of a line: a time, a number, a share, a path, a word, or a mark such as a comma. */
 export interface Token {
   kind: 'time' | 'number' | 'share' | 'path' | 'word' | 'mark';
-  /** As we write it: `10 s` for `10 seconds`. */
+  /** The canonical spelling: `10 s` for `10 seconds`. */
   text: string;
   /** Milliseconds of a time, the number, or a percentage. */
   value: number;
-  /** Where it stands in the line. */
+  /** Offsets in the line. */
   from: number;
   to: number;
 }
@@ -84,16 +82,16 @@ const units: Readonly<Record<string, [unit: string, ms: number]>> = Object.fromE
   ).flatMap(([unit, ms, names]) => names.split(' ').map((name) => [name, [unit, ms]])),
 );
 
-const counts = 'zero one two three four five six seven eight nine ten eleven twelve'.split(' ');
+const numberWords = 'zero one two three four five six seven eight nine ten eleven twelve'.split(' ');
 
-const pattern = new RegExp(
+const tokenPattern = new RegExp(
   [
-    // `0:20` on the clock of the run.
+    // `0:20`, in minutes and seconds.
     '(?<minutes>\\d+):(?<seconds>[0-5]\\d)(?![\\w:])',
     '(?<share>\\d+(?:[.,]\\d+)?) ?%',
     '(?<time>\\d+(?:[.,]\\d+)?)[ -]?(?<unit>[a-z]+)(?![\\w-])',
     '(?<number>\\d+(?:\\.\\d+)?)(?![\\w.])',
-    // A path, or a key such as lock:order:42 or lock:report; with one colon, only where a lock is spoken of.
+    // A path, or a key such as lock:order:42 or lock:report; a key with a single colon counts only after a word such as `takes`.
     '(?<path>/(?:[^\\s,:]*[^\\s,:;.?!)])?|(?<=\\b(?:takes?|holds?|has|gets?|go of|set|locks?) )[a-z][\\w-]*(?::[\\w-]+)+|[a-z][\\w-]*(?::[\\w-]+){2,}|lock:[\\w-]+)',
     "(?<word>[\\p{L}\\d][\\p{L}\\d_-]*(?:['][a-z]+)?)",
     '(?<mark>[^\\s])',
@@ -101,56 +99,62 @@ const pattern = new RegExp(
   'giu',
 );
 
-/** Cuts a line up; whatever it is, no character is left out. */
+/** Never fails: a character that fits nothing else becomes a `mark`. */
 export function tokenize(line: string): Token[] {
   const tokens: Token[] = [];
-  pattern.lastIndex = 0;
-  for (let found = pattern.exec(line); found; found = pattern.exec(line)) {
+  tokenPattern.lastIndex = 0;
+  for (let found = tokenPattern.exec(line); found; found = tokenPattern.exec(line)) {
     const { minutes, seconds, share, time, unit = '', number, path, word, mark } = found.groups!;
-    const place = { from: found.index, to: found.index + found[0].length };
+    const range = { from: found.index, to: found.index + found[0].length };
     const known = units[unit.toLowerCase()];
     if (minutes !== undefined) {
       const value = 60_000 * Number(minutes) + 1000 * Number(seconds);
-      tokens.push({ kind: 'time', text: `${value / 1000} s`, value, ...place });
+      tokens.push({ kind: 'time', text: `${value / 1000} s`, value, ...range });
     } else if (share !== undefined) {
-      const value = numberIn(share);
-      tokens.push({ kind: 'share', text: `${value} %`, value, ...place });
+      const value = parseDecimal(share);
+      tokens.push({ kind: 'share', text: `${value} %`, value, ...range });
     } else if (time !== undefined && known) {
-      const value = numberIn(time);
-      tokens.push({ kind: 'time', text: `${value} ${known[0]}`, value: value * known[1], ...place });
+      const value = parseDecimal(time);
+      tokens.push({ kind: 'time', text: `${value} ${known[0]}`, value: value * known[1], ...range });
     } else if (time !== undefined) {
       // `50 workers`: a number, and then a word.
       const [digits = ''] = /^\d+(\.\d+)?/.exec(time)!;
-      pattern.lastIndex = place.from + digits.length;
-      tokens.push({ kind: 'number', text: digits, value: Number(digits), from: place.from, to: pattern.lastIndex });
-    } else if (number !== undefined) tokens.push({ kind: 'number', text: number, value: Number(number), ...place });
-    else if (path !== undefined) tokens.push({ kind: 'path', text: path, value: 0, ...place });
-    else if (mark !== undefined) tokens.push({ kind: 'mark', text: mark, value: 0, ...place });
-    // `at once` is no number, and neither is `no one` or `a new one`.
+      tokenPattern.lastIndex = range.from + digits.length;
+      tokens.push({
+        kind: 'number',
+        text: digits,
+        value: Number(digits),
+        from: range.from,
+        to: tokenPattern.lastIndex,
+      });
+    } else if (number !== undefined) tokens.push({ kind: 'number', text: number, value: Number(number), ...range });
+    else if (path !== undefined) tokens.push({ kind: 'path', text: path, value: 0, ...range });
+    else if (mark !== undefined) tokens.push({ kind: 'mark', text: mark, value: 0, ...range });
+    // `at once`, `no one` and `a new one` are not numbers.
     else if (
       tokens.at(-1)?.text === 'at' ||
-      /\b(?:no|new|other|first|second|third|last|next|old|each|every) one$/i.test(line.slice(0, place.to))
+      /\b(?:no|new|other|first|second|third|last|next|old|each|every) one$/i.test(line.slice(0, range.to))
     )
-      tokens.push({ kind: 'word', text: word!.toLowerCase(), value: 0, ...place });
-    else tokens.push(...wordOf(word!.toLowerCase(), place));
+      tokens.push({ kind: 'word', text: word!.toLowerCase(), value: 0, ...range });
+    else tokens.push(...wordTokens(word!.toLowerCase(), range));
   }
   return tokens;
 }
 
-/** `4.5`, and `4,5` as many people write it. */
-function numberIn(text: string): number {
+/** Accepts a decimal comma too. */
+function parseDecimal(text: string): number {
   return Number(text.replace(',', '.'));
 }
 
-function wordOf(word: string, place: Pick<Token, 'from' | 'to'>): Token[] {
-  const value = counts.indexOf(word);
-  if (value >= 0) return [{ kind: 'number', text: String(value), value, ...place }];
+function wordTokens(word: string, range: Pick<Token, 'from' | 'to'>): Token[] {
+  const value = numberWords.indexOf(word);
+  if (value >= 0) return [{ kind: 'number', text: String(value), value, ...range }];
   const times = ['once', 'twice'].indexOf(word) + 1;
-  // `ana's session`: whose it is shows from her name.
-  if (times === 0) return [{ kind: 'word', text: word.replace(/'s$/, ''), value: 0, ...place }];
+  // In `ana's session`, only the name matters.
+  if (times === 0) return [{ kind: 'word', text: word.replace(/'s$/, ''), value: 0, ...range }];
   return [
-    { kind: 'number', text: String(times), value: times, ...place },
-    { kind: 'word', text: 'times', value: 0, from: place.to, to: place.to },
+    { kind: 'number', text: String(times), value: times, ...range },
+    { kind: 'word', text: 'times', value: 0, from: range.to, to: range.to },
   ];
 }
 
@@ -158,4 +162,13 @@ function wordOf(word: string, place: Pick<Token, 'from' | 'to'>): Token[] {
 export function formatTime(ms: number): string {
   if (ms >= 60_000 && ms % 60_000 === 0) return `${ms / 60_000} min`;
   return ms >= 1000 || ms === 0 ? `${ms / 1000} s` : `${ms} ms`;
+}
+
+/** @returns the part of the line from the first of these tokens to the last. */
+export function sourceText(line: string, tokens: readonly Token[]): string {
+  return line.slice(tokens[0]?.from, tokens.at(-1)?.to);
+}
+
+export function replaceTokens(line: string, tokens: readonly Token[], text: string): string {
+  return (line.slice(0, tokens[0]?.from) + text + line.slice(tokens.at(-1)?.to)).trim();
 }

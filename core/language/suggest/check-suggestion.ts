@@ -2,40 +2,55 @@ import { formatList } from '../../text/sentence.ts';
 import { actionForms } from '../parse/actions.ts';
 import { isVerb, type Form } from '../parse/form.ts';
 import { eventForms, counters } from '../parse/events.ts';
-import { meant } from '../parse/nearest.ts';
-import { inOurWords } from './rewrite/rewrite-sentence.ts';
+import { nearestWord } from '../parse/nearest.ts';
+import { rewriteSentence } from './rewrite/rewrite-sentence.ts';
 import { type ScriptContext } from './rewrite/context.ts';
-import { sentencesIn, tokenize, type Token } from '../parse/tokens.ts';
+import { splitSentences, tokenize, type Token } from '../parse/tokens.ts';
 import { settingForms } from '../parse/settings.ts';
 import { commonStrikeForms } from '../parse/faults.ts';
-import type { Diagnostic } from '../parse/script.ts';
+import type { Diagnostic } from '../parse/diagnostic.ts';
+
+export interface UncheckedDiagnostic extends Diagnostic {
+  /** Explanations that were collected on the way to the suggestion. */
+  reasons?: readonly string[];
+}
 
 /**
- * The gate for all that is offered: an offer keeps everything that was written, or message in words what it leaves out. It never changes a
- * number, a name or the meaning.
+ * Every suggestion passes through here. It must keep all that the author wrote, or get a note that says what it leaves out; it may never
+ * change a number, a name or the meaning silently.
  *
- * @param written the line, or the whole text, that the offer would take the place of.
- * @returns the mistake with all that has to be said beside its offer; without the offer if that would be something else.
+ * Limitation: a changed number counts as explained if the message or a reason mentions it, so those must keep their numbers when reworded.
+ *
+ * @param written the line, or the whole text, that the suggestion would replace.
+ * @returns the diagnostic with its notes, or without its suggestion.
  */
-export function checkSuggestion(diagnostic: Diagnostic, written: string, scene: ScriptContext): Diagnostic {
-  const { line, message, suggestion, replacesText: isAll, isAbsent, also = [], note } = diagnostic;
-  if (suggestion === undefined) return diagnostic;
-  const apart = { line, message, ...(isAbsent && { isAbsent }) };
-  const reasons = [message, ...also];
-  const numbers = valuesChanged(tokensIn(isAll ? written.replace(elsewhere, '') : written), tokensIn(suggestion));
-  const changed = [...numbers.lost, ...numbers.added];
-  const telling = reasons.filter((reason) => changed.some((token) => tells(reason, token)));
-  const isUntold = (token: Token) => !telling.some((reason) => tells(reason, token));
-  const untold = { lost: numbers.lost.filter(isUntold), added: numbers.added.filter(isUntold) };
-  const notes =
-    suggestion === '' ? [] : isAll ? notesOnAll(written, untold) : notesOnLine(written, suggestion, untold, scene);
-  if (!notes) return apart;
-  const all = [...new Set([...(note === undefined ? [] : [note]), ...telling, ...notes])];
+export function checkSuggestion(diagnostic: UncheckedDiagnostic, written: string, context: ScriptContext): Diagnostic {
+  const { line, code, message, suggestion, replacesText, reasons = [], notes = [] } = diagnostic;
+  if (suggestion === undefined) return { line, code, message };
+  const { lost, added } = valuesChanged(
+    tokensIn(replacesText ? written.replace(timestampsAndAddresses, '') : written),
+    tokensIn(suggestion),
+  );
+  const relevant = [message, ...reasons].filter((reason) =>
+    [...lost, ...added].some((token) => mentions(reason, token)),
+  );
+  const isUnexplained = (token: Token) => !relevant.some((reason) => mentions(reason, token));
+  const unexplained = { lost: lost.filter(isUnexplained), added: added.filter(isUnexplained) };
+  const changes =
+    suggestion === ''
+      ? []
+      : replacesText
+        ? notesOnText(written, unexplained)
+        : notesOnLine(written, suggestion, unexplained, context);
+  if (!changes) return { line, code, message };
+  const all = [...new Set([...notes, ...relevant, ...changes])];
   return {
-    ...apart,
+    line,
+    code,
+    message,
     suggestion,
-    ...(isAll && { replacesText: isAll }),
-    ...(all.length > 0 && { note: all.join('. ') }),
+    ...(replacesText && { replacesText }),
+    ...(all.length > 0 && { notes: all }),
   };
 }
 
@@ -44,47 +59,49 @@ interface Changed {
   added: readonly Token[];
 }
 
-/** @returns what has to be said with the offer for a line; nothing if it says something else. */
+/** @returns undefined if the suggestion says something else than the line. */
 function notesOnLine(
   written: string,
   suggestion: string,
   { lost, added }: Changed,
-  scene: ScriptContext,
+  context: ScriptContext,
 ): string[] | undefined {
-  const [ours, offered] = [ourWords(written, scene), tokensIn(suggestion)];
-  const names = namesChanged(ours, offered, scene);
-  if (lost.length > 0 || names.lost.length > 0 || isUngrounded(ours, offered)) return undefined;
-  const words = wordsLost(ours, offered, scene);
+  const [original, suggested] = [rewrittenTokens(written, context), tokensIn(suggestion)];
+  const names = namesChanged(original, suggested, context);
+  if (lost.length > 0 || names.lost.length > 0 || isUngrounded(original, suggested)) return undefined;
+  const words = wordsLost(original, suggested, context);
   const examples = [...names.added, ...added.map(({ text }) => text)];
-  // A claim or a fault is another with a word less, as all are with two, and an example in the place of something is no example.
+  // One lost word is tolerated, but not in an expectation or a fault, and not if a sample value may have taken its place.
   const isExact = /^expect\b|:/i.test(suggestion) || examples.length > 0 || words.length > 1;
-  if (words.length > 0 && (isExact || words.some((word) => word.startsWith('/') || isWeighty.test(word))))
+  if (words.length > 0 && (isExact || words.some((word) => word.startsWith('/') || significantWords.test(word))))
     return undefined;
   return [
     ...(words.length > 0 ? [`This leaves out “${words.join(' ')}”`] : []),
-    ...(isInSeconds(tokensIn(written), offered) ? ['A number without a unit is in seconds'] : []),
+    ...(isInSeconds(tokensIn(written), suggested) ? ['A number without a unit is in seconds'] : []),
     ...exampleNote(examples),
   ];
 }
 
-/** `kill bo at 2`, where `2 s: kill bo` is offered. Where nothing but the unit is new, that shows by itself. */
-function isInSeconds(written: readonly Token[], offered: readonly Token[]): boolean {
-  const isAlone =
-    written.length === offered.length &&
+/** `kill bo at 2` → `2 s: kill bo`. If the unit is the only change, it needs no note. */
+function isInSeconds(written: readonly Token[], suggested: readonly Token[]): boolean {
+  const isOnlyUnit =
+    written.length === suggested.length &&
     written.every(
-      (token, at) => token.text === offered[at]!.text.replace(/ s$/, '') || token.text === offered[at]!.text,
+      (token, at) => token.text === suggested[at]!.text.replace(/ s$/, '') || token.text === suggested[at]!.text,
     );
-  if (isAlone) return false;
+  if (isOnlyUnit) return false;
   const timesIn = (tokens: readonly Token[], ms: number) =>
     tokens.filter(({ kind, value }) => kind === 'time' && value === ms).length;
   return written.some(
-    ({ kind, value }) => kind === 'number' && timesIn(offered, 1000 * value) > timesIn(written, 1000 * value),
+    ({ kind, value }) => kind === 'number' && timesIn(suggested, 1000 * value) > timesIn(written, 1000 * value),
   );
 }
 
-/** The same for a whole text, which may leave out much: but what took longest is what a story is about. */
-function notesOnAll(written: string, { lost, added }: Changed): string[] | undefined {
-  const times = tokensIn(written.replace(elsewhere, '')).flatMap(({ kind, value }) => (kind === 'time' ? [value] : []));
+/** A replacement for a whole text may leave out a lot, but not the longest time: that is what the story is about. */
+function notesOnText(written: string, { lost, added }: Changed): string[] | undefined {
+  const times = tokensIn(written.replace(timestampsAndAddresses, '')).flatMap(({ kind, value }) =>
+    kind === 'time' ? [value] : [],
+  );
   const longestMs = Math.max(0, ...times);
   if (lost.some(({ kind, value }) => kind === 'time' && value === longestMs)) return undefined;
   return [
@@ -99,20 +116,20 @@ function exampleNote(examples: readonly string[]): string[] {
     : [`${formatList(examples)} ${examples.length > 1 ? 'are examples' : 'is an example'}`];
 }
 
-/** The time of a day, a date and an address say nothing of a run. */
-const elsewhere =
+/** Numbers that mean nothing for a run. */
+const timestampsAndAddresses =
   /\b\d{1,2}:\d\d(?::\d\d(?:[.,]\d{3,})?)?\b|(?<=\w):\d{4,5}\b|\b\d{4}-\d\d-\d\d\b|\b\d+(?:\.\d+){3}(?::\d+)?\b|\blocalhost:\d+\b/g;
 
 const tokensIn = (text: string) => text.split('\n').flatMap((line) => (line.startsWith('#') ? [] : tokenize(line)));
 
-/** A line as far as it can be said in the words of the language. */
-function ourWords(written: string, scene: ScriptContext): Token[] {
-  const said = sentencesIn(written.split('\n')).map(({ text }) => inOurWords(text, scene)?.text ?? text);
-  return said.flatMap(tokenize);
+/** Rewrite rules keep the meaning, so a suggestion is compared with the rewritten line. */
+function rewrittenTokens(written: string, context: ScriptContext): Token[] {
+  const found = splitSentences(written.split('\n')).map(({ text }) => rewriteSentence(text, context)?.text ?? text);
+  return found.flatMap(tokenize);
 }
 
-/** Whether a reason speaks of a number or a name itself: what it only quotes, it doesn't account for. */
-function tells(reason: string, { kind, text, value }: Token): boolean {
+/** Quoting the author's input doesn't count as a mention. */
+function mentions(reason: string, { kind, text, value }: Token): boolean {
   return tokenize(reason.replace(/“[^”]*”/g, '')).some(
     (token) => token.text === text || (kind !== 'word' && kind !== 'path' && isSame(token, { kind, value })),
   );
@@ -131,68 +148,69 @@ function isSame(a: Pick<Token, 'kind' | 'value'>, b: Pick<Token, 'kind' | 'value
     : [1, 1000, 60_000].some((ms) => plain.value * ms === withUnit.value);
 }
 
-/** Numbers with their units, by value. */
-function valuesChanged(written: readonly Token[], offered: readonly Token[]): { lost: Token[]; added: Token[] } {
+function valuesChanged(written: readonly Token[], suggested: readonly Token[]): { lost: Token[]; added: Token[] } {
   // `node 2` is server-2
-  const isThere = (token: Token, to: readonly Token[]) =>
+  const isPresent = (token: Token, to: readonly Token[]) =>
     to.some((other) => isSame(token, other) || (token.kind === 'number' && other.text.endsWith(`-${token.text}`)));
   const missing = (from: readonly Token[], to: readonly Token[]) =>
     from.filter(
-      (token, at) => isNumber(token) && !isThere(token, to) && from.findIndex((other) => isSame(token, other)) === at,
+      (token, at) => isNumber(token) && !isPresent(token, to) && from.findIndex((other) => isSame(token, other)) === at,
     );
-  return { lost: missing(written, offered), added: missing(offered, written) };
+  return { lost: missing(written, suggested), added: missing(suggested, written) };
 }
 
-/** Who is named. A name that is nearly the same was misspelt. */
+/** A name that is nearly the same counts as a corrected typo. */
 function namesChanged(
   written: readonly Token[],
-  offered: readonly Token[],
+  suggested: readonly Token[],
   { names, services }: ScriptContext,
 ): { lost: string[]; added: string[] } {
   const isName = ({ text }: Token) => names.includes(text) || services.includes(text) || /^server-\d$/.test(text);
   const missing = (from: readonly Token[], to: readonly Token[]) => {
-    const there = to.map(({ text }) => text);
+    const present = to.map(({ text }) => text);
     return [
       ...new Set(
         from.flatMap((token) =>
-          isName(token) && !there.some((other) => other === token.text || meant(other, [token.text]) !== undefined)
+          isName(token) &&
+          !present.some((other) => other === token.text || nearestWord(other, [token.text]) !== undefined)
             ? [token.text]
             : [],
         ),
       ),
     ];
   };
-  return { lost: missing(written, offered), added: missing(offered, written) };
+  return { lost: missing(written, suggested), added: missing(suggested, written) };
 }
 
-/** Without one of these a sentence says something else. */
-const isWeighty =
+/** Dropping one of these changes the meaning. */
+const significantWords =
   /^(not|no|never|without|unless|if|only|again|until|both|all|each|every|except|but|isn't|doesn't|don't|can't|won't|first|last|or|while|shared|exclusive|\w{3,}ing)$/;
 
-/** Words that say nothing by themselves: what is said doesn't change without them. */
-const small = new Set(
+/** Dropping one of these doesn't. */
+const fillerWords = new Set(
   `the a an its their his her our my this that these those it they he she we i you and then also so just please pls for to of in on at is are was were
   be been has have had do does did would will should must can could may might as with from by when after suddenly really actually long big hits gets goes time
   times process there which who second seconds total about roughly around approx one some any per own let lets say says pause's
   service system data simply directly together itself themselves`.split(/\s+/),
 );
 
-/** What was written and neither stands in the offer, nor means the same as something in it. */
-function wordsLost(written: readonly Token[], offered: readonly Token[], { names }: ScriptContext): string[] {
-  const there = offered.map(({ text }) => text);
-  const parts = there.flatMap((word) => word.split(/[-/:_]/));
-  const like = formsIn(there).flatMap((form) => form.like);
+/** The author's words for which the suggestion has neither the word nor a synonym. */
+function wordsLost(written: readonly Token[], suggested: readonly Token[], { names }: ScriptContext): string[] {
+  const present = suggested.map(({ text }) => text);
+  const parts = present.flatMap((word) => word.split(/[-/:_]/));
+  const synonyms = formsIn(present).flatMap((form) => form.synonyms);
   // `pauseana`
-  const joined = there.join('');
+  const joined = present.join('');
   return written.flatMap(({ kind, text }, at) => {
     // `20 ss`
     if (written[at - 1]?.kind === 'number' && /^[sm]\w{0,2}$/.test(text)) return [];
     if (kind === 'path')
-      return there.some((other) => other === text || meant(text, [other]) !== undefined) ? [] : [text];
-    if (kind !== 'word' || small.has(text) || names.includes(text)) return [];
-    const isThere =
-      [...there, ...parts, ...like].some((word) => isAlike(text, word)) || (text.length > 5 && joined.includes(text));
-    return isThere || meant(text, there) !== undefined ? [] : [text];
+      return present.some((other) => other === text || nearestWord(text, [other]) !== undefined) ? [] : [text];
+    if (kind !== 'word' || fillerWords.has(text) || names.includes(text)) return [];
+    const isPresent =
+      [...present, ...parts, ...synonyms].some((word) => isAlike(text, word)) ||
+      (text.length > 5 && joined.includes(text));
+    return isPresent || nearestWord(text, present) !== undefined ? [] : [text];
   });
 }
 
@@ -205,40 +223,40 @@ function isAlike(word: string, other: string): boolean {
 
 interface Meaning {
   words: readonly string[];
-  like: readonly string[];
+  synonyms: readonly string[];
 }
 
-const meaningOf = ({ pattern: says, synonyms: like }: Form<unknown>): Meaning => ({
-  words: says.split(' ').filter((part) => !part.startsWith('{') && part !== 'is' && part !== 'it'),
-  like,
+const meaningOf = ({ pattern, synonyms }: Form<unknown>): Meaning => ({
+  words: pattern.split(' ').filter((part) => !part.startsWith('{') && part !== 'is' && part !== 'it'),
+  synonyms,
 });
 
 const meanings: readonly Meaning[] = [
   ...[...actionForms, ...commonStrikeForms, ...settingForms, ...eventForms].map(meaningOf),
-  ...counters.map(({ singular: one, synonyms: like }) => ({
-    words: one.split(' ').filter((word) => word !== 'the'),
-    like,
+  ...counters.map(({ singular, synonyms }) => ({
+    words: singular.split(' ').filter((word) => word !== 'the'),
+    synonyms,
   })),
 ];
 
-/** What an offer says: all of its words stand in it. */
+/** The forms whose keywords all occur among the words. */
 function formsIn(words: readonly string[]): Meaning[] {
   return meanings.filter((meaning) => meaning.words.every((word) => words.some((other) => isVerb(other, word))));
 }
 
-/** Whether an offer speaks of something that nothing in the line leads to. */
-function isUngrounded(written: readonly Token[], offered: readonly Token[]): boolean {
+/** Whether the suggestion has a keyword that nothing in the author's line hints at. */
+function isUngrounded(written: readonly Token[], suggested: readonly Token[]): boolean {
   const words = written.map(({ text }) => text);
-  const there = offered.map(({ text }) => text);
-  const leads = (word: string, candidate: string) =>
+  const present = suggested.map(({ text }) => text);
+  const resembles = (word: string, candidate: string) =>
     isAlike(word, candidate) ||
-    meant(word, [candidate]) !== undefined ||
+    nearestWord(word, [candidate]) !== undefined ||
     (candidate.length > 3 && word.startsWith(candidate));
-  const isGrounded = ({ words: own, like }: Meaning) =>
-    words.some((word) => [...own, ...like].some((candidate) => leads(word, candidate)));
-  const said = formsIn(there);
-  return there.some((word) => {
-    const about = said.filter((meaning) => meaning.words.some((own) => isVerb(word, own)));
+  const isGrounded = ({ words: own, synonyms }: Meaning) =>
+    words.some((word) => [...own, ...synonyms].some((candidate) => resembles(word, candidate)));
+  const found = formsIn(present);
+  return present.some((word) => {
+    const about = found.filter((meaning) => meaning.words.some((own) => isVerb(word, own)));
     return about.length > 0 && !about.some(isGrounded);
   });
 }

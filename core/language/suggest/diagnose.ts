@@ -1,89 +1,74 @@
-import { whyAbsent } from './unsupported.ts';
-import { checkSuggestion } from './check-suggestion.ts';
-import { inOurWords } from './rewrite/rewrite-sentence.ts';
-import type { ScriptContext } from './rewrite/context.ts';
-import { read, readQuickly } from './parse-with-suggestions.ts';
+/**
+ * The entry of suggest/. It applies every suggestion and parses again until the text runs, so an author who accepts all of them gets a
+ * valid text. Suggestions are heuristics, and only this file and check-suggestion.ts decide which of them are shown.
+ */
+import { buildSetup } from '../build/builders.ts';
+import { exampleDeclaration, validate } from '../build/validate.ts';
+import { diagnosticAt, type Diagnostic } from '../parse/diagnostic.ts';
+import type { Script } from '../parse/script.ts';
 import { normalizedLines } from '../parse/tokens.ts';
-import { example, settle } from '../build/validate.ts';
-import type { Setup } from '../build/setup.ts';
-import { stageOf } from '../build/setups.ts';
-import type { Diagnostic, Script } from '../parse/script.ts';
-import { needs } from '../build/unanswerable.ts';
+import { checkSuggestion, type UncheckedDiagnostic } from './check-suggestion.ts';
+import { parseWithSuggestions } from './parse-with-suggestions.ts';
+import type { ScriptContext } from './rewrite/context.ts';
+import { rewriteSentence } from './rewrite/rewrite-sentence.ts';
+import { findUnsupported } from './unsupported.ts';
 
-/** A text with its sentences taken together: who takes part, or what is wrong. */
-export interface Understood {
-  script: Script;
-  setup?: Setup;
-  diagnostics: readonly Diagnostic[];
+/** @returns the diagnostics of a text that doesn't parse or validate, with their suggestions. */
+export function diagnose(text: string): Diagnostic[] {
+  const { script, diagnostics } = diagnoseOnce(text);
+  const [first] = diagnostics;
+  const verified =
+    first?.replacesText && first.suggestion !== undefined
+      ? [verifyReplacement(first, first.suggestion)]
+      : verifySuggestions(normalizedLines(text), script, diagnostics);
+  return verified.map((diagnostic) => appendToMessage(diagnostic, diagnostic.notes ?? []));
 }
 
-/** Reads a text. What is offered for its mistakes has been read as well: with all of it, the text runs. */
-export function parse(text: string): Understood {
-  const script = readQuickly(text);
-  const settled = script && { script, ...settle(script, stageOf) };
-  if (settled?.diagnostics.length === 0) return settled;
-  const first = once(text);
-  return first.diagnostics.length === 0
-    ? first
-    : { ...first, diagnostics: withOffersThatRun(text, first).map(withNote) };
+/** A message can be one of its own notes, and is not repeated then. */
+function appendToMessage(diagnostic: Diagnostic, sentences: readonly string[]): Diagnostic {
+  const all = [...new Set([diagnostic.message, ...sentences])];
+  return { ...diagnostic, message: all.reduce((text, next) => `${text}${text.endsWith('?') ? '' : '.'} ${next}`) };
 }
 
-/** What has to be said with an offer is part of what is said. */
-function withNote(diagnostic: Diagnostic): Diagnostic {
-  const { message, note } = diagnostic;
-  return note === undefined
-    ? diagnostic
-    : {
-        ...diagnostic,
-        message: note.startsWith(message) ? note : `${message}${/[?.]$/.test(message) ? '' : '.'} ${note}`,
-      };
+function withNotes(diagnostic: Diagnostic, notes: readonly string[] = []): Diagnostic {
+  return notes.length === 0 ? diagnostic : { ...diagnostic, notes: [...(diagnostic.notes ?? []), ...notes] };
 }
 
-function once(text: string): Understood {
-  const { script, diagnostics, scene } = read(text);
+const withoutSuggestion = ({ line, code, message }: Diagnostic): Diagnostic => ({ line, code, message });
+
+/** One pass of parsing and validation. Its suggestions may uncover more errors. */
+function diagnoseOnce(text: string): { script: Script; diagnostics: Diagnostic[] } {
+  const { script, diagnostics: parseErrors, context } = parseWithSuggestions(text);
   const lines = normalizedLines(text);
-  const understood = diagnostics.length > 0 ? { script, diagnostics } : { script, ...settle(script, stageOf) };
-  if (understood.diagnostics.length === 0) return understood;
-  if (diagnostics.length === 0)
-    understood.diagnostics = understood.diagnostics.map((diagnostic) => inOtherWords(diagnostic, lines, scene));
-  const gated = understood.diagnostics.map((diagnostic) =>
-    checkSuggestion(diagnostic, diagnostic.replacesText ? lines.join('\n') : lines[diagnostic.line - 1]!, scene),
-  );
-  return {
-    ...understood,
-    diagnostics: gated.map((diagnostic) => asPayment(withCaveat(withExamples(diagnostic, scene), scene), lines)),
-  };
+  const found =
+    parseErrors.length > 0
+      ? parseErrors
+      : validate(script, buildSetup).diagnostics.map((diagnostic) => tryRewrite(diagnostic, lines, context));
+  const diagnostics = found.map((unchecked) => {
+    const original = unchecked.replacesText ? lines.join('\n') : lines[unchecked.line - 1]!;
+    const checked = checkSuggestion(unchecked, original, context);
+    return suggestPayment(addLeaderCaveat(addExamples(checked, context), context), lines);
+  });
+  return { script, diagnostics };
 }
 
-/** To its author, a frozen leader is none: without a word on that, “True” would mislead. */
-function withCaveat(diagnostic: Diagnostic, { planned = [], names }: ScriptContext): Diagnostic {
-  const isSilent = planned.some(({ fault: strike }) => strike.type === 'pause' || strike.type === 'partition');
-  if (!isSilent || !/^expect somebody always leads\b/.test(diagnostic.suggestion ?? '')) return diagnostic;
-  const note = `A leader that is frozen or cut off counts until its session ends. To see when the next takes over, write “expect ${names[1] ?? 'bo'} leads”`;
-  return { ...diagnostic, note: diagnostic.note === undefined ? note : `${diagnostic.note}. ${note}` };
+/** A line can parse and still need a rewrite: `kill zookeeper` names no participant. */
+function tryRewrite(diagnostic: Diagnostic, lines: readonly string[], context: ScriptContext): UncheckedDiagnostic {
+  if (diagnostic.suggestion !== undefined || diagnostic.code === 'unsupported') return diagnostic;
+  const { line } = diagnostic;
+  const rewrite = rewriteSentence(lines[line - 1]!, context);
+  if (rewrite) return { ...diagnostic, suggestion: rewrite.text, reasons: rewrite.reasons };
+  const unsupported = findUnsupported(lines[line - 1]!, context);
+  if (!unsupported) return diagnostic;
+  const { code, message } = unsupported;
+  return diagnosticAt(line, code, message, code === 'unnecessary' ? '' : undefined);
 }
 
-/** Keys and charges belong to payments: a single call that has them was meant as one. */
-function asPayment(diagnostic: Diagnostic, lines: readonly string[]): Diagnostic {
-  const calls = lines.filter((line) => /^(?!#|expect)(?:the )?[\w-]+ calls /i.test(line));
-  const isSingle = calls.length === 1 && / calls (?:the )?[\w-]+(?:,|$)/.test(calls[0]!);
-  if (diagnostic.message !== needs('pay') || !isSingle) return diagnostic;
-  const note = 'Only a payment has charges and keys';
-  return {
-    line: lines.indexOf(calls[0]!) + 1,
-    message: note,
-    note,
-    suggestion: calls[0]!.replace(' calls ', ' pays '),
-  };
-}
-
-/** What else could be expected, where nothing is offered. */
-function withExamples(
-  diagnostic: Diagnostic,
-  { names, services, about = 'take', written, paths }: ScriptContext,
-): Diagnostic {
-  if (diagnostic.suggestion !== undefined || !/ nothing that happens$| can’t be checked$/.test(diagnostic.message))
-    return diagnostic;
+/** Adds two valid `expect` lines to the message when there is no suggestion. */
+function addExamples(diagnostic: Diagnostic, context: ScriptContext): Diagnostic {
+  const { code, suggestion } = diagnostic;
+  if (suggestion !== undefined || (code !== 'unknown-event' && code !== 'uncheckable')) return diagnostic;
+  const { names, services, about = 'take', written, paths } = context;
   const [who = 'ana', next = who] = names.filter((name) => !services.includes(name) && name !== 'breaker');
   const examples: Partial<Record<typeof about, string[]>> = {
     take:
@@ -95,119 +80,105 @@ function withExamples(
     call: ['no failed call', names.includes('breaker') ? 'the breaker stays open' : 'at most 9 calls'],
     pay: ['1 charge', `${who} gives up`],
   };
-  const [one, other] = examples[about] ?? examples.take!;
-  return {
-    ...diagnostic,
-    message: `${diagnostic.message}. What can be expected is, for example, “expect ${one}” or “expect ${other}”`,
-  };
+  const [first, second] = examples[about] ?? examples.take!;
+  return appendToMessage(diagnostic, [`Try “expect ${first}” or “expect ${second}”`]);
 }
 
-/** `kill zookeeper` is a sentence, but it isn't about somebody who takes part. */
-function inOtherWords(diagnostic: Diagnostic, lines: readonly string[], scene: ScriptContext): Diagnostic {
-  if (diagnostic.suggestion !== undefined || diagnostic.isAbsent) return diagnostic;
-  const line = lines[diagnostic.line - 1]!;
-  const said = inOurWords(line, scene);
-  if (said) return { ...diagnostic, suggestion: said.text, also: said.tells };
-  const absent = whyAbsent(line, scene);
-  if (!absent) return diagnostic;
-  return {
-    line: diagnostic.line,
-    message: absent.says,
-    ...(absent.isDispensable ? { suggestion: '' } : { isAbsent: true }),
-  };
+/** Authors don't think of a frozen leader as a leader, so a plain “True” would mislead them. */
+function addLeaderCaveat(diagnostic: Diagnostic, { scheduled = [], names }: ScriptContext): Diagnostic {
+  const isSilent = scheduled.some(({ fault }) => fault.type === 'pause' || fault.type === 'partition');
+  if (!isSilent || !/^expect somebody always leads\b/.test(diagnostic.suggestion ?? '')) return diagnostic;
+  return withNotes(diagnostic, [
+    `A leader that is frozen or cut off counts until its session ends. To see when the next takes over, write “expect ${names[1] ?? 'bo'} leads”`,
+  ]);
 }
 
-function withOffersThatRun(text: string, { script, diagnostics }: Understood): Diagnostic[] {
-  const [first] = diagnostics;
-  if (first?.replacesText && first.suggestion !== undefined) return [wholeThatRuns(first, first.suggestion)];
-  const lines = normalizedLines(text);
-  const all = corrected(lines, diagnostics);
-  // What was wrong only because of another line is right as it stands.
-  if (all.left.length === 0) return all.found.filter(({ line, suggestion }) => suggestion !== lines[line - 1]);
-  // Something in it can't be put right. What else is offered still is, and that line's removal, if the rest runs without it.
-  const { gone, runs } = withoutThose(lines, all.left);
-  const isClaim = (line: number) => /^expect\b/i.test(lines[line - 1]!);
-  const hasClaims = lines.some((_, at) => isClaim(at + 1) && !gone.has(at + 1));
-  const isApart = all.left.some((diagnostic) => diagnostic.isApart);
-  const offered = all.found.filter(({ line }) => !gone.has(line));
-  const others = [...gone.values()].map((last) => {
-    const one = all.found.find(({ line }) => line === last.line);
-    // What is wrong in the end says more than what was corrected on the way.
-    const said = without(one?.isAbsent ? one : last);
-    const isSpare = runs && hasClaims && (isApart || isClaim(last.line));
-    return isSpare ? { ...said, suggestion: '', note: 'Without this line, the rest runs' } : said;
+/** Only payments have keys and charges, so a single call that has them was meant as a payment. */
+function suggestPayment(diagnostic: Diagnostic, lines: readonly string[]): Diagnostic {
+  if (diagnostic.code !== 'needs-payment') return diagnostic;
+  const [call = '', ...others] = lines.filter((line) => /^(?!#|expect)(?:the )?[\w-]+ calls /i.test(line));
+  if (others.length > 0 || !/ calls (?:the )?[\w-]+(?:,|$)/.test(call)) return diagnostic;
+  const message = 'Only a payment has charges and keys';
+  const suggestion = call.replace(' calls ', ' pays ');
+  return { line: lines.indexOf(call) + 1, code: 'needs-payment', message, suggestion, notes: [message] };
+}
+
+/** A pasted program or configuration is replaced, but the lines around it may have errors of their own. */
+function verifyReplacement(diagnostic: Diagnostic, replacement: string): Diagnostic {
+  const lines = normalizedLines(replacement);
+  const { found, remaining } = applySuggestions(lines, diagnoseOnce(replacement).diagnostics);
+  if (remaining.length > 0) return withoutSuggestion(diagnostic);
+  for (const { line, suggestion } of found) lines[line - 1] = suggestion!;
+  const notes = found.flatMap(({ notes }) => notes ?? []);
+  return withNotes({ ...diagnostic, suggestion: lines.join('\n') }, notes);
+}
+
+function verifySuggestions(lines: readonly string[], script: Script, diagnostics: readonly Diagnostic[]): Diagnostic[] {
+  const { found, remaining } = applySuggestions(lines, diagnostics);
+  // A line that was wrong only because of another needs no change.
+  if (remaining.length === 0) return found.filter(({ line, suggestion }) => suggestion !== lines[line - 1]);
+  // Some lines can't be fixed. The other suggestions stand, and deleting those lines is suggested if the rest then runs.
+  const { dropped, runs } = dropUnfixable(lines, remaining);
+  const isExpectation = (line: number) => /^expect\b/i.test(lines[line - 1]!);
+  const stillExpects = lines.some((_, at) => isExpectation(at + 1) && !dropped.has(at + 1));
+  const unfixable = [...dropped.values()].map((last) => {
+    const first = found.find(({ line }) => line === last.line);
+    // The last error on a line is more informative than those that were fixed on the way to it.
+    const diagnostic = withoutSuggestion(first?.code === 'unsupported' ? first : last);
+    const canDelete = runs && stillExpects && (mixesTopics(remaining) || isExpectation(last.line));
+    return canDelete ? { ...diagnostic, suggestion: '', notes: ['Without this line, the rest runs'] } : diagnostic;
   });
-  const found = [...offered, ...others].sort((a, b) => a.line - b.line);
-  return runs || script.declarations.length > 0 || first?.isAbsent ? found : begun(found);
+  const all = [...found.filter(({ line }) => !dropped.has(line)), ...unfixable].sort((a, b) => a.line - b.line);
+  return runs || script.declarations.length > 0 || diagnostics[0]?.code === 'unsupported' ? all : addHowToStart(all);
 }
 
-/** Leaves out what can't be put right. Where that is about another thing, all that belongs to it goes as well. */
-function withoutThose(
+const mixesTopics = (diagnostics: readonly Diagnostic[]) => diagnostics.some(({ code }) => code === 'mixed-topics');
+
+/** Drops the lines that can't be fixed. If one is about another topic, the lines that depend on it go too. */
+function dropUnfixable(
   lines: readonly string[],
-  left: readonly Diagnostic[],
-): { gone: ReadonlyMap<number, Diagnostic>; runs: boolean } {
-  const gone = new Map(left.map((diagnostic) => [diagnostic.line, diagnostic]));
-  const others = lines.map((line, at) => (gone.has(at + 1) ? '' : line));
-  const rest = corrected(others, once(others.join('\n')).diagnostics);
-  const more = rest.left.filter(({ line }) => !gone.has(line));
-  if (more.length > 0 && left.some(({ isApart }) => isApart)) {
-    const all = withoutThose(lines, [...left, ...more]);
+  unfixable: readonly Diagnostic[],
+): { dropped: ReadonlyMap<number, Diagnostic>; runs: boolean } {
+  const dropped = new Map(unfixable.map((diagnostic) => [diagnostic.line, diagnostic]));
+  const others = lines.map((line, at) => (dropped.has(at + 1) ? '' : line));
+  const { found, remaining } = applySuggestions(others, diagnoseOnce(others.join('\n')).diagnostics);
+  const dependent = remaining.filter(({ line }) => !dropped.has(line));
+  if (dependent.length > 0 && mixesTopics(unfixable)) {
+    const all = dropUnfixable(lines, [...unfixable, ...dependent]);
     if (all.runs) return all;
   }
-  return { gone, runs: rest.left.length === 0 && !rest.found.some(({ line }) => gone.has(line)) };
+  return { dropped, runs: remaining.length === 0 && !found.some(({ line }) => dropped.has(line)) };
 }
 
-/** Of a pasted program or configuration, other lines stay as they were, and may have mistakes of their own. */
-function wholeThatRuns(diagnostic: Diagnostic, suggestion: string): Diagnostic {
-  const lines = normalizedLines(suggestion);
-  const { found, left } = corrected(lines, once(suggestion).diagnostics);
-  if (left.length > 0) return without(diagnostic);
-  for (const diagnostic of found) lines[diagnostic.line - 1] = diagnostic.suggestion!;
-  const notes = [diagnostic, ...found].flatMap(({ note }) => note ?? []);
-  return { ...diagnostic, suggestion: lines.join('\n'), ...(notes.length > 0 && { note: notes.join('. ') }) };
+/** For a text without participants, the first diagnostic shows how to start one. */
+function addHowToStart(diagnostics: Diagnostic[]): Diagnostic[] {
+  const [first, ...others] = diagnostics;
+  if (!first || first.code === 'no-participants' || others.some(({ suggestion }) => suggestion !== undefined))
+    return diagnostics;
+  return [appendToMessage(first, [`A text starts with who does what, as in “${exampleDeclaration}”`]), ...others];
 }
 
-/** Of a text in which nobody takes part yet, the first mistake says how to begin. */
-function begun([first, ...more]: readonly Diagnostic[]): Diagnostic[] {
-  if (!first || more.some(({ suggestion }) => suggestion !== undefined)) return first ? [first, ...more] : [];
-  const hint = `A text begins with who does what, as in “${example}”`;
-  return [
-    first.message.includes(example)
-      ? first
-      : { ...first, message: `${first.message}${/[?.]$/.test(first.message) ? '' : '.'} ${hint}` },
-    ...more,
-  ];
-}
+/** Bounds a chain of errors, each of which shows only once the one before it is fixed. */
+const maxRounds = 6;
 
-/** What can be said instead, where only what was written is known to be wrong. */
-function without({ line, message }: Diagnostic): Diagnostic {
-  return { line, message };
-}
-
-/** More than so many mistakes in a row, each of which shows only once the last is corrected, are no text. */
-const mostRounds = 6;
-
-/** Takes all that is offered, and what is offered then. @returns what was found on the way, and what is left at the end. */
-function corrected(
+/** @returns for each line that had an error, its first diagnostic with the final text and all notes; and the errors that remain. */
+function applySuggestions(
   lines: readonly string[],
   diagnostics: readonly Diagnostic[],
-): { found: Diagnostic[]; left: readonly Diagnostic[] } {
-  const now = [...lines];
-  const found = new Map<number, Diagnostic>();
-  let left = diagnostics;
-  for (let round = 0; left.length > 0; round++) {
-    for (const diagnostic of left) found.set(diagnostic.line, together(found.get(diagnostic.line), diagnostic));
-    const offered = left.filter(({ suggestion, replacesText: isAll }) => suggestion !== undefined && !isAll);
-    if (offered.length === 0 || round === mostRounds) break;
-    for (const { line, suggestion } of offered) now[line - 1] = suggestion!;
-    left = once(now.join('\n')).diagnostics;
+): { found: Diagnostic[]; remaining: readonly Diagnostic[] } {
+  const fixed = [...lines];
+  const byLine = new Map<number, Diagnostic>();
+  let remaining = diagnostics;
+  for (let round = 0; remaining.length > 0; round++) {
+    for (const diagnostic of remaining) {
+      const first = byLine.get(diagnostic.line);
+      byLine.set(diagnostic.line, first ? withNotes(first, diagnostic.notes) : diagnostic);
+    }
+    const fixable = remaining.filter(({ suggestion, replacesText }) => suggestion !== undefined && !replacesText);
+    if (fixable.length === 0 || round === maxRounds) break;
+    for (const { line, suggestion } of fixable) fixed[line - 1] = suggestion!;
+    remaining = diagnoseOnce(fixed.join('\n')).diagnostics;
   }
-  const all = [...found.values()].map((diagnostic) => ({ ...diagnostic, suggestion: now[diagnostic.line - 1]! }));
-  return { found: all.sort((a, b) => a.line - b.line), left };
-}
-
-/** What is said of a line on the way to what it should be: how it began, and all that has to be said with the offer. */
-function together(first: Diagnostic | undefined, next: Diagnostic): Diagnostic {
-  if (!first || next.note === undefined) return first ?? next;
-  return { ...first, note: first.note === undefined ? next.note : `${first.note}. ${next.note}` };
+  const found = [...byLine.values()].map((diagnostic) => ({ ...diagnostic, suggestion: fixed[diagnostic.line - 1]! }));
+  return { found: found.sort((a, b) => a.line - b.line), remaining };
 }

@@ -1,107 +1,130 @@
-import { matchForm } from '../parse/form.ts';
-import { actionsInOurWords } from './rewrite/actions.ts';
-import { countedIn } from './rewrite/counts.ts';
-import { faultInOurWords } from './rewrite/faults.ts';
-import { inNumbers } from './rewrite/rewrite-sentence.ts';
-import { nowhere, sceneOf, type ScriptContext } from './rewrite/context.ts';
-import { askingIn } from './rewrite/expectations.ts';
-import { serviceOf } from '../parse/services.ts';
-import { readLine, type Sentence } from '../parse/parse-line.ts';
-import { namesIn } from '../parse/parse-text.ts';
-import { sentencesIn, type Written, tokenize } from '../parse/tokens.ts';
-import { actionOf } from '../build/setup.ts';
+import { findAction, groupByName, lockPaths, startTimes, topicIn } from '../build/participants.ts';
+import { ParseError } from '../parse/diagnostic.ts';
 import { strikeForms } from '../parse/faults.ts';
-import { Slip, type Declaration } from '../parse/script.ts';
+import { matchAny } from '../parse/form.ts';
+import { parseSentence, type Sentence } from '../parse/parse-sentence.ts';
+import { guessNames } from '../parse/parse-text.ts';
+import type { Declaration } from '../parse/script.ts';
+import { serviceOf } from '../parse/services.ts';
+import { splitSentences, tokenize, type SourceSentence } from '../parse/tokens.ts';
+import { rewriteActions } from './rewrite/actions.ts';
+import { emptyContext, type ScriptContext } from './rewrite/context.ts';
+import { finalCount } from './rewrite/counts.ts';
+import { rewriteFault } from './rewrite/faults.ts';
+import { wordsToNumbers } from './rewrite/rewrite-sentence.ts';
 
-/** What the text is about, as far as can be told before every line is understood. */
-export function sceneIn(sentences: readonly Written[]): ScriptContext {
-  const ours = sentences.map((sentence) => ({
+/** Works out what a text is about from the sentences that parse, as written or after a rewrite. */
+export function inferContext(sentences: readonly SourceSentence[]): ScriptContext {
+  const rewritten = sentences.map((sentence) => ({
     ...sentence,
-    text: actionsInOurWords(sentence.text, nowhere)?.text ?? sentence.text,
+    text: rewriteActions(sentence.text, emptyContext)?.text ?? sentence.text,
   }));
-  const said = [...sentences, ...ours].flatMap(({ text }, at) => {
-    if (/^(#|expect)/i.test(text) || (at >= sentences.length && text === sentences[at - sentences.length]!.text))
-      return [];
-    return sentencesIn([text]).flatMap((sentence) => readOrNothing(sentence.text));
-  });
-  const declarations = said.flatMap((sentence) => ('cast' in sentence ? [sentence.cast] : []));
-  const isLeased = said.some((sentence) => 'setting' in sentence && sentence.setting.ttlMs !== undefined);
-  const servers = said.find((sentence) => 'setting' in sentence && sentence.setting.servers !== undefined);
-  const names = [...new Set([...namesIn(sentences), ...namesIn(ours)])];
-  const settings = said.flatMap((sentence) => ('setting' in sentence ? [sentence.setting] : []));
+  const parsed = [...sentences, ...rewritten.filter(({ text }, at) => text !== sentences[at]!.text)]
+    .filter(({ text }) => !/^(#|expect)/i.test(text))
+    .flatMap(({ text }) => splitSentences([text]).flatMap((sentence) => tryParse(sentence.text)));
+  const declarations = declarationsIn(parsed);
+  const settings = parsed.flatMap((sentence) => ('setting' in sentence ? [sentence.setting] : []));
+  const hosts = parsed.flatMap((sentence) => ('on' in sentence ? [{ on: sentence.on }] : []));
+  const service = [...hosts, ...settings].map(serviceOf).find(Boolean);
   const sessionMs = settings.find((setting) => setting.sessionTimeoutMs !== undefined)?.sessionTimeoutMs;
-  const places = said.flatMap((sentence) => ('on' in sentence ? [{ on: sentence.on }] : []));
-  const service = [...places, ...settings].map(serviceOf).find(Boolean);
-  const scene: ScriptContext = {
+  const count = finalCount(sentences.map(({ text }) => text));
+  // If no declaration parses to its end, their first clauses still show the topic.
+  const firstClauses = () => declarationsIn(rewritten.flatMap(({ text }) => tryParse(text.split(',')[0]!)));
+  const names = [...new Set([...guessNames(sentences), ...guessNames(rewritten)])];
+  const base = participantContext(declarations.length > 0 ? declarations : firstClauses(), names);
+  const context: ScriptContext = {
+    ...base,
+    servers: settings.find((setting) => setting.servers !== undefined)?.servers ?? 1,
+    hasTtl: base.hasTtl === true || settings.some((setting) => setting.ttlMs !== undefined),
+    stepDownMs: Math.min(...declarations.flatMap(({ actions }) => findAction(actions, 'stepDown')?.ms ?? [])),
     ...(service && { service }),
-    ...sceneOf(
-      declarations.length > 0 ? declarations : begunIn(ours),
-      names,
-      servers && 'setting' in servers ? servers.setting.servers : 1,
-    ),
-    stepDownMs: Math.min(...declarations.flatMap(({ actions }) => actionOf(actions, 'stepDown')?.ms ?? [])),
     ...(sessionMs !== undefined && { sessionMs }),
+    ...(count !== undefined && { finalCount: count }),
     // Any other setting may change how long it takes to get a free lock.
     ...(!service &&
-      settings.every((setting) => setting.sessionTimeoutMs !== undefined) && { asking: askingIn(declarations) }),
+      settings.every((setting) => setting.sessionTimeoutMs !== undefined) && { requests: lockRequests(declarations) }),
   };
-  const { faults, planned } = faultsIn(sentences, scene);
-  const faultMs = lastFaultMs(sentences) ?? lastFaultMs(faults);
-  const parsed = planned.map(({ fault: strike }) => strike);
-  const overMs = planned.flatMap(({ when, fault: strike }) =>
-    'atMs' in when && strike.forMs !== undefined ? [when.atMs + strike.forMs] : [],
-  );
-  const serversStruck = new Set(parsed.flatMap(({ targets }) => targets.filter((target) => /^server-\d$/.test(target))))
-    .size;
-  const [struck] = parsed.length === 1 ? parsed[0]!.targets : [];
-  const known = struck !== undefined && names.includes(struck) ? { struck } : {};
-  const counted = countedIn(sentences.map(({ text }) => text));
-  return {
-    ...scene,
-    ...known,
-    ...(counted !== undefined && { counted }),
-    isLeased: isLeased || scene.isLeased === true,
-    faults: parsed.length,
-    planned,
-    serversStruck,
-    ...(faultMs !== undefined && { faultMs }),
-    ...(overMs.length > 0 && { overMs: Math.max(...overMs) }),
-  };
+  return { ...context, ...faultContext(sentences, context) };
 }
 
-/** How the lines begin says what a text is about, even if none of them is understood to its end. */
-function begunIn(sentences: readonly Written[]): Omit<Declaration, 'line'>[] {
-  return sentences
-    .flatMap(({ text }) => readOrNothing(text.split(',')[0]!))
-    .flatMap((sentence) => ('cast' in sentence ? [sentence.cast] : []));
-}
-
-/** In the order of the text: who “the leader” is depends on the faults before. */
-function faultsIn(sentences: readonly Written[], scene: ScriptContext) {
-  const planned: NonNullable<ScriptContext['planned']>[number][] = [];
-  const faults = sentences.map((sentence) => {
-    const text = faultInOurWords(inNumbers(sentence.text).text, { ...scene, planned })?.text ?? sentence.text;
-    planned.push(...readOrNothing(text).flatMap((said) => ('planned' in said ? [said.planned] : [])));
-    return { ...sentence, text };
-  });
-  return { faults, planned };
-}
-
-function readOrNothing(sentence: string): Sentence[] {
+function tryParse(sentence: string): Sentence[] {
   try {
-    return [readLine(sentence, [])];
+    return [parseSentence(sentence, [])];
   } catch (error) {
-    if (error instanceof Slip) return [];
+    if (error instanceof ParseError) return [];
     throw error;
   }
 }
 
-/** `10 s: kill ana` */
-function lastFaultMs(sentences: readonly Written[]): number | undefined {
+function declarationsIn(sentences: readonly Sentence[]): Declaration[] {
+  return sentences.flatMap((sentence) => ('declaration' in sentence ? [{ line: 0, ...sentence.declaration }] : []));
+}
+
+function participantContext(declarations: readonly Declaration[], names: readonly string[]): ScriptContext {
+  const all = groupByName(declarations);
+  const actions = all.flatMap((participant) => participant.actions);
+  const about = topicIn(actions);
+  const written = findAction(actions, 'write')?.what;
+  const slow = all.find((participant) => findAction(participant.actions, 'last'))?.name;
+  const services = [...new Set(actions.flatMap((action) => ('target' in action ? [action.target] : [])))];
+  const starts = startTimes(all, 1600);
+  return {
+    ...emptyContext,
+    names,
+    startOrder: names.toSorted((a, b) => (starts[a] ?? 0) - (starts[b] ?? 0)),
+    services,
+    layers: services.filter((service) =>
+      all.some(({ name, actions }) => name === service && findAction(actions, 'call')),
+    ),
+    hasPermits: actions.some(({ does }) => does === 'permit'),
+    paths: lockPaths(all),
+    hasTtl: actions.some((action) => 'leaseMs' in action),
+    ...(about && { about }),
+    ...(slow !== undefined && { slow }),
+    ...(written !== undefined && { written }),
+  };
+}
+
+/** Known only if every client takes one lock and then works once. */
+function lockRequests(declarations: readonly Declaration[]): NonNullable<ScriptContext['requests']> {
+  const clients = groupByName(declarations).filter(({ name }) => !name.startsWith('/'));
+  if (!clients.every(({ actions }) => /^take work(?: write)?$/.test(actions.map(({ does }) => does).join(' '))))
+    return {};
+  const starts = startTimes(clients);
+  return Object.fromEntries(
+    clients.map(({ name, actions }) => [name, { atMs: starts[name]!, path: findAction(actions, 'take')!.path }]),
+  );
+}
+
+function faultContext(sentences: readonly SourceSentence[], context: ScriptContext): Partial<ScriptContext> {
+  const scheduled: NonNullable<ScriptContext['scheduled']>[number][] = [];
+  // In the order of the text, since who “the leader” is depends on the earlier faults.
+  const rewritten = sentences.map((sentence) => {
+    const text = rewriteFault(wordsToNumbers(sentence.text).text, { ...context, scheduled })?.text ?? sentence.text;
+    scheduled.push(...tryParse(text).flatMap((parsed) => ('scheduled' in parsed ? [parsed.scheduled] : [])));
+    return { ...sentence, text };
+  });
+  const faultMs = lastFaultMs(sentences) ?? lastFaultMs(rewritten);
+  const endsMs = scheduled.flatMap(({ when, fault }) =>
+    'atMs' in when && fault.forMs !== undefined ? [when.atMs + fault.forMs] : [],
+  );
+  const targets = scheduled.flatMap(({ fault }) => fault.targets);
+  const [victim] = scheduled.length === 1 ? targets : [];
+  return {
+    faults: scheduled.length,
+    scheduled,
+    faultyServers: new Set(targets.filter((target) => /^server-\d$/.test(target))).size,
+    ...(victim !== undefined && context.names.includes(victim) && { victim }),
+    ...(faultMs !== undefined && { faultMs }),
+    ...(endsMs.length > 0 && { overMs: Math.max(...endsMs) }),
+  };
+}
+
+/** Counts only faults with an explicit time: `10 s: kill ana`. */
+function lastFaultMs(sentences: readonly SourceSentence[]): number | undefined {
   const times = sentences.flatMap(({ text }) => {
-    const [time, colon, ...what] = tokenize(text);
-    const isFault = time?.kind === 'time' && colon?.text === ':' && strikeForms.some((form) => matchForm(form, what));
-    return isFault ? [time.value] : [];
+    const [time, colon, ...body] = tokenize(text);
+    return time?.kind === 'time' && colon?.text === ':' && matchAny(strikeForms, body) ? [time.value] : [];
   });
   return times.length === 0 ? undefined : Math.max(...times);
 }

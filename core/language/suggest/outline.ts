@@ -1,21 +1,19 @@
 import { withoutArticles } from '../parse/form.ts';
-import type { Diagnostic } from '../parse/script.ts';
 import { tokenize, type Token } from '../parse/tokens.ts';
 
-const freezes =
+const pauseWords =
   /^(gc|pauses?|paused|fr[eo]e?zes?|frozen|froze|stalls?|stalled|hangs?|hung|migrated|migration|suspended|sleep|slept|softlockup|heartbeats?)$/;
-const isCutOff = /^(partition|partitioned|network|switch|connection|disconnected|unreachable|connectivity)$/;
-const dies = /^(kills?|killed|kill|crash(es|ed)?|died|dies|oom|oomkilled|evicted|sigkill)$/;
-const lasts = /^(session|sessions|timeout|ttl|expires|expired|expiry)$/;
+const partitionWords = /^(partition|partitioned|network|switch|connection|disconnected|unreachable|connectivity)$/;
+const killWords = /^(kills?|killed|kill|crash(es|ed)?|died|dies|oom|oomkilled|evicted|sigkill)$/;
+const sessionWords = /^(session|sessions|timeout|ttl|expires|expired|expiry)$/;
 
 /**
- * Somebody has pasted what happened to them.
- *
- * @returns that as sentences, as far as its names, its lock and its times tell: to begin with, and to be corrected.
+ * Turns an account of an incident into a first draft. Keywords pick a template, which gets the story's names, lock and times.
+ * Limitation: this doesn't understand the story, so the author has to check the result.
  */
 export function outlineOf(text: readonly string[]): string {
   const lines = text.map((line) => withoutArticles(tokenize(line)));
-  const has = (word: RegExp) => lines.some((tokens) => tokens.some((token) => word.test(token.text)));
+  const has = (word: RegExp) => hasWord(lines, word);
   const servers = serversStory(text.join(' '), lines);
   if (servers) return servers.join('\n');
   const story = has(/^breakers?$/)
@@ -30,7 +28,7 @@ export function outlineOf(text: readonly string[]): string {
   return story(lines).join('\n');
 }
 
-/** ZooKeeper itself was gone, and not somebody who asks it. */
+/** For a story in which ZooKeeper itself was down. */
 function serversStory(text: string, lines: readonly Token[][]): string[] | undefined {
   const ensemble = String.raw`(?:zookeeper|zk) (?:nodes?|servers?|cluster|ensemble|quorum)`;
   const isGone = new RegExp(
@@ -51,47 +49,39 @@ function serversStory(text: string, lines: readonly Token[][]): string[] | undef
 function lockStory(lines: readonly Token[][]): string[] {
   const tokens = lines.flat();
   const path = tokens.find(({ kind, text }) => kind === 'path' && /^\/[a-z]/i.test(text))?.text ?? '/lock';
-  const placeOf = (word: RegExp) => tokens.findIndex(({ text }) => word.test(text));
-  const [freeze, cut, death] = [placeOf(freezes), placeOf(isCutOff), placeOf(dies)];
-  const fault = [freeze, death, cut].find((at) => at !== -1) ?? -1;
-  const names = [...new Set(tokens.filter(isName).map((token) => token.text))].sort((a, b) => (a < b ? -1 : 1));
+  const indexOfWord = (word: RegExp) => tokens.findIndex(({ text }) => word.test(text));
+  const [freeze, sourceText, death] = [indexOfWord(pauseWords), indexOfWord(partitionWords), indexOfWord(killWords)];
+  const fault = [freeze, death, sourceText].find((at) => at !== -1) ?? -1;
+  const names = namesIn(tokens);
   // The fault's target held the lock.
   const who = tokens.slice(0, fault + 1).findLast(isName)?.text ?? names[0] ?? 'ana';
   const other = names.find((name) => name !== who) ?? (who === 'ana' ? 'bo' : 'another');
-  const timeout = timeNear(lines, lasts, 4000, 40_000);
+  const timeout = timeNear(lines, sessionWords, 4000, 40_000);
   const all = (more = '') => `${who} and ${other} take ${path}, work 5 s, write the report${more}`;
   const settings = timeout === undefined ? [] : [`session timeout ${timeout}`];
   const forMs = (word: RegExp) => timeNear(lines, word, 1000, 500_000) ?? '20 s';
-  if (freeze !== -1) return [all(), ...settings, `2 s: pause ${who} for ${forMs(freezes)}`, 'expect a late write'];
+  if (freeze !== -1) return [all(), ...settings, `2 s: pause ${who} for ${forMs(pauseWords)}`, 'expect a late write'];
   if (death !== -1) return [all(), ...settings, `2 s: kill ${who}`, `expect ${other} holds the lock`];
-  if (cut === -1) return [all(), ...settings];
+  if (sourceText === -1) return [all(), ...settings];
   return [
     all(' 5 times'),
     ...settings,
-    `2 s: partition ${who} for ${forMs(isCutOff)}`,
+    `2 s: partition ${who} for ${forMs(partitionWords)}`,
     'expect a write without the lock',
   ];
 }
 
 function electionStory(lines: readonly Token[][]): string[] {
-  const names = [
-    ...new Set(
-      lines
-        .flat()
-        .filter(isName)
-        .map((token) => token.text),
-    ),
-  ].sort((a, b) => (a < b ? -1 : 1));
-  const [who = 'db-1', other = who === 'db-1' ? 'db-2' : 'another'] = names;
-  const has = (word: RegExp) => lines.some((tokens) => tokens.some((token) => word.test(token.text)));
+  const [who = 'db-1', other = who === 'db-1' ? 'db-2' : 'another'] = namesIn(lines.flat());
+  const has = (word: RegExp) => hasWord(lines, word);
   const forMs = (word: RegExp) => timeNear(lines, word, 1000, 500_000) ?? onlyTime(lines) ?? '20 s';
-  const what = has(freezes)
-    ? `pause ${who} for ${forMs(freezes)}`
-    : has(dies)
+  const what = has(pauseWords)
+    ? `pause ${who} for ${forMs(pauseWords)}`
+    : has(killWords)
       ? `kill ${who}`
-      : `partition ${who} for ${forMs(isCutOff)}`;
-  const timeout = timeNear(lines, lasts, 4000, 40_000);
-  const claim = has(dies) && !has(freezes) ? `expect ${other} leads` : 'expect a false leader';
+      : `partition ${who} for ${forMs(partitionWords)}`;
+  const timeout = timeNear(lines, sessionWords, 4000, 40_000);
+  const claim = has(killWords) && !has(pauseWords) ? `expect ${other} leads` : 'expect a false leader';
   return [
     `${who} and ${other} stand for leader, write the orders every 2 s`,
     ...(timeout === undefined ? [] : [`session timeout ${timeout}`]),
@@ -100,7 +90,7 @@ function electionStory(lines: readonly Token[][]): string[] {
   ];
 }
 
-/** In a story with one length of time, that is how long it took. */
+/** If a story has a single duration, that is the fault's. */
 function onlyTime(lines: readonly Token[][]): string | undefined {
   const times = lines.flat().filter(({ kind, value }) => kind === 'time' && value >= 1000 && value <= 500_000);
   return times.length === 1 ? times[0]!.text : undefined;
@@ -147,36 +137,23 @@ function serviceIn(lines: readonly Token[][]): string | undefined {
   return tokens.find(({ kind }, at) => kind === 'word' && tokens[at + 1]?.text === 'service')?.text;
 }
 
-/** `billing-b`, `cron-1`: what machines are called. */
+const hasWord = (lines: readonly Token[][], word: RegExp) => lines.flat().some(({ text }) => word.test(text));
+
+const namesIn = (tokens: readonly Token[]) => [...new Set(tokens.filter(isName).map(({ text }) => text))].sort();
+
+/** `billing-b`, `cron-1`: typical host names. */
 function isName({ kind, text }: Token): boolean {
   return kind === 'word' && /^[a-z]+(-[a-z]+)*-(\d+|[a-z])$/.test(text);
 }
 
-/** @returns the time that stands closest to such a word in its line, if it is one that would do. */
+/** @returns the time in this range that is closest to such a word in its line. */
 function timeNear(lines: readonly Token[][], word: RegExp, leastMs: number, mostMs: number): string | undefined {
   const times = lines.flatMap((tokens) => {
     const places = tokens.flatMap(({ text }, at) => (word.test(text) ? [at] : []));
     return tokens.flatMap(({ kind, text, value }, at) => {
-      const far = Math.min(...places.map((place) => Math.abs(place - at)));
-      return kind === 'time' && value >= leastMs && value <= mostMs && far <= 5 ? [{ text, far }] : [];
+      const distance = Math.min(...places.map((place) => Math.abs(place - at)));
+      return kind === 'time' && value >= leastMs && value <= mostMs && distance <= 5 ? [{ text, distance }] : [];
     });
   });
-  return times.sort((a, b) => a.far - b.far)[0]?.text;
-}
-
-/** Somebody has pasted a client's log. It gives a server up after two thirds of its session timeout. */
-export function pastedLog(lines: readonly string[]): Diagnostic | undefined {
-  const [, silent] = /not heard from server in (\d+) ?ms/.exec(lines.join('\n')) ?? [];
-  if (silent === undefined) return undefined;
-  const timeoutS = Math.min(40, Math.max(4, Math.round((Number(silent) * 3) / 2000)));
-  const [workS, cutS] = [(3 * timeoutS) / 2, 2 * timeoutS];
-  return {
-    line: 1,
-    message: `That’s the log of a client. It gives its server up after two thirds of its session timeout, and ${silent} ms are two thirds of ${timeoutS} s`,
-    suggestion: `app-1 and app-2 take /lock, work ${workS} s, write the report
-session timeout ${timeoutS} s
-5 s: partition app-1 for ${cutS} s
-expect a write without the lock`,
-    replacesText: true,
-  };
+  return times.sort((a, b) => a.distance - b.distance)[0]?.text;
 }

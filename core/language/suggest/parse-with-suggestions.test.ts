@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { read, readQuickly } from './parse-with-suggestions.ts';
-import { textLimits } from '../parse/tokens.ts';
+import { parseWithSuggestions } from './parse-with-suggestions.ts';
+import { textLimits } from '../parse/parse-text.ts';
 
 const clean = `# Nightly report
 ana and bo take /lock, work 4.5 s, write the report
@@ -8,19 +8,14 @@ session timeout 30 s
 2 s: pause ana for 20 s
 expect a late write`;
 
-/** Without the places and words of the text itself. */
-function said(text: string): unknown {
-  const { script, diagnostics } = read(text);
+/** Without line numbers and source text. */
+function syntaxTree(text: string): unknown {
+  const { script, diagnostics } = parseWithSuggestions(text);
   expect(diagnostics).toEqual([]);
   return JSON.parse(
     JSON.stringify(script, (key, value: unknown) => (['line', 'lines', 'text'].includes(key) ? 0 : value)),
   );
 }
-
-test('a text without mistakes is read quickly, with the same result; any other is left to `read`', () => {
-  expect(readQuickly(clean)).toEqual(read(clean).script);
-  expect(readQuickly(`${clean}\nwait 10 s`)).toBeUndefined();
-});
 
 const lines = clean.split('\n');
 
@@ -44,7 +39,7 @@ test.each([
   ],
   ['blank lines and capitals', clean.replaceAll('\n', '\n\n').replace('expect', 'Expect')],
 ])('%s mean the same as clean text', (_how, text) => {
-  expect(said(text)).toEqual(said(clean));
+  expect(syntaxTree(text)).toEqual(syntaxTree(clean));
 });
 
 test.each([
@@ -56,8 +51,8 @@ test.each([
     'properties',
     'r4j.failure-rate-threshold=40\nr4j.sliding-window-type=TIME_BASED\nr4j.sliding-window-size=60\nr4j.minimum-number-of-calls=20\nr4j.wait-duration-in-open-state=10000',
   ],
-])('a breaker’s configuration as %s is offered as a sentence', (_form, text) => {
-  const [diagnostic] = read(`web calls payments 10 times a second\n${text}`).diagnostics;
+])('a breaker’s configuration as %s is suggested as a sentence', (_form, text) => {
+  const [diagnostic] = parseWithSuggestions(`web calls payments 10 times a second\n${text}`).diagnostics;
   expect(diagnostic?.suggestion).toBe(
     'web calls payments 10 times a second\nthe breaker opens at 40 % of at least 20 calls in 60 s for 10 s',
   );
@@ -65,9 +60,11 @@ test.each([
 
 test('a text that is too long gets one line, at once', () => {
   const long = 'ana takes /lock\n'.repeat(100_000);
-  expect(read(long).diagnostics).toEqual([
-    { line: textLimits.lines + 1, message: expect.stringContaining('40 lines') },
+  expect(parseWithSuggestions(long).diagnostics).toEqual([
+    { line: textLimits.lines + 1, code: 'limit', message: expect.stringContaining('40 lines') },
   ]);
   const wide = `${'ana and '.repeat(100_000)}bo take /lock`;
-  expect(read(wide).diagnostics).toEqual([{ line: 1, message: expect.stringContaining('4000 characters') }]);
+  expect(parseWithSuggestions(wide).diagnostics).toEqual([
+    { line: 1, code: 'limit', message: expect.stringContaining('4000 characters') },
+  ]);
 });

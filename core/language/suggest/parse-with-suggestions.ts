@@ -1,167 +1,137 @@
-import { whyAbsent } from './unsupported.ts';
-import { explained } from './typos.ts';
-import { pastedLog, outlineOf } from './outline.ts';
-import { inOurWords } from './rewrite/rewrite-sentence.ts';
-import { nowhere, type ScriptContext } from './rewrite/context.ts';
-import { chat, code, pastedConfiguration, otherConfiguration, serverConfiguration } from './pasted.ts';
-import { readLine } from '../parse/parse-line.ts';
-import { add, nothingTold, readPlain } from '../parse/parse-text.ts';
-import { longestMs } from '../parse/limits.ts';
-import { sceneIn } from './infer-context.ts';
-import { textLimits, normalizedLines, sentencesIn, type Written, tokenize } from '../parse/tokens.ts';
-import { mayHaveSteps, stepByStep } from './step-by-step.ts';
-import { Slip, type Diagnostic, type Script } from '../parse/script.ts';
+import { diagnosticAt, notUnderstood, ParseError, type Diagnostic, type DiagnosticCode } from '../parse/diagnostic.ts';
+import { parseSentence } from '../parse/parse-sentence.ts';
+import { checkLength, emptyScript, parseSentences } from '../parse/parse-text.ts';
+import type { Script } from '../parse/script.ts';
+import { maxRunMs } from '../parse/settings.ts';
+import { normalizedLines, splitSentences, tokenize, type SourceSentence } from '../parse/tokens.ts';
+import type { UncheckedDiagnostic } from './check-suggestion.ts';
+import { inferContext } from './infer-context.ts';
+import { outlineOf } from './outline.ts';
+import { recognizePasted } from './pasted.ts';
+import { emptyContext, type Rewrite, type ScriptContext } from './rewrite/context.ts';
+import { rewriteSentence } from './rewrite/rewrite-sentence.ts';
+import { mergeSteps } from './step-by-step.ts';
+import { guessIntent } from './typos.ts';
+import { findUnsupported } from './unsupported.ts';
 
-/** Reads a text, a sentence at a time. Nothing in it is passed over: what isn't understood is a mistake. */
-export function read(text: string): { script: Script; diagnostics: Diagnostic[]; scene: ScriptContext } {
-  const script = nothingTold();
-  const lines = normalizedLines(text.slice(0, 2 * textLimits.characters));
-  if (text.length > textLimits.characters || lines.length > textLimits.lines) {
-    const says = `That’s too long: a text has at most ${textLimits.lines} lines and ${textLimits.characters} characters`;
-    return {
-      script,
-      diagnostics: [{ line: Math.min(lines.length, textLimits.lines + 1), message: says }],
-      scene: nowhere,
-    };
-  }
-  const pasted = pastedIn(lines);
-  if (pasted) return { script, diagnostics: [pasted], scene: nowhere };
-
-  const sentences = sentencesIn(lines);
-  const scene = sceneIn(sentences);
-  const steps = stepByStep(lines, scene);
-  if (steps) return { script, diagnostics: [steps], scene };
-  const diagnostics: Diagnostic[] = [];
-  for (const written of sentences) {
-    try {
-      add(script, written, scene.names, scene.faultMs);
-    } catch (error) {
-      if (!(error instanceof Slip)) throw error;
-      diagnostics.push(mistakeOf(written, explained(error), scene));
-    }
-  }
-  // Where nobody takes part, the whole text is about something else: one sentence says so.
-  const [foreign] = diagnostics.filter((diagnostic) => diagnostic.rank !== undefined).sort((a, b) => a.rank! - b.rank!);
-  if (foreign && script.declarations.length === 0) return { script, diagnostics: [foreign], scene };
-  // Of several sentences in a line, what can't be had at all says most.
-  diagnostics.sort((a, b) => a.line - b.line || Number(b.isAbsent ?? 0) - Number(a.isAbsent ?? 0));
-  const isStory =
-    !diagnostics.some(({ rank }) => rank !== undefined) &&
-    tellsMore(diagnostics, lines, script.declarations.length > 0);
-  if (isStory) return { script, diagnostics: [storyOf(lines, diagnostics[0]!)], scene };
-  const tooLong = diagnostics.length > 0 ? longerThanRuns(sentences, diagnostics) : [];
-  return { script, diagnostics: tooLong.length > 0 ? tooLong : diagnostics, scene };
+interface RankedDiagnostic extends UncheckedDiagnostic {
+  /** Set if the line is about an unsupported topic. See `findUnsupported`. */
+  topicRank?: number | undefined;
 }
 
-/** @returns what `read` does, for a text that needs no help; otherwise undefined. Many times faster, since it works out no scene. */
-export function readQuickly(text: string): Script | undefined {
-  const script = readPlain(text);
-  if (!script) return undefined;
+/** Like `parseText`, with a suggestion for each error where one can be found. */
+export function parseWithSuggestions(text: string): {
+  script: Script;
+  diagnostics: UncheckedDiagnostic[];
+  context: ScriptContext;
+} {
+  const whole = checkLength(text) ?? recognizePasted(normalizedLines(text));
+  if (whole) return { script: emptyScript(), diagnostics: [whole], context: emptyContext };
   const lines = normalizedLines(text);
-  return pastedIn(lines) || mayHaveSteps(lines) ? undefined : script;
+  const sentences = splitSentences(lines);
+  const context = inferContext(sentences);
+  const steps = mergeSteps(lines, context);
+  if (steps) return { script: emptyScript(), diagnostics: [steps], context };
+  const { script, errors } = parseSentences(sentences, context.names, context.faultMs);
+  const diagnostics = errors.map(([sentence, error]) => diagnoseSentence(sentence, guessIntent(error), context));
+  if (diagnostics.length === 0) return { script, diagnostics, context };
+  return { script, diagnostics: mostHelpful(diagnostics, lines, script.declarations.length > 0), context };
 }
 
-function pastedIn(lines: readonly string[]): Diagnostic | undefined {
-  return [chat, pastedConfiguration, serverConfiguration, otherConfiguration, pastedLog, code]
-    .map((find) => find(lines))
-    .find(Boolean);
-}
-
-function mistakeOf({ line, text, before, after }: Written, slip: Slip, scene: ScriptContext): Diagnostic {
-  const offer = ({ text: right, also }: Repaired): Diagnostic => {
-    const suggestion = `${before}${right}${after === '' ? '' : `.${after}`}`;
-    // What is wrong with a line shows from what is right: a slip that leads elsewhere speaks of something else.
-    const isPlain = / isn’t understood$| nothing that happens$|be checked$/.test(slip.message);
-    const isIt = isPlain || slip.suggestion === undefined || (slip.suggestion === right && also.length === 0);
-    return {
-      line,
-      message: isIt ? slip.message : `“${text}” isn’t understood`,
-      suggestion,
-      ...(also.length > 0 && { also }),
-    };
-  };
-  if (/^(?:\/\/|--)/.test(text)) return { line, message: 'A comment begins with #' };
-  const said = inOurWords(text, scene);
-  const ours = said && repaired(said.text, scene.names);
-  if (ours?.text === said?.text && ours) return offer({ ...ours, also: said.tells });
-  const absent = whyAbsent(text, scene);
-  if (absent?.isDispensable) return { line, message: absent.says, suggestion: `${before}${after}`.trim() };
-  if (absent)
-    return { line, message: absent.says, isAbsent: true, ...(absent.rank !== undefined && { rank: absent.rank }) };
-  const found = ours ? { ...ours, also: [...said.tells, ...ours.also] } : repaired(slip.suggestion, scene.names);
-  return found ? offer(found) : { line, message: slip.message };
-}
-
-/** No correction helps a run that would take too long. */
-function longerThanRuns(sentences: readonly Written[], diagnostics: readonly Diagnostic[]): Diagnostic[] {
-  const others = sentences.filter(
-    ({ line }) =>
-      !diagnostics.some(
-        (diagnostic) => diagnostic.line === line && (diagnostic.isAbsent ?? diagnostic.suggestion === ''),
-      ),
+/** One diagnostic about the whole text can help more than one for each line. */
+function mostHelpful(
+  all: RankedDiagnostic[],
+  lines: readonly string[],
+  hasParticipants: boolean,
+): UncheckedDiagnostic[] {
+  const [offTopic] = all.filter(({ topicRank }) => topicRank !== undefined).sort((a, b) => a.topicRank! - b.topicRank!);
+  if (offTopic && !hasParticipants) return [offTopic];
+  // Among the sentences of a line, an unsupported one comes first.
+  const sorted = all.toSorted(
+    (a, b) => a.line - b.line || Number(b.code === 'unsupported') - Number(a.code === 'unsupported'),
   );
-  return others.flatMap(({ line, text }) => {
-    const long = text.startsWith('#')
-      ? undefined
-      : tokenize(text).find(
-          (token) =>
-            token.kind === 'time' && token.value > longestMs && /[a-z]$/i.test(text.slice(token.from, token.to)),
-        );
+  if (!offTopic && isStory(sorted, lines, hasParticipants)) {
+    const message = 'This reads like a story. Each sentence should say a single thing';
+    return [{ ...diagnosticAt(sorted[0]!.line, 'pasted', message, outlineOf(lines)), replacesText: true }];
+  }
+  const tooLong = timesTooLong(splitSentences(lines), sorted);
+  return tooLong.length > 0 ? tooLong : sorted;
+}
+
+/** Their messages only quote the input, so they fit any suggestion. */
+const genericCodes: readonly DiagnosticCode[] = ['not-understood', 'unknown-event', 'uncheckable'];
+
+/** Tries the rewrite rules, then the list of unsupported things, then the parser's own guess. */
+function diagnoseSentence(sentence: SourceSentence, error: ParseError, context: ScriptContext): RankedDiagnostic {
+  const { line, text, before, after } = sentence;
+  const suggest = ({ text: fixed, reasons }: Rewrite): UncheckedDiagnostic => {
+    // A specific message explains the parser's guess, and would mislead beside another suggestion.
+    const isGuess = error.suggestion === undefined || (error.suggestion === fixed && reasons.length === 0);
+    const { code, message } = isGuess || genericCodes.includes(error.code) ? error : notUnderstood(text);
+    return { line, code, message, suggestion: `${before}${fixed}${after === '' ? '' : `.${after}`}`, reasons };
+  };
+  if (/^(?:\/\/|--)/.test(text)) return diagnosticAt(line, 'syntax', 'A comment begins with #');
+  const rewrite = rewriteSentence(text, context);
+  const repaired = rewrite && repair(rewrite, context.names);
+  if (rewrite && repaired?.text === rewrite.text) return suggest(rewrite);
+  const unsupported = findUnsupported(text, context);
+  if (unsupported?.code === 'unnecessary')
+    return diagnosticAt(line, 'unnecessary', unsupported.message, `${before}${after}`.trim());
+  if (unsupported) return { line, ...unsupported };
+  const guess = error.suggestion === undefined ? undefined : { text: error.suggestion, reasons: [] };
+  const found = repaired ?? (guess && repair(guess, context.names));
+  return found ? suggest(found) : diagnosticAt(line, error.code, error.message);
+}
+
+/** A sentence may have several errors. Follows the parser's guesses until it parses, and adds each message to the reasons. */
+function repair(start: Rewrite, names: readonly string[]): Rewrite | undefined {
+  const reasons = [...start.reasons];
+  let text: string | undefined = start.text;
+  for (let tries = 0; text !== undefined && tries < 8; tries++)
+    try {
+      // A suggestion may be two sentences.
+      for (const sentence of splitSentences([text])) parseSentence(sentence.text, names);
+      return { text, reasons };
+    } catch (error) {
+      if (!(error instanceof ParseError)) throw error;
+      const { message, suggestion } = guessIntent(error);
+      reasons.push(message);
+      text = suggestion;
+    }
+  return undefined;
+}
+
+/** No suggestion helps a run that would take too long. */
+function timesTooLong(sentences: readonly SourceSentence[], diagnostics: readonly Diagnostic[]): Diagnostic[] {
+  const dropped = diagnostics.filter(({ code, suggestion }) => code === 'unsupported' || suggestion === '');
+  return sentences.flatMap(({ line, text }) => {
+    if (text.startsWith('#') || dropped.some((diagnostic) => diagnostic.line === line)) return [];
+    const long = tokenize(text).find(
+      ({ kind, value, from, to }) => kind === 'time' && value > maxRunMs && /[a-z]$/i.test(text.slice(from, to)),
+    );
     return long
-      ? [{ line, message: `A run lasts 10 min at most, and ${long.text} is longer. Try it with shorter times` }]
+      ? diagnosticAt(line, 'limit', `A run lasts 10 min at most, and ${long.text} is longer. Try shorter times`)
       : [];
   });
 }
 
-/** Somebody has pasted what happened to them: to correct every line of that would help nobody. */
-function tellsMore(diagnostics: readonly Diagnostic[], lines: readonly string[], hasBegun: boolean): boolean {
-  const claims = [...lines, ...diagnostics.map(({ suggestion: suggestion = '' }) => suggestion)];
-  if (diagnostics.length === 0 || claims.some((line) => isClaim.test(line))) return false;
-  // What says nothing new can go, and tells no story.
-  const kept = diagnostics.flatMap(({ line, suggestion }) => {
+/** Whether the author has pasted an account of an incident, which is not worth correcting line by line. */
+function isStory(diagnostics: readonly Diagnostic[], lines: readonly string[], hasParticipants: boolean): boolean {
+  const suggestions = diagnostics.map(({ suggestion = '' }) => suggestion);
+  if ([...lines, ...suggestions].some((line) => /^(expect|assert|verify)\b/i.test(line))) return false;
+  if (!hasParticipants && lines.some((line) => line.split(' ').length > 7 && line.endsWith('?'))) return true;
+  const mostWords = Math.max(...diagnostics.map(({ line }) => lines[line - 1]!.split(/\s+/).length));
+  if (mostWords > 24) return true;
+  // The share of each line's words that its suggestion keeps. A line that can be deleted doesn't count.
+  const shares = diagnostics.flatMap(({ line, suggestion }) => {
     if (suggestion === '') return [];
     const words = lines[line - 1]!.toLowerCase().split(/\W+/).filter(Boolean);
-    const now = (suggestion ?? '').toLowerCase().split(/\W+/);
-    return words.filter((word) => now.includes(word)).length / words.length;
+    const suggested = (suggestion ?? '').toLowerCase().split(/\W+/);
+    return words.filter((word) => suggested.includes(word)).length / words.length;
   });
-  if (!hasBegun && lines.some((line) => line.split(' ').length > 7 && line.endsWith('?'))) return true;
-  const longest = Math.max(...diagnostics.map(({ line }) => lines[line - 1]!.split(/\s+/).length));
-  if (longest > 24) return true;
   return (
-    kept.length > 0 &&
-    (diagnostics.length >= 3 || (!hasBegun && longest > 12)) &&
-    kept.reduce((sum, share) => sum + share, 0) / kept.length < 0.45
+    shares.length > 0 &&
+    (diagnostics.length >= 3 || (!hasParticipants && mostWords > 12)) &&
+    shares.reduce((sum, share) => sum + share, 0) / shares.length < 0.45
   );
-}
-
-/** A line that starts like this asks whether something is true; it doesn't tell a story. */
-const isClaim = /^(expect|assert|verify)\b/i;
-
-function storyOf(lines: readonly string[], { line }: Diagnostic): Diagnostic {
-  const says = 'This tells a story, and a sentence says one thing';
-  return { line, message: says, suggestion: outlineOf(lines), replacesText: true };
-}
-
-interface Repaired {
-  text: string;
-  /** What else was wrong with it. */
-  also: readonly string[];
-}
-
-/** A sentence may have more than one mistake. @returns it without any, or nothing: what is offered is always understood. */
-function repaired(sentence: string | undefined, names: readonly string[]): Repaired | undefined {
-  const also: string[] = [];
-  let text = sentence;
-  for (let tries = 0; text !== undefined && tries < 8; tries++)
-    try {
-      // What is offered may be two sentences.
-      for (const sentence of sentencesIn([text])) readLine(sentence.text, names);
-      return { text, also };
-    } catch (error) {
-      if (!(error instanceof Slip)) throw error;
-      const slip = explained(error);
-      also.push(slip.message);
-      text = slip.suggestion;
-    }
-  return undefined;
 }

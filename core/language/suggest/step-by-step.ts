@@ -1,9 +1,9 @@
 import { formatList } from '../../text/sentence.ts';
-import { faultInOurWords } from './rewrite/faults.ts';
+import { rewriteFault } from './rewrite/faults.ts';
 import { time, type ScriptContext } from './rewrite/context.ts';
 import { faultKinds } from '../../scenario/faults.ts';
 import { parseFaultSentence, type FaultSentence } from '../parse/faults.ts';
-import type { Diagnostic } from '../parse/script.ts';
+import type { UncheckedDiagnostic } from './check-suggestion.ts';
 import { formatTime, tokenize } from '../parse/tokens.ts';
 
 const waits = new RegExp(`^(?:then |and )*(?:wait|sleep)s?(?: for)? (${time})$`, 'i');
@@ -22,25 +22,16 @@ const returns = new RegExp(
   'i',
 );
 
-interface Fault {
+interface FaultStep {
   line: number;
   atMs: number;
-  strike: FaultSentence;
+  fault: FaultSentence;
 }
 
-/** False if `stepByStep` can find nothing. Needs no scene. */
-export function mayHaveSteps(lines: readonly string[]): boolean {
-  return lines.some((text) => waits.test(text) || ends.test(text.replace(isBack, 'start $1')) || returns.test(text));
-}
-
-/**
- * Somebody has written what to do one after the other: `kill ana`, `wait 10 s`, `start ana again`.
- *
- * @returns the text with faults that say when they begin and how long they last.
- */
-export function stepByStep(lines: readonly string[], scene: ScriptContext): Diagnostic | undefined {
-  const now = [...lines];
-  const [faults, also, waited]: [Fault[], string[], string[]] = [[], [], []];
+/** Turns a sequence of commands (`kill ana`, `wait 10 s`, `start ana again`) into faults with a start and a duration. */
+export function mergeSteps(lines: readonly string[], context: ScriptContext): UncheckedDiagnostic | undefined {
+  const merged = [...lines];
+  const [faults, reasons, waited]: [FaultStep[], string[], string[]] = [[], [], []];
   let atMs = 0;
   let first: number | undefined;
   for (const [line, text] of lines.entries()) {
@@ -48,18 +39,19 @@ export function stepByStep(lines: readonly string[], scene: ScriptContext): Diag
     const [, before, who = '', after = before] = ends.exec(text.replace(isBack, 'start $1')) ?? [];
     const [, lasts] = returns.exec(text) ?? [];
     const open = faults.findLast(
-      ({ strike }) => strike.forMs === undefined && (lasts !== undefined || strike.targets.includes(who.toLowerCase())),
+      ({ fault }) => fault.forMs === undefined && (lasts !== undefined || fault.targets.includes(who.toLowerCase())),
     );
-    // Without a time, it would strike before anybody has begun.
-    const fault = open ? undefined : faultIn(text, atMs || 2000, scene);
-    if (fault) {
-      if (waited.length > 1 && fault.atMs === atMs) also.push(`After ${formatList(waited)} it is ${formatTime(atMs)}`);
-      faults.push({ line, ...fault });
-      atMs = fault.atMs;
+    // Without a time, the fault would come before the participants have started.
+    const step = open ? undefined : faultIn(text, atMs || 2000, context);
+    if (step) {
+      if (waited.length > 1 && step.atMs === atMs)
+        reasons.push(`After ${formatList(waited)} it is ${formatTime(atMs)}`);
+      faults.push({ line, ...step });
+      atMs = step.atMs;
     }
     if (pause === undefined && !open) continue;
     first ??= line;
-    now[line] = '';
+    merged[line] = '';
     if (pause !== undefined) {
       atMs += msOf(pause);
       waited.push(pause);
@@ -68,38 +60,39 @@ export function stepByStep(lines: readonly string[], scene: ScriptContext): Diag
     if (lasts !== undefined) atMs = open.atMs + msOf(lasts);
     else if (after !== undefined) {
       atMs = msOf(after);
-      also.push(`From ${formatTime(open.atMs)} to ${formatTime(atMs)} is ${formatTime(atMs - open.atMs)}`);
+      reasons.push(`From ${formatTime(open.atMs)} to ${formatTime(atMs)} is ${formatTime(atMs - open.atMs)}`);
     }
     if (atMs <= open.atMs) return undefined;
-    open.strike = { ...open.strike, forMs: atMs - open.atMs };
+    open.fault = { ...open.fault, forMs: atMs - open.atMs };
   }
   if (first === undefined || faults.length === 0) return undefined;
-  for (const { line, atMs: fromMs, strike } of faults) {
-    const lasts = strike.forMs === undefined ? '' : ` for ${formatTime(strike.forMs)}`;
-    now[line] = `${formatTime(fromMs)}: ${faultKinds[strike.type].name} ${formatList(strike.targets)}${lasts}`;
+  for (const { line, atMs: fromMs, fault } of faults) {
+    const lasts = fault.forMs === undefined ? '' : ` for ${formatTime(fault.forMs)}`;
+    merged[line] = `${formatTime(fromMs)}: ${faultKinds[fault.type].name} ${formatList(fault.targets)}${lasts}`;
   }
   return {
     line: first + 1,
-    message: 'A fault says when it begins and how long it lasts',
-    suggestion: now.filter((text) => text !== '').join('\n'),
+    code: 'syntax',
+    message: 'Write each fault with its start and its duration',
+    suggestion: merged.filter((text) => text !== '').join('\n'),
     replacesText: true,
-    also,
+    reasons,
   };
 }
 
 const msOf = (text: string) => tokenize(text)[0]!.value;
 
-/** @returns what a line breaks, and when: unless it says so, after all that was waited for. */
-function faultIn(text: string, nowMs: number, scene: ScriptContext): Omit<Fault, 'line'> | undefined {
-  const said = faultInOurWords(text, scene)?.text ?? text;
-  const tokens = tokenize(said);
+/** A fault without a time of its own starts at `nowMs`. */
+function faultIn(text: string, nowMs: number, context: ScriptContext): Omit<FaultStep, 'line'> | undefined {
+  const rewritten = rewriteFault(text, context)?.text ?? text;
+  const tokens = tokenize(rewritten);
   const colon = tokens.findIndex((token) => token.text === ':');
-  const strike = parseFaultSentence(tokens.slice(colon + 1));
-  if (!strike || !['pause', 'kill', 'partition', 'disconnect'].includes(strike.type)) return undefined;
+  const fault = parseFaultSentence(tokens.slice(colon + 1));
+  if (!fault || !['pause', 'kill', 'partition', 'disconnect'].includes(fault.type)) return undefined;
   const times = tokenize(text).filter(({ kind }) => kind === 'time');
-  const isExample = strike.forMs !== undefined && !times.some(({ value }) => value === strike.forMs);
-  const { forMs, ...open } = strike;
+  const isExample = fault.forMs !== undefined && !times.some(({ value }) => value === fault.forMs);
+  const { forMs, ...open } = fault;
   const start = tokens[0]!;
   const isTimed = colon === 1 && times.some(({ value }) => value === start.value);
-  return { atMs: isTimed ? start.value : nowMs, strike: isExample || forMs === undefined ? open : strike };
+  return { atMs: isTimed ? start.value : nowMs, fault: isExample || forMs === undefined ? open : fault };
 }

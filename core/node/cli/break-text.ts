@@ -3,7 +3,7 @@ import { serviceOf } from '../../language/parse/services.ts';
 import { run } from '../../language/index.ts';
 import { verdictOf } from '../../language/judge/verdict.ts';
 import { formatCount } from '../../text/count.ts';
-import { mistakeLines } from '../docs/report.ts';
+import { diagnosticLines } from '../docs/report.ts';
 import { nameOfText, readText } from '../docs/text-file.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { earlyAnswer } from './early-answer.ts';
@@ -21,7 +21,7 @@ export async function breakText(file: string, { json, another = [], ...others }:
   const played = withProgress((bar) => run(text, { simulate: simulateShowing(bar) }));
   const place = { file: nameOfText(file), firstLine: 1 };
   if (played.diagnostics.length > 0) {
-    process.stderr.write(`${mistakeLines({ played, expected: [], idle: [] }, place).join('\n')}\n`);
+    process.stderr.write(`${diagnosticLines({ played, expected: [], idle: [] }, place).join('\n')}\n`);
     return 2;
   }
   const known: string[] = [];

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { fencesIn } from '../docs/fences.ts';
 import { prove, type Proof } from '../docs/prove.ts';
-import { findingLines, mistakeLines, exitStatus, jsonReport } from '../docs/report.ts';
+import { findingLines, diagnosticLines, exitStatus, jsonReport } from '../docs/report.ts';
 import { decoded } from '../docs/text-file.ts';
 import { verdictLine, withVerdicts, type VerdictLine } from '../docs/verdict-line.ts';
 import { withFileErrors } from '../wire/file-lines.ts';
@@ -69,7 +69,7 @@ function report({ file, line, text, proof, verdict }: Checked, runs: number, { j
   const outdated = isOld ? { outdated: verdict.at + 1 } : {};
   if (!json) {
     const place = { file, firstLine: line };
-    for (const mistake of mistakeLines(proof, place)) process.stderr.write(`${mistake}\n`);
+    for (const mistake of diagnosticLines(proof, place)) process.stderr.write(`${mistake}\n`);
     for (const found of findingLines(proof, place, runs, process.stdout.isTTY)) process.stdout.write(`${found}\n`);
     if (isOld) process.stdout.write(`${file}:${outdated.outdated}: ✗ this verdict is out of date; --write renews it\n`);
   }

@@ -5,7 +5,7 @@ import { UsageError } from '../wire/usage-error.ts';
 import { timeUpTo, type TitledFigure } from './command-figure.ts';
 import { withProgress } from './progress.ts';
 import { simulateShowing } from './simulate-showing.ts';
-import { mistakeLines } from '../docs/report.ts';
+import { diagnosticLines } from '../docs/report.ts';
 
 /** @returns nothing for a text with mistakes, once they are said. */
 export async function pictureOfText(file: string, at: string | undefined): Promise<TitledFigure | undefined> {
@@ -13,7 +13,7 @@ export async function pictureOfText(file: string, at: string | undefined): Promi
   const proof = withProgress((bar) => prove(text, { simulate: simulateShowing(bar) }));
   const { figure, script: told } = proof.played;
   if (!figure) {
-    process.stderr.write(`${mistakeLines(proof, { file: nameOfText(file), firstLine: 1 }).join('\n')}\n`);
+    process.stderr.write(`${diagnosticLines(proof, { file: nameOfText(file), firstLine: 1 }).join('\n')}\n`);
     return undefined;
   }
   const nowMs = at === undefined ? figure.endMs : timeUpTo(figure.endMs, at);

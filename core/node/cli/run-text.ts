@@ -8,7 +8,7 @@ import type { Options } from './options.ts';
 import { isStandardOutput, traceFile } from './out-file.ts';
 import { withProgress } from './progress.ts';
 import { simulateShowing } from './simulate-showing.ts';
-import { findingLines, mistakeLines, exitStatus, jsonReport } from '../docs/report.ts';
+import { findingLines, diagnosticLines, exitStatus, jsonReport } from '../docs/report.ts';
 
 /** `zootrope run TEXT.txt`, or `-` for standard input */
 export async function runText(file: string, { seed, out, json, ...others }: Options): Promise<number> {
@@ -28,7 +28,7 @@ export async function runText(file: string, { seed, out, json, ...others }: Opti
   const output = process[out !== undefined && isStandardOutput(out) ? 'stderr' : 'stdout'];
   const say = (lines: readonly string[]) => output.write(lines.map((line) => `${line}\n`).join(''));
   if (json) say([JSON.stringify(jsonReport(proof, text))]);
-  else if (played.diagnostics.length > 0) process.stderr.write(`${mistakeLines(proof, place).join('\n')}\n`);
+  else if (played.diagnostics.length > 0) process.stderr.write(`${diagnosticLines(proof, place).join('\n')}\n`);
   else {
     const { says, offer } = verdictOf(played)!;
     const vain = withProgress((bar) => ineffectiveFaults(text, played, { simulate: simulateShowing(bar) })).filter(

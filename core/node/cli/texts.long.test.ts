@@ -54,7 +54,14 @@ ${text}:5: ✗ expect ana never writes: Ana writes the report at 22 s.
     expect(exit).toBe(2);
     expect(JSON.parse(stdout)).toEqual({
       expect: [null],
-      mistakes: [{ line: 5, says: '“freeze bo for 1 s” isn’t understood', instead: '3 s: pause bo for 1 s' }],
+      mistakes: [
+        {
+          line: 5,
+          code: 'not-understood',
+          says: '“freeze bo for 1 s” isn’t understood',
+          instead: '3 s: pause bo for 1 s',
+        },
+      ],
     });
     expect(await zootrope('figure', text)).toMatchObject({ exit: 2, stdout: '' });
   });

@@ -5,7 +5,7 @@ import { inPage } from '../../frame/figure/in-page.ts';
 import { element, markupOf, type Element } from '../../frame/figure/svg.ts';
 import { fencesIn } from './fences.ts';
 import { prove, type Proof } from './prove.ts';
-import { findingLines, mistakeLines, type TextLocation } from './report.ts';
+import { findingLines, diagnosticLines, type TextLocation } from './report.ts';
 import { decoded } from './text-file.ts';
 
 /** What `zootrope/markdown-it` and `zootrope/remark` take. */
@@ -14,41 +14,41 @@ export interface FenceOptions {
   seeds?: number;
   /** Whether an untrue statement fails the build. By default it does, except on a dev server. */
   strict?: boolean;
-  /** For good. Unless said, the figure is as light or dark as its page. */
+  /** Fixes the theme. By default the figure follows its page. */
   theme?: 'light' | 'dark';
 }
 
-/** What is wrong with a fence, when that is to stop the build. */
+/** A fence has a diagnostic or a false expectation, and the build must fail. */
 export class FenceError extends Error {}
 
-/** Known for the whole of a build, in which many tools make each page twice. */
+/** Cached for the whole build, since many tools render each page twice. */
 const built = new Map<string, Proof>();
 
 /**
- * @param at the page, and about which line of it the text begins at.
- * @returns what stands in the page instead of a fence.
- * @throws {FenceError} what is wrong with the text, with file and line, where that is to stop the build.
+ * @param at the page, and the approximate line at which the text begins.
+ * @returns the element that replaces the fence.
+ * @throws {FenceError} with file and line, if `strict`.
  */
 export function fenceFigure(text: string, at: TextLocation, options: FenceOptions = {}): Element {
-  const { seeds = 20, strict = !isWriting(), theme } = options;
+  const { seeds = 20, strict = !isDevServer(), theme } = options;
   const key = `${seeds} ${text}`;
   const proof = strict ? (built.get(key) ?? prove(text, { seeds })) : prove(text);
   if (strict) built.set(key, proof);
   const { played, expected } = proof;
-  const near = relative('', at.file);
-  const place = { file: near.startsWith('..') ? at.file : near, firstLine: lineOf(text, at) };
-  const untrue = { ...proof, expected: expected.filter(({ holds }) => !holds) };
-  const wrong = [...mistakeLines(proof, place), ...findingLines(untrue, place, strict ? seeds : 1, false)];
-  if (strict && wrong.length > 0) throw new FenceError(`zootrope\n${wrong.join('\n')}`);
-  const inWords = element('details', {}, element('summary', {}, 'In words'), asWritten(text));
-  const around = { style: 'margin:1.5em 0;width:auto;text-align:start' };
-  const problem = wrong.length > 0 ? [asWritten(wrong.join('\n'), { role: 'alert' })] : [];
-  if (!played.figure) return element('figure', around, ...problem, inWords);
+  const relativePath = relative('', at.file);
+  const place = { file: relativePath.startsWith('..') ? at.file : relativePath, firstLine: lineOf(text, at) };
+  const failing = { ...proof, expected: expected.filter(({ holds }) => !holds) };
+  const problems = [...diagnosticLines(proof, place), ...findingLines(failing, place, strict ? seeds : 1, false)];
+  if (strict && problems.length > 0) throw new FenceError(`zootrope\n${problems.join('\n')}`);
+  const inWords = element('details', {}, element('summary', {}, 'In words'), preformatted(text));
+  const layout = { style: 'margin:1.5em 0;width:auto;text-align:start' };
+  const alert = problems.length > 0 ? [preformatted(problems.join('\n'), { role: 'alert' })] : [];
+  if (!played.figure) return element('figure', layout, ...alert, inWords);
   const { says } = verdictOf(played)!;
   const { title } = played.script;
   const caption = title === undefined ? says : `${title}${/[.?!…]$/.test(title) ? '' : '.'} ${says}`;
   const drawings = inPage(played.figure, title ?? says, theme);
-  return element('figure', around, ...drawings, element('figcaption', {}, caption), ...problem, inWords);
+  return element('figure', layout, ...drawings, element('figcaption', {}, caption), ...alert, inWords);
 }
 
 /**
@@ -59,17 +59,17 @@ export function fenceMarkup(text: string, at: TextLocation, options?: FenceOptio
   return markupOf(fenceFigure(text, at, options)).replace(/[{}\n]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 }
 
-function asWritten(text: string, properties: Element['properties'] = {}): Element {
+function preformatted(text: string, properties: Element['properties'] = {}): Element {
   return element('pre', { ...properties, style: 'white-space:pre-wrap' }, text);
 }
 
-/** Whether a server shows pages as they are written. Vite, webpack and Eleventy say so, each in its own way. */
-function isWriting(): boolean {
+/** Vite and webpack set NODE_ENV, and Eleventy has its own variable. */
+function isDevServer(): boolean {
   const { NODE_ENV, ELEVENTY_RUN_MODE } = process.env;
   return NODE_ENV === 'development' || ELEVENTY_RUN_MODE === 'serve' || ELEVENTY_RUN_MODE === 'watch';
 }
 
-/** Many tools take off what stands above a page before they count its lines. */
+/** Many tools strip the front matter before they count lines, so the fence is looked up in the file. */
 function lineOf(text: string, { file, firstLine }: TextLocation): number {
   if (!existsSync(file)) return firstLine;
   const all = fencesIn(decoded(readFileSync(file)));
@@ -78,9 +78,9 @@ function lineOf(text: string, { file, firstLine }: TextLocation): number {
 
 /**
  * @param file where the page is from, for messages.
- * @param onFence called before each fence is run, with its line and the part of the fences that is done.
- * @returns a Markdown page with a figure in place of each fence, for tools that no plugin of ours is for.
- * @throws {FenceError} for the first fence that says something untrue.
+ * @param onFence called before each fence is run, with its line and the share of the fences that are done.
+ * @returns a Markdown page with a figure in place of each fence, for tools that have no plugin.
+ * @throws {FenceError} for the first fence that has a diagnostic or a false expectation.
  */
 export function drawnPage(page: string, file: string, onFence?: (line: number, part: number) => void): string {
   const lines: (string | undefined)[] = page.split('\n');

@@ -9,7 +9,7 @@ export interface Fence {
   before: string;
 }
 
-interface Open {
+interface OpenFence {
   mark: string;
   before: string;
   isOurs: boolean;
@@ -19,10 +19,10 @@ interface Open {
 
 const opening = /^((?:[ \t>]|[-*+] |\d+[.)] )*)(`{3,}|~{3,})[ \t]*([^\s`]*)[^`]*$/;
 
-/** @returns the fences of a page that are named `zootrope`, but for those that another fence shows or a comment has. */
+/** @returns the fences of a page that are named `zootrope`, except those inside another fence or an HTML comment. */
 export function fencesIn(page: string): Fence[] {
-  const found: Open[] = [];
-  let open: Open | undefined;
+  const found: OpenFence[] = [];
+  let open: OpenFence | undefined;
   let isComment = false;
   for (const [at, line] of page.split(/\r?\n/).entries()) {
     if (open) {

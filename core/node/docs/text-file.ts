@@ -24,7 +24,7 @@ export async function readContent(file: string): Promise<string> {
   return decoded(file === '-' ? await buffer(process.stdin) : withFileErrors(file, () => readFileSync(file)));
 }
 
-/** @returns what somebody wrote, however their editor has saved it: UTF-16, a byte order mark and any line ends are no part of it. */
+/** Decodes UTF-8 or UTF-16, drops a byte order mark and normalizes line ends. */
 export function decoded(bytes: Uint8Array): string {
   const text = new TextDecoder(encodingOf(bytes)).decode(bytes);
   return text.replace(/\r\n?/g, '\n').replace(/\s+$/, '');

@@ -2,13 +2,13 @@ import { verdictOf } from '../../language/judge/verdict.ts';
 import type { Fence } from './fences.ts';
 import type { Proof } from './prove.ts';
 
-/** The quotation under a fence that says its verdict, for pages that show the fence as it is, such as those on GitHub. */
+/** The quotation under a fence with its verdict, for sites such as GitHub that show the fence as plain text. */
 export interface VerdictLine {
   /** From 0. */
   at: number;
-  /** What is there now, if it is a verdict. */
+  /** The current line, if it is a verdict. */
   stands?: string;
-  /** What belongs there, with the empty lines around it. */
+  /** The lines that should be there, including blank ones. */
   due: string[];
 }
 
@@ -17,8 +17,8 @@ const linked = /^> \[.*\]\((\S*)\/write\.html#text=\S*\)$/;
 
 /**
  * @param lines of the page.
- * @param site where the site of Zootrope is, to make it a link. Unless given, a link stays one.
- * @returns nothing for a text that expects nothing and has no link.
+ * @param site the URL of a Zootrope site, to make the verdict a link. Without it, an existing link keeps its site.
+ * @returns undefined for a text that expects nothing and has no link.
  */
 export function verdictLine(
   lines: readonly string[],

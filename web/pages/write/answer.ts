@@ -1,6 +1,6 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
 import { run, ineffectiveFaults, type TextRun } from '../../../core/language/index.ts';
-import type { Diagnostic } from '../../../core/language/parse/script.ts';
+import type { Diagnostic } from '../../../core/language/parse/diagnostic.ts';
 import type { Verdict } from '../../../core/language/judge/verdict.ts';
 import { cureFor, type Cure } from './fix.ts';
 import { answerOf } from './first-answer.ts';

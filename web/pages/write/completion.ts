@@ -1,7 +1,7 @@
 import { actionForms } from '../../../core/language/parse/actions.ts';
 import { eventForms, counters } from '../../../core/language/parse/events.ts';
-import { third } from '../../../core/language/parse/parse-line.ts';
-import { read } from '../../../core/language/suggest/parse-with-suggestions.ts';
+import { inSingular } from '../../../core/language/parse/form.ts';
+import { parseText } from '../../../core/language/parse/parse-text.ts';
 import { settingForms } from '../../../core/language/parse/settings.ts';
 import { strikeForms } from '../../../core/language/parse/faults.ts';
 
@@ -59,8 +59,8 @@ function goesOn(written: string, says: string): boolean {
 
 function isUnderstood(text: string, from: number, caret: number, line: string): boolean {
   const at = text.slice(0, from).split('\n').length;
-  const { diagnostics } = read(text.slice(0, from) + line + text.slice(caret));
-  return !diagnostics.some((diagnostic) => diagnostic.replacesText || diagnostic.line === at);
+  const { diagnostics } = parseText(text.slice(0, from) + line + text.slice(caret));
+  return !diagnostics.some((diagnostic) => diagnostic.line === at);
 }
 
 /** What can be expected of several. */
@@ -71,7 +71,7 @@ const wholeClaims = [
 
 /** In the order in which they are offered. @param others the text without this line. */
 function phrasesFor(line: string, others: string): string[] {
-  const { declarations } = read(others).script;
+  const { declarations } = parseText(others).script;
   const names = [...new Set(declarations.flatMap((cast) => cast.names))]
     .filter((name) => !name.startsWith('/'))
     .slice(0, 4);
@@ -92,7 +92,7 @@ function phrasesFor(line: string, others: string): string[] {
     .map(({ example }) => (paths[0] === undefined ? example : example.replace('/lock', paths[0])))
     .filter((phrase) => verb === undefined || next!.includes(firstWord(phrase)))
     .filter((phrase) => !new RegExp(`\\b${firstWord(phrase)}s? `).test(line))
-    .map((phrase) => (isOne ? third(phrase) : phrase));
+    .map((phrase) => (isOne ? inSingular(phrase) : phrase));
   if (verb !== undefined) return said;
   const written = actions.flatMap((action) => (action.does === 'write' ? [`the ${action.what} checks tokens`] : []));
   const permits = paths.map((path) => `${path} has 2 permits`);

@@ -33,7 +33,7 @@ test('mistakes are offered together, or the first is named', () => {
 
 test('what a correction changes is said before anybody accepts it', () => {
   const saying = sayingFor(`${late}\nsession timeout 1 s`);
-  expect(saying?.says).toBe('Did you mean this? ZooKeeper gives sessions of 4 s to 40 s, and not 1 s.');
+  expect(saying?.says).toBe('Did you mean this? ZooKeeper allows sessions of 4 s to 40 s, not 1 s.');
 });
 
 test('what happens is said although something expected isn’t understood', () => {

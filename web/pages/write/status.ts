@@ -27,7 +27,7 @@ export function sayingOf({
   if (text.trim() === '') return { is: 'empty', says: 'Write who does what, or start with an example.' };
   const [first, ...others] = diagnostics;
   // What the corrections leave out, add or had to reckon.
-  const notes = diagnostics.flatMap(({ note }) => (note === undefined ? [] : [` ${note}.`])).join('');
+  const notes = diagnostics.flatMap(({ notes = [] }) => notes.map((note) => ` ${note}.`)).join('');
   if (first?.replacesText && meant !== undefined) {
     const offer = { label: 'Use these sentences', text: meant };
     return { is: 'mistaken', says: `Was it like this?${notes}`, offer, sentences: meant };

@@ -1,92 +1,96 @@
 import { tokenize } from '../../parse/tokens.ts';
 import type { Rewrite, ScriptContext } from './context.ts';
-import { subjectsOf } from '../../parse/parse-line.ts';
+import { parseSubjects } from '../../parse/parse-sentence.ts';
 
-/** What is counted as others say it, and in our words. A rule that gives nothing leaves it to the next. */
+/** Rewrites an expectation about a count. A rule that returns undefined passes it to the next. */
 type Rule = readonly [
   words: RegExp,
-  ours: string | ((found: readonly string[], scene: ScriptContext) => Rewrite | string | undefined),
+  replacement: string | ((found: readonly string[], context: ScriptContext) => Rewrite | string | undefined),
 ];
 
-const i = (text: string) => new RegExp(`^(?:${text})$`, 'i');
+const whole = (text: string) => new RegExp(`^(?:${text})$`, 'i');
 const number = String.raw`(\d+|an?|one|two|three|four|five|six|eight|ten)`;
 const often = String.raw`(?:(only|exactly|just|at most|at least|no more than|not more than|more than) )?(once|twice|(?:\d+|two|three|four|five) times)`;
 const together = String.raw`(?:at once|at the same time|at a time|at any time|at any one time|simultaneously|concurrently|together|in parallel)`;
 const several = String.raw`(?:two|2|both|multiple|several|many|more than (?:one|1))`;
 const single = String.raw`(?:(?:only|exactly|just|at most|always|never more than|no more than|not more than) )*(?:one|1|a single)`;
-const chief = String.raw`(?:simultaneous |concurrent |active |lock )*(?:holders?|owners?|leaders?|masters?|controllers?|primar(?:y|ies)|schedulers?|workers?|clients?|nodes?)`;
+const holderNoun = String.raw`(?:simultaneous |concurrent |active |lock )*(?:holders?|owners?|leaders?|masters?|controllers?|primar(?:y|ies)|schedulers?|workers?|clients?|nodes?)`;
 const atOnce = String.raw`(?: (?:${together}|ever|holds? the lock|hold it|leads?|has the lock|have the lock|think(?:s)? (?:they|it) (?:lead|hold|ha)\w*(?: the lock| it)?))*`;
 const isDenied = /\b(?:never|not|no|don't|doesn't|isn't|aren't|can't|cannot|won't)\b/i;
 
 const rivalOf = ({ about }: ScriptContext) => (about === 'stand' ? 'false leader' : 'false holder');
 const valueOf = (word: string) => tokenize(word)[0]!.value || 1;
 
-const isOfHolding = /\b(?:hold\w*|has|have|own\w*|locks?|permits?|split|brain|think\w*|believe\w*)\b/i;
+const mentionsHolding = /\b(?:hold\w*|has|have|own\w*|locks?|permits?|split|brain|think\w*|believe\w*)\b/i;
 
 /**
- * Several at the same time. ZooKeeper gives a lock to one, so another who has it is a false one; but anybody can be at work.
+ * ZooKeeper grants a lock to one client, so a second holder is a false holder. Without a word for holding, workers are counted.
  *
- * @param most who may be: more than that are too many.
+ * @param most how many are allowed at the same time.
  */
-function rivals(isSo: boolean, words: string, scene: ScriptContext, most = 1): Rewrite {
-  // Of a lock with permits, several holders are no false ones.
-  const isOfFalse = (scene.hasPermits ? /\b(?:split|think|believe)/i : isOfHolding).test(words);
-  if (scene.about === 'take' && !isOfFalse) {
-    const text = isSo ? `at least ${most + 1} workers at once` : `at most ${most} worker${most > 1 ? 's' : ''} at once`;
+function rivals(isExpected: boolean, words: string, context: ScriptContext, most = 1): Rewrite {
+  // A semaphore can have several real holders.
+  const meansFalseHolder = (context.hasPermits ? /\b(?:split|think|believe)/i : mentionsHolding).test(words);
+  if (context.about === 'take' && !meansFalseHolder) {
+    const text = isExpected
+      ? `at least ${most + 1} workers at once`
+      : `at most ${most} worker${most > 1 ? 's' : ''} at once`;
     return {
       text,
-      tells: [isSo ? `Several at once are at least ${most + 1}` : `Never ${most + 1} is at most ${most}`],
+      reasons: [isExpected ? `Several at once means at least ${most + 1}` : `Never ${most + 1} is at most ${most}`],
     };
   }
-  const tells = [`${scene.service ?? 'ZooKeeper'} knows of 1 at a time: where there are 2, one is a ${rivalOf(scene)}`];
-  return { text: `${isSo ? 'a' : 'no'} ${rivalOf(scene)}`, tells };
+  const reasons = [
+    `${context.service ?? 'ZooKeeper'} allows 1 at a time: if there are 2, one is a ${rivalOf(context)}`,
+  ];
+  return { text: `${isExpected ? 'a' : 'no'} ${rivalOf(context)}`, reasons };
 }
 
-/** Where locks or an election are about who has it. */
-const ofRivals: readonly Rule[] = [
+/** For texts about a lock or an election. */
+const rivalRules: readonly Rule[] = [
   [
-    i(
+    whole(
       String.raw`(?:they |both |all )?(?:.* )?(?:block|wait for) each other(?: forever| for ever)?|(?:they|both|all)(?: of them| [\w-]+s)? (?:are |get )?(?:stuck|deadlocked|blocked)(?: for ?ever)?`,
     ),
     'a deadlock',
   ],
   [
-    i(
+    whole(
       String.raw`(?:the )?[\w-]+ (?:still |wrongly |falsely )*(?:thinks?|believes?|assumes?|is sure)(?: that)? (?:she|he|it|they)(?:'s| is| are)? (?:still )?(?:has|have|holds?|owns?|leads?|leading|(?:the )?leader|in charge)\b.*`,
     ),
-    (_, scene) => `a ${rivalOf(scene)}`,
+    (_, context) => `a ${rivalOf(context)}`,
   ],
   // `never more than 3 scrapers at once`
   [
-    i(
+    whole(
       String.raw`(?:there (?:is|are) )?(?:never more than|at most|no more than|not more than|up to|max(?:imum|\.)?|only|just|always) ${number}\b.* ${together}`,
     ),
-    ([all, most], scene) => {
+    ([all, most], context) => {
       const limit = valueOf(most!);
-      // Of a lock for several, who has it is as ZooKeeper says.
-      return limit > 1 && isOfHolding.test(all!) ? `at most ${limit} holders` : rivals(false, all!, scene, limit);
+      // For a semaphore, count the holders that ZooKeeper knows.
+      return limit > 1 && mentionsHolding.test(all!) ? `at most ${limit} holders` : rivals(false, all!, context, limit);
     },
   ],
   [
-    i(String.raw`(?:no|never|not) ${several} ${chief}${atOnce}|(?:no|never) split[- ]brain`),
+    whole(String.raw`(?:no|never|not) ${several} ${holderNoun}${atOnce}|(?:no|never) split[- ]brain`),
     ([all], at) => rivals(false, all!, at),
   ],
   // `exactly one leader at 30 s`
-  [i(String.raw`${single} ${chief}${atOnce}`), ([all], at) => rivals(false, all!, at)],
+  [whole(String.raw`${single} ${holderNoun}${atOnce}`), ([all], at) => rivals(false, all!, at)],
   // `they never work at the same time`, `ana and bo both hold the lock together`
   [
-    i(
+    whole(
       String.raw`(?:they|both|the two|all|the lock|${several} [\w-]+s|nobody|no two [\w-]+|.+ and [\w-]+)\b.* ${together}`,
     ),
-    ([all], scene) => rivals(!isDenied.test(all!), all!, scene),
+    ([all], context) => rivals(!isDenied.test(all!), all!, context),
   ],
   [
-    i(String.raw`(?:they|both|the two|.+ and [\w-]+|(?:the |their )?[\w-]+)\b.* overlaps?(?: each other)?`),
-    ([all], scene) => rivals(!isDenied.test(all!), all!, scene),
+    whole(String.raw`(?:they|both|the two|.+ and [\w-]+|(?:the |their )?[\w-]+)\b.* overlaps?(?: each other)?`),
+    ([all], context) => rivals(!isDenied.test(all!), all!, context),
   ],
   [
-    i(
-      String.raw`(?:there are )?${several} (?:${chief}|of them|(?:think|believe)s? )${atOnce}|(?:a )?split[- ]brain|both${atOnce}`,
+    whole(
+      String.raw`(?:there are )?${several} (?:${holderNoun}|of them|(?:think|believe)s? )${atOnce}|(?:a )?split[- ]brain|both${atOnce}`,
     ),
     ([all], at) => rivals(true, all!, at),
   ],
@@ -97,40 +101,40 @@ const plural = (count: number, noun: string) => `${count} ${noun}${count === 1 ?
 /** `only once`, `at most twice`, `never twice`. */
 function times(counter: string, isNot: boolean, how = '', word = ''): Rewrite {
   const count = valueOf(word);
-  const said = (text: string, tells: readonly string[] = []) => ({ text, tells });
+  const rewrite = (text: string, reasons: readonly string[] = []) => ({ text, reasons });
   if (isNot) {
     const most = /^more than/i.test(how) ? count : count - 1;
     const text = most === 0 ? `no ${counter}` : `at most ${plural(most, counter)}`;
-    return said(text, most === count ? [] : [`Never ${count} is ${text}`]);
+    return rewrite(text, most === count ? [] : [`Never ${count} is ${text}`]);
   }
   if (/^more than/i.test(how))
-    return said(`at least ${plural(count + 1, counter)}`, [`More than ${count} is at least ${count + 1}`]);
-  if (/^at least/i.test(how)) return said(`at least ${plural(count, counter)}`);
-  return said(`${/most|no more|not more/i.test(how) ? 'at most ' : ''}${plural(count, counter)}`);
+    return rewrite(`at least ${plural(count + 1, counter)}`, [`More than ${count} is at least ${count + 1}`]);
+  if (/^at least/i.test(how)) return rewrite(`at least ${plural(count, counter)}`);
+  return rewrite(`${/most|no more|not more/i.test(how) ? 'at most ' : ''}${plural(count, counter)}`);
 }
 
 /** A waiter also writes once the lock is free, with or without a fault. */
-function writes({ text, tells: told }: Rewrite, { about, names, faults }: ScriptContext): Rewrite {
+function writes({ text, reasons: given }: Rewrite, { about, names, faults }: ScriptContext): Rewrite {
   const { value = 0 } = tokenize(text).find(({ kind }) => kind === 'number') ?? {};
   const isAlways = about === 'take' && faults > 0 && value > 1 && value === names.length && !/^at/.test(text);
   return {
     text,
-    tells: isAlways ? [...told, `Each writes in turn, so there are ${value} also if nothing goes wrong`] : told,
+    reasons: isAlways ? [...given, `Each writes in turn, so there are ${value} even if nothing goes wrong`] : given,
   };
 }
 
 const paid = String.raw`(?:charged|billed|debited|pays|pay|charges|paid)`;
 
-const counts: readonly Rule[] = [
+const countRules: readonly Rule[] = [
   [
-    i(
+    whole(
       String.raw`(?:every|each|all) (?:the )?writes? (?:is|are|happens?|comes?)(?: \w+)? (?:under|with|inside|within|during) (?:the |a )?(?:lock|lease)`,
     ),
     'no write without the lock',
   ],
   // `orders is called 3 times`
   [
-    i(
+    whole(
       String.raw`(?:the )?([\w-]+) (?:is (?:called|asked|hit|queried)|gets (?:called|asked|hit)|receives calls|does the work) ${often}`,
     ),
     ([, target, how, word], { services, about }) =>
@@ -140,80 +144,82 @@ const counts: readonly Rule[] = [
   ],
   // `at most 3 calls to payments`, `db gets 27 calls`
   [
-    i(
+    whole(
       String.raw`(?:the )?([\w-]+) (?:gets|receives|sees) (.+) (?:calls?|requests?)|(.+) (?:calls?|requests?) (?:(?:to|at|on|reach(?:es)?|hits?) )?(?:the )?([\w-]+)`,
     ),
-    ([, called, got, many = got, target = called], scene) => {
+    ([, called, got, many = got, target = called], context) => {
       const text = `${many} call${/\b(?:1|one|an?|no)$/i.test(many!) ? '' : 's'}`;
-      return scene.services.includes(target!.toLowerCase()) ? (rewriteCount(text, scene) ?? text) : undefined;
+      return context.services.includes(target!.toLowerCase()) ? (rewriteCount(text, context) ?? text) : undefined;
     },
   ],
   // `the invoices are written only once`
   [
-    i(
+    whole(
       String.raw`(?:the )?([\w-]+) (?:is|are|gets?|was|were|isn't|aren't|goes|go) (never |not )?(?:only |just )?(?:\w+ed|sent|written|overwritten|out|made|built) ${often}`,
     ),
-    ([all, what, , how, word], scene) =>
-      what!.toLowerCase() === scene.written
-        ? writes(times('write', isDenied.test(all!.replace(/no(?:t)? more/i, '')), how, word), scene)
+    ([all, what, , how, word], context) =>
+      what!.toLowerCase() === context.written
+        ? writes(times('write', isDenied.test(all!.replace(/no(?:t)? more/i, '')), how, word), context)
         : undefined,
   ],
   [
-    i(String.raw`(?:the )?([\w-]+) (?:is|are|gets?|isn't|aren't) (?:(?:never|not) )?(?:\w+ed|sent|written|made|built)`),
+    whole(
+      String.raw`(?:the )?([\w-]+) (?:is|are|gets?|isn't|aren't) (?:(?:never|not) )?(?:\w+ed|sent|written|made|built)`,
+    ),
     ([all, what], { written }) =>
       what!.toLowerCase() !== written ? undefined : isDenied.test(all!) ? 'no write' : 'a write',
   ],
   // `two invoices`, where each writes the invoice
   [
-    i(String.raw`(\d+|two|three|four|five) ([\w-]+)s`),
-    ([, copies, what], scene) =>
-      what!.toLowerCase() === scene.written ? writes(times('write', false, '', copies), scene) : undefined,
+    whole(String.raw`(\d+|two|three|four|five) ([\w-]+)s`),
+    ([, copies, what], context) =>
+      what!.toLowerCase() === context.written ? writes(times('write', false, '', copies), context) : undefined,
   ],
   [
-    i(String.raw`(?:a |any )?(?:double|duplicate) (?:charge|payment)s?`),
-    () => ({ text: 'at least 2 charges', tells: ['A double charge is at least 2 charges'] }),
+    whole(String.raw`(?:a |any )?(?:double|duplicate) (?:charge|payment)s?`),
+    () => ({ text: 'at least 2 charges', reasons: ['A double charge is at least 2 charges'] }),
   ],
   [
-    i(String.raw`(?:no|never an?y?) (?:double|duplicate) (?:charge|payment)s?`),
-    () => ({ text: 'at most 1 charge', tells: ['Without a double one there is at most 1 charge'] }),
+    whole(String.raw`(?:no|never an?y?) (?:double|duplicate) (?:charge|payment)s?`),
+    () => ({ text: 'at most 1 charge', reasons: ['No double charge means at most 1 charge'] }),
   ],
   [
-    i(String.raw`.*\b(?:${paid}|taken|deducted) ${often}`),
+    whole(String.raw`.*\b(?:${paid}|taken|deducted) ${often}`),
     ([all, how, word], { about }) =>
       about === 'take' ? undefined : times('charge', isDenied.test(all!.replace(/\bnot? more/i, '')), how, word),
   ],
   // `the donor isn't charged`
   [
-    i(
+    whole(
       String.raw`(?:the )?[a-z][\w-]* (?:(?:is|gets?|was|does|did|has|never|not|isn't|doesn't|didn't|wasn't|been|be|still) )*(?:charged|billed|debited|pays?|paid)(?: (?:anything|nothing|at all))?`,
     ),
     ([all], { about }) =>
       about !== 'pay' ? undefined : isDenied.test(all!) || /nothing$/i.test(all!) ? 'no charge' : 'a charge',
   ],
   [
-    i(
+    whole(
       String.raw`(?:a |the )?(?:(?:old|former) [\w-]+ )?(?:late |stale |old )?write (?:is|gets|was|to be) (?:rejected|refused|denied|fenced(?: off)?|ignored)`,
     ),
     'a refused write',
   ],
-  [i(String.raw`(?:nobody|no one) (?:ever )?(?:overwrites?|clobbers?) \S.*`), 'no late write'],
-  [i(String.raw`(?:somebody|someone) (?:ever )?(?:overwrites?|clobbers?) \S.*`), 'a late write'],
-  [i(String.raw`never (?:a|an|any) (.+)`), ([, what]) => `no ${what}`],
+  [whole(String.raw`(?:nobody|no one) (?:ever )?(?:overwrites?|clobbers?) \S.*`), 'no late write'],
+  [whole(String.raw`(?:somebody|someone) (?:ever )?(?:overwrites?|clobbers?) \S.*`), 'a late write'],
+  [whole(String.raw`never (?:a|an|any) (.+)`), ([, what]) => `no ${what}`],
   // `every call is answered`
   [
-    i(
+    whole(
       String.raw`(?:every|each|all)(?: of)?(?: the)? (?:calls?|requests?) (?:is|are|gets?|get) (?:answered|served|through|an answer)|(?:every|each|all)?(?: of)?(?: the)? ?(?:calls?|requests?) (?:succeeds?|works?|goes? through)(?: again)?|no (?:call|request)s? (?:fails?|is lost|are lost|times? out)`,
     ),
     'no failed call',
   ],
-  [i(String.raw`(?:some |a )?(?:calls?|requests?) (?:fails?|times? out)`), 'a failed call'],
+  [whole(String.raw`(?:some |a )?(?:calls?|requests?) (?:fails?|times? out)`), 'a failed call'],
   [
-    i(String.raw`${number} or (more|fewer|less) (.+)`),
+    whole(String.raw`${number} or (more|fewer|less) (.+)`),
     ([, count, or, what]) => `at ${or === 'more' ? 'least' : 'most'} ${valueOf(count!)} ${what}`,
   ],
-  [i('a single (.+)'), '1 $1'],
+  [whole('a single (.+)'), '1 $1'],
   [
-    i(
+    whole(
       String.raw`(exactly|only|just|precisely|(?:no |not )?more than|(?:no |not )?(?:less|fewer) than|over|under|up to|max(?:imum)?|min(?:imum)?) (\d+|one|two|three|four|five|ten) (.+)`,
     ),
     ([, how, count, what]) =>
@@ -226,50 +232,50 @@ function bounded(how: string, value: number, what: string): Rewrite {
   const of = (least: string, by: number): Rewrite => {
     const now = value + by;
     const noun = now === 1 ? what.replace(/s$/, '') : what.replace(/([^s])$/, '$1s');
-    return { text: `${least} ${now} ${noun}`.trim(), tells: by === 0 ? [] : [`${how} ${value} is ${least} ${now}`] };
+    return { text: `${least} ${now} ${noun}`.trim(), reasons: by === 0 ? [] : [`${how} ${value} is ${least} ${now}`] };
   };
   const is = how.toLowerCase();
   if (/^(?:no|not) (?:more|over)|^up to|^max/.test(is)) return of('at most', 0);
   if (/^(?:no|not) (?:less|fewer)|^min/.test(is)) return of('at least', 0);
   if (/^(?:more|over)/.test(is)) return of('at least', 1);
   if (!/^(?:less|fewer|under)/.test(is)) return of('', 0);
-  return value === 1 ? { text: `no ${what.replace(/s$/, '')}`, tells: ['Fewer than 1 is none'] } : of('at most', -1);
+  return value === 1 ? { text: `no ${what.replace(/s$/, '')}`, reasons: ['Fewer than 1 is none'] } : of('at most', -1);
 }
 
-/** `exactly one charge`, `never two holders`, `only one pod migrates at a time`: so many of something. */
-export function rewriteCount(rest: string, scene: ScriptContext): Rewrite | undefined {
+/** `exactly one charge`, `never two holders`, `only one pod migrates at a time` */
+export function rewriteCount(rest: string, context: ScriptContext): Rewrite | undefined {
   const [, what = rest, when = ''] = /^(.+?)( (?:before|after|at) \d[\d.,]* ?[a-z]+)$/i.exec(rest) ?? [];
-  const isAboutOne = scene.about === 'stand' || scene.about === 'take';
-  for (const [words, ours] of [...(isAboutOne ? ofRivals : []), ...counts]) {
+  const hasRivals = context.about === 'stand' || context.about === 'take';
+  for (const [words, replacement] of [...(hasRivals ? rivalRules : []), ...countRules]) {
     const found = words.exec(what);
     if (!found) continue;
-    const said = typeof ours === 'string' ? what.replace(words, ours) : ours(found, scene);
-    if (typeof said === 'string') return { text: said + when, tells: [] };
-    if (said) return { ...said, text: said.text + when };
+    const rewrite = typeof replacement === 'string' ? what.replace(words, replacement) : replacement(found, context);
+    if (typeof rewrite === 'string') return { text: rewrite + when, reasons: [] };
+    if (rewrite) return { ...rewrite, text: rewrite.text + when };
   }
   return undefined;
 }
 
 /** `the stock is 10`, and `till-1 and till-2 read the stock, write the stock minus 1`: @returns 8. */
-export function countedIn(sentences: readonly string[]): number | undefined {
+export function finalCount(sentences: readonly string[]): number | undefined {
   const start = sentences.flatMap(
     (sentence) => /^(?:the )?[\w-]+ (?:is|=|starts? (?:at|with)) (\d+)$/i.exec(sentence)?.[1] ?? [],
   );
   const changes = sentences.flatMap((sentence) => {
     const [, sign = '', by] = /\bwrites? (?:the )?[\w-]+,? (\+|-|−|plus|minus) ?(\d+|one)$/i.exec(sentence) ?? [];
     if (by === undefined) return [];
-    const { subjects } = subjectsOf(tokenize(sentence));
+    const { subjects } = parseSubjects(tokenize(sentence));
     return [(/\+|plus/i.test(sign) ? 1 : -1) * tokenize(by)[0]!.value * subjects.length];
   });
   return start.length === 1 && changes.length > 0 ? changes.reduce((sum, by) => sum + by, Number(start[0])) : undefined;
 }
 
-/** `expect the stock is 8 at the end`: nobody counts here, but that is so if no update is lost. */
-export function rewriteUncounted(sentence: string, { counted }: ScriptContext): Rewrite | undefined {
+/** `expect the stock is 8 at the end`: writes have no value here, but it is true if no update is lost. */
+export function rewriteFinalCount(sentence: string, { finalCount }: ScriptContext): Rewrite | undefined {
   const [, number] =
     /^expect (?:that )?(?:the )?[\w-]+ (?:is|to be|=|ends (?:at|with)) (\d+)(?: (?:at|in) the end)?$/i.exec(sentence) ??
     [];
-  return number !== undefined && Number(number) === counted
-    ? { text: 'expect no lost update', tells: [`It is ${number} if no update is lost`] }
+  return number !== undefined && Number(number) === finalCount
+    ? { text: 'expect no lost update', reasons: [`It is ${number} if no update is lost`] }
     : undefined;
 }

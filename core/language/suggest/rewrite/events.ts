@@ -1,9 +1,9 @@
 import { path, type ScriptContext, type Rewrite } from './context.ts';
 import { tokenize } from '../../parse/tokens.ts';
 
-const isAsking = (about: ScriptContext['about']) => about === 'call' || about === 'pay';
+const isCalling = (about: ScriptContext['about']) => about === 'call' || about === 'pay';
 
-/** How an event is told by others, and what we call it. Before it stands a name, after it nothing. */
+/** Common ways to say an event, and its form. Each must match all that follows the name. */
 const events: readonly [RegExp, (about: ScriptContext['about']) => string | undefined][] = [
   [
     /^(?:is |gets? |becomes? |be |becoming )?(?:the |a |an )?(?:new |next |current |only |elected |acting )*(?:leader|leading|elected|promoted|master|primary|in charge)$/,
@@ -23,11 +23,11 @@ const events: readonly [RegExp, (about: ScriptContext['about']) => string | unde
   ],
   [
     /^(?:is |are |be |gets? |has |have |been )*(?:done|finished|through|ready|complete|completed|completes?|finish|finishes)(?: (?:with )?(?:the |its |his |her |their )?(?:work|job|task|turn|it|everything))?$/,
-    (about) => (about === 'take' ? 'is done' : isAsking(about) ? 'succeeds' : undefined),
+    (about) => (about === 'take' ? 'is done' : isCalling(about) ? 'succeeds' : undefined),
   ],
   [
     /^(?:(?:gets?|receives?|has|have|hears?) (?:an? |its |his |her |the )?(?:good )?(?:answer|reply|response|result|confirmation)|(?:is|gets) (?:answered|served)|(?:gets?|goes|comes) through|succeeds?|works)$/,
-    (about) => (isAsking(about) ? 'succeeds' : undefined),
+    (about) => (isCalling(about) ? 'succeeds' : undefined),
   ],
   [
     /^(?:(?:late |old |stale )?[\w-]+ )?(?:is|gets|be) (?:refused|rejected|denied|fenced(?: off)?|ignored|turned away)$/,
@@ -85,11 +85,11 @@ const stems: Readonly<Record<string, string>> = {
   releas: 'release',
 };
 
-export function eventFor(verb: string, who: string, scene: ScriptContext): string | undefined {
-  const { about, paths, written } = scene;
+export function eventFor(verb: string, who: string, context: ScriptContext): string | undefined {
+  const { about, paths, written } = context;
   if (/breaker$/i.test(who)) return breaker.find(([words]) => words.test(verb))?.[1];
   const isDoing = /^(writ|sav|updat|stor|tak|acquir|hold|gett|gain|lead|los|releas)ing\b/.exec(verb);
-  if (isDoing) return eventFor(verb.replace(isDoing[0], `${stems[isDoing[1]!] ?? isDoing[1]}s`), who, scene);
+  if (isDoing) return eventFor(verb.replace(isDoing[0], `${stems[isDoing[1]!] ?? isDoing[1]}s`), who, context);
   const known = events.find(([words]) => words.test(verb));
   if (known) return known[1](about);
   const writing = /^(?:writes?|saves?|updates?|stores?|overwrites?)(?: (?:to )?(?:the |a |its )?([\w-]+))?$/.exec(verb);
@@ -100,23 +100,23 @@ export function eventFor(verb: string, who: string, scene: ScriptContext): strin
   if (/^(?:lock|mutex|lease|it)$/.test(what)) return about === 'stand' ? 'leads' : 'holds the lock';
   if (paths.includes(what)) return `holds ${what}`;
   // `the partition`, of /partition-0
-  const meant = paths.filter((path) =>
+  const candidates = paths.filter((path) =>
     path
       .toLowerCase()
       .split(/[/:_-]/)
       .includes(what.replace(/^\//, '')),
   );
-  return meant.length === 1 ? `holds ${meant[0]}` : undefined;
+  return candidates.length === 1 ? `holds ${candidates[0]}` : undefined;
 }
 
-/** `the last one gets it`, `someone else leads`: who that is shows from the order in which they are named. */
-function pointed(event: string, { names, struck }: ScriptContext): Rewrite {
+/** `the last one gets it`, `someone else leads`: the order of the names tells who is meant. */
+function resolveReference(event: string, { names, victim }: ScriptContext): Rewrite {
   const last = /^the last (?:one|worker|client|of them)?\b ?/i;
   if (last.test(event) && names.length > 0)
-    return { text: event.replace(last, `${names.at(-1)} `), tells: [`The last one is ${names.at(-1)}`] };
-  const successor = names[names.indexOf(struck ?? '') + 1];
-  const isClear = struck !== undefined && successor !== undefined && (struck === names[0] || names.length === 2);
-  if (!isClear) return { text: event, tells: [] };
+    return { text: event.replace(last, `${names.at(-1)} `), reasons: [`The last one is ${names.at(-1)}`] };
+  const successor = names[names.indexOf(victim ?? '') + 1];
+  const isClear = victim !== undefined && successor !== undefined && (victim === names[0] || names.length === 2);
+  if (!isClear) return { text: event, reasons: [] };
   const text = event
     .replace(
       /^(?:some(?:one|body) else|(?:another|the other|the next)(?: (?:one|node|worker|client|pod|server))?)(?= )/i,
@@ -127,11 +127,11 @@ function pointed(event: string, { names, struck }: ScriptContext): Rewrite {
       /^(?:there is )?(?:a |the )?(?:new|next|another) (?:leader|master|primary)(?: is (?:elected|chosen|found|there)| takes over)?$/i,
       `${successor} leads`,
     );
-  return { text, tells: text === event ? [] : [`After ${struck} comes the next one, ${successor}`] };
+  return { text, reasons: text === event ? [] : [`The next one after ${victim} is ${successor}`] };
 }
 
 /** `the lock is held by bo` → `bo holds the lock`. */
-function swapped(event: string): string {
+function toActiveVoice(event: string): string {
   if (/^(?:the )?lock is (?:free|released|available|not held|unlocked)(?: again)?$/i.test(event))
     return 'nobody holds the lock';
   const [, who] =
@@ -153,35 +153,36 @@ function swapped(event: string): string {
 interface Subject {
   who: string;
   does: string;
-  tells: readonly string[];
+  reasons: readonly string[];
 }
 
 const ordinals = ['first', 'second', 'third', 'fourth', 'fifth'];
 
-/** @returns who it is about, and what they do: by name, by their place, or all of them. */
-export function subjectIn(event: string, scene: ScriptContext): Subject | undefined {
-  const asker = scene.services.length > 0 ? scene.names.find((name) => !scene.services.includes(name)) : undefined;
+/** @returns who it is about, and what they do: by name, by position, or as a group. */
+export function subjectIn(event: string, context: ScriptContext): Subject | undefined {
+  const caller =
+    context.services.length > 0 ? context.names.find((name) => !context.services.includes(name)) : undefined;
   const asked = /^(?:(?:the |a )?payment|the (?:call|request))(?= )/i;
-  const { text, tells } = pointed(asker ? event.replace(asked, asker) : event, scene);
-  const [who, verb] = partedAt(swapped(text).replace(/^no[- ]?one(?= )/i, 'nobody'), scene);
-  const does = who === undefined ? undefined : eventFor(verb.toLowerCase(), who, scene);
-  if (who !== undefined && does !== undefined) return { who, does, tells };
-  const members = scene.names.filter((name) => !scene.services.includes(name) && !/^\/|^breaker$/.test(name));
+  const { text, reasons } = resolveReference(caller ? event.replace(asked, caller) : event, context);
+  const [who, verb] = splitOffName(toActiveVoice(text).replace(/^no[- ]?one(?= )/i, 'nobody'), context);
+  const does = who === undefined ? undefined : eventFor(verb.toLowerCase(), who, context);
+  if (who !== undefined && does !== undefined) return { who, does, reasons };
+  const members = context.names.filter((name) => !context.services.includes(name) && !/^\/|^breaker$/.test(name));
   const [, place = '', ofOne = ''] = /^(?:the )?(first|second|third|fourth|fifth|last) (.+)$/i.exec(event) ?? [];
   const one = place.toLowerCase() === 'last' ? members.at(-1) : members[ordinals.indexOf(place.toLowerCase())];
   if (one !== undefined) {
-    const done = verbIn(ofOne, one, scene);
+    const done = verbIn(ofOne, one, context);
     // Finishing last means last of all the actors.
     const isLast = done === 'is done' && place.toLowerCase() === 'last';
     return done === undefined
       ? undefined
-      : { who: isLast ? 'everybody' : one, does: done, tells: [`The ${place} one is ${one}`] };
+      : { who: isLast ? 'everybody' : one, does: done, reasons: [`The ${place} one is ${one}`] };
   }
   const [, count = '', ofAll = ''] =
     /^((?:(?:at least|at most|both|all|every(?:one|body)?|each)(?: (?:the )?(?:\d+|two|three|four|five)\b)?|(?:only |exactly |just )?(?:\d+|one|two|three|four|five)))(?: of (?:them|the [\w-]+))? (.+)$/i.exec(
       event,
     ) ?? [];
-  const all = count === '' ? undefined : verbIn(ofAll, 'everybody', scene);
+  const all = count === '' ? undefined : verbIn(ofAll, 'everybody', context);
   if (all === undefined) return undefined;
   const number = tokenize(count).find(({ kind }) => kind === 'number')?.value;
   const isExact = /^(?:only|exactly|just|\d|one|two|three|four|five)/i.test(count) && number !== members.length;
@@ -192,21 +193,21 @@ export function subjectIn(event: string, scene: ScriptContext): Subject | undefi
   return {
     who: isPart ? `${/^at \w+ /i.exec(count)?.[0].toLowerCase() ?? ''}${number}` : 'everybody',
     does: all,
-    tells: number === undefined || isPart ? [] : [`All ${number} are everybody`],
+    reasons: number === undefined || isPart ? [] : [`All ${number} means everybody`],
   };
 }
 
-/** What somebody does, after a noun or without one: `scraper is done`. */
-function verbIn(words: string, who: string, scene: ScriptContext): string | undefined {
+/** Skips up to two words of a noun: `scraper is done`. */
+function verbIn(words: string, who: string, context: ScriptContext): string | undefined {
   const rest = words.toLowerCase().split(' ');
   return [0, 1, 2]
     .filter((at) => at < rest.length)
-    .map((at) => eventFor(rest.slice(at).join(' '), who, scene))
+    .map((at) => eventFor(rest.slice(at).join(' '), who, context))
     .find((other) => other !== undefined);
 }
 
 /** @returns who is named, and the rest. */
-function partedAt(event: string, { names, services }: ScriptContext): [who: string | undefined, verb: string] {
+function splitOffName(event: string, { names, services }: ScriptContext): [who: string | undefined, verb: string] {
   const [, the = '', who = '', of = '', verb = ''] =
     /^(the |a )?(?:(?:old|former|previous|first) (?=[\w-]+'s ))?([\p{L}\d][\p{L}\d_-]*)('s)? (.+)$/iu.exec(event) ?? [];
   const isKnown = [...names, ...services, 'breaker', 'nobody', 'everybody', 'somebody'].includes(who.toLowerCase());

@@ -3,30 +3,28 @@ import { rewriteCount } from './counts.ts';
 import { eventFor, subjectIn } from './events.ts';
 import { inPlural, isPlural } from '../../parse/form.ts';
 import { formatTime, tokenize } from '../../parse/tokens.ts';
-import { actionOf, partsOf, startsOf } from '../../build/setup.ts';
-import type { Declaration } from '../../parse/script.ts';
 
-const leads =
+const expectPrefix =
   /^(?:and |then |so )*(?:i |we |you )?(?:expect(?:s|ed|ing)?|assert|assume|ensure|verify|claim|check|test|prove|make sure)\b:?(?: that| to see| there(?:'s| is| are| will be| should be))?\s+/i;
 /** `both get the lock before 3 s` is a claim, even without `expect`. */
-const unled = /^(?=[\w-]+ (?:gets?|holds?|has|have) (?:the lock|a permit) (?:before|by|within) \d[^,]*$)/i;
+const bareExpectation = /^(?=[\w-]+ (?:gets?|holds?|has|have) (?:the lock|a permit) (?:before|by|within) \d[^,]*$)/i;
 
 /** `at 15 s bo has the lock` */
 const firstTime = new RegExp(`^(at|after|before|by|within) (${time}),? (.+)$`, 'i');
 
 /** `assert worker-2 acquires /jobs within 15s`, `bo should be the leader by 20 s`, `so when does bo take over??` */
-export function claimInOurWords(sentence: string, scene: ScriptContext): Rewrite | undefined {
-  const said = anyClaimInOurWords(sentence, scene);
-  // Calls are counted where they end, so their number says nothing of a layer on the way.
-  const isOfLayer = tokenize(sentence).some(({ text }) => scene.layers?.includes(text));
-  return isOfLayer && /\bcalls?\b/.test(said?.text ?? '') ? undefined : said;
+export function rewriteExpectation(sentence: string, context: ScriptContext): Rewrite | undefined {
+  const rewrite = rewriteAnyExpectation(sentence, context);
+  // Calls are counted where they end, so their number says nothing about a layer in between.
+  const mentionsLayer = tokenize(sentence).some(({ text }) => context.layers?.includes(text));
+  return mentionsLayer && /\bcalls?\b/.test(rewrite?.text ?? '') ? undefined : rewrite;
 }
 
-function anyClaimInOurWords(sentence: string, scene: ScriptContext): Rewrite | undefined {
-  const [lead] = leads.exec(sentence) ?? unled.exec(sentence) ?? [];
+function rewriteAnyExpectation(sentence: string, context: ScriptContext): Rewrite | undefined {
+  const [lead] = expectPrefix.exec(sentence) ?? bareExpectation.exec(sentence) ?? [];
   const should = /^(.+?) (?:should|must|has to|will|ought to) (.+)$/i.exec(sentence);
-  const asked = lead === undefined ? questionInOurWords(sentence, scene) : undefined;
-  if (asked?.isOurs) return { text: `expect ${asked.claim}`, tells: [] };
+  const asked = lead === undefined ? rewriteQuestion(sentence, context) : undefined;
+  if (asked?.isFinal) return { text: `expect ${asked.claim}`, reasons: [] };
   if (lead === undefined && !should && asked === undefined) return undefined;
   const rest = (asked?.claim ?? (lead === undefined ? `${should![1]} ${should![2]}` : sentence.slice(lead.length)))
     .replace(/ (?:should|must|will|to) (?=\w)/i, ' ')
@@ -39,36 +37,36 @@ function anyClaimInOurWords(sentence: string, scene: ScriptContext): Rewrite | u
     .replace(/^the (?:job|task) is (?:done|finished|over)\b/i, 'somebody is done')
     .replace(/^(?:everything|it all|the (?:whole )?(?:work|thing)) is (?:done|finished|over)\b/i, 'all are done')
     .trim();
-  const said =
-    rewriteCount(rest, scene) ??
-    waitInOurWords(rest, scene) ??
-    orderInOurWords(rest, scene) ??
-    eventInOurWords(rest, scene);
+  const rewrite =
+    rewriteCount(rest, context) ??
+    rewriteWait(rest, context) ??
+    rewriteOrder(rest, context) ??
+    rewriteEvent(rest, context);
   // A question that nothing answers isn't a claim.
-  if (!said && asked !== undefined) return undefined;
-  return { text: `expect ${said?.text ?? rest}`, tells: said?.tells ?? [] };
+  if (!rewrite && asked !== undefined) return undefined;
+  return { text: `expect ${rewrite?.text ?? rest}`, reasons: rewrite?.reasons ?? [] };
 }
 
 /** `ana overwrites bo's report`, `bo waits until ana's session expires`, `ana loses the lock before she writes`. */
-function orderInOurWords(claim: string, scene: ScriptContext): Rewrite | undefined {
+function rewriteOrder(claim: string, context: ScriptContext): Rewrite | undefined {
   const name = String.raw`(?:the )?([\w-]+)(?:'s(?: (?!session)[\w-]+)?)?`;
   const known = (...names: (string | undefined)[]) =>
-    names.every((name) => name && scene.names.includes(name.toLowerCase()));
+    names.every((name) => name && context.names.includes(name.toLowerCase()));
   const [, last, first] =
     new RegExp(`^${name} (?:overwrites|writes over|clobbers|replaces) ${name}$`, 'i').exec(claim) ?? [];
-  if (known(last, first)) return { text: `${last} writes after ${first} writes`, tells: [] };
+  if (known(last, first)) return { text: `${last} writes after ${first} writes`, reasons: [] };
   const rivalOf = (one: string) =>
-    scene.names.length === 2 ? scene.names.find((name) => name !== one.toLowerCase()) : undefined;
+    context.names.length === 2 ? context.names.find((name) => name !== one.toLowerCase()) : undefined;
   const [, winner = '', wins = ''] = /^(?:the )?([\w-]+) (.+) first$/i.exec(claim) ?? [];
-  const won = known(winner, rivalOf(winner)) ? eventFor(wins.toLowerCase(), winner, scene) : undefined;
-  if (won) return { text: `${winner} ${won} before ${rivalOf(winner)} ${won}`, tells: [] };
+  const won = known(winner, rivalOf(winner)) ? eventFor(wins.toLowerCase(), winner, context) : undefined;
+  if (won) return { text: `${winner} ${won} before ${rivalOf(winner)} ${won}`, reasons: [] };
   const [, waiting = '', whose] =
     /^(?:the )?([\w-]+) (?:has (?:to )?wait|must wait|waits?|is blocked)(?: (?:for|by) (?:the )?([\w-]+))?$/i.exec(
       claim,
     ) ?? [];
   const rival = whose ?? rivalOf(waiting);
-  if (scene.about === 'take' && known(waiting, rival))
-    return { text: `${waiting} holds the lock after ${rival} lets go`, tells: [] };
+  if (context.about === 'take' && known(waiting, rival))
+    return { text: `${waiting} holds the lock after ${rival} lets go`, reasons: [] };
   const [, who = '', verb = '', is = '', other = '', does = ''] =
     /^(?:the )?([\w-]+) (.+?) (before|after|until|only after|only when|only once) (?:the )?([\w-]+)(?:'s)? (.+)$/i.exec(
       claim,
@@ -78,13 +76,13 @@ function orderInOurWords(claim: string, scene: ScriptContext): Rewrite | undefin
   const waits = is.toLowerCase() === 'until' && /^(?:waits?|has to wait|must wait|is blocked|blocks)$/i.test(verb);
   if (is.toLowerCase() === 'until' && !waits) return undefined;
   const [one, next] = [
-    waits ? eventFor('gets the lock', who, scene) : eventFor(verb.toLowerCase(), who, scene),
-    eventFor(does.toLowerCase(), target, scene),
+    waits ? eventFor('gets the lock', who, context) : eventFor(verb.toLowerCase(), who, context),
+    eventFor(does.toLowerCase(), target, context),
   ];
   if (one && next && /^only/i.test(is))
-    return { text: `${sentenceOf(who, one, 'never')} before ${target} ${next}`, tells: [] };
+    return { text: `${sentenceOf(who, one, 'never')} before ${target} ${next}`, reasons: [] };
   return one && next
-    ? { text: `${who} ${one} ${waits ? 'after' : is.toLowerCase()} ${target} ${next}`, tells: [] }
+    ? { text: `${who} ${one} ${waits ? 'after' : is.toLowerCase()} ${target} ${next}`, reasons: [] }
     : undefined;
 }
 
@@ -93,7 +91,7 @@ const limits = new RegExp(
   'i',
 );
 
-/** How something is said to be so, which a sentence may say anywhere. */
+/** These may occur anywhere in a sentence. */
 const qualifiers = {
   isStill: /\b(?:still|keeps?|stays?|remains?)\b/i,
   isAgain: /\bagain\b|\ba second time\b|\b(?:is|are|comes?|gets?|has) (?:\w+ ){0,2}back\b/i,
@@ -101,13 +99,13 @@ const qualifiers = {
   isAlways: /\b(?:always|at (?:any|all|every) (?:times?|moments?)|all the time|the whole time|throughout)\b/i,
 };
 
-function eventInOurWords(claim: string, scene: ScriptContext): Rewrite | undefined {
-  const soon = soonInOurWords(claim, scene);
-  const said = timedInOurWords(soon.text, scene);
-  return said && { ...said, tells: [...soon.tells, ...said.tells] };
+function rewriteEvent(claim: string, context: ScriptContext): Rewrite | undefined {
+  const soon = rewriteRightAfter(claim, context);
+  const rewrite = rewriteTimedEvent(soon.text, context);
+  return rewrite && { ...rewrite, reasons: [...soon.reasons, ...rewrite.reasons] };
 }
 
-function timedInOurWords(claim: string, scene: ScriptContext): Rewrite | undefined {
+function rewriteTimedEvent(claim: string, context: ScriptContext): Rewrite | undefined {
   const rest = claim
     .replace(/ only (?:after|from) (?=\d)/i, ' not before ')
     .replace(/ (?:is |are )?still (?:works?|working|busy|running|at work) at (?=\d)/i, " isn't done before ")
@@ -134,56 +132,57 @@ function timedInOurWords(claim: string, scene: ScriptContext): Rewrite | undefin
   const how = Object.fromEntries(
     Object.entries(qualifiers).map(([name, words]) => [name, words.test(before)]),
   ) as Record<keyof typeof qualifiers, boolean>;
-  const found = subjectIn(plainly(before), scene);
+  const found = subjectIn(withoutQualifiers(before), context);
   if (!found) return undefined;
-  const { who, does, tells } = found;
+  const { who, does, reasons } = found;
   const isEnd = /end/i.test(limit);
   const at = isEnd ? 'the end' : /^\d+$/.test(limit) ? `${limit} s` : limit;
   const is = word.toLowerCase();
   // A breaker is closed before it ever opens: the first time that it closes, it is closed again.
   const again = how.isAgain && does !== 'closes' ? ' again' : '';
-  // All of them are, also those who were all along.
+  // `all are listed again` includes those that were never missing.
   if (how.isAgain && who === 'everybody')
-    return { text: sentenceOf(who, `${does} at ${is === '' || isEnd ? 'the end' : at}`), tells };
-  const said = (text: string, always = ''): Rewrite => ({ text: sentenceOf(who, text, always), tells });
+    return { text: sentenceOf(who, `${does} at ${is === '' || isEnd ? 'the end' : at}`), reasons };
+  const rewrite = (text: string, always = ''): Rewrite => ({ text: sentenceOf(who, text, always), reasons });
   const until = /^(?:before|until|till|not before|not until|by)$/.test(is);
   if (how.isAlways && !how.isNot) {
     const when = is === '' || isEnd ? '' : ` ${/^(?:after|from)$/.test(is) ? 'after' : until ? 'before' : ''} ${at}`;
-    return when.startsWith('  ') ? undefined : said(`${does}${when}`, 'always');
+    return when.startsWith('  ') ? undefined : rewrite(`${does}${when}`, 'always');
   }
   if (how.isStill && !how.isNot) {
     const isKept = /^(?:leads|is listed)$/.test(does) && !/\bstill\b/i.test(before);
-    if (isKept && (is === '' || (isEnd && is !== 'at'))) return said(does, 'always');
+    if (isKept && (is === '' || (isEnd && is !== 'at'))) return rewrite(does, 'always');
     // A client that is done releases the lock; it hasn't lost it.
-    if (is === '' && does.startsWith('holds')) return said('never loses the lock');
-    if (is === '' && /^is (?:open|closed)$/.test(does)) return said(does.replace('is', 'stays'));
-    if (is === '' || isEnd) return said(`${does} at the end`);
-    return /^(?:at|after|until|till)$/.test(is) ? said(`${does} at ${at}`) : undefined;
+    if (is === '' && does.startsWith('holds')) return rewrite('never loses the lock');
+    if (is === '' && /^is (?:open|closed)$/.test(does)) return rewrite(does.replace('is', 'stays'));
+    if (is === '' || isEnd) return rewrite(`${does} at the end`);
+    return /^(?:at|after|until|till)$/.test(is) ? rewrite(`${does} at ${at}`) : undefined;
   }
   if (how.isNot || is.startsWith('not ')) {
-    if (is === '' || (isEnd && is !== 'at')) return said(`${does}${again}`, 'never');
+    if (is === '' || (isEnd && is !== 'at')) return rewrite(`${does}${again}`, 'never');
     const when = until ? 'before' : /^(?:after|from|later than)$/.test(is) ? 'after' : is === 'at' ? 'at' : undefined;
-    return when && said(`${does}${again} ${when} ${at}`, 'never');
+    return when && rewrite(`${does}${again} ${when} ${at}`, 'never');
   }
-  if (is === '') return said(`${does}${again}`);
+  if (is === '') return rewrite(`${does}${again}`);
   if (/^(?:within|in|in under|in less than)$/.test(is) && !isEnd) {
-    const within = withinOf(who, `${does}${again}`, at, scene);
-    return within && { ...within, tells: [...tells, ...within.tells] };
+    const within = rewriteWithin(who, `${does}${again}`, at, context);
+    return within && { ...within, reasons: [...reasons, ...within.reasons] };
   }
   const isLasting = /^(?:leads|is (?:listed|missing|open|closed))$/.test(does);
-  if (isLasting && is === 'from' && / on$/i.test(rest)) return said(`${does} after ${at}`, 'always');
+  if (isLasting && is === 'from' && / on$/i.test(rest)) return rewrite(`${does} after ${at}`, 'always');
   const isHeld = isLasting || /\b(?:has|have|holds?)\b/i.test(before);
-  if (isHeld && /^(?:until|till)$/.test(is)) return said(`${does} at ${at}`);
-  if (/^(?:after|later than|from)$/.test(is)) return said(`${does}${again} after ${at}`);
+  if (isHeld && /^(?:until|till)$/.test(is)) return rewrite(`${does} at ${at}`);
+  if (/^(?:after|later than|from)$/.test(is)) return rewrite(`${does}${again} after ${at}`);
   // `breaker open at 15 s`
   const isState = /breaker$/i.test(who) && is === 'at';
   if (is === 'at')
-    return said(`${isState ? does.replace('opens', 'is open').replace('closes', 'is closed') : does}${again} at ${at}`);
-  return isEnd ? said(`${does}${again}`) : said(`${does}${again} before ${at}`);
+    return rewrite(
+      `${isState ? does.replace('opens', 'is open').replace('closes', 'is closed') : does}${again} at ${at}`,
+    );
+  return isEnd ? rewrite(`${does}${again}`) : rewrite(`${does}${again} before ${at}`);
 }
 
-/** An event without what is said of how it is so. */
-function plainly(event: string): string {
+function withoutQualifiers(event: string): string {
   return event
     .replace(/\bkeeps? (?:on )?/gi, 'holds ')
     .replace(/\b(?:stays|remains|remain|stay|isn't)\b/gi, 'is')
@@ -208,11 +207,11 @@ function sentenceOf(who: string, text: string, how = ''): string {
 }
 
 /** `as soon as search is back`, `right after the kill`: within a second of it. */
-function soonInOurWords(claim: string, { faultMs, overMs }: ScriptContext): Rewrite {
-  const tells: string[] = [];
+function rewriteRightAfter(claim: string, { faultMs, overMs }: ScriptContext): Rewrite {
+  const reasons: string[] = [];
   const woken = /,? (?:when|once|after) (?:s?he|it|they) (?:wakes?(?: up)?|is back|comes? back|recovers?|returns?)$/i;
   if (overMs !== undefined && woken.test(claim))
-    return { text: claim.replace(woken, ` at ${formatTime(overMs)}`), tells: [`That is at ${formatTime(overMs)}`] };
+    return { text: claim.replace(woken, ` at ${formatTime(overMs)}`), reasons: [`That is at ${formatTime(overMs)}`] };
   const text = claim.replace(
     /,? (?:as soon as|right after|directly after|immediately after|straight after|just after) (.+)$/i,
     (all, what: string) => {
@@ -222,34 +221,34 @@ function soonInOurWords(claim: string, { faultMs, overMs }: ScriptContext): Rewr
       );
       const atMs = isOver ? overMs : isFault ? faultMs : undefined;
       if (atMs === undefined) return all;
-      tells.push(`That is at ${formatTime(atMs)}, and ${formatTime(atMs + 1000)} is a second later`);
+      reasons.push(`That is at ${formatTime(atMs)}, and ${formatTime(atMs + 1000)} is a second later`);
       return ` before ${formatTime(atMs + 1000)}`;
     },
   );
-  return { text, tells };
+  return { text, reasons };
 }
 
-/** `within 15 s` counts from what breaks, and `before 17 s` from the beginning of the run. */
-function withinOf(who: string, does: string, limit: string, scene: ScriptContext): Rewrite | undefined {
-  const { faultMs, faults, struck, names, about } = scene;
-  if (!faultMs) return { text: `${sentenceOf(who, does)} before ${limit}`, tells: [] };
+/** `within 15 s` counts from the fault, and `before 17 s` from the beginning of the run. */
+function rewriteWithin(who: string, does: string, limit: string, context: ScriptContext): Rewrite | undefined {
+  const { faultMs, faults, victim, names, about } = context;
+  if (!faultMs) return { text: `${sentenceOf(who, does)} before ${limit}`, reasons: [] };
   // `before` is about the first time, which mustn't be one before the fault.
-  const wasSo =
+  const wasTrueBefore =
     does === 'succeeds'
       ? about === 'call'
-      : who.toLowerCase() === struck &&
-        (does === 'is listed' || (struck === names[0] && /^(?:leads|holds(?!.* again).*)$/.test(does)));
-  if (wasSo || (faults > 1 && /^somebody$|breaker$/i.test(who))) return undefined;
-  const next = who === 'somebody' && struck === names[0] && /^(?:leads|holds)/.test(does) ? names[1] : undefined;
+      : who.toLowerCase() === victim &&
+        (does === 'is listed' || (victim === names[0] && /^(?:leads|holds(?!.* again).*)$/.test(does)));
+  if (wasTrueBefore || (faults > 1 && /^somebody$|breaker$/i.test(who))) return undefined;
+  const next = who === 'somebody' && victim === names[0] && /^(?:leads|holds)/.test(does) ? names[1] : undefined;
   const endMs = faultMs + tokenize(limit)[0]!.value;
-  const tells = [
-    `Times count from the beginning of the run: ${limit} after what happens at ${formatTime(faultMs)} is ${formatTime(endMs)}`,
+  const reasons = [
+    `Times count from the beginning of the run: ${limit} after the fault at ${formatTime(faultMs)} is ${formatTime(endMs)}`,
   ];
-  return { text: `${sentenceOf(next ?? who, does)} before ${formatTime(endMs)}`, tells };
+  return { text: `${sentenceOf(next ?? who, does)} before ${formatTime(endMs)}`, reasons };
 }
 
 /** What an expectation can ask of a run: whether something happens, when, and how often. */
-const questions: readonly [words: RegExp, claim: string | ((scene: ScriptContext) => string | undefined)][] = [
+const questions: readonly [words: RegExp, claim: string | ((context: ScriptContext) => string | undefined)][] = [
   [/^when (?:is|are|will) there (?:be )?(.+)$/i, '$1'],
   [/^when (?:does|do|did|will|is|are|can|would) (.+)$/i, '$1'],
   [/^who (.+)$/i, 'somebody $1'],
@@ -271,49 +270,33 @@ const questions: readonly [words: RegExp, claim: string | ((scene: ScriptContext
   [/^(?:does|do|did|will|is|are|can|could|would) (.+)$/i, '$1'],
 ];
 
-/** @returns the claim whose verdict answers a question, and whether it is in our words. */
-export function questionInOurWords(
+/** @returns the expectation whose verdict answers a question. `isFinal` if it needs no more rewriting. */
+export function rewriteQuestion(
   sentence: string,
-  scene: ScriptContext,
-): { claim: string; isOurs: boolean } | undefined {
+  context: ScriptContext,
+): { claim: string; isFinal: boolean } | undefined {
   if (!sentence.endsWith('?')) return undefined;
   const asked = sentence.replace(/[\s?!]+$/, '').replace(/^(?:(?:so|and|but|ok|okay|now|then|hm+),? )+/i, '');
   const [words, answer] = questions.find(([one]) => one.test(asked)) ?? [];
-  const claim = typeof answer === 'function' ? answer(scene) : answer;
-  return claim === undefined ? undefined : { claim: asked.replace(words!, claim), isOurs: !claim.includes('$1') };
+  const claim = typeof answer === 'function' ? answer(context) : answer;
+  return claim === undefined ? undefined : { claim: asked.replace(words!, claim), isFinal: !claim.includes('$1') };
 }
 
-/** Time enough to connect and take a free lock, at the usual network delay. */
-const takingMs = 300;
-
-/** When each asks for which lock. Known only if all of them take one lock and then work once. */
-export function askingIn(declarations: readonly Omit<Declaration, 'line'>[]): NonNullable<ScriptContext['asking']> {
-  const parts = partsOf(declarations.map((cast) => ({ line: 0, ...cast }))).filter(({ name }) => !name.startsWith('/'));
-  const isPlain = parts.every(({ actions }) =>
-    /^take work(?: write)?$/.test(actions.map(({ does }) => does).join(' ')),
-  );
-  if (!isPlain) return {};
-  const starts = startsOf(parts, Math.min(...parts.map(({ actions }) => actionOf(actions, 'work')!.ms)));
-  return Object.fromEntries(
-    parts.map(({ name, actions }) => [name, { atMs: starts[name]!, path: actionOf(actions, 'take')!.path }]),
-  );
-}
+/** Enough time to connect and take a free lock, at the usual network delay. */
+const acquireMs = 300;
 
 /** `bo does not wait`, `bo waits forever` */
-export function waitInOurWords(
-  claim: string,
-  { about, names, paths, asking = {} }: ScriptContext,
-): Rewrite | undefined {
+export function rewriteWait(claim: string, { about, names, paths, requests = {} }: ScriptContext): Rewrite | undefined {
   const [, who = '', how = ''] = /^(?:the )?([\w-]+) (.+?)(?: for (?:the lock|it))?$/.exec(claim.toLowerCase()) ?? [];
   if (about !== 'take' || !names.includes(who)) return undefined;
   if (paths.length === 1 && /^(?:waits|blocks|hangs|is (?:stuck|blocked)) for ?ever$/.test(how))
-    return { text: `${who} never holds the lock`, tells: [] };
-  const asks = asking[who];
+    return { text: `${who} never holds the lock`, reasons: [] };
+  const asks = requests[who];
   if (!asks || !/^(?:does not|doesn't|never|won't|not) (?:(?:have|has|needs?) (?:to )?)?(?:wait|block)s?$/.test(how))
     return undefined;
-  const limit = formatTime(asks.atMs + takingMs);
+  const limit = formatTime(asks.atMs + acquireMs);
   return {
     text: `${who} holds ${paths.length > 1 ? asks.path : 'the lock'} before ${limit}`,
-    tells: [`Without waiting, ${who} starts at ${formatTime(asks.atMs)} and has the lock before ${limit}`],
+    reasons: [`Without waiting, ${who} starts at ${formatTime(asks.atMs)} and has the lock before ${limit}`],
   };
 }

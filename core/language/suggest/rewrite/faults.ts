@@ -4,7 +4,7 @@ import { formatTime, tokenize, type Token } from '../../parse/tokens.ts';
 import { eventFor } from './events.ts';
 import type { Rewrite, ScriptContext } from './context.ts';
 
-/** What others call a fault, as a word of its own. */
+/** Reduces phrases to a single word of `kinds` or `isEnd`. */
 const phrases: readonly [RegExp, string][] = [
   [/\b(?:cuts?|breaks?|drops?) (?:the )?network (?:of|for|to)\b/g, 'partition'],
   [/\bcuts? (?!off\b)(\S+) (?:off\b|(?=from\b))/g, 'partition $1 '],
@@ -75,26 +75,26 @@ const kinds: readonly [FaultSentence['type'], RegExp][] = [
 
 const isFault = ({ text }: Token) => kinds.some(([, words]) => words.test(text));
 
-/** After one of these, a time says when it is over. */
+/** A time after one of these is the end of the fault. */
 const isEnd = /^(back|returns?|recovers?|restart(s|ed)?|resumes?|heals?|wakes?|continues?|reconnects?)$/;
 
 /** Words that say nothing about a fault. */
-const isSmall =
+const isFiller =
   /^(the|an?|its?|his|her|their|is|are|was|falls?|gets?|has|have|goes|go|suffers?|hits?|experiences?|enters?|does|been|being|then|and|but|of|on|in|for|with|from|to|at|after|until|till|between|lasting|lasts?|during|because|due|by|it|he|she|got|runs?|cable|which|that|any|more|anymore|kubernetes|k8s|systemd|docker|supervisor|with|process|node|host|machine|vm|pod|container|jvm|service|laptop|computer|server|box|instance|app|program|job|kubectl|pod|network|long|full|big|short|major|sudden|suddenly|unexpectedly|completely|abruptly|just|also|again|up|later|whole|complete|once|simulate|inject|we|i|lets?|please|hard|starting|beginning|only|temporarily|briefly)$/;
 
 /** `at 10 s ana crashes`, `payments is down from 10 s to 20 s`, `ana has a 10 s GC pause`. */
-export function faultInOurWords(sentence: string, scene: ScriptContext): Rewrite | undefined {
-  const loss = lossInOurWords(sentence, scene);
+export function rewriteFault(sentence: string, context: ScriptContext): Rewrite | undefined {
+  const loss = rewriteLoss(sentence, context);
   if (loss) return loss;
-  const placed = placedIn(
+  const resolved = resolveOrdinals(
     sentence.replace(/^(?:(?:and|but|so|now|then|what if|what happens if|suppose|imagine),? )+(.*?)\?*$/i, '$1'),
-    scene,
+    context,
   );
-  const { moment, rest } = momentIn(placed.text, scene);
-  const known = [...scene.names, ...scene.services];
-  const whole = divided(rest, scene);
-  const told = [...placed.tells, ...whole.tells];
-  let text = withServers(timed(whole.text.toLowerCase()), scene, told);
+  const { trigger, rest } = splitOffTrigger(resolved.text, context);
+  const known = [...context.names, ...context.services];
+  const whole = rewriteSplit(rest, context);
+  const reasons = [...resolved.reasons, ...whole.reasons];
+  let text = nameServers(addUnits(whole.text.toLowerCase()), context, reasons);
   for (const [phrase, word] of phrases) text = text.replace(phrase, word);
   const tokens = tokenize(text).filter((token) => token.text !== ':' && token.text !== ',');
   const found = new Set<FaultSentence['type']>();
@@ -102,30 +102,30 @@ export function faultInOurWords(sentence: string, scene: ScriptContext): Rewrite
   for (const { kind, text: word } of tokens) {
     if (kind === 'time' || word === '-' || word === '–') continue;
     if (known.includes(word) || /^server-\d$/.test(word)) targets.push(word);
-    else if (/^(zookeeper|zk|ensemble|zookeepers)$/.test(word)) targets.push(...serversOf(scene));
-    else if (/^(both|everyone|everybody|all)$/.test(word)) targets.push(...scene.names);
-    else if (/^(leader|master|primary)$/.test(word) && scene.about === 'stand' && scene.names[0] !== undefined) {
-      const leader = leaderAt(moment === '' ? timesIn(tokens)?.atMs : undefined, scene);
+    else if (/^(zookeeper|zk|ensemble|zookeepers)$/.test(word)) targets.push(...allServers(context));
+    else if (/^(both|everyone|everybody|all)$/.test(word)) targets.push(...context.names);
+    else if (/^(leader|master|primary)$/.test(word) && context.about === 'stand' && context.names[0] !== undefined) {
+      const leader = leaderAt(trigger === '' ? timesIn(tokens)?.atMs : undefined, context);
       if (leader === undefined) return undefined;
       targets.push(leader);
-      told.push(
-        `${leader === scene.names[0] ? 'Whoever is named first leads first' : 'By then the next in line leads'}: ${leader}`,
+      reasons.push(
+        `${leader === context.names[0] ? 'The first candidate named leads first' : 'By then the next in line leads'}: ${leader}`,
       );
     } else {
       const [type] = kinds.find(([, words]) => words.test(word)) ?? [];
       if (type) found.add(type);
-      else if (!isEnd.test(word) && !isSmall.test(word)) return undefined;
+      else if (!isEnd.test(word) && !isFiller.test(word)) return undefined;
     }
   }
-  const type = found.size === 1 ? [...found][0]! : mixed(found, tokens);
+  const type = found.size === 1 ? [...found][0]! : resolveAmbiguous(found, tokens);
   if (!type || targets.length === 0) return undefined;
   const when = timesIn(tokens);
   if (!when) return undefined;
   const { atMs, forMs } = when;
   if (when.untilMs !== undefined)
-    told.push(`From ${formatTime(atMs!)} to ${formatTime(when.untilMs)} is ${formatTime(forMs!)}`);
+    reasons.push(`From ${formatTime(atMs!)} to ${formatTime(when.untilMs)} is ${formatTime(forMs!)}`);
   const lasts = forMs !== undefined && type !== 'expire' ? ` for ${formatTime(forMs)}` : '';
-  const does = `${type} ${formatList([...new Set(targets)])}${lasts}`;
+  const fault = `${type} ${formatList([...new Set(targets)])}${lasts}`;
   const returns = tokens.some((token) => isEnd.test(token.text));
   const example =
     lasts !== ''
@@ -136,10 +136,10 @@ export function faultInOurWords(sentence: string, scene: ScriptContext): Rewrite
           ? ' for 3 s'
           : '';
   const [code] = /\b5\d\d\b/.exec(rest) ?? [];
-  if (code !== undefined) told.push(`${code} means that it fails`);
-  const start = moment !== '' ? `${moment}: ` : `${formatTime(atMs ?? (isState.test(rest) ? 0 : 2000))}: `;
-  if (atMs === undefined && isState.test(rest)) told.push('What is so from the beginning is so from 0 s on');
-  return { text: `${start}${does}${example}`, tells: told };
+  if (code !== undefined) reasons.push(`${code} means that it fails`);
+  const start = trigger !== '' ? `${trigger}: ` : `${formatTime(atMs ?? (isState.test(rest) ? 0 : 2000))}: `;
+  if (atMs === undefined && isState.test(rest)) reasons.push('From the beginning means from 0 s');
+  return { text: `${start}${fault}${example}`, reasons };
 }
 
 const event =
@@ -150,25 +150,28 @@ const after =
   /^((?!when|once|as soon).+?) (?:right |just |immediately |shortly )?(after|when|while|once|as soon as) (?:(?:she|he|it|they|(\p{L}[\p{L}\d_-]*)) (?=\p{L}+s\b))?(\p{L}+(?:s|ing)\b[^,:]*)$/iu;
 
 /** `5 s after ana gets the lock, she crashes` is about ana. */
-function momentIn(sentence: string, scene: ScriptContext): { moment: string; rest: string } {
+function splitOffTrigger(sentence: string, context: ScriptContext): { trigger: string; rest: string } {
   const [, head, , whose, doing] = after.exec(sentence) ?? [];
   if (head !== undefined)
-    return momentIn(
-      `when ${whose ?? head.split(' ').find((word) => scene.names.includes(word.toLowerCase()))} ${doing}, ${head}`,
-      scene,
+    return splitOffTrigger(
+      `when ${whose ?? head.split(' ').find((word) => context.names.includes(word.toLowerCase()))} ${doing}, ${head}`,
+      context,
     );
   const [, when = '', who = '', verb = '', rest = ''] = event.exec(sentence) ?? [];
-  const does = scene.names.includes(who.toLowerCase()) ? eventFor(verb.toLowerCase(), who, scene) : undefined;
-  if (does === undefined) return { moment: '', rest: sentence };
+  const fault = context.names.includes(who.toLowerCase()) ? eventFor(verb.toLowerCase(), who, context) : undefined;
+  if (fault === undefined) return { trigger: '', rest: sentence };
   const start = / after$/i.test(when) ? when : 'when';
-  return { moment: `${start} ${who} ${does}`, rest: rest.replace(/^(?:she|he|it|they)\b/i, who) };
+  return { trigger: `${start} ${who} ${fault}`, rest: rest.replace(/^(?:she|he|it|they)\b/i, who) };
 }
 
 /** `the bank is down`, and not `the bank goes down`. */
 const isState = /\b(?:is|are) (?:down|dead|offline|unreachable|gone|unavailable|broken|frozen|stuck)\b/i;
 
-/** A process that is paused is often called dead as well, and one that restarts was killed. */
-function mixed(found: ReadonlySet<FaultSentence['type']>, tokens: readonly Token[]): FaultSentence['type'] | undefined {
+/** For a sentence with no word for a fault, or with two: `restart` is a kill, and a network that is `down` a partition. */
+function resolveAmbiguous(
+  found: ReadonlySet<FaultSentence['type']>,
+  tokens: readonly Token[],
+): FaultSentence['type'] | undefined {
   if (found.size > 1)
     return found.has('partition') &&
       found.size === 2 &&
@@ -180,12 +183,12 @@ function mixed(found: ReadonlySet<FaultSentence['type']>, tokens: readonly Token
 }
 
 /** `kill bo at 2`: a number without a unit is in seconds. */
-function timed(text: string): string {
+function addUnits(text: string): string {
   const plain = /\b(at|for|after|from|to|until|till|in) (\d+(?:\.\d+)?)(?=$|,| (?:and|for|at|to|until|till)\b)/g;
   return text.replace(plain, '$1 $2 s');
 }
 
-/** @returns when it begins and how long it lasts, from the words before each time; nothing if that isn't clear. */
+/** @returns when it begins and how long it lasts, from the words before each time; undefined if that is ambiguous. */
 function timesIn(tokens: readonly Token[]): { atMs?: number; forMs?: number; untilMs?: number } | undefined {
   let [atMs, forMs, untilMs] = [undefined, undefined, undefined] as (number | undefined)[];
   let isOver = false;
@@ -220,37 +223,37 @@ function timesIn(tokens: readonly Token[]): { atMs?: number; forMs?: number; unt
 }
 
 /** `partition n1 and n2 from n3, n4 and n5`: clients talk to ZooKeeper alone, which is with the larger group. */
-function divided(told: string, scene: ScriptContext): Rewrite {
-  const sentence = told.replace(
+function rewriteSplit(written: string, context: ScriptContext): Rewrite {
+  const sentence = written.replace(
     /\b(?:network|connection|link|connectivity)s? between (.+?) and (.+?)(?: (?:is|goes|gets|was) (?:down|cut|lost|broken|gone|interrupted|dead|partitioned)| (?:breaks?|fails?|drops?|dies))(?= for \d|$)/i,
     'partition $1 from $2',
   );
   const [all, first = '', second = ''] =
     /\bpartitions? (?:between )?(.+?) (?:from|and|vs\.?|\|) (.+?)(?= for \d|$)/i.exec(sentence) ?? [];
   const named = (text: string) =>
-    tokenize(text).flatMap((token) => (scene.names.includes(token.text) ? [token.text] : []));
+    tokenize(text).flatMap((token) => (context.names.includes(token.text) ? [token.text] : []));
   const isSplit = /\bfrom\b|\|/.test(all ?? '');
   const [one, other] = isSplit ? [named(first), named(second)] : [[], []];
-  if (!all || one.length === 0 || other.length === 0) return { text: sentence, tells: [] };
-  const cut = one.length <= other.length ? one : other;
-  const tells = [
-    `Clients talk to ${scene.service ?? 'ZooKeeper'} alone, and not to each other: this cuts off ${formatList(cut)}, and ${formatList(cut === one ? other : one)} can reach it`,
+  if (!all || one.length === 0 || other.length === 0) return { text: sentence, reasons: [] };
+  const smaller = one.length <= other.length ? one : other;
+  const reasons = [
+    `Clients talk only to ${context.service ?? 'ZooKeeper'}, not to each other: this cuts off ${formatList(smaller)}, and ${formatList(smaller === one ? other : one)} can reach it`,
   ];
-  return { text: sentence.replace(all, `partition ${formatList(cut)}`), tells };
+  return { text: sentence.replace(all, `partition ${formatList(smaller)}`), reasons };
 }
 
 /** `the first reply is lost` */
-export function lossInOurWords(sentence: string, { names }: ScriptContext): Rewrite | undefined {
-  const [, moment = '', what, target = names[0]] =
+export function rewriteLoss(sentence: string, { names }: ScriptContext): Rewrite | undefined {
+  const [, trigger = '', what, target = names[0]] =
     /^(\S+ ?\S*: )?(?:the |a |one )*(?:[\w-]+'s )?(?:first |single )?(reply|answer|response|ack\w*|request|message|call)(?: (?:to|of|from) ([\w-]+))? (?:(?:is|gets|goes|was) (?:lost|dropped|missing)|(?:never|doesn't|does not) (?:arrives?|comes?|gets? (?:through|there|back|home)))(?: back)?$/i.exec(
       sentence,
     ) ?? [];
   if (what === undefined || target === undefined || !names.includes(target)) return undefined;
   const isAnswer = !/^(request|message|call)$/i.test(what);
   return {
-    text: `${moment}lose a ${isAnswer ? 'reply to' : 'request of'} ${target}`,
-    tells: [
-      ...(target === names[0] ? [`It is ${target} who asks`] : []),
+    text: `${trigger}lose a ${isAnswer ? 'reply to' : 'request of'} ${target}`,
+    reasons: [
+      ...(target === names[0] ? [`The caller is ${target}`] : []),
       ...(/\bone\b/i.test(sentence) ? ['This is 1 message'] : []),
     ],
   };
@@ -258,9 +261,9 @@ export function lossInOurWords(sentence: string, { names }: ScriptContext): Rewr
 
 const ordinals = ['first', 'second', 'third', 'fourth', 'fifth'];
 
-/** `the first one` and `the last backup job` are somebody who has a name. */
-export function placedIn(sentence: string, { names, services }: ScriptContext): Rewrite {
-  const tells: string[] = [];
+/** Replaces `the first one` and `the last backup job` with a name. */
+export function resolveOrdinals(sentence: string, { names, services }: ScriptContext): Rewrite {
+  const reasons: string[] = [];
   const members = names.filter((name) => !services.includes(name) && name !== 'breaker');
   const text = sentence.replace(
     /\b(?:the )?(first|second|third|fourth|fifth|last) (?:(one|of them)\b|([a-z]+(?: [a-z]+)?))/gi,
@@ -271,31 +274,31 @@ export function placedIn(sentence: string, { names, services }: ScriptContext): 
         const theirs = article === undefined ? members.filter((name) => called.test(name)) : members;
         const who = place.toLowerCase() === 'last' ? theirs.at(-1) : theirs[ordinals.indexOf(place.toLowerCase())];
         if (who === undefined) continue;
-        tells.push(`The ${place.toLowerCase()} one is ${who}`);
+        reasons.push(`The ${place.toLowerCase()} one is ${who}`);
         return `${who}${(noun ?? '').slice(some.length)}`;
       }
       return all;
     },
   );
-  return { text, tells };
+  return { text, reasons };
 }
 
 /** `zookeeper node 2` is server-2, and `2 zookeeper nodes` are server-1 and server-2. */
-export function withServers(
+export function nameServers(
   text: string,
-  { names: known, about, servers, serversStruck: struck = 0 }: ScriptContext,
-  told: string[],
+  { names: known, about, servers, faultyServers = 0 }: ScriptContext,
+  reasons: string[],
 ): string {
   const [others, more = ''] =
     /\b(?:(\d|one|two) (?:more|other|further)|another) (?:zookeeper |zk )?(?:servers?|nodes?)\b/.exec(text) ?? [];
-  if (others !== undefined && struck > 0) {
+  if (others !== undefined && faultyServers > 0) {
     const count = more === '' ? 1 : tokenize(more)[0]!.value;
-    if (struck + count > servers) return text;
-    const names = Array.from({ length: count }, (_, at) => `server-${struck + at + 1}`);
-    told.push(`Servers have names: ${count} more ${count === 1 ? 'is' : 'are'} ${formatList(names)}`);
+    if (faultyServers + count > servers) return text;
+    const names = Array.from({ length: count }, (_, at) => `server-${faultyServers + at + 1}`);
+    reasons.push(`Servers have names: ${count} more ${count === 1 ? 'is' : 'are'} ${formatList(names)}`);
     return text.replace(others, formatList(names));
   }
-  // Those who stand for leader may be nodes, too.
+  // Candidates in an election may be called nodes, too.
   const own = about === 'stand' || known.some((name) => name.startsWith('node')) ? 'servers?' : 'servers?|nodes?';
   const some = new RegExp(
     `\\b(\\d|one|two|three|four|five)(?: of the)?(?: \\d)? (?:(?:zookeeper|zk) (?:nodes?|servers?)|${own})\\b`,
@@ -304,7 +307,7 @@ export function withServers(
   if (several !== undefined) {
     const count = tokenize(number!)[0]!.value;
     const names = Array.from({ length: Math.min(5, count) }, (_, at) => `server-${at + 1}`);
-    told.push(`Servers have names: ${count} of them are ${formatList(names)}`);
+    reasons.push(`Servers have names: ${count} of them are ${formatList(names)}`);
     return text.replace(several, formatList(names));
   }
   const node =
@@ -319,27 +322,33 @@ export function withServers(
     );
 }
 
-export function serversOf({ servers }: ScriptContext): string[] {
+export function allServers({ servers }: ScriptContext): string[] {
   return Array.from({ length: servers }, (_, at) => `server-${at + 1}`);
 }
 
-/** ZooKeeper looks for sessions to end once a tick. */
+/** ZooKeeper expires sessions once per tick. */
 const tickMs = 2000;
 
 /**
- * Who leads when a fault strikes “the leader”: the first in line to whom nothing has happened yet.
+ * Resolves “the leader” to the first candidate that no earlier fault has deposed.
  *
  * @returns undefined if only the run can tell, as during a takeover or after a fault that a session may survive.
  */
-export function leaderAt(atMs: number | undefined, scene: ScriptContext): string | undefined {
-  const { inLine: names = scene.names, faults, planned = [], sessionMs = 10_000, stepDownMs = Infinity } = scene;
+export function leaderAt(atMs: number | undefined, context: ScriptContext): string | undefined {
+  const {
+    startOrder: names = context.names,
+    faults,
+    scheduled = [],
+    sessionMs = 10_000,
+    stepDownMs = Infinity,
+  } = context;
   if (atMs === undefined) return faults > 1 ? undefined : names[0];
   if (atMs >= stepDownMs) return undefined;
   const deposed: string[] = [];
-  for (const { when, fault: strike } of planned) {
+  for (const { when, fault } of scheduled) {
     if (!('atMs' in when)) return undefined;
     if (when.atMs >= atMs) continue;
-    const { type, targets, forMs = Infinity } = strike;
+    const { type, targets, forMs = Infinity } = fault;
     const isSilent = (type === 'pause' || type === 'partition') && forMs > sessionMs + tickMs;
     const isOver = type === 'expire' || ((type === 'kill' || isSilent) && when.atMs + sessionMs + tickMs < atMs);
     if (!isOver || !targets.every((target) => names.includes(target))) return undefined;

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { inOurWords } from './rewrite-sentence.ts';
-import { nowhere, type ScriptContext } from './context.ts';
+import { rewriteSentence } from './rewrite-sentence.ts';
+import { emptyContext, type ScriptContext } from './context.ts';
 
-const lock: ScriptContext = { ...nowhere, names: ['ana', 'bo'], paths: ['/jobs'], about: 'take', faultMs: 2000 };
-const election: ScriptContext = { ...lock, paths: [], about: 'stand', struck: 'ana', faults: 1 };
-const calls: ScriptContext = { ...nowhere, names: ['web', 'api'], services: ['api'], about: 'call' };
+const lock: ScriptContext = { ...emptyContext, names: ['ana', 'bo'], paths: ['/jobs'], about: 'take', faultMs: 2000 };
+const election: ScriptContext = { ...lock, paths: [], about: 'stand', victim: 'ana', faults: 1 };
+const calls: ScriptContext = { ...emptyContext, names: ['web', 'api'], services: ['api'], about: 'call' };
 
 test.each([
   [lock, 'ana crashes at 3 s and comes back after 5 s', '3 s: kill ana for 5 s'],
@@ -18,12 +18,12 @@ test.each([
   [lock, '10: restart bo (takes 2 s)', '10 s: kill bo for 2 s'],
   [{ ...lock, names: ['client-1', 'client-2'] }, '5 s: kill client 2', '5 s: kill client-2'],
   [{ ...lock, servers: 5 }, '5 s: kill 2 servers', '5 s: kill server-1 and server-2'],
-  [{ ...lock, servers: 5, serversStruck: 2 }, '8 s: kill 1 more server', '8 s: kill server-3'],
+  [{ ...lock, servers: 5, faultyServers: 2 }, '8 s: kill 1 more server', '8 s: kill server-3'],
   [{ ...lock, servers: 3 }, '5 s: restart node 2', '5 s: kill server-2 for 3 s'],
   [calls, 'api is down from 10s to 20s', '10 s: kill api for 10 s'],
   [election, '5 s: the network between ana and bo is down for 20 s', '5 s: partition ana for 20 s'],
-])('a fault in %o: %s', (scene, sentence, ours) => {
-  expect(inOurWords(sentence, scene)?.text).toBe(ours);
+])('a fault in %o: %s', (context, sentence, ours) => {
+  expect(rewriteSentence(sentence, context)?.text).toBe(ours);
 });
 
 test.each([
@@ -43,8 +43,8 @@ test.each([
   [election, 'expect a new leader within 20 s', 'expect bo leads before 22 s'],
   [election, 'expect at most one leader at any time', 'expect no false leader'],
   [calls, 'expect the breaker closed again by 60s', 'expect the breaker closes before 60s'],
-])('a claim in %o: %s', (scene, sentence, ours) => {
-  expect(inOurWords(sentence, scene)?.text).toBe(ours);
+])('a claim in %o: %s', (context, sentence, ours) => {
+  expect(rewriteSentence(sentence, context)?.text).toBe(ours);
 });
 
 test.each([
@@ -68,18 +68,23 @@ test.each([
   ['ana takes /lock at 8, works 3 s', '8 s: ana takes /lock, works 3 s'],
   ['payments registers in consul', 'payments registers /services/payments'],
 ])('%s', (sentence, ours) => {
-  expect(inOurWords(sentence, nowhere)?.text).toBe(ours);
+  expect(rewriteSentence(sentence, emptyContext)?.text).toBe(ours);
 });
 
 test.each(['ana hums', 'ana and bo take /jobs, work 5 s', 'session'])('%s is left as it is', (sentence) => {
-  expect(inOurWords(sentence, lock)).toBeUndefined();
+  expect(rewriteSentence(sentence, lock)).toBeUndefined();
 });
 
-const semaphore: ScriptContext = { ...nowhere, names: ['bot-1', 'bot-2', 'bot-3'], paths: ['/api'], about: 'take' };
+const semaphore: ScriptContext = {
+  ...emptyContext,
+  names: ['bot-1', 'bot-2', 'bot-3'],
+  paths: ['/api'],
+  about: 'take',
+};
 const list: ScriptContext = { ...semaphore, about: 'register' };
-const payment: ScriptContext = { ...nowhere, names: ['shop', 'bank'], services: ['bank'], about: 'pay' };
+const payment: ScriptContext = { ...emptyContext, names: ['shop', 'bank'], services: ['bank'], about: 'pay' };
 const written: ScriptContext = { ...lock, written: 'invoices' };
-const cut: ScriptContext = { ...calls, faultMs: 10_000, overMs: 14_000 };
+const sourceText: ScriptContext = { ...calls, faultMs: 10_000, overMs: 14_000 };
 
 test.each([
   [lock, 'expect both are done before 10 s', 'expect everybody is done before 10 s'],
@@ -102,9 +107,9 @@ test.each([
   [payment, 'expect the customer pays only once', 'expect 1 charge'],
   [payment, "expect the shop isn't charged", 'expect no charge'],
   [payment, 'expect the shop is never charged twice', 'expect at most 1 charge'],
-  [cut, 'expect the breaker closes as soon as api is back', 'expect the breaker closes before 15 s'],
-  [cut, 'expect web gets an answer in the end', 'expect web succeeds'],
-  [cut, 'how many calls does api get?', 'expect a call'],
+  [sourceText, 'expect the breaker closes as soon as api is back', 'expect the breaker closes before 15 s'],
+  [sourceText, 'expect web gets an answer in the end', 'expect web succeeds'],
+  [sourceText, 'how many calls does api get?', 'expect a call'],
   [lock, 'expect at 15 s bo has the lock', 'expect bo holds the lock at 15 s'],
   [lock, 'expect bo gets the lock only after ana is done', 'expect bo never holds the lock before ana is done'],
   [lock, 'expect the lock is never free', 'expect somebody always holds the lock'],
@@ -112,6 +117,6 @@ test.each([
   [list, 'expect bot-1 is back on the list before 30 s', 'expect bot-1 is listed again before 30 s'],
   [list, 'expect only 2 bots are on the list at 20 s', 'expect 2 are listed at 20 s'],
   [lock, 'so when does bo take over??', 'expect bo holds the lock'],
-])('a claim or a question in %o: %s', (scene, sentence, ours) => {
-  expect(inOurWords(sentence, scene)?.text).toBe(ours);
+])('a claim or a question in %o: %s', (context, sentence, ours) => {
+  expect(rewriteSentence(sentence, context)?.text).toBe(ours);
 });

@@ -111,7 +111,7 @@ function parseTrigger(text: string): Pick<ServedFault, 'afterMs' | 'event'> {
   if (who === undefined) return { afterMs: parseTime(text) };
   // Unlike a path in a text, that of a real znode may contain punctuation.
   const tokens = action.split(' ').flatMap((word) => (word.startsWith('/') ? [pathToken(word)] : tokenize(word)));
-  const event = triggerForms.map((form) => matchForm(form, tokens)?.said).find(Boolean);
+  const event = triggerForms.map((form) => matchForm(form, tokens)).find(Boolean);
   if (!event)
     throw new RangeError(`serve can't wait for "${who} ${action}"; try ${who} holds /lock, or ${who} writes /report`);
   return { afterMs: after === undefined ? 0 : parseTime(after), event: { who, ...event } };

@@ -1,0 +1,178 @@
+/** Checks the faults, expectations and settings of a script against the setup that was built from it. */
+import { canInject, faultKinds, injectableKinds, serverNames } from '../../scenario/faults.ts';
+import { formatList } from '../../text/sentence.ts';
+import { diagnosticAt, type Diagnostic } from '../parse/diagnostic.ts';
+import type { Counter, ScriptEvent } from '../parse/events.ts';
+import { nearestWord } from '../parse/nearest.ts';
+import { eventsIn, type ScheduledFault, type Script } from '../parse/script.ts';
+import { hostNamed, serviceOf } from '../parse/services.ts';
+import { topics, type Topic } from './participants.ts';
+import type { Setup } from './setup.ts';
+
+interface Scope {
+  setup: Setup;
+  /** ZooKeeper's, if the run uses it. */
+  servers: readonly string[];
+  service: string | undefined;
+}
+
+type SourceLine = Pick<ScheduledFault, 'line' | 'text'>;
+
+export function checkReferences(
+  { faults, expects, settings, lines }: Script,
+  setup: Setup,
+  topic: Topic,
+): Diagnostic[] {
+  const usesZooKeeper = Object.keys(setup.actors).some((address) => address.endsWith('/session'));
+  const service = serviceOf(settings);
+  const scope = { setup, service, servers: usesZooKeeper ? serverNames(settings.servers ?? 1) : [] };
+  const statements = [...faults, ...expects];
+  const zooKeeperSettings = [lines.sessionTimeoutMs, lines.servers, service ? undefined : lines.client];
+  return [
+    ...faults.flatMap((fault) => checkFault(fault, scope) ?? []),
+    ...expects.flatMap((expectation) =>
+      eventsIn(expectation).flatMap((event) => checkEvent(expectation, event, scope) ?? []),
+    ),
+    ...statements.flatMap((statement) => {
+      const counter = 'claim' in statement && 'counter' in statement.claim ? [statement.claim.counter.id] : [];
+      const observed = [...counter, ...eventsIn(statement).map(({ does }) => does)];
+      return observed.flatMap((what) => checkPossible(statement.line, what, setup, topic) ?? []);
+    }),
+    ...zooKeeperSettings.flatMap((line) =>
+      usesZooKeeper || line === undefined
+        ? []
+        : diagnosticAt(line, 'inapplicable', 'This run has no ZooKeeper sessions'),
+    ),
+  ];
+}
+
+function checkName(
+  { line, text }: SourceLine,
+  name: string,
+  { setup: { names }, servers, service }: Scope,
+): Diagnostic | undefined {
+  const all = [...names, ...servers];
+  if (all.includes(name)) return undefined;
+  // `pauseana` lacks a space.
+  const near = nearestWord(name, all) ?? all.find((known) => known.length > 2 && name.endsWith(known));
+  const known =
+    names.length > 6
+      ? `${names.slice(0, 3).join(', ')} … ${names.at(-1)}`
+      : [...all, ...(service ? ['the server'] : [])].join(', ');
+  const suggestion = near && text.replace(new RegExp(`(?<![\\w-])${name}(?![\\w-])`, 'iu'), near);
+  return diagnosticAt(line, 'unknown-name', `Unknown name “${name}”; this text has ${known}`, suggestion);
+}
+
+function checkEvent(source: SourceLine, { who, count, does, path }: ScriptEvent, scope: Scope): Diagnostic | undefined {
+  const { names, holds, paths = [] } = scope.setup;
+  const { line, text } = source;
+  const isGroup = count !== undefined || who === 'somebody';
+  // In a run of calls, the names mix callers and services, so they are not a group.
+  if (isGroup && holds === undefined)
+    return diagnosticAt(line, 'unknown-name', `Who? This text has ${names.join(', ')}`);
+  const unknown = isGroup || who === 'nobody' ? undefined : checkName(source, who, scope);
+  if (unknown || does !== 'hold') return unknown;
+  const locks = paths.join(', ');
+  if (path === undefined)
+    return paths.length > 1 ? diagnosticAt(line, 'unknown-name', `Which lock? This text has ${locks}`) : undefined;
+  if (paths.includes(path)) return undefined;
+  const near = nearestWord(path, paths);
+  return diagnosticAt(
+    line,
+    'unknown-name',
+    `There is no ${path} here; this text has ${locks}`,
+    near && text.replace(path, near),
+  );
+}
+
+function checkFault(scheduled: ScheduledFault, scope: Scope): Diagnostic | undefined {
+  const { setup, servers, service } = scope;
+  const { names, faultTypes, partitionable } = setup;
+  const { type, targets } = scheduled.fault;
+  const isServiceFault = canInject('simulator', type, 'service');
+  const isService = (name: string) =>
+    !names.includes(name) && (name === 'server' || hostNamed(name) === (service ?? 'ZooKeeper'));
+  const serviceTarget = service || isServiceFault ? targets.find(isService) : undefined;
+  const unknown = [
+    ...targets.map((name) => (name === serviceTarget ? undefined : checkName(scheduled, name, scope))),
+    ...eventsIn(scheduled).map((event) => checkEvent(scheduled, event, scope)),
+  ].find(Boolean);
+  if (unknown) return unknown;
+  const invalid = (message: string) => diagnosticAt(scheduled.line, 'invalid-fault', message);
+  const list = (types: Setup['faultTypes']) => formatList(types.map((kind) => faultKinds[kind].name));
+  if (type === 'partition' && partitionable !== undefined && targets.some((name) => name !== partitionable))
+    return invalid(`Only ${partitionable} can be partitioned here, which cuts off all its callers`);
+  if (!faultTypes.includes(type)) return invalid(`The faults for this run are ${list(faultTypes)}`);
+  if (isServiceFault && !serviceTarget) return invalid(`${targets[0]} isn’t a server`);
+  const { needsServers } = faultKinds[type];
+  if (needsServers === 'several' && servers.length === 1) return invalid('That needs “3 servers”');
+  const hitsServer = serviceTarget !== undefined || targets.some((name) => servers.includes(name));
+  if (hitsServer && !isServiceFault && !canInject('simulator', type, 'server'))
+    return invalid(`The faults for a server are ${list(injectableKinds('simulator', 'server'))}`);
+  return needsServers === 'one' && servers.length > 1
+    ? invalid('That doesn’t work with several servers yet')
+    : undefined;
+}
+
+type Observable = ScriptEvent['does'] | Counter['id'];
+
+/** The events and counters of each topic. A message about a missing one shows the first topic that has it. */
+const observables: Readonly<Record<Topic, readonly Observable[]>> = {
+  take: [
+    'hold',
+    'letGo',
+    'lose',
+    'done',
+    'giveUp',
+    'expire',
+    'write',
+    'refuse',
+    'deadlock',
+    'holder',
+    'falseHolder',
+    'job',
+    'worker',
+    'strayWrite',
+    'lateWrite',
+    'lostUpdate',
+    'refusedWrite',
+  ],
+  stand: ['lead', 'lose', 'expire', 'write', 'refuse', 'leader', 'falseLeader', 'lateWrite', 'refusedWrite'],
+  register: ['findable', 'missing', 'expire'],
+  call: ['open', 'close', 'succeed', 'giveUp', 'call', 'failedCall', 'refusedCall'],
+  pay: ['charge', 'succeed', 'giveUp', 'call'],
+};
+
+const topicExamples: Readonly<Record<Topic, string>> = {
+  take: 'ana takes /lock',
+  stand: 'ana and bo stand for leader',
+  register: 'ana registers /services/ana',
+  call: 'web calls payments',
+  pay: 'shop pays the bank',
+};
+
+export function needsTopic(line: number, topic: Topic): Diagnostic {
+  const message = `That needs a text that begins like “${topicExamples[topic]}”`;
+  return diagnosticAt(line, topic === 'pay' ? 'needs-payment' : 'inapplicable', message);
+}
+
+/** Rejects an event or a counter that can't occur in this run: an expectation that can't fail would check nothing. */
+function checkPossible(line: number, what: Observable, setup: Setup, topic: Topic): Diagnostic | undefined {
+  const inapplicable = (message: string) => diagnosticAt(line, 'inapplicable', message);
+  const isInTopic = observables[topic].includes(what);
+  if (/write|refuse$/i.test(what) && isInTopic && !setup.written)
+    return inapplicable('Nothing is written here: add “write the report” to what the clients do');
+  if ((what === 'lateWrite' || what === 'strayWrite') && setup.isGuarded === false)
+    return inapplicable('No write can be late or without the lock here: there is no lock that all writers take');
+  if (what === 'lostUpdate' && !setup.isRead)
+    return inapplicable(
+      `A lost update needs a read first: add “read the ${setup.written?.name ?? 'report'}” to what the clients do, or expect a late write`,
+    );
+  if (setup.paths?.length === 0 && ['hold', 'letGo', 'lose', 'falseHolder', 'deadlock'].includes(what))
+    return inapplicable('There is no lock here');
+  if (isInTopic) return undefined;
+  return needsTopic(
+    line,
+    topics.find((other) => observables[other].includes(what))!,
+  );
+}
