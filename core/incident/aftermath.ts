@@ -2,7 +2,8 @@
  * What a client did after it lost a lock. The servers know when the lock was lost; only the client's own log shows the
  * rest.
  */
-import type { ClientLog, LogEntry, LossDiagnosis, LogInterval } from './client-log/client-log.ts';
+import type { TimeRange } from './ephemeral.ts';
+import type { ClientLog, LogEntry, LossDiagnosis } from './client-log/client-log.ts';
 import { diagnoseLoss } from './client-log/diagnose.ts';
 import { baseName } from '../zk/paths.ts';
 import type { EphemeralHolding } from './incident.ts';
@@ -146,7 +147,7 @@ function mayBeAbout(text: string, path = ''): boolean {
  */
 function gaveUpIn(
   entries: readonly LogEntry[],
-  { fromMs, toMs }: LogInterval,
+  { fromMs, toMs }: TimeRange,
   releases: readonly LogEntry[],
 ): number | undefined {
   const last = releases.findLast(({ atMs }) => atMs > fromMs && atMs < toMs);
@@ -198,11 +199,11 @@ const longPart = 0.5;
  * paused.
  */
 function silenceIn(
-  silences: readonly LogInterval[],
-  held: LogInterval & { timeoutMs: number },
+  silences: readonly TimeRange[],
+  held: TimeRange & { timeoutMs: number },
   wasPaused: boolean,
-): LogInterval | undefined {
-  const lengthMs = ({ fromMs, toMs }: LogInterval) => toMs - fromMs;
+): TimeRange | undefined {
+  const lengthMs = ({ fromMs, toMs }: TimeRange) => toMs - fromMs;
   const found = silences.find((silence) => {
     const isLong = lengthMs(silence) > longPart * held.timeoutMs;
     return (

@@ -53,15 +53,8 @@ export function figureNarration(named: NamedIncident, history: ServerHistory): F
 
 function viewOf({ incident, nameOf, aftermath }: NamedIncident, history: ServerHistory): FigureWindow {
   const { gaps, unconfirmedFromMs, source, outages } = history;
-  return {
-    ...incidentWindow(incident, history, aftermath),
-    gaps,
-    nameOf,
-    ...(unconfirmedFromMs !== undefined && { unconfirmedFromMs }),
-    ...(aftermath && { aftermath }),
-    ...(outages && { outages }),
-    ...(source && { source }),
-  };
+  const range = incidentWindow(incident, history, aftermath);
+  return { ...range, gaps, nameOf, unconfirmedFromMs, aftermath, outages, source };
 }
 
 const maxSentences = 60;

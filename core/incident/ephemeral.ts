@@ -1,3 +1,9 @@
+/** Milliseconds since 1970. */
+export interface TimeRange {
+  fromMs: number;
+  toMs: number;
+}
+
 /**
  * Why an ephemeral was deleted.
  *

@@ -1,6 +1,6 @@
 /** Combines the servers' record with the clients' logs, and gives each incident its headline. */
 import type { ClientLog } from './client-log/client-log.ts';
-import { type EphemeralHolding, type Incident, incidentsIn, type LockLoss } from './incident.ts';
+import { type EphemeralHolding, type Incident, incidentsIn, type LockLoss, worstLoss } from './incident.ts';
 import {
   type OtherHoldings,
   type Aftermath,
@@ -8,6 +8,7 @@ import {
   aftermathFromTrace,
   type CertaintyLog,
 } from './aftermath.ts';
+import { groupBy } from './group-by.ts';
 import { type NameOf, clientNamer } from './names.ts';
 import type { ServerHistory } from './read-history.ts';
 import { incidentHeadline } from './headline.ts';
@@ -62,9 +63,9 @@ export function explainIncidents(
       outages,
       sinceMs,
       isMoment,
-      ...(shownMs && { shownMs }),
+      shownMs,
     });
-    return { incident, nameOf, headline, harm, ...(aftermath && { aftermath }) };
+    return { incident, nameOf, headline, harm, aftermath };
   });
   // Those in which a client’s log proves harm come first.
   return explained.sort((a, b) => b.harm - a.harm);
@@ -88,10 +89,6 @@ function since(incident: Incident, sinceMs = -Infinity): Incident | undefined {
   };
 }
 
-function worstLoss(losses: readonly LockLoss[]): LockLoss | undefined {
-  return losses.findLast(({ successor }) => successor) ?? losses.at(-1);
-}
-
 /** Limitation: only this many of the latest losses are compared with the clients' logs. */
 const maxCompared = 200;
 
@@ -102,21 +99,12 @@ interface Evidence {
   sinceMs: number | undefined;
 }
 
-function holdingsByClient(
-  incidents: readonly Incident[],
-  logs: ReadonlyMap<string, ClientEvidence>,
-): Evidence['holds'] {
-  const holds = new Map<ClientEvidence, EphemeralHolding[]>();
-  for (const { purpose, holdings } of logs.size === 0 ? [] : incidents)
-    for (const holding of purpose === 'list' ? [] : holdings) {
-      const client = logs.get(holding.ephemeral.session);
-      if (!client) continue;
-      const some = holds.get(client);
-      if (some) some.push(holding);
-      else holds.set(client, [holding]);
-    }
-  for (const all of holds.values()) all.sort((a, b) => a.fromMs - b.fromMs);
-  return holds;
+function holdingsByClient(incidents: readonly Incident[], logs: Evidence['logs']): Evidence['holds'] {
+  const known = incidents
+    .flatMap(({ purpose, holdings }) => (purpose === 'list' ? [] : holdings))
+    .filter(({ ephemeral }) => logs.has(ephemeral.session))
+    .sort((a, b) => a.fromMs - b.fromMs);
+  return groupBy(known, ({ ephemeral }) => logs.get(ephemeral.session)!);
 }
 
 /** What a client writes under another lock says nothing of the one that it lost. */

@@ -9,18 +9,17 @@ import {
   type Wedge,
 } from '../frame/figure/figure.ts';
 import { cutAt } from '../frame/figure/spans.ts';
-import type { Ephemeral, EphemeralKind } from './ephemeral.ts';
+import type { Ephemeral, EphemeralKind, TimeRange } from './ephemeral.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';
 import type { Aftermath } from './aftermath.ts';
 import { capitalizeName, type NameOf } from './names.ts';
-import type { TimeRange } from './wording.ts';
 
 /** What to draw, and what is known about it. */
 export interface FigureWindow {
   fromMs: number;
   toMs: number;
   /** Transactions are missing here. */
-  gaps: readonly { fromMs: number; toMs: number }[];
+  gaps: readonly TimeRange[];
   /** Later transactions may never have been committed. */
   unconfirmedFromMs?: number;
   nameOf: NameOf;

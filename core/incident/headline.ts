@@ -2,11 +2,12 @@
  * The first sentences of a report. Each clause comes from the ensemble's record or a client's log, or is marked as a
  * possibility.
  */
+import type { TimeRange } from './ephemeral.ts';
 import { calmSentence } from './calm-sentence.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';
 import type { Aftermath } from './aftermath.ts';
 import { capitalizeName } from './names.ts';
-import { wallClockTime, removerOf, type Headline, type NarrationOptions, type TimeRange } from './wording.ts';
+import { wallClockTime, removerOf, type Headline, type NarrationOptions } from './wording.ts';
 import { formatLongDuration } from '../text/duration.ts';
 
 export function incidentHeadline(incident: Incident, options: NarrationOptions): Headline {

@@ -57,8 +57,11 @@ function incidentAt(location: LockLocation): Incident {
     if (location.purpose === 'list' && successor && lost.ephemeral.removedBy === successor.ephemeral.session) return [];
     return [successor ? { lost, successor } : { lost }];
   });
-  const worst = losses.findLast(({ successor }) => successor) ?? losses.at(-1);
-  return { ...location, holdings, losses, absent: [...absent], doubtful, ...worst };
+  return { ...location, holdings, losses, absent: [...absent], doubtful, ...worstLoss(losses) };
+}
+
+export function worstLoss(losses: readonly LockLoss[]): LockLoss | undefined {
+  return losses.findLast(({ successor }) => successor) ?? losses.at(-1);
 }
 
 /** Servers expire sessions in batches, once per tick. */

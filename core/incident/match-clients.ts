@@ -2,10 +2,9 @@
 import type { ClientLog, LossDiagnosis, LogFile } from './client-log/client-log.ts';
 import { zoneOfOffset, zoneOfExpiry } from './client-log/clock-offset.ts';
 import { baseName } from '../zk/paths.ts';
-import type { Ephemeral } from './ephemeral.ts';
+import type { Ephemeral, TimeRange } from './ephemeral.ts';
 import { groupBy } from './group-by.ts';
 import { formatLongDuration } from '../text/duration.ts';
-import type { TimeRange } from './wording.ts';
 import type { ClientEvidence } from './explain.ts';
 import { diagnoseLoss } from './client-log/diagnose.ts';
 import { readClientLogs } from './client-log/read-client-logs.ts';
@@ -93,8 +92,8 @@ export function readClients(
 }
 
 /** Merges overlapping intervals, because every line of a log is compared with them. */
-function mergeIntervals(intervals: { fromMs: number; toMs: number }[]) {
-  const all: { fromMs: number; toMs: number }[] = [];
+function mergeIntervals(intervals: TimeRange[]) {
+  const all: TimeRange[] = [];
   for (const interval of intervals.sort((a, b) => a.fromMs - b.fromMs)) {
     const last = all.at(-1);
     if (last && interval.fromMs <= last.toMs) last.toMs = Math.max(last.toMs, interval.toMs);

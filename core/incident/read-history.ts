@@ -3,12 +3,12 @@ import { transactionsIn } from '../zk/disk/log-file.ts';
 import { readSnapshot, type SnapshotState } from '../zk/disk/snapshot-file.ts';
 import type { Reading, Transaction } from '../zk/disk/transaction.ts';
 import { epochOf, follows } from '../zk/disk/zxid.ts';
-import type { EphemeralQueue } from './ephemeral.ts';
+import type { EphemeralQueue, TimeRange } from './ephemeral.ts';
 import { EphemeralTracker, type TrackerOptions } from './ephemeral-tracker.ts';
 import { type Findings, merge } from './merge.ts';
 import type { DiskFile, ServerFiles, ServerLogs } from './files.ts';
 import { formatLongDuration } from '../text/duration.ts';
-import { formatIsoTime, type TimeRange } from './wording.ts';
+import { formatIsoTime } from './wording.ts';
 
 export interface HistoryQuery extends TrackerOptions {
   toMs?: number;
@@ -193,13 +193,8 @@ export interface CommittedReading extends Reading, Findings {
 /** @returns what the servers of one ensemble have committed, in order. @throws {Unreadable} */
 export function committedIn({ servers, snapshots }: ServerFiles, reading: CommittedReading): Iterable<Transaction> {
   const logs = servers.map((server) => transactionsOf(server, reading));
-  return logs.length === 1
-    ? logs[0]!
-    : merge(
-        logs,
-        snapshots.map(({ zxid }) => zxid),
-        reading,
-      );
+  const zxids = snapshots.map(({ zxid }) => zxid);
+  return logs.length === 1 ? logs[0]! : merge(logs, zxids, reading);
 }
 
 /** This many damaged places in a file are listed; the rest are only counted. */

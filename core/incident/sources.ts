@@ -1,6 +1,7 @@
 /** The entry point: sorts the files that the user opened, reads them, and explains the incidents in them. */
 import { type Hints, type Unmatched, type ClientFile, clientNames, isClientLog, readClients } from './match-clients.ts';
 import { namesFromData } from './names.ts';
+import { formatFirst } from '../text/sentence.ts';
 import { decodeUtf8Loosely } from '../zk/utf8.ts';
 import { type HistoryQuery, type ServerHistory, readHistory } from './read-history.ts';
 import { historyOfTraces, isTrace, readClientTraces, type ClientTraceFile } from './client-trace.ts';
@@ -81,14 +82,13 @@ export function explainSources(
 export function whyNoIncidents(history: ServerHistory, whole?: ServerHistory): string {
   const incidents = whole ? explainIncidents(whole, { names: new Map(), evidence: [] }) : [];
   const paths = [...new Set(incidents.map(({ incident }) => incident.path))];
-  const named = paths.slice(0, mostOthers).join(', ');
   const { fromMs, toMs } = whole ?? history;
   const covers = Number.isFinite(fromMs) ? `, from ${formatIsoTime(fromMs)} to ${formatIsoTime(toMs)}` : '';
   return [
     `these logs have no lock, election, semaphore or registration${whole ? ' in that place and time' : ''}${covers}`,
     paths.length === 0
       ? 'only ephemeral znodes count: a lock in a persistent znode, such as ShedLock’s, looks like any other data'
-      : `elsewhere there are ${named}${paths.length > mostOthers ? ` and ${paths.length - mostOthers} more` : ''}`,
+      : `elsewhere there are ${formatFirst(paths, mostOthers)}`,
     ...history.notes,
   ].join('; ');
 }
@@ -137,11 +137,8 @@ function describeIgnoredFiles(others: readonly NamedFile[]): string[] {
     return bytes > 0 && !isTransactionLog(head) && !usual.test(name.slice(name.lastIndexOf('/') + 1));
   });
   if (missed.length === 0) return [];
-  const names = missed.slice(0, maxNames).map(nameWithKind).join(', ');
-  const more = missed.length > maxNames ? ` and ${missed.length - maxNames} more` : '';
-  return [
-    `Ignored, because neither a server nor a client wrote ${missed.length === 1 ? 'it' : 'them'}: ${names}${more}`,
-  ];
+  const names = formatFirst(missed.map(nameWithKind), maxNames);
+  return [`Ignored, because neither a server nor a client wrote ${missed.length === 1 ? 'it' : 'them'}: ${names}`];
 }
 
 /** @returns `shot.png (a picture)` */

@@ -1,14 +1,8 @@
 /** Types and phrases that headlines, timelines and reports share. All times are written in UTC. */
 import { timeOfDay } from '../frame/figure/axis.ts';
-import type { Ephemeral } from './ephemeral.ts';
+import type { Ephemeral, TimeRange } from './ephemeral.ts';
 import type { Aftermath } from './aftermath.ts';
 import type { NameOf } from './names.ts';
-
-/** Milliseconds since 1970. */
-export interface TimeRange {
-  fromMs: number;
-  toMs: number;
-}
 
 /** The first sentences of a report, and the id of the lesson that explains them. */
 export interface Headline {

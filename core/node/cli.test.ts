@@ -64,8 +64,8 @@ test('a trace is checked in less memory than it would fill', async () => {
 
 describe('bad usage is a 2 and one line that says what would be right', () => {
   test.each([
-    [[], 'say what to do: lessons, run, break, figure, check, open, who, serve, try, site, or --help'],
-    [['sing'], 'there is no command "sing"; there are: lessons, run, break, figure, check, open, who, serve, try'],
+    [[], 'missing command; use lessons, run, break, figure, check, open, who, serve, try, site, or --help'],
+    [['sing'], 'unknown command "sing"; the commands are lessons, run, break, figure, check, open, who, serve, try'],
     [['run'], '"run" takes one lesson: zootrope run LESSON[/VARIANT]'],
     [['run', 'nothing'], 'there is no lesson "nothing"; there is: session, registration'],
     [['run', 'timing-not-load/none'], 'has no variant "none"; it has: as-written, jitter, five-a-second, semaphore, '],
@@ -109,7 +109,7 @@ describe('a trace that cannot be believed is a 2 and one line', async () => {
     ['of an unknown lesson', whole.replace('timing-not-load', 'never-heard-of'), 'there is no lesson "never-heard-of"'],
     ['with a knob out of range', whole.replace('"callers":3', '"callers":3000'), 'knob "callers" takes'],
     ['with a line that is not JSON', [...lines.slice(0, 5), '{', ...lines.slice(5)].join('\n'), 'line 6'],
-    ['altered', whole.replace(/"token":\d+/, '"token":1'), `line ${held + 1}: the machines do not do this`],
+    ['altered', whole.replace(/"token":\d+/, '"token":1'), `line ${held + 1}: the replay does not produce this record`],
   ])('%s', async (name, text, message) => {
     const file = path(`${name.replaceAll(' ', '-')}.ndjson`);
     writeFileSync(file, text);
@@ -127,7 +127,7 @@ test('a trace of an earlier version, whose machines did something else, is check
   const { exit, stdout, stderr } = await callZootrope('check', path('earlier.ndjson'), '--json');
   expect([exit, stderr]).toEqual([
     0,
-    expect.stringMatching(/line \d+: .*; it is of an earlier version, and is checked/),
+    expect.stringMatching(/line \d+: .*; the trace is from an earlier version, so the rest is checked/),
   ]);
   const { claims } = JSON.parse(stdout) as { claims: { id: string; verdict: string }[] };
   // Scripts look for the ids that claims had.

@@ -1,3 +1,5 @@
+import type { TimeRange } from '../ephemeral.ts';
+
 /**
  * What the log of one process shows about its ZooKeeper sessions and its work.
  *
@@ -13,9 +15,9 @@ export interface ClientLog {
    */
   name: string;
   /** From the first line to the last of each file, in order. */
-  covers: LogInterval[];
+  covers: TimeRange[];
   /** The longest intervals without a line, in order. */
-  silences: LogInterval[];
+  silences: TimeRange[];
   clock: ClockCorrection;
   /** The client's own sessions, in the order in which it opened them. */
   sessions: OwnSession[];
@@ -38,11 +40,6 @@ export interface ClientLog {
   served: ServedSession[];
   /** For a server's log, the lines in which it refused clients. */
   refusals: string[];
-}
-
-export interface LogInterval {
-  fromMs: number;
-  toMs: number;
 }
 
 /** The correction that has been applied to a log's times. */
@@ -129,7 +126,7 @@ export interface Expiry {
   text: string;
 }
 
-export interface Pause extends LogInterval {
+export interface Pause extends TimeRange {
   /** The line, for quoting. */
   text: string;
 }
@@ -181,7 +178,7 @@ export interface ReadOptions {
   /** When each expired session ended. This reveals the time zone of a log that starts after its session did. */
   expiredMs?: ReadonlyMap<string, number>;
   /** The intervals of interest. In a long log, writes outside them are dropped; sessions and losses never are. */
-  around?: readonly LogInterval[];
+  around?: readonly TimeRange[];
   /** For times without a zone: the offset from UTC at that local time. The default is UTC. */
   aheadMs?: (localMs: number) => number;
   /** A time close to the log's, such as now, for lines that have no year or an ambiguous date such as 05/12/26. */

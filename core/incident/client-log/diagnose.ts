@@ -1,4 +1,5 @@
 /** Explains from a log why a session or a connection was lost, and whether the client or the ensemble was the cause. */
+import type { TimeRange } from '../ephemeral.ts';
 import { formatLongDuration } from '../../text/duration.ts';
 import type {
   ClientLog,
@@ -6,7 +7,6 @@ import type {
   LossDiagnosis,
   LostConnection,
   Pause,
-  LogInterval,
   ServedSession,
 } from './client-log.ts';
 import { reasonIn } from './messages.ts';
@@ -247,9 +247,9 @@ function linesBefore({ atMs, session }: LostConnection, { covers, silences }: Cl
   const fromMs = atMs - (session?.timeoutMs ?? 10_000);
   const cover = covers.find((span) => span.fromMs <= atMs && span.toMs >= atMs);
   if (!cover) return 'unknown';
-  const whole = (span: LogInterval) => span.toMs - span.fromMs;
-  const lengthThen = (span: LogInterval) => Math.min(span.toMs, atMs) - Math.max(span.fromMs, fromMs);
-  const longest = silences.reduce<LogInterval | undefined>(
+  const whole = (span: TimeRange) => span.toMs - span.fromMs;
+  const lengthThen = (span: TimeRange) => Math.min(span.toMs, atMs) - Math.max(span.fromMs, fromMs);
+  const longest = silences.reduce<TimeRange | undefined>(
     (best, silence) => (lengthThen(silence) > (best ? lengthThen(best) : 0) ? silence : best),
     undefined,
   );

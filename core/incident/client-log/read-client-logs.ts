@@ -1,12 +1,5 @@
-import type {
-  ClientLog,
-  LogEntry,
-  LogFile,
-  ReadOptions,
-  ServedSession,
-  LogInterval,
-  ClockCorrection,
-} from './client-log.ts';
+import type { TimeRange } from '../ephemeral.ts';
+import type { ClientLog, LogEntry, LogFile, ReadOptions, ServedSession, ClockCorrection } from './client-log.ts';
 import { clockCorrection } from './clock-offset.ts';
 import { reconstructSessions } from './sessions.ts';
 import { type LogMessage, mayBeMessage, quoted, reasonIn, parseMessage } from './messages.ts';
@@ -131,7 +124,7 @@ function distinctWork(logs: readonly ProcessLog[]): LogEntry[] {
 }
 
 function shifted({ span, silences, messages, work, ...log }: ProcessLog, byMs: number): ProcessLog {
-  const moved = ({ fromMs, toMs }: LogInterval) => ({ fromMs: fromMs - byMs, toMs: toMs - byMs });
+  const moved = ({ fromMs, toMs }: TimeRange) => ({ fromMs: fromMs - byMs, toMs: toMs - byMs });
   const at = <T extends { atMs: number }>(entry: T) => ({ ...entry, atMs: entry.atMs - byMs });
   return { ...log, span: moved(span), silences: silences.map(moved), messages: messages.map(at), work: work.map(at) };
 }
@@ -153,8 +146,8 @@ function servedIn(messages: readonly LogMessage[]): ServedSession[] {
 
 /** The relevant lines that one process wrote to one file. */
 interface ProcessLog {
-  span: LogInterval;
-  silences: LogInterval[];
+  span: TimeRange;
+  silences: TimeRange[];
   knownBy: Exclude<ClockCorrection['knownBy'], 'record'>;
   messages: LogMessage[];
   work: LogEntry[];

@@ -1,5 +1,6 @@
 import { lessons } from '../../../lessons/index.ts';
 import type { Model } from '../../../lessons/kit/model.ts';
+import { formatColumns } from '../../text/sentence.ts';
 import type { Options } from './options.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
@@ -12,7 +13,7 @@ export function listLessons(operands: string[], { json }: Options): number {
   return 0;
 }
 
-/** With what only its earlier edition has: `run` takes those names as well. */
+/** Includes the names that only its earlier edition has, because `run` accepts those too. */
 function summary({ earlier, ...lesson }: Model) {
   const { id, title, question, path, vantage } = lesson;
   const editions = [lesson, ...(earlier ? [earlier] : [])];
@@ -67,6 +68,5 @@ function unique<Named extends { id: string }>(all: readonly Named[]): Named[] {
 }
 
 function table(rows: string[][]): string[] {
-  const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => row[column]!.length)));
-  return rows.map((row) => `    ${row.map((cell, column) => cell.padEnd(widths[column]!)).join('  ')}`.trimEnd());
+  return formatColumns(rows).map((line) => `    ${line}`);
 }

@@ -134,7 +134,7 @@ test('a picture that nobody named replaces no other', () => {
 
 test.each([
   [[], '"open" takes files or folders of a ZooKeeper server: '],
-  [['no/such/folder'], 'there is no no/such/folder'],
+  [['no/such/folder'], 'no/such/folder does not exist'],
   [['docs'], 'no transaction log in docs; '],
   [[join(fixture, 'ben.log')], 'no session or connection was lost in ben; '],
   [[fixture, '--from', 'noon'], '--from takes a time such as 2026-12-17T21:40, in UTC, not "noon"'],

@@ -26,8 +26,7 @@ import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';
 import { progress, withProgress } from './progress.ts';
 
-/** What the paths have in them. */
-interface Opened extends IncidentSources {
+interface OpenedFiles extends IncidentSources {
   notes: string[];
 }
 
@@ -36,31 +35,31 @@ export function openCommand(paths: string[], options: Options): number {
   if (paths.length === 0)
     throw new UsageError('"open" takes files or folders of a ZooKeeper server: zootrope open DATADIR/version-2');
   useNative();
-  const found = filesIn(paths, options);
-  if (!hasHistory(found)) return alone(found, paths, options);
-  const asked = askedBy(options, found.clients.length > 0);
-  const read = readAll(found, asked);
-  const { incidents } = explainSources(found, read, {
-    sinceMs: asked.fromMs,
+  const sources = filesIn(paths, options);
+  if (!hasHistory(sources)) return reportClientLogs(sources, paths, options);
+  const query = queryOf(options, sources.clients.length > 0);
+  const history = readAll(sources, query);
+  const { incidents } = explainSources(sources, history, {
+    sinceMs: query.fromMs,
     data: options.data ?? false,
-    sessionHint: (session) => `give the right one in place of the name, as in --client ${session}=FILE`,
+    sessionHint: (session) => `pass the right session in place of the name, as in --client ${session}=FILE`,
   });
   const [first] = incidents;
-  if (!first) throw new UsageError(whyNoIncidents(read, readAll(found, { ...asked, path: () => true })));
+  if (!first) throw new UsageError(whyNoIncidents(history, readAll(sources, { ...query, path: () => true })));
   if (options.json) {
-    if (options.out !== undefined) savePicture(options.out, first, read);
-    process.stdout.write(`${JSON.stringify(incidentJson(incidents, read))}\n`);
+    if (options.out !== undefined) savePicture(options.out, first, history);
+    process.stdout.write(`${JSON.stringify(incidentJson(incidents, history))}\n`);
     return 0;
   }
-  process.stdout.write(`${reportLines(reportOf(first, read), whyLine(first)).join('\n')}\n`);
+  process.stdout.write(`${reportLines(reportOf(first, history), whyLine(first)).join('\n')}\n`);
   const out = options.out ?? freeName();
-  savePicture(out, first, read);
-  process.stdout.write(`The picture: ${out}\n${othersIn(incidents, read)}`);
+  savePicture(out, first, history);
+  process.stdout.write(`The picture: ${out}\n${othersIn(incidents, history)}`);
   showFile(out);
   return 0;
 }
 
-function filesIn(paths: readonly string[], { client = [] }: Options): Opened {
+function filesIn(paths: readonly string[], { client = [] }: Options): OpenedFiles {
   const notes: string[] = [];
   const note = (text: string): void => void notes.push(text);
   const given = client.map(readClientOption);
@@ -68,20 +67,20 @@ function filesIn(paths: readonly string[], { client = [] }: Options): Opened {
   const others = filesAt(paths, note).filter(({ name }) => !files.has(resolve(name)));
   return orUsage(() => {
     const notOfServers = new Set(serverFilesIn(others).others);
-    const shown = others.map((file) => (notOfServers.has(file) ? showing(file) : file));
-    const found = classifyFiles(shown, (name) => paths.includes(name));
+    const shown = others.map((file) => (notOfServers.has(file) ? withReadProgress(file) : file));
+    const sources = classifyFiles(shown, (name) => paths.includes(name));
     for (const { file, ...named } of given)
       for (const other of filesAt([file], note)
         .filter(({ name }) => name === file)
-        .map(showing))
-        if (isTrace(other)) found.traces.push(readClientTrace(other, named.name));
-        else found.clients.push({ ...named, file: fileName(file), pieces: other.pieces });
-    return { ...found, notes };
+        .map(withReadProgress))
+        if (isTrace(other)) sources.traces.push(readClientTrace(other, named.name));
+        else sources.clients.push({ ...named, file: fileName(file), pieces: other.pieces });
+    return { ...sources, notes };
   });
 }
 
 /** Shows progress whenever a client's log or trace is read. The servers' files have one bar for all: see `readAll`. */
-function showing(file: NamedFile): NamedFile {
+function withReadProgress(file: NamedFile): NamedFile {
   function* pieces(): Generator<Uint8Array> {
     const bar = progress();
     let bytes = 0;
@@ -98,25 +97,29 @@ function showing(file: NamedFile): NamedFile {
   return { ...file, pieces };
 }
 
-/** @throws {UsageError} for files that are not as they should be. */
-function orUsage<T>(read: () => T): T {
+/** Reports unusable files as a UsageError. */
+function orUsage<T>(history: () => T): T {
   try {
-    return read();
+    return history();
   } catch (error) {
     if (error instanceof Unreadable) throw new UsageError(error.message);
     throw error;
   }
 }
 
-/** @returns what `NAME=FILE` says; the id of a session may stand in place of the name. @throws {UsageError} */
+/** Parses `NAME=FILE`. A session id may replace the name. @throws {UsageError} */
 function readClientOption(given: string): { name: string; file: string; session?: string } {
   const [, name, file] = /^([^=]+)=(.+)$/s.exec(given) ?? [];
   if (name === undefined || file === undefined) throw new UsageError(`--client takes NAME=FILE, not "${given}"`);
   return /^0x[0-9a-f]+$/.test(name) ? { name: clientOf(file), file, session: name } : { name, file };
 }
 
-/** There are only clients' logs: they may still say why a session was lost. */
-function alone({ clients, servers, notes }: Opened, paths: readonly string[], { json = false }: Options): number {
+/** With only clients' logs, we can still say why a session was lost. */
+function reportClientLogs(
+  { clients, servers, notes }: OpenedFiles,
+  paths: readonly string[],
+  { json = false }: Options,
+): number {
   const logs = diagnoseClients(clients);
   const judged = logs.flatMap(({ name, judgement }) => (judgement ? [{ name, judgement }] : []));
   if (judged.length === 0) {
@@ -133,10 +136,10 @@ function alone({ clients, servers, notes }: Opened, paths: readonly string[], { 
   return 0;
 }
 
-function askedBy({ path, from, to, data }: Options, hasClients: boolean): HistoryQuery & { fromMs?: number } {
+function queryOf({ path, from, to, data }: Options, hasClients: boolean): HistoryQuery & { fromMs?: number } {
   const root = path?.replace(/(?<=.)\/+$/, '');
   return {
-    // kazoo queues for a semaphore beside it.
+    // kazoo keeps a semaphore's queue next to it.
     path: (at) =>
       root === undefined ||
       root === '/' ||
@@ -145,7 +148,7 @@ function askedBy({ path, from, to, data }: Options, hasClients: boolean): Histor
       at.startsWith(`${root}-__lock__/`),
     ...(from !== undefined && { fromMs: instantOf('from', from) }),
     ...(to !== undefined && { toMs: instantOf('to', to) }),
-    // Clients are also recognised by what their znodes hold.
+    // The znodes' data also helps to match clients' logs to sessions.
     data: data === true || hasClients,
   };
 }
@@ -159,20 +162,20 @@ function instantOf(option: string, text: string): number {
   return atMs;
 }
 
-function readAll(found: Opened, asked: HistoryQuery): ServerHistory {
+function readAll(sources: OpenedFiles, query: HistoryQuery): ServerHistory {
   return withProgress((bar) => {
     const onProgress = (part: number, atMs: number) =>
       bar.update(`${Math.round(100 * part)} %, ${new Date(atMs).toISOString()}`, part);
-    const read = orUsage(() => readSources(found, { ...asked, decodeText: fastText(), onProgress }));
-    return { ...read, notes: [...found.notes, ...read.notes] };
+    const history = orUsage(() => readSources(sources, { ...query, decodeText: fastText(), onProgress }));
+    return { ...history, notes: [...sources.notes, ...history.notes] };
   });
 }
 
-function savePicture(out: string, incidents: NamedIncident, read: ServerHistory): void {
-  saveText(out, /\.svg$/i.test(out) ? incidentPicture(incidents, read) : incidentPage(incidents, read));
+function savePicture(out: string, named: NamedIncident, history: ServerHistory): void {
+  saveText(out, /\.svg$/i.test(out) ? incidentPicture(named, history) : incidentPage(named, history));
 }
 
-/** A picture that nobody named replaces no other. */
+/** The default name never overwrites an existing file. */
 function freeName(): string {
   const folder = isWritable('.') ? '' : tmpdir();
   for (let count = 1; ; count++) {
@@ -190,19 +193,16 @@ function isWritable(folder: string): boolean {
   }
 }
 
-function othersIn([, ...others]: readonly NamedIncident[], read: ServerHistory): string {
+function othersIn([, ...others]: readonly NamedIncident[], history: ServerHistory): string {
   if (others.length === 0) return '';
   const lines = others
     .slice(0, mostOthers)
-    .map(
-      (incidents) =>
-        `  ${incidentTime(incidents.incident, read)}  ${incidents.incident.path}  ${shortOutcome(incidents)}`,
-    );
+    .map((named) => `  ${incidentTime(named.incident, history)}  ${named.incident.path}  ${shortOutcome(named)}`);
   if (others.length > mostOthers) lines.push(`  and ${others.length - mostOthers} more; --json has them all`);
   return ['', 'Also in these logs; --path draws another:', ...lines, ''].join('\n');
 }
 
-/** Opens a file in the browser, if somebody sits at this terminal and there is a display. */
+/** Opens a file in the browser, if this is an interactive local terminal with a display. */
 function showFile(file: string): void {
   const { platform, env, stdout } = process;
   const hasDisplay = platform === 'darwin' || platform === 'win32' || (env['DISPLAY'] ?? env['WAYLAND_DISPLAY']);
@@ -210,7 +210,7 @@ function showFile(file: string): void {
   const [command, ...args] =
     platform === 'darwin' ? ['open'] : platform === 'win32' ? ['cmd', '/c', 'start', ''] : ['xdg-open'];
   const browser = spawn(command, [...args, resolve(file)], { stdio: 'ignore', detached: true });
-  // The command has said where the file is; that is enough where nothing can open it.
+  // The path has been printed, which is enough if no browser can be started.
   browser.on('error', () => undefined);
   browser.unref();
 }

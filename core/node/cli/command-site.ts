@@ -19,7 +19,7 @@ export async function siteCommand(operands: string[], options: Options, folder =
   if (operands.length > 0) throw new UsageError(`"site" takes no operand, and was given "${operands[0]}"`);
   if (!/^\d+$/.test(port) || Number(port) > 65_535)
     throw new UsageError(`--port takes a whole number from 0 to 65535, not "${port}"`);
-  // To Node an empty host means every address.
+  // Node takes an empty host to mean every address.
   if (host === '') throw new UsageError('--host takes an address, such as 127.0.0.1');
   if (!existsSync(join(folder, 'index.html')))
     throw new UsageError('the site is not built; run "npm run build" in the checkout of Zootrope');

@@ -2,32 +2,33 @@ import { once } from 'node:events';
 import { validatePath, baseName } from '../../zk/paths.ts';
 import { connect, Unreachable, type ZooKeeper, ZooKeeperError } from '../client.ts';
 import { type Connection, connectionsOf, inspectLock, type LockSnapshot } from '../incident/inspect-lock.ts';
-import { type ConnectString, hostPort, readConnectString, type ServerAddress } from '../wire/servers.ts';
+import { type ConnectString, hostPort, readOnOption, type ServerAddress } from '../wire/servers.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { type Options, readAuth } from './options.ts';
 import { waitingFor } from './progress.ts';
+import { formatColumns, formatFirst } from '../../text/sentence.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Ephemeral } from '../../incident/ephemeral.ts';
 import { capitalizeName, type NameOf, namesFromData, clientNamer } from '../../incident/names.ts';
 import { waitingIn } from '../../incident/calm-sentence.ts';
 import { decodeUtf8Loosely } from '../../zk/utf8.ts';
 
-/** How long a server that is down keeps the others' answer waiting. */
+/** How long a server that is down may delay the report. */
 const connectWithinMs = 3_000;
 
-/** A client of ours on one server, since each knows only its own connections. */
+/** One client for each server, since a server knows only its own connections. */
 interface Observer {
   server: ServerAddress;
   zk: ZooKeeper;
 }
 
 /** `zootrope who HOST[:PORT][/CHROOT] PATH` */
-export async function whoCommand([place, path, ...more]: string[], options: Options): Promise<number> {
-  if (place === undefined || path === undefined || more.length > 0)
+export async function whoCommand([connectString, path, ...more]: string[], options: Options): Promise<number> {
+  if (connectString === undefined || path === undefined || more.length > 0)
     throw new UsageError('"who" takes a server and a path: zootrope who HOST[:PORT][/CHROOT] /PATH');
   const wrong = validatePath(path);
   if (wrong !== undefined) throw new UsageError(`"${path}" is not a path: ${wrong}`);
-  const where = placeIn(place);
+  const where = readOnOption(connectString, '');
   const auth = readAuth(options.auth);
   const stopped = options.watch ? untilStopped() : undefined;
   for (;;) {
@@ -37,14 +38,6 @@ export async function whoCommand([place, path, ...more]: string[], options: Opti
     } finally {
       await Promise.all(observers.map(({ zk }) => zk.close()));
     }
-  }
-}
-
-function placeIn(text: string): ConnectString {
-  try {
-    return readConnectString(text);
-  } catch (error) {
-    throw new UsageError((error as Error).message);
   }
 }
 
@@ -66,7 +59,9 @@ async function observe({ servers, chroot }: ConnectString, auth: ReturnType<type
   return observers;
 }
 
-/** Prints who holds, again at each change if we are to watch. @returns false if that takes a new session. */
+/**
+ * Prints the holders, and with `--watch` again after each change. @returns false if it needs a new session to continue.
+ */
 async function follow(
   observers: readonly Observer[],
   path: string,
@@ -75,14 +70,14 @@ async function follow(
 ): Promise<boolean> {
   const { zk } = observers[0]!;
   const expired = new Promise<false>((resolve) => zk.on('expired', () => resolve(false)));
-  let tell = (): void => undefined;
-  const onChange = () => tell();
+  let notify = (): void => undefined;
+  const onChange = () => notify();
   for (;;) {
-    const changed = new Promise<'changed'>((resolve) => (tell = () => resolve('changed')));
+    const changed = new Promise<'changed'>((resolve) => (notify = () => resolve('changed')));
     try {
       const connections = await connectionsOfAll(observers);
-      const sight = await inspectLock(zk, path, { data, ...(stopped && { onChange }) });
-      process.stdout.write(`${whoReport(path, sight, { connections, data, json })}\n`);
+      const snapshot = await inspectLock(zk, path, { data, ...(stopped && { onChange }) });
+      process.stdout.write(`${whoReport(path, snapshot, { connections, data, json })}\n`);
     } catch (error) {
       if (!(error instanceof ZooKeeperError)) throw error;
       const isOurs = error.name === 'ConnectionLoss' || error.name === 'SessionExpired';
@@ -108,29 +103,29 @@ async function connectionsOfAll(observers: readonly Observer[]): Promise<Map<str
   return new Map(all.flatMap((connections) => [...connections]));
 }
 
-interface Known {
-  /** By session; empty if no server tells. */
+interface ReportOptions {
+  /** By session; empty if no server allows `cons`. */
   connections: ReadonlyMap<string, Connection>;
-  /** Whether clients are called by what their znodes hold. */
+  /** Whether to name clients by the data of their znodes. */
   data: boolean;
   json: boolean;
 }
 
-/** @returns who holds and who waits, for people or as one line of JSON. */
-export function whoReport(path: string, sight: LockSnapshot, { connections, data, json }: Known): string {
-  const all = sight.incident?.queue.ephemerals ?? [];
+/** @returns the holders and waiters, as text or as one line of JSON. */
+function whoReport(path: string, snapshot: LockSnapshot, { connections, data, json }: ReportOptions): string {
+  const all = snapshot.incident?.queue.ephemerals ?? [];
   const nameOf = clientNamer(all, data ? namesFromData(all, decodeUtf8Loosely) : new Map());
   const holders = all.filter(({ heldFromMs }) => heldFromMs !== undefined);
   const waiting = waitingIn(all).sort((a, b) => a.number - b.number);
-  const { heldSinceMs, stat } = sight;
+  const { heldSinceMs, stat } = snapshot;
   if (json) {
     const facts = (ephemeral: Ephemeral) => factsOf(ephemeral, nameOf, connections.get(ephemeral.session), heldSinceMs);
     const exists = stat !== undefined;
     return JSON.stringify({ path, exists, holders: holders.map(facts), waiting: waiting.map(facts) });
   }
-  if (holders.length === 0) return nobody(path, sight);
-  // The znode itself is what somebody has, or else there is a list in it.
-  const isList = sight.incident?.purpose === 'list' && holders.some(({ path: at }) => at !== path);
+  if (holders.length === 0) return describeUnheld(path, snapshot);
+  // Either the znode itself is held, or it has a list of entries.
+  const isList = snapshot.incident?.purpose === 'list' && holders.some(({ path: at }) => at !== path);
   const rows = [
     ...holders.map((holder) => [
       isList ? baseName(holder.path) : 'holds',
@@ -140,38 +135,32 @@ export function whoReport(path: string, sight: LockSnapshot, { connections, data
   ];
   const lines = [
     isList ? `Registered at ${path}: ${holders.length}.` : summary(path, holders, waiting, nameOf),
-    ...columns(rows),
+    ...formatColumns(rows),
   ];
   if (connections.size === 0)
     lines.push('Addresses and session timeouts are unknown: the server does not allow the four-letter word cons.');
   return lines.join('\n');
 }
 
-/** Nobody reads a longer list. */
-const mostNames = 8;
+const maxNames = 8;
 
-/** A lock that is free and one that is not there look the same from afar, and somebody may start a second job because of it. */
-function nobody(path: string, { stat, nearest, below }: LockSnapshot): string {
+/** Tells a free lock from a missing one. They are easily confused, and a user might start a second job as a result. */
+function describeUnheld(path: string, { stat, nearest, below }: LockSnapshot): string {
   if (!stat) {
-    if (nearest?.path === '') return `There is no ${path}, and the root that HOST/CHROOT names is not there, either.`;
+    if (nearest?.path === '') return `${path} does not exist, and neither does the chroot.`;
     const { path: above, names } = nearest!;
-    const others = names.length > 0 ? ` ${above} has: ${listed(names)}.` : '';
+    const others = names.length > 0 ? ` ${above} has: ${formatFirst(names, maxNames)}.` : '';
     return (
-      `There is no ${path}. It may be a lock that nobody has used yet, a container that ZooKeeper has deleted because it was empty, ` +
-      `or a typing error.${others}`
+      `${path} does not exist. It may be a lock that has never been used, a container that ZooKeeper has deleted because it was empty, ` +
+      `or a typo.${others}`
     );
   }
-  if (below.length > 0) return `Nobody holds ${path} itself, but somebody is at ${listed(below)}.`;
+  if (below.length > 0) return `Nobody holds ${path} itself, but there are holders at ${formatFirst(below, maxNames)}.`;
   const persistent =
     stat.dataLength > 0 && stat.cversion === 0
       ? ` The znode is persistent and holds data, changed at ${timeText(stat.mtimeMs)}: if that is the lock, as with ShedLock, only the data says who has it.`
       : '';
-  return `Nobody holds ${path}: it is there, and nobody is in line.${persistent}`;
-}
-
-function listed(texts: readonly string[]): string {
-  const more = texts.length > mostNames ? ` and ${texts.length - mostNames} more` : '';
-  return `${texts.slice(0, mostNames).join(', ')}${more}`;
+  return `Nobody holds ${path}: it exists, and its queue is empty.${persistent}`;
 }
 
 function summary(
@@ -180,8 +169,9 @@ function summary(
   { length }: readonly Ephemeral[],
   nameOf: NameOf,
 ): string {
-  const who = holders.length === 1 ? `${capitalizeName(nameOf(holders[0]!.session))} holds` : `${holders.length} hold`;
-  return `${who} ${path}; ${length === 0 ? 'nobody waits' : length === 1 ? '1 waits' : `${length} wait`}.`;
+  const who =
+    holders.length === 1 ? `${capitalizeName(nameOf(holders[0]!.session))} holds` : `${holders.length} clients hold`;
+  return `${who} ${path}; ${length === 0 ? 'nobody is' : length === 1 ? '1 is' : `${length} are`} waiting.`;
 }
 
 function timeText(atMs: number): string {
@@ -199,7 +189,7 @@ function factsOf(
     name: nameOf(session),
     session,
     inLineSince: new Date(fromMs).toISOString(),
-    // Null: it doesn't hold, or its znode doesn't tell.
+    // Null for a waiter, and when the znode doesn't show it.
     heldSince: since === undefined ? null : new Date(since).toISOString(),
     token,
     sessionTimeoutMs: connection?.timeoutMs ?? null,
@@ -212,7 +202,7 @@ function factsOf(
 function cellsOf(
   ephemeral: Ephemeral,
   nameOf: NameOf,
-  connections: Known['connections'],
+  connections: ReportOptions['connections'],
   heldSinceMs: LockSnapshot['heldSinceMs'],
 ): string[] {
   const connection = connections.get(ephemeral.session);
@@ -228,14 +218,4 @@ function cellsOf(
     cells.push(`timeout ${formatDuration(timeoutMs)}`, address, `last heard from ${formatDuration(silentMs)} ago`);
   } else if (connections.size > 0) cells.push('not connected to the servers given');
   return cells;
-}
-
-function columns(rows: readonly (readonly string[])[]): string[] {
-  const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
-  return rows.map((row) =>
-    row
-      .map((cell, column) => cell.padEnd(widths[column] ?? 0))
-      .join('  ')
-      .trimEnd(),
-  );
 }

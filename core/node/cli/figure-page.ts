@@ -4,11 +4,11 @@ import { escaped, svgOf } from '../../frame/figure/svg.ts';
 
 interface Page {
   title: string;
-  /** Stands above the figure. */
+  /** The paragraph above the figure. */
   lead: string;
   figure: Figure;
   height: number;
-  /** The end of the figure unless said. */
+  /** The end of the figure by default. */
   nowMs?: number;
   /** Paragraphs below the figure, in HTML. */
   notes?: readonly string[];
@@ -16,10 +16,10 @@ interface Page {
 
 /** @returns a figure with its events as one HTML page that needs no other file. */
 export function figurePage({ title, lead, figure, height, nowMs = figure.endMs, notes = [] }: Page): string {
-  const { startedAtMs, told } = figure;
+  const { startedAtMs, told: timeline } = figure;
   const timeOf = (atMs: number) =>
     startedAtMs === undefined ? `${(atMs / 1000).toFixed(1)} s` : timeOfDay(startedAtMs + atMs);
-  const events = told
+  const events = timeline
     .filter(({ atMs }) => atMs <= nowMs)
     .map(({ atMs, text }) => `<li><time>${timeOf(atMs)}</time> ${escaped(text)}</li>`);
   const svg = (width: number) => svgOf(figure, { width, height, title, nowMs });

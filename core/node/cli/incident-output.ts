@@ -1,3 +1,4 @@
+/** What `zootrope open` writes besides its report: the HTML page, the SVG and the JSON. */
 import { findLesson } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { escaped } from '../../frame/figure/svg.ts';
@@ -5,6 +6,7 @@ import { doubtsOf, asidesOf, sessionsInvolved } from '../../incident/report.ts';
 import { drawIncident } from '../../incident/drawing.ts';
 import type { Incident, EphemeralHolding } from '../../incident/incident.ts';
 import { incidentSvg } from '../../incident/picture.ts';
+import type { TimeRange } from '../../incident/ephemeral.ts';
 import type { ServerHistory } from '../../incident/read-history.ts';
 import type { Headline } from '../../incident/wording.ts';
 import type { NamedIncident } from '../../incident/explain.ts';
@@ -12,40 +14,40 @@ import { figurePage } from './figure-page.ts';
 import { waitingIn } from '../../incident/calm-sentence.ts';
 
 /** @returns the page to attach to a report: a sentence, the figure, and what happened. */
-export function incidentPage(told: NamedIncident, read: ServerHistory): string {
-  const { incident, headline: sentence, aftermath } = told;
-  const { figure, toMs, title, height } = drawIncident(told, read);
-  const { why, title: question, href } = lessonOf(sentence, incident);
+export function incidentPage(named: NamedIncident, history: ServerHistory): string {
+  const { incident, headline, aftermath } = named;
+  const { figure, toMs, title, height } = drawIncident(named, history);
+  const { why, title: question, href } = lessonOf(headline, incident);
   const lesson = `“${escaped(question)}”`;
   const own =
     aftermath && aftermath.clock !== 'leader' ? `; those of ${aftermath.name}’s log are by its own clock` : '';
-  const whose = read.source === 'clients' ? 'each client’s own clock' : `the clock of ZooKeeper’s leader${own}`;
+  const whose = history.source === 'clients' ? 'each client’s own clock' : `the clock of ZooKeeper’s leader${own}`;
   return figurePage({
     title,
-    lead: sentence.text,
+    lead: headline.text,
     figure,
     height,
     notes: [
-      ...sessionsInvolved(told, read).map(escaped),
+      ...sessionsInvolved(named, history).map(escaped),
       `${why}: ${href === undefined ? lesson : `<a href="${escaped(href)}">${lesson}</a>`}, a lesson of Zootrope.`,
-      escaped([`Times are UTC, by ${whose}.`, ...asidesOf(read), ...doubtsOf(read, incident, toMs)].join(' ')),
+      escaped([`Times are UTC, by ${whose}.`, ...asidesOf(history), ...doubtsOf(history, incident, toMs)].join(' ')),
     ],
   });
 }
 
-/** @returns the picture alone, with the answer in it. */
-export function incidentPicture(told: NamedIncident, read: ServerHistory): string {
-  const { figure, title, height } = drawIncident(told, read);
-  return incidentSvg(figure, { title, lead: told.headline.text, height });
+/** @returns the SVG, with the headline in it. */
+export function incidentPicture(named: NamedIncident, history: ServerHistory): string {
+  const { figure, title, height } = drawIncident(named, history);
+  return incidentSvg(figure, { title, lead: named.headline.text, height });
 }
 
 /** @returns the last line of a report. */
-export function whyLine({ headline: sentence, incident }: NamedIncident): string {
-  const { why, title, href } = lessonOf(sentence, incident);
-  return `${why}: ${href ?? `lesson “${title}” (zootrope figure ${sentence.lesson} --out lesson.html)`}`;
+export function whyLine({ headline, incident }: NamedIncident): string {
+  const { why, title, href } = lessonOf(headline, incident);
+  return `${why}: ${href ?? `lesson “${title}” (zootrope figure ${headline.lesson} --out lesson.html)`}`;
 }
 
-/** The lesson that explains it, with its address if we know where the site is. */
+/** The lesson that explains the incident, with a link if the site's address is known. */
 function lessonOf({ lesson }: Headline, { lost }: Incident): { why: string; title: string; href?: string } {
   const { SITE_URL: site } = process.env;
   const { title } = findLesson(lessons, lesson);
@@ -53,49 +55,40 @@ function lessonOf({ lesson }: Headline, { lost }: Incident): { why: string; titl
   return { why, title, ...(site && { href: `${site.replace(/\/$/, '')}/${lesson}.html` }) };
 }
 
-/** What `zootrope open --json` prints. Null: unknown, or not yet. */
-export function incidentJson(told: readonly NamedIncident[], read: ServerHistory) {
-  const {
-    notes,
-    asides = [],
-    gaps,
-    fromMs,
-    toMs,
-    transactions,
-    unconfirmedFromMs,
-    outages = [],
-    shownMs = (ms: number) => ms,
-  } = read;
+/** What `zootrope open --json` prints. Null means unknown, or not yet. */
+export function incidentJson(incidents: readonly NamedIncident[], history: ServerHistory) {
+  const { notes, asides = [], gaps, outages = [], transactions } = history;
+  const { unconfirmedFromMs, shownMs = (ms: number) => ms } = history;
   const isoOf = (atMs: number) => (Number.isFinite(atMs) ? new Date(shownMs(atMs)).toISOString() : null);
-  const stretch = (interval: { fromMs: number; toMs: number }) => ({
+  const range = (interval: TimeRange) => ({
     from: isoOf(interval.fromMs),
     to: isoOf(interval.toMs),
   });
   return {
     log: {
-      ...stretch({ fromMs, toMs }),
+      ...range(history),
       transactions,
       notes: [...notes, ...asides],
-      gaps: gaps.map(stretch),
-      restarts: outages.map(stretch),
+      gaps: gaps.map(range),
+      restarts: outages.map(range),
     },
     ...(unconfirmedFromMs !== undefined && { unconfirmedFrom: isoOf(unconfirmedFromMs) }),
-    incidents: told.map(({ incident, nameOf, headline: sentence }) => {
-      const { path, purpose, queue: line, holdings, losses } = incident;
-      const person = ({ ephemeral: { session } }: EphemeralHolding) => ({ session, name: nameOf(session) });
+    incidents: incidents.map(({ incident, nameOf, headline }) => {
+      const { path, purpose, queue, holdings, losses } = incident;
+      const client = ({ ephemeral: { session } }: EphemeralHolding) => ({ session, name: nameOf(session) });
       return {
         path,
         purpose,
-        says: sentence.text,
-        lesson: sentence.lesson,
-        isWhole: line.isWhole,
-        count: line.count,
+        says: headline.text,
+        lesson: headline.lesson,
+        isWhole: queue.isWhole,
+        count: queue.count,
         losses: losses.map(({ lost, successor }) => ({
           at: isoOf(lost.toMs),
-          ...person(lost),
+          ...client(lost),
           end: lost.ephemeral.end ?? null,
           deletedBy: lost.ephemeral.removedBy ?? null,
-          next: successor ? { ...person(successor), from: isoOf(successor.fromMs) } : null,
+          next: successor ? { ...client(successor), from: isoOf(successor.fromMs) } : null,
         })),
         holdings: holdings.map(({ ephemeral, ...held }) => ({
           session: ephemeral.session,
@@ -108,7 +101,7 @@ export function incidentJson(told: readonly NamedIncident[], read: ServerHistory
           sessionTimeoutMs: ephemeral.timeoutMs ?? null,
           znode: ephemeral.path,
         })),
-        waiting: waitingIn(line.ephemerals).map(({ session, fromMs: since, path: znode }) => ({
+        waiting: waitingIn(queue.ephemerals).map(({ session, fromMs: since, path: znode }) => ({
           session,
           name: nameOf(session),
           since: isoOf(since),

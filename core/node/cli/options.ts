@@ -2,7 +2,7 @@ import type { parseArgs } from 'node:util';
 import type { PlainCredential } from '../live/ensemble-sandbox.ts';
 import { UsageError } from '../wire/usage-error.ts';
 
-/** Every option of every command; a command refuses those that are not its own. */
+/** The options of all commands. Each command rejects those that it doesn't take. */
 export const options = {
   json: { type: 'boolean' },
   seed: { type: 'string' },
@@ -40,11 +40,11 @@ export const options = {
 export type Options = ReturnType<typeof parseArgs<{ options: typeof options; allowPositionals: true }>>['values'];
 
 /**
- * Reads `SCHEME:CREDENTIAL`, such as `digest:ana:secret`, from `--auth` or, unless that is given, `$ZOOTROPE_AUTH`.
- * @throws {UsageError} without repeating what it was given, which may be a password.
+ * Parses `SCHEME:CREDENTIAL`, such as `digest:ana:secret`, from `--auth` or else from `$ZOOTROPE_AUTH`.
+ * @throws {UsageError} without echoing the value, which may be a password.
  */
 export function readAuth(option: string | undefined): PlainCredential[] {
-  // Other users of this machine can read the command line in a list of processes.
+  // Hides the command line from other users' process listings. Limitation: it is visible until this line runs.
   if (option !== undefined) process.title = 'zootrope';
   const text = option ?? process.env['ZOOTROPE_AUTH'] ?? '';
   if (text === '') return [];

@@ -11,6 +11,7 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs';
+import { withFileErrors } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { writeHeader, writeRecord } from '../../trace/ndjson.ts';
 import type { TraceHeader, TraceRecord } from '../../trace/record.ts';
@@ -19,15 +20,15 @@ import { withProgress } from './progress.ts';
 const standardOutput = 1;
 
 /**
- * What `--out` names, being written. Each method throws a UsageError when that fails.
+ * Opens the file of `--out`. It writes to `FILE.part`, which replaces the file once it is complete; a killed process
+ * leaves what was written so far. Pipes and devices are written directly.
  *
- * Writes to `FILE.part`, which replaces the file once it is complete; a killed process leaves what was written so far. Pipes
- * and devices are written to directly.
- *
- * @throws {UsageError} when it cannot be written, or is a link to a file: nobody expects that to be replaced.
+ * @throws {UsageError} here and in each method, when the file cannot be written. A symbolic link is refused, because
+ * users don't expect it to be replaced.
  */
-export function outFile(file: string) {
-  const { descriptor, part } = writing(file, () => open(file));
+function outFile(file: string) {
+  const writing = <T>(write: () => T) => withFileErrors(file, write, 'write');
+  const { descriptor, part } = writing(() => open(file));
   let isOpen = true;
 
   function close(): void {
@@ -36,13 +37,13 @@ export function outFile(file: string) {
   }
 
   return {
-    write: (text: string) => writing(file, () => writeFileSync(descriptor, text)),
-    /** All is written: it replaces the file of this name. */
+    write: (text: string) => writing(() => writeFileSync(descriptor, text)),
+    /** Replaces the file with what was written. */
     keep(): void {
-      writing(file, close);
-      if (part !== undefined) writing(file, () => renameSync(part, file));
+      writing(close);
+      if (part !== undefined) writing(() => renameSync(part, file));
     },
-    /** Leaves a file of this name as it was. */
+    /** Leaves any existing file as it was. */
     discard(): void {
       close();
       if (part !== undefined) rmSync(part, { force: true });
@@ -50,9 +51,7 @@ export function outFile(file: string) {
   };
 }
 
-export type OutFile = ReturnType<typeof outFile>;
-
-/** Writes a whole file at once, with the same care. */
+/** Writes a whole file through `outFile`. */
 export function saveText(file: string, text: string): void {
   const out = outFile(file);
   try {
@@ -64,12 +63,12 @@ export function saveText(file: string, text: string): void {
   }
 }
 
-/** @returns where to write; `part` is the name of that until it is complete, and absent for what cannot be replaced. */
+/** @returns `part`, the temporary name, only for a file that can be replaced. */
 function open(file: string): { descriptor: number; part?: string } {
-  const there = statSync(file, { throwIfNoEntry: false });
-  // Opened again, a file would be written from its beginning, over what the shell has put there.
-  if (there?.isFile() && isStandardOutput(file)) return { descriptor: standardOutput };
-  if (there && !there.isFile()) return { descriptor: openSync(file, 'w') };
+  const stats = statSync(file, { throwIfNoEntry: false });
+  // Reopening it would write from the start, over what the shell has already put there.
+  if (stats?.isFile() && isStandardOutput(file)) return { descriptor: standardOutput };
+  if (stats && !stats.isFile()) return { descriptor: openSync(file, 'w') };
   if (lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink())
     throw new UsageError(`${file} is a link to ${readlinkSync(file)}; give the name of the file itself`);
   const { O_WRONLY, O_CREAT, O_TRUNC, O_NOFOLLOW } = constants;
@@ -77,42 +76,23 @@ function open(file: string): { descriptor: number; part?: string } {
   return { descriptor: openSync(part, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW), part };
 }
 
-/** Whether what is written to this file comes out on standard output: `/dev/stdout`, unless that is a terminal or the like. */
+/** Whether this file is our standard output, such as `/dev/stdout` redirected to a file or pipe. */
 export function isStandardOutput(file: string): boolean {
-  const there = statSync(file, { throwIfNoEntry: false });
-  return there !== undefined && !there.isCharacterDevice() && isSame(there, fstatSync(standardOutput));
+  const stats = statSync(file, { throwIfNoEntry: false });
+  return stats !== undefined && !stats.isCharacterDevice() && isSame(stats, fstatSync(standardOutput));
 }
 
 function isSame(a: Stats, b: Stats): boolean {
   return a.dev === b.dev && a.ino === b.ino;
 }
 
-const reasons: Record<string, string> = {
-  ENOENT: 'there is no such folder',
-  ENOSPC: 'the disk is full',
-  EISDIR: 'it is a folder',
-  EACCES: 'permission denied',
-  EPIPE: 'nobody reads it any more',
-};
-
-function writing<T>(file: string, act: () => T): T {
-  try {
-    return act();
-  } catch (error) {
-    if (error instanceof UsageError) throw error;
-    const code = String((error as NodeJS.ErrnoException).code);
-    throw new UsageError(`cannot write ${file}: ${reasons[code] ?? code}`);
-  }
-}
-
-/** A trace on its way to a file. Each method throws a UsageError when the file cannot be written. */
-interface TraceFile extends Pick<OutFile, 'keep' | 'discard'> {
+interface TraceFile extends Pick<ReturnType<typeof outFile>, 'keep' | 'discard'> {
   add(record: TraceRecord): void;
   /** Shows progress, unless the records themselves go to the screen. */
   addAll(records: readonly TraceRecord[]): void;
 }
 
-/** Writes records as they come: a recorder that is killed leaves what it saw. @throws {UsageError} as `outFile` does. */
+/** Writes records as they come, so that a killed process leaves what it saw. @throws {UsageError} as `outFile` does. */
 export function traceFile(file: string, header: TraceHeader): TraceFile {
   const { write, keep, discard } = outFile(file);
   try {

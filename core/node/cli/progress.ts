@@ -1,4 +1,4 @@
-/** A line that shows how far a command is. */
+/** A line that shows a command's progress. */
 export interface Progress {
   /** Cheap enough to call in a loop. @param part from 0 to 1, where it's known. */
   update: (label: string, part?: number) => void;
@@ -50,7 +50,7 @@ function lineOf(label: string, part: number | undefined, columns: number): strin
   return `${'█'.repeat(filled)}${'░'.repeat(width - filled)} ${label}`.slice(0, columns - 1);
 }
 
-/** Does work that prints nothing, and clears its progress however it ends. */
+/** Runs work that prints nothing, and clears the progress line however it ends. */
 export function withProgress<T>(work: (bar: Progress) => T): T {
   const bar = progress();
   try {
@@ -60,7 +60,7 @@ export function withProgress<T>(work: (bar: Progress) => T): T {
   }
 }
 
-/** Counts the seconds of a wait whose length isn't known. @param part of the command that is done before it. */
+/** Counts the seconds of a wait of unknown length. @param part the share of the command that is already done. */
 export async function waitingFor<T>(label: string, result: Promise<T>, part?: number): Promise<T> {
   const bar = progress();
   const sinceMs = performance.now();

@@ -4,10 +4,10 @@ import { simulateInParts } from '../../sim/simulate.ts';
 import type { Trace } from '../../trace/record.ts';
 import type { Progress } from './progress.ts';
 
-/** About a twentieth of a second's worth. */
+/** About 50 ms of simulation. */
 export const recordsPerUpdate = 5000;
 
-/** @returns `simulate`, showing how far each run is. There is no bar: most runs end long before their limit. */
+/** @returns a `simulate` that shows its progress. There is no bar, because most runs end long before their limit. */
 export function simulateShowing(bar: Progress): Simulate {
   return ({ header, scenario }) => {
     const trace: Trace = { header, records: [] };

@@ -132,8 +132,8 @@ describe('what is no text is answered in one line', () => {
     [['run', 'docs/sentences.md'], 'docs/sentences.md is a page with sentences in it: use zootrope check docs/'],
     [['run', 'missing.txt', '--set', 'callers=2'], '--set goes with a lesson; in a text, write a line for it'],
     [['check', 'README.md', '--seeds', 'many'], '--seeds takes how many runs must agree, from 1 to 1000, not "many"'],
-    [['check', 'README.md', 'run.ndjson'], 'or pages: zootrope check docs/*.md; run.ndjson is no page'],
-    [['check', 'run.ndjson', '--seeds', '3'], '--seeds goes with pages, such as docs/*.md'],
+    [['check', 'README.md', 'run.ndjson'], 'or pages: zootrope check docs/*.md; run.ndjson is not a page'],
+    [['check', 'run.ndjson', '--seeds', '3'], '--seeds applies only to pages, such as docs/*.md'],
   ])('%j', async (args, problem) => {
     const { exit, stdout, stderr } = await callZootrope(...args);
     expect([exit, stdout, stderr]).toEqual([2, '', expect.stringMatching(/^zootrope: .*\n$/)]);

@@ -50,11 +50,11 @@ describe.runIf(server)('who', () => {
   test('a lock that is free and one that is not there are told apart', async () => {
     const none = await zootrope('who', server!, `${path}-none`);
     expect(none).toMatchObject({ exit: 0, stderr: '' });
-    expect(none.stdout).toMatch(`There is no ${path}-none. It may be a lock that nobody has used yet`);
+    expect(none.stdout).toMatch(`${path}-none does not exist. It may be a lock that has never been used`);
     await ana!.create(`${path}-free`);
     const free = await zootrope('who', server!, `${path}-free`);
     await ana!.delete(`${path}-free`);
-    expect(free.stdout).toBe(`Nobody holds ${path}-free: it is there, and nobody is in line.\n`);
+    expect(free.stdout).toBe(`Nobody holds ${path}-free: it exists, and its queue is empty.\n`);
   });
 
   test('since when somebody holds is said only if the znodes tell', async () => {
@@ -79,9 +79,9 @@ describe.runIf(server)('who', () => {
     const { child, done } = startZootrope('who', server!, path, '--watch');
     let said = '';
     child.stdout.on('data', (text) => (said += String(text)));
-    await vi.waitFor(() => expect(said).toContain(`ana holds ${path}; 1 waits.`), { timeout: 60_000 });
+    await vi.waitFor(() => expect(said).toContain(`ana holds ${path}; 1 is waiting.`), { timeout: 60_000 });
     await ana!.close();
-    await vi.waitFor(() => expect(said).toContain(`ben holds ${path}; nobody waits.`), { timeout: 60_000 });
+    await vi.waitFor(() => expect(said).toContain(`ben holds ${path}; nobody is waiting.`), { timeout: 60_000 });
     child.kill('SIGINT');
     expect(await done).toMatchObject({ exit: 0, stderr: '' });
   });

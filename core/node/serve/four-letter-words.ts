@@ -1,3 +1,4 @@
+import { groupBy } from '../../incident/group-by.ts';
 import { defaultSettings } from '../../sim/ensemble.ts';
 import type { ServerStatus } from '../../sim/quorum/status.ts';
 import { type ConnectionStats, averageMs, reset, type TrafficCounters } from './connection-stats.ts';
@@ -306,7 +307,7 @@ function expirySets<Item>(
   expiresMs: (item: Item) => number,
   name: (item: Item) => string,
 ): string[] {
-  const sets = groups(items, expiresMs).sort(([a], [b]) => a - b);
+  const sets = [...groupBy(items, expiresMs)].sort(([a], [b]) => a - b);
   return [
     `${title} (${sets.length})/(${items.length}):`,
     ...sets.flatMap(([atMs, due]) => [
@@ -333,20 +334,20 @@ function connectionAddress({ peer, session }: ConnectionStats): string {
 /** These three show data watches only. Source: `DataTree.dumpWatchesSummary`. */
 function watchSummary(status: ServerStatus): string[] {
   const watches = dataWatches(status);
-  const sessions = groups(watches, ({ session }) => session).length;
-  const paths = groups(watches, ({ path }) => path).length;
+  const sessions = groupBy(watches, ({ session }) => session).size;
+  const paths = groupBy(watches, ({ path }) => path).size;
   return [`${sessions} connections watching ${paths} paths`, `Total watches:${watches.length}`];
 }
 
 function watchesBySession(status: ServerStatus): string[] {
-  return groups(dataWatches(status), ({ session }) => session).flatMap(([session, watches]) => [
+  return [...groupBy(dataWatches(status), ({ session }) => session)].flatMap(([session, watches]) => [
     session,
     ...watches.map(({ path }) => `\t${path}`),
   ]);
 }
 
 function watchesByPath(status: ServerStatus): string[] {
-  return groups(dataWatches(status), ({ path }) => path).flatMap(([path, watches]) => [
+  return [...groupBy(dataWatches(status), ({ path }) => path)].flatMap(([path, watches]) => [
     path,
     ...watches.map(({ session }) => `\t${session}`),
   ]);
@@ -354,16 +355,6 @@ function watchesByPath(status: ServerStatus): string[] {
 
 function dataWatches({ watches }: ServerStatus) {
   return watches.filter(({ table }) => table === 'data');
-}
-
-function groups<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): [Key, Item[]][] {
-  const found = new Map<Key, Item[]>();
-  for (const item of items) {
-    const group = found.get(keyOf(item)) ?? [];
-    group.push(item);
-    found.set(keyOf(item), group);
-  }
-  return [...found];
 }
 
 /** As `java.util.Date.toString` writes it, in UTC. */

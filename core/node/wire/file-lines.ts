@@ -41,17 +41,20 @@ export function* fileLines(file: string): Generator<FileLine, void> {
 }
 
 const reasons: Record<string, string> = {
-  ENOENT: 'there is no such file',
   EISDIR: 'it is a folder',
   EACCES: 'permission denied',
+  ENOSPC: 'the disk is full',
+  EPIPE: 'the reader has closed the pipe',
 };
 
-/** Runs `read`, and turns a file system error into a UsageError that names the file. */
-export function withFileErrors<T>(file: string, read: () => T): T {
+/** Runs `access`, and turns a file system error into a UsageError that names the file. */
+export function withFileErrors<T>(file: string, access: () => T, verb: 'read' | 'write' = 'read'): T {
   try {
-    return read();
+    return access();
   } catch (error) {
+    if (error instanceof UsageError) throw error;
     const code = String((error as NodeJS.ErrnoException).code);
-    throw new UsageError(`cannot read ${file}: ${reasons[code] ?? code}`);
+    const missing = `there is no such ${verb === 'read' ? 'file' : 'folder'}`;
+    throw new UsageError(`cannot ${verb} ${file}: ${code === 'ENOENT' ? missing : (reasons[code] ?? code)}`);
   }
 }

@@ -21,12 +21,12 @@ export interface ConnectString {
   chroot: string;
 }
 
-/** Parses the value of `--on` when it isn't `sim`. @throws {UsageError} */
-export function readOnOption(text: string): ConnectString {
+/** Parses a connect string from the command line. @param prefix for the error message. @throws {UsageError} */
+export function readOnOption(text: string, prefix = '--on: '): ConnectString {
   try {
     return readConnectString(text);
   } catch (error) {
-    throw new UsageError(`--on: ${(error as Error).message}`);
+    throw new UsageError(`${prefix}${(error as Error).message}`);
   }
 }
 
