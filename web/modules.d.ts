@@ -1,15 +1,15 @@
-/** The lessons of the site, each to be loaded when it is wanted; made by web/build/lesson-files.ts. */
+/** The lessons, each loaded on demand; made by web/build/lesson-files.ts. */
 declare module 'zootrope:lessons' {
   type LessonData = import('../lessons/kit/lesson-data.ts').LessonData;
   type SetData = LessonData & { summary: string };
 
   export const cards: readonly import('../lessons/kit/lesson-data.ts').Card[];
   export const files: Readonly<Record<string, () => Promise<{ lesson: LessonData }>>>;
-  /** The playground: what it lists, and what only older links still name. */
+  /** The playground: the listed sets, and the retired ones that old links still open. */
   export const sets: () => Promise<{ listed: readonly SetData[]; retired: readonly SetData[] }>;
 }
 
-/** All that can be searched for on the site; made by web/build/search-index.ts. */
+/** The search index's entries; made by web/build/search-index.ts. */
 declare module 'zootrope:search' {
   export const entries: readonly import('./build/search-index.ts').SearchEntry[];
 }
@@ -25,11 +25,11 @@ declare module 'zootrope:statecharts' {
   export const charts: Readonly<Record<string, () => Promise<{ default: Chart }>>>;
 }
 
-/** How the element gets at the files of the lessons, which are built by themselves (`web/build/plugins/figures.ts`). */
+/** Lazy imports of the lessons' files for the element. They are built separately (`web/build/plugins/figures.ts`). */
 declare module 'zootrope:figures' {
   const files: Readonly<Record<string, () => Promise<import('./embed/live.ts').LessonFile>>>;
   export default files;
-  /** Those of looks.ts: as a text they are shorter than what they are made from. */
+  /** The styles of looks.ts, which are shorter than the code that makes them. */
   export const looks: string;
   /** What only some figures need. */
   export const parts: {
@@ -38,7 +38,7 @@ declare module 'zootrope:figures' {
   };
 }
 
-/** Reads a piece of a file at once; only workers have it. */
+/** Reads a blob synchronously. Only workers have it. */
 declare class FileReaderSync {
   readAsArrayBuffer(blob: Blob): ArrayBuffer;
 }

@@ -12,7 +12,7 @@ const lanes = [
   { id: 'library', name: 'The library' },
 ];
 
-test('each call stands over the middle of those that it sets off, and none touches the next', () => {
+test('each call is centred over its children, and none overlap', () => {
   const root = placed(calls);
   for (const { x, children = [] } of root.descendants())
     if (children.length > 0) expect(x).toBeCloseTo((children[0]!.x + children.at(-1)!.x) / 2);
@@ -22,7 +22,7 @@ test('each call stands over the middle of those that it sets off, and none touch
   expect(Math.min(...gaps)).toBeCloseTo(1);
 });
 
-test('who does not see the tree is told the same', () => {
+test('the label gives screen readers the same facts', () => {
   const [, says] = /aria-label="([^"]+)"/.exec(callTree(calls, lanes)) ?? [];
   expect(says?.replaceAll('\u00a0', ' ')).toBe(
     'Ana: asks once, The app: 3 tries, The framework: 9 tries, The library: 27 tries. Of these, 5 for Ana, 22 for nobody.',

@@ -6,7 +6,7 @@ import { linkTo } from '../../lessons/kit/choose.ts';
 import { excerptOf } from './runs.ts';
 import { type Targets, targetsFor } from './target.ts';
 
-/** What stands beside a word of the glossary. */
+/** The figure and link beside a glossary term. */
 export interface Drawn {
   /** The inside of an SVG of this size. */
   drawing: string;
@@ -14,7 +14,7 @@ export interface Drawn {
   height: number;
   caption: string;
   href: string;
-  /** The words of the link. */
+  /** The link's text. */
   opens: string;
 }
 
@@ -46,7 +46,7 @@ export function drawnOf(example: GlossaryExample): Drawn {
   return { drawing: svgContent(figure, room), ...room, caption, ...link };
 }
 
-/** Room for the axis, and for each lane with its name; more for rows to be counted, and for words between lanes. */
+/** Room for the axis and each lane, with more for stacked rows and for labels between lanes. */
 function heightOf({ lanes, bands, arrows }: Figure): number {
   const between = bands.length + arrows.length > 0 ? 10 : 0;
   return lanes.reduce((sum, { rows, stairs }) => sum + (rows > 1 || stairs.length > 0 ? 96 : 52 + between), 30);

@@ -14,7 +14,7 @@ import { type Targets, targetsFor } from './target.ts';
 import { embeddedJson, type PageParts } from '../html.ts';
 
 /**
- * A page for each lesson that has a map, `two-holders-map.html`, and the picture of its link. The page for a reader's own
+ * A page for each lesson that has a map, `two-holders-map.html`, and its link preview. The page for a reader's own
  * text comes with the maps of an example.
  *
  * @param root the repository.
@@ -23,18 +23,18 @@ export function mapTargets(root: string): Targets {
   const mapped = lessons.filter(({ story }) => story.map);
   return {
     ...targetsFor(mapped, (lesson) =>
-      targetsOf(root, lesson.id, [storyStep(lesson)], () => mapsOfLesson(root, lesson)),
+      atlasTargets(root, lesson.id, [storyStep(lesson)], () => mapsOfLesson(root, lesson)),
     ),
-    ...targetsOf(root, 'write', [], () => cached(['maps of the example'], undefined, mapsOfExample)),
+    ...atlasTargets(root, 'write', [], () => cached(['maps of the example'], undefined, mapsOfExample)),
   };
 }
 
-function targetsOf(root: string, id: string, needs: readonly string[], atlas: () => Atlas): Targets {
+function atlasTargets(root: string, id: string, needs: readonly string[], atlas: () => Atlas): Targets {
   const step = `maps/${id}`;
   return {
     [step]: { kind: 'step', needs, make: atlas },
     [`${id}-map.html`]: { kind: 'page', needs: [step], make: () => mapPage(atlas()) },
-    // What the page saves is also the preview of its link.
+    // The picture that the page saves is also its link preview.
     [`${id}-map.png`]: { kind: 'file', needs: [step], make: () => rasterize(root, mapsSvg(atlas())) },
   };
 }

@@ -8,7 +8,7 @@ const prerenderers = import.meta.glob<(parts: Placeholders) => PageParts>('../pa
 });
 
 /** @returns more placeholders, made from those of the page's target. */
-export function prerender(folder: string, given: Placeholders): Placeholders {
+export function prerenderPage(folder: string, given: Placeholders): Placeholders {
   const render = prerenderers[`../pages/${folder}/prerender.ts`];
   if (!render) throw new Error(`web/pages/${folder} is marked as prerendered, but has no prerender.ts`);
   return partsToHtml(render(given));

@@ -4,7 +4,7 @@ import { charts } from './statecharts.ts';
 
 const every = Object.values(charts);
 
-test('every machine that a lesson may put on stage has a chart', () => {
+test('every machine that a lesson can use has a chart', () => {
   const wanted = ['lock', 'session', 'caller', 'lockHolder', 'resource', 'model', 'limiter', 'kazooLock', 'breaker'];
   expect(Object.keys(charts)).toEqual(expect.arrayContaining(wanted));
 });

@@ -21,7 +21,7 @@ interface Recipe<T> {
   make(): T | Promise<T>;
 }
 
-/** Something that the site needs and that comes from running the lessons. */
+/** A part of the site that is generated, usually by running lessons. */
 export type Target =
   /** Named like its file: `two-holders.html`. `pages.ts` adds the template. */
   | ({ kind: 'page'; template?: Template } & Recipe<PageParts>)
@@ -38,6 +38,11 @@ export type Targets = Record<string, Target>;
 export interface Listing extends Pick<Target, 'kind' | 'lesson'> {
   needs: readonly string[];
   template?: Template;
+}
+
+/** @returns the code of an object with a lazy import for each key. The specifiers are literals, so that a bundler can follow them. */
+export function lazyImports(keys: readonly string[], specifierOf: (key: string) => string): string {
+  return `{ ${keys.map((key) => `${JSON.stringify(key)}: () => import('${specifierOf(key)}')`).join(', ')} }`;
 }
 
 /** @returns the targets of all items. */

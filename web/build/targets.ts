@@ -17,7 +17,7 @@ import { textTargets } from './text-files.ts';
  *
  * @param root the repository.
  */
-export function targetsOf(root: string): Targets {
+export function siteTargets(root: string): Targets {
   return {
     ...lockSteps,
     ...lessonFileTargets(root),

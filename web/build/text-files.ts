@@ -5,7 +5,7 @@ import { makeStory, storyStep } from './stories.ts';
 import { type Targets, targetsFor } from './target.ts';
 import type { Beat, Snippet, Story } from '../../lessons/kit/story/story.ts';
 
-/** `ID.md` for every lesson, and `llms.txt` with what there is (https://llmstxt.org). @param root the repository. */
+/** `ID.md` for every lesson, and `llms.txt` with a list of them (https://llmstxt.org). @param root the repository. */
 export function textTargets(root: string): Targets {
   return {
     ...targetsFor(lessons, (lesson) => ({
@@ -27,14 +27,14 @@ const about = `# Zootrope
 
 > Short lessons on distributed coordination: locks, sessions and overload, on Apache ZooKeeper. Every figure is a run of the real state machines, and every number in the text is taken from a run.`;
 
-/** What is said of a lesson where there are no figures. */
-export interface LessonText {
+/** A lesson without its figures. */
+interface PlainLesson {
   description: string;
   markdown: string;
 }
 
-/** @returns the words of a lesson with the numbers of its runs. @param root the repository. */
-export function lessonText(root: string, lesson: Lesson): LessonText {
+/** @returns a lesson's text, filled in with the numbers of its runs. @param root the repository. */
+export function lessonText(root: string, lesson: Lesson): PlainLesson {
   const story = makeStory(root, lesson, 'markdown');
   return { description: story.description, markdown: storyText(story) };
 }

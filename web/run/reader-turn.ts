@@ -1,3 +1,4 @@
+/** Apart from `run-job.ts`, because embedded figures use it and must not load every lesson. */
 import type { Knobs, Trace } from '../../core/trace/record.ts';
 import { type Lesson, isLesson, textForKnobs } from '../../lessons/kit/lesson.ts';
 import type { Model, Variant } from '../../lessons/kit/model.ts';
@@ -8,40 +9,40 @@ import { isWanted } from '../../lessons/kit/story/story.ts';
 
 type Task<Kind> = RunJob['task'] & { kind: Kind };
 
-/** The run of a story as its reader has changed it. */
-export function tried(lesson: Model, variant: Variant, changed: Knobs, task: Task<'try'>): RunReply {
-  const told = storyLesson(lesson);
-  const run = (knobs: Knobs): Trace => play(told, choicesOf(told, variant, knobs));
+/** Runs a story with the reader's changes. */
+export function tried(model: Model, variant: Variant, changed: Knobs, task: Task<'try'>): RunReply {
+  const lesson = storyLesson(model);
+  const run = (knobs: Knobs): Trace => play(lesson, choicesOf(lesson, variant, knobs));
   const trace = run(changed);
   return {
     kind: 'tried',
-    figure: draw(told, trace, task.endMs),
-    ...replyToTry(told, task.answers, trace, () => run({ ...changed, ...task.oneLess })),
-    isHarmed: told.story.goal(trace).verdict === 'broken',
+    figure: draw(lesson, trace, task.endMs),
+    ...replyToTry(lesson, task.answers, trace, () => run({ ...changed, ...task.oneLess })),
+    isHarmed: lesson.story.goal(trace).verdict === 'broken',
     knobs: changed,
-    text: textForKnobs(told, changed),
+    text: textForKnobs(lesson, changed),
   };
 }
 
-/** Turns a knob up, step by step, until the run is the one that a reader is asked to find: the first for which there is a “just”. */
+/** Raises a knob step by step until the run matches the story's first `just` answer, which the reader was asked to find. */
 export function findByTurning(
-  lesson: Model,
+  model: Model,
   variant: Variant,
   changed: Knobs,
   { grip, ...task }: Task<'find'>,
 ): RunReply {
-  const told = storyLesson(lesson);
+  const lesson = storyLesson(model);
   const { knob, minMs, maxMs, stepMs } = grip;
   const wanted = task.answers.find(isWanted)!;
   const at = (value: number): Knobs => ({ ...changed, [knob]: value });
-  const isFound = (value: number) => isCalledFor(wanted, told, play(told, choicesOf(told, variant, at(value))));
+  const isFound = (value: number) => isCalledFor(wanted, lesson, play(lesson, choicesOf(lesson, variant, at(value))));
   let value = minMs;
   while (value < maxMs && !isFound(value)) value += stepMs;
-  return tried(lesson, variant, at(value), { ...task, kind: 'try', oneLess: { [knob]: value - stepMs } });
+  return tried(model, variant, at(value), { ...task, kind: 'try', oneLess: { [knob]: value - stepMs } });
 }
 
-/** @throws {RangeError} when the lesson is not told as a story. */
-export function storyLesson(lesson: Model): Lesson {
-  if (isLesson(lesson)) return lesson;
-  throw new RangeError(`"${lesson.id}" is not told as a story`);
+/** @throws {RangeError} when the model has no story. */
+export function storyLesson(model: Model): Lesson {
+  if (isLesson(model)) return model;
+  throw new RangeError(`"${model.id}" has no story`);
 }

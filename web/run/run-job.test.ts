@@ -129,9 +129,9 @@ describe('a story’s run, changed by the reader', () => {
     expect([...runJob({ ...job, task })]).toMatchObject([{ kind: 'drawn', figure: { lanes: expect.any(Array) } }]);
   });
 
-  test('a set of the playground is not told as a story, and says so', () => {
+  test('a playground set has no story to run', () => {
     const task = { kind: 'strokes', runs: 1 } as const;
     const inGround = { lesson: 'playground/locks', variant: 'lock', knobs: {}, decisions: [], task };
-    expect(() => [...runJob(inGround, sets)]).toThrow('"playground/locks" is not told as a story');
+    expect(() => [...runJob(inGround, sets)]).toThrow('"playground/locks" has no story');
   });
 });

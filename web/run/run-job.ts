@@ -57,27 +57,27 @@ export function* runJob(job: RunJob, known: readonly Model[] = lessons): Generat
   }
 }
 
-function* atFullSize(today: Model): Generator<RunReply> {
-  const lesson = withFullSize(today);
-  if (!lesson) throw new RangeError(`"${today.id}" has no run at full size`);
+function* atFullSize(current: Model): Generator<RunReply> {
+  const lesson = withFullSize(current);
+  if (!lesson) throw new RangeError(`"${current.id}" has no run at full size`);
   const { knobs, keeps, claims } = lesson.fullSize;
   for (const trace of playKeeping(lesson, choicesOf(lesson, lesson.variants[0]!, knobs), keeps)) {
     const { kind, atMs = 0 } = trace.records.at(-1) ?? {};
-    // Nobody is put into words: there are too many.
+    // There are too many actors to describe.
     const figure = figureOf(trace, { ...lesson.figure, words: {}, endMs: Math.max(atMs, lesson.figure.endMs ?? 0) });
     yield { kind: 'part', figure, findings: kind === 'end' ? verdicts({ claims }, trace).map(withoutRecords) : [] };
   }
 }
 
-/** The page knows who may take part, not who does with these knobs: nothing befalls those who don't. */
+/** Drops decisions about processes that aren't in the run: the page doesn't know which ones these knobs leave out. */
 function choicesIn({ knobs, decisions }: RunJob, variant: Variant): Omit<Choices, 'seed'> {
   const cast = decisions.length > 0 ? faultTargets(variant, knobs) : [];
   return { variant, knobs, decisions: decisions.filter((decision) => strangerTo(cast, decision) === undefined) };
 }
 
 function find(job: RunJob, known: readonly Model[]): { lesson: Model; variant: Variant } {
-  const today: Model | undefined = known.find(({ id }) => id === job.lesson);
-  const lesson = today && editionOf(today, job.variant, Object.keys(job.knobs));
+  const current: Model | undefined = known.find(({ id }) => id === job.lesson);
+  const lesson = current && editionOf(current, job.variant, Object.keys(job.knobs));
   const variant = lesson?.variants.find(({ id }) => id === job.variant);
   if (!lesson || !variant) throw new Error(`there is no lesson ${job.lesson}/${job.variant}`);
   return { lesson, variant };
@@ -90,7 +90,7 @@ function runOf(lesson: Model, variant: Variant, trace: Trace, actors: Actors): R
   return {
     index: indexWithMoments(trace, words, figure),
     figure,
-    // Machines cannot be sent to the page, their ids can: they name the statecharts that it draws.
+    // Machines can't be cloned. The page looks up their statecharts by id.
     machines: Object.fromEntries(Object.entries(actors).map(([address, { machine }]) => [address, machine.id])),
     findings: verdicts(variant, trace),
     outcome: whatHappened(lesson, trace),
@@ -98,7 +98,7 @@ function runOf(lesson: Model, variant: Variant, trace: Trace, actors: Actors): R
   };
 }
 
-/** Up to the last event: what a reader changed may have effects after the story ends. */
+/** Extends to the last event, because a reader's change can have effects after the story ends. */
 function wholeFigure(lesson: Model, trace: Trace, words: Words): Figure {
   // A state that begins at the very end of the axis would not be drawn.
   const endMs = (trace.records.at(-1)?.atMs ?? 0) + 1;
@@ -110,7 +110,7 @@ function wholeFigure(lesson: Model, trace: Trace, words: Words): Figure {
   return lastMs === endMs ? whole : draw(lesson, trace, lastMs, words);
 }
 
-/** Only a check's verdicts are shown. */
+/** A check of many seeds shows only the verdicts. */
 function withoutRecords({ records: _, ...finding }: ReturnType<typeof verdicts>[number]) {
   return finding;
 }

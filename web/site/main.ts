@@ -10,13 +10,13 @@ document.addEventListener('click', ({ target }) => {
 addEventListener('keydown', (event) => {
   const { key, target, ctrlKey, metaKey } = event;
   const isTyping = target instanceof Element && target.closest('input, textarea, select, [contenteditable]');
-  // A figure in somebody's frame has no search.
+  // An embedded figure has no search.
   if (key !== '/' || isTyping || ctrlKey || metaKey || !document.querySelector('#search, #ask')) return;
   event.preventDefault();
   search();
 });
 
-// Keeps the whole site for visits without a network. Some browsers refuse that in private windows; the page works without it.
+// Caches the whole site for offline visits. Some browsers refuse that in private windows; the page works without it.
 if (import.meta.env.PROD && 'serviceWorker' in navigator)
   addEventListener('load', () => void navigator.serviceWorker.register('./offline.js').catch(() => undefined));
 

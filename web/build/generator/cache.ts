@@ -23,13 +23,13 @@ export interface CacheSettings {
 let settings: CacheSettings | undefined;
 const remembered = new Map<string, unknown>();
 
-/** Keeps results on disk from now on. Without this call, as in unit tests, they stay in memory. */
+/** Enables the disk cache. Without this call, as in unit tests, they stay in memory. */
 export function useDiskCache(given: CacheSettings): void {
   settings = given;
 }
 
 /**
- * @param key names the result, and holds every input of `make` other than code: the words of a story, a recording.
+ * @param key names the result, and holds every input of `make` other than code: a story's text, a recording.
  * @param lesson the one lesson whose code `make` runs, if any. Changes to the other lessons keep the result.
  * @returns what `make` returns, from the cache if it was made before. Callers must not change it.
  */
@@ -62,7 +62,7 @@ export function writeWhole(file: string, content: string | Uint8Array): void {
 const keptVersions = 4;
 
 /** Marks a cache folder as used, and deletes those of its siblings that were used longest ago. */
-export function pruneBeside(folder: string): void {
+export function pruneSiblings(folder: string): void {
   mkdirSync(folder, { recursive: true });
   utimesSync(folder, new Date(), new Date());
   const usedMs = (path: string): number => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;

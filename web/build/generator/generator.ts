@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { Listing } from '../target.ts';
 import { bundleForNode, codeHashes } from './bundle.ts';
-import { hashOf, pruneBeside, writeWhole } from './cache.ts';
+import { hashOf, pruneSiblings, writeWhole } from './cache.ts';
 import { type Pool, startPool } from './pool.ts';
 
 /** Makes the site's targets on worker threads. The dev server and the build both get them from here. */
@@ -53,7 +53,7 @@ async function start(root: string, cacheFolder: string): Promise<Pool> {
   const { shared, lessons } = codeHashes(graph);
   // Node's version decides the format of the cache's files.
   const folder = join(cacheFolder, hashOf(shared + process.version));
-  pruneBeside(folder);
+  pruneSiblings(folder);
   const file = join(folder, 'worker.mjs');
   writeWhole(file, code);
   return startPool(file, { root, cache: { folder, lessons } });

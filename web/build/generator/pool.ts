@@ -31,7 +31,7 @@ interface Slot {
   lesson?: string;
 }
 
-/** Two at least, so that the dev server can answer a request beside its background work. Each more costs a warm-up. */
+/** At least two, so that the dev server can answer a request during its background work. Each extra worker costs a warm-up. */
 const size = Math.max(2, Math.min(4, availableParallelism()));
 /** Simulating allocates many short-lived objects. */
 const resourceLimits = { maxYoungGenerationSizeMb: 192 };

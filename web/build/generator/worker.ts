@@ -2,13 +2,13 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { partsToHtml } from '../../html.ts';
 import type { Listing, Target } from '../target.ts';
-import { targetsOf } from '../targets.ts';
+import { siteTargets } from '../targets.ts';
 import { useDiskCache } from './cache.ts';
 import type { PoolReply, PoolRequest, WorkerSettings } from './pool.ts';
 
 const { root, cache } = workerData as WorkerSettings;
 useDiskCache(cache);
-const targets = targetsOf(root);
+const targets = siteTargets(root);
 
 function listingOf(target: Target): Listing {
   const { kind, lesson, needs = [] } = target;

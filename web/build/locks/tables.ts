@@ -24,7 +24,7 @@ import { afterOf, factHtml, offered, runHref } from './prose.ts';
 interface Table {
   title: string;
   intro: string;
-  /** A column for each trial, and how its runs are put in words. `calm`: the client's runs in which nothing breaks. */
+  /** A column for each trial, and how to describe its runs. `calm`: the client's runs in which nothing breaks. */
   trials?: {
     columns: readonly [trouble: TroubleId, name: string, more: string][];
     cellOf: (times: Times, trouble: TroubleId, digits: number, calm: Times) => Cell;

@@ -11,7 +11,7 @@ export interface ManualContext {
   file: string;
   /** The page of each file that is on the site. */
   pages: ReadonlyMap<string, string>;
-  /** Where the other files of the repository can be read. Without it they are named, not linked. */
+  /** The URL of the repository's files. Without it they are named, not linked. */
   source?: string | undefined;
   /** What replaces a comment `<!-- on the site: NAME -->`. */
   inserts?: Readonly<Record<string, () => string>>;
@@ -26,7 +26,7 @@ export interface Section {
  * @returns a page of the manual as HTML, and its sections.
  * @throws {RangeError} for an insert that does not exist.
  */
-export function manualHtml(markdown: string, around: ManualContext): { article: string; sections: Section[] } {
+export function manualHtml(markdown: string, context: ManualContext): { article: string; sections: Section[] } {
   const sections: Section[] = [];
   const seen = new Map<string, number>();
   const marked = new Marked({
@@ -44,18 +44,18 @@ export function manualHtml(markdown: string, around: ManualContext): { article: 
         return `<h${depth} id="${id}">${html}</h${depth}>\n`;
       },
       link({ href, tokens }) {
-        return linkHtml(href, this.parser.parseInline(tokens), around);
+        return linkHtml(href, this.parser.parseInline(tokens), context);
       },
       table(token) {
-        // An empty corner heads nothing.
+        // An empty corner cell is not a header.
         return scrolling(new Renderer().table.call(this, token).replaceAll('<th></th>', '<td></td>'));
       },
       code: (token) => codeHtml(token) + (token.lang === 'zootrope' ? figureHtml(token.text) : ''),
       html({ text }) {
         const [, name] = /^<!-- on the site: (.*) -->\s*$/.exec(text) ?? [];
         if (name === undefined) return text;
-        const insert = around.inserts?.[name];
-        if (!insert) throw new RangeError(`${around.file}: the site has no "${name}" to insert`);
+        const insert = context.inserts?.[name];
+        if (!insert) throw new RangeError(`${context.file}: the site has no "${name}" to insert`);
         return insert();
       },
     },
@@ -63,7 +63,7 @@ export function manualHtml(markdown: string, around: ManualContext): { article: 
   return { article: marked.parse(markdown, { async: false }), sections };
 }
 
-/** A table that is wider than the page scrolls by itself, also by keyboard. */
+/** A table that is wider than the page scrolls on its own, also by keyboard. */
 export function scrolling(table: string): string {
   return `<div class="table" tabindex="0">${table}</div>\n`;
 }

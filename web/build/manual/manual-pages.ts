@@ -14,7 +14,7 @@ import { lessonFigures } from '../figures.ts';
 interface Page {
   /** The Markdown file, from the root of the repository. */
   file: string;
-  /** Of the page's file, without `.html`. */
+  /** The HTML file's name, without `.html`. */
   name: string;
   href: string;
   markdown: string;
@@ -37,7 +37,7 @@ export function manualTargets(root: string): Targets {
 
 const listOfBeats = 'beats and knobs';
 
-/** @returns each page of the manual for a search: `text` has its headings and its first paragraph. @param root the repository. */
+/** @returns the search entries of the manual. `text` has a page's headings and first paragraph. @param root the repository. */
 export function manualEntries(root: string): { title: string; href: string; text: string }[] {
   return pagesIn(root).map(({ title, href, headings, lead }) => ({
     title,

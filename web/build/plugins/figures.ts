@@ -4,12 +4,12 @@ import type { EnvironmentOptions, Plugin, Rolldown } from 'vite';
 import type { Generator } from '../generator/generator.ts';
 import { reportBudget } from './budget.ts';
 
-/** What a page loads for its first figure, and for one more lesson, compressed, until its reader takes part. */
+/** Compressed bytes for a page's first figure, and for each further lesson, before the reader interacts. */
 const budgets = { first: 20_000, further: 6000 };
 
 const element = 'zootrope-figure';
 
-/** Two builds, in this order: what a classic script can be has no imports, and the lessons share what they have in common. */
+/** Two builds, in this order. The element must work as a classic script, so it has no imports; the lessons share chunks. */
 export const figureEnvironments = { element: 'figure_element', lessons: 'figure_lessons' };
 
 /** Figures for other pages, in `embed/` beside the site: the element, and the lessons' modules. @param root the repository. */
@@ -27,10 +27,10 @@ function environments(root: string): Plugin {
         environments: {
           [figureEnvironments.element]: options(
             { [element]: `${root}/web/embed/${element}.ts` },
-            // A classic script leaves its names to the page, where a second copy would fail on them.
+            // A classic script's top-level names are global, so a second copy on the page would clash.
             { codeSplitting: false, format: 'iife' },
           ),
-          // One entry stands in until the generator has listed the others.
+          // A placeholder entry, until the generator has listed the others.
           [figureEnvironments.lessons]: options({ names: '/embed/names.js' }, { codeSplitting: true }),
         },
       };
@@ -64,7 +64,7 @@ function lessonsBuild(generator: Generator): Plugin {
       const { root: base, build } = this.environment.config;
       const elementCode = readFileSync(resolve(base, build.outDir, `${element}.js`), 'utf8');
       for (const output of Object.values(bundle)) {
-        const isLesson = output.type === 'chunk' && `${output.name}-live.js` in bundle;
+        const isLesson = output.type === 'chunk' && output.isEntry && `${output.name}-live.js` in bundle;
         if (!isLesson) continue;
         const file = `embed/${output.fileName}`;
         reportBudget(this, `embed/${element}.js with ${file}`, [elementCode, output.code], budgets.first);
@@ -89,7 +89,7 @@ function elementForDevServer(): Plugin {
 
 function optionsIn(outDir: string) {
   return (input: Record<string, string>, output: Rolldown.OutputOptions): EnvironmentOptions => ({
-    // For browsers they would get a helper that preloads what they import, and they import little.
+    // A client build would add Vite's preload helper, which these few imports don't need.
     consumer: 'server',
     resolve: { conditions: ['browser', 'import', 'default'], noExternal: true },
     build: {
@@ -99,14 +99,14 @@ function optionsIn(outDir: string) {
       modulePreload: false,
       ssr: false,
       minify: 'oxc',
-      // These know light-dark(), which older ones would have spelt out.
+      // The first versions with light-dark(), so that it isn't expanded.
       cssTarget: ['chrome123', 'firefox121', 'safari17.5'],
       reportCompressedSize: false,
       emitAssets: true,
       rolldownOptions: {
         input,
         preserveEntrySignatures: 'strict',
-        // A browser may still have an older file: what that names must not be another chunk by now.
+        // Chunks are hashed: a cached older entry must never import a different chunk under the same name.
         output: { ...output, entryFileNames: '[name].js', chunkFileNames: 'shared-[hash].js' },
       },
     },

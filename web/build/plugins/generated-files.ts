@@ -31,7 +31,7 @@ export function generatedFiles(root: string, generator: Generator): Plugin {
     isDev = false,
   ): Promise<string> {
     if (!prerender || (isDev && prerender === 'build')) return fillTemplate(html, { first: '', ...parts });
-    const rendered = (await (prerenderer ??= loadPrerenderer(root))).prerender(folder, parts);
+    const rendered = (await (prerenderer ??= loadPrerenderer(root))).prerenderPage(folder, parts);
     // The page is readable without its scripts, so the fonts load first.
     const deferred = html.replace(/ (type="module"|rel="modulepreload")/g, '$& fetchpriority="low"');
     return fillTemplate(deferred, { ...parts, ...rendered });

@@ -6,7 +6,7 @@ import { withNotice } from './waiting.ts';
 const figureFile = /^(?:\.|\/embed)\/([\w-]+\.js)$/;
 
 /**
- * Lets the site import the generator's modules. Those of embedded figures pass for files in `web/embed`, so that the dev
+ * Lets the site import the generator's modules. Those of embedded figures pose as files in `web/embed`, so that the dev
  * server has them at the same addresses as the built site.
  *
  * @param root the repository.

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import type { Plugin } from 'vite';
 
-/** What chats and other programs ask for, and no page. */
+/** Files for chats and crawlers, which no page loads. */
 const forOthers = /\.(png|md|txt)$/;
 
-/** Adds a service worker that keeps all files of the site, so that it opens without a network after the first visit. */
+/** Adds a service worker that caches all files of the site, so that it opens without a network after the first visit. */
 export function offline(): Plugin {
   return {
     name: 'zootrope:offline',
@@ -19,7 +19,7 @@ export function offline(): Plugin {
         this.emitFile({
           type: 'asset',
           fileName: 'offline.js',
-          source: workerOf(files, hash.digest('hex').slice(0, 12)),
+          source: serviceWorkerCode(files, hash.digest('hex').slice(0, 12)),
         });
       },
     },
@@ -27,32 +27,32 @@ export function offline(): Plugin {
 }
 
 /**
- * A page comes from the network if there is one. All else comes from what was kept, since its names change with it. Answers are
- * files, whatever their `Vary` header says.
+ * Pages come from the network if there is one. Everything else comes from the cache, since those file names contain a hash. `Vary` is
+ * ignored, because the responses are static files.
  *
- * Some hosts, such as Cloudflare Pages, lead from `two-holders.html` to `two-holders`. A browser takes no redirected answer for a page, so a
- * copy of it is kept, and found by either name.
+ * Some hosts, such as Cloudflare Pages, redirect `two-holders.html` to `two-holders`. Browsers reject a redirected response for a
+ * navigation, so a copy is cached, and is found by either name.
  */
-function workerOf(files: readonly string[], version: string): string {
-  return `const kept = 'zootrope-${version}';
+function serviceWorkerCode(files: readonly string[], version: string): string {
+  return `const cacheName = 'zootrope-${version}';
 const files = ${JSON.stringify(files)};
-const keep = async (cache, file) => {
-  const answer = await fetch(file);
-  if (!answer.ok) throw new Error(file + ': ' + answer.status);
-  await cache.put(file, answer.redirected ? new Response(answer.body, answer) : answer);
+const store = async (cache, file) => {
+  const response = await fetch(file);
+  if (!response.ok) throw new Error(file + ': ' + response.status);
+  await cache.put(file, response.redirected ? new Response(response.body, response) : response);
 };
 addEventListener('install', (event) => {
   skipWaiting();
-  event.waitUntil(caches.open(kept).then((cache) => Promise.all(files.map((file) => keep(cache, file)))));
+  event.waitUntil(caches.open(cacheName).then((cache) => Promise.all(files.map((file) => store(cache, file)))));
 });
 addEventListener('activate', (event) => {
-  const old = (name) => name.startsWith('zootrope-') && name !== kept;
+  const old = (name) => name.startsWith('zootrope-') && name !== cacheName;
   event.waitUntil(caches.keys().then((names) => Promise.all(names.filter(old).map((name) => caches.delete(name)))));
 });
 addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method !== 'GET' || new URL(request.url).origin !== location.origin) return;
-  const find = (file) => caches.open(kept).then((cache) => cache.match(file, { ignoreVary: true, ignoreSearch: true }));
+  const find = (file) => caches.open(cacheName).then((cache) => cache.match(file, { ignoreVary: true, ignoreSearch: true }));
   const found = () => find(request);
   const page = async () => (await found()) ?? find(new URL(request.url).pathname + '.html');
   if (request.mode === 'navigate') event.respondWith(fetch(request).catch(page));

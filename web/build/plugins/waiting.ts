@@ -6,7 +6,7 @@ import type { DevEnvironment } from 'vite';
 /** A shorter wait needs no explanation. */
 const patienceMs = 1000;
 
-/** @returns whether the work is still under way when a reader starts to wonder. */
+/** @returns whether the work takes longer than `patienceMs`. */
 function isSlow(work: Promise<unknown>): Promise<boolean> {
   const settled = work.then(
     () => false,

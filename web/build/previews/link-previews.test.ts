@@ -19,7 +19,7 @@ test('a renderer needs to know no style sheet, variable or mixed colour', () => 
   for (const lesson of lessons) expect(preview(lesson)).not.toMatch(/<style|data-look|var\(|color-mix|""/);
 });
 
-test('a question stands in as few lines as it can, about equally long', () => {
+test('a question wraps into as few lines as possible, of similar length', () => {
   expect(wrapLines('Volume was within quota. Why did the model throttle?', 1088, 50)).toEqual([
     'Volume was within quota.',
     'Why did the model throttle?',
@@ -27,7 +27,7 @@ test('a question stands in as few lines as it can, about equally long', () => {
   expect(wrapLines('Running.', 1088, 50)).toEqual(['Running.']);
 });
 
-test('with the address of the site a page names its picture and itself in full, without it neither', () => {
+test('URLs in the head are absolute only when the site’s URL is known', () => {
   const page = { name: 'two-holders', title: 'Two holders', heading: 'Who "writes"?', description: 'One morning.' };
   const full = headTags(page, 'https://example.org/zootrope').html;
   expect(full).toContain('property="og:image" content="https://example.org/zootrope/two-holders.png"');

@@ -19,7 +19,7 @@ export async function rasterize(root: string, svg: string): Promise<Uint8Array> 
 async function start(root: string): Promise<Uint8Array[]> {
   const from = createRequire(join(root, 'package.json'));
   await initWasm(readFileSync(from.resolve('@resvg/resvg-wasm/index_bg.wasm')));
-  // The renderer reads neither variable nor compressed fonts: these are the site’s own, each at one weight.
+  // The renderer can't read variable or compressed fonts, so these are static copies of the site's.
   const fonts = join(root, 'web/style/fonts');
   return readdirSync(fonts)
     .filter((name) => name.endsWith('.ttf'))

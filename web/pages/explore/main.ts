@@ -8,7 +8,7 @@ async function start(): Promise<void> {
   const target = document.getElementById('app');
   if (!target) throw new Error('explore.html has no #app');
   const here = createLocation(cards, loadLesson);
-  // The page says what could not be loaded, once it is there.
+  // The mounted page reports a failure to load.
   await here.arrive().catch(() => undefined);
   // `?embed`: one figure, for a frame on another page.
   if (new URLSearchParams(location.search).has('embed')) {
@@ -19,10 +19,10 @@ async function start(): Promise<void> {
   mount(App, { target, props: { here } });
 }
 
-// Not awaited here: what is imported above is in this file too, and would wait for it.
+// No top-level await: lazy chunks import from this one, and would deadlock waiting for it.
 void start();
 
-/** @throws when the lesson's file cannot be had. */
+/** @throws when the lesson's file fails to load. */
 async function loadLesson(id: string): Promise<LessonData> {
   const file = files[id];
   if (!file) throw new RangeError(`there is no lesson "${id}"`);

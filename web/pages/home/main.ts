@@ -35,7 +35,7 @@ function acceptFiles(): void {
   });
 }
 
-/** Draws under each lesson that the reader has begun how many of its beats they have seen. */
+/** Shows under each started lesson how many of its beats the reader has seen. */
 function showProgress(): void {
   for (const line of document.querySelectorAll<HTMLElement>('[data-lesson]')) {
     const numbers = (line.dataset['beats'] ?? '').split(' ').map((own) => own.split(',').map(Number));

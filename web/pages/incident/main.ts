@@ -6,6 +6,6 @@ import IncidentPage from './IncidentPage.svelte';
 const [target, data] = ['app', 'example-data'].map((id) => document.getElementById(id));
 if (!target || !data) throw new Error('incident.html has no #app or no example');
 
-// Nothing is painted in between, and what comes stands where this stood.
+// Replaces the prerendered HTML within one task, so nothing flickers.
 target.replaceChildren();
 mount(IncidentPage, { target, props: { example: JSON.parse(data.textContent) as ExampleIncident, lessons: cards } });

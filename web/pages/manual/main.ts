@@ -4,7 +4,7 @@ const here = new URL('.', location.href).href;
 
 for (const block of document.querySelectorAll('.code')) {
   const [code, button] = [block.querySelector('code')!, block.querySelector('button')!];
-  // Examples work as they are copied: they name this site.
+  // Puts this site's URL into the examples, so that they work when copied.
   code.textContent = code.textContent.replaceAll('https://your.host/zootrope/', here);
   button.addEventListener('click', () => void copy(code, button));
 }

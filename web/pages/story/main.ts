@@ -5,6 +5,6 @@ import StoryPage from './StoryPage.svelte';
 const [data, first] = ['story', 'first'].map((id) => document.getElementById(id));
 if (!data || !first) throw new Error('story.html has no #story or no #first');
 const story = JSON.parse(data.textContent) as Story;
-// Nothing is painted in between, and what comes stands where this stood.
+// Replaces the prerendered HTML within one task, so nothing flickers.
 first.remove();
 mount(StoryPage, { target: document.body, props: { story, hash: location.hash } });

@@ -14,7 +14,7 @@ const field = target.querySelector<HTMLElement>('[contenteditable]');
 const caret = field && caretIn(field);
 const opened = field ? fieldText(field) : (textIn(location.hash) ?? readStored('written') ?? exampleTexts[0]!.text);
 const first = data?.textContent.trim().startsWith('{"') ? (JSON.parse(data.textContent) as TextAnswer) : undefined;
-// Nothing is painted in between, and what comes stands where this stood.
+// Replaces the prerendered HTML within one task, so nothing flickers.
 target.replaceChildren();
 mount(WritePage, { target, props: { opened, first } });
 const next = target.querySelector<HTMLElement>('[contenteditable]');
