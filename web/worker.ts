@@ -111,8 +111,9 @@ export function failureMessage(error: unknown): string {
 }
 
 /** The worker's side. A job is done when `run` returns or its promise settles, and what it throws is thrown by `ask`. */
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- they give `run` its parameter types
 export function onJob<Job, Reply>(run: (job: Job, reply: (reply: Reply) => void) => void | Promise<void>): void {
-  addEventListener('message', async ({ data: { id, job } }: MessageEvent<{ id: number; job: Job }>) => {
+  async function handle(id: number, job: Job): Promise<void> {
     const send = (outcome: Outcome<Reply>) => postMessage({ id, ...outcome });
     try {
       await run(job, (reply) => send({ kind: 'reply', reply }));
@@ -120,7 +121,8 @@ export function onJob<Job, Reply>(run: (job: Job, reply: (reply: Reply) => void)
     } catch (error) {
       send({ kind: 'error', message: failureMessage(error) || String(error) });
     }
-  });
+  }
+  addEventListener('message', ({ data }: MessageEvent<{ id: number; job: Job }>) => void handle(data.id, data.job));
   // The job's id is lost with the message, so this fails all jobs, through the page's `error` listener.
   addEventListener('messageerror', () => reportError(new Error('the job could not be read')));
 }

@@ -68,7 +68,10 @@ function trackTimersAndWorkers(): void {
     constructor(url: string | URL, options?: WorkerOptions) {
       super(url, options);
       // A job counts until its first reply. The message that ends it must not count for another job.
-      this.addEventListener('message', ({ data }) => data?.kind === 'done' || this.count(-1));
+      this.addEventListener(
+        'message',
+        ({ data }: MessageEvent<{ kind?: string }>) => data.kind === 'done' || this.count(-1),
+      );
       this.addEventListener('error', () => jobs.delete(this));
     }
     count(change: number): void {

@@ -17,7 +17,7 @@ else void showText(text!, target);
 
 async function showText(text: string, target: HTMLElement): Promise<void> {
   const live = surveyText(text);
-  const atlas = await live.atlas.catch(() => undefined);
+  const atlas = await live.atlas;
   if (atlas) mount(MapPage, { target, props: { atlas, live } });
   else mount(NoMap, { target, props: { text, failure: live.failure } });
 }

@@ -63,7 +63,11 @@ export function createRun(atlas: Atlas, textWorker: TextWorker = createTextWorke
       [shown, failure] = [undefined, failureMessage(error)];
     }
     isRunning = false;
-    if (next) void run(next);
+    runNext();
+  }
+
+  function runNext(): void {
+    if (next && !isRunning) void run(next);
   }
 
   return {
@@ -76,14 +80,14 @@ export function createRun(atlas: Atlas, textWorker: TextWorker = createTextWorke
     },
     show(sheet: RemedyMap, { beginsMs, lastsMs }: MapPoint): void {
       next = { sheet, spot: { beginsMs, lastsMs } };
-      if (!isRunning) void run(next);
+      runNext();
     },
   };
 }
 
 /** The maps of a reader's text while they are being refined. */
 export interface TextSurveys {
-  /** Undefined for a text that has no map. Rejects when a worker fails first. */
+  /** Undefined for a text that has no map, and when a worker fails first. */
   atlas: Promise<Atlas | undefined>;
   /** The finest survey so far, by sheet. */
   surveys: Record<string, Survey>;
@@ -97,8 +101,8 @@ export function surveyText(text: string): TextSurveys {
   const workers = Array.from({ length: Math.min(navigator.hardwareConcurrency || 1, 4) }, createTextWorker);
   const surveys = $state<TextSurveys['surveys']>({});
   let failure = $state('');
-  const atlas = new Promise<Atlas | undefined>((resolve, reject) =>
-    workers.forEach(async (worker, index) => {
+  const atlas = new Promise<Atlas | undefined>((resolve) => {
+    async function survey(worker: TextWorker, index: number): Promise<void> {
       try {
         for await (const reply of ask(worker, { task: 'survey', text, index, workers: workers.length })) {
           if ('atlas' in reply) resolve(reply.atlas);
@@ -106,10 +110,11 @@ export function surveyText(text: string): TextSurveys {
         }
       } catch (error) {
         failure = failureMessage(error);
-        reject(error);
+        resolve(undefined);
       }
-    }),
-  );
+    }
+    for (const [index, worker] of workers.entries()) void survey(worker, index);
+  });
   return {
     atlas,
     surveys,

@@ -24,8 +24,8 @@ onJob<string, Partial<TextAnswer>>(async (text, reply) => {
   const { answer, more } = full.answerText(text);
   reply(answer);
   while (!(await isStale())) {
-    const { value, done } = more.next();
-    if (done) return;
-    if (Object.keys(value).length > 0) reply({ text, ...value });
+    const step = more.next();
+    if (step.done) return;
+    if (Object.keys(step.value).length > 0) reply({ text, ...step.value });
   }
 });
