@@ -8,8 +8,6 @@
 import { simulatedFaults, type Fault, type MessageFault, type MessageName } from './faults.ts';
 import type { Cue, Scenario } from './scenario.ts';
 
-export type { MessageFault };
-
 export type Decision = MessageFault | FaultDecision | KnobTurn;
 
 /** A fault at a time of the reader's choosing. */

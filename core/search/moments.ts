@@ -10,12 +10,20 @@ export interface InjectionPoint extends Omit<Candidate, 'lastsMs'> {
   isIdle: boolean;
 }
 
-interface Limits {
-  /** Nothing begins earlier. */
-  sinceMs?: number;
-  /** The most moments for each kind and participant. */
+export interface SearchLimits {
+  /** No fault lasts longer. */
+  longestMs: number;
+  /** A process needs this long to start again. */
+  restartMs: number;
+  /** Moments for each kind of fault and participant. */
   each: number;
-  /** Actors that no fault hits. */
+  /** The budget, in records of all runs, so that it is the same on every machine. */
+  records: number;
+  /** Runs with two faults. */
+  pairs: number;
+  /** Which faults to try; all by default. */
+  allows: (point: InjectionPoint) => boolean;
+  /** Actors that no fault hits: people and observers. */
   spares: readonly string[];
 }
 
@@ -23,7 +31,11 @@ interface Limits {
  * A fault that begins while nothing happens could as well begin later and be shorter, so only the instants at which a
  * participant takes a step, receives or sends need to be tried.
  */
-export function momentsIn(records: readonly TraceRecord[], { sinceMs = 0, each, spares }: Limits): InjectionPoint[] {
+export function momentsIn(
+  records: readonly TraceRecord[],
+  { each, spares }: Pick<SearchLimits, 'each' | 'spares'>,
+  sinceMs = 0,
+): InjectionPoint[] {
   const found = new Map<string, InjectionPoint[]>();
   const typical = typicalIn(records);
   const servers = [...new Set(records.flatMap((record) => (record.kind === 'session' ? [record.actor] : [])))].sort();

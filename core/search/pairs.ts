@@ -2,15 +2,8 @@ import { roundToMicros } from '../scenario/faults.ts';
 import { UnsentMessage } from '../sim/message-faults.ts';
 import type { Attempts, RunWithDecisions } from './attempts.ts';
 import { durationBetween, bySize, decisionsOf, type Candidate } from './candidates.ts';
-import { type InjectionPoint, momentsIn } from './moments.ts';
+import { momentsIn, type SearchLimits } from './moments.ts';
 import { type Counterexample, interleaved, candidateAt } from './singles.ts';
-
-interface Limits {
-  restartMs: number;
-  allows: (point: InjectionPoint) => boolean;
-  spares: readonly string[];
-  pairs: number;
-}
 
 /**
  * Adds a second fault to runs that a first one changed without harm. Yields after every run, and stops at the first harm.
@@ -20,12 +13,12 @@ interface Limits {
 export function* pairs(
   run: RunWithDecisions,
   attempts: Attempts,
-  limits: Limits,
+  limits: SearchLimits,
 ): Generator<Counterexample | undefined, boolean> {
   const { allows, spares } = limits;
   for (const first of attempts.firsts().sort((a, b) => bySize([a], [b]))) {
     const { records } = run(decisionsOf(first));
-    const moments = momentsIn(records, { sinceMs: first.fromMs, each: 8, spares });
+    const moments = momentsIn(records, { each: 8, spares }, first.fromMs);
     for (const moment of interleaved(moments.filter(allows))) {
       for (const lastsMs of moment.kind === 'drop' ? [0] : [14_000, 1500]) {
         const faults = [first, candidateAt(moment, lastsMs)];
@@ -43,7 +36,11 @@ export function* pairs(
 }
 
 /** Makes each of two faults as short as it can be. */
-function* shrink(found: Counterexample, attempts: Attempts, { restartMs }: Limits): Generator<Counterexample, void> {
+function* shrink(
+  found: Counterexample,
+  attempts: Attempts,
+  { restartMs }: SearchLimits,
+): Generator<Counterexample, void> {
   for (const at of [1, 0]) {
     const { kind } = found.faults[at]!;
     let lowMs = kind === 'kill' ? restartMs - 1 : 0;

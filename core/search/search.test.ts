@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import type { Decision } from '../scenario/decision.ts';
 import type { TraceRecord } from '../trace/record.ts';
 import type { RunEnding, RunWithDecisions } from './attempts.ts';
-import { search, type Limits, type SearchReport } from './search.ts';
+import type { SearchLimits } from './moments.ts';
+import { search, type SearchReport } from './search.ts';
 
 /** Ana does something every second, for a minute. */
 const calm = Array.from({ length: 60 }, (_, at): TraceRecord => {
@@ -35,7 +36,7 @@ const harmedBy =
     return isHarm(pauses) ? { verdict: 'broken', why: 'harm', records } : { verdict: 'holds', records };
   };
 
-function whole(run: RunWithDecisions, limits: Partial<Limits> = {}): SearchReport {
+function whole(run: RunWithDecisions, limits: Partial<SearchLimits> = {}): SearchReport {
   const steps = search(run, limits);
   for (;;) {
     const { value, done } = steps.next();

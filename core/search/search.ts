@@ -1,5 +1,5 @@
 import { attempts as attemptsWith, type RunEnding, type RunWithDecisions } from './attempts.ts';
-import { type InjectionPoint, momentsIn } from './moments.ts';
+import { momentsIn, type SearchLimits } from './moments.ts';
 import { pairs } from './pairs.ts';
 import { type Counterexample, withoutWakeOrder, singles } from './singles.ts';
 import { bySize, type SearchKind, searchKinds } from './candidates.ts';
@@ -24,24 +24,7 @@ export interface SearchReport {
   isDone: boolean;
 }
 
-export interface Limits {
-  /** No fault lasts longer. */
-  longestMs: number;
-  /** A process needs this long to start again. */
-  restartMs: number;
-  /** Moments for each kind of fault and participant. */
-  each: number;
-  /** The budget, in records of all runs, so that it is the same on every machine. */
-  records: number;
-  /** Runs with two faults. */
-  pairs: number;
-  /** Which faults to try; all by default. */
-  allows: (point: InjectionPoint) => boolean;
-  /** Actors that no fault hits: people and observers. */
-  spares: readonly string[];
-}
-
-export const defaultLimits: Limits = {
+export const defaultLimits: SearchLimits = {
   longestMs: 60_000,
   restartMs: 1000,
   each: 40,
@@ -55,7 +38,10 @@ export const defaultLimits: Limits = {
  * Looks for the smallest fault that breaks a run. Everything heals, so the run goes on to its end. Yields a report after
  * every run, so the caller can stop at any point.
  */
-export function* search(run: RunWithDecisions, options: Partial<Limits> = {}): Generator<SearchReport, SearchReport> {
+export function* search(
+  run: RunWithDecisions,
+  options: Partial<SearchLimits> = {},
+): Generator<SearchReport, SearchReport> {
   const limits = { ...defaultLimits, ...options };
   const attempts = attemptsWith(run);
   const moments = momentsIn(attempts.calm.records, limits).filter(limits.allows);

@@ -1,5 +1,5 @@
 import type { Attempts, AttemptResult } from './attempts.ts';
-import type { InjectionPoint } from './moments.ts';
+import type { InjectionPoint, SearchLimits } from './moments.ts';
 import {
   type SearchKind,
   searchKinds,
@@ -9,10 +9,10 @@ import {
   shorterThan,
 } from './candidates.ts';
 
-interface Limits {
-  longestMs: number;
-  restartMs: number;
-  records: number;
+/** Faults that do harm, and the harm in one sentence. */
+export interface Counterexample {
+  faults: readonly Candidate[];
+  harm: string;
 }
 
 /** Yields after every run. Returns whether it finished within its budget. */
@@ -25,7 +25,7 @@ type Pass = Generator<Counterexample | undefined, boolean>;
 export function singles(
   moments: readonly InjectionPoint[],
   attempts: Attempts,
-  limits: Limits,
+  limits: SearchLimits,
 ): [first: Pass, second: Pass] {
   const { count } = attempts;
   const searches = searchKinds.map((kind) => searchFor(kind, moments, attempts, limits));
@@ -53,7 +53,7 @@ function searchFor(
   kind: SearchKind,
   all: readonly InjectionPoint[],
   attempts: Attempts,
-  { restartMs, longestMs }: Limits,
+  { restartMs, longestMs }: SearchLimits,
 ) {
   const moments = all.filter((point) => point.kind === kind);
   if (kind === 'drop') return firstHarmfulDrop(moments, attempts);
@@ -67,12 +67,6 @@ export function withoutWakeOrder(
 ): Counterexample {
   const simple = faults.map(({ first: _, ...fault }) => fault);
   return faults.some((fault) => fault.first) && harmOf(simple) === harm ? { faults: simple, harm } : { faults, harm };
-}
-
-/** Faults that do harm, and the harm in one sentence. */
-export interface Counterexample {
-  faults: readonly Candidate[];
-  harm: string;
 }
 
 /** Yields the best result so far after each run. */
@@ -97,11 +91,9 @@ function shortest(moments: readonly InjectionPoint[], attempts: Attempts, leastM
 
   /** Bisects between a harmless duration and the best one, down to a round number. */
   function* shorten(moment: InjectionPoint, noneMs = leastMs - 1): Steps {
-    for (
-      let next = durationBetween(noneMs, best!.lastsMs);
-      next !== undefined;
-      next = durationBetween(noneMs, best!.lastsMs)
-    ) {
+    for (;;) {
+      const next = durationBetween(noneMs, best!.lastsMs);
+      if (next === undefined) return;
       const { harm } = yield* attempt(moment, next);
       if (harm === undefined) noneMs = next;
     }

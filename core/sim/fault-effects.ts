@@ -45,7 +45,9 @@ export class FaultEffects {
         return begins ? this.#kill(fault.process, cause) : this.#restart(fault.process, cause);
       case 'disconnect':
         if (!this.#toggles(fault, begins)) return;
-        return begins ? link.cut(fault.process, fault.toMs !== undefined, cause) : link.admit(fault.process);
+        return begins
+          ? link.closeConnections(fault.process, fault.toMs !== undefined, cause)
+          : link.admit(fault.process);
       case 'expire':
         return link.expire(fault.process, cause);
       case 'slowDisk':

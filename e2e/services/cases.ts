@@ -1,13 +1,13 @@
 /** Which trials can be run on real servers. */
 import { presets, type PresetId } from '../../core/machines/lock-service/presets.ts';
-import { trialText, troubles, type TroubleId } from '../../lessons/extras/services/trials.ts';
+import { trialText, trialIds, type TrialId } from '../../lessons/extras/services/trials.ts';
 
 /** `etcd-command` is `etcdctl lock NAME COMMAND`: the preset `etcd`, with a program that doesn't listen. */
 export type RealClient = PresetId | 'etcd-command';
 
 export interface Case {
   client: RealClient;
-  trouble: TroubleId;
+  trouble: TrialId;
 }
 
 /** The servers that a client needs. */
@@ -21,7 +21,7 @@ export function kindOf(client: RealClient): Kind {
 
 export const presetOf = (client: RealClient): PresetId => (client === 'etcd-command' ? 'etcd' : client);
 
-function canRun(client: PresetId, trouble: TroubleId): boolean {
+function canRun(client: PresetId, trouble: TrialId): boolean {
   if (client === 'redisson' || presets[client].service === 'Kubernetes') return false;
   // Go reads the time without the C library, so clock.c can't move it.
   if (client === 'etcd' && trouble === 'clock') return false;
@@ -34,7 +34,7 @@ function canRun(client: PresetId, trouble: TroubleId): boolean {
 
 export const cases: readonly Case[] = [
   ...(Object.keys(presets) as PresetId[]).flatMap((client) =>
-    troubles.filter((trouble) => canRun(client, trouble)).map((trouble) => ({ client, trouble })),
+    trialIds.filter((trouble) => canRun(client, trouble)).map((trouble) => ({ client, trouble })),
   ),
   { client: 'etcd-command', trouble: 'frozen' },
   { client: 'etcd-command', trouble: 'cut-off' },

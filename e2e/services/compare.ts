@@ -1,5 +1,5 @@
 /** How a real run differs from the machine's runs of the same trial. */
-import { runTrial, type ClientId, type ServiceTrial, type TroubleId } from '../../lessons/extras/services/trials.ts';
+import { runTrial, type ClientId, type ServiceTrial, type TrialId } from '../../lessons/extras/services/trials.ts';
 import { presetOf } from './cases.ts';
 import type { RealRun } from './real-trials.ts';
 
@@ -13,7 +13,7 @@ type Times = Pick<ServiceTrial, 'nextMs' | 'toldMs'>;
 const simulated = new Map<string, ServiceTrial>();
 
 /** One for each seed, made when it is first asked for. */
-export function* machineRuns(client: ClientId, trouble: TroubleId): Generator<ServiceTrial> {
+export function* machineRuns(client: ClientId, trouble: TrialId): Generator<ServiceTrial> {
   for (const seed of seeds) {
     const key = `${client} ${trouble} ${seed}`;
     if (!simulated.has(key)) simulated.set(key, runTrial(client, trouble, seed));
@@ -21,7 +21,7 @@ export function* machineRuns(client: ClientId, trouble: TroubleId): Generator<Se
   }
 }
 
-function someRun(client: ClientId, trouble: TroubleId, fits: (trial: ServiceTrial) => boolean): boolean {
+function someRun(client: ClientId, trouble: TrialId, fits: (trial: ServiceTrial) => boolean): boolean {
   for (const trial of machineRuns(client, trouble)) if (fits(trial)) return true;
   return false;
 }
@@ -42,7 +42,7 @@ function isOnTime(machine: Times, real: Times): boolean {
 }
 
 /** @returns whether one of the machine's runs has the same events in the same order, and whether one has them within a second. */
-export function agreement(client: ClientId, trouble: TroubleId, real: Times): { order: boolean; times: boolean } {
+export function agreement(client: ClientId, trouble: TrialId, real: Times): { order: boolean; times: boolean } {
   return {
     order: someRun(client, trouble, (trial) => isInOrder(trial, real)),
     times: someRun(client, trouble, (trial) => isOnTime(trial, real)),

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import measured from '../../lessons/extras/services/measured.json';
-import type { ClientId, TroubleId } from '../../lessons/extras/services/trials.ts';
+import type { ClientId, TrialId } from '../../lessons/extras/services/trials.ts';
 import { cases } from './cases.ts';
 import { agreement, machineRuns } from './compare.ts';
 
 interface Entry {
   client: ClientId;
-  trouble: TroubleId;
+  trouble: TrialId;
   nextMs: (number | null)[];
   toldMs: (number | null)[];
 }

@@ -1,6 +1,6 @@
 /** The trials of `lessons/extras/services/trials.ts` on real servers, all side by side. */
 import { setTimeout as delay } from 'node:timers/promises';
-import type { TroubleId } from '../../lessons/extras/services/trials.ts';
+import type { TrialId } from '../../lessons/extras/services/trials.ts';
 import { kindOf, type Case } from './cases.ts';
 import type { Tools } from './find-tools.ts';
 import { openLine, type Line } from './line.ts';
@@ -22,7 +22,7 @@ export interface RealRun extends Case {
 const [heldMs, termMs, awayMs, silentMs, watchedMs] = [2000, 10_000, 2000, 30_000, 46_000];
 
 /** After she got the lock. In the other troubles she works on for longer than the run is watched. */
-const anasWorkMs: Partial<Record<TroubleId, number>> = { frozen: 4500, 'cut-off': 20_000 };
+const anasWorkMs: Partial<Record<TrialId, number>> = { frozen: 4500, 'cut-off': 20_000 };
 const longMs = 2 * watchedMs;
 
 /** In `killed-restart`, from Ana's death to the outage. */
@@ -31,7 +31,7 @@ const restartsAfterMs = 1000;
 /** Between the starts of two rounds: servers that all restart at once would keep each other waiting. */
 const apartMs = 700;
 
-const serverTroubles: readonly TroubleId[] = [
+const serverTroubles: readonly TrialId[] = [
   'clock',
   'killed-restart',
   'restart',

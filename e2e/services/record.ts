@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { format, resolveConfig } from 'prettier';
 import type measured from '../../lessons/extras/services/measured.json';
-import { troubles, type TroubleId } from '../../lessons/extras/services/trials.ts';
+import { trialIds, type TrialId } from '../../lessons/extras/services/trials.ts';
 import type { RealRun } from './real-trials.ts';
 
 const file = join(import.meta.dirname, '../../lessons/extras/services/measured.json');
@@ -30,7 +30,7 @@ export async function record(trials: RealRun[][], versions: Record<string, strin
     .map(entryOf)
     .filter(({ client, trouble }) => client !== 'etcd-command' && trouble !== 'cut-off');
   const byTrial = new Map([...kept.runs, ...fresh].map((entry) => [`${entry.client} ${entry.trouble}`, entry]));
-  const placeOf = ({ trouble }: Entry) => troubles.indexOf(trouble as TroubleId);
+  const placeOf = ({ trouble }: Entry) => trialIds.indexOf(trouble as TrialId);
   const runs = [...byTrial.values()].sort((a, b) => a.client.localeCompare(b.client, 'en') || placeOf(a) - placeOf(b));
   const date = new Date().toISOString().slice(0, 10);
   const method = { ...kept.method, date, versions: { ...kept.method.versions, ...versions } };

@@ -3,7 +3,7 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { TroubleId } from '../../lessons/extras/services/trials.ts';
+import type { TrialId } from '../../lessons/extras/services/trials.ts';
 import { runProgram } from '../servers/find-program.ts';
 import { leash } from '../servers/leash.ts';
 import type { Env, Server } from '../servers/run-server.ts';
@@ -28,7 +28,7 @@ export interface Stage {
 export type Keep = <T extends { close: () => unknown }>(thing: T) => T;
 
 /** @param trouble one of the server's; undefined for servers that stay well. */
-export async function setStage(kind: Kind, trouble: TroubleId | undefined, keep: Keep): Promise<Stage> {
+export async function setStage(kind: Kind, trouble: TrialId | undefined, keep: Keep): Promise<Stage> {
   const isStale = trouble === 'stale-failover';
   if (trouble === 'failover' || isStale)
     return kind === 'etcd' ? electing(isStale, keep) : promoting(kind, isStale, keep);

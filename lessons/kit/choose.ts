@@ -1,5 +1,5 @@
 import { formatDecision, parseDecision, type Decision } from '../../core/scenario/decision.ts';
-import { targetsOf } from '../../core/scenario/faults.ts';
+import { partiesOf } from '../../core/scenario/faults.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import { defaultKnobs, type Knob } from './knobs.ts';
 import type { LessonData, VariantData } from './lesson-data.ts';
@@ -128,7 +128,7 @@ function parsed(text: string): Decision {
 /** @returns a target of the decision that is not in the cast, or undefined. */
 export function strangerTo(cast: readonly string[], decision: Decision): string | undefined {
   if (decision.type !== 'fault') return undefined;
-  return targetsOf(decision.fault).find((target) => !cast.includes(target));
+  return partiesOf(decision.fault).find((target) => !cast.includes(target));
 }
 
 interface Editions<L> extends Pick<Model, 'knobs'> {

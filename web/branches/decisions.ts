@@ -5,7 +5,7 @@ import type { Decision } from '../../core/scenario/decision.ts';
 import {
   messageFaultKinds,
   simulatedFaults,
-  targetsOf,
+  partiesOf,
   type Fault,
   type FaultSpan,
   type MessageName,
@@ -55,7 +55,7 @@ export function actionText(decision: Decision): string {
   if (decision.type === 'turn') return 'You changed a setting during the run.';
   if (decision.type !== 'fault') return `You ${messageFaultKinds[decision.type].past} a message.`;
   const { fault } = decision;
-  return `You ${simulatedFaults.get(fault.type)!.action(whoIs(targetsOf(fault)[0]))}.`;
+  return `You ${simulatedFaults.get(fault.type)!.action(whoIs(partiesOf(fault)[0]))}.`;
 }
 
 /** @returns what the reader did last. Partitioning a node from everyone takes one decision per peer. */
@@ -73,7 +73,7 @@ export function lastChange(decisions: readonly Decision[]): Decision[] {
 /** @returns the target and the span of a change; undefined unless it is a fault with an end. */
 export function lastingOf([first]: readonly Decision[]): { who: string; fromMs: number; toMs: number } | undefined {
   if (first?.type !== 'fault' || first.fault.toMs === undefined) return undefined;
-  return { who: targetsOf(first.fault)[0], fromMs: first.fault.fromMs, toMs: first.fault.toMs };
+  return { who: partiesOf(first.fault)[0], fromMs: first.fault.fromMs, toMs: first.fault.toMs };
 }
 
 /** @returns the same decisions, with the last change ending at `toMs`. */
@@ -92,7 +92,7 @@ function formatSpan({ fromMs, toMs }: FaultSpan): string {
 }
 
 function describeFault(fault: Fault): string {
-  const [who = '', other = ''] = targetsOf(fault).map(whoIs);
+  const [who = '', other = ''] = partiesOf(fault).map(whoIs);
   return simulatedFaults.get(fault.type)!.branch({ who, other, when: formatSpan(fault) }, fault);
 }
 

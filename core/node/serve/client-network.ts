@@ -5,7 +5,7 @@ interface Link {
   server: string;
   /** Absent until the client has resumed a session or been granted one. */
   session?: string;
-  isCut?: true;
+  isClosed?: true;
 }
 
 /**
@@ -51,7 +51,7 @@ export function clientNetwork(
         const link = links.get(connection);
         if (link && message.type === 'connect' && message.sessionId !== noSession) link.session = message.sessionId;
         if (link?.session !== undefined && message.type === 'request') onRequest(link.session, message.request);
-        if (link?.isCut || refused.has(link?.session ?? '')) return socketOf(connection)?.close();
+        if (link?.isClosed || refused.has(link?.session ?? '')) return socketOf(connection)?.close();
         pass(connection, () => ensemble.receive(server, connection, message));
       },
       disconnected(server, connection) {
@@ -77,10 +77,10 @@ export function clientNetwork(
       for (const deliver of waiting) deliver();
     },
     /** Closes the connections of a session, or to a server. */
-    cut(target: string): void {
+    disconnect(target: string): void {
       for (const [connection, link] of links) {
         if (target !== link.server && target !== link.session) continue;
-        link.isCut = true;
+        link.isClosed = true;
         socketOf(connection)?.close();
       }
     },

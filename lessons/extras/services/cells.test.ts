@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { fateCell, nextCell, type Times, toldCell, withHow } from './cells.ts';
+import { fateCell, nextCell, toldCell, withHow } from './cells.ts';
+import type { Times } from './trials.ts';
 
 const times = (nextMs: Times['nextMs'], toldMs: Times['toldMs'] = []): Times => ({ nextMs, toldMs });
 
@@ -11,8 +12,8 @@ test.each([
   ['killed', [8000, null], '8 s, or never'],
   ['killed', [31_000], '31 s'],
   ['frozen', [30_070, 32_400], 'when she’s back'],
-] as const)('Ana is %s, and Bo has the lock after %j ms: %s', (trouble, nextMs, says) => {
-  expect(nextCell(times(nextMs), trouble).says).toBe(says);
+] as const)('Ana is %s, and Bo has the lock after %j ms: %s', (trialId, nextMs, says) => {
+  expect(nextCell(times(nextMs), trialId).says).toBe(says);
 });
 
 test('what a frozen holder learns is counted from when she wakes up', () => {
@@ -29,7 +30,7 @@ test('news at release is not passed off as prompt, and only a warning that comes
   expect(withHow(told, [{ how: 'refusal', warnedMs: 30_010 }])).toEqual(told);
 });
 
-test('a lock that runs out when it would have anyway has survived the trouble', () => {
+test('a lock that runs out when it would have anyway has survived the fault', () => {
   expect(fateCell(times([7950]), times([7900])).says).toBe('kept');
   expect(fateCell(times([2100]), times([7900])).says).toBe('lost');
   expect(fateCell(times([2100, null]), times([null])).says).toBe('may be lost');

@@ -1,14 +1,9 @@
-/** What the runs of one trial come to, in a few words. The same words are used for simulated and for real runs. */
+/** Summarizes the runs of one trial in a few words. The same words are used for simulated and for real runs. */
 
-import type { LockRules, ServerFailure } from '../../../core/machines/lock-service/rules.ts';
+import type { LockRules } from '../../../core/machines/lock-service/rules.ts';
+import type { FaultKind } from '../../../core/scenario/faults.ts';
 import type { MapNote } from '../../kit/map/atlas.ts';
-import type { ServiceTrial, TroubleId } from './trials.ts';
-
-/** One entry for each run, in ms after the trouble began. null: not while it was watched. */
-export interface Times {
-  nextMs: readonly (number | null)[];
-  toldMs: readonly (number | null)[];
-}
+import { faultKindOf, type ServiceTrial, type Times, type TrialId } from './trials.ts';
 
 /** When Bo gets the lock. `on-return`: once Ana is back. `sometimes`: at once in some runs, and never in the others. */
 export type NextValue = 'never' | 'on-return' | 'at-once' | 'sometimes' | 'later';
@@ -19,31 +14,26 @@ export interface Cell extends Omit<MapNote, 'about'> {
   value?: NextValue | FateValue;
 }
 
-/** How long a freeze or a cut lasts. */
+/** How long a freeze or a partition lasts. */
 export const awayMs = 30_000;
 
 /** @param digits after the point. @returns when Bo gets the lock. */
-export function nextCell({ nextMs }: Times, trouble: TroubleId, digits = 0): Cell & { value: NextValue } {
+export function nextCell({ nextMs }: Times, trialId: TrialId, digits = 0): Cell & { value: NextValue } {
   const times = nextMs.filter((ms) => ms !== null);
   if (times.length === 0) return { value: 'never', says: 'never', tone: 'waits' };
-  if (waitedForHer(nextMs, trouble)) return { value: 'on-return', says: 'when she’s back', tone: 'waits' };
+  if (waitedForHer(nextMs, trialId)) return { value: 'on-return', says: 'when she’s back', tone: 'waits' };
   const isAlways = times.length === nextMs.length;
   const says = rangeOf(times, digits) + (isAlways ? '' : ', or never');
   if (!isAtOnce(times)) return { value: 'later', says };
   return { value: isAlways ? 'at-once' : 'sometimes', says };
 }
 
-/** @returns when Ana learns that the lock is gone: after she wakes up, or after the cut began. */
-export function toldCell({ nextMs, toldMs }: Times, trouble: TroubleId, digits = 0): Cell {
+/** @returns when Ana learns that the lock is gone: after she wakes up, or after the partition began. */
+export function toldCell({ nextMs, toldMs }: Times, trialId: TrialId, digits = 0): Cell {
   const times = toldMs.filter((ms) => ms !== null);
-  if (times.length === 0) return { says: waitedForHer(nextMs, trouble) ? 'still hers' : 'never' };
-  if (trouble === 'frozen')
-    return {
-      says: rangeOf(
-        times.map((ms) => ms - awayMs),
-        digits,
-      ),
-    };
+  if (times.length === 0) return { says: waitedForHer(nextMs, trialId) ? 'still hers' : 'never' };
+  const sinceWaking = times.map((ms) => ms - awayMs);
+  if (trialId === 'frozen') return { says: rangeOf(sinceWaking, digits) };
   return { says: times.every((ms) => ms >= awayMs) ? 'when she’s back' : rangeOf(times, digits) };
 }
 
@@ -55,17 +45,10 @@ export function withHow(told: Cell, trials: readonly Pick<ServiceTrial, 'how' | 
   return warnings.every((ms) => ms < awayMs) ? { ...told, more: `warned after ${rangeOf(warnings, 0)}` } : told;
 }
 
-const outages: Partial<Record<TroubleId, ServerFailure>> = {
-  restart: 'restart',
-  crash: 'crash',
-  failover: 'failover',
-  'stale-failover': 'staleFailover',
-};
-
 /** @returns the cell with whether a kept lock gets a whole new term. No run shows that while its holder renews it. */
-export function withTermAfter(fate: Cell, trouble: TroubleId, after: LockRules['after']): Cell {
-  const outage = outages[trouble];
-  const startsAgain = fate.value === 'kept' && outage && after[outage] === 'startsAgain';
+export function withTermAfter(fate: Cell, trialId: TrialId, after: LockRules['after']): Cell {
+  const fates: Partial<Record<FaultKind, string>> = after;
+  const startsAgain = fate.value === 'kept' && fates[faultKindOf(trialId)] === 'startsAgain';
   return startsAgain ? { ...fate, more: 'timeout restarts' } : fate;
 }
 
@@ -81,8 +64,8 @@ export function fateCell({ nextMs }: Times, calm: Times): Cell {
   return { value: 'maybe-lost', says: 'may be lost', tone: 'harm' };
 }
 
-function waitedForHer(nextMs: Times['nextMs'], trouble: TroubleId): boolean {
-  return (trouble === 'frozen' || trouble === 'cut-off') && nextMs.every((ms) => ms === null || ms >= awayMs);
+function waitedForHer(nextMs: Times['nextMs'], trialId: TrialId): boolean {
+  return (trialId === 'frozen' || trialId === 'cut-off') && nextMs.every((ms) => ms === null || ms >= awayMs);
 }
 
 const isAtOnce = (times: readonly number[]): boolean => Math.max(...times) < 500;

@@ -4,7 +4,7 @@ import { writtenAtlas } from '../../kit/map/written-map.ts';
 import { writtenRuns } from '../../kit/map/written-run.ts';
 import { awayMs, fateCell, nextCell, type NextValue } from './cells.ts';
 import { rulesOf, timeoutOf } from './client-notes.ts';
-import { runsIn, type Simulated, type ClientId, type TroubleId } from './trials.ts';
+import { runsIn, type Simulated, type ClientId, type TrialId } from './trials.ts';
 import { serviceNotes } from './service-notes.ts';
 
 const workMs = 6000;
@@ -45,15 +45,15 @@ const waits: Partial<Record<NextValue, string>> = { never: 'forever', 'on-return
 const watched = { clock: 'that runs out', thread: 'that renews the lock', connection: 'that stays open' };
 
 function pricesOf(simulated: readonly Simulated[], client: ClientId): MapNote[] {
-  const of = (trouble: TroubleId) => runsIn(simulated, client, trouble)!;
+  const of = (trialId: TrialId) => runsIn(simulated, client, trialId)!;
   const { value: fate, ...crash } = fateCell(of('crash'), of('hung'));
   const isLate = fate !== 'kept' && of('crash').trials.some((trial) => trial.isLate);
   const { watches } = rulesOf(client);
   return [
     { about: 'watches', says: `a ${watches}`, more: watched[watches] },
-    ...(['frozen', 'killed', 'hung'] as const).map((trouble) => {
-      const { value, ...cell } = nextCell(of(trouble), trouble);
-      return { ...cell, about: trouble, says: `Bo waits ${waits[value] ?? cell.says}` };
+    ...(['frozen', 'killed', 'hung'] as const).map((trialId) => {
+      const { value, ...cell } = nextCell(of(trialId), trialId);
+      return { ...cell, about: trialId, says: `Bo waits ${waits[value] ?? cell.says}` };
     }),
     { ...crash, about: 'server crash', says: `lock ${crash.says}`, ...(isLate && { more: 'late write possible' }) },
   ];

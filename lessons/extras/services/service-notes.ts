@@ -1,13 +1,13 @@
 import type { Service } from '../../../core/machines/lock-service/presets.ts';
 import type { SourcedStatement } from './sources.ts';
-import type { ClientId, TroubleId } from './trials.ts';
+import type { ClientId, TrialId } from './trials.ts';
 
 export interface ServiceNote {
   name: Service | 'ZooKeeper';
   /** The client that stands for the service. */
   usual: ClientId;
   /** What it does best, and the trial of its usual client that shows it. */
-  best: { says: string; trouble: TroubleId };
+  best: { says: string; trialId: TrialId };
   /** What its users have to know. */
   advice: readonly SourcedStatement[];
 }
@@ -18,7 +18,7 @@ export const serviceNotes: readonly ServiceNote[] = [
     usual: 'redis-py',
     best: {
       says: 'One command takes the lock. If nothing renews it, a holder that hangs costs no more than your timeout.',
-      trouble: 'hung',
+      trialId: 'hung',
     },
     advice: [
       { says: 'Redis itself tells you to use fencing tokens, and that expiry follows the wall clock.', from: 'redis' },
@@ -33,7 +33,7 @@ export const serviceNotes: readonly ServiceNote[] = [
   {
     name: 'etcd',
     usual: 'etcd',
-    best: { says: 'The lock survives crashes and failovers, and comes with a growing number.', trouble: 'crash' },
+    best: { says: 'The lock survives crashes and failovers, and comes with a growing number.', trialId: 'crash' },
     advice: [
       { says: 'Inside etcd, put `Mutex.IsOwner()` in the transaction that writes.', from: 'etcdMutex' },
       { says: 'Outside etcd, the lock alone protects nothing. Send the revision as a fencing token.', from: 'etcd' },
@@ -42,7 +42,7 @@ export const serviceNotes: readonly ServiceNote[] = [
   {
     name: 'Kubernetes',
     usual: 'client-go',
-    best: { says: 'A leader that is cut off is told to stop seconds before the next one starts.', trouble: 'cut-off' },
+    best: { says: 'A leader that is cut off is told to stop seconds before the next one starts.', trialId: 'cut-off' },
     advice: [
       { says: 'This is leader election, not a lock. It doesn’t promise a single leader.', from: 'clientGo' },
       {
@@ -61,7 +61,7 @@ export const serviceNotes: readonly ServiceNote[] = [
     usual: 'pg-advisory',
     best: {
       says: 'A killed holder costs no wait. Write on the lock’s own connection, and you need no token.',
-      trouble: 'killed',
+      trialId: 'killed',
     },
     advice: [
       { says: 'An advisory lock belongs to a session or to a transaction, and ends with it.', from: 'advisoryLocks' },
@@ -81,7 +81,7 @@ export const serviceNotes: readonly ServiceNote[] = [
     usual: 'kazoo',
     best: {
       says: 'A holder that is cut off gets the earliest warning, while the lock is still hers.',
-      trouble: 'cut-off',
+      trialId: 'cut-off',
     },
     advice: [
       { says: '`SUSPENDED` means: stop until you know. Don’t wait for `LOST`.', from: 'curatorStates' },

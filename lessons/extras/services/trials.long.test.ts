@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
 import { parse } from '../../../core/language/index.ts';
-import { clients, runTrial, trialText, troubles, type ClientId, type ServiceTrial, type TroubleId } from './trials.ts';
+import { clients, runTrial, trialText, trialIds, type ClientId, type ServiceTrial, type TrialId } from './trials.ts';
 
 const seeds = [1, 2, 3, 4, 5];
 
-/** Seconds after the trouble began, least and most of the runs on real servers; null for never. */
+/** Seconds after the fault began, least and most of the runs on real servers; null for never. */
 type Measured = readonly [number, number] | null;
 
 /** When she's back. */
 const back: Measured = [30, 30];
 
 /** Every run is within a second of what was measured. */
-function compare(client: ClientId, trouble: TroubleId, field: 'nextMs' | 'toldMs', real: Measured, slackS = 1): void {
-  const all = seeds.map((seed) => runTrial(client, trouble, seed)[field]);
-  const where = `${client}, ${trouble}: ${all.join(', ')}`;
+function compare(client: ClientId, trialId: TrialId, field: 'nextMs' | 'toldMs', real: Measured, slackS = 1): void {
+  const all = seeds.map((seed) => runTrial(client, trialId, seed)[field]);
+  const where = `${client}, ${trialId}: ${all.join(', ')}`;
   if (real === null) return expect(all, where).toEqual(seeds.map(() => null));
   expect(all, where).not.toContain(null);
   expect(Math.min(...(all as number[])) / 1000, where).toBeGreaterThanOrEqual(real[0] - slackS);
@@ -21,7 +21,7 @@ function compare(client: ClientId, trouble: TroubleId, field: 'nextMs' | 'toldMs
 }
 
 // prettier-ignore
-const next: [ClientId, Partial<Record<TroubleId, Measured>>][] = [
+const next: [ClientId, Partial<Record<TrialId, Measured>>][] = [
   ['redis-py', { frozen: [7.8, 7.9], killed: [7.7, 7.9], stopped: [7.9, 8], 'cut-off': [7.8, 7.9], hung: [7.8, 7.9], clock: [0, 0] }],
   ['redis-py-default', { frozen: back, killed: null, 'cut-off': back, hung: null }],
   ['redlock', { frozen: [7.9, 7.9], killed: [7.7, 8], stopped: [7.9, 8.1], 'cut-off': [7.8, 8.1], hung: [7.8, 8] }],
@@ -36,18 +36,18 @@ const next: [ClientId, Partial<Record<TroubleId, Measured>>][] = [
 ];
 
 test.each(next)('with %s, Bo gets the lock when he did on the real server', (client, row) => {
-  for (const trouble of troubles) if (trouble in row) compare(client, trouble, 'nextMs', row[trouble]!);
+  for (const trialId of trialIds) if (trialId in row) compare(client, trialId, 'nextMs', row[trialId]!);
 });
 
 // Three real runs took 16.8 to 20.3 s. Bo looks every 2 to 4.4 s: once to see the last renewal, and once more after 15 s.
 test('with client-go, Bo gets the lock a term and up to two looks after the last renewal', () => {
-  for (const trouble of ['frozen', 'killed', 'stopped', 'cut-off'] as const)
-    compare('client-go', trouble, 'nextMs', [14.9, 23.8], 0);
+  for (const trialId of ['frozen', 'killed', 'stopped', 'cut-off'] as const)
+    compare('client-go', trialId, 'nextMs', [14.9, 23.8], 0);
   compare('client-go', 'hung', 'nextMs', null);
   compare('client-go-release', 'stopped', 'nextMs', [0, 4.4], 0);
 });
 
-test.each<[ClientId, TroubleId, Measured]>([
+test.each<[ClientId, TrialId, Measured]>([
   ['redis-py', 'frozen', back],
   ['redis-py', 'cut-off', back],
   ['etcd', 'frozen', back],
@@ -58,11 +58,11 @@ test.each<[ClientId, TroubleId, Measured]>([
   ['curator', 'frozen', [31.4, 31.8]],
   ['curator', 'cut-off', [14.8, 14.8]],
   ['pg-advisory', 'frozen', null],
-])('%s, %s: Ana hears of it when she did on the real server', (client, trouble, real) => {
-  compare(client, trouble, 'toldMs', real);
+])('%s, %s: Ana hears of it when she did on the real server', (client, trialId, real) => {
+  compare(client, trialId, 'toldMs', real);
 });
 
-test.each<[ClientId, TroubleId[]]>([
+test.each<[ClientId, TrialId[]]>([
   ['redis-py-default', ['crash', 'stale-failover']],
   ['etcd', []],
   ['client-go', []],
@@ -70,11 +70,11 @@ test.each<[ClientId, TroubleId[]]>([
   ['pg-advisory', ['restart', 'crash', 'failover', 'stale-failover']],
 ])('with %s, the outages that make two holders are %j', (client, harmful) => {
   const isHarm = ({ overlapMs, isLate }: ServiceTrial) => overlapMs > 0 && isLate;
-  expect(troubles.slice(-4).filter((trouble) => isHarm(runTrial(client, trouble, 1)))).toEqual(harmful);
+  expect(trialIds.slice(-4).filter((trialId) => isHarm(runTrial(client, trialId, 1)))).toEqual(harmful);
 });
 
 test('every trial is a text without mistakes, except for the failovers of Redlock', () => {
-  const texts = clients.flatMap((client) => troubles.map((trouble) => trialText(client, trouble)));
+  const texts = clients.flatMap((client) => trialIds.map((trialId) => trialText(client, trialId)));
   expect(texts.filter((text) => text === undefined)).toHaveLength(4);
   expect(texts.flatMap((text) => (text === undefined ? [] : parse(text).diagnostics))).toEqual([]);
 });

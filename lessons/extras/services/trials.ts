@@ -10,30 +10,15 @@ import { statesOf } from '../../../core/lanes/states.ts';
 import { timesOf } from '../../../core/language/judge/happened.ts';
 import { occurrences } from '../../../core/language/judge/occurrences.ts';
 import { run } from '../../../core/language/index.ts';
-import type { Times } from './cells.ts';
+import { parseFaultSentence } from '../../../core/language/parse/faults.ts';
+import { tokenize } from '../../../core/language/parse/tokens.ts';
+import { faultKinds, type FaultKind } from '../../../core/scenario/faults.ts';
 
 export type ClientId = PresetId | 'kazoo' | 'curator';
 
 export const clients: readonly ClientId[] = [...(Object.keys(presets) as PresetId[]), 'kazoo', 'curator'];
 
-export const troubles = [
-  'frozen',
-  'killed',
-  'stopped',
-  'cut-off',
-  'hung',
-  'reset',
-  'clock',
-  'killed-restart',
-  'restart',
-  'crash',
-  'failover',
-  'stale-failover',
-] as const;
-
-export type TroubleId = (typeof troubles)[number];
-
-/** Times are in ms after the trouble began; null if it didn't happen while the run was watched. */
+/** Times are in ms after the fault began; null if it didn't happen while the run was watched. */
 export interface ServiceTrial {
   /** When Bo learns that he has the lock. */
   nextMs: number | null;
@@ -48,15 +33,22 @@ export interface ServiceTrial {
   isLate: boolean;
 }
 
-/** As in the measurements, the trouble comes just after client-go's first renewal. */
+/** As in the measurements, the fault comes just after client-go's first renewal. */
 const heldMs = 2100;
 const watchedMs = 46_000;
 
 /** A minute of work, which outlasts the watch. */
 const worksOn = 'works 5 s, writes the report 12 times';
 
-/** Ana works for as long as she did in the measurements. */
-const sentences: Record<TroubleId, { title: string; fault: string; work?: string }> = {
+interface TrialSentences {
+  title: string;
+  fault: string;
+  /** Ana works for as long as she did in the measurements. */
+  work?: string;
+}
+
+/** By the ids that `measured.json` stores as `trouble`. */
+const sentences = {
   frozen: { title: 'Ana freezes', fault: 'pause ana for 30 s', work: 'works 4.5 s, writes the report' },
   killed: { title: 'Ana is killed', fault: 'kill ana' },
   stopped: { title: 'Ana gets SIGTERM', fault: 'terminate ana' },
@@ -72,12 +64,21 @@ const sentences: Record<TroubleId, { title: string; fault: string; work?: string
   crash: { title: 'The server crashes', fault: 'crash the server for 2 s' },
   failover: { title: 'A replica takes over', fault: 'fail over for 2 s' },
   'stale-failover': { title: 'A replica is behind in a failover', fault: 'fail over to a stale replica for 2 s' },
-};
+} satisfies Record<string, TrialSentences>;
+
+export type TrialId = keyof typeof sentences;
+
+export const trialIds = Object.keys(sentences) as readonly TrialId[];
+
+/** @returns the catalogue's kind of a trial's first fault. */
+export function faultKindOf(trialId: TrialId): FaultKind {
+  return parseFaultSentence(tokenize(sentences[trialId].fault.split('\n')[0]!))!.type;
+}
 
 /** @returns undefined for a failover of Redlock, which has no replicas. */
-export function trialText(client: ClientId, trouble: TroubleId): string | undefined {
-  const { title, fault, work = worksOn } = sentences[trouble];
-  const isFailover = trouble.endsWith('failover');
+export function trialText(client: ClientId, trialId: TrialId): string | undefined {
+  const { title, fault, work = worksOn }: TrialSentences = sentences[trialId];
+  const isFailover = faultKinds[faultKindOf(trialId)].needsServers === 'several';
   if (isFailover && client.startsWith('redlock')) return undefined;
   const preset = client === 'kazoo' || client === 'curator' ? undefined : presets[client];
   const service = preset?.service;
@@ -96,9 +97,9 @@ export function trialText(client: ClientId, trouble: TroubleId): string | undefi
 }
 
 /** @throws for a trial that has no text. */
-export function runTrial(client: ClientId, trouble: TroubleId, seed: number): ServiceTrial {
-  const { run: view, setup } = run(trialText(client, trouble) ?? '', { seed, draws: false });
-  if (!view || !setup) throw new Error(`${client} has no trial "${trouble}"`);
+export function runTrial(client: ClientId, trialId: TrialId, seed: number): ServiceTrial {
+  const { run: view, setup } = run(trialText(client, trialId) ?? '', { seed, draws: false });
+  if (!view || !setup) throw new Error(`${client} has no trial "${trialId}"`);
   const fromMs = timesOf({ who: 'ana', does: 'hold' }, view, setup)[0]!.fromMs + heldMs;
   const untilMs = fromMs + watchedMs;
   const watched = <T extends { atMs: number }>(all: T[]) => all.find(({ atMs }) => atMs <= untilMs);
@@ -116,7 +117,7 @@ export function runTrial(client: ClientId, trouble: TroubleId, seed: number): Se
   };
 }
 
-/** A client of ZooKeeper finds out when its session expires: by a timer of its own, or by the server's word. */
+/** A client of ZooKeeper finds out when its session expires: from its own timer, or from the server. */
 function newsOf(run: RunView): { atMs: number; how: Discovery }[] {
   const session = stepsOf(run.trace, 'ana/session');
   if (session.length === 0)
@@ -134,10 +135,16 @@ function believesUntilMs(run: RunView, who: string): number {
   return Math.min(working?.toMs ?? 0, faultIntervals(run.trace, 'kill', who)[0]?.fromMs ?? Infinity);
 }
 
+/** One entry for each run, in ms after the fault began. null: not while it was watched. */
+export interface Times {
+  nextMs: readonly (number | null)[];
+  toldMs: readonly (number | null)[];
+}
+
 /** The runs of one trial, simulated or real. */
 export interface TrialRuns extends Times {
   client: ClientId;
-  trouble: TroubleId;
+  trouble: TrialId;
 }
 
 /** A simulated run shows more than its times. */
@@ -145,28 +152,28 @@ export interface Simulated extends TrialRuns {
   trials: readonly ServiceTrial[];
 }
 
-export function runsIn<R extends TrialRuns>(all: readonly R[], client: ClientId, trouble: TroubleId): R | undefined {
-  return all.find((candidate) => candidate.client === client && candidate.trouble === trouble);
+export function runsIn<R extends TrialRuns>(all: readonly R[], client: ClientId, trialId: TrialId): R | undefined {
+  return all.find((candidate) => candidate.client === client && candidate.trouble === trialId);
 }
 
 /** Runs every trial that has a text, except `killed-restart`, which has no column in the tables. */
 export function simulateTrials(): Simulated[] {
   return clients.flatMap((client) =>
-    troubles
-      .filter((trouble) => trouble !== 'killed-restart' && trialText(client, trouble))
-      .map((trouble) => runsOf(client, trouble)),
+    trialIds
+      .filter((trialId) => trialId !== 'killed-restart' && trialText(client, trialId))
+      .map((trialId) => runsOf(client, trialId)),
   );
 }
 
 /** Most trials hardly depend on chance, so only those whose first two runs differ get more. */
-function runsOf(client: ClientId, trouble: TroubleId): Simulated {
-  const under = (seeds: readonly number[]) => seeds.map((seed) => runTrial(client, trouble, seed));
+function runsOf(client: ClientId, trialId: TrialId): Simulated {
+  const under = (seeds: readonly number[]) => seeds.map((seed) => runTrial(client, trialId, seed));
   const runs = under([1, 2]);
   const [first = 0, second = 0] = runs.map(({ nextMs }) => nextMs ?? 0);
   if (Math.abs(first - second) > 300) runs.push(...under([3, 4, 5, 6, 7, 8, 9, 10]));
   return {
     client,
-    trouble,
+    trouble: trialId,
     nextMs: runs.map((run) => run.nextMs),
     toldMs: runs.map((run) => run.toldMs),
     trials: runs,

@@ -6,7 +6,7 @@ import type { Lesson } from '../lesson.ts';
 import { variantOf, type Variant } from '../model.ts';
 import { choicesOf, play, scenarioOf } from '../run.ts';
 import { type RunGrade, strokesOf } from '../story/fifty-runs.ts';
-import { type DangerMap, knobsAt, type MapPoint, toldSpot } from './danger-map.ts';
+import { type DangerMap, knobsAt, type MapPoint } from './danger-map.ts';
 import type { Survey } from './survey.ts';
 import type { RunAt } from './survey-map.ts';
 
@@ -74,12 +74,13 @@ export function atlasOf(
   beat: { number: number; runs: number },
   surveyOf: (variant: Variant) => Survey,
 ): Atlas {
+  const knobs = defaultKnobs(lesson);
   return {
     ...map,
     lesson: lesson.id,
     title: lesson.title,
     beat: beat.number,
-    told: toldSpot(lesson, map),
+    told: { beginsMs: knobs[map.begins[0]]!, lastsMs: knobs[map.lasts[0]]! },
     axisMs: lesson.figure.endMs ?? 0,
     sheets: lesson.story.remedies.map((id) => {
       const variant = variantOf(lesson, id);

@@ -1,7 +1,4 @@
 import type { Knobs } from '../../../core/trace/record.ts';
-import { defaultKnobs } from '../knobs.ts';
-import type { Lesson } from '../lesson.ts';
-import type { Variant } from '../model.ts';
 
 /** A time knob, and the range that the map shows. */
 export type Side<K extends string = string> = readonly [knob: K, leastMs: number, mostMs: number];
@@ -34,12 +31,6 @@ export interface MapPoint {
   lastsMs: number;
 }
 
-/** @returns the spot of the lesson's own run. */
-export function toldSpot(lesson: Lesson, { begins: [begins], lasts: [lasts] }: DangerMap): MapPoint {
-  const knobs = defaultKnobs(lesson);
-  return { beginsMs: knobs[begins]!, lastsMs: knobs[lasts]! };
-}
-
 /** @returns the spot, clamped to the map and rounded. */
 export function onMap({ begins, lasts }: Sides, { beginsMs, lastsMs }: MapPoint): MapPoint {
   const within = ([, leastMs, mostMs]: Side, ms: number) => {
@@ -53,11 +44,7 @@ export function onMap({ begins, lasts }: Sides, { beginsMs, lastsMs }: MapPoint)
  * @param remedy its knobs take precedence.
  * @returns the knobs of the run at a spot.
  */
-export function knobsAt(
-  map: Sides & Pick<DangerMap, 'knobs'>,
-  spot: MapPoint,
-  remedy: Pick<Variant, 'knobs'> = {},
-): Knobs {
+export function knobsAt(map: Sides & Pick<DangerMap, 'knobs'>, spot: MapPoint, remedy: { knobs?: Knobs } = {}): Knobs {
   const { beginsMs, lastsMs } = onMap(map, spot);
   return { ...(map.knobs as Knobs), [map.begins[0]]: beginsMs, [map.lasts[0]]: lastsMs, ...remedy.knobs };
 }

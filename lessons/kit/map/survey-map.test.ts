@@ -1,12 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { choose } from '../choose.ts';
+import { defaultKnobs } from '../knobs.ts';
 import { lessons } from '../../index.ts';
 import type { Lesson } from '../lesson.ts';
 import { variantOf } from '../model.ts';
 import registration from '../../registration/lesson.ts';
 import twoHolders from '../../two-holders/lesson.ts';
 import { runsOf } from './atlas.ts';
-import { knobsAt, toldSpot } from './danger-map.ts';
+import { knobsAt } from './danger-map.ts';
 import { harmsIn, sizeOf, spotAt } from './survey.ts';
 import { surveyMap } from './survey-map.ts';
 
@@ -46,7 +47,8 @@ describe.each(lessons.flatMap((lesson) => (lesson.story.map ? [[lesson.id, lesso
   'the map of %s',
   (_, lesson, map) => {
     test('has the run that is told, and only runs that can be explored', () => {
-      const told = toldSpot(lesson, map);
+      const defaults = defaultKnobs(lesson);
+      const told = { beginsMs: defaults[map.begins[0]]!, lastsMs: defaults[map.lasts[0]]! };
       expect(knobsAt(map, told)).toMatchObject({ [map.begins[0]]: told.beginsMs, [map.lasts[0]]: told.lastsMs });
       for (const spot of [spotAt(map, 0, 0), spotAt(map, 48, 64)]) {
         const knobs = Object.entries(knobsAt(map, spot)).map(([id, value]) => [id, String(value)] as const);

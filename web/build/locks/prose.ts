@@ -7,7 +7,7 @@ import {
   runsIn,
   type ClientId,
   trialText,
-  type TroubleId,
+  type TrialId,
 } from '../../../lessons/extras/services/trials.ts';
 import { serviceNotes } from '../../../lessons/extras/services/service-notes.ts';
 import { type SourcedStatement, sources } from '../../../lessons/extras/services/sources.ts';
@@ -29,7 +29,7 @@ export function factHtml({ says, from }: SourcedStatement): Markup {
 }
 
 /** @returns the address of a trial's run. */
-export function runHref(client: ClientId, trouble: TroubleId): string {
+export function runHref(client: ClientId, trouble: TrialId): string {
   return `./write.html#${new URLSearchParams({ text: trialText(client, trouble)! }).toString()}`;
 }
 
@@ -77,9 +77,9 @@ export function summariesHtml(simulated: readonly TrialRuns[]): Markup[] {
 }
 
 function outcomesOf(simulated: readonly TrialRuns[], client: ClientId): [about: string, outcome: HtmlContent][] {
-  const of = (trouble: TroubleId) => runsIn(simulated, client, trouble)!;
-  const link = (trouble: TroubleId, text: string) => markup`<a href="${runHref(client, trouble)}">${text}</a>`;
-  const gets = (trouble: TroubleId) => {
+  const of = (trouble: TrialId) => runsIn(simulated, client, trouble)!;
+  const link = (trouble: TrialId, text: string) => markup`<a href="${runHref(client, trouble)}">${text}</a>`;
+  const gets = (trouble: TrialId) => {
     const { value, says } = nextCell(of(trouble), trouble);
     if (value === 'never') return link(trouble, 'Bo never gets it');
     return link(trouble, `Bo gets it ${value === 'later' ? `after ${says.replace('–', ' to ')}` : says}`);
@@ -121,7 +121,7 @@ export function servicesHtml(): Markup[] {
   return serviceNotes.map(
     ({ name, usual, best, advice }) => markup`<div>
       <h3>${name}</h3>
-      <p>${best.says} <a class="from" href="${runHref(usual, best.trouble)}">see the run</a></p>
+      <p>${best.says} <a class="from" href="${runHref(usual, best.trialId)}">see the run</a></p>
       <ul>${advice.map((fact) => markup`<li>${factHtml(fact)}</li>`)}</ul>
     </div>`,
   );

@@ -3,7 +3,6 @@ import {
   type Cell,
   fateCell,
   nextCell,
-  type Times,
   toldCell,
   withHow,
   withTermAfter,
@@ -14,7 +13,8 @@ import {
   runsIn,
   type Simulated,
   type ClientId,
-  type TroubleId,
+  type TrialId,
+  type Times,
 } from '../../../lessons/extras/services/trials.ts';
 import { serviceNotes } from '../../../lessons/extras/services/service-notes.ts';
 import type { SourcedStatement } from '../../../lessons/extras/services/sources.ts';
@@ -26,8 +26,8 @@ interface Table {
   intro: string;
   /** A column for each trial, and how to describe its runs. `calm`: the client's runs in which nothing breaks. */
   trials?: {
-    columns: readonly [trouble: TroubleId, name: string, more: string][];
-    cellOf: (times: Times, trouble: TroubleId, digits: number, calm: Times) => Cell;
+    columns: readonly [trouble: TrialId, name: string, more: string][];
+    cellOf: (times: Times, trouble: TrialId, digits: number, calm: Times) => Cell;
     /** Adds what the times alone don't tell. */
     explain?: (cell: Cell, runs: Simulated) => Cell;
   };
@@ -126,7 +126,7 @@ function factsHtml(about: string, facts: readonly SourcedStatement[]): Markup {
 function trialHtml(
   { cellOf, explain }: NonNullable<Table['trials']>,
   client: ClientId,
-  trouble: TroubleId,
+  trouble: TrialId,
   simulated: readonly Simulated[],
   measured: readonly TrialRuns[],
 ): Markup {

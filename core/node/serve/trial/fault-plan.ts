@@ -1,4 +1,4 @@
-import { classifyTarget, expandFault, isServer, targetsOf, type Fault } from '../../../scenario/faults.ts';
+import { classifyTarget, expandFault, isServer, partiesOf, type Fault } from '../../../scenario/faults.ts';
 import type { Request } from '../../../zk/messages.ts';
 import type { Serving } from '../serve.ts';
 import { anybody, roles, theLock, type ClientTrigger, type ServedFault } from './fault-script.ts';
@@ -141,7 +141,7 @@ function faultInjector(cluster: Cluster): (fault: ServedFault, status: FaultStat
     const effect = effectOf(fault, cluster);
     effect.begin();
     if (fault.toMs === undefined || !effect.end) return;
-    const key = `${fault.type} ${targetsOf(fault)[0]}`;
+    const key = `${fault.type} ${partiesOf(fault)[0]}`;
     active.set(key, (active.get(key) ?? 0) + 1);
     setTimeout(() => {
       active.set(key, active.get(key)! - 1);
@@ -166,7 +166,7 @@ function faultInjector(cluster: Cluster): (fault: ServedFault, status: FaultStat
 
 /** The catalogue lists `serve` only for faults that are made of these. */
 function effectOf(fault: Fault, { ensemble, network }: Cluster): { begin(): void; end?(): void } {
-  const [target] = targetsOf(fault);
+  const [target] = partiesOf(fault);
   switch (fault.type) {
     case 'pause':
       return { begin: () => ensemble.pause(target), end: () => ensemble.resume(target) };
@@ -180,7 +180,7 @@ function effectOf(fault: Fault, { ensemble, network }: Cluster): { begin(): void
       return {
         begin() {
           if (fault.toMs !== undefined) network.refuse(target);
-          network.cut(target);
+          network.disconnect(target);
         },
         end: () => network.admit(target),
       };
