@@ -14,9 +14,9 @@ const flights: Flights = {
 test.each([
   ['later messages', ['drop:10', 'drop:30'], 'twice:20', ['drop:10', 'twice:20']],
   ['an earlier fate of the same message', ['drop:20'], 'delay:20+5', ['delay:20+5']],
-  ['later strikes', ['pause:ana@500-900', 'kill:bo@2500'], 'drop:20', ['pause:ana@500-900', 'drop:20']],
+  ['later faults', ['pause:ana@500-900', 'kill:bo@2500'], 'drop:20', ['pause:ana@500-900', 'drop:20']],
   ['later turns', ['serviceMs=5@1500', 'serviceMs=9@2500'], 'kill:bo@2000', ['serviceMs=5@1500', 'kill:bo@2000']],
-  ['what is sent at the instant of a strike', ['drop:20'], 'kill:bo@2000', ['kill:bo@2000']],
+  ['what is sent at the instant of a fault', ['drop:20'], 'kill:bo@2000', ['kill:bo@2000']],
   [
     'nothing of what was decided at the same instant',
     ['kill:ana@2000'],

@@ -13,7 +13,7 @@ import {
 import type { LessonData } from '../../lessons/kit/lesson-data.ts';
 
 /** @returns a message in words: `call of caller 3`, `reply to Ana`. */
-export function wordsOfMessage({ label, from, to, kind }: Pick<Flight, 'label' | 'from' | 'to' | 'kind'>): string {
+export function describeMessage({ label, from, to, kind }: Pick<Flight, 'label' | 'from' | 'to' | 'kind'>): string {
   return kind === 'request' ? `${label} of ${whoIs(from)}` : `${label} to ${whoIs(to)}`;
 }
 
@@ -40,14 +40,17 @@ export function describeDecision(
 }
 
 /** @returns decisions as the name of a branch; partitions that were made together are named once. */
-export function wordsOfAll(decisions: readonly Decision[], within: Parameters<typeof describeDecision>[1]): string {
+export function describeDecisions(
+  decisions: readonly Decision[],
+  within: Parameters<typeof describeDecision>[1],
+): string {
   const change = lastChange(decisions);
   if (!change[0]) return '';
   const partition = change.length > 1 && lastingOf(change);
   const last = partition
     ? `cut ${whoIs(partition.who)} off ${formatSpan(partition)}`
     : describeDecision(change[0], within);
-  return [wordsOfAll(decisions.slice(0, -change.length), within), last].filter(Boolean).join(', ');
+  return [describeDecisions(decisions.slice(0, -change.length), within), last].filter(Boolean).join(', ');
 }
 
 /** @returns what the reader did, as a sentence. */
@@ -107,7 +110,7 @@ function formatStart(atMs: number): string {
 
 function describeNamed(message: MessageName, flights: Flights): string {
   const flight = flightNamed(flights, message);
-  return flight ? wordsOfMessage(flight) : `message ${message}`;
+  return flight ? describeMessage(flight) : `message ${message}`;
 }
 
 /** @returns when a decision takes effect; undefined when the run has no message of that name. */

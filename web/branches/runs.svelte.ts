@@ -6,7 +6,7 @@ import { familyKey, type RunAddress, usualRun } from '../address/address.ts';
 import type { ExploreState } from '../pages/explore/visit.svelte.ts';
 import { valueText, settingText } from '../views/knobs/knob-text.ts';
 import { type Branch, createBranches, idOf, parentBranch, withBranch } from './branches.svelte.ts';
-import { endingAt, lastChange, wordsOfAll } from './decisions.ts';
+import { endingAt, lastChange, describeDecisions } from './decisions.ts';
 
 export type RunHistory = ReturnType<typeof createRuns>;
 
@@ -43,7 +43,7 @@ export function createRuns(runOf: () => RunAddress, visit: ExploreState) {
   const current = $derived.by((): Branch => {
     const above = parentBranch(branches.all, made)?.decisions.length ?? 0;
     const flights = visit.found?.index.flights;
-    const name = flights ? wordsOfAll(run.decisions.slice(above), { lesson: run.lesson, flights }) : '';
+    const name = flights ? describeDecisions(run.decisions.slice(above), { lesson: run.lesson, flights }) : '';
     return { decisions: made, name };
   });
   const all = $derived(visit.found ? withBranch(branches.all, current) : branches.all);

@@ -3,7 +3,7 @@ import { burstRun } from '../../core/frame/fixtures/lock-run.ts';
 import { indexTrace } from '../../core/frame/trace-index.ts';
 import { formatDecision, parseDecision } from '../../core/scenario/decision.ts';
 import { lessons } from '../../lessons/index.ts';
-import { endingAt, lastChange, describeDecision, wordsOfAll } from './decisions.ts';
+import { endingAt, lastChange, describeDecision, describeDecisions } from './decisions.ts';
 import { byHand } from '../../core/frame/fixtures/by-hand.ts';
 
 const { flights } = indexTrace(burstRun(), byHand);
@@ -11,9 +11,9 @@ const lesson = lessons.find(({ id }) => id === 'timing-not-load')!;
 const [call] = flights.all;
 const reply = flights.all.find(({ label }) => label === 'throttled')!;
 
-test('cuts that were made together are one change: named, undone and dragged as one', () => {
+test('partitions that were made together are one change: named, undone and dragged as one', () => {
   const made = ['kill:bo@500', 'partition:ana,a@2000-8000', 'partition:ana,b@2000-8000'].map(parseDecision);
-  expect(wordsOfAll(made, { lesson, flights })).toBe('kill Bo at 0.5 s, cut Ana off for 6 s at 2 s');
+  expect(describeDecisions(made, { lesson, flights })).toBe('kill Bo at 0.5 s, cut Ana off for 6 s at 2 s');
   expect(lastChange(made)).toEqual(made.slice(1));
   expect(endingAt(made, 3000).map(formatDecision)).toEqual([
     'kill:bo@500',

@@ -8,6 +8,9 @@ import { sessionsOf } from '../../facts/sessions.ts';
 import { targetsOf } from '../../facts/faults.ts';
 import { type Naming, plainNaming } from '../../text/names.ts';
 
+/** A participant's own lane shows these faults or their effects. Any other fault always gets a caption. */
+const shownByLanes = ['pause', 'kill', 'partition', 'disconnect', 'expire', 'cut', 'skew', 'slowDisk'];
+
 /** Captions for expired sessions, and for what happens to participants without a lane. @param shown ids of the lanes. */
 export function worldEvents(trace: Trace, shown: readonly string[], naming: Naming): Figure['told'] {
   const { nameOf, whoIs } = naming;
@@ -22,7 +25,7 @@ export function worldEvents(trace: Trace, shown: readonly string[], naming: Nami
       return [{ atMs, text: `a call to ${whoIs(participantOf(record.actor))} now takes ${takes}`, decisive: true }];
     }
     if (record.kind !== 'fault') return [];
-    const isShown = targetsOf(record).some((who) => shown.includes(who));
+    const isShown = shownByLanes.includes(record.fault.type) && targetsOf(record).some((who) => shown.includes(who));
     return isShown ? [] : [{ atMs, text: faultWords(record, naming), decisive: true }];
   });
 }

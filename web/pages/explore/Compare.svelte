@@ -4,7 +4,7 @@
   import { formatClock } from '../../../core/text/duration.ts';
   import type { TraceIndex } from '../../../core/frame/trace-index.ts';
   import { besideOf, type RunAddress } from '../../address/address.ts';
-  import { wordsOfAll } from '../../branches/decisions.ts';
+  import { describeDecisions } from '../../branches/decisions.ts';
   import CursorFigure from './CursorFigure.svelte';
   import type { RunResult } from '../../run/job.ts';
   import { readRecorded, runOnce } from '../../run/runner.ts';
@@ -32,7 +32,7 @@
     if (!beside || beside.variant !== run.variant) return [run.variant.title, beside?.variant.title ?? ''] as const;
     const shared = run.kept ?? run.decisions.length - 1;
     const describe = (decisions: RunAddress['decisions'], { flights }: TraceIndex) =>
-      wordsOfAll(decisions, { lesson: run.lesson, flights }) || 'Without that';
+      describeDecisions(decisions, { lesson: run.lesson, flights }) || 'Without that';
     return [
       describe(run.decisions.slice(shared), found.index),
       describe(run.instead ?? [], (other ?? found).index),

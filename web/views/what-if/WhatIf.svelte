@@ -74,7 +74,7 @@
   }
 
   /** Opens the short menu for a participant whose bar was clicked. */
-  export function strike(name: string, at: MenuPosition): void {
+  export function openFaultMenu(name: string, at: MenuPosition): void {
     void ask({ kind: 'bar', name }, at);
   }
 

@@ -9,7 +9,7 @@ import {
   type Fault,
   type MessageFault,
 } from '../../../core/scenario/faults.ts';
-import { wordsOfMessage } from '../../branches/decisions.ts';
+import { describeMessage } from '../../branches/decisions.ts';
 import { byName, whoIs } from '../../../core/text/names.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import type { Due } from '../../../core/frame/views/statechart-life.ts';
@@ -57,7 +57,7 @@ export function messageOptions(flights: Flights, flight: Flight, byMs: number): 
         : enabled(
             'overtake',
             { type: 'delay', message, byMs: delayToFollow(flight, next) },
-            `Let the ${wordsOfMessage(next)} overtake it`,
+            `Let the ${describeMessage(next)} overtake it`,
           ),
     stream
       ? disabled('twice', 'ZooKeeper speaks TCP: nothing arrives twice.')
