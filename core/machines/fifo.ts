@@ -1,13 +1,13 @@
 /**
- * A line of many, as a value: one more at its end or some fewer at its front costs the same however long it is, where an
- * array would be copied whole. For queues that an overload makes tens of thousands long.
+ * An immutable queue in chunks, so that adding or removing items doesn't copy all of it. For queues that grow to tens
+ * of thousands of items under overload.
  */
 export interface Fifo<T> {
   /** Parts of equal length, the oldest first. */
   parts: readonly (readonly T[])[];
-  /** How many of the first part have left; 0 where there is none. */
+  /** How many items of the first part have been removed. */
   left: number;
-  /** What has come since, less than a part or one. */
+  /** The newest items, up to one part's length. */
   last: readonly T[];
 }
 
@@ -25,7 +25,7 @@ export function enqueued<T>({ parts, left, last }: Fifo<T>, item: T): Fifo<T> {
     : { parts: [...parts, last], left, last: [item] };
 }
 
-/** @returns the one at this place, from 0 at the front; undefined beyond the end. */
+/** @returns the item at this index from the front, if there is one. */
 export function fifoAt<T>({ parts, left, last }: Fifo<T>, index: number): T | undefined {
   const place = index + left;
   const part = parts[Math.floor(place / partLength)];
@@ -44,6 +44,6 @@ export function fifoItems<T>({ parts, left, last }: Fifo<T>): T[] {
   return [...parts.flat(), ...last].slice(left);
 }
 
-export function fifoOf<T>(ones: readonly T[]): Fifo<T> {
-  return ones.reduce<Fifo<T>>(enqueued, emptyFifo);
+export function fifoOf<T>(items: readonly T[]): Fifo<T> {
+  return items.reduce<Fifo<T>>(enqueued, emptyFifo);
 }

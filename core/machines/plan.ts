@@ -1,8 +1,8 @@
-/** What machines are declared with: their types, and for those that answer one event with several effects a plan, as one value. */
+/** Helpers for declaring machines. A plan is a pure function's answer to an event: a change of context, and effects. */
 
 import { enqueueActions, type EventObject, type MachineContext } from 'xstate';
 
-/** @returns the `types` of a machine's `setup`: what it is given, keeps in mind, hears and says. */
+/** The `types` of a machine's `setup`. */
 export function types<Input, Context, Event, Effect>(): Types<Input, Context, Event, Effect> {
   return {} as Types<Input, Context, Event, Effect>;
 }
@@ -14,37 +14,35 @@ interface Types<Input, Context, Event, Effect> {
   emitted: Effect;
 }
 
-/** An event that says when it is heard, as hosts tell actors that are `clocked`. */
+/** An event with its time of delivery, as `clocked` actors receive it. */
 export type Clocked<Event> = Event & { nowMs: number };
 
-/** What follows from an event: what is different afterwards, and the effects in order. */
 export interface Plan<Context, Effect> {
   change: Partial<Context>;
   effects: readonly Effect[];
 }
 
-/** The same, of those who say all of the context as it is afterwards: for machines at work on every call. */
+/** A plan with the whole new context, which is faster for machines that run on every call. */
 export interface WholePlan<Context, Effect> {
   context: Context;
   effects: readonly Effect[];
 }
 
-export function says<Effect>(...effects: Effect[]) {
+export function emits<Effect>(...effects: Effect[]) {
   return { change: {}, effects };
 }
 
-export function knows<Change>(change: Change) {
+export function updates<Change>(change: Change) {
   return { change, effects: [] };
 }
 
-export const nothing = says<never>();
+export const noChange = emits<never>();
 
 /**
- * Emits what a plan says, and makes its change. A plan is a function of context and event alone; with more than one of
- * them on a transition, each sees the change of those before it. The action says its `plan`, for steppers that need no queue
- * to follow it.
+ * An action that emits a plan's effects and applies its change. With several on one transition, each sees the changes
+ * of those before it. The action exposes `plan`, so that the compiled stepper can call it without XState's queue.
  */
-export function doing<Context extends MachineContext, Event extends EventObject, Effect extends EventObject>(
+export function planAction<Context extends MachineContext, Event extends EventObject, Effect extends EventObject>(
   plan: (context: Context, event: never) => Plan<Context, Effect> | WholePlan<Context, Effect>,
 ) {
   const action = enqueueActions<Context, Event, undefined, Event, never, never, never, never, Effect>(

@@ -1,6 +1,6 @@
 /**
- * Logarithms, powers and the hyperbolic tangent from + - * / and sqrt alone: what is computed with them is the same in every engine,
- * which it isn't with Math.log, Math.pow and Math.tanh.
+ * Logarithms, powers and tanh from + - * / and sqrt alone, so that results are identical in every engine. Those of
+ * Math.log, Math.pow and Math.tanh aren't.
  */
 
 /** More terms than a double can tell apart for an argument this near to 1. */
@@ -9,10 +9,9 @@ const terms = 12;
 /**
  * The natural logarithm of a positive number, to within a few units of the last place.
  *
- * `Math.log` may differ in its last bit from one engine to another, and a run must not. This one adds and divides, in
- * an order that is written down: x = m·2^e with m near 1, and ln m = 2·artanh((m − 1)/(m + 1)) as a series.
+ * It writes x = m·2^e with m near 1, and sums ln m = 2·artanh((m − 1)/(m + 1)) as a series in a fixed order.
  *
- * @throws for what has no logarithm.
+ * @throws unless x is positive and finite.
  */
 export function naturalLog(x: number): number {
   if (!(x > 0) || x === Infinity) throw new Error(`no logarithm of ${x}`);

@@ -1,5 +1,5 @@
 /**
- * The lease lock of one process as it was published: requests are answered from a cache as long as that looks fresh.
+ * The published lease lock: one process answers requests from a cache for as long as the cache looks fresh.
  *
  * Statechart:
  *   * in any state  ──granted────────────▶ .held
@@ -8,22 +8,22 @@
  *   ● unheld
  *     held          ──after restOfLease──▶ unheld
  *
- * It counts the lease from the arrival of the grant, by its own clock, without a margin. Every grant starts another
- * renewer, which renews after 0.7 of the term and again and again; what a renewal brings is not looked at, so that the
- * cache goes stale while the lease lives. A renewer ends when it is told that the lease is over, and dies of any other
- * error; nobody hears of either. There is no way to give the lease back, nor a token to show.
+ * It counts the lease from the arrival of the grant, by its own clock and without a margin. Every grant starts another
+ * renewer, which renews after each 0.7 of the term. Renewal replies are ignored, so the cache goes stale while the
+ * lease lives on. A renewer exits when the lease is over and dies on any other error, silently in both cases. There is
+ * no release and no fencing token.
  *
- * A renewer sleeps as a task of its own: it is the host's `work` here, which nothing takes back.
+ * A renewer sleeps in its own task, modelled as `work`, which can't be cancelled.
  *
  * Source: "Distributed Systems: Hard Lessons from Production", the lease-based lock; *lease* read as a duration.
  */
 
 import { setup } from 'xstate';
 import { clockOf, type LeaseAnswer, type LeaseRequest } from './lease-table.ts';
-import { doing, says, types, type Clocked, type Plan } from '../plan.ts';
+import { planAction, emits, types, type Clocked, type Plan } from '../plan.ts';
 
 export interface LeaseAsWrittenInput {
-  /** Of the process. */
+  /** The process's name. */
   name: string;
   grantor: string;
   termMs: number;
@@ -35,7 +35,7 @@ interface LeaseAsWrittenContext extends Required<LeaseAsWrittenInput> {
   /** By the process's clock. */
   cached: { holder: string; untilMs: number } | null;
   asked: number;
-  /** Who waits for the answer to which request. */
+  /** Callers that wait for the answer to a request. */
   acquiring: readonly { id: string; holder: string; call: string }[];
   renewing: readonly { id: string; renewer: string }[];
   /** Every renewer ever started, with its holder. */
@@ -52,18 +52,18 @@ type LeaseAsWrittenEvent =
 type LeaseAsWrittenEffect =
   | { type: 'post'; to: string; message: LeaseRequest }
   | { type: 'work'; id: string; forMs: number }
-  /** All that a caller is told. */
+  /** All that a caller is told: there is no token and no term. */
   | { type: 'acquired'; call: string; granted: boolean }
   | { type: 'threw'; call: string; error: string }
-  /** Heard by nobody. */
+  /** Only recorded. The program never finds out. */
   | { type: 'renewerEnded'; renewer: string; error: string };
 
 type Lock = LeaseAsWrittenContext;
-type Doing = Plan<Lock, LeaseAsWrittenEffect>;
+type Step = Plan<Lock, LeaseAsWrittenEffect>;
 type EventOf<T extends LeaseAsWrittenEvent['type']> = Extract<LeaseAsWrittenEvent, { type: T }>;
 type Answer = { id: string };
 
-const act = doing<Lock, LeaseAsWrittenEvent, LeaseAsWrittenEffect>;
+const act = planAction<Lock, LeaseAsWrittenEvent, LeaseAsWrittenEffect>;
 const acquireOf = ({ acquiring }: Lock, event: object) => acquiring.find(({ id }) => id === (event as Answer).id);
 const renewalOf = ({ renewing }: Lock, event: object) => renewing.find(({ id }) => id === (event as Answer).id);
 const isFresh = (lock: Lock, event: object) => lock.cached !== null && clockOf(lock, event) < lock.cached.untilMs;
@@ -79,19 +79,19 @@ export const leaseAsWrittenMachine = setup({
     isThere: ({ context }) => context.cached !== null,
   },
   actions: {
-    sayTrue: act((_, { call }: EventOf<'acquire'>) => said(call, true)),
-    sayFalse: act((_, { call }: EventOf<'acquire'>) => said(call, false)),
+    sayTrue: act((_, { call }: EventOf<'acquire'>) => reply(call, true)),
+    sayFalse: act((_, { call }: EventOf<'acquire'>) => reply(call, false)),
     propose: act(propose),
     keep: act(keep),
-    sayRefused: act((lock, event: Answer) => said(acquireOf(lock, event)!.call, false)),
+    sayRefused: act((lock, event: Answer) => reply(acquireOf(lock, event)!.call, false)),
     throw: act((lock, event: EventOf<'failed'>) =>
-      says({ type: 'threw', call: acquireOf(lock, event)!.call, error: event.error }),
+      emits({ type: 'threw', call: acquireOf(lock, event)!.call, error: event.error }),
     ),
     renew: act(renew),
-    sleepAgain: act((lock, event: Answer) => says(sleep(lock, renewalOf(lock, event)!.renewer))),
+    sleepAgain: act((lock, event: Answer) => emits(sleep(lock, renewalOf(lock, event)!.renewer))),
     drop: act((lock, event: Answer) => ({ change: { cached: null }, effects: [ended(lock, event, 'over')] })),
-    dieOfNoKey: act((lock, event: Answer) => says(ended(lock, event, 'noKey'))),
-    die: act((lock, event: EventOf<'failed'>) => says(ended(lock, event, event.error))),
+    dieOfNoKey: act((lock, event: Answer) => emits(ended(lock, event, 'noKey'))),
+    die: act((lock, event: EventOf<'failed'>) => emits(ended(lock, event, event.error))),
   },
 }).createMachine({
   id: 'leaseAsWritten',
@@ -114,23 +114,23 @@ export const leaseAsWrittenMachine = setup({
     granted: { target: '.held', actions: 'keep' },
     refused: { actions: 'sayRefused' },
     worked: { actions: 'renew' },
-    // The answer is not looked at: the cache stays as old as it is.
+    // The reply is ignored, so the cache isn't refreshed.
     renewed: { actions: 'sleepAgain' },
     lapsed: [{ guard: 'isThere', target: '.unheld', actions: 'drop' }, { actions: 'dieOfNoKey' }],
     failed: [{ guard: 'isOfAcquire', actions: 'throw' }, { actions: 'die' }],
   },
   states: {
     unheld: { tags: 'idle', description: 'doesn’t hold the lease' },
-    /** What the cache answers; nobody is told when it ends. */
+    /** The cache's view. The program isn't told when it ends. */
     held: { tags: 'holds', description: 'believes it holds the lease', after: { restOfLease: 'unheld' } },
   },
 });
 
-function said(call: string, granted: boolean): Doing {
-  return says({ type: 'acquired', call, granted });
+function reply(call: string, granted: boolean): Step {
+  return emits({ type: 'acquired', call, granted });
 }
 
-function propose(lock: Lock, { call, holder }: EventOf<'acquire'>): Doing {
+function propose(lock: Lock, { call, holder }: EventOf<'acquire'>): Step {
   const id = `${lock.name}-${lock.asked + 1}`;
   return {
     change: { asked: lock.asked + 1, acquiring: [...lock.acquiring, { id, holder, call }] },
@@ -138,8 +138,8 @@ function propose(lock: Lock, { call, holder }: EventOf<'acquire'>): Doing {
   };
 }
 
-/** Counted from now on, however long the answer has been on its way. */
-function keep(lock: Lock, event: EventOf<'granted'>): Doing {
+/** Counts from now, however long the reply was in flight. */
+function keep(lock: Lock, event: EventOf<'granted'>): Step {
   const { holder, call } = acquireOf(lock, event)!;
   const renewer = `renewer-${lock.renewers.length + 1}`;
   const cached = { holder, untilMs: clockOf(lock, event) + lock.termMs };
@@ -153,7 +153,7 @@ function sleep({ termMs, rate }: Lock, renewer: string): LeaseAsWrittenEffect {
   return { type: 'work', id: renewer, forMs: (0.7 * termMs) / rate };
 }
 
-function renew(lock: Lock, { id: renewer }: EventOf<'worked'>): Doing {
+function renew(lock: Lock, { id: renewer }: EventOf<'worked'>): Step {
   const id = `${lock.name}-${lock.asked + 1}`;
   const { holder } = lock.renewers.find((candidate) => candidate.renewer === renewer)!;
   return {

@@ -1,5 +1,5 @@
 /**
- * A server that grants one lease: to one holder at a time, for a while, by its own clock.
+ * A server that grants one lease, to one holder at a time, for a term measured by its own clock.
  *
  * Statechart:
  *   * in any state  ╌╌fail╌╌
@@ -9,11 +9,11 @@
  *                   ──release [isFreed], revoke, after restOfTerm──▶ free
  *                   ╌╌acquire, renew, release╌╌
  *
- * It needs no promise from the holder: when the term is over by its clock the lease is another's to take. Every grant
- * carries a greater token. It may be told to answer the next requests with an error (`fail`), as a server does whose
- * peers are away, and to take the lease back (`revoke`), of which it tells the holder.
+ * It needs no cooperation from the holder: once the term is over, the lease is free. Every grant carries a greater
+ * token. `fail` makes it answer the next requests with an error, like a server that has lost its quorum. `revoke` takes
+ * the lease back and notifies the holder.
  *
- * Without a disk (`leaseGrantorDisk`), one that is started again has forgotten its count, and who has the lease.
+ * Without a disk (`leaseGrantorDisk`), a restart loses the token counter and the current holder.
  *
  * Source: Gray & Cheriton, Leases: An Efficient Fault-Tolerant Mechanism (1989); "Distributed Systems: Hard Lessons from
  * Production", whose cluster it stands in for.
@@ -21,19 +21,19 @@
 
 import { setup } from 'xstate';
 import { clockOf, decideLease, noLease, type LeaseAnswer, type LeaseRequest, type LeaseTable } from './lease-table.ts';
-import { doing, knows, says, types, type Plan } from '../plan.ts';
+import { planAction, updates, emits, types, type Plan } from '../plan.ts';
 
 export interface LeaseGrantorInput {
   /** By the server's clock. */
   termMs: number;
   /** The milliseconds that the server's clock advances per millisecond; 1 by default. */
   rate?: number;
-  /** What it knew before it was started again, if it has a disk. */
+  /** Restored from disk after a restart. */
   table?: LeaseTable;
   heldFrom?: string | null;
 }
 
-/** What of its context a server has to have on its disk, so that a restart makes no difference to anybody. */
+/** The context fields that a server must persist for a restart to go unnoticed. */
 export const leaseGrantorDisk: readonly (keyof LeaseGrantorContext)[] = ['table', 'heldFrom'];
 
 interface LeaseGrantorContext {
@@ -46,24 +46,24 @@ interface LeaseGrantorContext {
   toFail: number;
 }
 
-type Heard<E> = E & { from: string; nowMs: number };
+type Received<E> = E & { from: string; nowMs: number };
 
 /** Needs the time with every event. */
 type LeaseGrantorEvent =
-  Heard<LeaseRequest> | { type: 'fail'; next: number; nowMs: number } | { type: 'revoke'; nowMs: number };
+  Received<LeaseRequest> | { type: 'fail'; next: number; nowMs: number } | { type: 'revoke'; nowMs: number };
 
 type Message = LeaseAnswer | { type: 'failed'; id: string; error: string } | { type: 'revoked'; token: number };
 
 type LeaseGrantorEffect =
   | { type: 'post'; to: string; message: Message }
-  /** What is so, whatever anybody believes. */
+  /** The ground truth, whatever the clients believe. */
   | { type: 'leased'; holder: string; token: number }
   | { type: 'ended'; holder: string; token: number };
 
 type Grantor = LeaseGrantorContext;
-type Doing = Plan<Grantor, LeaseGrantorEffect>;
+type Step = Plan<Grantor, LeaseGrantorEffect>;
 
-const act = doing<Grantor, LeaseGrantorEvent, LeaseGrantorEffect>;
+const act = planAction<Grantor, LeaseGrantorEvent, LeaseGrantorEffect>;
 
 export const leaseGrantorMachine = setup({
   types: types<LeaseGrantorInput, LeaseGrantorContext, LeaseGrantorEvent, LeaseGrantorEffect>(),
@@ -72,15 +72,15 @@ export const leaseGrantorMachine = setup({
     fails: ({ context }) => context.toFail > 0,
     isGranted: ({ context, event }) => answerTo(context, event).type === 'granted',
     isRenewed: ({ context, event }) => answerTo(context, event).type === 'renewed',
-    isFreed: ({ context, event }) => decided(context, event as Heard<LeaseRequest>).table.holder === null,
+    isFreed: ({ context, event }) => decided(context, event as Received<LeaseRequest>).table.holder === null,
   },
   actions: {
     decide: act(decide),
-    failOne: act(({ toFail }, { from, id }: Heard<LeaseRequest>) => ({
+    failOne: act(({ toFail }, { from, id }: Received<LeaseRequest>) => ({
       change: { toFail: toFail - 1 },
       effects: [{ type: 'post', to: from, message: { type: 'failed', id, error: 'unavailable' } }],
     })),
-    failNext: act((_, { next }: Extract<LeaseGrantorEvent, { type: 'fail' }>) => knows({ toFail: next })),
+    failNext: act((_, { next }: Extract<LeaseGrantorEvent, { type: 'fail' }>) => updates({ toFail: next })),
     end: act(end),
     revoke: act(revoke),
   },
@@ -98,7 +98,7 @@ export const leaseGrantorMachine = setup({
           { guard: 'fails', actions: 'failOne' },
           { target: 'leased', actions: 'decide' },
         ],
-        // Started again, it may have a lease on its disk that isn't over.
+        // After a restart, its disk may hold a lease that is still running.
         renew: [
           { guard: 'fails', actions: 'failOne' },
           { guard: 'isRenewed', target: 'leased', actions: 'decide' },
@@ -137,23 +137,24 @@ export const leaseGrantorMachine = setup({
   },
 });
 
-function decided(context: Grantor, event: Heard<LeaseRequest>) {
+function decided(context: Grantor, event: Received<LeaseRequest>) {
   return decideLease(context.table, event, clockOf(context, event), context.termMs);
 }
 
-const answerTo = (context: Grantor, event: LeaseGrantorEvent) => decided(context, event as Heard<LeaseRequest>).answer;
+const answerTo = (context: Grantor, event: LeaseGrantorEvent) =>
+  decided(context, event as Received<LeaseRequest>).answer;
 
-function decide(context: Grantor, event: Heard<LeaseRequest>): Doing {
+function decide(context: Grantor, event: Received<LeaseRequest>): Step {
   const { table, answer } = decided(context, event);
   const posted: LeaseGrantorEffect = { type: 'post', to: event.from, message: answer };
   if (answer.type !== 'granted') return { change: { table }, effects: [posted] };
   if (answer.token === context.table.token) return { change: { table, heldFrom: event.from }, effects: [posted] };
   const leased: LeaseGrantorEffect = { type: 'leased', holder: event.holder, token: answer.token };
-  // The wait for the end of the last term may be due at this very instant, or overdue.
+  // The previous term's timer may be due at this very instant, or overdue.
   return { change: { table, heldFrom: event.from }, effects: [...end(context).effects, leased, posted] };
 }
 
-function end({ table }: Grantor): Doing {
+function end({ table }: Grantor): Step {
   const { holder, token } = table;
   return {
     change: { table: { ...table, holder: null }, heldFrom: null },
@@ -161,6 +162,6 @@ function end({ table }: Grantor): Doing {
   };
 }
 
-function revoke({ table, heldFrom }: Grantor): Doing {
-  return says({ type: 'post', to: heldFrom!, message: { type: 'revoked', token: table.token } });
+function revoke({ table, heldFrom }: Grantor): Step {
+  return emits({ type: 'post', to: heldFrom!, message: { type: 'revoked', token: table.token } });
 }

@@ -1,12 +1,12 @@
 /**
- * The lease table as a state machine on a replicated log: a request is decided where it stands in the log, the same on every node.
+ * The lease table as a replicated state machine: every node decides a request the same way, at its position in the log.
  *
  * Statechart:
  *   ● applying  ╌╌acquire, renew, release, committed, redirected, restarted╌╌
  *
- * It lives beside a node of the log (`node-1/table` beside `node-1/log`) and proposes what it is asked. Time goes into the
- * log with the request: the node that was asked stamps it with its clock, and what the table reckons with never goes back,
- * whichever node leads. With a term of Infinity it is a plain lock that nobody takes away.
+ * It runs beside a log node (`node-1/table` beside `node-1/log`) and proposes the requests that it receives. The
+ * receiving node stamps each request with its clock, and the table's time never goes back, whichever node leads. With a
+ * term of Infinity it is a plain lock that never expires.
  *
  * Source: "Distributed Systems: Hard Lessons from Production", the consensus-based lock; Lamport, Time, Clocks (1978),
  * on state machines.
@@ -14,7 +14,7 @@
 
 import { setup } from 'xstate';
 import { decideLease, noLease, type LeaseAnswer, type LeaseRequest, type LeaseTable } from './lease-table.ts';
-import { doing, knows, says, types, type Plan } from '../plan.ts';
+import { planAction, updates, emits, types, type Plan } from '../plan.ts';
 import type { Command } from './replicated-log.ts';
 
 interface LeaseReplicaInput {
@@ -25,7 +25,7 @@ interface LeaseReplicaInput {
 
 interface LeaseReplicaContext extends LeaseReplicaInput {
   table: LeaseTable;
-  /** By the greatest stamp in the log so far. */
+  /** The greatest timestamp in the log so far. */
   clockMs: number;
 }
 
@@ -38,7 +38,7 @@ type LeaseReplicaEvent =
   | Asked
   | { type: 'committed'; command: Command | null }
   | { type: 'redirected'; id: string; leader: string | null }
-  /** Its node has started again: the log tells it everything from the beginning. */
+  /** Its node has restarted, and will replay the log from the beginning. */
   | { type: 'restarted' };
 
 type Message = LeaseAnswer | { type: 'redirected'; id: string; leader: string | null };
@@ -46,9 +46,9 @@ type Message = LeaseAnswer | { type: 'redirected'; id: string; leader: string | 
 type LeaseReplicaEffect =
   { type: 'propose'; id: string; command: Proposed } | { type: 'post'; to: string; message: Message };
 
-type Doing = Plan<LeaseReplicaContext, LeaseReplicaEffect>;
+type Step = Plan<LeaseReplicaContext, LeaseReplicaEffect>;
 
-const act = doing<LeaseReplicaContext, LeaseReplicaEvent, LeaseReplicaEffect>;
+const act = planAction<LeaseReplicaContext, LeaseReplicaEvent, LeaseReplicaEffect>;
 
 export const leaseReplicaMachine = setup({
   types: types<LeaseReplicaInput, LeaseReplicaContext, LeaseReplicaEvent, LeaseReplicaEffect>(),
@@ -57,7 +57,7 @@ export const leaseReplicaMachine = setup({
     propose: act(propose),
     apply: act(apply),
     redirect: act(redirect),
-    forget: act(() => knows({ table: noLease, clockMs: 0 })),
+    forget: act(() => updates({ table: noLease, clockMs: 0 })),
   },
 }).createMachine({
   id: 'leaseReplica',
@@ -80,12 +80,12 @@ export const leaseReplicaMachine = setup({
 });
 
 /** The proposal's id identifies the requester, which needs an answer if the proposal isn't accepted. */
-function propose({ name }: LeaseReplicaContext, { from, nowMs, ...request }: Asked): Doing {
+function propose({ name }: LeaseReplicaContext, { from, nowMs, ...request }: Asked): Step {
   const command = { type: 'lease', request, from, via: name, atMs: nowMs };
-  return says({ type: 'propose', id: `${from} ${request.id}`, command });
+  return emits({ type: 'propose', id: `${from} ${request.id}`, command });
 }
 
-function apply(context: LeaseReplicaContext, event: { command: Proposed }): Doing {
+function apply(context: LeaseReplicaContext, event: { command: Proposed }): Step {
   const { request, from, via, atMs } = event.command;
   const clockMs = Math.max(context.clockMs, atMs);
   const { table, answer } = decideLease(context.table, request, clockMs, context.termMs);
@@ -95,8 +95,8 @@ function apply(context: LeaseReplicaContext, event: { command: Proposed }): Doin
   };
 }
 
-function redirect(_: LeaseReplicaContext, { id: proposal, leader }: { id: string; leader: string | null }): Doing {
+function redirect(_: LeaseReplicaContext, { id: proposal, leader }: { id: string; leader: string | null }): Step {
   const [to, id] = proposal.split(' ') as [string, string];
   const table = leader === null ? null : `${leader.slice(0, leader.lastIndexOf('/'))}/table`;
-  return says({ type: 'post', to, message: { type: 'redirected', id, leader: table } });
+  return emits({ type: 'post', to, message: { type: 'redirected', id, leader: table } });
 }

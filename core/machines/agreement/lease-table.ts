@@ -1,8 +1,10 @@
-/** Who has the lease and until when, by the grantor's clock: a value, and how a request changes it. */
+/** The lease's holder and expiry by the grantor's clock, and how requests change them. */
 
 export interface LeaseTable {
   holder: string | null;
-  /** The requests that were granted it and not withdrawn: one that asks again may be overtaken by what it asked before. */
+  /**
+   * The granted requests that haven't been withdrawn. There can be several, because a retry may overtake its original.
+   */
   by: readonly string[];
   /** The token of the last grant, greater than all earlier ones; 0 before the first. */
   token: number;
@@ -13,8 +15,8 @@ export interface LeaseTable {
 export const noLease: LeaseTable = { holder: null, by: [], token: 0, untilMs: 0 };
 
 /**
- * `token`: of the lease that is to be renewed or given back. `of`: what this request was granted, or may yet be known to have
- * been, is given back, and with it the lease if it was granted to no other. Without either it is whichever lease this holder has.
+ * `token` names the lease to renew or release. `of` withdraws one acquire request, which releases the lease unless
+ * another request was granted it too. With neither, the request applies to whichever lease this holder has.
  */
 export type LeaseRequest =
   | { type: 'acquire'; id: string; holder: string }
@@ -23,10 +25,10 @@ export type LeaseRequest =
 
 export type LeaseAnswer =
   | { type: 'granted'; id: string; token: number; termMs: number }
-  /** Another has it, for this long yet. */
+  /** Another holder has it for `leftMs` more. */
   | { type: 'refused'; id: string; leftMs: number }
   | { type: 'renewed'; id: string; token: number; termMs: number }
-  /** There is nothing to renew: the lease is over, or another's. */
+  /** The lease has expired or belongs to another holder. */
   | { type: 'lapsed'; id: string }
   | { type: 'released'; id: string };
 
@@ -35,7 +37,7 @@ interface LeaseDecision {
   answer: LeaseAnswer;
 }
 
-/** @param termMs for how long it is granted, and Infinity for a lock that nobody takes away. */
+/** @param termMs Infinity for a lock that never expires. */
 export function decideLease(table: LeaseTable, request: LeaseRequest, nowMs: number, termMs: number): LeaseDecision {
   const { id, holder } = request;
   const isLeased = table.holder !== null && nowMs < table.untilMs;
@@ -74,12 +76,12 @@ function isAnother({ token }: { token?: number }, table: LeaseTable): boolean {
   return token !== undefined && token !== table.token;
 }
 
-/** @returns for how long a holder may take a lease of `termMs` for its own, counted from before it asked for it, when both clocks may be wrong by `drift`. */
+/** How long a holder may rely on a lease, counted from before its request, if both clocks may be off by `drift`. */
 export function clientTermMs(termMs: number, drift: number): number {
   return (termMs * (1 - drift)) / (1 + drift);
 }
 
-/** @returns what a clock shows when this is heard that advances by `rate` in one millisecond. */
+/** The reading, at an event, of a clock that advances by `rate` per millisecond. */
 export function clockOf({ rate }: { rate: number }, event: object): number {
   return ((event as { nowMs?: number }).nowMs ?? 0) * rate;
 }

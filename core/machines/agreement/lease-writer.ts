@@ -1,5 +1,5 @@
 /**
- * One who writes to a resource once it has been told that it holds the lease, as soon as it has prepared what to write.
+ * A client that prepares a write once it is told that it holds the lease, and then sends it to a resource.
  *
  * Statechart:
  *   ● idle       ──held, acquired [isGranted]──▶ preparing
@@ -11,7 +11,7 @@
  *     fenced
  *     stopped
  *
- * It shows the token that came with the lease, if one came. Told that the lease is lost it writes nothing; not told, it does.
+ * It passes on the lease's token, if there is one. It skips the write only if it is told that the lease is lost.
  *
  * Source: Kleppmann, How to do distributed locking (2016); "Distributed Systems: Hard Lessons from Production".
  */
@@ -24,7 +24,7 @@ interface LeaseWriterInput {
   name: string;
   /** The address of what it writes to. */
   resource: string;
-  /** From being told that it holds to writing. */
+  /** The time from getting the lease to writing. */
   prepareMs: number;
 }
 

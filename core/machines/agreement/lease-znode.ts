@@ -1,5 +1,5 @@
 /**
- * A lease that ZooKeeper grants: one ephemeral znode, there as long as its creator's session.
+ * A lease in ZooKeeper: one ephemeral znode, which lasts as long as its creator's session.
  *
  * Statechart:
  *   * in any state      ╌╌connected╌╌
@@ -34,22 +34,23 @@
  *       leaving         ──replied [unknown(leave)]─────────────────▶ checking
  *                       ──replied [done(leave) | noNode(leave)]────▶ idle
  *
- * The session is the lease: the client's pings renew it, the ensemble ends it, and no clock of ours has to be believed but
- * for the moment of doubt, two thirds of the timeout after the last word of a server. The token is the znode's czxid, which
- * grows with every holder. Whose znode it is, its ephemeralOwner tells, so that one who lost the reply to its create
- * finds out; one lease a session, therefore. All who wait watch the one znode and are woken together: few should. Where
- * many wait, lock.ts lets them stand in line.
+ * The session is the lease: pings renew it and the ensemble ends it. Our own clock only decides when to start doubting,
+ * two thirds of the timeout after the last message from a server. The token is the znode's czxid, which grows with
+ * every holder. A client that lost the reply to its create recognises its znode by the ephemeralOwner.
+ *
+ * Limitations: a session can hold only one lease on a path, and all waiters watch the same znode and wake together. For
+ * many waiters, use lock.ts.
  *
  * Source: ZooKeeper Programmer's Guide, "ZooKeeper Sessions" and "Ephemeral Nodes"; Gray & Cheriton, Leases (1989).
  */
 
 import { assign, emit, setup } from 'xstate';
 import type { Request, Stat } from '../../zk/messages.ts';
-import { asks, type Replied } from '../session/events.ts';
+import { submit, type Replied } from '../session/events.ts';
 import { types, when } from '../plan.ts';
 
 interface LeaseZnodeInput {
-  /** The znode, whose parent is there. */
+  /** The znode. Its parent must exist. */
   path: string;
 }
 
@@ -89,16 +90,16 @@ export const leaseZnodeMachine = setup({
     unknown: ({ event }, of: Of) => isAnswer(event, of) && event.error === 'ConnectionLoss',
     hasGone: ({ context, event }) =>
       event.type === 'notified' && event.event === 'NodeDeleted' && event.path === context.path,
-    /** A watch fires once: to wait on, a client has to leave another. */
+    /** A watch fires once, so it must be set again to keep waiting. */
     hasChanged: ({ context, event }) =>
       event.type === 'notified' && event.event === 'NodeDataChanged' && event.path === context.path,
   },
   actions: {
     meetSession: assign(({ event }) => ({ sessionId: (event as { sessionId: string }).sessionId })),
-    make: emit(({ context: { path } }) => asks('make', { op: 'create2', path, data: '', mode: 'ephemeral' })),
-    look: emit(({ context: { path } }) => asks('look', { op: 'exists', path, watch: true })),
-    verify: emit(({ context: { path } }) => asks('verify', { op: 'exists', path, watch: false })),
-    leave: emit(({ context: { path } }) => asks('leave', { op: 'delete', path, version: -1 })),
+    make: emit(({ context: { path } }) => submit('make', { op: 'create2', path, data: '', mode: 'ephemeral' })),
+    look: emit(({ context: { path } }) => submit('look', { op: 'exists', path, watch: true })),
+    verify: emit(({ context: { path } }) => submit('verify', { op: 'exists', path, watch: false })),
+    leave: emit(({ context: { path } }) => submit('leave', { op: 'delete', path, version: -1 })),
     noteToken: assign(({ event }) => ({ token: statOf(event)!.czxid })),
     announceHeld: emit(({ context }) => ({ type: 'held', token: context.token })),
     announceDoubt: emit(({ context }) => ({ type: 'doubted', token: context.token })),
@@ -132,7 +133,7 @@ export const leaseZnodeMachine = setup({
             replied: [
               { guard: when('done', 'make'), target: '#leaseZnode.held', actions: 'noteToken' },
               { guard: when('exists', 'make'), target: 'looking' },
-              // Made or not? Its owner will tell.
+              // The znode's owner will show whether the create succeeded.
               { guard: when('unknown', 'make'), target: 'looking' },
             ],
           },
@@ -201,7 +202,7 @@ export const leaseZnodeMachine = setup({
       initial: 'checking',
       on: { expired: { target: 'idle', actions: 'announceRelease' } },
       states: {
-        // Only what is ours: it may have been deleted already, and be another's by now.
+        // Delete only our own znode: it may already be gone, and another client's may be there.
         checking: {
           entry: 'verify',
           on: {

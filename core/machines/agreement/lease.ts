@@ -1,5 +1,5 @@
 /**
- * One who holds a lease, and knows by its own clock when it must stop believing that it does.
+ * A lease holder that knows, by its own clock, when to stop believing that it holds the lease.
  *
  * Statechart:
  *   * in any state  ╌╌drawn, look, granted╌╌
@@ -29,24 +29,23 @@
  *     releasing     ──released [isOurs], lapsed [isOurs], after answerTimeout [isOver]──▶ idle
  *                   ──after answerTimeout [else]────────────────────────────────────────▶ releasing
  *
- * It counts the lease from before it asked for it, and a little shorter than it was granted: D (1-e)/(1+e) when its own
- * clock and the grantor's may each be wrong by e. So it stops believing no later than the grantor, unless its process
- * stands still between a look at the clock and the action; against that there is no margin, and the resource has to refuse
- * an old `token`. Renewals go out every `renewMs` from one being sent to the next, answered or not: as many may be lost
- * as fit into the lease. The program that acts on it is told that it is lost. It asks for nothing to know whether it holds
- * (`look`). An answer that comes too late, or after it gave up waiting, gives the lease back. What it gives back is what one
- * request of its was granted, and no more: it may have asked again before that arrives, and been granted the same token.
+ * It counts the lease from before its request, and for slightly less than the granted term: D (1-e)/(1+e), if each
+ * clock may be off by e. So it stops believing no later than the grantor does. No margin helps if its process pauses
+ * between reading the clock and acting, so the resource must still reject an old `token`.
+ *
+ * Renewals go out every `renewMs`, answered or not, so several can be lost. The program is told when the lease is lost,
+ * and `look` answers from local state. A grant that arrives too late is released. A release names one request, because
+ * a later request may have been granted the same token in the meantime.
  *
  * Source: Gray & Cheriton, Leases (1989), section 3.1: of a term t_s the holder has max(0, t_s - (m_prop + 2 m_proc) - e);
  * "Distributed Systems: Hard Lessons from Production", corrected; Kleppmann, How to do distributed locking (2016).
  */
 
 import { setup } from 'xstate';
-import { doing, knows, says, types, type Clocked, type Plan } from '../plan.ts';
+import { planAction, updates, emits, types, type Clocked, type Plan } from '../plan.ts';
 import { clientTermMs, clockOf, type LeaseAnswer, type LeaseRequest } from './lease-table.ts';
 
 export interface LeaseInput {
-  /** Under which name it holds. */
   name: string;
   /** The grantors it may ask. If one doesn't answer it tries the next; if one redirects, it follows. */
   grantors: readonly string[];
@@ -77,14 +76,14 @@ export interface LeaseInput {
 interface LeaseContext extends Required<LeaseInput> {
   /** How many requests it has sent. */
   asked: number;
-  /** Those not answered, and when they were sent. */
+  /** Unanswered requests. */
   inFlight: readonly { id: string; sentMs: number }[];
-  /** Place among the grantors of the one to ask. */
+  /** The index of the grantor to ask. */
   grantor: number;
   token: number;
   /** The request that was granted the lease it has. */
   grant: string;
-  /** By its own clock: as long as it may believe that it holds, and when the next renewal goes out. */
+  /** By its own clock: when it must stop believing that it holds the lease, and when the next renewal goes out. */
   untilMs: number;
   renewAtMs: number;
   /** How much longer another has the lease, as far as it was told. */
@@ -95,39 +94,39 @@ interface LeaseContext extends Required<LeaseInput> {
 /** Needs the time with every event. */
 type LeaseEvent =
   | Clocked<{ type: 'acquire' | 'release' }>
-  /** Do I hold it? Answered at once, from what is known here. */
+  /** Asks whether it holds the lease. Answered at once, from local state. */
   | Clocked<{ type: 'look'; id: string }>
   | Clocked<{ type: 'drawn'; draw: number }>
   | Clocked<LeaseAnswer & { from: string }>
   | Clocked<{ type: 'failed'; id: string; error: string; from: string }>
-  /** Another decides; null: it is not known who. */
+  /** `leader` is null if the server doesn't know who leads. */
   | Clocked<{ type: 'redirected'; id: string; leader: string | null; from: string }>
   | Clocked<{ type: 'revoked'; token: number; from: string }>;
 
 type LeaseEffect =
   | { type: 'post'; to: string; message: LeaseRequest }
   | { type: 'draw' }
-  /** The token goes with everything that is done under the lease. */
+  /** The token must accompany everything that is done under the lease. */
   | { type: 'held'; token: number }
   | { type: 'lost'; token: number }
   | { type: 'released' }
-  /** Another has it, for this long yet. */
+  /** Another holder has it for `leftMs` more. */
   | { type: 'refused'; leftMs: number }
-  /** No answer, an error, or one that came too late. */
+  /** There was no answer, an error, or a grant that came too late. */
   | { type: 'failed' }
   | { type: 'looked'; id: string; holds: boolean; token: number };
 
-type Doing = Plan<LeaseContext, LeaseEffect>;
+type Step = Plan<LeaseContext, LeaseEffect>;
 type EventOf<T extends LeaseEvent['type']> = Extract<LeaseEvent, { type: T }>;
 
-/** What is asked, before it has an id. */
-interface What {
+/** A request before it has an id. */
+interface RequestDraft {
   type: LeaseRequest['type'];
   token?: number;
   of?: string;
 }
 
-const act = doing<LeaseContext, LeaseEvent, LeaseEffect>;
+const act = planAction<LeaseContext, LeaseEvent, LeaseEffect>;
 
 export const leaseMachine = setup({
   types: types<LeaseInput, LeaseContext, LeaseEvent, LeaseEffect>(),
@@ -155,18 +154,18 @@ export const leaseMachine = setup({
     take: act(take),
     renew: act(renew),
     noteRenewal: act(noteRenewal),
-    noteRefusal: act((_, { leftMs }: EventOf<'refused'>) => knows({ othersMs: leftMs })),
-    noteDraw: act((_, { draw }: EventOf<'drawn'>) => knows({ draw })),
+    noteRefusal: act((_, { leftMs }: EventOf<'refused'>) => updates({ othersMs: leftMs })),
+    noteDraw: act((_, { draw }: EventOf<'drawn'>) => updates({ draw })),
     turn: act(turn),
     withdraw: act(withdraw),
-    giveBack: act((context, { id }: EventOf<'granted'>) => tell(context, { type: 'release', of: id })),
+    giveBack: act((context, { id }: EventOf<'granted'>) => sendUntracked(context, { type: 'release', of: id })),
     giveUp: act((context, event: LeaseEvent) => request(context, { type: 'release', of: context.grant }, event)),
-    sayYes: act(({ token }, { id }: EventOf<'look'>) => says({ type: 'looked', id, holds: true, token })),
-    sayNo: act(({ token }, { id }: EventOf<'look'>) => says({ type: 'looked', id, holds: false, token })),
-    announceLoss: act(({ token }) => says({ type: 'lost', token })),
-    announceRelease: act(() => says({ type: 'released' })),
-    announceFailure: act(() => says({ type: 'failed' })),
-    announceRefusal: act((_, { leftMs }: EventOf<'refused'>) => says({ type: 'refused', leftMs })),
+    sayYes: act(({ token }, { id }: EventOf<'look'>) => emits({ type: 'looked', id, holds: true, token })),
+    sayNo: act(({ token }, { id }: EventOf<'look'>) => emits({ type: 'looked', id, holds: false, token })),
+    announceLoss: act(({ token }) => emits({ type: 'lost', token })),
+    announceRelease: act(() => emits({ type: 'released' })),
+    announceFailure: act(() => emits({ type: 'failed' })),
+    announceRefusal: act((_, { leftMs }: EventOf<'refused'>) => emits({ type: 'refused', leftMs })),
   },
 }).createMachine({
   id: 'lease',
@@ -193,7 +192,7 @@ export const leaseMachine = setup({
   on: {
     drawn: { actions: 'noteDraw' },
     look: { actions: 'sayNo' },
-    // Nobody waits for it any more.
+    // A grant for a request that was abandoned.
     granted: { actions: 'giveBack' },
   },
   states: {
@@ -280,7 +279,7 @@ export const leaseMachine = setup({
       },
       after: {
         answerTimeout: [
-          // What is not given back is over by itself.
+          // An unreleased lease expires by itself.
           { guard: 'isOver', target: 'idle', actions: 'announceRelease' },
           { target: 'releasing', reenter: true },
         ],
@@ -299,49 +298,49 @@ function requestOf({ inFlight }: LeaseContext, event: object) {
   return inFlight.find(({ id }) => id === (event as { id?: string }).id);
 }
 
-/** A request under a new id, whose answer does not matter. */
-function tell(context: LeaseContext, what: What) {
+/** Sends a request without waiting for its answer. */
+function sendUntracked(context: LeaseContext, what: RequestDraft) {
   const id = `${context.name}-${context.asked + 1}`;
   const message = { ...what, id, holder: context.name } as LeaseRequest;
   const post: LeaseEffect = { type: 'post', to: context.grantors[context.grantor]!, message };
   return { id, change: { asked: context.asked + 1 }, effects: [post] };
 }
 
-/** A request for whose answer it waits: it is in flight until then. */
-function request(context: LeaseContext, what: What, event: LeaseEvent): Doing {
-  const { id, change, effects } = tell(context, what);
+/** Sends a request and tracks it until it is answered. */
+function request(context: LeaseContext, what: RequestDraft, event: LeaseEvent): Step {
+  const { id, change, effects } = sendUntracked(context, what);
   const inFlight = [...context.inFlight, { id, sentMs: clockOf(context, event) }];
   return { change: { ...change, inFlight }, effects };
 }
 
-function ask(context: LeaseContext, event: LeaseEvent): Doing {
+function ask(context: LeaseContext, event: LeaseEvent): Step {
   const { change, effects } = request({ ...context, inFlight: [] }, { type: 'acquire' }, event);
   return { change, effects: [{ type: 'draw' }, ...effects] };
 }
 
-/** When the renewal after one sent at `sentMs` goes out: a little early, by chance. */
+/** When the renewal after one sent at `sentMs` goes out: early by a random amount. */
 function nextRenewal({ renewMs, jitter, draw }: LeaseContext, sentMs: number): number {
   return sentMs + renewMs * (1 - jitter * draw);
 }
 
-function take(context: LeaseContext, event: EventOf<'granted'>): Doing {
+function take(context: LeaseContext, event: EventOf<'granted'>): Step {
   const { sentMs } = requestOf(context, event)!;
   const until = { untilMs: endOf(context, sentMs, event), renewAtMs: nextRenewal(context, sentMs) };
   const { token, id: grant } = event;
   return { change: { token, grant, inFlight: [], ...until }, effects: [{ type: 'held', token }] };
 }
 
-function renew(context: LeaseContext, event: LeaseEvent): Doing {
+function renew(context: LeaseContext, event: LeaseEvent): Step {
   const { change, effects } = request(context, { type: 'renew', token: context.token }, event);
   const renewAtMs = nextRenewal(context, clockOf(context, event));
   return { change: { ...change, renewAtMs }, effects: [{ type: 'draw' }, ...effects] };
 }
 
-/** An answer to an older request says less than one to a newer, whichever comes first. */
-function noteRenewal(context: LeaseContext, event: EventOf<'renewed'>): Doing {
+/** Replies may be reordered, so an older one must not shorten the lease. */
+function noteRenewal(context: LeaseContext, event: EventOf<'renewed'>): Step {
   const { sentMs } = requestOf(context, event)!;
   const untilMs = Math.max(context.untilMs, endOf(context, sentMs, event));
-  return knows({ untilMs, inFlight: context.inFlight.filter(({ id }) => id !== event.id) });
+  return updates({ untilMs, inFlight: context.inFlight.filter(({ id }) => id !== event.id) });
 }
 
 function isNamed({ grantors }: LeaseContext, { leader }: EventOf<'redirected'>): boolean {
@@ -349,19 +348,19 @@ function isNamed({ grantors }: LeaseContext, { leader }: EventOf<'redirected'>):
 }
 
 /** Moves on to the leader named in the redirect, or else to the next grantor. */
-function turn(context: LeaseContext, { leader }: EventOf<'redirected'>): Doing {
+function turn(context: LeaseContext, { leader }: EventOf<'redirected'>): Step {
   const named = leader === null ? -1 : context.grantors.indexOf(leader);
-  const grantor = named === -1 ? after(context) : named;
-  return knows({ grantor });
+  const grantor = named === -1 ? nextGrantor(context) : named;
+  return updates({ grantor });
 }
 
-/** What may have been granted is given back, and this grant alone: a later one of ours may be there before this arrives. */
-function withdraw(context: LeaseContext): Doing {
-  const { change, effects } = tell(context, { type: 'release', of: context.inFlight[0]!.id });
-  return { change: { ...change, inFlight: [], grantor: after(context) }, effects };
+/** Releases only what this request may have been granted, since a later request of ours may arrive first. */
+function withdraw(context: LeaseContext): Step {
+  const { change, effects } = sendUntracked(context, { type: 'release', of: context.inFlight[0]!.id });
+  return { change: { ...change, inFlight: [], grantor: nextGrantor(context) }, effects };
 }
 
-/** A server that did not answer is not asked again at once. */
-function after({ grantor, grantors }: LeaseContext): number {
+/** Skips to the next grantor after one that didn't answer. */
+function nextGrantor({ grantor, grantors }: LeaseContext): number {
   return (grantor + 1) % grantors.length;
 }

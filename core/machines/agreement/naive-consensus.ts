@@ -1,5 +1,5 @@
 /**
- * A lock that asks for consensus every time: each acquire is a proposal, whether one holds it already or not.
+ * A lock that runs consensus on every acquire, even if it already holds the lock.
  *
  * Statechart:
  *   ● idle       ──acquire────────────────────────────────────▶ proposing
@@ -17,22 +17,21 @@
  *                ──redirected [isOurs]────────────────────────▶ pausing
  *       pausing  ──after pause────────────────────────────────▶ asking
  *
- * Nothing is believed without having been decided, and nothing is ever over: a holder that dies holds for ever. It says
- * neither for how long it holds nor with which token.
+ * Every belief has been decided by the log, but nothing expires: a holder that dies holds the lock forever. It gives
+ * neither a term nor a token.
  *
  * Source: "Distributed Systems: Hard Lessons from Production", the naive approach.
  */
 
 import { setup } from 'xstate';
 import type { LeaseRequest } from './lease-table.ts';
-import { doing, knows, says, types, type Plan } from '../plan.ts';
+import { planAction, updates, emits, types, type Plan } from '../plan.ts';
 
 interface NaiveConsensusInput {
-  /** Under which name it holds. */
   name: string;
-  /** The addresses of those who decide; see lease-replica.ts. */
+  /** The addresses of the replicas: see lease-replica.ts. */
   nodes: readonly string[];
-  /** After how long without an answer another is asked. What was asked may have been decided. */
+  /** How long to wait before asking another node. The first request may still have been decided. */
   answerMs: number;
 }
 
@@ -40,7 +39,7 @@ interface NaiveConsensusContext extends NaiveConsensusInput {
   asked: number;
   /** The token of its current or last hold. Used only to release it, and never exposed. */
   token: number;
-  /** Place among the nodes of the one to ask. */
+  /** The index of the node to ask. */
   node: number;
 }
 
@@ -54,18 +53,18 @@ type NaiveConsensusEffect =
   { type: 'post'; to: string; message: LeaseRequest } | { type: 'acquired'; granted: boolean } | { type: 'released' };
 
 type Naive = NaiveConsensusContext;
-type Doing = Plan<Naive, NaiveConsensusEffect>;
+type Step = Plan<Naive, NaiveConsensusEffect>;
 type Granted = Extract<NaiveConsensusEvent, { type: 'granted' }>;
 type Redirected = Extract<NaiveConsensusEvent, { type: 'redirected' }>;
 
-const act = doing<Naive, NaiveConsensusEvent, NaiveConsensusEffect>;
+const act = planAction<Naive, NaiveConsensusEvent, NaiveConsensusEffect>;
 const idOf = ({ name, asked }: Naive) => `${name}-${asked}`;
 
 export const naiveConsensusMachine = setup({
   types: types<NaiveConsensusInput, Naive, NaiveConsensusEvent, NaiveConsensusEffect>(),
   delays: {
     answerTimeout: ({ context }) => context.answerMs,
-    // Nobody leads yet: there is no use in asking all of them without a pause.
+    // There is no leader yet, so asking every node at once is pointless.
     pause: ({ context }) => context.answerMs / 10,
   },
   guards: {
@@ -78,11 +77,11 @@ export const naiveConsensusMachine = setup({
     proposeAcquire: act((context) => ask(context, 'acquire')),
     proposeRelease: act((context) => ask(context, 'release')),
     turn: act(turn),
-    askNext: act(({ node, nodes }) => knows({ node: (node + 1) % nodes.length })),
+    askNext: act(({ node, nodes }) => updates({ node: (node + 1) % nodes.length })),
     sayTrue: act((_, { token }: Granted) => ({ change: { token }, effects: [{ type: 'acquired', granted: true }] })),
-    noteToken: act((_, { token }: Granted) => knows({ token })),
-    sayFalse: act(() => says({ type: 'acquired', granted: false })),
-    announceRelease: act(() => says({ type: 'released' })),
+    noteToken: act((_, { token }: Granted) => updates({ token })),
+    sayFalse: act(() => emits({ type: 'acquired', granted: false })),
+    announceRelease: act(() => emits({ type: 'released' })),
   },
 }).createMachine({
   id: 'naiveConsensus',
@@ -94,7 +93,7 @@ export const naiveConsensusMachine = setup({
       description: 'doesn’t need the lease',
       on: {
         acquire: 'proposing',
-        // What it asked for twice was granted once more, after it had given it back.
+        // A duplicate of an earlier request was granted after the release.
         granted: { target: 'releasing', actions: 'noteToken' },
       },
     },
@@ -148,16 +147,16 @@ export const naiveConsensusMachine = setup({
   },
 });
 
-function ask(context: Naive, type: 'acquire' | 'release'): Doing {
+function ask(context: Naive, type: 'acquire' | 'release'): Step {
   const asked = context.asked + 1;
-  // A release that is late must not take what a later acquire was granted.
+  // A delayed release must not undo a later acquire.
   const which = type === 'release' ? { token: context.token } : {};
   const message: LeaseRequest = { type, id: idOf({ ...context, asked }), holder: context.name, ...which };
   return { change: { asked }, effects: [{ type: 'post', to: context.nodes[context.node]!, message }] };
 }
 
 /** Moves on to the leader named in the redirect, or else to the next node. */
-function turn({ node, nodes }: Naive, { leader }: Redirected): Doing {
+function turn({ node, nodes }: Naive, { leader }: Redirected): Step {
   const named = nodes.indexOf(leader ?? '');
-  return knows({ node: named === -1 ? (node + 1) % nodes.length : named });
+  return updates({ node: named === -1 ? (node + 1) % nodes.length : named });
 }

@@ -1,6 +1,5 @@
 /**
- * One node of a replicated log: several of them agree on one sequence of commands, whichever of them fail, as long as a
- * majority can speak to each other.
+ * One node of a replicated log. The nodes agree on one sequence of commands as long as a majority can communicate.
  *
  * Statechart:
  *   ● up             standing [grants | isNewer], append [isOfItsLeader], voted [isNewer],
@@ -21,32 +20,30 @@
  *       ● leading  ──after heartbeat────────────────────────────▶ leading
  *     down         ──restarted──────────────────────────────────▶ up
  *
- * In each epoch at most one node leads: a vote is given once an epoch, and a majority is needed. A proposal takes one
- * round trip from the leader to a majority: it is decided when a majority has it on disk, and the leader says so at once;
- * the others learn it with the next message. A vote goes only to a candidate whose log is as complete as the voter's
- * own, so that an elected leader has all that was ever decided. Epoch, vote and log are on disk and outlive a crash.
- * One who leads and is cut off goes on believing that it leads; it decides nothing any more.
+ * Each epoch has at most one leader, because a node votes once per epoch and a leader needs a majority. A proposal is
+ * committed after one round trip, when a majority has it on disk. The followers learn of that with the next message. A
+ * node votes only for a candidate whose log is at least as complete as its own, so a leader has every committed entry.
+ * Epoch, vote and log survive a crash. A partitioned leader still believes that it leads, but commits nothing.
  *
  * Source: Ongaro & Ousterhout, In Search of an Understandable Consensus Algorithm (2014), section 5, whose *term* is called
  * epoch here, as in ZooKeeper (Junqueira, Reed & Serafini, Zab, 2011).
  */
 
 import { setup } from 'xstate';
-import { doing, knows, nothing, says, types, type Plan } from '../plan.ts';
+import { planAction, updates, noChange, emits, types, type Plan } from '../plan.ts';
 
-/** What is to be agreed on. */
 export interface Command {
   type: string;
   [field: string]: unknown;
 }
 
-/** A place in the log. Its index is its position, from 1. */
+/** Entries are indexed from 1. */
 interface Entry {
   /** The epoch of the leader that appended it. */
   epoch: number;
-  /** Null for the entry with which a leader opens its epoch: by it, it commits what earlier epochs have left. */
+  /** Null for the no-op with which a leader opens its epoch, and which commits the entries of earlier epochs. */
   command: Command | null;
-  /** What the proposer calls it; empty for a leader's own. */
+  /** The proposer's id for it. Empty for a leader's no-op. */
   id: string;
 }
 
@@ -55,21 +52,21 @@ export interface LogInput {
   name: string;
   /** The addresses of all nodes, this one among them; a majority of them decides. */
   nodes: readonly string[];
-  /** A follower that hears no leader for this long stands for election: uniform between the two. */
+  /** A follower that doesn't hear from a leader starts an election after a random time in this range. */
   electionTimeoutMs: readonly [number, number];
-  /** How often a leader is heard when there is nothing to say; well below the election timeout. */
+  /** Must be well below the election timeout. */
   heartbeatMs: number;
 }
 
 interface LogContext extends LogInput {
-  /** On disk, as the two below: the greatest epoch heard of. */
+  /** The greatest epoch seen. Persisted, like `votedFor` and `log`. */
   epoch: number;
   votedFor: string | null;
   log: readonly Entry[];
   /** The index up to which this node knows the log to be decided. */
   committed: number;
   leader: string | null;
-  /** In [0, 1): how long it waits for a leader. */
+  /** In [0, 1): where in its range the election timeout falls. */
   draw: number;
   /** For a candidate: the nodes that have voted for it. */
   votes: readonly string[];
@@ -79,7 +76,7 @@ interface LogContext extends LogInput {
 }
 
 type LogMessage =
-  /** I stand for election; so far does my log go. */
+  /** A request for votes. */
   | { type: 'standing'; epoch: number; lastIndex: number; lastEpoch: number }
   | { type: 'voted'; epoch: number; granted: boolean }
   /** The entries after `prevIndex`, provided that the entry there is from `prevEpoch`; empty for a heartbeat. */
@@ -91,7 +88,7 @@ type LogMessage =
       entries: readonly Entry[];
       committed: number;
     }
-  /** Accepted: what I have up to this index is what you have. Otherwise: go back to this index. */
+  /** If accepted, the logs match up to `upTo`. Otherwise the leader must go back to `upTo`. */
   | { type: 'acked'; epoch: number; accepted: boolean; upTo: number };
 
 type MessageOf<T extends LogMessage['type']> = Extract<LogMessage, { type: T }> & { from: string };
@@ -104,7 +101,7 @@ type LogEvent =
   | { type: 'propose'; id: string; command: Command }
   | { type: 'drawn'; draw: number }
   | { type: 'crashed' }
-  /** What was in memory is gone; with `disk: 'lost'`, against all that is promised, what was on disk too. */
+  /** Memory is lost. With `disk: 'lost'`, so is the disk, which breaks the algorithm's assumptions. */
   | { type: 'restarted'; disk?: 'lost' };
 
 type LogEffect =
@@ -112,17 +109,17 @@ type LogEffect =
   | { type: 'post'; to: string; message: LogMessage }
   /** This node leads from now on; its log goes to `lastIndex`. */
   | { type: 'elected'; epoch: number; lastIndex: number }
-  /** This node knows this place in the log to be decided, and all before it. */
+  /** This entry and all before it are committed. */
   | { type: 'committed'; index: number; epoch: number; command: Command | null; id: string }
-  /** A proposal was not taken: this node does not lead. Null: it does not know who does. */
+  /** This node isn't the leader. `leader` is null if it doesn't know who is. */
   | { type: 'redirected'; id: string; leader: string | null };
 
-type Doing = Plan<LogContext, LogEffect>;
+type Step = Plan<LogContext, LogEffect>;
 type Proposal = Extract<LogEvent, { type: 'propose' }>;
 
-const act = doing<LogContext, LogEvent, LogEffect>;
+const act = planAction<LogContext, LogEvent, LogEffect>;
 
-/** A newer epoch makes a follower of anyone, with what is in the message still to be answered. */
+/** A newer epoch turns any node into a follower, which then answers the message. */
 const ofElections = {
   standing: [
     { guard: 'grants', target: '#log.up.follower', actions: 'grantVote' },
@@ -132,7 +129,7 @@ const ofElections = {
   append: [{ guard: 'isOfItsLeader', target: '#log.up.follower', actions: 'take' }, { actions: 'refuseAppend' }],
 } as const;
 
-/** A wait of chance length: drawn first, then waited for. */
+/** Draws a random timeout before waiting. */
 const patience = {
   drawing: { on: { drawn: { target: 'waiting', actions: 'noteDraw' } } },
 } as const;
@@ -158,24 +155,24 @@ export const replicatedLogMachine = setup({
     hasMajority: ({ context }) => context.votes.length >= majority(context),
   },
   actions: {
-    draw: act(() => says({ type: 'draw' })),
-    noteDraw: act((_, { draw }: Extract<LogEvent, { type: 'drawn' }>) => knows({ draw })),
+    draw: act(() => emits({ type: 'draw' })),
+    noteDraw: act((_, { draw }: Extract<LogEvent, { type: 'drawn' }>) => updates({ draw })),
     stand: act(stand),
     grantVote: act(grantVote),
     refuseVote: act(refuseVote),
     countVote: act(({ votes }, { from }: MessageOf<'voted'>) =>
-      knows({ votes: votes.includes(from) ? votes : [...votes, from] }),
+      updates({ votes: votes.includes(from) ? votes : [...votes, from] }),
     ),
     lead: act(lead),
-    beat: act((context) => says(...appendToAll(context))),
+    beat: act((context) => emits(...appendToAll(context))),
     propose: act((context, { id, command }: Proposal) => appended(context, { epoch: context.epoch, command, id })),
-    redirect: act(({ leader }, { id }: Proposal) => says({ type: 'redirected', id, leader })),
+    redirect: act(({ leader }, { id }: Proposal) => emits({ type: 'redirected', id, leader })),
     take: act(take),
     refuseAppend: act(refuseAppend),
     noteAck: act(noteAck),
-    adoptEpoch: act((context, { epoch }: { epoch: number }) => knows(inEpoch(context, epoch))),
+    adoptEpoch: act((context, { epoch }: { epoch: number }) => updates(inEpoch(context, epoch))),
     forget: act((_, { disk }: Extract<LogEvent, { type: 'restarted' }>) =>
-      knows({
+      updates({
         committed: 0,
         leader: null,
         votes: [],
@@ -272,7 +269,7 @@ function lastIndex({ log }: LogContext): number {
   return log.length;
 }
 
-/** @returns the epoch of the entry at an index; 0 where nothing stands. */
+/** @returns 0 if there is no entry at the index. */
 function epochAt({ log }: LogContext, index: number): number {
   return log[index - 1]?.epoch ?? 0;
 }
@@ -288,7 +285,7 @@ function majority({ nodes }: LogInput): number {
 const post = (to: string, message: LogMessage): LogEffect => ({ type: 'post', to, message });
 
 /** Stands for election in the next epoch, and votes for itself. */
-function stand(context: LogContext): Doing {
+function stand(context: LogContext): Step {
   const epoch = context.epoch + 1;
   const last = { lastIndex: lastIndex(context), lastEpoch: epochAt(context, lastIndex(context)) };
   const standing = peers(context).map((peer) => post(peer, { type: 'standing', epoch, ...last }));
@@ -296,12 +293,12 @@ function stand(context: LogContext): Doing {
   return { change, effects: [{ type: 'draw' }, ...standing] };
 }
 
-/** @returns what changes when an epoch is heard of: nothing, unless it is a newer one. */
+/** Adopts an epoch if it is newer. */
 function inEpoch(context: LogContext, epoch: number): Partial<LogContext> {
   return epoch > context.epoch ? { epoch, votedFor: null, leader: null } : {};
 }
 
-/** Gives its vote once an epoch, and only to one whose log has all that this node's log has. */
+/** One vote per epoch, and only for a candidate whose log is at least as complete as ours. */
 function grants(context: LogContext, { epoch, from, ...last }: MessageOf<'standing'>): boolean {
   if (epoch < context.epoch) return false;
   const votedFor = epoch > context.epoch ? null : context.votedFor;
@@ -310,17 +307,17 @@ function grants(context: LogContext, { epoch, from, ...last }: MessageOf<'standi
   return isComplete && (votedFor === null || votedFor === from);
 }
 
-function grantVote(context: LogContext, { epoch, from }: MessageOf<'standing'>): Doing {
+function grantVote(context: LogContext, { epoch, from }: MessageOf<'standing'>): Step {
   const change = { ...inEpoch(context, epoch), votedFor: from };
   return { change, effects: [post(from, { type: 'voted', epoch, granted: true })] };
 }
 
-function refuseVote(context: LogContext, { epoch, from }: MessageOf<'standing'>): Doing {
+function refuseVote(context: LogContext, { epoch, from }: MessageOf<'standing'>): Step {
   const answer: LogMessage = { type: 'voted', epoch: Math.max(epoch, context.epoch), granted: false };
   return { change: inEpoch(context, epoch), effects: [post(from, answer)] };
 }
 
-/** What the leader has to say to one of the others: all from its next index on. */
+/** Sends a peer every entry from its next index on. */
 function appendTo(context: LogContext, peer: string): LogEffect {
   const prevIndex = context.next[peer]! - 1;
   const { epoch, committed } = context;
@@ -331,7 +328,7 @@ function appendTo(context: LogContext, peer: string): LogEffect {
 const appendToAll = (context: LogContext) => peers(context).map((peer) => appendTo(context, peer));
 
 /** Opens the epoch with an entry of its own. */
-function lead(context: LogContext): Doing {
+function lead(context: LogContext): Step {
   const last = lastIndex(context);
   const next = Object.fromEntries(peers(context).map((peer) => [peer, last + 1]));
   const match = Object.fromEntries(peers(context).map((peer) => [peer, 0]));
@@ -341,25 +338,25 @@ function lead(context: LogContext): Doing {
   return { change: { leader: context.name, next, match, ...opened.change }, effects: [elected, ...opened.effects] };
 }
 
-/** A new entry in the leader's log, on its way to all. */
-function appended(context: LogContext, entry: Entry): Doing {
+/** Appends an entry to the leader's log and replicates it. */
+function appended(context: LogContext, entry: Entry): Step {
   const grown = { ...context, log: [...context.log, entry] };
   const decided = decide(grown);
   return { change: { log: grown.log, ...decided.change }, effects: [...appendToAll(grown), ...decided.effects] };
 }
 
 /**
- * A leader knows that an entry is decided when a majority has it, itself among them, and the entry is of its own epoch: an
- * older one may be with a majority and still be overwritten (the paper's figure 8).
+ * An entry is committed when a majority has it and it is from the leader's own epoch. An older entry can be on a
+ * majority and still be overwritten (figure 8 of the paper).
  */
-function decide(context: LogContext): Doing {
+function decide(context: LogContext): Step {
   const held = [lastIndex(context), ...peers(context).map((peer) => context.match[peer]!)].sort((a, b) => b - a);
   const index = held[majority(context) - 1]!;
-  return epochAt(context, index) === context.epoch ? commitUpTo(context, index) : nothing;
+  return epochAt(context, index) === context.epoch ? commitUpTo(context, index) : noChange;
 }
 
-function commitUpTo(context: LogContext, index: number): Doing {
-  if (index <= context.committed) return nothing;
+function commitUpTo(context: LogContext, index: number): Step {
+  if (index <= context.committed) return noChange;
   const news = context.log.slice(context.committed, index);
   const effects = news.map((entry, at): LogEffect => ({
     type: 'committed',
@@ -371,8 +368,8 @@ function commitUpTo(context: LogContext, index: number): Doing {
   return { change: { committed: index }, effects };
 }
 
-/** Takes what the leader says, if it fits onto what is there; what contradicts it goes. */
-function take(context: LogContext, message: MessageOf<'append'>): Doing {
+/** Appends the leader's entries if they follow on from our log, replacing any that conflict. */
+function take(context: LogContext, message: MessageOf<'append'>): Step {
   const { epoch, from, prevIndex, entries } = message;
   const followed = { ...inEpoch(context, epoch), leader: from };
   const answer = (accepted: boolean, upTo: number) => post(from, { type: 'acked', epoch, accepted, upTo });
@@ -385,19 +382,19 @@ function take(context: LogContext, message: MessageOf<'append'>): Doing {
   return { change: { ...followed, log, ...decided.change }, effects: [answer(true, upTo), ...decided.effects] };
 }
 
-/** An entry of another epoch at the same index goes, with all that follow it; what is there already stays: messages overtake each other. */
+/** Truncates only at a conflicting entry, because messages can be reordered. */
 function merged(log: readonly Entry[], prevIndex: number, entries: readonly Entry[]): readonly Entry[] {
   const fresh = entries.findIndex((entry, at) => log[prevIndex + at]?.epoch !== entry.epoch);
   return fresh === -1 ? log : [...log.slice(0, prevIndex + fresh), ...entries.slice(fresh)];
 }
 
-/** One of an earlier epoch who takes itself for the leader: it learns from the answer that it is not. */
-function refuseAppend(context: LogContext, { from }: MessageOf<'append'>): Doing {
+/** The reply tells a stale leader that there is a newer epoch. */
+function refuseAppend(context: LogContext, { from }: MessageOf<'append'>): Step {
   const { epoch, committed } = context;
-  return says(post(from, { type: 'acked', epoch, accepted: false, upTo: committed }));
+  return emits(post(from, { type: 'acked', epoch, accepted: false, upTo: committed }));
 }
 
-function noteAck(context: LogContext, { from, accepted, upTo }: MessageOf<'acked'>): Doing {
+function noteAck(context: LogContext, { from, accepted, upTo }: MessageOf<'acked'>): Step {
   if (!accepted) {
     const next = {
       ...context.next,

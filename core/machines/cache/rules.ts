@@ -1,27 +1,27 @@
-/** How a cache before a store behaves: as one of the sources has it, and so that it holds. */
+/** Cache settings: the published version and a corrected one. */
 
 export interface CacheRules {
   storeTimeoutMs: number;
   /** How long a value, or its absence, is cached here. */
   ttlMs: number;
   absentTtlMs: number;
-  /** Which part of that time is left to chance: 0.2, between 80 and 100 % of it. */
+  /** The fraction of the TTL that is randomized: 0.2 gives 80 to 100 % of it. */
   ttlJitter: number;
-  /** For how long after that it is still given out, while a new one is fetched. */
+  /** How long an expired entry is still served while it is refreshed. */
   staleMs: number;
-  /** How many keys are kept; the one kept longest goes first. */
+  /** The maximum number of keys. The oldest is evicted first. */
   capacity: number;
-  /** What is kept: '' too; that there is no value; what came from the source instead of the store. */
+  /** Whether to cache empty strings, missing values, and values from the source. */
   keeps: { empty: boolean; absent: boolean; fallback: boolean };
-  /** Whether those who want the same key wait for one lookup. */
+  /** Whether concurrent calls for one key share a lookup. */
   singleFlight: boolean;
-  /** When the source is asked instead of the store: after a timeout, or whatever went wrong. */
+  /** Whether to ask the source only after a timeout, or after any failure. */
   fallsBack: 'onTimeout' | 'onFailure';
   /** If absent, the cache doesn't decide whether to ask the store: put a breaker below it. */
   bypass?: BypassRules;
 }
 
-/** As in "Distributed Systems: Hard Lessons from Production": the bypass is there, and nobody asks it. */
+/** As in "Distributed Systems: Hard Lessons from Production": the bypass exists but is never consulted. */
 export const cacheAsWritten: CacheRules = {
   storeTimeoutMs: 50,
   ttlMs: 60_000,
@@ -35,13 +35,13 @@ export const cacheAsWritten: CacheRules = {
   bypass: { window: 100, minimum: 10, aboveMs: 40, consulted: false },
 };
 
-/** The same with the bypass asked before every call, as it reads as if it were meant. */
+/** The same with the bypass consulted before every call, as was presumably intended. */
 export const cacheWiredNaively: CacheRules = {
   ...cacheAsWritten,
   bypass: { ...cacheAsWritten.bypass!, consulted: true },
 };
 
-/** What holds: over a breaker by slow-call rate before the store, and a bulkhead before the source. */
+/** Meant for use with a slow-call breaker in front of the store, and a bulkhead in front of the source. */
 export const cacheCorrected: CacheRules = {
   storeTimeoutMs: 50,
   ttlMs: 60_000,
@@ -55,12 +55,11 @@ export const cacheCorrected: CacheRules = {
 };
 
 interface BypassRules {
-  /** How many latencies are remembered, however old, and how many there must be. */
+  /** How many latencies are kept, however old, and how many are needed for a decision. */
   window: number;
   minimum: number;
-  /** The mean that is too slow. */
+  /** A mean above this is too slow. */
   aboveMs: number;
-  /** Whether anybody asks. */
   consulted: boolean;
 }
 

@@ -1,5 +1,5 @@
 /**
- * Waits for a call only so long: for the connection, for each part of the answer, or for all of it.
+ * Limits the wait for a call: for the connection, for each part of the answer, or for the whole call.
  *
  * Statechart:
  *   * in any state  ╌╌call, reconfigured╌╌
@@ -11,10 +11,10 @@
  *     reading       ──progressed [isForOurs], reconfigured────────────────────────────────────▶ reading
  *                   ──settled [isOurs], cancel [isOurs], after readTimeout [abandons | else]──▶ idle
  *
- * A client library's read timeout often bounds the silence between two parts and not the call: a server that drips holds its
- * caller for as long as it likes. What is given up before there was a connection certainly did not happen; of several calls
- * that a retry below makes for one, the first connection counts. A caller that abandons a call without taking it back saves its
- * own time, and not the server's.
+ * A library's read timeout often bounds only the gap between two parts, so a server that drips bytes can hold its
+ * caller indefinitely. A call that times out before it has a connection definitely didn't happen. If a retry below
+ * makes several attempts, the first connection counts. Abandoning a call without cancelling it saves the caller's time,
+ * but not the server's.
  *
  * Sources: AWS Builders' Library, "Timeouts, retries, and backoff with jitter"; requests, "Timeouts"; kazoo issue #62 and
  * `IAsyncResult.get(timeout=…)` of kazoo for `abandons`.
@@ -30,9 +30,9 @@ export interface CallTimeoutInput extends Addressed {
   connectTimeoutMs?: number;
   /** The time from then, or from the last part of the answer, to the next part. Without `progressed` events, to the end. */
   readTimeoutMs?: number;
-  /** The whole call. What the caller has left counts too, if it is less. */
+  /** For the whole call. The caller's deadline applies if it is sooner. */
   totalMs?: number;
-  /** Whether what the caller has left counts, and is passed on. */
+  /** Whether the caller's deadline applies and is passed on. */
   callersDeadline: 'kept' | 'ignored';
   onTimeout: 'cancels' | 'abandons';
 }
@@ -48,13 +48,13 @@ type CallTimeoutEvent = Clocked<
   | Cancel
   | Settled
   | Connected
-  /** A part of the answer has come. */
+  /** Part of the answer has arrived. */
   | { type: 'progressed'; call: string }
   | Reconfigured<Pick<CallTimeoutInput, 'totalMs'>>
 >;
 type CallTimeoutEffect = Call | Cancel | Settled;
 
-/** What the source gives requests: a connection within 3.05 s, and never 27 s without a byte; the call may take for ever. */
+/** The source's settings for requests: 3.05 s to connect and 27 s between bytes, with no limit on the whole call. */
 export const timeoutsAsWritten: Omit<CallTimeoutInput, 'name'> = {
   connectTimeoutMs: 3050,
   readTimeoutMs: 27_000,
@@ -69,7 +69,7 @@ export const abandoning: Omit<CallTimeoutInput, 'name'> = {
   onTimeout: 'abandons',
 };
 
-/** The same patience for the connection, and an end to the whole. */
+/** The same connect timeout, plus a limit on the whole call. */
 export const timeoutsCorrected: Omit<CallTimeoutInput, 'name'> = {
   connectTimeoutMs: 3050,
   totalMs: 10_000,
@@ -77,7 +77,7 @@ export const timeoutsCorrected: Omit<CallTimeoutInput, 'name'> = {
   onTimeout: 'cancels',
 };
 
-/** Hosts run it `clocked`. Wires: call and cancel to the one below, settled to those above. */
+/** Run it `clocked`. Wires: call and cancel to the layer below, settled to those above. */
 export const callTimeoutMachine = setup({
   types: types<CallTimeoutInput, CallTimeoutContext, CallTimeoutEvent, CallTimeoutEffect>(),
   delays: {
@@ -96,7 +96,7 @@ export const callTimeoutMachine = setup({
       const call = event as Call;
       return { call: forwardedCall(call, call.from), beganAtMs: event.nowMs, endsAtMs: endOf(context, event) };
     }),
-    /** A call under way is given the new time from when it began. */
+    /** For a call in progress, the new limit counts from its start. */
     reconfigure: assign(({ context, event }) => {
       const { totalMs } = { ...context, ...(event as Reconfigured<CallTimeoutInput>) };
       if (!context.call) return { totalMs };
@@ -133,7 +133,7 @@ export const callTimeoutMachine = setup({
       description: 'waits for a connection',
       on: {
         connected: { guard: 'isForOurs', target: 'reading' },
-        // Nobody need say that there was a connection who has a part of the answer.
+        // Part of an answer implies a connection.
         progressed: { guard: 'isForOurs', target: 'reading' },
         settled: { guard: 'isOurs', target: 'idle', actions: 'answer' },
         cancel: { guard: 'isOurs', target: 'idle', actions: 'takeBack' },

@@ -1,13 +1,13 @@
 /**
- * The bottom of a stack, as `endpoint-call`, but one that shakes hands first, for each call: `connect` goes out, and only when
- * `connected` comes back does the call itself.
+ * The bottom of a stack, like `endpoint-call`, but with a handshake for each call: it sends `connect`, and sends the
+ * call only after `connected`.
  *
  * Statechart:
  *   ● open  ╌╌call, cancel, connected, answered, throttled, refused╌╌
  *
- * Those above that wait for the connection hear of it. What ends before that was never sent, and certainly did not happen: taken
- * back, or refused a connection. The two messages are for TCP's SYN and SYN-ACK, which the other side's kernel sends however
- * busy its application is; a lost one is not sent again here.
+ * Layers above that wait for the connection are notified. A call that is cancelled or refused before then definitely
+ * didn't happen. The two messages stand for TCP's SYN and SYN-ACK, which the server's kernel answers however busy the
+ * application is. Limitation: a lost one isn't retransmitted.
  *
  * Source: RFC 9293, section 3.5, "Establishing a Connection"; requests, "Timeouts".
  */
@@ -15,7 +15,7 @@
 import { assign, emit, setup } from 'xstate';
 import { fromEndpointAnswer, forwardedCall, settled } from './layer.ts';
 import type { Call, Cancel, Connected, EndpointAnswer, Settled, Asking } from './layer.ts';
-import { doing, types, type Clocked, type Plan } from '../plan.ts';
+import { planAction, types, type Clocked, type Plan } from '../plan.ts';
 
 interface ConnectingCallInput {
   name: string;
@@ -26,7 +26,7 @@ interface ConnectingCallInput {
 }
 
 interface ConnectingCallContext extends ConnectingCallInput {
-  /** Calls that there is no connection for yet: nothing of them has gone out. */
+  /** Calls that wait for their connection, and haven't been sent. */
   dialling: readonly Clocked<Call>[];
   asking: readonly Asking[];
 }
@@ -43,7 +43,7 @@ type ConnectingCallEffect =
 
 type Step = Plan<ConnectingCallContext, ConnectingCallEffect>;
 
-/** Hosts run it `clocked`: what is left of a call's time is less by the handshake. */
+/** Run it `clocked`: the handshake counts against the call's deadline. */
 export const connectingCallMachine = setup({
   types: types<ConnectingCallInput, ConnectingCallContext, ConnectingCallEvent, ConnectingCallEffect>(),
   guards: {
@@ -51,8 +51,8 @@ export const connectingCallMachine = setup({
     isAwaited: ({ context, event }) => awaitedOf(context, event) !== undefined,
   },
   actions: {
-    dial: doing(dial),
-    send: doing(send),
+    dial: planAction(dial),
+    send: planAction(send),
     settle: emit(({ context, event }) =>
       settled(awaitedOf(context, event)!, fromEndpointAnswer(event as EndpointAnswer)),
     ),
@@ -98,7 +98,7 @@ function send(context: ConnectingCallContext, { call, nowMs }: Accepted): Step {
   };
 }
 
-/** Which call an answer is for. To refuse a connection is to answer what has not been sent. */
+/** The call that an answer is for. A refused connection answers a call that hasn't been sent. */
 function awaitedOf({ dialling, asking }: ConnectingCallContext, event: ConnectingCallEvent): Asking | undefined {
   const awaited: readonly Asking[] = 'of' in event ? dialling : asking;
   return awaited.find(({ call }) => call === event.call);

@@ -4,11 +4,10 @@
  * Statechart:
  *   ● open  ╌╌call, cancel, answered, throttled, refused╌╌
  *
- * An answer that is lost is never heard of here: only a timeout above tells. An answer to what has been taken back, or
- * a second one, goes nowhere.
+ * A lost answer goes unnoticed here, so put a timeout above. Duplicate answers and answers to cancelled calls are
+ * dropped.
  *
- * Source: Saltzer, Reed and Clark, "End-to-End Arguments in System Design": the network may lose what it carries, and
- * it is for those at the ends to notice.
+ * Source: Saltzer, Reed and Clark, "End-to-End Arguments in System Design".
  */
 
 import { assign, emit, setup } from 'xstate';

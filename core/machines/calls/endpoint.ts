@@ -4,8 +4,8 @@
  * Statechart:
  *   ● open  ╌╌call, settled╌╌
  *
- * Each call is passed on to what is wired below, and how it ended is posted back. When that message is lost, the caller hears
- * nothing at all. They can't take a call back, either: a `cancel` stays on their side of the network.
+ * It passes each call to the layer below and posts the outcome back. If that message is lost, the caller hears nothing.
+ * A `cancel` doesn't cross the network.
  *
  * Source: Birrell and Nelson, "Implementing Remote Procedure Calls": the server's stub.
  */
@@ -13,7 +13,7 @@
 import { setup } from 'xstate';
 import { toEndpointAnswer, forwardedCall } from './layer.ts';
 import type { Call, EndpointAnswer, Settled, Addressed, Asking } from './layer.ts';
-import { doing, nothing, types, type Plan } from '../plan.ts';
+import { planAction, noChange, types, type Plan } from '../plan.ts';
 
 interface EndpointContext extends Addressed {
   serving: readonly Asking[];
@@ -31,17 +31,17 @@ function passOn({ name, serving }: EndpointContext, asked: Call): Step {
 
 function answer({ serving }: EndpointContext, { call, outcome }: Settled): Step {
   const served = serving.find((asking) => asking.call === call);
-  if (!served) return nothing;
+  if (!served) return noChange;
   return {
     change: { serving: serving.filter((asking) => asking !== served) },
     effects: [{ type: 'post', to: served.from, message: toEndpointAnswer(call, outcome) }],
   };
 }
 
-/** Wires: call to the one below. */
+/** Wires: call to the layer below. */
 export const endpointMachine = setup({
   types: types<Addressed, EndpointContext, EndpointEvent, EndpointEffect>(),
-  actions: { passOn: doing(passOn), answer: doing(answer) },
+  actions: { passOn: planAction(passOn), answer: planAction(answer) },
 }).createMachine({
   id: 'endpoint',
   context: ({ input }) => ({ serving: [], ...input }),

@@ -1,11 +1,11 @@
 /**
- * Answers a call that has failed with a value that it has at hand: `try: … except: return last_known`.
+ * Answers a failed call with a default value: `try: … except: return last_known`.
  *
  * Statechart:
  *   ● idle     ──call─────▶ calling
  *     calling  ──settled──▶ idle
  *
- * It can only be as quick as the failure below it: a call that hangs never gets here.
+ * It is only as fast as the failure below it, so it doesn't help with a call that hangs.
  *
  * Source: kazoo issue #62, whose callers want an error in time to act on it.
  */
@@ -24,7 +24,7 @@ interface FallbackContext extends FallbackInput {
   asking: Asking | null;
 }
 
-/** One call at a time. Wires: call to the one below, settled to those above. */
+/** One call at a time. Wires: call to the layer below, settled to those above. */
 export const fallbackMachine = setup({
   types: types<FallbackInput, FallbackContext, Call | Settled, Call | Settled>(),
   actions: {

@@ -10,16 +10,16 @@
  *     awaiting      ──settled [isDecided], cancel [isCurrent]────▶ idle
  *                   ╌╌settled╌╌
  *
- * Every copy may take effect, so that only a call that is idempotent or has a key is made more than once. A failure that is not
- * fatal brings the next copy at once, a server that says when brings it then; one that says never (less than 0) and a budget
- * that is spent stop the copies, not the call.
+ * Every copy may take effect, so only calls that are idempotent or have a key are hedged. A non-fatal failure triggers
+ * the next copy at once, or after the server's pushback. A negative pushback or a spent budget stops further copies,
+ * but not the call.
  *
- * Sources: Dean and Barroso, "The Tail at Scale" (2013); gRPC proposal A6, "Hedging Policy", "Pushback"; Polly 8, hedging: a
- * delay without end there makes copies only after failures, and one of 0 all of them at once.
+ * Sources: Dean and Barroso, "The Tail at Scale" (2013); gRPC proposal A6, "Hedging Policy", "Pushback"; Polly 8,
+ * hedging, where an infinite delay sends copies only after failures, and a delay of 0 sends all at once.
  */
 
 import { assign, emit, setup } from 'xstate';
-import { doing, types, type Clocked, type Plan } from '../plan.ts';
+import { planAction, types, type Clocked, type Plan } from '../plan.ts';
 import {
   forwardedCall,
   turnedAway,
@@ -34,11 +34,11 @@ type HedgeEvent = Clocked<Call | Cancel | Settled>;
 type HedgeEffect = Call | Cancel | Settled;
 
 export interface HedgeInput extends Addressed {
-  /** Calls made in all, the first included. */
+  /** Including the first. */
   totalCalls: number;
   /** After this long without an answer the next copy is made. */
   hedgingDelayMs: number;
-  /** Failures after which the others still may succeed, by the word for them. Any other ends the call. */
+  /** Errors after which another copy may still succeed. Any other error ends the call. */
   nonFatal: 'anything' | readonly string[];
   hedges: 'everything' | 'idempotent';
 }
@@ -47,17 +47,17 @@ interface HedgeContext extends HedgeInput {
   call: Call | null;
   deadlineAtMs: number;
   copies: number;
-  /** How many may be made of this call. */
+  /** The maximum number of copies of this call. */
   most: number;
   underWay: readonly string[];
   nextInMs: number;
-  /** Whether one that failed may have happened. */
+  /** Whether a failed copy may have taken effect. */
   unsure: boolean;
 }
 
-type Planned = Plan<HedgeContext, Call | Cancel | Settled>;
+type Step = Plan<HedgeContext, Call | Cancel | Settled>;
 
-/** Hosts run it `clocked`. Wires: call and cancel to the one below, settled to those above. */
+/** Run it `clocked`. Wires: call and cancel to the layer below, settled to those above. */
 export const hedgeMachine = setup({
   types: types<HedgeInput, HedgeContext, HedgeEvent, HedgeEffect>(),
   delays: { hedgingDelay: ({ context }) => context.nextInMs },
@@ -70,11 +70,11 @@ export const hedgeMachine = setup({
       context.underWay.includes(event.call) && leaving(context, event as Settled).nextInMs < Infinity,
   },
   actions: {
-    begin: doing((context: HedgeContext, event: Clocked<Call>) => sent(context, event.nowMs, event)),
-    send: doing((context: HedgeContext, event: Clocked<Cancel>) => sent(context, event.nowMs)),
+    begin: planAction((context: HedgeContext, event: Clocked<Call>) => sent(context, event.nowMs, event)),
+    send: planAction((context: HedgeContext, event: Clocked<Cancel>) => sent(context, event.nowMs)),
     leave: assign(({ context, event }) => leaving(context, event as Settled)),
-    decide: doing((context: HedgeContext, event: Settled) => settled(context, event)),
-    takeBack: doing((context: HedgeContext) => cancelled(context)),
+    decide: planAction((context: HedgeContext, event: Settled) => settled(context, event)),
+    takeBack: planAction((context: HedgeContext) => cancelled(context)),
     turnAway: emit(({ event }) => turnedAway(event as Call, 'full')),
   },
 }).createMachine({
@@ -129,9 +129,9 @@ export const hedgeDefaults: Omit<HedgeInput, 'name'> = {
   hedges: 'idempotent',
 };
 
-/** Makes the next copy; of a call that has just come, the first. */
-function sent(context: HedgeContext, nowMs: number, come?: Call & { nowMs: number }): Planned {
-  const begun = come ? beginning(context, come) : context;
+/** Sends the next copy, or the first of a new call. */
+function sent(context: HedgeContext, nowMs: number, incoming?: Call & { nowMs: number }): Step {
+  const begun = incoming ? beginning(context, incoming) : context;
   const copies = begun.copies + 1;
   const call = `${begun.call!.call}.${copies}`;
   const { leftMs: _, ...asked } = begun.call!;
@@ -148,7 +148,7 @@ function isOver(context: HedgeContext, answer: Settled): boolean {
   return context.underWay.length === 1 && leaving(context, answer).nextInMs === Infinity;
 }
 
-/** What is left when a copy has failed and the others go on. */
+/** The state after one copy has failed while the others continue. */
 function leaving(
   context: HedgeContext,
   { call, outcome }: Settled,
@@ -161,7 +161,7 @@ function leaving(
 }
 
 /** The answer goes up; the other copies are cancelled. */
-function settled(context: HedgeContext, { call, outcome }: Settled): Planned {
+function settled(context: HedgeContext, { call, outcome }: Settled): Step {
   const others = context.underWay.filter((other) => other !== call);
   const isCertain = outcome.type === 'succeeded' || (outcome.definite && !context.unsure && others.length === 0);
   const told = isCertain ? outcome : { ...outcome, definite: false };
@@ -169,18 +169,18 @@ function settled(context: HedgeContext, { call, outcome }: Settled): Planned {
   return { change: { underWay: [] }, effects: [...others.map(cancelOf), answer] };
 }
 
-function cancelled({ underWay }: HedgeContext): Planned {
+function cancelled({ underWay }: HedgeContext): Step {
   return { change: { underWay: [] }, effects: underWay.map(cancelOf) };
 }
 
-function beginning(context: HedgeContext, come: Call & { nowMs: number }): HedgeContext {
-  const call = forwardedCall(come, come.from);
+function beginning(context: HedgeContext, incoming: Call & { nowMs: number }): HedgeContext {
+  const call = forwardedCall(incoming, incoming.from);
   const isSafe = context.hedges === 'everything' || call.idempotent === true || call.key !== undefined;
   const most = isSafe ? context.totalCalls : 1;
   return {
     ...context,
     call,
-    deadlineAtMs: come.nowMs + (come.leftMs ?? Infinity),
+    deadlineAtMs: incoming.nowMs + (incoming.leftMs ?? Infinity),
     copies: 0,
     most,
     underWay: [],

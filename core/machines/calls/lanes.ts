@@ -1,15 +1,14 @@
 /**
- * Side by side, as many of one kind as there are calls at once: gives each call a lane of its own.
+ * Spreads concurrent calls over several instances of a policy, one call for each.
  *
  * Statechart:
  *   ● open  ╌╌call, settled, cancel╌╌
  *
- * Retry, timeout and hedge handle one call at a time. Where what lies above makes several, each goes to an instance that
- * is free; when none is, it waits its turn.
+ * Retry, timeout and hedge handle one call at a time. Each call goes to a free instance, or waits for one.
  */
 
 import { assign, setup } from 'xstate';
-import { doing, types } from '../plan.ts';
+import { planAction, types } from '../plan.ts';
 import { settled, type Call, type Cancel, type Settled } from './layer.ts';
 
 interface LanesInput {
@@ -19,7 +18,7 @@ interface LanesInput {
 }
 
 interface LanesContext extends LanesInput {
-  /** Who made the call that a lane is at work on; null while it is free. */
+  /** The call that each lane is handling, or null while it is free. */
   taken: readonly ({ call: string; from: string } | null)[];
   waiting: readonly Call[];
 }
@@ -27,7 +26,7 @@ interface LanesContext extends LanesInput {
 type LanesEvent = Call | Cancel | Settled;
 type LanesEffect = (Call & { to: string }) | (Cancel & { to: string }) | Settled;
 
-const act = doing<LanesContext, LanesEvent, LanesEffect>;
+const act = planAction<LanesContext, LanesEvent, LanesEffect>;
 
 export const lanesMachine = setup({
   types: types<LanesInput, LanesContext, LanesEvent, LanesEffect>(),

@@ -1,23 +1,23 @@
 /**
- * What passes between a policy and what lies beneath it: a call goes down, how it ended comes back up.
+ * The protocol between the layers of a stack: a call goes down, and its outcome comes back up.
  *
  *     caller ──call──▶ gate ──call──▶ retry ──call──▶ breaker ──call──▶ endpoint
  *            ◀─settled─     ◀─settled─      ◀─settled─        ◀─settled─
  *
- * Retry, breaker, bulkhead, timeout, hedge and cache all speak this and nothing else, so that they stack in any order.
+ * Retry, breaker, bulkhead, timeout, hedge and cache all use only this protocol, so they stack in any order.
  */
 
-/** Who makes calls has to know its own address: there it hears how they ended. */
+/** A layer that makes calls needs its own address, where it receives their outcomes. */
 export interface Addressed {
   name: string;
 }
 
-/** Make this call. The caller hears `settled` exactly once, unless it took the call back. */
+/** The caller receives `settled` exactly once, unless it cancels. */
 export interface Call {
   type: 'call';
-  /** Its name in the run: `ana#3`. What a policy makes of it has a name of its own: `ana#3.1`, `ana#3.2`. */
+  /** Its id in the run: `ana#3`. Attempts that a policy makes for it are `ana#3.1`, `ana#3.2`. */
   call: string;
-  /** The address that hears how it ended. */
+  /** The address that receives the outcome. */
   from: string;
   /** The time left until the caller's deadline, if it has one. A policy passes on whatever remains. */
   leftMs?: number;
@@ -25,21 +25,21 @@ export interface Call {
   idempotent?: boolean;
   /** Identifies the caller's intent: the same for all attempts at one operation. */
   key?: string;
-  /** Which of several calls for the same purpose this is, from 1: said by those who make more than one of them. */
+  /** Counted from 1. Set by policies that make several attempts. */
   attempt?: number;
-  /** What is asked for, for those who compare or store it. */
+  /** The request's content, for layers that compare or store it. */
   payload?: string;
 }
 
-/** The caller does not wait any more. What is under way may still take effect; nothing is heard of it. */
+/** The caller has stopped waiting. The call may still take effect, but its outcome isn't reported. */
 export interface Cancel {
   type: 'cancel';
   call: string;
 }
 
 /**
- * There is a connection for a call: from now on it may happen. Said past all policies in between, to those who wait for it;
- * `ana#3.2` is a call for `ana#3`, so that the caller of `ana#3` knows it for its own.
+ * A call has a connection, so from now on it may take effect. This goes directly to the layers that wait for it, which
+ * recognise `ana#3.2` as an attempt at `ana#3`.
  */
 export interface Connected {
   type: 'connected';
@@ -51,10 +51,10 @@ export function isMadeFor(call: string, other: string): boolean {
   return call === other || call.startsWith(`${other}.`);
 }
 
-/** A policy is changed while it runs: from now on these settings hold; those it does not name stay as they are. */
+/** Changes a running policy. Settings that it doesn't name are unchanged. */
 export type Reconfigured<Settings> = { type: 'reconfigured' } & Partial<Settings>;
 
-/** A call has ended: to its caller. */
+/** A call's outcome, addressed to its caller. */
 export interface Settled {
   type: 'settled';
   call: string;
@@ -63,7 +63,7 @@ export interface Settled {
   outcome: Outcome;
 }
 
-/** What has to be known of a call to answer it. */
+/** The part of a call that is needed to answer it. */
 export type Asking = Pick<Call, 'call' | 'from'>;
 
 /** @returns the event that reports a call's outcome to its caller. */
@@ -71,7 +71,7 @@ export function settled({ call, from }: Asking, outcome: Outcome): Settled {
   return { type: 'settled', call, to: from, outcome };
 }
 
-/** The same of a call that certainly did not happen. */
+/** Rejects a call, which definitely didn't happen. */
 export function turnedAway(asked: Asking, error: string): Settled {
   return settled(asked, { type: 'failed', error, definite: true });
 }
@@ -89,14 +89,11 @@ export interface Failure {
   error: string;
   /** True: it certainly did not happen. False: it may have. */
   definite: boolean;
-  /** What the server said: not before this long from now. */
+  /** The server's request not to retry sooner than this. */
   retryAfterMs?: number;
 }
 
-/**
- * The same call as a policy makes it below: with what is left of its time after `waitedMs`, and without the fields that were
- * only about how it got here (when it arrived, and which of several recipients it was for).
- */
+/** A call as a policy passes it down: with `waitedMs` taken off its deadline, and without `nowMs` and `to`. */
 export function forwardedCall(asked: Call, from: string, waitedMs = 0): Call {
   const { nowMs: _, to: __, ...call } = asked as Call & { nowMs?: number; to?: string };
   if (call.leftMs === undefined) return { ...call, from };
@@ -106,7 +103,7 @@ export function forwardedCall(asked: Call, from: string, waitedMs = 0): Call {
 export type EndpointAnswer =
   | { type: 'answered'; call: string; value?: string }
   | { type: 'throttled'; call: string; retryAfterMs: number }
-  /** It certainly did not happen, unless it says otherwise. */
+  /** `definite` is true by default. */
   | { type: 'refused'; call: string; error?: string; definite?: boolean; retryAfterMs?: number };
 
 export function fromEndpointAnswer(answer: EndpointAnswer): Outcome {
@@ -122,13 +119,13 @@ export function fromEndpointAnswer(answer: EndpointAnswer): Outcome {
   }
 }
 
-/** The same the other way round: what an endpoint posts back when a call has ended like this. */
+/** The inverse of `fromEndpointAnswer`. */
 export function toEndpointAnswer(call: string, outcome: Outcome): EndpointAnswer {
   const { type, ...found } = outcome;
   return { type: type === 'succeeded' ? 'answered' : 'refused', call, ...found };
 }
 
-/** Somebody asks for a connection, to make a call over it. */
+/** A request for a connection, on which to make a call. */
 export interface ConnectAsked {
   type: 'connect';
   call: string;
@@ -141,7 +138,7 @@ export interface Accepted {
   message: { type: 'connected'; call: string };
 }
 
-/** What an endpoint that listens posts back: at once, since its kernel does so whether or not the application has time. */
+/** A listening endpoint accepts at once, because its kernel does so however busy the application is. */
 export function accepted({ call, from }: ConnectAsked): Accepted {
   return { type: 'post', to: from, message: { type: 'connected', call } };
 }

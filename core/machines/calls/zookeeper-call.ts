@@ -1,11 +1,11 @@
 /**
- * The bottom of a stack over ZooKeeper: turns each call into a request, and the reply into how the call ended.
+ * The bottom of a stack over ZooKeeper: turns each call into a request, and the reply into the call's outcome.
  *
  * Statechart:
  *   ● open  ╌╌call, cancel, replied╌╌
  *
- * The session answers every request exactly once: with the server's reply, or with what became of the connection. Nothing takes
- * a request back: after `cancel` it goes on, and its reply is dropped.
+ * The session answers every request exactly once, with the server's reply or a connection error. A request can't be
+ * withdrawn: after `cancel` it continues, and its reply is dropped.
  *
  * Source: kazoo 2.8.0, `KazooClient._call` and `IAsyncResult`; `ClientCnxn.queuePacket` of the Java client.
  */

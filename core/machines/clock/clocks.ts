@@ -1,7 +1,7 @@
 /** The wall clock, the Lamport clock and the vector clock, as values. The hybrid one is in hybrid-clock.ts. */
 
 /**
- * What a node's own clock shows: never quite the time, and not always forwards.
+ * A node's own clock, which is never exact and can jump backwards.
  *
  * Source: Mills, RFC 5905 (NTP), section 11: a clock's offset is slewed where it is small and stepped where it is not.
  */
@@ -28,8 +28,8 @@ export function stepped(clock: WallClock, atMs: number, byMs: number): WallClock
 }
 
 /**
- * A count that respects cause and effect: what one event may have brought about has a greater number. The reverse does
- * not follow: of two numbers the smaller need not have come first.
+ * A Lamport clock: an effect always has a greater number than its cause. The converse doesn't hold, so a smaller number
+ * need not have come first.
  *
  * Source: Lamport, Time, Clocks, and the Ordering of Events in a Distributed System (1978), rules IR1 and IR2.
  */
@@ -45,14 +45,13 @@ export function lamportReceive(count: number, heard: number): number {
 }
 
 /**
- * One count for each node: enough to tell what may have caused what from what could not have.
+ * One counter for each node, which is enough to tell causally ordered events from concurrent ones.
  *
  * Source: Fidge, Timestamps in Message-Passing Systems That Preserve the Partial Ordering (1988); Mattern, Virtual Time
  * and Global States of Distributed Systems (1989).
  */
 export type VectorClock = Readonly<Record<string, number>>;
 
-/** How one event stands to another: it may have brought it about, or the reverse, or neither knew of the other. */
 export type CausalOrder = 'before' | 'after' | 'same' | 'concurrent';
 
 /** @returns the stamp of the next event at `node`, sending included. */

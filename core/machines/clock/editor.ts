@@ -1,13 +1,13 @@
 /**
- * Somebody who saves a value in a store that checks versions, naming the last version they have seen.
+ * A client that saves a value to a versioned store, naming the last version it has seen.
  *
  * Statechart:
  *   ● editing  ──conflict [isExpected]──▶ looking
  *              ╌╌heard, say, conflict╌╌
  *     looking  ──after look─────────────▶ editing
  *
- * After a conflict they look at what is stored, and save again only if that is what they meant to replace. To save again without
- * looking would bring back the lost update.
+ * After a conflict it checks what is stored, and saves again only if that is the value it meant to replace. Retrying
+ * blindly would bring back the lost update.
  *
  * Source: HTTP's `If-Match` (RFC 9110).
  */
@@ -17,15 +17,15 @@ import { types } from '../plan.ts';
 import type { Versioned } from './versioned-store.ts';
 
 interface EditorInput {
-  /** The value that they mean to replace; null if they expect an empty store. */
+  /** The value that it means to replace, or null if it expects an empty store. */
   corrects: string | null;
-  /** How long they look at a conflict. */
+  /** How long it takes to examine a conflict. */
   looksMs: number;
 }
 
 interface Editor extends EditorInput {
   version: number;
-  /** What they last saved, and where. */
+  /** What it last saved, and where. */
   write: { id: string; to: string };
 }
 

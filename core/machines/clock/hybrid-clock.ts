@@ -5,9 +5,9 @@
  * never behind the wall clock of its own node, and ahead of it by no more than the clocks differ; `c` starts again
  * whenever `l` moves, and so stays small.
  *
- * Source: Kulkarni, Demirbas, Madappa, Avva, Leone, Logical Physical Clocks (2014), figure 5. The form as written, from
- * "Distributed Systems: Hard Lessons from Production", takes over a counter that belongs to an older `l`. The bound
- * on what is believed, and the one that is kept on disk, are CockroachDB's (`hlc.Clock`).
+ * Source: Kulkarni, Demirbas, Madappa, Avva, Leone, Logical Physical Clocks (2014), figure 5. The version in
+ * "Distributed Systems: Hard Lessons from Production" adopts a counter that belongs to an older `l`. The maximum offset
+ * and the persisted bound are CockroachDB's (`hlc.Clock`).
  */
 export interface HybridTime {
   /** Milliseconds. */
@@ -52,16 +52,16 @@ export function hybridCompare(a: HybridTime, b: HybridTime): number {
 }
 
 /**
- * A bound on every `l` given out so far, to be on disk before one beyond it is: a node that starts again begins there,
- * whatever its wall clock has done meanwhile.
+ * An upper bound on every `l` issued so far. It must be persisted before it is exceeded, and a restarted node resumes
+ * from it, whatever its wall clock has done.
  *
- * @returns the bound to keep: the old one while it suffices, so that only every `aheadMs` something has to be written.
+ * @returns the old bound while it suffices, so that a write is needed only every `aheadMs`.
  */
 export function hybridBound(keptMs: number, { l }: HybridTime, aheadMs: number): number {
   return l <= keptMs ? keptMs : l + aheadMs;
 }
 
-/** @returns where a node starts again that kept this bound. */
+/** The time from which a node resumes after a restart. */
 export function hybridRestart(keptMs: number): HybridTime {
   return { l: keptMs, c: 0 };
 }
@@ -71,7 +71,7 @@ export function hybridEncode({ l, c }: HybridTime): string {
   return [l, c].map((part) => counted(part.toString(16))).join('-');
 }
 
-/** @returns the same, with the counter filled up to eight digits and no further, as written: it sorts wrongly from 2^32 on. */
+/** The published encoding, which pads the counter to eight digits, and so sorts wrongly from 2^32 on. */
 export function hybridEncodeAsWritten({ l, c }: HybridTime): string {
   return `${l.toString(16).padStart(16, '0')}-${c.toString(16).padStart(8, '0')}`;
 }

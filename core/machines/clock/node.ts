@@ -7,9 +7,9 @@
  *                   ╌╌write, say, heard╌╌
  *     stopped       ──restart──▶ running
  *
- * It stamps what it does itself (`write`) and what it says to another (`say`, over the network), and takes in the
- * stamps of what it hears. A hybrid time too far ahead of its own wall clock is refused, if its rules say so. Its wall
- * clock may be set while it runs (`adjust`). When it starts again its counters are gone, but for what it kept on disk.
+ * It stamps its own events (`write`) and its messages (`say`), and merges the stamps that it receives. Its rules may
+ * reject a hybrid time that is too far ahead of its wall clock. `adjust` sets the wall clock. A restart loses all
+ * counters except the persisted bound.
  *
  * Source: "Distributed Systems: Hard Lessons from Production"; Kulkarni et al., Logical Physical Clocks (2014).
  */
@@ -33,11 +33,11 @@ interface ClockNodeInput {
   name: string;
   wall: WallClock;
   rules: HybridRules;
-  /** How far ahead of need the bound on disk is kept; 0, nothing is kept. */
+  /** How far ahead the persisted bound is set. With 0, nothing is persisted. */
   keepAheadMs: number;
 }
 
-/** One event in the eyes of four clocks. */
+/** One event's timestamps by all four clocks. */
 export interface Stamp {
   wallMs: number;
   lamport: number;
@@ -71,8 +71,8 @@ export const clockNodeMachine = setup({
   types: types<ClockNodeInput, ClockNodeContext, ClockNodeEvent, ClockNodeEffect>(),
   guards: { believable: ({ context, event }) => receive(context, event as EventOf<'heard'>) !== undefined },
   actions: {
-    tick: assign(({ context, event }) => kept(context, tick(context, event.nowMs))),
-    takeIn: assign(({ context, event }) => kept(context, receive(context, event as EventOf<'heard'>)!)),
+    tick: assign(({ context, event }) => withStamp(context, tick(context, event.nowMs))),
+    takeIn: assign(({ context, event }) => withStamp(context, receive(context, event as EventOf<'heard'>)!)),
     tell: emit(({ context, event }) => ({ type: 'stamped', id: (event as { id: string }).id, stamp: context.stamp })),
     say: emit(({ context, event }) => {
       const { id, to } = event as EventOf<'say'>;
@@ -137,6 +137,6 @@ function receive(context: ClockNodeContext, { stamp: heard, nowMs }: EventOf<'he
   return { wallMs, lamport, vector: vectorReceive(stamp.vector, heard.vector, name), hybrid };
 }
 
-function kept({ boundMs, keepAheadMs }: ClockNodeContext, stamp: Stamp) {
+function withStamp({ boundMs, keepAheadMs }: ClockNodeContext, stamp: Stamp) {
   return { stamp, boundMs: keepAheadMs > 0 ? hybridBound(boundMs, stamp.hybrid, keepAheadMs) : 0 };
 }

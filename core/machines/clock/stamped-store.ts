@@ -4,15 +4,15 @@
  * Statechart:
  *   ● open  ╌╌heard, read╌╌
  *
- * Which write is later is decided by one of the clocks in its stamp. A wall clock, a counter or a hybrid clock always names a
- * winner, and the other write is gone; on a tie, what is there stays. A vector clock can tell that neither server knew of the
- * other's write: then the store keeps both, and readers have to merge them.
+ * One of the clocks in the stamp decides which write is later. A wall, Lamport or hybrid clock always picks a winner,
+ * and the other write is lost. On a tie, the stored value stays. A vector clock can detect concurrent writes: the store
+ * then keeps both, and readers must merge them.
  *
  * Source: Apache Cassandra, "Dynamo" (last write wins); DeCandia et al., Dynamo (2007), section 4.4, for versions side by side.
  */
 
 import { emit, setup } from 'xstate';
-import { doing, types, type Plan } from '../plan.ts';
+import { planAction, types, type Plan } from '../plan.ts';
 import { hybridCompare } from './hybrid-clock.ts';
 import type { Stamp } from './node.ts';
 import { vectorOrder, type CausalOrder } from './clocks.ts';
@@ -35,7 +35,7 @@ interface StampedStoreContext extends StampedStoreInput {
 
 type StampedStoreEvent =
   | (Write & { type: 'heard'; from: string })
-  /** Somebody looks: their server hears of the last write that is stored, with its stamp, and of any beside it. */
+  /** The reader's server receives the last stored write, its stamp and its siblings. */
   | { type: 'read'; by: string };
 
 type StampedStoreEffect =
@@ -47,7 +47,7 @@ export const stampedStoreMachine = setup({
   types: types<StampedStoreInput, StampedStoreContext, StampedStoreEvent, StampedStoreEffect>(),
   guards: { isEmpty: ({ context }) => context.stored.length === 0 },
   actions: {
-    decide: doing(decided),
+    decide: planAction(decided),
     show: emit(({ context, event }) => {
       const { id, stamp } = context.stored.at(-1)!;
       const siblings = context.stored.slice(0, -1).map((write) => write.id);

@@ -8,7 +8,7 @@
  *     undecided
  *     shipped
  *
- * A store with vector clocks may answer with several addresses. Then the parcel stays until somebody has chosen one.
+ * A store with vector clocks may return several addresses. The parcel then waits for a person to choose.
  *
  * Source: DeCandia et al., Dynamo (2007), section 4.4: the reader has to reconcile versions.
  */

@@ -1,26 +1,26 @@
 /**
- * Keeps a repeated request from taking effect twice, as it is first written: look, run, store what came of it.
+ * The published idempotency handler: look the key up, run the operation, store the result.
  *
  * Statechart:
  *   ● open  ╌╌call, consulted, settled, cancel╌╌
  *
- * Between looking and storing lie two journeys to the store and the whole effect, in which another may look. What failed
- * is stored too, and comes back as another error: the code that replays reads a value that a failure has not got. Storing
- * an answer is part of what is being tried: when that fails, the effect is on record as failed.
+ * Two round trips and the whole operation lie between the lookup and the store, so a duplicate can slip in. Failures
+ * are stored too, and replaying one raises a different error, because the code reads a value that a failure doesn't
+ * have. Storing is inside the `try`, so if it fails, a successful operation is recorded as failed.
  *
  * Source: "Distributed Systems: Hard Lessons from Production", `IdempotentOperationHandler`.
  */
 
 import { setup } from 'xstate';
 import { settled, type Call, type Cancel, type Failure, type Outcome, type Settled } from '../calls/layer.ts';
-import { doing, nothing, types, type Plan } from '../plan.ts';
+import { planAction, noChange, types, type Plan } from '../plan.ts';
 import type { Consult, Consulted, StoreRequest } from './store.ts';
 
 export interface IdempotencyAsWrittenInput {
   name: string;
-  /** Whether the key is made from what is asked, or given by the client. */
+  /** Whether the key is derived from the payload or given by the client. */
   keys: 'content' | 'given';
-  /** For how long an answer is kept, and for how long that there was an error. */
+  /** How long a result and a failure are kept. */
   keepsMs: number;
   keepsFailureMs: number;
   /** Values that the store's encoding cannot write, such as a decimal number. */
@@ -43,7 +43,7 @@ type Step = Plan<AsWrittenContext, IdempotencyAsWrittenEffect>;
 
 export const idempotencyAsWrittenMachine = setup({
   types: types<IdempotencyAsWrittenInput, AsWrittenContext, IdempotencyAsWrittenEvent, IdempotencyAsWrittenEffect>(),
-  actions: { look: doing(look), settle: doing(settle), hear: doing(hear), forget: doing(forget) },
+  actions: { look: planAction(look), settle: planAction(settle), hear: planAction(hear), forget: planAction(forget) },
 }).createMachine({
   id: 'idempotencyAsWritten',
   context: ({ input }) => ({ calls: {}, ...input }),
@@ -64,7 +64,7 @@ export const idempotencyAsWrittenMachine = setup({
 
 export const keptAsWritten = { keepsMs: 3_600_000, keepsFailureMs: 360_000 };
 
-/** What a dictionary says that is asked for what is not in it. */
+/** Python's error for a missing dictionary key. */
 const keyError: Failure = { type: 'failed', error: 'keyError', definite: true };
 
 const typeError: Failure = { type: 'failed', error: 'typeError', definite: false };
@@ -97,7 +97,7 @@ function look(context: AsWrittenContext, call: Call): Step {
   return keep(context, { call, phase: 'looking', outcome: null }, [request]);
 }
 
-/** The operation is a function that takes nothing: what it calls does not hear of the key. */
+/** The operation takes no arguments, so the key isn't passed down. */
 function run(context: AsWrittenContext, handling: Handling): Step {
   const { key: _, ...call } = handling.call;
   return keep(context, { ...handling, phase: 'running' }, [{ ...call, from: context.name }]);
@@ -128,12 +128,12 @@ function storeFailure(context: AsWrittenContext, handling: Handling, outcome: Fa
 
 function settle(context: AsWrittenContext, { call, outcome }: Settled): Step {
   const handling = handlingOf(context, call);
-  return handling?.phase === 'running' ? store(context, handling, outcome) : nothing;
+  return handling?.phase === 'running' ? store(context, handling, outcome) : noChange;
 }
 
 function hear(context: AsWrittenContext, { id, result }: Consulted): Step {
   const handling = handlingOf(context, id);
-  if (!handling) return nothing;
+  if (!handling) return noChange;
   const failed = result.type === 'unavailable';
   switch (handling.phase) {
     case 'looking': {
@@ -148,11 +148,11 @@ function hear(context: AsWrittenContext, { id, result }: Consulted): Step {
     case 'storingFailure':
       return answer(context, handling, failed ? connectionError : handling.outcome!);
     case 'running':
-      return nothing;
+      return noChange;
   }
 }
 
-/** Being cancelled is no error that is caught: nothing is stored. */
+/** Cancellation isn't caught, so nothing is stored. */
 function forget(context: AsWrittenContext, { call }: Cancel): Step {
   const { [call]: _, ...others } = context.calls;
   const isRunning = handlingOf(context, call)?.phase === 'running';
@@ -160,8 +160,7 @@ function forget(context: AsWrittenContext, { call }: Cancel): Step {
 }
 
 /**
- * The key as a handler has it that derives it from what is asked: a client that means two things and asks for them in the same
- * words gets one.
+ * A key derived from the payload. Two separate requests with the same payload are taken for duplicates.
  *
  * Source: "Distributed Systems: Hard Lessons from Production", `generate_key`.
  */

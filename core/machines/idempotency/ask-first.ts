@@ -8,7 +8,7 @@
  *             ──settled [else], cancel──▶ idle
  *     paying  ──settled, cancel─────────▶ idle
  *
- * “Not yet” is true when the bank says it, and no promise: a charge that is under way isn't on the statement.
+ * “Not yet” is no guarantee, because a charge in progress isn't on the statement.
  *
  * Source: Saltzer, Reed and Clark, "End-to-End Arguments in System Design", on duplicates that only the far end can suppress.
  */

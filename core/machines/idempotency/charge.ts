@@ -1,27 +1,26 @@
 /**
- * A payment service: does as it is told and counts what it has done, which is what the calls to it are judged by.
+ * A payment service that counts its charges, which is the ground truth for judging its callers.
  *
  * Statechart:
  *   ● serving  ╌╌call, worked, cancel, slow, lose, refuse, decline╌╌
  *
- * Once it has begun to charge nothing stops it, whether anybody waits for the answer or not. `lose`: the next few charges
- * are made and their answers lost; `refuse`: the next few calls do not reach it; `decline`: it says no to them itself.
- * A service that knows keys charges once for a key. Another request with it gets the same answer: at once, or with the
- * first when that is still being charged.
+ * A charge that has started always completes, even if its caller has gone. For the next few calls, `lose` charges but
+ * loses the answer, `refuse` rejects the connection, and `decline` declines the payment. A service that knows keys
+ * charges once per key, and gives duplicates the same answer, waiting for the first charge if necessary.
  *
  * Source: "Distributed Systems: Hard Lessons from Production"; Stripe API, "Idempotent requests".
  */
 
 import { setup } from 'xstate';
 import { settled, type Call, type Cancel, type Outcome, type Settled, type Asking } from '../calls/layer.ts';
-import { doing, knows, nothing, types, type Plan } from '../plan.ts';
+import { planAction, updates, noChange, types, type Plan } from '../plan.ts';
 
 export interface ChargeInput {
   serviceMs: number;
   knowsKeys: boolean;
 }
 
-/** A charge under way, and who waits to hear of it: several, if they have named the same key. */
+/** A charge in progress. Several calls wait for it if they share a key. */
 interface Job extends Pick<Call, 'key' | 'payload'> {
   waiting: readonly Asking[];
 }
@@ -76,12 +75,12 @@ function take(context: ChargeContext, { call, from, key, payload }: Call): Step 
 
 function join({ serving }: ChargeContext, work: string, job: Job, asks: Asking): Step {
   const joined = { ...job, waiting: [...job.waiting, asks] };
-  return knows({ serving: { ...serving, [work]: joined } });
+  return updates({ serving: { ...serving, [work]: joined } });
 }
 
 function finish(context: ChargeContext, { id }: Worked): Step {
   const { [id]: job, ...serving } = context.serving;
-  if (!job) return nothing;
+  if (!job) return noChange;
   const { key, payload = '', waiting } = job;
   if (context.decline > 0) {
     const effects = waiting.map((asking) => settled(asking, declined));
@@ -107,22 +106,22 @@ function answer({ lose }: ChargeContext, waiting: Job['waiting'], made: Outcome)
   return { change: { lose: Math.max(0, lose - 1) }, effects: waiting.map((asking) => settled(asking, outcome)) };
 }
 
-/** Nobody waits any more; it goes on. */
+/** The caller has stopped waiting, but the charge continues. */
 function leaveAlone(context: ChargeContext, { call }: Cancel): Step {
   const serving = Object.entries(context.serving).map(([id, job]) => {
     return [id, { ...job, waiting: job.waiting.filter((asking) => asking.call !== call) }] as const;
   });
-  return knows({ serving: Object.fromEntries(serving) });
+  return updates({ serving: Object.fromEntries(serving) });
 }
 
 export const chargeMachine = setup({
   types: types<ChargeInput, ChargeContext, ChargeEvent, ChargeEffect>(),
   actions: {
-    take: doing(take),
-    finish: doing(finish),
-    leaveAlone: doing(leaveAlone),
-    slowDown: doing((_context: ChargeContext, { serviceMs }: Slow): Step => knows({ serviceMs })),
-    goWrong: doing((_context: ChargeContext, { type, calls }: GoesWrong): Step => knows({ [type]: calls })),
+    take: planAction(take),
+    finish: planAction(finish),
+    leaveAlone: planAction(leaveAlone),
+    slowDown: planAction((_context: ChargeContext, { serviceMs }: Slow): Step => updates({ serviceMs })),
+    goWrong: planAction((_context: ChargeContext, { type, calls }: GoesWrong): Step => updates({ [type]: calls })),
   },
 }).createMachine({
   id: 'charge',

@@ -1,26 +1,26 @@
 /**
- * Makes a repeated request take effect once: a claim on its key before the effect, its answer under the key after it.
+ * Makes a repeated request take effect once: it claims the key before the operation, and stores the result after it.
  *
  * Statechart:
  *   * in any state  ╌╌call, settled, consulted, cancel╌╌
  *   ● recorded      ──always [hasUnstored]──▶ unrecorded
  *     unrecorded    ──after storeAgain──────▶ recorded
  *
- * The key is the caller's own, one for each thing that is meant. To claim it is one step of the store: of those who come
- * at once one goes on, and the others hear that it is in progress (HTTP 409). The same key with another payload is a
- * mistake (422). An answer, be it yes or a no of what was called, is kept and given again word for word; what was certainly
- * never sent lets the key go; what may have happened holds it until its lease is over, when the next request takes over
- * with a larger fence. A handler that finishes after that finds its fence out of date, and changes nothing.
+ * The caller chooses one key for each intended operation. Claiming is atomic: of concurrent requests one proceeds, and
+ * the others are told that it is in progress (HTTP 409). Reusing a key with another payload is an error (422). Any
+ * answer from the service, success or refusal, is stored and replayed. A call that definitely wasn't sent releases the
+ * key. One that may have happened holds it until the lease ends, when the next request takes over with a higher fence.
+ * A handler that finishes after that changes nothing.
  *
- * That an effect takes place once where a claim was taken over is more than this can promise by itself: what is called must
- * know the key, or keep its effect and this record in one transaction. Needs to be told the time (`clocked`).
+ * Limitation: after a takeover, the operation can still run twice, unless the service knows the key too or commits its
+ * effect and this record in one transaction. Run it `clocked`.
  *
  * Source: IETF draft-ietf-httpapi-idempotency-key-header-07; Stripe API, "Idempotent requests"; "Distributed Systems: Hard
  * Lessons from Production", corrected.
  */
 
 import { setup } from 'xstate';
-import { doing, nothing, types, type Clocked, type Plan } from '../plan.ts';
+import { planAction, noChange, types, type Clocked, type Plan } from '../plan.ts';
 import {
   forwardedCall,
   settled,
@@ -34,16 +34,19 @@ import type { Consult, Consulted, StoreRequest } from './store.ts';
 
 export interface IdempotencyInput {
   name: string;
-  /** For how long a claim is believed in: longer than the effect takes. */
+  /** How long a claim is valid. It must exceed the operation's duration. */
   leaseMs: number;
   retentionMs: number;
   /** How long it waits before it tries again to store an answer. */
   storeAgainMs: number;
-  /** Errors that are the answer of what is called, to be kept and given again; others that are definite were never sent. */
+  /**
+   * Errors that are the service's answer, and are stored and replayed. Other definite errors mean that nothing was
+   * sent.
+   */
   answers: readonly string[];
   /**
-   * A claim has run out and nobody knows what came of it. `again`: make the call once more, right where what is called
-   * knows the key too. `refuse`: say so, and leave it to people.
+   * What to do when a claim has expired with an unknown outcome. `again` repeats the call, which is safe if the service
+   * knows the key too. `refuse` reports it for a person to resolve.
    */
   recovery: 'again' | 'refuse';
 }
@@ -72,11 +75,11 @@ export const idempotencyMachine = setup({
   delays: { storeAgain: ({ context }) => context.storeAgainMs },
   guards: { hasUnstored: ({ context }) => Object.values(context.calls).some(({ unstored }) => unstored) },
   actions: {
-    claim: doing(claim),
-    settle: doing(settle),
-    hear: doing(hear),
-    forget: doing(forget),
-    storeAgain: doing(storeAgain),
+    claim: planAction(claim),
+    settle: planAction(settle),
+    hear: planAction(hear),
+    forget: planAction(forget),
+    storeAgain: planAction(storeAgain),
   },
 }).createMachine({
   id: 'idempotency',
@@ -98,7 +101,7 @@ export const idempotencyMachine = setup({
   },
 });
 
-/** A day of retention, as the peers have it. */
+/** A day of retention, as in comparable services. */
 export const idempotencyDefaults: Omit<IdempotencyInput, 'name'> = {
   leaseMs: 60_000,
   retentionMs: 86_400_000,
@@ -121,13 +124,13 @@ function keep(context: IdempotencyContext, handling: Handling, effects: Idempote
   return { change: { calls: { ...context.calls, [handling.call.call]: handling } }, effects };
 }
 
-/** Over: waiting clients are told. */
+/** Finishes a call, and answers it if its client still waits. */
 function end({ calls }: IdempotencyContext, { call, waits }: Handling, outcome: Outcome): Step {
   const { [call.call]: _, ...others } = calls;
   return { change: { calls: others }, effects: waits ? [settled(call, outcome)] : [] };
 }
 
-/** HTTP 400 where a key is asked for and there is none. */
+/** A missing key is rejected (HTTP 400). */
 function claim(context: IdempotencyContext, { nowMs, ...call }: Clocked<Call>): Step {
   const { key, payload: fingerprint = '' } = call;
   const handling: Handling = {
@@ -158,10 +161,10 @@ function finishRequest(context: IdempotencyContext, { call, fence, outcome }: Ha
   return { op: 'finish', key: call.key!, fence, outcome: outcome!, forMs: context.retentionMs };
 }
 
-/** An answer is kept, whatever it says; what was never sent gives the key back; what is not known keeps it. */
+/** An answer is stored. A call that was never sent releases the key, and an unknown outcome keeps it. */
 function settle(context: IdempotencyContext, { call, outcome }: Settled): Step {
   const handling = handlingOf(context, call);
-  if (handling?.phase !== 'running') return nothing;
+  if (handling?.phase !== 'running') return noChange;
   if (outcome.type === 'failed' && !context.answers.includes(outcome.error))
     return outcome.definite ? release(context, handling, outcome) : end(context, handling, outcome);
   const finishing: Handling = { ...handling, phase: 'finishing', outcome };
@@ -170,17 +173,17 @@ function settle(context: IdempotencyContext, { call, outcome }: Settled): Step {
 
 function hear(context: IdempotencyContext, { id, result, nowMs }: Clocked<Consulted>): Step {
   const handling = handlingOf(context, id);
-  if (!handling) return nothing;
+  if (!handling) return noChange;
   if (handling.phase === 'claiming') return hearClaim(context, handling, result, nowMs);
   if (handling.phase === 'releasing') return end(context, handling, handling.outcome!);
-  if (handling.phase === 'running') return nothing;
+  if (handling.phase === 'running') return noChange;
   if (result.type === 'stored') return end(context, handling, handling.outcome!);
   if (result.type === 'superseded') {
-    // Another has taken over while this one was at work: what is on record is the answer, and there may be none yet.
+    // Another request has taken over. Its stored result is the answer, if there is one yet.
     const record = result.record?.status === 'done' ? result.record : undefined;
     return end(context, handling, record?.outcome ?? failure('superseded', false));
   }
-  // It happened, and that is what the caller is told; the store will hear of it in time.
+  // The operation happened, so the caller gets its result. Storing it is retried.
   const { change, effects } = end(context, handling, handling.outcome!);
   const kept = { ...handling, waits: false, unstored: true };
   return { change: { calls: { ...change.calls, [handling.call.call]: kept } }, effects };
@@ -206,10 +209,10 @@ function hearClaim(context: IdempotencyContext, handling: Handling, result: Cons
   }
 }
 
-/** What is under way may take effect: the claim stays until its time is over. What is not, is let go of. */
+/** A running call may still take effect, so its claim stays until it expires. Any other claim is released. */
 function forget(context: IdempotencyContext, { call }: Cancel): Step {
   const handling = handlingOf(context, call);
-  if (!handling) return nothing;
+  if (!handling) return noChange;
   if (handling.phase !== 'running') return keep(context, { ...handling, waits: false }, []);
   const { change } = end(context, handling, failure('cancelled', false));
   return { change, effects: [{ type: 'cancel', call }] };

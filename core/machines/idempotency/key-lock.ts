@@ -32,7 +32,7 @@ interface KeyLockContext extends KeyLockInput {
   outcome: Outcome | null;
 }
 
-/** Wires: consult to the store, call to the one below, settled to those above. */
+/** Wires: consult to the store, call to the layer below, settled to those above. */
 export const keyLockMachine = setup({
   types: types<KeyLockInput, KeyLockContext, Call | Consulted | Settled, Call | Consult | Settled>(),
   delays: { poll: ({ context }) => context.pollMs },

@@ -1,24 +1,24 @@
 /**
- * A key-value store with lifetimes, asked over a wire: every request is one step, and whole.
+ * A remote key-value store with expiry. Each request is atomic.
  *
  * Statechart:
  *   ● serving  ╌╌consult, worked, blip╌╌
  *
- * It takes its time, so that of two who read before they write both may read that there is nothing. `blip`: the next few
- * requests are answered with `unavailable`, after they took effect or without. Needs to be told the time (`clocked`).
+ * Requests take time, so two clients that read before writing may both find nothing. `blip` answers the next few
+ * requests with `unavailable`, whether or not they took effect. Run it `clocked`.
  *
  * Source: Redis GET, SETEX and SET NX; a table with a unique key does as well.
  */
 
 import { setup } from 'xstate';
 import type { Outcome } from '../calls/layer.ts';
-import { doing, types, type Clocked, type Plan } from '../plan.ts';
+import { planAction, types, type Clocked, type Plan } from '../plan.ts';
 
-/** Somebody is at it, until when he may be believed to be. */
+/** A claim on a key. */
 interface InProgress {
   status: 'inProgress';
   fingerprint: string;
-  /** Grows with every claim in the store: who claimed later has the larger one. */
+  /** Grows with every claim in the store. */
   fence: number;
 }
 
@@ -29,16 +29,16 @@ interface Done {
   outcome: Outcome;
 }
 
-/** What a handler writes that claims nothing: an answer, or that there was an error. */
+/** What a handler without claims writes: a result or an error. */
 type Written = { status: 'success'; value?: string } | { status: 'failed'; error: string };
 
 type IdempotencyRecord = InProgress | Done | Written;
 
 export type StoreRequest =
   | { op: 'get'; key: string }
-  /** Whatever was there before; for so long. */
+  /** Overwrites any existing record. */
   | { op: 'set'; key: string; record: Written; forMs: number }
-  /** Only if nothing is there, or a claim whose time is over; for so long. */
+  /** Succeeds only if the key is free or its claim has expired. */
   | { op: 'claim'; key: string; fingerprint: string; forMs: number }
   /** Only if the claim is still the one with this fence. */
   | { op: 'finish'; key: string; fence: number; outcome: Outcome; forMs: number }
@@ -46,11 +46,11 @@ export type StoreRequest =
 
 export type StoreResult =
   | { type: 'stored' | 'nothing' }
-  /** `untilMs`: the instant at which it will be gone, or no claim any more. */
+  /** `untilMs`: when the record or claim expires. */
   | { type: 'found'; record: IdempotencyRecord; untilMs: number }
-  /** `recovered`: somebody had claimed it before, and has neither finished nor let go in time. */
+  /** `recovered`: an earlier claim expired without being finished or released. */
   | { type: 'claimed'; fence: number; recovered: boolean }
-  /** The claim is not the one with that fence any more: what is there instead. */
+  /** The claim with that fence has been replaced by `record`. */
   | { type: 'superseded'; record: IdempotencyRecord | null }
   /** Nothing was changed, or it was and the answer is lost: the client cannot tell. */
   | { type: 'unavailable' };
@@ -85,7 +85,7 @@ interface IdempotencyStoreContext extends IdempotencyStoreInput {
   sweptMs: number;
   /** The largest fence given out. */
   fence: number;
-  /** Requests heard, by the id of the work on them. */
+  /** Requests in progress, by the id of their work. */
   pending: Readonly<Record<string, Consult>>;
   heard: number;
   blips: number;
@@ -102,9 +102,9 @@ type Answer = { result: StoreResult; change?: Partial<IdempotencyStoreContext> }
 export const idempotencyStoreMachine = setup({
   types: types<IdempotencyStoreInput, IdempotencyStoreContext, IdempotencyStoreEvent, IdempotencyStoreEffect>(),
   actions: {
-    take: doing(take),
-    finishWork: doing(finishWork),
-    blip: doing((_context: IdempotencyStoreContext, { requests, takesEffect }: Blip): Step => {
+    take: planAction(take),
+    finishWork: planAction(finishWork),
+    blip: planAction((_context: IdempotencyStoreContext, { requests, takesEffect }: Blip): Step => {
       return { change: { blips: requests, takesEffect }, effects: [] };
     }),
   },
@@ -130,7 +130,7 @@ export const idempotencyStoreMachine = setup({
   },
 });
 
-/** How often it looks through all it has for what nobody can see any more. */
+/** How often expired entries are removed. */
 const sweepEveryMs = 60_000;
 
 function take(context: IdempotencyStoreContext, event: Clocked<Consult>): Step {
@@ -202,7 +202,7 @@ function swept({ entries, sweptMs }: IdempotencyStoreContext, nowMs: number) {
   return { entries: Object.fromEntries(Object.entries(entries).filter(([, entry]) => seen(entry))), sweptMs: nowMs };
 }
 
-/** A claim whose time is over is its owner's still, until another takes it. */
+/** An expired claim still belongs to its owner until another client takes it. */
 function ownClaim(entry: Entry | undefined, fence: number) {
   const record = entry?.record;
   return record?.status === 'inProgress' && record.fence === fence ? record : undefined;

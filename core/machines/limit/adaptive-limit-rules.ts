@@ -1,9 +1,9 @@
 /**
- * How many calls may run at once, found out by what becomes of them: pure values, `limit' = f(limit, sample)`.
+ * Algorithms that adapt a concurrency limit to the outcomes of calls, as pure functions: `limit' = f(limit, sample)`.
  *
- * All of them leave the limit as it is while less than half of it is in use: what was not tried tells nothing. AIMD goes by
- * losses, like TCP Reno; Vegas by the queue that it reckons from the shortest time it has seen; Gradient2 by the
- * ratio of a long average of times to the latest.
+ * None of them raises the limit while less than half of it is in use. AIMD reacts to losses, like TCP Reno. Vegas
+ * estimates the queue from the shortest round trip it has seen. Gradient2 compares the latest round trip with a
+ * long-term average.
  *
  * Source: Netflix concurrency-limits: AIMDLimit, VegasLimit, Gradient2Limit, and their defaults. There the times may be
  * averages over a window; here each call is a sample.
@@ -13,22 +13,22 @@ import { log10 } from '../reproducible-math.ts';
 
 /** The outcome of a call. */
 export interface Sample {
-  /** From letting it through to hearing of it. More than 0. */
+  /** From admission to outcome. Greater than 0. */
   rttMs: number;
   /** How many ran when it was let through, itself included. */
   inFlight: number;
-  /** It timed out, or was turned away below: a sign of too much. */
+  /** Whether it timed out or was rejected below, which signals overload. */
   dropped: boolean;
 }
 
 export type LimitRule =
   /** Always the same: a bulkhead. */
   | { kind: 'fixed'; limit: number }
-  /** One more for what goes well, times `ratio` for what does not; a call over `timeoutMs` does not. */
+  /** Adds one on success, and multiplies by `ratio` on a drop or a call slower than `timeoutMs`. */
   | { kind: 'aimd'; start: number; min: number; max: number; ratio: number; timeoutMs: number }
   /**
-   * Between α = 3·log10 L and β = 6·log10 L in the queue; looks again at the shortest time after `probe`·L calls, or as few as
-   * half of them: chance says.
+   * Keeps the queue between α = 3·log10 L and β = 6·log10 L. Measures the shortest round trip again after a random 50
+   * to 100 % of `probe`·L calls.
    */
   | { kind: 'vegas'; start: number; max: number; smoothing: number; probe: number }
   /** L·max(½, min(1, tolerance·long/short)) + `queue`, smoothed; the long average goes over `window` calls. */
@@ -57,11 +57,11 @@ export const gradient2: LimitRule = {
 };
 
 export interface Limit {
-  /** As reckoned; calls at once are the whole part of it. */
+  /** May be fractional. Its floor is the number of permits. */
   limit: number;
-  /** Of Vegas the shortest time seen, of Gradient2 the long average; 0 before there is one. */
+  /** The shortest round trip for Vegas, the long-term average for Gradient2. 0 before the first sample. */
   rttMs: number;
-  /** Samples: of Vegas since it last looked, of Gradient2 while it warms up. */
+  /** Samples since the last probe for Vegas, and during warm-up for Gradient2. */
   count: number;
   /** For Vegas: the fraction of its span that must pass before it checks again. Absent until drawn, which means all of it. */
   span?: number;
@@ -76,12 +76,12 @@ export function startingLimit(rule: LimitRule): Limit {
   return { limit: rule.kind === 'fixed' ? rule.limit : rule.start, rttMs: 0, count: 0 };
 }
 
-/** Whether chance has to say when it looks again. */
+/** Whether the time of the next probe has yet to be drawn. */
 export function probeNeedsDraw(rule: LimitRule, { span }: Limit): boolean {
   return rule.kind === 'vegas' && span === undefined;
 }
 
-/** @param draw in [0, 1). So that not all who share a server look at the same time. */
+/** @param draw in [0, 1). The jitter keeps clients of one server from probing at the same time. */
 export function drawn(limit: Limit, draw: number): Limit {
   return { ...limit, span: 0.5 + draw / 2 };
 }
@@ -139,7 +139,7 @@ function growth(limit: number, queue: number, { dropped, inFlight }: Sample): nu
 function adjustedByGradient(rule: RuleOf<'gradient2'>, { limit, rttMs, count }: Limit, sample: Sample): Limit {
   const longMs = averaged(rule, rttMs, count, sample.rttMs);
   const after = {
-    // After a long overload the average is far too long, and would take as long to come down: help it.
+    // After a long overload the average is far too high, so speed up its decay.
     rttMs: longMs / sample.rttMs > 2 ? longMs * 0.95 : longMs,
     count: Math.min(warmUp, count + 1),
   };

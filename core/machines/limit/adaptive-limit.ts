@@ -1,6 +1,5 @@
 /**
- * A bulkhead that finds out by itself how many calls may be inside: from how long they take, and from those that fail for
- * too much of them.
+ * A bulkhead that finds its own concurrency limit, from the latency and the failures of its calls.
  *
  * Statechart:
  *   * in any state  ──call, settled, cancel──────▶ .deciding
@@ -13,23 +12,23 @@
  *     ● quiet
  *       besieged    ──after patience─────────────▶ deciding
  *
- * By Little's law the right number is the rate that the service can sustain times as long as a call takes when it is not
- * overloaded; since both change, the limit is adjusted with every call that comes back. With `sheds`, a call that could
- * not be answered within its deadline, by the queue and the average time of a call, is answered `shed` at once.
+ * By Little's law, the right limit is the service's sustainable rate times its latency without overload. Both change,
+ * so the limit is adjusted after every call. With `sheds`, a call that would miss its deadline, given the queue and the
+ * average latency, is answered `shed` at once.
  *
  * Source: Netflix concurrency-limits; the rules are in adaptive-limit-rules.ts. Needs the time.
  */
 
 import type { LimitRule } from './adaptive-limit-rules.ts';
-import { emptyPlaces, placesParts, placesStates, type PlacesInput } from './bulkhead.ts';
+import { emptyBulkhead, bulkheadSetup, bulkheadStates, type BulkheadSettings } from './bulkhead.ts';
 
-export interface AdaptiveLimitInput extends PlacesInput {
+export interface AdaptiveLimitInput extends BulkheadSettings {
   rule: LimitRule;
 }
 
-export const adaptiveLimitMachine = placesParts<AdaptiveLimitInput>().createMachine({
+export const adaptiveLimitMachine = bulkheadSetup<AdaptiveLimitInput>().createMachine({
   id: 'adaptiveLimit',
-  context: ({ input }) => emptyPlaces(input.rule, input),
+  context: ({ input }) => emptyBulkhead(input.rule, input),
   initial: 'open',
   on: {
     call: { target: '.deciding', actions: 'come' },
@@ -37,5 +36,5 @@ export const adaptiveLimitMachine = placesParts<AdaptiveLimitInput>().createMach
     cancel: { target: '.deciding', actions: 'takeBack' },
     drawn: { actions: 'jitter' },
   },
-  states: placesStates('#adaptiveLimit.deciding'),
+  states: bulkheadStates('#adaptiveLimit.deciding'),
 });

@@ -1,5 +1,5 @@
 /**
- * A bulkhead: so many calls at once and no more, whatever else the ship is doing.
+ * A bulkhead: limits the number of concurrent calls.
  *
  * Statechart:
  *   * in any state  ──call, settled, cancel, reconfigured──▶ .deciding
@@ -11,9 +11,9 @@
  *     ● quiet
  *       besieged    ──after patience───────────────────────▶ deciding
  *
- * The next ones wait outside, first come first in, for so long; there is room for so many of them. A call that finds none, or
- * has waited too long, is answered `full`. A call that is taken back gives its place to the next one. It bounds what a
- * slow dependency can tie up; what it cannot do is make it faster: with places for k, no more than k/S calls an instant.
+ * Further calls wait in a bounded FIFO queue. A call that finds the queue full, or waits too long, is answered `full`.
+ * A cancelled call gives its place to the next. A bulkhead limits what a slow dependency can tie up, but also its
+ * throughput: k permits and a service time S allow at most k/S calls per unit of time.
  *
  * Source: Nygard, Release It! (2007); resilience4j `Bulkhead` and `ThreadPoolBulkhead`, Polly's concurrency limiter,
  * cockatiel `bulkhead`. Needs the time.
@@ -22,12 +22,12 @@
 import { setup } from 'xstate';
 import { forwardedCall, turnedAway } from '../calls/layer.ts';
 import type { Call, Cancel, Outcome, Reconfigured, Settled, Addressed } from '../calls/layer.ts';
-import { doing, knows, types, type Clocked, type Plan } from '../plan.ts';
+import { planAction, updates, types, type Clocked, type Plan } from '../plan.ts';
 import { adjusted, drawn, probeNeedsDraw, permitsOf, startingLimit } from './adaptive-limit-rules.ts';
 import type { Limit, LimitRule } from './adaptive-limit-rules.ts';
 import { averageServiceMs, cannotMeet } from './shedding.ts';
 
-export interface PlacesInput extends Addressed {
+export interface BulkheadSettings extends Addressed {
   /** How many calls may wait for a place; 0, none. */
   queueLength: number;
   /** How long each may wait. If absent, only its own deadline limits it. */
@@ -36,12 +36,12 @@ export interface PlacesInput extends Addressed {
   sheds?: boolean;
 }
 
-export interface Places extends PlacesInput {
+export interface BulkheadState extends BulkheadSettings {
   rule: LimitRule;
   limit: Limit;
   inside: readonly Inside[];
   waiting: readonly Waiting[];
-  /** How long a call takes, on average over the last few; undefined while nobody knows. */
+  /** A moving average of the service time. Undefined before the first sample. */
   serviceMs?: number;
   nowMs: number;
 }
@@ -63,20 +63,20 @@ interface Waiting {
 
 type Drawn = { type: 'drawn'; draw: number };
 type Resized = Reconfigured<{ maxConcurrent: number; queueLength: number }>;
-type PlacesEffect = Call | Cancel | Settled | { type: 'draw' };
-type Step = Plan<Places, PlacesEffect>;
+type BulkheadEffect = Call | Cancel | Settled | { type: 'draw' };
+type Step = Plan<BulkheadState, BulkheadEffect>;
 
-export interface BulkheadInput extends PlacesInput {
+export interface BulkheadInput extends BulkheadSettings {
   maxConcurrent: number;
 }
 
-type PlacesEvent = Clocked<Call | Cancel | Settled | Drawn | Resized>;
+type BulkheadEvent = Clocked<Call | Cancel | Settled | Drawn | Resized>;
 
-const act = doing<Places, PlacesEvent, PlacesEffect>;
+const act = planAction<BulkheadState, BulkheadEvent, BulkheadEffect>;
 
-export const placesParts = <Input extends PlacesInput>() =>
+export const bulkheadSetup = <Input extends BulkheadSettings>() =>
   setup({
-    types: types<Input, Places, PlacesEvent, PlacesEffect>(),
+    types: types<Input, BulkheadState, BulkheadEvent, BulkheadEffect>(),
     delays: { patience: ({ context }) => patienceLeftMs(context) ?? 0 },
     guards: {
       isFull: ({ context }) => context.inside.length >= permitsOf(context.limit),
@@ -92,8 +92,8 @@ export const placesParts = <Input extends PlacesInput>() =>
     },
   });
 
-/** @param deciding that state, by the machine's id. */
-export const placesStates = <const Deciding extends string>(deciding: Deciding) =>
+/** @param deciding the absolute id of that state. */
+export const bulkheadStates = <const Deciding extends string>(deciding: Deciding) =>
   ({
     open: { tags: 'idle', description: 'has room' },
     deciding: {
@@ -111,9 +111,9 @@ export const placesStates = <const Deciding extends string>(deciding: Deciding) 
     },
   }) as const;
 
-export const bulkheadMachine = placesParts<BulkheadInput>().createMachine({
+export const bulkheadMachine = bulkheadSetup<BulkheadInput>().createMachine({
   id: 'bulkhead',
-  context: ({ input }) => emptyPlaces({ kind: 'fixed', limit: input.maxConcurrent }, input),
+  context: ({ input }) => emptyBulkhead({ kind: 'fixed', limit: input.maxConcurrent }, input),
   initial: 'open',
   on: {
     call: { target: '.deciding', actions: 'come' },
@@ -121,21 +121,21 @@ export const bulkheadMachine = placesParts<BulkheadInput>().createMachine({
     cancel: { target: '.deciding', actions: 'takeBack' },
     reconfigured: { target: '.deciding', actions: 'resize' },
   },
-  states: placesStates('#bulkhead.deciding'),
+  states: bulkheadStates('#bulkhead.deciding'),
 });
 
-/** Failures from below that are a sign of too much, rather than of anything else. */
+/** Errors from below that indicate overload. */
 const signsOfOverload: readonly string[] = ['timeout', 'throttled', 'full', 'shed', 'unavailable'];
 
-/** Less than the clock can tell apart. */
-const nothingMs = 0.0005;
+/** Half the clock's resolution. */
+const epsilonMs = 0.0005;
 
-export function emptyPlaces(rule: LimitRule, input: PlacesInput): Places {
+export function emptyBulkhead(rule: LimitRule, input: BulkheadSettings): BulkheadState {
   return { ...input, rule, limit: startingLimit(rule), inside: [], waiting: [], nowMs: 0 };
 }
 
 /** A call goes in, waits, or is turned away. */
-function come(places: Places, { nowMs, ...asked }: Clocked<Call>): Step {
+function come(places: BulkheadState, { nowMs, ...asked }: Clocked<Call>): Step {
   const permits = permitsOf(places.limit);
   const full = places.inside.length >= permits;
   const backlog = { ahead: places.waiting.length, permits, full, serviceMs: places.serviceMs };
@@ -147,14 +147,14 @@ function come(places: Places, { nowMs, ...asked }: Clocked<Call>): Step {
   }
   if (places.waiting.length >= places.queueLength) return { change: { nowMs }, effects: [turnedAway(asked, 'full')] };
   const patienceMs = Math.min(places.maxWaitMs ?? Infinity, asked.leftMs ?? Infinity);
-  const one = { asked, sinceMs: nowMs, ...(patienceMs < Infinity && { untilMs: nowMs + patienceMs }) };
-  return knows({ nowMs, waiting: [...places.waiting, one] });
+  const waiter = { asked, sinceMs: nowMs, ...(patienceMs < Infinity && { untilMs: nowMs + patienceMs }) };
+  return updates({ nowMs, waiting: [...places.waiting, waiter] });
 }
 
 /** A call returns: its outcome goes up, and its place goes to the next waiter. */
-function leave(places: Places, { call: id, outcome, nowMs }: Clocked<Settled>): Step {
+function leave(places: BulkheadState, { call: id, outcome, nowMs }: Clocked<Settled>): Step {
   const ours = places.inside.find(({ call }) => call === id);
-  if (!ours) return knows({ nowMs });
+  if (!ours) return updates({ nowMs });
   const known = learned(places, ours, outcome, nowMs);
   const next = admitted({ ...places, ...known, nowMs, inside: places.inside.filter((call) => call !== ours) });
   const answer: Settled = { type: 'settled', call: id, to: ours.from, outcome };
@@ -164,11 +164,11 @@ function leave(places: Places, { call: id, outcome, nowMs }: Clocked<Settled>): 
   };
 }
 
-function jitter({ limit }: Places, { draw, nowMs }: Clocked<Drawn>): Step {
-  return knows({ limit: drawn(limit, draw), nowMs });
+function jitter({ limit }: BulkheadState, { draw, nowMs }: Clocked<Drawn>): Step {
+  return updates({ limit: drawn(limit, draw), nowMs });
 }
 
-function draws({ rule, limit }: Places): PlacesEffect[] {
+function draws({ rule, limit }: BulkheadState): BulkheadEffect[] {
   return probeNeedsDraw(rule, limit) ? [{ type: 'draw' }] : [];
 }
 
@@ -176,7 +176,7 @@ function draws({ rule, limit }: Places): PlacesEffect[] {
  * A call is cancelled: its place, inside or in the queue, goes to the next. A cancelled call says nothing about call
  * durations.
  */
-function takeBack(places: Places, { call: id, nowMs }: Clocked<Cancel>): Step {
+function takeBack(places: BulkheadState, { call: id, nowMs }: Clocked<Cancel>): Step {
   const wasInside = places.inside.some(({ call }) => call === id);
   const next = admitted({
     ...places,
@@ -191,7 +191,7 @@ function takeBack(places: Places, { call: id, nowMs }: Clocked<Cancel>): Step {
 }
 
 /** Changes the number of places. Waiters that no longer fit in the queue are rejected. */
-function resize(places: Places, { nowMs, ...event }: Clocked<Resized>): Step {
+function resize(places: BulkheadState, { nowMs, ...event }: Clocked<Resized>): Step {
   const { maxConcurrent, queueLength = places.queueLength } = event;
   const limit = maxConcurrent === undefined ? places.limit : startingLimit({ kind: 'fixed', limit: maxConcurrent });
   const next = admitted({ ...places, limit, nowMs });
@@ -202,8 +202,8 @@ function resize(places: Places, { nowMs, ...event }: Clocked<Resized>): Step {
   };
 }
 
-function giveUpWaiting(places: Places, { nowMs }: Clocked<object>): Step {
-  const isOver = ({ untilMs = Infinity }: Waiting) => untilMs <= nowMs + nothingMs;
+function giveUpWaiting(places: BulkheadState, { nowMs }: Clocked<object>): Step {
+  const isOver = ({ untilMs = Infinity }: Waiting) => untilMs <= nowMs + epsilonMs;
   const over = places.waiting.filter(isOver);
   return {
     change: { nowMs, waiting: places.waiting.filter((waiting) => !isOver(waiting)) },
@@ -211,14 +211,14 @@ function giveUpWaiting(places: Places, { nowMs }: Clocked<object>): Step {
   };
 }
 
-/** @returns how long until the first of those who wait gives up; undefined when none ever does. */
-function patienceLeftMs({ waiting, nowMs }: Places): number | undefined {
+/** @returns the time until the first waiter gives up, or undefined if none will. */
+function patienceLeftMs({ waiting, nowMs }: BulkheadState): number | undefined {
   const firstMs = Math.min(...waiting.map(({ untilMs = Infinity }) => untilMs));
   return firstMs === Infinity ? undefined : Math.max(0, firstMs - nowMs);
 }
 
 /** Admits waiters in order of arrival while there are free places. */
-function admitted({ name, limit, inside, waiting, nowMs }: Places): Step {
+function admitted({ name, limit, inside, waiting, nowMs }: BulkheadState): Step {
   const places = Math.max(0, permitsOf(limit) - inside.length);
   const next = waiting.slice(0, places);
   const entering = next.map(({ asked: { call, from } }, index): Inside => ({
@@ -233,8 +233,13 @@ function admitted({ name, limit, inside, waiting, nowMs }: Places): Step {
   };
 }
 
-/** What a call tells that has come back: failures that are no sign of load tell nothing. */
-function learned(places: Places, { sinceMs, inFlight }: Inside, outcome: Outcome, nowMs: number): Partial<Places> {
+/** Updates the limit from a finished call. Failures that don't indicate overload are ignored. */
+function learned(
+  places: BulkheadState,
+  { sinceMs, inFlight }: Inside,
+  outcome: Outcome,
+  nowMs: number,
+): Partial<BulkheadState> {
   const dropped = outcome.type === 'failed' && signsOfOverload.includes(outcome.error);
   if (outcome.type === 'failed' && !dropped) return {};
   const rttMs = Math.max(0.001, nowMs - sinceMs);

@@ -1,5 +1,5 @@
 /**
- * A rate limiter: lets calls through at a quota, makes those who are too early wait for their turn, or turns them away.
+ * A rate limiter: admits calls up to a quota, and delays or rejects the rest.
  *
  * Statechart:
  *   * in any state  ──call, acquire, cancel──▶ .deciding
@@ -9,13 +9,11 @@
  *                   ──always [else]──────────▶ open
  *     pacing        ──after turn─────────────▶ deciding
  *
- * It bounds how many calls pass in a time, not how many run at once: that is the rate times as long as a call takes, and
- * how long a call takes is not the limiter's to say. One quota for all, or one for each caller. Who would have to wait
- * longer than `maxWaitMs`, or than the call's own deadline, is answered `throttled` at once and told when to come again.
- * One that is taken back while it waits gives its turn to the next.
+ * It limits the rate of calls, not their concurrency, which is the rate times their duration. The quota is shared or
+ * per caller. A call that would wait longer than `maxWaitMs` or its own deadline is answered `throttled` at once, with
+ * a time to retry. A cancelled waiter gives its turn to the next.
  *
- * It stands between two layers, or away from its callers: who asks by `acquire` over the network is told `admitted` or
- * `throttled`.
+ * It can be a layer in a stack, or a remote service that answers `acquire` with `admitted` or `throttled`.
  *
  * Source: "When LLM Failures Weren't About Load, But Timing"; the algorithms in limiter-quota.ts; waiting with a bound as
  * in resilience4j's `RateLimiter` (`timeoutDuration`). Needs the time.
@@ -24,7 +22,7 @@
 import { setup } from 'xstate';
 import { forwardedCall, settled, type Call, type Cancel, type Settled, type Addressed } from '../calls/layer.ts';
 import { book, freshStanding, isAsNew, type Quota, type QuotaState } from './limiter-quota.ts';
-import { doing, knows, nothing, types, type Clocked, type Plan } from '../plan.ts';
+import { planAction, updates, noChange, types, type Clocked, type Plan } from '../plan.ts';
 
 export interface LimiterPolicyInput extends Addressed {
   quota: Quota;
@@ -44,9 +42,9 @@ interface Waiting extends Asked {
 
 interface LimiterPolicyContext extends LimiterPolicyInput {
   nowMs: number;
-  /** By whose quota it is: where it stands with those who have passed. */
+  /** The state of each quota, counting the calls that have passed. */
   passed: Readonly<Record<string, QuotaState>>;
-  /** And with those who wait. */
+  /** The same, also counting the calls that wait. */
   booked: Readonly<Record<string, QuotaState>>;
   /** Soonest turn first. */
   waiting: readonly Waiting[];
@@ -64,10 +62,10 @@ type LimiterPolicyEffect =
 
 type Limiter = LimiterPolicyContext;
 type Step = Plan<Limiter, LimiterPolicyEffect>;
-const act = doing<Limiter, LimiterPolicyEvent, LimiterPolicyEffect>;
+const act = planAction<Limiter, LimiterPolicyEvent, LimiterPolicyEffect>;
 
-/** Less than the clock can tell apart. */
-const nothingMs = 0.0005;
+/** Half the clock's resolution. */
+const epsilonMs = 0.0005;
 
 export const limiterPolicyMachine = setup({
   types: types<LimiterPolicyInput, Limiter, LimiterPolicyEvent, LimiterPolicyEffect>(),
@@ -101,56 +99,56 @@ export const limiterPolicyMachine = setup({
   },
 });
 
-/** Someone asks to pass: now, in their turn, or not at all. */
+/** Admits a request, queues it, or rejects it. */
 function ask(before: Limiter, asked: Asked, nowMs: number): Step {
-  const whose = quotaOf(before, asked);
-  const limiter = Object.hasOwn(before.booked, whose) ? before : forgetting(before, nowMs);
-  const turn = book(limiter.quota, standing(limiter, limiter.booked, whose), nowMs);
+  const quotaKey = quotaOf(before, asked);
+  const limiter = Object.hasOwn(before.booked, quotaKey) ? before : forgetting(before, nowMs);
+  const turn = book(limiter.quota, standing(limiter, limiter.booked, quotaKey), nowMs);
   const waitMs = turn.atMs - nowMs;
-  const booked = { ...limiter.booked, [whose]: turn.after };
-  if (waitMs > Math.min(limiter.maxWaitMs ?? Infinity, asked.call?.leftMs ?? Infinity) + nothingMs)
+  const booked = { ...limiter.booked, [quotaKey]: turn.after };
+  if (waitMs > Math.min(limiter.maxWaitMs ?? Infinity, asked.call?.leftMs ?? Infinity) + epsilonMs)
     return { change: { nowMs }, effects: [turnedAway(asked, waitMs)] };
-  const one = { ...asked, cameMs: nowMs, turnMs: turn.atMs };
-  if (waitMs <= nothingMs) {
-    const { change, effects } = pass(limiter, [one], nowMs);
+  const waiter = { ...asked, cameMs: nowMs, turnMs: turn.atMs };
+  if (waitMs <= epsilonMs) {
+    const { change, effects } = pass(limiter, [waiter], nowMs);
     return { change: { ...change, booked, nowMs }, effects };
   }
-  const waiting = [...limiter.waiting, one].toSorted((a, b) => a.turnMs - b.turnMs);
-  return knows({ passed: limiter.passed, booked, waiting, nowMs });
+  const waiting = [...limiter.waiting, waiter].toSorted((a, b) => a.turnMs - b.turnMs);
+  return updates({ passed: limiter.passed, booked, waiting, nowMs });
 }
 
-/** When somebody new comes, those are forgotten whose quota is as good as new: else there would be ever more of them. */
+/** Drops quotas that are back in their initial state, so that the table doesn't grow with every new caller. */
 function forgetting(limiter: Limiter, nowMs: number): Limiter {
   const kept = (standings: Limiter['passed']) =>
-    Object.fromEntries(Object.entries(standings).filter(([, one]) => !isAsNew(limiter.quota, one, nowMs)));
+    Object.fromEntries(Object.entries(standings).filter(([, state]) => !isAsNew(limiter.quota, state, nowMs)));
   return { ...limiter, passed: kept(limiter.passed), booked: kept(limiter.booked) };
 }
 
-/** The turn of one or more has come. */
+/** Admits the waiters whose turn has come. */
 function passOn(limiter: Limiter, { nowMs }: Clocked<Settled>): Step {
-  const due = limiter.waiting.filter(({ turnMs }) => turnMs <= nowMs + nothingMs);
+  const due = limiter.waiting.filter(({ turnMs }) => turnMs <= nowMs + epsilonMs);
   const { change, effects } = pass(limiter, due, nowMs);
   return { change: { ...change, waiting: limiter.waiting.slice(due.length), nowMs }, effects };
 }
 
-function pass(limiter: Limiter, ones: readonly Waiting[], nowMs: number): Step {
-  const passed = ones.reduce((before, waiting) => {
+function pass(limiter: Limiter, admitted: readonly Waiting[], nowMs: number): Step {
+  const passed = admitted.reduce((before, waiting) => {
     const whose = quotaOf(limiter, waiting);
     const turn = book(limiter.quota, standing(limiter, before, whose), Math.max(nowMs, waiting.turnMs));
     return { ...before, [whose]: turn.after };
   }, limiter.passed);
-  const calls = ones.flatMap(({ call }) => (call ? [{ call: call.call, from: call.from }] : []));
-  const effects = ones.map((waiting) => admission(limiter, waiting, nowMs));
+  const calls = admitted.flatMap(({ call }) => (call ? [{ call: call.call, from: call.from }] : []));
+  const effects = admitted.map((waiting) => admission(limiter, waiting, nowMs));
   return { change: { passed, inFlight: [...limiter.inFlight, ...calls] }, effects };
 }
 
-/** One does not wait any more: those behind it move up. */
+/** A caller has cancelled, so those behind it move up. */
 function takeBack(limiter: Limiter, { call: id, nowMs }: Clocked<Cancel>): Step {
   if (limiter.inFlight.some(({ call }) => call === id)) {
     const inFlight = limiter.inFlight.filter(({ call }) => call !== id);
     return { change: { inFlight, nowMs }, effects: [{ type: 'cancel', call: id }] };
   }
-  if (!limiter.waiting.some(({ call }) => call?.call === id)) return knows({ nowMs });
+  if (!limiter.waiting.some(({ call }) => call?.call === id)) return updates({ nowMs });
   let booked = limiter.passed;
   const waiting = limiter.waiting
     .filter(({ call }) => call?.call !== id)
@@ -160,12 +158,12 @@ function takeBack(limiter: Limiter, { call: id, nowMs }: Clocked<Cancel>): Step 
       booked = { ...booked, [whose]: turn.after };
       return { ...waiting, turnMs: turn.atMs };
     });
-  return knows({ waiting: waiting.toSorted((a, b) => a.turnMs - b.turnMs), booked, nowMs });
+  return updates({ waiting: waiting.toSorted((a, b) => a.turnMs - b.turnMs), booked, nowMs });
 }
 
 function answer(limiter: Limiter, { call: id, outcome }: Settled): Step {
   const ours = limiter.inFlight.find(({ call }) => call === id);
-  if (!ours) return nothing;
+  if (!ours) return noChange;
   const inFlight = limiter.inFlight.filter((other) => other !== ours);
   return { change: { inFlight }, effects: [settled(ours, outcome)] };
 }

@@ -1,11 +1,11 @@
 /**
- * How many may pass in a time, as a pure value: who may pass when, if everybody waits for their turn.
+ * Rate-limiting algorithms as pure functions that compute when each call may pass.
  *
- * `book` gives the next one its turn. It never says no: a turn may lie far ahead, and the caller decides whether to
- * wait for it. The three differ in what a pause earns. A fixed window forgets it at the boundary, and so lets twice its
- * quota pass around one. A token bucket saves up to its capacity. A pacer, GCRA, saves no more than its tolerance; with
- * none it keeps `intervalMs` between any two, and with (n − 1)·intervalMs it is a token bucket of n. A leaky bucket is a
- * pacer too: as a meter, one at which nobody waits; as a queue, one at which they do.
+ * `book` reserves the next turn. It never refuses: the turn may be far ahead, and the caller decides whether to wait.
+ * The algorithms differ in the credit that they give for idle time. A fixed window resets at its boundary, so twice its
+ * quota can pass around one. A token bucket saves up to its capacity. A pacer (GCRA) saves up to its tolerance: with
+ * none it keeps `intervalMs` between calls, and with (n − 1)·intervalMs it is a token bucket of n. A leaky bucket is a
+ * pacer too, without waiting (as a meter) or with it (as a queue).
  *
  * Source: ITU-T I.371, generic cell rate algorithm, virtual scheduling; Turner, New Directions in Communications (1986);
  * reserving ahead of time as in Go's x/time/rate and Guava's RateLimiter.
@@ -19,14 +19,17 @@ export type Quota =
   /** One in each interval; early by no more than the tolerance. */
   | { kind: 'paced'; intervalMs: number; toleranceMs: number };
 
-/** Where a quota stands: numbers whose meaning is the algorithm's own. */
+/** The meaning of the fields depends on the algorithm. */
 export interface QuotaState {
   /**
-   * `fixedWindow`: when the last window begins in which anybody has a turn. `tokenBucket`: when its tokens were counted.
-   * `paced`: the theoretical arrival time, at which the next would come if all kept the pace.
+   * `fixedWindow`: the start of the last window with a booking. `tokenBucket`: when its tokens were counted. `paced`:
+   * the theoretical arrival time of the next call.
    */
   atMs: number;
-  /** `fixedWindow`: turns given in that window. `tokenBucket`: tokens then, less than none when turns lie ahead. */
+  /**
+   * `fixedWindow`: the bookings in that window. `tokenBucket`: the tokens at that time, negative if turns are booked
+   * ahead.
+   */
   count: number;
 }
 
@@ -73,18 +76,17 @@ const paced: Algorithm<Extract<Quota, { kind: 'paced' }>> = {
 
 const algorithms = { fixedWindow, tokenBucket, paced };
 
-/** A quota of which nobody has taken anything yet. */
 export function freshStanding(quota: Quota): QuotaState {
   return algorithmOf(quota).fresh(quota);
 }
 
-/** Whether a quota that nobody has taken anything of would say the same from now on: then there is nothing to remember. */
+/** Whether the state is equivalent to an unused quota, and so needn't be stored. */
 export function isAsNew(quota: Quota, standing: QuotaState, nowMs: number): boolean {
   return algorithmOf(quota).isAsNew(quota, standing, nowMs);
 }
 
 /**
- * Gives the next one its turn.
+ * Reserves the next turn.
  * @param nowMs never earlier than the last time.
  */
 export function book(quota: Quota, standing: QuotaState, nowMs: number): Turn {

@@ -24,7 +24,7 @@ export interface LimiterInput {
 
 interface LimiterContext extends LimiterInput {
   tokens: number;
-  /** Who waits for a token, first come first. */
+  /** The callers that wait for a token, in order. */
   waiting: readonly string[];
 }
 

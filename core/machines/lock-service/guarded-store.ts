@@ -4,15 +4,15 @@
  * Statechart:
  *   ● guarding  ╌╌leased, ended, write╌╌
  *
- * It hears from the service whose the lock is, and takes that holder's writes only. This stands for a Lua script in Redis, a
- * transaction with a comparison in etcd, or a write on the connection that has the lock in PostgreSQL.
+ * The service tells it who holds the lock, and it accepts only that holder's writes. This stands for a Lua script in
+ * Redis, a transaction with a comparison in etcd, or a write on the connection that has the lock in PostgreSQL.
  *
  * Source: etcd-io/website, learning/why.md, "Notes on the usage of lock and lease".
  */
 
 import { setup } from 'xstate';
 import type { Write } from '../lock/resource.ts';
-import { doing, knows, says, types } from '../plan.ts';
+import { planAction, updates, emits, types } from '../plan.ts';
 
 interface Store {
   /** The process that has the lock. */
@@ -24,16 +24,16 @@ type Leased = { type: 'leased'; holder: string };
 type StoreEvent = Sent | Leased | { type: 'ended' };
 type StoreEffect = { type: 'post'; to: string; message: { type: 'written' | 'refused'; write: string } };
 
-const act = doing<Store, StoreEvent, StoreEffect>;
+const act = planAction<Store, StoreEvent, StoreEffect>;
 
 export const guardedStoreMachine = setup({
   types: types<Partial<Store>, Store, StoreEvent, StoreEffect>(),
   actions: {
-    admit: act((_, { holder }: Leased) => knows({ holder })),
-    shut: act(() => knows({ holder: null })),
+    admit: act((_, { holder }: Leased) => updates({ holder })),
+    shut: act(() => updates({ holder: null })),
     answer: act(({ holder }, { from, write }: Sent) => {
       const type = from.split('/')[0] === holder ? 'written' : 'refused';
-      return says<StoreEffect>({ type: 'post', to: from, message: { type, write } });
+      return emits<StoreEffect>({ type: 'post', to: from, message: { type, write } });
     }),
   },
 }).createMachine({

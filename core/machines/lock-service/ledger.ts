@@ -1,6 +1,6 @@
-/** What a lock service knows, and how requests and time change it. Times are the run's own, whatever the server's clock says. */
+/** A lock service's state, and how requests and time change it. Times are simulated time, not the server's clock. */
 
-import { knows, nothing, says, type Plan } from '../plan.ts';
+import { updates, noChange, emits, type Plan } from '../plan.ts';
 import type { LockAnswer, LockRequest } from './messages.ts';
 import { atTick, type ServerRules } from './rules.ts';
 
@@ -22,11 +22,11 @@ export interface Ledger {
   /** The number of the latest grant. */
   grants: number;
   version: number;
-  /** The answer to each id that has let go. A request of its own that comes late mustn't take the lock again. */
+  /** The answer to each id that has released. A delayed request with that id must not take the lock again. */
   letGo: Readonly<Record<number, 'released' | 'notOwned'>>;
   /** How the server's clock differs from a true one. */
   clock: { rate: number; offsetMs: number };
-  /** Those who can't reach the server, once for every partition. Empty unless it watches connections. */
+  /** Clients that can't reach the server, once for each partition. Empty unless it watches connections. */
   cutOff: readonly { holder: string; sinceMs: number }[];
   /** When a process, or the server itself, last closed its connections. Empty unless it watches them. */
   closedMs: Readonly<Record<string, number>>;
@@ -36,7 +36,7 @@ export interface Ledger {
 
 export type LedgerEffect =
   | { type: 'post'; to: string; message: LockAnswer }
-  /** Who has the lock by the service's word, whatever anybody believes. */
+  /** The holder according to the service, whatever the clients believe. */
   | { type: 'leased'; holder: string; token?: number }
   | { type: 'ended'; holder: string; why: ReleaseReason };
 
@@ -49,12 +49,12 @@ export function acquire(ledger: Ledger, request: Received<LockRequest & { type: 
   const { rules, owner, version } = ledger;
   const { id, holder, from: address, sentMs, nowMs } = request;
   const asker: Claimant = { id, holder, address, askedMs: sentMs, ...termFrom(ledger, nowMs) };
-  if (id in ledger.letGo || isClosed(ledger, asker)) return nothing;
-  const granted = (now: Ledger) => says(answer(asker, { type: 'granted', sentMs, ...tokenOf(now) }));
+  if (id in ledger.letGo || isClosed(ledger, asker)) return noChange;
+  const granted = (now: Ledger) => emits(answer(asker, { type: 'granted', sentMs, ...tokenOf(now) }));
   if (owner?.id === id)
     return inSequence(
       ledger,
-      () => (isRenewed(ledger) ? knows({ owner: asker, version: version + 1 }) : nothing),
+      () => (isRenewed(ledger) ? updates({ owner: asker, version: version + 1 }) : noChange),
       granted,
     );
   if (!owner || request.over === version)
@@ -76,7 +76,7 @@ export function acquire(ledger: Ledger, request: Received<LockRequest & { type: 
 /** A term that is over can't be renewed, even before the tick that ends it. */
 export function renew(ledger: Ledger, { id, from: address, sentMs, nowMs }: Received<LockRequest>): LedgerUpdate {
   const { owner, version } = ledger;
-  if (owner?.id !== id || isOver(owner, nowMs)) return says(answer({ id, address }, { type: 'lapsed' }));
+  if (owner?.id !== id || isOver(owner, nowMs)) return emits(answer({ id, address }, { type: 'lapsed' }));
   return {
     change: { owner: { ...owner, ...termFrom(ledger, nowMs) }, version: version + 1 },
     effects: [answer(owner, { type: 'renewed', sentMs })],
@@ -88,9 +88,9 @@ export function release(ledger: Ledger, { id, from: address, nowMs }: Received<L
   const type = letGo[id] ?? (owner?.id === id ? 'released' : 'notOwned');
   return inSequence(
     ledger,
-    () => knows({ letGo: { ...letGo, [id]: type }, line: line.filter((claimant) => claimant.id !== id) }),
-    () => says(answer({ id, address }, { type })),
-    (now) => (owner?.id === id ? passOn(now, 'released', nowMs) : nothing),
+    () => updates({ letGo: { ...letGo, [id]: type }, line: line.filter((claimant) => claimant.id !== id) }),
+    () => emits(answer({ id, address }, { type })),
+    (now) => (owner?.id === id ? passOn(now, 'released', nowMs) : noChange),
   );
 }
 
@@ -103,7 +103,7 @@ export function dueMs(ledger: Ledger): number {
 /** Ends a lock whose time is up. A server that was frozen may get a request before its timer fires. */
 export function expire(ledger: Ledger, { nowMs }: { nowMs: number }): LedgerUpdate {
   // Timers count whole microseconds.
-  if (!ledger.owner || dueMs(ledger) > nowMs + 0.001) return nothing;
+  if (!ledger.owner || dueMs(ledger) > nowMs + 0.001) return noChange;
   return passOn(ledger, dueMs(ledger) === givenUpMs(ledger, ledger.owner) ? 'closed' : 'expired', nowMs);
 }
 
@@ -117,8 +117,8 @@ export function passOn(ledger: Ledger, why: ReleaseReason, nowMs: number): Ledge
   return inSequence(
     ledger,
     (now) => vacate(now, why),
-    (now) => (now.rules.waiters === 'queue' ? handOver(now, nowMs) : nothing),
-    ({ owner, line }) => says(...(owner ? [owner] : line).map(wake)),
+    (now) => (now.rules.waiters === 'queue' ? handOver(now, nowMs) : noChange),
+    ({ owner, line }) => emits(...(owner ? [owner] : line).map(wake)),
   );
 }
 
@@ -131,7 +131,7 @@ export function termFrom({ rules, clock }: Ledger, nowMs: number): Pick<Claimant
   return rules.termMs === undefined || rules.waiters === 'count' ? {} : { untilMs: nowMs + rules.termMs / clock.rate };
 }
 
-/** One entry of several steps, each of which sees the changes of those before it. */
+/** Combines several steps into one plan. Each sees the changes of those before it. */
 export function inSequence<L extends Ledger>(
   ledger: L,
   ...steps: ((now: L) => Plan<L, LedgerEffect> | LedgerUpdate)[]
@@ -139,7 +139,7 @@ export function inSequence<L extends Ledger>(
   return steps.reduce<Plan<L, LedgerEffect>>((done, step) => {
     const { change, effects } = step({ ...ledger, ...done.change });
     return { change: { ...done.change, ...change }, effects: [...done.effects, ...effects] };
-  }, nothing);
+  }, noChange);
 }
 
 function isRenewed({ rules }: Ledger): boolean {
@@ -165,13 +165,13 @@ function stillInLine(ledger: Ledger, nowMs: number): Claimant[] {
 }
 
 function vacate({ owner }: Ledger, why: ReleaseReason): LedgerUpdate {
-  return owner ? { change: { owner: null }, effects: [{ type: 'ended', holder: owner.holder, why }] } : nothing;
+  return owner ? { change: { owner: null }, effects: [{ type: 'ended', holder: owner.holder, why }] } : noChange;
 }
 
 function handOver(ledger: Ledger, nowMs: number): LedgerUpdate {
   const line = stillInLine(ledger, nowMs);
   const [first] = line;
-  if (!first) return knows({ line });
+  if (!first) return updates({ line });
   return grant({ ...ledger, line }, isRenewed(ledger) ? first : { ...first, ...termFrom(ledger, nowMs) });
 }
 

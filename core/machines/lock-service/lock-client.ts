@@ -1,5 +1,6 @@
 /**
- * The client library of a lock service: it waits for the lock, renews it if its rules say so, and tells of its loss when it finds out.
+ * A lock service's client library: it waits for the lock, renews it if its rules say so, and reports a loss when it
+ * finds out.
  *
  * Statechart:
  *   ● idle           ──acquire─────────────────────────────────────────────────────▶ waiting
@@ -35,19 +36,19 @@
  *                    ──after retry─────────────────────────────────────────────────▶ withdrawing
  *     released       ──acquire─────────────────────────────────────────────────────▶ waiting
  *
- * `lost` says how it found out. A client that renews nothing only does so when it releases the lock. A program that doesn't
- * listen believes on, though its library has given up: that is `held.unheard`.
+ * `lost` says how it found out. A client that never renews finds out only when it releases. A program that doesn't
+ * listen keeps believing after its library has given up: that is `held.unheard`.
  *
  * Source: the client code that `presets.ts` names.
  */
 
 import { and, emit, not, setup } from 'xstate';
-import { doing, knows, says, types, type Clocked } from '../plan.ts';
+import { planAction, updates, emits, types, type Clocked } from '../plan.ts';
 import type { LockAnswer, LockRequest } from './messages.ts';
 import { atTick, type LockRules } from './rules.ts';
 
 export interface LockClientInput {
-  /** Of the process. */
+  /** The process's name. */
   name: string;
   /** The service's address. */
   service: string;
@@ -82,7 +83,7 @@ type LockClientEffect =
 
 type EventOf<T extends LockClientEvent['type']> = Extract<LockClientEvent, { type: T }>;
 
-const act = doing<Client, LockClientEvent, LockClientEffect>;
+const act = planAction<Client, LockClientEvent, LockClientEffect>;
 
 /** A waiter that expects to be woken still asks this often, in case that message is lost. */
 const patienceMs = 5000;
@@ -117,15 +118,15 @@ export const lockClientMachine = setup({
   },
   actions: {
     draw: emit({ type: 'draw' }),
-    chooseId: act((_, { draw }: EventOf<'drawn'>) => knows({ id: Math.floor(draw * 1e9), seen: null })),
-    keepDraw: act((_, { draw }: EventOf<'drawn'>) => knows({ draw })),
+    chooseId: act((_, { draw }: EventOf<'drawn'>) => updates({ id: Math.floor(draw * 1e9), seen: null })),
+    keepDraw: act((_, { draw }: EventOf<'drawn'>) => updates({ draw })),
     ask: act(ask),
     see: act(({ seen }, { version, nowMs }: EventOf<'busy'>) =>
-      knows({ seen: seen?.version === version ? seen : { version, sinceMs: nowMs } }),
+      updates({ seen: seen?.version === version ? seen : { version, sinceMs: nowMs } }),
     ),
-    renew: act((client, { nowMs }: LockClientEvent) => says(request(client, 'renew', nowMs))),
-    release: act((client, { nowMs }: LockClientEvent) => says(request(client, 'release', nowMs))),
-    sayHeld: act((_, { token }: EventOf<'granted'>) => says({ type: 'held', ...(token !== undefined && { token }) })),
+    renew: act((client, { nowMs }: LockClientEvent) => emits(request(client, 'renew', nowMs))),
+    release: act((client, { nowMs }: LockClientEvent) => emits(request(client, 'release', nowMs))),
+    sayHeld: act((_, { token }: EventOf<'granted'>) => emits({ type: 'held', ...(token !== undefined && { token }) })),
     sayRefused: emit({ type: 'lost', how: 'refusal' }),
     sayOverdue: emit({ type: 'lost', how: 'deadline' }),
     sayTooLate: emit({ type: 'lost', how: 'release' }),
@@ -247,7 +248,7 @@ function request(
 function ask(client: Client, { nowMs }: LockClientEvent) {
   const { rules, seen } = client;
   const isStale = rules.waiters === 'count' && seen && nowMs - seen.sinceMs >= (rules.termMs ?? Infinity);
-  return says(request(client, 'acquire', nowMs, isStale ? { over: seen.version } : {}));
+  return emits(request(client, 'acquire', nowMs, isStale ? { over: seen.version } : {}));
 }
 
 function renewalMs({ rules }: Client, { sentMs, nowMs }: { sentMs: number; nowMs: number }): number {

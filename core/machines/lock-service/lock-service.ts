@@ -12,15 +12,15 @@
  *       free
  *       taken     ──after restOfTerm────────────────▶ deciding
  *
- * It watches a clock, a thread or a connection, never the work. It needs `lockServiceDisk`: what survives an outage is for its
- * rules to say. An outage is a crash, unless `goingDown` says otherwise first. It answers after a single write, however many
- * servers the real service has.
+ * It watches a clock, a thread or a connection, never the work itself. It needs `lockServiceDisk`, and its rules say
+ * what survives an outage. An outage is a crash, unless `goingDown` announces another kind. Limitation: it answers
+ * after a single write, however many servers the real service has.
  *
  * Source: the measurements and the client code that `presets.ts` names.
  */
 
 import { setup } from 'xstate';
-import { doing, knows, types, type Clocked } from '../plan.ts';
+import { planAction, updates, types, type Clocked } from '../plan.ts';
 import { acquire, dueMs, expire, release, renew, type Received, type LedgerEffect } from './ledger.ts';
 import type { LockRequest } from './messages.ts';
 import type { ServerFailure, ServerRules } from './rules.ts';
@@ -44,10 +44,10 @@ export const lockServiceDisk: readonly (keyof Server)[] = [
 
 type GoingDown = Clocked<{ type: 'goingDown'; outage: ServerFailure }>;
 
-/** Needs the time with every event, and has to hear of faults. */
+/** Run it `clocked`, with `hearsFaults`. */
 type LockServiceEvent = Received<LockRequest> | FaultNews | GoingDown;
 
-const act = doing<Server, LockServiceEvent, LedgerEffect>;
+const act = planAction<Server, LockServiceEvent, LedgerEffect>;
 
 export const lockServiceMachine = setup({
   types: types<LockServiceInput, Server, LockServiceEvent, LedgerEffect>(),
@@ -63,8 +63,8 @@ export const lockServiceMachine = setup({
     expire: act(expire),
     noticeFault: act(noticeFault),
     recover: act(recover),
-    expectCrash: act(() => knows({ outage: 'crash' as const })),
-    noteOutage: act((_, { outage }: GoingDown) => knows({ outage })),
+    expectCrash: act(() => updates({ outage: 'crash' as const })),
+    noteOutage: act((_, { outage }: GoingDown) => updates({ outage })),
   },
 }).createMachine({
   id: 'lockService',

@@ -11,8 +11,9 @@ export interface ServerRules {
   /** How long the lock lasts after it was taken or renewed. No limit if absent. */
   termMs?: number;
   /**
-   * How the next one gets the lock. `queue`: the server hands it to the first in line. `poll`: whoever asks first after it is free.
-   * `count`: the server never ends a term; a waiter takes the lock when it has seen no renewal for a whole one.
+   * How the next holder gets the lock. `queue`: the server hands it to the first in line. `poll`: the first to ask
+   * after it is free. `count`: the server never ends a term, and a waiter takes the lock when it has seen no renewal
+   * for a whole term.
    */
   waiters: 'queue' | 'poll' | 'count';
   /** The server looks for expired locks this often. At once if absent. */

@@ -1,6 +1,6 @@
-/** What a lock service makes of faults: connections that close or go silent, a clock that jumps, its own outage. */
+/** How a lock service reacts to faults: closed or silent connections, a clock that jumps, and its own outage. */
 
-import { knows, nothing, type Plan } from '../plan.ts';
+import { updates, noChange, type Plan } from '../plan.ts';
 import {
   inSequence,
   isClosed,
@@ -14,7 +14,7 @@ import {
 import type { ServerFailure } from './rules.ts';
 
 export interface Server extends Ledger {
-  /** What is wrong with its clock. The last one counts. */
+  /** Active clock faults. The last one applies. */
   skews: readonly Fault[];
   /** How it went down, or will: a crash, unless it was told otherwise. Null before it has run. */
   outage: ServerFailure | null;
@@ -30,7 +30,7 @@ interface Fault {
   offsetMs?: number;
 }
 
-/** A server that is started again is told once more of the faults that last. */
+/** After a restart, the active faults are announced again. */
 export interface FaultNews {
   type: 'fault';
   begins: boolean;
@@ -46,7 +46,7 @@ export function noticeFault(server: Server, news: FaultNews): Outcome {
     const isThis = (other: Fault) => JSON.stringify(other) === JSON.stringify(fault);
     return setClock(server, begins ? [...server.skews, fault] : withoutFirst(server.skews, isThis), nowMs);
   }
-  if (server.rules.watches !== 'connection') return nothing;
+  if (server.rules.watches !== 'connection') return noChange;
   return inSequence(
     server,
     () => noteConnections(server, news),
@@ -54,27 +54,27 @@ export function noticeFault(server: Server, news: FaultNews): Outcome {
   );
 }
 
-/** What is left of the lock when the server is back. Those who waited connect and ask again. */
+/** Restores the lock after an outage. Waiters reconnect and ask again. */
 export function recover(server: Server, { nowMs }: { nowMs: number }): Outcome {
   return inSequence(
     server,
     // A skew may have ended while it was down.
     () => setClock(server, server.skews, nowMs),
-    (now) => meetFate(now, nowMs),
+    (now) => applyOutage(now, nowMs),
     () => ({ change: { outage: 'crash' as const }, effects: server.line.map(wake) }),
   );
 }
 
-function meetFate(server: Server, nowMs: number): Outcome {
+function applyOutage(server: Server, nowMs: number): Outcome {
   const { rules, owner, grants, outage } = server;
   const fate = rules.after[outage ?? 'crash'];
-  if (fate === 'kept') return nothing;
+  if (fate === 'kept') return noChange;
   if (fate === 'startsAgain')
     return changed(server, (claimant) => ({ ...claimant, ...termFrom(server, nowMs + (rules.graceMs ?? 0)) }));
   return inSequence(
     server,
     // The count is forgotten with the grant: the next holder gets the same number.
-    () => knows({ line: [], grants: owner ? grants - 1 : grants }),
+    () => updates({ line: [], grants: owner ? grants - 1 : grants }),
     (now) => passOn(now, 'forgotten', nowMs),
   );
 }
@@ -82,12 +82,12 @@ function meetFate(server: Server, nowMs: number): Outcome {
 function noteConnections({ name, cutOff, closedMs }: Server, { begins, fault }: FaultNews): Outcome {
   const { type, fromMs, process = '', between = [] } = fault;
   if (begins && (type === 'kill' || type === 'disconnect'))
-    return knows({ closedMs: { ...closedMs, [process]: fromMs } });
-  if (type !== 'partition' || !between.includes(name)) return nothing;
+    return updates({ closedMs: { ...closedMs, [process]: fromMs } });
+  if (type !== 'partition' || !between.includes(name)) return noChange;
   const holder = between.find((other) => other !== name) ?? '';
   const isThis = (cut: { holder: string }) => cut.holder === holder;
   const cut = cutOff.find(isThis) ?? { holder, sinceMs: fromMs };
-  return knows({ cutOff: begins ? [...cutOff, cut] : withoutFirst(cutOff, isThis) });
+  return updates({ cutOff: begins ? [...cutOff, cut] : withoutFirst(cutOff, isThis) });
 }
 
 /**
@@ -101,7 +101,7 @@ function dropClosed(server: Server, nowMs: number): Outcome {
   return inSequence(
     server,
     () => ({ change: { line: line.filter((claimant) => !isGone(claimant)) }, effects: line.filter(isGone).map(wake) }),
-    (now) => (owner && isGone(owner) ? passOn(now, 'closed', nowMs) : nothing),
+    (now) => (owner && isGone(owner) ? passOn(now, 'closed', nowMs) : noChange),
   );
 }
 
@@ -111,7 +111,7 @@ function setClock(server: Server, skews: readonly Fault[], nowMs: number): Outco
   const jumpMs = server.rules.byTimeOfDay ? offsetMs - server.clock.offsetMs : 0;
   return inSequence(
     server,
-    () => knows({ skews, clock: { rate, offsetMs } }),
+    () => updates({ skews, clock: { rate, offsetMs } }),
     (now) =>
       changed(now, (claimant) => {
         if (claimant.untilMs === undefined) return claimant;
@@ -122,7 +122,7 @@ function setClock(server: Server, skews: readonly Fault[], nowMs: number): Outco
 }
 
 function changed({ owner, line }: Server, change: (claimant: Claimant) => Claimant): Outcome {
-  return knows({ owner: owner && change(owner), line: line.map(change) });
+  return updates({ owner: owner && change(owner), line: line.map(change) });
 }
 
 function withoutFirst<T>(list: readonly T[], matches: (item: T) => boolean): T[] {

@@ -1,5 +1,5 @@
 /**
- * Standing for leader: the holder of the lock leads, under an epoch that is the lock's fencing token.
+ * Leader election: the holder of the lock leads, and its epoch is the lock's fencing token.
  *
  * Statechart:
  *   ● idle         ──start────────────────────────────────────────────────────────────▶ standing
@@ -18,10 +18,10 @@
  *                  ──released [else]──────────────────────────────────────────────────▶ idle
  *                  ╌╌cancel╌╌
  *
- * A latch leads until it is told to resign; an election leads for a term, the time that some function runs. What becomes of
- * a leader in doubt tells one from another: a latch does not lead while in doubt, and goes on under the same epoch when its
- * znode is still there; one who resigns lets go and goes to the end of the line; one who goes on leads beside the next.
- * Whatever a leader asks of others carries its epoch, and they refuse what comes with a smaller one than they have seen.
+ * A latch leads until it is told to resign, and an election for as long as a function runs. The variants differ when
+ * the lock is in doubt. One pauses, and resumes in the same epoch if its znode still exists. One resigns and rejoins at
+ * the end of the line. One carries on, possibly alongside the next leader. Every request of a leader carries its epoch,
+ * so that recipients can reject an older one.
  *
  * Source: ZooKeeper recipes, "Leader Election"; Curator `LeaderLatch`, `LeaderSelector` with
  * `LeaderSelectorListenerAdapter` (5); `kazoo.recipe.election.Election` of kazoo 2.8.0, which is a lock around a function;

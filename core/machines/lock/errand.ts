@@ -1,5 +1,5 @@
 /**
- * Somebody who goes through steps: takes a lock, reads, works, writes, takes another or lets one go, in any order.
+ * A client that runs a list of steps: it takes and releases locks, reads, works and writes, in any order.
  *
  * Statechart:
  *   ● idle        ──start───────────────────────▶ choosing
@@ -22,9 +22,9 @@
  *   ◉ done
  *   ◉ refused
  *
- * With two locks and two of them, each may wait for ever for what the other has: nothing here looks for that, as nothing does in
- * ZooKeeper's recipes. Locks still held at the end are released in reverse order. A client that doesn't get a lock in time abandons the whole
- * errand, and its locks go with its session.
+ * Two clients with two locks can deadlock. Nothing detects that, just as in ZooKeeper's recipes. Locks still held at
+ * the end are released in reverse order. A client that doesn't get a lock in time abandons its remaining steps, and its
+ * locks go with its session.
  *
  * Source: ZooKeeper recipes, "Locks"; Coffman, Elphick, Shoshani, "System Deadlocks" (1971), for what makes one.
  */
@@ -72,22 +72,22 @@ export const errandMachine = setup({
     events: {} as ErrandEvent,
     emitted: {} as ErrandEffect,
   },
-  delays: { work: ({ context }) => (now(context) as Extract<ErrandStep, { does: 'work' }>).ms },
+  delays: { work: ({ context }) => (currentStep(context) as Extract<ErrandStep, { does: 'work' }>).ms },
   guards: {
-    is: ({ context }, { does }: { does: ErrandStep['does'] }) => now(context)?.does === does,
+    is: ({ context }, { does }: { does: ErrandStep['does'] }) => currentStep(context)?.does === does,
     holds: ({ context }) => context.held.length > 0,
   },
   actions: {
     acquire: emit(({ context }) => ({ type: 'acquire', to: lockOf(context) })),
     release: emit(({ context }) => ({ type: 'release', to: lockOf(context) })),
     write: emit(({ context }) => {
-      const { to } = now(context) as Extract<ErrandStep, { does: 'write' }>;
+      const { to } = currentStep(context) as Extract<ErrandStep, { does: 'write' }>;
       const write = `${context.name}#${context.done + 1}`;
       const token = context.token === undefined ? {} : { token: context.token };
       return { type: 'post', to, message: { type: 'write', write, value: write, ...token } };
     }),
     read: emit(({ context }) => {
-      const { to } = now(context) as Extract<ErrandStep, { does: 'read' }>;
+      const { to } = currentStep(context) as Extract<ErrandStep, { does: 'read' }>;
       return { type: 'post', to, message: { type: 'read', read: `${context.name}#${context.done + 1}` } };
     }),
     close: emit({ type: 'close' }),
@@ -153,12 +153,12 @@ export const errandMachine = setup({
   },
 });
 
-function now({ steps, done }: ErrandContext): ErrandStep | undefined {
+function currentStep({ steps, done }: ErrandContext): ErrandStep | undefined {
   return steps[done];
 }
 
 /** The lock that this step is about; once all are done, the last that it has. */
 function lockOf(context: ErrandContext): string {
-  const step = now(context);
+  const step = currentStep(context);
   return step && 'lock' in step ? step.lock : context.held.at(-1)!;
 }

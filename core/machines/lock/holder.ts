@@ -1,5 +1,5 @@
 /**
- * One who works under a lock and writes what comes of it to a resource, with the token that the lock gave.
+ * A client that works under a lock and writes the result to a resource, with the lock's fencing token.
  *
  * Statechart:
  *   ● idle       ──start──────────────────────────────────────────────────────────────────────────────▶ waiting
@@ -20,10 +20,10 @@
  *   ◉ done
  *   ◉ refused
  *
- * What it makes of bad news is a matter of its input. If it stops on nothing, it works on, as `with lock: work()` does; on loss, it
- * stops when it is told that the lock is gone, which may be long after it was; on doubt, it stops when
- * its client is suspended, and goes on when the lock is held after all. None of them can stop while its process stands
- * still. Work that hangs ends with the time it may hold the lock, if it has such a limit, and else never.
+ * `stopsOn` decides how it reacts to bad news. With `nothing` it carries on, as `with lock: work()` does. With `loss`
+ * it stops when told that the lock is gone, which may be long after the fact. With `doubt` it stops when its session is
+ * suspended, and resumes if it still holds the lock. No variant can stop while its process is paused. Work that hangs
+ * ends only at `holdWithinMs`.
  *
  * Source: "When LLM Failures Weren't About Load, But Timing"; kazoo documentation, "Listening for Connection Events";
  * Curator Tech Note 10.
@@ -144,7 +144,7 @@ export const lockHolderMachine = setup({
               { guard: and(['isOurs', 'keeps']), target: '#lockHolder.done' },
               { guard: 'isOurs', target: '#lockHolder.leaving' },
             ],
-            // Somebody else has the lock by now.
+            // Another client has the lock by now.
             refused: { guard: 'isOurs', target: '#lockHolder.leaving' },
           },
         },

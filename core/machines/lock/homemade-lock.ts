@@ -1,5 +1,5 @@
 /**
- * A lock as many first write it: a line of znodes, with the mistakes that are easy to make.
+ * A typical home-made lock: a line of znodes, with the common mistakes.
  *
  * Statechart:
  *   ● idle            ──acquire────────────────────────────────────────▶ joining
@@ -21,9 +21,10 @@
  *     withdrawing     ──replied [answered(leave)]──────────────────────▶ failed
  *     failed          ──acquire────────────────────────────────────────▶ joining
  *
- * By default, everyone who waits watches the holder's znode. When that goes, all of them wake up, and all but one find that it isn't
- * their turn: the herd effect. Watching the predecessor avoids that. A lock that `assumesTurn` doesn't look again, so it takes a waiter
- * who leaves for a holder who is done. With `pollMs` it watches nothing and looks again every so often. lock.ts makes none of these mistakes.
+ * By default, every waiter watches the holder's znode. When it is deleted they all wake up, and all but one find that
+ * it isn't their turn: the herd effect. Watching the predecessor avoids that. A lock that `assumesTurn` doesn't list
+ * again, so it mistakes a waiter that leaves for a holder that is done. With `pollMs` it polls instead of watching.
+ * lock.ts makes none of these mistakes.
  *
  * Any error ends the attempt. The znode it may leave behind goes with the session.
  *
@@ -34,7 +35,7 @@ import { and, assign, emit, setup } from 'xstate';
 import type { ErrorName } from '../../zk/errors.ts';
 import type { Request } from '../../zk/messages.ts';
 import { joinPath, baseName } from '../../zk/paths.ts';
-import { asks, type Replied } from '../session/events.ts';
+import { submit, type Replied } from '../session/events.ts';
 import { types, when } from '../plan.ts';
 import { aheadOf } from './line.ts';
 
@@ -88,7 +89,7 @@ export const homemadeLockMachine = setup({
   },
   actions: {
     enter: emit(({ context: { path, contender } }) =>
-      asks('enter', {
+      submit('enter', {
         op: 'create',
         path: joinPath(path, `${contender}-lock-`),
         data: '',
@@ -96,20 +97,20 @@ export const homemadeLockMachine = setup({
       }),
     ),
     makeParent: emit(({ context: { path } }) =>
-      asks('make-parent', { op: 'create', path, data: '', mode: 'persistent' }),
+      submit('make-parent', { op: 'create', path, data: '', mode: 'persistent' }),
     ),
     takePlace: assign(({ event }) => ({ own: (event as { body: { path: string } }).body.path })),
-    list: emit(({ context: { path } }) => asks('list', { op: 'getChildren', path, watch: false })),
+    list: emit(({ context: { path } }) => submit('list', { op: 'getChildren', path, watch: false })),
     noteWatched: assign(({ context, event }) => ({
       watched: joinPath(context.path, aheadIn(context, event)!.at(context.watches === 'predecessor' ? -1 : 0)!),
     })),
-    watch: emit(({ context: { watched } }) => asks('watch', { op: 'getData', path: watched, watch: true })),
-    leave: emit(({ context: { own } }) => asks('leave', { op: 'delete', path: own, version: -1 })),
+    watch: emit(({ context: { watched } }) => submit('watch', { op: 'getData', path: watched, watch: true })),
+    leave: emit(({ context: { own } }) => submit('leave', { op: 'delete', path: own, version: -1 })),
     announceHeld: emit(({ context }) => ({ type: 'held', path: context.own })),
     announceRelease: emit({ type: 'released' }),
     announceExpired: emit({ type: 'failed', why: 'expired' }),
     announceCancelled: emit({ type: 'failed', why: 'cancelled' }),
-    /** A listing without our znode is an answer, too: somebody has deleted it. */
+    /** A listing without our znode means that another client has deleted it. */
     announceError: emit(({ event }) => ({ type: 'failed', why: (event as Replied).error ?? 'NoNode' })),
   },
 }).createMachine({

@@ -42,17 +42,16 @@
  *       drawing     ──drawn──────────────────────────────────────────────────────────────▶ sleeping
  *       sleeping    ──after retrySleep───────────────────────────────────────────────────▶ deleting
  *
- * What is to be seen in it:
+ * Its weaknesses:
  *
- * - *held* is `is_acquired`. Nothing but `release` ever takes that back: not a suspended session, not an expired one, not
- *   even the next one.
+ * - *held* is `is_acquired`. Only `release` clears it: neither a suspended session, an expired one nor a new one does.
  * - No fencing token is given.
- * - The timeout of `acquire` is a wait for a wake-up, and begins again with each one; a call under way is waited for as long
- *   as that takes; between attempts the retry looks at a deadline of its own.
- * - Who gives up deletes its znode once, and does not mind whether that was heard. While its session lives, the znode of
- *   one who does not wait any more blocks everyone after it.
- * - The prefix is that of the lock object, whatever the session: it may take for its own what an expiring session leaves.
- * - Who acquires again what it holds waits for itself, for ever.
+ * - The timeout of `acquire` restarts with every wake-up, and doesn't cover a request in flight. Between attempts, the
+ *   retry checks its own deadline.
+ * - A client that gives up tries once to delete its znode. If that is lost, the znode blocks everyone behind it for as
+ *   long as the session lives.
+ * - The name's prefix belongs to the lock object, not to the session, so it may adopt a znode of an expiring session.
+ * - Acquiring a lock that it already holds blocks forever.
  *
  * Source: `kazoo.recipe.lock.Lock` and `kazoo.retry.KazooRetry` of kazoo 2.8.0 (acquire, _inner_acquire, _find_node,
  * _best_effort_cleanup, release); used by "When LLM Failures Weren't About Load, But Timing". `ensure_path` makes the last
@@ -63,12 +62,12 @@ import { assign, emit, setup } from 'xstate';
 import type { ErrorName } from '../../zk/errors.ts';
 import type { ReplyBody, Request } from '../../zk/messages.ts';
 import { joinPath } from '../../zk/paths.ts';
-import { asks, type Replied } from '../session/events.ts';
+import { submit, type Replied } from '../session/events.ts';
 import { types, when } from '../plan.ts';
 import { aheadOf } from './line.ts';
 
 interface KazooLockInput {
-  /** The parent znode; its own parent must be there. */
+  /** The parent znode. Its own parent must exist. */
   path: string;
   /** 32 hexadecimal digits, drawn once for each lock object. */
   guid: string;
@@ -85,7 +84,7 @@ interface KazooLockContext extends KazooLockInput {
   node: string;
   predecessor: string;
   ahead: number;
-  /** `KazooRetry`: the next wait before its jitter, that wait, and after which instant it gives up; null for never. */
+  /** `KazooRetry`: the next delay before and after jitter, and its deadline, or null for none. */
   delayMs: number;
   sleepMs: number;
   stopAtMs: number | null;
@@ -158,12 +157,14 @@ export const kazooLockMachine = setup({
       ...freshRetry,
       stopAtMs: context.acquireTimeoutMs === undefined ? null : nowOf(event) + context.acquireTimeoutMs,
     })),
-    ensure: emit(({ context: { path } }) => asks('ensure', { op: 'exists', path, watch: false })),
-    makePath: emit(({ context: { path } }) => asks('make-path', { op: 'create', path, data: '', mode: 'persistent' })),
+    ensure: emit(({ context: { path } }) => submit('ensure', { op: 'exists', path, watch: false })),
+    makePath: emit(({ context: { path } }) =>
+      submit('make-path', { op: 'create', path, data: '', mode: 'persistent' }),
+    ),
     noteAssured: assign({ assured: true }),
-    find: emit(({ context: { path } }) => asks('find', { op: 'getChildren', path, watch: false })),
+    find: emit(({ context: { path } }) => submit('find', { op: 'getChildren', path, watch: false })),
     create: emit(({ context }) =>
-      asks('create', {
+      submit('create', {
         op: 'create',
         path: joinPath(context.path, prefix(context)),
         data: '',
@@ -175,15 +176,15 @@ export const kazooLockMachine = setup({
     noteCreated: assign(({ context, event }) => ({
       node: (event as { body: { path: string } }).body.path.slice(context.path.length + 1),
     })),
-    list: emit(({ context: { path } }) => asks('list', { op: 'getChildren', path, watch: false })),
+    list: emit(({ context: { path } }) => submit('list', { op: 'getChildren', path, watch: false })),
     notePredecessor: assign(({ context, event }) => {
       const ahead = aheadIn(context, event)!;
       return { predecessor: ahead.at(-1)!, ahead: ahead.length };
     }),
     watch: emit(({ context: { path, predecessor } }) =>
-      asks('watch', { op: 'getData', path: joinPath(path, predecessor), watch: true }),
+      submit('watch', { op: 'getData', path: joinPath(path, predecessor), watch: true }),
     ),
-    delete: emit(({ context }) => asks('delete', { op: 'delete', path: pathOf(context), version: -1 })),
+    delete: emit(({ context }) => submit('delete', { op: 'delete', path: pathOf(context), version: -1 })),
     draw: emit({ type: 'draw' }),
     /** The jitter goes into the next delay too. */
     noteSleep: assign(({ context, event }) => {

@@ -1,4 +1,4 @@
-/** The line of contenders, read from their znode names: their order, and which of them don’t follow it. */
+/** The line of contenders, read from their znode names: their order, and which of them ignore our locks. */
 
 /** The digits that the ensemble appended to a sequential znode's name. */
 const sequenceDigits = 10;
@@ -14,7 +14,7 @@ export interface WaitRule {
 /**
  * Makes a single pass, because a line may be long and every contender checks it repeatedly.
  *
- * @param names of all children of the lock's znode; those without a sequence number are nobody's place.
+ * @param names all children of the lock's znode. Those without a sequence number are ignored.
  * @returns the contenders that `name` waits for, ordered by sequence number regardless of prefix; undefined when it is
  * not in the line itself.
  */
@@ -57,19 +57,19 @@ function sequenceOf(name: string): number {
 export type Recipe = 'lock' | 'readLock' | 'semaphore';
 
 /**
- * Contenders of other libraries, by the names of their znodes, and which of our recipes they exclude, in whatever order they come. Each
- * library sorts a line by what it expects in a name; many of them put names that they don't know last, and go in.
+ * Contenders of other libraries, recognised by their znode names, and which of our recipes they exclude in either order
+ * of arrival. Many libraries sort unknown names last, and so enter while we hold the lock.
  *
  * Source: Curator 5.4, kazoo 2.8 and the recipes of ZooKeeper 3.8, run beside ours; `lock.go` of go-zookeeper and `LockerBase`
  * of zk-ruby, read.
  */
-interface Stranger {
+interface ForeignLock {
   who: string;
   names: RegExp;
   excludes: readonly Recipe[];
 }
 
-const strangers: readonly Stranger[] = [
+const foreignLocks: readonly ForeignLock[] = [
   { who: 'Curator’s InterProcessMutex', names: /^_c_[\da-f]{8}-[-\da-f]{27}-lock-\d{10}$/, excludes: ['semaphore'] },
   { who: 'Curator’s InterProcessReadWriteLock', names: /__(READ|WRIT)__\d{10}$/, excludes: [] },
   { who: 'Curator’s LeaderLatch', names: /(^|-)latch-\d{10}$/, excludes: [] },
@@ -116,15 +116,15 @@ export function intruderAmong(names: readonly string[], recipe: Recipe): Intrude
   // Not a line, but two znodes with a line each.
   if (others.includes('leases') && others.includes('locks')) return { who: 'Curator’s InterProcessSemaphoreV2' };
   for (const name of others) {
-    const stranger = strangers.find(({ names }) => names.test(name));
-    if (!stranger || stranger.excludes.includes(recipe)) continue;
-    const [instead] = stranger.excludes;
-    return { who: stranger.who, ...(instead && { instead }) };
+    const foreign = foreignLocks.find(({ names }) => names.test(name));
+    if (!foreign || foreign.excludes.includes(recipe)) continue;
+    const [instead] = foreign.excludes;
+    return { who: foreign.who, ...(instead && { instead }) };
   }
   return undefined;
 }
 
 /** @returns the name of a contender that may or may not wait for us, if there is one. */
 export function unknownAmong(names: readonly string[]): string | undefined {
-  return othersIn(names).find((name) => numbered.test(name) && !strangers.some(({ names }) => names.test(name)));
+  return othersIn(names).find((name) => numbered.test(name) && !foreignLocks.some(({ names }) => names.test(name)));
 }

@@ -1,5 +1,5 @@
 /**
- * What a leader does while it leads: it gives orders to several resources in turn, each under the number of its term.
+ * A leader's work: it sends orders to several resources in turn, each with its epoch.
  *
  * Statechart:
  *   ● idle        ──lead [announces]───────────────▶ announcing
@@ -14,16 +14,16 @@
  *     leaving     ──after leave────────────────────▶ done
  *   ◉ done
  *
- * A resource that checks numbers refuses an order from before the latest term that it has heard of. One that hasn't heard of
- * the new leader still obeys the old one. So a leader may announce itself first, and give orders once everyone has answered.
- * A leader whose order is refused learns from that, if from nothing else, that there is another.
+ * A resource that checks epochs rejects an order from before the latest epoch that it has seen, but until it hears from
+ * the new leader it still obeys the old one. A leader can therefore announce itself first, and give orders once every
+ * resource has answered. A rejected order tells a leader that it has been replaced.
  *
  * Source: Curator Tech Note 10; ZooKeeper's own leader does the same before it serves: Junqueira, Reed, Serafini, "Zab"
  * (2011), phase 1.
  */
 
 import { assign, emit, setup } from 'xstate';
-import { doing, types } from '../plan.ts';
+import { planAction, types } from '../plan.ts';
 import type { Write } from './resource.ts';
 
 interface OrdersInput {
@@ -60,7 +60,7 @@ export const ordersMachine = setup({
   },
   actions: {
     keepEpoch: assign(({ event }) => ({ epoch: (event as { epoch?: number }).epoch })),
-    announce: doing<OrdersContext, OrdersEvent, OrdersEffect>((context) => ({
+    announce: planAction<OrdersContext, OrdersEvent, OrdersEffect>((context) => ({
       change: { unanswered: context.to.length },
       effects: context.to.map((to) => order(context, to, 0)),
     })),

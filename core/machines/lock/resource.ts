@@ -1,5 +1,5 @@
 /**
- * What a lock protects: it takes writes, and where it checks fencing tokens it refuses those of an earlier holder.
+ * The resource that a lock protects. If it checks fencing tokens, it rejects the writes of an earlier holder.
  *
  * Statechart:
  *   * in any state  ╌╌read╌╌
@@ -8,9 +8,9 @@
  *     checking      ╌╌write╌╌
  *     trusting      ╌╌write╌╌
  *
- * A lock cannot keep a holder from writing late: between its last look at the lock and its write it may have been stopped for
- * as long as you like. A resource that remembers the greatest token it has seen can. One that does not check takes
- * whatever comes. A write without a token cannot be told from a late one: where tokens are checked it is refused. Anybody may read.
+ * A lock can't prevent a late write, because the holder may pause for any length of time between checking the lock and
+ * writing. A resource that remembers the greatest token it has seen can. It also rejects a write without a token, which
+ * could be a late one. Reads are always allowed.
  *
  * Source: Kleppmann, How to do distributed locking (2016), "Making the lock safe with fencing".
  */

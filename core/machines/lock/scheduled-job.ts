@@ -24,17 +24,17 @@
  *     done       ╌╌released╌╌
  *     skipped    ╌╌released╌╌
  *
- * A lock keeps two runs from overlapping. It keeps no record of the first, so whoever gets it next runs the job again. Skipping
- * when the lock is taken, holding it for longer and leaving the job to a leader only narrow the gap. A note, a persistent znode
- * for this run of the job, outlives the lock and its holder. A crash between job and note repeats items if the note comes
- * after the job, and leaves some out if it comes before.
+ * A lock keeps two runs from overlapping, but has no record of the first, so the next holder runs the job again.
+ * Skipping when the lock is taken, holding it longer and leaving the job to a leader only narrow the gap. A note, which
+ * is a persistent znode for this run of the job, outlives the lock and its holder. A crash between job and note repeats
+ * items if the note is written after the job, and skips some if it is written before.
  *
  * Source: ZooKeeper recipes, "Locks"; ShedLock issues 6 and 8.
  */
 
 import { and, assign, emit, setup } from 'xstate';
 import type { Request } from '../../zk/messages.ts';
-import { asks, type Replied } from '../session/events.ts';
+import { submit, type Replied } from '../session/events.ts';
 import { types } from '../plan.ts';
 
 export interface ScheduledJobInput {
@@ -87,9 +87,9 @@ export const scheduledJobMachine = setup({
     release: emit({ type: 'release' }),
     close: emit({ type: 'close' }),
     noteLeader: assign(({ event }) => ({ isLeader: event.type === 'lead' })),
-    findNote: emit(({ context }) => asks('find-note', { op: 'exists', path: context.note!.path, watch: false })),
+    findNote: emit(({ context }) => submit('find-note', { op: 'exists', path: context.note!.path, watch: false })),
     writeNote: emit(({ context }) =>
-      asks('write-note', { op: 'create', path: context.note!.path, data: '', mode: 'persistent' }),
+      submit('write-note', { op: 'create', path: context.note!.path, data: '', mode: 'persistent' }),
     ),
     count: assign(({ context }) => ({ finished: context.finished + 1 })),
     finish: emit(({ context }) => ({ type: 'did', item: context.finished })),

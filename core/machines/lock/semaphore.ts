@@ -1,6 +1,5 @@
 /**
- * A semaphore of leases, as kazoo and Curator have it: clients wait for one in a line, and the first in that line waits
- * for a lease to be free.
+ * A semaphore of leases, as in kazoo and Curator: clients queue for a lock, and its holder waits for a free lease.
  *
  * Statechart:
  *   ● idle            ──acquire──────────────────────────▶ queued
@@ -31,10 +30,10 @@
  *                     ──release──────────────────────────▶ idle
  *     failed          ──acquire──────────────────────────▶ queued
  *
- * The line is a lock of its own (lock.ts), held only until there is a lease: between counting the leases and making one, nobody
- * else makes one. A lease is an ephemeral child of `path`, and only who holds the lock watches those. When there is doubt
- * about the lock before the lease is known to be there, the lease is taken back, made or not. Against the semaphore of k in
- * lock.ts this costs two znodes for each turn instead of one, and is what kazoo's contenders understand.
+ * The queue is a lock (lock.ts), held only until the lease exists, so no other client can create one between the count
+ * and the create. A lease is an ephemeral child of `path`, and only the lock's holder watches them. If the lock is in
+ * doubt before the lease is confirmed, the lease is deleted, whether or not it was created. This costs two znodes per
+ * acquisition, where the semaphore in lock.ts needs one, but it is compatible with kazoo's.
  *
  * Source: `kazoo.recipe.lock.Semaphore` of kazoo 2.8.0; Curator `InterProcessSemaphoreV2`.
  */
@@ -100,12 +99,14 @@ export const semaphoreMachine = setup({
     acquireLine: emit({ type: 'acquire' }),
     releaseLine: emit({ type: 'release' }),
     makeParent: emit(({ context: { path } }) =>
-      asks('make-parent', { op: 'create', path, data: '', mode: 'persistent' }),
+      submit('make-parent', { op: 'create', path, data: '', mode: 'persistent' }),
     ),
-    count: emit(({ context: { path } }) => asks('count', { op: 'getChildren', path, watch: true })),
-    lease: emit(({ context }) => asks('lease', { op: 'create2', path: leaseOf(context), data: '', mode: 'ephemeral' })),
-    verify: emit(({ context }) => asks('verify', { op: 'exists', path: leaseOf(context), watch: false })),
-    return: emit(({ context }) => asks('return', { op: 'delete', path: leaseOf(context), version: -1 })),
+    count: emit(({ context: { path } }) => submit('count', { op: 'getChildren', path, watch: true })),
+    lease: emit(({ context }) =>
+      submit('lease', { op: 'create2', path: leaseOf(context), data: '', mode: 'ephemeral' }),
+    ),
+    verify: emit(({ context }) => submit('verify', { op: 'exists', path: leaseOf(context), watch: false })),
+    return: emit(({ context }) => submit('return', { op: 'delete', path: leaseOf(context), version: -1 })),
     keepToken: assign(({ event }) => ({ token: (event as { body: { stat: Stat } }).body.stat.czxid })),
     announceHeld: emit(({ context }) => ({ type: 'held', token: context.token, path: leaseOf(context) })),
     announceDoubt: emit(({ context }) => ({ type: 'doubted', token: context.token })),
@@ -216,7 +217,7 @@ export const semaphoreMachine = setup({
   },
 });
 
-function asks(purpose: Purpose, request: Request) {
+function submit(purpose: Purpose, request: Request) {
   return { type: 'submit' as const, id: `lease/${purpose}`, request };
 }
 

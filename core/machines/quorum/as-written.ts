@@ -1,5 +1,5 @@
 /**
- * An operation on several nodes that succeeds when a quorum has done it, and is rolled back otherwise, as it was published.
+ * The published quorum operation: it succeeds when a quorum of nodes has applied it, and is rolled back otherwise.
  *
  * Statechart:
  *   ● idle       ──call────────────────────────────────────▶ executing
@@ -8,25 +8,25 @@
  *                ╌╌applied, refused, after timeout╌╌
  *     lingering  ──cancel [isCancelled], after stragglers──▶ idle
  *
- * All nodes are told at once, and each is given the same time. With a quorum it waits a little for stragglers, collects none
- * of them, and rolls back those that had failed before; without one it waits for every last answer or the end of that time,
- * and rolls back those that said that they succeeded. A node that did it and could not say so is left as it is. What is
- * rolled back is not waited for, as the published body of that is missing. A caller that has waited enough takes the
- * coordinator with it. Any quorum is taken, even one of three.
+ * It sends to all nodes at once, with one timeout. With a quorum, it waits briefly for stragglers, ignores their
+ * results, and rolls back the nodes that had failed. Without one, it waits for every answer or the timeout, and rolls
+ * back the nodes that reported success. A node that applied the operation but couldn't say so is never rolled back.
+ * Rollbacks aren't awaited, since the published code omits them. If the caller cancels, the coordinator stops too. Any
+ * quorum size is accepted, even one of three.
  *
  * Source: "Distributed Systems: Hard Lessons from Production", quorum operation with rollback.
  */
 
 import { setup } from 'xstate';
 import { settled, type Call, type Cancel, type Outcome, type Settled } from '../calls/layer.ts';
-import { doing, knows, types, type Plan } from '../plan.ts';
-import type { Council } from './votes.ts';
+import { planAction, updates, types, type Plan } from '../plan.ts';
+import type { QuorumConfig } from './votes.ts';
 
-interface QuorumInput extends Council {
+interface QuorumInput extends QuorumConfig {
   name: string;
   /** For each node; 5,000 in the source. */
   timeoutMs: number;
-  /** What it waits for stragglers when it has a quorum; 100 in the source. */
+  /** How long it waits for stragglers once it has a quorum; 100 in the source. */
   stragglerMs: number;
 }
 
@@ -47,13 +47,13 @@ type QuorumEvent = Call | Cancel | { type: 'applied' | 'refused'; op: string; fr
 type QuorumEffect =
   | { type: 'post'; to: string; message: { type: 'apply' | 'rollback'; op: string; what: string } }
   | Settled
-  /** What it goes by, for the trace. */
+  /** The results that it based its decision on, for the trace. */
   | { type: 'concluded'; op: string; results: readonly NodeResult[] };
 
 type Quorum = QuorumContext;
-type Doing = Plan<Quorum, QuorumEffect>;
+type Step = Plan<Quorum, QuorumEffect>;
 
-const act = doing<Quorum, QuorumEvent, QuorumEffect>;
+const act = planAction<Quorum, QuorumEvent, QuorumEffect>;
 const none: Call = { type: 'call', call: '', from: '' };
 
 export const quorumAsWrittenMachine = setup({
@@ -70,7 +70,7 @@ export const quorumAsWrittenMachine = setup({
   },
   actions: {
     execute: act((context, call: Call) => {
-      return { change: { call, results: [] }, effects: told(call, context.nodes, 'apply') };
+      return { change: { call, results: [] }, effects: messagesTo(call, context.nodes, 'apply') };
     }),
     noteSuccess: act((context, { from }: { from: string }) => noted(context, [from], 'success')),
     noteFailure: act((context, { from }: { from: string }) => noted(context, [from], 'failed')),
@@ -84,7 +84,7 @@ export const quorumAsWrittenMachine = setup({
     succeed: act((context) =>
       concluded(context, { type: 'succeeded' }, [...nodesWith(context, 'failed'), ...nodesWith(context, 'timeout')]),
     ),
-    // It says that all is as it was, for all it knows.
+    // It claims that nothing has changed, which may be false.
     fail: act((context) =>
       concluded(context, { type: 'failed', error: 'failed', definite: true }, nodesWith(context, 'success')),
     ),
@@ -122,15 +122,18 @@ function nodesWith({ results }: Quorum, status: NodeResult['status']): string[] 
   return results.filter((result) => result.status === status).map(({ node }) => node);
 }
 
-function noted({ results }: Quorum, nodes: readonly string[], status: NodeResult['status']): Doing {
-  return knows({ results: [...results, ...nodes.map((node) => ({ node, status }))] });
+function noted({ results }: Quorum, nodes: readonly string[], status: NodeResult['status']): Step {
+  return updates({ results: [...results, ...nodes.map((node) => ({ node, status }))] });
 }
 
-function told({ call, payload }: Call, nodes: readonly string[], type: 'apply' | 'rollback'): QuorumEffect[] {
+function messagesTo({ call, payload }: Call, nodes: readonly string[], type: 'apply' | 'rollback'): QuorumEffect[] {
   return nodes.map((to) => ({ type: 'post', to, message: { type, op: call, what: payload! } }));
 }
 
-function concluded({ call, results }: Quorum, outcome: Outcome, undo: readonly string[]): Doing {
+function concluded({ call, results }: Quorum, outcome: Outcome, undo: readonly string[]): Step {
   const conclusion: QuorumEffect = { type: 'concluded', op: call.call, results };
-  return { change: { call: none }, effects: [conclusion, ...told(call, undo, 'rollback'), settled(call, outcome)] };
+  return {
+    change: { call: none },
+    effects: [conclusion, ...messagesTo(call, undo, 'rollback'), settled(call, outcome)],
+  };
 }

@@ -7,7 +7,7 @@ import { quorumReplicaMachine } from './replica.ts';
 import { sagaReplicaMachine } from './saga-replica.ts';
 import { sagaMachine } from './saga.ts';
 
-/** The published form, and the two that hold. */
+/** The published version, and two correct ones. */
 export type QuorumForm = 'asWritten' | 'register' | 'saga';
 
 const forms: Record<QuorumForm, { coordinator: AnyStateMachine; replica: AnyStateMachine; waits: object }> = {
@@ -22,7 +22,7 @@ interface QuorumOptions {
   /** The nodes by their address, and how each answers. */
   nodes: Readonly<Record<string, RegisterReplicaInput & { answerMs?: number }>>;
   quorum: number;
-  /** For how long a coordinator waits, where that isn't the form's own. */
+  /** Overrides the coordinator's default timeouts. */
   waits?: { timeoutMs?: number; stragglerMs?: number; retryMs?: number };
   /** The actors to notify of each outcome; none by default. */
   callers?: readonly string[];

@@ -1,18 +1,17 @@
 /**
- * One copy of a register: it keeps the newest version that it was ever told of.
+ * One replica of a register. It keeps the newest version that it has received.
  *
  * Statechart:
  *   ● serving  ╌╌query, store╌╌
  *
- * To be told the same twice is as good as once, and an older version that arrives late changes nothing; so that there is
- * never anything to undo.
+ * Duplicates and late older versions change nothing, so nothing ever needs undoing.
  *
  * Source: Attiya, Bar-Noy & Dolev, Sharing Memory Robustly in Message-Passing Systems (1995); Lynch & Shvartsman (1997),
  * whose tags are the versions here.
  */
 
 import { setup } from 'xstate';
-import { doing, says, types, type Plan } from '../plan.ts';
+import { planAction, emits, types, type Plan } from '../plan.ts';
 import type { Reaction } from './replica.ts';
 
 /** Writers break ties: no two write the same version. */
@@ -37,7 +36,7 @@ export interface RegisterValue {
 export const unwritten: RegisterValue = { value: '0', op: '', version: noVersion };
 
 export interface RegisterReplicaInput {
-  /** One that is `readOnly` says what it has, and refuses to store anything. */
+  /** A `readOnly` replica answers queries and refuses writes. */
   reaction: Reaction | 'readOnly';
 }
 
@@ -57,15 +56,15 @@ type Message =
 
 type RegisterReplicaEffect =
   | { type: 'post'; to: string; message: Message }
-  /** What is there now, for the trace. */
+  /** Its current value, for the trace. */
   | ({ type: 'has' } & RegisterValue);
 
 type Replica = RegisterReplicaContext;
-type Doing = Plan<Replica, RegisterReplicaEffect>;
+type Step = Plan<Replica, RegisterReplicaEffect>;
 type Asked = { to: string; from: string };
 type Stored = Asked & { copy: RegisterValue };
 
-const act = doing<Replica, RegisterReplicaEvent, RegisterReplicaEffect>;
+const act = planAction<Replica, RegisterReplicaEvent, RegisterReplicaEffect>;
 
 export const registerReplicaMachine = setup({
   types: types<RegisterReplicaInput, Replica, RegisterReplicaEvent, RegisterReplicaEffect>(),
@@ -74,8 +73,8 @@ export const registerReplicaMachine = setup({
     refusesToStore: ({ context }) => context.reaction === 'refuses' || context.reaction === 'readOnly',
   },
   actions: {
-    answer: act(({ copy }, { from, to }: Asked) => said(from, { type: 'answered', to, copy })),
-    refuse: act((_, { from, to }: Asked) => said(from, { type: 'failed', to, definite: true })),
+    answer: act(({ copy }, { from, to }: Asked) => reply(from, { type: 'answered', to, copy })),
+    refuse: act((_, { from, to }: Asked) => reply(from, { type: 'failed', to, definite: true })),
     store: act(store),
   },
 }).createMachine({
@@ -94,13 +93,13 @@ export const registerReplicaMachine = setup({
   },
 });
 
-function said(to: string, message: Message): Doing {
-  return says({ type: 'post', to, message });
+function reply(to: string, message: Message): Step {
+  return emits({ type: 'post', to, message });
 }
 
-function store({ reaction, copy: own }: Replica, { from, to, copy }: Stored): Doing {
+function store({ reaction, copy: own }: Replica, { from, to, copy }: Stored): Step {
   const answer: Message = reaction === 'resets' ? { type: 'failed', to, definite: false } : { type: 'stored', to };
   const posted: RegisterReplicaEffect = { type: 'post', to: from, message: answer };
-  if (!isNewer(copy.version, own.version)) return says(posted);
+  if (!isNewer(copy.version, own.version)) return emits(posted);
   return { change: { copy }, effects: [{ type: 'has', ...copy }, posted] };
 }

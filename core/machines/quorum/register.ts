@@ -1,5 +1,5 @@
 /**
- * Reads and writes a register of several copies: what a majority has is there to stay, and nothing is ever undone.
+ * Reads and writes a replicated register. A value that a majority has is permanent, and nothing is ever undone.
  *
  * Statechart:
  *   ● idle       ──call──────────────────────────────────────────────────────────────▶ working
@@ -14,24 +14,24 @@
  *                ──after retry [else], always [isEverywhere]─────────────────────────▶ idle
  *                ╌╌stored, failed╌╌
  *
- * Any two majorities share a copy: a reader that asks one hears of whatever another was told. A write takes a greater version
- * than any it hears of; a read writes back what it found before it answers, so that no later read finds less. A write that
- * a majority did not confirm may be there or not (`unknown`, not definite); it is carried on with until all have it or it
- * has been tried often enough, and readers finish it meanwhile. Given up earlier it has written nothing: `timeout`, and
- * `refused` as soon as n-q+1 have said no.
+ * Any two majorities overlap, so a reader sees every confirmed write. A write picks a version above all that it has
+ * seen. A read writes its result back before answering, so that no later read returns an older value. A write that no
+ * majority confirmed may or may not have happened (`unknown`). It is retried until every replica has it or the tries
+ * run out, and readers complete it meanwhile. A write that fails in the first round has changed nothing: that is
+ * `timeout`, or `refused` once n-q+1 replicas have refused.
  *
- * A `call` with a payload writes that; without, it reads.
+ * A `call` with a payload is a write, and one without is a read.
  *
  * Source: Attiya, Bar-Noy & Dolev (1995); "Distributed Systems: Hard Lessons from Production", quorum operation, corrected.
  */
 
 import { setup } from 'xstate';
 import { settled, turnedAway, type Call, type Cancel, type Settled } from '../calls/layer.ts';
-import { doing, knows, says, types, type Plan } from '../plan.ts';
-import { checkQuorum, doneBy, hasQuorum, isBeyond, mayHave, type Council, type Votes } from './votes.ts';
+import { planAction, updates, emits, types, type Plan } from '../plan.ts';
+import { checkQuorum, doneBy, hasQuorum, isBeyond, mayHave, type QuorumConfig, type Votes } from './votes.ts';
 import { isNewer, unwritten, type RegisterValue } from './register-replica.ts';
 
-interface RegisterInput extends Council {
+interface RegisterInput extends QuorumConfig {
   /** The client's name, which is part of the versions it writes and must be unique. */
   name: string;
   /** For each of the two rounds; 5,000 by default. */
@@ -73,10 +73,10 @@ type RegisterEffect =
   | { type: 'repaired'; op: string };
 
 type Register = RegisterContext;
-type Doing = Plan<Register, RegisterEffect>;
+type Step = Plan<Register, RegisterEffect>;
 type EventOf<T extends RegisterEvent['type']> = Extract<RegisterEvent, { type: T }>;
 
-const act = doing<Register, RegisterEvent, RegisterEffect>;
+const act = planAction<Register, RegisterEvent, RegisterEffect>;
 
 export const registerMachine = setup({
   types: types<RegisterInput, Register, RegisterEvent, RegisterEffect>(),
@@ -93,19 +93,19 @@ export const registerMachine = setup({
     hasTriesLeft: ({ context }) => context.tried < context.tries,
   },
   actions: {
-    begin: act((_, call: Call) => knows({ call, round: `${call.call}?`, votes: {}, newest: unwritten, tried: 0 })),
+    begin: act((_, call: Call) => updates({ call, round: `${call.call}?`, votes: {}, newest: unwritten, tried: 0 })),
     query: act(({ nodes, round }) => {
       return { change: {}, effects: nodes.map((to) => ({ type: 'post', to, message: { type: 'query', to: round } })) };
     }),
     noteCopy: act(({ votes, newest }, { from, copy }: EventOf<'answered'>) =>
-      knows({ votes: { ...votes, [from]: 'done' }, newest: isNewer(copy.version, newest.version) ? copy : newest }),
+      updates({ votes: { ...votes, [from]: 'done' }, newest: isNewer(copy.version, newest.version) ? copy : newest }),
     ),
-    noteStored: act(({ votes }, { from }: EventOf<'stored'>) => knows({ votes: { ...votes, [from]: 'done' } })),
+    noteStored: act(({ votes }, { from }: EventOf<'stored'>) => updates({ votes: { ...votes, [from]: 'done' } })),
     noteFailure: act(({ votes }, { from, definite }: EventOf<'failed'>) =>
-      knows({ votes: { ...votes, [from]: definite ? 'refused' : 'unclear' } }),
+      updates({ votes: { ...votes, [from]: definite ? 'refused' : 'unclear' } }),
     ),
     choose: act(choose),
-    store: act((context) => says(...storeTo(context, context.nodes))),
+    store: act((context) => emits(...storeTo(context, context.nodes))),
     storeAgain: act((context) => ({
       change: { tried: context.tried + 1 },
       effects: storeTo(
@@ -116,9 +116,9 @@ export const registerMachine = setup({
     succeed: act(succeed),
     giveUpRefused: act((context) => giveUp(context, 'refused')),
     giveUpLate: act((context) => giveUp(context, 'timeout')),
-    fail: act((context) => says(turnedAway(context.call, 'refused'))),
-    timeOut: act((context) => says(turnedAway(context.call, 'timeout'))),
-    announceRepair: act(({ call }) => says({ type: 'repaired', op: call.call })),
+    fail: act((context) => emits(turnedAway(context.call, 'refused'))),
+    timeOut: act((context) => emits(turnedAway(context.call, 'timeout'))),
+    announceRepair: act(({ call }) => emits({ type: 'repaired', op: call.call })),
   },
 }).createMachine({
   id: 'register',
@@ -168,7 +168,7 @@ export const registerMachine = setup({
       on: {
         stored: { guard: 'isOurs', actions: 'noteStored' },
         failed: { guard: 'isOurs', actions: 'noteFailure' },
-        // Nobody waits; but what has been begun must not be left half done.
+        // The caller has gone, but a write must not be left half done.
         cancel: { guard: 'isOurCall', target: 'repairing' },
       },
       after: { timeout: { target: 'repairing', actions: 'giveUpLate' } },
@@ -180,7 +180,7 @@ export const registerMachine = setup({
       on: {
         stored: { guard: 'isOurs', actions: 'noteStored' },
         failed: { guard: 'isOurs', actions: 'noteFailure' },
-        // Others will find what is missing when they read.
+        // Later reads will repair what is missing.
         call: { target: 'working', actions: 'begin' },
       },
       after: {
@@ -193,25 +193,25 @@ export const registerMachine = setup({
   },
 });
 
-/** What a call writes: its own value in a version above all it has heard of, or written; of a read, the newest there is. */
-function choose({ call, name, newest, written }: Register): Doing {
+/** A write stores its value under a new version. A read stores back the newest value that it found. */
+function choose({ call, name, newest, written }: Register): Step {
   const round = { round: `${call.call}!`, votes: {} };
-  if (call.payload === undefined) return knows(round);
+  if (call.payload === undefined) return updates(round);
   const counter = Math.max(newest.version.counter, written) + 1;
   const own = { value: call.payload, op: call.call, version: { counter, writer: name } };
-  return knows({ ...round, newest: own, written: counter });
+  return updates({ ...round, newest: own, written: counter });
 }
 
 function storeTo({ round, newest }: Register, nodes: readonly string[]): RegisterEffect[] {
   return nodes.map((to) => ({ type: 'post', to, message: { type: 'store', to: round, copy: newest } }));
 }
 
-function succeed(context: Register): Doing {
-  return says(settled(context.call, { type: 'succeeded', value: context.newest.value }));
+function succeed(context: Register): Step {
+  return emits(settled(context.call, { type: 'succeeded', value: context.newest.value }));
 }
 
-/** A read has changed nothing that was not there; a write may have, unless every copy has refused it. */
-function giveUp(context: Register, error: 'refused' | 'timeout'): Doing {
+/** A failed read has changed nothing. A failed write may have, unless every replica refused it. */
+function giveUp(context: Register, error: 'refused' | 'timeout'): Step {
   const definite = context.call.payload === undefined || mayHave(context, context.votes).length === 0;
-  return says(settled(context.call, { type: 'failed', error: definite ? error : 'unknown', definite }));
+  return emits(settled(context.call, { type: 'failed', error: definite ? error : 'unknown', definite }));
 }

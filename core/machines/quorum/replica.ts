@@ -1,20 +1,20 @@
 /**
- * One node on which an operation is carried out and undone, as the published quorum code takes a node to be.
+ * A node that applies and rolls back operations, as the published quorum code assumes.
  *
  * Statechart:
  *   ● serving  ╌╌apply, rollback, worked╌╌
  *
- * It does what it is told, whenever that arrives: an undo of what it has never done takes away all the same, and what
- * comes after its undo is done for good. A value is set (`Y`), and its undo puts back what was there before; or it is
- * added to (`+1`), and its undo takes the same away.
+ * It executes messages in the order of arrival: it rolls back an operation that it never applied, and keeps one that
+ * arrives after its rollback. An operation either sets a value (`Y`), whose rollback restores the previous one, or adds
+ * to it (`+1`), whose rollback subtracts.
  *
  * Source: "Distributed Systems: Hard Lessons from Production", quorum operation with rollback.
  */
 
 import { setup } from 'xstate';
-import { doing, says, types, type Plan } from '../plan.ts';
+import { planAction, emits, types, type Plan } from '../plan.ts';
 
-/** How a node answers: as it should; by refusing, and doing nothing; by doing it and losing the connection. */
+/** How a node responds: normally, by refusing, or by applying the operation and losing the connection. */
 export type Reaction = 'answers' | 'refuses' | 'resets';
 
 interface QuorumReplicaInput {
@@ -37,24 +37,24 @@ type QuorumReplicaEvent =
 type QuorumReplicaEffect =
   | { type: 'post'; to: string; message: { type: 'applied' | 'refused'; op: string } }
   | { type: 'work'; id: string; forMs: number }
-  /** What is there now, for the trace. */
+  /** Its current value, for the trace. */
   | { type: 'has'; value: string };
 
 type Replica = QuorumReplicaContext;
-type Doing = Plan<Replica, QuorumReplicaEffect>;
-type Told = { op: string; what: string; from: string };
+type Step = Plan<Replica, QuorumReplicaEffect>;
+type Operation = { op: string; what: string; from: string };
 
-const act = doing<Replica, QuorumReplicaEvent, QuorumReplicaEffect>;
+const act = planAction<Replica, QuorumReplicaEvent, QuorumReplicaEffect>;
 
 export const quorumReplicaMachine = setup({
   types: types<QuorumReplicaInput, Replica, QuorumReplicaEvent, QuorumReplicaEffect>(),
   guards: { refuses: ({ context }) => context.reaction === 'refuses' },
   actions: {
     apply: act(apply),
-    refuse: act((_, { op, from }: Told) => said(from, 'refused', op)),
+    refuse: act((_, { op, from }: Operation) => reply(from, 'refused', op)),
     rollBack: act(rollBack),
     answer: act(({ reaction, askedBy }, { id }: { id: string }) =>
-      said(askedBy[id]!, reaction === 'resets' ? 'refused' : 'applied', id),
+      reply(askedBy[id]!, reaction === 'resets' ? 'refused' : 'applied', id),
     ),
   },
 }).createMachine({
@@ -79,11 +79,11 @@ export function changed(value: string, what: string, sign = 1): string {
   return what.startsWith('+') ? String(Number(value) + sign * Number(what)) : what;
 }
 
-function said(to: string, type: 'applied' | 'refused', op: string): Doing {
-  return says({ type: 'post', to, message: { type, op } });
+function reply(to: string, type: 'applied' | 'refused', op: string): Step {
+  return emits({ type: 'post', to, message: { type, op } });
 }
 
-function apply(context: Replica, { op, what, from }: Told): Doing {
+function apply(context: Replica, { op, what, from }: Operation): Step {
   const value = changed(context.value, what);
   const change = {
     value,
@@ -97,7 +97,7 @@ function apply(context: Replica, { op, what, from }: Told): Doing {
   return { change, effects: [{ type: 'has', value }, answers] };
 }
 
-function rollBack(context: Replica, { op, what }: Told): Doing {
+function rollBack(context: Replica, { op, what }: Operation): Step {
   const value = what.startsWith('+') ? changed(context.value, what, -1) : (context.before[op] ?? context.value);
   return { change: { value }, effects: [{ type: 'has', value }] };
 }

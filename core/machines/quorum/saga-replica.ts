@@ -1,19 +1,19 @@
 /**
- * One node that does an operation once and undoes it once, whatever is sent twice, lost or overtaken.
+ * A node that applies and undoes each operation at most once, even if messages are duplicated, lost or reordered.
  *
  * Statechart:
  *   ● serving  ╌╌perform, undo, worked╌╌
  *
- * It remembers each operation by its id: a `perform` that comes again is answered and not done again; an `undo` that comes
- * first leaves a tombstone, at which the late `perform` is refused. What it does is to add, so that the undoing of one
- * leaves what others have added.
+ * It remembers operations by id. A repeated `perform` is answered without being applied again. An `undo` that arrives
+ * first leaves a tombstone, which rejects the late `perform`. Operations are additions, so undoing one preserves the
+ * others.
  *
  * Source: Garcia-Molina & Salem, Sagas (1987); "Distributed Systems: Hard Lessons from Production", quorum operation,
  * corrected.
  */
 
 import { setup } from 'xstate';
-import { doing, says, types, type Plan } from '../plan.ts';
+import { planAction, emits, types, type Plan } from '../plan.ts';
 import { changed, type Reaction } from './replica.ts';
 
 interface SagaReplicaInput {
@@ -41,15 +41,15 @@ type Message =
 type SagaReplicaEffect =
   | { type: 'post'; to: string; message: Message }
   | { type: 'work'; id: string; forMs: number }
-  /** What is there now, for the trace. */
+  /** Its current value, for the trace. */
   | { type: 'has'; value: string };
 
 type Replica = SagaReplicaContext;
-type Doing = Plan<Replica, SagaReplicaEffect>;
-type Told = { op: string; what: string; from: string };
+type Step = Plan<Replica, SagaReplicaEffect>;
+type Operation = { op: string; what: string; from: string };
 
-const act = doing<Replica, SagaReplicaEvent, SagaReplicaEffect>;
-const fateOf = ({ ops }: Replica, event: object) => ops[(event as Told).op];
+const act = planAction<Replica, SagaReplicaEvent, SagaReplicaEffect>;
+const fateOf = ({ ops }: Replica, event: object) => ops[(event as Operation).op];
 
 export const sagaReplicaMachine = setup({
   types: types<SagaReplicaInput, Replica, SagaReplicaEvent, SagaReplicaEffect>(),
@@ -60,15 +60,15 @@ export const sagaReplicaMachine = setup({
   },
   actions: {
     perform: act(perform),
-    answer: act((replica, { op, from }: Told) => said(from, answerTo(replica, op))),
-    answerAtLast: act((replica, { id }: { id: string }) => said(replica.askedBy[id]!, answerTo(replica, id))),
-    refuse: act((_, { op, from }: Told) => said(from, { type: 'failed', op, definite: true })),
+    answer: act((replica, { op, from }: Operation) => reply(from, answerTo(replica, op))),
+    answerAtLast: act((replica, { id }: { id: string }) => reply(replica.askedBy[id]!, answerTo(replica, id))),
+    refuse: act((_, { op, from }: Operation) => reply(from, { type: 'failed', op, definite: true })),
     undo: act(undo),
-    bury: act(({ ops }, { op, from }: Told) => ({
+    bury: act(({ ops }, { op, from }: Operation) => ({
       change: { ops: { ...ops, [op]: 'undone' } },
-      effects: said(from, { type: 'undone', op }).effects,
+      effects: reply(from, { type: 'undone', op }).effects,
     })),
-    confirm: act((_, { op, from }: Told) => said(from, { type: 'undone', op })),
+    confirm: act((_, { op, from }: Operation) => reply(from, { type: 'undone', op })),
   },
 }).createMachine({
   id: 'sagaReplica',
@@ -92,17 +92,17 @@ export const sagaReplicaMachine = setup({
   },
 });
 
-function said(to: string, message: Message): Doing {
-  return says({ type: 'post', to, message });
+function reply(to: string, message: Message): Step {
+  return emits({ type: 'post', to, message });
 }
 
-/** By when it is given, it may have been undone. */
+/** The operation may have been undone by the time it is answered. */
 function answerTo(replica: Replica, op: string): Message {
   if (fateOf(replica, { op }) !== 'done') return { type: 'failed', op, definite: true };
   return replica.reaction === 'resets' ? { type: 'failed', op, definite: false } : { type: 'performed', op };
 }
 
-function perform(replica: Replica, { op, what, from }: Told): Doing {
+function perform(replica: Replica, { op, what, from }: Operation): Step {
   const value = changed(replica.value, what);
   const ops = { ...replica.ops, [op]: 'done' } as const;
   const answered: SagaReplicaEffect =
@@ -115,7 +115,7 @@ function perform(replica: Replica, { op, what, from }: Told): Doing {
   };
 }
 
-function undo({ value: before, ops }: Replica, { op, what, from }: Told): Doing {
+function undo({ value: before, ops }: Replica, { op, what, from }: Operation): Step {
   const value = changed(before, what, -1);
   return {
     change: { value, ops: { ...ops, [op]: 'undone' } },

@@ -1,5 +1,5 @@
 /**
- * An operation on several nodes that a quorum has to do: finished everywhere when it has, undone everywhere when it cannot.
+ * A quorum operation as a saga: completed on every node if a quorum applies it, and undone on every node otherwise.
  *
  * Statechart:
  *   ● up              ──crashed───────────────────────────────────────────────▶ down
@@ -21,11 +21,11 @@
  *       undecided     ──restarted─────────────────────────────────────────────▶ up.compensating
  *       completing    ──restarted─────────────────────────────────────────────▶ up.completing
  *
- * Every server that may have done it is told to undo it: those who said so, those who said that they failed without being sure, and
- * those who said nothing; again and again, until each has confirmed. With a quorum it goes forward instead, and tells the
- * others again until they have done it too. The decision stands before it is acted on, in a log that outlives a crash:
- * one that starts again undecided undoes. The caller is told at once: `refused` as soon as n-q+1 have failed, `timeout`
- * at the end of the time, and both are definite only if nobody can have done it. A caller that gives up is a reason to undo.
+ * Undo goes to every node that may have applied the operation, including those that failed ambiguously or never
+ * answered, and is repeated until each confirms. With a quorum, the operation is instead repeated until every node has
+ * it. The decision is logged before it is acted on, and a coordinator that restarts undecided undoes. The caller is
+ * answered at once: `refused` when n-q+1 nodes have failed, or `timeout`. Both are definite only if no node can have
+ * applied it. A cancellation also leads to an undo.
  *
  * Source: Garcia-Molina & Salem, Sagas (1987); "Distributed Systems: Hard Lessons from Production", quorum operation,
  * corrected.
@@ -33,10 +33,10 @@
 
 import { setup } from 'xstate';
 import { settled, type Call, type Cancel, type Settled } from '../calls/layer.ts';
-import { doing, knows, says, types } from '../plan.ts';
-import { checkQuorum, doneBy, failure, hasQuorum, isBeyond, mayHave, type Council, type Votes } from './votes.ts';
+import { planAction, updates, emits, types } from '../plan.ts';
+import { checkQuorum, doneBy, failure, hasQuorum, isBeyond, mayHave, type QuorumConfig, type Votes } from './votes.ts';
 
-interface SagaInput extends Council {
+interface SagaInput extends QuorumConfig {
   name: string;
   /** How long it waits for a quorum; 5,000 by default. */
   timeoutMs?: number;
@@ -47,7 +47,7 @@ interface SagaInput extends Council {
 interface SagaContext extends Required<SagaInput> {
   call: Call;
   votes: Votes;
-  /** Who has confirmed that it is undone there. */
+  /** The nodes that have confirmed the undo. */
   undone: readonly string[];
 }
 
@@ -69,14 +69,14 @@ type SagaEffect =
 
 type Saga = SagaContext;
 
-const act = doing<Saga, SagaEvent, SagaEffect>;
+const act = planAction<Saga, SagaEvent, SagaEffect>;
 const opOf = ({ call }: Saga) => call.call;
-const told = ({ call }: Saga, nodes: readonly string[], type: 'perform' | 'undo'): SagaEffect[] =>
+const messagesTo = ({ call }: Saga, nodes: readonly string[], type: 'perform' | 'undo'): SagaEffect[] =>
   nodes.map((to) => ({ type: 'post', to, message: { type, op: call.call, what: call.payload! } }));
-const withoutIt = (saga: Saga) => saga.nodes.filter((node) => saga.votes[node] !== 'done');
+const notDoneYet = (saga: Saga) => saga.nodes.filter((node) => saga.votes[node] !== 'done');
 const stillToUndo = (saga: Saga) => mayHave(saga, saga.votes).filter((node) => !saga.undone.includes(node));
 
-/** One who is told to undo what it can have done no more. */
+/** The replies that a node can give to an undo. */
 const confirming = {
   undone: { guard: 'isOurs', actions: 'noteUndone' },
   failed: { guard: 'isOurs', actions: 'noteFailure' },
@@ -97,19 +97,19 @@ export const sagaMachine = setup({
     isNowhere: ({ context }) => stillToUndo(context).length === 0,
   },
   actions: {
-    begin: act((_, call: Call) => knows({ call, votes: {}, undone: [] })),
-    perform: act((saga) => says(...told(saga, withoutIt(saga), 'perform'))),
-    undo: act((saga) => says(...told(saga, stillToUndo(saga), 'undo'))),
-    notePerformed: act(({ votes }, { from }: { from: string }) => knows({ votes: { ...votes, [from]: 'done' } })),
+    begin: act((_, call: Call) => updates({ call, votes: {}, undone: [] })),
+    perform: act((saga) => emits(...messagesTo(saga, notDoneYet(saga), 'perform'))),
+    undo: act((saga) => emits(...messagesTo(saga, stillToUndo(saga), 'undo'))),
+    notePerformed: act(({ votes }, { from }: { from: string }) => updates({ votes: { ...votes, [from]: 'done' } })),
     noteFailure: act(({ votes }, { from, definite }: { from: string; definite: boolean }) =>
-      knows({ votes: { ...votes, [from]: definite ? 'refused' : 'unclear' } }),
+      updates({ votes: { ...votes, [from]: definite ? 'refused' : 'unclear' } }),
     ),
-    noteUndone: act(({ undone }, { from }: { from: string }) => knows({ undone: [...undone, from] })),
-    succeed: act((saga) => says(settled(saga.call, { type: 'succeeded' }))),
-    failRefused: act((saga) => says(settled(saga.call, failure(saga, saga.votes, 'refused')))),
-    failLate: act((saga) => says(settled(saga.call, failure(saga, saga.votes, 'timeout')))),
-    announceCompensated: act((saga) => says({ type: 'compensated', op: opOf(saga) })),
-    announceCompleted: act((saga) => says({ type: 'completed', op: opOf(saga) })),
+    noteUndone: act(({ undone }, { from }: { from: string }) => updates({ undone: [...undone, from] })),
+    succeed: act((saga) => emits(settled(saga.call, { type: 'succeeded' }))),
+    failRefused: act((saga) => emits(settled(saga.call, failure(saga, saga.votes, 'refused')))),
+    failLate: act((saga) => emits(settled(saga.call, failure(saga, saga.votes, 'timeout')))),
+    announceCompensated: act((saga) => emits({ type: 'compensated', op: opOf(saga) })),
+    announceCompleted: act((saga) => emits({ type: 'completed', op: opOf(saga) })),
   },
 }).createMachine({
   id: 'saga',

@@ -1,5 +1,5 @@
 /**
- * Somebody who has to find a service: looks its entry up, and again whenever that has changed.
+ * A client that discovers a service: it looks up the service's entry, and again whenever that changes.
  *
  * Statechart:
  *   ● away     ──connected───────────────▶ looking
@@ -15,7 +15,7 @@
 
 import { emit, setup } from 'xstate';
 import type { Request } from '../../zk/messages.ts';
-import { asks, type Replied } from '../session/events.ts';
+import { submit, type Replied } from '../session/events.ts';
 import { types } from '../plan.ts';
 
 interface LookupInput {
@@ -37,7 +37,7 @@ export const lookupMachine = setup({
     isUnanswered: ({ event }) => event.type === 'replied' && event.error === 'ConnectionLoss',
   },
   actions: {
-    look: emit(({ context: { path } }) => asks('look', { op: 'exists', path, watch: true })),
+    look: emit(({ context: { path } }) => submit('look', { op: 'exists', path, watch: true })),
   },
 }).createMachine({
   id: 'lookup',

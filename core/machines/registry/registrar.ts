@@ -1,5 +1,5 @@
 /**
- * A service that puts itself on a list: one ephemeral znode below the list's own, there as long as the session that made it.
+ * Registers a service as an ephemeral znode, which lasts as long as the session that created it.
  *
  * Statechart:
  *   * in any state  ──connected [registersAgain]───────────────────────────────────────▶ .registering
@@ -34,10 +34,11 @@
  *                   ──replied [hasDeleted]─────────────────────────────────────────────▶ withdrawn
  *     withdrawn     ╌╌connected╌╌
  *
- * Four strategies, the first three of which are common and wrong. `once`: it registers when it starts, and takes "already there" for
- * its own entry. `replacing`: it registers when it starts, and deletes whatever entry is in the way. `everySession`: it does as
- * `once`, but in each new session. `ownEntry`: in each new session it looks whose entry it finds, waits until another session's has
- * gone, and then makes its own. One that `restores` its entry also makes it again when somebody deletes it.
+ * There are four strategies, and the first three are common and wrong:
+ * - `once` registers at start-up, and assumes that an existing entry is its own.
+ * - `replacing` registers at start-up, and deletes any existing entry.
+ * - `everySession` is like `once`, but in each new session.
+ * - `ownEntry` checks the owner in each new session, and waits for another session's entry to go.
  *
  * Source: ZooKeeper Programmer's Guide, "Ephemeral Nodes"; akka-zk-cluster-seed issue 7, "Issues with fast restart and ephemeral
  * nodes"; apache/storm issue 5723.
@@ -47,16 +48,16 @@ import { assign, emit, setup } from 'xstate';
 import type { ErrorName } from '../../zk/errors.ts';
 import type { Request, Stat } from '../../zk/messages.ts';
 import { ancestorsOf, parentOf } from '../../zk/paths.ts';
-import { asks, type Replied } from '../session/events.ts';
-import { doing, nothing, says, types } from '../plan.ts';
+import { submit, type Replied } from '../session/events.ts';
+import { planAction, noChange, emits, types } from '../plan.ts';
 
 export interface RegistrarInput {
-  /** The entry: `/services/ana`. What is missing above it is made. */
+  /** The entry: `/services/ana`. Missing ancestors are created. */
   path: string;
   strategy: 'once' | 'replacing' | 'everySession' | 'ownEntry';
-  /** What the entry says, in base64; nothing unless given. */
+  /** The entry's data, in base64. Empty by default. */
   data?: string | null;
-  /** Whether it watches its entry, and makes it again when somebody has deleted it. For the strategy `ownEntry`. */
+  /** Whether it watches its entry and re-creates it after a deletion. For the strategy `ownEntry`. */
   restores?: boolean;
 }
 
@@ -68,7 +69,7 @@ interface RegistrarContext extends RegistrarInput {
 type RegistrarEvent =
   | { type: 'connected'; sessionId: string }
   | { type: 'notified'; event: string; path: string }
-  /** The service does not want to be on the list any more. */
+  /** Deregisters the service. */
   | { type: 'withdraw' }
   | Replied;
 
@@ -80,7 +81,7 @@ interface Answer {
   error: ErrorName | null;
 }
 
-const act = doing<RegistrarContext, RegistrarEvent, RegistrarEffect>;
+const act = planAction<RegistrarContext, RegistrarEvent, RegistrarEffect>;
 const answer = (of: Purpose, error: ErrorName | null) => ({ type: 'answer', params: { of, error } }) as const;
 
 export const registrarMachine = setup({
@@ -98,7 +99,7 @@ export const registrarMachine = setup({
     hasLooked: ({ event }) => event.type === 'replied' && event.id === 'look',
     hasDeleted: ({ event }) => event.type === 'replied' && event.id === 'delete',
     isAboutList: ({ event }) => event.type === 'replied' && event.id === 'makeList',
-    /** The ensemble will not have it, now or when asked again. */
+    /** An error that a retry won't fix. */
     isRefused: ({ event }) =>
       event.type === 'replied' &&
       event.id !== 'makeAbove' &&
@@ -120,21 +121,21 @@ export const registrarMachine = setup({
   },
   actions: {
     meetSession: assign(({ event }) => ({ sessionId: (event as { sessionId: string }).sessionId })),
-    /** Nobody waits for what is above the list: the answer for the list itself tells whether it is there. */
+    /** Doesn't wait for the ancestors: the reply for the list itself shows whether they exist. */
     makeList: act((context) => {
       const list = parentOf(context.path)!;
-      const make = (of: Purpose, path: string) => asks(of, { op: 'create', path, data: '', mode: 'persistent' });
-      return says(...ancestorsOf(list).map((path) => make('makeAbove', path)), make('makeList', list));
+      const make = (of: Purpose, path: string) => submit(of, { op: 'create', path, data: '', mode: 'persistent' });
+      return emits(...ancestorsOf(list).map((path) => make('makeAbove', path)), make('makeList', list));
     }),
     register: emit(({ context: { path, data = '' } }) => {
-      return asks('register', { op: 'create', path, data, mode: 'ephemeral' });
+      return submit('register', { op: 'create', path, data, mode: 'ephemeral' });
     }),
-    delete: emit(({ context: { path } }) => asks('delete', { op: 'delete', path, version: -1 })),
-    look: emit(({ context: { path } }) => asks('look', { op: 'exists', path, watch: true })),
-    /** For one who will not wait for what it finds. */
-    lookOnce: emit(({ context: { path } }) => asks('look', { op: 'exists', path, watch: false })),
+    delete: emit(({ context: { path } }) => submit('delete', { op: 'delete', path, version: -1 })),
+    look: emit(({ context: { path } }) => submit('look', { op: 'exists', path, watch: true })),
+    /** Sets no watch. */
+    lookOnce: emit(({ context: { path } }) => submit('look', { op: 'exists', path, watch: false })),
     attend: act(({ path, restores }) =>
-      restores ? says(asks('attend', { op: 'exists', path, watch: true })) : nothing,
+      restores ? emits(submit('attend', { op: 'exists', path, watch: true })) : noChange,
     ),
   },
 }).createMachine({

@@ -1,5 +1,5 @@
 /**
- * How long to wait before trying again, as a value: a wait follows from the one before it and one draw in [0, 1).
+ * Backoff strategies as pure functions: each wait follows from the previous one and a draw in [0, 1).
  *
  * Sources: Brooker, Exponential Backoff and Jitter (AWS Architecture Blog, 2015) for full, equal and decorrelated jitter;
  * Polly's DecorrelatedJitterBackoffV2 for `smooth`; KazooRetry of kazoo for `compounding`.
@@ -10,51 +10,49 @@ import { power, tanh, wholePower } from '../reproducible-math.ts';
 export type Backoff =
   /** At once. */
   | { kind: 'none' }
-  /** These, one after the other, and then the last for ever. */
+  /** These delays in order, with the last one repeated. */
   | { kind: 'listed'; delaysMs: readonly number[] }
   /** Always the same window. */
-  | ({ kind: 'fixed'; baseMs: number } & Chance)
+  | ({ kind: 'fixed'; baseMs: number } & Randomization)
   /** A window that grows by as much each time. */
-  | ({ kind: 'linear'; baseMs: number; incrementMs: number } & Chance)
+  | ({ kind: 'linear'; baseMs: number; incrementMs: number } & Randomization)
   /** A window that grows by a factor each time: `baseMs`, then `baseMs * factor`, and so on. */
-  | ({ kind: 'exponential'; baseMs: number; factor: number } & Chance)
+  | ({ kind: 'exponential'; baseMs: number; factor: number } & Randomization)
   /** Somewhere between the base and `factor` times the wait before: U(base, factor * previous). */
   | { kind: 'decorrelated'; baseMs: number; factor: number; capMs: number }
-  /** A smooth curve over (n + draw), less what it was the last time: no two clients near each other, and none at 0 twice. */
+  /** The increments of a smooth curve over (n + draw), which spreads clients out and never gives two waits near 0. */
   | { kind: 'smooth'; medianMs: number; factor: number; capMs: number }
   /**
-   * The wait grows from the wait before, chance included, so that chance adds up over the retries. The cap is of what is
-   * remembered: the wait itself may be `spread` longer.
+   * Each wait grows from the previous one including its jitter, so the jitter compounds. The cap applies to the carried
+   * value, and the wait itself may be `spread` longer.
    */
   | { kind: 'compounding'; baseMs: number; factor: number; spread: number; capMs: number };
 
-/** What is made of a window: the longest wait of that retry, before chance. */
-interface Chance {
+/** How a wait is derived from its window, which is the retry's delay before jitter. */
+interface Randomization {
   /** The minimum window; 0 by default. */
   floorMs?: number;
-  /** The window is never more. */
   windowCapMs?: number;
   jitter?: Jitter;
   /** To whole milliseconds, before the last cap. */
   round?: 'down' | 'nearest';
-  /** The wait is never more, whatever chance adds. */
+  /** Applied last, after the jitter. */
   capMs?: number;
 }
 
 /**
- * What chance does to a window: `full` anywhere between the floor and it, `equal` half of it and anywhere in the other half,
- * `plusMs` up to so much longer, `times` anywhere between two multiples of it, `stepMs` a whole multiple of that below the
- * window, and at least once that.
+ * `full`: between the floor and the window. `equal`: in the window's upper half. `plusMs`: up to that much longer.
+ * `times`: between two multiples of the window. `stepMs`: a positive multiple of the step, below the window.
  */
 export type Jitter =
   'none' | 'full' | 'equal' | { plusMs: number } | { times: readonly [from: number, to: number] } | { stepMs: number };
 
 /** One wait, and what the next one has to know. */
 export interface BackoffWait {
-  /** Of which retry, from 1. */
+  /** Counted from 1. */
   retry: number;
   delayMs: number;
-  /** What the growth remembers of this wait, when that is not the delay. */
+  /** The value that the next wait grows from, where that isn't the delay. */
   carried: number;
 }
 
@@ -68,11 +66,11 @@ export function nextWait(backoff: Backoff, previous: BackoffWait | undefined, dr
     case 'listed':
       return wait(backoff.delaysMs[Math.min(retry, backoff.delaysMs.length) - 1] ?? 0);
     case 'fixed':
-      return wait(withChance(backoff, backoff.baseMs, draw));
+      return wait(randomized(backoff, backoff.baseMs, draw));
     case 'linear':
-      return wait(withChance(backoff, backoff.baseMs + backoff.incrementMs * (retry - 1), draw));
+      return wait(randomized(backoff, backoff.baseMs + backoff.incrementMs * (retry - 1), draw));
     case 'exponential':
-      return wait(withChance(backoff, backoff.baseMs * wholePower(backoff.factor, retry - 1), draw));
+      return wait(randomized(backoff, backoff.baseMs * wholePower(backoff.factor, retry - 1), draw));
     case 'decorrelated': {
       const { baseMs, factor, capMs } = backoff;
       return wait(Math.min(capMs, between(baseMs, (previous?.delayMs ?? baseMs) * factor, draw)));
@@ -87,7 +85,7 @@ export function nextWait(backoff: Backoff, previous: BackoffWait | undefined, dr
   }
 }
 
-/** Whether chance has any part in it: without it, a wait needs no draw. */
+/** Whether a wait needs a draw. */
 export function isRandom(backoff: Backoff): boolean {
   switch (backoff.kind) {
     case 'none':
@@ -119,8 +117,8 @@ function smooth(
   return wait(Math.min(step * smoothScale * medianMs, capMs), reached);
 }
 
-function withChance(chance: Chance, grownMs: number, draw: number): number {
-  const { floorMs = 0, windowCapMs = Infinity, jitter = 'none', round, capMs = Infinity } = chance;
+function randomized(settings: Randomization, grownMs: number, draw: number): number {
+  const { floorMs = 0, windowCapMs = Infinity, jitter = 'none', round, capMs = Infinity } = settings;
   const windowMs = Math.max(floorMs, Math.min(grownMs, windowCapMs));
   const drawnMs = jittered(jitter, floorMs, windowMs, draw);
   const roundedMs = round === 'down' ? Math.floor(drawnMs) : round === 'nearest' ? Math.round(drawnMs) : drawnMs;

@@ -1,14 +1,14 @@
 /**
- * The policy that keeps a retry budget for all who share it: it lets a first call through, and another attempt at the same
- * thing only while the budget affords it. Else that attempt has failed as `overBudget`, and certainly did not happen.
+ * A shared retry budget as a layer. First attempts always pass, and retries pass while the budget affords them.
+ * Otherwise they fail with `overBudget`, and definitely didn't happen.
  *
  * Statechart:
  *   ● counting  ╌╌call, settled, cancel╌╌
  *
  *     many × retry ──call──▶ retry budget ──call──▶ breaker, endpoint, …
  *
- * A layer of its own, and no field of retry, so that retries and hedges share one. The price: who asks is told only after the wait, where
- * gRPC asks before.
+ * It is a separate layer so that retries and hedges can share one budget. Limitation: a retry is refused only after its
+ * backoff, whereas gRPC checks before.
  *
  * Sources: as budget.ts says.
  */
@@ -34,7 +34,7 @@ export interface RetryBudgetInput extends Addressed {
 
 interface RetryBudgetContext extends RetryBudgetInput {
   balance: Balance;
-  /** Calls under way, who made each, and what it cost if it is a retry. */
+  /** Calls in flight. `cost` is 0 unless the call is a retry. */
   underWay: readonly { call: string; from: string; cost: number }[];
   /** The error of each caller's last call; a caller does one thing at a time. Kept only when it matters. */
   lastErrors: Readonly<Record<string, string>>;
@@ -43,7 +43,7 @@ interface RetryBudgetContext extends RetryBudgetInput {
 type RetryBudgetEvent = Clocked<Call | Cancel | Settled>;
 type RetryBudgetEffect = Call | Cancel | Settled;
 
-/** Hosts run it `clocked`. Wires: call and cancel to the one below, settled to those above. */
+/** Run it `clocked`. Wires: call and cancel to the layer below, settled to those above. */
 export const retryBudgetMachine = setup({
   types: types<RetryBudgetInput, RetryBudgetContext, RetryBudgetEvent, RetryBudgetEffect>(),
   guards: {
@@ -61,7 +61,7 @@ export const retryBudgetMachine = setup({
     passOn: emit(({ context, event }) => forwardedCall(event as Call, context.name)),
     turnDown: emit(({ event }) => turnedAway(event as Call, 'overBudget')),
     reckon: assign(({ context, event }) => ({
-      balance: reckoned(context, event as Clocked<Settled>),
+      balance: balanceAfter(context, event as Clocked<Settled>),
       underWay: without(context, event),
       lastErrors: noted(context, event as Clocked<Settled>),
     })),
@@ -90,7 +90,7 @@ function isRetry(event: RetryBudgetEvent): boolean {
   return ((event as Call).attempt ?? 1) > 1;
 }
 
-/** 0 for what is no retry. */
+/** 0 for a first attempt. */
 function costOf({ budget, lastErrors }: RetryBudgetContext, event: RetryBudgetEvent): number {
   return isRetry(event) ? retryCost(budget, lastErrors[(event as Call).from]) : 0;
 }
@@ -109,7 +109,7 @@ function noted(context: RetryBudgetContext, event: Clocked<Settled>): RetryBudge
   return { ...context.lastErrors, [underWay(context, event)!.from]: outcome.error };
 }
 
-function reckoned(context: RetryBudgetContext, event: Clocked<Settled>): Balance {
+function balanceAfter(context: RetryBudgetContext, event: Clocked<Settled>): Balance {
   const { budget, balance, counts } = context;
   const { outcome, nowMs } = event;
   const { cost } = underWay(context, event)!;

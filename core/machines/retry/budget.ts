@@ -1,34 +1,34 @@
 /**
- * A retry budget as a value: tokens that come with calls or successes and go with retries or failures, so that retries stay a
- * share of the traffic however many of the calls fail. All in whole tokens: tenths would not add up.
+ * A retry budget as a value. Calls or successes earn tokens, and retries or failures spend them, so retries stay a
+ * bounded share of the traffic. Tokens are integers, because fractions wouldn't add up exactly.
  *
  * Sources: Finagle, RetryBudget; gRPC proposal A6, "Throttling Retry Attempts and Hedged RPCs"; Beyer et al., Site Reliability
  * Engineering, ch. 21; AWS SDKs and Tools Reference Guide, "Retry behavior".
  */
 
 export interface RetryBudget {
-  /** Tokens at the beginning. With a window, a reserve beside what the window holds. */
+  /** The initial tokens. With a window, a reserve on top of what the window holds. */
   reserve: number;
-  /** Tokens at most; Infinity where only the window bounds them. */
+  /** The maximum balance. Infinity if only the window bounds it. */
   most: number;
-  /** Come with every call that is not a retry. */
+  /** Earned by every call that isn't a retry. */
   perRequest: number;
   perSuccess: number;
   perFailure: number;
   perRetry: number;
-  /** Go with it instead where the attempt before failed of this error. */
+  /** Replaces `perRetry` when the previous attempt failed with one of these errors. */
   perRetryAfter?: Readonly<Record<string, number>>;
   /** A retry that succeeds brings back what it cost, and not `perSuccess`. */
   refunds?: boolean;
-  /** As many must be left after a retry. */
+  /** The balance that must remain after a retry. */
   keeps: number;
-  /** What came and went is forgotten after this long; without it, never. */
+  /** Deposits and withdrawals expire after this long. Never if absent. */
   windowMs?: number;
 }
 
 export interface Balance {
   tokens: number;
-  /** With a window: what came and went in each tenth of it, the oldest first. */
+  /** With a window: the net change in each tenth of it, oldest first. */
   slices: readonly { slice: number; change: number }[];
 }
 
@@ -92,7 +92,7 @@ export function openingBalance({ reserve }: RetryBudget): Balance {
   return { tokens: reserve, slices: [] };
 }
 
-/** @param error of which the attempt before failed. */
+/** @param error that of the previous attempt. */
 export function retryCost({ perRetry, perRetryAfter = {} }: RetryBudget, error: string | undefined): number {
   return error !== undefined && Object.hasOwn(perRetryAfter, error) ? perRetryAfter[error]! : perRetry;
 }
@@ -118,7 +118,7 @@ export function applyToBudget(
   return { ...balance, slices: [...kept.slice(0, -1), { slice, change: latest.change + change }] };
 }
 
-/** Tokens to spend: at least none, even when deposits were forgotten before the retries that they paid for. */
+/** Never negative, even if deposits have expired before the retries that they paid for. */
 export function tokensLeft({ windowMs, most }: RetryBudget, { tokens, slices }: Balance, nowMs: number): number {
   if (windowMs === undefined) return tokens;
   const oldest = sliceOf(windowMs, nowMs) - slicesPerWindow;

@@ -1,4 +1,4 @@
-/** KazooRetry by kazoo's own options and defaults, in seconds; and what a client makes of it. */
+/** KazooRetry with kazoo's own option names and defaults, in seconds. */
 
 import type { Backoff } from './backoff.ts';
 import type { KazooRetryPolicy } from './kazoo-retry.ts';
@@ -15,7 +15,7 @@ export function kazooRetry({ delay = 0.1, backoff = 2, max_jitter = 0.4, max_del
 }
 
 export interface KazooRetryOptions {
-  /** -1: without end. */
+  /** -1 for no limit. */
   max_tries?: number;
   delay?: number;
   backoff?: number;
@@ -40,7 +40,7 @@ export function kazoo211(options: KazooRetryOptions = {}): KazooRetryPolicy {
   return { ...common(options), totalCalls: max_tries === -1 ? Infinity : max_tries, deadlineClock: 'monotonic' };
 }
 
-/** What KazooClient gives its commands and its connection alike unless told otherwise: no end of tries, up to an hour apart. */
+/** KazooClient's defaults for commands and connections alike: unlimited tries, up to an hour apart. */
 export const clientDefaults = { max_tries: -1, max_delay: 3600 } as const satisfies KazooRetryOptions;
 
 function common(options: KazooRetryOptions): Omit<KazooRetryPolicy, 'totalCalls' | 'deadlineClock'> {

@@ -1,5 +1,5 @@
 /**
- * What KazooRetry makes of a connection: who dials again after how long, and what the client is told of it.
+ * KazooRetry applied to a connection: when it reconnects, and what the client is told.
  *
  * Statechart:
  *   ∥ thread
@@ -17,9 +17,9 @@
  *       suspended  ──opened─────────────────────────────────▶ connected
  *                  ──after lostAfter, always [isExhausted]──▶ lost
  *
- * As written, the client hears that its session is lost from the ensemble, once it can talk to it again, or when the tries are
- * used up: then nobody dials any more until it is restarted. With tries without end it hears nothing for as long as it is cut
- * off. Corrected, it says so by its own clock and goes on dialling.
+ * As written, the client learns that its session is lost when it reaches the ensemble again, or when the tries run out,
+ * after which it stops reconnecting until it is restarted. With unlimited tries it learns nothing while it is cut off.
+ * The corrected version reports the loss by its own clock, and keeps reconnecting.
  *
  * Source: kazoo 2.8.0, `ConnectionHandler.zk_loop`, `_connect_loop`, `_connect_attempt`; kazoo issue #62. Corrected: Apache
  * Curator, `ConnectionStateManager`.
@@ -30,7 +30,7 @@ import { types } from '../plan.ts';
 import { nextWait, type Backoff, type BackoffWait } from './backoff.ts';
 
 interface KazooConnectionInput {
-  /** In all, from one connection to the next: that which ended, and failed attempts. Infinity: without end. */
+  /** The attempts allowed between two connections, counting the one that ended. May be Infinity. */
   totalCalls: number;
   backoff: Backoff;
   /** After this long without a connection it says that the session is lost; Infinity: it waits to be told. */
@@ -38,7 +38,7 @@ interface KazooConnectionInput {
 }
 
 interface KazooConnectionContext extends KazooConnectionInput {
-  /** Since there was a connection. */
+  /** Since the last connection. */
   failures: number;
   wait: BackoffWait | undefined;
 }
@@ -49,7 +49,7 @@ type KazooConnectionEvent =
   | { type: 'failed' }
   | { type: 'dropped' }
   | { type: 'drawn'; draw: number }
-  /** Somebody calls `restart()`. */
+  /** The program calls `restart()`. */
   | { type: 'restarted' };
 type KazooConnectionEffect = { type: 'dial' | 'draw' | 'connected' | 'suspended' | 'lost' };
 

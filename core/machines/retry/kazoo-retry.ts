@@ -1,5 +1,5 @@
 /**
- * KazooRetry as it is written: makes a command again after a failure of the connection.
+ * KazooRetry as it is written: repeats a command after a connection error.
  *
  * Statechart:
  *   * in any state  ╌╌call, interrupted, cancel, stepped╌╌
@@ -16,8 +16,8 @@
  *                   ──after slice [hasMore]────────▶ sleeping
  *                   ──after slice [else]───────────▶ trying
  *
- * The deadline is looked at only between a failed call and the next, never while one is under way; and so is the interrupt, every
- * tenth of a second of a wait. The error that ends it hides the cause. Nothing asks whether a command may be made twice.
+ * It checks the deadline only between attempts, never during one, and the interrupt every tenth of a second of a wait.
+ * Its final error hides the cause. It doesn't check whether a command is safe to repeat.
  *
  * Source: kazoo 2.8.0 and 2.11.0, `KazooRetry.__call__`; kazoo issue #62.
  */
@@ -33,18 +33,18 @@ import {
   type Outcome,
   type Settled,
 } from '../calls/layer.ts';
-import { doing, types, type Clocked, type Plan } from '../plan.ts';
+import { planAction, types, type Clocked, type Plan } from '../plan.ts';
 
 export interface KazooRetryPolicy {
-  /** Calls made in all; Infinity: without end. */
+  /** Including the first. May be Infinity. */
   totalCalls: number;
   backoff: Backoff;
   retryOn: readonly string[];
-  /** From the first call, looked at between two of them. */
+  /** Counted from the first call, and checked only between calls. */
   deadlineMs: number;
-  /** A wall clock may be set, and the deadline with it. */
+  /** Setting a wall clock moves the deadline. */
   deadlineClock: 'wall' | 'monotonic';
-  /** Whether it looks during its waits if it should stop. */
+  /** Whether it checks for an interrupt while it waits. */
   interrupt: 'heeded' | 'none';
 }
 
@@ -69,17 +69,17 @@ type KazooRetryEvent = Clocked<
   | Cancel
   | Settled
   | { type: 'drawn'; draw: number }
-  /** Somebody wants it to stop. */
+  /** A request to stop retrying. */
   | { type: 'interrupted' }
   /** The wall clock was set. */
   | { type: 'stepped'; byMs: number }
 >;
 type KazooRetryEffect = Call | Settled | { type: 'draw' };
 
-/** How long it sleeps between two looks at the interrupt. */
+/** How often it checks for an interrupt. */
 const lookMs = 100;
 
-/** Hosts run it `clocked`. Wires: call to the one below, settled to those above. */
+/** Run it `clocked`. Wires: call to the layer below, settled to those above. */
 export const kazooRetryMachine = setup({
   types: types<KazooRetryInput, KazooRetryContext, KazooRetryEvent, KazooRetryEffect>(),
   delays: { slice: ({ context }) => sliceMs(context) },
@@ -89,7 +89,7 @@ export const kazooRetryMachine = setup({
     isRetryable: ({ context, event }) => isRetryable(context, event as Settled),
     isExhausted: ({ context }) => context.attempt >= context.totalCalls,
     endsTooLate: ({ context, event }) => event.nowMs + context.remainingMs >= context.stopAtMs,
-    // A wait of nothing is over before it looks.
+    // A zero wait ends before the check.
     isInterrupted: ({ context }) => context.interrupted && context.interrupt === 'heeded' && context.remainingMs > 0,
     hasMore: ({ context }) => leftAfterSlice(context) > 0,
     goesByWallClock: ({ context }) => context.deadlineClock === 'wall',
@@ -111,9 +111,9 @@ export const kazooRetryMachine = setup({
     interrupt: assign({ interrupted: true }),
     abandon: assign({ interrupted: true, abandoned: true }),
     setClock: assign(({ context, event }) => ({ stopAtMs: context.stopAtMs - (event as { byMs: number }).byMs })),
-    answer: doing((context: KazooRetryContext, event: Settled) => answered(context, event.outcome)),
-    fail: doing((context: KazooRetryContext) => answered(context, failedAs('retryFailed'))),
-    failInterrupted: doing((context: KazooRetryContext) => answered(context, failedAs('interrupted'))),
+    answer: planAction((context: KazooRetryContext, event: Settled) => answered(context, event.outcome)),
+    fail: planAction((context: KazooRetryContext) => answered(context, failedAs('retryFailed'))),
+    failInterrupted: planAction((context: KazooRetryContext) => answered(context, failedAs('interrupted'))),
     turnAway: emit(({ event }) => turnedAway(event as Call, 'full')),
   },
 }).createMachine({
@@ -179,7 +179,7 @@ function attemptId({ call, attempt }: KazooRetryContext): string {
   return `${call?.call}.${attempt}`;
 }
 
-/** It knows of no deadline but its own, and tells nobody. */
+/** It neither honours nor passes on the caller's deadline. */
 function attemptOf(context: KazooRetryContext): Call {
   const { leftMs: _, ...call } = context.call!;
   return { ...call, call: attemptId(context), from: context.name, attempt: context.attempt };

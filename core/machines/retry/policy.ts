@@ -1,30 +1,27 @@
 import type { Backoff } from './backoff.ts';
 
-/** What is retried, how often, how late and until when. */
+/** Which failures are retried, how often, and with what delays and deadline. */
 export interface RetryPolicy {
-  /** Calls made in all, the first included: 1 is no retry, Infinity no end. Libraries differ in what they count; we say it. */
+  /** Including the first, so 1 means no retry. May be Infinity. Libraries differ in what they count, hence the name. */
   totalCalls: number;
   backoff: Backoff;
-  /** Each call is given up after this long: it may have happened. Without it, a call is waited for as long as it takes. */
+  /** The timeout of each attempt, which may still have taken effect. No limit if absent. */
   tryTimeoutMs?: number;
-  /** All calls and waits together. What the caller has left counts too, if it is less. */
+  /** For all attempts and waits together. The caller's deadline applies if it is sooner. */
   deadlineMs?: number;
-  /** Whether what the caller has left counts, and is passed on to those below. */
+  /** Whether the caller's deadline applies and is passed on. */
   callersDeadline: 'kept' | 'ignored';
-  /** Failures worth another call, by the word for them. */
+  /** The errors that are worth retrying. */
   retryOn: 'anything' | readonly string[];
-  /** What may have happened is done again: `always`, or only if the call is idempotent or has a key. */
+  /** Whether a call that may have taken effect is always retried, or only if it is idempotent or has a key. */
   whenUnsure: 'always' | 'ifIdempotent';
-  /** What the server says of when to come back: it counts `instead` of the next wait, or the wait is `added` to it. */
+  /** Whether the server's Retry-After is ignored, used `instead` of the next wait, or `added` to it. */
   retryAfter: 'ignored' | 'instead' | 'added';
-  /** The error after the last try, which hides the cause. Without it the last failure is told as it was. */
+  /** The error to report after the last attempt, which hides the cause. By default, the last failure is reported. */
   exhaustedAs?: string;
 }
 
-/**
- * Failures that say nothing against the request itself. `overBudget` and `rejected` are not among them: whatever answers so means,
- * stop.
- */
+/** Failures that aren't the request's fault. `overBudget` and `rejected` are left out, because they mean stop. */
 export const transientErrors: readonly string[] = [
   'timeout',
   'throttled',

@@ -1,5 +1,5 @@
 /**
- * Retry: makes a call again after it has failed, as often, as late and for such failures as it is told.
+ * Retry: repeats a failed call according to its policy.
  *
  * Statechart:
  *   * in any state  ╌╌call, reconfigured╌╌
@@ -17,9 +17,8 @@
  *     waiting       ──cancel [isCurrent]─────────────────────────────────────────▶ idle
  *                   ──after backoff──────────────────────────────────────────────▶ trying
  *
- * One call at a time; then it is idle again. Before another call it asks: is this failure worth it, may the call be made twice,
- * are there calls left, will there be time after the wait? On top of a retry budget, that decides whether the
- * budget has one left.
+ * It handles one call at a time. It retries only if the error is retryable, the call is safe to repeat, attempts
+ * remain, and the wait ends before the deadline. A retry budget below it can also refuse the attempt.
  *
  * Sources: AWS Builders' Library, "Timeouts, retries, and backoff with jitter"; gRPC proposal A6; "Distributed Systems: Hard
  * Lessons from Production".
@@ -40,16 +39,16 @@ interface RetryInput extends RetryPolicy {
 interface RetryContext {
   name: string;
   policy: RetryPolicy;
-  /** The one that is being made, if any, and as it was heard. */
+  /** The call being handled, as it was received. */
   call: Call | null;
-  /** Which of its calls is the latest, from 1, and its name: `ana#3.2` is the second call for `ana#3`. */
+  /** The number of the latest attempt, from 1, and its id: `ana#3.2` is the second attempt at `ana#3`. */
   attempt: number;
   id: string;
-  /** When there is no use any more in an answer; Infinity: never. */
+  /** Infinity for no deadline. */
   deadlineAtMs: number;
   wait: BackoffWait | undefined;
   last: Failure;
-  /** Whether an earlier call, or the latest, may have happened though it failed. */
+  /** Whether any failed attempt may have taken effect. */
   unsure: boolean;
 }
 
@@ -60,11 +59,11 @@ type RetryEffect = Call | Cancel | Settled | { type: 'draw' };
 
 const timedOut: Failure = { type: 'failed', error: 'timeout', definite: false };
 
-/** Hosts run it `clocked`. Wires: call and cancel to the one below, settled to those above. */
+/** Run it `clocked`. Wires: call and cancel to the layer below, settled to those above. */
 export const retryMachine = setup({
   types: types<RetryInput, RetryContext, RetryEvent, RetryEffect>(),
   delays: {
-    /** For this call, and for all of them together; for ever, when neither is bounded. */
+    /** The sooner of the attempt's timeout and the overall deadline. */
     patience: ({ context, event }) => patienceMs(context, event.nowMs),
     backoff: ({ context }) => context.wait!.delayMs,
   },
@@ -80,7 +79,7 @@ export const retryMachine = setup({
     endsTooLate: ({ context, event }) => event.nowMs + context.wait!.delayMs >= context.deadlineAtMs,
   },
   actions: {
-    begin: assign(({ context: { policy }, event }) => begun(policy, event as Clocked<Call>)),
+    begin: assign(({ context: { policy }, event }) => firstAttempt(policy, event as Clocked<Call>)),
     try: emit(({ context, event }) => attemptOf(context, event.nowMs)),
     giveUpTry: emit(({ context }) => ({ type: 'cancel', call: context.id })),
     noteFailure: assign(({ context, event }) => noted(context, (event as Settled).outcome as Failure)),
@@ -166,7 +165,7 @@ export const retryMachine = setup({
   },
 });
 
-function begun(policy: RetryPolicy, call: Clocked<Call>): Partial<RetryContext> {
+function firstAttempt(policy: RetryPolicy, call: Clocked<Call>): Partial<RetryContext> {
   const deadlineAtMs = deadlineOf(policy, call);
   return { call, attempt: 1, id: attemptId(call, 1), deadlineAtMs, wait: undefined, last: timedOut, unsure: false };
 }
@@ -189,7 +188,7 @@ function deadlineOf({ deadlineMs = Infinity, callersDeadline }: RetryPolicy, eve
   return event.nowMs + Math.min(deadlineMs, callers);
 }
 
-/** How long the call that is made now is waited for. */
+/** How long to wait for an attempt that starts now. */
 function patienceMs({ policy: { tryTimeoutMs = Infinity }, deadlineAtMs }: RetryContext, nowMs: number): number {
   return Math.min(tryTimeoutMs, deadlineAtMs - nowMs);
 }
@@ -221,7 +220,7 @@ function planned({ policy: { backoff, retryAfter }, wait, last }: RetryContext, 
   return { ...next, delayMs: last.retryAfterMs + (retryAfter === 'added' ? next.delayMs : 0) };
 }
 
-/** What is said in the end: certain only if every one of the calls certainly did not happen. */
+/** The final failure. It is definite only if every attempt definitely didn't happen. */
 function verdict({ last, unsure, policy: { retryOn, exhaustedAs } }: RetryContext): Failure {
   const hidden = exhaustedAs !== undefined && (retryOn === 'anything' || retryOn.includes(last.error));
   return hidden ? { type: 'failed', error: exhaustedAs, definite: false } : { ...last, definite: !unsure };

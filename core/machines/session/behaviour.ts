@@ -45,7 +45,7 @@ export interface ClientBehaviour {
 }
 
 /**
- * The Java client of ZooKeeper 3.8, and the behaviour of our own: it never says by itself that its session has expired.
+ * The Java client of ZooKeeper 3.8, and our own client: it never declares its session expired by itself.
  *
  * `timeToNextPing` takes off a second and ends at ten, but only when something wakes the client's thread in between. That is not
  * modelled: an idle client sleeps through both and pings after a third of its timeout.
@@ -101,8 +101,8 @@ const curator5: ClientBehaviour = {
 };
 
 /**
- * Curator 5.9, which comes with the Java client of 3.9.3: LOST when that expires its session, or by Curator's own clock if that is
- * earlier. A client that gives up waiting for its first session is replaced by another that waits, and nobody hears of it.
+ * Curator 5.9, which comes with the Java client of 3.9.3: LOST when that expires its session, or by Curator's own clock
+ * if that is earlier. A client that gives up waiting for its first session is silently replaced by another.
  *
  * Source: the dependencies of Apache Curator 5.9.0; LOST came 14.5 s after SUSPENDED, with a timeout of 20 s and no server to reach.
  */
@@ -112,9 +112,9 @@ const curator59: ClientBehaviour = {
 };
 
 /**
- * kazoo 2.8: its wait for the next ping begins again with whatever comes in, so that a client that hears a great deal
- * and says nothing never pings. It sets no watch again: watchers get None and are forgotten. Its jitter is drawn again
- * for each wait, here for each connection; its list is shuffled again for each round, here once.
+ * kazoo 2.8: any incoming message restarts its ping timer, so a client that receives a lot and sends nothing never
+ * pings. It restores no watches: watchers get None and are forgotten. Limitation: kazoo draws its jitter for each wait
+ * and shuffles its servers for each round, whereas here that is once per connection and once in all.
  *
  * Source: `ConnectionHandler._connect_attempt`, `_connect`, `zk_loop`; `KazooClient._session_callback`,
  * `_reset_watchers`, `_RETRY_COMPAT_DEFAULTS` (the longest wait between two rounds is an hour); `KazooRetry.__call__`,
@@ -196,7 +196,7 @@ export function nextDial(
  * @param silentMs how long it had heard nothing when it was suspended.
  */
 export function remainingWaitMs({ givesUp }: ClientBehaviour, timeoutMs: number, silentMs: number): number {
-  if (givesUp === null) throw new Error('a client that never gives up does not wait to');
+  if (givesUp === null) throw new Error('a client that never gives up has no expiry timer');
   return Math.max(0, timeoutMs * givesUp.share - (givesUp.since === 'heard' ? silentMs : 0));
 }
 
@@ -210,7 +210,7 @@ function fraction(draw: number): number {
  *
  * Source: `StaticHostProvider` of Apache ZooKeeper 3.8.
  *
- * @param draw gives numbers in [0, 1): chance comes from outside.
+ * @param draw returns random numbers in [0, 1).
  */
 export function shuffled(servers: number, draw: () => number): number[] {
   const order = Array.from({ length: servers }, (_, index) => index);

@@ -45,8 +45,8 @@ export type SessionEvent =
   /** `silentMs`: since this client last heard from a server. */
   | { type: 'disconnected'; draw: number; silentMs?: number };
 
-/** @returns a request to a session, whose outcome comes back under this id. */
-export function asks<const Id extends string>(id: Id, request: Request) {
+/** The effect that submits a request to a session. Its outcome comes back under this id. */
+export function submit<const Id extends string>(id: Id, request: Request) {
   return { type: 'submit' as const, id, request };
 }
 

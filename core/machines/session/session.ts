@@ -1,5 +1,5 @@
 /**
- * A client's session: what one client may believe about its lease on the ensemble, and the connection that keeps it.
+ * A client's session: its belief about its lease on the ensemble, and the connection that keeps the lease alive.
  *
  * Statechart:
  *   ● connecting       ──received [accepts]───────────────────────────────────────▶ connected
@@ -53,10 +53,10 @@
  *                      ╌╌disconnected, submit╌╌
  *     closed           ╌╌disconnected, submit╌╌
  *
- * A ping goes out by the time since we last *sent*, never since we last heard: a client that hears a great deal and
- * says nothing must still tell the ensemble that it lives. Whatever ends a connection fails every request on it,
- * and every one still queued, with ConnectionLoss: it may have happened. Watches are set again on the next connection,
- * which tells what was missed. Where client libraries do otherwise: behaviour.ts.
+ * Pings are timed from the last message *sent*, not received, because a client that only receives must still show that
+ * it is alive. When a connection ends, every pending and queued request fails with ConnectionLoss, and may or may not
+ * have happened. Watches are restored on the next connection, which reports any missed events. behaviour.ts has the
+ * differences between client libraries.
  *
  * Source: ZooKeeper Programmer's Guide, "ZooKeeper Sessions"; `ClientCnxn` of 3.8 (connectTimeout, readTimeout,
  * SendThread.run, primeConnection, conLossPacket), which never declares its own session expired.
@@ -67,7 +67,7 @@ import type { ErrorName } from '../../zk/errors.ts';
 import { authXid, noPassword, noSession, pingXid, setWatchesXid } from '../../zk/messages.ts';
 import type { ConnectResponse, Notification, Reply, Request } from '../../zk/messages.ts';
 import { fifoAt, emptyFifo, enqueued, fifoOf, fifoItems, without, type Fifo } from '../fifo.ts';
-import { doing as doingPlan, types, type Plan } from '../plan.ts';
+import { planAction, types, type Plan } from '../plan.ts';
 import { clientPresets, dialTimeoutMs, nextDial, remainingWaitMs, pingIntervalMs, readTimeoutMs } from './behaviour.ts';
 import type { ClientBehaviour } from './behaviour.ts';
 import type {
@@ -124,7 +124,7 @@ export interface SessionContext {
   silentMs: number;
 }
 
-type Heard<M> = { message: M };
+type Received<M> = { message: M };
 type Disconnected = Extract<SessionEvent, { type: 'disconnected' }>;
 
 type Step = Plan<SessionContext, SessionEffect>;
@@ -207,38 +207,38 @@ export const sessionMachine = setup({
     canOpenAnother: ({ context }) => context.behaviour.afterExpiry === 'opensAnother' && !context.dialled,
   },
   actions: {
-    dial: doing(dial),
-    hangUp: doing(hangUp),
-    introduce: doing(introduce),
-    accept: doing((context, { message }: Heard<ConnectResponse>) => accept(context, message)),
-    lose: doing(lose),
-    failAttempt: doing(failAttempt),
-    giveUpSilent: doing(giveUpSilent),
-    giveUpConfused: doing((context) => giveUpConnection(context, 0)),
-    suspend: doing(suspend),
-    ask: doing(ask),
-    askToClose: doing((context) => ask(context, closing)),
-    hold: doing(hold),
-    answer: doing((context, { message }: Heard<Reply>) => answer(context, message)),
-    answerAuth: doing(answerAuth),
-    notify: doing((context, { message }: Heard<Notification>) => notify(context, message)),
-    ping: doing(() => ({ change: { pinged: true }, effects: [ping] })),
-    noteLife: doing(() => ({ change: { pinged: false }, effects: [] })),
-    noteContact: doing(() => ({ change: { silentMs: 0 }, effects: [] })),
-    noteGone: doing(() => ({ change: { dialled: false }, effects: [] })),
-    expire: doing((context) => expire(context, 'ensemble')),
-    disown: doing(({ nextXid }) => ({
+    dial: act(dial),
+    hangUp: act(hangUp),
+    introduce: act(introduce),
+    accept: act((context, { message }: Received<ConnectResponse>) => accept(context, message)),
+    lose: act(lose),
+    failAttempt: act(failAttempt),
+    giveUpSilent: act(giveUpSilent),
+    giveUpConfused: act((context) => giveUpConnection(context, 0)),
+    suspend: act(suspend),
+    ask: act(ask),
+    askToClose: act((context) => ask(context, closing)),
+    hold: act(hold),
+    answer: act((context, { message }: Received<Reply>) => answer(context, message)),
+    answerAuth: act(answerAuth),
+    notify: act((context, { message }: Received<Notification>) => notify(context, message)),
+    ping: act(() => ({ change: { pinged: true }, effects: [ping] })),
+    noteLife: act(() => ({ change: { pinged: false }, effects: [] })),
+    noteContact: act(() => ({ change: { silentMs: 0 }, effects: [] })),
+    noteGone: act(() => ({ change: { dialled: false }, effects: [] })),
+    expire: act((context) => expire(context, 'ensemble')),
+    disown: act(({ nextXid }) => ({
       change: {},
       effects: [{ type: 'send', message: { type: 'request', xid: nextXid, request: { op: 'closeSession' } } }],
     })),
-    expireByClock: doing((context) => expire(context, 'clock')),
-    denied: doing((context) => {
+    expireByClock: act((context) => expire(context, 'clock')),
+    denied: act((context) => {
       const { change, effects } = fail(context, 'AuthFailed');
       return { change, effects: [...effects, { type: 'authFailed' }] };
     }),
-    refuse: doing((_context, { id }: Submit) => refusal(id, 'SessionExpired')),
-    refuseUnknown: doing((_context, { id }: Submit) => refusal(id, 'AuthFailed')),
-    end: doing((context) => {
+    refuse: act((_context, { id }: Submit) => refusal(id, 'SessionExpired')),
+    refuseUnknown: act((_context, { id }: Submit) => refusal(id, 'AuthFailed')),
+    end: act((context) => {
       const { change, effects } = fail(context, 'ConnectionLoss');
       return { change, effects: [...effects, { type: 'closed' }] };
     }),
@@ -437,8 +437,8 @@ function isReply(event: SessionEvent): event is { type: 'received'; message: Rep
   return event.type === 'received' && event.message.type === 'reply';
 }
 
-function doing(plan: (context: SessionContext, event: never) => Step) {
-  return doingPlan<SessionContext, SessionEvent, SessionEffect>((context, event) => {
+function act(plan: (context: SessionContext, event: never) => Step) {
+  return planAction<SessionContext, SessionEvent, SessionEffect>((context, event) => {
     const { change, effects } = plan(context, event);
     return { context: changed(context, change), effects };
   });
@@ -511,20 +511,23 @@ function next(context: SessionContext, { draw }: Disconnected): Partial<SessionC
 }
 
 /** The highest xid; after it comes 1. Source: `ClientCnxn.getXid`. */
-const mostXid = 2 ** 31 - 2;
+const maxXid = 2 ** 31 - 2;
 
 /** Sends a request under the next xid. */
 function ask(context: SessionContext, { id, request, watcher }: PendingRequest): Step {
   if (request.op === 'auth') return showCredential(context, id, request);
-  const one = numbered(waiting(id, chrooted(request, context.chroot), watcher), context.nextXid);
-  return { change: { pending: enqueued(context.pending, one), nextXid: xidAfter(one.xid) }, effects: [sent(one)] };
+  const pending = numbered(waiting(id, chrooted(request, context.chroot), watcher), context.nextXid);
+  return {
+    change: { pending: enqueued(context.pending, pending), nextXid: xidAfter(pending.xid) },
+    effects: [sent(pending)],
+  };
 }
 
 /** Keeps a request until there is a connection. */
 function hold(context: SessionContext, { id, request, watcher }: PendingRequest): Step {
   if (request.op === 'auth') return { change: showCredential(context, id, request).change, effects: [] };
-  const one = waiting(id, chrooted(request, context.chroot), watcher);
-  return { change: { queued: enqueued(context.queued, one) }, effects: [] };
+  const queued = waiting(id, chrooted(request, context.chroot), watcher);
+  return { change: { queued: enqueued(context.queued, queued) }, effects: [] };
 }
 
 function showCredential(context: SessionContext, id: string, request: Request & { op: 'auth' }): Step {
@@ -630,7 +633,7 @@ function numbered({ id, request, watcher }: PendingRequest, xid: number): Pendin
 }
 
 function xidAfter(xid: number): number {
-  return xid === mostXid ? 1 : xid + 1;
+  return xid === maxXid ? 1 : xid + 1;
 }
 
 function sent({ xid, request }: Pending): SessionEffect {

@@ -57,12 +57,12 @@ interface Fired {
 /** A watch fires once; a persistent one stays. */
 export function fire(watches: ClientWatches, event: WatchEventType, path: string): Fired {
   const once = firedBy[event];
-  const told: ClientWatch[] = [];
-  for (const kind of once) for (const watch of watches[kind]) if (watch.path === path) told.push(watch);
-  const left = told.length === 0 ? watches : without(watches, once, path);
-  for (const watch of watches.persistent) if (watch.path === path) told.push(watch);
-  if (event !== 'NodeChildrenChanged') told.push(...watchesAbove(watches, path));
-  const watchers = Array.from(told, ({ watcher }) => watcher);
+  const fired: ClientWatch[] = [];
+  for (const kind of once) for (const watch of watches[kind]) if (watch.path === path) fired.push(watch);
+  const left = fired.length === 0 ? watches : without(watches, once, path);
+  for (const watch of watches.persistent) if (watch.path === path) fired.push(watch);
+  if (event !== 'NodeChildrenChanged') fired.push(...watchesAbove(watches, path));
+  const watchers = Array.from(fired, ({ watcher }) => watcher);
   return { watches: left, watchers: watchers.length > 1 ? [...new Set(watchers)] : watchers };
 }
 

@@ -1,5 +1,5 @@
 /**
- * Lets a call pass while it holds a permit: of a ZooKeeper lock, or of a semaphore of k.
+ * Passes a call on while it holds a permit of a ZooKeeper lock or semaphore.
  *
  * Statechart:
  *   * in any state  ╌╌call╌╌
@@ -13,9 +13,9 @@
  *                   ──released [else], failed [else]────────────────────────────────────▶ idle
  *                   ╌╌call, cancel╌╌
  *
- * The permit is asked for before the call and given back after it, however it ended. When the lock is doubted or lost in
- * the middle of a call, a gate that goes on does so with another one inside; a gate that stops takes the call back and
- * says that it may have happened. A caller that has waited too long goes away and gives back what may still come to it.
+ * It acquires the permit before the call and releases it afterwards, whatever the outcome. If the lock is doubted or
+ * lost during a call, `goesOn` continues, possibly alongside another holder. `stops` cancels the call and reports that
+ * it may have happened. After a timeout, it releases the permit if that still arrives.
  *
  * Source: "When LLM Failures Weren't About Load, But Timing"; ZooKeeper recipes, "Locks"; kazoo states, SUSPENDED: what
  * is held must not be relied on.
@@ -23,21 +23,21 @@
 
 import { assign, emit, setup } from 'xstate';
 import { settled, turnedAway, type Call, type Cancel, type Settled } from '../calls/layer.ts';
-import { doing, says, types, type Clocked } from '../plan.ts';
+import { planAction, emits, types, type Clocked } from '../plan.ts';
 
 export interface GateInput {
   name: string;
-  /** How long it waits for the permit; less, where less is left of the call's own deadline. */
+  /** How long it waits for the permit. The call's own deadline applies if it is sooner. */
   acquireTimeoutMs: number;
   /** What it does when the permit is doubted or lost in the middle of a call. */
   onDoubt: 'goesOn' | 'stops';
 }
 
 interface GateContext extends GateInput {
-  /** The call it is at work on, or was last. */
+  /** The current or last call. */
   call: Call | null;
   calledMs: number;
-  /** Came in while the permit of the last one was being given back, and when. */
+  /** A call that arrived while the previous permit was being released. */
   next: { call: Call; atMs: number } | null;
 }
 
@@ -72,11 +72,11 @@ export const gateMachine = setup({
     takeBack: emit(({ context }) => ({ type: 'cancel', call: context.call!.call })),
     answer: emit(({ context, event }) => settled(context.call!, (event as Settled).outcome)),
     answerLate: emit(({ context }) => turnedAway(context.call!, 'timeout')),
-    /** One call at a time: as many as there are at once need as many gates. */
+    /** A gate handles one call at a time, so concurrent calls need a gate each. */
     turnAway: emit(({ event }) => turnedAway(event as Call, 'full')),
     answerRefused: emit(({ context }) => turnedAway(context.call!, 'refused')),
-    answerDoubt: doing<GateContext, GateEvent, GateEffect>(({ call }, { type: error }: GateEvent) =>
-      says<GateEffect>(
+    answerDoubt: planAction<GateContext, GateEvent, GateEffect>(({ call }, { type: error }: GateEvent) =>
+      emits<GateEffect>(
         { type: 'cancel', call: call!.call },
         settled(call!, { type: 'failed', error, definite: false }),
       ),
@@ -118,7 +118,7 @@ export const gateMachine = setup({
       on: {
         call: [{ guard: 'hasNext', actions: 'turnAway' }, { actions: 'keep' }],
         cancel: { guard: 'isNext', actions: 'dropNext' },
-        // It came after all: give it back.
+        // The permit arrived after all, so release it.
         held: { target: 'leaving', reenter: true },
         released: [{ guard: 'hasNext', target: 'waiting', actions: 'takeNext' }, { target: 'idle' }],
         failed: [{ guard: 'hasNext', target: 'waiting', actions: 'takeNext' }, { target: 'idle' }],
@@ -133,7 +133,7 @@ function callOf(event: GateEvent): Call {
   return call;
 }
 
-/** What is left of the call's own deadline; without one, no end. */
+/** The time until the call's deadline, or Infinity. */
 function leftMs({ call, calledMs }: GateContext, nowMs: number): number {
   return (call!.leftMs ?? Infinity) - (nowMs - calledMs);
 }

@@ -4,8 +4,8 @@
  *     ana/gate ──call──▶ ana/retry ──call──▶ ana/breaker ──call──▶ ana/call ──post──▶ model
  *              ◀─settled─          ◀─settled─            ◀─settled─
  *
- * A layer is a value; what comes out are actors for a kernel, wired to each other. Who calls `ana/gate` names itself in
- * `from` and hears `settled`.
+ * A layer is a value, and a stack turns layers into wired actors for a kernel. A caller of `ana/gate` puts its address
+ * in `from` and receives `settled`.
  */
 
 import type { AnyStateMachine } from 'xstate';
@@ -18,25 +18,24 @@ export interface Layer {
   machine: AnyStateMachine;
   /** All of its input but `name`, which is its address. */
   input: object;
-  /** Shared: one for all calls. Per call: handles one at a time, so that there are as many as there are calls at once. */
+  /** `shared`: one instance handles all calls. `perCall`: there is an instance for each concurrent call. */
   kind: 'perCall' | 'shared';
   clocked?: boolean;
   /** How many concurrent calls it makes for each incoming one; 1 by default. */
   spreads?: number;
-  /** At the bottom: whether it says `connected` of a call before that goes out. */
+  /** For the bottom layer: whether it reports `connected` before it sends a call. */
   connects?: boolean;
   /** Whether it is told when a call below it gets its connection, whatever lies between. */
   waitsForConnection?: boolean;
   /**
-   * What else it needs, such as a lock and a session; and who of them hears what of it. What two ask for under one address
-   * is there once, and answers both.
+   * Its supporting actors, such as a lock and a session, and its wires to them. An actor that two layers ask for at the
+   * same address is shared.
    */
   beside?: (owner: string, address: string) => { actors: StackActors; wires: Record<string, string[]> };
   /** Absent at the bottom. */
   below?: Layer;
   /**
-   * Where more than one lies below: each by the name under which the input has its address. Its calls say in `to` which of
-   * them is meant.
+   * For several layers below, keyed by the input field that gets each one's address. Its calls select one with `to`.
    */
   branches?: Readonly<Record<string, Layer>>;
 }
@@ -58,14 +57,14 @@ interface StackOptions {
   callers?: readonly string[];
 }
 
-/** A call made from there. */
+/** The layer, or the outside callers, above a layer. */
 interface Above {
-  /** Whose it is: `ana`. */
+  /** The stack's name: `ana`. */
   owner: string;
-  /** Who hears how it ended: one actor but at the top. */
-  hears: readonly string[];
+  /** The recipients of `settled`. Only the top layer can have several. */
+  callers: readonly string[];
   callsAtOnce: number;
-  /** Under which name it knows what lies below, where it has to tell several apart. */
+  /** The branch through which it calls, if it has several. */
   branch?: string;
 }
 
@@ -74,7 +73,7 @@ export function stack(name: string, top: Layer, options: StackOptions = {}): Sta
   return stacks({ [name]: top }, options);
 }
 
-/** The same for several at once. A shared layer that lies in more than one of them is one actor, with no owner's name before it. */
+/** Several stacks at once. A shared layer that is in more than one becomes one actor, whose address has no owner. */
 export function stacks(tops: Record<string, Layer>, options: StackOptions = {}): StackActors {
   const actors: StackActors = {};
   const layerOf = new Map<string, Layer>();
@@ -92,31 +91,31 @@ export function stacks(tops: Record<string, Layer>, options: StackOptions = {}):
     const owner = owners.size === 1 ? [...owners][0]! : '';
     const address = unused(owner === '' ? layer.name : `${owner}/${layer.name}`);
     const callsAtOnce = above.reduce((sum, above) => sum + above.callsAtOnce, 0);
-    const hears = [...new Set(above.flatMap((parent) => parent.hears))];
+    const callers = [...new Set(above.flatMap((parent) => parent.callers))];
     for (const other of above) connect(actors, other, address);
-    if (layer.kind === 'shared') return add(layer, owner, address, hears, callsAtOnce);
-    if (callsAtOnce === 1) return add(layer, owner, address, hears, 1);
+    if (layer.kind === 'shared') return add(layer, owner, address, callers, callsAtOnce);
+    if (callsAtOnce === 1) return add(layer, owner, address, callers, 1);
     const lanes = Array.from({ length: callsAtOnce }, (_, index) => `${address}-${index + 1}`);
-    const wires = { call: lanes, cancel: lanes, settled: hears.slice() };
+    const wires = { call: lanes, cancel: lanes, settled: callers.slice() };
     actors[address] = { machine: lanesMachine, input: { name: address, lanes }, wires };
     for (const lane of lanes) add(layer, owner, lane, [address], 1);
   }
 
-  function add(layer: Layer, owner: string, address: string, hears: readonly string[], callsAtOnce: number): void {
+  function add(layer: Layer, owner: string, address: string, callers: readonly string[], callsAtOnce: number): void {
     const { machine, input, clocked, below, branches = {}, spreads = 1 } = layer;
     layerOf.set(address, layer);
     const beside = layer.beside?.(owner, address);
-    const wires = { settled: hears.slice(), ...beside?.wires };
+    const wires = { settled: callers.slice(), ...beside?.wires };
     actors[address] = { machine, input: { ...input, name: address }, wires, ...(clocked && { clocked }) };
-    for (const [at, actor] of Object.entries(beside?.actors ?? {})) actors[at] = both(actors[at], actor);
-    const own = { owner, hears: [address], callsAtOnce: callsAtOnce * spreads };
+    for (const [at, actor] of Object.entries(beside?.actors ?? {})) actors[at] = mergeWires(actors[at], actor);
+    const own = { owner, callers: [address], callsAtOnce: callsAtOnce * spreads };
     if (below) wait(below, own);
-    for (const [branch, one] of Object.entries(branches)) wait(one, { ...own, branch });
+    for (const [branch, branchLayer] of Object.entries(branches)) wait(branchLayer, { ...own, branch });
   }
 
   for (const [owner, layer] of Object.entries(tops))
-    wait(layer, { owner, hears: options.callers ?? [], callsAtOnce: options.callsAtOnce ?? 1 });
-  // The tallest first: by then all who lie above it are placed.
+    wait(layer, { owner, callers: options.callers ?? [], callsAtOnce: options.callsAtOnce ?? 1 });
+  // Tallest first, so that every layer above it has been placed.
   for (let layer = tallest(waiting); layer; layer = tallest(waiting)) {
     const above = waiting.get(layer)!;
     waiting.delete(layer);
@@ -135,10 +134,10 @@ function heightOf({ below, branches = {} }: Layer): number {
   return Math.max(0, ...[...(below ? [below] : []), ...Object.values(branches)].map((layer) => 1 + heightOf(layer)));
 }
 
-/** Those who lie above call down; at the top they are somebody else's, and wire themselves. */
-function connect(actors: StackActors, { hears, branch }: Above, address: string): void {
-  for (const notice of hears) {
-    const actor = actors[notice];
+/** Wires the layers above to this address. Outside callers aren't among `actors`, and wire themselves. */
+function connect(actors: StackActors, { callers: hears, branch }: Above, address: string): void {
+  for (const caller of hears) {
+    const actor = actors[caller];
     if (!actor) continue;
     const below = [...new Set([...(actor.wires['call'] ?? []), address])];
     Object.assign(actor.wires, { call: below, cancel: below.slice() });
@@ -146,12 +145,12 @@ function connect(actors: StackActors, { hears, branch }: Above, address: string)
   }
 }
 
-/** One actor, heard by those of either. */
-function both(a: StackActor | undefined, b: StackActor): StackActor {
+/** Merges the wires of two declarations of one actor. */
+function mergeWires(a: StackActor | undefined, b: StackActor): StackActor {
   if (!a) return b;
   const types = [...Object.keys(a.wires), ...Object.keys(b.wires)];
-  const hears = (type: string) => [...new Set([...(a.wires[type] ?? []), ...(b.wires[type] ?? [])])];
-  return { ...a, wires: Object.fromEntries(types.map((type) => [type, hears(type)])) };
+  const subscribers = (type: string) => [...new Set([...(a.wires[type] ?? []), ...(b.wires[type] ?? [])])];
+  return { ...a, wires: Object.fromEntries(types.map((type) => [type, subscribers(type)])) };
 }
 
 /** `ana/retry`, and for a second one in the same stack `ana/retry-2`. */
@@ -169,12 +168,12 @@ function numbering(actors: StackActors): (address: string) => string {
 }
 
 /**
- * Who hears that there is a connection for a call: every timeout that the call came through, whatever lies between. Each knows
- * its own calls by their names, so that no policy in between has to pass the news on.
+ * Wires `connected` to every timeout that a call came through. Each recognises its calls by their ids, so the policies
+ * in between needn't forward it.
  *
  * @param layerOf by the address of its actor.
- * @throws when one waits for a connection and somebody at the bottom of it says nothing of it: it would take what went out long
- * ago for what was never sent.
+ * @throws if a timeout waits for a connection that the bottom layer never reports. It would treat calls that were sent
+ * as unsent.
  */
 export function tellOfConnections(actors: StackActors, layerOf: ReadonlyMap<string, Layer>): void {
   const above = callersOf(actors);
@@ -191,10 +190,11 @@ export function tellOfConnections(actors: StackActors, layerOf: ReadonlyMap<stri
   for (const [address, { connects, below, branches }] of layerOf) {
     if (below || branches) continue;
     const tells = Object.fromEntries((above.get(address) ?? []).map((caller) => [caller, waiting(caller)]));
-    const told = [...new Set(Object.values(tells).flat())];
-    if (connects) Object.assign(actors[address]!.wires, { connected: told });
+    const subscribers = [...new Set(Object.values(tells).flat())];
+    if (connects) Object.assign(actors[address]!.wires, { connected: subscribers });
     if (connects) Object.assign(actors[address]!.input, { tells });
-    else if (told.length > 0) throw new Error(`"${told[0]}" waits for connections, of which "${address}" says nothing`);
+    else if (subscribers.length > 0)
+      throw new Error(`"${subscribers[0]}" waits for connections, of which "${address}" says nothing`);
   }
 }
 

@@ -11,7 +11,7 @@
  */
 
 import { setup } from 'xstate';
-import { doing, types, type Plan } from '../plan.ts';
+import { planAction, types, type Plan } from '../plan.ts';
 
 export interface StockInput {
   /** How many there were before the first order. */
@@ -33,7 +33,7 @@ type StockEffect =
   /** The count has changed. */
   | { type: 'has'; count: number };
 
-const act = doing<Stock, StockEvent, StockEffect>;
+const act = planAction<Stock, StockEvent, StockEffect>;
 
 export const stockMachine = setup({
   types: types<StockInput, Stock, StockEvent, StockEffect>(),

@@ -1,12 +1,13 @@
 import { wholePower } from '../reproducible-math.ts';
 
-/** How a worker goes about its work: what the two forms of the pool differ in. */
+/** The settings in which the published and the corrected worker pool differ. */
 export interface TaskRules {
   /**
-   * `persistent`: create `pending/ID`, then delete `available/ID`: two requests, and nothing takes them back.
-   * `ephemeral`: create `pending/ID`, which goes with the session; `available/ID` is deleted when the work is done.
-   * `transaction`: both in one, under a name that says whose claim it is, beside an ephemeral `workers/OWNER`; who finds
-   * nothing to do gives back the claims of owners who are gone. A task that is done stands in `done/ID`.
+   * - `persistent`: create `pending/ID`, then delete `available/ID`. Nothing undoes these two requests.
+   * - `ephemeral`: create `pending/ID`, which goes with the session, and delete `available/ID` when the work is done.
+   * - `transaction`: both in one multi, under a name that includes the owner, who also has an ephemeral
+   *   `workers/OWNER`. Idle workers release the claims of owners that are gone. A finished task is recorded in
+   *   `done/ID`.
    */
   claim: 'persistent' | 'ephemeral' | 'transaction';
   /** How long a listing may take before the worker backs off; null: for as long as the session lives. */
@@ -24,18 +25,18 @@ export interface TaskRules {
   shard: { index: number; of: number } | null;
   /** `led`: an elected worker lists and claims alone, and steps down before it works. */
   turns: 'free' | 'led';
-  /** With nothing to do: be told of a change. Either way it looks again after `pollMs`. */
+  /** Whether an idle worker sets a watch. Either way it lists again after `pollMs`. */
   watches: boolean;
   pollMs: number;
-  /** With nothing left to do, now or later: go. */
+  /** Whether it exits when no work is left. */
   leaves: boolean;
-  /** The session timeout it counts on: granted less, it says so. Null: it does not look. */
+  /** It reports a granted session timeout below this. Null for no check. */
   countsOnMs: number | null;
 }
 
 /**
- * A pool of workers as its authors first have it: everybody lists all tasks, picks one, tries to create its claim, and
- * lists again at once when another was first.
+ * The original pool: every worker lists all tasks, picks one and tries to claim it, and lists again at once if it
+ * loses.
  *
  * Source: kazoo issue #62.
  */
@@ -54,12 +55,12 @@ export const taskRulesAsWritten: TaskRules = {
 };
 
 /**
- * The same with claims that go when the session does, and tasks that stay on offer until they are done: nothing is lost
- * for ever, and a slow worker loses the claim and works on.
+ * The same with ephemeral claims, and tasks that stay available until they are done. No task is lost, but a slow worker
+ * can lose its claim and keep working.
  */
 export const withEphemeralClaims: TaskRules = { ...taskRulesAsWritten, claim: 'ephemeral' };
 
-/** One transaction a claim, a bound on every listing, and nobody asks again without having waited. */
+/** Each claim is one transaction, every listing has a timeout, and every retry backs off. */
 export const taskRulesCorrected: TaskRules = {
   claim: 'transaction',
   callTimeoutMs: 5000,

@@ -1,5 +1,5 @@
 /**
- * A worker that looks for a task nobody has claimed, and what it does when there is none.
+ * A worker that looks for an unclaimed task, with three ways to wait when there is none.
  *
  * Statechart:
  *   * in any state   ──expired──────────────────────────▶ .stopped
@@ -47,7 +47,7 @@ import { assign, emit, setup } from 'xstate';
 import type { ReplyBody, Request } from '../../zk/messages.ts';
 import { joinPath } from '../../zk/paths.ts';
 import { types, when } from '../plan.ts';
-import { asks, type Replied } from '../session/events.ts';
+import { submit, type Replied } from '../session/events.ts';
 
 export interface TaskSeekerInput {
   /** Others create `open` and `claims` below it. */
@@ -102,8 +102,8 @@ export const taskSeekerMachine = setup({
     isStirred: ({ context }) => context.isStirred,
   },
   actions: {
-    listOpen: emit(({ context }) => asks('list-open', listing(context, 'open'))),
-    listClaims: emit(({ context }) => asks('list-claims', listing(context, 'claims'))),
+    listOpen: emit(({ context }) => submit('list-open', listing(context, 'open'))),
+    listClaims: emit(({ context }) => submit('list-claims', listing(context, 'claims'))),
     noteOpen: assign(({ context, event }) => {
       const tasks = namesIn(event).sort();
       const first = context.offset % Math.max(1, tasks.length);
@@ -115,7 +115,7 @@ export const taskSeekerMachine = setup({
     }),
     /** The task may have been finished since it was listed. */
     claim: emit(({ context }) =>
-      asks('claim', {
+      submit('claim', {
         op: 'multi',
         ops: [
           { op: 'check', path: pathOf(context, 'open'), version: -1 },
@@ -127,7 +127,7 @@ export const taskSeekerMachine = setup({
     announceMissed: emit(({ context }) => ({ type: 'missed', task: context.untried[0]! })),
     skipTried: assign(({ context }) => ({ untried: context.untried.slice(1) })),
     finish: emit(({ context }) =>
-      asks('finish', {
+      submit('finish', {
         op: 'multi',
         ops: [
           { op: 'delete', path: pathOf(context, 'open'), version: -1 },

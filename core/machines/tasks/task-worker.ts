@@ -84,15 +84,15 @@
  *   ◉ stopped
  *   ◉ gone
  *
- * As written, a claim is two requests: create `pending/ID`, delete `available/ID`. Creating decides, and who is second
- * (NodeExists) lists again at once. A worker that dies between the two leaves a task on offer that nobody can claim; one that
- * dies after them leaves one that nobody is offered. With many workers for few tasks nearly all they do is lose.
+ * As written, a claim is two requests: create `pending/ID`, then delete `available/ID`. The create decides, and a loser
+ * (NodeExists) lists again at once. A worker that dies between the two leaves a task that is offered but can't be
+ * claimed. One that dies after them leaves a task that is never offered again. With many workers and few tasks, nearly
+ * all claims fail.
  *
- * Corrected, a claim is one transaction under the owner's name. Who finds nothing to do gives back the claims of owners
- * whose sessions are over; so that of two who have worked on a task one is recorded, the record is a transaction as well
- * and fails for a worker that does not own the claim any more. The work itself may still be done twice: what it changes must
- * check the token, or be told nothing but what is recorded. A listing may take so long and no longer, who loses waits
- * before it asks again, and when there are more workers than tasks those that aren't needed go home.
+ * In the corrected version, a claim is one transaction that names its owner. Idle workers release the claims of owners
+ * whose sessions have ended. Recording a result is a transaction too, and fails for a worker that has lost its claim,
+ * so only one result is recorded. The work itself may still run twice, so whatever it changes must check the token or
+ * use only recorded results. Listings have a timeout, losers back off, and surplus workers exit.
  *
  * Source: kazoo issue #62; ZooKeeper Programmer's Guide, "ZooKeeper Sessions", and its `multi`. Full jitter: AWS
  * Architecture Blog, "Exponential Backoff And Jitter".
@@ -127,7 +127,7 @@ interface Claim {
 interface TaskContext extends TaskWorkerInput {
   /** The session id without `0x`, which marks its claims. Empty without a session. */
   owner: string;
-  /** Listings begun: an answer to one that was given up is not taken for the next. */
+  /** Counts listings, so that the reply to an abandoned one isn't mistaken for the next. */
   lists: number;
   /** What the last listing offered, less what has been tried since. */
   offered: Names;
@@ -135,7 +135,7 @@ interface TaskContext extends TaskWorkerInput {
   /** How many tasks the last listing had, and how many workers had nothing else to do then, as far as it knows. */
   left: number;
   idle: number;
-  /** With which probability to attempt, and with which to stay at all. */
+  /** The probabilities of attempting a claim, and of staying in the pool. */
   share: number;
   stays: number;
   /** Attempts left before it lists again. */
@@ -178,7 +178,7 @@ type TaskEffect =
   | { type: 'listed'; names: number; bytes: number }
   | { type: 'claimed' | 'begun' | 'finished'; task: string; token: number }
   | { type: 'missed' | 'recovered'; task: string }
-  /** What it has done, or was about to do, counts for nothing: the claim is not its own any more. */
+  /** The claim is no longer its own, so its work on these tasks doesn't count. */
   | { type: 'forfeited'; tasks: string[] }
   | { type: 'shortLease'; countsOnMs: number; grantedMs: number }
   | { type: 'stopped'; error: string };
@@ -190,7 +190,7 @@ type Of = { of: Purpose };
 type Drawn = Extract<TaskEvent, { type: 'drawn' }>;
 type Connected = Extract<TaskEvent, { type: 'connected' }>;
 
-/** A listing may take too long: then it goes on from there. */
+/** Moves on to `target` if a listing times out. */
 const givenUp = <const Target extends string>(target: Target) =>
   ({
     initial: 'deciding',
@@ -240,7 +240,7 @@ const claiming = {
     },
   },
   claimed: { always: [{ guard: 'isPersistent', target: 'pruning' }, { target: 'tallying' }] },
-  // As written: whatever becomes of it.
+  // As written, the result is ignored.
   pruning: {
     tags: 'calls',
     description: 'clears the way',
@@ -270,7 +270,7 @@ const working = {
     on: {
       replied: [
         { guard: when('done', 'finish'), target: 'continuing', actions: ['tellFinished', 'drop'] },
-        // In one session nobody else takes the claim away: the first answer, which was lost, was yes.
+        // Within a session no other worker can remove the claim, so the first request, whose reply was lost, succeeded.
         { guard: 'wasUnsure', target: 'continuing', actions: ['tellFinished', 'drop'] },
         { guard: when('unknown', 'finish'), target: 'finishing', reenter: true, actions: 'doubt' },
         { guard: when('noNode', 'finish'), target: 'continuing', actions: ['tellForfeited', 'drop'] },
@@ -292,7 +292,7 @@ const working = {
   },
 } as const;
 
-/** With nothing to do: looking after the claims of those who are gone, and then waiting. */
+/** While idle, it recovers the claims of dead workers and then waits. */
 const resting = {
   tags: 'idle',
   description: 'has nothing to do',
@@ -345,7 +345,7 @@ const resting = {
       on: {
         replied: [
           { guard: when('done', 'recover'), target: 'sorting', actions: ['tellRecovered', 'dropOrphan'] },
-          // Given back by another, or perhaps by us: looking again will tell.
+          // Another worker released it, or perhaps we did. The next listing will show.
           { guard: when('answered', 'recover'), target: 'sorting', actions: 'dropOrphan' },
         ],
       },
@@ -384,7 +384,7 @@ export const taskWorkerMachine = setup({
     hasWork: ({ context }) => context.held.length > 0,
     foundNone: ({ context }) => context.foundNone,
     backsOff: ({ context }) => context.backOff !== null,
-    // To miss nothing between looking and being told, it looks once more, and leaves the watch in doing so.
+    // It lists once more to set the watch, so that no change is missed in between.
     wantsWatch: ({ context }) => context.watches && !context.watching,
     mustRecord: ({ context, event }) => isOurWork(context, event) && context.claim === 'transaction',
     mustRetire: ({ context, event }) => isOurWork(context, event) && context.claim === 'ephemeral',
@@ -398,7 +398,7 @@ export const taskWorkerMachine = setup({
     isOfPool: ({ context, event }) =>
       event.type === 'notified' &&
       [joinPath(context.path, 'available'), joinPath(context.path, 'workers')].includes(event.path),
-    // For good: who works in transactions hears of the end of its session by itself.
+    // A permanent error. In transaction mode, an expired session is handled separately.
     refused: ({ context, event }, { of }: Of) => {
       const error = outcome(context, event, of) ?? null;
       const passes = error === 'ConnectionLoss' || (error === 'SessionExpired' && context.claim === 'transaction');
@@ -406,17 +406,17 @@ export const taskWorkerMachine = setup({
     },
   },
   actions: {
-    enlist: asks('enlist'),
-    list: asks('list'),
-    claim: asks('claim'),
-    verify: asks('verify'),
-    prune: asks('prune'),
-    finish: asks('finish'),
-    retire: asks('retire'),
-    clear: asks('clear'),
-    inspect: asks('inspect'),
-    muster: asks('muster'),
-    recover: asks('recover'),
+    enlist: submit('enlist'),
+    list: submit('list'),
+    claim: submit('claim'),
+    verify: submit('verify'),
+    prune: submit('prune'),
+    finish: submit('finish'),
+    retire: submit('retire'),
+    clear: submit('clear'),
+    inspect: submit('inspect'),
+    muster: submit('muster'),
+    recover: submit('recover'),
     draw: emit({ type: 'draw' }),
     work: emit(({ context }) => ({ type: 'work', id: workId(context), forMs: context.workMs })),
     acquire: emit({ type: 'acquire' }),
@@ -436,13 +436,13 @@ export const taskWorkerMachine = setup({
     tellStopped: emit(({ event }) => ({ type: 'stopped', error: String((event as { error: unknown }).error) })),
     meetSession: assign(({ event }) => ({ owner: (event as Connected).sessionId.slice(2) })),
     loseSession: assign(() => withoutSession),
-    takeList: assign(({ context, event }) => taken(context, namesIn(event))),
+    takeList: assign(({ context, event }) => withListing(context, namesIn(event))),
     giveUpList: assign(({ context }) => {
       return { lists: context.lists + 1, losses: context.losses + 1, foundNone: false };
     }),
     missList: assign(({ context }) => ({ lists: context.lists + 1 })),
     pick: assign(({ context, event }) => picked(context, (event as Drawn).draw)),
-    keep: assign(({ context, event }) => kept(context, event)),
+    keep: assign(({ context, event }) => withClaim(context, event)),
     countLoss: assign(({ context }) => ({ losses: context.losses + 1 })),
     drawWait: assign(({ context, event }) => ({ waitMs: backOffMs(context, (event as Drawn).draw) })),
     // By now, those that began when it did may be done as well.
@@ -480,7 +480,7 @@ export const taskWorkerMachine = setup({
   initial: 'idle',
   on: {
     connected: [{ guard: 'hasTooLittle', actions: ['tellShortLease', 'meetSession'] }, { actions: 'meetSession' }],
-    // As written nobody listens to what the session says.
+    // As written, session events are ignored.
     expired: { guard: 'inTransaction', target: '.lapsed', actions: ['tellAllForfeited', 'loseSession'] },
     notified: { guard: 'isOfPool', actions: 'noteStir' },
   },
@@ -573,7 +573,7 @@ function availableOf({ path }: TaskContext, task: string): string {
   return joinPath(joinPath(path, 'available'), task);
 }
 
-/** `pending/ID`; in a transaction `pending/ID:OWNER`, so that nobody deletes another's claim for his own. */
+/** `pending/ID`, or `pending/ID:OWNER` in a transaction, so that a worker can't delete another's claim by mistake. */
 function pendingOf({ path, claim, owner }: TaskContext, task: string): string {
   return joinPath(joinPath(path, 'pending'), claim === 'transaction' ? `${task}:${owner}` : task);
 }
@@ -597,12 +597,12 @@ function namesIn(event: TaskEvent): Names {
   return (event as { body: Extract<ReplyBody, { op: 'getChildren' }> }).body.children;
 }
 
-/** What a listing takes on the wire, less the reply's header: a count, and a length before each name. */
+/** A listing's size on the wire, without the reply's header: a count, and a length before each name. */
 export function bytesOf(names: Names): number {
   return 4 + 4 * names.length + charactersIn(names);
 }
 
-/** FNV-1a, 32 bits: whose shard a task is in. */
+/** 32-bit FNV-1a, which assigns a task to a shard. */
 export function shardHash(task: string): number {
   let hash = 0x811c9dc5;
   for (let at = 0; at < task.length; at++) hash = Math.imul(hash ^ task.charCodeAt(at), 0x01000193);
@@ -619,7 +619,7 @@ function isOurWork(context: TaskContext, event: TaskEvent): boolean {
   return event.type === 'worked' && event.id === workId(context);
 }
 
-/** Listings may be given up: an answer to one of those must not be taken for the answer to the next. */
+/** Listings can be abandoned, so their ids are numbered. */
 const listings: readonly Purpose[] = ['list', 'inspect', 'muster'];
 
 /** The id of a request, apart from those of a lock in the same session. */
@@ -627,8 +627,8 @@ function idOf({ lists }: TaskContext, purpose: Purpose): string {
   return listings.includes(purpose) ? `task/${purpose}-${lists}` : `task/${purpose}`;
 }
 
-/** @returns asks the ensemble for what this takes. */
-function asks(purpose: Purpose) {
+/** An action that submits the request for a purpose. */
+function submit(purpose: Purpose) {
   return emit<TaskContext, TaskEvent, undefined, TaskEvent, TaskEffect>(({ context }) => {
     return { type: 'submit', id: idOf(context, purpose), request: requests[purpose](context) };
   });
@@ -643,8 +643,8 @@ const requests: Record<Purpose, (context: TaskContext) => Request> = {
   },
   list: ({ path, watching }) => ({ op: 'getChildren', path: joinPath(path, 'available'), watch: watching }),
   /**
-   * A create within a multi is told the name and not the stat; a setData is, and with it the czxid of what was created.
-   * Deleting from `available` is what decides: one claim of a task can, however many there are.
+   * In a multi, a create returns no stat, so a setData follows to get the czxid. The delete from `available` decides
+   * the race, because only one can succeed.
    */
   claim: (context) => {
     const [path, data] = [pendingOf(context, context.wanted), textData(context.name)];
@@ -694,7 +694,7 @@ function textData(text: string): string {
   return toBase64(encodeUtf8(text));
 }
 
-/** What goes with a session: its name, and its claims; those who find them will give them back. */
+/** The state that is lost with a session. Other workers will release its claims. */
 const withoutSession: Partial<TaskContext> = {
   owner: '',
   held: [],
@@ -705,19 +705,19 @@ const withoutSession: Partial<TaskContext> = {
   unsure: false,
 };
 
-/** A task claimed again is other work. */
+/** Includes the token, because a task that is claimed again is new work. */
 function workId({ held: [first] }: TaskContext): string {
   return first ? `${first.task}/${first.token}` : '';
 }
 
-/** This many stay however few tasks are left. All of them leave by chance only once in e²⁰ pools. */
+/** This many stay however few tasks are left, so that all of them leave in only one of e²⁰ pools. */
 const fewest = 20;
 
-/** How many are wanted, and with which probability this one is among them. */
+/** How many workers are needed, and the probability that this one is among them. */
 function wantedFor(tasks: number, context: TaskContext): Partial<TaskContext> {
   const { workers, attempts, turns, leaves } = context;
   if (attempts === 'always' || turns === 'led') return { share: 1, stays: 1 };
-  // Every task that has gone since the last listing keeps somebody busy.
+  // Every task that has gone since the last listing keeps one worker busy.
   const idle = Math.min(workers, Math.max(1, context.idle - context.left + tasks));
   const wanted = leaves ? Math.min(idle, Math.max(tasks, fewest)) : idle;
   return {
@@ -729,8 +729,8 @@ function wantedFor(tasks: number, context: TaskContext): Partial<TaskContext> {
   };
 }
 
-/** A listing has come: its own share of the tasks while there is any of it, then anybody's. */
-function taken(context: TaskContext, names: Names): Partial<TaskContext> {
+/** Handles a listing. It prefers the tasks of its own shard while there are any. */
+function withListing(context: TaskContext, names: Names): Partial<TaskContext> {
   const { shard, batch, watching } = context;
   const own = shard ? [...names].filter((name) => shardHash(name) % shard.of === shard.index) : names;
   return {
@@ -744,7 +744,7 @@ function taken(context: TaskContext, names: Names): Partial<TaskContext> {
   };
 }
 
-/** The draw that was below the share is even below it, and so serves to pick as well. */
+/** A draw below `share` is still uniform within that range, so it can pick the task too. */
 function picked({ offered, share, tries }: TaskContext, draw: number): Partial<TaskContext> {
   const at = Math.min(offered.length - 1, Math.floor((draw / share) * offered.length));
   // With no try left it lists again before it picks another.
@@ -753,7 +753,7 @@ function picked({ offered, share, tries }: TaskContext, draw: number): Partial<T
 }
 
 /** The claim is made, or found to have been made. */
-function kept({ held, wanted }: TaskContext, event: TaskEvent): Partial<TaskContext> {
+function withClaim({ held, wanted }: TaskContext, event: TaskEvent): Partial<TaskContext> {
   return { held: [...held, { task: wanted, token: tokenIn(event) }], losses: 0 };
 }
 
@@ -763,10 +763,10 @@ function tokenIn(event: TaskEvent): Claim['token'] {
   return body.results.flatMap((result) => ('stat' in result ? [result.stat.czxid] : []))[0]!;
 }
 
-/** A worker without a turn, since its session has expired, would otherwise ask for one without end. */
+/** Keeps a worker whose session has expired from asking for a turn in a tight loop. */
 const withoutTurnMs = 1000;
 
-/** Full jitter: anywhere between nothing and what has doubled with every loss in a row. */
+/** Full jitter: between 0 and a window that doubles with each consecutive loss. */
 export function backOffMs({ backOff, losses }: Pick<TaskContext, 'backOff' | 'losses'>, draw: number): number {
   if (!backOff) return withoutTurnMs;
   let mostMs = backOff.firstMs;

@@ -1,5 +1,5 @@
 /**
- * One queue before one or more servers, first come first served: what queueing theory calls M/D/1, M/M/c, M/M/c/c.
+ * A FIFO queue in front of one or more servers: M/D/1, M/M/c or M/M/c/c in queueing theory.
  *
  * Statechart:
  *   * in any state  ──scale [willBeFree]──────▶ .free
@@ -10,8 +10,8 @@
  *     saturated     ──worked [else]───────────▶ free
  *                   ╌╌call, worked╌╌
  *
- * A server that works on a call whose caller has given up works for nothing, and in an overload that may be all it does.
- * With `dropsDead` it looks at what is left of a call's deadline before it begins, and passes over those that are dead.
+ * Serving a call whose caller has given up is wasted work, and under overload that may be all a server does. With
+ * `dropsDead`, it skips calls whose deadline has passed.
  *
  * Source: Kendall's notation; Erlang (1917); Dean and Barroso, The Tail at Scale (2013); Google's SRE book, "Addressing
  * Cascading Failures", on deadline propagation.
@@ -20,7 +20,7 @@
 import { setup } from 'xstate';
 import { fifoAt, emptyFifo, enqueued, fifoOf, fifoLength, fifoItems, without, type Fifo } from '../fifo.ts';
 import { settled, type Call, type Cancel, type Settled } from '../calls/layer.ts';
-import { doing, knows, nothing, says, types, type Plan } from '../plan.ts';
+import { planAction, updates, noChange, emits, types, type Plan } from '../plan.ts';
 import { fixed, needsDraw, serviceTimeMs, type Spread } from '../workload/service-time.ts';
 
 export interface WorkerQueueInput {
@@ -40,7 +40,7 @@ export interface WorkerQueueInput {
 
 interface Job {
   call: string;
-  /** The actor to notify of the outcome; absent once nobody is waiting. */
+  /** The actor to notify of the outcome. Absent after a cancellation. */
   from?: string;
   /** When its caller will have given up. */
   deadMs?: number;
@@ -55,7 +55,7 @@ interface WorkerQueueContext extends WorkerQueueInput {
   isMute?: boolean;
 }
 
-type Heard<E> = E & { nowMs?: number };
+type Timed<E> = E & { nowMs?: number };
 type Worked = { type: 'worked'; id: string };
 type Drawn = { type: 'drawn'; draw: number };
 /** From now on a call takes this long, on average. */
@@ -65,12 +65,12 @@ type Scale = { type: 'scale'; servers: number };
 /** Whether its answers get lost from now on; the work is still done. */
 type Mute = { type: 'mute'; isMute: boolean };
 
-type WorkerQueueEvent = Heard<Call | Cancel | Worked | Drawn | Slow | Scale | Mute>;
+type WorkerQueueEvent = Timed<Call | Cancel | Worked | Drawn | Slow | Scale | Mute>;
 type WorkerQueueEffect = Settled | { type: 'draw' } | { type: 'work'; id: string; forMs: number };
 type Step = Plan<WorkerQueueContext, WorkerQueueEffect>;
 type Queue = WorkerQueueContext;
 
-const act = doing<WorkerQueueContext, WorkerQueueEvent, WorkerQueueEffect>;
+const act = planAction<WorkerQueueContext, WorkerQueueEvent, WorkerQueueEffect>;
 
 export const workerQueueMachine = setup({
   types: types<WorkerQueueInput, WorkerQueueContext, WorkerQueueEvent, WorkerQueueEffect>(),
@@ -79,19 +79,19 @@ export const workerQueueMachine = setup({
     hasRoom: ({ context }) => context.waitingRoom === undefined || fifoLength(context.waiting) < context.waitingRoom,
     staysSaturated: ({ context, event }) =>
       context.serving.length > context.servers ||
-      firstAlive(context, (event as Heard<Worked>).nowMs) < fifoLength(context.waiting),
+      firstAlive(context, (event as Timed<Worked>).nowMs) < fifoLength(context.waiting),
     willBeFree: ({ context, event }) => context.serving.length + fifoLength(context.waiting) < (event as Scale).servers,
   },
   actions: {
-    begin: act((queue, event: Heard<Call>) => begin(queue, [jobOf(event)])),
-    enqueue: act((queue, event: Heard<Call>) => knows({ waiting: enqueued(queue.waiting, jobOf(event)) })),
-    refuse: act((_queue, event: Call) => says(...[ended(jobOf(event), 'full')].flat())),
+    begin: act((queue, event: Timed<Call>) => begin(queue, [jobOf(event)])),
+    enqueue: act((queue, event: Timed<Call>) => updates({ waiting: enqueued(queue.waiting, jobOf(event)) })),
+    refuse: act((_queue, event: Call) => emits(...[ended(jobOf(event), 'full')].flat())),
     answer: act(answer),
     work: act(work),
     takeBack: act(takeBack),
     scale: act(scale),
-    mute: act((_queue, { isMute }: Mute) => knows({ isMute })),
-    slowDown: act((_queue, { serviceMs }: Slow) => knows({ serviceMs })),
+    mute: act((_queue, { isMute }: Mute) => updates({ isMute })),
+    slowDown: act((_queue, { serviceMs }: Slow) => updates({ serviceMs })),
   },
 }).createMachine({
   id: 'workerQueue',
@@ -130,7 +130,7 @@ export const workerQueueMachine = setup({
   },
 });
 
-/** The servers take these on; how long they will be at it may be chance's to say. */
+/** Starts serving jobs. A random service time needs a draw first. */
 function begin({ serving, drawing, serviceMs, spread = fixed }: Queue, jobs: readonly Job[]): Step {
   const asks = needsDraw(spread) ? jobs.map(({ call }) => call) : [];
   const effects = jobs.map(({ call }) =>
@@ -144,8 +144,8 @@ function work({ drawing, serviceMs, spread = fixed }: Queue, { draw }: Drawn): S
   return { change: { drawing: drawing.slice(1) }, effects: [{ type: 'work', id: drawing[0]!, forMs }] };
 }
 
-/** A call is done; the server that is free now takes the first that is worth it. */
-function answer(queue: Queue, { id, nowMs }: Heard<Worked>): Step {
+/** A call is done, and the freed server takes the next that is still wanted. */
+function answer(queue: Queue, { id, nowMs }: Timed<Worked>): Step {
   const done = queue.serving.find(({ call }) => call === id);
   const dead = Array.from({ length: firstAlive(queue, nowMs) }, (_, index) => fifoAt(queue.waiting, index)!);
   const serving = queue.serving.filter((job) => job !== done);
@@ -168,8 +168,8 @@ function scale(queue: Queue, { servers }: Scale): Step {
 }
 
 function takeBack(queue: Queue, { call }: Cancel): Step {
-  if (!queue.hearsCancel) return nothing;
-  return knows({
+  if (!queue.hearsCancel) return noChange;
+  return updates({
     waiting: fifoOf(fifoItems(queue.waiting).filter((job) => job.call !== call)),
     serving: queue.serving.map((job) => (job.call === call ? { call } : job)),
   });
@@ -184,7 +184,7 @@ function firstAlive({ waiting, dropsDead }: Queue, nowMs: number | undefined): n
   return index;
 }
 
-function jobOf({ call, from, leftMs, nowMs }: Heard<Call>): Job {
+function jobOf({ call, from, leftMs, nowMs }: Timed<Call>): Job {
   return { call, from, ...(leftMs !== undefined && nowMs !== undefined && { deadMs: nowMs + leftMs }) };
 }
 

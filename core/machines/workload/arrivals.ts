@@ -1,5 +1,5 @@
 /**
- * Calls that come by themselves, whether or not the ones before have been answered: an open workload.
+ * An open workload: calls arrive whether or not earlier ones have been answered.
  *
  * Statechart:
  *   * in any state  ╌╌burst, pace, reconfigured╌╌
@@ -11,18 +11,18 @@
  *                   ──after gap [else]────▶ asking
  *     done
  *
- * With gaps that are exponential it is a Poisson process; with fixed ones, a metronome. `burst` makes many at once.
+ * With exponential gaps it is a Poisson process. `burst` makes many calls at once.
  *
  * Source: Schroeder, Wierman and Harchol-Balter, Open Versus Closed (2006).
  */
 
 import { assign, emit, setup } from 'xstate';
 import type { Call, Reconfigured, Settled } from '../calls/layer.ts';
-import { doing, types, type Plan } from '../plan.ts';
+import { planAction, types, type Plan } from '../plan.ts';
 import { fixed, needsDraw, serviceTimeMs, type Spread } from './service-time.ts';
 
 export interface ArrivalsInput {
-  /** Its own address: its calls are `name#1`, `name#2`, and it hears how they ended. */
+  /** Its own address. Its calls are `name#1`, `name#2` and so on. */
   name: string;
   /** Time from one call to the next, on average. */
   gapMs: number;
@@ -46,7 +46,7 @@ export interface ArrivalsInput {
 interface ArrivalsContext extends ArrivalsInput {
   made: number;
   nextMs: number;
-  /** The chance of the next call. */
+  /** The draw for the next call. */
   draw: number;
 }
 
@@ -59,7 +59,7 @@ type Burst = { type: 'burst'; calls: number };
 type ArrivalsEvent = { type: 'start' } | Drawn | Pace | Burst | Settled | Reconfigured<{ keyed: boolean }>;
 type ArrivalsEffect = (Call & { to?: string }) | { type: 'draw' };
 
-const act = doing<ArrivalsContext, ArrivalsEvent, ArrivalsEffect>;
+const act = planAction<ArrivalsContext, ArrivalsEvent, ArrivalsEffect>;
 
 export const arrivalsMachine = setup({
   types: types<ArrivalsInput, ArrivalsContext, ArrivalsEvent, ArrivalsEffect>(),

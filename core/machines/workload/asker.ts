@@ -1,5 +1,5 @@
 /**
- * Somebody who asks one question, and leaves when the answer takes too long.
+ * A user who makes one call, and leaves if the answer takes too long.
  *
  * Statechart:
  *   ● quiet     ──start────────────────────────────▶ waiting
@@ -10,7 +10,7 @@
  *     failed
  *     gone
  *
- * To close a page tells nobody: the work that was begun for it goes on. With `cancels`, the call is taken back.
+ * Closing a page doesn't notify the server, so the work continues. With `cancels`, the call is cancelled.
  *
  * Source: Google's SRE book, "Addressing Cascading Failures", on work for clients that have given up.
  */
@@ -23,16 +23,16 @@ export interface AskerInput extends Addressed {
   patienceMs: number;
   /** What it asks for: `+1`. */
   payload?: string;
-  /** Whether those below hear that it has left. */
+  /** Whether it cancels the call when it leaves. */
   cancels?: boolean;
-  /** Names what is asked for, so that it can be told from the same wish had twice. */
+  /** An idempotency key. */
   key?: string;
 }
 
 type AskerEvent = { type: 'start' } | Settled;
 type AskerEffect = Call | Cancel;
 
-/** Wires: call and cancel to the one below. */
+/** Wires: call and cancel to the layer below. */
 export const askerMachine = setup({
   types: types<AskerInput, AskerInput, AskerEvent, AskerEffect>(),
   delays: { patience: ({ context }) => context.patienceMs },

@@ -1,5 +1,5 @@
 /**
- * One who wants an answer from the model: through a gate if there is one, and again after a while when throttled.
+ * A client of the model. It goes through a gate if there is one, and retries after a delay when it is throttled.
  *
  * Statechart:
  *   ● idle        ──start [hasNoGate]──────────────────────▶ calling
@@ -16,9 +16,8 @@
  *   ◉ done
  *   ◉ refused
  *
- * A caller without a gate goes from idle straight to calling. One who holds a lock keeps it while it backs off, as
- * `with lock: call()` does; when the lock is doubted or lost in the middle of a call, the call goes on: nothing can
- * take it back from the model.
+ * A caller keeps its lock while it backs off, as `with lock: call()` does. If the lock is doubted or lost during a
+ * call, the call continues, because the model can't cancel it.
  *
  * Source: "When LLM Failures Weren't About Load, But Timing".
  */

@@ -1,5 +1,5 @@
 /**
- * A service that is well but for a call now and then, and at times is not well at all: it refuses every call or every second one, or says nothing.
+ * A service whose calls occasionally fail, and which can also go down, lose half its capacity, or hang.
  *
  * Statechart:
  *   * in any state  ──broke─────────────────▶ .down
@@ -19,12 +19,11 @@
  *       atOther     ──call──────────────────▶ atLost
  *     hanging       ╌╌call, worked╌╌
  *
- * Of the calls that it hears while it is well each fails with the same probability, whatever became of those before. It asks
- * chance once for each failure, namely how many go well before the next: the same law as a throw for every call.
- * While it hangs it keeps what it is asked, and answers it late or never; connections it accepts all the same, for that is its
- * kernel's to do. While it is down nobody listens, and a connection is refused as every call is. Calls are sent in turn to two
- * instances: when one of them is lost, every second call fails. It answers at once, until it is told to be `slow`; any number of
- * calls is served at the same time.
+ * While it is healthy, calls fail independently with the same probability. It draws once per failure for the number of
+ * successes before the next, which gives the same distribution as one draw per call. While it hangs, it holds calls and
+ * answers them late or never, but its kernel still accepts connections. While it is down, connections and calls are
+ * refused. Calls alternate between two instances, so losing one fails every second call. It answers at once unless it
+ * is told to be `slow`, and serves any number of calls concurrently.
  *
  * Source: "Distributed Systems: Hard Lessons from Production", whose breaker stands before such a service.
  */
@@ -32,21 +31,20 @@
 import { setup } from 'xstate';
 import { accepted, type Accepted, type ConnectAsked, type Asking } from '../calls/layer.ts';
 import { naturalLog } from '../reproducible-math.ts';
-import { doing, knows, says, types, type Plan } from '../plan.ts';
+import { planAction, updates, emits, types, type Plan } from '../plan.ts';
 
 interface FlakyServiceInput {
-  /** With which probability a call fails while it is well: from 0 to 1. */
+  /** The probability that a call fails while the service is healthy. */
   failing: number;
 }
 
 interface FlakyServiceContext extends FlakyServiceInput {
-  /** How many calls go well before the next fails. */
+  /** How many calls succeed before the next failure. */
   wellFor: number;
   /** How long a call takes. */
   serviceMs: number;
-  /** Calls that it is at work on. */
   serving: readonly Asking[];
-  /** Calls that it has heard, or done, while it hung and has not answered, oldest first. */
+  /** Calls that arrived or finished while it hung and are still unanswered, oldest first. */
   held: readonly Held[];
 }
 
@@ -72,7 +70,7 @@ type FlakyServiceEvent =
   | Fails
   /** From now on every call is refused; nothing is answered; every second call is refused. */
   | { type: 'broke' | 'hung' | 'lostInstance' }
-  /** It is well again, and answers whatever hangs, or has forgotten it. */
+  /** It is healthy again. `recovered` answers the held calls, and `restarted` drops them. */
   | { type: 'recovered' | 'restarted' };
 
 type FlakyServiceEffect =
@@ -83,9 +81,9 @@ type FlakyServiceEffect =
   | { type: 'post'; to: string; message: { type: 'answered'; call: string } }
   | { type: 'post'; to: string; message: { type: 'refused'; call: string; error: 'broken'; definite: false } };
 
-type Does = Plan<FlakyServiceContext, FlakyServiceEffect>;
+type Step = Plan<FlakyServiceContext, FlakyServiceEffect>;
 
-const act = doing<FlakyServiceContext, FlakyServiceEvent, FlakyServiceEffect>;
+const act = planAction<FlakyServiceContext, FlakyServiceEvent, FlakyServiceEffect>;
 
 export const flakyServiceMachine = setup({
   types: types<FlakyServiceInput, FlakyServiceContext, FlakyServiceEvent, FlakyServiceEffect>(),
@@ -94,8 +92,8 @@ export const flakyServiceMachine = setup({
     isDue: ({ context }) => context.wellFor === 0,
   },
   actions: {
-    draw: act((): Does => says({ type: 'draw' })),
-    note: act(({ failing }, { draw }: { draw: number }) => knows({ wellFor: before(failing, draw) })),
+    draw: act((): Step => emits({ type: 'draw' })),
+    note: act(({ failing }, { draw }: { draw: number }) => updates({ wellFor: successesBeforeFailure(failing, draw) })),
     serve: act((context, event: Asked) => {
       const { change, effects } = serve(context, [event]);
       return { change: { ...change, wellFor: context.wellFor - 1 }, effects };
@@ -106,19 +104,19 @@ export const flakyServiceMachine = setup({
     })),
     keep: act(({ serving, held }, { id }: Worked) => {
       const done = serving.filter(({ call }) => call === id).map((asking) => ({ ...asking, isDone: true as const }));
-      return knows({ serving: serving.filter(({ call }) => call !== id), held: [...held, ...done] });
+      return updates({ serving: serving.filter(({ call }) => call !== id), held: [...held, ...done] });
     }),
     drop: act(({ serving }) => ({ change: { serving: [] }, effects: serving.map(refused) })),
-    slowDown: act((_, { serviceMs }: Slow) => knows({ serviceMs })),
-    worsen: act((_, { failing }: Fails) => knows({ failing, wellFor: failing > 0 ? 0 : Infinity })),
-    refuse: act((_, event: Asked) => says(refused(event))),
-    accept: act((_, event: ConnectAsked) => says(accepted(event))),
+    slowDown: act((_, { serviceMs }: Slow) => updates({ serviceMs })),
+    worsen: act((_, { failing }: Fails) => updates({ failing, wellFor: failing > 0 ? 0 : Infinity })),
+    refuse: act((_, event: Asked) => emits(refused(event))),
+    accept: act((_, event: ConnectAsked) => emits(accepted(event))),
     refuseConnection: act((_, { call, from }: ConnectAsked) =>
-      says({ type: 'post', to: from, message: { type: 'refused', call, of: 'connect' } }),
+      emits({ type: 'post', to: from, message: { type: 'refused', call, of: 'connect' } }),
     ),
-    hold: act(({ held }, { call, from }: Asked) => knows({ held: [...held, { call, from }] })),
+    hold: act(({ held }, { call, from }: Asked) => updates({ held: [...held, { call, from }] })),
     thaw: act((context, { calls }: Thawed) => answerHeld(context, calls)),
-    forget: act((): Does => knows({ serving: [], held: [] })),
+    forget: act((): Step => updates({ serving: [], held: [] })),
     thawAll: act((context) => answerHeld(context, context.held.length)),
   },
 }).createMachine({
@@ -176,18 +174,18 @@ export const flakyServiceMachine = setup({
   },
 });
 
-/** How many calls go well before one fails: geometric. */
-function before(failing: number, draw: number): number {
+/** The number of successes before a failure, which is geometrically distributed. */
+function successesBeforeFailure(failing: number, draw: number): number {
   return failing >= 1 ? 0 : Math.floor(naturalLog(1 - draw) / naturalLog(1 - failing));
 }
 
-function answerHeld(context: FlakyServiceContext, calls: number): Does {
+function answerHeld(context: FlakyServiceContext, calls: number): Step {
   const { change, effects } = serve(context, context.held.slice(0, calls));
   return { change: { ...change, held: context.held.slice(calls) }, effects };
 }
 
 /** Answers at once what takes no time, or is done. */
-function serve({ serviceMs, serving }: FlakyServiceContext, calls: readonly Held[]): Does {
+function serve({ serviceMs, serving }: FlakyServiceContext, calls: readonly Held[]): Step {
   const takesTime = (held: Held) => serviceMs > 0 && !held.isDone;
   const begun = calls.filter(takesTime).map(({ call, from }) => ({ call, from }));
   return {

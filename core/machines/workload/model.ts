@@ -8,10 +8,9 @@
  *     full          ──worked────────────────▶ accepting
  *                   ╌╌call╌╌
  *
- * It limits how many calls run at the same time, not how many come in a minute: the limit that a burst meets.
- * How long a call takes is its own affair: around a mean that may change while it runs (`slow`), by chance if its times
- * spread. A throttled caller is told to come again after such a mean. A connection it accepts however full it is: that is its
- * kernel's to do.
+ * It limits concurrency, not the rate of calls, which is the limit that a burst hits. Service times vary around a mean,
+ * which `slow` changes. A throttled caller is told to retry after that mean. Its kernel accepts connections even when
+ * it is full.
  *
  * Source: "When LLM Failures Weren't About Load, But Timing"; HTTP 429 with Retry-After (RFC 6585, section 4).
  */
@@ -32,7 +31,7 @@ export interface ModelInput {
 
 interface ModelContext extends ModelInput {
   serving: readonly Asking[];
-  /** Of these, the calls that have asked how long they will take, and have not been told. */
+  /** The calls among them that wait for their service time to be drawn. */
   drawing: readonly string[];
 }
 

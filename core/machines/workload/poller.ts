@@ -33,7 +33,7 @@ interface PollerContext extends PollerInput {
 
 type PollerEvent = { type: 'start' } | Settled;
 
-/** Wires: call to the one below. */
+/** Wires: call to the layer below. */
 export const pollerMachine = setup({
   types: types<PollerInput, PollerContext, PollerEvent, Call>(),
   delays: { work: ({ context }) => context.workMs, backOff: ({ context }) => context.backOffMs },

@@ -1,5 +1,5 @@
 /**
- * How long things take, as data: a mean, and how the times spread around it. Chance comes in as a draw.
+ * Distributions of service times: a mean, and a spread around it. The caller supplies the random draw.
  *
  * Queueing theory's letters: `fixed` is D, `exponential` is M. A slow server is the same spread with another mean.
  */
@@ -11,7 +11,7 @@ export type Spread =
   | { kind: 'fixed' }
   /** Evenly between mean·(1 − halfWidth) and mean·(1 + halfWidth); halfWidth from 0 to 1. */
   | { kind: 'uniform'; halfWidth: number }
-  /** Memoryless: what has lasted long will not be over any sooner. */
+  /** Memoryless. */
   | { kind: 'exponential' }
   /**
    * As measured: points [p, x] of the inverse distribution, p rising from 0 to 1 and x with it, straight between them.
@@ -44,20 +44,20 @@ export function needsDraw(spread: Spread): boolean {
 }
 
 /**
- * @param draw uniform in [0, 1); of no account where nothing spreads.
- * @returns a time in milliseconds: the mean itself where nothing spreads, else in whole microseconds.
+ * @param draw uniform in [0, 1). Ignored for a fixed spread.
+ * @returns the mean itself for a fixed spread, and otherwise a time rounded to microseconds.
  */
 export function serviceTimeMs(meanMs: number, spread: Spread, draw: number): number {
   return spread.kind === 'fixed' ? meanMs : Math.round(meanMs * share(spread, draw) * 1000) / 1000;
 }
 
-/** A time in means. */
+/** A time as a multiple of the mean. */
 function share(spread: Exclude<Spread, { kind: 'fixed' }>, draw: number): number {
   switch (spread.kind) {
     case 'uniform':
       return 1 + spread.halfWidth * (2 * draw - 1);
     case 'exponential':
-      // Not a minus sign: of a draw of 0 the time is 0, and not -0, which a file does not keep.
+      // `0 - x` rather than `-x`, because a draw of 0 would give -0, which JSON doesn't preserve.
       return 0 - naturalLog(1 - draw);
     case 'empirical':
       return between(spread.points, draw) / meanOf(spread.points);
@@ -75,7 +75,7 @@ function between(points: Points, draw: number): number {
   return x0 + ((x1 - x0) * (draw - p0)) / (p1 - p0);
 }
 
-/** Each straight piece weighs as much as it is probable. */
+/** The mean of the piecewise linear distribution. */
 function meanOf(points: Points): number {
   return points
     .slice(1)

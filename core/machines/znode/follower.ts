@@ -25,7 +25,7 @@ import { assign, emit, setup } from 'xstate';
 import { fromBase64 } from '../../zk/base64.ts';
 import type { Request, Stat } from '../../zk/messages.ts';
 import { decodeUtf8Loosely } from '../../zk/utf8.ts';
-import { asks, type Replied } from '../session/events.ts';
+import { submit, type Replied } from '../session/events.ts';
 import { types } from '../plan.ts';
 import type { Knows } from './writer.ts';
 
@@ -72,10 +72,13 @@ export const followerMachine = setup({
   actions: {
     meetSession: assign(({ event }) => ({ sessionId: (event as { sessionId: string }).sessionId })),
     watch: emit(({ context: { path, isPersistent } }) =>
-      asks('watch', isPersistent ? { op: 'addWatch', path, mode: 'persistent' } : { op: 'exists', path, watch: true }),
+      submit(
+        'watch',
+        isPersistent ? { op: 'addWatch', path, mode: 'persistent' } : { op: 'exists', path, watch: true },
+      ),
     ),
     read: emit(({ context: { path, isPersistent, pollMs } }) =>
-      asks('read', { op: 'getData', path, watch: !isPersistent && pollMs === undefined }),
+      submit('read', { op: 'getData', path, watch: !isPersistent && pollMs === undefined }),
     ),
     keep: assign(({ event }) => {
       const { data, stat } = (event as ReadReply).body;

@@ -1,5 +1,6 @@
 /**
- * One who looks a value up in a znode, works with it for a while, and then acts on it: prints a label, and ships the parcel.
+ * A client that reads a value from a znode, works with it for a while, and then acts on it, such as by shipping a
+ * parcel.
  *
  * Statechart:
  *   * in any state  ╌╌told╌╌
@@ -20,10 +21,10 @@
  *                   ──replied [else]─────────────▶ reading
  *   ◉ acted
  *
- * A read is answered by one server, from what that one has, which may be older than what somebody has just been told of.
- * Waiting first is a guess. `sync` makes a server that follows catch up before it answers. One who knows the version
- * reads until it is there. None of them helps when the value changes after it was read; for that the reader writes, before
- * it acts, a mark to the znode and names the version that it has read: ZooKeeper refuses the mark if there is a newer one.
+ * A read is answered from one server's copy, which may be older than a change that the client has just been told about.
+ * Waiting first is only a guess. `sync` makes a follower catch up before it answers. A client that knows the version
+ * can read until it appears. None of these helps if the value changes after the read. For that, the reader writes a
+ * mark with the version it read before it acts, and ZooKeeper rejects the mark if there is a newer version.
  *
  * Source: ZooKeeper Programmer's Guide, "Consistency Guarantees"; `ZooKeeper.sync` and `setData` of the Java client.
  */
@@ -32,13 +33,13 @@ import { assign, emit, setup } from 'xstate';
 import { fromBase64, toBase64 } from '../../zk/base64.ts';
 import type { Request, Stat } from '../../zk/messages.ts';
 import { decodeUtf8Loosely, encodeUtf8 } from '../../zk/utf8.ts';
-import { asks, type Replied } from '../session/events.ts';
+import { submit, type Replied } from '../session/events.ts';
 import { types } from '../plan.ts';
 import type { Knows, WriterResult } from './writer.ts';
 
 export interface ReaderInput {
   path: string;
-  /** What it does about old values. */
+  /** How it guards against stale values. */
   care: 'none' | 'waits' | 'syncs' | 'readsUntilTold' | 'marks';
   /** How long it waits before it reads, or reads again. */
   waitMs: number;
@@ -79,8 +80,8 @@ export const readerMachine = setup({
   },
   actions: {
     noteTold: assign(({ event }) => ({ toldVersion: (event as WriterResult).version })),
-    sync: emit(({ context: { path } }) => asks('sync', { op: 'sync', path })),
-    read: emit(({ context: { path } }) => asks('read', { op: 'getData', path, watch: false })),
+    sync: emit(({ context: { path } }) => submit('sync', { op: 'sync', path })),
+    read: emit(({ context: { path } }) => submit('read', { op: 'getData', path, watch: false })),
     keep: assign(({ event }) => {
       const { data, stat } = (event as ReadReply).body;
       return { value: textIn(data), version: stat.version };
@@ -90,7 +91,7 @@ export const readerMachine = setup({
     }),
     mark: emit(({ context }) => {
       const { path, version } = context;
-      return asks('mark', { op: 'setData', path, data: toBase64(encodeUtf8(marked(context))), version });
+      return submit('mark', { op: 'setData', path, data: toBase64(encodeUtf8(marked(context))), version });
     }),
     act: emit(({ context: { value, version } }) => ({ type: 'acts', value, version })),
   },

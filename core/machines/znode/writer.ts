@@ -1,6 +1,6 @@
 /**
- * One who keeps a value in a znode. Once ZooKeeper has confirmed a change, it tells somebody, by a message that doesn't go
- * through ZooKeeper: a phone call, a queue, an HTTP request.
+ * A client that keeps a value in a znode. Once a change is confirmed, it notifies another client outside ZooKeeper, as
+ * a phone call, a queue or an HTTP request would.
  *
  * Statechart:
  *   ● idle      ──start──────────────────▶ creating
@@ -13,8 +13,8 @@
  *     telling   ──change─────────────────▶ writing
  *               ──after tell─────────────▶ resting
  *
- * The message names the znode's new version, so that the reader can tell an old value from the one that is meant. Each
- * change names the version it replaces: one that somebody else has changed meanwhile stays as it is.
+ * The message includes the znode's new version, so that the reader can detect a stale value. Each write is conditional
+ * on the previous version, so it never overwrites another client's change.
  *
  * Source: ZooKeeper Programmer's Guide, "Consistency Guarantees", on Simultaneously Consistent Cross-Client Views.
  */
@@ -23,7 +23,7 @@ import { assign, emit, setup } from 'xstate';
 import { toBase64 } from '../../zk/base64.ts';
 import type { Request, Stat } from '../../zk/messages.ts';
 import { encodeUtf8 } from '../../zk/utf8.ts';
-import { asks, type Replied } from '../session/events.ts';
+import { submit, type Replied } from '../session/events.ts';
 import { types } from '../plan.ts';
 
 export interface WriterInput {
@@ -67,10 +67,10 @@ export const writerMachine = setup({
   },
   actions: {
     create: emit(({ context: { path, value } }) =>
-      asks('write', { op: 'create2', path, data: toBase64(encodeUtf8(value)), mode: 'persistent' }),
+      submit('write', { op: 'create2', path, data: toBase64(encodeUtf8(value)), mode: 'persistent' }),
     ),
     write: emit(({ context: { path, value, version } }) =>
-      asks('write', { op: 'setData', path, data: toBase64(encodeUtf8(value)), version }),
+      submit('write', { op: 'setData', path, data: toBase64(encodeUtf8(value)), version }),
     ),
     keepValue: assign(({ event }) => ({ value: (event as { value: string }).value })),
     keepVersion: assign(({ event }) => ({ version: statOf(event).version })),
@@ -110,7 +110,7 @@ export const writerMachine = setup({
         replied: [
           { guard: 'isConfirmed', target: 'telling', actions: ['keepVersion', 'know'] },
           { guard: 'isUnknown', target: 'writing', reenter: true },
-          // Somebody else has changed it; or it was this change, and the answer got lost.
+          // Either another client changed it, or this write succeeded and its reply was lost.
           { target: 'resting' },
         ],
       },
