@@ -20,12 +20,26 @@
  */
 
 import { setup } from 'xstate';
-import { forwardedCall, turnedAway } from '../calls/layer.ts';
-import type { Call, Cancel, Outcome, Reconfigured, Settled, Addressed } from '../calls/layer.ts';
+import {
+  forwardedCall,
+  turnedAway,
+  type Call,
+  type Cancel,
+  type Outcome,
+  type Reconfigured,
+  type Settled,
+  type Addressed,
+} from '../calls/layer.ts';
 import { planAction, updates, types, type Clocked, type Plan } from '../plan.ts';
-import { adjusted, drawn, probeNeedsDraw, permitsOf, startingLimit } from './adaptive-limit-rules.ts';
-import type { Limit, LimitRule } from './adaptive-limit-rules.ts';
-import { averageServiceMs, cannotMeet } from './shedding.ts';
+import {
+  adjusted,
+  drawn,
+  probeNeedsDraw,
+  permitsOf,
+  startingLimit,
+  type Limit,
+  type LimitRule,
+} from './adaptive-limit-rules.ts';
 
 export interface BulkheadSettings extends Addressed {
   /** How many calls may wait for a place; 0, none. */
@@ -245,4 +259,37 @@ function learned(
   const rttMs = Math.max(0.001, nowMs - sinceMs);
   const limit = adjusted(places.rule, places.limit, { rttMs, inFlight, dropped });
   return dropped ? { limit } : { limit, serviceMs: averageServiceMs(places.serviceMs, rttMs) };
+}
+
+/**
+ * Load shedding by deadline: refusing a call at once is better than answering it too late.
+ *
+ * Source: Google's SRE book, "Handling Overload" and "Addressing Cascading Failures".
+ */
+
+/** The weight of a new sample in the moving average. */
+const weight = 0.1;
+
+export function averageServiceMs(averageMs: number | undefined, serviceMs: number): number {
+  return averageMs === undefined ? serviceMs : averageMs + weight * (serviceMs - averageMs);
+}
+
+interface Backlog {
+  ahead: number;
+  /** How many are served at once, and whether all of these places are taken. */
+  permits: number;
+  full: boolean;
+  /** Undefined before the first sample, and then nothing is shed. */
+  serviceMs: number | undefined;
+}
+
+/** Estimates a new call's wait plus its service time. */
+export function expectedStayMs({ ahead, permits, full, serviceMs = 0 }: Backlog): number {
+  // With all permits taken, one frees up every `serviceMs / permits`.
+  const waitMs = full ? ((ahead + 1) * serviceMs) / Math.max(1, permits) : 0;
+  return waitMs + serviceMs;
+}
+
+export function cannotMeet(leftMs: number | undefined, backlog: Backlog): boolean {
+  return leftMs !== undefined && backlog.serviceMs !== undefined && expectedStayMs(backlog) > leftMs;
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { averageServiceMs, cannotMeet, expectedStayMs } from './shedding.ts';
+import { averageServiceMs, cannotMeet, expectedStayMs } from './bulkhead.ts';
 
 test.each([
   ['a place is free: its own service', { ahead: 0, permits: 2, full: false, serviceMs: 100 }, 100],

@@ -44,7 +44,7 @@
 
 import { and, emit, not, setup } from 'xstate';
 import { planAction, updates, emits, types, type Clocked } from '../plan.ts';
-import type { LockAnswer, LockRequest } from './messages.ts';
+import type { LockAnswer, LockRequest } from './ledger.ts';
 import { atTick, type LockRules } from './rules.ts';
 
 export interface LockClientInput {
