@@ -79,3 +79,13 @@ export function periodsIn(position: BreakerPosition, moves: Breaker['moves']): I
     to === position ? [{ fromMs: atMs, toMs: moves[at]?.atMs ?? Infinity }] : [],
   );
 }
+
+/** @returns the most calls that it let through in one half-open period, and the step at which it reached that. */
+export function mostProbes(trace: Trace): { count: number; seq: number } {
+  let [count, most] = [0, { count: 0, seq: -1 }];
+  for (const { seq, to, passed } of breakerSteps(trace)) {
+    count = to === 'halfOpen' ? count + passed.length : 0;
+    if (count > most.count) most = { count, seq };
+  }
+  return most;
+}

@@ -1,6 +1,7 @@
 import type { RecordOf, Trace, TraceRecord } from '../trace/record.ts';
 import { participantOf } from '../trace/participant-of.ts';
-import { entered, oncePerTrace, effectsIn, stepsOf } from './steps.ts';
+import { entered, oncePerTrace, effectsIn, stepsOf, type Step } from './steps.ts';
+import { sessionsOf } from './sessions.ts';
 import { killed } from './faults.ts';
 import { textOf } from '../trace/fields.ts';
 import { seesZnodes } from './znodes.ts';
@@ -28,7 +29,7 @@ export interface QueueEntry {
  * with its request and ends when a client is notified.
  */
 export const placesOf = oncePerTrace((trace): readonly QueueEntry[] => {
-  const line = new Line(seesZnodes(trace), linesOf(trace));
+  const line = new Line(trace);
   for (const record of trace.records) {
     const dead = killed(record);
     if (dead !== undefined) line.leave(dead, record);
@@ -83,14 +84,15 @@ const unwanted = /^(idle|releasing|cleaning|lost|failed)/;
 class Line {
   places: QueueEntry[] = [];
   /** The participant, by session id. */
-  readonly #owners = new Map<string, string>();
+  readonly #owners: ReadonlyMap<string, string>;
   readonly #seen = new Set<string>();
   readonly #seesZnodes: boolean;
   readonly #lines: ReadonlySet<string>;
 
-  constructor(hasZnodes: boolean, lines: ReadonlySet<string>) {
-    this.#seesZnodes = hasZnodes;
-    this.#lines = lines;
+  constructor(trace: Trace) {
+    this.#owners = sessionsOf(trace).owners;
+    this.#seesZnodes = seesZnodes(trace);
+    this.#lines = linesOf(trace);
   }
 
   leave(who: string, record: TraceRecord): void {
@@ -111,13 +113,10 @@ class Line {
     this.places = [...this.places.filter((place) => place !== asked), { ...asked, who, path, came: record }];
   }
 
-  step(record: RecordOf<'step'>): void {
+  step(record: Step): void {
     const { actor, event, effects, to } = record;
     const who = participantOf(actor);
-    if (actor.endsWith('/session')) {
-      for (const { type, sessionId } of effects) if (type === 'connected') this.#owners.set(String(sessionId), who);
-      if (event.type === 'close') this.leave(who, record);
-    }
+    if (event.type === 'close' && actor.endsWith('/session')) this.leave(who, record);
     if (!isLock(record)) return;
     const own = this.#openOf(who);
     if (event.type === 'acquire' && !own) this.places.push({ who, asked: record });
@@ -144,15 +143,11 @@ class Line {
   }
 
   /** Infers from what clients are told that a place is gone: their own, or their predecessor's. */
-  #infer(own: QueueEntry | undefined, record: RecordOf<'step'>): void {
+  #infer(own: QueueEntry | undefined, record: Step): void {
     const { event } = record;
-    const isPredecessorDeleted = event.type === 'notified' && event['event'] === 'NodeDeleted';
-    const place = isPredecessorDeleted
-      ? this.#at(event['path'])
-      : event.type === 'expired' && own?.heard
-        ? own
-        : undefined;
-    if (place) place.gone ??= record;
+    const watched = event.type === 'notified' && event['event'] === 'NodeDeleted' && this.#at(event['path']);
+    if (watched) watched.gone ??= record;
+    if (event.type === 'expired' && own?.heard) own.gone ??= record;
   }
 }
 

@@ -1,6 +1,6 @@
 /** When a circuit breaker opened, and whether it had a reason to. */
 
-import { breakerSteps, openingsOf } from '../../core/facts/breaker.ts';
+import { breakerSteps, openingsOf, mostProbes } from '../../core/facts/breaker.ts';
 import { isIn } from '../../core/frame/figure/spans.ts';
 import { outagesOf } from '../../core/facts/faults.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
@@ -37,16 +37,12 @@ function stuck(trace: Trace): OutcomeNote[] {
 }
 
 /** More test calls than this at a time are a load of their own. */
-const mostProbes = 20;
+const probeLimit = 20;
 
 function probeBurst(trace: Trace): OutcomeNote[] {
-  let [probes, most] = [0, 0];
-  for (const { to, passed } of breakerSteps(trace)) {
-    probes = to === 'halfOpen' ? probes + passed.length : 0;
-    most = Math.max(most, probes);
-  }
+  const most = mostProbes(trace).count;
   const heading = `While half-open, the breaker lets ${counted(most, 'calls')} through.`;
-  return most > mostProbes ? [topic('probes', 'Test calls while half-open')('open', formatCount(most), heading)] : [];
+  return most > probeLimit ? [topic('probes', 'Test calls while half-open')('open', formatCount(most), heading)] : [];
 }
 
 /** The breaker lets callers wait for a service that is down. */

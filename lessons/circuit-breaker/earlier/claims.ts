@@ -2,7 +2,7 @@ import { opensAtFailure, opensOnlyWhenSick } from '../checks.ts';
 import { reached, type Check, type Finding, holdsSoFar } from '../../../core/check/verdict.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import type { Claim } from '../../kit/model.ts';
-import { breakerSteps, type BreakerStep } from '../../../core/facts/breaker.ts';
+import { breakerSteps, type BreakerStep, mostProbes } from '../../../core/facts/breaker.ts';
 import { isComplete, stepsOf } from '../../../core/facts/steps.ts';
 
 /** How many calls a breaker of this edition needs to close again. */
@@ -64,12 +64,7 @@ export const claims = {
 /** Half-open, it never lets more than `count` calls through. */
 function triesAtMost(count: number): Check {
   return (trace) => {
-    let [tried, most, mostAt] = [0, 0, -1];
-    for (const { seq, from, to, passed } of breakerSteps(trace)) {
-      if (to !== from) tried = 0;
-      if (to === 'halfOpen') tried += passed.length;
-      if (tried > most) [most, mostAt] = [tried, seq];
-    }
+    const { count: most, seq: mostAt } = mostProbes(trace);
     const found = { measured: most, expected: count, unit: 'probes' };
     if (most > count)
       return { verdict: 'broken', why: `half-open, it lets ${most} calls through`, records: [mostAt], ...found };
@@ -77,7 +72,7 @@ function triesAtMost(count: number): Check {
   };
 }
 
-/** It closes only once a call has gone well that this half-open time let through: an older answer says nothing of now. */
+/** It closes only after one of the current probes has succeeded: answers to older calls don't count. */
 const closesOnTrials: Check = (trace) => {
   let trials = new Set<string>();
   let succeeded = 0;

@@ -1,24 +1,24 @@
-import { isComplete, stepsOf } from '../../../core/facts/steps.ts';
+import { isComplete, stepsOf, stepsWith } from '../../../core/facts/steps.ts';
 import { restarted } from '../../../core/facts/faults.ts';
 import { type Check, didNotHappen, type Finding } from '../../../core/check/verdict.ts';
 
 /**
  * Servers end up with what the client was told: most of them have the change when it succeeded, and none has it when it
- * failed. To be told that it is `unknown` is never wrong. Measures how many have the change.
+ * failed. The answer `unknown` is never wrong. Measures how many have the change.
  *
  * @param asker who is told: `ana/asker`.
- * @param servers each has a counter that begins at 0, and that the change takes one up: two up, if it was asked for twice.
+ * @param servers each has a counter that starts at 0 and that the change increments, twice if it was requested twice.
  */
 export function asTold(asker: string, servers: readonly string[]): Check {
   return (trace) => {
     const told = stepsOf(trace, asker).find(({ event }) => event.type === 'settled');
-    const asks = stepsOf(trace, asker).some(({ effects }) => effects.some((effect) => effect.type === 'call'));
+    const asks = stepsWith(trace, 'call', asker).length > 0;
     if (!told && asks) return didNotHappen(trace, 'nobody is told how it ended');
     if (!told || !isComplete(trace)) return { verdict: 'unknown', why: 'nobody is told how it ended' };
     const { type, error } = told.event['outcome'] as { type: string; error?: string };
     const changes = servers.flatMap((server) => {
       const steps = stepsOf(trace, server);
-      // One that is started again has nothing.
+      // A restarted server has lost its counter.
       const life = steps.slice(steps.findLastIndex(({ event }) => event.type === restarted) + 1);
       const changing = life.flatMap(({ seq, effects }) =>
         effects.filter((effect) => effect.type === 'has').map(({ value }) => ({ seq, value: Number(value) })),

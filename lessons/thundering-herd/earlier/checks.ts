@@ -1,33 +1,24 @@
 import { counted } from '../../../core/text/count.ts';
-import { isComplete, oncePerTrace, stepsOf } from '../../../core/facts/steps.ts';
+import { isComplete, oncePerTrace, stepsOf, stepsWith, type Step, effectsIn } from '../../../core/facts/steps.ts';
 import { type Check, holdsSoFar } from '../../../core/check/verdict.ts';
-import type { Typed } from '../../../core/trace/record.ts';
 import type { Cells } from '../../../core/frame/figure/figure.ts';
 import type { LaneOf } from '../../../core/frame/figure/run.ts';
 
 /** For each task that a worker of a pool gets, at most this many claims fail, on average. Measures all that fail. */
 export function failedClaimsATask(most: number): Check {
   return (trace) => {
-    let claimed = 0;
-    const missed: number[] = [];
-    for (const record of trace.records) {
-      if (record.kind !== 'step') continue;
-      for (const { type } of record.effects) {
-        if (type === 'claimed') claimed++;
-        else if (type === 'missed') missed.push(record.seq);
-      }
-    }
+    const [claimed, missed] = [stepsWith(trace, 'claimed').length, stepsWith(trace, 'missed')];
     const found = { measured: missed.length, expected: most * claimed, unit: 'failed claims' };
     if (claimed === 0) return { verdict: 'unknown', why: 'nobody claimed a task', ...found };
     // What comes later changes the average.
     if (!isComplete(trace)) return { verdict: 'unknown', ...found };
-    // The first that was too many shows it.
+    // The evidence is the first failure over the limit.
     const tooMany = missed[most * claimed];
     if (tooMany === undefined) return { verdict: 'holds', ...found };
     return {
       verdict: 'broken',
       why: `${counted(missed.length, 'claims')} failed for ${counted(claimed, 'tasks')}`,
-      records: [tooMany],
+      records: [tooMany.seq],
       ...found,
     };
   };
@@ -43,8 +34,8 @@ export interface FirstTry {
 /** @returns the first answer of each worker that tried, in order. */
 export const firstTriesOf = oncePerTrace((trace): readonly FirstTry[] => {
   const tries = new Map<string, FirstTry>();
-  for (const record of trace.records) {
-    if (record.kind !== 'step' || tries.has(record.actor)) continue;
+  for (const record of stepsOf(trace)) {
+    if (tries.has(record.actor)) continue;
     const answer = record.effects.find(({ type }) => type === 'claimed' || type === 'missed');
     if (answer) tries.set(record.actor, { seq: record.seq, atMs: record.atMs, got: answer.type === 'claimed' });
   }
@@ -66,34 +57,24 @@ export function firstTriesLost(expected: number, within: number): Check {
   };
 }
 
-/** Nobody is granted a longer session timeout than this. Measures the longest. */
+/** No client is granted a longer session timeout than this. Measures the longest. */
 export function longestSession(mostMs: number): Check {
   return (trace) => {
-    let measured = 0;
-    const longer: number[] = [];
-    for (const record of trace.records) {
-      if (record.kind !== 'step') continue;
-      const granted = record.effects.find(({ type }) => type === 'connected');
-      if (!granted) continue;
-      measured = Math.max(measured, Number(granted['timeoutMs']));
-      if (measured > mostMs && longer.length === 0) longer.push(record.seq);
-    }
+    const granted = stepsWith(trace, 'connected');
+    const timeoutOf = ({ effects }: Step) => Number(effects.find(({ type }) => type === 'connected')!['timeoutMs']);
+    const measured = granted.reduce((most, step) => Math.max(most, timeoutOf(step)), 0);
     const found = { measured, expected: mostMs, unit: 'ms' };
     if (measured === 0) return { verdict: 'unknown', why: 'nobody has a session', ...found };
     if (measured <= mostMs) return holdsSoFar(trace, found);
-    return { verdict: 'broken', why: `a session lasts for ${measured} ms`, records: longer, ...found };
+    const first = granted.find((step) => timeoutOf(step) > mostMs)!;
+    return { verdict: 'broken', why: `a session lasts for ${measured} ms`, records: [first.seq], ...found };
   };
 }
 
 /** Each of this many tasks is claimed by one worker, and finished. */
 export function tasksDone(count: number): Check {
   return (trace) => {
-    const tasksIn = (wanted: string) =>
-      trace.records.flatMap((record) =>
-        record.kind === 'step'
-          ? record.effects.filter(({ type }: Typed) => type === wanted).map(({ task }) => task)
-          : [],
-      );
+    const tasksIn = (type: string) => effectsIn(stepsOf(trace), type).map(({ effect }) => effect['task']);
     const [claimed, finished] = [tasksIn('claimed'), new Set(tasksIn('finished'))];
     const found = { measured: finished.size, expected: count, unit: 'tasks' };
     if (claimed.length > new Set(claimed).size) return { verdict: 'broken', why: 'a task was claimed twice', ...found };
@@ -108,8 +89,8 @@ export function firstTries(id: string, name: string): LaneOf {
   return (run) => {
     const workers = new Set(stepsOf(run.trace, 'worker').map(({ actor }) => actor));
     const answers: Cells['answers'] = [];
-    for (const { got, ...one } of firstTriesOf(run.trace)) {
-      const atMs = Math.round(one.atMs);
+    for (const { got, ...answer } of firstTriesOf(run.trace)) {
+      const atMs = Math.round(answer.atMs);
       const sign = got ? '+' : '-';
       const last = answers.at(-1);
       if (last?.atMs === atMs) last.got += sign;
