@@ -6,7 +6,7 @@ import { holdingsOf, type Holding } from '../facts/holdings.ts';
 import { noticeableMs, lapsesOf } from '../facts/overlaps.ts';
 import { stepsOf } from '../facts/steps.ts';
 import { cutAt, during } from '../frame/figure/spans.ts';
-import { silencesOf } from './silences.ts';
+import { silencesOf } from './lock.ts';
 import { crossAt, statesOf } from './states.ts';
 
 /** What a belief is about. */

@@ -5,13 +5,12 @@ import { workerQueueMachine } from '../machines/tasks/worker-queue.ts';
 import { traceVersion } from '../trace/record.ts';
 import { byHand } from '../frame/fixtures/by-hand.ts';
 import { figureOf } from '../frame/figure/figure-of.ts';
-import { queue, queueLength } from './counts.ts';
+import { queue, queueLength, callers } from './callers.ts';
 import { calls, service } from './calls.ts';
 import { harms } from './bands.ts';
 import { breakerRun } from '../frame/fixtures/breaker-run.ts';
 import { burstRun } from '../frame/fixtures/lock-run.ts';
 import { breaker } from './breaker.ts';
-import { callers } from './callers.ts';
 
 /** Four customers come at once; the server takes a second for each, and only two may wait. */
 function crowd() {

@@ -1,11 +1,14 @@
-import type { Lane } from '../frame/figure/figure.ts';
-import type { LaneOf } from '../frame/figure/run.ts';
+import type { Lane, Arrow } from '../frame/figure/figure.ts';
+import type { LaneOf, RunView } from '../frame/figure/run.ts';
 import { listingsOf } from '../facts/holdings.ts';
 import { effectsIn, stepsOf } from '../facts/steps.ts';
-import { owned } from './lock.ts';
-import { silencesOf } from './silences.ts';
+import { owned, silencesOf } from './lock.ts';
 import { beliefs } from './beliefs.ts';
 import { stopAt } from './states.ts';
+import { requestsIn } from '../facts/calls.ts';
+import { arrowOf } from './messages.ts';
+import { during } from '../frame/figure/spans.ts';
+import { faultIntervals } from '../facts/faults.ts';
 
 /** Whether a client has a session according to ZooKeeper. Read from its registry entry, which lives exactly as long. */
 export function session(who: string, name: string): LaneOf {
@@ -27,5 +30,68 @@ export function connection(who: string, lane?: Pick<Lane, 'id' | 'name'>): LaneO
     const expiries = effectsIn(stepsOf(run.trace, `${who}/session`), 'expired');
     const believed = states(run);
     return believed && { ...believed, ...lane, marks: [...(believed.marks ?? []), ...expiries.map(stopAt)] };
+  };
+}
+
+/**
+ * A service's registry entry as clients find it: a ghost once its process is dead, and a gap once it is deleted. The gap
+ * is harm while the service runs and believes that it is registered.
+ */
+export function entry(who: string, name: string, id = 'entry'): LaneOf {
+  return (run) => {
+    const listings = listingsOf(run.trace).filter(({ participant }) => participant === who);
+    const left = { label: 'left by the dead process', short: 'old', says: 'left over' };
+    const spans = owned(
+      run,
+      listings,
+      () => ({ label: run.nameOf(who), says: 'on the list' }),
+      'missing',
+      () => left,
+    );
+    const believed = (registration(who)(run)?.spans ?? []).filter(({ look }) => look === 'bar');
+    return {
+      id,
+      name,
+      spans: during(spans, believed, ({ look }) => look === 'gap' && { tone: 'harm' }),
+      wedges: silencesOf(run, listings),
+      arrows: attempts(run, who, id),
+    };
+  };
+}
+
+/** What a service believes about its entry. */
+export function registration(who: string): LaneOf {
+  return beliefs(who, {
+    machine: 'registrar',
+    holdings: ({ trace }) => listingsOf(trace),
+    says: 'still thinks so',
+    truth: () => 'it’s gone',
+  });
+}
+
+/** An arrow for each attempt to create the entry, after the first successful one. */
+function attempts(run: RunView, who: string, entry: string): Arrow[] {
+  const tries = requestsIn(stepsOf(run.trace, `${who}/registrar`), 'submit', 'replied').filter(
+    ({ request }) => request['id'] === 'register',
+  );
+  const first = tries.findIndex(({ answer }) => answer?.event['error'] === null);
+  return tries.slice(first + 1).map((interval): Arrow => {
+    const arrow = arrowOf(interval, who, entry);
+    const isThere = interval.answer?.event['error'] === 'NodeExists';
+    return isThere ? { ...arrow, refused: true, label: 'already there', short: 'exists' } : arrow;
+  });
+}
+
+const up = { fromMs: 0, toMs: Infinity, look: 'ground', tone: 'holds', says: 'up' } as const;
+const down = { look: 'silent', tone: 'done', label: 'down', says: 'down' } as const;
+
+/** Whether the network is up between a client and ZooKeeper. */
+export function network(who: string): LaneOf {
+  return (run) => {
+    return {
+      id: 'network',
+      name: 'The network',
+      spans: during([up], faultIntervals(run.trace, 'partition', who), down),
+    };
   };
 }

@@ -5,7 +5,7 @@ import { type Layer, stack } from '../../core/machines/stack/stack.ts';
 import { cutOff } from '../../core/scenario/faults.ts';
 import { asker } from '../../core/cast/calls.ts';
 import { ms } from '../kit/knobs.ts';
-import { network } from '../../core/lanes/network.ts';
+import { network } from '../../core/lanes/session.ts';
 import { lesson } from '../kit/lesson.ts';
 import { enters, hears, type Match, emits, withKnobs } from '../kit/story/events.ts';
 import { callOutcomes } from '../kit/outcome/calls.ts';

@@ -6,7 +6,7 @@ import { noticeableMs } from '../../core/facts/overlaps.ts';
 import { expiriesOf } from '../../core/facts/sessions.ts';
 import { effectsIn, stepsOf, type Interval } from '../../core/facts/steps.ts';
 import { during, ground, inTurn, isIn, blank, type LookChange } from '../../core/frame/figure/spans.ts';
-import { silencesOf } from '../../core/lanes/silences.ts';
+import { silencesOf } from '../../core/lanes/lock.ts';
 import { crossAt } from '../../core/lanes/states.ts';
 import { follower, pricesOf, writer, type Price } from './checks.ts';
 

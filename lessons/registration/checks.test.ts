@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { entry, registration } from '../../core/lanes/entry.ts';
+import { entry, registration } from '../../core/lanes/session.ts';
 import { registersOwnEntry } from './lesson.ts';
 import { type Line, story } from '../../core/check/fixtures/story.ts';
 import { foundInTheEnd } from '../../core/check/found-in-the-end.ts';

@@ -3,7 +3,7 @@ import type { BandOf, LaneOf } from '../../core/frame/figure/run.ts';
 import { listingsOf } from '../../core/facts/holdings.ts';
 import { noticeableMs } from '../../core/facts/overlaps.ts';
 import { effectsIn, stepsOf } from '../../core/facts/steps.ts';
-import { registration } from '../../core/lanes/entry.ts';
+import { registration } from '../../core/lanes/session.ts';
 
 /** What Ana believes, and when her client replaces an expired session. A false belief has no label: the band needs the room. */
 export const ana: LaneOf = (run) => {

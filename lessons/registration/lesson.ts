@@ -9,7 +9,7 @@ import { lookup, registered } from '../../core/cast/registries.ts';
 import { choice, ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
-import { entry } from '../../core/lanes/entry.ts';
+import { entry } from '../../core/lanes/session.ts';
 import { expiredSessions, stillListed } from '../kit/outcome/sessions.ts';
 import { aside } from '../kit/outcome/note.ts';
 import { ana, notFound } from './lanes.ts';

@@ -1,12 +1,11 @@
 import { reached } from '../../core/check/verdict.ts';
-import { askerLane, calls } from '../../core/lanes/calls.ts';
+import { askerLane, calls, tries } from '../../core/lanes/calls.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Backoff } from '../../core/machines/retry/backoff.ts';
 import { behindRetries, type Retries } from '../../core/cast/retries.ts';
 import { count, ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { enters, hears, last, emits } from '../kit/story/events.ts';
-import { tries } from '../../core/lanes/tries.ts';
 import { load, slowness } from './lanes.ts';
 import { answersAgain, callsForOne, noneForNobody, repeatsAtMost, storm } from './checks.ts';
 

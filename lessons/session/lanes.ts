@@ -5,6 +5,8 @@ import { effectsIn, stepsOf, type Interval } from '../../core/facts/steps.ts';
 import { during, inTurn, isIn } from '../../core/frame/figure/spans.ts';
 import { connection, session } from '../../core/lanes/session.ts';
 import { statesOf } from '../../core/lanes/states.ts';
+import { owned } from '../../core/lanes/lock.ts';
+import { listingsOf } from '../../core/facts/holdings.ts';
 
 const aNewOne = { look: 'ground', tone: 'holds', label: 'a new one', says: 'alive' } as const;
 const isDisconnected = ({ tone }: Span) => tone === 'doubtful';
@@ -56,3 +58,17 @@ export const ana: LaneOf = (run) => {
   });
   return lane && { ...lane, spans };
 };
+
+const listed = { label: 'clients find her', short: 'found', says: 'on the list' };
+const missing = { look: 'ground', label: 'clients can’t find her', short: 'not found' } as const;
+
+/** Whether clients find somebody on the list. Being off it is harm if it lasts to the end of the run. */
+export function listing(who: string, name: string): LaneOf {
+  return (run) => {
+    const listings = listingsOf(run.trace).filter(({ participant }) => participant === who);
+    const spans = owned(run, listings, () => listed, 'off the list').map((span): Span => {
+      return span.look === 'gap' ? { ...span, ...missing, tone: span.toMs === Infinity ? 'harm' : 'waits' } : span;
+    });
+    return { id: 'entry', name, spans };
+  };
+}

@@ -1,15 +1,14 @@
 import { foundInTheEnd, registeredInVain } from '../../core/check/found-in-the-end.ts';
 import { reached, didNotHappen, type Check } from '../../core/check/verdict.ts';
 import { entered, isComplete, stepsOf } from '../../core/facts/steps.ts';
-import { network } from '../../core/lanes/network.ts';
+import { network } from '../../core/lanes/session.ts';
 import type { RegistrarInput } from '../../core/machines/registry/registrar.ts';
 import { clientPresets } from '../../core/machines/session/behaviour.ts';
 import { cutOff } from '../../core/scenario/faults.ts';
 import { lookup, registered } from '../../core/cast/registries.ts';
 import { choice, ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
-import { ana, anasSession } from './lanes.ts';
-import { listing } from './listing.ts';
+import { ana, anasSession, listing } from './lanes.ts';
 import { readLog } from './read-log.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 import { expiredSessions, lostConnections, stillListed } from '../kit/outcome/sessions.ts';

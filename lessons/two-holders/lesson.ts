@@ -1,7 +1,6 @@
 import { beliefsApart } from '../../core/check/mutual-exclusion.ts';
-import { fencingTokensGrow } from '../../core/check/grants.ts';
+import { fencingTokensGrow, writesInOrder } from '../../core/check/writes-in-order.ts';
 import { reached } from '../../core/check/verdict.ts';
-import { writesInOrder } from '../../core/check/writes-in-order.ts';
 import { bothHold } from '../../core/lanes/bands.ts';
 import { beliefs } from '../../core/lanes/beliefs.ts';
 import { lock } from '../../core/lanes/lock.ts';

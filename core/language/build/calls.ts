@@ -7,12 +7,11 @@ import { stack, type Layer } from '../../machines/stack/stack.ts';
 import { behindBreaker, outageCues } from '../../cast/breaker.ts';
 import { countsOfBreaker, breaker } from '../../lanes/breaker.ts';
 import { harms, waitsOn } from '../../lanes/bands.ts';
-import { calls, service, askerLane } from '../../lanes/calls.ts';
+import { calls, service, askerLane, tries } from '../../lanes/calls.ts';
 import type { Action } from '../parse/actions.ts';
 import { power } from '../../machines/reproducible-math.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { asker } from '../../cast/calls.ts';
-import { tries } from '../../lanes/tries.ts';
 import { flakyServiceMachine } from '../../machines/workload/flaky-service.ts';
 import {
   callChain,

@@ -11,7 +11,7 @@ import { inLine, waitingLine } from '../../lanes/line.ts';
 import { lock } from '../../lanes/lock.ts';
 import { stopAt } from '../../lanes/states.ts';
 import { stored } from '../../lanes/stored.ts';
-import { total } from '../../lanes/counts.ts';
+import { total } from '../../lanes/callers.ts';
 import {
   exceedsKazoo,
   findAction,

@@ -2,7 +2,7 @@ import { namingOf } from '../../text/names.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { lookup, registered } from '../../cast/registries.ts';
 import { harms } from '../../lanes/bands.ts';
-import { entry, registration } from '../../lanes/entry.ts';
+import { entry, registration } from '../../lanes/session.ts';
 import { findAction, type Participants } from './participants.ts';
 import { mergeActors, sessionOptions, zooKeeperFaultTypes, type Setup } from './setup.ts';
 

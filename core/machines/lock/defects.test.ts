@@ -1,9 +1,8 @@
 /** What goes wrong with a lock as it is written, and with what it does not. */
 import { describe, expect, test } from 'vitest';
-import { fencingTokensGrow } from '../../check/grants.ts';
+import { fencingTokensGrow, writesInOrder } from '../../check/writes-in-order.ts';
 import { mutualExclusion } from '../../check/mutual-exclusion.ts';
 import { stepsInto, stepsOf } from '../../facts/steps.ts';
-import { writesInOrder } from '../../check/writes-in-order.ts';
 import type { Fault } from '../../scenario/faults.ts';
 import type { Trace } from '../../trace/record.ts';
 import {

@@ -1,10 +1,9 @@
 /** What holds of the lock whatever is lost, cut off and killed around it, and whatever it is told. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { fencingTokensGrow } from '../../check/grants.ts';
+import { fencingTokensGrow, writesInOrder } from '../../check/writes-in-order.ts';
 import { fifo } from '../../check/fixtures/fifo.ts';
 import { mutualExclusion } from '../../check/mutual-exclusion.ts';
-import { writesInOrder } from '../../check/writes-in-order.ts';
 import { stepsOf } from '../../facts/steps.ts';
 import type { Fault } from '../../scenario/faults.ts';
 import type { Trace } from '../../trace/record.ts';

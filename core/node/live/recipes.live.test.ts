@@ -1,7 +1,7 @@
 /** The recipes, in simulation and on a real ZooKeeper: the same bodies, the same checks. */
 import { describe, expect, test } from 'vitest';
 import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
-import { fencingTokensGrow } from '../../check/grants.ts';
+import { fencingTokensGrow } from '../../check/writes-in-order.ts';
 import { fifo } from '../../check/fixtures/fifo.ts';
 import { mutualExclusion } from '../../check/mutual-exclusion.ts';
 import { oneLeader } from '../../check/fixtures/one-leader.ts';

@@ -1,6 +1,6 @@
 /** One queue before a few servers, and calls that come by themselves: what queueing theory draws, with what sheds load. */
 
-import { queueLength } from '../../../core/lanes/counts.ts';
+import { queueLength } from '../../../core/lanes/callers.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { aimd, gradient2, vegas, type LimitRule } from '../../../core/machines/limit/adaptive-limit-rules.ts';
 import { arrivalsMachine } from '../../../core/machines/workload/arrivals.ts';

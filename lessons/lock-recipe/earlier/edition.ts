@@ -1,7 +1,7 @@
 /** The lesson as it was released: a line of workers who all watch the holder. Stored links and traces open it. */
 
 import { reached } from '../../../core/check/verdict.ts';
-import { total } from '../../../core/lanes/counts.ts';
+import { total } from '../../../core/lanes/callers.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import type { LockHolderInput } from '../../../core/machines/lock/holder.ts';
 import { type Gate, holding, lockHolder, resource } from '../../../core/cast/zookeeper.ts';

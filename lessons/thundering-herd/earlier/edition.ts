@@ -1,7 +1,7 @@
 /** The lesson as it was released: a thousand workers race for the last hundred tasks. Stored links and traces open it. */
 
 import { type Check, reached } from '../../../core/check/verdict.ts';
-import { total } from '../../../core/lanes/counts.ts';
+import { total } from '../../../core/lanes/callers.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { taskRulesAsWritten, expectedWins, type TaskRules } from '../../../core/machines/tasks/task-rules.ts';
 import { type Edition } from '../../kit/model.ts';

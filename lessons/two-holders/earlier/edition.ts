@@ -1,10 +1,9 @@
 /** Two holders before it was told as a story: Ana writes four times and Bo twice, and she always freezes at 2 s. */
 
 import { beliefsApart } from '../../../core/check/mutual-exclusion.ts';
-import { fencingTokensGrow } from '../../../core/check/grants.ts';
+import { fencingTokensGrow, writesInOrder } from '../../../core/check/writes-in-order.ts';
 import { reached } from '../../../core/check/verdict.ts';
 import { toldOnlyAfter } from '../checks.ts';
-import { writesInOrder } from '../../../core/check/writes-in-order.ts';
 import type { LockHolderInput } from '../../../core/machines/lock/holder.ts';
 import type { Fault } from '../../../core/scenario/faults.ts';
 import { type Scenario, assembleScenario, startCue } from '../../../core/scenario/scenario.ts';
