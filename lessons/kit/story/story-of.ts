@@ -182,17 +182,30 @@ function readerTurn(context: Context, { settings, items, line }: BeatText): Read
   const turn = turnIn(settings, lesson, lanes, runOf(baseline), attempt);
   if (turn.offers.length + turn.grips.length === 0 && !turn.stepped)
     report(line, '"your turn" needs "press LANE: WORDS", "drag LANE: KNOB" or "steps: KNOB 1, 2, 3"');
-  const runs = turn.offers.map(({ knobs }) => services.simulate(baseline, { ...turn.knobs, ...knobs }));
+  // The story's run is one that the reader can make, unless it lies outside a handle's range.
+  const storyKnobs = runOf(baseline).header.knobs;
+  const isReachable = turn.grips.every(
+    ({ knob, minMs, maxMs }) => storyKnobs[knob]! >= minMs && storyKnobs[knob]! <= maxMs,
+  );
+  const runs = [
+    isReachable ? runOf(baseline) : services.simulate(baseline, turn.knobs),
+    ...turn.offers.map(({ knobs }) => services.simulate(baseline, { ...turn.knobs, ...knobs })),
+  ];
   return { ...turn, answers: items.map((item) => turnReply(context, item, turn.offers, runs)) };
 }
 
 /** A reply's numbers are filled in for each try. This only checks that they can be, in the first run that it fits. */
-function turnReply(context: Context, item: Item, offers: readonly Offer[] = [], runs: Trace[] = []): TurnReply {
-  const { lesson, services, attempt, runOf } = context;
+function turnReply(
+  context: Context,
+  item: Item,
+  offers: readonly Offer[] = [],
+  runs: Trace[] = [context.runOf(baseline)],
+): TurnReply {
+  const { lesson, services, attempt } = context;
   const knobs = setBy(offers.find(({ words }) => [words, `just ${words}`].includes(item.key)));
   const reply = { when: item.key, html: services.html(item.text, 'inline'), ...(knobs && { knobs }) };
-  const findRun = () => [runOf(baseline), ...runs].find((trace) => isCalledFor(reply, lesson, trace));
-  fillNumbers(context, item, attempt(item.line, undefined, findRun));
+  const findRun = () => runs.find((trace) => isCalledFor(reply, lesson, trace));
+  fillNumbers(context, item, attempt(item.line, undefined, findRun) ?? runs[0]);
   return reply;
 }
 
