@@ -8,9 +8,27 @@ export function fillTemplate(html: string, texts: Readonly<Placeholders>): strin
   return html.replace(/\{\{(\w+)\}\}/g, (placeholder, name: string) => texts[name] ?? placeholder);
 }
 
-/** @returns a page's template, with the parts that name scripts and styles: Vite has to see those. @param root the repository. */
+/**
+ * A `page.html` is either a whole document, or the content below the site's header with an optional `<head>` before it.
+ *
+ * @param root the repository.
+ * @returns the document, with all scripts and styles that Vite has to bundle.
+ */
 export function readTemplate(root: string, folder: string): string {
-  return fillTemplate(readFileSync(`${root}/web/pages/${folder}/page.html`, 'utf8'), { site, header });
+  const html = readFileSync(`${root}/web/pages/${folder}/page.html`, 'utf8');
+  if (html.startsWith('<!doctype')) return fillTemplate(html, { site });
+  const [, head = '', body] = /^(?:<head>(.*?)<\/head>)?(.*)$/s.exec(html)!;
+  return `<!doctype html>
+<html lang="en">
+  <head>
+    ${site} {{head}}
+    <link rel="stylesheet" href="/style/story.css" />
+    <link rel="stylesheet" href="/style/site.css" />
+    ${head}
+    <script type="module" src="/pages/${folder}/main.ts"></script>
+  </head>
+  <body>${header} ${body}</body>
+</html>`;
 }
 
 /** Builds each `web/pages/NAME/page.html` as if it were `web/NAME.html`, so that its URLs are relative to the site's root. */
