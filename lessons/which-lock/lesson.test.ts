@@ -8,7 +8,7 @@ import { locks, trouble } from './cast.ts';
 import { isWrittenLate } from './checks.ts';
 import { boGotMs, historiesOf } from './history.ts';
 import lesson from './lesson.ts';
-import { measuredWaitsMs, simulatedWaitsMs } from './waits.ts';
+import { measuredWaitsMs, simulatedWaitsMs } from '../extras/services/waits.ts';
 
 const run = (variant: string, knobs: Record<string, number> = {}) => runOf(lesson, variant, lesson.seed, knobs);
 const lateIn = (variant: string, knobs: Record<string, number>) =>

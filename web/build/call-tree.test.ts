@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { runOf } from '../../lessons/kit/fixtures/means.ts';
-import { callsFor } from '../../lessons/retry-storm/calls-for.ts';
+import { callsFor } from '../../lessons/kit/story/calls-for.ts';
 import lesson from '../../lessons/retry-storm/lesson.ts';
 import { callTree, placed } from './call-tree.ts';
 

@@ -2,7 +2,7 @@ import { stratify, tree, type HierarchyPointNode } from 'd3-hierarchy';
 import type { Lane } from '../../core/frame/figure/figure.ts';
 import { withUnit } from '../../core/text/count.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
-import type { TracedCall } from '../../lessons/retry-storm/calls-for.ts';
+import type { TracedCall } from '../../lessons/kit/story/calls-for.ts';
 import { markup, trusted } from '../html.ts';
 
 type Placed = HierarchyPointNode<TracedCall>;

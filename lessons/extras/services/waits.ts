@@ -1,15 +1,15 @@
 /** How long Bo waits when Ana freezes: simulated, and as measured on real servers. Only the site's build draws these. */
 
-import { describeEvents } from '../../core/frame/figure/figure-of.ts';
-import { emptyLane, type Figure, type Lane } from '../../core/frame/figure/figure.ts';
-import { ground } from '../../core/frame/figure/spans.ts';
-import { usualPreset } from '../../core/machines/lock-service/presets.ts';
-import { baseline, variantOf } from '../kit/model.ts';
-import { choicesOf, play } from '../kit/run.ts';
-import measured from '../extras/services/measured.json' with { type: 'json' };
-import { knobs, locks, type ServiceLock } from './cast.ts';
-import { boGotMs, historiesOf } from './history.ts';
-import lesson from './lesson.ts';
+import { describeEvents } from '../../../core/frame/figure/figure-of.ts';
+import { emptyLane, type Figure, type Lane } from '../../../core/frame/figure/figure.ts';
+import { ground } from '../../../core/frame/figure/spans.ts';
+import { usualPreset } from '../../../core/machines/lock-service/presets.ts';
+import { baseline, variantOf } from '../../kit/model.ts';
+import { choicesOf, play } from '../../kit/run.ts';
+import measured from './measured.json' with { type: 'json' };
+import { knobs, locks, type ServiceLock } from '../../which-lock/cast.ts';
+import { boGotMs, historiesOf } from '../../which-lock/history.ts';
+import lesson from '../../which-lock/lesson.ts';
 
 const endMs = 32_000;
 

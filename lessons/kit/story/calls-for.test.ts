@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { runOf } from '../kit/fixtures/means.ts';
-import { variantOf } from '../kit/model.ts';
-import { verdicts } from '../kit/run.ts';
+import { runOf } from '../fixtures/means.ts';
+import { variantOf } from '../model.ts';
+import { verdicts } from '../run.ts';
 import { callsFor } from './calls-for.ts';
-import lesson from './lesson.ts';
+import lesson from '../../retry-storm/lesson.ts';
 
 test('a question sets off as many calls as the claims have counted, and as many of them for nobody', () => {
   for (const variant of ['as-written', 'agent']) {
