@@ -2,6 +2,7 @@
  * Every lesson at its decisive event, as a picture that could stand in an article; some also in dark and on a phone. The
  * pictures in e2e/snapshots have been looked at; `npm run snapshots` takes them again.
  */
+import { existsSync } from 'node:fs';
 import { expect, test, type Page } from 'playwright/test';
 import type { Moment } from '../core/frame/narration/moments.ts';
 import { choose } from '../lessons/kit/choose.ts';
@@ -9,6 +10,7 @@ import { lessons } from '../lessons/index.ts';
 import type { Lesson } from '../lessons/kit/lesson.ts';
 import { headerOf } from '../lessons/kit/run.ts';
 import { runJob } from '../web/run/run-job.ts';
+import releasedBeats from './fixtures/kept/e1badc11/beats.json' with { type: 'json' };
 import { caption } from './page.ts';
 import { findFont, inDejaVu } from './servers/find-font.ts';
 
@@ -55,14 +57,17 @@ for (const [look, use] of Object.entries(looks))
     test.use(use);
 
     for (const lesson of look === 'light' ? lessons : oneOfEach)
-      test(`${lesson.id} at its decisive event`, async ({ page, browser }) => {
+      test(`${lesson.id} at its decisive event`, async ({ page, browser }, info) => {
         const { atMs, caption: says } = decisiveOf(lesson);
         await page.goto(`explore.html#/${lesson.id}/${lesson.variants[0]!.id}?v=1&at=${atMs}`);
         await page.addStyleTag({ content: inDejaVu });
         await useOurFonts(page);
         await expect(caption(page)).toHaveText(says);
         await expect(page.getByRole('region', { name: 'Figure' }).locator('svg text').first()).toBeVisible();
-        await expect(page).toHaveScreenshot(`${lesson.id}-${look}.png`, {
+        const picture = `${lesson.id}-${look}.png`;
+        const isNew = !(lesson.id in releasedBeats) && !existsSync(info.snapshotPath(picture, { kind: 'screenshot' }));
+        test.skip(isNew && info.config.updateSnapshots !== 'all', 'A new lesson has no picture yet: npm run snapshots');
+        await expect(page).toHaveScreenshot(picture, {
           animations: 'disabled',
           // Between two machines letters may differ at their edges; a word that has moved is more than this.
           maxDiffPixelRatio: browser.version().startsWith(takenWith) ? 0.001 : 0.02,

@@ -183,12 +183,12 @@ const today = lesson({
   inTime: ships(warehouse),
   claims: {
     'correction-lost': {
-      says: 'The correction was written last, and the typo is stored.',
+      statement: 'The correction was written last, and the typo is stored.',
       check: replacedBy(store, 'correction', 'typo'),
       of: ['as-written', 'program', 'hybrid-strict', 'counter-phone'],
     },
     'correction-kept': {
-      says: 'The write that was made last is still stored in the end.',
+      statement: 'The write that was made last is still stored in the end.',
       check: kept,
       of: ['accurate', 'corrected', 'corrected-phone', 'close', 'counter', 'hybrid', 'vector', 'vector-phone'],
     },

@@ -8,27 +8,27 @@ import { keptWhileAlive, staysWithTheDead } from './checks.ts';
 export function claimsOf(killed: readonly string[]) {
   return {
     'dead-and-holding': {
-      says: 'The lock stays with the dead holder for about as long as her session timeout.',
+      statement: 'The lock stays with the dead holder for about as long as her session timeout.',
       check: staysWithTheDead,
       of: killed,
     },
     'handed-on': {
-      says: 'Once the holder is dead, the next one gets the lock, and nobody has to clean up.',
+      statement: 'Once the holder is dead, the next one gets the lock, and nobody has to clean up.',
       check: handedOnToAll,
       of: killed,
     },
     'lost-only-by-the-dead': {
-      says: 'Nobody loses the lock while alive, and Bo has it at most 20 s after it is free.',
+      statement: 'Nobody loses the lock while alive, and Bo has it at most 20 s after it is free.',
       check: all(keptWhileAlive, getsTheLock('bo'), handedOn(20_000)),
       of: ['told-to-stop'],
     },
     'hung-forever': {
-      says: 'While a hung holder sends heartbeats, the next one never gets the lock.',
+      statement: 'While a hung holder sends heartbeats, the next one never gets the lock.',
       check: heldWhileHung,
       of: ['hung'],
     },
     goodbye: {
-      says: 'A holder that closes her session hands the lock on at once.',
+      statement: 'A holder that closes her session hands the lock on at once.',
       check: passedOn(100, 'closed'),
       of: ['told-to-stop'],
     },

@@ -113,9 +113,9 @@ show 82 s`,
   inTime: handedOn(1000),
   claims: {
     ...claimsOf(['as-written', 'short-session', 'watchdog', 'killed']),
-    'never-his-turn': { says: 'Bo never gets to do his work.', check: reached(boGetsHisTurn), of: ['impatient'] },
+    'never-his-turn': { statement: 'Bo never gets to do his work.', check: reached(boGetsHisTurn), of: ['impatient'] },
     'work-goes-on': {
-      says: 'Bo gets the lock within a minute and finishes his work, and nobody loses the lock while alive.',
+      statement: 'Bo gets the lock within a minute and finishes his work, and nobody loses the lock while alive.',
       check: all(boGetsHisTurn, keptWhileAlive),
       of: ['work-timeout', 'watchdog', 'killed', 'told-to-stop'],
     },

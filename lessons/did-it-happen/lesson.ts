@@ -193,22 +193,22 @@ show 14 s`,
   goal: 'pays-once',
   claims: {
     'paid-again': {
-      says: 'Ana pays more than once for one book.',
+      statement: 'Ana pays more than once for one book.',
       check: chargedAgain(account),
       of: ['as-written', 'asked-too-soon', 'thank-you-twice'],
     },
     'told-it-failed': {
-      says: 'Ana is told that her payment has failed, and she has paid.',
+      statement: 'Ana is told that her payment has failed, and she has paid.',
       check: toldItFailed(ana, account, 'charged'),
       of: ['as-written', 'once', 'answer-lost', 'slow'],
     },
     'never-paid': {
-      says: 'Ana is told that her payment has failed, and she hasn’t paid.',
+      statement: 'Ana is told that her payment has failed, and she hasn’t paid.',
       check: toldItFailed(ana, account, 'not charged'),
       of: ['request-lost'],
     },
     'pays-once': {
-      says: 'Ana pays once, and is told so.',
+      statement: 'Ana pays once, and is told so.',
       check: all(chargedOnce(account), toldOfCharge(ana, account)),
       of: ['ask-first', 'patient', 'corrected'],
     },

@@ -165,17 +165,17 @@ export default lesson({
   takes: shipsOnce,
   claims: {
     'pays-again': {
-      says: 'Ana pays more than once, though every request has the same key.',
+      statement: 'Ana pays more than once, though every request has the same key.',
       check: chargedAgain('bank/charges'),
       of: ['as-written', 'fast-store', 'claim-dies'],
     },
     'pays-once': {
-      says: 'Every order is paid once.',
+      statement: 'Every order is paid once.',
       check: chargedOnce('bank/charges', ordersIn),
       of: ['lock', 'bank-only', 'claim', 'corrected', 'corrected-dies'],
     },
     'one-coffee-free': {
-      says: 'Two people buy a coffee, and there is one charge.',
+      statement: 'Two people buy a coffee, and there is one charge.',
       check: oneChargeFor(['request-1', 'request-2'], 'bank/charges'),
       of: ['merged'],
     },

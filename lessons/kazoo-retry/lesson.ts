@@ -117,17 +117,17 @@ export default lesson({
   inTime,
   claims: {
     overdue: {
-      says: 'The call goes on for more than 0.1 s after its deadline.',
+      statement: 'The call goes on for more than 0.1 s after its deadline.',
       check: reached(inTime),
       of: ['as-written', 'no-retries', 'sooner', 'session', 'long-session', 'same-outage', 'later'],
     },
     'loses-the-customer': {
-      says: 'Bo leaves before he has his page.',
+      statement: 'Bo leaves before he has his page.',
       check: reached(boGetsThePage),
       of: ['as-written', 'no-retries', 'sooner', 'long-session', 'same-outage', 'later'],
     },
-    'in-time': { says: 'The call ends at most 0.1 s after its deadline.', check: inTime, of: ['each'] },
-    'gets-the-page': { says: 'Bo gets his page before he leaves.', check: boGetsThePage, of: ['each'] },
+    'in-time': { statement: 'The call ends at most 0.1 s after its deadline.', check: inTime, of: ['each'] },
+    'gets-the-page': { statement: 'Bo gets his page before he leaves.', check: boGetsThePage, of: ['each'] },
   },
   earlier,
   sources: [

@@ -84,8 +84,7 @@ interface VariantParts<K extends string> extends Partial<RunParts<K>> {
   axisMs?: number;
 }
 
-interface ClaimParts extends Pick<Claim, 'was'> {
-  says: string;
+interface ClaimParts extends Pick<Claim, 'statement' | 'was'> {
   check: Check;
   /** The variants that the claim applies to. Defaults to the baseline. */
   of?: readonly string[];
@@ -146,7 +145,7 @@ interface LessonParts<K extends string, C extends string>
 export function lesson<K extends string, C extends string>(parts: LessonParts<K, C>): Lesson {
   const { id, title, question, path, sources, seed = 7, vantage = 'client' } = parts;
   const goal = parts.claims[parts.goal];
-  const outcome = parts.outcome ?? [byGoal(goal.says)];
+  const outcome = parts.outcome ?? [byGoal(goal.statement)];
   const about = { id, title, question, path, sources, seed, vantage, outcome };
   const { lanes, bands = [] } = parts;
   const claims = Object.entries<ClaimParts>(parts.claims);
@@ -161,7 +160,7 @@ export function lesson<K extends string, C extends string>(parts: LessonParts<K,
     story: {
       events: parts.events ?? {},
       goal: goal.check,
-      goalClaim: { id: parts.goal, statement: goal.says },
+      goalClaim: { id: parts.goal, statement: goal.statement },
       ...(parts.inTime && { inTime: parts.inTime }),
       outcomes: parts.outcomes,
       takes: parts.takes,
@@ -204,7 +203,7 @@ function buildVariant<K extends string>(parts: EditionParts<K>, id: string, vari
     summary: variant.summary,
     axisMs: variant.axisMs,
     knobs: variant.knobs as Variant['knobs'],
-    claims: claims.map(([id, { says, check, was }]) => ({ id, was, statement: says, check: () => check })),
+    claims: claims.map(([id, { statement, check, was }]) => ({ id, was, statement, check: () => check })),
     scenario(values, place) {
       const knobs = values as Settings<K>;
       const actors = cast(knobs, place);

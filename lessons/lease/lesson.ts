@@ -127,22 +127,22 @@ export default lesson({
   goal: 'no-late-write',
   claims: {
     'two-believe': {
-      says: 'Both believe at the same time that they hold the lease.',
+      statement: 'Both believe at the same time that they hold the lease.',
       check: reached(beliefsApart('lock')),
       of: ['as-written', 'margin', 'frozen', 'fenced'],
     },
     'late-write-taken': {
-      says: 'The report takes a write from the earlier holder after one from the later.',
+      statement: 'The report takes a write from the earlier holder after one from the later.',
       check: reached(writesInOrder),
       of: ['as-written', 'frozen'],
     },
     'never-both': {
-      says: 'At no time do both believe that they hold the lease.',
+      statement: 'At no time do both believe that they hold the lease.',
       check: beliefsApart('lock'),
       of: ['often', 'corrected'],
     },
     'no-late-write': {
-      says: 'The report takes no write from an earlier holder after one from a later.',
+      statement: 'The report takes no write from an earlier holder after one from a later.',
       check: writesInOrder,
       of: ['margin', 'often', 'corrected', 'fenced'],
     },

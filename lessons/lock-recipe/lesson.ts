@@ -142,24 +142,31 @@ export default lesson({
   inTime: handedOn(500),
   claims: {
     'two-believe': {
-      says: 'Two believe at the same time that they hold the lock.',
+      statement: 'Two believe at the same time that they hold the lock.',
       check: reached(beliefsApart('lock')),
     },
-    'update-lost': { says: 'Somebody writes over an update that they haven’t read.', check: reached(noLostUpdate) },
+    'update-lost': {
+      statement: 'Somebody writes over an update that they haven’t read.',
+      check: reached(noLostUpdate),
+    },
     'no-lost-update': {
-      says: 'Nobody writes over an update that they haven’t read.',
+      statement: 'Nobody writes over an update that they haven’t read.',
       check: noLostUpdate,
       of: ['patient', 'corrected', 'holder', 'polling', 'herd', 'crowd'],
     },
-    'all-wake': { says: 'One release wakes everyone who waits.', check: everyoneWakes, of: ['herd'] },
-    'one-wakes': { says: 'A release wakes one worker at most.', check: wokenAtOnce(1), of: ['corrected', 'crowd'] },
+    'all-wake': { statement: 'One release wakes everyone who waits.', check: everyoneWakes, of: ['herd'] },
+    'one-wakes': {
+      statement: 'A release wakes one worker at most.',
+      check: wokenAtOnce(1),
+      of: ['corrected', 'crowd'],
+    },
     'many-requests': {
-      says: 'On average, ZooKeeper has more than ten requests to answer for each turn.',
+      statement: 'On average, ZooKeeper has more than ten requests to answer for each turn.',
       check: reached(requestsATurn(10)),
       of: ['herd'],
     },
     'few-requests': {
-      says: 'On average, ZooKeeper has at most six requests to answer for each turn, however long the line is.',
+      statement: 'On average, ZooKeeper has at most six requests to answer for each turn, however long the line is.',
       check: requestsATurn(6),
       of: ['crowd'],
     },

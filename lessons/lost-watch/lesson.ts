@@ -115,12 +115,12 @@ export default lesson({
   inTime: hearsPromptly,
   claims: {
     'never-hears': {
-      says: 'Ana never learns the new price.',
+      statement: 'Ana never learns the new price.',
       check: reached(catchesUp),
       of: ['as-written', 'persistent', 'only-watches'],
     },
     'catches-up': {
-      says: 'In the end, Ana has the price that was set last.',
+      statement: 'In the end, Ana has the price that was set last.',
       check: catchesUp,
       of: ['watch-again', 'corrected', 'poll', 'long-session', 'also-reads'],
     },

@@ -112,17 +112,17 @@ show 30 s`,
   inTime: handedOn(1000),
   claims: {
     'nobody-gets-it': {
-      says: 'The lock is free, somebody waits for it, and nobody ever gets it.',
+      statement: 'The lock is free, somebody waits for it, and nobody ever gets it.',
       check: reached(handedOn()),
       of: ['as-written', 'short-session'],
     },
     'somebody-gets-it': {
-      says: 'While somebody waits for the lock, it is never free for good.',
+      statement: 'While somebody waits for the lock, it is never free for good.',
       check: handedOn(),
       of: ['own-session'],
     },
     'handed-on': {
-      says: 'As soon as the holder lets go, the next one who still waits has the lock.',
+      statement: 'As soon as the holder lets go, the next one who still waits has the lock.',
       check: passedOn(200),
       of: ['corrected'],
     },

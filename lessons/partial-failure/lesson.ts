@@ -126,10 +126,14 @@ export default lesson({
   outcome: [lastBook],
   goal: 'books-add-up',
   claims: {
-    oversold: { says: 'Two people pay for one book.', check: oversold, of: ['as-written', 'confirmed', 'order-lost'] },
-    'book-lost': { says: 'The book is neither sold nor in stock.', check: bookLost, of: ['undo-lost'] },
+    oversold: {
+      statement: 'Two people pay for one book.',
+      check: oversold,
+      of: ['as-written', 'confirmed', 'order-lost'],
+    },
+    'book-lost': { statement: 'The book is neither sold nor in stock.', check: bookLost, of: ['undo-lost'] },
     'books-add-up': {
-      says: 'In the end, the book is either sold once or in stock.',
+      statement: 'In the end, the book is either sold once or in stock.',
       check: booksAddUp,
       of: ['once', 'repeats', 'corrected', 'capped', 'order-lost-by-id'],
     },

@@ -102,22 +102,22 @@ show 25 s`,
   goal: 'found-again',
   claims: {
     'takes-another': {
-      says: 'Ana takes the entry of her dead process for her own.',
+      statement: 'Ana takes the entry of her dead process for her own.',
       check: reached(registersOwnEntry),
       of: ['as-written', 'short-session', 'every-session'],
     },
     'never-found-again': {
-      says: 'Ana runs, thinks she is registered, and nobody finds her any more.',
+      statement: 'Ana runs, thinks she is registered, and nobody finds her any more.',
       check: registeredInVain,
       of: ['as-written', 'short-session', 'every-session', 'frozen'],
     },
     'own-entry': {
-      says: 'Ana counts as registered only with an entry of her present session.',
+      statement: 'Ana counts as registered only with an entry of her present session.',
       check: registersOwnEntry,
       of: ['corrected'],
     },
     'found-again': {
-      says: 'In the end, clients find Ana.',
+      statement: 'In the end, clients find Ana.',
       check: foundInTheEnd,
       of: ['replacing', 'corrected'],
     },

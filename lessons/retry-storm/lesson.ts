@@ -149,45 +149,45 @@ show 70 s`;
   goal: 'gets-up',
   claims: {
     multiply: {
-      says: 'Three layers with three tries each make 27 calls for one question.',
+      statement: 'Three layers with three tries each make 27 calls for one question.',
       check: callsForOne('the-model', 27),
     },
     'forty-five': {
-      says: 'Three, three and five tries make 45 calls for one question.',
+      statement: 'Three, three and five tries make 45 calls for one question.',
       check: callsForOne('the-model', 45),
       of: ['agent'],
     },
     fifteen: {
-      says: 'Without the middle layer they make 15.',
+      statement: 'Without the middle layer they make 15.',
       check: callsForOne('the-model', 15),
       of: ['agent-mended'],
     },
     three: {
-      says: 'If only the library tries again, one question makes three calls.',
+      statement: 'If only the library tries again, one question makes three calls.',
       check: callsForOne('the-model', 3),
       of: ['one'],
     },
     'few-again': {
-      says: 'Of all calls that the library makes, at most one in ten repeats another.',
+      statement: 'Of all calls that the library makes, at most one in ten repeats another.',
       check: repeatsAtMost('the-model', 0.1),
       of: ['budget'],
     },
     'for-nobody': {
-      says: 'The model is called for somebody who has left.',
+      statement: 'The model is called for somebody who has left.',
       check: reached(noneForNobody('the-model', 'ana/asker')),
     },
     'none-for-nobody': {
-      says: 'No call is made for somebody who has left.',
+      statement: 'No call is made for somebody who has left.',
       check: noneForNobody('the-model', 'ana/asker'),
       of: ['told'],
     },
     'stays-down': {
-      says: 'Half a minute after the model is well, most questions still get no answer.',
+      statement: 'Half a minute after the model is well, most questions still get no answer.',
       check: reached(getsUp),
       of: ['crowd', 'random', 'cancel'],
     },
     'gets-up': {
-      says: 'Half a minute after the model is well, at least half of the questions are answered again.',
+      statement: 'Half a minute after the model is well, at least half of the questions are answered again.',
       check: getsUp,
       of: ['both'],
     },

@@ -124,18 +124,18 @@ export default lesson({
   goal: 'billed-once',
   claims: {
     'one-at-a-time': {
-      says: 'The lock works: at no time do both believe that they hold it.',
+      statement: 'The lock works: at no time do both believe that they hold it.',
       check: beliefsApart('lock'),
       of: ['as-written', 'corrected'],
     },
     'billed-twice': {
-      says: 'A customer gets two bills.',
+      statement: 'A customer gets two bills.',
       check: reached(nobodyTwice),
       of: ['as-written', 'crash-before-note'],
     },
-    'left-out': { says: 'A customer gets no bill.', check: reached(nobodyLeftOut), of: ['note-first'] },
+    'left-out': { statement: 'A customer gets no bill.', check: reached(nobodyLeftOut), of: ['note-first'] },
     'billed-once': {
-      says: 'Every customer gets exactly one bill.',
+      statement: 'Every customer gets exactly one bill.',
       check: all(nobodyTwice, nobodyLeftOut),
       of: ['skip', 'hold-longer', 'corrected', 'leader'],
     },

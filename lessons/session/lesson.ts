@@ -114,26 +114,26 @@ show 25 s`,
   goal: 'back-on-the-list',
   claims: {
     'gone-for-good': {
-      says: 'Ana’s session ends, and nobody opens another.',
+      statement: 'Ana’s session ends, and nobody opens another.',
       check: leftWithoutSession('ana'),
       of: ['as-written', 'gives-up'],
     },
     'log-line': {
-      says: 'When the network is silent, the client logs two thirds of its session timeout.',
+      statement: 'When the network is silent, the client logs two thirds of its session timeout.',
       check: logsSilence('ana'),
     },
     'late-log-line': {
-      says: 'When the client itself stood still, it logs more than that.',
+      statement: 'When the client itself stood still, it logs more than that.',
       check: reached(logsSilence('ana')),
       of: ['frozen'],
     },
     'never-found-again': {
-      says: 'Ana has a new session, thinks she is registered, and nobody finds her.',
+      statement: 'Ana has a new session, thinks she is registered, and nobody finds her.',
       check: registeredInVain,
       of: ['new-session'],
     },
     'back-on-the-list': {
-      says: 'In the end, clients find Ana.',
+      statement: 'In the end, clients find Ana.',
       check: foundInTheEnd,
       of: ['long-session', 'quarter-hour', 'frozen', 'corrected'],
     },

@@ -69,18 +69,18 @@ export default lesson({
   inTime: newTaskTaken(3000),
   claims: {
     'many-fail': {
-      says: 'Idle workers keep trying to claim tasks that are taken.',
+      statement: 'Idle workers keep trying to claim tasks that are taken.',
       check: reached(fewClaimsFail),
       of: ['as-written', 'jitter', 'faster', 'rarely', 'six'],
     },
-    'few-fail': { says: 'Fewer claims fail than there are workers.', check: fewClaimsFail, of: ['corrected'] },
+    'few-fail': { statement: 'Fewer claims fail than there are workers.', check: fewClaimsFail, of: ['corrected'] },
     'shop-times-out': {
-      says: 'The shop’s reads time out behind the requests of idle workers.',
+      statement: 'The shop’s reads time out behind the requests of idle workers.',
       check: reached(shopIsServed),
       of: ['as-written', 'jitter', 'watch'],
     },
     'shop-is-served': {
-      says: 'Every read of the shop is answered in time.',
+      statement: 'Every read of the shop is answered in time.',
       check: shopIsServed,
       of: ['corrected', 'six'],
     },

@@ -135,27 +135,28 @@ expect a late write`,
   goal: 'no-late-write',
   claims: {
     'two-believe': {
-      says: 'Both believe at the same time that they hold the lock.',
+      statement: 'Both believe at the same time that they hold the lock.',
       check: reached(beliefsApart('lock')),
       of: ['as-written', 'careful', 'corrected', 'partitioned', 'intruder'],
     },
     'late-write-taken': {
-      says: 'The report takes a write from the earlier holder after one from the later.',
+      statement: 'The report takes a write from the earlier holder after one from the later.',
       check: reached(writesInOrder),
       of: ['as-written', 'short-session', 'partitioned'],
     },
     'no-late-write': {
-      says: 'The report takes no write from an earlier holder after one from a later.',
+      statement: 'The report takes no write from an earlier holder after one from a later.',
       check: writesInOrder,
       of: ['long-session', 'corrected'],
     },
     'tokens-grow': {
-      says: 'Each new holder of the lock gets a higher fencing token.',
+      statement: 'Each new holder of the lock gets a higher fencing token.',
       check: fencingTokensGrow,
       of: ['corrected'],
     },
     'told-late': {
-      says: 'Ana learns that her session has expired only when she can reach ZooKeeper again, after Bo got the lock.',
+      statement:
+        'Ana learns that her session has expired only when she can reach ZooKeeper again, after Bo got the lock.',
       check: toldOnlyAfter('ana'),
       of: ['partitioned'],
     },

@@ -85,27 +85,27 @@ export default lesson({
   outcomes: { well: 'safe', late: 'stuck', harm: 'late write' },
   claims: {
     'late-with-three': {
-      says: 'Ana writes over Bo with Redis, etcd and Kubernetes, but not with PostgreSQL.',
+      statement: 'Ana writes over Bo with Redis, etcd and Kubernetes, but not with PostgreSQL.',
       check: exactly(isWrittenLate, 'Redis', 'etcd', 'Kubernetes'),
       of: ['as-written', 'etcd', 'postgres'],
     },
     'stuck-with-three': {
-      says: 'Bo waits for good with etcd, Kubernetes and PostgreSQL, but not with Redis.',
+      statement: 'Bo waits for good with etcd, Kubernetes and PostgreSQL, but not with Redis.',
       check: exactly(isStuck, 'etcd', 'Kubernetes', 'PostgreSQL'),
       of: ['hung'],
     },
     'late-with-two': {
-      says: 'Ana writes over Bo with Redis and PostgreSQL, but not with etcd or Kubernetes.',
+      statement: 'Ana writes over Bo with Redis and PostgreSQL, but not with etcd or Kubernetes.',
       check: exactly(isWrittenLate, 'Redis', 'PostgreSQL'),
       of: ['crashed'],
     },
     'no-late-write': {
-      says: 'No report takes a write from an earlier holder after one from a later.',
+      statement: 'No report takes a write from an earlier holder after one from a later.',
       check: noLateWrite,
       of: ['long-term', 'postgres', 'corrected', 'etcd-checked', 'hung', 'both'],
     },
     'nobody-stuck': {
-      says: 'With no lock does Bo wait for good for a holder that does nothing.',
+      statement: 'With no lock does Bo wait for good for a holder that does nothing.',
       check: nobodyStuck,
       of: ['as-written', 'both'],
     },

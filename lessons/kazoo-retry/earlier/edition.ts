@@ -85,16 +85,16 @@ export const earlier = edition({
   },
   claims: {
     'late-answer': {
-      says: 'A call is answered more than 0.1 s after its deadline, and there is no error.',
+      statement: 'A call is answered more than 0.1 s after its deadline, and there is no error.',
       check: reached(callsInTime(poller, 'deadlineMs', 'an answer')),
       of: ['as-written', 'tries', 'session'],
     },
     overdue: {
-      says: 'A call goes on for more than 0.1 s after its deadline.',
+      statement: 'A call goes on for more than 0.1 s after its deadline.',
       check: reached(inTime),
       of: ['as-written', 'tries', 'session', 'each'],
     },
-    'in-time': { says: 'No call goes on for more than 0.1 s after its deadline.', check: inTime, of: ['around'] },
+    'in-time': { statement: 'No call goes on for more than 0.1 s after its deadline.', check: inTime, of: ['around'] },
   },
 });
 

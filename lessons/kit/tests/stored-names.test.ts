@@ -79,7 +79,7 @@ test('choices of a knob are stored by their place: new ones come last', () => {
       expect(now[id]?.choices[knob]?.slice(0, names.length), `${id}, ${knob}`).toEqual(names);
 });
 
-test('the list has all names of today (else: npx vitest run lessons/kit/tests/stored-names.test.ts --update)', async () => {
+test('the list has all current names (else: npm run update-lesson ID)', async () => {
   await expect(`${JSON.stringify(now, null, 1)}\n`).toMatchFileSnapshot(file.pathname);
 });
 

@@ -57,17 +57,21 @@ export const earlier = edition({
   },
   claims: {
     'all-wake': {
-      says: 'One release wakes everyone who waits.',
+      statement: 'One release wakes everyone who waits.',
       check: everyoneWakes,
     },
-    'one-wakes': { says: 'A release wakes one worker at most.', check: oneWakes, of: ['often', 'rarely', 'corrected'] },
+    'one-wakes': {
+      statement: 'A release wakes one worker at most.',
+      check: oneWakes,
+      of: ['often', 'rarely', 'corrected'],
+    },
     'many-requests': {
-      says: 'On average, ZooKeeper has more than ten requests to answer for each turn.',
+      statement: 'On average, ZooKeeper has more than ten requests to answer for each turn.',
       check: reached(few),
       of: ['as-written', 'often'],
     },
     'few-requests': {
-      says: 'On average, ZooKeeper has at most five requests to answer for each turn, however long the line is.',
+      statement: 'On average, ZooKeeper has at most five requests to answer for each turn, however long the line is.',
       check: requestsATurn(5),
       of: ['corrected'],
     },

@@ -139,12 +139,12 @@ const released = edition({
   },
   claims: {
     'told-wrong': {
-      says: 'What the servers end up with isn’t what Ana was told.',
+      statement: 'What the servers end up with isn’t what Ana was told.',
       check: reached(told),
       of: ['as-written', 'unheard'],
     },
     'as-told': {
-      says: 'The servers end up with what Ana was told.',
+      statement: 'The servers end up with what Ana was told.',
       check: told,
       of: ['all', 'saga', 'register', 'unheard-saga', 'unheard-register'],
     },

@@ -78,27 +78,27 @@ const released = edition({
   },
   claims: {
     'get-nothing': {
-      says: 'Of W workers that each pick one of T tasks, about W − T(1 − (1 − 1/T)^W) get nothing.',
+      statement: 'Of W workers that each pick one of T tasks, about W − T(1 − (1 − 1/T)^W) get nothing.',
       check: mostGetNothing,
       of: ['as-written', 'fifty'],
     },
     'many-in-vain': {
-      says: 'On average, more than two claims fail for each task.',
+      statement: 'On average, more than two claims fail for each task.',
       check: reached(fewFail),
       of: ['as-written', 'fifty', 'wait'],
     },
     'few-in-vain': {
-      says: 'On average, at most two claims fail for each task.',
+      statement: 'On average, at most two claims fail for each task.',
       check: fewFail,
       of: ['turns', 'home'],
     },
     'all-done': {
-      says: 'Every task is claimed by one worker, and finished.',
+      statement: 'Every task is claimed by one worker, and finished.',
       check: (trace) => tasksDone(trace.header.knobs['tasks']!)(trace),
       of: all,
     },
     granted: {
-      says: 'ZooKeeper grants a session timeout of at most 20 ticks: 40 s.',
+      statement: 'ZooKeeper grants a session timeout of at most 20 ticks: 40 s.',
       check: longestSession(40_000),
       of: all,
     },

@@ -1,0 +1,43 @@
+import { join } from 'node:path';
+import { createVitest } from 'vitest/node';
+
+/** Tests of the whole list of lessons. They simulate nothing, so they run unfiltered. */
+const listTests = ['tests/stories.test.ts', 'tests/stored-names.test.ts', 'tests/listed.test.ts'];
+
+/** Tests that repeat for every lesson, with its id in their titles. */
+const perLessonTests = [
+  'tests/lessons.test.ts',
+  'tests/fifty-seeds.long.test.ts',
+  'tests/fifty-runs.long.test.ts',
+  'tests/hashes.long.test.ts',
+  'outcome/outcome.long.test.ts',
+  'lesson-data.long.test.ts',
+];
+
+/**
+ * Runs the tests that every lesson must pass, for one lesson, and rewrites the files that they generate.
+ * It stops at the first failure, so that a name that has gone missing stays in the list of stored names.
+ *
+ * @param root the repository.
+ * @returns whether they all passed. A file in which no test ran counts as failed.
+ */
+export async function updateLesson(root: string, id: string): Promise<boolean> {
+  // The repository's own configuration would first install the packages that other long tests need.
+  const options = { root, config: false as const, watch: false, isolate: false, maxWorkers: 1, testTimeout: 180_000 };
+  const vitest = await createVitest('test', { ...options, update: true, bail: 1, reporters: ['dot'] });
+  try {
+    const project = vitest.getRootProject();
+    const pathOf = (file: string) => join(root, 'lessons/kit', file);
+    const testNamePattern = new RegExp(`(^|of )'?${id}([/:' ]|$)`);
+    await vitest.standalone();
+    const { testModules } = await vitest.runTestSpecifications([
+      ...listTests.map((file) => project.createSpecification(pathOf(file))),
+      ...perLessonTests.map((file) => project.createSpecification(pathOf(file), { testNamePattern })),
+    ]);
+    return (
+      testModules.filter((module) => module.state() === 'passed').length === listTests.length + perLessonTests.length
+    );
+  } finally {
+    await vitest.close();
+  }
+}
