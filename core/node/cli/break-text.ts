@@ -6,11 +6,10 @@ import { formatCount } from '../../text/count.ts';
 import { diagnosticLines } from '../docs/report.ts';
 import { nameOfText, readText } from '../docs/text-file.ts';
 import { UsageError } from '../wire/usage-error.ts';
-import { earlyAnswer } from './early-answer.ts';
+import { earlyAnswer, untilStopped } from './search-progress.ts';
 import type { Options } from './options.ts';
 import { withProgress } from './progress.ts';
 import { simulateShowing } from './simulate-showing.ts';
-import { untilStopped } from './until-stopped.ts';
 
 /** `zootrope break TEXT.txt`, or `-` for standard input */
 export async function breakText(file: string, { json, another = [], ...others }: Options): Promise<number> {

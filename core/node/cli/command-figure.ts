@@ -32,10 +32,10 @@ export async function figure([what, ...more]: string[], { at, out, page }: Optio
   if (what === undefined || more.length > 0)
     throw new UsageError('"figure" takes one lesson: zootrope figure LESSON[/VARIANT]');
   if (page !== undefined || /\.(md|markdown)$/i.test(what))
-    return (await import('./figures-in-page.ts')).figuresInPage(what, { at, out, page });
+    return (await import('./pages.ts')).figuresInPage(what, { at, out, page });
   const form = out === undefined ? 'svg' : formOf(out);
   const picture = isText(what)
-    ? await (await import('./picture-of-text.ts')).pictureOfText(what, at)
+    ? await (await import('./texts.ts')).pictureOfText(what, at)
     : withProgress((bar) => told(what, at, bar));
   if (!picture) return 2;
   const text =

@@ -2,13 +2,14 @@ import { readFileSync } from 'node:fs';
 import { fencesIn } from '../docs/fences.ts';
 import { prove, type Proof } from '../docs/prove.ts';
 import { findingLines, diagnosticLines, exitStatus, jsonReport } from '../docs/report.ts';
-import { decoded } from '../docs/text-file.ts';
+import { decoded, readContent } from '../docs/text-file.ts';
 import { verdictLine, withVerdicts, type VerdictLine } from '../docs/verdict-line.ts';
 import { withFileErrors } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';
 import { withProgress } from './progress.ts';
+import { drawnPage, FenceError } from '../docs/fence-figure.ts';
 
 /** `zootrope check docs/*.md`: a claim that holds by luck would fail somebody's build next year, so each is tried many times. */
 export function checkPages(files: string[], options: Options): number {
@@ -74,4 +75,22 @@ function report({ file, line, text, proof, verdict }: Checked, runs: number, { j
     if (isOld) process.stdout.write(`${file}:${outdated.outdated}: ✗ this verdict is out of date; --write renews it\n`);
   }
   return { status: isOld ? 1 : exitStatus(proof), said: { file, line, ...jsonReport(proof, text, line), ...outdated } };
+}
+
+/** `zootrope figure PAGE.md`, for tools that make pages of Markdown and have no plugin of ours. */
+export async function figuresInPage(file: string, { at, out, page = file }: Options): Promise<number> {
+  if (at !== undefined) throw new UsageError('--at goes with a lesson or a text; a page has all of its figures');
+  try {
+    const text = await readContent(file);
+    const drawn = withProgress(
+      (bar) => `${drawnPage(text, page, (line, part) => bar.update(`${page}:${line}`, part))}\n`,
+    );
+    if (out === undefined) process.stdout.write(drawn);
+    else saveText(out, drawn);
+    return 0;
+  } catch (error) {
+    if (!(error instanceof FenceError)) throw error;
+    process.stderr.write(`${error.message}\n`);
+    return 1;
+  }
 }

@@ -9,6 +9,7 @@ import { isStandardOutput, traceFile } from './out-file.ts';
 import { withProgress } from './progress.ts';
 import { simulateShowing } from './simulate-showing.ts';
 import { findingLines, diagnosticLines, exitStatus, jsonReport } from '../docs/report.ts';
+import { timeUpTo, type TitledFigure } from './command-figure.ts';
 
 /** `zootrope run TEXT.txt`, or `-` for standard input */
 export async function runText(file: string, { seed, out, json, ...others }: Options): Promise<number> {
@@ -42,4 +43,19 @@ export async function runText(file: string, { seed, out, json, ...others }: Opti
     ]);
   }
   return exitStatus(proof);
+}
+
+/** @returns nothing for a text with mistakes, once they are said. */
+export async function pictureOfText(file: string, at: string | undefined): Promise<TitledFigure | undefined> {
+  const text = await readText(file);
+  const proof = withProgress((bar) => prove(text, { simulate: simulateShowing(bar) }));
+  const { figure, script: told } = proof.played;
+  if (!figure) {
+    process.stderr.write(`${diagnosticLines(proof, { file: nameOfText(file), firstLine: 1 }).join('\n')}\n`);
+    return undefined;
+  }
+  const nowMs = at === undefined ? figure.endMs : timeUpTo(figure.endMs, at);
+  if (nowMs === undefined) throw new UsageError(`--at takes a time of a text, such as 12s, not "${at}"`);
+  const { says } = verdictOf(proof.played)!;
+  return { title: told.title ?? 'Your own run', lead: says, figure, nowMs };
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { earlyAnswer } from './early-answer.ts';
+import { earlyAnswer } from './search-progress.ts';
 
 const note = 'zootrope: still looking for a smaller fault; Ctrl-C stops\n';
 
