@@ -1,7 +1,4 @@
-/**
- * What a client did after it lost a lock. The servers know when the lock was lost; only the client's own log shows the
- * rest.
- */
+/** What a client did after it lost a lock, which only its own log shows. */
 import type { TimeRange } from './ephemeral.ts';
 import type { ClientLog, LogEntry, LossDiagnosis } from './client-log/client-log.ts';
 import { diagnoseLoss } from './client-log/diagnose.ts';
@@ -31,9 +28,7 @@ export interface Aftermath {
   work?: readonly LogEntry[];
   /** How far past the loss the evidence reaches: to the end of the log, a release, or the next acquisition. */
   seenUntilMs?: number;
-  /**
-   * Set if the log doesn't cover the loss: with the time at which it ends, or with the unexplained offset of its clock.
-   */
+  /** Set if the log doesn't cover the loss: it ends earlier, or its clock is off by an unexplained amount. */
   isBlind?: { endsMs?: number; strayMs?: number };
 }
 
@@ -141,10 +136,7 @@ function mayBeAbout(text: string, path = ''): boolean {
   return named.length === 0 || named.some((name) => path.startsWith(name) || name.startsWith(path));
 }
 
-/**
- * @returns when it released the lock ahead of the expiry. Curator, for one, tells applications to do that on
- * disconnection.
- */
+/** @returns when it released the lock before the expiry, as Curator advises on disconnection. */
 function gaveUpIn(
   entries: readonly LogEntry[],
   { fromMs, toMs }: TimeRange,
@@ -155,10 +147,7 @@ function gaveUpIn(
   return isBack ? undefined : last?.atMs;
 }
 
-/**
- * @returns the entry that warned it before the loss, if any, and when it noticed the loss: `lostMs` if it was warned or
- * the log doesn't say.
- */
+/** @returns the entry that warned it before the loss, if any, and when it noticed: `lostMs` if warned or unknown. */
 function noticeOf(entries: readonly LogEntry[], lostMs: number): [LogEntry | undefined, number] {
   const isSessionEvent = ({ kind }: LogEntry) => kind === 'connected' || kind === 'disconnected' || kind === 'expired';
   const nearest = (from: number, step: number) => {
@@ -194,10 +183,7 @@ function causeOfExpiry(log: ClientLog, lostMs: number): LossDiagnosis['whose'] |
 /** A silence of this share of the session timeout may have cost the session. */
 const longPart = 0.5;
 
-/**
- * @returns a silence around the loss. In a log that is often silent for as long, it counts only if the process was
- * paused.
- */
+/** @returns a silence around the loss, unless such silences are usual and the log shows no pause. */
 function silenceIn(
   silences: readonly TimeRange[],
   held: TimeRange & { timeoutMs: number },

@@ -1,7 +1,7 @@
 /** Reads the traces that zootrope/client writes of its locks, elections and registrations. */
 import type { TraceRecord, Typed } from '../trace/record.ts';
 import { baseName } from '../zk/paths.ts';
-import type { End, Ephemeral, EphemeralQueue } from './ephemeral.ts';
+import { newEphemeral, type End, type Ephemeral, type EphemeralQueue } from './ephemeral.ts';
 import { groupBy } from './group-by.ts';
 import type { CertaintyLog } from './aftermath.ts';
 import { queuePosition } from './znode-paths.ts';
@@ -131,22 +131,8 @@ export function clientTraceReader(name: string) {
   let timeoutMs: number | undefined;
 
   function addEphemeral(actor: string, path: string, token: number): Ephemeral {
-    const { kind, number = -1, leases } = queuePosition(path);
-    const [heldFromMs, toMs, end, data] = [undefined, undefined, undefined, undefined];
-    const ephemeral = {
-      path,
-      kind,
-      number,
-      leases,
-      session,
-      token,
-      fromMs: lastMs,
-      heldFromMs,
-      toMs,
-      end,
-      timeoutMs,
-      data,
-    };
+    const ephemeral = newEphemeral(path, queuePosition(path), session, token, lastMs);
+    ephemeral.timeoutMs = timeoutMs;
     ephemerals.push(ephemeral);
     byActor.set(actor, ephemeral);
     return ephemeral;

@@ -31,10 +31,7 @@ export function drawIncident(named: NamedIncident, history: ServerHistory): Inci
   return { figure, toMs, title, height: 70 + 72 * figure.lanes.length };
 }
 
-/**
- * The timeline of the loss, from the loser's arrival until the successor holds the lock; without a loss, that of the
- * whole figure.
- */
+/** The timeline of the clients involved in the loss; without a loss, that of the whole figure. */
 export function figureNarration(named: NamedIncident, history: ServerHistory): Figure['told'] {
   const { incident, aftermath } = named;
   const { lost, successor, queue } = incident;

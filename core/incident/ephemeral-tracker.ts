@@ -4,7 +4,7 @@
  */
 import type { SnapshotState } from '../zk/disk/snapshot-file.ts';
 import type { LoggedChange, Transaction } from '../zk/disk/transaction.ts';
-import type { End, Ephemeral, EphemeralQueue } from './ephemeral.ts';
+import { newEphemeral, type End, type Ephemeral, type EphemeralQueue } from './ephemeral.ts';
 import { LiveEphemerals, type QueueLog, QueueLogs } from './queue-log.ts';
 import { queuePosition } from './znode-paths.ts';
 
@@ -159,28 +159,12 @@ export class EphemeralTracker {
   /** @returns the ephemeral's queue, or undefined if its path is not followed. */
   #begin(path: string, session: string, token: number, fromMs: number, data?: Uint8Array | null): QueueLog | undefined {
     if (!this.#isWanted(path)) return undefined;
-    const { parent, kind, number = -1, leases } = queuePosition(path);
+    const position = queuePosition(path);
     const owner = this.#session(session);
-    // All fields from the start: engines are slow with objects that grow, and a log has millions of these.
-    const ephemeral: Ephemeral = {
-      path,
-      kind,
-      number,
-      leases,
-      session,
-      token,
-      fromZxid: token === 0 ? this.#lastGap.zxid : undefined,
-      fromMs,
-      heldFromMs: undefined,
-      toMs: undefined,
-      end: undefined,
-      endZxid: undefined,
-      removedBy: undefined,
-      timeoutMs: undefined,
-      openedMs: undefined,
-      data: this.#keepsData && data ? data : undefined,
-    };
-    const queue = this.#queues.open(parent, !this.#hasOpenGap);
+    const ephemeral = newEphemeral(path, position, session, token, fromMs);
+    if (token === 0) ephemeral.fromZxid = this.#lastGap.zxid;
+    if (this.#keepsData && data) ephemeral.data = data;
+    const queue = this.#queues.open(position.parent, !this.#hasOpenGap);
     this.#byPath.set(path, { ephemeral, queue, owner });
     owner.ephemerals.add(ephemeral);
     queue.add(ephemeral);

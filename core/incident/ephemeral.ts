@@ -24,10 +24,7 @@ export type End = 'released' | 'closed' | 'removed' | 'expired' | 'unseen';
  */
 export type EphemeralKind = 'exclusive' | 'shared' | 'lease' | 'entry' | 'turn';
 
-/**
- * An ephemeral znode, from creation to deletion. Times are milliseconds since 1970 by the leader's clock, made
- * monotonic by `steadyClock`.
- */
+/** An ephemeral znode's lifetime. Times are milliseconds since 1970, from `steadyClock` over the leader's clock. */
 export interface Ephemeral {
   path: string;
   kind: EphemeralKind;
@@ -61,6 +58,34 @@ export interface Ephemeral {
   data: Uint8Array | undefined;
 }
 
+/** Has every field from the start: engines are slow with objects that grow, and a log has millions of these. */
+export function newEphemeral(
+  path: string,
+  { kind, number = -1, leases }: { kind: EphemeralKind; number?: number; leases?: number },
+  session: string,
+  token: number,
+  fromMs: number,
+): Ephemeral {
+  return {
+    path,
+    kind,
+    number,
+    leases,
+    session,
+    token,
+    fromZxid: undefined,
+    fromMs,
+    heldFromMs: undefined,
+    toMs: undefined,
+    end: undefined,
+    endZxid: undefined,
+    removedBy: undefined,
+    timeoutMs: undefined,
+    openedMs: undefined,
+    data: undefined,
+  };
+}
+
 /** The ephemerals below one znode, or those that contend with each other. */
 export interface EphemeralQueue {
   path: string;
@@ -72,9 +97,7 @@ export interface EphemeralQueue {
   isWhole: boolean;
   /** The zxids after which there is a gap that no snapshot makes up for; 0 stands for the time before the log. */
   missedAt?: readonly number[];
-  /**
-   * Some ephemerals deleted up to this zxid have been dropped, so `heldFromMs` is given for the holder at that point.
-   */
+  /** The queue was trimmed up to this zxid. The holder at that point has its `heldFromMs` set. */
   cutAt?: number;
   /** When ZooKeeper itself deleted the parent, a container or TTL znode, if it has not been created again. */
   sweptMs?: number | undefined;

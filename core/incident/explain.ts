@@ -124,10 +124,7 @@ function otherHoldings(
   };
 }
 
-/**
- * @returns the loss that did the most harm according to a client's log; if none did any, the incident's own loss with
- * its aftermath.
- */
+/** @returns the most harmful loss according to the clients' logs, or else the incident's own, with its aftermath. */
 function worstOf({ losses, lost }: Incident, { logs, holds, sinceMs = -Infinity }: Evidence) {
   const compared = losses
     .filter((loss) => loss.lost.toMs >= sinceMs && logs.has(loss.lost.ephemeral.session))

@@ -1,7 +1,4 @@
-/**
- * The files that the user opened: which belong to a ZooKeeper server, to which one, and how to read text from the
- * others.
- */
+/** The files that the user opened: which server each belongs to, and how to read text from the others. */
 import { fileHeaderBytes, isTransactionLog } from '../zk/disk/log-record.ts';
 import { isSnapshot } from '../zk/disk/snapshot.ts';
 import { decodeUtf8Loosely } from '../zk/utf8.ts';

@@ -1,7 +1,4 @@
-/**
- * The first sentences of a report. Each clause comes from the ensemble's record or a client's log, or is marked as a
- * possibility.
- */
+/** A report's first sentences. Each clause has evidence in the logs, or is marked as a possibility. */
 import type { TimeRange } from './ephemeral.ts';
 import { calmSentence } from './calm-sentence.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';

@@ -81,9 +81,7 @@ function wasAbsent({ ephemeral, fromMs, toMs }: EphemeralHolding, before: Epheme
 /** Readers share the lock, so one is never the successor of another. */
 const isReader = ({ ephemeral: { kind } }: EphemeralHolding) => kind === 'shared';
 
-/**
- * Whether a client deleted the whole queue, one znode at a time, so that this contender was first only for a moment.
- */
+/** Whether this contender was first only for a moment, while a client deleted the whole queue. */
 function wasSwept({ ephemeral, fromMs, toMs }: EphemeralHolding, before: EphemeralHolding | undefined): boolean {
   const { removedBy } = ephemeral;
   return (

@@ -22,9 +22,7 @@ interface Source {
   hasBegun: boolean;
 }
 
-/**
- * More than a leader without followers can log: it accepts 1,000 requests (`globalOutstandingLimit`) and then waits.
- */
+/** More than an isolated leader can log: it stalls after 1,000 requests (`globalOutstandingLimit`). */
 const maxUncommitted = 10_000;
 
 /**

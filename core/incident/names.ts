@@ -63,9 +63,7 @@ function aliveUntilMs(
   return wasAbandoned ? Math.max(fromMs, toMs - timeoutMs - tickMs) : toMs;
 }
 
-/**
- * The lessons' locks put the client's name in the znode, `_c_SESSION-ana-lock-`; zootrope/client puts a number there.
- */
+/** The lessons' znodes have the client's name, `_c_SESSION-ana-lock-`; zootrope/client puts a number there. */
 function ownName(session: string, path: string): string | undefined {
   if (!path.includes('/_c_')) return undefined;
   const [, id, name] = /\/_c_([0-9a-f]+)-(\D.*)-[a-z]+-\d+$/.exec(path) ?? [];

@@ -10,7 +10,7 @@ import { formatLongDuration } from '../text/duration.ts';
 
 /** A summary to paste into a chat or a ticket. All times are in UTC. */
 export interface IncidentReport {
-  says: string;
+  headline: string;
   when: string;
   /** A short timeline. */
   events: { time: string; text: string }[];
@@ -29,7 +29,7 @@ const maxLosses = 8;
 export function reportOf(named: NamedIncident, history: ServerHistory): IncidentReport {
   const { incident, headline } = named;
   return {
-    says: headline.text,
+    headline: headline.text,
     when: incidentTime(incident, history),
     events: timeline(named, history),
     about: [...sessionsInvolved(named, history), ...causeOf(named), ...productOf(incident), ...asidesOf(history)],
@@ -45,9 +45,9 @@ function relevantUntilMs({ losses }: Incident): number {
 }
 
 /** @returns the report as text, to be pasted. @param why a line that names the lesson. */
-export function reportLines({ says, when, events, about, losses, doubts }: IncidentReport, why: string): string[] {
+export function reportLines({ headline, when, events, about, losses, doubts }: IncidentReport, why: string): string[] {
   const timed = events.map(({ time, text }) => `  ${time}  ${text}`);
-  return [says, `When: ${when}`, ...timed, ...about, ...losses, ...doubts, why];
+  return [headline, `When: ${when}`, ...timed, ...about, ...losses, ...doubts, why];
 }
 
 function timeline(named: NamedIncident, history: ServerHistory): IncidentReport['events'] {

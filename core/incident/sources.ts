@@ -22,10 +22,7 @@ export interface IncidentSources {
 /** How many other locks a short list names. */
 export const mostOthers = 8;
 
-/**
- * @param isNamed whether the user named this file itself, and not just its folder.
- * @throws {Unreadable}
- */
+/** @param isNamed whether the user named this file itself, and not just its folder. @throws {Unreadable} */
 export function classifyFiles(files: readonly NamedFile[], isNamed: (name: string) => boolean): IncidentSources {
   const servers = serverFilesIn(files);
   const traces = servers.others.filter(isTrace);

@@ -10,9 +10,7 @@ import type { TimeRange } from '../ephemeral.ts';
  * order counts.
  */
 export interface ClientLog {
-  /**
-   * As given. If one file has the lines of several processes, as from `kubectl logs -l`, each is named after its pod.
-   */
+  /** As given, or the pod's name if one file has several processes' lines, as from `kubectl logs -l`. */
   name: string;
   /** From the first line to the last of each file, in order. */
   covers: TimeRange[];
@@ -53,9 +51,7 @@ export interface ClockCorrection {
   knownBy: 'record' | 'zone' | 'local' | 'none';
   /** How far the log was ahead. */
   offMs: number;
-  /**
-   * An offset too large for a time zone or a slow clock. The times are then left as they were, and can't be compared.
-   */
+  /** An offset too large for a time zone or a slow clock. The times are then uncorrected and not comparable. */
   strayMs?: number;
 }
 

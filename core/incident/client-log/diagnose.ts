@@ -207,9 +207,7 @@ function explainLostSession(
   return explainSuddenExpiry(loss, sinceMs, log);
 }
 
-/**
- * A running client is disconnected for longer than this before its session expires. The shortest usual timeout is 4 s.
- */
+/** A running client notices a silence this long before the expiry. The shortest usual timeout is 4 s. */
 const suddenMs = ({ session }: LostConnection) => (session?.timeoutMs ?? 4500) / 3;
 
 /**
@@ -240,9 +238,7 @@ function explainSuddenExpiry(loss: LostConnection, sinceMs: number, log: ClientL
   };
 }
 
-/**
- * Whether the process kept logging while the server was silent. A quiet program may log nothing without being paused.
- */
+/** Whether the process kept logging during the silence. A quiet program may log nothing without being paused. */
 function linesBefore({ atMs, session }: LostConnection, { covers, silences }: ClientLog): 'ran' | 'paused' | 'unknown' {
   const fromMs = atMs - (session?.timeoutMs ?? 10_000);
   const cover = covers.find((span) => span.fromMs <= atMs && span.toMs >= atMs);
@@ -258,10 +254,7 @@ function linesBefore({ atMs, session }: LostConnection, { covers, silences }: Cl
   return isUnusual && longest.fromMs - cover.fromMs > whole(longest) / 4 ? 'paused' : 'unknown';
 }
 
-/**
- * @returns what happened after the connection was lost, as sentences with a leading space; empty if the log doesn't
- * say.
- */
+/** @returns what followed the disconnection, as sentences with a leading space; empty if the log doesn't say. */
 function describeReconnection({ atMs, attempts, tried, session, backMs, backWith, expiry }: LostConnection): string {
   const all = (why: string) => attempts.every((attempt) => attempt.why === why);
   const outcome = all('refused') ? 'was refused' : all('silent') ? 'no server answered' : 'failed';

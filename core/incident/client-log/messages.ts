@@ -46,10 +46,7 @@ interface MessagePattern {
   usualMs?: number;
   /** The client was not connected at that time. */
   isAttempt?: true;
-  /**
-   * Logged by the application or a wrapper, perhaps long after the event. Used only if the library logged no such
-   * event.
-   */
+  /** Logged by an application or wrapper, perhaps late. Used only if the library logged no such event. */
   isSecondhand?: true;
 }
 

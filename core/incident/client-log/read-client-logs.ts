@@ -162,10 +162,7 @@ const isLibrary =
 const isContinuation = /^(?:\s{2,}at |\s?\t|\s*Caused by|\s*(?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b)/;
 /** `java.util.logging` writes the time into a line of its own. */
 const isMessage = /^(?:SEVERE|WARNING|INFO|CONFIG|FINE|FINER|FINEST): /;
-/**
- * After this many lines, work is only looked for in the intervals of interest; after this many entries, their text is
- * dropped.
- */
+/** Beyond these counts, work outside the intervals of interest is skipped, and entries lose their text. */
 const manyLines = 200_000;
 const manyQuotes = 200_000;
 /** Garbage collections are frequent, and short ones never cost a session. */

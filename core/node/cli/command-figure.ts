@@ -6,12 +6,11 @@ import { namedBy } from '../../../lessons/extras/playground/set.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import { restOf } from '../../../lessons/kit/story/numbers.ts';
 import { timeIn } from '../../trace/time-in.ts';
-import type { Figure } from '../../frame/figure/figure.ts';
 import { svgOf } from '../../frame/figure/svg.ts';
 import type { Trace } from '../../trace/record.ts';
 import { packageFile } from '../wire/version.ts';
 import { UsageError } from '../wire/usage-error.ts';
-import { figurePage } from './figure-page.ts';
+import { figurePage, type TitledFigure } from './figure-page.ts';
 import { isText } from './is-text.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';
@@ -20,37 +19,36 @@ import { simulateShowing } from './simulate-showing.ts';
 
 const size = { width: 800, height: 380 };
 
-export interface TitledFigure {
-  title: string;
-  lead: string;
-  figure: Figure;
-  nowMs: number;
-}
-
 /** `zootrope figure LESSON[/VARIANT]`, a text, or a page with texts in it */
 export async function figure([what, ...more]: string[], { at, out, page }: Options): Promise<number> {
   if (what === undefined || more.length > 0)
     throw new UsageError('"figure" takes one lesson: zootrope figure LESSON[/VARIANT]');
   if (page !== undefined || /\.(md|markdown)$/i.test(what))
     return (await import('./pages.ts')).figuresInPage(what, { at, out, page });
-  const form = out === undefined ? 'svg' : formOf(out);
-  const picture = isText(what)
-    ? await (await import('./texts.ts')).pictureOfText(what, at)
-    : withProgress((bar) => told(what, at, bar));
+  const format = out === undefined ? 'svg' : formatOf(out);
+  const picture = isText(what) ? await drawText(what, at) : withProgress((bar) => drawLesson(what, at, bar));
   if (!picture) return 2;
   const text =
-    form === 'html'
+    format === 'html'
       ? figurePage({ ...picture, height: size.height })
-      : `${svgOf(picture.figure, { ...size, title: picture.title, nowMs: picture.nowMs })}\n`;
+      : `${svgOf(picture.figure, { ...size, title: picture.title, nowMs: picture.nowMs ?? picture.figure.endMs })}\n`;
   if (out === undefined) process.stdout.write(text);
   else saveText(out, text);
   return 0;
 }
 
-function told(what: string, at: string | undefined, bar: Progress): TitledFigure {
-  const [id, asked] = namedBy(what);
+async function drawText(file: string, at: string | undefined): Promise<TitledFigure | undefined> {
+  const drawn = await (await import('./texts.ts')).figureOfText(file);
+  if (!drawn || at === undefined) return drawn;
+  const nowMs = timeUpTo(drawn.figure.endMs, at);
+  if (nowMs === undefined) throw new UsageError(`for a text, --at takes a time such as 12s, not "${at}"`);
+  return { ...drawn, nowMs };
+}
+
+function drawLesson(what: string, at: string | undefined, bar: Progress): TitledFigure {
+  const [id, variant] = namedBy(what);
   const lesson = findLesson(lessons, id);
-  const choices = choose(lesson, { variant: asked });
+  const choices = choose(lesson, { variant });
   const header = headerOf(lesson, choices, { world: 'sim' });
   const trace = simulateShowing(bar)({ header, scenario: scenarioOf(lesson, choices, header) });
   bar.update('drawing');
@@ -59,15 +57,15 @@ function told(what: string, at: string | undefined, bar: Progress): TitledFigure
   return { title: `${lesson.title}: ${choices.variant.title}`, lead: lesson.question, figure, nowMs };
 }
 
-/** Pipes and devices, which have no ending, get the SVG. */
-function formOf(out: string): 'svg' | 'html' {
-  const [, ending = 'svg'] = /\.(\w+)$/.exec(out) ?? [];
-  if (ending === 'svg' || ending === 'html') return ending;
+/** Pipes and devices have no extension, and get the SVG. */
+function formatOf(out: string): 'svg' | 'html' {
+  const [, extension = 'svg'] = /\.(\w+)$/.exec(out) ?? [];
+  if (extension === 'svg' || extension === 'html') return extension;
   throw new UsageError(`--out takes a name that ends in .svg or .html, not "${out}"`);
 }
 
-/** @returns the time that `--at` says, or nothing when it is none. @throws {UsageError} when it is after the end. */
-export function timeUpTo(endMs: number, at: string): number | undefined {
+/** @returns undefined if `--at` is not a time. @throws {UsageError} when it is after the end. */
+function timeUpTo(endMs: number, at: string): number | undefined {
   const atMs = timeIn(at);
   if (atMs === undefined || atMs <= endMs) return atMs;
   throw new UsageError(`--at ${at} is after the end of the figure, which is at ${endMs} ms`);

@@ -59,9 +59,7 @@ async function observe({ servers, chroot }: ConnectString, auth: ReturnType<type
   return observers;
 }
 
-/**
- * Prints the holders, and with `--watch` again after each change. @returns false if it needs a new session to continue.
- */
+/** Prints the holders, with `--watch` after each change too. @returns false if it needs a new session. */
 async function follow(
   observers: readonly Observer[],
   path: string,

@@ -2,14 +2,17 @@ import { timeOfDay } from '../../frame/figure/axis.ts';
 import type { Figure } from '../../frame/figure/figure.ts';
 import { escaped, svgOf } from '../../frame/figure/svg.ts';
 
-interface Page {
+export interface TitledFigure {
   title: string;
   /** The paragraph above the figure. */
   lead: string;
   figure: Figure;
-  height: number;
   /** The end of the figure by default. */
   nowMs?: number;
+}
+
+interface Page extends TitledFigure {
+  height: number;
   /** Paragraphs below the figure, in HTML. */
   notes?: readonly string[];
 }

@@ -31,9 +31,9 @@ Lists the lessons: their variants, claims, and knobs with defaults, ranges and u
 zootrope run FILE.txt [--seed N] [--out FILE.ndjson] [--json]
 
 Runs a lesson and says what happened. VARIANT defaults to the lesson's first. The exit status is 1 if one of its claims
-does not hold, as when it expects harm and none is done; --json lists every claim.
-Or runs what a file describes in sentences, and says whether each "expect" is true. "-" reads them from standard input.
-docs/sentences.md has the language.
+does not hold, for example if it expects harm and none is done; --json lists every claim.
+Given a file of sentences, runs that and says whether each "expect" is true. "-" reads the sentences from standard input.
+docs/sentences.md describes the language.
 
   --seed N             seeds the random numbers of the run (default: the lesson's own seed)
   --set KNOB=VALUE     changes a setting that "zootrope lessons" lists; may be repeated
@@ -53,8 +53,8 @@ docs/sentences.md has the language.
   --json               one JSON value on standard output
 
 On an ensemble, the run closes its sessions and deletes the znodes it created when it ends, even after a failure or Ctrl-C
-(which keeps the trace so far). It leaves znodes that existed before, and reports those that somebody else has used. If the
-run is killed or loses the ensemble, its ephemerals go when their sessions expire, but persistent znodes such as
+(which keeps the trace so far). It leaves znodes that existed before, and reports those that another client has used. If the
+run is killed or loses the ensemble, its ephemerals are deleted when their sessions expire, but persistent znodes such as
 /report-lock stay.
 
 Examples:
@@ -64,15 +64,15 @@ Examples:
   break: `zootrope break LESSON[/VARIANT] [options]
 zootrope break FILE.txt [--another] [--json]
 
-Looks for the smallest fault that breaks a run: a lost or late message, somebody who is cut off, frozen or restarted. The run is
-the lesson's without its own trouble, and what breaks is its goal. One fault is smaller than two, and a shorter one than a longer one;
-every fault heals. Exits with 1 if something was found, and 0 if not, which is no proof: it says how much was tried.
+Looks for the smallest fault that breaks a run: a lost or late message, or a process that is cut off, frozen or restarted.
+It starts from the lesson's run without the lesson's own faults, and tries to break the lesson's goal. Fewer faults count as smaller,
+then shorter ones; every fault heals. Exits with 1 if it finds one and 0 if not. That is not a proof, so it says how much it tried.
 It prints a fault as soon as it has one (on standard error, if standard output is not a terminal), then keeps looking for a smaller
 one. Ctrl-C ends the search with the best so far.
-For what a file describes in sentences, it gives the lines to add. "-" reads them from standard input. With a line such as
+Given a file of sentences, it prints the lines to add. "-" reads the sentences from standard input. With a line such as
 "on Redis", it searches on that service, and tries a crash of its server as well.
 
-  --another            finds another harm than the first; may be repeated
+  --another            finds a different kind of harm; may be repeated
   --seed N             seeds the random numbers of the run (default: the lesson's own seed)
   --set KNOB=VALUE     changes a setting that "zootrope lessons" lists; may be repeated
   --json               one JSON value on standard output
@@ -85,14 +85,14 @@ zootrope figure FILE.txt [options]
 zootrope figure PAGE.md [--out FILE.md]
 
 Draws a run of a lesson as an SVG that follows the reader's light or dark theme. VARIANT defaults to the lesson's first.
-Or draws what a file describes in sentences, as "zootrope run" takes them. "-" reads them from standard input.
-Of a Markdown page, prints all of it, with a figure in place of each fence named zootrope. Exits with 1, and says where, if
-one says something that is not true.
+Given a file of sentences, as for "zootrope run", draws that. "-" reads the sentences from standard input.
+Given a Markdown page, prints the page with a figure in place of each fence named zootrope. If a fence expects something
+that is not true, it says where and exits with 1.
 
   --at TIME|BEAT           shows the run up to a time, such as 12s or 800ms, or up to a beat of the lesson, by its
                            number (default: the whole run)
   --out FILE.svg|.html     writes a file (default: the SVG on standard output). The HTML page also lists the events
-  --page PAGE.md           with "-": standard input is this page, as another tool has changed it
+  --page PAGE.md           with "-": the name of the page on standard input, for example after another tool has processed it
 
 Examples:
   zootrope figure two-holders > two-holders.svg
@@ -104,12 +104,12 @@ elections and registrations in them, and says and draws what happened: who held 
 Nothing leaves this machine, and the picture is the only file written.
 
 PATH is a server's dataDir, its version-2 folder, one log in it, or a folder with copies from several servers. Copies from
-several servers of an ensemble tell more than one. Clients' own logs among them show what each did after it lost a lock; alone,
-they say why a session was lost. PATH can also be a trace that a program kept with zootrope/client.
+several servers of an ensemble reveal more than one does. Clients' logs show what each client did after it lost a lock; on their own,
+they say why a session was lost. PATH can also be a trace that a program recorded with zootrope/client.
 
   --path ZNODE             only what is at or below this znode, such as /jobs/report
-  --from TIME, --to TIME   only what existed in that time, such as 2026-12-17T21:40, in UTC
-  --client NAME=FILE       whose log a file is. NAME can be the id of a session, if the log does not name it. May be repeated
+  --from TIME, --to TIME   only what existed in that period; a time such as 2026-12-17T21:40, in UTC
+  --client NAME=FILE       names the client that wrote a log. NAME can be a session id, if the log does not name it. May be repeated
   --data                   names clients by the data of their znodes, which is not shown otherwise
   --out FILE.html|.svg     where to write the picture (default: a new zootrope-incident.html)
   --json                   one JSON value on standard output, and a picture only with --out
@@ -139,13 +139,13 @@ zootrope check PAGE.md… [--seeds N] [--json]
 Says what happened in a trace from "zootrope run --out", simulated or real, and checks the lesson's claims. It also replays
 the trace: given the same input, the machines must do the same again.
 
-In Markdown pages, checks the sentences of every fence named zootrope: each "expect" must be true in every run. Files whose
-names end in .txt are sentences as a whole. Exits with 1 if one is not true, and 2 if a line is not understood.
+In Markdown pages, checks the sentences of every fence named zootrope: each "expect" must be true in every run. A .txt
+file is checked as one text. Exits with 1 if one is not true, and 2 if a line is not understood.
 
-  --seeds N   how many runs, each with other random numbers (default 20)
-  --write     writes the verdict under each fence, for whoever reads the page where no figure is drawn. From then on,
+  --seeds N   how many runs, each with a different seed (default 20)
+  --write     writes the verdict under each fence, for readers who see the page without figures. From then on,
               "check" also exits with 1 if one is out of date
-  --site URL  with --write: where the site of Zootrope is. The verdicts are links that open the run there
+  --site URL  with --write: the address of the Zootrope site. The verdicts become links that open the run there
   --json      one JSON value on standard output
 
 Examples:
@@ -154,20 +154,20 @@ Examples:
   serve: `zootrope serve [options]
 
 Puts the simulated ensemble behind TCP sockets, for any ZooKeeper client to use as if it were Apache ZooKeeper 3.8. It
-prints the connect string when it is ready, and keeps nothing when it ends (Ctrl-C).
+prints the connect string when it is ready, and saves nothing when it ends (Ctrl-C).
 
   --port N             the first server's port (default 2181); the others take the next ones. 0 takes any free ports
   --servers K          1, 3 or 5 (default 1)
   --host ADDRESS       where to listen (default 127.0.0.1: only this machine can connect)
   --tick-time MS       the length of a tick (default 2000). A session timeout is 2 to 20 ticks, and sessions expire on a tick
-  --max-connections N  connections from one address to one server (default 0: no limit). ZooKeeper's maxClientCnxns, which
-                       is 60 there
+  --max-connections N  connections from one address to one server (default 0: no limit). Like ZooKeeper's maxClientCnxns,
+                       whose default is 60
   --json               prints one JSON value when ready: connectString, servers, tickTimeMs, pid
 
 To test a program that uses ZooKeeper:
   --script FILE        the faults, one per line: "2 s: expire ana", "1 s after ana holds /lock: pause ana for 6 s"
   --control PORT       takes faults over HTTP while it runs, from this machine only. 0 takes any free port
-  --check CLAIM        "/report under /lock": nobody writes /report while another client holds /lock, or over what a later
+  --check CLAIM        "/report under /lock": no client writes /report while another holds /lock, or overwrites what a later
                        holder wrote. May be repeated
   --out FILE.html      draws the lock at the end: who held it, and who wrote without it
 With these, the exit status is 1 if a claim does not hold or a fault did not happen. docs/testing.md lists all faults.
@@ -180,17 +180,17 @@ Examples:
   echo srvr | nc 127.0.0.1 2181`,
   try: `zootrope try [options] -- COMMAND…
 
-Runs your program once without faults, with a simulated ZooKeeper of its own, and sees who takes which lock and writes when. Then
+Runs your program once without faults, against a simulated ZooKeeper, and records when clients take locks and write. Then
 it tries up to ten faults at those moments, three times each: pauses, cut connections, lost replies, expired sessions, a server
 that restarts. Each run has a new ZooKeeper.
 
-COMMAND finds it at {hosts}, which is replaced by HOST:PORT, or at $ZK_CONNECT. Without --check, the exit status of COMMAND decides: a
-fault breaks it if that is not 0.
+COMMAND finds it at {hosts}, which is replaced by HOST:PORT, or at $ZK_CONNECT. Without --check, the exit status of COMMAND decides: any
+status other than 0 means that the fault broke it.
 
-  --check CLAIM        "/report under /lock": nobody writes /report while another client holds /lock, or over what a later
-                       holder wrote. May be repeated; the faults are about the first
-  --limit TIME         how long a run may take, and with a fault how much longer than without one (default 30s). A program that
-                       doesn't end in time is broken
+  --check CLAIM        "/report under /lock": no client writes /report while another holds /lock, or overwrites what a later
+                       holder wrote. May be repeated; faults are chosen for the first
+  --limit TIME         the time limit of the first run, and the extra time that a run with a fault gets (default 30s). A program
+                       that doesn't end in time counts as broken
   --out FILE.html      draws the first run that broke
   --json               one JSON value on standard output
 
@@ -218,6 +218,6 @@ export function help(command?: string): string {
   if (command === undefined) return overview;
   const detail = Object.hasOwn(details, command) ? details[command] : undefined;
   if (detail === undefined)
-    throw new UsageError(`there is no command "${command}"; there are: ${Object.keys(details).join(', ')}`);
+    throw new UsageError(`unknown command "${command}"; the commands are ${Object.keys(details).join(', ')}`);
   return detail;
 }

@@ -1,3 +1,4 @@
+/** `check` and `figure` for Markdown pages with fences of sentences. */
 import { readFileSync } from 'node:fs';
 import { fencesIn } from '../docs/fences.ts';
 import { prove, type Proof } from '../docs/prove.ts';
@@ -11,21 +12,20 @@ import { saveText } from './out-file.ts';
 import { withProgress } from './progress.ts';
 import { drawnPage, FenceError } from '../docs/fence-figure.ts';
 
-/** `zootrope check docs/*.md`: a claim that holds by luck would fail somebody's build next year, so each is tried many times. */
+/** `zootrope check docs/*.md`. Each text runs with many seeds, since a claim that holds by luck would fail later. */
 export function checkPages(files: string[], options: Options): number {
   const { seeds = '20', json, write, site } = options;
   if (!/^\d+$/.test(seeds) || Number(seeds) < 1 || Number(seeds) > 1000)
-    throw new UsageError(`--seeds takes how many runs must agree, from 1 to 1000, not "${seeds}"`);
-  if (site !== undefined && !write) throw new UsageError('--site goes with --write');
+    throw new UsageError(`--seeds takes a number of runs from 1 to 1000, not "${seeds}"`);
+  if (site !== undefined && !write) throw new UsageError('--site requires --write');
   const results = files.flatMap((file, at) => {
     const checked = withProgress((bar) =>
       checkPage(file, options, (label, part) => bar.update(label, (at + part) / files.length)),
     );
     return checked.map((result) => report(result, Number(seeds), { json, write }));
   });
-  if (json) process.stdout.write(`${JSON.stringify({ texts: results.map(({ said }) => said) })}\n`);
-  else if (results.length === 0)
-    process.stdout.write('no fence is named zootrope here, so there is nothing to check\n');
+  if (json) process.stdout.write(`${JSON.stringify({ texts: results.map(({ summary }) => summary) })}\n`);
+  else if (results.length === 0) process.stdout.write('found no fence named zootrope, so there is nothing to check\n');
   return Math.max(0, ...results.map(({ status }) => status));
 }
 
@@ -70,16 +70,20 @@ function report({ file, line, text, proof, verdict }: Checked, runs: number, { j
   const outdated = isOld ? { outdated: verdict.at + 1 } : {};
   if (!json) {
     const place = { file, firstLine: line };
-    for (const mistake of diagnosticLines(proof, place)) process.stderr.write(`${mistake}\n`);
+    for (const diagnostic of diagnosticLines(proof, place)) process.stderr.write(`${diagnostic}\n`);
     for (const found of findingLines(proof, place, runs, process.stdout.isTTY)) process.stdout.write(`${found}\n`);
-    if (isOld) process.stdout.write(`${file}:${outdated.outdated}: ✗ this verdict is out of date; --write renews it\n`);
+    if (isOld)
+      process.stdout.write(`${file}:${outdated.outdated}: ✗ this verdict is out of date; --write updates it\n`);
   }
-  return { status: isOld ? 1 : exitStatus(proof), said: { file, line, ...jsonReport(proof, text, line), ...outdated } };
+  return {
+    status: isOld ? 1 : exitStatus(proof),
+    summary: { file, line, ...jsonReport(proof, text, line), ...outdated },
+  };
 }
 
-/** `zootrope figure PAGE.md`, for tools that make pages of Markdown and have no plugin of ours. */
+/** `zootrope figure PAGE.md`, for site generators that we have no plugin for. */
 export async function figuresInPage(file: string, { at, out, page = file }: Options): Promise<number> {
-  if (at !== undefined) throw new UsageError('--at goes with a lesson or a text; a page has all of its figures');
+  if (at !== undefined) throw new UsageError('--at applies only to a lesson or a text, not to a page');
   try {
     const text = await readContent(file);
     const drawn = withProgress(

@@ -130,8 +130,8 @@ describe('what is no text is answered in one line', () => {
     [['run', 'missing.txt'], 'cannot read missing.txt: there is no such file'],
     [['run', 'docs'], 'cannot read docs: it is a folder'],
     [['run', 'docs/sentences.md'], 'docs/sentences.md is a page with sentences in it: use zootrope check docs/'],
-    [['run', 'missing.txt', '--set', 'callers=2'], '--set goes with a lesson; in a text, write a line for it'],
-    [['check', 'README.md', '--seeds', 'many'], '--seeds takes how many runs must agree, from 1 to 1000, not "many"'],
+    [['run', 'missing.txt', '--set', 'callers=2'], '--set applies only to lessons; in a text, write it as a sentence'],
+    [['check', 'README.md', '--seeds', 'many'], '--seeds takes a number of runs from 1 to 1000, not "many"'],
     [['check', 'README.md', 'run.ndjson'], 'or pages: zootrope check docs/*.md; run.ndjson is not a page'],
     [['check', 'run.ndjson', '--seeds', '3'], '--seeds applies only to pages, such as docs/*.md'],
   ])('%j', async (args, problem) => {

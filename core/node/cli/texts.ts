@@ -1,20 +1,22 @@
+/** `run` and `figure` for a file of sentences. Loaded lazily, because lessons don't need the language. */
 import { readSeed } from '../../../lessons/kit/choose.ts';
 import { ineffectiveFaults } from '../../language/index.ts';
 import { verdictOf } from '../../language/judge/verdict.ts';
 import { prove } from '../docs/prove.ts';
 import { nameOfText, readText } from '../docs/text-file.ts';
 import { UsageError } from '../wire/usage-error.ts';
+import type { TitledFigure } from './figure-page.ts';
 import type { Options } from './options.ts';
 import { isStandardOutput, traceFile } from './out-file.ts';
 import { withProgress } from './progress.ts';
 import { simulateShowing } from './simulate-showing.ts';
 import { findingLines, diagnosticLines, exitStatus, jsonReport } from '../docs/report.ts';
-import { timeUpTo, type TitledFigure } from './command-figure.ts';
 
 /** `zootrope run TEXT.txt`, or `-` for standard input */
 export async function runText(file: string, { seed, out, json, ...others }: Options): Promise<number> {
   const [stray] = Object.keys(others).filter((name) => name !== 'on' || others.on !== 'sim');
-  if (stray !== undefined) throw new UsageError(`--${stray} goes with a lesson; in a text, write a line for it`);
+  if (stray !== undefined)
+    throw new UsageError(`--${stray} applies only to lessons; in a text, write it as a sentence`);
   const text = await readText(file);
   const place = { file: nameOfText(file), firstLine: 1 };
   const chosen = seed === undefined ? {} : { seed: readSeed(seed) };
@@ -27,35 +29,33 @@ export async function runText(file: string, { seed, out, json, ...others }: Opti
     trace.keep();
   }
   const output = process[out !== undefined && isStandardOutput(out) ? 'stderr' : 'stdout'];
-  const say = (lines: readonly string[]) => output.write(lines.map((line) => `${line}\n`).join(''));
-  if (json) say([JSON.stringify(jsonReport(proof, text))]);
+  const print = (lines: readonly string[]) => output.write(lines.map((line) => `${line}\n`).join(''));
+  if (json) print([JSON.stringify(jsonReport(proof, text))]);
   else if (played.diagnostics.length > 0) process.stderr.write(`${diagnosticLines(proof, place).join('\n')}\n`);
   else {
     const { says, offer } = verdictOf(played)!;
-    const vain = withProgress((bar) => ineffectiveFaults(text, played, { simulate: simulateShowing(bar) })).filter(
-      (line) => !proof.idle.some((result) => result.line === line),
-    );
-    say([
+    const ineffective = withProgress((bar) =>
+      ineffectiveFaults(text, played, { simulate: simulateShowing(bar) }),
+    ).filter((line) => !proof.idle.some((result) => result.line === line));
+    print([
       says,
       ...findingLines(proof, place, 1, output.isTTY),
-      ...vain.map((line) => `${place.file}:${line}: this fault changes nothing`),
+      ...ineffective.map((line) => `${place.file}:${line}: this fault changes nothing`),
       ...(offer === undefined ? [] : [`To have that checked, add: ${offer}`]),
     ]);
   }
   return exitStatus(proof);
 }
 
-/** @returns nothing for a text with mistakes, once they are said. */
-export async function pictureOfText(file: string, at: string | undefined): Promise<TitledFigure | undefined> {
+/** @returns undefined for a text with errors, after printing them. */
+export async function figureOfText(file: string): Promise<TitledFigure | undefined> {
   const text = await readText(file);
   const proof = withProgress((bar) => prove(text, { simulate: simulateShowing(bar) }));
-  const { figure, script: told } = proof.played;
+  const { figure, script } = proof.played;
   if (!figure) {
     process.stderr.write(`${diagnosticLines(proof, { file: nameOfText(file), firstLine: 1 }).join('\n')}\n`);
     return undefined;
   }
-  const nowMs = at === undefined ? figure.endMs : timeUpTo(figure.endMs, at);
-  if (nowMs === undefined) throw new UsageError(`--at takes a time of a text, such as 12s, not "${at}"`);
   const { says } = verdictOf(proof.played)!;
-  return { title: told.title ?? 'Your own run', lead: says, figure, nowMs };
+  return { title: script.title ?? 'Your own run', lead: says, figure };
 }

@@ -28,9 +28,7 @@ import { meaningOf, type ErrorMeaning } from './policy-error.ts';
 import type { StackedPolicy, StateChange } from './host.ts';
 import { stackOver, type CallContext, type CallOptions, type Stack } from './work.ts';
 
-/**
- * Any function, async or not. If it declares one more parameter than it is called with, that one gets a CallContext.
- */
+/** Any function, async or not. One more parameter than it is called with gets a CallContext. */
 export type WorkFunction = (...args: never[]) => unknown;
 
 /** The function's parameters without a trailing CallContext. */

@@ -46,10 +46,7 @@ const systemErrors: Record<string, ErrorMeaning> = {
   ETIMEDOUT: { error: 'timeout', definite: false },
 };
 
-/**
- * The default classification: by Node's error codes, HTTP 429 and 503, and timeout or abort errors. Anything else is
- * `error`.
- */
+/** Classifies by Node's error codes, HTTP 429 and 503, and timeout or abort errors; anything else is `error`. */
 export function meaningOf(thrown: unknown): ErrorMeaning {
   if (typeof thrown !== 'object' || thrown === null) return { error: 'error', definite: false };
   const { error, definite, retryAfterMs, code, status, name } = thrown as Record<string, unknown>;

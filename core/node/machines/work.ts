@@ -13,10 +13,7 @@ export interface CallContext {
    * ended earlier certainly did not happen. Does nothing after the call has ended.
    */
   readonly connected: () => void;
-  /**
-   * Call it for each part of the response, to restart the `readTimeoutMs` of a `timeout`. Does nothing after the call
-   * has ended.
-   */
+  /** Call it for each part of the response, to restart a `readTimeoutMs`. Does nothing after the call has ended. */
   readonly progressed: () => void;
 }
 
@@ -125,9 +122,7 @@ export function stackOver(work: Work, meaningOf: (thrown: unknown) => ErrorMeani
   };
 }
 
-/**
- * A failure that names the attempt it came from. A policy either passes it on unchanged or replaces it with its own.
- */
+/** A failure that names its attempt. A policy passes it on unchanged, or replaces it with its own. */
 type CausedFailure = Failure & { cause?: string };
 
 function causeOf(outcome: Outcome): string | undefined {

@@ -317,9 +317,7 @@ function expirySets<Item>(
   ];
 }
 
-/**
- * The timeout of a connection without a session, and also the interval of the check. Source: `NIOServerCnxnFactory`.
- */
+/** The timeout of a sessionless connection, and the interval of the check. Source: `NIOServerCnxnFactory`. */
 const sessionlessTimeoutMs = 10_000;
 
 function connectionExpiresMs({ session, last, sinceMs }: ConnectionStats): number {

@@ -14,9 +14,7 @@ export interface PortSettings extends ServerConfig {
   host: string;
 }
 
-/**
- * Above this many outstanding requests, we stop reading from clients that have one. Source: `globalOutstandingLimit`.
- */
+/** Above this, we stop reading from clients with a request outstanding. Source: `globalOutstandingLimit`. */
 const outstandingLimit = 1000;
 
 /** Requests, packets from clients, sessions and warnings. Source: `ZooTrace`. */

@@ -16,10 +16,7 @@ export function inboundFrames(maxBytes = maxFrameBytes) {
   let from = 0;
   let to = 0;
 
-  /**
-   * Moves the unread bytes to the front, or to a buffer of twice the size, so that each byte is copied only a few
-   * times.
-   */
+  /** Compacts the buffer or doubles it, so that each byte is copied only a few times. */
   function makeRoom(length: number): void {
     if (to + length <= bytes.length) return;
     const unread = bytes.subarray(from, to);

@@ -51,7 +51,7 @@
   {#if example}
     <section class="example" aria-labelledby="example">
       <h2 id="example">An example: two jobs and one lock</h2>
-      <p>{example.incident.report.says}</p>
+      <p>{example.incident.report.headline}</p>
       <div class="drawing">
         {#if still}
           <!-- eslint-disable-next-line svelte/no-at-html-tags -- made when the site is built -->

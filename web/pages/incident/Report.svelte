@@ -55,7 +55,7 @@
 
   async function save(): Promise<void> {
     const { figure, title, height } = drawing;
-    const png = await pngOf(incidentSvg(figure, { title, lead: report.says, height, theme: 'light' }));
+    const png = await pngOf(incidentSvg(figure, { title, lead: report.headline, height, theme: 'light' }));
     download(`${title.replace(/[^\p{L}\d]+/gu, '-').replace(/^-|-$/g, '')}.png`, png, 'image/png');
     showConfirmation('saved');
   }
@@ -72,7 +72,7 @@
 
 <OpenFiles {names} {isExample} {isOpen} {onopen} {onclose} />
 <article>
-  <h1 tabindex="-1">{report.says}</h1>
+  <h1 tabindex="-1">{report.headline}</h1>
   <p class="when"><span class="path">{path}</span> · {report.when}</p>
   <p class="take">
     <button type="button" class="strong" onclick={copy}

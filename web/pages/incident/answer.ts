@@ -71,19 +71,19 @@ export function openIncident(
     if (session !== undefined) client.session = session;
     if (client.name === pasted) delete client.file;
   }
-  const { incidents: told, unmatched } = explainSources(found, read, { sessionHint: () => 'say which one' });
-  if (told.length === 0) throw new Unreadable(whyNoIncidents(read));
+  const { incidents, unmatched } = explainSources(found, read, { sessionHint: () => 'say which one' });
+  if (incidents.length === 0) throw new Unreadable(whyNoIncidents(read));
   return {
     judged: [],
     leftOut: found.leftOut,
     unmatched,
-    places: told.map((named) => ({
+    places: incidents.map((named) => ({
       path: named.incident.path,
       when: incidentTime(named.incident, read),
       outcome: shortOutcome(named),
     })),
     incidentAt(place) {
-      const located = told[place]!;
+      const located = incidents[place]!;
       return {
         report: reportOf(located, read),
         drawing: drawIncident(located, read),
