@@ -26,7 +26,7 @@ const apart = beliefsApart('lock');
 function printed(check: Check, trace = overlap, json = false): [line: string | undefined, exit: number] {
   const claim: Claim = { id: 'told', statement: 'What is claimed', check: () => check };
   const written = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-  const exit = report({ id: 'told' } as Model, { id: 'by-hand', claims: [claim] } as unknown as Variant, trace, json);
+  const exit = report({ id: 'example', outcome: [] }, { id: 'by-hand', claims: [claim] } as unknown as Variant, trace, json);
   const lines = written.mock.calls.map(([text]) => String(text));
   written.mockRestore();
   return [lines.at(-1)?.trimEnd(), exit];
