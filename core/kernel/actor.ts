@@ -85,7 +85,7 @@ export function createInstance(address: string, actor: Actor, stepper: Stepper):
 }
 
 /** An event as its machine receives it: a clocked actor also gets the time. */
-export function eventFor({ actor }: ActorInstance, event: Typed, nowUs: number): Typed {
+export function clockedEvent({ actor }: ActorInstance, event: Typed, nowUs: number): Typed {
   if (!actor.clocked) return event;
   // Equivalent to `{ ...event, nowMs }`, which is slow when it adds a field.
   const copy: Record<string, unknown> = {};

@@ -29,7 +29,6 @@ interface Params {
   delay?: number;
 }
 
-/** An action as XState hands it over. */
 type Action = Pick<ExecutableActionObject, 'type' | 'params'>;
 
 /** @throws when a machine asks for anything but an effect or a timer. */
@@ -120,7 +119,6 @@ export function stepMachine(machine: AnyStateMachine, snapshot: AnyMachineSnapsh
   return catching(() => machine.transition(snapshot, event, scope) as AnyMachineSnapshot);
 }
 
-/** XState, as a stepper. */
 export function reference(machine: AnyStateMachine): Stepper {
   const moved = ({ snapshot, effects, timers }: StepResult): SteppedState & Snapshotted => {
     const value = snapshot.value as StateValue;

@@ -26,7 +26,6 @@ export function naturalLog(x: number): number {
   return exponent * Math.LN2 + 2 * ratio * series;
 }
 
-/** The logarithm to the base of ten, by the same means. */
 export function log10(x: number): number {
   return naturalLog(x) / Math.LN10;
 }

@@ -1,12 +1,12 @@
 /** What each fault does in the simulator. A new kind of fault needs a case in `#takeEffect`. */
 import type { Fault } from '../scenario/faults.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import type { FaultChange, World } from './world.ts';
+import type { FaultChange, SimWorld } from './world.ts';
 
 type ProcessFault = Extract<Fault, { process: string }>;
 
 export class FaultEffects {
-  readonly #world: World;
+  readonly #world: SimWorld;
   /** Actors that asked to receive faults as events. */
   readonly #listeners: readonly string[];
   /** Faults that have begun and not ended, which a listener is told about again when it restarts. */
@@ -14,7 +14,7 @@ export class FaultEffects {
   /** Faults that are still in effect. A kill ends a pause early. */
   readonly #active = new Set<ProcessFault>();
 
-  constructor(world: World, { actors }: Scenario) {
+  constructor(world: SimWorld, { actors }: Scenario) {
     this.#world = world;
     this.#listeners = Object.keys(actors).filter((address) => actors[address]!.hearsFaults);
   }

@@ -34,7 +34,7 @@ export interface FaultChange {
  * The state of one simulated run: the clock, the machines, the ensemble and the network between them. It routes
  * messages and writes the trace, and leaves every decision to the machines and the servers.
  */
-export class World implements LinkHost {
+export class SimWorld implements LinkHost {
   nowMs = 0;
   readonly events = new Agenda<SimEvent | FaultChange>();
   /** Messages between servers. They have their own queue because heartbeats must not keep a finished run going. */

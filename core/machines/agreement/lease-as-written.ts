@@ -23,7 +23,6 @@ import { clockOf, type LeaseAnswer, type LeaseRequest } from './lease-table.ts';
 import { planAction, emits, types, type Clocked, type Plan } from '../plan.ts';
 
 export interface LeaseAsWrittenInput {
-  /** The process's name. */
   name: string;
   grantor: string;
   termMs: number;
@@ -31,7 +30,7 @@ export interface LeaseAsWrittenInput {
   rate?: number;
 }
 
-interface LeaseAsWrittenContext extends Required<LeaseAsWrittenInput> {
+interface Lock extends Required<LeaseAsWrittenInput> {
   /** By the process's clock. */
   cached: { holder: string; untilMs: number } | null;
   asked: number;
@@ -42,7 +41,7 @@ interface LeaseAsWrittenContext extends Required<LeaseAsWrittenInput> {
   renewers: readonly { renewer: string; holder: string }[];
 }
 
-/** Needs the time with every event. */
+/** Run it `clocked`. */
 type LeaseAsWrittenEvent =
   | Clocked<{ type: 'acquire'; call: string; holder: string }>
   | Clocked<LeaseAnswer & { from: string }>
@@ -58,7 +57,6 @@ type LeaseAsWrittenEffect =
   /** Only recorded. The program never finds out. */
   | { type: 'renewerEnded'; renewer: string; error: string };
 
-type Lock = LeaseAsWrittenContext;
 type Step = Plan<Lock, LeaseAsWrittenEffect>;
 type EventOf<T extends LeaseAsWrittenEvent['type']> = Extract<LeaseAsWrittenEvent, { type: T }>;
 type Answer = { id: string };

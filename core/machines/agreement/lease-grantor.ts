@@ -34,9 +34,9 @@ export interface LeaseGrantorInput {
 }
 
 /** The context fields that a server must persist for a restart to go unnoticed. */
-export const leaseGrantorDisk: readonly (keyof LeaseGrantorContext)[] = ['table', 'heldFrom'];
+export const leaseGrantorDisk: readonly (keyof Grantor)[] = ['table', 'heldFrom'];
 
-interface LeaseGrantorContext {
+interface Grantor {
   termMs: number;
   rate: number;
   table: LeaseTable;
@@ -48,7 +48,7 @@ interface LeaseGrantorContext {
 
 type Received<E> = E & { from: string; nowMs: number };
 
-/** Needs the time with every event. */
+/** Run it `clocked`. */
 type LeaseGrantorEvent =
   Received<LeaseRequest> | { type: 'fail'; next: number; nowMs: number } | { type: 'revoke'; nowMs: number };
 
@@ -60,13 +60,12 @@ type LeaseGrantorEffect =
   | { type: 'leased'; holder: string; token: number }
   | { type: 'ended'; holder: string; token: number };
 
-type Grantor = LeaseGrantorContext;
 type Step = Plan<Grantor, LeaseGrantorEffect>;
 
 const act = planAction<Grantor, LeaseGrantorEvent, LeaseGrantorEffect>;
 
 export const leaseGrantorMachine = setup({
-  types: types<LeaseGrantorInput, LeaseGrantorContext, LeaseGrantorEvent, LeaseGrantorEffect>(),
+  types: types<LeaseGrantorInput, Grantor, LeaseGrantorEvent, LeaseGrantorEffect>(),
   delays: { restOfTerm: ({ context, event }) => (context.table.untilMs - clockOf(context, event)) / context.rate },
   guards: {
     fails: ({ context }) => context.toFail > 0,

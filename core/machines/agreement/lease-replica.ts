@@ -33,7 +33,7 @@ type Asked = LeaseRequest & { from: string; nowMs: number };
 /** `via`: the table that was asked, and answers. */
 type Proposed = Command & { request: LeaseRequest; from: string; via: string; atMs: number };
 
-/** Needs the time with every event. */
+/** Run it `clocked`. */
 type LeaseReplicaEvent =
   | Asked
   | { type: 'committed'; command: Command | null }

@@ -22,7 +22,6 @@ import { types } from '../plan.ts';
 
 interface LeaseWriterInput {
   name: string;
-  /** The address of what it writes to. */
   resource: string;
   /** The time from getting the lease to writing. */
   prepareMs: number;

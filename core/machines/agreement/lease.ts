@@ -74,7 +74,6 @@ export interface LeaseInput {
 }
 
 interface LeaseContext extends Required<LeaseInput> {
-  /** How many requests it has sent. */
   asked: number;
   /** Unanswered requests. */
   inFlight: readonly { id: string; sentMs: number }[];
@@ -91,7 +90,7 @@ interface LeaseContext extends Required<LeaseInput> {
   draw: number;
 }
 
-/** Needs the time with every event. */
+/** Run it `clocked`. */
 type LeaseEvent =
   | Clocked<{ type: 'acquire' | 'release' }>
   /** Asks whether it holds the lease. Answered at once, from local state. */
@@ -119,7 +118,6 @@ type LeaseEffect =
 type Step = Plan<LeaseContext, LeaseEffect>;
 type EventOf<T extends LeaseEvent['type']> = Extract<LeaseEvent, { type: T }>;
 
-/** A request before it has an id. */
 interface RequestDraft {
   type: LeaseRequest['type'];
   token?: number;
@@ -298,7 +296,6 @@ function requestOf({ inFlight }: LeaseContext, event: object) {
   return inFlight.find(({ id }) => id === (event as { id?: string }).id);
 }
 
-/** Sends a request without waiting for its answer. */
 function sendUntracked(context: LeaseContext, what: RequestDraft) {
   const id = `${context.name}-${context.asked + 1}`;
   const message = { ...what, id, holder: context.name } as LeaseRequest;
@@ -306,7 +303,6 @@ function sendUntracked(context: LeaseContext, what: RequestDraft) {
   return { id, change: { asked: context.asked + 1 }, effects: [post] };
 }
 
-/** Sends a request and tracks it until it is answered. */
 function request(context: LeaseContext, what: RequestDraft, event: LeaseEvent): Step {
   const { id, change, effects } = sendUntracked(context, what);
   const inFlight = [...context.inFlight, { id, sentMs: clockOf(context, event) }];

@@ -35,7 +35,7 @@ interface NaiveConsensusInput {
   answerMs: number;
 }
 
-interface NaiveConsensusContext extends NaiveConsensusInput {
+interface Naive extends NaiveConsensusInput {
   asked: number;
   /** The token of its current or last hold. Used only to release it, and never exposed. */
   token: number;
@@ -52,7 +52,6 @@ type NaiveConsensusEvent =
 type NaiveConsensusEffect =
   { type: 'post'; to: string; message: LeaseRequest } | { type: 'acquired'; granted: boolean } | { type: 'released' };
 
-type Naive = NaiveConsensusContext;
 type Step = Plan<Naive, NaiveConsensusEffect>;
 type Granted = Extract<NaiveConsensusEvent, { type: 'granted' }>;
 type Redirected = Extract<NaiveConsensusEvent, { type: 'redirected' }>;

@@ -16,7 +16,6 @@ import { forwardedCall, settled } from './layer.ts';
 import type { Addressed, Asking, Call, Settled } from './layer.ts';
 
 interface FallbackInput extends Addressed {
-  /** The answer when the call below fails. */
   value: string;
 }
 

@@ -13,7 +13,6 @@ import { settled, type Call, type Cancel, type Settled } from './layer.ts';
 
 interface LanesInput {
   name: string;
-  /** The addresses of the instances. */
   lanes: readonly string[];
 }
 

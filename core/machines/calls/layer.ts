@@ -54,7 +54,6 @@ export function isMadeFor(call: string, other: string): boolean {
 /** Changes a running policy. Settings that it doesn't name are unchanged. */
 export type Reconfigured<Settings> = { type: 'reconfigured' } & Partial<Settings>;
 
-/** A call's outcome, addressed to its caller. */
 export interface Settled {
   type: 'settled';
   call: string;
@@ -63,7 +62,6 @@ export interface Settled {
   outcome: Outcome;
 }
 
-/** The part of a call that is needed to answer it. */
 export type Asking = Pick<Call, 'call' | 'from'>;
 
 /** @returns the event that reports a call's outcome to its caller. */
@@ -125,7 +123,6 @@ export function toEndpointAnswer(call: string, outcome: Outcome): EndpointAnswer
   return { type: type === 'succeeded' ? 'answered' : 'refused', call, ...found };
 }
 
-/** A request for a connection, on which to make a call. */
 export interface ConnectAsked {
   type: 'connect';
   call: string;

@@ -22,7 +22,7 @@ interface ZooKeeperCallInput {
 }
 
 interface ZooKeeperCallContext extends ZooKeeperCallInput {
-  /** Who is waiting for a reply, by call. */
+  /** The caller of each pending call. */
   asking: Readonly<Record<string, string>>;
 }
 

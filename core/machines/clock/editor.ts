@@ -25,7 +25,6 @@ interface EditorInput {
 
 interface Editor extends EditorInput {
   version: number;
-  /** What it last saved, and where. */
   write: { id: string; to: string };
 }
 

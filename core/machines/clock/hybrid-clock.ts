@@ -1,9 +1,9 @@
 /**
  * Hybrid logical clock: close to the wall clock, and ordered as cause and effect are.
  *
- * A timestamp has the largest wall time it has heard of, `l`, and a counter `c` that orders what shares it. `l` is
- * never behind the wall clock of its own node, and ahead of it by no more than the clocks differ; `c` starts again
- * whenever `l` moves, and so stays small.
+ * A timestamp has the largest wall time seen, `l`, and a counter `c` that orders events with the same `l`. `l` is never
+ * behind the node's own wall clock, and ahead of it by at most the clock skew. `c` restarts whenever `l` moves, and so
+ * stays small.
  *
  * Source: Kulkarni, Demirbas, Madappa, Avva, Leone, Logical Physical Clocks (2014), figure 5. The version in
  * "Distributed Systems: Hard Lessons from Production" adopts a counter that belongs to an older `l`. The maximum offset

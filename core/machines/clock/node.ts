@@ -46,7 +46,6 @@ export interface Stamp {
 }
 
 interface ClockNodeContext extends ClockNodeInput {
-  /** The stamp of the last local event. */
   stamp: Stamp;
   /** On disk: no hybrid time beyond this was given out. */
   boundMs: number;

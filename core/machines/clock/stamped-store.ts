@@ -24,7 +24,6 @@ interface StampedStoreInput {
 }
 
 interface Write {
-  /** What was written. */
   id: string;
   stamp: Stamp;
 }

@@ -4,7 +4,7 @@
  * Statechart:
  *   ● open  ╌╌charged, call╌╌
  *
- * It hears of a charge when that is complete, and knows nothing of those under way.
+ * It learns of a charge only when that is complete.
  *
  * Source: the other end of ask-first.ts.
  */

@@ -66,7 +66,6 @@ export interface Consult {
 export interface Consulted {
   type: 'consulted';
   id: string;
-  /** The address that asked. */
   to: string;
   result: StoreResult;
 }
@@ -83,7 +82,6 @@ interface Entry {
 interface IdempotencyStoreContext extends IdempotencyStoreInput {
   entries: Readonly<Record<string, Entry>>;
   sweptMs: number;
-  /** The largest fence given out. */
   fence: number;
   /** Requests in progress, by the id of their work. */
   pending: Readonly<Record<string, Consult>>;
@@ -130,7 +128,6 @@ export const idempotencyStoreMachine = setup({
   },
 });
 
-/** How often expired entries are removed. */
 const sweepEveryMs = 60_000;
 
 function take(context: IdempotencyStoreContext, event: Clocked<Consult>): Step {

@@ -11,7 +11,6 @@
 
 import { log10 } from '../reproducible-math.ts';
 
-/** The outcome of a call. */
 export interface Sample {
   /** From admission to outcome. Greater than 0. */
   rttMs: number;

@@ -42,7 +42,7 @@ import {
 } from './adaptive-limit-rules.ts';
 
 export interface BulkheadSettings extends Addressed {
-  /** How many calls may wait for a place; 0, none. */
+  /** How many calls may wait for a permit. May be 0. */
   queueLength: number;
   /** How long each may wait. If absent, only its own deadline limits it. */
   maxWaitMs?: number;
@@ -148,7 +148,6 @@ export function emptyBulkhead(rule: LimitRule, input: BulkheadSettings): Bulkhea
   return { ...input, rule, limit: startingLimit(rule), inside: [], waiting: [], nowMs: 0 };
 }
 
-/** A call goes in, waits, or is turned away. */
 function come(places: BulkheadState, { nowMs, ...asked }: Clocked<Call>): Step {
   const permits = permitsOf(places.limit);
   const full = places.inside.length >= permits;

@@ -40,7 +40,7 @@ interface Waiting extends Asked {
   turnMs: number;
 }
 
-interface LimiterPolicyContext extends LimiterPolicyInput {
+interface Limiter extends LimiterPolicyInput {
   nowMs: number;
   /** The state of each quota, counting the calls that have passed. */
   passed: Readonly<Record<string, QuotaState>>;
@@ -60,7 +60,6 @@ type LimiterPolicyEffect =
   | Settled
   | { type: 'post'; to: string; message: { type: 'admitted' } | { type: 'throttled'; retryAfterMs: number } };
 
-type Limiter = LimiterPolicyContext;
 type Step = Plan<Limiter, LimiterPolicyEffect>;
 const act = planAction<Limiter, LimiterPolicyEvent, LimiterPolicyEffect>;
 
@@ -99,7 +98,6 @@ export const limiterPolicyMachine = setup({
   },
 });
 
-/** Admits a request, queues it, or rejects it. */
 function ask(before: Limiter, asked: Asked, nowMs: number): Step {
   const quotaKey = quotaOf(before, asked);
   const limiter = Object.hasOwn(before.booked, quotaKey) ? before : forgetting(before, nowMs);

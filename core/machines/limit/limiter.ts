@@ -24,7 +24,6 @@ export interface LimiterInput {
 
 interface LimiterContext extends LimiterInput {
   tokens: number;
-  /** The callers that wait for a token, in order. */
   waiting: readonly string[];
 }
 

@@ -15,7 +15,6 @@ import type { Write } from '../lock/resource.ts';
 import { planAction, updates, emits, types } from '../plan.ts';
 
 interface Store {
-  /** The process that has the lock. */
   holder: string | null;
 }
 

@@ -136,7 +136,7 @@ export function isClosed({ name, closedMs }: Ledger, { holder, askedMs }: Claima
   return [name, holder].some((end) => askedMs <= (closedMs[end] ?? -Infinity));
 }
 
-/** Ends the owner's turn, and tells those who wait. */
+/** Ends the owner's turn, and notifies the waiters. */
 export function passOn(ledger: Ledger, why: ReleaseReason, nowMs: number): LedgerUpdate {
   return inSequence(
     ledger,

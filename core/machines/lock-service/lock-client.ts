@@ -48,9 +48,7 @@ import type { LockAnswer, LockRequest } from './ledger.ts';
 import { atTick, type LockRules } from './rules.ts';
 
 export interface LockClientInput {
-  /** The process's name. */
   name: string;
-  /** The service's address. */
   service: string;
   rules: LockRules;
   /** Whether the program hears it when the library gives the lock up. */

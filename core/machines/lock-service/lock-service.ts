@@ -126,9 +126,9 @@ export const lockServiceMachine = setup({
   },
 });
 
-/** How a lock service reacts to faults: closed or silent connections, a clock that jumps, and its own outage. */
+// How it reacts to faults: closed or silent connections, a clock that jumps, and its own outage.
 
-export interface Server extends Ledger {
+interface Server extends Ledger {
   /** Active clock faults. The last one applies. */
   skews: readonly Fault[];
   /** How it went down, or will: a crash, unless it was told otherwise. Null before it has run. */
@@ -146,16 +146,16 @@ interface Fault {
 }
 
 /** After a restart, the active faults are announced again. */
-export interface FaultNews {
+interface FaultNews {
   type: 'fault';
   begins: boolean;
   fault: Fault;
   nowMs: number;
 }
 
-type Outcome = Plan<Server, LedgerEffect>;
+type Step = Plan<Server, LedgerEffect>;
 
-export function noticeFault(server: Server, news: FaultNews): Outcome {
+function noticeFault(server: Server, news: FaultNews): Step {
   const { begins, fault, nowMs } = news;
   if (fault.type === 'skew' && fault.process === server.name) {
     const isThis = (other: Fault) => JSON.stringify(other) === JSON.stringify(fault);
@@ -170,7 +170,7 @@ export function noticeFault(server: Server, news: FaultNews): Outcome {
 }
 
 /** Restores the lock after an outage. Waiters reconnect and ask again. */
-export function recover(server: Server, { nowMs }: { nowMs: number }): Outcome {
+function recover(server: Server, { nowMs }: { nowMs: number }): Step {
   return inSequence(
     server,
     // A skew may have ended while it was down.
@@ -180,7 +180,7 @@ export function recover(server: Server, { nowMs }: { nowMs: number }): Outcome {
   );
 }
 
-function applyOutage(server: Server, nowMs: number): Outcome {
+function applyOutage(server: Server, nowMs: number): Step {
   const { rules, owner, grants, outage } = server;
   const fate = rules.after[outage ?? 'crash'];
   if (fate === 'kept') return noChange;
@@ -194,7 +194,7 @@ function applyOutage(server: Server, nowMs: number): Outcome {
   );
 }
 
-function noteConnections({ name, cutOff, closedMs }: Server, { begins, fault }: FaultNews): Outcome {
+function noteConnections({ name, cutOff, closedMs }: Server, { begins, fault }: FaultNews): Step {
   const { type, fromMs, process = '', between = [] } = fault;
   if (begins && (type === 'kill' || type === 'disconnect'))
     return updates({ closedMs: { ...closedMs, [process]: fromMs } });
@@ -206,10 +206,10 @@ function noteConnections({ name, cutOff, closedMs }: Server, { begins, fault }: 
 }
 
 /**
- * A waiter gets an error and asks again. An owner hears nothing until its next request. The server hears of a connection that
- * closed behind a partition when that heals.
+ * A waiter gets an error and asks again. An owner finds out only at its next request. The server notices a connection
+ * that closed during a partition when the partition heals.
  */
-function dropClosed(server: Server, nowMs: number): Outcome {
+function dropClosed(server: Server, nowMs: number): Step {
   const { owner, line, cutOff } = server;
   const isGone = (claimant: Claimant) =>
     isClosed(server, claimant) && !cutOff.some(({ holder }) => holder === claimant.holder);
@@ -221,7 +221,7 @@ function dropClosed(server: Server, nowMs: number): Outcome {
 }
 
 /** Every term keeps the time that it has left by the server's clock, less what that clock has jumped. */
-function setClock(server: Server, skews: readonly Fault[], nowMs: number): Outcome {
+function setClock(server: Server, skews: readonly Fault[], nowMs: number): Step {
   const { rate = 1, offsetMs = 0 } = skews.at(-1) ?? {};
   const jumpMs = server.rules.byTimeOfDay ? offsetMs - server.clock.offsetMs : 0;
   return inSequence(
@@ -236,7 +236,7 @@ function setClock(server: Server, skews: readonly Fault[], nowMs: number): Outco
   );
 }
 
-function changed({ owner, line }: Server, change: (claimant: Claimant) => Claimant): Outcome {
+function changed({ owner, line }: Server, change: (claimant: Claimant) => Claimant): Step {
   return updates({ owner: owner && change(owner), line: line.map(change) });
 }
 

@@ -50,7 +50,6 @@ export interface ClientRules {
   insistsMs?: number;
   /** It gives the lock up a term after the last answer, by its own clock, and looks at that clock this often. */
   looksMs?: number;
-  /** Whether it releases the lock on SIGTERM. */
   releasesOnStop?: boolean;
 }
 

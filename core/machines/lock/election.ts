@@ -31,7 +31,6 @@
 import { assign, emit, setup } from 'xstate';
 import { types } from '../plan.ts';
 
-/** The ways in which election candidates differ. */
 export interface ElectionRules {
   whenInDoubt: 'pauses' | 'resigns' | 'goesOn';
   /** Whether a leader stops when it is cancelled. */

@@ -30,6 +30,7 @@
  */
 
 import { assign, emit, setup } from 'xstate';
+import { types } from '../plan.ts';
 import type { ResourceRead, Write } from './resource.ts';
 
 export type ErrandStep =
@@ -66,12 +67,7 @@ export type ErrandEffect =
   | { type: 'post'; to: string; message: ResourceRead | Write };
 
 export const errandMachine = setup({
-  types: {
-    input: {} as ErrandInput,
-    context: {} as ErrandContext,
-    events: {} as ErrandEvent,
-    emitted: {} as ErrandEffect,
-  },
+  types: types<ErrandInput, ErrandContext, ErrandEvent, ErrandEffect>(),
   delays: { work: ({ context }) => (currentStep(context) as Extract<ErrandStep, { does: 'work' }>).ms },
   guards: {
     is: ({ context }, { does }: { does: ErrandStep['does'] }) => currentStep(context)?.does === does,

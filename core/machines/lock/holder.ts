@@ -35,9 +35,7 @@ import type { Write } from './resource.ts';
 
 export interface LockHolderInput {
   name: string;
-  /** The address of the resource it writes to. */
   resource: string;
-  /** How long it works before it writes. */
   workMs: number;
   /** How many times it works and writes per acquisition; 1 by default. */
   writes?: number;

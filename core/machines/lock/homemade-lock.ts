@@ -42,7 +42,7 @@ import { aheadOf } from './line.ts';
 export interface HomemadeLockInput {
   /** The parent znode. Created if missing. */
   path: string;
-  /** Who contends: part of the znode's name. */
+  /** Part of the znode's name. */
   contender: string;
   /** The polling interval. If absent, a watch says when to look again. */
   pollMs?: number;

@@ -28,10 +28,8 @@ import type { Write } from './resource.ts';
 
 interface OrdersInput {
   name: string;
-  /** The addresses of those who take orders. */
   to: readonly string[];
   everyMs: number;
-  /** How many it gives before it is done. */
   orders: number;
   /** Whether everyone must know of this leader before it gives its first order. */
   announces: boolean;

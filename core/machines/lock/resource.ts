@@ -19,7 +19,6 @@ import { assign, emit, setup } from 'xstate';
 import { types } from '../plan.ts';
 
 export interface ResourceInput {
-  /** Whether it looks at the tokens. */
   checks: boolean;
 }
 

@@ -39,7 +39,6 @@ import { types } from '../plan.ts';
 
 export interface ScheduledJobInput {
   items: number;
-  /** How long each item takes. */
   itemMs: number;
   /** When it is due, it `waits` for the lock, `tries` it and skips the job if it's taken, or runs only if it `leads`. */
   gate: 'waits' | 'tries' | 'leads';
@@ -51,7 +50,6 @@ export interface ScheduledJobInput {
 
 interface ScheduledJobContext extends ScheduledJobInput {
   isLeader: boolean;
-  /** How many items are finished. */
   finished: number;
 }
 

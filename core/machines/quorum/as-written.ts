@@ -37,7 +37,7 @@ interface NodeResult {
   status: 'success' | 'failed' | 'timeout';
 }
 
-interface QuorumContext extends QuorumInput {
+interface Quorum extends QuorumInput {
   call: Call;
   results: readonly NodeResult[];
 }
@@ -50,7 +50,6 @@ type QuorumEffect =
   /** The results that it based its decision on, for the trace. */
   | { type: 'concluded'; op: string; results: readonly NodeResult[] };
 
-type Quorum = QuorumContext;
 type Step = Plan<Quorum, QuorumEffect>;
 
 const act = planAction<Quorum, QuorumEvent, QuorumEffect>;

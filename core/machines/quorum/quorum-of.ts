@@ -17,7 +17,7 @@ const forms: Record<QuorumForm, { coordinator: AnyStateMachine; replica: AnyStat
 };
 
 interface QuorumOptions {
-  /** Who coordinates operations: `ana`, at `ana/quorum`. */
+  /** Their names. `ana` runs at `ana/quorum`. */
   coordinators: readonly string[];
   /** The nodes by their address, and how each answers. */
   nodes: Readonly<Record<string, RegisterReplicaInput & { answerMs?: number }>>;
@@ -28,7 +28,6 @@ interface QuorumOptions {
   callers?: readonly string[];
 }
 
-/** @returns coordinators and the nodes that they share. */
 export function quorumOf(form: QuorumForm, options: QuorumOptions): StackActors {
   const { coordinators, nodes, quorum, waits, callers = [] } = options;
   const { coordinator, replica, waits: own } = forms[form];

@@ -40,7 +40,7 @@ export interface RegisterReplicaInput {
   reaction: Reaction | 'readOnly';
 }
 
-interface RegisterReplicaContext extends RegisterReplicaInput {
+interface Replica extends RegisterReplicaInput {
   copy: RegisterValue;
 }
 
@@ -59,7 +59,6 @@ type RegisterReplicaEffect =
   /** Its current value, for the trace. */
   | ({ type: 'has' } & RegisterValue);
 
-type Replica = RegisterReplicaContext;
 type Step = Plan<Replica, RegisterReplicaEffect>;
 type Asked = { to: string; from: string };
 type Stored = Asked & { copy: RegisterValue };

@@ -42,12 +42,12 @@ interface RegisterInput extends QuorumConfig {
   tries?: number;
 }
 
-interface RegisterContext extends Required<RegisterInput> {
+interface Register extends Required<RegisterInput> {
   call: Call;
   /** The name of the call's current round, so that an answer to the first isn't counted for the second. */
   round: string;
   votes: Votes;
-  /** The newest it has heard of; from the second round on, what it writes. */
+  /** The newest value seen so far. In the second round, the value that it stores. */
   newest: RegisterValue;
   /** The greatest counter it has ever written with. It may not know that write's outcome. */
   written: number;
@@ -72,7 +72,6 @@ type RegisterEffect =
   /** Every copy has what this operation wrote, or something newer. */
   | { type: 'repaired'; op: string };
 
-type Register = RegisterContext;
 type Step = Plan<Register, RegisterEffect>;
 type EventOf<T extends RegisterEvent['type']> = Extract<RegisterEvent, { type: T }>;
 

@@ -23,7 +23,7 @@ interface QuorumReplicaInput {
   answerMs?: number;
 }
 
-interface QuorumReplicaContext extends Required<QuorumReplicaInput> {
+interface Replica extends Required<QuorumReplicaInput> {
   value: string;
   /** What was there before an operation. */
   before: Readonly<Record<string, string>>;
@@ -40,7 +40,6 @@ type QuorumReplicaEffect =
   /** Its current value, for the trace. */
   | { type: 'has'; value: string };
 
-type Replica = QuorumReplicaContext;
 type Step = Plan<Replica, QuorumReplicaEffect>;
 type Operation = { op: string; what: string; from: string };
 

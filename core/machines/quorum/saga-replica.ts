@@ -22,9 +22,8 @@ interface SagaReplicaInput {
   answerMs?: number;
 }
 
-interface SagaReplicaContext extends Required<SagaReplicaInput> {
+interface Replica extends Required<SagaReplicaInput> {
   value: string;
-  /** The status of each operation it has seen. */
   ops: Readonly<Record<string, 'done' | 'undone'>>;
   askedBy: Readonly<Record<string, string>>;
 }
@@ -44,7 +43,6 @@ type SagaReplicaEffect =
   /** Its current value, for the trace. */
   | { type: 'has'; value: string };
 
-type Replica = SagaReplicaContext;
 type Step = Plan<Replica, SagaReplicaEffect>;
 type Operation = { op: string; what: string; from: string };
 

@@ -44,10 +44,9 @@ interface SagaInput extends QuorumConfig {
   retryMs?: number;
 }
 
-interface SagaContext extends Required<SagaInput> {
+interface Saga extends Required<SagaInput> {
   call: Call;
   votes: Votes;
-  /** The nodes that have confirmed the undo. */
   undone: readonly string[];
 }
 
@@ -66,8 +65,6 @@ type SagaEffect =
   | { type: 'compensated'; op: string }
   /** Every node has it. */
   | { type: 'completed'; op: string };
-
-type Saga = SagaContext;
 
 const act = planAction<Saga, SagaEvent, SagaEffect>;
 const opOf = ({ call }: Saga) => call.call;

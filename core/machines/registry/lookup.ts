@@ -19,7 +19,6 @@ import { submit, type Replied } from '../session/events.ts';
 import { types } from '../plan.ts';
 
 interface LookupInput {
-  /** The entry: `/services/ana`. */
   path: string;
 }
 

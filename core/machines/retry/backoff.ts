@@ -8,7 +8,6 @@
 import { power, tanh, wholePower } from '../reproducible-math.ts';
 
 export type Backoff =
-  /** At once. */
   | { kind: 'none' }
   /** These delays in order, with the last one repeated. */
   | { kind: 'listed'; delaysMs: readonly number[] }
@@ -85,7 +84,6 @@ export function nextWait(backoff: Backoff, previous: BackoffWait | undefined, dr
   }
 }
 
-/** Whether a wait needs a draw. */
 export function isRandom(backoff: Backoff): boolean {
   switch (backoff.kind) {
     case 'none':

@@ -11,7 +11,6 @@ export interface RetryPolicy {
   deadlineMs?: number;
   /** Whether the caller's deadline applies and is passed on. */
   callersDeadline: 'kept' | 'ignored';
-  /** The errors that are worth retrying. */
   retryOn: 'anything' | readonly string[];
   /** Whether a call that may have taken effect is always retried, or only if it is idempotent or has a key. */
   whenUnsure: 'always' | 'ifIdempotent';

@@ -59,7 +59,6 @@ export type SessionEffect =
   | { type: 'suspended'; unwatched?: string[] }
   /** Declared by the ensemble, or by the client's own clock. */
   | { type: 'expired'; by: 'ensemble' | 'clock' }
-  /** The ensemble rejected this client's credentials. */
   | { type: 'authFailed' }
   | { type: 'closed' }
   | Replied

@@ -513,7 +513,6 @@ function next(context: SessionContext, { draw }: Disconnected): Partial<SessionC
 /** The highest xid; after it comes 1. Source: `ClientCnxn.getXid`. */
 const maxXid = 2 ** 31 - 2;
 
-/** Sends a request under the next xid. */
 function ask(context: SessionContext, { id, request, watcher }: PendingRequest): Step {
   if (request.op === 'auth') return showCredential(context, id, request);
   const pending = numbered(waiting(id, chrooted(request, context.chroot), watcher), context.nextXid);
@@ -523,7 +522,6 @@ function ask(context: SessionContext, { id, request, watcher }: PendingRequest):
   };
 }
 
-/** Keeps a request until there is a connection. */
 function hold(context: SessionContext, { id, request, watcher }: PendingRequest): Step {
   if (request.op === 'auth') return { change: showCredential(context, id, request).change, effects: [] };
   const queued = waiting(id, chrooted(request, context.chroot), watcher);
@@ -584,7 +582,6 @@ function answerAuth({ authPending: [id = ownId, ...authPending] }: SessionContex
   return { change: { authPending }, effects: id === ownId ? [] : [replied] };
 }
 
-/** Notifies the watchers; nobody else needs to know about the watch. */
 function notify(context: SessionContext, { event, path }: Notification): Step {
   const fired = fire(context.watches, event, path);
   const watchers = fired.watchers.filter((watcher) => watcher !== '');

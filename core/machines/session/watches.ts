@@ -50,7 +50,6 @@ export function withoutWatches(watches: ClientWatches, request: Request): Client
 
 interface Fired {
   watches: ClientWatches;
-  /** The watchers to notify, each once. */
   watchers: string[];
 }
 

@@ -40,7 +40,6 @@ export interface Layer {
   branches?: Readonly<Record<string, Layer>>;
 }
 
-/** An actor as the kernel takes it. */
 interface StackActor {
   machine: AnyStateMachine;
   input: object;
@@ -135,8 +134,8 @@ function heightOf({ below, branches = {} }: Layer): number {
 }
 
 /** Wires the layers above to this address. Outside callers aren't among `actors`, and wire themselves. */
-function connect(actors: StackActors, { callers: hears, branch }: Above, address: string): void {
-  for (const caller of hears) {
+function connect(actors: StackActors, { callers, branch }: Above, address: string): void {
+  for (const caller of callers) {
     const actor = actors[caller];
     if (!actor) continue;
     const below = [...new Set([...(actor.wires['call'] ?? []), address])];

@@ -25,7 +25,6 @@ import { types } from '../plan.ts';
 
 export interface OrderInput {
   id: string;
-  /** The stock's address. */
   stock: string;
   /** How long it waits for each of the stock's answers. */
   timeoutMs: number;

@@ -16,7 +16,7 @@ import { planAction, types, type Plan } from '../plan.ts';
 export interface StockInput {
   /** How many there were before the first order. */
   delivered: number;
-  /** What an undo has to pass: nothing; the count stays within `delivered`; it is no repeat; its order has taken one. */
+  /** The condition for an undo: none, the count stays within `delivered`, it isn't a repeat, or its order took one. */
   checks: 'nothing' | 'count' | 'repeats' | 'order';
 }
 

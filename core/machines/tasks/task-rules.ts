@@ -21,7 +21,7 @@ export interface TaskRules {
    * home. A worker that is alone with the pile, because of `turns`, always tries.
    */
   attempts: 'always' | 'inProportion';
-  /** Its own share of the ids, by hash, which it empties first; null: everybody picks among all. */
+  /** Its share of the ids by hash, which it works through first. Null if every worker picks from all tasks. */
   shard: { index: number; of: number } | null;
   /** `led`: an elected worker lists and claims alone, and steps down before it works. */
   turns: 'free' | 'led';

@@ -54,7 +54,7 @@ export interface TaskSeekerInput {
   path: string;
   /** Where in the list it starts trying, so that not all start with the same task. */
   offset: number;
-  /** How long each task takes; for ever, if it isn't listed. */
+  /** How long each task takes. An unlisted task never ends. */
   lengthsMs: Readonly<Record<string, number>>;
   whenIdle: 'sleeps' | 'watches' | 'linesUp';
   sleepMs: number;

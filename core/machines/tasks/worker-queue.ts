@@ -46,7 +46,7 @@ interface Job {
   deadMs?: number;
 }
 
-interface WorkerQueueContext extends WorkerQueueInput {
+interface Queue extends WorkerQueueInput {
   waiting: Fifo<Job>;
   serving: readonly Job[];
   /** The calls being served that have requested a service time and not yet received it. */
@@ -67,13 +67,12 @@ type Mute = { type: 'mute'; isMute: boolean };
 
 type WorkerQueueEvent = Timed<Call | Cancel | Worked | Drawn | Slow | Scale | Mute>;
 type WorkerQueueEffect = Settled | { type: 'draw' } | { type: 'work'; id: string; forMs: number };
-type Step = Plan<WorkerQueueContext, WorkerQueueEffect>;
-type Queue = WorkerQueueContext;
+type Step = Plan<Queue, WorkerQueueEffect>;
 
-const act = planAction<WorkerQueueContext, WorkerQueueEvent, WorkerQueueEffect>;
+const act = planAction<Queue, WorkerQueueEvent, WorkerQueueEffect>;
 
 export const workerQueueMachine = setup({
-  types: types<WorkerQueueInput, WorkerQueueContext, WorkerQueueEvent, WorkerQueueEffect>(),
+  types: types<WorkerQueueInput, Queue, WorkerQueueEvent, WorkerQueueEffect>(),
   guards: {
     takesLastServer: ({ context }) => context.serving.length === context.servers - 1,
     hasRoom: ({ context }) => context.waitingRoom === undefined || fifoLength(context.waiting) < context.waitingRoom,
