@@ -41,7 +41,7 @@ test('a killed holder does not hold any more', () => {
   expect(handedOn(2)(trace)).toMatchObject({ verdict: 'holds', measured: 2 });
 });
 
-test('a free lock that somebody waits for and never gets breaks it', () => {
+test('a free lock that a waiter never gets breaks it', () => {
   expect(handedOn()(story([...anaHolds, anaLetsGo]))).toMatchObject({
     verdict: 'broken',
     why: 'nobody holds the lock, and bo never gets it',
@@ -112,7 +112,7 @@ test('a run that is over before the dead holder’s session can’t tell', () =>
   expect(handedOn()(played('dead-holder/killed', dies(500_000)))).toMatchObject({ verdict: 'holds' });
 });
 
-test('“in the end” is when the run is over: a lock that was handed on once, and then hangs, is no such lock', () => {
+test('a lock that is handed on once and then hangs is not handed on to all', () => {
   const [startsLate, asksAgain] = ['kill:ana@100-3000', 'kill:bo@12000-13000'];
   const hangs = { fate: 3, atMs: 15_000, workMs: 10_000 };
   const of = (...decisions: string[]) => claimed('dead-holder/killed', 'handed-on', { knobs: hangs, decisions });
@@ -126,7 +126,7 @@ test('“in the end” is when the run is over: a lock that was handed on once, 
 const asks: Line = ['bo/lock', 'acquire', 'queued.waiting'];
 const gets: Line = ['bo/lock', 'notified', 'held'];
 
-test('it measures the wait, to the end of the run if it was in vain', () => {
+test('it measures the wait, to the end of the run if the lock never comes', () => {
   expect(getsTheLock('bo')(story([asks, gets]))).toMatchObject({ verdict: 'holds', measured: 1, unit: 'ms' });
   expect(getsTheLock('bo')(story([asks, ['ana/lock', 'replied', 'held']]))).toMatchObject({
     verdict: 'broken',
@@ -135,7 +135,7 @@ test('it measures the wait, to the end of the run if it was in vain', () => {
   });
 });
 
-test('a run that was cut short, or in which nobody asked, tells nothing', () => {
+test('the verdict is unknown if the run was cut short or the client never asked', () => {
   expect(getsTheLock('bo')(story([asks], { cutShort: true })).verdict).toBe('unknown');
   expect(getsTheLock('cleo')(story([asks, gets])).verdict).toBe('unknown');
 });

@@ -23,7 +23,7 @@ test('two who believe at the same time break it, and it says who and where', () 
   });
 });
 
-test('one who is doubtful does not believe', () => {
+test('a client in doubt does not believe', () => {
   expect(mutualExclusion()(story([anaHolds, ['ana/lock', 'suspended', 'doubtful.silent'], boHolds]))).toMatchObject({
     verdict: 'holds',
   });
@@ -39,7 +39,7 @@ test('a trace that was cut short cannot show that it held, but it can show that 
   expect(mutualExclusion()(story([anaHolds, boHolds], { cutShort: true })).verdict).toBe('broken');
 });
 
-test('a run that somebody stopped cannot show that it held', () => {
+test('a run that was stopped cannot show that it held', () => {
   const stopped = story([anaHolds]);
   const end = { ...stopped.records.at(-1)!, why: 'stopped' } as (typeof stopped.records)[number];
   expect(mutualExclusion()({ ...stopped, records: [...stopped.records.slice(0, -1), end] }).verdict).toBe('unknown');
@@ -54,7 +54,7 @@ test('the dead believe nothing', () => {
   expect(mutualExclusion()({ ...trace, records })).toMatchObject({ verdict: 'holds' });
 });
 
-test('that one begins at the instant at which another ends is no overlap', () => {
+test('a belief may begin at the instant another ends', () => {
   const trace = story([anaHolds, boHolds, ['ana/lock', 'expired', 'lost']]);
   for (const record of trace.records) record.atMs = Math.min(record.atMs, 1);
   expect(mutualExclusion()(trace)).toMatchObject({ verdict: 'holds' });
@@ -86,13 +86,13 @@ test('for how long both believe is measured, and who began too early is named', 
   });
 });
 
-test('what happens in one instant is no overlap', () => {
+test('a handover within one instant is not an overlap', () => {
   const trace = story([into('ana', 'held'), into('bo', 'held'), into('ana', 'lost')]);
   for (const record of trace.records) record.atMs = Math.min(record.atMs, 1);
   expect(beliefsApart('lease')(trace)).toMatchObject({ verdict: 'holds', measured: 0 });
 });
 
-test('a machine of another name, and a state that only begins like it, are no beliefs', () => {
+test('a machine of another name, and a state that only begins like it, don’t count as beliefs', () => {
   expect(
     verdict(into('ana', 'held'), ['bo/lock', 'told', 'held'], into('cleo', 'heldBack'), into('ana', 'idle')),
   ).toMatchObject({
@@ -107,7 +107,7 @@ test('the dead believe nothing', () => {
   expect(beliefsApart('lease')(trace)).toMatchObject({ verdict: 'holds', measured: 0 });
 });
 
-test('a trace that ends early does not tell', () => {
+test('the verdict is unknown if the trace ends early', () => {
   expect(beliefsApart('lease')(story([into('ana', 'held')], { cutShort: true })).verdict).toBe('unknown');
 });
 
@@ -146,7 +146,7 @@ test('an epoch that does not grow breaks it, but for one who leads again after a
   });
 });
 
-test('where nobody led there is nothing to say', () => expect(oneLeader(story([])).verdict).toBe('unknown'));
+test('the verdict is unknown without a leader', () => expect(oneLeader(story([])).verdict).toBe('unknown'));
 
 test('one after the other is told only of those who led one after the other', () => {
   expect(leadInTurn(story([leads('ana', 3), stops('ana'), leads('bo', 5)])).verdict).toBe('holds');
@@ -154,7 +154,7 @@ test('one after the other is told only of those who led one after the other', ()
   expect(leadInTurn(story([leads('ana', 3), stops('ana')]))).toMatchObject({ verdict: 'broken', didNotOccur: true });
 });
 
-test('one who begins to lead after somebody who was elected later is out of turn', () => {
+test('a leader that begins after one elected later is out of turn', () => {
   const how = { knobs: { silenceMs: 0 }, decisions: ['pause:ana@267.901-45267.901'] };
   const why = 'ana leads after somebody who was elected later';
   expect(claimed('leader-election/steps-down', 'never-two', how)).toMatchObject({ verdict: 'broken', why });

@@ -98,7 +98,7 @@ test('one who regains what it held carries the same token again', () => {
   expect(fencingTokensGrow(story([holds('ana', 3), holds('ana', 3), holds('bo', 4)])).verdict).toBe('holds');
 });
 
-test('where nobody ever held there is nothing to say', () => {
+test('the verdict is unknown without a holder', () => {
   expect(fencingTokensGrow(story([])).verdict).toBe('unknown');
 });
 

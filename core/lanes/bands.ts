@@ -39,7 +39,7 @@ export function bandsAt(
   });
 }
 
-/** One of two lanes does harm to the other, or to those behind it. */
+/** A band wherever one of the two lanes shows harm. */
 export function harms(between: [string, string], label: string, short: string): BandOf {
   return (lanes) =>
     lanes

@@ -15,7 +15,7 @@ export interface Message {
 /**
  * Draws the messages that a participant sends and receives.
  *
- * @param lookOf says how a message differs from any other; undefined where it isn’t worth an arrow.
+ * @param lookOf returns what is special about a message's arrow, or undefined to leave it out.
  */
 export function arrowsOf(
   { trace: { records } }: RunView,

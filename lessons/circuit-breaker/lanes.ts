@@ -13,7 +13,7 @@ export function failingService(name: string): LaneOf {
   };
 }
 
-/** A breaker's pause is too narrow for its band's words: a note on the breaker says them, and the band says how long. */
+/** An open period is too narrow for its band's label, so a note on the breaker's lane carries it. */
 export function namingRefusals(breaker: LaneOf): LaneOf {
   return (run) => {
     const lane = breaker(run);

@@ -58,7 +58,7 @@ export const billed: LaneOf = (run) => {
   return { id: 'customers', name: 'Customers', spans: inTurn(changes), arrows };
 };
 
-/** Today's znode. Only runs in which somebody looks for it have this lane. */
+/** Today's znode. Only runs in which a replica reads it have this lane. */
 export const note: LaneOf = (run) => {
   const steps = stepsOf(run.trace, 'job');
   if (effectsIn(steps, 'submit').length === 0) return undefined;

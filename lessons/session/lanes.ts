@@ -62,7 +62,7 @@ export const ana: LaneOf = (run) => {
 const listed = { label: 'clients find her', short: 'found', says: 'on the list' };
 const missing = { look: 'ground', label: 'clients can’t find her', short: 'not found' } as const;
 
-/** Whether clients find somebody on the list. Being off it is harm if it lasts to the end of the run. */
+/** Whether clients find a service on the list. Being off it is harm if it lasts to the end of the run. */
 export function listing(who: string, name: string): LaneOf {
   return (run) => {
     const listings = listingsOf(run.trace).filter(({ participant }) => participant === who);

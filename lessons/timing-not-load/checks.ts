@@ -89,7 +89,7 @@ export function servesAtMost(limit: number): Check {
   };
 }
 
-/** Callers come in rounds: the model serves `limit` of them, and everybody else comes again. Within a tenth of the calls that makes. */
+/** Callers come in rounds: the model serves `limit` of them, and the rest retry. Allows 10% more or fewer calls. */
 export function callsInRounds(callers: number, limit: number): Check {
   let expected = 0;
   for (let left = callers; left > 0; left -= limit) expected += left;

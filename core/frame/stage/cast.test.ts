@@ -17,7 +17,7 @@ test('the callers, then the actors they talk to, with the service last', () => {
   expect(castOf(burstRun()).others).toEqual(['model']);
 });
 
-test('where nobody calls, all whose machines take a step are equals', () => {
+test('without callers, all participants that take a step are peers', () => {
   expect(castIn('leases', 'znode')).toMatchObject({
     peers: true,
     callers: ['ana', 'bo'],
@@ -34,7 +34,7 @@ test('users of a stack that has no service of its own are among equals', () => {
   expect({ peers, callers }).toEqual({ peers: true, callers: ['library', 'the-model', 'users'] });
 });
 
-test('a run in which nothing was said has nobody in it', () => {
+test('an empty run has no participants', () => {
   expect(castOf({ header: {} as never, records: [] })).toEqual({
     callers: [],
     peers: true,

@@ -55,7 +55,7 @@ test('a message that is lost goes nowhere', () => {
   expect(of(trace).all.filter(({ lost }) => lost)).toMatchObject([{ from: 'caller-1', to: 'server-1', endMs: 5 }]);
 });
 
-test('replies that nobody saw leaving are there at their arrival; of requests only the sending is known', () => {
+test('in a client’s trace, a reply has only its arrival and a request only its send', () => {
   const { all } = of(asClientsSawIt(lockRun()));
   expect(all.find(({ label, kind }) => label === 'create2' && kind === 'reply')).toMatchObject({
     sentMs: 28,
