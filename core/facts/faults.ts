@@ -18,7 +18,7 @@ export function faultOf({ fault }: RecordOf<'fault'>): RecordedFault {
 }
 
 /** @returns the process that a fault hits, or both ends of the link. A file may have anything in these fields. */
-export function targetsOf({ fault: { process, between } }: RecordOf<'fault'>): string[] {
+export function affectedBy({ fault: { process, between } }: RecordOf<'fault'>): string[] {
   if (Array.isArray(between)) return between.map(String);
   return typeof process === 'string' ? [process] : [];
 }
@@ -31,7 +31,7 @@ export const faultRecordsOf = oncePerTrace(({ records }): readonly RecordOf<'fau
 export function faultIntervals(trace: Trace, type: 'kill' | 'pause' | 'partition', process: string): Interval[] {
   const intervals: Interval[] = [];
   for (const record of faultRecordsOf(trace)) {
-    if (record.fault.type !== type || !targetsOf(record).includes(process)) continue;
+    if (record.fault.type !== type || !affectedBy(record).includes(process)) continue;
     const last = intervals.at(-1);
     // A client cut off from several servers has one partition per server.
     if (record.change === 'begins' && last?.fromMs !== record.atMs)
@@ -93,7 +93,7 @@ export function outagesOf({ records }: Trace, service: string): Outage[] {
       // A restart ends every outage except those of the network.
       if (type === restarted) for (const [cause, { how }] of ongoing) if (how !== 'cut') end(cause, record);
     }
-    if (record.kind !== 'fault' || !targetsOf(record).includes(service)) continue;
+    if (record.kind !== 'fault' || !affectedBy(record).includes(service)) continue;
     const [how, cause] = [outageByFault[record.fault.type], JSON.stringify(record.fault)];
     if (how && record.change === 'begins') begin(cause, how, record);
     else end(cause, record);

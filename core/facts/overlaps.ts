@@ -2,7 +2,7 @@
 
 import { faultRecordsOf, killed } from './faults.ts';
 import type { Holding } from './holdings.ts';
-import { type Interval, stepsOf, isWithin, endMsOf } from './steps.ts';
+import { type Interval, stepsOf, isInState, endMsOf } from './steps.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Trace } from '../trace/record.ts';
 
@@ -38,7 +38,7 @@ export function beliefsOf(trace: Trace, machine: string): BeliefInterval[] {
   for (const { seq, atMs, actor, to } of stepsOf(trace, machine)) {
     const last = latest.get(actor);
     const believed = last !== undefined && seq < last.endSeq;
-    const believes = isWithin(to, state);
+    const believes = isInState(to, state);
     if (believed && !believes) [last.belief.toMs, last.endSeq] = [atMs, seq];
     if (believed || !believes) continue;
     const who = participantOf(actor);

@@ -75,14 +75,14 @@ export function stepsWith(trace: Trace, effect: string, name?: string): Step[] {
 export function entered(record: TraceRecord, name: string, state: string): boolean {
   return (
     record.kind === 'step' &&
-    isWithin(record.to, state) &&
-    !isWithin(record.from ?? '', state) &&
+    isInState(record.to, state) &&
+    !isInState(record.from ?? '', state) &&
     (record.actor === name || machineOf(record.actor) === name)
   );
 }
 
 /** @param path a step's `from` or `to`. Of parallel regions, only the first counts. */
-export function isWithin(path: string, state: string): boolean {
+export function isInState(path: string, state: string): boolean {
   return path.startsWith(state) && (path.length === state.length || path[state.length] === '.');
 }
 

@@ -8,7 +8,7 @@ import { simulate as simulateQuietly } from '../sim/simulate.ts';
 import { traceVersion, type Trace, type TraceHeader } from '../trace/record.ts';
 import { wordsOf } from '../cast/words.ts';
 import { expectedMs } from './build/participants.ts';
-import { timesOf, atWork } from './judge/happened.ts';
+import { timesOf, atWork } from './judge/event-times.ts';
 import { judge, type Judgement } from './judge/judge.ts';
 import { serviceAddress, type Setup } from './build/setup.ts';
 import type { Diagnostic } from './parse/diagnostic.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse, run, type TextRun } from './index.ts';
-import { timesOf } from './judge/happened.ts';
+import { timesOf } from './judge/event-times.ts';
 import { occurrences } from './judge/occurrences.ts';
 import { diagnosticCodes } from './parse/diagnostic.ts';
 import { parseExpectation } from './parse/parse-expectation.ts';

@@ -5,7 +5,7 @@ import { formatDuration } from '../../text/duration.ts';
 import { numberOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { sessionsOf } from '../../facts/sessions.ts';
-import { targetsOf } from '../../facts/faults.ts';
+import { affectedBy } from '../../facts/faults.ts';
 import { type Naming, plainNaming } from '../../text/names.ts';
 
 /** A participant's own lane shows these faults or their effects. Any other fault always gets a caption. */
@@ -25,7 +25,7 @@ export function worldEvents(trace: Trace, shown: readonly string[], naming: Nami
       return [{ atMs, text: `a call to ${whoIs(participantOf(record.actor))} now takes ${takes}`, decisive: true }];
     }
     if (record.kind !== 'fault') return [];
-    const isShown = shownByLanes.includes(record.fault.type) && targetsOf(record).some((who) => shown.includes(who));
+    const isShown = shownByLanes.includes(record.fault.type) && affectedBy(record).some((who) => shown.includes(who));
     return isShown ? [] : [{ atMs, text: faultWords(record, naming), decisive: true }];
   });
 }
@@ -37,7 +37,7 @@ function mayNeedCaption(record: TraceRecord): boolean {
 /** @returns what a fault does and to which actor, or that it has ended: a sentence without its capital and full stop. */
 export function faultWords(record: RecordOf<'fault'>, { whoIs } = plainNaming): string {
   const { fault, change } = record;
-  const [who = '', other = ''] = targetsOf(record).map(whoIs);
+  const [who = '', other = ''] = affectedBy(record).map(whoIs);
   // A trace from elsewhere may have faults that the catalogue lacks.
   const captions = simulatedFaults.get(fault.type)?.caption(who, other);
   return captions?.[change === 'begins' ? 0 : 1] ?? `${fault.type} of ${who} ${change}`;

@@ -4,7 +4,7 @@ import type { Interval } from '../../facts/steps.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { RunView } from '../../frame/figure/run.ts';
 import { isIn } from '../../frame/figure/spans.ts';
-import { holdersOf, timesOf, wholeRun, momentMs, writesIn } from './happened.ts';
+import { holdersOf, timesOf, wholeRun, momentMs, writesIn } from './event-times.ts';
 import type { ScriptEvent, Counter } from '../parse/events.ts';
 import { occurrences, tallyOf, nearMiss, whyNone, whoAndWhen } from './occurrences.ts';
 import { lateStart, formatNearLimit, upToTheEnd, describeEvent, formatInterval } from './wording.ts';

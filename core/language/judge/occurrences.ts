@@ -10,7 +10,7 @@ import type { ResourceWrite } from '../../facts/writes.ts';
 import type { RunView } from '../../frame/figure/run.ts';
 import { isIn } from '../../frame/figure/spans.ts';
 import { type Setup, called } from '../build/setup.ts';
-import { wholeRun, writesIn, strayWrites, falseBeliefs, timesOf, holdersOf, atWork, jobsDone } from './happened.ts';
+import { wholeRun, writesIn, strayWrites, falseBeliefs, timesOf, holdersOf, atWork, jobsDone } from './event-times.ts';
 import { resourceName } from './wording.ts';
 import type { Counter } from '../parse/events.ts';
 import { formatDuration } from '../../text/duration.ts';

@@ -2,7 +2,7 @@ import type { Interval } from '../../facts/steps.ts';
 import type { Judgement } from './judge.ts';
 import type { Script } from '../parse/script.ts';
 import { formatDuration } from '../../text/duration.ts';
-import { holdersOf, timesOf, jobsDone } from './happened.ts';
+import { holdersOf, timesOf, jobsDone } from './event-times.ts';
 import { counters, type Counter } from '../parse/events.ts';
 import { occurrences, tallyOf } from './occurrences.ts';
 import { formatInterval } from './wording.ts';

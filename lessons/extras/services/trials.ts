@@ -7,7 +7,7 @@ import { textOf } from '../../../core/trace/fields.ts';
 import type { Discovery } from '../../../core/machines/lock-service/lock-client.ts';
 import { presets, usualPreset, type PresetId } from '../../../core/machines/lock-service/presets.ts';
 import { statesOf } from '../../../core/lanes/states.ts';
-import { timesOf } from '../../../core/language/judge/happened.ts';
+import { timesOf } from '../../../core/language/judge/event-times.ts';
 import { occurrences } from '../../../core/language/judge/occurrences.ts';
 import { run } from '../../../core/language/index.ts';
 import { parseFaultSentence } from '../../../core/language/parse/faults.ts';

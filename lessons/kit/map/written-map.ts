@@ -1,6 +1,6 @@
 import { capitalize } from '../../../core/text/sentence.ts';
 import { nameOf } from '../../../core/text/names.ts';
-import { timesOf } from '../../../core/language/judge/happened.ts';
+import { timesOf } from '../../../core/language/judge/event-times.ts';
 import { findMappedFault } from '../../../core/language/parse/faults.ts';
 import { hostNamed } from '../../../core/language/parse/services.ts';
 import { parse, run, type TextRun } from '../../../core/language/index.ts';

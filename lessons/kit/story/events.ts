@@ -1,6 +1,6 @@
 import type { Fault } from '../../../core/scenario/faults.ts';
 import type { Knobs, Trace, TraceRecord } from '../../../core/trace/record.ts';
-import { targetsOf } from '../../../core/facts/faults.ts';
+import { affectedBy } from '../../../core/facts/faults.ts';
 import { expiriesOf, sessionRecordsOf } from '../../../core/facts/sessions.ts';
 import { writesOf } from '../../../core/facts/writes.ts';
 import { entered } from '../../../core/facts/steps.ts';
@@ -60,7 +60,7 @@ function fault(type: Fault['type'], name: string, change: 'begins' | 'ends'): Ma
     record.kind === 'fault' &&
     record.change === change &&
     record.fault.type === type &&
-    targetsOf(record).includes(name);
+    affectedBy(record).includes(name);
 }
 
 /** A machine, given by its address, enters a state or one of its substates. */
