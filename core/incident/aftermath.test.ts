@@ -57,7 +57,7 @@ test.each([
   expect(aftermath(entries)).toEqual({ wasPaused: undefined, isBlind: undefined, ...expected });
 });
 
-test('what it writes when it has the lock again is no harm', () => {
+test('writes after it has the lock again are harmless', () => {
   expect(aftermath('cwwwwwwwwwwwwww', 22_500)).toMatchObject({ writes: 2, untilS: 22 });
 });
 

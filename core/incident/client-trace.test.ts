@@ -19,7 +19,7 @@ function steps(...heard: [event: Typed, to: string][]): TraceRecord[] {
 
 const answered = { type: 'replied', id: 'register', error: null };
 
-test('a registration lasts until somebody deletes it, and begins again when it has come back', () => {
+test('a registration ends when another client deletes it, and starts again when it is restored', () => {
   const { trace, begin, add } = clientTraceReader('ana');
   begin(0);
   for (const record of steps(

@@ -105,7 +105,7 @@ test('a line is whole while nothing is missed, or if it began after that', () =>
   ]);
 });
 
-test('a snapshot says who came before the log, and who went where it has a gap', () => {
+test('a snapshot shows what was created before the log, and what was deleted in a gap', () => {
   const seen = new EphemeralTracker(all);
   const [first, second, third] = log(['a', creates(place(0))], ['b', creates(place(2))], ['c', creates(place(3))]);
   seen.add(first!);

@@ -50,7 +50,7 @@ test('a session that held before and after a gap held throughout', () => {
   expect(spans[0]).toEqual(['The lock', '0-10 1’s']);
 });
 
-test('two believe only if the log of the one who lost it says that it went on', () => {
+test('two holders are drawn only if the loser’s log shows that it kept working', () => {
   const both = [one('1', 0, 0, 8000, 'expired'), one('2', 8000, 2000, 18_000, 'released')];
   expect(draw(both, {}).bands).toEqual([]);
   const aftermath = { name: 'ana', session: '1', writes: [9000, 12_000], believesUntilMs: 12_000 };
@@ -62,7 +62,7 @@ test('two believe only if the log of the one who lost it says that it went on', 
 test.each([
   ['a short harm after a long timeout', 40_000, 3000],
   ['a long one after a short timeout', 4000, 60_000],
-])('%s fills much of the figure, and what goes on beyond it is torn', (_what, timeoutMs, harmMs) => {
+])('%s fills much of the figure, and spans that extend beyond it are torn', (_what, timeoutMs, harmMs) => {
   const lostMs = 3_600_000;
   const both = [{ ...one('1', 0, 0, lostMs, 'expired'), timeoutMs }, one('2', lostMs, 2000, 2 * lostMs, 'released')];
   const [incident] = incidentsIn([

@@ -50,7 +50,7 @@ test.each([
   [5 * hourMs + 45 * minuteMs, 'in UTC+5:45'],
   [-3 * minuteMs, '3 min slow'],
   [9 * hourMs + 20_000, 'in UTC+9 and 20 s fast'],
-])('a log that is off by %i ms tells what its client did', (aheadMs, is) => {
+])('a log that is off by %i ms still shows what its client did', (aheadMs, is) => {
   const { says, notes, asides } = tell(logOf(aheadMs));
   expect(says).toMatch(/ana wrote 2 times after it had passed to/);
   expect({ notes, asides }).toEqual({ notes: '', asides: [`ana.log is ${is}; its times have been converted`] });
@@ -61,17 +61,17 @@ test.each([
   ['3 days later', 3 * dayMs],
   ['20 h later', 20 * hourMs],
   ['37 min later', 37 * minuteMs],
-])('a log that has its session %s accuses nobody', (off, aheadMs) => {
+])('a log that has its session %s blames no client', (off, aheadMs) => {
   const { says, notes } = tell(logOf(aheadMs));
   expect(says).toMatch(/^ana lost \/jobs\/x .* If ana was still running, both .* they don’t say what it did then\.$/);
   expect(notes).toContain(`are ${off} than ZooKeeper’s record of the same session`);
 });
 
-test('nor does it if somebody says whose it is', () => {
+test('it blames no client even when the user names its session', () => {
   expect(tell(logOf(3 * dayMs, false), '0x10000075abc0000').says).toMatch(/are 3 days off/);
 });
 
-test('what is no log is named, and what every server has is not', () => {
+test('unusable files are named, but a server’s usual files are not', () => {
   const png = { ...textFile('incident/shot.png', ''), bytes: 9, head: Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 13, 10) };
   const others = [png, textFile('incident/notes.md', 'Ana says …'), textFile('incident/myid', '1')];
   const { leftOut } = classifyFiles([...servers, ...others], () => false);

@@ -123,7 +123,7 @@ describe('a trace that cannot be believed is a 2 and one line', async () => {
   });
 });
 
-test('a trace of an earlier version, whose machines did something else, is checked as it stands', async () => {
+test('a trace from an earlier version that does not replay is checked without replay', async () => {
   await callZootrope('run', lock, '--set', 'callers=3', '--out', path('earlier.ndjson'));
   const text = readFileSync(path('earlier.ndjson'), 'utf8').replace('"version":"1.1"', '"version":"1.0"');
   writeFileSync(path('earlier.ndjson'), text.replace(/"type":"queued"/, '"type":"lined-up"'));
@@ -137,7 +137,7 @@ test('a trace of an earlier version, whose machines did something else, is check
   expect(claims).toEqual(expect.arrayContaining([expect.objectContaining({ id: 'none-throttled', verdict: 'holds' })]));
 });
 
-test('a run that names the knobs of an earlier edition is one of it', async () => {
+test('a run that sets an earlier edition’s knobs uses that edition', async () => {
   const { exit, stdout } = await callZootrope('run', 'circuit-breaker/window', '--set', 'calls=60', '--json');
   expect(exit).toBe(0);
   expect(JSON.parse(stdout)).toMatchObject({ variant: 'window', knobs: { calls: 60, burst: 100 } });
@@ -154,7 +154,7 @@ describe('an ensemble that does not answer is a 3 and one line', () => {
   }
 
   /** A port that nobody listens on any more. */
-  test('nobody listens', async () => {
+  test('no server is listening', async () => {
     const server = createServer().listen(0, '127.0.0.1');
     await once(server, 'listening');
     const { port } = server.address() as AddressInfo;

@@ -169,7 +169,7 @@ test.each([
   expect(only(log).entries).toMatchObject([{ kind: 'wrote', atMs: ms('02:11:04') }]);
 });
 
-test('a stack trace is no work', () => {
+test('a stack trace is not work', () => {
   const trace = `2026-12-17 02:11:04 ERROR a - lost it
 com.acme.StoreException: write rejected
 	at com.acme.Store.write(Store.java:12)
@@ -177,7 +177,7 @@ Caused by: java.io.IOException: writing failed`;
   expect(only(trace).entries).toEqual([]);
 });
 
-test('several sessions at a time are told', () => {
+test('concurrent sessions are detected', () => {
   const one = established('2026-12-17 02:00:00,000');
   expect(only(`${one}\n${established('2026-12-17 02:00:01,000', '0x2000')}`).isShared).toBe(true);
   const ended =
@@ -199,7 +199,7 @@ test('UTF-16 and Windows line ends are read', () => {
   expect(only(utf16).entries.map(({ kind }) => kind)).toEqual(['connected', 'wrote']);
 });
 
-test('of a long log, the work of the times that matter is kept, by the ensemble’s clock', () => {
+test('a long log keeps the work in the intervals of interest, by the ensemble’s clock', () => {
   const openedMs = new Map([['0x1000', ms('02:00:00')]]);
   // An hour later by its own clock.
   const around = [{ fromMs: ms('05:25:00'), toMs: ms('05:25:59') }];

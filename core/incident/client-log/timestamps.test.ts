@@ -78,7 +78,7 @@ test('lines of one minute are read alike, with and without what they share', () 
   expect(next('2026-12-17 21:40:09 INFO')?.knownBy).toBe('local');
 });
 
-test('without a date, the day goes on at midnight', () => {
+test('without a date, the day advances at midnight', () => {
   const next = timestampReader({ nearMs });
   const [before, after] = ['23:59:59.900 x', '00:00:01.100 x'].map((line) => next(line)!);
   expect(after!.atMs - before!.atMs).toBe(1200);

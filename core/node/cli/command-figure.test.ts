@@ -9,7 +9,7 @@ let folder = '';
 beforeEach(() => (folder = mkdtempSync(join(tmpdir(), 'zootrope-'))));
 afterEach(() => rmSync(folder, { recursive: true }));
 
-test('an SVG for light and dark comes on standard output, and tells what it shows', async () => {
+test('an SVG for light and dark goes to standard output, with a description', async () => {
   const { exit, stdout, stderr } = await zootrope('figure', 'two-holders');
   expect({ exit, stderr }).toEqual({ exit: 0, stderr: '' });
   expect(stdout).toMatch(/^<svg [^\n]*<title>Two holders: The code as it is<\/title>/);
@@ -18,7 +18,7 @@ test('an SVG for light and dark comes on standard output, and tells what it show
   expect(stdout).toContain('>late<');
 });
 
-test.each(['3', '16s', '16000 ms'])('at %s nobody has written late yet', async (at) => {
+test.each(['3', '16s', '16000 ms'])('at %s there is no late write yet', async (at) => {
   const { exit, stdout } = await callZootrope('figure', 'two-holders', '--at', at);
   expect(exit).toBe(0);
   expect(stdout).toContain('Bo: holds the lock');

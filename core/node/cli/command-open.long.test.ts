@@ -30,7 +30,7 @@ async function read(...args: string[]) {
   };
 }
 
-test('the servers’ log says who lost the lock; a client’s own log, that it went on', async () => {
+test('the servers’ log says who lost the lock; a client’s own log, that it kept working', async () => {
   const alone = await zootrope('open', serverLog, '--out', out);
   expect(alone).toMatchObject({ exit: 0, stderr: '' });
   expect(alone.stdout).toMatch(
@@ -73,7 +73,7 @@ describe('a log that is not whole', () => {
     expect(incidents[0]!.holdings[0]).toMatchObject({ name: 'client 0000', end });
   });
 
-  test('without its beginning, somebody may have been there before', async () => {
+  test('without its beginning, there may have been earlier holders', async () => {
     writeFileSync(join(folder, 'log.6'), Buffer.concat([log.subarray(0, 16), log.subarray(expiryAt)]));
     const { incidents } = await read(folder);
     expect(incidents[0]).toMatchObject({ isWhole: false });
@@ -113,7 +113,7 @@ describe.each(['gz', 'snappy'])('a snapshot that the server has packed with %s',
   });
 });
 
-test('the disk was full, and the server was started again: the log goes on in the next file', async () => {
+test('the disk was full, and the server was started again: the log continues in the next file', async () => {
   const { log, incidents } = await read(join(import.meta.dirname, '../fixtures/full-disk'));
   expect(log).toMatchObject({ notes: ['full-disk/log.1 ends in the middle of a record at byte 12196'], gaps: [] });
   const { isWhole, holdings } = incidents[0]!;
@@ -123,7 +123,7 @@ test('the disk was full, and the server was started again: the log goes on in th
   expect(holdings.map(({ end }) => end)).toEqual([...before, 'expired', ...after]);
 });
 
-test('a picture that nobody named replaces no other', () => {
+test('the default picture name never overwrites a file', () => {
   const command = [resolve('dist/core/node/cli.js'), 'open', fixture];
   for (const name of ['zootrope-incident.html', 'zootrope-incident-2.html']) {
     const { stdout } = spawnSync(process.execPath, command, { cwd: folder, encoding: 'utf8' });

@@ -82,7 +82,7 @@ describe.skipIf(server === '')('on an ensemble that is not ours', () => {
     expect(await below()).toEqual([`${home}/model-gate`]);
   });
 
-  test('one that somebody else has used stays, even when it is empty', async () => {
+  test('one that another client has used is kept, even when it is empty', async () => {
     const { child, done } = startZootrope('run', lock, ...long, '--on', server + home);
     await isContended();
     await zk.delete(await zk.create(`${home}/model-gate/other-`, '', { mode: 'ephemeralSequential' }));

@@ -41,7 +41,7 @@ test('docs/client.md says what the picture says', async () => {
   expect(picture).toContain('ana stops relying on it.');
 });
 
-test('of a killed client, the others know when its session was over, but nobody what it believed', async () => {
+test('other clients’ traces show when a killed client’s session ended, but not what it believed', async () => {
   const ana = linesOf('ana');
   const isHeld = ana.findIndex((line) => line.includes('"to":"held"'));
   const { says, holdings } = await read({ ana: ana.slice(0, isHeld + 1), ben: linesOf('ben') });
@@ -52,7 +52,7 @@ test('of a killed client, the others know when its session was over, but nobody 
   expect(holdings).toEqual(whole.holdings);
 });
 
-test('a process that goes on where another was killed has the same name', async () => {
+test('a process that appends to a killed one’s trace has the same name', async () => {
   const ana = linesOf('ana');
   const isHeld = ana.findIndex((line) => line.includes('"to":"held"'));
   const { notes, holdings } = await read({ ana: [...ana.slice(0, isHeld + 1), ...linesOf('ben')] });

@@ -66,7 +66,7 @@ test('a verdict that is out of date is a 1, with its line, until it is written a
   expect(readFileSync(page, 'utf8')).toContain('at 23 s.');
 });
 
-test('what is not true is not written down', async () => {
+test('a false verdict is not written', async () => {
   const page = join(folder, 'untrue.md');
   const content = `${fence(`${late}\nexpect no late write`)}\n`;
   writeFileSync(page, content);

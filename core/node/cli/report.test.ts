@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import type { Claim, Model, Variant } from '../../../lessons/kit/model.ts';
+import type { Claim, Variant } from '../../../lessons/kit/model.ts';
 import { choicesOf, play } from '../../../lessons/kit/run.ts';
 import twoHolders from '../../../lessons/two-holders/lesson.ts';
 import { beliefsApart } from '../../check/mutual-exclusion.ts';
@@ -26,13 +26,18 @@ const apart = beliefsApart('lock');
 function printed(check: Check, trace = overlap, json = false): [line: string | undefined, exit: number] {
   const claim: Claim = { id: 'told', statement: 'What is claimed', check: () => check };
   const written = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-  const exit = report({ id: 'example', outcome: [] }, { id: 'by-hand', claims: [claim] } as unknown as Variant, trace, json);
+  const exit = report(
+    { id: 'example', outcome: [] },
+    { id: 'by-hand', claims: [claim] } as unknown as Variant,
+    trace,
+    json,
+  );
   const lines = written.mock.calls.map(([text]) => String(text));
   written.mockRestore();
   return [lines.at(-1)?.trimEnd(), exit];
 }
 
-test('of an invariant: what was measured, and what it should have been', () => {
+test('a broken invariant shows the measured and the expected value', () => {
   expect(printed(apart)).toEqual([
     '✗ broken  What is claimed (measured 1, expected 0 ms): ana still believes it holds when bo begins to',
     1,
@@ -40,7 +45,7 @@ test('of an invariant: what was measured, and what it should have been', () => {
   expect(printed(apart, handOver)).toEqual(['✓ holds   What is claimed (measured 0, expected 0 ms)', 0]);
 });
 
-test('of a failure that was to be reached: what was measured, and not what would have been without it', () => {
+test('an expected failure shows the measured value only', () => {
   expect(printed(reached(apart))).toEqual(['✓ holds   What is claimed (measured 1 ms)', 0]);
   expect(printed(reached(apart), handOver)).toEqual([
     '– did not occur in this run: What is claimed (measured 0 ms)',
@@ -55,13 +60,13 @@ test('as JSON, a failure that did not occur is a broken claim like any other', (
   expect([(JSON.parse(line!) as { claims: unknown }).claims, exit]).toEqual([[claim], 1]);
 });
 
-test('of a run that was cut short: that nobody knows', () => {
+test('a truncated run has an unknown verdict', () => {
   const cut = story([['ana/lock', 'told', 'held']], { cutShort: true });
   expect(printed(reached(apart), cut)).toEqual(['? unknown What is claimed (measured 0 ms)', 1]);
 });
 
 /** What is printed of a run of “Two holders”, without the line that names the run. */
-function told(silenceMs: number): [lines: string[], exit: number] {
+function runWith(silenceMs: number): [lines: string[], exit: number] {
   const variant = twoHolders.variants[0]!;
   const trace = play(twoHolders, choicesOf(twoHolders, variant, { silenceMs }));
   const written = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
@@ -72,11 +77,11 @@ function told(silenceMs: number): [lines: string[], exit: number] {
 
 test('a lesson’s run begins with what happened', () => {
   const lines = ['Ana writes over Bo, at 22 s.', '  Two holders: yes, for 4.5 s', '! Late write: yes, at 22 s'];
-  expect(told(20_000)).toEqual([lines, 0]);
+  expect(runWith(20_000)).toEqual([lines, 0]);
 });
 
 test('a harmless run has no cross, and says why its exit status is 1', () => {
-  const [lines, exit] = told(5000);
+  const [lines, exit] = runWith(5000);
   expect([lines[0], exit]).toEqual(['No harm done. Bo writes last.', 1]);
   expect(lines).toContain('Exit status 1, because the lesson expects something that this run doesn’t show:');
   expect(lines.join()).not.toMatch(/✗|broken|!/);

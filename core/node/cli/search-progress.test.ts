@@ -12,7 +12,7 @@ function printed(isTTY: boolean, early: string | undefined, page: string) {
   return said;
 }
 
-test('in a terminal, an answer that stands is printed once', () => {
+test('in a terminal, an unchanged answer is printed once', () => {
   expect(printed(true, 'Freeze 9 s\n', 'Freeze 9 s\nTried\n')).toEqual({
     stdout: 'Freeze 9 s\nFound no smaller fault.\nTried\n',
     stderr: note,

@@ -43,7 +43,7 @@ ${text}:5: ✗ expect ana never writes: Ana writes the report at 22 s.
     expect([status, stdout.toString()]).toEqual([0, '{"expect":[true],"mistakes":[]}\n']);
   });
 
-  test('and what is not understood is a 2, with its place and what would be', async () => {
+  test('a line that does not parse exits with 2, its location and a suggestion', async () => {
     const text = file('slip.txt', `${late}\n3 s: freeze bo for 1 s`);
     expect(await zootrope('run', text)).toEqual({
       exit: 2,
@@ -96,7 +96,7 @@ ${text}:5: ✗ expect ana never writes: Ana writes the report at 22 s.
 describe('pages are checked', () => {
   const fence = (text: string) => `\`\`\`zootrope\n${text}\n\`\`\`\n`;
 
-  test('and a claim that is no longer true is a 1, with file and line', async () => {
+  test('a claim that is no longer true exits with 1, its file and line', async () => {
     const [good, bad] = [
       file('good.md', fence(late)),
       file('bad.md', `Said once:\n\n${fence(`${late}\nexpect 1 write`)}`),
@@ -125,7 +125,7 @@ describe('pages are checked', () => {
   });
 });
 
-describe('what is no text is answered in one line', () => {
+describe('a file that is not text gets a one-line error', () => {
   test.each([
     [['run', 'missing.txt'], 'cannot read missing.txt: there is no such file'],
     [['run', 'docs'], 'cannot read docs: it is a folder'],

@@ -82,7 +82,7 @@ describe.skipIf(server === '')('a wrong argument', () => {
   });
   afterAll(() => Promise.all([zk.close(), bystander.close()]));
 
-  test('fails its own call with one clear error, and nobody else notices', async () => {
+  test('fails its own call with one clear error, and affects no other call', async () => {
     const suspended: string[] = [];
     for (const client of [zk, bystander]) client.on('suspended', () => suspended.push(client.sessionId));
     const lock = await bystander.lock('/arguments');
@@ -94,7 +94,7 @@ describe.skipIf(server === '')('a wrong argument', () => {
       expect.soft(error, `${name} ${given.map((argument) => typeof argument).join()}`).toMatchObject({
         name: expect.stringMatching(/^(BadArguments|MarshallingError|TypeError)$/) as string,
         message: expect.stringMatching(
-          /must be|starts with \/|end with \/|at least one|empty name|relative|can have|not a 32-bit integer/,
+          /must be|starts with \/|end with \/|at least one|empty name|relative|can have|takes no options|not a 32-bit integer/,
         ) as string,
       });
     }
@@ -112,7 +112,7 @@ describe.skipIf(server === '')('a wrong argument', () => {
     await expect((zk as unknown as Loose)[name]!(...given)).rejects.toMatchObject({ definite: true, message });
   });
 
-  test('of a multi is told so, too', async () => {
+  test('in a multi is reported too', async () => {
     const operations = [{ op: 'create', path: '/a', data: '', mode: 'ephemeral', acls: [] }];
     const message = "multi: create can have acl, but not 'acls'";
     await expect((zk as unknown as Loose)['multi']!(operations)).rejects.toMatchObject({ message });

@@ -52,7 +52,7 @@ describe.skipIf(server === '')('a client', () => {
     expect(zk.state).toBe('closed');
   });
 
-  test('says of an error what it is, and whether it certainly did not happen', async () => {
+  test('reports an error’s name, and whether the request certainly did not happen', async () => {
     const zk = await client();
     const error: unknown = await zk.getData('/is-not-there').catch((error: unknown) => error);
     expect(error).toBeInstanceOf(ZooKeeperError);
@@ -94,7 +94,7 @@ describe.skipIf(server === '')('a client', () => {
     expect(results.map(({ op }) => op)).toEqual(['check', 'delete', 'delete']);
   });
 
-  test('of a multi says which operation would not do', async () => {
+  test('reports which operation of a multi failed', async () => {
     const zk = await client();
     const path = fresh(zk);
     const bad = zk.multi([
@@ -105,7 +105,7 @@ describe.skipIf(server === '')('a client', () => {
     expect(await zk.exists(path)).toBeNull();
   });
 
-  test('tells answers and watch events in the order in which they came', async () => {
+  test('delivers replies and watch events in order of arrival', async () => {
     const zk = await client();
     const path = await zk.create(fresh(zk), '', { mode: 'ephemeral' });
     const log: string[] = [];
@@ -134,7 +134,7 @@ describe.skipIf(server === '')('a client', () => {
     await outside.delete(root);
   });
 
-  test('is told of changes below by a recursive watch, until it takes it back', async () => {
+  test('is notified of changes to descendants until it removes the recursive watch', async () => {
     const zk = await client();
     const path = await zk.create(fresh(zk));
     const told = ears();
@@ -152,7 +152,7 @@ describe.skipIf(server === '')('a client', () => {
     ]);
   });
 
-  test('does not let what cannot be said get into the line', async () => {
+  test('does not queue a request that cannot be encoded', async () => {
     const zk = await client();
     await expect(zk.delete('/a', 0.5)).rejects.toMatchObject({ name: 'MarshallingError', definite: true });
     expect(await zk.exists('/')).not.toBeNull();
@@ -167,7 +167,7 @@ describe.skipIf(server === '')('a client', () => {
     expect(told.heard).toEqual([]);
   });
 
-  test('refuses what is asked after its end', async () => {
+  test('rejects requests after it has closed', async () => {
     const zk = await client();
     await zk.close();
     await zk.close();

@@ -95,7 +95,7 @@ describe.skipIf(server === '')('a client', () => {
     expect(reads).toEqual(['0', '1', '2', '3', '4']);
   });
 
-  test('is told by each kind of watch what that one tells of the past', async () => {
+  test('gets the missed events that each kind of watch reports', async () => {
     const [zk, other] = [await behindProxy(), await client(server)];
     const root = await other.create(fresh(zk));
     const at = (name: string) => `${root}/${name}`;
@@ -148,7 +148,7 @@ describe.skipIf(server === '')('a client', () => {
     expect(proxy.made()).toBe(2);
   });
 
-  test('answers what was under way with ConnectionLoss, and what is asked meanwhile when it can', async () => {
+  test('fails requests in flight with ConnectionLoss, and sends later ones after reconnecting', async () => {
     const zk = await behindProxy();
     proxy.freeze();
     const lost = zk.exists('/').catch((error: unknown) => error);
@@ -170,7 +170,7 @@ describe.skipIf(server === '')('a client', () => {
     expect(error).toMatchObject({ name: 'ConnectionLoss', definite: true });
   });
 
-  test('does not know what became of a request that waited, left it, and was lost', async () => {
+  test('reports an unknown outcome for a request that was queued, sent and lost', async () => {
     const zk = await behindProxy();
     const suspended = next(zk, 'suspended');
     proxy.cut();
@@ -207,7 +207,7 @@ describe.skipIf(server === '')('a client', () => {
     await other.close();
   });
 
-  test('shows who it is on every connection', async () => {
+  test('authenticates on every connection', async () => {
     const zk = await behindProxy();
     await zk.addAuth('digest', 'ana:secret');
     const path = await zk.create(fresh(zk), 'mine', { acl: [{ perms: 31, scheme: 'auth', id: '' }] });
@@ -231,7 +231,7 @@ describe.skipIf(server === '')('a client', () => {
     expect(suspensions).toBe(0);
   });
 
-  test('does not say that it is connected when it stood still for longer than its session timeout', async () => {
+  test('does not report connected after a pause longer than its session timeout', async () => {
     const zk = await client(server, { timeoutMs: 1000 });
     await zk.exists('/');
     expect(zk.state).toBe('connected');
@@ -245,7 +245,7 @@ describe.skipIf(server === '')('a client', () => {
     expect(await next(zk, 'expired')).toEqual({ by: 'ensemble' });
   });
 
-  test('is told by the ensemble that its session is over, once it can be told', async () => {
+  test('learns that its session has expired once it reaches the ensemble', async () => {
     const zk = await behindProxy({ timeoutMs: 2000 });
     const other = await client(server);
     const path = await zk.create(fresh(zk), '', { mode: 'ephemeral' });
@@ -259,7 +259,7 @@ describe.skipIf(server === '')('a client', () => {
     await expect(zk.exists('/')).rejects.toMatchObject({ name: 'SessionExpired' });
   });
 
-  test('like that of 3.9.3 gives up at four thirds of its timeout if nobody takes its connections', async () => {
+  test('like that of 3.9.3 gives up at four thirds of its timeout if no server accepts its connections', async () => {
     const zk = await behindProxy({ timeoutMs: 900, behaviour: clientPresets.zooKeeper393 });
     await zk.exists('/');
     const began = performance.now();
@@ -269,7 +269,7 @@ describe.skipIf(server === '')('a client', () => {
     expect(performance.now() - began).toBeGreaterThan(1200 - 300);
   });
 
-  test('like Curator or kazoo goes on with another session', async () => {
+  test('like Curator or kazoo continues with a new session', async () => {
     const zk = await behindProxy({ timeoutMs: 2000, behaviour: clientPresets.curator5 });
     const { sessionId } = zk;
     const expired = next(zk, 'expired');
@@ -308,7 +308,7 @@ describe.skipIf(server === '')('a client', () => {
       await closed;
     });
 
-    test('like Curator goes on in one that it has asked for', async () => {
+    test('like Curator continues in a session that it requested', async () => {
       const zk = await client(keeper.hostPort, { behaviour: clientPresets.curator5 });
       const { sessionId } = zk;
       const lock = await zk.lock(fresh(zk));

@@ -42,7 +42,7 @@ describe.skipIf(server === '')('following a znode', () => {
     await proxy.close();
   });
 
-  test('is told what it holds, once for each change, and when it is gone, for one request each', async () => {
+  test('reports the data, each change and the deletion, with one request each', async () => {
     const asked: number[] = [];
     const relay = await editingRelay(server, (frame) => {
       if (frame.readInt32BE(0) > 0) asked.push(frame.readInt32BE(4));
@@ -73,24 +73,27 @@ describe.skipIf(server === '')('following a znode', () => {
     relay.close();
   });
 
-  test.each(['zooKeeper38', 'kazoo28'] as const)('hears what it missed while cut off, as %s', async (preset) => {
-    const zk = await behindProxy({ behaviour: clientPresets[preset] });
-    await operator.create(path, '0', { mode: 'ephemeral' });
-    const { told, listener } = follower();
-    await zk.follow(path, listener);
-    for (const change of ['1', '1']) {
-      const [suspended, connected] = [heard(zk, 'suspended'), heard(zk, 'connected')];
-      proxy.cut();
-      await suspended;
-      if (change !== told.at(-1)) await operator.setData(path, change);
-      await connected;
-      await expect.poll(() => told.at(-1), { interval: 5 }).toBe(change);
-    }
-    await operator.delete(path);
-    await operator.create(path, '2', { mode: 'ephemeral' });
-    await expect.poll(() => told.at(-1), { interval: 5 }).toBe('2');
-    expect(told.filter((value) => value !== null)).toEqual(['0', '1', '2']);
-  });
+  test.each(['zooKeeper38', 'kazoo28'] as const)(
+    'catches up on changes made while it was cut off, as %s',
+    async (preset) => {
+      const zk = await behindProxy({ behaviour: clientPresets[preset] });
+      await operator.create(path, '0', { mode: 'ephemeral' });
+      const { told, listener } = follower();
+      await zk.follow(path, listener);
+      for (const change of ['1', '1']) {
+        const [suspended, connected] = [heard(zk, 'suspended'), heard(zk, 'connected')];
+        proxy.cut();
+        await suspended;
+        if (change !== told.at(-1)) await operator.setData(path, change);
+        await connected;
+        await expect.poll(() => told.at(-1), { interval: 5 }).toBe(change);
+      }
+      await operator.delete(path);
+      await operator.create(path, '2', { mode: 'ephemeral' });
+      await expect.poll(() => told.at(-1), { interval: 5 }).toBe('2');
+      expect(told.filter((value) => value !== null)).toEqual(['0', '1', '2']);
+    },
+  );
 
   test('reads again when the connection takes the answer with it', async () => {
     const zk = await behindProxy();
@@ -105,7 +108,7 @@ describe.skipIf(server === '')('following a znode', () => {
     await expect.poll(() => told, { interval: 5 }).toEqual(['blue', 'green']);
   });
 
-  test.each(['curator5', 'kazoo28'] as const)('goes on in the next session, as %s', async (preset) => {
+  test.each(['curator5', 'kazoo28'] as const)('continues in the next session, as %s', async (preset) => {
     const zk = await behindProxy({ timeoutMs: 600, behaviour: clientPresets[preset] });
     await operator.create(path, 'blue');
     const { told, listener } = follower();
@@ -124,7 +127,7 @@ describe.skipIf(server === '')('following a znode', () => {
     await expect.poll(() => told, { interval: 5 }).toEqual(['blue', 'green', null]);
   });
 
-  test('is told when the session is over and no other follows, or the process is warned', async () => {
+  test('reports a final expiry to its callback, or else as a process warning', async () => {
     const zk = await behindProxy({ timeoutMs: 900, behaviour: clientPresets.zooKeeper393 });
     const ended = new Promise((resolve) => void zk.follow(path, () => {}, resolve));
     await zk.follow(path, () => {});
@@ -135,7 +138,7 @@ describe.skipIf(server === '')('following a znode', () => {
     await expect(zk.follow(path, () => {})).rejects.toMatchObject({ name: 'SessionExpired' });
   });
 
-  test('is told when it may not read any more', async () => {
+  test('reports losing permission to read', async () => {
     // Newer servers send no event to those who may not read: only a client that reads again hears of it.
     const zk = await behindProxy({ behaviour: clientPresets.kazoo28 });
     await operator.addAuth('digest', 'ana:secret');
@@ -148,7 +151,7 @@ describe.skipIf(server === '')('following a znode', () => {
     await expect(zk.follow(path, () => {})).rejects.toMatchObject({ name: 'NoAuth' });
   });
 
-  test('hears nothing of a close() that it has asked for', async () => {
+  test('ends silently on close()', async () => {
     const zk = await client(server);
     const told: unknown[] = [];
     await zk.create(path, '', { mode: 'ephemeral' });

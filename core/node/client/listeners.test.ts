@@ -11,14 +11,14 @@ test('the same function has one name, another another', () => {
   expect(watchers.name(bo)).not.toBe(name);
 });
 
-test('who asked and got no watch is not kept', () => {
+test('a watcher whose request set no watch is dropped', () => {
   const watchers = clientWatchers();
   const name = watchers.name(ana);
   watchers.settle(name, false);
   expect(watchers.called([name])).toEqual([]);
 });
 
-test('who has a watch is called and kept until it has none, unless it has asked for another', () => {
+test('a watcher is called and kept while it has a watch or a request for one', () => {
   const watchers = clientWatchers();
   const name = watchers.name(ana);
   watchers.settle(name, true);

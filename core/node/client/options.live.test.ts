@@ -47,7 +47,7 @@ describe.skipIf(server === '')('connect() refuses', () => {
     await expect(connect(server, options as unknown as ClientOptions)).rejects.toThrow('options must be { timeoutMs, ');
   });
 
-  test('a trace that is no file', async () => {
+  test('a trace that is not a file name', async () => {
     const refused = connect(server, { trace: true as unknown as string });
     await expect(refused).rejects.toThrow('trace must be the name of a file, not true');
   });

@@ -174,7 +174,7 @@ describe.skipIf(server === '')('on a real ZooKeeper', () => {
       expect(next.state).toBe('held');
     });
 
-    test('is doubtful to a process that stood still, before any event says so', async () => {
+    test('is doubtful after a pause, before any event says so', async () => {
       const zk = await client(server, { timeoutMs: 1000 });
       const lock = await zk.lock(path);
       const { signal } = lock;
@@ -210,7 +210,7 @@ describe.skipIf(server === '')('on a real ZooKeeper', () => {
       expect(held.state).toBe('held');
     });
 
-    test('for reading is shared with readers and excludes who locks', async () => {
+    test('for reading is shared with readers and excludes writers', async () => {
       const [ana, bo] = [await client(), await client()];
       const readers = [await ana.readLock(path), await bo.readLock(path)];
       const log: string[] = [];
@@ -256,7 +256,7 @@ describe.skipIf(server === '')('on a real ZooKeeper', () => {
     expect(await zk.getChildren(path)).toEqual([expect.stringMatching(name)]);
   });
 
-  describe('whose znode somebody deletes', () => {
+  describe('whose znode another client deletes', () => {
     const takes = {
       lock: (zk: ZooKeeper) => zk.lock(path),
       readLock: (zk: ZooKeeper) => zk.readLock(path),
@@ -320,7 +320,7 @@ describe.skipIf(server === '')('on a real ZooKeeper', () => {
       }
     });
 
-    test('a leader is told to stop, and stands again', async () => {
+    test('a leader is told to stop, and runs again', async () => {
       const [ana, operator] = [await client(), await client()];
       const tokens: number[] = [];
       const outcome = await ana.lead(path, async ({ token, signal }) => {
@@ -449,7 +449,7 @@ describe.skipIf(server === '')('on a real ZooKeeper', () => {
     });
   });
 
-  test('a leader whose session has expired stands again in the next one', async () => {
+  test('a leader whose session has expired runs again in the next one', async () => {
     const [ana, bo] = [await behindProxy({ timeoutMs: 2000, behaviour: clientPresets.curator5 }), await client()];
     const tokens: number[] = [];
     const led = ana.lead(path, async ({ token, signal }) => {
@@ -469,7 +469,7 @@ describe.skipIf(server === '')('on a real ZooKeeper', () => {
     expect(tokens[1]).toBeGreaterThan(tokens[0]!);
   });
 
-  test('a leader stands again when the ensemble has to tell it that its session has expired', async () => {
+  test('a leader runs again when the ensemble reports that its session has expired', async () => {
     const [ana, bo] = [await behindProxy({ timeoutMs: 600, behaviour: clientPresets.kazoo28 }), await client()];
     const tokens: number[] = [];
     const led = ana.lead(path, async ({ token, signal }) => {
@@ -507,22 +507,25 @@ describe.skipIf(server === '')('on a real ZooKeeper', () => {
       expect(ana.sessionId).not.toBe(sessionId);
     });
 
-    test.each(['kazoo28', 'zooKeeper38'] as const)('comes back when somebody deletes it, as %s', async (preset) => {
-      const [ana, operator] = [await behindProxy({ behaviour: clientPresets[preset] }), await client()];
-      const registration = await ana.register(path, 'port 8080');
-      await operator.delete(path);
-      await expect.poll(() => read(operator), { interval: 5 }).toBe('port 8080');
-      const suspended = new Promise((resolve) => ana.on('suspended', resolve));
-      proxy.freeze();
-      proxy.cut();
-      await suspended;
-      await operator.delete(path);
-      proxy.thaw();
-      await expect.poll(() => read(operator), { interval: 5 }).toBe('port 8080');
-      await registration.withdraw();
-      await ana.sync(path);
-      expect(await read(operator)).toBe('nothing');
-    });
+    test.each(['kazoo28', 'zooKeeper38'] as const)(
+      'is restored when another client deletes it, as %s',
+      async (preset) => {
+        const [ana, operator] = [await behindProxy({ behaviour: clientPresets[preset] }), await client()];
+        const registration = await ana.register(path, 'port 8080');
+        await operator.delete(path);
+        await expect.poll(() => read(operator), { interval: 5 }).toBe('port 8080');
+        const suspended = new Promise((resolve) => ana.on('suspended', resolve));
+        proxy.freeze();
+        proxy.cut();
+        await suspended;
+        await operator.delete(path);
+        proxy.thaw();
+        await expect.poll(() => read(operator), { interval: 5 }).toBe('port 8080');
+        await registration.withdraw();
+        await ana.sync(path);
+        expect(await read(operator)).toBe('nothing');
+      },
+    );
 
     test('is over when it is withdrawn, also in the next session', async () => {
       const [ana, bo] = [await behindProxy({ timeoutMs: 2000, behaviour: clientPresets.curator5 }), await client()];

@@ -74,7 +74,7 @@ describe.skipIf(zookeeper === null || process.env['ZK_CONNECT'] !== undefined)(
     });
     afterAll(() => Promise.all(started.map((keeper) => keeper.stop())));
 
-    test('more is taken when the client is told so', async () => {
+    test('larger requests are sent when the limit is raised', async () => {
       const zk = await client(big, { maxRequestBytes: 4_000_000 });
       await zk.create('/large', Buffer.alloc(3_000_000, 1));
       expect((await zk.getData('/large')).data).toHaveLength(3_000_000);

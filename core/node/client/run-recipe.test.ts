@@ -2,7 +2,7 @@ import { getEventListeners } from 'node:events';
 import { expect, test } from 'vitest';
 import { whenAborted } from './run-recipe.ts';
 
-test('one listener stops all who wait, and only those', () => {
+test('one listener stops exactly the registered waiters', () => {
   const end = new AbortController();
   const stopped: string[] = [];
   const [forget] = ['ana', 'bo', 'cy'].map((name) => whenAborted(end.signal, () => stopped.push(name)));
@@ -12,7 +12,7 @@ test('one listener stops all who wait, and only those', () => {
   expect(stopped).toEqual(['bo', 'cy']);
 });
 
-test('no listener stays when nobody waits, and one comes back with the next', () => {
+test('the listener is removed with the last waiter, and added again for the next', () => {
   const end = new AbortController();
   const stopped: string[] = [];
   const forget = whenAborted(end.signal, () => stopped.push('ana'));

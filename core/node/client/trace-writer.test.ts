@@ -37,7 +37,7 @@ test('what a client keeps is a trace, in which each recipe has an address of its
   ]);
 });
 
-test('a trace that cannot be written any more ends with a warning, and the client goes on', async () => {
+test('a trace that cannot be written any more ends with a warning, and the client continues', async () => {
   const file = join(folder, 'ana.ndjson');
   const record = traceWriter(file).recipe();
   rmSync(file);

@@ -124,7 +124,7 @@ describe.each(Object.entries(arms))('%s', (name, arm) => {
     }
   });
 
-  test('the leader falls silent: its followers notice after syncLimit ticks, and nobody expires', async () => {
+  test('the leader falls silent: its followers notice after syncLimit ticks, and no session expires', async () => {
     const path = fresh();
     const scenario = sessions(
       { ana: onFollower, bo: onLeader },

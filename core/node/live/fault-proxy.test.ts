@@ -50,7 +50,7 @@ test('hands on what both say', async () => {
   socket.destroy();
 });
 
-test('frozen, says nothing to those it has and to those who come; what was said goes on when it thaws', async () => {
+test('while frozen, forwards nothing on old or new connections, and delivers it all when it thaws', async () => {
   const [before, heard] = [await dial(), [] as string[]];
   await ask(before);
   proxy.freeze();
@@ -114,7 +114,7 @@ test('breaks off at once', async () => {
   await Promise.all(ended);
 });
 
-test('half of a frame from the client arrives, and the client hears that the connection is gone', async () => {
+test('half of a frame from the client arrives, and the client sees the connection close', async () => {
   const socket = await dial();
   const done = proxy.cutInMidFrame('client');
   const closed = once(socket, 'close');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { localFaults } from './local-faults.ts';
 
-test('what reaches a participant that is stopped waits for it, in order, and nobody else waits', () => {
+test('events for a paused participant wait in order, and others do not', () => {
   const still = localFaults();
   const done: string[] = [];
   const pause = { type: 'pause', process: 'ana', fromMs: 0, toMs: 1 } as const;
@@ -15,7 +15,7 @@ test('what reaches a participant that is stopped waits for it, in order, and nob
   expect(done).toEqual(['other', 'first', 'second', 'third']);
 });
 
-test('a participant that was killed hears nothing any more, not even what had waited for it', () => {
+test('a killed participant gets no more events, not even those that were waiting', () => {
   const still = localFaults();
   const done: string[] = [];
   const pause = { type: 'pause', process: 'ana', fromMs: 0, toMs: 2 } as const;
@@ -28,7 +28,7 @@ test('a participant that was killed hears nothing any more, not even what had wa
   expect(done).toEqual(['bo']);
 });
 
-test('a blocked way is blocked in both directions, and only between those two', () => {
+test('a partition blocks both directions, and only between those two', () => {
   const still = localFaults();
   const done: string[] = [];
   const partition = { type: 'partition', between: ['ana', 'resource'], fromMs: 0, toMs: 1 } as const;

@@ -57,7 +57,7 @@ describe.runIf(server)('who', () => {
     expect(free.stdout).toBe(`Nobody holds ${path}-free: it exists, and its queue is empty.\n`);
   });
 
-  test('since when somebody holds is said only if the znodes tell', async () => {
+  test('the start of a holding is reported only if the znodes show it', async () => {
     const heldSince = async () => {
       const { holders } = JSON.parse((await zootrope('who', server!, `${path}/turns`, '--json')).stdout) as {
         holders: { heldSince: string | null; inLineSince: string }[];

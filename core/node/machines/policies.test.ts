@@ -29,7 +29,7 @@ describe('what the function answers comes out as it is', () => {
     await expect(policy(false)).rejects.toBe(error);
   });
 
-  test('also of a function that is not async, and whatever is thrown', async () => {
+  test('also for a synchronous function, whatever it throws', async () => {
     expect(await retry((a: number, b: number) => a + b)(2, 3)).toBe(5);
     const throws = retry(
       () => {
@@ -63,7 +63,7 @@ describe('a circuit breaker', () => {
     expect(breakerCorrected()).toMatchObject({ open: { maxMs: 60_000 } });
   });
 
-  test('is told by hand, and tells those who listen', async () => {
+  test('takes manual commands, and notifies its subscribers', async () => {
     const breaker = circuitBreaker(() => Promise.resolve(1));
     const heard: string[] = [];
     const stop = breaker.subscribe(({ policy, from, to }) => heard.push(`${policy}: ${from} → ${to}`));
@@ -111,8 +111,8 @@ describe('a retry', () => {
   });
 });
 
-describe('nobody waits any more', () => {
-  test('a timeout aborts the signal of the function, and of what answers later nothing is heard', async () => {
+describe('cancellation', () => {
+  test('a timeout aborts the signal of the function, and ignores a later result', async () => {
     const { calls, work } = byHand();
     await expect(timeout(work, { totalMs: 5 })('a')).rejects.toMatchObject({ error: 'timeout', definite: false });
     // The signal is made when it is asked for; it was not, so the function learns when it asks.
@@ -120,7 +120,7 @@ describe('nobody waits any more', () => {
     calls[0]!.resolve('too late');
   });
 
-  test('the caller takes its call back: a retry that waits gives up, and the function is told', async () => {
+  test('the caller cancels: a waiting retry gives up, and the function’s signal aborts', async () => {
     const { calls, work } = byHand();
     const policy = retry(work, { totalCalls: 3, backoff: at });
     const stop = new AbortController();

@@ -98,7 +98,7 @@ describe('a function that says when it is connected, under a timeout that waits 
   });
 });
 
-describe('the timeout hears it whose call it is', () => {
+describe('reaches the timeout of the same call', () => {
   test('of several at once, each of its own, whatever lies in between', async () => {
     const { calls, work } = byHand();
     const { heard, onRecord } = recording();
@@ -126,7 +126,7 @@ describe('the timeout hears it whose call it is', () => {
     expect(await answer).toBe('second');
   });
 
-  test('and nobody, when the call is over: answered, given up, or taken back', async () => {
+  test('is ignored once the call is answered, abandoned or cancelled', async () => {
     const { calls, work } = byHand();
     const { trace, onRecord } = recording();
     const policy = timeout(work, { ...ages, connectTimeoutMs: 5, onRecord });
@@ -149,7 +149,7 @@ describe('the timeout hears it whose call it is', () => {
     expect(await busy).toBe(4);
   });
 
-  test('and nobody, when that try is over, though the call goes on', async () => {
+  test('is ignored once that attempt is over, even if the call continues', async () => {
     const { calls, work } = byHand();
     const { heard, onRecord } = recording();
     const answer = timeout(retry(work, { backoff: at, onRecord }), ages)('a');
@@ -163,7 +163,7 @@ describe('the timeout hears it whose call it is', () => {
     expect(await answer).toBe(1);
   });
 
-  test('and nobody, where none waits for it', async () => {
+  test('is ignored when no timeout waits for it', async () => {
     const { calls, work } = byHand();
     const { trace, onRecord } = recording();
     const answer = retry(timeout(work, { totalMs: 60_000 }), { onRecord })('a');

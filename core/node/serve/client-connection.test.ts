@@ -49,7 +49,7 @@ async function lateServer(limit: number) {
   return { client, connection, answer, requests, total, failures, close };
 }
 
-test('while too much is outstanding, who waits for an answer is not listened to', async () => {
+test('stops reading from a waiting client while too many requests are outstanding', async () => {
   const { client, answer, requests, total, close } = await lateServer(3);
   client.write(Buffer.concat([encodeClientMessage(greeting), ...[1, 2, 3, 4, 5, 6].map(ask)]));
   await once(client, 'data');
@@ -66,7 +66,7 @@ test('while too much is outstanding, who waits for an answer is not listened to'
   close();
 });
 
-test('what is outstanding on a connection that ends is outstanding no more', async () => {
+test('requests on a closed connection no longer count as outstanding', async () => {
   const { client, total, requests, connection, close } = await lateServer(10);
   client.write(Buffer.concat([encodeClientMessage(greeting), ask(1), ask(2)]));
   await once(client, 'data');

@@ -26,7 +26,7 @@ test('five servers: what is written through any of them can be read through ever
   }
 });
 
-test('a watch that is left with one fires for what is done at another', async () => {
+test('a watch set on one server fires for a write through another', async () => {
   const seen = new Promise((resolve) => void clients[0]!.exists('/five-watched', resolve).catch(resolve));
   await clients[0]!.sync('/');
   await clients[4]!.create('/five-watched');

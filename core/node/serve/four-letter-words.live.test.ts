@@ -81,7 +81,7 @@ describe.skipIf(real === undefined)('as Apache ZooKeeper answers', () => {
     }
   });
 
-  test('envi, but for what is Java’s', async () => {
+  test('envi, except Java’s own properties', async () => {
     const words = (answer: string) => keys(answer).filter((key) => !/^(java|node)\./.test(key));
     expect(words(await fourLetterWord(ours, 'envi'))).toEqual(words(await fourLetterWord(real!, 'envi')));
   });

@@ -20,7 +20,7 @@ describe('of an embedded server', () => {
     expect(await fourLetterWord(ours, 'envi')).toMatch(/^Environment:\nzookeeper.version=3\.8\.0-zootrope-/);
   });
 
-  test('a line break after the word is no matter', async () => {
+  test('a line break after the word is ignored', async () => {
     expect(await fourLetterWord(ours, 'ruok\n')).toBe('imok');
   });
 

@@ -107,7 +107,7 @@ describe.each(arms)('%s', (arm) => {
     expect(await greet(await converse(server), session)).toEqual(session);
   });
 
-  test('who asks for a session that there is not is told so in zeros, and hung up on', async () => {
+  test('a client that resumes an unknown session gets zeros and is disconnected', async () => {
     const unknown = '0x1234567890abcdef';
     const refused = { type: 'connected', timeoutMs: 0, ...nobody };
     for (const password of [sessionPassword(unknown), toBase64(fromBase64(noPassword).fill(7))]) {
@@ -117,7 +117,7 @@ describe.each(arms)('%s', (arm) => {
     }
   });
 
-  test('and so is who comes after its time', async () => {
+  test('so does a client that resumes an expired session', async () => {
     const silent = await converse(server);
     silent.say(encodeClientMessage({ type: 'connect', lastZxidSeen: 0, timeoutMs: 1, ...nobody }));
     const session = decodeConnectResponse(await silent.hear());
@@ -128,7 +128,7 @@ describe.each(arms)('%s', (arm) => {
     await hangsUp(late);
   });
 
-  test('who has seen more than there is hears nothing', async () => {
+  test('a client that has seen a later zxid gets no response', async () => {
     const talk = await converse(server);
     await expect(greet(talk, nobody, 2 ** 52)).rejects.toThrow(/hung up|ECONNRESET/);
   });

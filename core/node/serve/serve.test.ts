@@ -70,7 +70,7 @@ async function provoke(bytes: Uint8Array, at = server): Promise<Uint8Array> {
 }
 
 describe('an embedded server', () => {
-  test('dates what is made', async () => {
+  test('timestamps new znodes', async () => {
     const before = Date.now();
     await bystander.ask(create('/dated'));
     const { body } = (await bystander.ask({ op: 'exists', path: '/dated', watch: false })) as {
@@ -81,7 +81,7 @@ describe('an embedded server', () => {
     expect(body.stat.ctimeMs).toBeLessThanOrEqual(Date.now());
   });
 
-  test('tells those who watch before those who write', async () => {
+  test('notifies watchers before it replies to the writer', async () => {
     const watcher = await join();
     expect(await watcher.ask({ op: 'exists', path: '/watched', watch: true })).toMatchObject({ error: 'NoNode' });
     await bystander.ask(create('/watched'));
@@ -171,7 +171,7 @@ describe('three embedded servers', () => {
     watcher.talk.hangUp();
   });
 
-  test('are content with their leader, who keeps the sessions of those who talk to the others', async () => {
+  test('keep their leader, which keeps the sessions of the followers’ clients alive', async () => {
     // A follower that hears nothing for five ticks looks for another leader; a session of two ticks ends after three.
     const untilMs = Date.now() + 10 * tickTimeMs;
     const clients = await Promise.all(members.map((member) => join(member, 2 * tickTimeMs)));
@@ -237,7 +237,7 @@ describe('what a client says that is none of the protocol', () => {
     complaints.mockRestore();
   });
 
-  test('nor does it when it is no frame at all', async () => {
+  test('survives bytes that are not a frame at all', async () => {
     await fc.assert(
       fc.asyncProperty(fc.uint8Array({ minLength: 4, maxLength: 300 }), async (noise) => {
         // The first byte makes it a length that nobody may send.
@@ -264,7 +264,7 @@ describe('what a client says that is none of the protocol', () => {
     expect(await bystander.ask({ op: 'exists', path: '/half', watch: false })).toMatchObject({ error: 'NoNode' });
   });
 
-  test('and what was said before it is carried out', async () => {
+  test('and the requests before it are carried out', async () => {
     const said = [handshake, encodeClientMessage({ type: 'request', xid: 1, request: create('/before') }), oversized];
     await provoke(Buffer.concat(said));
     expect(await bystander.ask({ op: 'exists', path: '/before', watch: false })).toMatchObject({ error: null });
@@ -291,7 +291,7 @@ describe('a limit', () => {
     await limited.stop();
   });
 
-  test('to what a client leaves unread: it is not listened to until it has caught up', async () => {
+  test('to what a client leaves unread: the server stops reading until it has caught up', async () => {
     const busy = await serve(settings);
     const client = await join(busy.connectString);
     await client.ask(create('/large', Buffer.alloc(100_000).toString('base64')));
