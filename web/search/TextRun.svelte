@@ -3,7 +3,7 @@
   import { onDestroy } from 'svelte';
   import { textFragment } from '../address/written.ts';
   import Figure from '../figure/Figure.svelte';
-  import type { TextAnswer } from '../pages/write/answer.ts';
+  import type { TextAnswer } from '../pages/write/first-answer.ts';
   import { ask, createWorker, failureMessage } from '../worker.ts';
 
   const { text }: { text: string } = $props();

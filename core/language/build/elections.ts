@@ -6,16 +6,14 @@ import { elector, kazooElector } from '../../cast/elections.ts';
 import { bothHold } from '../../lanes/bands.ts';
 import { beliefs, leading } from '../../lanes/beliefs.ts';
 import { obeys } from '../../lanes/stored.ts';
-import { exceedsKazoo, findAction, findInAny, startTimes, type Participants } from './participants.ts';
+import { exceedsKazoo, findAction, startTimes, type Participants } from './participants.ts';
 import { mergeActors, sessionOptions, titled, zooKeeperFaultTypes, type Setup } from './setup.ts';
 
 /** Candidates in an election on ZooKeeper. The leader may write at intervals. */
-export function electionSetup({ clients, resources, settings }: Participants): Setup {
+export function electionSetup({ clients, resources, settings, names, written, checks }: Participants): Setup {
   const { timeoutMs: sessionTimeoutMs, servers, ...behaviour } = sessionOptions(settings);
   const gate = { path: '/leader', sessionTimeoutMs, servers };
   const usesKazoo = !exceedsKazoo({ clients, resources }) && (settings.client ?? 'kazoo') === 'kazoo';
-  const checks = findInAny(resources, 'check') !== undefined;
-  const what = findInAny(clients, 'write')?.what;
   const actors = clients.map(({ name, actions }): Actors => {
     const [write, stopWhen] = [findAction(actions, 'write'), findAction(actions, 'stopWhen')];
     const termMs = findAction(actions, 'stepDown')?.ms;
@@ -35,7 +33,6 @@ export function electionSetup({ clients, resources, settings }: Participants): S
     const input = { name, to: [write?.what ?? ''], everyMs, orders: Math.ceil(600_000 / everyMs), announces: false };
     return { ...standing, ...(write && { [`${name}/orders`]: { machine: ordersMachine, input, wires } }) };
   });
-  const names = clients.map(({ name }) => name);
   return {
     names,
     permits: 1,
@@ -44,14 +41,14 @@ export function electionSetup({ clients, resources, settings }: Participants): S
     restMs: sessionTimeoutMs,
     actors: {
       ...mergeActors(actors),
-      ...(what !== undefined && { [what]: { machine: resourceMachine, input: { checks } } }),
+      ...(written !== undefined && { [written]: { machine: resourceMachine, input: { checks } } }),
     },
     starts: startTimes(clients, 1600),
     lanes: [
       ...names.map((name) => beliefs(name, leading)),
-      ...(what === undefined ? [] : [obeys(what, titled(what), what)]),
+      ...(written === undefined ? [] : [obeys(written, titled(written), written)]),
     ],
     bands: [bothHold(names, 'both lead', 'two lead', 'election')],
-    ...(what !== undefined && { written: { address: what, name: what } }),
+    ...(written !== undefined && { written: { address: written, name: written } }),
   };
 }

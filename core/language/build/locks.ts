@@ -17,33 +17,26 @@ import {
   findAction,
   findInAny,
   startTimes,
+  workOf,
   type Participant,
   type Participants,
 } from './participants.ts';
-import { mergeActors, sessionOptions, titled, zooKeeperFaultTypes, type Setup } from './setup.ts';
+import { mergeActors, nounOf, sessionOptions, titled, zooKeeperFaultTypes, type Setup } from './setup.ts';
 
 /** With more clients, the figure shows totals instead of a lane for each. */
 const maxLanes = 6;
 
 /** Clients that work and write under one ZooKeeper lock or semaphore. */
-export function lockSetup({ clients, resources, settings }: Participants): Setup {
+export function lockSetup({ clients, resources, settings, names, written, checks }: Participants): Setup {
   const { timeoutMs: sessionTimeoutMs, servers, ...behaviour } = sessionOptions(settings);
   const path = findAction(clients[0]!.actions, 'take')!.path;
   const permits =
     findAction(resources.find(({ name }) => name === path || `/${name}` === path)?.actions ?? [], 'permit')?.count ?? 1;
-  const what = findInAny(clients, 'write')?.what;
-  const checks = findInAny(resources, 'check') !== undefined;
   const usesKazoo = !exceedsKazoo({ clients, resources }) && (settings.client ?? 'kazoo') === 'kazoo';
   const actors = clients.map(({ name, actions }): Actors => {
     const news = findAction(actions, 'stopWhen')?.news;
-    const input: LockHolderInput = {
-      name,
-      resource: 'resource',
-      workMs: findAction(actions, 'work')?.ms ?? 0,
-      writes: findAction(actions, 'write')?.times ?? 1,
-      rounds: findAction(actions, 'repeat')?.times ?? 1,
-      stopsOn: news === 'disconnected' ? 'doubt' : news === 'expired' ? 'loss' : 'nothing',
-    };
+    const stopsOn = news === 'disconnected' ? 'doubt' : news === 'expired' ? 'loss' : 'nothing';
+    const input: LockHolderInput = { name, resource: 'resource', ...workOf(actions), stopsOn };
     const withinMs = findAction(actions, 'giveUp')?.ms;
     const gate = { path, sessionTimeoutMs, servers };
     const holder = usesKazoo
@@ -51,7 +44,6 @@ export function lockSetup({ clients, resources, settings }: Participants): Setup
       : lockHolder(input, { ...gate, ...behaviour, permits, ...(withinMs && { acquireWithinMs: withinMs }) });
     return findAction(actions, 'stay') ? stayingConnected(holder) : holder;
   });
-  const names = clients.map(({ name }) => name);
   const isCrowd = names.length > maxLanes;
   const laneOf = (name: string) => (permits === 1 ? inLine(name) : permitLane(name, permits));
   const lanes: LaneOf[] = isCrowd
@@ -68,31 +60,22 @@ export function lockSetup({ clients, resources, settings }: Participants): Setup
     actors: { ...mergeActors(actors), ...resource({ checks }) },
     starts: startTimes(clients),
     bands: permits === 1 && !isCrowd ? [bothHold(names, 'both think they hold it', 'false holder')] : [],
-    ...(what !== undefined && { written: { address: 'resource', name: what } }),
-    ...(what !== undefined && !isCrowd && { lanes: [...lanes, stored('resource', titled(what), nounOf(what))] }),
+    ...(written !== undefined &&
+      !isCrowd && { lanes: [...lanes, stored('resource', titled(written), nounOf(written))] }),
   };
 }
 
 /** How long all of them take, one after the other. */
 function totalMs(clients: readonly Participant[]): number {
   return clients.reduce((sum, { actions }) => {
-    const [work, write, repeat] = [
-      findAction(actions, 'work'),
-      findAction(actions, 'write'),
-      findAction(actions, 'repeat'),
-    ];
-    return sum + (work?.ms ?? 0) * (write?.times ?? 1) * (repeat?.times ?? 1);
+    const { workMs, writes, rounds } = workOf(actions);
+    return sum + workMs * writes * rounds;
   }, 0);
 }
 
 /** kazoo’s lock creates its own znode, but no parents. */
 function flatPath(path: string): string {
   return `/${path.slice(1).replaceAll('/', '-')}`;
-}
-
-/** A path is too long for the label of a bar. */
-function nounOf(what: string): string {
-  return what.startsWith('/') ? 'data' : what;
 }
 
 /** Passes `permits` on, because it is otherwise inferred from watches, which fails when no client had to wait. */

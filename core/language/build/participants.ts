@@ -22,6 +22,11 @@ export interface Participants {
   clients: readonly Participant[];
   /** Those that only have properties: a lock, a report, a called service, a breaker. */
   resources: readonly Participant[];
+  /** The clients' names. */
+  names: readonly string[];
+  /** The resource that the clients write, and whether it checks fencing tokens. */
+  written: string | undefined;
+  checks: boolean;
   settings: Settings;
   /** How long clients keep calling. */
   forMs: number;
@@ -31,7 +36,10 @@ export function participantsOf(script: Script): Participants {
   const { declarations, settings } = script;
   const all = groupByName(declarations).map((participant) => withTtl(participant, settings));
   const resources = all.filter((participant) => !topicOf(participant));
-  return { clients: all.filter(topicOf), resources, settings, forMs: callingMs(script) };
+  const clients = all.filter(topicOf);
+  const names = clients.map(({ name }) => name);
+  const [written, checks] = [findInAny(clients, 'write')?.what, findInAny(resources, 'check') !== undefined];
+  return { clients, resources, names, written, checks, settings, forMs: callingMs(script) };
 }
 
 /** A later sentence can add to an earlier one: `the shop uses a key`. */
@@ -128,6 +136,18 @@ export function callChain(clients: readonly Participant[]): Participant[] {
   }
   return chain;
 }
+
+/** A lock holder works before each write, and takes the lock once in each round. */
+export function workOf(actions: readonly Action[]): { workMs: number; writes: number; rounds: number } {
+  return {
+    workMs: findAction(actions, 'work')?.ms ?? 0,
+    writes: findAction(actions, 'write')?.times ?? 1,
+    rounds: findAction(actions, 'repeat')?.times ?? 1,
+  };
+}
+
+export const writersTakeLock = (clients: readonly Participant[]): boolean =>
+  clients.every(({ actions }) => findAction(actions, 'take') ?? !findAction(actions, 'write'));
 
 /** How often a client tries, and its wait between tries if the text gives one. */
 export function retriesOf(

@@ -7,9 +7,8 @@ import { findAction, type Participants } from './participants.ts';
 import { mergeActors, sessionOptions, zooKeeperFaultTypes, type Setup } from './setup.ts';
 
 /** Services that register in ZooKeeper, each with a client that looks it up. */
-export function registrySetup({ clients, settings }: Participants): Setup {
+export function registrySetup({ clients, settings, names }: Participants): Setup {
   const session = sessionOptions(settings);
-  const names = clients.map(({ name }) => name);
   const { nameOf } = namingOf(names);
   const actors = clients.map(({ name, actions }): Actors => {
     const { path, again } = findAction(actions, 'register')!;

@@ -1,5 +1,4 @@
 import type { Actors } from '../../kernel/actor.ts';
-import { errandMachine } from '../../machines/lock/errand.ts';
 import type { LockHolderInput } from '../../machines/lock/holder.ts';
 import { resourceMachine } from '../../machines/lock/resource.ts';
 import { presets, type Preset } from '../../machines/lock-service/presets.ts';
@@ -16,7 +15,7 @@ import {
 import { bothHold } from '../../lanes/bands.ts';
 import { beliefs, leading, type Matter } from '../../lanes/beliefs.ts';
 import { stored } from '../../lanes/stored.ts';
-import { finishedJobs, stepListOf } from './steps.ts';
+import { finishedJobs, stepListActor } from './steps.ts';
 import { maxRunMs } from '../parse/settings.ts';
 import { checkServiceSupport, presetOf } from './service-support.ts';
 import type { FaultSentence } from '../parse/faults.ts';
@@ -28,22 +27,22 @@ import { fencingNumbersOf } from '../../lanes/lock.ts';
 import { during, ground, blank } from '../../frame/figure/spans.ts';
 import {
   findAction,
-  findInAny,
   lockPaths,
   needsStepLists,
   startTimes,
   topicOf,
+  workOf,
+  writersTakeLock,
   type Participant,
   type Participants,
 } from './participants.ts';
-import { mergeActors, serviceAddress, titled, type Setup } from './setup.ts';
+import { mergeActors, nounOf, serviceAddress, titled, type Setup } from './setup.ts';
 
 /** Clients that work, or lead, while they hold a lock on Redis, etcd, Kubernetes or PostgreSQL. */
-export function serviceSetup({ clients, resources, settings }: Participants): Setup {
+export function serviceSetup({ clients, settings, names, written, checks }: Participants): Setup {
   const id = presetOf(settings)!;
   const { service } = presets[id];
   const termMs = clients.flatMap(({ actions }) => findAction(actions, 'take')?.leaseMs ?? [])[0] ?? settings.ttlMs;
-  const checks = findInAny(resources, 'check') !== undefined;
   const preset: Preset = termMs === undefined ? presets[id] : withTerm<Preset>(presets[id], termMs);
   // Redis hands out no number, but the script that takes the lock can count.
   const usesIncr = checks && service === 'Redis';
@@ -51,8 +50,6 @@ export function serviceSetup({ clients, resources, settings }: Participants): Se
   const isElection = topicOf(clients[0]!) === 'stand';
   const hasSteps = !isElection && needsStepLists(clients);
   const paths = lockPaths(clients);
-  const what = findInAny(clients, 'write')?.what;
-  const names = clients.map(({ name }) => name);
   const holders = clients.map((client) =>
     hasSteps ? stepListActors(client, rules, paths) : holderActors(client, rules),
   );
@@ -67,9 +64,7 @@ export function serviceSetup({ clients, resources, settings }: Participants): Se
     believer: 'lock',
     ...(isElection ? { holds: 'election', restMs: 2 * (rules.termMs ?? 10_000) } : { holds: 'lock', paths }),
     ...(rules.termMs !== undefined && { termMs: rules.termMs }),
-    isRead: findInAny(clients, 'read') !== undefined,
-    isGuarded:
-      isElection || clients.every(({ actions }) => findAction(actions, 'take') ?? !findAction(actions, 'write')),
+    isGuarded: isElection || writersTakeLock(clients),
     holdings: ({ trace }) => leasesOf(trace),
     ...(hasSteps && { jobs: (run) => finishedJobs(run, clients) }),
     faultTypes: injectableKinds('lockService', 'client', 'server', 'service', ...(hasSteps ? [] : ['work' as const])),
@@ -84,14 +79,13 @@ export function serviceSetup({ clients, resources, settings }: Participants): Se
     lanes: [
       serviceLane(usesIncr ? 'Redis with INCR' : service),
       ...names.map((name) => beliefs(name, matter)),
-      ...(what === undefined ? [] : [stored('resource', titled(what), what.startsWith('/') ? 'data' : what)]),
+      ...(written === undefined ? [] : [stored('resource', titled(written), nounOf(written))]),
     ],
     bands: [
       isElection
         ? bothHold(names, 'both lead', 'two lead')
         : bothHold(names, 'both think they hold it', 'false holder'),
     ],
-    ...(what !== undefined && { written: { address: 'resource', name: what } }),
   };
 }
 
@@ -102,33 +96,25 @@ function clientOptions({ actions }: Participant, rules: Preset) {
 
 function holderActors(client: Participant, rules: Preset): Actors {
   const { name, actions } = client;
-  const write = findAction(actions, 'write');
   const holdWithinMs = findAction(actions, 'stepDown')?.ms;
   // client-go calls OnStoppedLeading, in which the usual program exits.
   const listens = findAction(actions, 'stopWhen') ?? (rules.service === 'Kubernetes' && !findAction(actions, 'goOn'));
-  const everyMs = write?.everyMs ?? 2 * maxRunMs;
+  const everyMs = findAction(actions, 'write')?.everyMs ?? 2 * maxRunMs;
   const input: LockHolderInput = {
     name,
     resource: 'resource',
     stopsOn: listens ? 'loss' : 'nothing',
-    ...(findAction(actions, 'stand')
-      ? { workMs: everyMs, writes: Math.ceil(maxRunMs / everyMs) }
-      : { workMs: findAction(actions, 'work')?.ms ?? 0, writes: write?.times ?? 1 }),
-    rounds: findAction(actions, 'repeat')?.times ?? 1,
+    ...workOf(actions),
+    ...(findAction(actions, 'stand') && { workMs: everyMs, writes: Math.ceil(maxRunMs / everyMs) }),
     ...(holdWithinMs !== undefined && { holdWithinMs }),
   };
   return serviceHolder(input, clientOptions(client, rules));
 }
 
 function stepListActors(client: Participant, rules: Preset, paths: string[]): Actors {
-  const { name, actions } = client;
-  const [address, lock] = [`${name}/errand`, `${name}/lock`];
-  const input = { name, steps: stepListOf(name, actions, { paths, guard: paths[0] }) };
-  const wires = { acquire: [lock], release: [lock], close: [] };
-  return {
-    [address]: { machine: errandMachine, input, wires },
-    ...serviceLock(lock, address, { ...clientOptions(client, rules), name, listens: false }),
-  };
+  const { name } = client;
+  const options = { ...clientOptions(client, rules), name, listens: false };
+  return { ...stepListActor(client, paths), ...serviceLock(`${name}/lock`, `${name}/errand`, options) };
 }
 
 /** @param names of the clients. Any other target is the server. */

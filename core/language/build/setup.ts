@@ -2,7 +2,7 @@ import type { BandOf, LaneOf, RunView } from '../../frame/figure/run.ts';
 import { nameOf, namingOf } from '../../text/names.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { injectableKinds, type Fault } from '../../scenario/faults.ts';
-import type { Cue, EnsembleSettings } from '../../scenario/scenario.ts';
+import type { Cue } from '../../scenario/scenario.ts';
 import { type ClientBehaviour, clientPresets } from '../../machines/session/behaviour.ts';
 import type { Holding } from '../../facts/holdings.ts';
 import type { Action } from '../parse/actions.ts';
@@ -20,7 +20,6 @@ export interface Setup {
   starts: Record<string, number>;
   /** Scheduled changes, such as a service becoming slow. */
   cues?: readonly Cue[];
-  ensemble?: EnsembleSettings;
   /** For actors that never finish: the run ends this long after the last fault. */
   restMs?: number;
   lanes: readonly LaneOf[];
@@ -119,3 +118,6 @@ export function called(name: string, names: readonly string[]): string {
 export function titled(what: string): string {
   return what.startsWith('/') ? what : `The ${what.replaceAll('-', ' ')}`;
 }
+
+/** A path is too long for the label of a bar. */
+export const nounOf = (what: string): string => (what.startsWith('/') ? 'data' : what);

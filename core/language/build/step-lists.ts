@@ -10,18 +10,16 @@ import type { Holding } from '../../facts/holdings.ts';
 import { owned } from '../../lanes/lock.ts';
 import { stored } from '../../lanes/stored.ts';
 import { finishedJobs, stepListOf, holdingsAt, lockAddress, takes, type Locks } from './steps.ts';
-import { findAction, findInAny, lockPaths, startTimes, type Participant, type Participants } from './participants.ts';
+import { findAction, lockPaths, startTimes, type Participant, type Participants } from './participants.ts';
 import { mergeActors, sessionOptions, titled, zooKeeperFaultTypes, type Setup } from './setup.ts';
 
 /** Clients that each go through their own list of steps, with one ZooKeeper lock or several. */
-export function stepListSetup({ clients, resources, settings }: Participants): Setup {
+export function stepListSetup({ clients, settings, names, written, checks }: Participants): Setup {
   const session = sessionOptions(settings);
   const paths = lockPaths(clients);
   const writers = clients.filter(({ actions }) => findAction(actions, 'write'));
   const guard = paths.find((path) => writers.every(({ actions }) => takes(actions, path)));
   const locks: Locks = { paths, guard };
-  const names = clients.map(({ name }) => name);
-  const what = findInAny(clients, 'write')?.what;
   const actors = clients.map(({ name, actions }): Actors => {
     const taken = paths.filter((path) => takes(actions, path));
     const [errand, lockAddresses] = [`${name}/errand`, taken.map((path) => lockAddress(name, path, locks))];
@@ -52,11 +50,11 @@ export function stepListSetup({ clients, resources, settings }: Participants): S
   const steps = clients.flatMap(({ name, actions }) => stepListOf(name, actions, locks));
   const lastingMs = steps.map((step) => (step.does === 'work' ? step.ms : 0));
   const starts = startTimes(clients, Math.min(...lastingMs.filter((ms) => ms > 0), 1600, ...crossingMs(clients)));
+  const says = 'still thinks it has a lock';
   return {
     names,
     paths,
     isGuarded: guard !== undefined,
-    isRead: findInAny(clients, 'read') !== undefined,
     permits: 1,
     holds: 'lock',
     believer: 'errand',
@@ -68,7 +66,7 @@ export function stepListSetup({ clients, resources, settings }: Participants): S
     restMs: lastingMs.reduce((sum, ms) => sum + ms, 0) + session.timeoutMs,
     actors: {
       ...mergeActors(actors),
-      ...resource({ checks: findInAny(resources, 'check') !== undefined }),
+      ...resource({ checks }),
     },
     starts,
     lanes: [
@@ -76,14 +74,11 @@ export function stepListSetup({ clients, resources, settings }: Participants): S
       ...names.map((name) =>
         beliefs(name, { machine: 'errand', holdings: (run) => holdingsOfAnyLock(run, name, paths), says }),
       ),
-      ...(what === undefined ? [] : [stored('resource', titled(what), what)]),
+      ...(written === undefined ? [] : [stored('resource', titled(written), written)]),
     ],
     bands: [],
-    ...(what !== undefined && { written: { address: 'resource', name: what } }),
   };
 }
-
-const says = 'still thinks it has a lock';
 
 function holdingsOfAnyLock(run: RunView, who: string, paths: readonly string[]): Holding[] {
   const own = paths.flatMap((path) => holdingsAt(run, path)).filter(({ participant }) => participant === who);
@@ -127,9 +122,9 @@ function deadlocksIn(run: RunView, names: readonly string[], locks: Locks): { at
     const ring = [first];
     for (let next = blocker(first); next && !ring.includes(next); next = blocker(next)) ring.push(next);
     if (blocker(ring.at(-1)!) !== first) continue;
-    const [one, ...others] = ring.map((each) => `${run.nameOf(each.who)} waits for ${each.path}`);
-    const all = [one!, ...others.slice(0, -1)].join(', ');
-    return [{ atMs: Math.max(...ring.map(({ sinceMs }) => sinceMs)), says: `${all}, and ${others.at(-1)!}` }];
+    const waits = ring.map(({ who, path }) => `${run.nameOf(who)} waits for ${path}`);
+    const says = `${waits.slice(0, -1).join(', ')}, and ${waits.at(-1)!}`;
+    return [{ atMs: Math.max(...ring.map(({ sinceMs }) => sinceMs)), says }];
   }
   return [];
 }
@@ -168,13 +163,13 @@ function whyNoDeadlock(
   starts: Readonly<Record<string, number>>,
 ): string | undefined {
   const orders = clients.map((client) => lockPaths([client]));
-  const firsts = new Set(orders.map(([first]) => first));
-  const [one, next] = clients;
-  if (!one || !next || firsts.size < clients.length || orders.some(({ length }) => length < 2)) return undefined;
+  const firsts = new Set(orders.map(([path]) => path));
+  const [first, next] = clients;
+  if (!first || !next || firsts.size < clients.length || orders.some(({ length }) => length < 2)) return undefined;
   const begins = orders[0]!.map(
-    (path) => holdingsAt(run, path).find(({ participant }) => participant === one.name)?.fromMs ?? Infinity,
+    (path) => holdingsAt(run, path).find(({ participant }) => participant === first.name)?.fromMs ?? Infinity,
   );
   if (Math.max(...begins) >= starts[next.name]!) return undefined;
   const all = begins.length === 2 ? 'both locks' : 'all locks';
-  return `${run.nameOf(one.name)} has ${all} before ${run.nameOf(next.name)} begins`;
+  return `${run.nameOf(first.name)} has ${all} before ${run.nameOf(next.name)} begins`;
 }

@@ -1,6 +1,7 @@
 import type { RunView } from '../../frame/figure/run.ts';
 import { stepsOf } from '../../facts/steps.ts';
-import type { ErrandStep } from '../../machines/lock/errand.ts';
+import type { Actors } from '../../kernel/actor.ts';
+import { errandMachine, type ErrandStep } from '../../machines/lock/errand.ts';
 import { holdingsOf, type Holding } from '../../facts/holdings.ts';
 import { findAction, type Participant } from './participants.ts';
 
@@ -70,4 +71,11 @@ export function finishedJobs(run: RunView, clients: readonly Participant[]): { w
     const worked = steps.filter(({ from, to }) => from?.startsWith('working') && !to.startsWith('working'));
     return worked.filter((_, at) => at % works === works - 1).map(({ atMs }) => ({ who, atMs }));
   });
+}
+
+/** The actor for the steps of a client whose one lock is at `NAME/lock` and needs no session. */
+export function stepListActor({ name, actions }: Participant, paths: readonly string[]): Actors {
+  const input = { name, steps: stepListOf(name, actions, { paths, guard: paths[0] }) };
+  const wires = { acquire: [`${name}/lock`], release: [`${name}/lock`], close: [] };
+  return { [`${name}/errand`]: { machine: errandMachine, input, wires } };
 }

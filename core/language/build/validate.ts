@@ -16,6 +16,7 @@ import {
   needsStepLists,
   participantsOf,
   topicOf,
+  workOf,
   type Participant,
   type Participants,
   type Topic,
@@ -30,7 +31,7 @@ export const exampleDeclaration = 'ana and bo take /lock, work 5 s, write the re
  */
 export function validate(script: Script, build: SetupBuilder): { setup?: Setup; diagnostics: Diagnostic[] } {
   const participants = participantsOf(script);
-  const { clients, resources } = participants;
+  const { clients, resources, written } = participants;
   if (!clients[0]) {
     const message = `Who takes part, and what do they do? For example: “${exampleDeclaration}”`;
     return { diagnostics: [diagnosticAt(resources[0]?.line ?? 1, 'no-participants', message)] };
@@ -45,12 +46,14 @@ export function validate(script: Script, build: SetupBuilder): { setup?: Setup; 
     ...checkSettings(script, participants, topic),
   ]);
   if (diagnostics.length > 0) return { diagnostics };
-  const rounds = clients.map(({ name, actions }) => [name, findAction(actions, 'repeat')?.times ?? 1] as const);
-  const setup = { ...build(participants), rounds: Object.fromEntries(rounds) };
-  return {
-    setup,
-    diagnostics: firstOfEachLine([...(setup.check?.(script) ?? []), ...checkReferences(script, setup, topic)]),
+  const setup: Setup = {
+    rounds: Object.fromEntries(clients.map(({ name, actions }) => [name, workOf(actions).rounds])),
+    isRead: findInAny(clients, 'read') !== undefined,
+    ...(written !== undefined && { written: { address: 'resource', name: written } }),
+    ...build(participants),
   };
+  const mismatches = [...(setup.check?.(script) ?? []), ...checkReferences(script, setup, topic)];
+  return { setup, diagnostics: firstOfEachLine(mismatches) };
 }
 
 function firstOfEachLine(diagnostics: readonly Diagnostic[]): Diagnostic[] {

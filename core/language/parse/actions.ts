@@ -1,4 +1,4 @@
-import { firstWord, form, type Form } from './form.ts';
+import { firstWord, form, type Form, type Value } from './form.ts';
 
 /** One clause of a declaration: what a participant does, or a property of a resource. */
 export type Action =
@@ -34,212 +34,180 @@ export type Action =
   | { does: 'open'; failures: number; inARow: boolean; forMs: number }
   | { does: 'openAt'; percent: number; least: number; window: { calls: number } | { ms: number }; forMs: number };
 
+/** The values of a pattern's slots, in order: `[string, number]` for `write {thing} every {time}`. */
+type SlotValues<Pattern> = Pattern extends `${string}{${infer Slot}}${infer Rest}`
+  ? [Slot extends 'time' | 'count' | 'share' ? number : string, ...SlotValues<Rest>]
+  : [];
+
+/** A form whose `build` takes one argument for each slot. */
+function action<P extends string>(
+  pattern: P,
+  example: string,
+  synonyms: string,
+  build: (...values: SlotValues<P>) => Action,
+) {
+  const plain = ({ kind, text, value }: Value) => (kind === 'word' || kind === 'path' ? text : value);
+  return form(pattern, example, synonyms, (values) => build(...(values.map(plain) as SlotValues<P>)));
+}
+
 const stopWhen = (news: 'disconnected' | 'expired', synonyms: string) =>
   form<Action>(`stop when ${news}`, `stop when ${news}`, synonyms, () => ({ does: 'stopWhen', news }));
 
 /** Completions are offered in this order. */
 export const actionForms: readonly Form<Action>[] = [
-  form('take {path}', 'take /lock', 'acquire lock grab get hold obtain enter want need share claim use', ([path]) => ({
+  action('take {path}', 'take /lock', 'acquire lock grab get hold obtain enter want need share claim use', (path) => ({
     does: 'take',
-    path: path!.text,
+    path,
   })),
-  form('take {path} with ttl of {time}', 'take /lock with a TTL of 10 s', 'redis px ex expires', ([path, time]) => ({
+  action('take {path} with ttl of {time}', 'take /lock with a TTL of 10 s', 'redis px ex expires', (path, leaseMs) => ({
     does: 'take',
-    path: path!.text,
-    leaseMs: time!.value,
+    path,
+    leaseMs,
   })),
-  form('let go of {path}', 'let go of /lock', 'release releases unlock unlocks free leave', ([path]) => ({
+  action('let go of {path}', 'let go of /lock', 'release releases unlock unlocks free leave', (path) => ({
     does: 'letGo',
-    path: path!.text,
+    path,
   })),
-  form('let go of lock', 'let go of the lock', '', () => ({ does: 'letGo' })),
-  form('let go', 'let go', 'release releases unlock unlocks', () => ({ does: 'letGo' })),
-  form('renew it', 'renew it', 'refresh extend heartbeat watchdog renews', () => ({ does: 'renew' })),
-  form('renew it every {time}', 'renew it every 3 s', '', ([every]) => ({ does: 'renew', everyMs: every!.value })),
-  form('take lock', 'take the lock', '', () => ({ does: 'take', path: '/lock' })),
-  form('work for {time}', 'work 5 s', '', ([time]) => ({ does: 'work', ms: time!.value })),
-  form('work {time}', 'work 5 s', 'sleep process run compute do busy wait hold spend working takes', ([time]) => ({
+  action('let go of lock', 'let go of the lock', '', () => ({ does: 'letGo' })),
+  action('let go', 'let go', 'release releases unlock unlocks', () => ({ does: 'letGo' })),
+  action('renew it', 'renew it', 'refresh extend heartbeat watchdog renews', () => ({ does: 'renew' })),
+  action('renew it every {time}', 'renew it every 3 s', '', (everyMs) => ({ does: 'renew', everyMs })),
+  action('take lock', 'take the lock', '', () => ({ does: 'take', path: '/lock' })),
+  action('work for {time}', 'work 5 s', '', (ms) => ({ does: 'work', ms })),
+  action('work {time}', 'work 5 s', 'sleep process run compute do busy wait hold spend working takes', (ms) => ({
     does: 'work',
-    ms: time!.value,
+    ms,
   })),
-  form('read {thing}', 'read the report', 'load fetch look select', ([what]) => ({ does: 'read', what: what!.text })),
-  form('write {thing}', 'write the report', 'save update store overwrite append put edit change modify', ([what]) => ({
+  action('read {thing}', 'read the report', 'load fetch look select', (what) => ({ does: 'read', what })),
+  action('write {thing}', 'write the report', 'save update store overwrite append put edit change modify', (what) => ({
     does: 'write',
-    what: what!.text,
+    what,
   })),
-  form('write {thing} {count} time', 'write the report 3 times', 'save update store', ([what, times]) => ({
+  action('write {thing} {count} time', 'write the report 3 times', 'save update store', (what, times) => ({
     does: 'write',
-    what: what!.text,
-    times: times!.value,
+    what,
+    times,
   })),
-  form('write {thing} every {time}', 'write the prices every 2 s', 'update publish set send', ([what, every]) => ({
+  action('write {thing} every {time}', 'write the prices every 2 s', 'update publish set send', (what, everyMs) => ({
     does: 'write',
-    what: what!.text,
-    everyMs: every!.value,
+    what,
+    everyMs,
   })),
-  form(
+  action(
     'give up after {time}',
     'give up after 5 s',
     'timeout timeouts times out wait waits quit abort patience within',
-    ([time]) => ({
-      does: 'giveUp',
-      ms: time!.value,
-    }),
+    (ms) => ({ does: 'giveUp', ms }),
   ),
   stopWhen('disconnected', 'pause halt suspended doubt listen connection drops'),
   stopWhen('expired', 'halt lost listen session'),
-  form('ignore loss', 'ignore the loss', '', () => ({ does: 'goOn' })),
-  form('repeat {count} time', 'repeat 3 times', 'loop again rounds', ([times]) => ({
-    does: 'repeat',
-    times: times!.value,
-  })),
-  form('stay connected', 'stay connected', 'keep session open alive running', () => ({ does: 'stay' })),
-  form(
+  action('ignore loss', 'ignore the loss', '', () => ({ does: 'goOn' })),
+  action('repeat {count} time', 'repeat 3 times', 'loop again rounds', (times) => ({ does: 'repeat', times })),
+  action('stay connected', 'stay connected', 'keep session open alive running', () => ({ does: 'stay' })),
+  action(
     'stand for leader',
     'stand for leader',
     'lead run elect election candidate compete competes campaign campaigns leadership master leader',
-    () => ({
-      does: 'stand',
-    }),
+    () => ({ does: 'stand' }),
   ),
-  form('step down after {time}', 'step down after 8 s', 'resign quit leave', ([time]) => ({
-    does: 'stepDown',
-    ms: time!.value,
-  })),
-  form('register {path}', 'register /services/ana', 'announce create join publish advertise', ([path]) => ({
+  action('step down after {time}', 'step down after 8 s', 'resign quit leave', (ms) => ({ does: 'stepDown', ms })),
+  action('register {path}', 'register /services/ana', 'announce create join publish advertise', (path) => ({
     does: 'register',
-    path: path!.text,
+    path,
     again: false,
   })),
-  form(
+  action(
     'register {path} in each session',
     'register /services/ana in each session',
     're-register again every',
-    ([path]) => ({
-      does: 'register',
-      path: path!.text,
-      again: true,
-    }),
+    (path) => ({ does: 'register', path, again: true }),
   ),
-  form('wait for old entry', 'wait for the old entry', 'previous stale node gone', () => ({ does: 'waitForOld' })),
-  form('call {word}', 'call payments', 'ask request query invoke hit', ([target]) => ({
+  action('wait for old entry', 'wait for the old entry', 'previous stale node gone', () => ({ does: 'waitForOld' })),
+  action('call {word}', 'call payments', 'ask request query invoke hit', (target) => ({ does: 'call', target })),
+  action('call {word} every {time}', 'call payments every 100 ms', 'ask request query hit', (target, everyMs) => ({
     does: 'call',
-    target: target!.text,
+    target,
+    everyMs,
   })),
-  form('call {word} every {time}', 'call payments every 100 ms', 'ask request query hit', ([target, every]) => ({
+  action('call {word} {count} time second', 'call payments 100 times a second', 'per rps qps hit', (target, rate) => ({
     does: 'call',
-    target: target!.text,
-    everyMs: every!.value,
+    target,
+    everyMs: 1000 / rate,
   })),
-  form('call {word} {count} time second', 'call payments 100 times a second', 'per rps qps hit', ([target, rate]) => ({
+  action('call {word} {count} time per second', 'call payments 100 times a second', '', (target, rate) => ({
     does: 'call',
-    target: target!.text,
-    everyMs: 1000 / rate!.value,
+    target,
+    everyMs: 1000 / rate,
   })),
-  form('call {word} {count} time per second', 'call payments 100 times a second', '', ([target, rate]) => ({
-    does: 'call',
-    target: target!.text,
-    everyMs: 1000 / rate!.value,
-  })),
-  form('pay {word}', 'pay the bank', 'charge buy purchase bill payment', ([target]) => ({
-    does: 'pay',
-    target: target!.text,
-  })),
-  form('try {count} time', 'try 3 times', 'retry retries attempts attempt tries again', ([times]) => ({
+  action('pay {word}', 'pay the bank', 'charge buy purchase bill payment', (target) => ({ does: 'pay', target })),
+  action('try {count} time', 'try 3 times', 'retry retries attempts attempt tries again', (times) => ({
     does: 'try',
-    times: times!.value,
+    times,
   })),
-  form('wait {time} between tries', 'wait 2 s between tries', 'backoff delay attempts retries', ([time]) => ({
+  action('wait {time} between tries', 'wait 2 s between tries', 'backoff delay attempts retries', (ms) => ({
     does: 'wait',
-    ms: time!.value,
+    ms,
   })),
-  form('use key', 'use a key', 'idempotency idempotent send key', () => ({ does: 'useKey' })),
-  form(
+  action('use key', 'use a key', 'idempotency idempotent send key', () => ({ does: 'useKey' })),
+  action(
     'have {count} permits',
     'has 2 permits',
     'allow allows let lets seats slots holders at most semaphore',
-    ([count]) => ({
-      does: 'permit',
-      count: count!.value,
-    }),
+    (count) => ({ does: 'permit', count }),
   ),
-  form('check tokens', 'checks tokens', 'fencing verify compare refuse refuses token reject rejects old fence', () => ({
-    does: 'check',
-  })),
-  form('take {time}', 'takes 2 s', 'needs answers latency slow', ([time]) => ({ does: 'last', ms: time!.value })),
-  form('take {time} for {time}', 'takes 2 s for 10 s', '', ([time, lasts]) => ({
-    does: 'last',
-    ms: time!.value,
-    forMs: lasts!.value,
-  })),
-  form('fail {count} of {count} calls', 'fails 1 of 1000 calls', 'errors error rate percent', ([calls, of]) => ({
+  action(
+    'check tokens',
+    'checks tokens',
+    'fencing verify compare refuse refuses token reject rejects old fence',
+    () => ({ does: 'check' }),
+  ),
+  action('take {time}', 'takes 2 s', 'needs answers latency slow', (ms) => ({ does: 'last', ms })),
+  action('take {time} for {time}', 'takes 2 s for 10 s', '', (ms, forMs) => ({ does: 'last', ms, forMs })),
+  action('fail {count} of {count} calls', 'fails 1 of 1000 calls', 'errors error rate percent', (calls, of) => ({
     does: 'fail',
-    calls: calls!.value,
-    of: of!.value,
+    calls,
+    of,
   })),
-  form('fail {share} of calls', 'fails 1 % of calls', 'errors error rate percent time', ([share]) => ({
+  action('fail {share} of calls', 'fails 1 % of calls', 'errors error rate percent time', (calls) => ({
     does: 'fail',
-    calls: share!.value,
+    calls,
     of: 100,
   })),
-  form('fail {share} of calls for {time}', 'fails 50 % of calls for 10 s', '', ([share, lasts]) => ({
+  action('fail {share} of calls for {time}', 'fails 50 % of calls for 10 s', '', (calls, forMs) => ({
     does: 'fail',
-    calls: share!.value,
+    calls,
     of: 100,
-    forMs: lasts!.value,
+    forMs,
   })),
-  form(
+  action(
     'open at {share} of at least {count} calls in {time} for {time}',
     'opens at 50 % of at least 20 calls in 60 s for 30 s',
     'trips rate percent threshold window',
-    ([share, least, window, time]) => ({
-      does: 'openAt',
-      percent: share!.value,
-      least: least!.value,
-      window: { ms: window!.value },
-      forMs: time!.value,
-    }),
+    (percent, least, ms, forMs) => ({ does: 'openAt', percent, least, window: { ms }, forMs }),
   ),
-  form(
+  action(
     'open at {share} of last {count} calls for {time}',
     'opens at 50 % of the last 100 calls for 30 s',
     'trips rate percent threshold window',
-    ([share, calls, time]) => ({
-      does: 'openAt',
-      percent: share!.value,
-      least: calls!.value,
-      window: { calls: calls!.value },
-      forMs: time!.value,
-    }),
+    (percent, calls, forMs) => ({ does: 'openAt', percent, least: calls, window: { calls }, forMs }),
   ),
-  form(
+  action(
     'open at {share} of at least {count} of last {count} calls for {time}',
     'opens at 50 % of at least 10 of the last 100 calls for 30 s',
     '',
-    ([share, least, calls, time]) => ({
-      does: 'openAt',
-      percent: share!.value,
-      least: least!.value,
-      window: { calls: calls!.value },
-      forMs: time!.value,
-    }),
+    (percent, least, calls, forMs) => ({ does: 'openAt', percent, least, window: { calls }, forMs }),
   ),
-  form(
+  action(
     'open after {count} failures for {time}',
     'opens after 5 failures for 30 s',
     'trip trips threshold',
-    ([n, time]) => ({
-      does: 'open',
-      failures: n!.value,
-      inARow: false,
-      forMs: time!.value,
-    }),
+    (failures, forMs) => ({ does: 'open', failures, inARow: false, forMs }),
   ),
-  form(
+  action(
     'open after {count} failures in row for {time}',
     'opens after 5 failures in a row for 30 s',
     'trip trips consecutive',
-    ([n, time]) => ({ does: 'open', failures: n!.value, inARow: true, forMs: time!.value }),
+    (failures, forMs) => ({ does: 'open', failures, inARow: true, forMs }),
   ),
 ];
 

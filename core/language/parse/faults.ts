@@ -48,14 +48,14 @@ const formsWhere = (isWanted: (sentence: SentenceForm) => boolean) =>
     (faultKinds[type].sentences ?? []).filter(isWanted).map((sentence) => faultForm(type, sentence)),
   );
 
-export const strikeForms: readonly Form<FaultSentence>[] = formsWhere(() => true);
+export const faultForms: readonly Form<FaultSentence>[] = formsWhere(() => true);
 
 /** The forms that are suggested for a line that doesn't parse. */
-export const commonStrikeForms: readonly Form<FaultSentence>[] = formsWhere(({ synonyms }) => synonyms !== undefined);
+export const commonFaultForms: readonly Form<FaultSentence>[] = formsWhere(({ synonyms }) => synonyms !== undefined);
 
 /** @returns undefined if the tokens are not a fault. */
 export function parseFaultSentence(tokens: readonly Token[]): FaultSentence | undefined {
-  return matchAny(strikeForms, tokens);
+  return matchAny(faultForms, tokens);
 }
 
 /** @returns `2 s: pause ana for 6 s`, which parses to the same fault. */

@@ -1,7 +1,8 @@
+import { serverNames } from '../../scenario/faults.ts';
 import { actionForms, actionVerbs, type Action } from './actions.ts';
 import { ParseError } from './diagnostic.ts';
 import { parseEvent } from './events.ts';
-import { strikeForms } from './faults.ts';
+import { faultForms } from './faults.ts';
 import { isVerb, matchAny, withoutArticles } from './form.ts';
 import { parseExpectation } from './parse-expectation.ts';
 import type { Declaration, Expectation, Trigger, ScheduledFault } from './script.ts';
@@ -60,7 +61,7 @@ function parseTokens(line: string, tokens: readonly Token[], names: readonly str
   const body = tokens.slice(colon + 1);
   if (body.length === 0)
     throw new ParseError('syntax', 'What happens then?', `${line.trim()} pause ${names[0] ?? 'ana'} for 20 s`);
-  const fault = matchAny(strikeForms, body);
+  const fault = matchAny(faultForms, body);
   if (fault) return { scheduled: { text: line.trim(), when: when ?? { atMs: 200 }, fault } };
   const setting = when ? undefined : matchAny(settingForms, body);
   if (!setting) return { declaration: parseDeclaration({ line, tokens: body, when, names }) };
@@ -75,7 +76,7 @@ function rejectServerCount(line: string, tokens: readonly Token[]): void {
   if (first <= 0) return;
   const last = tokens.findIndex((token, at) => at > first && isServers(token));
   const count = tokens[first]!.value;
-  const names = Array.from({ length: Math.min(5, count) }, (_, at) => `server-${at + 1}`).join(' and ');
+  const names = serverNames(Math.min(5, count)).join(' and ');
   const suggestion = replaceTokens(line, tokens.slice(first, last + 1), names);
   throw new ParseError('syntax', `Servers have names: ${count} of them are ${names}`, suggestion);
 }

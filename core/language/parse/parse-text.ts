@@ -1,6 +1,6 @@
 import { actionForms } from './actions.ts';
 import { diagnosticAt, ParseError, type Diagnostic } from './diagnostic.ts';
-import { commonStrikeForms, strikeForms } from './faults.ts';
+import { commonFaultForms, faultForms } from './faults.ts';
 import { firstWord, isVerb, matchForm, withoutArticles } from './form.ts';
 import { parseSentence, parseSubjects } from './parse-sentence.ts';
 import type { Declaration, Expectation, ScheduledFault, Script } from './script.ts';
@@ -89,7 +89,7 @@ function addSentence(script: MutableScript, source: SourceSentence, names: reado
 }
 
 /** Words that start a fault or a setting. `client` is also a common name. */
-const keywords = [...commonStrikeForms, ...settingForms]
+const keywords = [...commonFaultForms, ...settingForms]
   .flatMap((form) => [firstWord(form), ...form.synonyms])
   .filter((word) => word !== 'client');
 
@@ -107,7 +107,7 @@ export function guessNames(sentences: readonly SourceSentence[]): string[] {
   const found = sentences.flatMap(({ text }) => {
     const all = withoutArticles(findHost(tokenize(text)).rest);
     const tokens = all.slice(all.findIndex(({ text }) => text === ':') + 1);
-    const isFaultOrSetting = [...strikeForms, ...settingForms].some((form) => matchForm<unknown>(form, tokens));
+    const isFaultOrSetting = [...faultForms, ...settingForms].some((form) => matchForm<unknown>(form, tokens));
     if (isFaultOrSetting || jobDuration.test(text) || /^(#|expect)/i.test(text)) return [];
     const { subjects, verbAt } = parseSubjects(tokens);
     const hasVerb = verbsAndSynonyms.some((verb) => isVerb(tokens[verbAt]?.text ?? '', verb));

@@ -7,7 +7,7 @@ import { rewriteSentence } from './rewrite/rewrite-sentence.ts';
 import { type ScriptContext } from './rewrite/context.ts';
 import { splitSentences, tokenize, type Token } from '../parse/tokens.ts';
 import { settingForms } from '../parse/settings.ts';
-import { commonStrikeForms } from '../parse/faults.ts';
+import { commonFaultForms } from '../parse/faults.ts';
 import type { Diagnostic } from '../parse/diagnostic.ts';
 
 export interface UncheckedDiagnostic extends Diagnostic {
@@ -232,7 +232,7 @@ const meaningOf = ({ pattern, synonyms }: Form<unknown>): Meaning => ({
 });
 
 const meanings: readonly Meaning[] = [
-  ...[...actionForms, ...commonStrikeForms, ...settingForms, ...eventForms].map(meaningOf),
+  ...[...actionForms, ...commonFaultForms, ...settingForms, ...eventForms].map(meaningOf),
   ...counters.map(({ singular, synonyms }) => ({
     words: singular.split(' ').filter((word) => word !== 'the'),
     synonyms,

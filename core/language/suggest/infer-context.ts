@@ -1,6 +1,6 @@
 import { findAction, groupByName, lockPaths, startTimes, topicIn } from '../build/participants.ts';
 import { ParseError } from '../parse/diagnostic.ts';
-import { strikeForms } from '../parse/faults.ts';
+import { faultForms } from '../parse/faults.ts';
 import { matchAny } from '../parse/form.ts';
 import { parseSentence, type Sentence } from '../parse/parse-sentence.ts';
 import { guessNames } from '../parse/parse-text.ts';
@@ -124,7 +124,7 @@ function faultContext(sentences: readonly SourceSentence[], context: ScriptConte
 function lastFaultMs(sentences: readonly SourceSentence[]): number | undefined {
   const times = sentences.flatMap(({ text }) => {
     const [time, colon, ...body] = tokenize(text);
-    return time?.kind === 'time' && colon?.text === ':' && matchAny(strikeForms, body) ? [time.value] : [];
+    return time?.kind === 'time' && colon?.text === ':' && matchAny(faultForms, body) ? [time.value] : [];
   });
   return times.length === 0 ? undefined : Math.max(...times);
 }

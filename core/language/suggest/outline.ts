@@ -13,20 +13,18 @@ const sessionWords = /^(session|sessions|timeout|ttl|expires|expired|expiry)$/;
  */
 export function outlineOf(text: readonly string[]): string {
   const lines = text.map((line) => withoutArticles(tokenize(line)));
-  const has = (word: RegExp) => hasWord(lines, word);
   const servers = serversStory(text.join(' '), lines);
   if (servers) return servers.join('\n');
-  const story = has(/^breakers?$/)
-    ? breakerStory
-    : has(/^(charge[sd]?|payments?|paid|psp)$/) && !has(/^locks?$/)
-      ? paymentStory
-      : has(/^(registry|registered|registration|discovery)$/) && !has(/^locks?$/)
-        ? registryStory
-        : has(/^(primary|primaries|leaders?|elect(ed|ion)?|failover|master|standby)$/) && !has(/^locks?$/)
-          ? electionStory
-          : lockStory;
-  return story(lines).join('\n');
+  if (hasWord(lines, /^breakers?$/)) return breakerStory(lines).join('\n');
+  const template = hasWord(lines, /^locks?$/) ? undefined : templates.find(([words]) => hasWord(lines, words))?.[1];
+  return (template ?? lockStory)(lines).join('\n');
 }
+
+const templates = [
+  [/^(charge[sd]?|payments?|paid|psp)$/, paymentStory],
+  [/^(registry|registered|registration|discovery)$/, registryStory],
+  [/^(primary|primaries|leaders?|elect(ed|ion)?|failover|master|standby)$/, electionStory],
+] as const;
 
 /** For a story in which ZooKeeper itself was down. */
 function serversStory(text: string, lines: readonly Token[][]): string[] | undefined {
@@ -73,15 +71,15 @@ function lockStory(lines: readonly Token[][]): string[] {
 
 function electionStory(lines: readonly Token[][]): string[] {
   const [who = 'db-1', other = who === 'db-1' ? 'db-2' : 'another'] = namesIn(lines.flat());
-  const has = (word: RegExp) => hasWord(lines, word);
   const forMs = (word: RegExp) => timeNear(lines, word, 1000, 500_000) ?? onlyTime(lines) ?? '20 s';
-  const what = has(pauseWords)
+  const what = hasWord(lines, pauseWords)
     ? `pause ${who} for ${forMs(pauseWords)}`
-    : has(killWords)
+    : hasWord(lines, killWords)
       ? `kill ${who}`
       : `partition ${who} for ${forMs(partitionWords)}`;
   const timeout = timeNear(lines, sessionWords, 4000, 40_000);
-  const claim = has(killWords) && !has(pauseWords) ? `expect ${other} leads` : 'expect a false leader';
+  const claim =
+    hasWord(lines, killWords) && !hasWord(lines, pauseWords) ? `expect ${other} leads` : 'expect a false leader';
   return [
     `${who} and ${other} stand for leader, write the orders every 2 s`,
     ...(timeout === undefined ? [] : [`session timeout ${timeout}`]),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseWithSuggestions } from './parse-with-suggestions.ts';
-import { textLimits } from '../parse/parse-text.ts';
+import { parseText, textLimits } from '../parse/parse-text.ts';
 
 const clean = `# Nightly report
 ana and bo take /lock, work 4.5 s, write the report
@@ -10,7 +10,7 @@ expect a late write`;
 
 /** Without line numbers and source text. */
 function syntaxTree(text: string): unknown {
-  const { script, diagnostics } = parseWithSuggestions(text);
+  const { script, diagnostics } = parseText(text);
   expect(diagnostics).toEqual([]);
   return JSON.parse(
     JSON.stringify(script, (key, value: unknown) => (['line', 'lines', 'text'].includes(key) ? 0 : value)),

@@ -9,6 +9,10 @@ export function recognizePasted(lines: readonly string[]): Diagnostic | undefine
     .find(Boolean);
 }
 
+function replaceText(line: number, message: string, suggestion: string): Diagnostic {
+  return { line, code: 'pasted', message, suggestion, replacesText: true };
+}
+
 const speaker = /^([\p{L}][\p{L}\d_.-]*): +(?=\S+ \S)/u;
 
 /** Each line starts with its author, and some author has more than one line. */
@@ -16,13 +20,11 @@ function chat(lines: readonly string[]): Diagnostic | undefined {
   const written = lines.filter((line) => line !== '' && !line.startsWith('#'));
   const speakers = written.map((line) => speaker.exec(line)?.[1]);
   if (speakers.includes(undefined) || new Set(speakers).size === speakers.length) return undefined;
-  return {
-    line: lines.indexOf(written[0]!) + 1,
-    code: 'pasted',
-    message: 'Leave out who wrote each line',
-    suggestion: lines.map((line) => line.replace(speaker, '')).join('\n'),
-    replacesText: true,
-  };
+  return replaceText(
+    lines.indexOf(written[0]!) + 1,
+    'Leave out who wrote each line',
+    lines.map((line) => line.replace(speaker, '')).join('\n'),
+  );
 }
 
 const isCode =
@@ -93,14 +95,8 @@ function program(lines: readonly string[]): Diagnostic | undefined {
     ...(sessionMs === undefined ? [] : [`session timeout ${sessionMs / 1000} s`]),
     ...claims,
   ];
-  return {
-    line,
-    code: 'pasted',
-    message: 'That’s a program',
-    notes: ['This is what two clients running it would do'],
-    suggestion: suggestion.join('\n'),
-    replacesText: true,
-  };
+  const notes = ['This is what two clients running it would do'];
+  return { ...replaceText(line, 'That’s a program', suggestion.join('\n')), notes };
 }
 
 function takeClause(path: string | undefined, leaseMs: number | undefined, isRedis: boolean): string | undefined {
@@ -151,13 +147,11 @@ function breakerConfiguration(lines: readonly string[]): Diagnostic | undefined 
   const others = found.map((match, at) =>
     at === first ? breakerSentence(set) : isBreakerLine(match) ? '' : match.line,
   );
-  return {
-    line: first + 1,
-    code: 'pasted',
-    message: 'That’s a resilience4j configuration. Here it is as a sentence',
-    suggestion: others.filter((line) => line !== '').join('\n'),
-    replacesText: true,
-  };
+  return replaceText(
+    first + 1,
+    'That’s a resilience4j configuration. Here it is as a sentence',
+    others.filter((line) => line !== '').join('\n'),
+  );
 }
 
 function breakerSentence(set: Record<Field, string>): string {
@@ -198,13 +192,7 @@ function serverConfiguration(lines: readonly string[]): Diagnostic | undefined {
   const isText = others.some((line) => !/^(#|expect)/i.test(line));
   if (!isText) return { line: found[0]!.line, code: 'unsupported', message };
   const count = [1, 3, 5].includes(servers) ? [`${servers} servers`] : [];
-  return {
-    line: found[0]!.line,
-    code: 'pasted',
-    message,
-    suggestion: [...count, ...others].join('\n'),
-    replacesText: true,
-  };
+  return replaceText(found[0]!.line, message, [...count, ...others].join('\n'));
 }
 
 /** Nothing but `key: value` lines. The message lists the settings that the language has. */
@@ -215,11 +203,8 @@ function otherConfiguration(lines: readonly string[]): Diagnostic | undefined {
   if (written.length < 3 || !written.every(isProperty)) return undefined;
   const settings = written.flatMap((line) => rewriteSetting(line, emptyContext)?.text ?? []);
   const hint = settings.length === 0 ? '' : `. Its settings are written “${settings.join('” and “')}”`;
-  return {
-    line: lines.indexOf(written[0]!) + 1,
-    code: 'pasted',
-    message: `That’s a configuration. Describe who does what in sentences${hint}`,
-  };
+  const message = `That’s a configuration. Describe who does what in sentences${hint}`;
+  return { line: lines.indexOf(written[0]!) + 1, code: 'pasted', message };
 }
 
 /** A ZooKeeper client's log, from which its session timeout follows. */
@@ -228,14 +213,12 @@ function clientLog(lines: readonly string[]): Diagnostic | undefined {
   if (silent === undefined) return undefined;
   const timeoutS = Math.min(40, Math.max(4, Math.round((Number(silent) * 3) / 2000)));
   const [workS, cutS] = [(3 * timeoutS) / 2, 2 * timeoutS];
-  return {
-    line: 1,
-    code: 'pasted',
-    message: `That’s a client’s log. It gives up on its server after two thirds of its session timeout, and ${silent} ms is two thirds of ${timeoutS} s`,
-    suggestion: `app-1 and app-2 take /lock, work ${workS} s, write the report
+  return replaceText(
+    1,
+    `That’s a client’s log. It gives up on its server after two thirds of its session timeout, and ${silent} ms is two thirds of ${timeoutS} s`,
+    `app-1 and app-2 take /lock, work ${workS} s, write the report
 session timeout ${timeoutS} s
 5 s: partition app-1 for ${cutS} s
 expect a write without the lock`,
-    replacesText: true,
-  };
+  );
 }

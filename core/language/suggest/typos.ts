@@ -1,6 +1,6 @@
 import { actionForms, actionVerbs } from '../parse/actions.ts';
 import { notUnderstood, ParseError } from '../parse/diagnostic.ts';
-import { commonStrikeForms } from '../parse/faults.ts';
+import { commonFaultForms } from '../parse/faults.ts';
 import { firstWord, inSingular, isVerb, matchAny, withoutArticles } from '../parse/form.ts';
 import { nearestForm, nearestWord } from '../parse/nearest.ts';
 import {
@@ -33,7 +33,7 @@ function guessAction({ line, tokens: all, when, names }: UnmatchedSentence, clau
       replaceTokens(line, clause, `${isSingular ? 'takes' : 'take'} ${clause[0]!.text}`),
     );
   const near = nearestForm(actionForms, clause, names);
-  const fault = nearestForm(commonStrikeForms, all, names);
+  const fault = nearestForm(commonFaultForms, all, names);
   const setting = nearestForm(settingForms, clause, names);
   if (!when && setting.text && setting.score > near.score + 0.5) return needsOwnSentence(line, clause, setting.text);
   if (when && fault.text && fault.score > near.score)
@@ -60,7 +60,7 @@ function guessSentence({ line, tokens: all, when, names }: UnmatchedSentence): P
   if (again) return again;
   const does = nearestForm(actionForms, clause, names);
   const text = does.text && (subjects.length > 1 || isCrowd ? does.text : inSingular(does.text));
-  const fault = nearestForm(commonStrikeForms, all, names);
+  const fault = nearestForm(commonFaultForms, all, names);
   const others = [
     // Without a time, the fault would come before the participants have started.
     { ...fault, text: fault.text && (when ? fault.text : `2 s: ${fault.text}`), of: all },

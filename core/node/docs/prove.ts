@@ -1,12 +1,12 @@
 import { run, type TextRun, type Simulate } from '../../language/index.ts';
 
 /** The result of an `expect` line, or of a fault that never triggers. */
-export interface LineResult {
+interface LineResult {
   line: number;
   text: string;
   /** In every run that was tried. */
   holds: boolean;
-  says: string;
+  message: string;
   /** The seeds of the runs in which it fails. */
   failed: readonly number[];
 }
@@ -44,13 +44,13 @@ export function prove(text: string, { seed = 7, seeds = 1, onSeed, ...options }:
   const expected = played.script.expects.map(({ line, text: claim }, at) => {
     const failed = runs.filter(({ judged }) => !judged![at]!.holds);
     // A failure is more informative than the first run's success.
-    const { says } = (failed[0] ?? played).judged![at]!;
-    return { line, text: claim, holds: failed.length === 0, says, failed: failed.map((result) => result.seed) };
+    const message = (failed[0] ?? played).judged![at]!.says;
+    return { line, text: claim, holds: failed.length === 0, message, failed: failed.map((result) => result.seed) };
   });
   const idle = played.script.faults.flatMap(({ line, text: fault }) => {
     const failed = runs.filter((run) => run.idle!.some((planned) => planned.line === line)).map((run) => run.seed);
-    const says = 'What it waits for never happens.';
-    return failed.length === 0 ? [] : [{ line, text: fault, holds: false, says, failed }];
+    const message = 'What it waits for never happens.';
+    return failed.length === 0 ? [] : [{ line, text: fault, holds: false, message, failed }];
   });
   return { played, expected, idle };
 }

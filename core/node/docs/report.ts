@@ -1,6 +1,6 @@
 import { styleText } from 'node:util';
 import type { Diagnostic } from '../../language/parse/diagnostic.ts';
-import type { LineResult, Proof } from './prove.ts';
+import type { Proof } from './prove.ts';
 
 /** Where a text comes from. */
 export interface TextLocation {
@@ -27,26 +27,14 @@ export function diagnosticLines({ played }: Proof, { file, firstLine }: TextLoca
 }
 
 /** @returns a line for each `expect`, and for each fault that never triggers. @param runs how many seeds were tried. */
-export function findingLines(
-  { expected, idle }: Proof,
-  place: TextLocation,
-  runs: number,
-  coloured: boolean,
-): string[] {
-  return [...expected, ...idle].map((finding) => findingLine(finding, place, runs, coloured));
-}
-
-function findingLine(
-  { line, text, holds, says, failed }: LineResult,
-  place: TextLocation,
-  runs: number,
-  coloured: boolean,
-) {
-  const sign = holds ? '✓' : '✗';
-  const mark = coloured ? styleText(holds ? 'green' : 'red', sign) : sign;
-  const isFlaky = failed.length > 0 && failed.length < runs;
-  const share = isFlaky ? ` (fails in ${failed.length} of ${runs} runs, one of them with seed ${failed[0]})` : '';
-  return `${place.file}:${line + place.firstLine - 1}: ${mark} ${text}${share}: ${says}`;
+export function findingLines(proof: Proof, { file, firstLine }: TextLocation, runs: number, color: boolean): string[] {
+  return [...proof.expected, ...proof.idle].map(({ line, text, holds, message, failed }) => {
+    const sign = holds ? '✓' : '✗';
+    const mark = color ? styleText(holds ? 'green' : 'red', sign) : sign;
+    const isFlaky = failed.length > 0 && failed.length < runs;
+    const share = isFlaky ? ` (fails in ${failed.length} of ${runs} runs, one of them with seed ${failed[0]})` : '';
+    return `${file}:${line + firstLine - 1}: ${mark} ${text}${share}: ${message}`;
+  });
 }
 
 /** @returns the `--json` report. Each `expect` is true or false, or null if the text could not be run. */
@@ -62,6 +50,6 @@ export function jsonReport({ played, expected, idle }: Proof, text: string, firs
   return {
     expect: played.diagnostics.length > 0 ? untried : expected.map(({ holds }) => holds),
     mistakes: played.diagnostics.map(toJson),
-    ...(idle.length > 0 && { idle: idle.map(({ line, says }) => ({ line: line + firstLine - 1, says })) }),
+    ...(idle.length > 0 && { idle: idle.map(({ line, message }) => ({ line: line + firstLine - 1, says: message })) }),
   };
 }

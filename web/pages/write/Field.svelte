@@ -1,18 +1,18 @@
 <!--
-  One sentence per line, with corrections and completions under the words. These stand on a layer above the text: it repeats the text
+  One sentence per line, with corrections and completions under the words. These are on a layer above the text: it repeats the text
   invisibly, in the same type, so that each of them is placed where its words are.
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { TextAnswer } from './answer.ts';
+  import type { TextAnswer } from './first-answer.ts';
   import type { Completion } from './completion.ts';
   import { correctionOf } from './diff.ts';
   import { caretIn, keepLines, rewrite, fieldText } from './field-text.ts';
 
-  interface Props extends Pick<TextAnswer, 'diagnostics' | 'judged' | 'vain'> {
+  interface Props extends Pick<TextAnswer, 'diagnostics' | 'judged' | 'ineffective'> {
     text: string;
-    /** The mistake that stands under the text, and needs no words at its line. */
-    named: TextAnswer['diagnostics'][number] | undefined;
+    /** The diagnostic that the status line shows, which isn’t repeated at its line. */
+    inStatus: TextAnswer['diagnostics'][number] | undefined;
     /** Shown in grey while the field is empty. */
     example: string;
     /** The line at the caret isn’t corrected until the reader pauses. */
@@ -26,9 +26,9 @@
     isWriting = $bindable(),
     field = $bindable(),
     diagnostics,
-    named,
+    inStatus,
     judged,
-    vain,
+    ineffective,
     example,
     onput,
   }: Props = $props();
@@ -39,24 +39,24 @@
   let line = $state(0);
   let completions = $state.raw<readonly Completion[]>([]);
   let width = $state(0);
-  let rest: ReturnType<typeof setTimeout> | undefined;
-  let look: ReturnType<typeof setTimeout> | undefined;
+  let pauseTimer: ReturnType<typeof setTimeout> | undefined;
+  let completionTimer: ReturnType<typeof setTimeout> | undefined;
 
-  function wrote(event: Event): void {
+  function handleInput(event: Event): void {
     const inputType = event instanceof InputEvent ? event.inputType : '';
     text = fieldText(field!);
-    clearTimeout(rest);
+    clearTimeout(pauseTimer);
     // Pasted, undone and completed text counts as finished.
     isWriting = /^(insertText|insertComposition|insertLine|insertPara|delete)/.test(inputType);
-    if (isWriting) rest = setTimeout(() => (isWriting = completions.length > 0), 900);
+    if (isWriting) pauseTimer = setTimeout(() => (isWriting = completions.length > 0), 900);
     // The figure comes first.
-    clearTimeout(look);
+    clearTimeout(completionTimer);
     completions = [];
-    look = setTimeout(() => void offer(), 80);
+    completionTimer = setTimeout(() => void updateCompletions(), 80);
   }
 
-  async function offer(): Promise<void> {
-    // Who only reads never loads it.
+  async function updateCompletions(): Promise<void> {
+    // Loaded on the first keystroke.
     const { completionsOf } = await import('./completion.ts');
     const caret = isWriting ? caretIn(field!) : undefined;
     completions = caret === undefined ? [] : completionsOf(text, caret);
@@ -74,13 +74,13 @@
     [isWriting, completions] = [false, []];
   }
 
-  function complete({ says, written }: Completion): void {
+  function complete({ phrase, written }: Completion): void {
     completions = [];
-    put(line, lines[line - 1]!.slice(0, lines[line - 1]!.length - written.length) + says);
+    put(line, lines[line - 1]!.slice(0, lines[line - 1]!.length - written.length) + phrase);
   }
 
-  function put(at: number, instead: string): void {
-    rewrite(field!, lines.with(at - 1, instead).join('\n'));
+  function put(at: number, replacement: string): void {
+    rewrite(field!, lines.with(at - 1, replacement).join('\n'));
     onput();
   }
 
@@ -120,7 +120,7 @@
     autocapitalize="off"
     bind:this={field}
     onbeforeinput={(event) => keepLines(field!, event)}
-    oninput={wrote}
+    oninput={handleInput}
     onkeydown={pressKey}
     onpointerdown={() => (field!.inputMode = '')}
     onblur={leave}
@@ -128,46 +128,45 @@
     {first}
   </div>
   <div class="layer">
-    {#each text === '' ? example.split('\n') : [] as one (one)}
-      <div class="line example" aria-hidden="true">{one}</div>
+    {#each text === '' ? example.split('\n') : [] as source (source)}
+      <div class="line example" aria-hidden="true">{source}</div>
     {/each}
-    {#each text === '' ? [] : lines as one, at (at)}
-      {@const mistake = diagnostics.find((each) => each.line === at + 1 && !each.replacesText)}
-      {@const isShown = mistake && !(isWriting && line === at + 1)}
+    {#each text === '' ? [] : lines as source, at (at)}
+      {@const diagnostic = diagnostics.find((each) => each.line === at + 1 && !each.replacesText)}
+      {@const isShown = diagnostic && !(isWriting && line === at + 1)}
       {@const judgement = judged.find((each) => each.line === at + 1)}
-      <div class="line" class:mistaken={isShown} class:blank={one.trim() === ''}>
-        {#if isShown && mistake.suggestion !== undefined}
-          {@const { before, wrong, right } = correctionOf(one, mistake.suggestion)}
+      <div class="line" class:mistaken={isShown} class:blank={source.trim() === ''}>
+        {#if isShown && diagnostic.suggestion !== undefined}
+          {@const { before, wrong, right } = correctionOf(source, diagnostic.suggestion)}
           <span aria-hidden="true">{before}</span><span class="wrong"
             ><span aria-hidden="true">{wrong}</span><button
               type="button"
-              title="{mistake.message}."
+              title="{diagnostic.message}."
               onpointerdown={(event) => event.preventDefault()}
-              onclick={() => put(at + 1, mistake.suggestion!)}
+              onclick={() => put(at + 1, diagnostic.suggestion!)}
               {@attach keepInside(text, width)}
               >{right || 'leave out'}<span class="unseen"> instead of “{wrong}” in line {at + 1}</span></button
             ></span
-          ><span aria-hidden="true">{one.slice(before.length + wrong.length)}</span>
+          ><span aria-hidden="true">{source.slice(before.length + wrong.length)}</span>
         {:else if isWriting && line === at + 1 && completions.length > 0}
           {@const { written } = completions[0]!}
-          <span aria-hidden="true">{one.slice(0, one.length - written.length)}</span><span class="going"
+          <span aria-hidden="true">{source.slice(0, source.length - written.length)}</span><span class="going"
             ><span aria-hidden="true">{written || '\u200b'}</span><span
               class="completions"
               {@attach keepInside(text, width)}
-              >{#each completions as completion, i (completion.says)}<button
+              >{#each completions as completion, i (completion.phrase)}<button
                   type="button"
                   tabindex="-1"
                   onpointerdown={(event) => event.preventDefault()}
-                  onclick={() => complete(completion)}>{completion.says}</button
+                  onclick={() => complete(completion)}>{completion.phrase}</button
                 >{#if i === 0}<kbd>Tab</kbd>{/if}{/each}</span
             ></span
           >
         {:else}
-          <span aria-hidden="true">{one || '\u200b'}</span>
-          {#if isShown && mistake !== named}
-            <!-- There is room for one sentence. -->
-            <p class="breaks" title="{mistake.message}.">{mistake.message.split('. ')[0]}.</p>
-          {:else if vain.includes(at + 1)}
+          <span aria-hidden="true">{source || '\u200b'}</span>
+          {#if isShown && diagnostic !== inStatus}
+            <p class="breaks" title="{diagnostic.message}.">{diagnostic.message}.</p>
+          {:else if ineffective.includes(at + 1)}
             <p>changes nothing in this run</p>
           {:else if judgement && judged.length > 1}
             <p class={judgement.holds ? 'holds' : 'breaks'}>{judgement.holds ? '✓' : '✗'} {judgement.says}</p>

@@ -15,14 +15,18 @@
   const { text, title, figure, ondone }: Props = $props();
 
   let done = $state('');
-  const ways = [
-    { label: 'Copy link', says: 'Link copied', take: () => copyLink(new URL(textFragment(text), location.href).href) },
+  const options = [
+    {
+      label: 'Copy link',
+      message: 'Link copied',
+      act: () => copyLink(new URL(textFragment(text), location.href).href),
+    },
     {
       label: 'Copy for docs',
-      says: 'Copied for docs',
-      take: () => copyText(`\`\`\`zootrope\n${text.trim()}\n\`\`\`\n`),
+      message: 'Copied for docs',
+      act: () => copyText(`\`\`\`zootrope\n${text.trim()}\n\`\`\`\n`),
     },
-    { label: 'Save picture', says: 'Picture saved', take: savePicture },
+    { label: 'Save picture', message: 'Picture saved', act: savePicture },
   ];
 
   function savePicture(): boolean {
@@ -37,12 +41,12 @@
     return true;
   }
 
-  async function pass({ says, take }: (typeof ways)[number]): Promise<void> {
-    if (!(await take())) return;
-    done = says;
-    ondone(says);
+  async function share({ message, act }: (typeof options)[number]): Promise<void> {
+    if (!(await act())) return;
+    done = message;
+    ondone(message);
     setTimeout(() => {
-      if (done !== says) return;
+      if (done !== message) return;
       done = '';
       ondone('');
     }, 3000);
@@ -50,9 +54,9 @@
 </script>
 
 <p>
-  {#each ways as way (way.label)}
-    <button type="button" class="quiet" disabled={way.take === savePicture && !figure} onclick={() => pass(way)}
-      >{done === way.says ? way.says : way.label}</button
+  {#each options as option (option.label)}
+    <button type="button" class="quiet" disabled={option.act === savePicture && !figure} onclick={() => share(option)}
+      >{done === option.message ? option.message : option.label}</button
     >
   {/each}
 </p>

@@ -4,22 +4,22 @@
   import type { StatusLine } from './status.ts';
 
   interface Props {
-    saying: StatusLine | undefined;
+    status: StatusLine | undefined;
     canUndo: boolean;
     onput: (text: string) => void;
     onundo: () => void;
   }
-  const { saying, canUndo, onput, onundo }: Props = $props();
+  const { status, canUndo, onput, onundo }: Props = $props();
   /** Shown faded while a sentence is unfinished. */
   let last = $state.raw<StatusLine>();
   $effect.pre(() => {
-    if (saying) last = saying;
+    if (status) last = status;
   });
-  const shown = $derived(saying ?? last);
-  /** Loaded for the first run in which all goes well, so that no figure waits for it. */
+  const shown = $derived(status ?? last);
+  /** Loaded for the first run in which nothing goes wrong, so that it never delays a figure. */
   let WhatBreaks = $state.raw<typeof import('./WhatBreaks.svelte').default>();
   $effect(() => {
-    if (saying?.well) void import('./WhatBreaks.svelte').then((loaded) => (WhatBreaks = loaded.default));
+    if (status?.breakable) void import('./WhatBreaks.svelte').then((loaded) => (WhatBreaks = loaded.default));
   });
   /** How much of the window is behind a phone’s keyboard. */
   let coveredPx = $state(0);
@@ -37,22 +37,22 @@
   }
 </script>
 
-<div class="saying" class:old={!saying} class:long={shown?.sentences} style:bottom="{coveredPx}px" {@attach keepAbove}>
+<div class="saying" class:old={!status} class:long={shown?.sentences} style:bottom="{coveredPx}px" {@attach keepAbove}>
   {#if shown}
     <h2 class={shown.is}>
       {#if shown.lead}<b>{shown.lead}</b>{/if}
-      {shown.says}
+      {shown.message}
     </h2>
     {#if shown.sentences !== undefined}<p>{shown.sentences}</p>{/if}
-    {#if saying?.offer || saying?.well || saying?.map || canUndo}
+    {#if status?.action || status?.breakable || status?.map || canUndo}
       <div>
-        {#if saying?.offer}
-          {@const { label, text } = saying.offer}
+        {#if status?.action}
+          {@const { label, text } = status.action}
           <button type="button" class="strong" onclick={() => onput(text)}>{label}</button>
         {/if}
-        {#if saying?.well && WhatBreaks}<WhatBreaks text={saying.well} {onput} />{/if}
-        {#if saying?.map}
-          <a class="quiet" href="./write-map.html{textFragment(saying.map.text)}">{saying.map.label}</a>
+        {#if status?.breakable && WhatBreaks}<WhatBreaks text={status.breakable} {onput} />{/if}
+        {#if status?.map}
+          <a class="quiet" href="./write-map.html{textFragment(status.map.text)}">{status.map.label}</a>
         {/if}
         {#if canUndo}<button type="button" class="quiet" onclick={onundo}>Undo</button>{/if}
       </div>

@@ -6,12 +6,12 @@
   import Figure from '../../figure/Figure.svelte';
   import { writeStored, readStored } from '../../storage/storage.ts';
   import { ask, createWorker, failureMessage } from '../../worker.ts';
-  import type { TextAnswer } from './answer.ts';
+  import type { TextAnswer } from './first-answer.ts';
   import Field from './Field.svelte';
   import { rewrite, undoIn } from './field-text.ts';
-  import { sayingOf } from './status.ts';
-  import Saying from './Status.svelte';
-  import TakeAway from './ShareButtons.svelte';
+  import { statusLineOf } from './status.ts';
+  import Status from './Status.svelte';
+  import ShareButtons from './ShareButtons.svelte';
 
   interface Props {
     /** The text when the page opens. */
@@ -42,17 +42,17 @@
 
   const current = $derived(answer?.text === text ? answer : undefined);
   const isEmpty = $derived(text.trim() === '');
-  /** Until this text has its answer, what the last one said of lines that are the same. */
+  /** Until this text has its answer, unchanged lines keep their diagnostics. */
   const diagnostics = $derived(
     isEmpty || !answer ? [] : answer.diagnostics.filter(({ line }) => isSame(line, answer!.text)),
   );
-  const saying = $derived(
-    isWriting && diagnostics.length > 0 ? undefined : sayingOf(current ?? { text, diagnostics: [] }),
+  const status = $derived(
+    isWriting && diagnostics.length > 0 ? undefined : statusLineOf(current ?? { text, diagnostics: [] }),
   );
-  const isOther = $derived(isEmpty || (answer !== undefined && !answer.figure));
-  /** Whose figure is shown, faded, while this text has none. */
-  const before = $derived(isEmpty ? first : diagnostics.some(({ replacesText: isAll }) => isAll) ? undefined : drawn);
-  const figure = $derived((isOther ? before : drawn)?.figure);
+  const isStale = $derived(isEmpty || (answer !== undefined && !answer.figure));
+  /** The answer whose figure is shown, faded, while this text has none. */
+  const before = $derived(isEmpty ? first : diagnostics.some(({ replacesText }) => replacesText) ? undefined : drawn);
+  const figure = $derived((isStale ? before : drawn)?.figure);
   const title = $derived(answer?.title);
 
   onDestroy(worker.stop);
@@ -88,7 +88,7 @@
   function store(): void {
     if (text === (textIn(location.hash) ?? opened)) return;
     history.replaceState(null, '', textFragment(text));
-    if (isEmpty || exampleTexts.some((beginning) => beginning.text === text)) return;
+    if (isEmpty || exampleTexts.some((example) => example.text === text)) return;
     own = text;
     writeStored('written', text);
   }
@@ -136,18 +136,14 @@
   }
   // A verdict with a button is taller than one without.
   $effect(() => {
-    if (saying) requestAnimationFrame(keepLineInView);
+    if (status) requestAnimationFrame(keepLineInView);
   });
-
-  function tell(what: string): void {
-    done = what;
-  }
 
   /** For screen readers, once the reader pauses. */
   let announced = $state('');
   $effect(() => {
-    if (!saying || isWriting) return;
-    const next = [saying.lead, saying.says, saying.offer?.label].filter(Boolean).join(' ');
+    if (!status || isWriting) return;
+    const next = [status.lead, status.message, status.action?.label].filter(Boolean).join(' ');
     const timer = setTimeout(() => (announced = next), 1000);
     return () => clearTimeout(timer);
   });
@@ -172,21 +168,21 @@
       bind:field
       onput={keepFocus}
       {diagnostics}
-      named={saying?.is === 'mistaken' ? diagnostics[0] : undefined}
+      inStatus={status?.is === 'mistaken' ? diagnostics[0] : undefined}
       judged={current?.judged ?? []}
-      vain={current?.vain ?? []}
+      ineffective={current?.ineffective ?? []}
       example={exampleTexts[0]!.text}
     />
   </div>
-  <Saying
-    saying={failure ? { is: 'open', says: `The run failed: ${failure}.` } : saying}
+  <Status
+    status={failure ? { is: 'open', message: `The run failed: ${failure}.` } : status}
     {canUndo}
     onput={put}
     onundo={() => undo()}
   />
-  <figure class="run" class:other={isOther} class:none={isOther && !figure}>
+  <figure class="run" class:other={isStale} class:none={isStale && !figure}>
     {#if title}<figcaption>{title}</figcaption>{/if}
-    {#if figure && isOther}<p>{isEmpty ? 'The run of the example' : 'The run before this change'}</p>{/if}
+    {#if figure && isStale}<p>{isEmpty ? 'The run of the example' : 'The run before this change'}</p>{/if}
     <div class="drawing">
       {#if still}
         <!-- eslint-disable-next-line svelte/no-at-html-tags -- made when the site is built -->
@@ -196,13 +192,15 @@
       {/if}
     </div>
   </figure>
-  <TakeAway {text} {title} figure={current?.figure} ondone={tell} />
+  <ShareButtons {text} {title} figure={current?.figure} ondone={(message) => (done = message)} />
   <nav aria-label="Examples">
     <h2>Start with</h2>
     <ul>
-      {#each exampleTexts as one (one.name)}
+      {#each exampleTexts as example (example.name)}
         <li>
-          <button type="button" aria-pressed={text === one.text} onclick={() => put(one.text)}>{one.name}</button>
+          <button type="button" aria-pressed={text === example.text} onclick={() => put(example.text)}
+            >{example.name}</button
+          >
         </li>
       {/each}
       {#if own !== null && own !== text}

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { answerText, type TextAnswer } from './answer.ts';
+import { answerText } from './answer.ts';
+import type { TextAnswer } from './first-answer.ts';
 
 const text = 'ana and bo take /lock, work 4.5 s, write the report\n2 s: pause ana for 20 s\nexpect a late write';
 
@@ -16,17 +17,17 @@ test('a text has a figure and a verdict, and is data that a worker can send', ()
 test('what was probably meant is a text that runs', () => {
   const { answer } = answerText(text.replace('pause', 'freeze').replace('expect a', 'expct a'));
   expect(answer.figure).toBeUndefined();
-  expect(answer.meant).toBe(text);
+  expect(answer.corrected).toBe(text);
 });
 
 test('a text that can’t be put right has nothing that was meant', () => {
   const { answer } = answerText(`${text}\nbo pays the bank`);
   expect(answer.diagnostics.map(({ line }) => line)).toEqual([4]);
-  expect(answer.meant).toBeUndefined();
+  expect(answer.corrected).toBeUndefined();
 });
 
 test('a fault that changes nothing is found', () => {
-  expect(moreOf(`${text}\n29 s: pause bo for 1 s`).vain).toEqual([4]);
+  expect(moreOf(`${text}\n29 s: pause bo for 1 s`).ineffective).toEqual([4]);
 });
 
 test('a claim that isn’t understood hides nothing of the run', () => {
@@ -53,10 +54,10 @@ test.each([
   ],
   ['ana takes /a, takes /b\nbo takes /b, takes /a\nexpect a deadlock', 'bo takes /a, takes /b'],
 ])('%j is prevented by “%s”', (harmful, sentence) => {
-  const { cure } = moreOf(harmful);
-  expect(cure?.text.split('\n')).toContain(sentence);
-  expect(answerText(cure!.text).answer.verdict?.is).toBe('true');
-  expect(moreOf(cure!.text)).not.toHaveProperty('cure');
+  const { fix } = moreOf(harmful);
+  expect(fix?.text.split('\n')).toContain(sentence);
+  expect(answerText(fix!.text).answer.verdict?.is).toBe('true');
+  expect(moreOf(fix!.text)).not.toHaveProperty('fix');
 });
 
 test('a breaker of which something isn’t true says with which numbers it would be', () => {
@@ -64,15 +65,15 @@ test('a breaker of which something isn’t true says with which numbers it would
 the breaker opens after 5 failures for 30 s
 20 s: kill payments for 5 s
 expect the breaker closes before 40 s`;
-  const { cure } = moreOf(text);
-  expect(cure?.label).toBe('It’s true if the breaker opens for 15 s');
-  expect(answerText(cure!.text).answer.verdict?.is).toBe('true');
+  const { fix } = moreOf(text);
+  expect(fix?.label).toBe('It’s true if the breaker opens for 15 s');
+  expect(answerText(fix!.text).answer.verdict?.is).toBe('true');
 });
 
 test('who expects two holders is led to the one who only believes it', () => {
   const { answer } = answerText(text.replace('a late write', 'two holders'));
   expect(answer.verdict?.says).toMatch(/^Not quite\. Only Bo has the lock/);
-  expect(moreOf(answer.text).cure?.text).toBe(text.replace('a late write', 'a false holder'));
+  expect(moreOf(answer.text).fix?.text).toBe(text.replace('a late write', 'a false holder'));
 });
 
 test('names are as somebody wrote them', () => {

@@ -19,9 +19,9 @@ test.each([
   ['cy takes /jobs, wr', ['writes the report']],
   ['cy ta', ['takes /jobs']],
   ['cy and di ta', ['take /jobs']],
-])('%j may go on', (line, says) => {
-  const found = completionsOf(before + line, before.length + line.length).map((completion) => completion.says);
-  expect(found.slice(0, says.length)).toEqual(says);
+])('%j may go on', (line, phrases) => {
+  const found = completionsOf(before + line, before.length + line.length).map((completion) => completion.phrase);
+  expect(found.slice(0, phrases.length)).toEqual(phrases);
 });
 
 test.each(['', ' ', '# pa', '2 s: pause ana for 3', 'expect a late write', 'x'])('%j is left alone', (line) => {

@@ -3,17 +3,17 @@ import { eventForms, counters } from '../../../core/language/parse/events.ts';
 import { inSingular } from '../../../core/language/parse/form.ts';
 import { parseText } from '../../../core/language/parse/parse-text.ts';
 import { settingForms } from '../../../core/language/parse/settings.ts';
-import { strikeForms } from '../../../core/language/parse/faults.ts';
+import { faultForms } from '../../../core/language/parse/faults.ts';
 
 /** One way to finish the sentence at the caret. */
 export interface Completion {
   /** The completed words: `pause ana for 20 s`. */
-  says: string;
+  phrase: string;
   /** The part of them that is already there. */
   written: string;
 }
 
-const most = 3;
+const maxCompletions = 3;
 
 const services = ['on Redis', 'on etcd', 'on Kubernetes', 'on Postgres'];
 
@@ -26,7 +26,7 @@ const followers: Readonly<Record<string, readonly string[]>> = {
   pay: ['give', 'try', 'use'],
 };
 
-/** @returns completions for the line at the caret, if the caret is at its end. The reader accepts each of them. */
+/** @returns completions for the line at the caret, if the caret is at its end. Each of them parses. */
 export function completionsOf(text: string, caret: number): Completion[] {
   const [from, end] = [text.lastIndexOf('\n', caret - 1) + 1, text.indexOf('\n', caret)];
   const line = text.slice(from, caret);
@@ -35,11 +35,11 @@ export function completionsOf(text: string, caret: number): Completion[] {
   const found: Completion[] = [];
   for (const start of startsIn(line)) {
     const written = line.slice(start);
-    for (const says of phrases) {
-      if (found.length === most) return found;
-      const isNew = written !== '' || !found.some((completion) => firstWord(completion.says) === firstWord(says));
-      if (isNew && goesOn(written, says) && isUnderstood(text, from, caret, line.slice(0, start) + says))
-        found.push({ says, written });
+    for (const phrase of phrases) {
+      if (found.length === maxCompletions) return found;
+      const isNew = written !== '' || !found.some((completion) => firstWord(completion.phrase) === firstWord(phrase));
+      if (isNew && extendsInput(written, phrase) && parses(text, from, caret, line.slice(0, start) + phrase))
+        found.push({ phrase, written });
     }
     if (found.length > 0) return found;
   }
@@ -52,19 +52,18 @@ function startsIn(line: string): number[] {
   return /(^expect|[:,]| and) $/.test(line) ? [...words, line.length] : words;
 }
 
-function goesOn(written: string, says: string): boolean {
+function extendsInput(written: string, phrase: string): boolean {
   const isLong = written === '' || written.trimEnd().length >= 2;
-  return isLong && says.length > written.length && says.toLowerCase().startsWith(written.toLowerCase());
+  return isLong && phrase.length > written.length && phrase.toLowerCase().startsWith(written.toLowerCase());
 }
 
-function isUnderstood(text: string, from: number, caret: number, line: string): boolean {
+function parses(text: string, from: number, caret: number, line: string): boolean {
   const at = text.slice(0, from).split('\n').length;
   const { diagnostics } = parseText(text.slice(0, from) + line + text.slice(caret));
   return !diagnostics.some((diagnostic) => diagnostic.line === at);
 }
 
-/** What can be expected of several. */
-const wholeClaims = [
+const groupExpectations = [
   ...['two holders', 'the job runs twice', 'the job runs once', 'at most 1 worker at once'],
   ...['everybody is done', 'nobody holds the lock at the end'],
 ];
@@ -72,28 +71,29 @@ const wholeClaims = [
 /** In the order in which they are offered. @param others the text without this line. */
 function phrasesFor(line: string, others: string): string[] {
   const { declarations } = parseText(others).script;
-  const names = [...new Set(declarations.flatMap((cast) => cast.names))]
+  const names = [...new Set(declarations.flatMap((declaration) => declaration.names))]
     .filter((name) => !name.startsWith('/'))
     .slice(0, 4);
-  const actions = declarations.flatMap((cast) => cast.actions);
+  const actions = declarations.flatMap((declaration) => declaration.actions);
   const paths = actions.flatMap((action) => (action.does === 'take' ? [action.path] : []));
-  const whoever = (example: string) => (names.length > 0 ? names : ['ana']).map((who) => example.replace('ana', who));
-  const happenings = eventForms.flatMap(({ example }) => whoever(`ana ${example}`));
+  const forEachName = (example: string) =>
+    (names.length > 0 ? names : ['ana']).map((who) => example.replace('ana', who));
+  const events = eventForms.flatMap(({ example }) => forEachName(`ana ${example}`));
   if (/^expect\b/i.test(line)) {
     const counted = counters.filter(({ id }) => id !== 'job' && id !== 'worker');
-    return [...counted.flatMap(({ singular: one }) => [`a ${one}`, `no ${one}`]), ...wholeClaims, ...happenings];
+    return [...counted.flatMap(({ singular }) => [`a ${singular}`, `no ${singular}`]), ...groupExpectations, ...events];
   }
   if (/^\s*(when|\d\S* ?m?s after) [^:]*$/.test(line))
-    return happenings.map((happening) => `${happening}: kill ${happening.split(' ')[0]}`);
-  if (line.includes(':')) return strikeForms.flatMap(({ example }) => whoever(example));
-  const [verb, next] = Object.entries(followers).find(([one]) => new RegExp(`\\b${one}s? `).test(line)) ?? [];
-  const isOne = /^(the )?[^\s\d,]+ (\w*|\w+s\b.*)$/.test(line);
-  const said = actionForms
+    return events.map((event) => `${event}: kill ${event.split(' ')[0]}`);
+  if (line.includes(':')) return faultForms.flatMap(({ example }) => forEachName(example));
+  const [verb, next] = Object.entries(followers).find(([first]) => new RegExp(`\\b${first}s? `).test(line)) ?? [];
+  const isSingular = /^(the )?[^\s\d,]+ (\w*|\w+s\b.*)$/.test(line);
+  const clauses = actionForms
     .map(({ example }) => (paths[0] === undefined ? example : example.replace('/lock', paths[0])))
     .filter((phrase) => verb === undefined || next!.includes(firstWord(phrase)))
     .filter((phrase) => !new RegExp(`\\b${firstWord(phrase)}s? `).test(line))
-    .map((phrase) => (isOne ? inSingular(phrase) : phrase));
-  if (verb !== undefined) return said;
+    .map((phrase) => (isSingular ? inSingular(phrase) : phrase));
+  if (verb !== undefined) return clauses;
   const written = actions.flatMap((action) => (action.does === 'write' ? [`the ${action.what} checks tokens`] : []));
   const permits = paths.map((path) => `${path} has 2 permits`);
   return [
@@ -102,7 +102,7 @@ function phrasesFor(line: string, others: string): string[] {
     'expect no late write',
     ...written,
     ...permits,
-    ...said,
+    ...clauses,
   ];
 }
 

@@ -4,68 +4,64 @@ import { isHarm, remediesFor, withSentence } from '../../../core/language/judge/
 import type { Script } from '../../../core/language/parse/script.ts';
 import { formatTime, tokenize } from '../../../core/language/parse/tokens.ts';
 
-/** Another text, in which what was wrong is right. */
-export interface Cure {
+/** A changed text whose expectations all hold. */
+export interface Fix {
   label: string;
   text: string;
 }
 
-/**
- * Looks for a text that differs in one sentence, and tries each. Rests after every run.
- *
- * @returns nothing if all is well, or no such text is true.
- */
-export function* cureFor(text: string, played: TextRun): Generator<void, Cure | undefined> {
-  const isTrue = (cured: string) => run(cured).judged?.every(({ holds }) => holds);
-  for (const cure of [...preventions(text, played), ...rivals(text, played), ...otherNumbers(text, played)]) {
-    if (isTrue(cure.text)) return cure;
+/** Tries small changes to the text, and yields after each run. @returns undefined if nothing is wrong, or no change helps. */
+export function* findFix(text: string, result: TextRun): Generator<void, Fix | undefined> {
+  const isTrue = (fixed: string) => run(fixed).judged?.every(({ holds }) => holds);
+  for (const fix of [...preventions(text, result), ...falseRivals(text, result), ...breakerVariants(text, result)]) {
+    if (isTrue(fix.text)) return fix;
     yield;
   }
   return undefined;
 }
 
-/** With a sentence that prevents the harm. */
-function preventions(text: string, { script, judged = [] }: TextRun): Cure[] {
+/** Adds a sentence that may prevent the harm. */
+function preventions(text: string, { script, judged = [] }: TextRun): Fix[] {
   const harms = script.expects.filter(({ claim }, at) => isHarm(claim, judged[at]?.holds ?? false));
   if (harms.length === 0) return [];
   const lines = text.split('\n');
-  // What was expected to go wrong is now expected not to.
-  for (const { line, text: said, claim } of harms) {
-    const { id, singular: one } = (claim as { counter: Counter }).counter;
-    lines[line - 1] = lines[line - 1]!.replace(said, id === 'charge' ? 'expect 1 charge' : `expect no ${one}`);
+  // An expectation of harm becomes an expectation of none.
+  for (const { line, text: written, claim } of harms) {
+    const { id, singular } = (claim as { counter: Counter }).counter;
+    lines[line - 1] = lines[line - 1]!.replace(written, id === 'charge' ? 'expect 1 charge' : `expect no ${singular}`);
   }
   const expected = lines.join('\n');
   const all = [
-    inOrder(lines, script),
+    inLockOrder(lines, script),
     ...remediesFor(script).map((sentence) => withSentence(expected, script, sentence)),
   ];
-  return all.map((cured) => ({ label: 'What would prevent it?', text: cured }));
+  return all.map((fixed) => ({ label: 'What would prevent it?', text: fixed }));
 }
 
-/** All take their locks in the same order, and before they read. */
-function inOrder(lines: readonly string[], { declarations }: Script): string {
-  const cured = [...lines];
+/** Makes all clients take their locks in the same order, and before they read. */
+function inLockOrder(lines: readonly string[], { declarations }: Script): string {
+  const fixed = [...lines];
   for (const { line } of declarations) {
-    const text = cured[line - 1]!.replace(/(\breads? [^,]+), ((?:then )?takes? [^,]+)/i, '$2, $1');
+    const text = fixed[line - 1]!.replace(/(\breads? [^,]+), ((?:then )?takes? [^,]+)/i, '$2, $1');
     const paths = [...text.matchAll(/(?<=\btakes? )\/[^\s,]+/gi)].map(([path]) => path).sort();
-    cured[line - 1] = text.replace(/(?<=\btakes? )\/[^\s,]+/gi, () => paths.shift()!);
+    fixed[line - 1] = text.replace(/(?<=\btakes? )\/[^\s,]+/gi, () => paths.shift()!);
   }
-  return cured.join('\n');
+  return fixed.join('\n');
 }
 
-/** Who expects two holders may think of one who only believes it. */
-function rivals(text: string, { script, judged = [] }: TextRun): Cure[] {
-  return script.expects.flatMap(({ line, text: said, claim }, at) => {
+/** An author who expects two holders may mean a false holder. */
+function falseRivals(text: string, { script, judged = [] }: TextRun): Fix[] {
+  return script.expects.flatMap(({ line, text: written, claim }, at) => {
     const rival = 'counter' in claim && judged[at]?.isClose ? claim.counter.singular : '';
     if (rival !== 'holder' && rival !== 'leader') return [];
     const lines = text.split('\n');
-    lines[line - 1] = lines[line - 1]!.replace(said, `expect a false ${rival}`);
+    lines[line - 1] = lines[line - 1]!.replace(written, `expect a false ${rival}`);
     return [{ label: `Expect a false ${rival}`, text: lines.join('\n') }];
   });
 }
 
-/** For a breaker: with how it is set changed a little, and then more. */
-function otherNumbers(text: string, { script, judged = [] }: TextRun): Cure[] {
+/** Varies the breaker's numbers, the smallest change first. */
+function breakerVariants(text: string, { script, judged = [] }: TextRun): Fix[] {
   const breaker = script.declarations.find(({ actions }) =>
     actions.some(({ does }) => does === 'open' || does === 'openAt'),
   );
@@ -74,11 +70,11 @@ function otherNumbers(text: string, { script, judged = [] }: TextRun): Cure[] {
   const lines = text.split('\n');
   const before = lines[breaker.line - 1]!;
   const tokens = tokenize(before);
-  const withOther = (kind: string, value: number, other: number, put: string, says: string): Cure[] => {
+  const withOther = (kind: string, value: number, other: number, replacement: string, change: string): Fix[] => {
     const token = tokens.findLast((token) => token.kind === kind && token.value === value);
     if (!token || other < 1) return [];
-    const line = before.slice(0, token.from) + put + before.slice(token.to);
-    return [{ label: `It’s true if the breaker opens ${says}`, text: lines.with(breaker.line - 1, line).join('\n') }];
+    const line = before.slice(0, token.from) + replacement + before.slice(token.to);
+    return [{ label: `It’s true if the breaker opens ${change}`, text: lines.with(breaker.line - 1, line).join('\n') }];
   };
   const seconds = (factor: number) => 1000 * Math.max(1, Math.round((action.forMs * factor) / 1000));
   const times = [1 / 2, 2, 1 / 3, 3, 1 / 6, 6].map(seconds).filter((ms) => ms !== action.forMs);

@@ -2,7 +2,7 @@ import { mount } from 'svelte';
 import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
 import { textIn } from '../../address/written.ts';
 import { readStored } from '../../storage/storage.ts';
-import type { TextAnswer } from './answer.ts';
+import type { TextAnswer } from './first-answer.ts';
 import { caretIn, select, fieldText } from './field-text.ts';
 import WritePage from './WritePage.svelte';
 

@@ -1,6 +1,5 @@
 import { nextTask, onJob } from '../../worker.ts';
-import type { TextAnswer } from './answer.ts';
-import { firstAnswer } from './first-answer.ts';
+import { firstAnswer, type TextAnswer } from './first-answer.ts';
 
 /** Counts the jobs. When texts arrive faster than they can be run, the older jobs end early. */
 let latest = 0;

@@ -2,7 +2,8 @@ import { render } from 'svelte/server';
 import { svgContent } from '../../../core/frame/figure/svg.ts';
 import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
 import { embeddedJson, type PageParts, responsiveSvg, toHtml, trusted } from '../../html.ts';
-import { type TextAnswer, answerText } from './answer.ts';
+import { answerText } from './answer.ts';
+import type { TextAnswer } from './first-answer.ts';
 import WritePage from './WritePage.svelte';
 
 /** The size of the figure in a window of 1280 × 800, and on a phone. */

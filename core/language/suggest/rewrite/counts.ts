@@ -8,7 +8,7 @@ type Rule = readonly [
   replacement: string | ((found: readonly string[], context: ScriptContext) => Rewrite | string | undefined),
 ];
 
-const whole = (text: string) => new RegExp(`^(?:${text})$`, 'i');
+const whole = (...template: Parameters<typeof String.raw>) => new RegExp(`^(?:${String.raw(...template)})$`, 'i');
 const number = String.raw`(\d+|an?|one|two|three|four|five|six|eight|ten)`;
 const often = String.raw`(?:(only|exactly|just|at most|at least|no more than|not more than|more than) )?(once|twice|(?:\d+|two|three|four|five) times)`;
 const together = String.raw`(?:at once|at the same time|at a time|at any time|at any one time|simultaneously|concurrently|together|in parallel)`;
@@ -49,22 +49,16 @@ function rivals(isExpected: boolean, words: string, context: ScriptContext, most
 /** For texts about a lock or an election. */
 const rivalRules: readonly Rule[] = [
   [
-    whole(
-      String.raw`(?:they |both |all )?(?:.* )?(?:block|wait for) each other(?: forever| for ever)?|(?:they|both|all)(?: of them| [\w-]+s)? (?:are |get )?(?:stuck|deadlocked|blocked)(?: for ?ever)?`,
-    ),
+    whole`(?:they |both |all )?(?:.* )?(?:block|wait for) each other(?: forever| for ever)?|(?:they|both|all)(?: of them| [\w-]+s)? (?:are |get )?(?:stuck|deadlocked|blocked)(?: for ?ever)?`,
     'a deadlock',
   ],
   [
-    whole(
-      String.raw`(?:the )?[\w-]+ (?:still |wrongly |falsely )*(?:thinks?|believes?|assumes?|is sure)(?: that)? (?:she|he|it|they)(?:'s| is| are)? (?:still )?(?:has|have|holds?|owns?|leads?|leading|(?:the )?leader|in charge)\b.*`,
-    ),
+    whole`(?:the )?[\w-]+ (?:still |wrongly |falsely )*(?:thinks?|believes?|assumes?|is sure)(?: that)? (?:she|he|it|they)(?:'s| is| are)? (?:still )?(?:has|have|holds?|owns?|leads?|leading|(?:the )?leader|in charge)\b.*`,
     (_, context) => `a ${rivalOf(context)}`,
   ],
   // `never more than 3 scrapers at once`
   [
-    whole(
-      String.raw`(?:there (?:is|are) )?(?:never more than|at most|no more than|not more than|up to|max(?:imum|\.)?|only|just|always) ${number}\b.* ${together}`,
-    ),
+    whole`(?:there (?:is|are) )?(?:never more than|at most|no more than|not more than|up to|max(?:imum|\.)?|only|just|always) ${number}\b.* ${together}`,
     ([all, most], context) => {
       const limit = valueOf(most!);
       // For a semaphore, count the holders that ZooKeeper knows.
@@ -72,26 +66,22 @@ const rivalRules: readonly Rule[] = [
     },
   ],
   [
-    whole(String.raw`(?:no|never|not) ${several} ${holderNoun}${atOnce}|(?:no|never) split[- ]brain`),
+    whole`(?:no|never|not) ${several} ${holderNoun}${atOnce}|(?:no|never) split[- ]brain`,
     ([all], at) => rivals(false, all!, at),
   ],
   // `exactly one leader at 30 s`
-  [whole(String.raw`${single} ${holderNoun}${atOnce}`), ([all], at) => rivals(false, all!, at)],
+  [whole`${single} ${holderNoun}${atOnce}`, ([all], at) => rivals(false, all!, at)],
   // `they never work at the same time`, `ana and bo both hold the lock together`
   [
-    whole(
-      String.raw`(?:they|both|the two|all|the lock|${several} [\w-]+s|nobody|no two [\w-]+|.+ and [\w-]+)\b.* ${together}`,
-    ),
+    whole`(?:they|both|the two|all|the lock|${several} [\w-]+s|nobody|no two [\w-]+|.+ and [\w-]+)\b.* ${together}`,
     ([all], context) => rivals(!isDenied.test(all!), all!, context),
   ],
   [
-    whole(String.raw`(?:they|both|the two|.+ and [\w-]+|(?:the |their )?[\w-]+)\b.* overlaps?(?: each other)?`),
+    whole`(?:they|both|the two|.+ and [\w-]+|(?:the |their )?[\w-]+)\b.* overlaps?(?: each other)?`,
     ([all], context) => rivals(!isDenied.test(all!), all!, context),
   ],
   [
-    whole(
-      String.raw`(?:there are )?${several} (?:${holderNoun}|of them|(?:think|believe)s? )${atOnce}|(?:a )?split[- ]brain|both${atOnce}`,
-    ),
+    whole`(?:there are )?${several} (?:${holderNoun}|of them|(?:think|believe)s? )${atOnce}|(?:a )?split[- ]brain|both${atOnce}`,
     ([all], at) => rivals(true, all!, at),
   ],
 ];
@@ -127,16 +117,12 @@ const paid = String.raw`(?:charged|billed|debited|pays|pay|charges|paid)`;
 
 const countRules: readonly Rule[] = [
   [
-    whole(
-      String.raw`(?:every|each|all) (?:the )?writes? (?:is|are|happens?|comes?)(?: \w+)? (?:under|with|inside|within|during) (?:the |a )?(?:lock|lease)`,
-    ),
+    whole`(?:every|each|all) (?:the )?writes? (?:is|are|happens?|comes?)(?: \w+)? (?:under|with|inside|within|during) (?:the |a )?(?:lock|lease)`,
     'no write without the lock',
   ],
   // `orders is called 3 times`
   [
-    whole(
-      String.raw`(?:the )?([\w-]+) (?:is (?:called|asked|hit|queried)|gets (?:called|asked|hit)|receives calls|does the work) ${often}`,
-    ),
+    whole`(?:the )?([\w-]+) (?:is (?:called|asked|hit|queried)|gets (?:called|asked|hit)|receives calls|does the work) ${often}`,
     ([, target, how, word], { services, about }) =>
       services.includes(target!.toLowerCase())
         ? times(about === 'pay' ? 'charge' : 'call', false, how, word)
@@ -144,9 +130,7 @@ const countRules: readonly Rule[] = [
   ],
   // `at most 3 calls to payments`, `db gets 27 calls`
   [
-    whole(
-      String.raw`(?:the )?([\w-]+) (?:gets|receives|sees) (.+) (?:calls?|requests?)|(.+) (?:calls?|requests?) (?:(?:to|at|on|reach(?:es)?|hits?) )?(?:the )?([\w-]+)`,
-    ),
+    whole`(?:the )?([\w-]+) (?:gets|receives|sees) (.+) (?:calls?|requests?)|(.+) (?:calls?|requests?) (?:(?:to|at|on|reach(?:es)?|hits?) )?(?:the )?([\w-]+)`,
     ([, called, got, many = got, target = called], context) => {
       const text = `${many} call${/\b(?:1|one|an?|no)$/i.test(many!) ? '' : 's'}`;
       return context.services.includes(target!.toLowerCase()) ? (rewriteCount(text, context) ?? text) : undefined;
@@ -154,74 +138,62 @@ const countRules: readonly Rule[] = [
   ],
   // `the invoices are written only once`
   [
-    whole(
-      String.raw`(?:the )?([\w-]+) (?:is|are|gets?|was|were|isn't|aren't|goes|go) (never |not )?(?:only |just )?(?:\w+ed|sent|written|overwritten|out|made|built) ${often}`,
-    ),
+    whole`(?:the )?([\w-]+) (?:is|are|gets?|was|were|isn't|aren't|goes|go) (never |not )?(?:only |just )?(?:\w+ed|sent|written|overwritten|out|made|built) ${often}`,
     ([all, what, , how, word], context) =>
       what!.toLowerCase() === context.written
         ? writes(times('write', isDenied.test(all!.replace(/no(?:t)? more/i, '')), how, word), context)
         : undefined,
   ],
   [
-    whole(
-      String.raw`(?:the )?([\w-]+) (?:is|are|gets?|isn't|aren't) (?:(?:never|not) )?(?:\w+ed|sent|written|made|built)`,
-    ),
+    whole`(?:the )?([\w-]+) (?:is|are|gets?|isn't|aren't) (?:(?:never|not) )?(?:\w+ed|sent|written|made|built)`,
     ([all, what], { written }) =>
       what!.toLowerCase() !== written ? undefined : isDenied.test(all!) ? 'no write' : 'a write',
   ],
   // `two invoices`, where each writes the invoice
   [
-    whole(String.raw`(\d+|two|three|four|five) ([\w-]+)s`),
+    whole`(\d+|two|three|four|five) ([\w-]+)s`,
     ([, copies, what], context) =>
       what!.toLowerCase() === context.written ? writes(times('write', false, '', copies), context) : undefined,
   ],
   [
-    whole(String.raw`(?:a |any )?(?:double|duplicate) (?:charge|payment)s?`),
+    whole`(?:a |any )?(?:double|duplicate) (?:charge|payment)s?`,
     () => ({ text: 'at least 2 charges', reasons: ['A double charge is at least 2 charges'] }),
   ],
   [
-    whole(String.raw`(?:no|never an?y?) (?:double|duplicate) (?:charge|payment)s?`),
+    whole`(?:no|never an?y?) (?:double|duplicate) (?:charge|payment)s?`,
     () => ({ text: 'at most 1 charge', reasons: ['No double charge means at most 1 charge'] }),
   ],
   [
-    whole(String.raw`.*\b(?:${paid}|taken|deducted) ${often}`),
+    whole`.*\b(?:${paid}|taken|deducted) ${often}`,
     ([all, how, word], { about }) =>
       about === 'take' ? undefined : times('charge', isDenied.test(all!.replace(/\bnot? more/i, '')), how, word),
   ],
   // `the donor isn't charged`
   [
-    whole(
-      String.raw`(?:the )?[a-z][\w-]* (?:(?:is|gets?|was|does|did|has|never|not|isn't|doesn't|didn't|wasn't|been|be|still) )*(?:charged|billed|debited|pays?|paid)(?: (?:anything|nothing|at all))?`,
-    ),
+    whole`(?:the )?[a-z][\w-]* (?:(?:is|gets?|was|does|did|has|never|not|isn't|doesn't|didn't|wasn't|been|be|still) )*(?:charged|billed|debited|pays?|paid)(?: (?:anything|nothing|at all))?`,
     ([all], { about }) =>
       about !== 'pay' ? undefined : isDenied.test(all!) || /nothing$/i.test(all!) ? 'no charge' : 'a charge',
   ],
   [
-    whole(
-      String.raw`(?:a |the )?(?:(?:old|former) [\w-]+ )?(?:late |stale |old )?write (?:is|gets|was|to be) (?:rejected|refused|denied|fenced(?: off)?|ignored)`,
-    ),
+    whole`(?:a |the )?(?:(?:old|former) [\w-]+ )?(?:late |stale |old )?write (?:is|gets|was|to be) (?:rejected|refused|denied|fenced(?: off)?|ignored)`,
     'a refused write',
   ],
-  [whole(String.raw`(?:nobody|no one) (?:ever )?(?:overwrites?|clobbers?) \S.*`), 'no late write'],
-  [whole(String.raw`(?:somebody|someone) (?:ever )?(?:overwrites?|clobbers?) \S.*`), 'a late write'],
-  [whole(String.raw`never (?:a|an|any) (.+)`), ([, what]) => `no ${what}`],
+  [whole`(?:nobody|no one) (?:ever )?(?:overwrites?|clobbers?) \S.*`, 'no late write'],
+  [whole`(?:somebody|someone) (?:ever )?(?:overwrites?|clobbers?) \S.*`, 'a late write'],
+  [whole`never (?:a|an|any) (.+)`, ([, what]) => `no ${what}`],
   // `every call is answered`
   [
-    whole(
-      String.raw`(?:every|each|all)(?: of)?(?: the)? (?:calls?|requests?) (?:is|are|gets?|get) (?:answered|served|through|an answer)|(?:every|each|all)?(?: of)?(?: the)? ?(?:calls?|requests?) (?:succeeds?|works?|goes? through)(?: again)?|no (?:call|request)s? (?:fails?|is lost|are lost|times? out)`,
-    ),
+    whole`(?:every|each|all)(?: of)?(?: the)? (?:calls?|requests?) (?:is|are|gets?|get) (?:answered|served|through|an answer)|(?:every|each|all)?(?: of)?(?: the)? ?(?:calls?|requests?) (?:succeeds?|works?|goes? through)(?: again)?|no (?:call|request)s? (?:fails?|is lost|are lost|times? out)`,
     'no failed call',
   ],
-  [whole(String.raw`(?:some |a )?(?:calls?|requests?) (?:fails?|times? out)`), 'a failed call'],
+  [whole`(?:some |a )?(?:calls?|requests?) (?:fails?|times? out)`, 'a failed call'],
   [
-    whole(String.raw`${number} or (more|fewer|less) (.+)`),
+    whole`${number} or (more|fewer|less) (.+)`,
     ([, count, or, what]) => `at ${or === 'more' ? 'least' : 'most'} ${valueOf(count!)} ${what}`,
   ],
-  [whole('a single (.+)'), '1 $1'],
+  [whole`a single (.+)`, '1 $1'],
   [
-    whole(
-      String.raw`(exactly|only|just|precisely|(?:no |not )?more than|(?:no |not )?(?:less|fewer) than|over|under|up to|max(?:imum)?|min(?:imum)?) (\d+|one|two|three|four|five|ten) (.+)`,
-    ),
+    whole`(exactly|only|just|precisely|(?:no |not )?more than|(?:no |not )?(?:less|fewer) than|over|under|up to|max(?:imum)?|min(?:imum)?) (\d+|one|two|three|four|five|ten) (.+)`,
     ([, how, count, what]) =>
       / (?:is|are|has|have|holds?) /.test(` ${what}`) ? undefined : bounded(how!, valueOf(count!), what!),
   ],

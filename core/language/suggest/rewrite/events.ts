@@ -85,11 +85,11 @@ const stems: Readonly<Record<string, string>> = {
   releas: 'release',
 };
 
-export function eventFor(verb: string, who: string, context: ScriptContext): string | undefined {
+export function rewritePredicate(verb: string, who: string, context: ScriptContext): string | undefined {
   const { about, paths, written } = context;
   if (/breaker$/i.test(who)) return breaker.find(([words]) => words.test(verb))?.[1];
   const isDoing = /^(writ|sav|updat|stor|tak|acquir|hold|gett|gain|lead|los|releas)ing\b/.exec(verb);
-  if (isDoing) return eventFor(verb.replace(isDoing[0], `${stems[isDoing[1]!] ?? isDoing[1]}s`), who, context);
+  if (isDoing) return rewritePredicate(verb.replace(isDoing[0], `${stems[isDoing[1]!] ?? isDoing[1]}s`), who, context);
   const known = events.find(([words]) => words.test(verb));
   if (known) return known[1](about);
   const writing = /^(?:writes?|saves?|updates?|stores?|overwrites?)(?: (?:to )?(?:the |a |its )?([\w-]+))?$/.exec(verb);
@@ -156,7 +156,7 @@ interface Subject {
   reasons: readonly string[];
 }
 
-const ordinals = ['first', 'second', 'third', 'fourth', 'fifth'];
+export const ordinals = ['first', 'second', 'third', 'fourth', 'fifth'];
 
 /** @returns who it is about, and what they do: by name, by position, or as a group. */
 export function subjectIn(event: string, context: ScriptContext): Subject | undefined {
@@ -165,18 +165,18 @@ export function subjectIn(event: string, context: ScriptContext): Subject | unde
   const asked = /^(?:(?:the |a )?payment|the (?:call|request))(?= )/i;
   const { text, reasons } = resolveReference(caller ? event.replace(asked, caller) : event, context);
   const [who, verb] = splitOffName(toActiveVoice(text).replace(/^no[- ]?one(?= )/i, 'nobody'), context);
-  const does = who === undefined ? undefined : eventFor(verb.toLowerCase(), who, context);
+  const does = who === undefined ? undefined : rewritePredicate(verb.toLowerCase(), who, context);
   if (who !== undefined && does !== undefined) return { who, does, reasons };
   const members = context.names.filter((name) => !context.services.includes(name) && !/^\/|^breaker$/.test(name));
-  const [, place = '', ofOne = ''] = /^(?:the )?(first|second|third|fourth|fifth|last) (.+)$/i.exec(event) ?? [];
-  const one = place.toLowerCase() === 'last' ? members.at(-1) : members[ordinals.indexOf(place.toLowerCase())];
-  if (one !== undefined) {
-    const done = verbIn(ofOne, one, context);
+  const [, place = '', predicate = ''] = /^(?:the )?(first|second|third|fourth|fifth|last) (.+)$/i.exec(event) ?? [];
+  const member = place.toLowerCase() === 'last' ? members.at(-1) : members[ordinals.indexOf(place.toLowerCase())];
+  if (member !== undefined) {
+    const done = verbIn(predicate, member, context);
     // Finishing last means last of all the actors.
     const isLast = done === 'is done' && place.toLowerCase() === 'last';
     return done === undefined
       ? undefined
-      : { who: isLast ? 'everybody' : one, does: done, reasons: [`The ${place} one is ${one}`] };
+      : { who: isLast ? 'everybody' : member, does: done, reasons: [`The ${place} one is ${member}`] };
   }
   const [, count = '', ofAll = ''] =
     /^((?:(?:at least|at most|both|all|every(?:one|body)?|each)(?: (?:the )?(?:\d+|two|three|four|five)\b)?|(?:only |exactly |just )?(?:\d+|one|two|three|four|five)))(?: of (?:them|the [\w-]+))? (.+)$/i.exec(
@@ -202,7 +202,7 @@ function verbIn(words: string, who: string, context: ScriptContext): string | un
   const rest = words.toLowerCase().split(' ');
   return [0, 1, 2]
     .filter((at) => at < rest.length)
-    .map((at) => eventFor(rest.slice(at).join(' '), who, context))
+    .map((at) => rewritePredicate(rest.slice(at).join(' '), who, context))
     .find((other) => other !== undefined);
 }
 

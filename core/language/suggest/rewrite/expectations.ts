@@ -1,6 +1,6 @@
 import { time, type Rewrite, type ScriptContext } from './context.ts';
 import { rewriteCount } from './counts.ts';
-import { eventFor, subjectIn } from './events.ts';
+import { rewritePredicate, subjectIn } from './events.ts';
 import { inPlural, isPlural } from '../../parse/form.ts';
 import { formatTime, tokenize } from '../../parse/tokens.ts';
 
@@ -55,10 +55,10 @@ function rewriteOrder(claim: string, context: ScriptContext): Rewrite | undefine
   const [, last, first] =
     new RegExp(`^${name} (?:overwrites|writes over|clobbers|replaces) ${name}$`, 'i').exec(claim) ?? [];
   if (known(last, first)) return { text: `${last} writes after ${first} writes`, reasons: [] };
-  const rivalOf = (one: string) =>
-    context.names.length === 2 ? context.names.find((name) => name !== one.toLowerCase()) : undefined;
+  const rivalOf = (who: string) =>
+    context.names.length === 2 ? context.names.find((name) => name !== who.toLowerCase()) : undefined;
   const [, winner = '', wins = ''] = /^(?:the )?([\w-]+) (.+) first$/i.exec(claim) ?? [];
-  const won = known(winner, rivalOf(winner)) ? eventFor(wins.toLowerCase(), winner, context) : undefined;
+  const won = known(winner, rivalOf(winner)) ? rewritePredicate(wins.toLowerCase(), winner, context) : undefined;
   if (won) return { text: `${winner} ${won} before ${rivalOf(winner)} ${won}`, reasons: [] };
   const [, waiting = '', whose] =
     /^(?:the )?([\w-]+) (?:has (?:to )?wait|must wait|waits?|is blocked)(?: (?:for|by) (?:the )?([\w-]+))?$/i.exec(
@@ -75,14 +75,14 @@ function rewriteOrder(claim: string, context: ScriptContext): Rewrite | undefine
   if (!known(who, target)) return undefined;
   const waits = is.toLowerCase() === 'until' && /^(?:waits?|has to wait|must wait|is blocked|blocks)$/i.test(verb);
   if (is.toLowerCase() === 'until' && !waits) return undefined;
-  const [one, next] = [
-    waits ? eventFor('gets the lock', who, context) : eventFor(verb.toLowerCase(), who, context),
-    eventFor(does.toLowerCase(), target, context),
+  const [event, next] = [
+    waits ? rewritePredicate('gets the lock', who, context) : rewritePredicate(verb.toLowerCase(), who, context),
+    rewritePredicate(does.toLowerCase(), target, context),
   ];
-  if (one && next && /^only/i.test(is))
-    return { text: `${sentenceOf(who, one, 'never')} before ${target} ${next}`, reasons: [] };
-  return one && next
-    ? { text: `${who} ${one} ${waits ? 'after' : is.toLowerCase()} ${target} ${next}`, reasons: [] }
+  if (event && next && /^only/i.test(is))
+    return { text: `${sentenceOf(who, event, 'never')} before ${target} ${next}`, reasons: [] };
+  return event && next
+    ? { text: `${who} ${event} ${waits ? 'after' : is.toLowerCase()} ${target} ${next}`, reasons: [] }
     : undefined;
 }
 
@@ -271,13 +271,10 @@ const questions: readonly [words: RegExp, claim: string | ((context: ScriptConte
 ];
 
 /** @returns the expectation whose verdict answers a question. `isFinal` if it needs no more rewriting. */
-export function rewriteQuestion(
-  sentence: string,
-  context: ScriptContext,
-): { claim: string; isFinal: boolean } | undefined {
+function rewriteQuestion(sentence: string, context: ScriptContext): { claim: string; isFinal: boolean } | undefined {
   if (!sentence.endsWith('?')) return undefined;
   const asked = sentence.replace(/[\s?!]+$/, '').replace(/^(?:(?:so|and|but|ok|okay|now|then|hm+),? )+/i, '');
-  const [words, answer] = questions.find(([one]) => one.test(asked)) ?? [];
+  const [words, answer] = questions.find(([pattern]) => pattern.test(asked)) ?? [];
   const claim = typeof answer === 'function' ? answer(context) : answer;
   return claim === undefined ? undefined : { claim: asked.replace(words!, claim), isFinal: !claim.includes('$1') };
 }
@@ -286,7 +283,7 @@ export function rewriteQuestion(
 const acquireMs = 300;
 
 /** `bo does not wait`, `bo waits forever` */
-export function rewriteWait(claim: string, { about, names, paths, requests = {} }: ScriptContext): Rewrite | undefined {
+function rewriteWait(claim: string, { about, names, paths, requests = {} }: ScriptContext): Rewrite | undefined {
   const [, who = '', how = ''] = /^(?:the )?([\w-]+) (.+?)(?: for (?:the lock|it))?$/.exec(claim.toLowerCase()) ?? [];
   if (about !== 'take' || !names.includes(who)) return undefined;
   if (paths.length === 1 && /^(?:waits|blocks|hangs|is (?:stuck|blocked)) for ?ever$/.test(how))

@@ -1,7 +1,8 @@
+import { serverNames } from '../../../scenario/faults.ts';
 import { formatList } from '../../../text/sentence.ts';
 import type { FaultSentence } from '../../parse/faults.ts';
 import { formatTime, tokenize, type Token } from '../../parse/tokens.ts';
-import { eventFor } from './events.ts';
+import { rewritePredicate, ordinals } from './events.ts';
 import type { Rewrite, ScriptContext } from './context.ts';
 
 /** Reduces phrases to a single word of `kinds` or `isEnd`. */
@@ -102,7 +103,7 @@ export function rewriteFault(sentence: string, context: ScriptContext): Rewrite 
   for (const { kind, text: word } of tokens) {
     if (kind === 'time' || word === '-' || word === '–') continue;
     if (known.includes(word) || /^server-\d$/.test(word)) targets.push(word);
-    else if (/^(zookeeper|zk|ensemble|zookeepers)$/.test(word)) targets.push(...allServers(context));
+    else if (/^(zookeeper|zk|ensemble|zookeepers)$/.test(word)) targets.push(...serverNames(context.servers));
     else if (/^(both|everyone|everybody|all)$/.test(word)) targets.push(...context.names);
     else if (/^(leader|master|primary)$/.test(word) && context.about === 'stand' && context.names[0] !== undefined) {
       const leader = leaderAt(trigger === '' ? timesIn(tokens)?.atMs : undefined, context);
@@ -125,21 +126,15 @@ export function rewriteFault(sentence: string, context: ScriptContext): Rewrite 
   if (when.untilMs !== undefined)
     reasons.push(`From ${formatTime(atMs!)} to ${formatTime(when.untilMs)} is ${formatTime(forMs!)}`);
   const lasts = forMs !== undefined && type !== 'expire' ? ` for ${formatTime(forMs)}` : '';
-  const fault = `${type} ${formatList([...new Set(targets)])}${lasts}`;
+  const fault = `${type} ${formatList([...new Set(targets)])}`;
   const returns = tokens.some((token) => isEnd.test(token.text));
-  const example =
-    lasts !== ''
-      ? ''
-      : type === 'pause' || type === 'partition'
-        ? ' for 20 s'
-        : type === 'kill' && returns
-          ? ' for 3 s'
-          : '';
+  const defaultLength =
+    type === 'pause' || type === 'partition' ? ' for 20 s' : type === 'kill' && returns ? ' for 3 s' : '';
   const [code] = /\b5\d\d\b/.exec(rest) ?? [];
   if (code !== undefined) reasons.push(`${code} means that it fails`);
   const start = trigger !== '' ? `${trigger}: ` : `${formatTime(atMs ?? (isState.test(rest) ? 0 : 2000))}: `;
   if (atMs === undefined && isState.test(rest)) reasons.push('From the beginning means from 0 s');
-  return { text: `${start}${fault}${example}`, reasons };
+  return { text: `${start}${fault}${lasts || defaultLength}`, reasons };
 }
 
 const event =
@@ -158,7 +153,9 @@ function splitOffTrigger(sentence: string, context: ScriptContext): { trigger: s
       context,
     );
   const [, when = '', who = '', verb = '', rest = ''] = event.exec(sentence) ?? [];
-  const fault = context.names.includes(who.toLowerCase()) ? eventFor(verb.toLowerCase(), who, context) : undefined;
+  const fault = context.names.includes(who.toLowerCase())
+    ? rewritePredicate(verb.toLowerCase(), who, context)
+    : undefined;
   if (fault === undefined) return { trigger: '', rest: sentence };
   const start = / after$/i.test(when) ? when : 'when';
   return { trigger: `${start} ${who} ${fault}`, rest: rest.replace(/^(?:she|he|it|they)\b/i, who) };
@@ -233,17 +230,17 @@ function rewriteSplit(written: string, context: ScriptContext): Rewrite {
   const named = (text: string) =>
     tokenize(text).flatMap((token) => (context.names.includes(token.text) ? [token.text] : []));
   const isSplit = /\bfrom\b|\|/.test(all ?? '');
-  const [one, other] = isSplit ? [named(first), named(second)] : [[], []];
-  if (!all || one.length === 0 || other.length === 0) return { text: sentence, reasons: [] };
-  const smaller = one.length <= other.length ? one : other;
+  const [left, right] = isSplit ? [named(first), named(second)] : [[], []];
+  if (!all || left.length === 0 || right.length === 0) return { text: sentence, reasons: [] };
+  const smaller = left.length <= right.length ? left : right;
   const reasons = [
-    `Clients talk only to ${context.service ?? 'ZooKeeper'}, not to each other: this cuts off ${formatList(smaller)}, and ${formatList(smaller === one ? other : one)} can reach it`,
+    `Clients talk only to ${context.service ?? 'ZooKeeper'}, not to each other: this cuts off ${formatList(smaller)}, and ${formatList(smaller === left ? right : left)} can reach it`,
   ];
   return { text: sentence.replace(all, `partition ${formatList(smaller)}`), reasons };
 }
 
 /** `the first reply is lost` */
-export function rewriteLoss(sentence: string, { names }: ScriptContext): Rewrite | undefined {
+function rewriteLoss(sentence: string, { names }: ScriptContext): Rewrite | undefined {
   const [, trigger = '', what, target = names[0]] =
     /^(\S+ ?\S*: )?(?:the |a |one )*(?:[\w-]+'s )?(?:first |single )?(reply|answer|response|ack\w*|request|message|call)(?: (?:to|of|from) ([\w-]+))? (?:(?:is|gets|goes|was) (?:lost|dropped|missing)|(?:never|doesn't|does not) (?:arrives?|comes?|gets? (?:through|there|back|home)))(?: back)?$/i.exec(
       sentence,
@@ -259,10 +256,8 @@ export function rewriteLoss(sentence: string, { names }: ScriptContext): Rewrite
   };
 }
 
-const ordinals = ['first', 'second', 'third', 'fourth', 'fifth'];
-
 /** Replaces `the first one` and `the last backup job` with a name. */
-export function resolveOrdinals(sentence: string, { names, services }: ScriptContext): Rewrite {
+function resolveOrdinals(sentence: string, { names, services }: ScriptContext): Rewrite {
   const reasons: string[] = [];
   const members = names.filter((name) => !services.includes(name) && name !== 'breaker');
   const text = sentence.replace(
@@ -284,7 +279,7 @@ export function resolveOrdinals(sentence: string, { names, services }: ScriptCon
 }
 
 /** `zookeeper node 2` is server-2, and `2 zookeeper nodes` are server-1 and server-2. */
-export function nameServers(
+function nameServers(
   text: string,
   { names: known, about, servers, faultyServers = 0 }: ScriptContext,
   reasons: string[],
@@ -294,7 +289,7 @@ export function nameServers(
   if (others !== undefined && faultyServers > 0) {
     const count = more === '' ? 1 : tokenize(more)[0]!.value;
     if (faultyServers + count > servers) return text;
-    const names = Array.from({ length: count }, (_, at) => `server-${faultyServers + at + 1}`);
+    const names = serverNames(faultyServers + count).slice(faultyServers);
     reasons.push(`Servers have names: ${count} more ${count === 1 ? 'is' : 'are'} ${formatList(names)}`);
     return text.replace(others, formatList(names));
   }
@@ -306,7 +301,7 @@ export function nameServers(
   const [several, number] = /\b(?:all|whole)\b/.test(text) ? [] : (some.exec(text) ?? []);
   if (several !== undefined) {
     const count = tokenize(number!)[0]!.value;
-    const names = Array.from({ length: Math.min(5, count) }, (_, at) => `server-${at + 1}`);
+    const names = serverNames(Math.min(5, count));
     reasons.push(`Servers have names: ${count} of them are ${formatList(names)}`);
     return text.replace(several, formatList(names));
   }
@@ -322,10 +317,6 @@ export function nameServers(
     );
 }
 
-export function allServers({ servers }: ScriptContext): string[] {
-  return Array.from({ length: servers }, (_, at) => `server-${at + 1}`);
-}
-
 /** ZooKeeper expires sessions once per tick. */
 const tickMs = 2000;
 
@@ -334,7 +325,7 @@ const tickMs = 2000;
  *
  * @returns undefined if only the run can tell, as during a takeover or after a fault that a session may survive.
  */
-export function leaderAt(atMs: number | undefined, context: ScriptContext): string | undefined {
+function leaderAt(atMs: number | undefined, context: ScriptContext): string | undefined {
   const {
     startOrder: names = context.names,
     faults,

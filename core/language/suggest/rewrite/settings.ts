@@ -6,26 +6,17 @@ import { hostNamed, hostOfClient, hostWords } from '../../parse/services.ts';
 
 const amount = String.raw`\s*(?:[:=]|is|of|to|at|=>)?\s*(\d+(?:[.,]\d+)?)\s*([a-zµ]*)`;
 
+/** Matches a whole sentence that is a name and an amount. */
+const setting = (name: TemplateStringsArray) => new RegExp(`^${String.raw(name)}${amount}$`, 'i');
+
 /** Properties and phrases that set the session timeout; `unit` is what a number without one means. */
 const sessions: readonly [words: RegExp, unit: string][] = [
-  [new RegExp(String.raw`^(?:with )?(?:a )?[\w.-]*session[ ._-]?time[ ._-]?outs?[ ._-]?ms${amount}$`, 'i'), 'ms'],
-  [
-    new RegExp(
-      String.raw`^(?:with )?(?:a )?[\w.-]*session[ ._-]?(?:time[ ._-]?outs?|expiry|ttl|length|duration|lease)${amount}$`,
-      'i',
-    ),
-    's',
-  ],
-  [
-    new RegExp(String.raw`^(?:the )?sessions? (?:lasts?|expires? after|times? out after|ends? after)${amount}$`, 'i'),
-    's',
-  ],
-  [
-    new RegExp(String.raw`^(?:with )?(?:a )?lease[ ._-]?(?:duration|timeout|time|length)(?:seconds)?${amount}$`, 'i'),
-    's',
-  ],
-  [new RegExp(String.raw`^(?:with )?(?:a )?lease(?: ttl)?${amount}$`, 'i'), 's'],
-  [new RegExp(String.raw`^(?:the )?(?:heartbeat|liveness|failure[ -]detection)[ ._-]?timeout${amount}$`, 'i'), 's'],
+  [setting`(?:with )?(?:a )?[\w.-]*session[ ._-]?time[ ._-]?outs?[ ._-]?ms`, 'ms'],
+  [setting`(?:with )?(?:a )?[\w.-]*session[ ._-]?(?:time[ ._-]?outs?|expiry|ttl|length|duration|lease)`, 's'],
+  [setting`(?:the )?sessions? (?:lasts?|expires? after|times? out after|ends? after)`, 's'],
+  [setting`(?:with )?(?:a )?lease[ ._-]?(?:duration|timeout|time|length)(?:seconds)?`, 's'],
+  [setting`(?:with )?(?:a )?lease(?: ttl)?`, 's'],
+  [setting`(?:the )?(?:heartbeat|liveness|failure[ -]detection)[ ._-]?timeout`, 's'],
 ];
 
 /** `session.timeout.ms=45000`, `leaseDuration: 15s`, `sessions expire after 8 s`. */
@@ -62,7 +53,7 @@ export function rewriteSetting(sentence: string, { about, names, service }: Scri
       sentence,
     ) ?? [];
   if (runsOut !== undefined) return { text: `ttl ${runsOut}`, reasons: [] };
-  const [, number = '', unit = ''] = new RegExp(`^(?:with )?(?:a )?ttl${amount}$`, 'i').exec(sentence) ?? [];
+  const [, number = '', unit = ''] = setting`(?:with )?(?:a )?ttl`.exec(sentence) ?? [];
   if (number !== '' && about !== 'take' && about !== undefined)
     return { text: `session timeout ${number} ${unit || 's'}`, reasons: [] };
   const [, servers] =
@@ -131,8 +122,8 @@ function rewriteServiceFault(sentence: string, { service, names }: ScriptContext
   const parts = new RegExp(`^(?:(?:at )?(${time})[:,]? |([^:]+): )?(.+?)(?: for (${time}))?(?: at (${time}))?$`, 'i');
   const [, first, event, what = '', lasts = '2 s', last] = parts.exec(sentence) ?? [];
   const when = first ?? event ?? last ?? '2 s';
-  const [, one, other] = /^(?:sigterm ([\w-]+)|([\w-]+) (?:gets|receives) (?:a )?sigterm)$/i.exec(what) ?? [];
-  const who = (one ?? other)?.toLowerCase();
+  const [, target, other] = /^(?:sigterm ([\w-]+)|([\w-]+) (?:gets|receives) (?:a )?sigterm)$/i.exec(what) ?? [];
+  const who = (target ?? other)?.toLowerCase();
   if (who !== undefined && names.includes(who)) return `${when}: terminate ${who}`;
   const [, outage] = outages.find(([words]) => new RegExp(`^(?:${words})$`, 'i').test(what)) ?? [];
   return service && outage && `${when}: ${outage} for ${lasts}`;
