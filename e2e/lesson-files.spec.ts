@@ -23,7 +23,7 @@ test('of a lesson whose file cannot be had the page says so, and leads to the ot
   await page.route(`**/assets/lesson-${id}-*.js`, (route) => route.abort());
   await page.goto(`explore.html#/${id}/${variants[0]!.id}`);
   await expect(page.getByRole('alert')).toContainText('could not be loaded');
-  await page.getByRole('link', { name: 'See what there is' }).click();
+  await page.getByRole('link', { name: 'See all lessons' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('See why it broke.');
 });
 

@@ -118,6 +118,6 @@ test('a node is cut off from everyone, and one undo takes all of it back', async
 test('a set that is not there is said so, with the way to those that are', async ({ page }) => {
   await page.goto('#/playground/time-machines');
   await expect(page.getByText(/there is no lesson/i)).toBeVisible();
-  await page.getByRole('link', { name: 'See what there is' }).click();
+  await page.getByRole('link', { name: 'Open the playground' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Playground');
 });

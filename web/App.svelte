@@ -50,7 +50,7 @@
   {#await here.arrive() catch}
     <Problem
       sentence="This lesson could not be loaded: there may be no network just now. Reload the page to try again."
-      offer={{ text: 'See what there is', hash: './' }}
+      offer={{ text: 'See all lessons', hash: './' }}
     />
   {/await}
 {:else if here.address.page === 'problem'}

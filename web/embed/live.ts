@@ -8,10 +8,12 @@ import { tried } from '../run/reader-turn.ts';
 import type { FigureRun, LessonFigures, FigureTurn } from '../build/figures.ts';
 import { wordsIn } from './attributes.ts';
 
-/** Runs a lesson in the page: somebody else's may not have our worker. What `embed/LESSON-live.js` exports. */
+/**
+ * Runs a lesson on the main thread, since another site may not allow our worker. The export of `embed/LESSON-live.js`.
+ */
 export function live(lesson: Lesson) {
   return {
-    /** The told run as the reader has changed it. @returns its figure, and what is said to the try, as HTML. */
+    /** Simulates the story's run with the reader's change. @returns its figure, and the story's reply as HTML. */
     attempt({ id }: FigureRun, { knob, stepMs, knobs, answers }: FigureTurn, valueMs: number, endMs: number) {
       const oneLess: Knobs = { [knob]: valueMs - stepMs };
       const task = { kind: 'try', endMs, answers, oneLess } as const;
@@ -45,7 +47,7 @@ export interface LessonFile {
   default: LessonFigures;
   /** All other variants, by id. */
   variants: () => Promise<{ default: Readonly<Record<string, FigureRun>> }>;
-  /** The simulator, for a reader who takes part. */
+  /** The simulator, loaded when the reader changes the run. */
   live: () => Promise<{ default: ReturnType<typeof live> }>;
   /** The address of the file. */
   from: string;

@@ -1,6 +1,6 @@
 /** What chats and social networks show for a link: the tags in a page's head, and the picture. */
 import type { Figure } from '../../../core/frame/figure/figure.ts';
-import { wrapLines } from '../../../core/frame/figure/lines.ts';
+import { wrapLines } from '../../../core/frame/figure/shape.ts';
 import { svgOf } from '../../../core/frame/figure/svg.ts';
 import { type Markup, markup, trusted } from '../../html.ts';
 import { untilAnswer } from '../cards.ts';
