@@ -32,7 +32,7 @@ export const breakerOutcome: OutcomeReader = (trace, judged) => {
 function stuck(trace: Trace): OutcomeNote[] {
   const { verdict, measured = 0 } = stuckHalfOpen(noticesMs)(trace);
   const answer = `yes, ${formatDuration(measured)} after the service is back`;
-  const heading = 'The service is back, but the breaker stays half-open for good.';
+  const heading = ['The service is back', 'but the breaker stays half-open for good.'];
   return verdict === 'holds' ? [topic('stuck', 'Still half-open')('harm', answer, heading)] : [];
 }
 
@@ -56,7 +56,7 @@ function missedOutage(trace: Trace, { goal }: LessonFindings): OutcomeNote[] {
   if (goal.verdict !== 'broken') return after && goal.measured! > 0 ? [note('well', `after ${after}`)] : [];
   if (after) return [note('harm', `only after ${after}`, `The breaker takes ${after} to notice the outage.`, atMs)];
   const isOutage = !breakerSteps(trace).some(({ seq, to }) => seq === goal.records?.[0] && to === 'open');
-  return isOutage ? [note('harm', 'no', 'The service is down, and the breaker never opens.', atMs)] : [];
+  return isOutage ? [note('harm', 'no', ['The service is down', 'and the breaker never opens.'], atMs)] : [];
 }
 
 /** A breaker that opened for a reason refuses calls for a while after the outage, too. That is its price, and no harm. */
@@ -69,5 +69,5 @@ function refusals(trace: Trace, { goal }: LessonFindings): OutcomeNote {
   const price = `The breaker opens, and still refuses ${counted(count, 'calls')} after the service is back.`;
   if (!early || goal.measured !== undefined || isIn(outagesOf(trace, 'service'), early.atMs))
     return count === 0 ? note('well', answer) : note('open', answer, price, refusing[0]!.atMs);
-  return note('harm', answer, `The breaker opens in front of a healthy service, ${at(early.atMs)}.`, early.atMs);
+  return note('harm', answer, ['The breaker opens in front of a healthy service', `${at(early.atMs)}.`], early.atMs);
 }

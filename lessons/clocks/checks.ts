@@ -98,5 +98,5 @@ export const lastWrite: OutcomeReader = (trace) => {
   if (goal.didNotOccur) return [note('harm', 'no, it never arrives', `${what} never reaches the store.`)];
   const older =
     goal.unit === 'ms' && goal.measured ? `looks ${formatDuration(goal.measured)} older` : 'doesn’t look newer';
-  return [note('harm', `no, its stamp ${older}`, `${what} is written last, but it’s lost.`, timeOf(trace, goal))];
+  return [note('harm', `no, its stamp ${older}`, [`${what} is written last`, 'but it’s lost.'], timeOf(trace, goal))];
 };

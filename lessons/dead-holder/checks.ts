@@ -74,7 +74,7 @@ export const lostAlive: OutcomeReader = (trace, { goal }) => {
   if (atMs !== undefined) {
     const place = placesOf(trace).find(({ gone }) => gone?.seq === found.records?.[0]);
     const name = place ? who(place.who) : 'the holder';
-    return [note('harm', `yes, ${at(atMs)}`, `${name} is alive, but loses the lock ${at(atMs)}.`, atMs)];
+    return [note('harm', `yes, ${at(atMs)}`, [`${name} is alive`, `but loses the lock ${at(atMs)}.`], atMs)];
   }
   const hasHeld = stepsInto(trace, 'bo/lock', 'held').length > 0;
   const isOut = goal.verdict === 'broken' && !hasHeld && stuckInLine(trace, { goal, inTime: goal })[0]!.is !== 'harm';
@@ -88,7 +88,7 @@ export const turnSpoiled: OutcomeReader = (trace, { goal }) => {
   const { verdict, measured = 0 } = boGetsHisTurn(trace);
   if (!got || goal.verdict !== 'broken' || verdict !== 'broken') return [];
   const note = topic('turn', 'Bo’s turn');
-  if (measured <= patienceMs) return [note('harm', 'cut short', 'Bo gets the lock, but doesn’t finish his work.')];
+  if (measured <= patienceMs) return [note('harm', 'cut short', ['Bo gets the lock', 'but doesn’t finish his work.'])];
   return [
     note(
       'harm',

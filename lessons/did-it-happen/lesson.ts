@@ -98,8 +98,8 @@ function toldOfPayment(payer: string, bank: string): OutcomeReader {
     if (toldOfCharge(payer, bank)(trace).verdict !== 'broken')
       return [note(hasWorked ? 'well' : 'plain', answer, undefined, told.atMs)];
     const heading = hasWorked
-      ? 'Ana is told it worked, but she hasn’t paid.'
-      : 'Ana is told it failed, but she has paid.';
+      ? ['Ana is told it worked', 'but she hasn’t paid.']
+      : ['Ana is told it failed', 'but she has paid.'];
     return [note('harm', answer, heading, told.atMs)];
   };
 }

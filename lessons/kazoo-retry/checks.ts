@@ -40,5 +40,5 @@ export function callsInTime(caller: string, knob: string, ending: Ending = 'anyt
 
 export const customerLeaves: OutcomeReader = (trace) =>
   stepsInto(trace, 'asker', 'gone').map(({ atMs }) =>
-    topic('left', 'Bo leaves')('harm', at(atMs), `Bo leaves ${at(atMs)}, without his page.`, atMs),
+    topic('left', 'Bo leaves')('harm', at(atMs), [`Bo leaves ${at(atMs)}`, 'without his page.'], atMs),
   );

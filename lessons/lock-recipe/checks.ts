@@ -96,7 +96,7 @@ export const lostUpdate: OutcomeReader = (trace) => {
   const note = topic('lost-update', 'Lost update');
   const [lost] = lostUpdatesIn(trace);
   if (!lost) return [no(trace, note, 'Every sale counts.')];
-  const heading = `${who(lost.who)} writes over ${who(lost.over)}, ${at(lost.atMs)}.`;
+  const heading = [`${who(lost.who)} writes over ${who(lost.over)}`, `${at(lost.atMs)}.`];
   return [note('harm', `yes, ${at(lost.atMs)}`, heading, lost.atMs)];
 };
 

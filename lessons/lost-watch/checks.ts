@@ -54,7 +54,7 @@ export const latestPrice: OutcomeReader = (trace, { goal, inTime }) => {
   const note = topic('price', 'Ana learns the new price');
   if (goal.verdict === 'broken') {
     const atMs = timeOf(trace, goal) ?? 0;
-    return [note('harm', 'never', `The price changes ${at(atMs)}, and Ana never hears of it.`, atMs)];
+    return [note('harm', 'never', [`The price changes ${at(atMs)}`, 'and Ana never hears of it.'], atMs)];
   }
   const atMs = timeOf(trace, inTime);
   if (atMs === undefined) return [note('open', 'the run doesn’t show it', 'The run doesn’t show Ana a new price.')];

@@ -50,5 +50,5 @@ export const lastBook: OutcomeReader = (trace, { goal }) => {
   if (verdict === 'holds')
     return [note('well', answer, sold === 0 ? 'The book is in stock.' : 'The book is sold once.')];
   const atMs = timeOf(trace, goal)!;
-  return [note('harm', answer, sold > 1 ? `Two people pay for one book, ${at(atMs)}.` : `${why}.`, atMs)];
+  return [note('harm', answer, sold > 1 ? ['Two people pay for one book', `${at(atMs)}.`] : `${why}.`, atMs)];
 };

@@ -111,5 +111,5 @@ export const storm: OutcomeReader = (trace, { goal }) => {
   const again = topic('recovers', 'Answered once the model has been well for 30 s');
   const answer = `${goal.measured}% of questions`;
   if (goal.verdict === 'holds') return [again('well', answer, 'The model recovers.'), ...notes];
-  return [again('harm', answer, 'The model is well again, but most questions still get no answer.'), ...notes];
+  return [again('harm', answer, ['The model is well again', 'but most questions still get no answer.']), ...notes];
 };

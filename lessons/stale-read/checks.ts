@@ -120,7 +120,7 @@ export const parcelAddress: OutcomeReader = (trace, { goal }) => {
   const stale = staleMs === undefined ? no(trace, read) : read('open', `yes, ${at(staleMs)}`, undefined, staleMs);
   const atMs = timeOf(trace, goal);
   if (atMs !== undefined)
-    return [note('harm', 'the old address', `Bo ships to the old address, ${at(atMs)}.`, atMs), stale];
+    return [note('harm', 'the old address', ['Bo ships to the old address', `${at(atMs)}.`], atMs), stale];
   const sent = stepsWith(trace, 'acts')[0];
   if (sent) return [note('well', 'the latest address', 'Bo ships to the latest address.', sent.atMs), stale];
   return [

@@ -50,7 +50,7 @@ export const eachLock: OutcomeReader = (trace) => {
       return note(
         'harm',
         `a late write, ${at(atMs)}`,
-        `${who(writer)} writes late, with ${namesOf(isWrittenLate)}.`,
+        [`${who(writer)} writes late`, `with ${namesOf(isWrittenLate)}.`],
         atMs,
       );
     if (!isComplete(trace)) return note('open', 'no late write so far');

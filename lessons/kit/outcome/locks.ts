@@ -18,7 +18,7 @@ export const lateWrite: OutcomeReader = (trace) => {
   const writes = writesOf(trace);
   const [late, refused, last] = [writes.find(isLate), writes.find(({ isAccepted }) => !isAccepted), writes.at(-1)];
   if (late) {
-    const heading = `${describeLateWrite(who(late.who), who(late.lateAfter))}, ${at(late.atMs)}.`;
+    const heading = [`${describeLateWrite(who(late.who), who(late.lateAfter))}`, `${at(late.atMs)}.`];
     return [note('harm', `yes, ${at(late.atMs)}`, heading, late.atMs)];
   }
   if (refused)
@@ -39,9 +39,9 @@ export const stuckInLine: OutcomeReader = (trace) => {
   if (!waiting) return [no(trace, note)];
   const name = who(waiting.who);
   if (holding && heldWhileHung(trace).verdict === 'holds')
-    return [note('harm', `${name}, for good`, `${who(holding.who)} hangs, and ${name} never gets the lock.`)];
+    return [note('harm', `${name}, for good`, [`${who(holding.who)} hangs`, `and ${name} never gets the lock.`])];
   if (handedOn()(trace).verdict === 'broken')
-    return [note('harm', `${name}, for good`, `The lock is free, but ${name} never gets it.`)];
+    return [note('harm', `${name}, for good`, ['The lock is free', `but ${name} never gets it.`])];
   return [note('open', `${name}, when the run ends`, `${name} is still waiting when the run ends.`)];
 };
 

@@ -3,18 +3,17 @@ import type { Finding } from '../../../core/check/verdict.ts';
 import { counted, formatCount } from '../../../core/text/count.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import { whoIs } from '../../../core/text/names.ts';
-import { capitalize } from '../../../core/text/sentence.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import type { OutcomeFact, OutcomeNote, OutcomeReader } from './outcome.ts';
 
 /** @returns a function that words the possible answers to one question, such as `Late write`. */
 export function topic(id: string, label: string) {
-  return (is: OutcomeFact['is'], answer: string, heading?: string, atMs?: number): OutcomeNote => ({
+  return (is: OutcomeFact['is'], answer: string, heading?: string | readonly string[], atMs?: number): OutcomeNote => ({
     id,
     says: `${label}: ${answer}`,
     is,
-    ...(heading !== undefined && { heading: capitalize(heading) }),
+    ...(heading !== undefined && { heading: [heading].flat() }),
     ...(atMs !== undefined && { atMs: Math.round(atMs) }),
   });
 }

@@ -1,11 +1,14 @@
 import { isComplete } from '../../../core/facts/steps.ts';
 import type { Check, Finding } from '../../../core/check/verdict.ts';
+import { capitalize } from '../../../core/text/sentence.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 
 /** What happened in a run, in a reader's words. Claims say what a lesson expects; this says what came of it. */
 export interface RunOutcome {
   /** A short heading: `Ana writes over Bo, at 22 s.` */
   says: string;
+  /** The same in two parts, of which the first names the harm and is empty if there is none. */
+  parts: readonly [harm: string, rest: string];
   isHarmed: boolean;
   facts: readonly OutcomeFact[];
 }
@@ -25,7 +28,8 @@ export interface OutcomeFact {
 
 /** A fact, with the sentence that heads the outcome if no other fact matters more. */
 export interface OutcomeNote extends OutcomeFact {
-  heading?: string;
+  /** Its clauses, which are joined with commas. For harm, Explore highlights the first. */
+  heading?: readonly string[];
 }
 
 /** What a lesson's own checks found; `unknown` where it has none. */
@@ -46,21 +50,28 @@ interface Described {
 export function whatHappened({ outcome, story }: Described, trace: Trace): RunOutcome {
   const judged = { goal: story?.goal(trace) ?? unknown, inTime: story?.inTime?.(trace) ?? unknown };
   const notes = outcome.flatMap((read) => read(trace, judged));
+  const parts = headingOf(notes, isComplete(trace));
   return {
-    says: headingOf(notes, isComplete(trace)),
+    says: parts.join(''),
+    parts,
     isHarmed: notes.some(({ is }) => is === 'harm'),
     facts: notes.map(({ heading: _, ...fact }) => fact),
   };
 }
 
-function headingOf(notes: readonly OutcomeNote[], isWhole: boolean): string {
+function headingOf(notes: readonly OutcomeNote[], isWhole: boolean): RunOutcome['parts'] {
   const headed = notes.filter(({ heading }) => heading !== undefined);
-  const harm = headed.find(({ is }) => is === 'harm');
-  if (harm) return harm.heading!;
+  const [harm, ...rest] = headed.find(({ is }) => is === 'harm')?.heading ?? [];
+  if (harm === undefined) return ['', harmlessHeading(notes, headed, isWhole)];
+  return rest.length === 0 ? [capitalize(harm), ''] : [`${capitalize(harm)},`, ` ${rest.join(', ')}`];
+}
+
+function harmlessHeading(notes: readonly OutcomeNote[], headed: readonly OutcomeNote[], isWhole: boolean): string {
+  const sentence = (note?: OutcomeNote) => capitalize(note?.heading?.join(', ') ?? '');
   if (!isWhole) return 'No harm so far. The run was stopped early.';
   const open = headed.find(({ is }) => is === 'open');
   // “No harm done” would be too much to say of a run in which something is still amiss.
-  if (open) return open.heading!;
+  if (open) return sentence(open);
   const isJudged = notes.some(({ is }) => is === 'well');
-  return [isJudged && 'No harm done.', headed[0]?.heading].filter(Boolean).join(' ') || 'The run is over.';
+  return [isJudged && 'No harm done.', sentence(headed[0])].filter(Boolean).join(' ') || 'The run is over.';
 }

@@ -43,7 +43,7 @@ export const stillListed: OutcomeReader = (trace, { goal }) => {
   if (atMs === undefined) return [note('harm', 'no, she was never listed', 'Nobody ever finds Ana.')];
   const isUnaware = registeredInVain(trace).verdict === 'holds';
   const heading = isUnaware
-    ? `Ana is running, but nobody finds her after ${formatDuration(atMs)}.`
-    : `Ana drops off the list ${at(atMs)}, for good.`;
+    ? ['Ana is running', `but nobody finds her after ${formatDuration(atMs)}.`]
+    : [`Ana drops off the list ${at(atMs)}`, 'for good.'];
   return [note('harm', `no, her entry is deleted ${at(atMs)}`, heading, atMs)];
 };

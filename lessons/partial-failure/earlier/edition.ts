@@ -81,11 +81,12 @@ const toldOfChange: OutcomeReader = (trace) => {
   const { measured: count } = goal;
   const have = `${['no server', 'one server', 'two servers'][count] ?? 'all three'} ${count > 1 ? 'have' : 'has'} the change`;
   const answer = count === 0 ? 'none' : String(count);
-  if (goal.verdict === 'holds') return [heard, servers('well', answer, `Ana is told ${word}, and ${have}.`)];
+  if (goal.verdict === 'holds') return [heard, servers('well', answer, [`Ana is told ${word}`, `and ${have}.`])];
   const atMs = timeOf(trace, goal)!;
-  if (goal.records?.[0] === settled.seq) return [heard, servers('harm', answer, `Ana is told ${word}, but ${have}.`)];
+  if (goal.records?.[0] === settled.seq)
+    return [heard, servers('harm', answer, [`Ana is told ${word}`, `but ${have}.`])];
   const undone = topic('undone', 'Undo of a change that was never made');
-  const heading = `A server undoes a change it never made, ${at(atMs)}.`;
+  const heading = ['A server undoes a change it never made', `${at(atMs)}.`];
   return [undone('harm', `yes, ${at(atMs)}`, heading, atMs), heard, servers('plain', answer)];
 };
 

@@ -16,9 +16,7 @@
   const { run, visit, onundo, onwhatif }: Props = $props();
   const { found, player } = $derived(visit);
 
-  const says = $derived(found?.outcome.says ?? '');
-  /** The first clause names the harm. */
-  const harm = $derived(found?.outcome.isHarmed ? (/^.*?[,.:](?= |$)/.exec(says)?.[0] ?? says) : '');
+  const [harm, rest] = $derived(found?.outcome.parts ?? ['', '']);
   const lanes = $derived(found ? pressable(found) : []);
   const either = new Intl.ListFormat('en-GB', { type: 'disjunction' });
   const targets = $derived(
@@ -41,9 +39,9 @@
 <div class="says">
   <h1 tabindex="-1" bind:this={heading}>
     <span class="unseen">{run.lesson.title}:</span>
-    <em>{harm}</em>{says.slice(harm.length)}
+    <em>{harm}</em>{rest}
   </h1>
-  <p class="unseen" role="status">{visit.drag.isActive ? '' : says}</p>
+  <p class="unseen" role="status">{visit.drag.isActive ? '' : harm + rest}</p>
   {#if visit.loader.problem}
     <p role="alert">This run could not be made: {visit.loader.problem}.</p>
   {:else if found}
