@@ -155,17 +155,9 @@ function slider(
   { label, minMs, maxMs, stepMs, value }: FigureTurn & { value: number },
   moved: (value: number) => void,
 ) {
-  const element = document.createElement('label');
-  const [text, input] = [document.createElement('span'), document.createElement('input')];
-  Object.assign(input, {
-    type: 'range',
-    min: String(minMs),
-    max: String(maxMs),
-    step: String(stepMs),
-    ariaLabel: label,
-  });
-  element.append(text, input);
-  element.hidden = true;
+  const text = make('span', {});
+  const input = make('input', { type: 'range', min: `${minMs}`, max: `${maxMs}`, step: `${stepMs}`, ariaLabel: label });
+  const element = make('label', { hidden: true }, text, input);
 
   function updateLabel(): void {
     input.ariaValueText = `${input.valueAsNumber / 1000} s`;

@@ -1,9 +1,7 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
-import { escaped } from '../../core/frame/figure/svg.ts';
+import { elementsOf, escaped, markupOf } from '../../core/frame/figure/svg.ts';
 import { askingFor } from '../../lessons/kit/choose.ts';
 import { formatAddress, type RunAddress } from '../address/address.ts';
-import { shapesOf } from '../../core/frame/figure/layout.ts';
-import type { Shape } from '../../core/frame/figure/shape.ts';
 
 /**
  * The HTML that embeds a run in another page: the script, and the element with a fallback picture.
@@ -59,35 +57,26 @@ const room = { width: 680, height: 440 };
  * that are legible on light and dark backgrounds.
  */
 function posterOf(figure: Figure, nowMs: number, title: string): string {
-  const shapes = shapesOf(figure, { ...room, nowMs }).map(elementOf);
+  const shapes = elementsOf(figure, { ...room, nowMs }, paintOf).map(markupOf);
   return (
     `<svg xmlns="http://www.w3.org/2000/svg" role="img" aria-label="${escaped(title)}" display="block" ` +
     `width="100%" height="${room.height}" viewBox="0 0 ${room.width} ${room.height}">${shapes.join('')}</svg>`
   );
 }
 
-function elementOf(shape: Shape): string {
-  if (shape.is === 'text') {
-    const { x, y, size, anchor, look, text } = shape;
-    const weight = look.includes('strong') ? ' font-weight="700"' : '';
-    const end = anchor === 'start' ? '' : ` text-anchor="${anchor}"`;
-    return `<text x="${x}" y="${y}" font-size="${size}" fill="currentColor"${weight}${end}>${escaped(text)}</text>`;
-  }
-  if (shape.is === 'path') return `<path d="${shape.d}"${inkOf(shape.look)}/>`;
-  if (shape.is !== 'rect') return '';
-  const { x, y, width, height, radius, look } = shape;
-  return `<rect x="${x}" y="${y}" width="${width}" height="${height}" rx="${radius}"${inkOf(look)}/>`;
+/** An approximation of looks.ts in attributes. */
+function paintOf(is: string, look: string): Paint {
+  const words = look.split(' ');
+  if (is === 'text') return { fill: 'currentColor', ...(words.includes('strong') && { 'font-weight': 700 }) };
+  const firstIn = <T>(table: Readonly<Record<string, T>>) => table[words.find((word) => word in table) ?? ''];
+  const [colour = 'currentColor', opacity, stroke] = [firstIn(colours), firstIn(fills), firstIn(strokes)] as const;
+  return {
+    ...(opacity === undefined ? { fill: 'none' } : { fill: colour, 'fill-opacity': opacity }),
+    ...(stroke && { stroke: colour, ...stroke }),
+  };
 }
 
-/** An approximation of looks.ts in attributes. */
-function inkOf(look: string): string {
-  const words = look.split(' ');
-  const colour = words.map((word) => colours[word]).find((other) => other !== undefined) ?? 'currentColor';
-  const filled = words.map((word) => fills[word]).find((other) => other !== undefined);
-  const drawn = words.map((word) => strokes[word]).find((other) => other !== undefined);
-  const fill = filled === undefined ? ' fill="none"' : ` fill="${colour}" fill-opacity="${filled}"`;
-  return drawn === undefined ? fill : `${fill} stroke="${colour}" ${drawn}`;
-}
+type Paint = Readonly<Record<string, string | number>>;
 
 const colours: Readonly<Record<string, string>> = {
   holds: '#009e73',
@@ -105,14 +94,14 @@ const fills: Readonly<Record<string, number>> = {
   under: 0.28,
   ground: 0.15,
 };
-const strokes: Readonly<Record<string, string>> = {
-  hair: 'stroke-opacity="0.2"',
-  paper: 'stroke-opacity="0.4"',
-  thinly: 'stroke-width="1.25"',
-  thick: 'stroke-width="3"',
-  hatch: 'stroke-width="3"',
-  line: 'stroke-width="2"',
-  dashed: 'stroke-width="1.5" stroke-dasharray="4 4"',
-  hollow: 'stroke-width="1.5"',
-  ground: 'stroke-width="1.5"',
+const strokes: Readonly<Record<string, Paint>> = {
+  hair: { 'stroke-opacity': 0.2 },
+  paper: { 'stroke-opacity': 0.4 },
+  thinly: { 'stroke-width': 1.25 },
+  thick: { 'stroke-width': 3 },
+  hatch: { 'stroke-width': 3 },
+  line: { 'stroke-width': 2 },
+  dashed: { 'stroke-width': 1.5, 'stroke-dasharray': '4 4' },
+  hollow: { 'stroke-width': 1.5 },
+  ground: { 'stroke-width': 1.5 },
 };

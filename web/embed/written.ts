@@ -18,16 +18,12 @@ export function written(text: string, read: AttributeReader): EmbeddedFigure {
   const variant = { id: 'text', title: says, knobs: {}, figure: played.figure! };
   const caption = read('caption') ?? played.script.title;
   // A text has no story, so the figure stops at each decisive event and ends with the verdict.
-  const course = stopsFor(
-    read,
-    { id: 'text', title: says, seed: 7, told: { ...variant, figure: { ...variant.figure } }, beats: [] },
-    variant,
-  );
+  const lesson = { id: 'text', title: says, seed: 7, told: { ...variant, figure: { ...variant.figure } }, beats: [] };
   return {
-    ...course,
+    ...stopsFor(read, lesson, variant),
     figure: variant.figure,
     title: caption ?? says,
     href: null,
-    ...(caption !== undefined && { caption }),
+    caption: caption ?? null,
   };
 }

@@ -1,7 +1,8 @@
 import { prefersReducedMotion } from 'svelte/motion';
+import type { Interval } from '../../core/frame/figure/spans.ts';
 import { countUntil } from '../../core/frame/reading/timeline.ts';
 import type { NarratedIndex } from '../../core/frame/narration/moments.ts';
-import { idleOf, paceOf, type Idle, type Pace, speedAt } from '../../core/frame/time/pace.ts';
+import { idleOf, paceOf, type Pace, speedAt } from '../../core/frame/time/pace.ts';
 
 /** The most time that one tick may cover, so that a tab that was asleep doesn't jump to the end. */
 const longestTickMs = 100;
@@ -112,7 +113,7 @@ export interface Playback {
   endMs: number;
   pace: Pace;
   /** Stretches in which nothing visible happens, in ascending order; none by default. */
-  idle?: readonly Idle[];
+  idle?: readonly Interval[];
   /** Decisive instants; ascending. */
   stopsMs: readonly number[];
 }

@@ -2,30 +2,27 @@
 
 const prefix = 'zootrope:';
 
+/** Storage may be blocked or full, as in a private window. Pages work without it. */
+function tryStorage<T>(access: () => T): T | undefined {
+  try {
+    return access();
+  } catch {
+    return undefined;
+  }
+}
+
 /** @returns the stored value, or null if there is none or storage is unavailable. */
 export function readStored(key: string): string | null {
-  try {
-    return localStorage.getItem(prefix + key);
-  } catch {
-    return null;
-  }
+  return tryStorage(() => localStorage.getItem(prefix + key)) ?? null;
 }
 
 export function storedKeys(start: string): string[] {
-  try {
-    const keys = Object.keys(localStorage).filter((key) => key.startsWith(prefix + start));
-    return keys.map((key) => key.slice(prefix.length));
-  } catch {
-    return [];
-  }
+  const keys = tryStorage(() => Object.keys(localStorage)) ?? [];
+  return keys.filter((key) => key.startsWith(prefix + start)).map((key) => key.slice(prefix.length));
 }
 
 export function writeStored(key: string, value: string): void {
-  try {
-    localStorage.setItem(prefix + key, value);
-  } catch {
-    // Storage may be unavailable in a private window. The page works without it.
-  }
+  tryStorage(() => localStorage.setItem(prefix + key, value));
 }
 
 /** For each beat, in the order of the story: its number, then those of the beats that it has replaced. */
@@ -47,19 +44,12 @@ export function markSeen(lesson: string, beats: BeatNumbers, at: number): void {
  * @param source what the value was computed from. A new release of the site may change it, which invalidates the value.
  */
 export function cacheInTab(key: string, source: unknown, value: unknown): void {
-  try {
-    sessionStorage.setItem(prefix + key, JSON.stringify({ source: JSON.stringify(source), value }));
-  } catch {
-    // Storage may be unavailable in a private window. The page works without it.
-  }
+  tryStorage(() => sessionStorage.setItem(prefix + key, JSON.stringify({ source: JSON.stringify(source), value })));
 }
 
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the caller knows what it stored
 export function readFromTab<T>(key: string, source: unknown): T | undefined {
-  try {
-    const found = JSON.parse(sessionStorage.getItem(prefix + key) ?? '{}') as { source?: string; value?: T };
-    return found.source === JSON.stringify(source) ? found.value : undefined;
-  } catch {
-    return undefined;
-  }
+  const read = () => JSON.parse(sessionStorage.getItem(prefix + key) ?? '{}') as { source?: string; value?: T };
+  const found = tryStorage(read);
+  return found?.source === JSON.stringify(source) ? found.value : undefined;
 }

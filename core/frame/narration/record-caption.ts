@@ -13,7 +13,7 @@ export interface RecordCaption {
   other: string;
 }
 
-export function captionOf(record: TraceRecord, words: Words, owners: ReadonlyMap<string, string>): RecordCaption {
+export function captionRecord(record: TraceRecord, words: Words, owners: ReadonlyMap<string, string>): RecordCaption {
   const owner = (session: string) => owners.get(session) ?? 'some-client';
   switch (record.kind) {
     case 'step':

@@ -7,7 +7,7 @@ import { type Words, wordsFor } from '../reading/words.ts';
 import type { Sessions } from '../../facts/sessions.ts';
 import { firedTimer, type Lives } from '../views/statechart-life.ts';
 import { countUntil, createStringTable } from '../reading/timeline.ts';
-import { isNarrated, captionOf } from './record-caption.ts';
+import { isNarrated, captionRecord } from './record-caption.ts';
 
 /** The cause of each record, in typed arrays indexed by `seq` to keep it small. */
 export interface CauseIndex {
@@ -48,7 +48,7 @@ export function whyOf({ records }: Trace, words: Words, { owners }: Sessions, li
   const causeOf = causeFinder(lives);
   records.forEach((record, seq) => {
     const cause = causeOf(record);
-    const { caption, other } = captionOf(record, words, owners);
+    const { caption, other } = captionRecord(record, words, owners);
     why.causes[seq] = cause?.seq ?? -1;
     why.waited[seq] = cause?.waited ? 1 : 0;
     why.atMs[seq] = record.atMs;

@@ -17,11 +17,6 @@ export function wordsFor(words: Words, actor: string, state: string): StateWords
   return words[actor]?.[path] ?? { mark: 'other', word: spaced(path.slice(path.lastIndexOf('.') + 1)) };
 }
 
-/** @returns whether an actor holds something in this state, or may still hold it. */
-export function mayHold({ mark }: StateWords): boolean {
-  return mark === 'holds' || mark === 'doubtful';
-}
-
 /** `is half-open` → `half-open`, for use without a name. */
 export function alone({ mark, word }: StateWords): StateWords {
   return { mark, word: word.replace(/^is /, '') };

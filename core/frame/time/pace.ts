@@ -1,3 +1,4 @@
+import type { Interval } from '../figure/spans.ts';
 import type { NarratedIndex } from '../narration/moments.ts';
 
 /**
@@ -30,23 +31,20 @@ export function speedAt({ stopsMs }: Pace, atMs: number): number {
   return intervalMs / Math.min(longestOnScreenMs, leastMs + lengthShare * intervalMs);
 }
 
-/** An interval in which nothing visible happens. */
-export interface Idle {
-  fromMs: number;
-  toMs: number;
-}
-
 /** An idle interval must be longer than both this and this fraction of the run. */
 const leastMs = 1000;
 const leastShare = 0.06;
 
 /** @returns the intervals without moments or visible messages, in order. */
-export function idleOf({ momentsMs, flights }: Pick<NarratedIndex, 'momentsMs' | 'flights'>, endMs: number): Idle[] {
+export function idleOf(
+  { momentsMs, flights }: Pick<NarratedIndex, 'momentsMs' | 'flights'>,
+  endMs: number,
+): Interval[] {
   const busy = [
     ...momentsMs.map((atMs) => [atMs, atMs] as const),
     ...flights.all.flatMap(({ background, sentMs, endMs }) => (background ? [] : [[sentMs, endMs ?? sentMs] as const])),
   ].sort(([a], [b]) => a - b);
-  const gaps: Idle[] = [];
+  const gaps: Interval[] = [];
   let untilMs = 0;
   for (const [fromMs, toMs] of [...busy, [endMs, endMs] as const]) {
     if (fromMs - untilMs > Math.max(leastMs, leastShare * endMs) && fromMs <= endMs)

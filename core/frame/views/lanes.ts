@@ -1,15 +1,11 @@
+import type { Interval } from '../figure/spans.ts';
 import { flightsBetween, type Flight } from '../stage/messages.ts';
-import type { StateMark } from '../reading/words.ts';
+import type { StateWords } from '../reading/words.ts';
 import { spans } from '../reading/timeline.ts';
 import type { TraceIndex } from '../trace-index.ts';
 
 /** An interval in which a lane's participant stays in one state. */
-export interface Bar {
-  fromMs: number;
-  toMs: number;
-  mark: StateMark;
-  word: string;
-}
+export type Bar = Interval & StateWords;
 
 export interface LaneWindow {
   /** Each participant's states over time. Idle and done aren't drawn. */

@@ -10,7 +10,6 @@ export interface ZnodeNow {
   depth: number;
   owner: string;
   ephemeral: boolean;
-  sequential: boolean;
   czxid: number;
   watchers: string[];
   /** Its recent change, if any. */
@@ -41,7 +40,6 @@ export function treeAt(
       czxid: znode.czxid,
       name: znode.path.slice(parentIn(znode.path, paths).length).replace(/^\//, ''),
       depth: depthIn(znode.path, paths),
-      sequential: /\d{10}$/.test(znode.path),
       watchers: watchersOf.get(znode.path) ?? [],
       news: newsOf(znode, atMs, sinceMs),
     }));

@@ -3,7 +3,8 @@ import type { StepRecord } from '../../../core/trace/record.ts';
 import { endMs, type GameIncident, incidents } from './incidents.ts';
 
 /** The addresses of the customers and the model. */
-export const [people, model] = ['people', 'shop/model'];
+export const people = 'people';
+export const model = 'shop/model';
 
 /** A day's totals, as they are drawn and scored. */
 export interface Tally {

@@ -43,7 +43,7 @@ test.each(editions)('every variant of $id says what happened, also from the evid
 describe('two holders', () => {
   test('only the late write is harm', () => {
     expect(ran(twoHolders, 'as-written')).toMatchObject({
-      parts: [expect.stringMatching(/^Ana writes.* over Bo.*,$/), ' at 22 s.'],
+      parts: ['Ana writes over Bo,', ' at 22 s.'],
       says: 'Ana writes over Bo, at 22 s.',
       isHarmed: true,
       facts: [

@@ -71,12 +71,8 @@ export function beatsIn(markdown: string, report: ReportProblem): BeatText[] {
 
 function beatIn([title, ...below]: Located[], place: number, report: ReportProblem): BeatText {
   const { text, line } = title!;
-  const rest = below.slice(
-    Math.max(
-      0,
-      below.findIndex((located) => located.text.trim() !== ''),
-    ),
-  );
+  const firstText = below.findIndex((located) => located.text.trim() !== '');
+  const rest = below.slice(Math.max(0, firstText));
   const [, named, heading = '', given] = /^## (?:([a-z]+(?: [a-z]+)?): )?(.*?)(?: \{(#[\d #]+)\})?$/.exec(text) ?? [];
   const [number = place, ...was] = given?.match(/\d+/g)?.map(Number) ?? [];
   const kind = named ?? 'watch';
@@ -88,25 +84,12 @@ function beatIn([title, ...below]: Located[], place: number, report: ReportProbl
   const under = rest.slice(settings.length);
   const firstItem = kinds[kind].items ? under.findIndex((located) => located.text.startsWith('- ')) : -1;
   const words = firstItem === -1 ? under : under.slice(0, firstItem);
-  const body = {
-    text: words
-      .map((word) => word.text)
-      .join('\n')
-      .trim(),
-    line: words[0]?.line ?? line,
-  };
+  const paragraphs = words.map((located) => located.text).join('\n');
+  const body = { text: paragraphs.trim(), line: words[0]?.line ?? line };
   if (heading.trim() === '') report(line, 'a beat needs a heading that states its point');
   if (body.text === '' && kind !== 'end') report(line, 'a beat needs text');
-  return {
-    kind,
-    number,
-    was,
-    heading,
-    line,
-    settings,
-    body,
-    items: firstItem === -1 ? [] : itemsIn(under.slice(firstItem), report),
-  };
+  const items = firstItem === -1 ? [] : itemsIn(under.slice(firstItem), report);
+  return { kind, number, was, heading, line, settings, body, items };
 }
 
 function isKind(text: string): text is BeatKind {

@@ -2,21 +2,18 @@
   A run's figure with the cursor. Pressing a participant's bar opens its menu; pressing elsewhere moves the cursor.
 -->
 <script lang="ts">
+  import type { ComponentProps } from 'svelte';
   import { xOf } from '../../../core/frame/figure/axis.ts';
-  import type { Figure as Drawn, Lane } from '../../../core/frame/figure/figure.ts';
-  import { planOf, type DragGrip } from '../../../core/frame/figure/plan.ts';
+  import type { Lane } from '../../../core/frame/figure/figure.ts';
+  import { planOf } from '../../../core/frame/figure/plan.ts';
   import { textWidth } from '../../../core/frame/figure/shape.ts';
   import Figure from '../../figure/Figure.svelte';
   import type { MenuPosition } from '../../views/what-if/options.ts';
 
-  interface Props {
-    figure: Drawn;
-    title: string;
-    /** A figure whose axis must line up with this one's. */
-    beside?: Drawn;
-    grips?: readonly DragGrip[];
-    ondrag?: (grip: string, atMs: number) => void;
-    onrest?: () => void;
+  interface Props extends Pick<
+    ComponentProps<typeof Figure>,
+    'figure' | 'title' | 'beside' | 'grips' | 'ondrag' | 'onrest'
+  > {
     /** Null: no cursor. */
     nowMs: number | null;
     /** Drawn only up to the cursor. */

@@ -1,6 +1,7 @@
 <!-- The day's score, the costliest incident, and the scores of other strategies. -->
 <script lang="ts">
   import type { KnobTurn } from '../../../core/scenario/decision.ts';
+  import { formatCount } from '../../../core/text/count.ts';
   import { movesOf } from '../../../lessons/extras/gateway/incidents.ts';
   import { dayFigure } from '../../../lessons/extras/gateway/poster.ts';
   import { scoreOf, type Tally, worstOf } from '../../../lessons/extras/gateway/tally.ts';
@@ -25,11 +26,10 @@
     before.then((best) => saveIfBest(...day, best)).catch(() => undefined);
   });
 
-  const formatNumber = (count: number) => count.toLocaleString('en');
   const ordersOf = (day: Tally) => ({ ...dayFigure(day, []), lanes: dayFigure(day, []).lanes.slice(0, 1) });
 </script>
 
-<h1>{formatNumber(score)} of {formatNumber(tally.orders.length)}.{isShared ? ' Can you beat that?' : ''}</h1>
+<h1>{formatCount(score)} of {formatCount(tally.orders.length)}.{isShared ? ' Can you beat that?' : ''}</h1>
 {#if isShared}
   <p>
     Somebody ran the shop for a day, and this is how many they served. Each order waits for an AI model, and after
@@ -41,7 +41,7 @@
   {#if !isShared}
     <p>
       {#if worst}
-        What hurt most: <b>{worst.incident.title}</b> You could have served {formatNumber(worst.missed)} more. {worst
+        What hurt most: <b>{worst.incident.title}</b> You could have served {formatCount(worst.missed)} more. {worst
           .incident.remedy.says}
       {:else}
         We couldn’t have done it better.
@@ -53,10 +53,10 @@
     {/if}
     <p>Say no early, and the rest get an answer.</p>
   {/if}
-  {#if bestBefore > 0}<p class="small">Your best day before: {formatNumber(bestBefore)}</p>{/if}
-  <p class="small">With our settings: {formatNumber(scoreOf(ours))} served.</p>
+  {#if bestBefore > 0}<p class="small">Your best day before: {formatCount(bestBefore)}</p>{/if}
+  <p class="small">With our settings: {formatCount(scoreOf(ours))} served.</p>
   <figure>
-    <figcaption class="small">Your colleague’s day: {formatNumber(scoreOf(advised))} served.</figcaption>
+    <figcaption class="small">Your colleague’s day: {formatCount(scoreOf(advised))} served.</figcaption>
     <div><Figure title="The day as your colleague would have it" figure={ordersOf(advised)} isCard /></div>
   </figure>
 {:catch error}

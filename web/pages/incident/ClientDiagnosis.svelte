@@ -1,25 +1,21 @@
 <!-- The result if there are only client logs: why the clients lost their sessions, and which files to add. -->
 <script lang="ts">
+  import type { ComponentProps } from 'svelte';
   import type { DiagnosedClient } from '../../../core/incident/match-clients.ts';
-  import type { FileSelection } from './dropped.ts';
   import OpenFiles from './OpenFiles.svelte';
 
-  interface Props {
+  interface Props extends ComponentProps<typeof OpenFiles> {
     judged: readonly DiagnosedClient[];
     leftOut: readonly string[];
-    names: readonly string[];
-    isOpen: boolean;
-    onopen: (chosen: FileSelection) => void;
-    onclose: () => void;
   }
-  const { judged, leftOut, names, isOpen, onopen, onclose }: Props = $props();
+  const { judged, leftOut, ...files }: Props = $props();
   const [first, ...others] = $derived(judged.filter(({ judgement }) => judgement));
 </script>
 
-<OpenFiles {names} {isOpen} {onopen} {onclose} />
+<OpenFiles {...files} />
 <article>
   {#if first}
-    <h1 tabindex="-1">{names.length > 1 ? `${first.name}: ` : ''}{first.judgement!.text}</h1>
+    <h1 tabindex="-1">{files.names.length > 1 ? `${first.name}: ` : ''}{first.judgement!.text}</h1>
     {#each others as { name, judgement } (name)}<p><strong>{name}:</strong> {judgement!.text}</p>{/each}
     <p>
       Who held a lock at that time is in the server’s files: add its <code>version-2</code> folder, or drop it here.

@@ -1,5 +1,6 @@
 <!-- The report on one lock: the summary, the figure, a short timeline, and what isn’t known. -->
 <script lang="ts">
+  import type { ComponentProps } from 'svelte';
   import type { Unmatched } from '../../../core/incident/match-clients.ts';
   import { incidentSvg } from '../../../core/incident/picture.ts';
   import { reportLines } from '../../../core/incident/report.ts';
@@ -8,40 +9,20 @@
   import { copyText } from '../../storage/clipboard.ts';
   import { download, pngOf } from '../../views/share/download.ts';
   import type { IncidentView, LocationSummary } from './answer.ts';
-  import type { FileSelection } from './dropped.ts';
   import OpenFiles from './OpenFiles.svelte';
   import PathList from './PathList.svelte';
 
-  interface Props {
+  interface Props extends ComponentProps<typeof OpenFiles> {
     places: readonly LocationSummary[];
     /** The index of the one that is shown. */
     place: number;
     incident: IncidentView;
-    names: readonly string[];
-    isExample: boolean;
-    /** Whether its files can still be read. */
-    isOpen: boolean;
     lessons: readonly Card[];
     unmatched: readonly Unmatched[];
-    onopen: (chosen: FileSelection) => void;
     onpick: (place: number) => void;
     onmatch: (client: string, session: string) => void;
-    onclose: () => void;
   }
-  const {
-    places,
-    place,
-    incident,
-    names,
-    isExample,
-    isOpen,
-    lessons,
-    unmatched,
-    onopen,
-    onpick,
-    onmatch,
-    onclose,
-  }: Props = $props();
+  const { places, place, incident, lessons, unmatched, onpick, onmatch, ...files }: Props = $props();
   const { report, drawing, isLoss, needsLog } = $derived(incident);
   const path = $derived(places[place]!.path);
   const lesson = $derived(lessons.find(({ id }) => id === incident.lesson)!);
@@ -70,7 +51,7 @@
 
 <svelte:head><title>{path} · Zootrope</title></svelte:head>
 
-<OpenFiles {names} {isExample} {isOpen} {onopen} {onclose} />
+<OpenFiles {...files} />
 <article>
   <h1 tabindex="-1">{report.headline}</h1>
   <p class="when"><span class="path">{path}</span> · {report.when}</p>
@@ -107,7 +88,7 @@
           <p>Whether a client went on after it had lost the lock: its own log can tell. Drop it here, too.</p>
         {/if}
         {#each report.doubts as text (text)}<p>{text}</p>{/each}
-        {#each isOpen ? unmatched : [] as { name, sessions } (name)}
+        {#each files.isOpen ? unmatched : [] as { name, sessions } (name)}
           <p class="whose">
             Whose log is {name}?
             {#each sessions as session (session)}
@@ -118,7 +99,7 @@
       {/if}
       <h2>{why}</h2>
       <p><a href="./{lesson.id}.html">{lesson.question}</a> A lesson of {lesson.minutes} minutes.</p>
-      {#if isOpen && places.length > 1}<PathList {places} {place} {onpick} />{/if}
+      {#if files.isOpen && places.length > 1}<PathList {places} {place} {onpick} />{/if}
     </section>
   </div>
 </article>

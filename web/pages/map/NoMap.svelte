@@ -24,4 +24,7 @@
     font-size: 18px;
     line-height: 1.4;
   }
+  a {
+    text-decoration: underline;
+  }
 </style>

@@ -71,7 +71,7 @@
         </div>
       {/each}
     </div>
-  {:else}
+  {:else if !runner.failure}
     <p class="quiet">Running it …</p>
   {/if}
 </div>

@@ -1,11 +1,12 @@
 <!-- The run as a list of events in words. -->
 <script lang="ts">
+  import type { ComponentProps } from 'svelte';
   import { formatClock } from '../../../core/text/duration.ts';
   import { type Moment, keyMoments } from '../../../core/frame/narration/moments.ts';
   import type { Chain } from '../../../core/frame/narration/why.ts';
   import Why from '../why/Why.svelte';
 
-  interface Props {
+  interface Props extends Omit<ComponentProps<typeof Why>, 'chain'> {
     moments: readonly Moment[];
     /** Shows all moments instead of the five most important. */
     isFull: boolean;
@@ -15,9 +16,6 @@
     /** The causes of the selected event, shown instead of the list. */
     chain: Chain | null;
     onpress: (atMs: number) => void;
-    onseek: (atMs: number, who?: string) => void;
-    /** Asks for the causes of a record. */
-    onask: (seq: number) => void;
   }
   const { moments, isFull, harmsMs, nowMs, chain, onpress, onseek, onask }: Props = $props();
 

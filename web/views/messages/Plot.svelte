@@ -1,19 +1,15 @@
 <!-- The content of the plot's SVG: bars for states, and lines for messages. -->
 <!-- Elements are keyed by index, so that moving the cursor updates them instead of recreating them. -->
 <script lang="ts">
+  import type { ComponentProps } from 'svelte';
   import type { Bar, LaneWindow } from '../../../core/frame/views/lanes.ts';
   import type { NarratedIndex } from '../../../core/frame/narration/moments.ts';
   import { knotsOf } from '../../../core/frame/narration/why.ts';
   import Messages from './Messages.svelte';
-  import type { PlotGeometry } from './geometry.ts';
 
-  interface Props {
+  interface Props extends Pick<ComponentProps<typeof Messages>, 'geometry' | 'selected' | 'lit' | 'pointer'> {
     index: NarratedIndex;
     shown: LaneWindow;
-    geometry: PlotGeometry;
-    selected: string | null;
-    lit: ReadonlySet<number>;
-    pointer: { x: number; y: number } | null;
   }
   const { index, shown, geometry, selected, lit, pointer }: Props = $props();
 

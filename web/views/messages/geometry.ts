@@ -1,5 +1,6 @@
 import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import { zoomIdentity, type ZoomTransform } from 'd3-zoom';
+import { px } from '../../../core/frame/figure/shape.ts';
 import { ticksOf } from '../../../core/frame/figure/axis.ts';
 import type { Flight } from '../../../core/frame/stage/messages.ts';
 
@@ -107,18 +108,14 @@ export function batchLines(lines: readonly MessageLine[]): LineBatch[] {
     const key = `${tone} ${short ? 'short' : 'long'} ${flight.lost ? 'lost' : ''}`;
     const batch = found.get(key) ?? { key, tone, short, lost: flight.lost, lines: '', filled: '', hollow: '' };
     found.set(key, batch);
-    batch.lines += `M${round(start.x)} ${round(start.y)}L${round(end.x)} ${round(end.y)}`;
+    batch.lines += `M${px(start.x)} ${px(start.y)}L${px(end.x)} ${px(end.y)}`;
     if (flight.endMs === null || flight.lost || short) continue;
-    batch[flight.kind === 'request' ? 'filled' : 'hollow'] += `M${round(end.x - 3)} ${round(end.y)}${circle}`;
+    batch[flight.kind === 'request' ? 'filled' : 'hollow'] += `M${px(end.x - 3)} ${px(end.y)}${circle}`;
   }
   return [...found.values()];
 }
 
 const circle = 'a3 3 0 1 0 6 0a3 3 0 1 0 -6 0';
-
-function round(place: number): number {
-  return Math.round(place * 10) / 10;
-}
 
 /** The hit radius of a message's line, in pixels. */
 const reach = 6;
