@@ -6,7 +6,7 @@ export interface Fallacy extends Excerpt {
   /** Another variant, drawn below with the same faults. The link then opens both runs, with `opens` as its text. */
   beside?: { variant: string; opens: string };
   /** Numbers are taken from the run: see `kit/story/numbers.ts`. */
-  says: string;
+  rebuttal: string;
 }
 
 /**
@@ -17,39 +17,40 @@ export const fallacies: readonly Fallacy[] = [
   {
     believed: 'The network is reliable.',
     lesson: 'did-it-happen',
-    says: 'The shop tells Ana that her payment failed. Her bank has made {paid-again}.',
+    rebuttal: 'The shop tells Ana that her payment failed. Her bank has made {paid-again}.',
   },
   {
     believed: 'Latency is zero.',
     lesson: 'latency-aware-cache',
-    says: 'Redis hangs for {hangMs}. One customer waits {slowest}.',
+    rebuttal: 'Redis hangs for {hangMs}. One customer waits {slowest}.',
   },
   {
     believed: 'Bandwidth is infinite.',
     lesson: 'thundering-herd',
-    says: 'Idle workers keep asking for tasks that are taken, until there is no room for anybody else.',
+    rebuttal: 'Idle workers keep asking for tasks that are taken, until there is no room for anybody else.',
   },
   {
     believed: 'The network is secure.',
     lesson: 'two-holders',
     variant: 'intruder',
-    says: 'Unless you forbid it, any client may delete Ana’s place in line. Bo gets the lock, and Ana keeps working.',
+    rebuttal:
+      'Unless you forbid it, any client may delete Ana’s place in line. Bo gets the lock, and Ana keeps working.',
   },
   {
     believed: 'Topology doesn’t change.',
     lesson: 'leader-election',
-    says: 'You know who leads. That was a minute ago.',
+    rebuttal: 'You know who leads. That was a minute ago.',
   },
   {
     believed: 'There is one administrator.',
     lesson: 'session',
     variant: 'quarter-hour',
-    says: 'Ana asked for a session of 15 minutes. The servers’ administrator allows 40 s.',
+    rebuttal: 'Ana asked for a session of 15 minutes. The servers’ administrator allows 40 s.',
   },
   {
     believed: 'Transport cost is zero.',
     lesson: 'retry-storm',
-    says: 'Ana asks one question. Retries turn it into {multiply}, and somebody pays to send each of them.',
+    rebuttal: 'Ana asks one question. Retries turn it into {multiply}, and somebody pays to send each of them.',
   },
   {
     believed: 'The network is homogeneous.',
@@ -58,6 +59,7 @@ export const fallacies: readonly Fallacy[] = [
     beside: { variant: 'zookeeper-3.9.3', opens: 'Compare the two clients.' },
     knobs: { clients: 1 },
     decisions: [1, 2, 3].map((server) => `partition:ana,server-${server}@4000-20000`),
-    says: 'One outage, two ZooKeeper clients. Version 3.8 waits to be told that its session is gone. Version 3.9.3 gives up by itself.',
+    rebuttal:
+      'One outage, two ZooKeeper clients. Version 3.8 waits to be told that its session is gone. Version 3.9.3 gives up by itself.',
   },
 ];

@@ -69,7 +69,7 @@ test.each([
   ['#/timing-not-load/lock?caller=50', /has no knob “caller”; it has: callers, /],
   ['#/timing-not-load/lock?toString=1', /has no knob/],
   ['#/timing-not-load/lock?seed=-1', /A seed is a whole number from 0 to 4294967295, not “-1”/],
-  ['#/timing-not-load/lock?at=soon', /The time is a number of milliseconds, not “soon”/],
+  ['#/timing-not-load/lock?at=soon', /The time must be a number of milliseconds, not “soon”/],
   ['#/timing-not-load/lock?beside=nothing', /has no variant “nothing”/],
   ['#/timing-not-load/lock?v=2', 'This link is of version 2, and this page reads version 1.'],
   ['#/timing-not-load/lock?do=fly', /“fly” is not a decision; for example: drop:120, /],

@@ -15,7 +15,7 @@ const told = (of: RunAddress) => besideOf(of)?.decisions.map(formatDecision);
 test('a branch lies beside the run that it left, or beside an earlier one', () => {
   const beside = variant('lock');
   expect(told({ ...run, beside })).toEqual(['drop:120', 'pause:server-1@2000-8000']);
-  expect(told({ ...run, beside, kept: 0 })).toEqual([]);
+  expect(told({ ...run, beside, sharedCount: 0 })).toEqual([]);
   expect(besideOf({ ...run, beside })?.variant).toBe(beside);
   expect(besideOf({ ...run, beside: null })).toBeNull();
 });
@@ -26,11 +26,11 @@ test('another variant keeps the faults whose targets it has, and no message of t
 });
 
 test('a link says which', () => {
-  const hash = formatAddress({ ...run, beside: variant('lock'), kept: 1 });
+  const hash = formatAddress({ ...run, beside: variant('lock'), sharedCount: 1 });
   expect(hash).toMatch(/&beside=lock&kept=1$/);
   const address = parseAddress(hash, lessons);
-  expect(address).toMatchObject({ page: 'lesson', run: { kept: 1 } });
-  expect(formatAddress({ ...run, beside: variant('burst'), kept: 1 })).not.toMatch(/kept/);
+  expect(address).toMatchObject({ page: 'lesson', run: { sharedCount: 1 } });
+  expect(formatAddress({ ...run, beside: variant('burst'), sharedCount: 1 })).not.toMatch(/kept/);
   expect(parseAddress(hash.replace('kept=1', 'kept=x'), lessons)).toMatchObject({ page: 'problem' });
 });
 
@@ -62,9 +62,9 @@ describe('a recorded real run', () => {
 
 test('two branches of one run lie beside each other: what they share is kept, the rest differs', () => {
   const instead = [parseDecision('kill:server-1@2500')];
-  const two = { ...run, beside: variant('lock'), kept: 1, instead };
+  const two = { ...run, beside: variant('lock'), sharedCount: 1, instead };
   expect(told(two)).toEqual(['drop:120', 'kill:server-1@2500']);
-  expect(told({ ...two, decisions: [], kept: 0 })).toEqual(['kill:server-1@2500']);
+  expect(told({ ...two, decisions: [], sharedCount: 0 })).toEqual(['kill:server-1@2500']);
   const hash = formatAddress(two);
   expect(hash).toMatch(/&beside=lock&kept=1&or=kill%3Aserver-1%402500$/);
   const address = parseAddress(hash, lessons);

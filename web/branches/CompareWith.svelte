@@ -10,7 +10,7 @@
 
   function branchLike({ decisions }: RunAddress): RunAddress {
     const { kept } = sharedPrefix(askingFor(run).decisions, askingFor({ ...run, decisions }).decisions);
-    return { ...run, beside: run.variant, kept, instead: decisions.slice(kept) };
+    return { ...run, beside: run.variant, sharedCount: kept, instead: decisions.slice(kept) };
   }
   const others = $derived([
     ...runs.list

@@ -32,19 +32,19 @@ export function fallaciesHtml(): Markup[] {
 
 /** @returns a fallacy's figure and words, and its link: to its lesson, or to the two runs that it compares. */
 export function shownBy(fallacy: Fallacy): { figure: Figure; words: string; href: string; opens: string } {
-  const { says, beside } = fallacy;
+  const { rebuttal, beside } = fallacy;
   const [chosen, choices] = chosenBy(fallacy);
   const figure = excerptOf(fallacy);
   if (beside) {
     const below = excerptOf({ ...fallacy, variant: beside.variant });
     const lanes = [...figure.lanes, ...below.lanes.map((lane) => ({ ...lane, id: `${beside.variant}/${lane.id}` }))];
     const href = `./${linkTo(chosen, choices)}&beside=${beside.variant}&at=${Math.floor(figure.endMs)}`;
-    return { figure: { ...figure, lanes }, words: says, href, opens: beside.opens };
+    return { figure: { ...figure, lanes }, words: rebuttal, href, opens: beside.opens };
   }
   const lesson = findLesson(lessons, chosen.id);
   const words = cached(['fallacy', fallacy], lesson.id, () => {
     const trace = runOf(lesson, choices.variant, choices.knobs);
-    return fillIn(says, lesson, trace, () => trace);
+    return fillIn(rebuttal, lesson, trace, () => trace);
   });
   return { figure, words, href: `./${lesson.id}.html`, opens: lesson.question };
 }

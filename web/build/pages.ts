@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import { looks } from '../../core/frame/figure/looks.ts';
 import { fallacies } from '../../lessons/extras/fallacies.ts';
-import { game } from '../../lessons/extras/gateway/incidents.ts';
+import { game } from '../../lessons/extras/gateway/rules.ts';
 import { clientNotes } from '../../lessons/extras/services/client-notes.ts';
 import { lessons } from '../../lessons/index.ts';
 import { embeddedJson, markup, type PageParts, trusted } from '../html.ts';

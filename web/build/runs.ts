@@ -6,7 +6,7 @@ import type { Knobs, Trace } from '../../core/trace/record.ts';
 import { exampleTexts } from '../../lessons/extras/example-texts.ts';
 import { chosenBy, withLanes, type Excerpt } from '../../lessons/extras/excerpt.ts';
 import { dayWith } from '../../lessons/extras/gateway/day.ts';
-import { dayFigure } from '../../lessons/extras/gateway/poster.ts';
+import { dayFigure } from '../../lessons/extras/gateway/day-figure.ts';
 import { createTally } from '../../lessons/extras/gateway/tally.ts';
 import { lessons } from '../../lessons/index.ts';
 import { findLesson } from '../../lessons/kit/choose.ts';

@@ -35,9 +35,9 @@ function entriesOf(root: string): SearchEntry[] {
     const text = lessonText(root, lesson).markdown;
     return { kind: 'lesson', title: question, place: path, href: `./${id}.html`, keywords, text };
   });
-  const terms = Object.entries<GlossaryTerm>(glossary).map(([id, { term, says, also = '' }]): SearchEntry => {
+  const terms = Object.entries<GlossaryTerm>(glossary).map(([id, { term, definition, also = '' }]): SearchEntry => {
     const href = `./explore.html#/glossary/${id}`;
-    return { kind: 'term', title: term, place: 'Glossary', href, keywords: also, text: says };
+    return { kind: 'term', title: term, place: 'Glossary', href, keywords: also, text: definition };
   });
   const playground = sets.map(({ id, title, summary, question, variants }): SearchEntry => {
     const keywords = variants.map((variant) => variant.title).join(', ');

@@ -13,13 +13,13 @@ test('what leads to one state is one row: events, guards, and where it leads, al
   const { states } = charts['lock']!;
   const rowsOf = (wanted: string) => states.find(({ path }) => path === wanted)!.rows;
   expect(rowsOf('doubtful.verifying')[0]).toEqual({
-    says: 'replied [stillOwn]',
+    label: 'replied [stillOwn]',
     targets: ['held'],
     enters: ['held'],
   });
   expect(states.find(({ path }) => path === 'idle')!.initial).toBe(true);
   expect(rowsOf('idle')[0]).toMatchObject({ targets: ['joining'], enters: ['joining.needingSession'] });
-  expect(rowsOf('queued').find(({ targets }) => targets[0] === 'failed')!.says).toBe('expired, closed');
+  expect(rowsOf('queued').find(({ targets }) => targets[0] === 'failed')!.label).toBe('expired, closed');
 });
 
 test('a wait is named as the trace names its timer', () => {

@@ -19,7 +19,7 @@ function contentsText(root: string): string {
   const list = lessons.map(
     (lesson) => `- [${lesson.question}](${lesson.id}.md): ${lessonText(root, lesson).description}`,
   );
-  const terms = Object.values(glossary).map(({ term, says }) => `- **${term}**: ${says}`);
+  const terms = Object.values(glossary).map(({ term, definition }) => `- **${term}**: ${definition}`);
   return [about, '## Lessons', list.join('\n'), '## Glossary', terms.join('\n')].join('\n\n') + '\n';
 }
 

@@ -24,6 +24,6 @@ export function written(text: string, read: AttributeReader): EmbeddedFigure {
     figure: variant.figure,
     title: caption ?? says,
     href: null,
-    caption: caption ?? null,
+    ...(caption !== undefined && { caption }),
   };
 }

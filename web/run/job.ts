@@ -5,7 +5,7 @@ import type { Decision } from '../../core/scenario/decision.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import type { RunOutcome } from '../../lessons/kit/outcome/outcome.ts';
 import type { KnobGrip, ReaderTurn } from '../../lessons/kit/story/story.ts';
-import type { Stroke } from '../../lessons/kit/story/fifty-runs.ts';
+import type { GradedRun } from '../../lessons/kit/story/fifty-runs.ts';
 import { createWorker, type LazyWorker } from '../worker.ts';
 
 /** A job for `run.worker.ts`. Lessons contain functions, so both sides look them up by id. */
@@ -67,7 +67,7 @@ export interface RunReplies {
   };
   find: RunReplies['try'];
   'full-size': { kind: 'part'; figure: Figure; findings: ClaimFinding[] };
-  strokes: { kind: 'stroke'; stroke: Stroke };
+  strokes: { kind: 'stroke'; stroke: GradedRun };
 }
 
 export type RunReply = RunReplies[RunTask['kind']];

@@ -21,7 +21,7 @@ import {
 import { lessons } from '../../lessons/index.ts';
 import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';
 import { wordsOf } from '../../core/cast/words.ts';
-import { strokesOf } from '../../lessons/kit/story/fifty-runs.ts';
+import { gradedRuns } from '../../lessons/kit/story/fifty-runs.ts';
 import { findByTurning, storyLesson, tried } from './reader-turn.ts';
 import { isLesson } from '../../lessons/kit/lesson.ts';
 import type { RunReply, RunJob, RunResult } from './job.ts';
@@ -51,7 +51,7 @@ export function* runJob(job: RunJob, known: readonly Model[] = lessons): Generat
   } else if (task.kind === 'full-size') {
     yield* atFullSize(lesson);
   } else if (task.kind === 'strokes') {
-    for (const stroke of strokesOf(storyLesson(lesson), variant, task.runs)) yield { kind: 'stroke', stroke };
+    for (const stroke of gradedRuns(storyLesson(lesson), variant, task.runs)) yield { kind: 'stroke', stroke };
   } else {
     yield { kind: 'saved', ndjson: writeTrace(run(task.seed)) };
   }

@@ -1,7 +1,7 @@
 <!-- The run and verdict of sentences typed into the search field, with a link to the editor. -->
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { textFragment } from '../address/written.ts';
+  import { textFragment } from '../address/text-link.ts';
   import Figure from '../figure/Figure.svelte';
   import type { TextAnswer } from '../pages/write/first-answer.ts';
   import { ask, createWorker, failureMessage } from '../worker.ts';

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { chartAt, eventWord, type Chart } from './statechart.ts';
 import type { LifeNow } from './statechart-life.ts';
 
-const row = (says: string, target: string, timer?: string) => {
-  return { says, targets: [target], enters: [target], ...(timer !== undefined && { timer }) };
+const row = (label: string, target: string, timer?: string) => {
+  return { label, targets: [target], enters: [target], ...(timer !== undefined && { timer }) };
 };
 const layout = { width: 0, height: 0, boxes: [] };
 const chart: Chart = {
@@ -28,7 +28,7 @@ test('reports the current leaf states, their ancestors, and the states that were
 });
 
 test('transitions are listed innermost first, in order of priority', () => {
-  expect(chartAt(chart, life).rows.map(({ row, path }) => [path, row.says])).toEqual([
+  expect(chartAt(chart, life).rows.map(({ row, path }) => [path, row.label])).toEqual([
     ['shut.lock', 'after spring'],
     ['shut', 'open'],
     ['', 'burn'],

@@ -25,7 +25,7 @@ export interface ChartState {
 /** All transitions from a state to one target, or all events that it handles without changing state. */
 export interface ChartRow {
   /** `expired, replied [refused | unknown]`. */
-  says: string;
+  label: string;
   /** State paths; empty if the state doesn't change. */
   targets: readonly string[];
   /** The innermost states that are entered. */
@@ -120,7 +120,7 @@ export function chartStates(node: AnyStateNode): ChartState[] {
 }
 
 function rowsOf(node: AnyStateNode): ChartRow[] {
-  const byTarget = new Map<string, { row: Omit<ChartRow, 'says'>; events: Map<string, string[]> }>();
+  const byTarget = new Map<string, { row: Omit<ChartRow, 'label'>; events: Map<string, string[]> }>();
   for (const { transition, guard } of transitionsOf(node)) {
     const targets = (transition.target ?? []).filter((other) => transition.reenter || other !== node);
     const key = targets.map((target) => target.id).join(' ');
@@ -132,13 +132,13 @@ function rowsOf(node: AnyStateNode): ChartRow[] {
     found.events.set(event, [...(found.events.get(event) ?? []), ...(guard === undefined ? [] : [guard])]);
   }
   const rows = [...byTarget.values()].map(({ row, events }) => ({
-    says: [...events].map(eventLabel).join(', '),
+    label: [...events].map(eventLabel).join(', '),
     ...row,
   }));
   return rows.sort((a, b) => Number(a.targets.length === 0) - Number(b.targets.length === 0));
 }
 
-function rowTo(targets: readonly AnyStateNode[]): Omit<ChartRow, 'says'> {
+function rowTo(targets: readonly AnyStateNode[]): Omit<ChartRow, 'label'> {
   return { targets: targets.map((target) => target.path.join('.')), enters: targets.flatMap(innermost) };
 }
 

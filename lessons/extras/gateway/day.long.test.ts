@@ -4,7 +4,7 @@ import { simulate, simulateInto } from '../../../core/sim/simulate.ts';
 import { writeTrace } from '../../../core/trace/ndjson.ts';
 import { type Trace, traceVersion } from '../../../core/trace/record.ts';
 import { dayWith } from './day.ts';
-import { formatMoves, movesOf, parseMoves, type GameSetting, type GameSettings } from './incidents.ts';
+import { formatMoves, movesOf, parseMoves, type GameSetting, type GameSettings } from './rules.ts';
 import { scoreOf, type Tally, createTally, worstOf } from './tally.ts';
 
 const tallies = new Map<string, Tally>();

@@ -12,7 +12,7 @@ import { bulkheadLayer, retryLayer, timeoutLayer, workerQueue } from '../../../c
 import { stack, type StackActors } from '../../../core/machines/stack/stack.ts';
 import type { KnobTurn } from '../../../core/scenario/decision.ts';
 import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
-import { incidents, patienceMs, settings, type GameSetting, endMs } from './incidents.ts';
+import { incidents, patienceMs, settings, type GameSetting, endMs } from './rules.ts';
 import { model, people } from './tally.ts';
 
 /** An upper bound on the people waiting at once, since they leave after ten seconds. */

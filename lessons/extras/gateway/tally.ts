@@ -1,6 +1,6 @@
 import type { Sink } from '../../../core/trace/append.ts';
 import type { StepRecord } from '../../../core/trace/record.ts';
-import { endMs, type GameIncident, incidents } from './incidents.ts';
+import { endMs, type GameIncident, incidents } from './rules.ts';
 
 /** The addresses of the customers and the model. */
 export const people = 'people';

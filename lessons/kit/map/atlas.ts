@@ -5,7 +5,7 @@ import { defaultKnobs } from '../knobs.ts';
 import type { Lesson } from '../lesson.ts';
 import { variantOf, type Variant } from '../model.ts';
 import { choicesOf, play, scenarioOf } from '../run.ts';
-import { type RunGrade, strokesOf } from '../story/fifty-runs.ts';
+import { type RunGrade, gradedRuns } from '../story/fifty-runs.ts';
 import { type DangerMap, knobsAt, type MapPoint } from './danger-map.ts';
 import type { Survey } from './survey.ts';
 import type { RunAt } from './survey-map.ts';
@@ -95,7 +95,7 @@ function dotsOf(lesson: Lesson, map: DangerMap, variant: Variant, runs: number):
   const { begins, lasts, knobs = {} } = map;
   const shown = [begins[0], lasts[0], ...Object.keys(knobs)];
   if (!Object.keys(lesson.story.danger).every((knob) => shown.includes(knob))) return [];
-  return [...strokesOf(lesson, variant, runs)]
+  return [...gradedRuns(lesson, variant, runs)]
     .filter((stroke) => Object.entries(knobs).every(([id, value]) => (stroke.knobs[id] ?? value) === value))
     .map((stroke) => {
       const values = { ...defaultKnobs(lesson), ...stroke.knobs };

@@ -37,7 +37,7 @@ export function endingOf({ story: { goal, inTime } }: Lesson, trace: Trace): { o
 }
 
 /** The result of one of the fifty runs, with all that is needed to reproduce it. */
-export interface Stroke {
+export interface GradedRun {
   seed: number;
   /** The knobs that vary between runs. */
   knobs: Knobs;
@@ -51,7 +51,7 @@ export interface Stroke {
 }
 
 /** Runs a variant many times with random danger knobs, least dangerous first. */
-export function* strokesOf(lesson: Lesson, variant: Variant, runs: number): Generator<Stroke> {
+export function* gradedRuns(lesson: Lesson, variant: Variant, runs: number): Generator<GradedRun> {
   const names = Object.keys(lesson.story.danger);
   const dangers = Array.from({ length: runs }, (_, i) => {
     return { seed: i + 1, danger: drawDanger(lesson.story.danger, streams(i + 1)('danger')) };
@@ -67,7 +67,7 @@ export function* strokesOf(lesson: Lesson, variant: Variant, runs: number): Gene
   }
 }
 
-function costOf({ story }: Lesson, trace: Trace): Stroke['cost'] {
+function costOf({ story }: Lesson, trace: Trace): GradedRun['cost'] {
   const { measured, unit = '' } = story.takes?.(trace) ?? {};
   return measured === undefined ? undefined : { amount: measured, unit };
 }

@@ -2,7 +2,7 @@
 export interface GlossaryTerm {
   term: string;
   /** One or two sentences. */
-  says: string;
+  definition: string;
   /** Search terms for it: synonyms, error names. */
   also?: string;
 }
@@ -10,181 +10,198 @@ export interface GlossaryTerm {
 export const glossary = {
   availability: {
     term: 'availability',
-    says: 'The share of calls that get a good answer.',
+    definition: 'The share of calls that get a good answer.',
     also: 'uptime, SLA, nines',
   },
   backoff: {
     term: 'backoff',
-    says: 'Waiting before the next attempt, and longer after each failure.',
+    definition: 'Waiting before the next attempt, and longer after each failure.',
     also: 'exponential backoff, retry delay',
   },
   believes: {
     term: 'believes',
-    says: 'What a client has in memory. It can be wrong, and the client may have no way to know.',
+    definition: 'What a client has in memory. It can be wrong, and the client may have no way to know.',
     also: 'zombie, stale holder, split brain',
   },
   breaker: {
     term: 'circuit breaker',
-    says: 'Sits in front of a service and stops calls to it while too many of them fail.',
+    definition: 'Sits in front of a service and stops calls to it while too many of them fail.',
     also: 'CircuitBreakerOpenException, CallNotPermittedException, fail fast',
   },
   'client-library': {
     term: 'Curator, kazoo',
-    says: 'Client libraries for ZooKeeper: Curator for Java, kazoo for Python. They reconnect for you, and come with locks and elections.',
+    definition:
+      'Client libraries for ZooKeeper: Curator for Java, kazoo for Python. They reconnect for you, and come with locks and elections.',
     also: 'client library, recipes',
   },
   czxid: {
     term: 'czxid',
-    says: 'The zxid of the change that created a znode. A znode created later has a higher one; those created in one multi share it.',
+    definition:
+      'The zxid of the change that created a znode. A znode created later has a higher one; those created in one multi share it.',
   },
   deadline: {
     term: 'deadline',
-    says: 'The time by which a whole call has to be over, with all its retries.',
+    definition: 'The time by which a whole call has to be over, with all its retries.',
     also: 'time limit',
   },
   ensemble: {
     term: 'ensemble',
-    says: 'The servers of one ZooKeeper, usually three or five. Each has a copy of all znodes, and a change needs a majority of them.',
+    definition:
+      'The servers of one ZooKeeper, usually three or five. Each has a copy of all znodes, and a change needs a majority of them.',
     also: 'cluster, follower, replica',
   },
   ephemeral: {
     term: 'ephemeral',
-    says: 'An ephemeral znode is deleted when the session that created it ends.',
+    definition: 'An ephemeral znode is deleted when the session that created it ends.',
     also: 'NoChildrenForEphemerals, ephemeral node, ephemeralOwner',
   },
   fallback: {
     term: 'fallback',
-    says: 'What a caller does instead when its first choice fails or is too slow.',
+    definition: 'What a caller does instead when its first choice fails or is too slow.',
     also: 'graceful degradation',
   },
   'fencing-token': {
     term: 'fencing token',
-    says: 'A number that goes up with every new holder of a lock. A resource refuses any number lower than the highest it has seen.',
+    definition:
+      'A number that goes up with every new holder of a lock. A resource refuses any number lower than the highest it has seen.',
     also: 'zombie write, late write, stale writer',
   },
   generation: {
     term: 'generation',
-    says: 'A number that goes up whenever a breaker changes state. A call carries the generation that let it through.',
+    definition:
+      'A number that goes up whenever a breaker changes state. A call carries the generation that let it through.',
   },
   'half-open': {
     term: 'half-open',
-    says: 'The state in which a breaker lets a few calls through to find out whether the service has recovered.',
+    definition: 'The state in which a breaker lets a few calls through to find out whether the service has recovered.',
     also: 'trial call, probe',
   },
   heartbeat: {
     term: 'heartbeat',
-    says: 'A small message that an idle client sends to keep its session alive. It shows that the client library runs, not that your code does.',
+    definition:
+      'A small message that an idle client sends to keep its session alive. It shows that the client library runs, not that your code does.',
     also: 'ping, keepalive',
   },
   holds: {
     term: 'holds',
-    says: 'What the ensemble says: the first znode in line is the holder’s.',
+    definition: 'What the ensemble says: the first znode in line is the holder’s.',
     also: 'lock owner',
   },
   'hybrid-clock': {
     term: 'hybrid clock',
-    says: 'A wall clock with a counter behind it: close to the real time, and an effect is never stamped earlier than its cause.',
+    definition:
+      'A wall clock with a counter behind it: close to the real time, and an effect is never stamped earlier than its cause.',
     also: 'hybrid logical clock, HLC',
   },
   idempotent: {
     term: 'idempotent',
-    says: 'Doing it twice has the same effect as doing it once.',
+    definition: 'Doing it twice has the same effect as doing it once.',
     also: 'exactly once, duplicate request, double charge, idempotency key',
   },
-  invariant: { term: 'invariant', says: 'Something that has to be true at every instant of every run.' },
+  invariant: { term: 'invariant', definition: 'Something that has to be true at every instant of every run.' },
   jitter: {
     term: 'jitter',
-    says: 'A random part of a wait, so that clients don’t all come back at once.',
+    definition: 'A random part of a wait, so that clients don’t all come back at once.',
     also: 'thundering herd, retry storm',
   },
   'lamport-clock': {
     term: 'Lamport clock',
-    says: 'A counter that servers pass along in their messages. Each event gets a higher number than any event that the server has heard of.',
+    definition:
+      'A counter that servers pass along in their messages. Each event gets a higher number than any event that the server has heard of.',
     also: 'logical clock, logical timestamp, happened before',
   },
   'last-write-wins': {
     term: 'last write wins',
-    says: 'When two writes conflict, the database keeps the one with the later timestamp and silently drops the other.',
+    definition:
+      'When two writes conflict, the database keeps the one with the later timestamp and silently drops the other.',
     also: 'LWW, conflict resolution, lost update, clock skew',
   },
   leader: {
     term: 'leader',
-    says: 'The member of a group that is elected to decide for all. An ensemble has one among its servers, and your programs can elect their own.',
+    definition:
+      'The member of a group that is elected to decide for all. An ensemble has one among its servers, and your programs can elect their own.',
     also: 'master, primary',
   },
-  lease: { term: 'lease', says: 'A right that expires unless it is renewed in time.', also: 'TTL, lock timeout' },
+  lease: { term: 'lease', definition: 'A right that expires unless it is renewed in time.', also: 'TTL, lock timeout' },
   partition: {
     term: 'partition',
-    says: 'Two machines are both running and can’t reach each other.',
+    definition: 'Two machines are both running and can’t reach each other.',
     also: 'split brain, netsplit, network failure, ConnectionLoss',
   },
-  permit: { term: 'permit', says: 'One of a limited number of rights to go ahead.' },
+  permit: { term: 'permit', definition: 'One of a limited number of rights to go ahead.' },
   quorum: {
     term: 'quorum',
-    says: 'Enough servers that any two such groups share one: here, a majority.',
+    definition: 'Enough servers that any two such groups share one: here, a majority.',
     also: 'majority, split brain',
   },
   'retry-budget': {
     term: 'retry budget',
-    says: 'Allows retries only in proportion to calls: one for ten, say. When it is spent, a failure stays a failure.',
+    definition:
+      'Allows retries only in proportion to calls: one for ten, say. When it is spent, a failure stays a failure.',
     also: 'retry throttling, retry quota, retry token bucket',
   },
   saga: {
     term: 'saga',
-    says: 'A change in several places, where each part can be undone by itself. If the change fails, the parts that were made are undone.',
+    definition:
+      'A change in several places, where each part can be undone by itself. If the change fails, the parts that were made are undone.',
     also: 'compensation, compensating transaction, rollback, two-phase commit, distributed transaction',
   },
   seed: {
     term: 'seed',
-    says: 'The number from which a simulated run takes all its randomness. The same seed and settings give the same run.',
+    definition:
+      'The number from which a simulated run takes all its randomness. The same seed and settings give the same run.',
     also: 'deterministic, reproducible',
   },
   semaphore: {
     term: 'semaphore',
-    says: 'Lets in as many callers as it has permits. With one permit it’s a lock.',
+    definition: 'Lets in as many callers as it has permits. With one permit it’s a lock.',
     also: 'concurrency limit, bulkhead',
   },
   sequential: {
     term: 'sequential',
-    says: 'ZooKeeper appends a rising number to the name of a sequential znode.',
+    definition: 'ZooKeeper appends a rising number to the name of a sequential znode.',
     also: 'NodeExists, sequence number',
   },
   session: {
     term: 'session',
-    says: 'Ties a client to an ensemble. It survives lost connections, and ends when the client closes it or the ensemble hears nothing for the session timeout.',
+    definition:
+      'Ties a client to an ensemble. It survives lost connections, and ends when the client closes it or the ensemble hears nothing for the session timeout.',
     also: 'session expired, SessionExpired, SessionExpiredException, KeeperErrorCode, heartbeat, GC pause',
   },
-  stale: { term: 'stale', says: 'True before a change, and read after it.', also: 'stale read, old value' },
+  stale: { term: 'stale', definition: 'True before a change, and read after it.', also: 'stale read, old value' },
   suspended: {
     term: 'suspended',
-    says: 'The client has lost its connection and doesn’t know whether its session is still alive.',
+    definition: 'The client has lost its connection and doesn’t know whether its session is still alive.',
     also: 'ConnectionLoss, ConnectionLossException, disconnected, KeeperErrorCode',
   },
   sync: {
     term: 'sync',
-    says: 'Asks a client’s server to catch up with the ensemble’s leader before it answers the next read. On the leader itself it doesn’t wait, and can miss the latest write.',
+    definition:
+      'Asks a client’s server to catch up with the ensemble’s leader before it answers the next read. On the leader itself it doesn’t wait, and can miss the latest write.',
   },
   throttle: {
     term: 'throttle',
-    says: 'To refuse or delay calls because too many come, in a period or at once.',
+    definition: 'To refuse or delay calls because too many come, in a period or at once.',
     also: 'rate limit, quota',
   },
   'vector-clock': {
     term: 'vector clock',
-    says: 'One counter for each server. Comparing two stamps shows whether one write knew of the other, or neither did.',
+    definition:
+      'One counter for each server. Comparing two stamps shows whether one write knew of the other, or neither did.',
     also: 'version vector, siblings, concurrent writes, conflict',
   },
   watch: {
     term: 'watch',
-    says: 'A request to be told when a znode changes. One set by a read fires once; one set with addWatch keeps firing. Both end with the session.',
+    definition:
+      'A request to be told when a znode changes. One set by a read fires once; one set with addWatch keeps firing. Both end with the session.',
     also: 'watcher, missed event',
   },
   znode: {
     term: 'znode',
-    says: 'A node of ZooKeeper’s tree: a path, a little data, and a version.',
+    definition: 'A node of ZooKeeper’s tree: a path, a little data, and a version.',
     also: 'NodeExists, NodeExistsException, NoNode, NoNodeException, BadVersion, NotEmpty, KeeperErrorCode',
   },
-  zxid: { term: 'zxid', says: 'The number ZooKeeper gives to each change. Later changes have higher numbers.' },
+  zxid: { term: 'zxid', definition: 'The number ZooKeeper gives to each change. Later changes have higher numbers.' },
 } as const satisfies Record<string, GlossaryTerm>;
 
 export type TermId = keyof typeof glossary;

@@ -6,13 +6,13 @@ import { findLesson } from '../choose.ts';
 import { lessons } from '../../index.ts';
 import type { Lesson } from '../lesson.ts';
 import { variantOf } from '../model.ts';
-import { type RunGrade, type Stroke, strokesOf } from '../story/fifty-runs.ts';
+import { type RunGrade, type GradedRun, gradedRuns } from '../story/fifty-runs.ts';
 import { beatsIn } from '../story/markdown.ts';
 
 /** The fifty runs of one remedy. */
 interface Row {
   remedy: string;
-  strokes: Stroke[];
+  strokes: GradedRun[];
   /** How many of them the goal can't judge. Their strokes show them as harm. */
   unknown: number;
 }
@@ -24,7 +24,7 @@ function rowOf(lesson: Lesson, remedy: string): Row {
     if (finding.verdict === 'unknown') unknown++;
     return finding;
   };
-  const strokes = [...strokesOf({ ...lesson, story: { ...lesson.story, goal } }, variantOf(lesson, remedy), 50)];
+  const strokes = [...gradedRuns({ ...lesson, story: { ...lesson.story, goal } }, variantOf(lesson, remedy), 50)];
   return { remedy, strokes, unknown };
 }
 

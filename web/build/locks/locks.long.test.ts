@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { toHtml } from '../../html.ts';
-import { textIn } from '../../address/written.ts';
+import { textIn } from '../../address/text-link.ts';
 import { parse } from '../../../core/language/index.ts';
 import { fateCell } from '../../../lessons/extras/services/cells.ts';
 import { runsIn, simulateTrials, clients, runTrial } from '../../../lessons/extras/services/trials.ts';

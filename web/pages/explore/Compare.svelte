@@ -30,7 +30,7 @@
   const titles = $derived.by(() => {
     if (isReal) return ['Simulated', `On ${other?.index.header.ensemble ?? 'a real ensemble'}`] as const;
     if (!beside || beside.variant !== run.variant) return [run.variant.title, beside?.variant.title ?? ''] as const;
-    const shared = run.kept ?? run.decisions.length - 1;
+    const shared = run.sharedCount ?? run.decisions.length - 1;
     const describe = (decisions: RunAddress['decisions'], { flights }: TraceIndex) =>
       describeDecisions(decisions, { lesson: run.lesson, flights }) || 'Without that';
     return [

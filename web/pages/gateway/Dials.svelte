@@ -5,7 +5,7 @@
     formatSetting,
     type GameSetting,
     type GameSettings,
-  } from '../../../lessons/extras/gateway/incidents.ts';
+  } from '../../../lessons/extras/gateway/rules.ts';
 
   interface Props {
     values: GameSettings;

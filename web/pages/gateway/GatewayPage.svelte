@@ -12,8 +12,8 @@
     type GameSetting,
     settingsAfter,
     endMs,
-  } from '../../../lessons/extras/gateway/incidents.ts';
-  import { dayFigure } from '../../../lessons/extras/gateway/poster.ts';
+  } from '../../../lessons/extras/gateway/rules.ts';
+  import { dayFigure } from '../../../lessons/extras/gateway/day-figure.ts';
   import Figure from '../../figure/Figure.svelte';
   import { copyLink } from '../../storage/clipboard.ts';
   import { readStored } from '../../storage/storage.ts';
@@ -87,7 +87,7 @@
       <h1>{incident.title}</h1>
       <p>{incident.what}</p>
       <p class="advice">
-        Your colleague has read {incident === incidents[0] ? 'an' : 'another'} article: “{incident.advice.says}”
+        Your colleague has read {incident === incidents[0] ? 'an' : 'another'} article: “{incident.advice.text}”
       </p>
     {:else}
       <h1>{card.question}</h1>

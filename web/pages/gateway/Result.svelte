@@ -2,8 +2,8 @@
 <script lang="ts">
   import type { KnobTurn } from '../../../core/scenario/decision.ts';
   import { formatCount } from '../../../core/text/count.ts';
-  import { movesOf } from '../../../lessons/extras/gateway/incidents.ts';
-  import { dayFigure } from '../../../lessons/extras/gateway/poster.ts';
+  import { movesOf } from '../../../lessons/extras/gateway/rules.ts';
+  import { dayFigure } from '../../../lessons/extras/gateway/day-figure.ts';
   import { scoreOf, type Tally, worstOf } from '../../../lessons/extras/gateway/tally.ts';
   import Figure from '../../figure/Figure.svelte';
   import { bestScore, saveIfBest, runDay } from './game.svelte.ts';
@@ -42,7 +42,7 @@
     <p>
       {#if worst}
         What hurt most: <b>{worst.incident.title}</b> You could have served {formatCount(worst.missed)} more. {worst
-          .incident.remedy.says}
+          .incident.remedy.text}
       {:else}
         We couldn’t have done it better.
       {/if}

@@ -1,10 +1,4 @@
-import {
-  incidents,
-  formatMoves,
-  parseMoves,
-  type GameSetting,
-  endMs,
-} from '../../../lessons/extras/gateway/incidents.ts';
+import { incidents, formatMoves, parseMoves, type GameSetting, endMs } from '../../../lessons/extras/gateway/rules.ts';
 import { scoreOf, type Tally } from '../../../lessons/extras/gateway/tally.ts';
 import type { KnobTurn } from '../../../core/scenario/decision.ts';
 import { writeStored, readStored } from '../../storage/storage.ts';

@@ -18,11 +18,11 @@
 <main>
   <h1>Glossary</h1>
   <dl>
-    {#each terms as [id, { term: word, says }] (id)}
+    {#each terms as [id, { term: word, definition }] (id)}
       {@const { drawing, width, height, caption, href, opens } = drawn[id]!}
       <div class:asked={id === term} {@attach id === term && bring}>
         <dt><a href="#/glossary/{id}">{word}</a></dt>
-        <dd>{says}</dd>
+        <dd>{definition}</dd>
         <dd class="figure">
           <!-- eslint-disable-next-line svelte/no-at-html-tags -- drawn when the site was built -->
           <svg {width} {height} viewBox="0 0 {width} {height}" aria-hidden="true">{@html drawing}</svg>

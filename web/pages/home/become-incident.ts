@@ -1,6 +1,6 @@
 import { mount } from 'svelte';
 import { cards } from 'zootrope:lessons';
-import type { FileSelection } from '../incident/dropped.ts';
+import type { FileSelection } from '../incident/file-selection.ts';
 import IncidentPage from '../incident/IncidentPage.svelte';
 
 /** Turns the home page into `incident.html` without loading it: dropped files can't be passed to another page without copying them. */

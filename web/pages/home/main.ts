@@ -1,7 +1,7 @@
 // The page is complete without this script, which adds the field's answers, dropped files, and the reader's progress.
 import { seenOf } from '../../storage/storage.ts';
 import { attachSearch } from '../../search/field.ts';
-import { droppedIn } from '../incident/dropped.ts';
+import { droppedIn } from '../incident/file-selection.ts';
 
 const field = document.querySelector<HTMLTextAreaElement>('#ask')!;
 attachSearch(document.getElementById('answers')!, field);

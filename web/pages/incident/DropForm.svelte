@@ -2,7 +2,7 @@
 <script lang="ts">
   import Figure from '../../figure/Figure.svelte';
   import FileButtons from './FileButtons.svelte';
-  import type { FileSelection, ExampleIncident } from './dropped.ts';
+  import type { FileSelection, ExampleIncident } from './file-selection.ts';
 
   interface Props {
     example: ExampleIncident | undefined;

@@ -1,6 +1,6 @@
 <!-- Two buttons, because browsers have separate dialogs for folders and for files. -->
 <script lang="ts">
-  import { chosenIn, type FileSelection } from './dropped.ts';
+  import { chosenIn, type FileSelection } from './file-selection.ts';
 
   interface Props {
     onopen: (chosen: FileSelection) => void;

@@ -3,7 +3,7 @@
   import { onMount, tick, untrack } from 'svelte';
   import type { Card } from '../../../lessons/kit/lesson-data.ts';
   import { pasted } from './answer.ts';
-  import { type FileSelection, droppedIn, type ExampleIncident, exampleFiles } from './dropped.ts';
+  import { type FileSelection, droppedIn, type ExampleIncident, exampleFiles } from './file-selection.ts';
   import ClientDiagnosis from './ClientDiagnosis.svelte';
   import DropForm from './DropForm.svelte';
   import Report from './Report.svelte';

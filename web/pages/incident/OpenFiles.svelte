@@ -1,7 +1,7 @@
 <!-- The open files, with buttons to add more or start again. -->
 <script lang="ts">
   import FileButtons from './FileButtons.svelte';
-  import type { FileSelection } from './dropped.ts';
+  import type { FileSelection } from './file-selection.ts';
 
   interface Props {
     names: readonly string[];

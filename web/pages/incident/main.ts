@@ -1,6 +1,6 @@
 import { mount } from 'svelte';
 import { cards } from 'zootrope:lessons';
-import type { ExampleIncident } from './dropped.ts';
+import type { ExampleIncident } from './file-selection.ts';
 import IncidentPage from './IncidentPage.svelte';
 
 const [target, data] = ['app', 'example-data'].map((id) => document.getElementById(id));

@@ -4,7 +4,7 @@ import type { DiagnosedClient, Unmatched } from '../../../core/incident/match-cl
 import { useNativeUtf8 } from '../../../core/zk/utf8.ts';
 import { onJob } from '../../worker.ts';
 import { type IncidentAnswer, openIncident, type IncidentView, type LocationSummary } from './answer.ts';
-import type { Dropped } from './dropped.ts';
+import type { Dropped } from './file-selection.ts';
 import { unpackedSnappy } from '../../../core/zk/disk/snappy.ts';
 
 /** Files to read, or the index of a location in the files that were read last. */

@@ -2,7 +2,7 @@ import { render } from 'svelte/server';
 import { svgContent, describeInWords } from '../../../core/frame/figure/svg.ts';
 import { embeddedJson, type PageParts, responsiveSvg, toHtml, trusted } from '../../html.ts';
 import { openIncident } from './answer.ts';
-import type { ExampleIncident } from './dropped.ts';
+import type { ExampleIncident } from './file-selection.ts';
 import IncidentPage from './IncidentPage.svelte';
 
 /** The size of the figure in a window of 1280 × 800, and on a phone. */

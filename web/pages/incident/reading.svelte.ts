@@ -1,5 +1,5 @@
 import { ask, askOnce, createWorker, failureMessage, type LazyWorker } from '../../worker.ts';
-import { type FileSelection, mergeSelections } from './dropped.ts';
+import { type FileSelection, mergeSelections } from './file-selection.ts';
 import type { OpenJob, OpenReply } from './open.worker.ts';
 
 /** Plain data, so that it can be stored in the browser’s history. */

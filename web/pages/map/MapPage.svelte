@@ -5,7 +5,7 @@
   import type { Atlas } from '../../../lessons/kit/map/atlas.ts';
   import { onMap, type MapPoint } from '../../../lessons/kit/map/danger-map.ts';
   import { harmsIn } from '../../../lessons/kit/map/survey.ts';
-  import { textFragment, textIn } from '../../address/written.ts';
+  import { textFragment, textIn } from '../../address/text-link.ts';
   import { copyLink } from '../../storage/clipboard.ts';
   import { download } from '../../views/share/download.ts';
   import {

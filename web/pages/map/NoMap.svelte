@@ -1,6 +1,6 @@
 <!-- For a text without a map. -->
 <script lang="ts">
-  import { textFragment } from '../../address/written.ts';
+  import { textFragment } from '../../address/text-link.ts';
 
   const { text, failure }: { text: string; failure: string } = $props();
 </script>

@@ -1,6 +1,6 @@
 import { mount } from 'svelte';
 import type { Atlas } from '../../../lessons/kit/map/atlas.ts';
-import { textIn } from '../../address/written.ts';
+import { textIn } from '../../address/text-link.ts';
 import MapPage from './MapPage.svelte';
 import NoMap from './NoMap.svelte';
 import { surveyText } from './map-state.svelte.ts';

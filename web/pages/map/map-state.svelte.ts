@@ -1,7 +1,7 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
 import type { Atlas, RemedyMap } from '../../../lessons/kit/map/atlas.ts';
 import { knobsAt, type MapPoint, onMap } from '../../../lessons/kit/map/danger-map.ts';
-import { textFragment } from '../../address/written.ts';
+import { textFragment } from '../../address/text-link.ts';
 import { createRunWorker } from '../../run/job.ts';
 import { askOnce, createWorker, failureMessage, type LazyWorker, ask } from '../../worker.ts';
 import { exploreLink } from '../course/course.ts';

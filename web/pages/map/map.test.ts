@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { atlasOf } from '../../../lessons/kit/map/atlas.ts';
 import { size, type Survey } from '../../../lessons/kit/map/survey.ts';
 import twoHolders from '../../../lessons/two-holders/lesson.ts';
-import { textFragment, textIn } from '../../address/written.ts';
+import { textFragment, textIn } from '../../address/text-link.ts';
 import { areasOf, captionOf } from './chart.ts';
 import { mapsSvg } from './picture.ts';
 import { formatSelection, parseSelection } from './map-state.svelte.ts';

@@ -1,7 +1,7 @@
 <!-- The links at the end of a story: the next lesson, Explore, Share and Again. -->
 <script lang="ts">
   import type { Story } from '../../../lessons/kit/story/story.ts';
-  import { textFragment } from '../../address/written.ts';
+  import { textFragment } from '../../address/text-link.ts';
   import { copyLink } from '../../storage/clipboard.ts';
   import { stepLink, parseCourse, stepAfter, exploreLink } from '../course/course.ts';
 

@@ -1,22 +1,22 @@
 <!-- The legend of the fifty runs: what the colours mean, and what varies from left to right. -->
 <script lang="ts">
   import { formatDuration } from '../../../core/text/duration.ts';
-  import type { Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
+  import type { GradedRun } from '../../../lessons/kit/story/fifty-runs.ts';
   import type { RemediesBeat } from '../../../lessons/kit/story/story.ts';
 
-  /** `strokes`: all runs of one remedy, or none yet. */
-  const { beat, strokes }: { beat: RemediesBeat; strokes: readonly Stroke[] } = $props();
+  /** `results`: all runs of one remedy, or none yet. */
+  const { beat, results }: { beat: RemediesBeat; results: readonly GradedRun[] } = $props();
   const { danger, canBeLate } = $derived(beat);
   const names = $derived(
     beat.outcomes ?? { well: 'went well', late: 'late', harm: canBeLate ? 'wrong' : 'went wrong' },
   );
   const ends = $derived(
-    [strokes[0], strokes.at(-1)].map(
-      (stroke) => stroke && (danger.isTime ? formatDuration(stroke.danger) : String(stroke.danger)),
+    [results[0], results.at(-1)].map(
+      (result) => result && (danger.isTime ? formatDuration(result.danger) : String(result.danger)),
     ),
   );
   const groups = $derived(
-    danger.groups?.map((name, value) => ({ name, count: strokes.filter((stroke) => stroke.danger === value).length })),
+    danger.groups?.map((name, value) => ({ name, count: results.filter((result) => result.danger === value).length })),
   );
 </script>
 
@@ -57,7 +57,7 @@
   .colours {
     flex-wrap: wrap;
   }
-  /* As wide as its strokes. */
+  /* As wide as its bars. */
   .group {
     flex-basis: 0;
     border-left: 1px solid var(--line);

@@ -15,21 +15,21 @@
   }
   const { lesson, beat, fifty, onpick }: Props = $props();
   const { baseline } = $derived(fifty);
-  const all = $derived(beat.remedies.flatMap((remedy) => fifty.strokesOf(remedy) ?? []));
-  const longestMs = $derived(Math.max(1, ...all.map((stroke) => waitMsOf(stroke) ?? 0)));
+  const all = $derived(beat.remedies.flatMap((remedy) => fifty.resultsOf(remedy) ?? []));
+  const longestMs = $derived(Math.max(1, ...all.map((result) => waitMsOf(result) ?? 0)));
   onMount(() => fifty.open());
 </script>
 
 <div>
   <!-- Every remedy is run with the same danger knobs. -->
-  <Legend {beat} strokes={fifty.isDone(baseline) ? (fifty.strokesOf(baseline) ?? []) : []} />
+  <Legend {beat} results={fifty.isDone(baseline) ? (fifty.resultsOf(baseline) ?? []) : []} />
   <ul>
     {#each beat.remedies as remedy, digit (remedy.id)}
-      {@const strokes = fifty.strokesOf(remedy)}
+      {@const results = fifty.resultsOf(remedy)}
       <RemedyRow
         {remedy}
         {digit}
-        {strokes}
+        {results}
         runs={beat.runs}
         late={beat.outcomes?.late}
         isPicked={remedy.id === fifty.picked?.id}
@@ -37,7 +37,7 @@
         explains={fifty.isFull && digit > 0 && ![fifty.picked?.id, fifty.winner?.id].includes(remedy.id)}
         onpick={() => onpick(remedy)}
       >
-        <RunBars {lesson} {beat} {remedy} strokes={strokes ?? []} {longestMs} />
+        <RunBars {lesson} {beat} {remedy} results={results ?? []} {longestMs} />
       </RemedyRow>
     {/each}
   </ul>
@@ -45,7 +45,7 @@
 
 <style>
   div {
-    /* Name, strokes, score. */
+    /* Name, bars, score. */
     --columns: clamp(170px, 18.5vw, 280px) minmax(0, 1fr) 72px;
     display: flex;
     flex: 1;

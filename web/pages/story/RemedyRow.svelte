@@ -1,7 +1,7 @@
 <!-- One remedy: a button at first, then its runs and its score. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
+  import type { GradedRun } from '../../../lessons/kit/story/fifty-runs.ts';
   import type { Remedy } from '../../../lessons/kit/story/story.ts';
   import Prose from './Prose.svelte';
   import { lateIn, medianOf, wellIn } from './fifty.svelte.ts';
@@ -11,7 +11,7 @@
     /** Its shortcut key; 0 for the baseline, which can't be picked. */
     digit: number;
     /** Null until its runs are requested. */
-    strokes: readonly Stroke[] | null;
+    results: readonly GradedRun[] | null;
     runs: number;
     /** The lesson's own word for a late run. */
     late: string | undefined;
@@ -20,11 +20,11 @@
     /** Shows its explanation here, because all remedies have run and the verdict covers other ones. */
     explains: boolean;
     onpick: () => void;
-    /** Draws the strokes. */
+    /** Draws the bars. */
     children: Snippet;
   }
-  const { remedy, digit, strokes, runs, late, isPicked, isWinner, explains, onpick, children }: Props = $props();
-  const isOffered = $derived(digit > 0 && !strokes);
+  const { remedy, digit, results, runs, late, isPicked, isWinner, explains, onpick, children }: Props = $props();
+  const isOffered = $derived(digit > 0 && !results);
   const name = $derived(remedy.name.replace(/(?<=\d) (?=m?s\b)/g, '\u00a0'));
 </script>
 
@@ -35,7 +35,7 @@
       {:else}<button type="button" aria-pressed={isPicked} onclick={onpick}>{name}</button>{/if}
     </h3>
     <!-- The cost would give the result away. -->
-    {#if digit > 0 && strokes}<p>Cost: {remedy.cost}</p>{/if}
+    {#if digit > 0 && results}<p>Cost: {remedy.cost}</p>{/if}
   </div>
   {#if isOffered}
     <kbd class="digit" aria-hidden="true">{digit}</kbd>
@@ -45,8 +45,8 @@
       {#if explains}<p class="why"><Prose html={remedy.why} /></p>{/if}
     </div>
     <p class="sum">
-      {#if strokes?.length === runs}<b>{wellIn(strokes)}</b> <small>of {runs}</small>
-        <small>{lateIn(strokes, late) || medianOf(strokes)}</small>
+      {#if results?.length === runs}<b>{wellIn(results)}</b> <small>of {runs}</small>
+        <small>{lateIn(results, late) || medianOf(results)}</small>
       {:else}<small>running</small>{/if}
     </p>
   {/if}

@@ -3,7 +3,7 @@
   and → move between them.
 -->
 <script lang="ts">
-  import type { Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
+  import type { GradedRun } from '../../../lessons/kit/story/fifty-runs.ts';
   import type { RemediesBeat, Remedy } from '../../../lessons/kit/story/story.ts';
   import { exploreLink } from '../course/course.ts';
   import { waitMsOf } from './fifty.svelte.ts';
@@ -12,11 +12,11 @@
     lesson: string;
     beat: RemediesBeat;
     remedy: Remedy;
-    strokes: readonly Stroke[];
+    results: readonly GradedRun[];
     /** The wait that a full-height bar stands for. */
     longestMs: number;
   }
-  const { lesson, beat, remedy, strokes, longestMs }: Props = $props();
+  const { lesson, beat, remedy, results, longestMs }: Props = $props();
   const words = $derived(beat.outcomes ?? { well: 'went well', late: 'was late', harm: 'went wrong' });
   /** The bar that is in the tab order. */
   let current = $state(0);
@@ -25,16 +25,16 @@
     const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
     if (step === undefined) return;
     event.preventDefault();
-    current = Math.min(Math.max(current + step, 0), strokes.length - 1);
+    current = Math.min(Math.max(current + step, 0), results.length - 1);
     event.currentTarget.querySelectorAll('a')[current]?.focus();
   }
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 <div role="group" aria-label="{remedy.name}: runs" style:--count={beat.runs} {onkeydown}>
-  {#each strokes as stroke, i (stroke.seed)}
-    {@const { seed, knobs, outcome, atMs } = stroke}
-    {@const waitMs = waitMsOf(stroke)}
+  {#each results as result, i (result.seed)}
+    {@const { seed, knobs, outcome, atMs } = result}
+    {@const waitMs = waitMsOf(result)}
     <a
       class={outcome}
       href={exploreLink(lesson, remedy.id, atMs, { ...knobs, seed, beat: beat.number })}

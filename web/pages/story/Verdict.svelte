@@ -9,13 +9,13 @@
 </script>
 
 {#snippet verdict(remedy: Remedy)}
-  {@const strokes = fifty.strokesOf(remedy) ?? []}
-  {@const late = lateIn(strokes, fifty.outcomes?.late)}
+  {@const results = fifty.resultsOf(remedy) ?? []}
+  {@const late = lateIn(results, fifty.outcomes?.late)}
   {@const wins = remedy.id === winner?.id}
   <p class:wins>
     <strong>{wins ? 'Best: ' : ''}{remedy.name}</strong>
     {#if fifty.isDone(remedy)}
-      <b>{[`${wellIn(strokes)} of ${strokes.length}`, late].filter(Boolean).join(', and ')}.</b>
+      <b>{[`${wellIn(results)} of ${results.length}`, late].filter(Boolean).join(', and ')}.</b>
       <Prose html={remedy.why} />
       <small>Cost: {remedy.cost}</small>
     {:else}Running …{/if}

@@ -1,4 +1,4 @@
-import type { Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
+import type { GradedRun } from '../../../lessons/kit/story/fifty-runs.ts';
 import type { RemediesBeat, Remedy } from '../../../lessons/kit/story/story.ts';
 import { cacheInTab, readFromTab } from '../../storage/storage.ts';
 import { createRunWorker } from '../../run/job.ts';
@@ -9,7 +9,7 @@ export type Fifty = ReturnType<typeof createFifty>;
 
 interface Results {
   /** By remedy. An entry exists as soon as its runs are requested. */
-  strokes: Record<string, Stroke[]>;
+  strokes: Record<string, GradedRun[]>;
   picked: string | null;
 }
 
@@ -20,19 +20,19 @@ export function createFifty(lesson: string, beat: RemediesBeat) {
   const { runs, remedies } = beat;
   const [baseline, ...choices] = remedies as [Remedy, ...Remedy[]];
   const key = `fifty:${lesson}`;
-  const strokes = $state<Results['strokes']>({});
+  const results = $state<Results['strokes']>({});
   let picked = $state<Results['picked']>(null);
   let failure = $state('');
   const worker = createRunWorker<'strokes'>();
-  const isDone = ({ id }: Remedy) => strokes[id]?.length === runs;
-  const save = () => cacheInTab(key, beat, { strokes, picked });
+  const isDone = ({ id }: Remedy) => results[id]?.length === runs;
+  const save = () => cacheInTab(key, beat, { strokes: results, picked });
 
   async function run({ id }: Remedy): Promise<void> {
-    if (strokes[id]) return;
-    strokes[id] = [];
+    if (results[id]) return;
+    results[id] = [];
     const job = { lesson, variant: id, knobs: {}, decisions: [], task: { kind: 'strokes', runs } } as const;
     try {
-      for await (const { stroke } of ask(worker, job)) if (strokes[id].push(stroke) === runs) save();
+      for await (const { stroke: result } of ask(worker, job)) if (results[id].push(result) === runs) save();
     } catch (error) {
       failure = failureMessage(error);
     }
@@ -43,7 +43,7 @@ export function createFifty(lesson: string, beat: RemediesBeat) {
     choices,
     outcomes: beat.outcomes,
     isDone,
-    strokesOf: ({ id }: Remedy): readonly Stroke[] | null => strokes[id] ?? null,
+    resultsOf: ({ id }: Remedy): readonly GradedRun[] | null => results[id] ?? null,
     get picked() {
       return choices.find(({ id }) => id === picked);
     },
@@ -53,19 +53,19 @@ export function createFifty(lesson: string, beat: RemediesBeat) {
     },
     /** Every remedy has been run or requested. */
     get isFull(): boolean {
-      return remedies.every(({ id }) => strokes[id]);
+      return remedies.every(({ id }) => results[id]);
     },
     get failure() {
       return failure;
     },
     /** Runs the baseline, and restores the results from before the reader left the page. */
     open(): void {
-      if (strokes[baseline.id]) return;
+      if (results[baseline.id]) return;
       const left = readFromTab<Results>(key, beat);
       picked = left?.picked ?? null;
       for (const remedy of remedies) {
         const had = left?.strokes[remedy.id];
-        if (had?.length === runs) strokes[remedy.id] = had;
+        if (had?.length === runs) results[remedy.id] = had;
         else if (had || remedy === baseline) void run(remedy);
       }
     },
@@ -81,25 +81,25 @@ export function createFifty(lesson: string, beat: RemediesBeat) {
   };
 }
 
-export function wellIn(strokes: readonly Stroke[]): number {
-  return strokes.filter(({ outcome }) => outcome === 'well').length;
+export function wellIn(results: readonly GradedRun[]): number {
+  return results.filter(({ outcome }) => outcome === 'well').length;
 }
 
 /** @returns `31 late`, or nothing if no run was late. The score alone doesn't distinguish late from harmful. */
-export function lateIn(strokes: readonly Stroke[], late = 'late'): string {
-  const { length } = strokes.filter(({ outcome }) => outcome === 'late');
+export function lateIn(results: readonly GradedRun[], late = 'late'): string {
+  const { length } = results.filter(({ outcome }) => outcome === 'late');
   return length === 0 ? '' : `${length} ${late}`;
 }
 
 /** @returns the median cost: `in 39 s`, `26 refused`; nothing unless every run was measured. */
-export function medianOf(strokes: readonly Stroke[]): string {
-  const costs = strokes.flatMap(({ cost }) => cost ?? []).sort((a, b) => a.amount - b.amount);
+export function medianOf(results: readonly GradedRun[]): string {
+  const costs = results.flatMap(({ cost }) => cost ?? []).sort((a, b) => a.amount - b.amount);
   const median = costs[Math.floor(costs.length / 2)];
-  if (!median || costs.length < strokes.length) return '';
+  if (!median || costs.length < results.length) return '';
   return median.unit === 'ms' ? `in ${formatRoughDuration(median.amount)}` : `${median.amount} ${median.unit}`;
 }
 
 /** @returns how long a late run took, where the lesson measures that. */
-export function waitMsOf({ outcome, cost }: Stroke): number | undefined {
+export function waitMsOf({ outcome, cost }: GradedRun): number | undefined {
   return outcome === 'late' && cost?.unit === 'ms' ? cost.amount : undefined;
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { RunGrade, Stroke } from '../../../lessons/kit/story/fifty-runs.ts';
+import type { RunGrade, GradedRun } from '../../../lessons/kit/story/fifty-runs.ts';
 import { lateIn, medianOf, waitMsOf, wellIn } from './fifty.svelte.ts';
 
-function stroke(outcome: RunGrade, amount?: number, unit = 'ms'): Stroke {
+function stroke(outcome: RunGrade, amount?: number, unit = 'ms'): GradedRun {
   return { seed: 1, knobs: {}, danger: 0, atMs: 0, outcome, cost: amount === undefined ? undefined : { amount, unit } };
 }
 

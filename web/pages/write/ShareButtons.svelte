@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Figure } from '../../../core/frame/figure/figure.ts';
   import { svgOf } from '../../../core/frame/figure/svg.ts';
-  import { textFragment } from '../../address/written.ts';
+  import { textFragment } from '../../address/text-link.ts';
   import { copyLink, copyText } from '../../storage/clipboard.ts';
   import { download } from '../../views/share/download.ts';
 

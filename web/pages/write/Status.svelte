@@ -1,6 +1,6 @@
 <!-- The verdict, with one button. It stays in view while the reader writes. -->
 <script lang="ts">
-  import { textFragment } from '../../address/written.ts';
+  import { textFragment } from '../../address/text-link.ts';
   import type { StatusLine } from './status.ts';
 
   interface Props {

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onDestroy, tick, untrack } from 'svelte';
   import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
-  import { textFragment, textIn } from '../../address/written.ts';
+  import { textFragment, textIn } from '../../address/text-link.ts';
   import Figure from '../../figure/Figure.svelte';
   import { writeStored, readStored } from '../../storage/storage.ts';
   import { ask, createWorker, failureMessage } from '../../worker.ts';

@@ -1,6 +1,6 @@
 import { mount } from 'svelte';
 import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
-import { textIn } from '../../address/written.ts';
+import { textIn } from '../../address/text-link.ts';
 import { readStored } from '../../storage/storage.ts';
 import type { TextAnswer } from './first-answer.ts';
 import { caretIn, select, fieldText } from './field-text.ts';

@@ -23,7 +23,7 @@
   /** As many as fit; transitions of outer states come last. */
   const shown = $derived(all ? leading : leading.slice(0, countFittingRows(leading, width - 110, room, least)));
   const staying = $derived(
-    now.rows.filter(({ row }) => row.targets.length === 0).map(({ row }) => toPlainEnglish(row.says)),
+    now.rows.filter(({ row }) => row.targets.length === 0).map(({ row }) => toPlainEnglish(row.label)),
   );
   const last = (path: string) => path.slice(path.lastIndexOf('.') + 1);
   const targetOf = ({ row, path }: RowNow) =>
@@ -41,7 +41,7 @@
         onblur={() => onpreview(null)}
         onclick={() => onfollow(transition)}
       >
-        <span class="says">{toPlainEnglish(transition.row.says)}</span>
+        <span class="says">{toPlainEnglish(transition.row.label)}</span>
         <span class="target">
           <span class="unseen">leads to</span><span aria-hidden="true">→</span>
           {targetOf(transition)}

@@ -12,10 +12,10 @@ test.each([
   expect(toPlainEnglish(code)).toBe(words);
 });
 
-const row = (says: string, part: number | null = null): RowNow => {
-  return { row: { says, targets: ['a'], enters: ['a'] }, path: '', part, dueMs: null };
+const row = (label: string, part: number | null = null): RowNow => {
+  return { row: { label, targets: ['a'], enters: ['a'] }, path: '', part, dueMs: null };
 };
-const rows = ['one', 'two', 'three', 'four'].map((says) => row(says));
+const rows = ['one', 'two', 'three', 'four'].map((label) => row(label));
 
 test('single-line rows fill the available height', () => {
   expect(countFittingRows(rows, 200, 120)).toBe(4);

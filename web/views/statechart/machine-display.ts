@@ -42,7 +42,7 @@ const sizes = { line: 15, bar: 6, letter: 6.8 };
 export function countFittingRows(rows: readonly RowNow[], across: number, room: number, least = 30): number {
   let left = room;
   const rest = rows.findIndex(({ row, part }) => {
-    const lines = Math.max(1, Math.ceil((row.says.length * sizes.letter) / Math.max(60, across)));
+    const lines = Math.max(1, Math.ceil((row.label.length * sizes.letter) / Math.max(60, across)));
     left -= Math.max(least, 10 + lines * sizes.line) + (part === null ? 0 : sizes.bar);
     return left < 0;
   });

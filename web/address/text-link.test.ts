@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { textFragment, textIn } from './written.ts';
+import { textFragment, textIn } from './text-link.ts';
 
 test.each(['ana takes /lock, works 5 s\nexpect no late write', '# 100 % + “ana’s” & co.', 'größer\n\n', ''])(
   'a link brings back %j',

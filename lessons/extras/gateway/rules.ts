@@ -39,7 +39,7 @@ export interface GameIncident {
 }
 
 interface Remedy {
-  says: string;
+  text: string;
   settings: Partial<GameSettings>;
 }
 
@@ -55,9 +55,9 @@ export const incidents: readonly GameIncident[] = [
     to: 80,
     title: 'The newsletter is out.',
     what: '15 orders come in a second, and the model answers 10. How long may the line get?',
-    advice: { says: 'Put a lock around each call.', settings: { atOnce: 1 } },
+    advice: { text: 'Put a lock around each call.', settings: { atOnce: 1 } },
     remedy: {
-      says: 'At 10 answers a second, 80 people in line are served within 10 s. Turn the others away at once.',
+      text: 'At 10 answers a second, 80 people in line are served within 10 s. Turn the others away at once.',
       settings: { line: 80 },
     },
     lesson: { id: 'latency-aware-cache', question: 'Redis hangs. What does your fallback cost?' },
@@ -72,9 +72,9 @@ export const incidents: readonly GameIncident[] = [
     title: 'The model is slow.',
     what: 'A call takes 4 s, not 1 s. That makes 2.5 answers a second.',
     model: { tone: 'waits', says: 'slow: 2.5 a second', label: '2.5/s' },
-    advice: { says: 'Always set a timeout.', settings: { hangUpMs: 3000 } },
+    advice: { text: 'Always set a timeout.', settings: { hangUpMs: 3000 } },
     remedy: {
-      says: 'At 2.5 answers a second, 10 people in line are served in time. The longer the line beyond that, the more give up.',
+      text: 'At 2.5 answers a second, 10 people in line are served in time. The longer the line beyond that, the more give up.',
       settings: { line: 10 },
     },
     lesson: { id: 'latency-aware-cache', question: 'Redis hangs. What does your fallback cost?' },
@@ -89,9 +89,9 @@ export const incidents: readonly GameIncident[] = [
     title: 'Answers get lost.',
     what: 'The model does the work, but one answer in three never arrives. Every double charge costs you 5 orders.',
     model: { tone: 'doubtful', says: 'loses answers', label: 'lossy' },
-    advice: { says: 'Always retry.', settings: { retries: 1 } },
+    advice: { text: 'Always retry.', settings: { retries: 1 } },
     remedy: {
-      says: 'Hang up after 2 s and try again, with an idempotency key, so that nobody is charged twice.',
+      text: 'Hang up after 2 s and try again, with an idempotency key, so that nobody is charged twice.',
       settings: { line: 30, hangUpMs: 2000, retries: 2 },
     },
     lesson: { id: 'did-it-happen', question: 'The payment call timed out. Did it happen?' },
@@ -105,9 +105,9 @@ export const incidents: readonly GameIncident[] = [
     to: 440,
     title: 'Flash sale.',
     what: 'Every 15 s, 90 people order at once. In between, it’s quiet.',
-    advice: { says: 'Fail fast.', settings: { line: 0 } },
+    advice: { text: 'Fail fast.', settings: { line: 0 } },
     remedy: {
-      says: 'Between two rushes the model has time for 80 people in line.',
+      text: 'Between two rushes the model has time for 80 people in line.',
       settings: { line: 80 },
     },
     lesson: { id: 'timing-not-load', question: 'Volume was within quota. Why did the model throttle?' },
@@ -123,9 +123,9 @@ export const incidents: readonly GameIncident[] = [
     title: 'You’re on television.',
     what: '18 orders come in a second. You rent a second model: together they take 20 calls at once.',
     model: { tone: 'holds', says: 'two: 20 a second', label: '20/s' },
-    advice: { says: 'If it isn’t broken, don’t touch it.', settings: {} },
+    advice: { text: 'If it isn’t broken, don’t touch it.', settings: {} },
     remedy: {
-      says: 'Two models take 20 calls at once, if you let them in.',
+      text: 'Two models take 20 calls at once, if you let them in.',
       settings: { atOnce: 20 },
     },
     lesson: { id: 'timing-not-load', question: 'Volume was within quota. Why did the model throttle?' },

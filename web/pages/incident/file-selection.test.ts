@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type FileSelection, mergeSelections } from './dropped.ts';
+import { type FileSelection, mergeSelections } from './file-selection.ts';
 
 function chosen(...texts: [name: string, text: string][]): FileSelection {
   const files = texts.map(([name, text]) => ({ name, blob: new Blob([text]) }));

@@ -1,6 +1,6 @@
 import { emptyLane, type Figure, type Span } from '../../../core/frame/figure/figure.ts';
 import type { KnobTurn } from '../../../core/scenario/decision.ts';
-import { incidents, changeText, patienceMs, type GameSetting, endMs } from './incidents.ts';
+import { incidents, changeText, patienceMs, type GameSetting, endMs } from './rules.ts';
 import type { Tally } from './tally.ts';
 
 const columnMs = 10_000;
