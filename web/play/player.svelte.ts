@@ -1,5 +1,5 @@
 import { prefersReducedMotion } from 'svelte/motion';
-import type { Interval } from '../../core/frame/figure/spans.ts';
+import type { Interval } from '../../core/facts/steps.ts';
 import { countUntil } from '../../core/frame/reading/timeline.ts';
 import type { NarratedIndex } from '../../core/frame/narration/moments.ts';
 import { idleOf, paceOf, type Pace, speedAt } from '../../core/frame/time/pace.ts';

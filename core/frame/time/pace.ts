@@ -1,4 +1,4 @@
-import type { Interval } from '../figure/spans.ts';
+import type { Interval } from '../../facts/steps.ts';
 import type { NarratedIndex } from '../narration/moments.ts';
 
 /**

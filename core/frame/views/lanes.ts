@@ -1,4 +1,4 @@
-import type { Interval } from '../figure/spans.ts';
+import type { Interval } from '../../facts/steps.ts';
 import { flightsBetween, type Flight } from '../stage/messages.ts';
 import type { StateWords } from '../reading/words.ts';
 import { spans } from '../reading/timeline.ts';
