@@ -14,7 +14,7 @@ export function kazooLockOf(name: string, asker: string, gate: KazooGate): Actor
   const address = `${name}/lock`;
   const { sessionTimeoutMs: timeoutMs, servers, ...input } = gate;
   const both = [address, asker];
-  const told = { connected: both, suspended: both, expired: both, closed: [address] };
+  const sessionWires = { connected: both, suspended: both, expired: both, closed: [address] };
   return {
     [address]: {
       machine: kazooLockMachine,
@@ -22,7 +22,7 @@ export function kazooLockOf(name: string, asker: string, gate: KazooGate): Actor
       clocked: true,
       wires: { submit: [`${name}/session`], held: [asker], failed: [asker], released: [asker], queued: [] },
     },
-    ...sessionActor(name, { timeoutMs, servers, behaviour: clientPresets.kazoo28 }, [address], told),
+    ...sessionActor(name, { timeoutMs, servers, behaviour: clientPresets.kazoo28 }, [address], sessionWires),
   };
 }
 

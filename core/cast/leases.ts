@@ -1,11 +1,11 @@
-/** Actors for lessons about leases: locks that expire by themselves. */
+/** Actors for leases: locks that expire by themselves. */
 
 import type { Actors } from '../kernel/actor.ts';
 import { leaseMachine, type LeaseInput } from '../machines/agreement/lease.ts';
 import { leaseGrantorMachine, type LeaseGrantorInput } from '../machines/agreement/lease-grantor.ts';
 import { lockHolderMachine, type LockHolderInput } from '../machines/lock/holder.ts';
 
-/** A worker that holds a lease and writes to a resource. The lease is at the address where others have their lock. */
+/** A worker that holds a lease and writes to a resource. The lease takes a lock's address, `name/lock`. */
 export function leaseHolder(input: LockHolderInput, lease: Parameters<typeof leaseOf>[2]): Actors {
   const [caller, lock] = [`${input.name}/caller`, `${input.name}/lock`];
   const wires = { acquire: [lock], release: [lock], close: [] };

@@ -21,7 +21,7 @@ export interface Retries {
   backoff?: Backoff;
   /** The library may retry at most one call in ten. */
   hasBudget?: boolean;
-  /** When somebody leaves, after `patienceMs`, the layers are told. */
+  /** Whether the layers are cancelled when a user gives up after `patienceMs`. */
   cancels?: boolean;
 }
 

@@ -21,16 +21,16 @@ export function taskWorker(input: TaskWorkerInput, timeoutMs: number, servers: n
   const { name, path, turns } = input;
   const [worker, client] = [`${name}/worker`, `${name}/session`];
   const turn = turns === 'led' ? [`${name}/lock`] : [];
-  const hears = [worker, ...turn];
-  const toNobody = Object.fromEntries(announced.map((type) => [type, []]));
+  const subscribers = [worker, ...turn];
+  const unwired = Object.fromEntries(announced.map((type) => [type, []]));
   return {
     [worker]: {
       machine: taskWorkerMachine,
       input,
-      wires: { submit: [client], close: [client], acquire: turn, release: turn, ...toNobody },
+      wires: { submit: [client], close: [client], acquire: turn, release: turn, ...unwired },
     },
     ...(turns === 'led' && lockActor(name, worker, { path: `${path}/leader`, permits: 1 })),
-    ...sessionActor(name, { timeoutMs, servers }, hears, { suspended: turn }),
+    ...sessionActor(name, { timeoutMs, servers }, subscribers, { suspended: turn }),
   };
 }
 
@@ -39,7 +39,7 @@ export function poolFiller(servers: number): Actors {
   return sessionActor('pool', { timeoutMs: 10_000, servers }, []);
 }
 
-/** @param byMs when the filler leaves. @returns what it is told to create. */
+/** @returns the cues that create the pool's znodes. @param byMs when the filler closes its session. */
 export function fillPool(path: string, tasks: number, byMs: number): Cue[] {
   const made = ['', '/available', '/pending', '/workers', '/done'].map((below) => path + below);
   const ids = Array.from({ length: tasks }, (_, task) => `${path}/available/task-${task + 1}`);

@@ -4,8 +4,7 @@ import type { Actors } from '../kernel/actor.ts';
 import { callerMachine, type CallerInput } from '../machines/workload/caller.ts';
 import { limiterMachine, type LimiterInput } from '../machines/limit/limiter.ts';
 import type { ClientBehaviour } from '../machines/session/behaviour.ts';
-import { lockMachine } from '../machines/lock/lock.ts';
-import type { LockInput } from '../machines/lock/lock.ts';
+import { lockMachine, type LockInput } from '../machines/lock/lock.ts';
 import { lockHolderMachine, type LockHolderInput } from '../machines/lock/holder.ts';
 import { modelMachine, type ModelInput } from '../machines/workload/model.ts';
 import { resourceMachine, type ResourceInput } from '../machines/lock/resource.ts';
@@ -17,7 +16,7 @@ export function plainCaller(input: CallerInput): Actors {
   return { [`${input.name}/caller`]: { machine: callerMachine, input, wires: { close: [] } } };
 }
 
-/** What a caller must know of its lock and its ensemble. */
+/** A lock's settings, and those of its client's session. */
 export interface Gate {
   path: string;
   permits: number;
@@ -32,21 +31,20 @@ export function sessionActor(
   subscribers: string[],
   others: Record<string, string[]> = {},
 ): Actors {
-  const news = {
-    connected: subscribers,
-    suspended: subscribers,
-    expired: subscribers,
-    replied: subscribers,
-    notified: subscribers,
+  const effects = ['connected', 'suspended', 'expired', 'replied', 'notified'];
+  const wires = {
+    ...Object.fromEntries(effects.map((effect) => [effect, subscribers])),
+    closed: [],
+    authFailed: [],
+    ...others,
   };
-  const wires = { ...news, closed: [], authFailed: [], ...others };
   return { [`${name}/session`]: { machine: sessionMachine, input, wires } };
 }
 
 /** A lock at `name/lock`, which doesn't tell `asker` about doubt or loss. */
 export function lockActor(name: string, asker: string, input: Omit<LockInput, 'contender'>): Actors {
-  const told = { held: [asker], failed: [asker], released: [asker] };
-  const wires = { submit: [`${name}/session`], ...told, queued: [], doubted: [], lost: [] };
+  const results = { held: [asker], failed: [asker], released: [asker] };
+  const wires = { submit: [`${name}/session`], ...results, queued: [], doubted: [], lost: [] };
   return { [`${name}/lock`]: { machine: lockMachine, input: { ...input, contender: name }, wires } };
 }
 
@@ -81,9 +79,9 @@ export function lockWithSession(name: string, asker: string, gate: HolderGate): 
   const { sessionTimeoutMs: timeoutMs, servers, behaviour, ...input } = gate;
   const address = `${name}/lock`;
   const { machine, wires, ...known } = lockActor(name, asker, input)[address]!;
-  const badNews = { doubted: [asker], lost: [asker], unwelcome: [asker] };
+  const warnings = { doubted: [asker], lost: [asker], unwelcome: [asker] };
   return {
-    [address]: { machine, ...known, clocked: true, wires: { ...wires, ...badNews } },
+    [address]: { machine, ...known, clocked: true, wires: { ...wires, ...warnings } },
     ...sessionActor(name, { timeoutMs, servers, ...(behaviour && { behaviour }) }, [address], { closed: [address] }),
   };
 }
@@ -103,7 +101,7 @@ export function stayingConnected(holders: Actors): Actors {
   );
 }
 
-/** The worker itself, wired to the lock and the session of its name. */
+/** A lock holder's worker, wired to the lock and session with the same name. */
 export function holding(input: LockHolderInput): Actors {
   const { name } = input;
   const wires = { acquire: [`${name}/lock`], release: [`${name}/lock`], close: [`${name}/session`] };

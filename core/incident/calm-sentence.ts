@@ -1,4 +1,4 @@
-/** What to say of a place where nobody is known to have lost anything. */
+/** The headline for a path where no holder is known to have lost its lock. */
 import type { Ephemeral } from './ephemeral.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';
 import { capitalizeName } from './names.ts';
@@ -56,7 +56,6 @@ function calmList({ path, queue: line }: Incident, { sinceMs }: NarrationOptions
   };
 }
 
-/** Nobody is known to have lost it. */
 function calm(incident: Incident, options: NarrationOptions): Headline {
   const { path, purpose, holdings, queue: line, losses } = incident;
   const { nameOf, sinceMs } = options;
@@ -116,7 +115,7 @@ function stillHeld(
   };
 }
 
-/** Nobody reads a longer list. */
+/** More waiters than this are counted, not named. */
 const mostNames = 3;
 
 function waitText(waiting: readonly Ephemeral[], options: NarrationOptions): string {
@@ -133,7 +132,7 @@ function waitText(waiting: readonly Ephemeral[], options: NarrationOptions): str
   return ` ${all} have been waiting for it, the first since ${since}.`;
 }
 
-/** Who was still waiting at the end. The holder of a lease may still be in the queue for it. */
+/** The znodes still waiting at the end. A lease holder's own znode in the queue doesn't count. */
 export function waitingIn(ephemerals: readonly Ephemeral[]): Ephemeral[] {
   const holders = new Set(ephemerals.flatMap((ephemeral) => (isHeld(ephemeral) ? [ephemeral.session] : [])));
   return ephemerals.filter(({ toMs, heldFromMs, kind, session }) => {

@@ -3,7 +3,7 @@ import type { Cue } from './scenario.ts';
 
 /** Processes that replaced killed ones. They receive nothing that was meant for their predecessors. */
 export function successors(script: readonly Cue[]) {
-  /** The record in which each was started again; Infinity until then. */
+  /** For each killed client, the sequence number of its restart. Infinity until then. */
   const startedIn = new Map<string, number>();
   return {
     kill: (client: string) => void startedIn.set(client, Infinity),

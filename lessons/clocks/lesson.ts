@@ -19,15 +19,15 @@ const anaWritesAtMs = 5000;
 const [byLooking, onThePhone] = [0, 1];
 
 interface Clocks {
-  /** How many times better than told Bo’s clock is. */
+  /** Divides the error of Bo’s clock. */
   accuracy?: number;
-  /** Hybrid clocks refuse to hear of a time that is further ahead of their own. */
+  /** Hybrid clocks reject a timestamp that is further ahead of their own than this. */
   maxOffsetMs?: number;
 }
 
 const shipping: Actors = { [warehouse]: { machine: warehouseMachine, input: { name: warehouse, store } } };
 
-/** Ana and Bo each use a server of their own. @param decides which of the clocks in a stamp says what came later. */
+/** Ana and Bo each use their own server. @param decides which clock in a timestamp orders the writes. */
 const servers =
   (decides: DecidingClock, { accuracy = 1, maxOffsetMs = Infinity }: Clocks = {}) =>
   ({ stampedMs, writesAtMs }: { stampedMs: number; writesAtMs: number }): Actors => {
@@ -72,7 +72,7 @@ const versioned = {
   script: edits,
 };
 
-/** What a server has written before, elsewhere. */
+/** A server's earlier, unrelated writes. */
 const earlier = (to: string, writes: number): Cue[] =>
   Array.from({ length: writes }, (_, i) => ({ atMs: 1000 + i * 10, to, event: { type: 'write', id: `${to}-${i}` } }));
 

@@ -32,7 +32,7 @@ const workers =
   };
 
 const anaStartsMs = 200;
-/** What each remedy allows. */
+/** The time limit that the remedies set. */
 const allowedMs = 20_000;
 const unattended = { killedAfterMs: 0 };
 

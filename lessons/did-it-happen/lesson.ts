@@ -30,7 +30,7 @@ type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
 const [ana, account, statement] = ['ana/asker', 'bank/charges', 'bank/statement'];
 
-/** Ana buys a book, and the shop tries to get the money. @param key names the payment in every try, and the bank knows it again. */
+/** Ana buys a book, and the shop charges her. @param key an idempotency key, which the bank recognizes on a retry. */
 function buying({ tries, tryMs, serviceMs }: Knobs, pays: Layer, key?: string): Actors {
   const policy: RetryPolicy = {
     ...corrected,
@@ -47,7 +47,7 @@ function buying({ tries, tryMs, serviceMs }: Knobs, pays: Layer, key?: string): 
   };
 }
 
-/** Before each retry the shop looks at the bank's statement, which has every charge from the moment it is made. */
+/** Before each retry, the shop checks the bank's statement, which lists a charge as soon as it's made. */
 function askingFirst(knobs: Knobs): Actors {
   const branches = { payments: endpointLayer('bank/api'), statement: endpointLayer(statement) };
   const actors = buying(knobs, { name: 'ask-first', machine: askFirstMachine, input: {}, kind: 'perCall', branches });
@@ -59,7 +59,7 @@ function askingFirst(knobs: Knobs): Actors {
   };
 }
 
-/** Labels the question to the statement, and its answer. */
+/** Labels the request for the statement, and its reply. */
 function asked({ sent: { actor, to, message } }: Message): Partial<Arrow> {
   if (to === statement) return { label: 'paid?' };
   if (actor !== statement) return {};
@@ -84,7 +84,7 @@ const theBank: LaneOf = (run) => {
   };
 };
 
-/** Three reasons for the same silence: one try is enough to see them. */
+/** Three causes of the same timeout. One try is enough to show them. */
 const silence = (knobs: Partial<Knobs>) => ({ knobs: { tries: 1, serviceMs: 1000, ...knobs }, axisMs: 5000 });
 
 /** What the payer hears, and whether it's true. */

@@ -30,7 +30,7 @@ const sameOrder = ['order-17', 'order-17', 'order-17'];
 const coffees = { 'anas-coffee': 'Ana’s coffee', 'bos-coffee': 'Bo’s coffee' };
 const servers = ['shop-1', 'shop-2', 'shop-3'];
 
-/** Looks the key up, charges, and writes the key down: the bank doesn't hear of it. @param keys made from what is ordered, or given with the order. */
+/** Looks up the key, charges, then stores the key. The bank never sees it. @param keys derived from the order, or sent with it. */
 const lookFirst =
   (keys: 'given' | 'content' = 'given') =>
   (below: Layer, { storeMs }: Knobs): Layer => {
@@ -42,7 +42,7 @@ function claimFirst(below: Layer, { storeMs, claimMs }: Knobs): Layer {
   return idempotency(below, { store: 'store', storeMs, leaseMs: claimMs });
 }
 
-/** The same look, charge and write, while it holds a lock for the order. The lock is in the same store, and lasts as long as a claim. */
+/** The same three steps under a lock for the order. The lock is in the same store, and expires like a claim. */
 function lockFirst(below: Layer, knobs: Knobs): Layer {
   const handler = lookFirst()(below, knobs);
   const input = { leaseMs: knobs.claimMs, pollMs: 100 };
@@ -56,17 +56,17 @@ function lockFirst(below: Layer, knobs: Knobs): Layer {
   };
 }
 
-/** Each request gets to another server of the shop; they share a store. */
+/** Each request reaches a different server of the shop. The servers share a store. */
 const selling =
   (handler: typeof claimFirst, knowsKeys = false) =>
   (knobs: Knobs): Actors => {
-    // Each shop has its own: a layer that several share is one machine.
+    // A shared layer would be a single machine, so each server gets its own.
     const asksBank = () => timeoutLayer(endpointLayer('bank/api'), { totalMs: 2000 });
     const shops = servers.map((name) => [name, handler(asksBank(), knobs)] as const);
     return { ...stacks(Object.fromEntries(shops)), ...bank({ serviceMs: knobs.chargeMs, knowsKeys }) };
   };
 
-/** One after the other, all for the same thing, each with its key. */
+/** Requests in sequence, all for the same item, each with its key. */
 const requests =
   (keys: readonly string[], layer = 'idempotency') =>
   ({ apartMs }: Knobs): Cue[] =>
@@ -75,7 +75,7 @@ const requests =
       return { atMs: firstMs + at * apartMs, to: `${servers[at]}/${layer}`, event };
     });
 
-/** The first server dies once it has claimed the key, and Ana comes again when the claim is over. */
+/** The first server dies after claiming the key, and Ana retries once the claim has expired. */
 const dies = { knobs: { trouble: 2, apartMs: 6000, chargeMs: 1000 }, axisMs: 14_000 };
 
 export default lesson({

@@ -1,4 +1,4 @@
-/** A call to ZooKeeper as kazoo makes it, and what can stand around it. */
+/** A kazoo call to ZooKeeper, and the layers that can wrap it. */
 
 import { abandoning } from '../../core/machines/calls/call-timeout.ts';
 import { kazoo28, type KazooRetryOptions } from '../../core/machines/retry/kazoo-presets.ts';
@@ -19,7 +19,7 @@ export function withDeadline(options: KazooRetryOptions = {}): (below: Layer, kn
   return (below, { deadlineMs }) => kazooRetryLayer(below, kazoo28({ deadline: deadlineMs / 1000, ...options }));
 }
 
-/** `get_children_async(…).get(timeout=…)`. Its error is not among those after which kazoo's retry tries again. */
+/** `get_children_async(…).get(timeout=…)`. kazoo's retry doesn't retry its timeout error. */
 export function patient(below: Layer, { deadlineMs }: Knobs): Layer {
   return timeoutLayer(below, { ...abandoning, totalMs: deadlineMs });
 }

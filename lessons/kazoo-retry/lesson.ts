@@ -24,7 +24,7 @@ const knobs = {
 type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
 const failsMs = 1000;
-/** Just after the network has failed, at the earliest. */
+/** No earlier than just after the network fails. */
 const comesMs = ({ downMs }: Knobs) => failsMs + 10 + downMs;
 
 /** Bo asks for a page, and Ana's shop asks ZooKeeper for it. @param layers between her fallback and ZooKeeper. */
@@ -42,7 +42,7 @@ const secondTry: Match = (record) =>
 
 const returns = hears(shop, 'settled');
 
-/** The call returns in a run with another deadline, and the same session timeout. */
+/** When the call returns in a run with a different deadline and the same session timeout. */
 const returnsAsBefore = withKnobs((record, settings) => {
   const isTurned = (id: keyof Knobs) => settings[id] !== knobs[id].value;
   return returns(record) && isTurned('deadlineMs') && !isTurned('sessionTimeoutMs');

@@ -43,9 +43,9 @@ describe('decisions', () => {
   });
 
   test.each([
-    ['kill:ana@5', /^nobody here is called "ana"; there is: caller-1, .*model$/],
-    ['kill:server-1@5', /^nobody here is called "server-1"/],
-    ['limit=9@5', /^"limit" cannot be turned while a run of "timing-not-load" goes on; what can: serviceMs$/],
+    ['kill:ana@5', /^there is no participant "ana"; the participants are: caller-1, .*model$/],
+    ['kill:server-1@5', /^there is no participant "server-1"/],
+    ['limit=9@5', /^"limit" can’t be changed during a run of "timing-not-load"; knobs that can: serviceMs$/],
     ['serviceMs=0@5', /^knob "serviceMs" takes a whole number from 10 to 10000/],
     ['fly', /^"fly" is not a decision/],
   ])('%s is refused in one line', (text, why) => {

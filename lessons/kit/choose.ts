@@ -6,7 +6,7 @@ import type { LessonData, VariantData } from './lesson-data.ts';
 import { faultTargets, type Model, type Variant } from './model.ts';
 import type { Choices } from './run.ts';
 
-/** What is wrong with a choice, in one line that also says what was expected. */
+/** An invalid request. The message is one line, and says what was expected. */
 export class ChoiceError extends RangeError {
   override name = 'ChoiceError';
 }
@@ -21,13 +21,15 @@ export interface RunRequest {
 }
 
 /** The parts of a lesson, or of a page's data about it, that a choice is checked against. */
-type Chosen = Pick<Model, 'id' | 'seed' | 'knobs'> & Partial<Pick<Model | LessonData, 'turns'>>;
+type Choosable = Pick<Model, 'id' | 'seed' | 'knobs'> & Partial<Pick<Model | LessonData, 'turns'>>;
 
 /** @throws {ChoiceError} */
 export function findLesson<Named extends { id: string }>(lessons: readonly Named[], id: string): Named {
   const found = lessons.find((lesson) => lesson.id === id);
   if (!found)
-    throw new ChoiceError(`there is no lesson "${id}"; there is: ${lessons.map((lesson) => lesson.id).join(', ')}`);
+    throw new ChoiceError(
+      `there is no lesson "${id}"; the lessons are: ${lessons.map((lesson) => lesson.id).join(', ')}`,
+    );
   return found;
 }
 
@@ -36,8 +38,8 @@ export function findLesson<Named extends { id: string }>(lessons: readonly Named
  * @throws {ChoiceError} for an unknown variant or knob, a value out of range, or a decision about an unknown actor.
  */
 export function choose<V extends Variant | VariantData>(
-  lesson: Chosen & { variants: readonly V[] },
-  { variant: id, seed, knobs: asked = [], decisions = [] }: RunRequest,
+  lesson: Choosable & { variants: readonly V[] },
+  { variant: id, seed, knobs: values = [], decisions = [] }: RunRequest,
 ): Choices<V> {
   const { variants } = lesson;
   const variant = id === undefined ? variants[0] : variants.find((variant) => variant.id === id);
@@ -45,7 +47,7 @@ export function choose<V extends Variant | VariantData>(
     throw new ChoiceError(
       `"${lesson.id}" has no variant "${id}"; it has: ${variants.map((variant) => variant.id).join(', ')}`,
     );
-  const knobs = readKnobs(lesson, variant, asked);
+  const knobs = readKnobs(lesson, variant, values);
   return {
     variant,
     knobs,
@@ -64,22 +66,22 @@ export function askingFor({ variant, seed, knobs, decisions }: Choices<{ id: str
   };
 }
 
-const greatestSeed = 2 ** 32 - 1;
+const maxSeed = 2 ** 32 - 1;
 
 /** @throws {ChoiceError} */
 export function readSeed(text: string): number {
   const seed = Number(text);
-  if (/^\d+$/.test(text) && seed <= greatestSeed) return seed;
-  throw new ChoiceError(`a seed is a whole number from 0 to ${greatestSeed}, not "${text}"`);
+  if (/^\d+$/.test(text) && seed <= maxSeed) return seed;
+  throw new ChoiceError(`a seed is a whole number from 0 to ${maxSeed}, not "${text}"`);
 }
 
 function readKnobs(
-  lesson: Chosen,
+  lesson: Choosable,
   variant: Pick<Variant, 'knobs'>,
-  asked: readonly (readonly [string, string])[],
+  values: readonly (readonly [string, string])[],
 ): Knobs {
   const knobs = defaultKnobs(lesson, variant);
-  for (const [id, text] of asked) {
+  for (const [id, text] of values) {
     const knob = Object.hasOwn(lesson.knobs, id) ? lesson.knobs[id] : undefined;
     if (!knob)
       throw new ChoiceError(`"${lesson.id}" has no knob "${id}"; it has: ${Object.keys(lesson.knobs).join(', ')}`);
@@ -95,29 +97,29 @@ function readValue(id: string, { unit, min, max, choices }: Knob, text: string):
   throw new ChoiceError(`knob "${id}" takes a whole number from ${min} to ${max} (${unit}), not "${text}"`);
 }
 
-function readDecision(lesson: Chosen, variant: Variant | VariantData, knobs: Knobs, text: string): Decision {
-  const decision = parsed(text);
+function readDecision(lesson: Choosable, variant: Variant | VariantData, knobs: Knobs, text: string): Decision {
+  const decision = parseOrRefuse(text);
   if (decision.type === 'turn') {
     const { knob: id, value } = decision;
     const turned = Object.hasOwn(lesson.turns ?? {}, id) ? lesson.knobs[id] : undefined;
     if (!turned) {
-      const able = Object.keys(lesson.turns ?? {}).join(', ');
+      const changeable = Object.keys(lesson.turns ?? {}).join(', ');
       throw new ChoiceError(
-        `"${id}" cannot be turned while a run of "${lesson.id}" goes on; what can: ${able || 'nothing'}`,
+        `"${id}" can’t be changed during a run of "${lesson.id}"; knobs that can: ${changeable || 'none'}`,
       );
     }
     readValue(id, turned, String(value));
   }
   if (decision.type === 'fault') {
-    const here = 'scenario' in variant ? faultTargets(variant, knobs) : variant.cast;
-    const stranger = strangerTo(here, decision);
-    if (stranger !== undefined)
-      throw new ChoiceError(`nobody here is called "${stranger}"; there is: ${here.join(', ')}`);
+    const targets = 'scenario' in variant ? faultTargets(variant, knobs) : variant.cast;
+    const unknown = strangerTo(targets, decision);
+    if (unknown !== undefined)
+      throw new ChoiceError(`there is no participant "${unknown}"; the participants are: ${targets.join(', ')}`);
   }
   return decision;
 }
 
-function parsed(text: string): Decision {
+function parseOrRefuse(text: string): Decision {
   try {
     return parseDecision(text);
   } catch (error) {
@@ -138,7 +140,7 @@ interface Editions<L> extends Pick<Model, 'knobs'> {
 
 /**
  * The edition of a lesson in which a run was made. Links, traces and branches name all of its knobs, which identifies
- * it; a request that names only a few is for today's lesson, unless only an earlier one has what it names.
+ * it; a request that names only a few is for the current edition, unless only an earlier one has what it names.
  *
  * @param knobs the ids of the named knobs.
  */

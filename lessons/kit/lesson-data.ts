@@ -4,16 +4,16 @@ import { defaultKnobs } from './knobs.ts';
 import { faultTargets, withFullSize, type Claim, type Model, type Variant } from './model.ts';
 import { isLesson, type Lesson } from './lesson.ts';
 
-/** What a page shows of a lesson, and what a reader can choose there: plain data. The runs are made in its worker. */
+/** A model as plain data, for pages. Only their workers load the model itself. */
 export interface LessonData
   extends Pick<Model, 'id' | 'title' | 'question' | 'path' | 'seed' | 'knobs' | 'sources'>, Pick<Lesson, 'readLog'> {
-  /** Neither a set of the playground nor an earlier edition. */
+  /** False for playground sets and earlier editions. */
   isStory: boolean;
   /** The knobs that can be turned during a run, and the addresses that are notified. */
   turns: Readonly<Record<string, readonly string[]>>;
   variants: readonly VariantData[];
   earlier?: LessonData;
-  /** What its run at full size is, if it has one. */
+  /** The summary of its full-size run, if it has one. */
   fullSize?: string;
 }
 
@@ -28,7 +28,7 @@ export interface VariantData extends Pick<Variant, 'id' | 'title' | 'summary' | 
 /** @returns a lesson without its machines and checks. All of it can be written as JSON except `readLog`. */
 export function dataOf(lesson: Model): LessonData {
   const { id, title, question, path, seed, knobs, sources, turns = {}, variants, earlier } = lesson;
-  const heardBy = Object.entries(turns).map(([knob, cues]) => [knob, cues(knobs[knob]!.value).map(({ to }) => to)]);
+  const recipients = Object.entries(turns).map(([knob, cues]) => [knob, cues(knobs[knob]!.value).map(({ to }) => to)]);
   const fullSize = withFullSize(lesson)?.fullSize.summary;
   return {
     id,
@@ -41,7 +41,7 @@ export function dataOf(lesson: Model): LessonData {
     ...(isLesson(lesson) && lesson.readLog && { readLog: lesson.readLog }),
     ...(fullSize !== undefined && { fullSize }),
     isStory: isLesson(lesson),
-    turns: Object.fromEntries(heardBy) as LessonData['turns'],
+    turns: Object.fromEntries(recipients) as LessonData['turns'],
     variants: variants.map((variant) => variantDataOf(lesson, variant)),
     ...(earlier && { earlier: dataOf(earlier) }),
   };
@@ -49,7 +49,7 @@ export function dataOf(lesson: Model): LessonData {
 
 function variantDataOf(lesson: Model, variant: Variant): VariantData {
   const { id, title, summary, knobs, claims } = variant;
-  const shared = { ...variant, scenario: onceEach(variant.scenario) };
+  const shared = { ...variant, scenario: memoized(variant.scenario) };
   const cast = new Set<string>();
   for (const settings of settingsOf(lesson, variant)) for (const name of faultTargets(shared, settings)) cast.add(name);
   return {
@@ -64,7 +64,7 @@ function variantDataOf(lesson: Model, variant: Variant): VariantData {
 }
 
 /** A scenario may have thousands of actors, and the cast and the idle knobs are read from many of the same ones. */
-function onceEach(scenario: Variant['scenario']): Variant['scenario'] {
+function memoized(scenario: Variant['scenario']): Variant['scenario'] {
   const made = new Map<string, Scenario>();
   return (knobs, place) => {
     const key = JSON.stringify([knobs, place]);
@@ -97,7 +97,7 @@ export interface CourseCard extends Pick<Model, 'question'> {
   id: string;
   /** The heading it's listed under. */
   path: string;
-  /** 0 for a page that takes as long as one likes. */
+  /** 0 for a page without a fixed length. */
   minutes: number;
   /** For each beat of its story: its number, then those of the beats that it has replaced. */
   beats: number[][];

@@ -16,7 +16,7 @@ export interface Choices<V = Variant> {
   variant: V;
   seed: number;
   knobs: Knobs;
-  /** What the reader has done to it, in the order in which it was done. */
+  /** The reader's changes to the run, in the order in which they were made. */
   decisions: readonly Decision[];
 }
 
@@ -28,7 +28,6 @@ export function choicesOf(lesson: Model, variant: Variant, changed: Knobs = {}, 
 /** Where a run takes place, with the details needed to rebuild its scenario. */
 export type Environment = Pick<TraceHeader, 'world' | 'servers' | 'startedAt'>;
 
-/** @returns the first line of the trace this run will leave. */
 export function headerOf(lesson: Model, choices: Choices, { world, ...place }: Environment): TraceHeader {
   const { variant, seed, knobs, decisions } = choices;
   return {
@@ -45,7 +44,6 @@ export function headerOf(lesson: Model, choices: Choices, { world, ...place }: E
   };
 }
 
-/** @returns who takes part in this run and what happens to them, in the place that its header names. */
 export function scenarioOf(
   lesson: Model,
   { variant, knobs, decisions }: Choices,
@@ -54,10 +52,7 @@ export function scenarioOf(
   return applyDecisions(variant.scenario(knobs, { servers }), decisions, lesson.turns);
 }
 
-/**
- * Runs a lesson with a reader's choices, in simulation. @param scenario the scenario for these choices, if the caller
- * already has it.
- */
+/** Simulates a run. @param scenario the scenario for these choices, if the caller already has it. */
 export function play(lesson: Model, choices: Choices, scenario = scenarioOf(lesson, choices)): Trace {
   return simulate({ header: headerOf(lesson, choices, { world: 'sim' }), scenario });
 }
@@ -65,7 +60,7 @@ export function play(lesson: Model, choices: Choices, scenario = scenarioOf(less
 export function verdicts({ claims }: Pick<Variant, 'claims'>, trace: Trace): (Finding & Omit<Claim, 'check'>)[] {
   return claims.map(({ check, ...claim }) => {
     const found = check(trace.header.knobs)(trace);
-    // Differences of times have more digits than the times.
+    // Subtracting times leaves floating-point noise.
     const measured = found.measured !== undefined && { measured: Math.round(found.measured * 1000) / 1000 };
     return { ...claim, ...found, ...measured };
   });
@@ -85,7 +80,7 @@ export function draw(lesson: Model, trace: Trace, axisMs?: number, words = words
   return figureOf(trace, { ...lesson.figure, words, ...(endMs !== undefined && { endMs }) });
 }
 
-const nothing = { type: '' };
+const omittedEvent = { type: '' };
 
 /**
  * Yields the run so far after each part; the last is the whole run. It has only its end, and the steps with one of the effects in `keeps`.
@@ -100,13 +95,13 @@ export function* playKeeping(
 ): Generator<Trace> {
   const trace: Trace = { header: headerOf(lesson, choices, { world: 'sim' }), records: [] };
   const run = { seed: choices.seed, scenario: scenarioOf(lesson, choices) };
-  const parts = simulateInParts(keeping(keeps, trace.records), run, part);
+  const parts = simulateInParts(filteringSink(keeps, trace.records), run, part);
   while (!parts.next().done) yield trace;
   yield trace;
 }
 
-/** Counts all records, so that those it keeps have their numbers. */
-function keeping(wanted: readonly string[], records: TraceRecord[]): Sink {
+/** Counts every record, so that the ones it keeps have their original sequence numbers. */
+function filteringSink(wanted: readonly string[], records: TraceRecord[]): Sink {
   let length = 0;
   return {
     get length() {
@@ -118,7 +113,8 @@ function keeping(wanted: readonly string[], records: TraceRecord[]): Sink {
       if (record.kind !== 'step') return;
       const { seq, atMs, actor, kind, from, to } = record;
       const effects = record.effects.filter(({ type }) => wanted.includes(type));
-      if (effects.length > 0) records.push({ seq, atMs, actor, kind, cause: null, event: nothing, from, to, effects });
+      if (effects.length > 0)
+        records.push({ seq, atMs, actor, kind, cause: null, event: omittedEvent, from, to, effects });
     },
   };
 }

@@ -27,7 +27,7 @@ type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 /** When Ana asks for the lease. */
 const asksMs = 200;
 
-/** From the answer, without a margin, and with one renewal in its term. */
+/** Counts from the reply, has no safety margin, and renews once per term. */
 const naive = { countsFrom: 'answer', drift: 0, jitter: 0, renewMs: 7000 } as const;
 const careful = { ...naive, countsFrom: 'request', drift: 0.01 } as const;
 
@@ -155,7 +155,7 @@ export default lesson({
   ],
 });
 
-/** The network holds back what the grantor sends to Ana, from just after she has asked. */
+/** The network delays the grantor's messages to Ana, starting just after her request. */
 function lateAnswer(lateMs: number): Fault[] {
   const fromMs = asksMs + 1;
   return lateMs > 0 ? [{ type: 'partition', between: ['grantor', 'ana'], fromMs, toMs: fromMs + lateMs }] : [];

@@ -4,7 +4,7 @@ import { type Gate, sessionActor } from '../../core/cast/zookeeper.ts';
 
 export type How = Omit<HomemadeLockInput, 'path' | 'contender'>;
 
-/** A homemade lock at `name/lock`, and its session. It tells `asker` of no doubt or loss. */
+/** A homemade lock at `name/lock`, and its session. It never tells `asker` that the lock is in doubt or lost. */
 export function homemadeLock(
   name: string,
   asker: string,
@@ -19,7 +19,7 @@ export function homemadeLock(
   };
 }
 
-/** @param first the names of those at the front; the others have numbers. */
+/** @param first the names of the first workers. The others are numbered. */
 export function namesOf(workers: number, first: readonly string[] = ['ana', 'bo']): string[] {
   return Array.from({ length: workers }, (_, at) => first[at] ?? `worker-${at + 1}`);
 }

@@ -53,7 +53,7 @@ const sellers =
     return Object.assign({}, ...all, resource({ checks: false })) as Actors;
   };
 
-/** @returns who leaves the line in this way, if anybody does. */
+/** @returns the worker that leaves the line in this way, if any. */
 function leaving({ contenders, leaver, leaves }: Knobs, how: 'gives up' | 'is killed'): string[] {
   return knobs.leaves.choices?.[leaves] === how
     ? namesOf(contenders, few).filter((name) => name === leavers[leaver])
@@ -66,7 +66,7 @@ const givesUp = (knobs: Knobs): Cue[] =>
 const isKilled = (knobs: Knobs): Fault[] =>
   leaving(knobs, 'is killed').map((process) => ({ type: 'kill', process, fromMs: knobs.leavesAtMs }));
 
-/** A few workers have a lane each, and a crowd has one for all. */
+/** A few workers get a lane each. A crowd shares one. */
 const shownFor =
   (crowd: boolean) =>
   (lane: LaneOf): LaneOf =>

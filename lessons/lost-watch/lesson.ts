@@ -32,7 +32,7 @@ const shop =
     [writer]: {
       machine: writerMachine,
       input: { path, value: '$20', tells: follower, tellAfterMs: 0 },
-      // Bo tells nobody: that's what the watch is for.
+      // Bo doesn't notify Ana: that's what the watch is for.
       wires: { submit: ['bo/session'], knows: [], post: [] },
     },
     ...sessionActor('bo', { timeoutMs: 40_000, servers }, [writer]),

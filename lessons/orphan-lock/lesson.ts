@@ -23,7 +23,7 @@ const restartable = [undefined, 'ana', 'bo', 'cleo', 'dan'];
 const restartMs = 2000;
 
 interface Behaviour {
-  /** Whether a client that gives up tries to delete its place until that is answered. kazoo asks once. */
+  /** Whether a client that gives up retries deleting its znode until it gets a reply. kazoo tries once. */
   insists?: boolean;
   /** Whether Bo closes his session when he gives up. */
   closes?: boolean;
@@ -50,7 +50,7 @@ const line =
     };
   };
 
-/** The first message that Bo sends while it lasts is lost, and his connection with it. */
+/** The first message that Bo sends during the cut is lost, and his connection closes. */
 const faults = ({ cutFromMs, cutForMs, restarted, restartedAtMs }: Knobs): Fault[] => {
   const cut: Fault = { type: 'cut', between: ['server-1', 'bo'], fromMs: cutFromMs, toMs: cutFromMs + cutForMs };
   const process = restartable[restarted];

@@ -16,7 +16,7 @@ import { ana, notFound } from './lanes.ts';
 
 const path = '/services/ana';
 
-/** Ana's service, and a client of it. */
+/** Ana's service, and a client that looks it up. */
 const registers =
   (strategy: RegistrarInput['strategy']) =>
   ({ sessionTimeoutMs }: { sessionTimeoutMs: number }, { servers }: { servers: number }) => {
@@ -129,7 +129,7 @@ show 25 s`,
   ],
 });
 
-/** Who counts as registered has an entry that its present session made: it never takes another's for its own. */
+/** A service counts as registered only with an entry that its current session created. */
 export function registersOwnEntry(trace: Trace): Finding {
   const present = new Map<string, string>();
   const ownerAt = ownersOf(trace);
@@ -156,7 +156,7 @@ function ownersOf(trace: Trace): (record: TraceRecord, present: string | undefin
   const path = requestedPath(trace, 'registrar', 'register');
   if (path !== undefined && seesZnodes(trace)) {
     const entries = znodeChanges(trace, path).filter(({ change }) => change === 'created');
-    // It may have gone before they hear that it is there.
+    // The entry may be deleted before its creator gets the reply.
     return ({ seq }) => entries.findLast((entry) => entry.seq < seq)?.owner;
   }
   let owner: string | undefined;

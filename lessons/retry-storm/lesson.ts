@@ -19,9 +19,9 @@ const knobs = {
 };
 type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
-/** How long the model takes for an answer, and while it is slow. */
+/** The model's response time, normally and while it's slow. */
 const [serviceMs, slowMs] = [150, 2000];
-/** For how long people ask. */
+/** How long users keep asking. */
 const forMs = 70_000;
 
 const random: Backoff = { kind: 'exponential', baseMs: 1000, factor: 2, windowCapMs: 8000, jitter: 'full' };
@@ -34,10 +34,10 @@ const asking =
     behindRetries({ ...knobs, forMs, serviceMs }, { tries: triesOf(tries), tryMs, ...retries });
 
 const onlyTheLibrary = (tries: number) => [1, 1, tries] as const;
-/** A coding agent: its user waits for longer than it tries. */
+/** A coding agent, whose user waits longer than all its retries take. */
 const agent = { patienceMs: 60_000, tryMs: 200 };
 
-/** The model stumbles while everybody asks. */
+/** The model slows down briefly under a steady load. */
 const crowd = { perSecond: 2, stumbleFromMs: 10_000, stumbleMs: 8000 };
 const getsUp = answersAgain('users/client', 'the-model', 30_000);
 

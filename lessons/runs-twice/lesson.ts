@@ -35,7 +35,7 @@ function locking(name: string, input: ScheduledJobInput, servers: number): Actor
   };
 }
 
-/** A replica that stands for leader from the start, and never resigns. */
+/** A replica that runs for leader at startup, and never resigns. */
 function standing(name: string, input: ScheduledJobInput, servers: number): Actors {
   return {
     ...elector(name, latch, { path, sessionTimeoutMs, servers }, [`${name}/job`]),

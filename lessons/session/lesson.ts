@@ -21,11 +21,11 @@ const reopening = { ...zooKeeper38, afterExpiry: 'opensAnother' } as const;
 interface Help {
   strategy?: RegistrarInput['strategy'];
   behaviour?: typeof zooKeeper38;
-  /** The session timeout that she asks for, whatever the knob says. */
+  /** The session timeout that she requests. Overrides the knob. */
   asksMs?: number;
 }
 
-/** Ana's service on Java's own client, and a client of it. */
+/** Ana's service on the Java client, and a client that looks it up. */
 const listed =
   ({ strategy = 'once', behaviour = zooKeeper38, asksMs }: Help = {}) =>
   ({ sessionTimeoutMs }: { sessionTimeoutMs: number }, { servers }: { servers: number }) => ({
@@ -145,7 +145,7 @@ show 25 s`,
   ],
 });
 
-/** Somebody's session ends, and they open no other. Measures how long they have had none, at the end of the run. */
+/** A client's session ends, and it doesn't open a new one. Measures the time without a session, up to the end of the run. */
 function leftWithoutSession(who: string): Check {
   return (trace) => {
     const opened = stepsOf(trace, `${who}/session`).flatMap(({ seq, effects }) =>
@@ -160,7 +160,7 @@ function leftWithoutSession(who: string): Check {
   };
 }
 
-/** By the ensemble's word, or, in a client's trace, when the client is told. */
+/** When the ensemble expires the session or, in a client's trace, when the client learns of it. */
 function endOf(session: string, who: string, { records }: Trace): TraceRecord | undefined {
   const isTold = (record: TraceRecord) =>
     record.kind === 'step' &&
@@ -185,7 +185,7 @@ export function loggedInTime(who: string): Check {
     const ended = steps.slice(gaveUp).find(({ event }) => event.type === 'disconnected');
     const granted = steps.flatMap(({ effects }) => effects.filter(({ type }) => type === 'connected'))[0];
     if (gaveUp === -1 || !ended || !granted) return { verdict: 'unknown', why: `${who} gave up on no server` };
-    // A number in a log has no unit of its own: it stands as it is.
+    // Reported without a unit, as in the log line.
     const [measured, expected] = [Math.round(Number(ended.event['silentMs'])), (2 / 3) * Number(granted['timeoutMs'])];
     if (measured < 1.05 * expected) return { verdict: 'holds', measured };
     const why = `${who} logs ${measured} ms, more than two thirds of its session timeout`;
@@ -193,7 +193,7 @@ export function loggedInTime(who: string): Check {
   };
 }
 
-/** The client does log that line, and it is as above: of a whole run without it, too, there is something to say. */
+/** The same check, but broken if a complete run never logs the line. */
 export function logsSilence(who: string): Check {
   const inTime = loggedInTime(who);
   return (trace) => {

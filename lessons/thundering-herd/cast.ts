@@ -17,14 +17,14 @@ const timeoutMs = 10_000;
 
 /** By then every worker has a task. */
 export const allBusyMs = 4000;
-/** The short tasks end one after the other, in this stretch of the run. */
+/** The short tasks finish one by one during this interval. */
 const [firstEndsMs, lastEndsMs] = [8000, 16_000];
 export const endMs = 24_000;
 
 const numbers = (count: number) => Array.from({ length: count }, (_, at) => at);
 const taskOf = (at: number) => `task-${String(at + 1).padStart(2, '0')}`;
 const workerOf = (at: number) => `worker-${at + 1}`;
-/** One after the other, so that their heartbeats don't all come at once. */
+/** Staggered, so that their heartbeats don't coincide. */
 const startMs = (at: number, poolSize: number) => 1200 + Math.round((2400 * at) / poolSize);
 
 export function starts({ poolSize }: Knobs): Record<string, number> {
@@ -34,7 +34,7 @@ export function starts({ poolSize }: Knobs): Record<string, number> {
   };
 }
 
-/** A task for each worker, and one more if it is asked for. */
+/** One task per worker, and optionally a late one. */
 export function tasks({ poolSize, newTaskAtMs }: Knobs): Cue[] {
   const create = (atMs: number, below: string): Cue => {
     const request = { op: 'create', path: path + below, data: '', mode: 'persistent' };
@@ -65,7 +65,7 @@ function worker(name: string, input: TaskSeekerInput, servers: number): Actors {
   };
 }
 
-/** Reads from ZooKeeper for each page, about twice a second, and waits only so long. */
+/** The shop reads from ZooKeeper for each page, about twice a second, with a timeout. */
 function shopOf({ shopWaitsMs }: Knobs, servers: number): Actors {
   const read = zooKeeperCall({ op: 'getData', path: '/', watch: false }, { timeoutMs, servers });
   const below = stack('shop', timeoutLayer(read, { ...abandoning, totalMs: shopWaitsMs }), { callers: [shop] });

@@ -30,7 +30,7 @@ const workers =
   ({ stopsOn = 'nothing', checks = false, writes = 1 }: Help = {}) =>
   (knobs: { sessionTimeoutMs: number; workMs: number }, { servers }: { servers: number }) => {
     const gate = { path, permits: 1, sessionTimeoutMs: knobs.sessionTimeoutMs, servers };
-    // kazoo's lock gives no token, and does not say when it is in doubt.
+    // kazoo's lock has no fencing token, and doesn't report a suspended session.
     const ours = checks || stopsOn === 'doubt';
     const worker = (name: string, writes: number) =>
       (ours ? lockHolder : kazooLockHolder)(

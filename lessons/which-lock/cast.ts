@@ -52,7 +52,7 @@ type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
 export const starts = { ana: 200, bo: 800 };
 const boWorkMs = 5000;
-/** How long a crashed server is away. */
+/** How long a crashed server is down. */
 const downMs = 1000;
 
 const chosen = ({ lock }: Knobs) => locks.filter(({ service }) => lock === 0 || lock === only(service));
@@ -70,7 +70,7 @@ export const workers =
 
 function under({ id, service, rules: usual }: ServiceLock, knobs: Knobs, { checks = false, ...limit }: Help): Actors {
   const rules = usual.termMs ? withTerm(usual, (usual.termMs * knobs.termMs) / usualTermMs) : usual;
-  // A Lease elects a leader, who stays on after the job. No write can be made to depend on it: the report compares numbers.
+  // A Kubernetes Lease elects a leader that stays after the job. Writes can't be conditional on it, so the report checks tokens.
   const isLeader = service === 'Kubernetes';
   const isInside = checks && !isLeader;
   const resource = isInside ? `${id}/report` : `resource/${id}`;

@@ -22,7 +22,7 @@ test('a lesson that is not loaded yet is coming; one that there is not is a prob
   const others = lessons.filter((other) => other !== lesson);
   expect(parseAddress('#/timing-not-load/lock?at=5', others, all)).toEqual({ page: 'coming', lesson: lesson.id });
   expect(parseAddress('#/timing-not-lode', others, all)).toMatchObject({
-    sentence: `There is no lesson “timing-not-lode”; there is: ${all.map(({ id }) => id).join(', ')}.`,
+    sentence: `There is no lesson “timing-not-lode”; the lessons are: ${all.map(({ id }) => id).join(', ')}.`,
   });
 });
 
@@ -61,7 +61,7 @@ test('the cursor is not part of which run it is, a knob is', () => {
 });
 
 test.each([
-  ['#/no-such', /^There is no lesson “no-such”; there is: .*two-holders, .*\.$/],
+  ['#/no-such', /^There is no lesson “no-such”; the lessons are: .*two-holders, .*\.$/],
   ['#/timing-not-load/mutex', /has no variant “mutex”; it has: as-written, /],
   ['#/timing-not-load/lock?callers=500', 'Knob “callers” takes a whole number from 2 to 200 (callers), not “500”.'],
   ['#/timing-not-load/lock?callers=', /Knob “callers” takes a whole number/],
@@ -73,10 +73,10 @@ test.each([
   ['#/timing-not-load/lock?beside=nothing', /has no variant “nothing”/],
   ['#/timing-not-load/lock?v=2', 'This link is of version 2, and this page reads version 1.'],
   ['#/timing-not-load/lock?do=fly', /“fly” is not a decision; for example: drop:120, /],
-  ['#/timing-not-load/lock?do=kill:ana@5', /Nobody here is called “ana”; there is: caller-1, /],
+  ['#/timing-not-load/lock?do=kill:ana@5', /There is no participant “ana”; the participants are: caller-1, /],
   [
     '#/timing-not-load/lock?do=limit=9@5',
-    /“limit” cannot be turned while a run of “timing-not-load” goes on; what can: serviceMs/,
+    /“limit” can’t be changed during a run of “timing-not-load”; knobs that can: serviceMs/,
   ],
   ['#/%E0%A4%A', /There is no lesson/],
 ])('%s is answered in one sentence', (hash, sentence) => {

@@ -1,4 +1,4 @@
-/** The breaker's lesson before it was told as a story: a steady day, and what may go wrong on a bad one, under six sets of rules. */
+/** The released edition: a steady day and several bad ones, under six sets of breaker rules. */
 
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { breakerMachine } from '../../../core/machines/breaker/breaker.ts';
@@ -34,7 +34,7 @@ type Settings = Readonly<Record<keyof typeof knobs, number>>;
 
 const callers = ['caller-1', 'caller-2', 'caller-3'];
 
-/** By then the breaker has seen the service well. */
+/** By this time the breaker has seen a healthy service. */
 const badFromMs = 5000;
 
 interface Day {
@@ -51,7 +51,7 @@ const withWindow = (settings: Settings) => byFailureRate(asWritten(settings));
 const corrected = () =>
   breakerCorrected({ permits: trials, deadlineMs: 5000, openForMs: { firstMs: 5000, factor: 2, maxMs: 60_000 } });
 
-/** When many call at once: the breaker has been open for its time, and the service refuses everything. */
+/** A burst of calls arrives as the open period ends, while the service still refuses everything. */
 function crowd(settings: Settings): Day {
   const { openMs, burst } = settings;
   const openByMs = badFromMs + opensWithinMs(settings);
@@ -66,7 +66,7 @@ function silence(settings: Settings): Day {
   return { calls: callsUntil(settings, badFromMs + 40_000), failing: 0, script: [turns(badFromMs, 'hung')] };
 }
 
-/** Three calls hang, and those that follow are refused: it opens. When its next probe hangs, the three are answered at last. */
+/** Three calls hang and later ones fail, so the breaker opens. The three are answered while its next probe hangs. */
 function late(settings: Settings): Day {
   const { perSecond, openMs } = settings;
   const refusesMs = badFromMs + (3 * 1000) / perSecond;
@@ -81,7 +81,7 @@ function late(settings: Settings): Day {
   return { calls: callsUntil(settings, triesByMs + 10_000), failing: 0, script };
 }
 
-/** The service hangs, refuses, hangs again while old calls are answered late, and is well from then on. */
+/** The service hangs, refuses, hangs again while old calls are answered late, and then recovers. */
 function badDay(settings: Settings): Day {
   const lateAnswers = Array.from({ length: 25 }, (_, index): Cue => {
     return { atMs: 58_000 + index * 800, to: 'service', event: { type: 'thawed', calls: 1 } };
@@ -98,7 +98,7 @@ function turns(atMs: number, type: 'broke' | 'hung' | 'recovered'): Cue {
   return { atMs, to: 'service', event: { type } };
 }
 
-/** How long it takes a breaker that counts failures to open, from the first refusal on. */
+/** The time from the first failure until a counting breaker opens. */
 function opensWithinMs({ threshold, perSecond, latencyMs }: Settings): number {
   return ((threshold + 1) * 1000) / perSecond + 4 * latencyMs;
 }
@@ -143,7 +143,7 @@ function scenario(rules: (settings: Settings) => BreakerRules, day: (settings: S
 
 const steady = () => ({});
 
-/** What the breaker of a variant counts, which the figure shows. */
+/** A variant's breaker rules, for the figure. */
 const rulesOf = (variant: string, settings: Settings): BreakerRules => {
   if (variant === 'window') return withWindow(settings);
   if (variant === 'corrected') return corrected();

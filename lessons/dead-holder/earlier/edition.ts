@@ -1,4 +1,4 @@
-/** The lesson when its story was a crash: Ana has a minute of work, and Bo ten seconds. */
+/** The released edition, in which Ana crashes. She has a minute of work, and Bo ten seconds. */
 
 import { lockHolder, resource } from '../../../core/cast/zookeeper.ts';
 import { nobodyGetsIt } from '../../../core/lanes/bands.ts';

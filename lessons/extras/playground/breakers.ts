@@ -1,4 +1,4 @@
-/** Three callers and the breaker that they share, by whichever rules, before a service that may hang, fail or be well. */
+/** Three callers share a breaker, under various rules, in front of a service that may hang or fail. */
 
 import { harms } from '../../../core/lanes/bands.ts';
 import { breaker, countsOfBreaker } from '../../../core/lanes/breaker.ts';
@@ -53,13 +53,13 @@ function asWritten(knobs: Knobs): BreakerRules {
   return breakerAsWritten({ failureThreshold, recoveryTimeoutMs });
 }
 
-/** The service refuses or hangs for a while, and then is well; nothing if that takes no time. */
+/** The service refuses or hangs for a while, then recovers. Empty if the duration is 0. */
 export function unwell(knobs: Knobs): Cue[] {
   const [fromMs, forMs] = [knobValue(knobs, 'unwellFromMs'), knobValue(knobs, 'unwellForMs')];
   return forMs === 0 ? [] : outageCues(knobValue(knobs, 'hangs') === 1 ? 'hung' : 'broke', fromMs, fromMs + forMs);
 }
 
-/** What the service is like, and when it is not well. */
+/** The service's failure rate and its outage. */
 export const serviceKnobs = {
   failing: { label: 'Calls that fail by chance', unit: 'of 1000', value: 40, min: 0, max: 1000 },
   unwellFromMs: { label: 'The outage starts at', unit: 'ms', value: 10_000, min: 0, max: 120_000, step: 500 },

@@ -1,4 +1,4 @@
-/** Some who stand for leader over one lock: as kazoo has it, as a latch, and as a selector. */
+/** Candidates for leader on one lock: kazoo's election, a latch, and a selector. */
 
 import { bothHold } from '../../../core/lanes/bands.ts';
 import { beliefs, leading } from '../../../core/lanes/beliefs.ts';
@@ -18,7 +18,6 @@ function standing(knobs: Knobs, options: Partial<ElectionInput>, make: Make, ser
   const standing = names.slice(0, knobValue(knobs, 'electors'));
   const gate = { path: '/leader', sessionTimeoutMs: knobValue(knobs, 'sessionTimeoutMs'), servers };
   const ensemble: EnsembleSettings = servers === 3 ? { servers } : {};
-  // What a latch and the like are is said by their machine; a page that only draws does without.
   const input = { ...options, termMs: knobValue(knobs, 'termMs') } as ElectionInput;
   return staged(knobs, {
     actors: Object.assign({}, ...standing.map((name) => make(name, input, gate))) as Actors,
@@ -31,7 +30,7 @@ function standing(knobs: Knobs, options: Partial<ElectionInput>, make: Make, ser
 export const elections = setOf({
   id: 'elections',
   title: 'Leader election',
-  question: 'Cut the leader off from the servers. Who leads, and in whose eyes?',
+  question: 'Cut the leader off from the servers. Who leads, and who only thinks so?',
   summary: 'Up to five candidates who compete for a lock in ZooKeeper, on one server or three.',
   path: 'Locks and sessions',
   outcome: [leaders],
@@ -54,12 +53,12 @@ export const elections = setOf({
     },
     latch: {
       title: 'Latch',
-      summary: 'Curator’s LeaderLatch: in doubt it does not lead.',
+      summary: 'Curator’s LeaderLatch stops leading while its session is in doubt.',
       scenario: (knobs) => standing(knobs, latch, elector),
     },
     selector: {
       title: 'Selector',
-      summary: 'Curator’s LeaderSelector: in doubt it resigns, and stands again.',
+      summary: 'Curator’s LeaderSelector resigns when in doubt, and rejoins the election.',
       scenario: (knobs) => standing(knobs, selector, elector),
     },
     'three-servers': {

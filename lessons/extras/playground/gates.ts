@@ -1,4 +1,4 @@
-/** Callers before a model that serves a few at once: through nothing, a limiter, a lock or a semaphore. */
+/** Callers of a model with limited concurrency: unguarded, or behind a limiter, a lock or a semaphore. */
 
 import { callers, limit } from '../../../core/lanes/callers.ts';
 import type { Actor, Actors } from '../../../core/kernel/actor.ts';
@@ -44,13 +44,13 @@ function locked(knobs: Knobs, permits: number, servers: number, make = lockedCal
   return callersBefore(knobs, 'lock', (input) => make(input, lock));
 }
 
-/** Every other caller writes; the others read, and pass together. */
+/** Every second caller writes. The others read, and may hold the lock together. */
 function readingOrWriting(input: CallerInput, gate: Gate): Actors {
   const of = { path: gate.path, contender: input.name };
   const actors = lockedCaller(input, gate);
   const lock = actors[`${input.name}/lock`] as Actors[string];
   const side = Number(input.name.replace(/.*-/, '')) % 2 === 0 ? readLock(of) : writeLock(of);
-  // One side a session: its requests need no name of their own.
+  // Each session uses only one side of the lock, so its requests need no prefix.
   const { as: _, ...own } = side;
   return { ...actors, [`${input.name}/lock`]: { ...lock, input: own } };
 }
@@ -81,7 +81,7 @@ export const gates = setOf({
   variants: {
     none: {
       title: 'None',
-      summary: 'They go straight to the model, and come again when throttled.',
+      summary: 'They go straight to the model, and retry when throttled.',
       scenario: (knobs) => callersBefore(knobs, 'none', plainCaller),
     },
     limiter: {
@@ -101,7 +101,7 @@ export const gates = setOf({
     },
     'token-bucket': {
       title: 'Token bucket',
-      summary: 'A token in each interval; what is not used is saved.',
+      summary: 'One token per interval. Unused tokens are saved.',
       scenario: (knobs) =>
         limited(knobs, () => {
           return { kind: 'tokenBucket', capacity: knobValue(knobs, 'burst'), intervalMs: intervalOf(knobs) };
@@ -119,7 +119,7 @@ export const gates = setOf({
     },
     'read-write': {
       title: 'Read/write',
-      summary: 'Every second one writes; readers pass together.',
+      summary: 'Every second caller writes. Readers share the lock.',
       scenario: (knobs, { servers }) => locked(knobs, 1, servers, readingOrWriting),
     },
     semaphore: {
@@ -135,7 +135,7 @@ export const gates = setOf({
   },
 });
 
-/** A caller that takes a lease of several: beside it stands the lock that keeps the line for them. */
+/** A caller that takes one of a semaphore's leases. A separate lock orders the waiters. */
 function leasingCaller(input: CallerInput, gate: Gate): Actors {
   const { name } = input;
   const [lock, line, session] = [`${name}/lock`, `${name}/line`, `${name}/session`];

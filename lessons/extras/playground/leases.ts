@@ -1,4 +1,4 @@
-/** Two who ask for one lease again and again, and write while they believe in it, by who grants it. */
+/** Two clients repeatedly ask for one lease, and write while they believe they hold it. Variants differ in the grantor. */
 
 import { bothHold } from '../../../core/lanes/bands.ts';
 import { beliefs } from '../../../core/lanes/beliefs.ts';
@@ -24,7 +24,7 @@ const quiet = (...types: string[]) => Object.fromEntries(types.map((type) => [ty
 
 type Holder = (name: string, knobs: Knobs) => Actors[string];
 
-/** What a holder is told it tells who writes; the first clock is slow by what the knob says. */
+/** A lease's events go on to its writer. The first client's clock runs slow by the knob's value. */
 const rateOf = (name: string, knobs: Knobs) => (name === 'ana' ? 1 - knobValue(knobs, 'slow') / 1000 : 1);
 
 const published: Holder = (name, knobs) => ({
@@ -87,13 +87,13 @@ function holding(knobs: Knobs, holder: Holder, more: Partial<Scenario>): Scenari
       ...more.actors,
       ...resource({ checks: knobValue(knobs, 'checks') === 1 }),
     },
-    script: holders.flatMap((name, place) => asks(name, place, knobs)),
+    script: holders.flatMap((name, place) => acquireCues(name, place, knobs)),
     endMs,
   });
 }
 
-/** Each asks again and again: one that holds it already is told so. */
-function asks(name: string, place: number, knobs: Knobs): Cue[] {
+/** Each client asks repeatedly. The current holder is told that it already has the lease. */
+function acquireCues(name: string, place: number, knobs: Knobs): Cue[] {
   const [everyMs, endMs] = [knobValue(knobs, 'everyMs'), knobValue(knobs, 'endMs')];
   return Array.from({ length: Math.ceil((endMs - 1000) / everyMs) }, (_, index): Cue => {
     const atMs = 1000 + index * everyMs + (place * everyMs) / names.length;
@@ -112,9 +112,9 @@ const waits = { electionMs: 300, heartbeatMs: 100 };
 export const leases = setOf({
   id: 'leases',
   title: 'Leases',
-  question: 'Pause Ana, slow her clock, or lose a renewal. When do two believe that they hold it?',
+  question: 'Pause Ana, slow her clock, or lose a renewal. When do two clients both believe they hold the lease?',
   summary:
-    'Two to four who want one lease of a grantor, of ZooKeeper or of a replicated log, and a resource they write to.',
+    'Two to four clients compete for a lease from a server, ZooKeeper or a replicated log, and write to a resource.',
   path: 'Agreement and time',
   outcome: [twoHolders, lateWrite],
   figure: {
@@ -139,12 +139,12 @@ export const leases = setOf({
   variants: {
     'as-written': {
       title: 'As written',
-      summary: 'A cache of the grant, counted from its arrival; no token.',
+      summary: 'The client caches the grant, and counts from its arrival. No token.',
       scenario: (knobs) => holding(knobs, published, granted(knobs)),
     },
     corrected: {
       title: 'Corrected',
-      summary: 'Counted from before it was asked for, with a margin; a token.',
+      summary: 'The client counts from its request, with a margin. It gets a token.',
       scenario: (knobs) => holding(knobs, corrected(['grantor']), granted(knobs)),
     },
     znode: {
@@ -164,7 +164,7 @@ export const leases = setOf({
     },
     naive: {
       title: 'Naive',
-      summary: 'Consensus for every acquire, held or not, and no end to it.',
+      summary: 'Every acquire runs consensus, even for the holder, and the lease never expires.',
       scenario: (knobs) => holding(knobs, naive, { actors: logNodes(3, waits, Infinity) }),
     },
   },

@@ -1,4 +1,4 @@
-/** Some who work under one lock and write to what it protects: by whichever lock, and whatever they make of bad news. */
+/** Workers that share a lock and write to the resource it protects. */
 
 import { kazooLockHolder } from '../../../core/cast/kazoo.ts';
 import { lockHolder, resource, type Gate } from '../../../core/cast/zookeeper.ts';
@@ -85,7 +85,7 @@ export const locks = setOf({
     },
     patient: {
       title: 'Giving up',
-      summary: 'The same; whoever has waited for too long gives up.',
+      summary: 'The same, but a worker that waits too long gives up.',
       scenario: (knobs, { servers }) => {
         const acquireWithinMs = knobValue(knobs, 'patienceMs');
         return holding(knobs, servers, (input, gate) => lockHolder(input, { ...gate, acquireWithinMs }));

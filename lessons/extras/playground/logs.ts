@@ -1,4 +1,4 @@
-/** Nodes that agree on one sequence of commands, and somebody who proposes them. */
+/** Nodes that agree on one sequence of commands, and a client that proposes them. */
 
 import { stepsOf, effectsIn, stepsWith } from '../../../core/facts/steps.ts';
 import { faultOf } from '../../../core/facts/faults.ts';
@@ -32,7 +32,7 @@ function agreeing(knobs: Knobs, count: number): Scenario {
 
 const leading: Matter = {
   machine: 'log',
-  // Each leads until another is elected, which it may not hear of.
+  // A node believes it leads until it learns of a newer leader.
   holdings(run) {
     const elected = effectsIn(stepsOf(run.trace), 'elected');
     return elected.map(({ atMs, who }, at) => {
@@ -130,13 +130,13 @@ export const logs = setOf({
   variants: { 'nodes-3': among(3), 'nodes-5': among(5), 'nodes-7': among(7) },
 });
 
-/** The waits of a log’s nodes: what it takes to be heard is well below them. */
+/** The nodes' timeouts, which are well above the network delay. */
 export interface LogWaits {
   electionMs: number;
   heartbeatMs: number;
 }
 
-/** Nodes of a replicated log; with a term, each beside the lease table that is decided by it. */
+/** Nodes of a replicated log. With a lease term, each also has a lease table that applies the log. */
 export function logNodes(count: number, { electionMs, heartbeatMs }: LogWaits, termMs?: number): Actors {
   const nodes = named('node', count).map((name) => `${name}/log`);
   const logs = nodes.map((name): Actors => {
@@ -158,7 +158,7 @@ export function logNodes(count: number, { electionMs, heartbeatMs }: LogWaits, t
   return Object.assign({}, ...logs, ...tables) as Actors;
 }
 
-/** @returns the addresses of the tables beside this many nodes. */
+/** @returns the addresses of the nodes' lease tables. */
 export function tablesOf(count: number): string[] {
   return named('node', count).map((name) => `${name}/table`);
 }

@@ -1,4 +1,4 @@
-/** One queue before a few servers, and calls that come by themselves: what queueing theory draws, with what sheds load. */
+/** One queue in front of a few servers, with random arrivals and several ways to shed load. */
 
 import { queueLength } from '../../../core/lanes/callers.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
@@ -100,7 +100,7 @@ const variants = {
   },
 } satisfies SetParts['variants'];
 
-/** It named a network that does nothing here, and no rule: that was AIMD. */
+/** The earlier edition had unused network knobs, and always used AIMD. */
 function earlier(): SetParts['earlier'] {
   const { rule: _, ...others } = knobs;
   const { adaptive, ...rest } = variants;

@@ -1,4 +1,4 @@
-/** What a caller makes of a call that fails: nothing, the published retry, the corrected one, and what goes with them. */
+/** Ways to handle a failed call: no retry, the published retry, the corrected one, and related policies. */
 
 import { service } from '../../../core/lanes/calls.ts';
 import type { Backoff } from '../../../core/machines/retry/backoff.ts';
@@ -41,7 +41,7 @@ function backoffOf(knobs: Knobs, jitter: 'full' | 'none'): Backoff {
   return jitter === 'full' ? { ...exponential, jitter } : exponential;
 }
 
-/** Calls in all, how long each try and the whole may take, and whether what may have happened is done again. */
+/** The number of tries, the timeouts per try and in total, and whether to retry after an unknown outcome. */
 function policyOf(knobs: Knobs) {
   return {
     totalCalls: knobValue(knobs, 'tries'),
@@ -53,7 +53,7 @@ function policyOf(knobs: Knobs) {
   };
 }
 
-/** A connection is waited for a quarter as long as an answer; without one nothing was done, and it is tried again. */
+/** The connect timeout is a quarter of the reply timeout. A call that never connected is safe to retry. */
 function connecting(knobs: Knobs): Scenario {
   const readTimeoutMs = knobValue(knobs, 'timeoutMs');
   const { tryTimeoutMs: _, ...policy } = { ...corrected, ...policyOf(knobs), whenUnsure: 'ifIdempotent' as const };
@@ -112,7 +112,7 @@ export const retries = setOf({
     },
     timeout: {
       title: 'Timeout',
-      summary: 'Made once, and given up after a while.',
+      summary: 'One try, with a timeout.',
       scenario: (knobs) => calling(knobs, (below) => timeoutLayer(below, { totalMs: knobValue(knobs, 'timeoutMs') })),
     },
     connect: {
@@ -122,7 +122,7 @@ export const retries = setOf({
     },
     hedge: {
       title: 'Hedge',
-      summary: 'Made once more when it is slow; the first answer counts.',
+      summary: 'A slow call is sent a second time, and the first answer wins.',
       scenario: (knobs) => {
         const copies = { totalCalls: 2, hedgingDelayMs: knobValue(knobs, 'hedgeMs'), hedges: 'everything' } as const;
         return calling(knobs, (below) =>

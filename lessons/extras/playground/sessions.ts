@@ -1,4 +1,4 @@
-/** Clients of an ensemble by themselves: what each library makes of its connection, and how servers agree. */
+/** Clients without a recipe: how each library handles its connection, and how servers agree. */
 
 import { connection } from '../../../core/lanes/session.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
@@ -27,15 +27,15 @@ function connected(knobs: Knobs, preset: ClientPreset, servers: 1 | 3 | 5, begin
     actors: Object.assign({}, ...actors) as Actors,
     ensemble,
     script: clients.flatMap((name, place) => [
-      ...asked(name, 1000 + 200 * place, knobValue(knobs, 'everyMs'), endMs),
+      ...requestCues(name, 1000 + 200 * place, knobValue(knobs, 'everyMs'), endMs),
       { atMs: endMs - 500 + 50 * place, to: `${name}/session`, event: { type: 'close' } },
     ]),
     endMs,
   });
 }
 
-/** A client makes a znode that goes with it, watches the next one’s, and writes now and then. */
-function asked(name: string, fromMs: number, everyMs: number, endMs: number): Cue[] {
+/** Each client creates an ephemeral znode, watches the next client's, and writes periodically. */
+function requestCues(name: string, fromMs: number, everyMs: number, endMs: number): Cue[] {
   const ask = (atMs: number, id: string, request: { op: string; [field: string]: unknown }): Cue => {
     return { atMs, to: `${name}/session`, event: { type: 'submit', id, request } };
   };
@@ -91,7 +91,12 @@ export const sessions = setOf({
       'zooKeeper393',
       3,
     ),
-    curator: variant('Curator', 'Curator 5: lost by its own clock, and then a new session.', 'curator5', 3),
-    kazoo: variant('kazoo', 'kazoo 2.8: what it hears puts its pings off.', 'kazoo28', 3),
+    curator: variant(
+      'Curator',
+      'Curator 5 declares the session lost by its own clock, and opens a new one.',
+      'curator5',
+      3,
+    ),
+    kazoo: variant('kazoo', 'kazoo 2.8 postpones its next ping whenever it receives something.', 'kazoo28', 3),
   },
 });

@@ -7,36 +7,34 @@ import { topic } from '../../kit/outcome/note.ts';
 import type { OutcomeReader } from '../../kit/outcome/outcome.ts';
 import { callOutcomes } from '../../kit/outcome/calls.ts';
 
-/** Machines on stage without a story: what a reader may put there, with its knobs, in place of a lesson. */
+/** A model without a story or claims, for free experiments. */
 export interface PlaygroundSet extends Model {
   summary: string;
 }
 
-/** What a set says of itself: no claims, no story. */
 export type SetParts = Pick<
   PlaygroundSet,
   'id' | 'title' | 'question' | 'summary' | 'path' | 'knobs' | 'turns' | 'figure' | 'outcome'
 > & {
-  /** By id. The first is the one a reader meets. */
+  /** By id. The first is the default. */
   variants: Readonly<Record<string, SetVariant>>;
-  /** As a released version had them. */
+  /** The knobs and variants of a released edition. */
   earlier?: Pick<Model, 'knobs'> & Pick<SetParts, 'variants'>;
 };
 
 type SetVariant = Pick<Variant, 'title' | 'summary' | 'scenario'>;
 
-/** What the ids of all sets begin with, in links, in traces and in the worker's jobs. */
-const ground = 'playground/';
+/** The prefix of every set's id, in links, traces and worker jobs. */
+const prefix = 'playground/';
 
 export function isSet({ id }: Pick<Model, 'id'>): boolean {
-  return id.startsWith(ground);
+  return id.startsWith(prefix);
 }
 
-/** @returns a set as a lesson that asks nothing and tells nothing: it is run, drawn, shared and compared as any other. */
 export function setOf({ id, earlier, ...parts }: SetParts): PlaygroundSet {
   const set = ({ variants, ...rest }: Omit<SetParts, 'id' | 'earlier'>): PlaygroundSet => ({
     ...rest,
-    id: ground + id,
+    id: prefix + id,
     vantage: 'omniscient',
     seed: 7,
     sources: [],
@@ -51,7 +49,7 @@ export function namedBy(text: string): [id: string, variant: string | undefined]
   return isSet({ id: text }) ? [`${first}/${second}`, third] : [first, second || undefined];
 }
 
-/** What every set lets its reader turn: how slow the network is, and how much of what is sent it loses. */
+/** The network's delay and loss rate. */
 export const networkKnobs = {
   latencyMs: latencyKnob,
   loss: { label: 'Messages that are lost', unit: 'of 1000', value: 0, min: 0, max: 300 },
@@ -72,7 +70,7 @@ export function staged(knobs: Knobs, parts: Omit<Scenario, 'faults' | 'network'>
   });
 }
 
-/** @returns this many names: `caller-1`, `caller-2`, … */
+/** @returns `caller-1`, `caller-2`, … up to `count`. */
 export function named(word: string, count: number): string[] {
   return Array.from({ length: count }, (_, index) => `${word}-${index + 1}`);
 }

@@ -19,12 +19,11 @@ import { tasks } from './retired/tasks.ts';
 /** Sets that lessons have replaced. The playground doesn't list them; links, traces and scripts that name them still open. */
 export const retired: readonly PlaygroundSet[] = [tasks, limits, caches, payments, quorums, clocks];
 
-/** Everything that can be put on stage without a story, in the order in which the site lists it. */
+/** The playground's sets, in the order in which the site lists them. */
 export const sets: readonly PlaygroundSet[] = [
   ...[sessions, locks, elections],
   ...[gates, queues, retries, breakers, stacks],
   ...[logs, leases],
 ];
 
-/** Those, and the ones that only what was stored earlier still names. */
 export const allSets: readonly PlaygroundSet[] = [...sets, ...retired];

@@ -1,4 +1,4 @@
-/** Every policy at once: each is there or not, by its knob. `gate(retry(budget(breaker(bulkhead(timeout(call))))))`. */
+/** All policies in one stack, each switched by a knob: `gate(retry(budget(breaker(bulkhead(timeout(call))))))`. */
 
 import { calls, service } from '../../../core/lanes/calls.ts';
 import { aimd } from '../../../core/machines/limit/adaptive-limit-rules.ts';
@@ -17,7 +17,7 @@ import type { Actors } from '../../../core/kernel/actor.ts';
 import { arrivalsMachine } from '../../../core/machines/workload/arrivals.ts';
 import { exponential } from '../../../core/machines/workload/service-time.ts';
 
-/** Who calls, how often, and how many calls each may have under way. */
+/** The number of callers, their rate, and how many calls each may have in flight. */
 export const callKnobs = {
   callers: { label: 'Callers', unit: 'callers', value: 3, min: 1, max: 12 },
   perSecond: { label: 'Calls per second, in total', unit: '1/s', value: 3, min: 1, max: 100 },
@@ -25,16 +25,16 @@ export const callKnobs = {
   atOnce: { label: 'Concurrent calls per caller', unit: 'calls', value: 4, min: 1, max: 20 },
 } as const satisfies Record<string, Knob>;
 
-/** The calls of the first callers. Nobody likes to wait for more than two seconds. */
+/** Lanes for the first three callers. A wait of over two seconds is marked. */
 export const callLanes = [1, 2, 3].map((n) => calls(`caller-${n}`, `Caller ${n}`, `caller-${n}/calls`, 2000));
 
 interface Below {
-  /** What they call: actors that are not in the stack. */
+  /** The actors that the stack calls. */
   actors: Actors;
   script?: readonly Cue[];
 }
 
-/** Callers whose calls come by chance, each with a stack of its own of what a policy makes of them. */
+/** Callers with random arrivals, each with its own stack of policies. */
 export function stacked(knobs: Knobs, layers: () => Layer, { actors, script = [] }: Below): Scenario {
   const names = named('caller', knobValue(knobs, 'callers'));
   const gapMs = (names.length * 1000) / knobValue(knobs, 'perSecond');
@@ -52,7 +52,7 @@ export function stacked(knobs: Knobs, layers: () => Layer, { actors, script = []
   });
 }
 
-/** The policies from the innermost to the outermost, each in the words of layers.ts. */
+/** The policies, from the innermost to the outermost. */
 const policies: Record<
   string,
   { label: string; value: 0 | 1; over: (below: Layer, knobs: Knobs, servers: number) => Layer }

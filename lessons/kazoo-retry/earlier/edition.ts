@@ -1,4 +1,4 @@
-/** The retry deadline before it had a customer: a worker makes three calls, and each is late for another reason. */
+/** The released edition: a worker makes three calls, and each is late for a different reason. */
 
 import { reached } from '../../../core/check/verdict.ts';
 import type { Span } from '../../../core/frame/figure/figure.ts';
@@ -37,7 +37,7 @@ const asking =
     return { [poller]: { machine: pollerMachine, input, wires: { call: [Object.keys(below)[0]!] } }, ...below };
   };
 
-/** Three tries, each with a timeout. kazoo's retry doesn't count its own timeout as an error worth a retry; this one does. */
+/** Three tries, each with a timeout. Unlike kazoo's retry, this one also retries after a timeout. */
 function limitedTries(below: Layer, knobs: Knobs): Layer {
   const policy = kazoo28({ max_tries: 2 });
   return kazooRetryLayer(patient(below, knobs), { ...policy, retryOn: [...policy.retryOn, 'timeout'] });
@@ -115,7 +115,7 @@ function timedCalls(id: string, name: string, caller: string, knob: string): Lan
       if (call?.tone !== 'calls') return { ...span, says: '' };
       const what = span.tone === 'holds' ? 'answer' : 'error';
       const took = formatDuration(call.toMs - call.fromMs);
-      // One answer after another goes without saying.
+      // Consecutive successful calls need no label.
       if (span.tone === 'holds' && states[at - 2]?.tone === 'holds') return span;
       return { ...span, label: `${what} after ${took}`, short: took };
     });

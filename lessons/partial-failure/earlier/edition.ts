@@ -35,7 +35,7 @@ const fatesOf = ({ first, second, third }: Knobs): [string, Fate][] =>
 /** When Ana's program asks for the change. */
 const asksMs = 600;
 
-/** Ana's program tells three servers to add one; or, as a register, to store a one. */
+/** Ana's program tells three servers to add one or, in the register form, to store a one. */
 function changing(form: QuorumForm, quorum = 2) {
   const isRegister = form === 'register';
   return {
@@ -57,7 +57,7 @@ function changing(form: QuorumForm, quorum = 2) {
         const toMs = asksMs + knobs.timeoutMs + 400;
         if (fate === 'cut off') return [{ type: 'partition', between: [server, 'ana'], fromMs: asksMs, toMs }];
         if (fate !== 'answer lost') return [];
-        // A register is asked twice: what it has, and to store the value.
+        // A register gets two requests: a read, then the write.
         const lost = (): Fault => ({ type: 'cut', between: ['ana', server], fromMs: 0, toMs: 60_000 });
         return isRegister ? [lost(), lost()] : [lost()];
       }),
@@ -186,7 +186,7 @@ function has(value: string): Look {
   return ground(value === '0' ? 'done' : value.startsWith('−') ? 'harm' : 'holds', value);
 }
 
-/** Not that it is unknown. */
+/** A definite failure, as opposed to an unknown result. */
 function isFailure(outcome: unknown): boolean {
   return textOf(outcome, 'type') === 'failed' && textOf(outcome, 'error') !== 'unknown';
 }
@@ -194,7 +194,7 @@ function isFailure(outcome: unknown): boolean {
 const requests = ['apply', 'perform', 'store', 'rollback', 'undo'];
 const answers = ['applied', 'performed', 'stored', 'undone'];
 
-/** What a server is told to do, and what it confirms. A refusal shows where the request ends. */
+/** Styles requests to a server and their confirmations. A refusal is marked at the end of the request's arrow. */
 function lookOf({ sent, arrivedMs, heard }: Message): Partial<Arrow> | undefined {
   const { type } = sent.message;
   if (![...requests, ...answers].includes(type)) return undefined;

@@ -31,11 +31,11 @@ const pool =
   ({ workers, workMs, sessionTimeoutMs }: Knobs, { servers }: { servers: number }): Actors => {
     const how = { ...taskRulesAsWritten, ...rules, path, workers, workMs };
     const all = namesOf(workers).map((name) => taskWorker({ ...how, name }, sessionTimeoutMs, servers));
-    // The filler first: a server's backlog takes fifty who connect at once, and the others are a second late.
+    // The filler connects first: a server's backlog holds fifty connections, and the rest are delayed by a second.
     return Object.assign({}, poolFiller(servers), ...all) as Actors;
   };
 
-/** Everybody picks one of the tasks at random: those that nobody picks are left, and so are as many workers more than that. */
+/** Each worker picks a task at random. All workers except one per picked task lose their first claim. */
 const mostGetNothing: Check = (trace) => {
   const { tasks, workers } = trace.header.knobs as Knobs;
   return firstTriesLost(workers - expectedWins(tasks, workers), 2 * Math.sqrt(Math.min(tasks, workers)))(trace);

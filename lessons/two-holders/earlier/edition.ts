@@ -1,4 +1,4 @@
-/** Two holders before it was told as a story: Ana writes four times and Bo twice, and she always freezes at 2 s. */
+/** The released edition: Ana writes four times and Bo twice, and she always freezes at 2 s. */
 
 import { beliefsApart } from '../../../core/check/mutual-exclusion.ts';
 import { fencingTokensGrow, writesInOrder } from '../../../core/check/writes-in-order.ts';
@@ -26,7 +26,7 @@ const silentFromMs = 2000;
 interface Behaviour {
   stopsOn: LockHolderInput['stopsOn'];
   checks?: boolean;
-  /** Whether the lock is kazoo's, which says nothing of doubts and gives no token. */
+  /** Whether the lock is kazoo's, which reports no doubt and has no fencing token. */
   isKazoo?: boolean;
   /** The servers Ana is cut off from. If absent, her process freezes instead. */
   cutOffFrom?: (servers: readonly string[]) => readonly string[];

@@ -1,4 +1,4 @@
-/** A cache before a store that is quick, and a source behind it that knows: as written, as meant, and corrected. */
+/** A cache with a fast store in front of a slow source: as written, as intended, and corrected. */
 
 import type { Actors } from '../../../../core/kernel/actor.ts';
 import { breakerCorrected } from '../../../../core/machines/breaker/rules.ts';
@@ -19,7 +19,7 @@ import { named, networkKnobs, setOf, staged, knobValue, tally } from '../set.ts'
 import { activityLane } from '../../../../core/lanes/states.ts';
 import { stepsOf } from '../../../../core/facts/steps.ts';
 
-/** The reader of a key asks the cache; what it asks of store and source goes over the network. */
+/** Readers call the cache, which calls the store and the source over the network. */
 function cached(knobs: Knobs, rules: CacheRules, guarded: boolean): Scenario {
   const [toStore, toSource] = guarded ? ['cache/breaker', 'cache/bulkhead'] : ['cache/store-call', 'cache/source-call'];
   const openForMs = knobValue(knobs, 'openMs');
@@ -67,7 +67,7 @@ function callTo(endpoint: string, hears: string): Actors {
   return { [name]: { machine: endpointCallMachine, input: { name, endpoint }, wires: { settled: [hears] } } };
 }
 
-/** Readers in turn, each for one of a few keys in turn; and a burst for one key at the end. */
+/** Reads that cycle through the readers and a few keys, then a burst for one key. */
 function asked(knobs: Knobs): Cue[] {
   const [reads, keys, everyMs] = [knobValue(knobs, 'reads'), knobValue(knobs, 'keys'), knobValue(knobs, 'everyMs')];
   const get = (atMs: number, call: string, key: string): Cue => {

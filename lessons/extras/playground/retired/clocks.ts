@@ -1,4 +1,4 @@
-/** Nodes that write and tell each other, and stamp all of it with four clocks: wall, Lamport, vector and hybrid. */
+/** Nodes that write and exchange messages, and stamp each event with four clocks: wall, Lamport, vector and hybrid. */
 
 import type { LaneOf } from '../../../../core/frame/figure/run.ts';
 import { stepsOf, stepsWith } from '../../../../core/facts/steps.ts';
@@ -13,7 +13,7 @@ import { arrowsOf } from '../../../../core/lanes/messages.ts';
 import { choice } from '../../../kit/knobs.ts';
 import { named, networkKnobs, setOf, staged, knobValue, tally } from '../set.ts';
 
-/** A node with a dot for each write, and what it tells the others. */
+/** A node's lane, with a dot for each write and an arrow for each message. */
 function telling(name: string): LaneOf {
   return (run) => {
     const steps = stepsOf(run.trace, name);
@@ -38,13 +38,13 @@ function stamping(knobs: Knobs, rules: HybridRules, keepAheadMs: number): Scenar
   });
 }
 
-/** The second clock is behind, the third runs fast; the others are true. */
+/** The second clock is behind, and the third runs fast. The others are accurate. */
 function clockOf(place: number, knobs: Knobs): { offsetMs?: number; rate?: number } {
   if (place === 1) return { offsetMs: -knobValue(knobs, 'behindMs') };
   return place === 2 ? { rate: 1 + knobValue(knobs, 'fast') / 1000 } : {};
 }
 
-/** Round and round: each writes, and tells the next. */
+/** In a ring, each node writes and then sends a message to the next. */
 function talk(nodes: readonly string[], knobs: Knobs): Cue[] {
   const everyMs = knobValue(knobs, 'everyMs');
   return Array.from({ length: knobValue(knobs, 'rounds') }, (_, index): Cue[] => {
@@ -57,7 +57,7 @@ function talk(nodes: readonly string[], knobs: Knobs): Cue[] {
   }).flat();
 }
 
-/** Half-way the first clock is set; then that node is stopped, and started again. */
+/** Halfway through, the first clock is reset. Then that node is stopped and restarted. */
 function setRight(knobs: Knobs): Cue[] {
   const byMs = knobValue(knobs, 'aheadMs') - knobValue(knobs, 'backMs');
   const atMs = 10_000 + (knobValue(knobs, 'everyMs') * knobValue(knobs, 'rounds')) / 2 + 1;

@@ -1,4 +1,4 @@
-/** What keeps a service from having too much to do: a rate, a concurrency limit, or an adaptive limit. */
+/** Ways to protect a service from overload: a rate limit, a concurrency limit, or an adaptive limit. */
 
 import { aimd, gradient2, vegas, type LimitRule } from '../../../../core/machines/limit/adaptive-limit-rules.ts';
 import {

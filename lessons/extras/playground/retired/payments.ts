@@ -1,4 +1,4 @@
-/** A handler before a bank, and requests that come more than once: look, run and store, or a claim before the effect. */
+/** Payment handlers that get duplicate requests. They either check, charge and store, or claim the key first. */
 
 import type { Actors } from '../../../../core/kernel/actor.ts';
 import { chargeMachine } from '../../../../core/machines/idempotency/charge.ts';
@@ -54,7 +54,7 @@ function paid(knobs: Knobs, form: Form): Scenario {
   });
 }
 
-/** Each purchase is asked for several times, one request after the other, each at the next handler. */
+/** Each purchase is requested several times in a row, each time at the next handler. */
 function requests(knobs: Knobs, counters: readonly string[]): Cue[] {
   const [times, apartMs] = [knobValue(knobs, 'times'), knobValue(knobs, 'apartMs')];
   const purchases = named('purchase', knobValue(knobs, 'purchases'));

@@ -1,4 +1,4 @@
-/** Operations on several nodes: rolled back as published, a register that repairs forward, and a saga that undoes by name. */
+/** Operations on several nodes: the published rollback, a register that repairs forward, and a saga that undoes by id. */
 
 import type { Actors } from '../../../../core/kernel/actor.ts';
 import { quorumAsWrittenMachine } from '../../../../core/machines/quorum/as-written.ts';
@@ -37,7 +37,7 @@ function voting(knobs: Knobs, form: keyof typeof machines): Scenario {
     timeoutMs: knobValue(knobs, 'timeoutMs'),
     ...(form === 'asWritten' && { stragglerMs: knobValue(knobs, 'stragglerMs') }),
   };
-  // Only the published form takes any number for a quorum.
+  // Only the published form accepts any quorum size.
   const quorum = form === 'asWritten' ? wanted : Math.max(majority, wanted);
   const said = ['settled', 'concluded', 'repaired', 'compensated', 'completed'];
   const wires = Object.fromEntries(said.map((type) => [type, []]));
@@ -51,7 +51,7 @@ function voting(knobs: Knobs, form: keyof typeof machines): Scenario {
   });
 }
 
-/** In turn: of a register Ana writes and Bo reads; elsewhere each adds one. */
+/** With a register, Ana writes and Bo reads in turn. Otherwise each adds one. */
 function operations(knobs: Knobs, form: keyof typeof machines): Cue[] {
   return Array.from({ length: knobValue(knobs, 'operations') }, (_, index): Cue => {
     const name = coordinators[index % coordinators.length] ?? '';

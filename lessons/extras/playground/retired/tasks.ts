@@ -1,4 +1,4 @@
-/** A pool of tasks that are znodes, and workers that list, claim and work: as written, corrected, and led. */
+/** Workers that list, claim and run tasks stored as znodes: as written, corrected, and with a leader. */
 
 import type { Actors } from '../../../../core/kernel/actor.ts';
 import {
