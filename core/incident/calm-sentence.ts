@@ -2,7 +2,14 @@
 import type { Ephemeral } from './ephemeral.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';
 import { capitalizeName } from './names.ts';
-import { wallClockTime, removerOf, type Headline, type NarrationOptions, formatDayAndTime } from './wording.ts';
+import {
+  wallClockTime,
+  removerOf,
+  type Headline,
+  type NarrationOptions,
+  formatDayAndTime,
+  type IncidentTopic,
+} from './wording.ts';
 import { formatLongDuration } from '../text/duration.ts';
 
 export function calmSentence(incident: Incident, options: NarrationOptions): Headline {
@@ -11,8 +18,8 @@ export function calmSentence(incident: Incident, options: NarrationOptions): Hea
   const maybe = doubtful.at(-1);
   if (maybe) return perhaps(incident, maybe, options);
   const idle = absent.findLast((holding) => holding.toMs - holding.fromMs >= noticeableMs);
-  const { text, lesson } = idle ? nobodyThere(incident, idle, options) : calm(incident, options);
-  return { text: `${text}${displaced(incident, options)}`, lesson };
+  const { text, topic } = idle ? nobodyThere(incident, idle, options) : calm(incident, options);
+  return { text: `${text}${displaced(incident, options)}`, topic };
 }
 
 /** A waiter whose znode another client has deleted may wait forever. */
@@ -34,7 +41,7 @@ function perhaps(
   const end = ephemeral.end === 'removed' ? 'znode was deleted by another client' : 'session expired';
   const before = (line.missedAt ?? [0]).includes(0) ? ': they begin too late' : ', which are not complete';
   const text = `${who}’s ${end} at ${wallClockTime(toMs, options)} while it was in line for ${path}. Whether it held it is not in these logs${before}.`;
-  return { text, lesson: 'dead-holder' };
+  return { text, topic: 'absent-holder' };
 }
 
 function nobodyThere({ path, holdings }: Incident, idle: EphemeralHolding, options: NarrationOptions): Headline {
@@ -44,7 +51,7 @@ function nobodyThere({ path, holdings }: Incident, idle: EphemeralHolding, optio
   const text =
     `Nobody had ${path} for ${formatLongDuration(idle.toMs - idle.fromMs)}: ${nameOf(idle.ephemeral.session)} was next in line, but ` +
     `ZooKeeper had not heard from it since before its turn. At ${wallClockTime(idle.toMs, options)} its session expired${passed}.`;
-  return { text, lesson: 'dead-holder' };
+  return { text, topic: 'absent-holder' };
 }
 
 function calmList({ path, queue: line }: Incident, { sinceMs }: NarrationOptions): Headline {
@@ -52,42 +59,42 @@ function calmList({ path, queue: line }: Incident, { sinceMs }: NarrationOptions
   const since = sinceMs === undefined ? '' : ` after ${formatDayAndTime(sinceMs)}`;
   return {
     text: `${isKnown ? 'No' : 'As far as these logs tell, no'} session in ${path} expired${since}.`,
-    lesson: 'registration',
+    topic: 'membership',
   };
 }
 
 function calm(incident: Incident, options: NarrationOptions): Headline {
   const { path, purpose, holdings, queue: line, losses } = incident;
   const { nameOf, sinceMs } = options;
-  const lesson = purpose === 'election' ? 'leader-election' : 'lock-recipe';
+  const topic = purpose === 'election' ? 'leadership' : 'orderly-queue';
   const last = holdings.at(-1);
   const isKnown = line.isWhole && !line.ephemerals.some(({ end }) => end === 'unseen');
   const nobody = isKnown ? 'Nobody' : 'As far as these logs tell, nobody';
-  if (!last) return { text: `${nobody} got ${path}.`, lesson };
-  if (last.toMs === Infinity) return stillHeld(incident, last, options, lesson);
+  if (!last) return { text: `${nobody} got ${path}.`, topic };
+  if (last.toMs === Infinity) return stillHeld(incident, last, options, topic);
   const unseen = holdings.findLast(({ ephemeral }) => ephemeral.end === 'unseen');
   if (unseen) {
     const who = nameOf(unseen.ephemeral.session);
     const text = `${who} held ${path} at ${wallClockTime(unseen.toMs, options)}. Whether it lost or released it after that is not in these logs: part of its history is missing.`;
-    return { text, lesson };
+    return { text, topic };
   }
-  if (!isKnown) return { text: `${nobody} lost ${path}, but part of its history is missing.`, lesson };
+  if (!isKnown) return { text: `${nobody} lost ${path}, but part of its history is missing.`, topic };
   if (sinceMs !== undefined) {
     const earlier = losses.at(-1)?.lost;
     const before = earlier
       ? ` Before that, ${nameOf(earlier.ephemeral.session)} lost it at ${wallClockTime(earlier.toMs, options)}.`
       : '';
-    return { text: `Nobody lost ${path} after ${formatDayAndTime(sinceMs)}.${before}`, lesson };
+    return { text: `Nobody lost ${path} after ${formatDayAndTime(sinceMs)}.${before}`, topic };
   }
   const isQuiet = !line.ephemerals.some(({ end }) => end === 'expired');
-  return { text: `Every holder of ${path} released it; no ${isQuiet ? '' : 'holder’s '}session expired.`, lesson };
+  return { text: `Every holder of ${path} released it; no ${isQuiet ? '' : 'holder’s '}session expired.`, topic };
 }
 
 function stillHeld(
   { path, queue: line, holdings }: Incident,
   last: EphemeralHolding,
   options: NarrationOptions,
-  calmLesson: string,
+  calmTopic: IncidentTopic,
 ): Headline {
   const { nameOf, sinceMs, isMoment } = options;
   const { session } = last.ephemeral;
@@ -102,7 +109,7 @@ function stillHeld(
     const text =
       `${who} has two znodes in line for ${path}: the first holds it, and since ${wallClockTime(itself.fromMs, options)} the second ` +
       `has been waiting for the first.${others} The first may be left over from an attempt that failed, or belong to another thread.`;
-    return { text, lesson: 'orphan-lock' };
+    return { text, topic: 'blocked-queue' };
   }
   const isKnown = line.isWhole && !holdings.some(({ ephemeral }) => ephemeral.end === 'unseen');
   const since = sinceMs === undefined ? '' : ` after ${formatDayAndTime(sinceMs)}`;
@@ -111,7 +118,7 @@ function stillHeld(
     text: isMoment
       ? `${who} held ${path} when the last snapshot was taken.${others}`
       : `${who} holds ${path} when the log ends. ${calmly}${others}`,
-    lesson: waiting.length > 0 ? 'orphan-lock' : calmLesson,
+    topic: waiting.length > 0 ? 'blocked-queue' : calmTopic,
   };
 }
 

@@ -8,8 +8,8 @@ import { wallClockTime, removerOf, type Headline, type NarrationOptions } from '
 import { formatLongDuration } from '../text/duration.ts';
 
 export function incidentHeadline(incident: Incident, options: NarrationOptions): Headline {
-  const { text, lesson } = baseHeadline(incident, options);
-  return { text: `${capitalizeName(text)}${sweptText(incident, options)}`, lesson };
+  const { text, topic } = baseHeadline(incident, options);
+  return { text: `${capitalizeName(text)}${sweptText(incident, options)}`, topic };
 }
 
 function baseHeadline(incident: Incident, options: NarrationOptions): Headline {
@@ -23,7 +23,7 @@ function lostRegistration({ path, lost, successor }: Incident, options: Narratio
     ? ` It was registered again ${formatLongDuration(successor.fromMs - lost!.toMs)} later, by ${by} session.`
     : '';
   const text = `${options.nameOf(lost!.ephemeral.session)} disappeared from ${path}: ${reasonOf(lost!, options)}.${back}`;
-  return { text, lesson: 'registration' };
+  return { text, topic: 'membership' };
 }
 
 function lostLock({ path, purpose, lost, successor }: Incident, options: NarrationOptions): Headline {
@@ -33,11 +33,11 @@ function lostLock({ path, purpose, lost, successor }: Incident, options: Narrati
   const how = lost!.ephemeral.kind === 'shared' ? 'while holding it as a reader' : 'while holding it';
   const first = `${who} lost ${what} ${how}: ${reasonOf(lost!, options)}.`;
   if (!successor || purpose === 'semaphore')
-    return { text: `${first}${workOf(aftermath, options)}`, lesson: 'dead-holder' };
+    return { text: `${first}${workOf(aftermath, options)}`, topic: 'absent-holder' };
   const next = nameOf(successor.ephemeral.session);
   const isOther = next !== who;
   const bothMs = aftermath && isOther ? Math.min(aftermath.believesUntilMs, successor.toMs) - successor.fromMs : 0;
-  const lesson = purpose === 'election' ? 'leader-election' : 'two-holders';
+  const topic = purpose === 'election' ? 'leadership' : 'overlapping-holders';
   if (aftermath && bothMs > 0) {
     const count = aftermath.writes?.filter((atMs) => atMs >= successor.fromMs).length ?? 0;
     const harm =
@@ -47,7 +47,7 @@ function lostLock({ path, purpose, lost, successor }: Incident, options: Narrati
           ? workOf(aftermath, options)
           : '';
     const why = capitalizeName(reasonOf(lost!, options, who));
-    return { text: `Two clients believed they held ${what} for ${overlapText(bothMs)}.${harm} ${why}.`, lesson };
+    return { text: `Two clients believed they held ${what} for ${overlapText(bothMs)}.${harm} ${why}.`, topic };
   }
   const gapMs = successor.fromMs - lost!.toMs;
   const when = gapMs < 10 ? 'at once' : `${formatLongDuration(gapMs)} later`;
@@ -55,14 +55,14 @@ function lostLock({ path, purpose, lost, successor }: Incident, options: Narrati
     const again = successor.ephemeral.session === lost!.ephemeral.session ? '' : ', with a new session';
     return {
       text: `${first} ${capitalizeName(next)} got it again ${when}${again}.${workOf(aftermath, options)}`,
-      lesson: 'dead-holder',
+      topic: 'absent-holder',
     };
   }
   const isUnknown = gapMs <= longAloneMs && !knowsAfter(aftermath);
   const doubt = isUnknown ? doubtOf(lost!, who, options) : '';
   return {
     text: `${first} ${capitalizeName(next)} got it ${when}.${doubt}${workOf(aftermath, options)}`,
-    lesson: gapMs > longAloneMs ? 'dead-holder' : lesson,
+    topic: gapMs > longAloneMs ? 'absent-holder' : topic,
   };
 }
 

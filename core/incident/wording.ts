@@ -4,10 +4,21 @@ import type { Ephemeral, TimeRange } from './ephemeral.ts';
 import type { Aftermath } from './aftermath.ts';
 import type { NameOf } from './names.ts';
 
-/** The first sentences of a report, and the id of the lesson that explains them. */
+/** What an incident is an example of. One lesson explains each topic. */
+export const incidentTopics = [
+  'overlapping-holders',
+  'absent-holder',
+  'blocked-queue',
+  'orderly-queue',
+  'leadership',
+  'membership',
+] as const;
+export type IncidentTopic = (typeof incidentTopics)[number];
+
+/** The first sentences of a report, and what they are about. */
 export interface Headline {
   text: string;
-  lesson: string;
+  topic: IncidentTopic;
 }
 
 export interface NarrationOptions {

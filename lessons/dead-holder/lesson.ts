@@ -44,6 +44,7 @@ export default lesson({
   title: 'A hung holder',
   question: 'The lock holder’s work hangs. When does the next one get the lock?',
   path: 'Locks and sessions',
+  explains: 'absent-holder',
   knobs,
   cast: workers(),
   starts: { ana: anaStartsMs, bo: 1000 },

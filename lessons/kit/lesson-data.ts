@@ -84,12 +84,12 @@ function settingsOf(lesson: Model, variant: Variant): Knobs[] {
 }
 
 /** A lesson's summary, shown in the list of lessons and above its question while it loads. */
-export interface Card extends Pick<Lesson, 'id' | 'title' | 'question' | 'path' | 'minutes'> {
+export interface Card extends Pick<Lesson, 'id' | 'title' | 'question' | 'path' | 'minutes' | 'explains'> {
   variants: readonly Pick<Variant, 'id' | 'title'>[];
 }
 
-export function cardOf({ id, title, question, path, minutes, variants }: Lesson): Card {
-  return { id, title, question, path, minutes, variants: variants.map(({ id, title }) => ({ id, title })) };
+export function cardOf({ id, title, question, path, minutes, explains, variants }: Lesson): Card {
+  return { id, title, question, path, minutes, explains, variants: variants.map(({ id, title }) => ({ id, title })) };
 }
 
 export interface CourseCard extends Pick<Model, 'question'> {

@@ -4,6 +4,7 @@ import type { Actors } from '../../core/kernel/actor.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
 import { assembleScenario, startCues, type Cue, type EnsembleSettings } from '../../core/scenario/scenario.ts';
 import type { Knobs } from '../../core/trace/record.ts';
+import type { IncidentTopic } from '../../core/incident/wording.ts';
 import { latencyKnob, type Danger, type Knob, defaultKnobs } from './knobs.ts';
 import type { DangerMap } from './map/danger-map.ts';
 import { baseline, type Claim, type Edition, type LogReading, type Model, type Variant } from './model.ts';
@@ -15,6 +16,8 @@ import type { Outcomes } from './story/story.ts';
 export interface Lesson extends Model {
   /** Reading time. */
   minutes: number;
+  /** Incident reports on this topic link to the lesson. */
+  explains?: IncidentTopic | undefined;
   /** Explains lines from a reader's own log. Returns undefined for lines it doesn't recognize. */
   readLog?: ((log: string) => LogReading | undefined) | undefined;
   text?: LessonText<string> | undefined;
@@ -111,7 +114,9 @@ interface EditionParts<K extends string, C extends string = string> extends RunP
 }
 
 interface LessonParts<K extends string, C extends string>
-  extends EditionParts<K, C>, Pick<Lesson, 'id' | 'title' | 'question' | 'path' | 'turns' | 'readLog' | 'sources'> {
+  extends
+    EditionParts<K, C>,
+    Pick<Lesson, 'id' | 'title' | 'question' | 'path' | 'turns' | 'explains' | 'readLog' | 'sources'> {
   /** `omniscient` if the run does something that can't be done to a real ensemble. Defaults to `client`. */
   vantage?: Model['vantage'];
   seed?: number;
@@ -155,6 +160,7 @@ export function lesson<K extends string, C extends string>(parts: LessonParts<K,
     ...(parts.earlier && { earlier: { ...about, figure: { lanes, bands }, ...parts.earlier } }),
     ...(parts.turns && { turns: parts.turns }),
     minutes: 6,
+    explains: parts.explains,
     readLog: parts.readLog,
     text: parts.text,
     story: {

@@ -83,6 +83,7 @@ export default lesson({
   title: 'A homemade lock',
   question: 'The one before you in line gives up. Is it your turn?',
   path: 'Locks and sessions',
+  explains: 'orderly-queue',
   knobs,
   cast: sellers(asWritten),
   starts: ({ contenders }) =>

@@ -65,6 +65,7 @@ export default lesson({
   title: 'An empty place in line',
   question: 'Acquire timed out. Is your place in line gone?',
   path: 'Locks and sessions',
+  explains: 'blocked-queue',
   knobs,
   cast: line(),
   starts: { bo: 1000, cleo: 8000, dan: 9000 },

@@ -31,6 +31,7 @@ export default lesson({
   title: 'Back, and not found',
   question: 'I restarted. Am I still on the list?',
   path: 'Locks and sessions',
+  explains: 'membership',
   knobs: {
     sessionTimeoutMs: ms('Session timeout', 10_000, { min: 4000, max: 20_000, step: 1000 }),
     trouble: choice('Ana', ['crashes', 'freezes']),

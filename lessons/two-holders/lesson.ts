@@ -45,6 +45,7 @@ export default lesson({
   title: 'Two holders',
   question: 'Ana holds the lock and freezes for 20 s. Who writes the report?',
   path: 'Locks and sessions',
+  explains: 'overlapping-holders',
   knobs: {
     sessionTimeoutMs: ms('Session timeout', 10_000, { min: 4000, max: 40_000, step: 1000 }),
     silentFromMs: ms('Ana freezes at', 2000, { min: 500, max: 60_000, step: 500 }),

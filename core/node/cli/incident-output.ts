@@ -1,5 +1,4 @@
 /** What `zootrope open` writes besides its report: the HTML page, the SVG and the JSON. */
-import { findLesson } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { escaped } from '../../frame/figure/svg.ts';
 import { doubtsOf, asidesOf, sessionsInvolved } from '../../incident/report.ts';
@@ -43,16 +42,16 @@ export function incidentPicture(named: NamedIncident, history: ServerHistory): s
 
 /** @returns the last line of a report. */
 export function whyLine({ headline, incident }: NamedIncident): string {
-  const { why, title, href } = lessonOf(headline, incident);
-  return `${why}: ${href ?? `lesson “${title}” (zootrope figure ${headline.lesson} --out lesson.html)`}`;
+  const { why, id, title, href } = lessonOf(headline, incident);
+  return `${why}: ${href ?? `lesson “${title}” (zootrope figure ${id} --out lesson.html)`}`;
 }
 
 /** The lesson that explains the incident, with a link if the site's address is known. */
-function lessonOf({ lesson }: Headline, { lost }: Incident): { why: string; title: string; href?: string } {
+function lessonOf({ topic }: Headline, { lost }: Incident): { why: string; id: string; title: string; href?: string } {
   const { SITE_URL: site } = process.env;
-  const { title } = findLesson(lessons, lesson);
+  const { id, title } = lessons.find(({ explains }) => explains === topic)!;
   const why = lost ? 'Why this happens' : 'How this works';
-  return { why, title, ...(site && { href: `${site.replace(/\/$/, '')}/${lesson}.html` }) };
+  return { why, id, title, ...(site && { href: `${site.replace(/\/$/, '')}/${id}.html` }) };
 }
 
 /** What `zootrope open --json` prints. Null means unknown, or not yet. */
@@ -80,7 +79,7 @@ export function incidentJson(incidents: readonly NamedIncident[], history: Serve
         path,
         purpose,
         says: headline.text,
-        lesson: headline.lesson,
+        lesson: lessonOf(headline, incident).id,
         isWhole: queue.isWhole,
         count: queue.count,
         losses: losses.map(({ lost, successor }) => ({

@@ -74,7 +74,7 @@ export function trialPage(trial: Trial): string | undefined {
 function forcedExpiry({ path, lost, successor }: Incident, nameOf: NameOf): Headline {
   const passed = successor ? ` ${capitalizeName(nameOf(successor.ephemeral.session))} got it after that.` : '';
   const text = `${capitalizeName(nameOf(lost!.ephemeral.session))} lost ${path} while holding it: a fault ended its session.${passed}`;
-  return { text, lesson: successor ? 'two-holders' : 'dead-holder' };
+  return { text, topic: successor ? 'overlapping-holders' : 'absent-holder' };
 }
 
 /** A client that writes after the lock has passed to another still believes that it holds it. */

@@ -1,7 +1,8 @@
-/** Documents that list lessons. */
+/** What refers to lessons from outside their folders. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { incidentTopics } from '../../../core/incident/wording.ts';
 import { lessons } from '../../index.ts';
 
 const pathOf = (file: string) => fileURLToPath(new URL(`../../../${file}`, import.meta.url));
@@ -34,4 +35,8 @@ test('the table of lessons in docs/systems.md names only runs that exist', () =>
   );
   expect(named.length, 'the section is missing, or names no run').toBeGreaterThan(0);
   expect(named.filter((run) => !runs.includes(run))).toEqual([]);
+});
+
+test('exactly one lesson explains each topic of an incident', () => {
+  expect(lessons.flatMap(({ explains }) => explains ?? []).toSorted()).toEqual(incidentTopics.toSorted());
 });

@@ -25,7 +25,7 @@
   const { places, place, incident, lessons, unmatched, onpick, onmatch, ...files }: Props = $props();
   const { report, drawing, isLoss, needsLog } = $derived(incident);
   const path = $derived(places[place]!.path);
-  const lesson = $derived(lessons.find(({ id }) => id === incident.lesson)!);
+  const lesson = $derived(lessons.find(({ explains }) => explains === incident.topic)!);
   const why = $derived(isLoss ? 'Why this happens' : 'How this works');
   let done = $state<keyof typeof confirmations>();
 

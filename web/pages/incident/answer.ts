@@ -10,6 +10,7 @@ import {
 import { type Unmatched, diagnoseClients, type DiagnosedClient } from '../../../core/incident/match-clients.ts';
 import { shortOutcome, type IncidentReport, reportOf, incidentTime } from '../../../core/incident/report.ts';
 import { type NamedFile, Unreadable } from '../../../core/incident/files.ts';
+import type { IncidentTopic } from '../../../core/incident/wording.ts';
 
 /** The name of pasted lines, and of the client that wrote them. */
 export const pasted = 'client (pasted)';
@@ -26,8 +27,7 @@ export interface LocationSummary {
 export interface IncidentView {
   report: IncidentReport;
   drawing: IncidentDrawing;
-  /** The id of the lesson that explains it. */
-  lesson: string;
+  topic: IncidentTopic;
   isLoss: boolean;
   /** The log of the client that lost the lock is missing, so what it did next is unknown. */
   needsLog: boolean;
@@ -87,7 +87,7 @@ export function openIncident(
       return {
         report: reportOf(located, read),
         drawing: drawIncident(located, read),
-        lesson: located.headline.lesson,
+        topic: located.headline.topic,
         isLoss: located.incident.lost !== undefined,
         needsLog: located.incident.lost !== undefined && located.incident.purpose !== 'list' && !located.aftermath,
       };
