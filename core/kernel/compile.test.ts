@@ -49,7 +49,7 @@ test.each([
   [
     'history',
     createMachine({ initial: 'a', states: { a: {}, h: { type: 'history' } } }),
-    'state "(machine).h" remembers',
+    'state "(machine).h" is a history state',
   ],
   [
     'an output',
@@ -59,14 +59,14 @@ test.each([
   [
     'a guard that looks at the whole state',
     createMachine({ initial: 'a', states: { a: { on: { go: { guard: stateIn('b'), target: 'b' } } }, b: {} } }),
-    'state "(machine).a" asks for a guard',
+    'state "(machine).a" uses a guard that needs more',
   ],
   [
     'an actor of its own',
     createMachine({ initial: 'a', states: { a: { invoke: { src: fromPromise(() => Promise.resolve(1)) } } } }),
     'state "(machine).a" invokes',
   ],
-  ['an action of its own', createMachine({ entry: { type: 'shout' } }), 'state "(machine)" does "shout"'],
+  ['an action of its own', createMachine({ entry: { type: 'shout' } }), 'state "(machine)" uses the unsupported action "shout"'],
   ['a wildcard', createMachine({ on: { '*': {} } }), 'state "(machine)" has a wildcard transition'],
   [
     'an end within another state',
