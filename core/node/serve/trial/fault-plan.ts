@@ -2,7 +2,7 @@ import { classifyTarget, expandFault, isServer, partiesOf, type Fault } from '..
 import type { Request } from '../../../zk/messages.ts';
 import type { Serving } from '../serve.ts';
 import { anybody, roles, theLock, type ClientTrigger, type ServedFault } from './fault-script.ts';
-import { isWithin, type TransactionObserver } from './transaction-observer.ts';
+import { isAtOrBelow, type TransactionObserver } from './transaction-observer.ts';
 
 /** A fault and its result, as `--json` prints it. */
 export interface FaultStatus {
@@ -119,7 +119,7 @@ function isAwaitedWrite(
   if (path === undefined) return false;
   // Queueing for a lock below the path doesn't count as writing there.
   const writes = pathsWrittenBy(request).some(
-    (written) => isWithin(written, path) && (lock === undefined || !isWithin(written, lock)),
+    (written) => isAtOrBelow(written, path) && (lock === undefined || !isAtOrBelow(written, lock)),
   );
   return writes && (lock === undefined || observer.holdersOf(lock).includes(session));
 }

@@ -2,7 +2,7 @@ import type { Finding } from '../../../check/verdict.ts';
 import type { Proposal } from '../../../sim/changes/proposal.ts';
 import type { Txn } from '../../../sim/tree/txn.ts';
 import type { Ephemeral } from '../../../incident/ephemeral.ts';
-import { type TransactionObserver, isWithin } from './transaction-observer.ts';
+import { type TransactionObserver, isAtOrBelow } from './transaction-observer.ts';
 
 /** A write without the lock. */
 export interface Violation {
@@ -46,7 +46,7 @@ export function lockClaim(claim: string, observer: TransactionObserver): LockCla
   let allowed = 0;
 
   // Queueing for a lock below the path doesn't count as writing there.
-  const isGuarded = (change: Change) => isWithin(change.path, path) && !isWithin(change.path, lock);
+  const isGuarded = (change: Change) => isAtOrBelow(change.path, path) && !isAtOrBelow(change.path, lock);
 
   /** @returns the later holder whose write a change without the lock overwrites, if any. */
   function overwrittenBy(

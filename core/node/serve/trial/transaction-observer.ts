@@ -98,6 +98,6 @@ function changesIn(txn: Txn): readonly LoggedChange[] {
   }
 }
 
-export function isWithin(path: string, root: string): boolean {
+export function isAtOrBelow(path: string, root: string): boolean {
   return path === root || path.startsWith(root === '/' ? root : `${root}/`);
 }

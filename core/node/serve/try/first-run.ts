@@ -1,6 +1,6 @@
 import { formatDuration } from '../../../text/duration.ts';
 import { trialOutcome, type Trial } from '../trial/trial.ts';
-import { type TransactionObserver, isWithin } from '../trial/transaction-observer.ts';
+import { type TransactionObserver, isAtOrBelow } from '../trial/transaction-observer.ts';
 import { UsageError } from '../../wire/usage-error.ts';
 import { attempt, brokenIn, describeExit, hostsVariable, type ProgramRun, type ProgramUnderTest } from './attempt.ts';
 import { type Incident, incidentsIn } from '../../../incident/incident.ts';
@@ -112,7 +112,7 @@ function workUnder(
   writes: readonly Write[],
   claim?: LockClaim,
 ): Omit<ObservedWork, 'timeoutMs'> | undefined {
-  const isRelevant = ({ path }: Write) => !isWithin(path, lock) && (!claim || isWithin(path, claim.path));
+  const isRelevant = ({ path }: Write) => !isAtOrBelow(path, lock) && (!claim || isAtOrBelow(path, claim.path));
   const turns = holdings.map(({ ephemeral: { session }, fromMs, toMs }) => {
     const write = writes.find((write) => {
       return write.session === session && write.atMs >= fromMs && write.atMs <= toMs && isRelevant(write);
