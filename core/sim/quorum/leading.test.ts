@@ -49,7 +49,7 @@ function fresh({ acceptedEpoch = 0, currentEpoch = 0 } = {}) {
     },
     until(atMs: number) {
       const hasLeft = () => sent.some((line) => line.startsWith('leaves'));
-      for (let next = leader.nextDeadlineMs()!; next <= atMs && !hasLeft(); next = leader.nextDeadlineMs()!) {
+      for (let next = leader.nextDeadlineMs(); next <= atMs && !hasLeft(); next = leader.nextDeadlineMs()) {
         nowMs = next;
         leader.wake();
       }
