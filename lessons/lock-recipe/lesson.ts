@@ -3,7 +3,7 @@ import { beliefsApart } from '../../core/check/mutual-exclusion.ts';
 import { reached } from '../../core/check/verdict.ts';
 import type { LaneOf } from '../../core/frame/figure/run.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
-import { errandMachine, type ErrandStep } from '../../core/machines/lock/errand.ts';
+import { stepListMachine, type ListedStep } from '../../core/machines/lock/step-list.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
 import type { Cue } from '../../core/scenario/scenario.ts';
 import { resource } from '../../core/cast/zookeeper.ts';
@@ -38,7 +38,7 @@ const sellers =
   ({ contenders, anaWorksMs, othersWorkMs, sessionTimeoutMs }: Knobs, { servers }: { servers: number }): Actors => {
     const all = namesOf(contenders, few).map((name): Actors => {
       const [errand, lock] = [`${name}/errand`, `${name}/lock`];
-      const steps: ErrandStep[] = [
+      const steps: ListedStep[] = [
         { does: 'take', lock },
         { does: 'read', to: 'resource' },
         { does: 'work', ms: name === 'ana' ? anaWorksMs : othersWorkMs },
@@ -46,7 +46,7 @@ const sellers =
       ];
       const wires = { acquire: [lock], release: [lock], close: [`${name}/session`] };
       return {
-        [errand]: { machine: errandMachine, input: { name, steps }, wires },
+        [errand]: { machine: stepListMachine, input: { name, steps }, wires },
         ...homemadeLock(name, errand, { path: '/lock', sessionTimeoutMs, servers }, how),
       };
     });

@@ -2,7 +2,7 @@ import type { LaneOf, RunView } from '../../frame/figure/run.ts';
 import { joinIntervals } from '../../facts/overlaps.ts';
 import { stepsOf } from '../../facts/steps.ts';
 import type { Actors } from '../../kernel/actor.ts';
-import { errandMachine } from '../../machines/lock/errand.ts';
+import { stepListMachine } from '../../machines/lock/step-list.ts';
 import { lockMachine } from '../../machines/lock/lock.ts';
 import { resource, sessionActor } from '../../cast/zookeeper.ts';
 import { beliefs } from '../../lanes/beliefs.ts';
@@ -27,7 +27,7 @@ export function stepListSetup({ clients, settings, names, written, checks }: Par
     const wires = { submit: [`${name}/session`], ...notices };
     return {
       [errand]: {
-        machine: errandMachine,
+        machine: stepListMachine,
         input: { name, steps: stepListOf(name, actions, locks) },
         wires: { acquire: lockAddresses, release: lockAddresses, close: [`${name}/session`] },
       },

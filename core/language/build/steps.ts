@@ -1,7 +1,7 @@
 import type { RunView } from '../../frame/figure/run.ts';
 import { stepsOf } from '../../facts/steps.ts';
 import type { Actors } from '../../kernel/actor.ts';
-import { errandMachine, type ErrandStep } from '../../machines/lock/errand.ts';
+import { stepListMachine, type ListedStep } from '../../machines/lock/step-list.ts';
 import { holdingsOf, type Holding } from '../../facts/holdings.ts';
 import { findAction, type Participant } from './participants.ts';
 
@@ -26,11 +26,11 @@ export function holdingsAt({ trace, endMs }: RunView, path: string): Holding[] {
 }
 
 /** An actor's steps, in order. If it repeats them, it releases everything between rounds. */
-export function stepListOf(name: string, actions: Participant['actions'], locks: Locks): ErrandStep[] {
+export function stepListOf(name: string, actions: Participant['actions'], locks: Locks): ListedStep[] {
   let held: string[] = [];
-  let work: ErrandStep[] = [];
-  const letGo = (path: string): ErrandStep => ({ does: 'letGo', lock: lockAddress(name, path, locks) });
-  const steps = actions.flatMap((action): ErrandStep[] => {
+  let work: ListedStep[] = [];
+  const letGo = (path: string): ListedStep => ({ does: 'letGo', lock: lockAddress(name, path, locks) });
+  const steps = actions.flatMap((action): ListedStep[] => {
     switch (action.does) {
       case 'take':
         held.push(action.path);
@@ -46,7 +46,7 @@ export function stepListOf(name: string, actions: Participant['actions'], locks:
       case 'read':
         return [{ does: 'read', to: 'resource' }];
       case 'write': {
-        const write: ErrandStep = { does: 'write', to: 'resource' };
+        const write: ListedStep = { does: 'write', to: 'resource' };
         const more = Array.from({ length: (action.times ?? 1) - 1 }, () => [...work, write]);
         return [write, ...more.flat()];
       }
@@ -77,5 +77,5 @@ export function finishedJobs(run: RunView, clients: readonly Participant[]): { w
 export function stepListActor({ name, actions }: Participant, paths: readonly string[]): Actors {
   const input = { name, steps: stepListOf(name, actions, { paths, guard: paths[0] }) };
   const wires = { acquire: [`${name}/lock`], release: [`${name}/lock`], close: [] };
-  return { [`${name}/errand`]: { machine: errandMachine, input, wires } };
+  return { [`${name}/errand`]: { machine: stepListMachine, input, wires } };
 }

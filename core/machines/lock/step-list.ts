@@ -33,7 +33,7 @@ import { assign, emit, setup } from 'xstate';
 import { types } from '../plan.ts';
 import type { ResourceRead, Write } from './resource.ts';
 
-export type ErrandStep =
+export type ListedStep =
   /** `lock`: the address of its lock machine. */
   | { does: 'take'; lock: string }
   | { does: 'letGo'; lock: string }
@@ -41,12 +41,12 @@ export type ErrandStep =
   /** `to`: the address of a resource. */
   | { does: 'read' | 'write'; to: string };
 
-export interface ErrandInput {
+export interface StepListInput {
   name: string;
-  steps: readonly ErrandStep[];
+  steps: readonly ListedStep[];
 }
 
-interface ErrandContext extends ErrandInput {
+interface StepListContext extends StepListInput {
   done: number;
   /** The locks that it has, in the order in which it took them. */
   held: readonly string[];
@@ -54,36 +54,36 @@ interface ErrandContext extends ErrandInput {
   token: number | undefined;
 }
 
-export type ErrandEvent =
+export type StepListEvent =
   | { type: 'start' }
   | { type: 'held'; token?: number }
   | { type: 'released' | 'failed' }
   | { type: 'written' | 'refused'; write: string }
   | { type: 'found'; read: string };
 
-export type ErrandEffect =
+export type StepListEffect =
   | { type: 'acquire' | 'release'; to: string }
   | { type: 'close' }
   | { type: 'post'; to: string; message: ResourceRead | Write };
 
-export const errandMachine = setup({
-  types: types<ErrandInput, ErrandContext, ErrandEvent, ErrandEffect>(),
-  delays: { work: ({ context }) => (currentStep(context) as Extract<ErrandStep, { does: 'work' }>).ms },
+export const stepListMachine = setup({
+  types: types<StepListInput, StepListContext, StepListEvent, StepListEffect>(),
+  delays: { work: ({ context }) => (currentStep(context) as Extract<ListedStep, { does: 'work' }>).ms },
   guards: {
-    is: ({ context }, { does }: { does: ErrandStep['does'] }) => currentStep(context)?.does === does,
+    is: ({ context }, { does }: { does: ListedStep['does'] }) => currentStep(context)?.does === does,
     holds: ({ context }) => context.held.length > 0,
   },
   actions: {
     acquire: emit(({ context }) => ({ type: 'acquire', to: lockOf(context) })),
     release: emit(({ context }) => ({ type: 'release', to: lockOf(context) })),
     write: emit(({ context }) => {
-      const { to } = currentStep(context) as Extract<ErrandStep, { does: 'write' }>;
+      const { to } = currentStep(context) as Extract<ListedStep, { does: 'write' }>;
       const write = `${context.name}#${context.done + 1}`;
       const token = context.token === undefined ? {} : { token: context.token };
       return { type: 'post', to, message: { type: 'write', write, value: write, ...token } };
     }),
     read: emit(({ context }) => {
-      const { to } = currentStep(context) as Extract<ErrandStep, { does: 'read' }>;
+      const { to } = currentStep(context) as Extract<ListedStep, { does: 'read' }>;
       return { type: 'post', to, message: { type: 'read', read: `${context.name}#${context.done + 1}` } };
     }),
     close: emit({ type: 'close' }),
@@ -149,12 +149,12 @@ export const errandMachine = setup({
   },
 });
 
-function currentStep({ steps, done }: ErrandContext): ErrandStep | undefined {
+function currentStep({ steps, done }: StepListContext): ListedStep | undefined {
   return steps[done];
 }
 
 /** The lock that this step is about; once all are done, the last that it has. */
-function lockOf(context: ErrandContext): string {
+function lockOf(context: StepListContext): string {
   const step = currentStep(context);
   return step && 'lock' in step ? step.lock : context.held.at(-1)!;
 }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { drive } from '../fixtures/drive.ts';
-import { errandMachine, type ErrandStep } from './errand.ts';
+import { stepListMachine, type ListedStep } from './step-list.ts';
 
-const errand = (...steps: ErrandStep[]) => drive(errandMachine, { name: 'ana', steps }).hear({ type: 'start' });
-const [takeA, takeB] = ['a', 'b'].map((lock): ErrandStep => ({ does: 'take', lock }));
-const work: ErrandStep = { does: 'work', ms: 2000 };
+const errand = (...steps: ListedStep[]) => drive(stepListMachine, { name: 'ana', steps }).hear({ type: 'start' });
+const [takeA, takeB] = ['a', 'b'].map((lock): ListedStep => ({ does: 'take', lock }));
+const work: ListedStep = { does: 'work', ms: 2000 };
 
 test('takes a second lock while it has the first, and lets them go from the last', () => {
   const ana = errand(takeA!, work, takeB!);
