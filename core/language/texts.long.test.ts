@@ -121,7 +121,7 @@ test.each([
   ['ana takes /lock\nkill bob', 'unknown-name'],
   ['ana takes /lock\nsession timeout 1 s', 'invalid-setting'],
   ['ana takes /lock\nexpect a charge', 'needs-payment'],
-  ['ana takes /lock\nbo pays the bank', 'mixed-topics'],
+  ['ana stands for leader\nbo pays the bank', 'mixed-topics'],
   ['ana reads from a queue', 'unsupported'],
 ])('the code for %j is %s', (text, code) => {
   expect(parse(text).diagnostics).toMatchObject([{ code }]);

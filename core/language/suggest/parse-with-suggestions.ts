@@ -66,7 +66,9 @@ function diagnoseSentence(sentence: SourceSentence, error: ParseError, context: 
   const { line, text, before, after } = sentence;
   const suggest = ({ text: fixed, reasons }: Rewrite): UncheckedDiagnostic => {
     // A specific message explains the parser's guess, and would mislead beside another suggestion.
-    const isGuess = error.suggestion === undefined || (error.suggestion === fixed && reasons.length === 0);
+    const isGuess =
+      error.suggestion === undefined ||
+      (error.suggestion === fixed && reasons.every((reason) => reason === error.message));
     const { code, message } = isGuess || genericCodes.includes(error.code) ? error : notUnderstood(text);
     return { line, code, message, suggestion: `${before}${fixed}${after === '' ? '' : `.${after}`}`, reasons };
   };
