@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import type { Claim, Variant } from '../../../lessons/kit/model.ts';
+import type { Claim } from '../../../lessons/kit/model.ts';
 import { choicesOf, play } from '../../../lessons/kit/run.ts';
 import twoHolders from '../../../lessons/two-holders/lesson.ts';
 import { beliefsApart } from '../../check/mutual-exclusion.ts';
@@ -26,12 +26,7 @@ const apart = beliefsApart('lock');
 function printed(check: Check, trace = overlap, json = false): [line: string | undefined, exit: number] {
   const claim: Claim = { id: 'told', statement: 'What is claimed', check: () => check };
   const written = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-  const exit = report(
-    { id: 'example', outcome: [] },
-    { id: 'by-hand', claims: [claim] } as unknown as Variant,
-    trace,
-    json,
-  );
+  const exit = report({ id: 'example', outcome: [] }, { id: 'by-hand', claims: [claim] }, trace, json);
   const lines = written.mock.calls.map(([text]) => String(text));
   written.mockRestore();
   return [lines.at(-1)?.trimEnd(), exit];
