@@ -148,7 +148,7 @@ test('what breaks a run in which all goes well becomes a line of it', async ({ p
   await open(page, 'ana and bo take /lock, work 4.5 s, write the report');
   await expect(verdict(page)).toHaveText('Nothing goes wrong.');
   await page.getByRole('button', { name: 'What breaks it?' }).click();
-  await expect(field(page)).toContainText('3 s: pause ana for 14 s');
+  await expect(field(page)).toContainText('0.28 s: pause ana for 11.81 s');
   await expect(verdict(page)).toContainText('Ana writes the report over Bo’s');
 });
 

@@ -10,6 +10,7 @@ import { verdictOf } from '../language/judge/verdict.ts';
 import { beliefsOf, findOverlaps } from './overlaps.ts';
 import { stepsOf } from './steps.ts';
 import { isLate, writesOf } from './writes.ts';
+import { grantsOf } from './holdings.ts';
 
 describe.each([
   ['a ZooKeeper lock', 'take /lock', /^held$/],
@@ -46,4 +47,12 @@ describe.each([
     expect([writesInOrder(trace).why, outcome.says]).toEqual(['ana writes over bo', 'Ana writes over Bo, at 22 s.']);
     expect(verdictOf(played)).toMatchObject({ lead: 'True.', detail: 'Ana writes the report over Bo’s, at 22 s.' });
   });
+});
+
+test('a write is late by the order of the grants, even if its writer was the last to learn of its grant', () => {
+  const text = 'ana and bo take the lock on etcd, work 4.5 s, write the report\n0.2 s: partition ana for 10.5 s';
+  const { run: view, figure, judged } = run(`${text}\nexpect a late write`);
+  expect(grantsOf(view!.trace).map(({ who }) => who)).toEqual(['bo', 'ana']);
+  expect([writesInOrder(view!.trace).verdict, judged![0]!.holds]).toEqual(['broken', true]);
+  expect(figure!.arrows.filter(({ tone }) => tone === 'harm')).toMatchObject([{ from: 'ana' }]);
 });

@@ -12,7 +12,8 @@ function broken(...lines: string[]): Broken | undefined {
 
 test('a text without faults gets the sentence that breaks it', () => {
   const { text = '', harm, lines } = broken('ana and bo take /report-lock, work 4.5 s, write the report')!;
-  expect([lines, harm]).toEqual([['3 s: pause ana for 14 s'], 'Ana writes the report over Bo’s.']);
+  // Ana freezes just before she learns of her grant, as in the search on the two-holders lesson.
+  expect([lines, harm]).toEqual([['0.28 s: pause ana for 11.81 s'], 'Ana writes the report over Bo’s.']);
   expect(run(`${text}\nexpect a late write`).judged).toMatchObject([{ holds: true }]);
 });
 
@@ -30,12 +31,13 @@ test('what is expected decides, in the writer’s names', () => {
 
 test('a fault that is there already can be made longer', () => {
   const lines = [
-    'ana and bo take /lock, work 4.5 s, write the report',
+    'ana takes /lock, works 9 s, writes the report',
+    'bo takes /lock, works 1 s, writes the report',
     'session timeout 30 s',
-    '2 s: pause ana for 20 s',
+    '8 s: pause ana for 20 s',
   ];
   expect(broken(...lines, 'expect no late write')).toMatchObject({
-    lines: [expect.stringMatching(/^2 s: pause ana for 3\d s$/)],
+    lines: [expect.stringMatching(/^8 s: pause ana for 2\d s$/)],
     harm: expect.stringContaining('over Bo’s'),
   });
 });
@@ -45,15 +47,16 @@ test('a text that is broken already, or not understood, has nothing to look for'
   expect(broken('ana dances')).toBeUndefined();
 });
 
-test.each(['Redis', 'etcd', 'Kubernetes'])(
-  'on %s, a freeze breaks it, and tokens leave nothing to find at that spot',
-  (on) => {
-    const { text = '', harm, lines } = broken(`ana and bo take the lock on ${on}, work 4.5 s, write the report`)!;
-    expect([lines, harm]).toEqual([[expect.stringContaining('pause ana')], 'Ana writes the report over Bo’s.']);
-    const fenced = run(`${text}\nthe report checks tokens\nexpect no late write`);
-    expect(fenced.judged).toMatchObject([{ holds: true }]);
-  },
-);
+test.each([
+  ['Redis', '0.2 s: partition ana for 10.2 s'],
+  ['etcd', '0.2 s: partition ana for 10.5 s'],
+  ['Kubernetes', '0.2 s: partition ana for 17.3 s'],
+])('on %s, a grant that arrives late breaks it, and tokens leave nothing to find at that spot', (on, line) => {
+  const { text = '', harm, lines } = broken(`ana and bo take the lock on ${on}, work 4.5 s, write the report`)!;
+  expect([lines, harm]).toEqual([[line], 'Ana writes the report over Bo’s.']);
+  const fenced = run(`${text}\nthe report checks tokens\nexpect no late write`);
+  expect(fenced.judged).toMatchObject([{ holds: true }]);
+});
 
 test('on Postgres, it takes a crash of the server', () => {
   expect(broken('ana and bo take the lock on Postgres, work 4.5 s', 'expect no false holder')).toMatchObject({
