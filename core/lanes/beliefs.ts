@@ -1,4 +1,3 @@
-import { nameOf } from '../text/names.ts';
 import type { Span, Wedge } from '../frame/figure/figure.ts';
 import type { LaneOf, RunView } from '../frame/figure/run.ts';
 import { faultIntervals } from '../facts/faults.ts';
