@@ -18,7 +18,7 @@ export const lateWrite: OutcomeReader = (trace) => {
   const writes = writesOf(trace);
   const [late, refused, last] = [writes.find(isLate), writes.find(({ isAccepted }) => !isAccepted), writes.at(-1)];
   if (late) {
-    const heading = [`${describeLateWrite(who(late.who), who(late.lateAfter))}`, `${at(late.atMs)}.`];
+    const heading = [describeLateWrite(who(late.who), who(late.lateAfter)), `${at(late.atMs)}.`];
     return [note('harm', `yes, ${at(late.atMs)}`, heading, late.atMs)];
   }
   if (refused)
