@@ -11,7 +11,10 @@ export function whoIs(participant: string): string {
   return things.has(participant) ? `the ${participant}` : nameOf(participant);
 }
 
-/** Those who are no persons. */
+/**
+ * Nouns that take “the”. The list is frozen, since any stored text may use them and must keep its figure.
+ * A lesson gets the same effect for another noun from the participant's name: `the-fridge`.
+ */
 const things = new Set([
   ...['model', 'resource', 'limiter', 'gate', 'network', 'service', 'breaker', 'ensemble', 'run'],
   ...['cache', 'store', 'source', 'bank', 'grantor', 'gateway', 'pool', 'shop', 'website', 'customers', 'users'],

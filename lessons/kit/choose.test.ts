@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { askingFor, ChoiceError, choose, editionOf, findLesson } from './choose.ts';
+import { requestFor, ChoiceError, choose, editionOf, findLesson } from './choose.ts';
 import { lessons } from '../index.ts';
 import { draw, play, verdicts } from './run.ts';
 import { allSets, sets } from '../extras/playground/sets.ts';
@@ -14,7 +14,7 @@ function run(decisions: string[]) {
 test('what was chosen can be asked for again', () => {
   const decisions = ['pause:caller-2@300-900', 'drop:99', 'serviceMs=80@1000'];
   const choices = choose(lesson, { variant: 'lock', seed: '3', knobs: [['callers', '8']], decisions });
-  expect(choose(lesson, askingFor(choices))).toEqual(choices);
+  expect(choose(lesson, requestFor(choices))).toEqual(choices);
 });
 
 describe('decisions', () => {

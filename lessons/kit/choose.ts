@@ -57,7 +57,7 @@ export function choose<V extends Variant | VariantData>(
 }
 
 /** @returns a request that gives this run even if the lesson's defaults change. */
-export function askingFor({ variant, seed, knobs, decisions }: Choices<{ id: string }>): Required<RunRequest> {
+export function requestFor({ variant, seed, knobs, decisions }: Choices<{ id: string }>): Required<RunRequest> {
   return {
     variant: variant.id,
     seed: String(seed),
@@ -112,7 +112,7 @@ function readDecision(lesson: Choosable, variant: Variant | VariantData, knobs: 
   }
   if (decision.type === 'fault') {
     const targets = 'scenario' in variant ? faultTargets(variant, knobs) : variant.cast;
-    const unknown = strangerTo(targets, decision);
+    const unknown = unknownTarget(targets, decision);
     if (unknown !== undefined)
       throw new ChoiceError(`there is no participant "${unknown}"; the participants are: ${targets.join(', ')}`);
   }
@@ -128,7 +128,7 @@ function parseOrRefuse(text: string): Decision {
 }
 
 /** @returns a target of the decision that is not in the cast, or undefined. */
-export function strangerTo(cast: readonly string[], decision: Decision): string | undefined {
+export function unknownTarget(cast: readonly string[], decision: Decision): string | undefined {
   if (decision.type !== 'fault') return undefined;
   return partiesOf(decision.fault).find((target) => !cast.includes(target));
 }
@@ -160,7 +160,7 @@ export const linkVersion = 1;
 
 /** @returns a run's query string. It names every knob, so that it opens the same run after a default changes. */
 export function queryOf(choices: Choices<{ id: string }>): string {
-  const { seed, knobs, decisions } = askingFor(choices);
+  const { seed, knobs, decisions } = requestFor(choices);
   const all = [['v', String(linkVersion)], ['seed', seed], ...knobs, ...decisions.map((decision) => ['do', decision])];
   return all.map(([key, value = '']) => `${key}=${encodeURIComponent(value)}`).join('&');
 }

@@ -1,6 +1,6 @@
 <!-- Chooses the run to compare this one with: a branch, a variant, or a run on a real ZooKeeper. -->
 <script lang="ts">
-  import { askingFor } from '../../lessons/kit/choose.ts';
+  import { requestFor } from '../../lessons/kit/choose.ts';
   import { besideOf, familyKey, type RunAddress, runKey } from '../address/address.ts';
   import { recordingOf } from '../run/recordings.ts';
   import { sharedPrefix } from './branches.svelte.ts';
@@ -9,7 +9,7 @@
   const { run, runs, ongo }: { run: RunAddress; runs: RunHistory; ongo: (run: RunAddress) => void } = $props();
 
   function branchLike({ decisions }: RunAddress): RunAddress {
-    const { kept } = sharedPrefix(askingFor(run).decisions, askingFor({ ...run, decisions }).decisions);
+    const { kept } = sharedPrefix(requestFor(run).decisions, requestFor({ ...run, decisions }).decisions);
     return { ...run, beside: run.variant, sharedCount: kept, instead: decisions.slice(kept) };
   }
   const others = $derived([

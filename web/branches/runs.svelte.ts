@@ -1,6 +1,6 @@
 import { untrack } from 'svelte';
 import { formatDuration } from '../../core/text/duration.ts';
-import { askingFor, choose } from '../../lessons/kit/choose.ts';
+import { requestFor, choose } from '../../lessons/kit/choose.ts';
 import { defaultKnobs, type Knob } from '../../lessons/kit/knobs.ts';
 import { familyKey, type RunAddress, usualRun } from '../address/address.ts';
 import type { ExploreState } from '../pages/explore/visit.svelte.ts';
@@ -37,7 +37,7 @@ export function createRuns(runOf: () => RunAddress, visit: ExploreState) {
       untrack(() => defaultKnobs(run.lesson, run.variant)),
     ),
   );
-  const made = $derived(askingFor(run).decisions);
+  const made = $derived(requestFor(run).decisions);
   const parent = $derived(made.slice(0, made.length - lastChange(run.decisions).length));
   const usual = $derived({ ...run, ...usualRun(run.lesson) });
   const current = $derived.by((): Branch => {
@@ -69,7 +69,7 @@ export function createRuns(runOf: () => RunAddress, visit: ExploreState) {
   /** @returns nothing for a stored branch that this lesson can't run. */
   function addressOf({ decisions: stored }: Branch): RunAddress[] {
     try {
-      const { decisions } = choose(run.lesson, { ...askingFor(run), decisions: stored });
+      const { decisions } = choose(run.lesson, { ...requestFor(run), decisions: stored });
       return [{ ...run, decisions, beside: null }];
     } catch {
       return [];

@@ -1,6 +1,6 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import { elementsOf, escaped, markupOf } from '../../core/frame/figure/svg.ts';
-import { askingFor } from '../../lessons/kit/choose.ts';
+import { requestFor } from '../../lessons/kit/choose.ts';
 import { formatAddress, type RunAddress } from '../address/address.ts';
 
 /**
@@ -37,7 +37,7 @@ export function frameOf(run: RunAddress, view: 'figure' | 'messages', site: stri
  * @returns the attributes that select this run. They include defaults, so that the run survives a change of defaults.
  */
 export function attributesOf({ lesson, atMs, ...choices }: RunAddress): [string, string][] {
-  const { variant, seed, knobs, decisions } = askingFor(choices);
+  const { variant, seed, knobs, decisions } = requestFor(choices);
   const attributes: [string, string][] = [
     ['lesson', lesson.id],
     ['variant', variant],

@@ -6,7 +6,7 @@ import { indexWithMoments } from '../../core/frame/narration/moments.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { readTrace, writeTrace } from '../../core/trace/ndjson.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { editionOf, strangerTo } from '../../lessons/kit/choose.ts';
+import { editionOf, unknownTarget } from '../../lessons/kit/choose.ts';
 import { faultTargets, withFullSize, type Model, type Variant } from '../../lessons/kit/model.ts';
 import {
   actorsIn,
@@ -72,7 +72,7 @@ function* atFullSize(current: Model): Generator<RunReply> {
 /** Drops decisions about processes that aren't in the run: the page doesn't know which ones these knobs leave out. */
 function choicesIn({ knobs, decisions }: RunJob, variant: Variant): Omit<Choices, 'seed'> {
   const cast = decisions.length > 0 ? faultTargets(variant, knobs) : [];
-  return { variant, knobs, decisions: decisions.filter((decision) => strangerTo(cast, decision) === undefined) };
+  return { variant, knobs, decisions: decisions.filter((decision) => unknownTarget(cast, decision) === undefined) };
 }
 
 function find(job: RunJob, known: readonly Model[]): { lesson: Model; variant: Variant } {

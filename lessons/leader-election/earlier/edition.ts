@@ -23,9 +23,7 @@ function withTwelveOrders(variant: Variant): Variant {
 
 function limitOrders(actors: Actors): Actors {
   const limited = Object.entries(actors).map(([address, actor]) =>
-    address.endsWith('/orders')
-      ? [address, { ...actor, input: { ...(actor.input as object), orders: 12 } }]
-      : [address, actor],
+    address.endsWith('/orders') ? [address, { ...actor, input: { ...actor.input, orders: 12 } }] : [address, actor],
   );
   return Object.fromEntries(limited) as Actors;
 }

@@ -1,6 +1,6 @@
 <!-- Links to other variants and to a recording, and a search for faults if the run does no harm. -->
 <script lang="ts">
-  import { askingFor } from '../../../lessons/kit/choose.ts';
+  import { requestFor } from '../../../lessons/kit/choose.ts';
   import type { VariantData } from '../../../lessons/kit/lesson-data.ts';
   import { asVariant, formatAddress, type RunAddress } from '../../address/address.ts';
   import { recordingOf } from '../../run/recordings.ts';
@@ -26,7 +26,7 @@
   const linkTo = (variant: VariantData) =>
     formatAddress({ ...asVariant(run, variant), decisions: [], atMs: null, beside: null });
 
-  const request = $derived(JSON.stringify({ lesson: run.lesson.id, ...askingFor(run) }));
+  const request = $derived(JSON.stringify({ lesson: run.lesson.id, ...requestFor(run) }));
   const start = () => new Worker(new URL('./break.worker.ts', import.meta.url), { type: 'module' });
 </script>
 
