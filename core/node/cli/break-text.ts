@@ -1,4 +1,4 @@
-import { breaking, type Broken } from '../../language/judge/breaking.ts';
+import { breaking, type Broken } from '../../language/search-faults.ts';
 import { serviceOf } from '../../language/parse/services.ts';
 import { run } from '../../language/index.ts';
 import { verdictOf } from '../../language/judge/verdict.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { breaking, type Broken } from './breaking.ts';
-import { run } from '../index.ts';
+import { breaking, type Broken } from './search-faults.ts';
+import { run } from './index.ts';
 
 function broken(...lines: string[]): Broken | undefined {
   const looking = breaking(lines.join('\n'));

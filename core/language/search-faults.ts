@@ -1,16 +1,16 @@
-import { type RunWithDecisions, excludingHarms, isKnownHarm } from '../../search/attempts.ts';
-import type { InjectionPoint } from '../../search/moments.ts';
-import { search } from '../../search/search.ts';
-import type { Counterexample } from '../../search/singles.ts';
-import type { Candidate } from '../../search/candidates.ts';
-import { applyDecisions } from '../../scenario/decision.ts';
-import type { FaultKind } from '../../scenario/faults.ts';
-import { simulate } from '../../sim/simulate.ts';
-import { serviceAddress, type Setup } from '../build/setup.ts';
-import { formatFaultSentence } from '../parse/faults.ts';
-import { judge } from './judge.ts';
-import { run, runIn, type TextRun } from '../index.ts';
-import { emptyHanded, harmIn } from './verdict.ts';
+import { type RunWithDecisions, excludingHarms, isKnownHarm } from '../search/attempts.ts';
+import type { InjectionPoint } from '../search/moments.ts';
+import { search } from '../search/search.ts';
+import type { Counterexample } from '../search/singles.ts';
+import type { Candidate } from '../search/candidates.ts';
+import { applyDecisions } from '../scenario/decision.ts';
+import type { FaultKind } from '../scenario/faults.ts';
+import { simulate } from '../sim/simulate.ts';
+import { serviceAddress, type Setup } from './build/setup.ts';
+import { formatFaultSentence } from './parse/faults.ts';
+import { judge } from './judge/judge.ts';
+import { run, runIn, type TextRun } from './index.ts';
+import { emptyHanded, harmIn } from './judge/verdict.ts';
 
 /** The progress and result of a search so far. */
 export interface Broken {
