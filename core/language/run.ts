@@ -9,10 +9,11 @@ import { traceVersion, type Trace, type TraceHeader } from '../trace/record.ts';
 import { wordsOf } from '../cast/words.ts';
 import { expectedMs } from './build/participants.ts';
 import { timesOf, atWork } from './judge/event-times.ts';
-import { judge, type Judgement } from './judge/judge.ts';
+import { judge } from './judge/judge.ts';
+import type { JudgedScript } from './judge/verdict.ts';
 import { serviceAddress, type Setup } from './build/setup.ts';
 import type { Diagnostic } from './parse/diagnostic.ts';
-import type { Expectation, ScheduledFault, Script } from './parse/script.ts';
+import type { ScheduledFault, Script } from './parse/script.ts';
 
 export type Simulate = typeof simulateQuietly;
 
@@ -24,57 +25,50 @@ export interface RunOptions {
   simulate?: Simulate;
 }
 
-export interface TextRun {
+export interface TextRun extends JudgedScript {
   diagnostics: readonly Diagnostic[];
-  script: Script;
   figure?: Figure;
-  setup?: Setup;
   /** With its faults, each at its time. */
   scenario?: Scenario;
-  run?: RunView;
-  /** For each `expect`, in order. */
-  judged?: readonly (Judgement & Pick<Expectation, 'line' | 'text'>)[];
-  /** Faults that wait for something that never happens. */
-  idle?: readonly ScheduledFault[];
 }
 
 /** A fault with its time. */
-interface Struck {
-  planned: ScheduledFault;
+interface TimedFault {
+  scheduled: ScheduledFault;
   fromMs: number;
 }
 
-/** Runs what a text tells, with its faults when they are due, and judges what it expects. */
+/** Runs a script, injecting each fault when it is due, and judges its expectations. */
 export function runScript(
   script: Script,
   setup: Setup,
   { seed = 7, draws = true, simulate = simulateQuietly }: RunOptions = {},
 ): TextRun {
-  const struck: Struck[] = script.faults.flatMap((planned) =>
-    'atMs' in planned.when ? [{ planned, fromMs: planned.when.atMs }] : [],
+  const injected: TimedFault[] = script.faults.flatMap((scheduled) =>
+    'atMs' in scheduled.when ? [{ scheduled, fromMs: scheduled.when.atMs }] : [],
   );
   let waiting = script.faults.filter(({ when }) => 'after' in when);
-  let run = runOf(script, setup, struck, simulate, seed);
+  let run = runOf(script, setup, injected, simulate, seed);
   while (waiting.length > 0) {
-    const due = waiting.flatMap((planned) => {
-      const first = 'after' in planned.when ? timesOf(planned.when.after, run, setup)[0] : undefined;
+    const due = waiting.flatMap((scheduled) => {
+      const first = 'after' in scheduled.when ? timesOf(scheduled.when.after, run, setup)[0] : undefined;
       if (!first) return [];
-      const atMs = first.fromMs + ('byMs' in planned.when ? planned.when.byMs : 0);
-      return [{ planned, fromMs: planned.fault.type === 'hang' ? workingFrom(atMs, planned, run) : atMs }];
+      const atMs = first.fromMs + ('byMs' in scheduled.when ? scheduled.when.byMs : 0);
+      return [{ scheduled, fromMs: scheduled.fault.type === 'hang' ? workingFrom(atMs, scheduled, run) : atMs }];
     });
     // What comes first may keep the others from happening. Until then the run is the same as without it.
     const [next] = due.sort((a, b) => a.fromMs - b.fromMs);
     if (!next) break;
-    struck.push(next);
-    waiting = waiting.filter((fault) => fault !== next.planned);
-    run = runOf(script, setup, struck, simulate, seed);
+    injected.push(next);
+    waiting = waiting.filter((fault) => fault !== next.scheduled);
+    run = runOf(script, setup, injected, simulate, seed);
   }
   const judged = script.expects.map((expectation) => ({
     line: expectation.line,
     text: expectation.text,
     ...judge(expectation, run, setup),
   }));
-  const scenario = scenarioOf(script, setup, struck);
+  const scenario = scenarioOf(script, setup, injected);
   return {
     script,
     diagnostics: [],
@@ -83,7 +77,7 @@ export function runScript(
     run,
     judged,
     idle: waiting,
-    ...(draws && { figure: drawn(script, setup, run, struck) }),
+    ...(draws && { figure: drawn(script, setup, run, injected) }),
   };
 }
 
@@ -97,8 +91,14 @@ export function runIn(trace: Trace, { actors, names }: Setup): RunView {
   return viewOf(trace, wordsOf(actors), namingOf(names));
 }
 
-function runOf(script: Script, setup: Setup, struck: readonly Struck[], simulate: Simulate, seed: number): RunView {
-  const scenario = scenarioOf(script, setup, struck);
+function runOf(
+  script: Script,
+  setup: Setup,
+  injected: readonly TimedFault[],
+  simulate: Simulate,
+  seed: number,
+): RunView {
+  const scenario = scenarioOf(script, setup, injected);
   const header: TraceHeader = {
     schema: 'zootrope-trace',
     version: traceVersion,
@@ -112,14 +112,14 @@ function runOf(script: Script, setup: Setup, struck: readonly Struck[], simulate
   return runIn(simulate({ header, scenario }), setup);
 }
 
-function scenarioOf({ settings, expects }: Script, setup: Setup, struck: readonly Struck[]): Scenario {
+function scenarioOf({ settings, expects }: Script, setup: Setup, injected: readonly TimedFault[]): Scenario {
   const { latencyMs = 10, servers = 1, showMs } = settings;
-  const done = struck.map(({ planned: { fault: strike }, fromMs }) => {
+  const done = injected.map(({ scheduled: { fault: strike }, fromMs }) => {
     const hangs = strike.type === 'hang' ? strike.targets : [];
     const cues = hangs.map((who) => ({ atMs: fromMs + 0.001, to: `${who}/caller`, event: { type: 'hang' } }));
     return { cues, ...(setup.inject?.(strike, fromMs) ?? { faults: faultsOf(strike, fromMs, servers) }) };
   });
-  const lastMs = Math.max(0, ...struck.map(({ planned, fromMs }) => fromMs + (planned.fault.forMs ?? 0)));
+  const lastMs = Math.max(0, ...injected.map(({ scheduled, fromMs }) => fromMs + (scheduled.fault.forMs ?? 0)));
   const endMs =
     setup.restMs === undefined ? 600_000 : Math.max(20_000, lastMs + setup.restMs + expiryMs, expectedMs({ expects }));
   return assembleScenario({
@@ -137,7 +137,7 @@ function scenarioOf({ settings, expects }: Script, setup: Setup, struck: readonl
 const expiryMs = 5000;
 
 /** The time axis ends a little after the last change that it shows, or the last fault: that nothing comes of one is worth seeing. */
-function drawn({ settings }: Script, setup: Setup, run: RunView, struck: readonly Struck[]): Figure {
+function drawn({ settings }: Script, setup: Setup, run: RunView, injected: readonly TimedFault[]): Figure {
   const whole = figureOf(run.trace, {
     lanes: setup.lanes,
     bands: setup.bands,
@@ -148,9 +148,10 @@ function drawn({ settings }: Script, setup: Setup, run: RunView, struck: readonl
     ...spans.flatMap(({ look, fromMs, toMs }) => (look === 'none' ? [] : [fromMs, toMs])),
     ...marks.map(({ atMs }) => atMs),
   ]);
-  const faults = struck.map(({ planned, fromMs }) => fromMs + (planned.fault.forMs ?? 0));
+  const faults = injected.map(({ scheduled, fromMs }) => fromMs + (scheduled.fault.forMs ?? 0));
   const lastMs = Math.max(1000, ...[...edges, ...faults].filter((atMs) => atMs < whole.endMs - 1));
-  const mayBeStuck = serviceAddress in setup.actors || struck.some(({ planned }) => planned.fault.type === 'hang');
+  const mayBeStuck =
+    serviceAddress in setup.actors || injected.some(({ scheduled }) => scheduled.fault.type === 'hang');
   const isStuck =
     mayBeStuck &&
     whole.lanes.some(({ spans }) => spans.some(({ tone, toMs }) => tone === 'waits' && toMs >= whole.endMs));

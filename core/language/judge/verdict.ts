@@ -1,14 +1,24 @@
 import type { Interval } from '../../facts/steps.ts';
-import type { Judgement } from './judge.ts';
-import type { Script } from '../parse/script.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { holdersOf, timesOf, jobsDone } from './event-times.ts';
 import { counters, type Counter } from '../parse/events.ts';
 import { occurrences, tallyOf } from './occurrences.ts';
 import { formatInterval } from './wording.ts';
-import type { TextRun } from '../index.ts';
+import type { Expectation, ScheduledFault, Script } from '../parse/script.ts';
+import type { Judgement } from './judge.ts';
 import type { RunView } from '../../frame/figure/run.ts';
 import { called, type Setup } from '../build/setup.ts';
+
+/** A script, and its run if it has no diagnostics. */
+export interface JudgedScript {
+  script: Script;
+  setup?: Setup;
+  run?: RunView;
+  /** For each `expect`, in order. */
+  judged?: readonly (Judgement & Pick<Expectation, 'line' | 'text'>)[];
+  /** Faults that wait for something that never happens. */
+  idle?: readonly ScheduledFault[];
+}
 
 /** The result of a text's run, in one sentence. */
 export interface Verdict {
@@ -32,7 +42,7 @@ function answer(is: Verdict['is'], lead: string, { says: detail }: Judgement): V
 }
 
 /** @returns undefined for a text with diagnostics. */
-export function verdictOf({ script, judged, idle = [], run, setup }: TextRun): Verdict | undefined {
+export function verdictOf({ script, judged, idle = [], run, setup }: JudgedScript): Verdict | undefined {
   if (!judged || !run || !setup) return undefined;
   const [late] = idle;
   if (late) return { is: 'untrue', says: `Line ${late.line} never happens: there is no such moment in this run.` };
