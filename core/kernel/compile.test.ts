@@ -66,7 +66,11 @@ test.each([
     createMachine({ initial: 'a', states: { a: { invoke: { src: fromPromise(() => Promise.resolve(1)) } } } }),
     'state "(machine).a" invokes',
   ],
-  ['an action of its own', createMachine({ entry: { type: 'shout' } }), 'state "(machine)" uses the unsupported action "shout"'],
+  [
+    'an action of its own',
+    createMachine({ entry: { type: 'shout' } }),
+    'state "(machine)" uses the unsupported action "shout"',
+  ],
   ['a wildcard', createMachine({ on: { '*': {} } }), 'state "(machine)" has a wildcard transition'],
   [
     'an end within another state',

@@ -60,7 +60,7 @@ test('a trace is checked in less memory than it would fill', async () => {
   vi.stubEnv('NODE_OPTIONS', '--max-old-space-size=48');
   expect(await zootrope('check', path('large.ndjson'))).toMatchObject({ exit: 0, stderr: '' });
   vi.unstubAllEnvs();
-}, 60_000);
+});
 
 describe('bad usage is a 2 and one line that says what would be right', () => {
   test.each([

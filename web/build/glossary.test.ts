@@ -59,35 +59,31 @@ function variantsAt(lesson: string, beat: string): string[] {
   return /^until:/m.test(text) ? [/^run: (.+)$/m.exec(text)?.[1] ?? 'as-written'] : [];
 }
 
-describe.each(Object.keys(glossary) as TermId[])(
-  '%s',
-  (id) => {
-    const example = examples[id];
+describe.each(Object.keys(glossary) as TermId[])('%s', (id) => {
+  const example = examples[id];
 
-    test('its figure shows it', () => {
-      const { lanes, bands, arrows } = excerptOf(example);
-      expect(JSON.stringify([lanes, bands, arrows, drawnOf(example).drawing]).replaceAll('\u00a0', ' ')).toContain(
-        shows[id],
-      );
-    });
+  test('its figure shows it', () => {
+    const { lanes, bands, arrows } = excerptOf(example);
+    expect(JSON.stringify([lanes, bands, arrows, drawnOf(example).drawing]).replaceAll('\u00a0', ' ')).toContain(
+      shows[id],
+    );
+  });
 
-    test('its link opens the same run, or a beat that draws it', () => {
-      const [lesson, choices] = chosenBy(example);
-      const { pathname, hash } = new URL(drawnOf(example).href, 'https://site.example/');
-      if (pathname === '/explore.html') {
-        const [path, query] = hash.split('?');
-        const { v: _version, seed, ...knobs } = Object.fromEntries(new URLSearchParams(query));
-        expect(path).toBe(`#/${lesson.id}/${choices.variant.id}`);
-        expect(choose(lesson, { variant: choices.variant.id, seed, knobs: Object.entries(knobs) })).toEqual(choices);
-      } else {
-        expect(pathname).toBe(`/${lesson.id}.html`);
-        expect(variantsAt(lesson.id, hash.slice(1))).toContain(choices.variant.id);
-        expect(choices).toEqual(choose(lesson, { variant: choices.variant.id }));
-      }
-    });
-  },
-  60_000,
-);
+  test('its link opens the same run, or a beat that draws it', () => {
+    const [lesson, choices] = chosenBy(example);
+    const { pathname, hash } = new URL(drawnOf(example).href, 'https://site.example/');
+    if (pathname === '/explore.html') {
+      const [path, query] = hash.split('?');
+      const { v: _version, seed, ...knobs } = Object.fromEntries(new URLSearchParams(query));
+      expect(path).toBe(`#/${lesson.id}/${choices.variant.id}`);
+      expect(choose(lesson, { variant: choices.variant.id, seed, knobs: Object.entries(knobs) })).toEqual(choices);
+    } else {
+      expect(pathname).toBe(`/${lesson.id}.html`);
+      expect(variantsAt(lesson.id, hash.slice(1))).toContain(choices.variant.id);
+      expect(choices).toEqual(choose(lesson, { variant: choices.variant.id }));
+    }
+  });
+});
 
 test('a lane that the run doesn’t have is refused', () => {
   expect(() => excerptOf({ lesson: 'session', lanes: ['cleo'] })).toThrow('no lane "cleo"');

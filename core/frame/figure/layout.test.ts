@@ -117,7 +117,7 @@ test('no text is small, cut off, or written over another', () => {
     }),
     { numRuns: 200 },
   );
-}, 60_000);
+});
 
 test('every lane is named where there is room, whatever crosses its name', () => {
   fc.assert(
@@ -127,7 +127,7 @@ test('every lane is named where there is room, whatever crosses its name', () =>
     }),
     { numRuns: 200 },
   );
-}, 60_000);
+});
 
 test('everything drawn is inside the space given', () => {
   fc.assert(
@@ -143,7 +143,7 @@ test('everything drawn is inside the space given', () => {
     }),
     { numRuns: 200 },
   );
-}, 60_000);
+});
 
 const report: Figure = {
   endMs: 20_000,

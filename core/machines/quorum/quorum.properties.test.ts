@@ -41,18 +41,14 @@ describe('how often there is a quorum', () => {
     [3, 4, { 0.99: 0.99940797, 0.9: 0.9477 }],
     [3, 5, { 0.99: 0.9999901494, 0.9: 0.99144 }],
     [4, 7, { 0.99: 0.9999996583, 0.9: 0.997272 }],
-  ])(
-    '%d of %d: as by the binomial formula, in each form',
-    (q, n, known) => {
-      for (const p of [0.99, 0.9] as const) {
-        const theory = availability(p, { n, q });
-        const forms = n === 7 ? (['saga'] as const) : (['asWritten', 'register', 'saga'] as const);
-        for (const form of forms) expect(Math.abs(simulated(form, p, n, q) - theory)).toBeLessThan(1e-12);
-        expect(Math.abs(theory - known[p])).toBeLessThan(1e-9);
-      }
-    },
-    30_000,
-  );
+  ])('%d of %d: as by the binomial formula, in each form', (q, n, known) => {
+    for (const p of [0.99, 0.9] as const) {
+      const theory = availability(p, { n, q });
+      const forms = n === 7 ? (['saga'] as const) : (['asWritten', 'register', 'saga'] as const);
+      for (const form of forms) expect(Math.abs(simulated(form, p, n, q) - theory)).toBeLessThan(1e-12);
+      expect(Math.abs(theory - known[p])).toBeLessThan(1e-9);
+    }
+  });
 
   test('a fourth copy makes it rarer, not more frequent', () => {
     expect(availability(0.99, { n: 4, q: 3 })).toBeLessThan(availability(0.99, { n: 3, q: 2 }));

@@ -66,14 +66,14 @@ describe('claims', () => {
     expect(worstOf(played(ignoring), played(ours))?.incident.title).toBe('Flash sale.');
     expect(worstOf(played(ours), played(ours))).toBeUndefined();
   });
-}, 120_000);
+});
 
 test('an order that is tried again without a key is charged again', () => {
   const tries = setAt(0, { line: 30, hangUpMs: 2000, retries: 1 });
   const withKey = setAt(0, { line: 30, hangUpMs: 2000, retries: 2 });
   expect(played(tries).chargedAgainMs.length).toBeGreaterThan(0);
   expect(played(withKey).chargedAgainMs).toEqual([]);
-}, 120_000);
+});
 
 test('a link makes the same day, to the byte; up to the first move it is the day without any', () => {
   const moves = [move(30_000, 'atOnce', 5), move(30_000, 'retries', 2), move(40_000, 'hangUpMs', 2000)];

@@ -69,7 +69,6 @@ describe.each(sets.map((set) => [set.id, set] as const))('%s runs', (_id, set) =
       const choices = choose(set, { variant: set.variants.at(-1)!.id, knobs: [[id, String(value)]] });
       expect(play(set, choices).records.at(-1)).toMatchObject({ kind: 'end' });
     },
-    20_000,
   );
 });
 
