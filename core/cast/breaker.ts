@@ -1,3 +1,4 @@
+import { actorsFor } from './groups.ts';
 import type { Actors } from '../kernel/actor.ts';
 import type { BreakerRules } from '../machines/breaker/rules.ts';
 import { arrivalsMachine } from '../machines/workload/arrivals.ts';
@@ -20,7 +21,7 @@ export interface Traffic {
 export function behindBreaker(callers: readonly string[], rules: BreakerRules, traffic: Traffic): Actors {
   const { perSecond, forMs, failing, limitMs } = traffic;
   const gapMs = (callers.length * 1000) / perSecond;
-  const clients = callers.map((caller): Actors => {
+  const clients = actorsFor(callers, (caller) => {
     const input = { name: `${caller}/client`, gapMs, calls: Math.ceil(forMs / gapMs) };
     return { [input.name]: { machine: arrivalsMachine, input, wires: { call: ['breaker/breaker'] } } };
   });
@@ -28,18 +29,25 @@ export function behindBreaker(callers: readonly string[], rules: BreakerRules, t
   const below = limitMs > 0 ? layers.timeoutLayer(call, { totalMs: limitMs }) : call;
   // Enough for every call that can be in flight before the first one times out.
   const callsAtOnce = Math.ceil((perSecond * limitMs) / 1000) + callers.length;
-  return {
-    ...(Object.assign({}, ...clients) as Actors),
-    ...stack('breaker', layers.breakerLayer(below, rules), { callsAtOnce }),
-    service: { machine: flakyServiceMachine, input: { failing: failing / 1000 } },
-  };
+  const breaker = stack('breaker', layers.breakerLayer(below, rules), { callsAtOnce });
+  return { ...clients, ...breaker, ...flakyService(failing) };
+}
+
+/** A service at the address `service`. @param failing failures per thousand calls while it is healthy. */
+export function flakyService(failing: number): Actors {
+  return { service: { machine: flakyServiceMachine, input: { failing: failing / 1000 } } };
 }
 
 /** The service refuses every call from then on, or every second one, or hangs, until it recovers. */
-export function outageCues(how: 'broke' | 'hung' | 'lostInstance', fromMs: number, toMs = Infinity): Cue[] {
+export function outageCues(
+  how: 'broke' | 'hung' | 'lostInstance',
+  fromMs: number,
+  toMs = Infinity,
+  to = 'service',
+): Cue[] {
   const cues = [
-    { atMs: fromMs, to: 'service', event: { type: how } },
-    { atMs: toMs, to: 'service', event: { type: 'recovered' } },
+    { atMs: fromMs, to, event: { type: how } },
+    { atMs: toMs, to, event: { type: 'recovered' } },
   ];
   return cues.filter(({ atMs }) => atMs < Infinity);
 }

@@ -1,3 +1,4 @@
+import { named } from './groups.ts';
 import type { Actors } from '../kernel/actor.ts';
 import { taskWorkerMachine, type TaskWorkerInput } from '../machines/tasks/task-worker.ts';
 import type { Cue } from '../scenario/scenario.ts';
@@ -42,11 +43,13 @@ export function poolFiller(servers: number): Actors {
 /** @returns the cues that create the pool's znodes. @param byMs when the filler closes its session. */
 export function fillPool(path: string, tasks: number, byMs: number): Cue[] {
   const made = ['', '/available', '/pending', '/workers', '/done'].map((below) => path + below);
-  const ids = Array.from({ length: tasks }, (_, task) => `${path}/available/task-${task + 1}`);
-  const to = 'pool/session';
-  const cues = [...made, ...ids].map((znode): Cue => {
-    const request = { op: 'create', path: znode, data: '', mode: 'persistent' };
-    return { atMs: 1, to, event: { type: 'submit', id: 'fill', request } };
-  });
-  return [...cues, { atMs: byMs, to, event: { type: 'close' } }];
+  const ids = named(`${path}/available/task`, tasks);
+  const cues = [...made, ...ids].map((znode) => createCue(1, znode));
+  return [...cues, { atMs: byMs, to: 'pool/session', event: { type: 'close' } }];
+}
+
+/** @returns the cue with which the filler creates a persistent znode. */
+export function createCue(atMs: number, path: string): Cue {
+  const request = { op: 'create', path, data: '', mode: 'persistent' };
+  return { atMs, to: 'pool/session', event: { type: 'submit', id: 'fill', request } };
 }

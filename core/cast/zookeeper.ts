@@ -32,12 +32,8 @@ export function sessionActor(
   others: Record<string, string[]> = {},
 ): Actors {
   const effects = ['connected', 'suspended', 'expired', 'replied', 'notified'];
-  const wires = {
-    ...Object.fromEntries(effects.map((effect) => [effect, subscribers])),
-    closed: [],
-    authFailed: [],
-    ...others,
-  };
+  const subscribed = Object.fromEntries(effects.map((effect) => [effect, subscribers]));
+  const wires = { ...subscribed, closed: [], authFailed: [], ...others };
   return { [`${name}/session`]: { machine: sessionMachine, input, wires } };
 }
 
@@ -78,10 +74,10 @@ export type HolderGate = Gate &
 export function lockWithSession(name: string, asker: string, gate: HolderGate): Actors {
   const { sessionTimeoutMs: timeoutMs, servers, behaviour, ...input } = gate;
   const address = `${name}/lock`;
-  const { machine, wires, ...known } = lockActor(name, asker, input)[address]!;
+  const lock = lockActor(name, asker, input)[address]!;
   const warnings = { doubted: [asker], lost: [asker], unwelcome: [asker] };
   return {
-    [address]: { machine, ...known, clocked: true, wires: { ...wires, ...warnings } },
+    [address]: { ...lock, clocked: true, wires: { ...lock.wires, ...warnings } },
     ...sessionActor(name, { timeoutMs, servers, ...(behaviour && { behaviour }) }, [address], { closed: [address] }),
   };
 }

@@ -24,6 +24,13 @@ export function holdsSoFar(trace: Trace, found: Omit<Finding, 'verdict'> = {}): 
   return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found };
 }
 
+/** Holds if there are no violations. Measures how many there are, and cites the first ten. */
+export function noneOf(trace: Trace, violations: readonly { seq: number }[], unit: string, why: string): Finding {
+  const found = { measured: violations.length, expected: 0, unit };
+  if (violations.length === 0) return holdsSoFar(trace, found);
+  return { verdict: 'broken', why, records: violations.slice(0, 10).map(({ seq }) => seq), ...found };
+}
+
 /**
  * The claimed event did not happen within the trace. If the trace was cut short, it may have happened later.
  *

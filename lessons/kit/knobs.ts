@@ -32,6 +32,9 @@ export function ms(label: string, value: number, limits: Limits): Knob {
   return { label, unit: 'ms', value, ...limits };
 }
 
+/** By default, ZooKeeper grants from 2 to 20 ticks of 2 s. */
+export const sessionTimeoutKnob = ms('Session timeout', 10_000, { min: 4000, max: 40_000, step: 1000 });
+
 export function count(label: string, value: number, limits: Limits, unit = ''): Knob {
   return { label, unit, value, ...limits };
 }
