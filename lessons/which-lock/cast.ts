@@ -1,5 +1,6 @@
 /** Ana and Bo do the same job under four locks at once. Each lock has its own server and its own report. */
 
+import { actorsFor } from '../../core/cast/groups.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { resourceMachine } from '../../core/machines/lock/resource.ts';
 import { guardedStoreMachine } from '../../core/machines/lock-service/guarded-store.ts';
@@ -22,7 +23,7 @@ export const locks: readonly ServiceLock[] = services.map((service) => ({
   rules: presets[usualPreset[service]],
 }));
 
-const troubles = [
+const faultChoices = [
   'Ana freezes',
   'Ana hangs',
   'servers crash',
@@ -33,7 +34,7 @@ const troubles = [
 ] as const;
 
 /** @returns the value of the knob `trouble`. */
-export const trouble = (name: (typeof troubles)[number]): number => troubles.indexOf(name);
+export const faultChoice = (name: (typeof faultChoices)[number]): number => faultChoices.indexOf(name);
 
 /** @returns the value of the knob `lock`. */
 export const only = (service: Service): number => services.indexOf(service) + 1;
@@ -41,7 +42,7 @@ export const only = (service: Service): number => services.indexOf(service) + 1;
 const usualTermMs = 10_000;
 
 export const knobs = {
-  trouble: choice('What happens', troubles),
+  trouble: choice('What happens', faultChoices),
   troubleFromMs: ms('It happens at', 2300, { min: 1000, max: 8000, step: 100 }),
   troubleMs: ms('A freeze or cut lasts', 30_000, { min: 0, max: 60_000, step: 500 }),
   lock: choice('Lock', ['all four', ...services]),
@@ -66,7 +67,7 @@ interface Help {
 export const workers =
   (help: Help = {}) =>
   (knobs: Knobs): Actors =>
-    Object.fromEntries(chosen(knobs).flatMap((lock) => Object.entries(under(lock, knobs, help))));
+    actorsFor(chosen(knobs), (lock) => under(lock, knobs, help));
 
 function under({ id, service, rules: usual }: ServiceLock, knobs: Knobs, { checks = false, ...limit }: Help): Actors {
   const rules = usual.termMs ? withTerm(usual, (usual.termMs * knobs.termMs) / usualTermMs) : usual;
@@ -96,14 +97,14 @@ export function otherStarts(knobs: Knobs): Cue[] {
   );
 }
 
-export function troubleOf(knobs: Knobs): ServiceFault {
+export function chosenFault(knobs: Knobs): ServiceFault {
   const { troubleFromMs: fromMs, troubleMs } = knobs;
   const toMs = fromMs + troubleMs;
   const everywhere = (at: (id: string) => Partial<ServiceFault>): ServiceFault => {
     const each = chosen(knobs).map(({ id }) => at(id));
     return { faults: each.flatMap(({ faults = [] }) => faults), cues: each.flatMap(({ cues = [] }) => cues) };
   };
-  switch (troubles[knobs.trouble]) {
+  switch (faultChoices[knobs.trouble]) {
     case 'Ana freezes':
       return { faults: [{ type: 'pause', process: 'ana', fromMs, toMs }], cues: [] };
     case 'Ana is killed':

@@ -4,7 +4,7 @@ import { variantOf } from '../kit/model.ts';
 import { whatHappened } from '../kit/outcome/outcome.ts';
 import { draw, verdicts } from '../kit/run.ts';
 import { momentOf } from '../kit/story/numbers.ts';
-import { locks, trouble } from './cast.ts';
+import { faultChoice, locks } from './cast.ts';
 import { isWrittenLate } from './checks.ts';
 import { boGotMs, historiesOf } from './history.ts';
 import lesson from './lesson.ts';
@@ -18,10 +18,10 @@ const lateIn = (variant: string, knobs: Record<string, number>) =>
 
 test.each([
   ['as-written', { troubleMs: 3000 }, ['late-with-three']],
-  ['as-written', { trouble: trouble('Ana hangs') }, ['late-with-three', 'nobody-stuck']],
+  ['as-written', { trouble: faultChoice('Ana hangs') }, ['late-with-three', 'nobody-stuck']],
   ['long-term', { troubleMs: 60_000 }, ['no-late-write']],
-  ['postgres', { trouble: trouble('servers crash') }, ['late-with-three', 'no-late-write']],
-  ['hung', { trouble: trouble('Ana is killed') }, ['stuck-with-three']],
+  ['postgres', { trouble: faultChoice('servers crash') }, ['late-with-three', 'no-late-write']],
+  ['hung', { trouble: faultChoice('Ana is killed') }, ['stuck-with-three']],
 ])('claims that can fail do: %s with %o', (id, knobs, expected) => {
   const broken = verdicts(variantOf(lesson, id), run(id, knobs)).filter(({ verdict }) => verdict === 'broken');
   expect(broken.map((claim) => claim.id)).toEqual(expected);
@@ -36,7 +36,7 @@ test.each([
   ['nothing', 9000, []],
   ['nothing', 20_000, ['Redis']],
 ] as const)('%s, with %d ms of work: late writes with %j, and none once the write is checked', (name, workMs, late) => {
-  const knobs = { trouble: trouble(name), workMs };
+  const knobs = { trouble: faultChoice(name), workMs };
   expect([lateIn('as-written', knobs), lateIn('corrected', knobs)]).toEqual([late, []]);
 });
 
@@ -46,7 +46,7 @@ test('the story’s 15 s for Kubernetes and two hours for PostgreSQL are those o
 });
 
 test('only PostgreSQL hands a killed holder’s lock on at once', () => {
-  const trace = run('as-written', { trouble: trouble('Ana is killed') });
+  const trace = run('as-written', { trouble: faultChoice('Ana is killed') });
   const killedMs = momentOf('ana-is-killed', lesson, trace);
   const prompt = historiesOf(trace).filter((history) => boGotMs(history) - killedMs < 5000);
   expect(prompt.map((history) => [history.service, Math.round(boGotMs(history) - killedMs)])).toEqual([
@@ -55,7 +55,7 @@ test('only PostgreSQL hands a killed holder’s lock on at once', () => {
 });
 
 test('cut off, she leaves etcd’s lock within a second of losing it, and stops leading before Bo starts', () => {
-  const trace = run('as-written', { trouble: trouble('Ana is cut off'), workMs: 20_000 });
+  const trace = run('as-written', { trouble: faultChoice('Ana is cut off'), workMs: 20_000 });
   const at = (event: string) => momentOf(event, lesson, trace);
   expect(Math.abs(at('ana-leaves-etcd') - at('bo-gets-etcd'))).toBeLessThan(1000);
   expect(at('ana-stops-leading')).toBeLessThan(at('bo-gets-kubernetes'));

@@ -1,6 +1,6 @@
 import { lesson } from '../kit/lesson.ts';
 import { citedBy, hears, emits } from '../kit/story/events.ts';
-import { knobs, locks, only, otherStarts, starts, trouble, troubleOf, workers } from './cast.ts';
+import { knobs, locks, only, otherStarts, starts, faultChoice, chosenFault, workers } from './cast.ts';
 import { exactly, isStuck, isWrittenLate, nobodyStuck, noLateWrite, eachLock } from './checks.ts';
 import { ana, bo, lockLane } from './lanes.ts';
 
@@ -16,8 +16,8 @@ export default lesson({
   latencyMs: 2,
   cast: workers(),
   starts,
-  script: (knobs) => [...otherStarts(knobs), ...troubleOf(knobs).cues],
-  faults: (knobs) => troubleOf(knobs).faults,
+  script: (knobs) => [...otherStarts(knobs), ...chosenFault(knobs).cues],
+  faults: (knobs) => chosenFault(knobs).faults,
   endMs: 75_000,
   events: {
     ...Object.fromEntries(locks.map(({ id }) => [`bo-gets-${id}`, emits(`bo/${id}/lock`, 'held')])),
@@ -59,12 +59,12 @@ export default lesson({
     hung: {
       title: 'Ana hangs',
       summary: 'Her work never ends. The rest of her program runs.',
-      knobs: { trouble: trouble('Ana hangs') },
+      knobs: { trouble: faultChoice('Ana hangs') },
     },
     crashed: {
       title: 'The servers crash',
       summary: 'They are back a second later. Ana is fine, and works on.',
-      knobs: { trouble: trouble('servers crash') },
+      knobs: { trouble: faultChoice('servers crash') },
     },
     'etcd-checked': {
       title: 'etcd, with a transaction',
@@ -74,11 +74,11 @@ export default lesson({
     },
   },
   danger: {
-    trouble: [trouble('Ana freezes'), trouble('servers crash')],
+    trouble: [faultChoice('Ana freezes'), faultChoice('servers crash')],
     troubleMs: [5000, 60_000],
     troubleFromMs: [1000, 3500],
   },
-  calm: { trouble: trouble('nothing') },
+  calm: { trouble: faultChoice('nothing') },
   outcome: [eachLock],
   goal: 'no-late-write',
   inTime: nobodyStuck,
