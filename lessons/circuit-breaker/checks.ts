@@ -1,7 +1,7 @@
-import { breakerSteps, openingsOf } from '../../core/facts/breaker.ts';
+import { breakerSteps, openingsOf, type BreakerStep } from '../../core/facts/breaker.ts';
 import { isIn } from '../../core/frame/figure/spans.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { outagesOf, deathOf } from '../../core/facts/faults.ts';
+import { outagesOf, deathOf, type Outage } from '../../core/facts/faults.ts';
 import { isComplete, endMsOf } from '../../core/facts/steps.ts';
 import { type Check, didNotHappen, type Finding, holdsSoFar } from '../../core/check/verdict.ts';
 
@@ -38,7 +38,7 @@ export function opensOnlyWhenSick(share: number): Check {
       }
       for (const call of passed) calls.set(call, { atMs, ok: null });
     }
-    return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...(openings > 0 && percent(lowest, share)) };
+    return holdsSoFar(trace, openings > 0 ? percent(lowest, share) : {});
   };
 }
 
@@ -75,10 +75,10 @@ export function opensAtFailure(count: number): Check {
 export function opensInTime(withinMs: number): Check {
   return (trace) => {
     const outages = outagesOf(trace, 'service');
-    const openings = openingsOf(trace);
-    const early = openings.find(({ atMs }) => {
-      return !outages.some(({ fromMs, toMs }) => fromMs <= atMs && atMs <= Math.max(toMs, fromMs + withinMs));
-    });
+    const excused = outages.map(({ fromMs, toMs }) => [fromMs, Math.max(toMs, fromMs + withinMs)] as const);
+    const early = openingsOf(trace).find(
+      ({ atMs }) => !excused.some(([fromMs, toMs]) => fromMs <= atMs && atMs <= toMs),
+    );
     if (early) return { verdict: 'broken', why: 'it opens while the service is well', records: [early.seq] };
     if (!isComplete(trace)) return { verdict: 'unknown' };
     const long = outages.find(({ fromMs, toMs }) => toMs - fromMs > withinMs);
@@ -86,12 +86,18 @@ export function opensInTime(withinMs: number): Check {
     // It may have been open before.
     const before = breakerSteps(trace).findLast(({ atMs }) => atMs < long.fromMs);
     if (before?.to === 'open') return { verdict: 'holds', measured: 0, expected: withinMs, unit: 'ms' };
-    const opening = openings.find(({ atMs }) => atMs >= long.fromMs);
-    if (!opening) return { verdict: 'broken', why: 'it never opens', records: [long.seq] };
-    const found = { measured: opening.atMs - long.fromMs, expected: withinMs, unit: 'ms' };
-    if (found.measured <= withinMs) return { verdict: 'holds', ...found };
-    return { verdict: 'broken', why: 'it opens too late', records: [opening.seq], ...found };
+    return judgeOpening(trace, long, withinMs);
   };
+}
+
+const openingAfter = (trace: Trace, { fromMs }: Outage) => openingsOf(trace).find(({ atMs }) => atMs >= fromMs);
+
+function judgeOpening(trace: Trace, outage: Outage, withinMs: number): Finding {
+  const opening = openingAfter(trace, outage);
+  if (!opening) return { verdict: 'broken', why: 'it never opens', records: [outage.seq] };
+  const found = { measured: opening.atMs - outage.fromMs, expected: withinMs, unit: 'ms' };
+  if (found.measured <= withinMs) return { verdict: 'holds', ...found };
+  return { verdict: 'broken', why: 'it opens too late', records: [opening.seq], ...found };
 }
 
 /** @returns the steps that refuse calls while the service is healthy, how many calls they refuse, and the number of all calls. */
@@ -99,8 +105,12 @@ export function needlessRefusals(trace: Trace) {
   const [steps, outages] = [breakerSteps(trace), outagesOf(trace, 'service')];
   const refusals = steps.filter(({ atMs, rejected }) => rejected.length > 0 && !isIn(outages, atMs));
   const refused = refusals.reduce((sum, { rejected }) => sum + rejected.length, 0);
-  const calls = steps.reduce((sum, { passed, rejected }) => sum + passed.length + rejected.length, 0);
-  return { refusals, refused, calls };
+  return { refusals, refused, calls: callsIn(steps) };
+}
+
+/** @returns how many calls the breaker let through or refused. */
+export function callsIn(steps: readonly BreakerStep[]): number {
+  return steps.reduce((sum, { passed, rejected }) => sum + passed.length + rejected.length, 0);
 }
 
 /** The breaker refuses no call while the service is healthy. Measures the share of all calls that it refuses then. */
@@ -113,29 +123,22 @@ export const refusesNobody: Check = (trace) => {
 };
 
 /**
- * The service hangs, and the breaker opens soon. Measures how soon. A hang shorter than
- * `withinMs` counts only if the breaker opens, and one that begins while it is open doesn't count.
- *
- * @param withinMs at most.
+ * The service hangs, and the breaker opens within `withinMs`. Measures how soon. A shorter hang counts only if the
+ * breaker opens, and one that begins while it is open doesn't count.
  */
 export function opensOnceHung(withinMs: number): Check {
   return (trace) => {
     const life = breakerSteps(trace);
-    const hung = outagesOf(trace, 'service').flatMap(({ how, seq, fromMs, toMs }) => {
+    const delayOf = (outage: Outage) => (openingAfter(trace, outage)?.atMs ?? Infinity) - outage.fromMs;
+    const hangs = outagesOf(trace, 'service').filter((outage) => {
+      const { how, fromMs, toMs } = outage;
       const isOpen = life.findLast(({ atMs }) => atMs < fromMs)?.to === 'open';
-      const opening = openingsOf(trace).find(({ atMs }) => atMs >= fromMs);
-      const measured = (opening?.atMs ?? Infinity) - fromMs;
-      const counts = how === 'hung' && !isOpen && (toMs - fromMs > withinMs || measured <= withinMs);
-      return counts ? [{ seq, opening, measured }] : [];
+      return how === 'hung' && !isOpen && (toMs - fromMs > withinMs || delayOf(outage) <= withinMs);
     });
-    const [first] = hung;
-    if (!first) return didNotHappen(trace, 'the service does not hang in front of a breaker that is closed');
-    const { seq, opening, measured } = hung.find((candidate) => candidate.measured > withinMs) ?? first;
-    if (!opening && !isComplete(trace)) return { verdict: 'unknown' };
-    if (!opening) return { verdict: 'broken', why: 'it never opens', records: [seq] };
-    const found = { measured, expected: withinMs, unit: 'ms' };
-    if (measured <= withinMs) return { verdict: 'holds', ...found };
-    return { verdict: 'broken', why: 'it opens too late', records: [opening.seq], ...found };
+    const hang = hangs.find((outage) => delayOf(outage) > withinMs) ?? hangs[0];
+    if (!hang) return didNotHappen(trace, 'the service does not hang in front of a breaker that is closed');
+    if (!openingAfter(trace, hang) && !isComplete(trace)) return { verdict: 'unknown' };
+    return judgeOpening(trace, hang, withinMs);
   };
 }
 

@@ -1,3 +1,8 @@
+import type { Model } from '../kit/model.ts';
+import type { BreakerRules } from '../../core/machines/breaker/rules.ts';
+import type { Knobs } from '../../core/trace/record.ts';
+import { breaker, countsOfBreaker } from '../../core/lanes/breaker.ts';
+import { amendLane } from '../kit/amend-lane.ts';
 import type { BandOf, LaneOf } from '../../core/frame/figure/run.ts';
 import { harms } from '../../core/lanes/bands.ts';
 import { service } from '../../core/lanes/calls.ts';
@@ -5,22 +10,17 @@ import { periodsIn, breakerOf } from '../../core/facts/breaker.ts';
 import { isIn } from '../../core/frame/figure/spans.ts';
 
 /** The service's real health, with a note that explains its first mark. */
-export function failingService(name: string): LaneOf {
-  return (run) => {
-    const lane = service(name)(run);
-    const first = lane?.marks?.[0];
-    return lane && first ? { ...lane, notes: [{ atMs: first.atMs, text: 'a call fails' }] } : lane;
-  };
-}
+export const failingService = amendLane(service('The service'), ({ marks: [first] }) =>
+  first ? { notes: [{ atMs: first.atMs, text: 'a call fails' }] } : {},
+);
 
 /** An open period is too narrow for its band's label, so a note on the breaker's lane carries it. */
-export function namingRefusals(breaker: LaneOf): LaneOf {
-  return (run) => {
-    const lane = breaker(run);
+export function namingRefusals(laneOf: LaneOf): LaneOf {
+  return amendLane(laneOf, ({ spans }, run) => {
     const open = periodsIn('open', breakerOf(run.trace)?.moves ?? []);
-    const pauses = lane?.spans?.filter(({ tone, fromMs }) => tone === 'harm' && isIn(open, fromMs)) ?? [];
-    return lane && { ...lane, notes: pauses.map(({ fromMs }) => ({ atMs: fromMs, text: 'refuses calls' })) };
-  };
+    const pauses = spans.filter(({ tone, fromMs }) => tone === 'harm' && isIn(open, fromMs));
+    return { notes: pauses.map(({ fromMs }) => ({ atMs: fromMs, text: 'refuses calls' })) };
+  });
 }
 
 /** A short label would stand beside a pause, where the breaker is closed. Only one that is stuck has room for it. */
@@ -29,3 +29,12 @@ export const refusals: BandOf = (lanes, arrows, run) => {
   const short = run.trace.header.variant === 'stuck' ? 'refuses calls' : label;
   return harms(['service', 'breaker'], label, short)(lanes, arrows, run);
 };
+
+/** The figure without notes, for the earlier edition and the playground. */
+export function breakerFigure(rulesOf: (variant: string, knobs: Knobs) => BreakerRules): Model['figure'] {
+  const lane = breaker('The breaker', (found, { variant, knobs }) => countsOfBreaker(found, rulesOf(variant, knobs)));
+  return {
+    lanes: [service('The service'), lane],
+    bands: [harms(['service', 'breaker'], 'refuses calls to a healthy service', 'refuses calls')],
+  };
+}

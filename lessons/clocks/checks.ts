@@ -1,33 +1,31 @@
-import { isComplete, stepsOf, stepsWith, stepsInto } from '../../core/facts/steps.ts';
+import { isComplete, stepsOf, stepsInto, effectsIn } from '../../core/facts/steps.ts';
 import { didNotHappen, type Check, type Finding } from '../../core/check/verdict.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { timeOf, topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
+export const [store, warehouse] = ['store', 'warehouse'];
+
 /**
  * Of all writes to a store that keeps the later stamp, the one that was made last is there in the end. Measures how much older
  * its stamp is than that of the write which is there instead.
- *
- * @param store its address.
  */
-export function lastWriteKept(store: string): Check {
-  return (trace) => {
-    const { last, stored, outcomes } = writesTo(store, trace);
-    if (!last || stored.length === 0 || !isComplete(trace)) return { verdict: 'unknown' };
-    if (stored.includes(last.id)) return { verdict: 'holds' };
-    const [winner, loser] = [outcomes.get(stored[0]!)!, outcomes.get(last.id)];
-    // The write was lost in transit, which has nothing to do with clocks.
-    if (!loser) return { ...didNotHappen(trace, `the ${last.id} never reaches the ${store}`), records: [last.seq] };
-    const why = `the ${last.id} was written last, and the ${winner.id} is stored`;
-    return { verdict: 'broken', why, records: [last.seq, loser.seq], ...olderBy(winner, loser) };
-  };
-}
+export const lastWriteKept: Check = (trace) => {
+  const { last, stored, outcomes } = writesIn(trace);
+  if (!last || stored.length === 0 || !isComplete(trace)) return { verdict: 'unknown' };
+  if (stored.includes(last.id)) return { verdict: 'holds' };
+  const [winner, loser] = [outcomes.get(stored[0]!)!, outcomes.get(last.id)];
+  // The write was lost in transit, which has nothing to do with clocks.
+  if (!loser) return { ...didNotHappen(trace, `the ${last.id} never reaches the ${store}`), records: [last.seq] };
+  const why = `the ${last.id} was written last, and the ${winner.id} is stored`;
+  return { verdict: 'broken', why, records: [last.seq, loser.seq], ...olderBy(winner, loser) };
+};
 
 /** This write was made last, and that one is stored instead. Measured as above. */
-export function replacedBy(store: string, lost: string, instead: string): Check {
+export function replacedBy(lost: string, instead: string): Check {
   return (trace) => {
-    const { last, stored, outcomes } = writesTo(store, trace);
+    const { last, stored, outcomes } = writesIn(trace);
     const [winner, loser] = [outcomes.get(instead), outcomes.get(lost)];
     const isLost = last?.id === lost && !stored.includes(lost);
     if (!isLost || !winner || !stored.includes(instead) || !isComplete(trace))
@@ -36,14 +34,12 @@ export function replacedBy(store: string, lost: string, instead: string): Check 
   };
 }
 
-/** The parcel leaves: nobody has to choose between two addresses first. @param warehouse its address. */
-export function ships(warehouse: string): Check {
-  return (trace) => {
-    const steps = stepsOf(trace, warehouse);
-    if (stepsInto(trace, warehouse, 'shipped').length > 0) return { verdict: 'holds' };
-    return { ...didNotHappen(trace, 'the parcel doesn’t leave'), records: steps.slice(-1).map(({ seq }) => seq) };
-  };
-}
+/** The parcel leaves: nobody has to choose between two addresses first. */
+export const ships: Check = (trace) => {
+  const steps = stepsOf(trace, warehouse);
+  if (stepsInto(trace, warehouse, 'shipped').length > 0) return { verdict: 'holds' };
+  return { ...didNotHappen(trace, 'the parcel doesn’t leave'), records: steps.slice(-1).map(({ seq }) => seq) };
+};
 
 interface Outcome {
   seq: number;
@@ -53,18 +49,22 @@ interface Outcome {
   stored: readonly string[];
 }
 
-/** @returns the write that was made last, whether or not it has arrived; what is stored in the end; and what became of each. */
-function writesTo(store: string, trace: Trace) {
+/** @returns the writes that were sent to the store. */
+function sentIn(trace: Trace) {
   const posted = stepsOf(trace).flatMap(({ seq, effects }) =>
     effects
       .filter(({ type, to }) => type === 'post' && to === store)
       .map(({ message }) => ({ seq, ...(message as { type: string; id: string; replaces?: number }) })),
   );
-  const refusals = stepsOf(trace, store).flatMap(({ effects }) => effects.filter(({ type }) => type === 'refused'));
+  return posted.filter(({ type }) => type !== 'read');
+}
+
+/** @returns the write that was made last, whether or not it has arrived; what is stored in the end; and what became of each. */
+function writesIn(trace: Trace) {
+  const refusals = effectsIn(stepsOf(trace, store), 'refused');
   // A refused write isn't lost: its writer is told.
-  const made = posted.filter(
-    ({ type, id, replaces }) =>
-      type !== 'read' && !refusals.some((refusal) => refusal['id'] === id && refusal['replaces'] === replaces),
+  const made = sentIn(trace).filter(
+    ({ id, replaces }) => !refusals.some(({ effect }) => effect['id'] === id && effect['replaces'] === replaces),
   );
   const results = stepsOf(trace, store).flatMap(({ seq, effects }) =>
     effects
@@ -81,18 +81,15 @@ function olderBy(winner: Outcome, loser: Outcome): Pick<Finding, 'measured' | 'u
 
 /** Says something only if the parcel can't leave. */
 export const heldParcel: OutcomeReader = (trace) => {
-  const held = stepsOf(trace, 'warehouse').find(({ to }) => to === 'undecided');
+  const held = stepsOf(trace, warehouse).find(({ to }) => to === 'undecided');
   const heading = 'Both addresses are kept, and the parcel waits until somebody picks one.';
   return held ? [topic('parcel', 'Parcel sent')('open', 'no, there are two addresses', heading, held.atMs)] : [];
 };
 
 export const lastWrite: OutcomeReader = (trace) => {
-  const goal = lastWriteKept('store')(trace);
+  const goal = lastWriteKept(trace);
   const note = topic('last-write', 'Last write kept');
-  const last = stepsWith(trace, 'post')
-    .flatMap(({ effects }) => effects.filter(({ type, to }) => type === 'post' && to === 'store'))
-    .findLast(({ message }) => (message as { type: string }).type !== 'read');
-  const what = `The ${(last?.['message'] as { id?: string } | undefined)?.id ?? 'last write'}`;
+  const what = `The ${sentIn(trace).at(-1)?.id ?? 'last write'}`;
   if (goal.verdict === 'holds') return [note('well', 'yes', `${what} is kept.`)];
   if (goal.verdict === 'unknown') return [note('open', 'nothing is stored', 'Nothing is stored.')];
   if (goal.didNotOccur) return [note('harm', 'no, it never arrives', `${what} never reaches the store.`)];

@@ -1,3 +1,4 @@
+import { store, warehouse } from './checks.ts';
 import { nameOf } from '../../core/text/names.ts';
 import type { LaneOf, RunView } from '../../core/frame/figure/run.ts';
 import { sentMs, stepsOf } from '../../core/facts/steps.ts';
@@ -8,10 +9,10 @@ import { fieldOf, numberOf, textOf } from '../../core/trace/fields.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 
 /** What a client has read or saved in a last-write-wins store, until it is replaced; or what it wrongly believes it saved. */
-export function saved(who: string, store: string): LaneOf {
+export function saved(who: string): LaneOf {
   return (run) => {
-    const writes = stampedWrites(run, store);
-    const seen = stampedReads(run, store).filter((read) => read.who === who);
+    const writes = stampedWrites(run);
+    const seen = stampedReads(run).filter((read) => read.who === who);
     const beliefs = writes.flatMap(({ what, madeMs, isLost, ...write }, i): LookChange[] => {
       if (write.who !== who) return [];
       const belief: Look = { look: 'bar', tone: 'holds', label: what, says: `saved the ${what}` };
@@ -31,63 +32,53 @@ export function saved(who: string, store: string): LaneOf {
 /**
  * What is stored where the later stamp wins. A write’s arrow begins when the write was made, and ends at the moment
  * that its stamp claims: with a wrong clock it slants. It does harm when the last write is thrown away.
- *
- * @param id the store’s address.
  */
-export function stampedValue(id: string, name: string): LaneOf {
-  return (run) => {
-    const writes = stampedWrites(run, id);
-    const taken = writes.filter(({ isRefused }) => !isRefused);
-    const changes = taken.map(({ atMs, stored, isLost, replaces }, i): LookChange => {
-      const says = `${isLost ? 'still the ' : ''}${stored.join(' and ')}`;
-      const tone = isLost ? 'harm' : stored.length > 1 ? 'waits' : i === 0 ? 'done' : 'holds';
-      const number = replaces === undefined ? undefined : replaces + 1;
-      return { atMs, ...ground(tone, says, stored.length > 1 ? 'both' : stored[0]), number };
-    });
-    // On a read, the reader's server learns what is stored.
-    const reads = stampedReads(run, id).map(({ who, atMs }): Arrow => {
-      const words = writes.some((write) => write.who === who) && { label: `${nameOf(who)} looks`, short: 'looks' };
-      return { from: id, to: who, sentMs: atMs, arrivedMs: atMs, tone: 'calls', ...words };
-    });
-    const spans = inTurn([{ atMs: 0, look: 'ground', tone: 'done', says: 'empty' }, ...changes]);
-    return { id, name, spans, arrows: [...writes.map((write) => arrowOf(write, id)), ...reads] };
-  };
-}
+export const stampedValue: LaneOf = (run) => {
+  const writes = stampedWrites(run);
+  const taken = writes.filter(({ isRefused }) => !isRefused);
+  const changes = taken.map(({ atMs, stored, isLost, replaces }, i): LookChange => {
+    const says = `${isLost ? 'still the ' : ''}${stored.join(' and ')}`;
+    const tone = isLost ? 'harm' : stored.length > 1 ? 'waits' : i === 0 ? 'done' : 'holds';
+    const number = replaces === undefined ? undefined : replaces + 1;
+    return { atMs, ...ground(tone, says, stored.length > 1 ? 'both' : stored[0]), number };
+  });
+  // On a read, the reader's server learns what is stored.
+  const reads = stampedReads(run).map(({ who, atMs }): Arrow => {
+    const words = writes.some((write) => write.who === who) && { label: `${nameOf(who)} looks`, short: 'looks' };
+    return { from: store, to: who, sentMs: atMs, arrivedMs: atMs, tone: 'calls', ...words };
+  });
+  const spans = inTurn([{ atMs: 0, look: 'ground', tone: 'done', says: 'empty' }, ...changes]);
+  return { id: store, name: 'The address', spans, arrows: [...writes.map(arrowOf), ...reads] };
+};
 
-/** Where the parcel goes. A run without a warehouse has no such lane. @param right the address that it should go to. */
-export function parcel(warehouse: string, right: string): LaneOf {
-  return (run) => {
-    const steps = stepsOf(run.trace, warehouse);
-    const answers = steps.filter(({ from }) => from === 'reading');
-    const changes = answers.map(({ atMs, to, event }): LookChange => {
-      if (to === 'undecided') return { atMs, ...ground('waits', 'held: two addresses', 'held') };
-      const look = event['id'] === right ? ground('holds', 'to the right address', 'right') : wrongAddress;
-      return { atMs, ...look, look: 'bar' };
-    });
-    if (steps.length === 0) return undefined;
-    return { id: warehouse, name: 'The parcel', spans: inTurn([{ atMs: 0, ...blank }, ...changes]) };
-  };
-}
+/** Where the parcel goes. A run without a warehouse has no such lane. */
+export const parcel: LaneOf = (run) => {
+  const steps = stepsOf(run.trace, warehouse);
+  const answers = steps.filter(({ from }) => from === 'reading');
+  const changes = answers.map(({ atMs, to, event }): LookChange => {
+    if (to === 'undecided') return { atMs, ...ground('waits', 'held: two addresses', 'held') };
+    const look = event['id'] === 'correction' ? ground('holds', 'to the right address', 'right') : wrongAddress;
+    return { atMs, ...look, look: 'bar' };
+  });
+  if (steps.length === 0) return undefined;
+  return { id: warehouse, name: 'The parcel', spans: inTurn([{ atMs: 0, ...blank }, ...changes]) };
+};
 
 const wrongAddress = ground('harm', 'to the wrong address', 'wrong');
 
-function arrowOf(write: StampedWrite, to: string): Arrow {
+function arrowOf(write: StampedWrite): Arrow {
   const { who, madeMs, atMs, stampedMs, count, replaces, isLost, isRefused } = write;
-  const arrow: Arrow = { from: who, to, sentMs: madeMs, arrivedMs: atMs, tone: isLost ? 'harm' : 'calls' };
+  const arrow: Arrow = { from: who, to: store, sentMs: madeMs, arrivedMs: atMs, tone: isLost ? 'harm' : 'calls' };
   if (isRefused) return { ...arrow, number: replaces, refused: true, label: 'refused' };
   if (replaces !== undefined) return { ...arrow, number: replaces };
   if (count !== undefined) return { ...arrow, number: count };
   if (stampedMs === undefined) return arrow;
-  return {
-    ...arrow,
-    arrivedMs: stampedMs,
-    label: `stamped ${formatDuration(stampedMs)}`,
-    short: formatDuration(stampedMs),
-  };
+  const stamp = formatDuration(stampedMs);
+  return { ...arrow, arrivedMs: stampedMs, label: `stamped ${stamp}`, short: stamp };
 }
 
 /** A write to a store that keeps the one with the later stamp. */
-export interface StampedWrite {
+interface StampedWrite {
   who: string;
   what: string;
   /** When it was really made. */
@@ -106,26 +97,24 @@ export interface StampedWrite {
   isLost: boolean;
 }
 
-/** @param store its address. @returns the writes in the order in which they got there. */
-function stampedWrites(run: RunView, store: string): StampedWrite[] {
+/** @returns the writes in the order in which they got there. */
+function stampedWrites(run: RunView): StampedWrite[] {
   const writes = stepsOf(run.trace, store).flatMap((step) => {
     const outcome = step.effects.find(({ type }) => ['kept', 'dropped', 'refused'].includes(type));
     if (!outcome) return [];
     const time = numberOf(outcome, 'time');
     const isCount = textOf(outcome, 'clock') === 'lamport';
-    return [
-      {
-        who: participantOf(textOf(step.event, 'from') ?? ''),
-        what: textOf(outcome, 'id') ?? '',
-        madeMs: sentMs(run.trace, step),
-        atMs: step.atMs,
-        stampedMs: isCount ? undefined : time,
-        count: isCount ? time : undefined,
-        replaces: numberOf(outcome, 'replaces'),
-        isRefused: outcome.type === 'refused',
-        stored: fieldOf(outcome, 'stored') as string[],
-      },
-    ];
+    return {
+      who: participantOf(textOf(step.event, 'from') ?? ''),
+      what: textOf(outcome, 'id') ?? '',
+      madeMs: sentMs(run.trace, step),
+      atMs: step.atMs,
+      stampedMs: isCount ? undefined : time,
+      count: isCount ? time : undefined,
+      replaces: numberOf(outcome, 'replaces'),
+      isRefused: outcome.type === 'refused',
+      stored: fieldOf(outcome, 'stored') as string[],
+    };
   });
   return writes.map((write) => {
     const kept = writes.filter(({ what, isRefused }) => !isRefused && write.stored.includes(what));
@@ -134,7 +123,7 @@ function stampedWrites(run: RunView, store: string): StampedWrite[] {
 }
 
 /** The reads, and what each one returned. */
-function stampedReads(run: RunView, store: string): { who: string; what: string; atMs: number }[] {
+function stampedReads(run: RunView): { who: string; what: string; atMs: number }[] {
   return stepsOf(run.trace, store).flatMap(({ atMs, event, effects }) => {
     const [who, what] = [textOf(event, 'by'), textOf(fieldOf(effects[0], 'message'), 'id')];
     return event.type !== 'read' || who === undefined || what === undefined ? [] : [{ who, what, atMs }];

@@ -41,10 +41,10 @@ const met = (id: string, time: number, ...stored: string[]): Line => [
   { type: stored.includes(id) ? 'kept' : 'dropped', clock: 'wall', id, time, stored },
 ];
 
-const kept = lastWriteKept('store');
-
 test('a write that was made last and isn’t stored is lost, and its stamp says by how much', () => {
-  expect(kept(story([made('typo'), met('typo', 5000, 'typo'), made('fix'), met('fix', 3000, 'typo')]))).toEqual({
+  expect(
+    lastWriteKept(story([made('typo'), met('typo', 5000, 'typo'), made('fix'), met('fix', 3000, 'typo')])),
+  ).toEqual({
     verdict: 'broken',
     why: 'the fix was written last, and the typo is stored',
     records: [2, 3],
@@ -54,19 +54,21 @@ test('a write that was made last and isn’t stored is lost, and its stamp says 
 });
 
 test('it is kept beside another, or alone; and one that was made earlier may go, whenever it arrives', () => {
-  expect(kept(story([made('typo'), made('fix'), met('typo', 1, 'typo'), met('fix', 2, 'typo', 'fix')])).verdict).toBe(
+  expect(
+    lastWriteKept(story([made('typo'), made('fix'), met('typo', 1, 'typo'), met('fix', 2, 'typo', 'fix')])).verdict,
+  ).toBe('holds');
+  expect(lastWriteKept(story([made('typo'), made('fix'), met('fix', 2, 'fix'), met('typo', 1, 'fix')])).verdict).toBe(
     'holds',
   );
-  expect(kept(story([made('typo'), made('fix'), met('fix', 2, 'fix'), met('typo', 1, 'fix')])).verdict).toBe('holds');
 });
 
 test('without a write, or an end, there is nothing to say', () => {
-  expect(kept(story([made('typo')])).verdict).toBe('unknown');
-  expect(kept(story([made('typo'), met('typo', 1, 'typo')], { cutShort: true })).verdict).toBe('unknown');
+  expect(lastWriteKept(story([made('typo')])).verdict).toBe('unknown');
+  expect(lastWriteKept(story([made('typo'), met('typo', 1, 'typo')], { cutShort: true })).verdict).toBe('unknown');
 });
 
 test('a write that never arrives is lost, too', () => {
-  expect(kept(story([made('typo'), met('typo', 1, 'typo'), made('fix')]))).toMatchObject({
+  expect(lastWriteKept(story([made('typo'), met('typo', 1, 'typo'), made('fix')]))).toMatchObject({
     verdict: 'broken',
     records: [2],
   });

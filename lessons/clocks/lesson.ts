@@ -9,12 +9,11 @@ import { warehouseMachine } from '../../core/machines/clock/warehouse.ts';
 import type { Cue } from '../../core/scenario/scenario.ts';
 import { choice, count, ms } from '../kit/knobs.ts';
 import { lesson, type Lesson } from '../kit/lesson.ts';
-import { enters, type Match, withKnobs } from '../kit/story/events.ts';
+import { enters, withKnobs, hears } from '../kit/story/events.ts';
 import { parcel, saved, stampedValue } from './lanes.ts';
-import { lastWriteKept, replacedBy, ships, heldParcel, lastWrite } from './checks.ts';
+import { lastWriteKept, replacedBy, ships, heldParcel, lastWrite, store, warehouse } from './checks.ts';
 import { earlierOf } from './earlier/edition.ts';
 
-const [store, warehouse] = ['store', 'warehouse'];
 const anaWritesAtMs = 5000;
 const [byLooking, onThePhone] = [0, 1];
 
@@ -31,13 +30,9 @@ const shipping: Actors = { [warehouse]: { machine: warehouseMachine, input: { na
 const servers =
   (decides: DecidingClock, { accuracy = 1, maxOffsetMs = Infinity }: Clocks = {}) =>
   ({ stampedMs, writesAtMs }: { stampedMs: number; writesAtMs: number }): Actors => {
+    const rules = { ...hybridCorrected, maxOffsetMs };
     const server = (name: string, offsetMs: number) => {
-      const input = {
-        name,
-        wall: { ...trueClock, offsetMs },
-        rules: { ...hybridCorrected, maxOffsetMs },
-        keepAheadMs: 0,
-      };
+      const input = { name, wall: { ...trueClock, offsetMs }, rules, keepAheadMs: 0 };
       return { machine: clockNodeMachine, input, wires: { stamped: [], refused: [] }, clocked: true };
     };
     return {
@@ -51,11 +46,12 @@ const servers =
 const saves = (to: string, id: string, atMs: number): Cue => ({ atMs, to, event: { type: 'say', id, to: store } });
 
 /** Ana saves the typo, Bo may look at it, he corrects it, and the parcel leaves. */
-function edits({ writesAtMs, hears, shipsAfterMs }: Record<'writesAtMs' | 'hears' | 'shipsAfterMs', number>): Cue[] {
+function edits(knobs: Record<'writesAtMs' | 'hears' | 'shipsAfterMs', number>): Cue[] {
+  const { writesAtMs, shipsAfterMs } = knobs;
   const looks = { atMs: (anaWritesAtMs + writesAtMs) / 2, to: store, event: { type: 'read', by: 'bo' } };
   return [
     saves('ana', 'typo', anaWritesAtMs),
-    ...(hears === byLooking ? [looks] : []),
+    ...(knobs.hears === byLooking ? [looks] : []),
     saves('bo', 'correction', writesAtMs),
     { atMs: writesAtMs + shipsAfterMs, to: warehouse, event: { type: 'start' } },
   ];
@@ -76,13 +72,6 @@ const versioned = {
 const earlier = (to: string, writes: number): Cue[] =>
   Array.from({ length: writes }, (_, i) => ({ atMs: 1000 + i * 10, to, event: { type: 'write', id: `${to}-${i}` } }));
 
-const writes =
-  (who: string): Match =>
-  (record) =>
-    record.kind === 'step' && record.actor === who && record.event.type === 'say';
-
-const kept = lastWriteKept(store);
-
 const today = lesson({
   id: 'clocks',
   title: 'Clocks',
@@ -101,12 +90,12 @@ const today = lesson({
   script: (knobs) => [...earlier('ana', knobs.anasWrites), ...earlier('bo', knobs.bosWrites), ...edits(knobs)],
   axisMs: 12_000,
   events: {
-    'ana-writes': writes('ana'),
-    'bo-writes': writes('bo'),
+    'ana-writes': hears('ana', 'say'),
+    'bo-writes': hears('bo', 'say'),
     'parcel-leaves': enters(warehouse, 'shipped'),
-    'bo-is-ahead': withKnobs((record, knobs) => writes('bo')(record) && knobs['stampedMs']! > record.atMs),
+    'bo-is-ahead': withKnobs((record, knobs) => hears('bo', 'say')(record) && knobs['stampedMs']! > record.atMs),
   },
-  lanes: [saved('ana', store), saved('bo', store), stampedValue(store, 'The address'), parcel(warehouse, 'correction')],
+  lanes: [saved('ana'), saved('bo'), stampedValue, parcel],
   remedies: {
     accurate: {
       title: 'Clocks twenty times as good',
@@ -180,16 +169,16 @@ const today = lesson({
   calm: { stampedMs: 7000, writesAtMs: 7000 },
   outcome: [lastWrite, heldParcel],
   goal: 'correction-kept',
-  inTime: ships(warehouse),
+  inTime: ships,
   claims: {
     'correction-lost': {
       statement: 'The correction was written last, and the typo is stored.',
-      check: replacedBy(store, 'correction', 'typo'),
+      check: replacedBy('correction', 'typo'),
       of: ['as-written', 'program', 'hybrid-strict', 'counter-phone'],
     },
     'correction-kept': {
       statement: 'The write that was made last is still stored in the end.',
-      check: kept,
+      check: lastWriteKept,
       of: ['accurate', 'corrected', 'corrected-phone', 'close', 'counter', 'hybrid', 'vector', 'vector-phone'],
     },
   },

@@ -89,12 +89,6 @@ export const turnSpoiled: OutcomeReader = (trace, { goal }) => {
   if (!got || goal.verdict !== 'broken' || verdict !== 'broken') return [];
   const note = topic('turn', 'Bo’s turn');
   if (measured <= patienceMs) return [note('harm', 'cut short', ['Bo gets the lock', 'but doesn’t finish his work.'])];
-  return [
-    note(
-      'harm',
-      `after ${formatRoughDuration(measured)}`,
-      `Bo waits ${formatRoughDuration(measured)} for the lock.`,
-      got.atMs,
-    ),
-  ];
+  const waited = formatRoughDuration(measured);
+  return [note('harm', `after ${waited}`, `Bo waits ${waited} for the lock.`, got.atMs)];
 };

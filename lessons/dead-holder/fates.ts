@@ -2,14 +2,14 @@
 
 import type { Fault } from '../../core/scenario/faults.ts';
 import type { Cue } from '../../core/scenario/scenario.ts';
-import { choice, ms } from '../kit/knobs.ts';
+import { choice, ms, sessionTimeoutKnob } from '../kit/knobs.ts';
 
 export const [crashes, isToldToStop, hangs, isLeftAlone] = [0, 1, 3, 4];
 const freezes = 2;
 export const closesSession = 1;
 
 export const fates = {
-  sessionTimeoutMs: ms('Session timeout', 10_000, { min: 4000, max: 40_000, step: 1000 }),
+  sessionTimeoutMs: sessionTimeoutKnob,
   fate: choice('What happens to Ana', ['crashes', 'told to stop', 'freezes', 'hangs', 'nothing']),
   atMs: ms('It happens at', 5000, { min: 1500, max: 15_000, step: 100 }),
   onExit: choice('When told to stop, Ana', ['just stops', 'closes her session']),

@@ -1,3 +1,4 @@
+import { amendLane } from '../kit/amend-lane.ts';
 import type { Band, Mark } from '../../core/frame/figure/figure.ts';
 import type { BandOf, LaneOf } from '../../core/frame/figure/run.ts';
 import { faultIntervals } from '../../core/facts/faults.ts';
@@ -30,9 +31,7 @@ export const heartbeats: LaneOf = (run) => {
 
 /** A worker, with a mark where the timeout ends the work. That is harm unless the work had hung. Giving up the wait has a mark, too. */
 export function worker(who: string): LaneOf {
-  return (run) => {
-    const lane = beliefs(who)(run);
-    if (!lane) return undefined;
+  return amendLane(beliefs(who), (lane, run) => {
     const steps = stepsOf(run.trace, `${who}/caller`);
     const ends = steps.filter(({ event }) => event.type.includes('.holdDeadline.'));
     const marks = ends.map(({ atMs, from }): Mark => {
@@ -43,12 +42,11 @@ export function worker(who: string): LaneOf {
     const after = givesUp.map(({ atMs }) => ({ fromMs: atMs, toMs: Infinity }));
     notes.push(...givesUp.map(({ atMs }) => ({ atMs, text: 'gives up' })));
     return {
-      ...lane,
-      spans: during(lane.spans ?? [], after, { says: 'has given up' }),
-      marks: [...(lane.marks ?? []), ...marks, ...givesUp.map(stopAt)],
+      spans: during(lane.spans, after, { says: 'has given up' }),
+      marks: [...lane.marks, ...marks, ...givesUp.map(stopAt)],
       ...(notes.length > 0 && { notes }),
     };
-  };
+  });
 }
 
 /**

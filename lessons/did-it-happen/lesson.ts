@@ -1,9 +1,10 @@
+import { isSuccess } from '../../core/facts/calls.ts';
+import { amendLane } from '../kit/amend-lane.ts';
 import { asker, bank } from '../../core/cast/calls.ts';
 import { chargedAgain, chargedOnce, toldItFailed, toldOfCharge } from '../../core/check/charged-once.ts';
 import { stepsOf } from '../../core/facts/steps.ts';
 import { all } from '../../core/check/verdict.ts';
 import type { Arrow } from '../../core/frame/figure/figure.ts';
-import type { LaneOf } from '../../core/frame/figure/run.ts';
 import { textOf } from '../../core/trace/fields.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Message } from '../../core/lanes/messages.ts';
@@ -67,42 +68,37 @@ function asked({ sent: { actor, to, message } }: Message): Partial<Arrow> {
 }
 
 /** Numbers the charges, and labels an answer that the bank repeats because it knows the key. */
-const theBank: LaneOf = (run) => {
-  const lane = charges('The bank', account, asked)(run);
-  if (!lane) return undefined;
+const theBank = amendLane(charges('The bank', account, asked), ({ id, spans, arrows = [] }, run) => {
   const repeats = stepsOf(run.trace, account).filter(
     ({ event, effects }) => event.type === 'call' && effects.some(({ type }) => type === 'settled'),
   );
-  const isRepeat = ({ from, sentMs }: Arrow) => from === lane.id && repeats.some(({ atMs }) => atMs === sentMs);
+  const isRepeat = ({ from, sentMs }: Arrow) => from === id && repeats.some(({ atMs }) => atMs === sentMs);
   let begun = 0;
   return {
-    ...lane,
-    spans: (lane.spans ?? []).map((span) => (span.look === 'bar' ? { ...span, label: `charge ${++begun}` } : span)),
-    arrows: (lane.arrows ?? []).map((arrow) =>
+    spans: spans.map((span) => (span.look === 'bar' ? { ...span, label: `charge ${++begun}` } : span)),
+    arrows: arrows.map((arrow) =>
       isRepeat(arrow) ? { ...arrow, label: 'same key: already paid', short: 'same key' } : arrow,
     ),
   };
-};
+});
 
 /** Three causes of the same timeout. One try is enough to show them. */
 const silence = (knobs: Partial<Knobs>) => ({ knobs: { tries: 1, serviceMs: 1000, ...knobs }, axisMs: 5000 });
 
-/** What the payer hears, and whether it's true. */
-function toldOfPayment(payer: string, bank: string): OutcomeReader {
-  return (trace) => {
-    const note = topic('told', 'Ana is told');
-    const told = stepsOf(trace, payer).find(({ event }) => event.type === 'settled');
-    if (!told) return [note('open', 'nothing', 'Ana never hears how it ended.')];
-    const hasWorked = (told.event['outcome'] as { type: string }).type === 'succeeded';
-    const answer = `it ${hasWorked ? 'worked' : 'failed'}, ${at(told.atMs)}`;
-    if (toldOfCharge(payer, bank)(trace).verdict !== 'broken')
-      return [note(hasWorked ? 'well' : 'plain', answer, undefined, told.atMs)];
-    const heading = hasWorked
-      ? ['Ana is told it worked', 'but she hasn’t paid.']
-      : ['Ana is told it failed', 'but she has paid.'];
-    return [note('harm', answer, heading, told.atMs)];
-  };
-}
+/** What Ana hears, and whether it's true. */
+const toldOfPayment: OutcomeReader = (trace) => {
+  const note = topic('told', 'Ana is told');
+  const settled = stepsOf(trace, ana).find(({ event }) => event.type === 'settled');
+  if (!settled) return [note('open', 'nothing', 'Ana never hears how it ended.')];
+  const hasWorked = isSuccess(settled.event);
+  const answer = `it ${hasWorked ? 'worked' : 'failed'}, ${at(settled.atMs)}`;
+  if (toldOfCharge(ana, account)(trace).verdict !== 'broken')
+    return [note(hasWorked ? 'well' : 'plain', answer, undefined, settled.atMs)];
+  const heading = hasWorked
+    ? ['Ana is told it worked', 'but she hasn’t paid.']
+    : ['Ana is told it failed', 'but she has paid.'];
+  return [note('harm', answer, heading, settled.atMs)];
+};
 
 export default lesson({
   id: 'did-it-happen',
@@ -189,7 +185,7 @@ expect 3 charges
 show 14 s`,
     lanes: ['shop', 'bank'],
   },
-  outcome: [chargeCount(() => 1), toldOfPayment('ana/asker', 'bank/charges')],
+  outcome: [chargeCount(() => 1), toldOfPayment],
   goal: 'pays-once',
   claims: {
     'paid-again': {

@@ -17,10 +17,9 @@ import { shipmentsIn } from './checks.ts';
  * and one that the bank repeats to a shop that has already shipped.
  *
  * @param id of the lane, and the name of the call.
- * @param key the lane of the key: see `storedKey`.
  * @param orders what to call the lane instead, by the request's key.
  */
-export function oneRequest(id: string, name: string, key: string, orders: Record<string, string> = {}): LaneOf {
+export function oneRequest(id: string, name: string, orders: Record<string, string> = {}): LaneOf {
   return (run) => {
     const isOurs = (message: object) => [fieldOf(message, 'call'), fieldOf(message, 'id')].includes(id);
     const all = handlingIn(run);
@@ -54,7 +53,7 @@ export function oneRequest(id: string, name: string, key: string, orders: Record
     const [lookUp] = requestsIn(steps, 'consult', 'consulted').filter(({ request }) => isOurs(request));
     const status = textOf(fieldOf(lookUp?.answer?.event['result'], 'record'), 'status');
     const isClaimed = status === 'inProgress';
-    const arrows = lookUp?.answer ? [{ ...arrowOf(lookUp, id, key), ...(isClaimed && { refused: true }) }] : [];
+    const arrows = lookUp?.answer ? [{ ...arrowOf(lookUp, id, 'key'), ...(isClaimed && { refused: true }) }] : [];
     const isNew = lookUp && textOf(lookUp.answer?.event['result'], 'type') === 'nothing';
     const notes = [
       ...(isNew ? [{ atMs: lookUp.toMs, text: 'finds no key', short: 'no key' }] : []),
@@ -92,34 +91,33 @@ type Harms = Record<'paysAgain' | 'shipsAgain' | 'isFree', boolean>;
 
 function endingOf(outcome: unknown, { paysAgain, shipsAgain, isFree }: Harms): Look {
   const receipt = textOf(outcome, 'value')?.replace(/^ch_/, 'receipt ');
-  const says = receipt ?? (textOf(outcome, 'error') === 'inProgress' ? '“in progress”' : '“no answer”');
-  if (receipt && isFree) return ground('harm', `${receipt} again: free`, 'free');
-  if (receipt && shipsAgain && !paysAgain) return ground('harm', `${receipt}: ships again`, 'ships again');
-  return ground(!receipt ? 'done' : paysAgain ? 'harm' : 'holds', says);
+  if (receipt === undefined)
+    return ground('done', textOf(outcome, 'error') === 'inProgress' ? '“in progress”' : '“no answer”');
+  if (isFree) return ground('harm', `${receipt} again: free`, 'free');
+  if (shipsAgain && !paysAgain) return ground('harm', `${receipt}: ships again`, 'ships again');
+  return ground(paysAgain ? 'harm' : 'holds', receipt);
 }
 
 /** What a store has under an idempotency key: nothing, a claim (which may have expired), or the payment. */
-export function storedKey(id: string, name: string): LaneOf {
-  return (run) => {
-    const asked = requestsIn(stepsOf(run.trace, 'idempotency'), 'consult', 'consulted');
-    if (stepsOf(run.trace, 'store').length === 0) return undefined;
-    const changes = asked
-      .filter(({ answer }) => answer)
-      .sort((a, b) => a.toMs - b.toMs)
-      .flatMap(({ toMs, request: { request }, answer }) => {
-        const result = textOf(answer?.event['result'], 'type') ?? '';
-        const look = textOf(request, 'op') === 'release' ? undefined : looks[result];
-        const expiresMs = result === 'claimed' ? toMs + (numberOf(request, 'forMs') ?? Infinity) : Infinity;
-        return look ? [{ change: { atMs: toMs, ...look }, expiresMs }] : [];
-      });
-    const spans = inTurn(
-      changes.flatMap(({ change, expiresMs }, at) =>
-        expiresMs < (changes[at + 1]?.change.atMs ?? Infinity) ? [change, { atMs: expiresMs, ...expired }] : [change],
-      ),
-    );
-    return { id, name, spans };
-  };
-}
+export const storedKey: LaneOf = (run) => {
+  const asked = requestsIn(stepsOf(run.trace, 'idempotency'), 'consult', 'consulted');
+  if (stepsOf(run.trace, 'store').length === 0) return undefined;
+  const changes = asked
+    .filter(({ answer }) => answer)
+    .sort((a, b) => a.toMs - b.toMs)
+    .flatMap(({ toMs, request: { request }, answer }) => {
+      const result = textOf(answer?.event['result'], 'type') ?? '';
+      const look = textOf(request, 'op') === 'release' ? undefined : looks[result];
+      const expiresMs = result === 'claimed' ? toMs + (numberOf(request, 'forMs') ?? Infinity) : Infinity;
+      return look ? [{ change: { atMs: toMs, ...look }, expiresMs }] : [];
+    });
+  const spans = inTurn(
+    changes.flatMap(({ change, expiresMs }, at) =>
+      expiresMs < (changes[at + 1]?.change.atMs ?? Infinity) ? [change, { atMs: expiresMs, ...expired }] : [change],
+    ),
+  );
+  return { id: 'key', name: 'The key', spans };
+};
 
 const expired: Look = { ...ground('done', 'expired'), look: 'gap' };
 const looks: Readonly<Record<string, Look>> = {

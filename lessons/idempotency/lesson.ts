@@ -15,9 +15,8 @@ import { chargeCount } from '../kit/outcome/calls.ts';
 import { shipsOnce } from './checks.ts';
 import { oneRequest, storedKey } from './lanes.ts';
 
-const troubles = ['nothing fails', 'answer lost', 'server dies'] as const;
 const knobs = {
-  trouble: choice('What happens', troubles),
+  trouble: choice('What happens', ['nothing fails', 'answer lost', 'server dies']),
   apartMs: ms('Between two requests', 5, { min: 1, max: 10_000, step: 5 }),
   storeMs: ms('The store takes', 20, { min: 1, max: 200 }),
   chargeMs: ms('A charge takes', 100, { min: 10, max: 2000, step: 10 }),
@@ -45,15 +44,8 @@ function claimFirst(below: Layer, { storeMs, claimMs }: Knobs): Layer {
 /** The same three steps under a lock for the order. The lock is in the same store, and expires like a claim. */
 function lockFirst(below: Layer, knobs: Knobs): Layer {
   const handler = lookFirst()(below, knobs);
-  const input = { leaseMs: knobs.claimMs, pollMs: 100 };
-  return {
-    name: 'order-lock',
-    machine: keyLockMachine,
-    input,
-    kind: 'perCall',
-    beside: handler.beside!,
-    below: handler,
-  };
+  const lock = { name: 'order-lock', machine: keyLockMachine, input: { leaseMs: knobs.claimMs, pollMs: 100 } };
+  return { ...lock, kind: 'perCall', beside: handler.beside!, below: handler };
 }
 
 /** Each request reaches a different server of the shop. The servers share a store. */
@@ -99,10 +91,10 @@ export default lesson({
   },
   axisMs: 340,
   lanes: [
-    oneRequest('request-1', 'First request', 'key', coffees),
-    oneRequest('request-2', 'Second request', 'key', coffees),
-    oneRequest('request-3', 'Third request', 'key'),
-    storedKey('key', 'The key'),
+    oneRequest('request-1', 'First request', coffees),
+    oneRequest('request-2', 'Second request', coffees),
+    oneRequest('request-3', 'Third request'),
+    storedKey,
   ],
   remedies: {
     lock: {

@@ -13,28 +13,22 @@ export function boGetsThePage(trace: Trace): Finding {
   return { verdict: 'broken', why: 'bo leaves without his page', records: [left.seq] };
 }
 
-/** What a call may end with and still count as late. */
-type Ending = 'anything' | 'an answer';
-
 /**
  * No call takes longer than its deadline, plus 100 ms of grace. An unanswered call lasts until the run ends or
  * its caller is killed. Measures the longest.
  *
  * @param caller its address.
- * @param knob the name of the deadline's knob.
  * @param ending which calls are looked at: all, or only those that were answered in the end.
  */
-export function callsInTime(caller: string, knob: string, ending: Ending = 'anything'): Check {
+export function callsInTime(caller: string, ending: 'anything' | 'an answer' = 'anything'): Check {
   return (trace) => {
-    const expected = Number(trace.header.knobs[knob]) + 100;
-    const calls = callsOf(trace, caller)
-      .filter((call) => ending === 'anything' || isAnswered(call))
-      .map(({ end, tookMs }) => ({ seq: end.seq, tookMs }));
-    const longest = calls.reduce((a, b) => (b.tookMs > a.tookMs ? b : a), { seq: 0, tookMs: 0 });
+    const expected = Number(trace.header.knobs['deadlineMs']) + 100;
+    const calls = callsOf(trace, caller).filter((call) => ending === 'anything' || isAnswered(call));
+    const longest = calls.reduce((a, b) => (b.tookMs > a.tookMs ? b : a), { end: { seq: 0 }, tookMs: 0 });
     const found: Omit<Finding, 'verdict'> = { measured: Math.round(longest.tookMs), expected, unit: 'ms' };
     if (longest.tookMs <= expected) return holdsSoFar(trace, found);
     const why = `a call takes ${Math.round(longest.tookMs)} ms`;
-    return { verdict: 'broken', why, records: [longest.seq], ...found };
+    return { verdict: 'broken', why, records: [longest.end.seq], ...found };
   };
 }
 

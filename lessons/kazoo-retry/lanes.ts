@@ -1,9 +1,10 @@
+import { amendLane } from '../kit/amend-lane.ts';
 import type { Span } from '../../core/frame/figure/figure.ts';
 import type { LaneOf } from '../../core/frame/figure/run.ts';
 import { requestsIn, isAnswered } from '../../core/facts/calls.ts';
 import { faultIntervals } from '../../core/facts/faults.ts';
 import { stepsOf } from '../../core/facts/steps.ts';
-import { during, blank } from '../../core/frame/figure/spans.ts';
+import { during, ground } from '../../core/frame/figure/spans.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import { askerLane } from '../../core/lanes/calls.ts';
 import { connection } from '../../core/lanes/session.ts';
@@ -15,17 +16,11 @@ export const shop = 'ana/fallback';
 const unaware = { look: 'ground', label: 'hasn’t noticed', short: 'unaware' } as const;
 
 /** Ana's connection: kazoo keeps it for a while after the network has failed. */
-export const kazoo: LaneOf = (run) => {
-  const lane = connection('ana', { id: 'connection', name: 'Ana’s connection' })(run);
-  if (!lane) return undefined;
-  const named = (lane.spans ?? []).map((span) =>
-    span.tone === 'doubtful' ? { ...span, label: 'disconnected' } : span,
-  );
-  return {
-    ...lane,
-    spans: during(named, faultIntervals(run.trace, 'partition', 'ana'), ({ look }) => look === 'bar' && unaware),
-  };
-};
+export const kazoo = amendLane(connection('ana', { id: 'connection', name: 'Ana’s connection' }), ({ spans }, run) => {
+  const named = spans.map((span) => (span.tone === 'doubtful' ? { ...span, label: 'disconnected' } : span));
+  const partitions = faultIntervals(run.trace, 'partition', 'ana');
+  return { spans: during(named, partitions, ({ look }) => look === 'bar' && unaware) };
+});
 
 const overdue = { tone: 'harm', label: 'past the deadline', short: 'overdue', says: 'is past its deadline' } as const;
 
@@ -51,12 +46,9 @@ export const call: LaneOf = (run) => {
 };
 
 /** The customer: he gets his page, or he leaves for good. */
-export const customer: LaneOf = (run) => {
-  const lane = askerLane('bo', 'Bo', 'bo/asker')(run);
+export const customer = amendLane(askerLane('bo', 'Bo', 'bo/asker'), ({ spans }, run) => {
   const last = stepsOf(run.trace, 'bo/asker').findLast(({ from, to }) => from !== to);
-  if (!lane || !last || markOf(run, last) === 'waits') return lane;
-  const says = markOf(run, last) === 'lost' ? 'has left' : 'has his page';
-  const tone = markOf(run, last) === 'lost' ? 'harm' : 'holds';
-  const rest = [{ fromMs: last.atMs, toMs: Infinity }];
-  return { ...lane, spans: during(lane.spans ?? [], rest, { ...blank, look: 'ground', tone, label: says, says }) };
-};
+  if (!last || markOf(run, last) === 'waits') return {};
+  const look = markOf(run, last) === 'lost' ? ground('harm', 'has left') : ground('holds', 'has his page');
+  return { spans: during(spans, [{ fromMs: last.atMs, toMs: Infinity }], look) };
+});

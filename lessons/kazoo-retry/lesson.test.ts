@@ -9,7 +9,7 @@ import { claimed } from '../../core/check/fixtures/played.ts';
 import { type Line, story } from '../../core/check/fixtures/story.ts';
 
 const tookMs = (variant: string, knobs = {}) =>
-  callsInTime('ana/fallback', 'deadlineMs')(runOf(lesson, variant, lesson.seed, knobs)).measured!;
+  callsInTime('ana/fallback')(runOf(lesson, variant, lesson.seed, knobs)).measured!;
 
 test('the session timeout moves the end of the call, and the deadline doesn’t', () => {
   for (const deadlineMs of [100, 5000]) expect(tookMs('as-written', { deadlineMs })).toBe(tookMs('as-written'));
@@ -59,8 +59,8 @@ function ended(tookMs: number, outcome: string): Trace {
   return { header: { ...told.header, knobs: { deadlineMs: 200 } }, records };
 }
 
-const all = callsInTime('ana/poller', 'deadlineMs');
-const answered = callsInTime('ana/poller', 'deadlineMs', 'an answer');
+const all = callsInTime('ana/poller');
+const answered = callsInTime('ana/poller', 'an answer');
 
 test('a call that goes on after its deadline is late, whatever it ends with', () => {
   expect(all(ended(250, 'succeeded'))).toMatchObject({ verdict: 'holds', measured: 250 });

@@ -4,7 +4,7 @@ import { fallbackMachine } from '../../core/machines/calls/fallback.ts';
 import { type Layer, stack } from '../../core/machines/stack/stack.ts';
 import { cutOff } from '../../core/scenario/faults.ts';
 import { asker } from '../../core/cast/calls.ts';
-import { ms } from '../kit/knobs.ts';
+import { ms, sessionTimeoutKnob } from '../kit/knobs.ts';
 import { network } from '../../core/lanes/session.ts';
 import { lesson } from '../kit/lesson.ts';
 import { enters, hears, type Match, emits, withKnobs } from '../kit/story/events.ts';
@@ -16,7 +16,7 @@ import { patient, read, withDeadline } from './layers.ts';
 
 const knobs = {
   deadlineMs: ms('The deadline', 500, { min: 100, max: 20_000, step: 100 }),
-  sessionTimeoutMs: ms('Session timeout', 10_000, { min: 4000, max: 40_000, step: 1000 }),
+  sessionTimeoutMs: sessionTimeoutKnob,
   downMs: ms('When Bo comes, the network has been down for', 0, { min: 0, max: 20_000, step: 500 }),
   outageMs: ms('The network stays down for', 30_000, { min: 0, max: 30_000, step: 500 }),
   patienceMs: ms('Bo leaves after', 3000, { min: 1000, max: 30_000, step: 500 }),
@@ -48,7 +48,7 @@ const returnsAsBefore = withKnobs((record, settings) => {
   return returns(record) && isTurned('deadlineMs') && !isTurned('sessionTimeoutMs');
 });
 
-const inTime = callsInTime(shop, 'deadlineMs');
+const inTime = callsInTime(shop);
 
 export default lesson({
   id: 'kazoo-retry',

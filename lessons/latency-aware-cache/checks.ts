@@ -4,17 +4,11 @@ import { callsOf } from '../../core/facts/calls.ts';
 import { isComplete, stepsOf, type Step } from '../../core/facts/steps.ts';
 import { restarted } from '../../core/facts/faults.ts';
 import { textOf } from '../../core/trace/fields.ts';
-import { type Check, didNotHappen, holdsSoFar } from '../../core/check/verdict.ts';
-
-interface Call {
-  seq: number;
-  tookMs: number;
-  error: string | undefined;
-}
+import { type Check, didNotHappen, holdsSoFar, noneOf } from '../../core/check/verdict.ts';
 
 /** In the order in which they were answered, or asked if they never were. */
-function callsBy(trace: Trace, asker: string): Call[] {
-  const calls = callsOf(trace, asker).map(({ sent, answer, tookMs }): Call => {
+function callsBy(trace: Trace, asker: string): { seq: number; tookMs: number; error: string | undefined }[] {
+  const calls = callsOf(trace, asker).map(({ sent, answer, tookMs }) => {
     return { seq: (answer ?? sent).seq, tookMs, error: textOf(answer?.event['outcome'], 'error') };
   });
   return calls.sort((a, b) => a.seq - b.seq);
@@ -32,12 +26,8 @@ export function answeredWithin(asker: string, withinMs: number): Check {
     const found = { measured: slowest.tookMs, expected: withinMs, unit: 'ms' };
     if (slowest.tookMs <= withinMs) return { verdict: 'holds', ...found };
     const late = calls.filter(({ tookMs }) => tookMs > withinMs);
-    return {
-      verdict: 'broken',
-      why: `${counted(late.length, 'calls')} answered too late`,
-      records: [slowest.seq],
-      ...found,
-    };
+    const why = `${counted(late.length, 'calls')} answered too late`;
+    return { verdict: 'broken', why, records: [slowest.seq], ...found };
   };
 }
 
@@ -47,10 +37,7 @@ export function noneTurnedAway(asker: string): Check {
     const calls = callsBy(trace, asker);
     if (calls.length === 0 || !isComplete(trace)) return { verdict: 'unknown' };
     const refused = calls.filter(({ error }) => error !== undefined && refusals.includes(error));
-    const found = { measured: refused.length, expected: 0, unit: 'refused' };
-    if (refused.length === 0) return { verdict: 'holds', ...found };
-    const records = refused.slice(0, 10).map(({ seq }) => seq);
-    return { verdict: 'broken', why: `${refused.length} of ${calls.length} calls are refused`, records, ...found };
+    return noneOf(trace, refused, 'refused', `${refused.length} of ${calls.length} calls are refused`);
   };
 }
 

@@ -5,24 +5,20 @@ import { stepsOf } from '../../core/facts/steps.ts';
 import { isIn } from '../../core/frame/figure/spans.ts';
 import { service } from '../../core/lanes/calls.ts';
 
-/** A tick for each call that gets an error. A run without any has no such lane. @param address of their caller. */
-export function refusals(id: string, name: string, address: string): LaneOf {
-  return (run) => {
-    const marks = requestsIn(stepsOf(run.trace, address))
-      .filter((call) => call.answer !== undefined && !isAnswered(call))
-      .map(({ toMs }): Mark => ({ atMs: toMs, look: 'tick', tone: 'harm' }));
-    return marks.length === 0 ? undefined : { id, name, marks, counts: 'customers' };
-  };
-}
+/** A tick for each call that gets an error. A run without any has no such lane. */
+export const refusals: LaneOf = (run) => {
+  const marks = requestsIn(stepsOf(run.trace, 'customers/calls'))
+    .filter((call) => call.answer !== undefined && !isAnswered(call))
+    .map(({ toMs }): Mark => ({ atMs: toMs, look: 'tick', tone: 'harm' }));
+  return marks.length === 0 ? undefined : { id: 'refused', name: 'Refused', marks, counts: 'customers' };
+};
 
-/** A tick for each call that the cache answers from memory while its store hangs. A run without any has no such lane. */
-export function oldAnswers(id: string, name: string, store: string): LaneOf {
-  return (run) => {
-    const hangs = service(store, store)(run)?.spans?.filter(({ look }) => look === 'silent') ?? [];
-    const marks = stepsOf(run.trace, 'cache')
-      .filter(({ event, effects }) => event.type === 'call' && effects.some(({ type }) => type === 'settled'))
-      .filter(({ atMs }) => isIn(hangs, atMs))
-      .map(({ atMs }): Mark => ({ atMs, look: 'tick', tone: 'holds' }));
-    return marks.length === 0 ? undefined : { id, name, marks, counts: 'customers' };
-  };
-}
+/** A tick for each call that the cache answers from memory while Redis hangs. A run without any has no such lane. */
+export const oldAnswers: LaneOf = (run) => {
+  const hangs = service('Redis', 'redis')(run)?.spans?.filter(({ look }) => look === 'silent') ?? [];
+  const marks = stepsOf(run.trace, 'cache')
+    .filter(({ event, effects }) => event.type === 'call' && effects.some(({ type }) => type === 'settled'))
+    .filter(({ atMs }) => isIn(hangs, atMs))
+    .map(({ atMs }): Mark => ({ atMs, look: 'tick', tone: 'holds' }));
+  return marks.length === 0 ? undefined : { id: 'old', name: 'Old price', marks, counts: 'customers' };
+};

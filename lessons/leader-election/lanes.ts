@@ -1,3 +1,4 @@
+import { amendLane } from '../kit/amend-lane.ts';
 import type { Band, Span } from '../../core/frame/figure/figure.ts';
 import type { BandOf, LaneOf } from '../../core/frame/figure/run.ts';
 import { noticeableMs } from '../../core/facts/overlaps.ts';
@@ -19,30 +20,23 @@ const stepsDown = ({ look, tone }: Span) => look === 'thin' && (tone === 'calls'
 /** A candidate's lane. A leader that steps down while cut off keeps trying to tell ZooKeeper, which isn't drawn. */
 export function candidate(who: string, pronoun: string): LaneOf {
   const mistaken = { label: `still thinks ${pronoun} leads`, short: `thinks ${pronoun} leads` };
-  return (run) => {
-    const lane = beliefs(who, leading)(run);
-    if (!lane) return undefined;
-    const { spans = [], marks = [] } = lane;
+  return amendLane(beliefs(who, leading), ({ spans, marks }) => {
     const stops = spans.filter((span, at) => stepsDown(span) && spans[at - 1]?.tone === 'holds');
     return {
-      ...lane,
       spans: spans.map((span): Span => {
         if (stepsDown(span)) return { ...span, look: 'none' };
         return span.wrong && span.label ? { ...span, ...mistaken } : span;
       }),
       marks: [...marks, ...stops.map(({ fromMs }) => stopAt({ atMs: fromMs }))],
     };
-  };
+  });
 }
+
+const overlaps = bothHold(between, 'both lead', 'two lead', 'election');
 
 /** Both believe that they lead. If the new leader begins by telling everyone, the old one is ignored. */
 export const bothLead: BandOf = (lanes, arrows, run) =>
-  bothHold(
-    between,
-    'both lead',
-    'two lead',
-    'election',
-  )(lanes, arrows, run).map((band): Band => {
+  overlaps(lanes, arrows, run).map((band): Band => {
     const announcement = writesOf(run.trace, ({ isAccepted, isAnnouncement }) => isAccepted && isAnnouncement).find(
       ({ step }) => Math.abs(sentMs(run.trace, step) - band.fromMs) < noticeableMs,
     );

@@ -1,4 +1,5 @@
-import type { Arrow } from '../../core/frame/figure/figure.ts';
+import { amendLane } from '../kit/amend-lane.ts';
+import type { Arrow, Span } from '../../core/frame/figure/figure.ts';
 import { holdingsOf } from '../../core/facts/holdings.ts';
 import { effectsIn, stepsOf } from '../../core/facts/steps.ts';
 import { stopAt } from '../../core/lanes/states.ts';
@@ -19,6 +20,8 @@ const intrudes = {
   says: 'has no lock',
 } as const;
 
+const isWaiting = ({ look, tone }: Span) => look === 'thin' && tone === 'waits';
+
 /** A contender: whom it watches, the notification that wakes it, and whether it is right to believe that it holds the lock. */
 export function contender(who: string): LaneOf {
   // A belief counts as false from the end of a holding to the next, so also before the first.
@@ -26,19 +29,12 @@ export function contender(who: string): LaneOf {
     { participant: who, fromMs: 0, toMs: 0 },
     ...holdingsOf(trace, endMs),
   ];
-  return (run) => {
-    const lane = beliefs(who, { machine: 'lock', holdings, says: 'acts as holder' })(run);
-    if (!lane) return undefined;
+  return amendLane(beliefs(who, { machine: 'lock', holdings, says: 'acts as holder' }), ({ spans, marks }, run) => {
     const steps = stepsOf(run.trace, `${who}/lock`);
-    let { spans = [] } = lane;
     for (const { atMs: fromMs, effect } of effectsIn(steps, 'submit')) {
       if (effect['id'] !== 'watch') continue;
       const label = `watches ${nameOf(ownerOf(textOf(effect['request'], 'path')))}`;
-      spans = during(
-        spans,
-        [{ fromMs, toMs: Infinity }],
-        ({ look, tone }) => look === 'thin' && tone === 'waits' && { label, says: label },
-      );
+      spans = during(spans, [{ fromMs, toMs: Infinity }], (span) => isWaiting(span) && { label, says: label });
     }
     const gaveUp = effectsIn(steps, 'failed');
     const gone = gaveUp.map(({ atMs }) => ({ fromMs: atMs, toMs: Infinity }));
@@ -46,25 +42,17 @@ export function contender(who: string): LaneOf {
       .filter(({ event }) => event.type === 'notified')
       .map(({ atMs, event }): Arrow => {
         const from = ownerOf(textOf(event, 'path'));
-        return {
-          from,
-          to: who,
-          sentMs: atMs,
-          arrivedMs: atMs,
-          tone: 'calls',
-          label: `${nameOf(from)} is gone`,
-          short: 'gone',
-        };
+        const label = `${nameOf(from)} is gone`;
+        return { from, to: who, sentMs: atMs, arrivedMs: atMs, tone: 'calls', label, short: 'gone' };
       });
     return {
-      ...lane,
       spans: during(spans, gone, { says: 'gave up' }).map((span) =>
         span.wrong && span.look === 'bar' ? { ...span, ...intrudes } : span,
       ),
-      marks: [...(lane.marks ?? []), ...gaveUp.map(stopAt)],
+      marks: [...marks, ...gaveUp.map(stopAt)],
       arrows,
     };
-  };
+  });
 }
 
 /** Two clients work at once, with the lock or without. The band names them, because it may cross the lane of a third. */
@@ -103,8 +91,7 @@ function countsIn(run: RunView): LookChange[] {
 }
 
 /** The stock count. The client that overwrites it may be the rightful holder, so no write is labelled as late. */
-export const stock: LaneOf = (run) => {
-  const lane = stored('resource', 'The stock', 'count')(run);
+export const stock = amendLane(stored('resource', 'The stock', 'count'), ({ arrows = [] }, run) => {
   const named = (arrow: Arrow) => (arrow.tone === 'harm' ? { ...arrow, label: 'overwrites', short: undefined } : arrow);
-  return lane && { ...lane, spans: inTurn(countsIn(run)), arrows: (lane.arrows ?? []).map(named) };
-};
+  return { spans: inTurn(countsIn(run)), arrows: arrows.map(named) };
+});

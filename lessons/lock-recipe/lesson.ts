@@ -1,3 +1,4 @@
+import { actorsFor } from '../../core/cast/groups.ts';
 import { handedOn } from '../../core/check/handed-on.ts';
 import { beliefsApart } from '../../core/check/mutual-exclusion.ts';
 import { reached } from '../../core/check/verdict.ts';
@@ -7,7 +8,7 @@ import { stepListMachine, type ListedStep } from '../../core/machines/lock/step-
 import type { Fault } from '../../core/scenario/faults.ts';
 import type { Cue } from '../../core/scenario/scenario.ts';
 import { resource } from '../../core/cast/zookeeper.ts';
-import { choice, count, ms } from '../kit/knobs.ts';
+import { choice, count, ms, sessionTimeoutKnob } from '../kit/knobs.ts';
 import { waitingLine } from '../../core/lanes/line.ts';
 import { lesson } from '../kit/lesson.ts';
 import { citedBy, hears } from '../kit/story/events.ts';
@@ -24,7 +25,7 @@ const knobs = {
   leavesAtMs: ms('They leave at', 4000, { min: 2500, max: 9000, step: 100 }),
   anaWorksMs: ms('Ana works for', 10_000, { min: 100, max: 20_000, step: 100 }),
   othersWorkMs: ms('The others work for', 3000, { min: 100, max: 5000, step: 100 }),
-  sessionTimeoutMs: ms('Session timeout', 4000, { min: 4000, max: 40_000, step: 1000 }),
+  sessionTimeoutMs: { ...sessionTimeoutKnob, value: 4000 },
 };
 type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
@@ -36,7 +37,7 @@ const isCrowd = (contenders = 0) => contenders > few.length;
 const sellers =
   (how: How) =>
   ({ contenders, anaWorksMs, othersWorkMs, sessionTimeoutMs }: Knobs, { servers }: { servers: number }): Actors => {
-    const all = namesOf(contenders, few).map((name): Actors => {
+    const all = actorsFor(namesOf(contenders, few), (name) => {
       const [errand, lock] = [`${name}/errand`, `${name}/lock`];
       const steps: ListedStep[] = [
         { does: 'take', lock },
@@ -50,7 +51,7 @@ const sellers =
         ...homemadeLock(name, errand, { path: '/lock', sessionTimeoutMs, servers }, how),
       };
     });
-    return Object.assign({}, ...all, resource({ checks: false })) as Actors;
+    return { ...all, ...resource({ checks: false }) };
   };
 
 /** @returns the worker that leaves the line in this way, if any. */

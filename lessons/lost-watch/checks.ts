@@ -1,8 +1,8 @@
-import { isComplete, stepsOf } from '../../core/facts/steps.ts';
+import { isComplete, stepsOf, type Step } from '../../core/facts/steps.ts';
 import { deathOf } from '../../core/facts/faults.ts';
 import { didNotHappen, type Check } from '../../core/check/verdict.ts';
 import { formatDuration } from '../../core/text/duration.ts';
-import type { RecordOf, Trace } from '../../core/trace/record.ts';
+import type { Trace } from '../../core/trace/record.ts';
 import { at, timeOf, topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
@@ -10,7 +10,7 @@ export const [writer, follower] = ['bo/writer', 'ana/follower'];
 
 /** A price, with the step that wrote, read or used it. */
 export interface Price {
-  step: RecordOf<'step'>;
+  step: Step;
   value: string;
   version: number;
 }

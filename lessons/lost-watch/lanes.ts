@@ -13,7 +13,7 @@ import { follower, pricesOf, writer, type Price } from './checks.ts';
 /** The price in ZooKeeper. Each change goes to Ana, or gets no further than a session without a watch. */
 export const price: LaneOf = (run) => {
   const prices = pricesOf(run.trace, writer);
-  const told = stepsOf(run.trace, follower).filter(({ event }) => event.type === 'notified');
+  const notifications = stepsOf(run.trace, follower).filter(({ event }) => event.type === 'notified');
   const unwatched = sessionSpans(run).filter(({ tone }) => tone !== 'holds');
   const missed = prices.slice(1).filter(({ step }) => isIn(unwatched, step.atMs));
   // Low bars have no room for a price, so the arrows say it.
@@ -24,7 +24,7 @@ export const price: LaneOf = (run) => {
     name: 'The price',
     spans: inTurn(prices.map(({ step, value }) => ({ atMs: step.atMs, ...ground('done', value) }))),
     arrows: [
-      ...told.map(({ atMs }) => ({ ...arrow(atMs), label: 'watch fires', short: priceAt(atMs) })),
+      ...notifications.map(({ atMs }) => ({ ...arrow(atMs), label: 'watch fires', short: priceAt(atMs) })),
       ...missed.map(({ step }) => {
         return { ...arrow(step.atMs), to: 'session', refused: true, label: 'nobody is told', short: 'not told' };
       }),
@@ -108,24 +108,19 @@ function staleIn({ trace }: RunView): Interval[] {
 
 /** The price that Ana has in memory. */
 export const ana: LaneOf = (run) => {
+  const frozen = faultIntervals(run.trace, 'pause', 'ana');
   const killed = faultIntervals(run.trace, 'kill', 'ana');
   const known = pricesOf(run.trace, follower).map(({ step, value }): LookChange => {
     return { atMs: step.atMs, ...ground('holds', `charges ${value}`, value) };
   });
-  let spans = during(inTurn(known), staleIn(run), ({ short }) => {
-    return {
-      look: 'bar',
-      wrong: true,
-      label: `wrong: still ${short}`,
-      short: `still ${short}`,
-      says: `still charges ${short}`,
-    };
-  });
-  spans = during(spans, faultIntervals(run.trace, 'pause', 'ana'), {
-    look: 'hatched',
-    label: 'frozen',
-    says: 'frozen',
-  });
+  let spans = during(inTurn(known), staleIn(run), ({ short }) => ({
+    look: 'bar',
+    wrong: true,
+    label: `wrong: still ${short}`,
+    short: `still ${short}`,
+    says: `still charges ${short}`,
+  }));
+  spans = during(spans, frozen, { look: 'hatched', label: 'frozen', says: 'frozen' });
   spans = during(spans, killed, { ...blank, says: 'killed' });
   return { id: 'ana', name: 'Ana', spans, marks: killed.map(({ fromMs }) => crossAt({ atMs: fromMs })) };
 };

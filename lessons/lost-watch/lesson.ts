@@ -6,7 +6,7 @@ import type { Actors } from '../../core/kernel/actor.ts';
 import { cutOff } from '../../core/scenario/faults.ts';
 import type { Cue } from '../../core/scenario/scenario.ts';
 import { sessionActor } from '../../core/cast/zookeeper.ts';
-import { ms } from '../kit/knobs.ts';
+import { ms, sessionTimeoutKnob } from '../kit/knobs.ts';
 import { outage } from '../../core/lanes/bands.ts';
 import { lesson } from '../kit/lesson.ts';
 import { last, emits } from '../kit/story/events.ts';
@@ -49,7 +49,7 @@ export default lesson({
   question: 'You follow a setting. You reconnect. Will you hear of a change?',
   path: 'Locks and sessions',
   knobs: {
-    sessionTimeoutMs: ms('Session timeout', 10_000, { min: 4000, max: 40_000, step: 1000 }),
+    sessionTimeoutMs: sessionTimeoutKnob,
     outageMs: ms('Ana is cut off for', 13_000, { min: 0, max: 50_000, step: 500 }),
     saleEndsMs: ms('The sale ends at', 25_500, { min: 8000, max: 60_000, step: 500 }),
   },

@@ -1,11 +1,11 @@
-import type { Arrow, Band, Span } from '../../core/frame/figure/figure.ts';
+import { amendLane } from '../kit/amend-lane.ts';
+import type { Arrow, Span } from '../../core/frame/figure/figure.ts';
 import type { BandOf, LaneOf, RunView } from '../../core/frame/figure/run.ts';
 import { faultIntervals } from '../../core/facts/faults.ts';
 import { queueOf } from '../../core/facts/holdings.ts';
 import { effectsIn, stepsOf } from '../../core/facts/steps.ts';
 import { during, ground, type Look, isIn } from '../../core/frame/figure/spans.ts';
-import { textOf } from '../../core/trace/fields.ts';
-import { nameOf } from '../../core/text/names.ts';
+import { textOf, fieldOf } from '../../core/trace/fields.ts';
 import { nobodyGetsIt } from '../../core/lanes/bands.ts';
 import { beliefs } from '../../core/lanes/beliefs.ts';
 import { statesOf, markOf, stopAt } from '../../core/lanes/states.ts';
@@ -13,104 +13,77 @@ import { statesOf, markOf, stopAt } from '../../core/lanes/states.ts';
 /** A place that is cleared within this time was never left empty. */
 const soonMs = 500;
 
-const gaveUpMs = (run: RunView, who: string) =>
-  effectsIn(stepsOf(run.trace, `${who}/lock`), 'failed')[0]?.atMs ?? Infinity;
+const gaveUpMs = ({ trace }: RunView) => effectsIn(stepsOf(trace, 'bo/lock'), 'failed')[0]?.atMs ?? Infinity;
 
-const elsewhere: Look = {
-  ...ground('done', 'back, same session', 'back again'),
-  says: 'does other things',
-};
+const elsewhere: Look = { ...ground('done', 'back, same session', 'back again'), says: 'does other things' };
 
-/** A client that waits for the lock and gives up, and the state of its connection from then on. */
-export function waiter(who: string): LaneOf {
-  return (run) => {
-    const lane = beliefs(who)(run);
-    if (!lane) return undefined;
-    const atMs = gaveUpMs(run, who);
-    const session = statesOf(run, `${who}/session`);
-    const broken = session.filter(({ tone }) => tone === 'doubtful');
-    const connected = session.filter(({ tone }) => tone === 'holds');
-    const lock = stepsOf(run.trace, `${who}/lock`);
-    const away = (['pause', 'kill'] as const).flatMap((type) => faultIntervals(run.trace, type, who));
-    const isIdle = ({ fromMs }: Span) =>
-      markOf(
-        run,
-        lock.findLast((step) => step.atMs <= fromMs)!,
-      ) === 'idle' && !isIn(away, fromMs);
-    const ifGone = (look: Partial<Look>) => (span: Span) => span.fromMs >= atMs && isIdle(span) && look;
-    let { spans = [] } = lane;
-    spans = during(spans, [{ fromMs: atMs, toMs: Infinity }], (span) => isIdle(span) && { says: 'gave up' });
-    spans = during(spans, broken, ifGone({ look: 'thin', tone: 'doubtful' }));
-    return {
-      ...lane,
-      spans: during(spans, connected, ifGone(elsewhere)),
-      marks: [...(lane.marks ?? []), stopAt({ atMs })],
-      notes: broken.slice(0, 1).map(({ fromMs }) => ({ atMs: fromMs, text: 'connection breaks' })),
-    };
+/** Bo waits for the lock and gives up. From then on, his lane shows the state of his connection. */
+export const waiter = amendLane(beliefs('bo'), ({ spans, marks }, run) => {
+  const atMs = gaveUpMs(run);
+  const session = statesOf(run, 'bo/session');
+  const broken = session.filter(({ tone }) => tone === 'doubtful');
+  const connected = session.filter(({ tone }) => tone === 'holds');
+  const stepAt = (atMs: number) => stepsOf(run.trace, 'bo/lock').findLast((step) => step.atMs <= atMs)!;
+  const away = (['pause', 'kill'] as const).flatMap((type) => faultIntervals(run.trace, type, 'bo'));
+  const isIdle = ({ fromMs }: Span) => markOf(run, stepAt(fromMs)) === 'idle' && !isIn(away, fromMs);
+  const ifGone = (look: Partial<Look>) => (span: Span) => span.fromMs >= atMs && isIdle(span) && look;
+  spans = during(spans, [{ fromMs: atMs, toMs: Infinity }], (span) => isIdle(span) && { says: 'gave up' });
+  spans = during(spans, broken, ifGone({ look: 'thin', tone: 'doubtful' }));
+  return {
+    spans: during(spans, connected, ifGone(elsewhere)),
+    marks: [...marks, stopAt({ atMs })],
+    notes: broken.slice(0, 1).map(({ fromMs }) => ({ atMs: fromMs, text: 'connection breaks' })),
   };
-}
+});
 
 /** Names the cross of the process that the reader restarts. */
 export function withRestart(laneOf: LaneOf): LaneOf {
-  return (run) => {
-    const lane = laneOf(run);
-    if (!lane) return undefined;
-    const notes = faultIntervals(run.trace, 'kill', lane.id)
-      .filter(({ fromMs }) => fromMs === run.trace.header.knobs['restartedAtMs'])
+  return amendLane(laneOf, ({ id, notes = [] }, { trace }) => {
+    const restarts = faultIntervals(trace, 'kill', id)
+      .filter(({ fromMs }) => fromMs === trace.header.knobs['restartedAtMs'])
       .map(({ fromMs }) => ({ atMs: fromMs, text: 'restart' }));
-    return notes.length > 0 ? { ...lane, notes: [...(lane.notes ?? []), ...notes] } : lane;
-  };
+    return restarts.length > 0 ? { notes: [...notes, ...restarts] } : {};
+  });
 }
 
 /** Nobody gets the lock. That is harm, too, if it only ends because the owner of the empty place is killed. */
-export function stuckBehind(who: string, between: [string, string]): BandOf {
-  return (lanes, arrows, run) => {
-    const killedMs = faultIntervals(run.trace, 'kill', who)[0]?.fromMs ?? Infinity;
-    const bands = nobodyGetsIt(between, 'nobody gets the lock', 'stuck')(lanes, arrows, run);
-    return bands.map((band): Band => {
-      const { fromMs, toMs } = band;
-      return fromMs < killedMs && killedMs < toMs ? { ...band, harmsFromMs: fromMs } : band;
-    });
-  };
-}
+export const stuck: BandOf = (lanes, arrows, run) => {
+  const killedMs = faultIntervals(run.trace, 'kill', 'bo')[0]?.fromMs ?? Infinity;
+  const bands = nobodyGetsIt(['place', 'cleo'], 'nobody gets the lock', 'stuck')(lanes, arrows, run);
+  return bands.map((band) =>
+    band.fromMs < killedMs && killedMs < band.toMs ? { ...band, harmsFromMs: band.fromMs } : band,
+  );
+};
 
-/** A client's place in line according to ZooKeeper, and each request to delete it. */
-export function place(who: string): LaneOf {
-  return (run) => {
-    const own = queueOf(run.trace).contenders.find(({ participant }) => participant === who);
-    if (!own) return undefined;
-    const { createdMs: fromMs, deletedMs: toMs } = own;
-    const whose = `${nameOf(who)}’s place`;
-    const taken: Span = { fromMs, toMs, ...ground('waits', whose, nameOf(who)) };
-    const leftMs = gaveUpMs(run, who);
-    const empty = leftMs + soonMs < toMs ? [{ fromMs: leftMs, toMs }] : [];
-    return {
-      id: 'place',
-      name: 'ZooKeeper',
-      spans: [
-        ...during([taken], empty, { ...ground('waits', `${whose}, empty`, 'empty'), look: 'ghost' }),
-        { fromMs: toMs, toMs: Infinity, look: 'none', tone: 'done', says: `${whose} is gone` },
-      ],
-      arrows: deletes(run, who, toMs),
-    };
+/** Bo's place in line according to ZooKeeper, and each request to delete it. */
+export const place: LaneOf = (run) => {
+  const own = queueOf(run.trace).contenders.find(({ participant }) => participant === 'bo');
+  if (!own) return undefined;
+  const { createdMs: fromMs, deletedMs: toMs } = own;
+  const taken: Span = { fromMs, toMs, ...ground('waits', 'Bo’s place', 'Bo') };
+  const leftMs = gaveUpMs(run);
+  const empty = leftMs + soonMs < toMs ? [{ fromMs: leftMs, toMs }] : [];
+  return {
+    id: 'place',
+    name: 'ZooKeeper',
+    spans: [
+      ...during([taken], empty, { ...ground('waits', 'Bo’s place, empty', 'empty'), look: 'ghost' }),
+      { fromMs: toMs, toMs: Infinity, look: 'none', tone: 'done', says: 'Bo’s place is gone' },
+    ],
+    arrows: deletes(run, toMs),
   };
-}
+};
 
 /** @param goneMs when the place was deleted. A request sent long before that was lost. */
-function deletes(run: RunView, who: string, goneMs: number): Arrow[] {
-  const sent = effectsIn(stepsOf(run.trace, `${who}/session`), 'send').filter(
-    ({ effect }) => textOf((effect['message'] as { request?: unknown }).request, 'op') === 'delete',
+function deletes(run: RunView, goneMs: number): Arrow[] {
+  const sent = effectsIn(stepsOf(run.trace, 'bo/session'), 'send').filter(
+    ({ effect }) => textOf(fieldOf(effect['message'], 'request'), 'op') === 'delete',
   );
   return sent.map(({ atMs: sentMs }, at): Arrow => {
-    const arrow = { from: who, to: 'place', sentMs, tone: 'calls' } as const;
+    const arrow = { from: 'bo', to: 'place', sentMs, tone: 'calls' } as const;
     const hasArrived = goneMs < Math.min(sentMs + soonMs, sent[at + 1]?.atMs ?? Infinity);
-    if (hasArrived)
-      return {
-        ...arrow,
-        arrivedMs: Math.max(sentMs, goneMs),
-        label: at > 0 ? 'delete, again' : 'delete',
-        short: 'delete',
-      };
-    return { ...arrow, arrivedMs: null, label: 'delete: lost', short: 'lost' };
+    if (!hasArrived) return { ...arrow, arrivedMs: null, label: 'delete: lost', short: 'lost' };
+    const label = at > 0 ? 'delete, again' : 'delete';
+    return { ...arrow, arrivedMs: Math.max(sentMs, goneMs), label, short: 'delete' };
   });
 }

@@ -4,14 +4,14 @@ import type { Actors } from '../../core/kernel/actor.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
 import { lockHolder, resource, stayingConnected } from '../../core/cast/zookeeper.ts';
 import { kazooLockHolder } from '../../core/cast/kazoo.ts';
-import { choice, ms, seconds } from '../kit/knobs.ts';
+import { choice, ms, seconds, sessionTimeoutKnob } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { beliefs } from '../../core/lanes/beliefs.ts';
 import { stuckInLine, handover } from '../kit/outcome/locks.ts';
-import { place, stuckBehind, waiter, withRestart } from './lanes.ts';
+import { place, stuck, waiter, withRestart } from './lanes.ts';
 
 const knobs = {
-  sessionTimeoutMs: ms('Session timeout', 10_000, { min: 4000, max: 40_000, step: 1000 }),
+  sessionTimeoutMs: sessionTimeoutKnob,
   patienceMs: ms('Bo gives up after', 5000, { min: 1000, max: 10_000, step: 500 }),
   cutFromMs: ms('Bo’s connection fails at', 6000, { min: 2000, max: 10_000, step: 100 }),
   cutForMs: ms('It fails for', 400, { min: 0, max: 5000, step: 100 }),
@@ -72,8 +72,8 @@ export default lesson({
   faults,
   endMs: 60_000,
   axisMs: 30_000,
-  lanes: [beliefs('ana'), waiter('bo'), place('bo'), beliefs('cleo'), beliefs('dan')].map(withRestart),
-  bands: [stuckBehind('bo', ['place', 'cleo'])],
+  lanes: [beliefs('ana'), waiter, place, beliefs('cleo'), beliefs('dan')].map(withRestart),
+  bands: [stuck],
   remedies: {
     'short-session': {
       title: 'A shorter session timeout: 4 s',

@@ -1,3 +1,4 @@
+import { timeOf } from '../kit/outcome/note.ts';
 import type { Arrow, Mark } from '../../core/frame/figure/figure.ts';
 import type { LaneOf, RunView } from '../../core/frame/figure/run.ts';
 import { effectsIn, type Step, stepsOf, stepsInto } from '../../core/facts/steps.ts';
@@ -40,28 +41,26 @@ function lookOf(run: RunView, step: Step): Look {
 }
 
 /** The stock's count, and the messages that change it or are lost. A count that is too high is amber until it does harm. */
-export function stock(id: string, name: string): LaneOf {
-  return (run) => {
-    const holders = new Set<unknown>();
-    const changes: LookChange[] = [{ atMs: 0, ...counted(delivered, false) }];
-    for (const step of stepsOf(run.trace, id)) {
-      const [change] = effectsIn([step], 'has');
-      if (!change) continue;
-      holders[step.event.type === 'take' ? 'add' : 'delete'](step.event['order']);
-      const count = Number(change.effect['count']);
-      changes.push({ atMs: step.atMs, ...counted(count, count > 0 && count + holders.size > delivered) });
-    }
-    const [lostAt] = bookLost(run.trace).records ?? [];
-    const lostMs = run.trace.records[lostAt ?? -1]?.atMs;
-    if (lostMs !== undefined) changes.push({ atMs: lostMs, ...ground('harm', '0, and it’s on the shelf', '0') });
-    const firstUndoMs = run.trace.records.find(
-      (record) => record.kind === 'send' && record.message.type === 'undo',
-    )?.atMs;
-    // A lost message comes first, so that its label gets the best spot.
-    const arrows = arrowsOf(run, id, (message) => arrowOf(message, firstUndoMs));
-    return { id, name, spans: inTurn(changes), arrows: arrows.sort((a, b) => (a.arrivedMs ?? 0) - (b.arrivedMs ?? 0)) };
-  };
-}
+export const stock: LaneOf = (run) => {
+  const holders = new Set<unknown>();
+  const changes: LookChange[] = [{ atMs: 0, ...counted(delivered, false) }];
+  for (const step of stepsOf(run.trace, 'stock')) {
+    const [change] = effectsIn([step], 'has');
+    if (!change) continue;
+    holders[step.event.type === 'take' ? 'add' : 'delete'](step.event['order']);
+    const count = Number(change.effect['count']);
+    changes.push({ atMs: step.atMs, ...counted(count, count > 0 && count + holders.size > delivered) });
+  }
+  const lostMs = timeOf(run.trace, bookLost(run.trace));
+  if (lostMs !== undefined) changes.push({ atMs: lostMs, ...ground('harm', '0, and it’s on the shelf', '0') });
+  const firstUndoMs = run.trace.records.find(
+    (record) => record.kind === 'send' && record.message.type === 'undo',
+  )?.atMs;
+  const arrows = arrowsOf(run, 'stock', (message) => arrowOf(message, firstUndoMs));
+  // A lost message comes first, so that its label gets the best spot.
+  arrows.sort((a, b) => (a.arrivedMs ?? 0) - (b.arrivedMs ?? 0));
+  return { id: 'stock', name: 'The stock', spans: inTurn(changes), arrows };
+};
 
 function counted(count: number, isTooHigh: boolean): Look {
   return ground(isTooHigh ? 'waits' : 'done', `${count} left`, String(count));

@@ -75,7 +75,7 @@ export default lesson({
     'undo-lost': loses('undo'),
   },
   axisMs: 10_000,
-  lanes: [order('ana'), stock('stock', 'The stock'), order('bo'), order('cleo')],
+  lanes: [order('ana'), stock, order('bo'), order('cleo')],
   remedies: {
     once: {
       title: 'Never retry an undo',

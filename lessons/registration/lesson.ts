@@ -1,14 +1,14 @@
 import { participantOf } from '../../core/trace/participant-of.ts';
 import { foundInTheEnd, registeredInVain } from '../../core/check/found-in-the-end.ts';
 import { reached, type Finding } from '../../core/check/verdict.ts';
-import { entered, isComplete } from '../../core/facts/steps.ts';
+import { entered, isComplete, stepsOf, type Step } from '../../core/facts/steps.ts';
 import { requestedPath, znodeChanges, seesZnodes } from '../../core/facts/znodes.ts';
 import type { RegistrarInput } from '../../core/machines/registry/registrar.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
 import { lookup, registered } from '../../core/cast/registries.ts';
 import { choice, ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
-import type { Trace, TraceRecord } from '../../core/trace/record.ts';
+import type { Trace } from '../../core/trace/record.ts';
 import { entry } from '../../core/lanes/session.ts';
 import { expiredSessions, stillListed } from '../kit/outcome/sessions.ts';
 import { aside } from '../kit/outcome/note.ts';
@@ -19,12 +19,10 @@ const path = '/services/ana';
 /** Ana's service, and a client that looks it up. */
 const registers =
   (strategy: RegistrarInput['strategy']) =>
-  ({ sessionTimeoutMs }: { sessionTimeoutMs: number }, { servers }: { servers: number }) => {
-    return {
-      ...registered('ana', { path, strategy }, { timeoutMs: sessionTimeoutMs, servers }),
-      ...lookup('a-client', path, servers),
-    };
-  };
+  ({ sessionTimeoutMs }: { sessionTimeoutMs: number }, { servers }: { servers: number }) => ({
+    ...registered('ana', { path, strategy }, { timeoutMs: sessionTimeoutMs, servers }),
+    ...lookup('a-client', path, servers),
+  });
 
 export default lesson({
   id: 'registration',
@@ -135,8 +133,7 @@ export function registersOwnEntry(trace: Trace): Finding {
   const present = new Map<string, string>();
   const ownerAt = ownersOf(trace);
   let isUnsure = false;
-  for (const record of trace.records) {
-    if (record.kind !== 'step') continue;
+  for (const record of stepsOf(trace)) {
     const who = participantOf(record.actor);
     for (const { type, sessionId } of record.effects) if (type === 'connected') present.set(who, String(sessionId));
     const owner = ownerAt(record, present.get(who));
@@ -153,7 +150,7 @@ export function registersOwnEntry(trace: Trace): Finding {
  * @returns whose entry it is at a record; undefined if nobody's, or if a client's trace can't tell. There, an entry is made in the
  * session in which somebody is told so; one that was asked for without an answer may have been made.
  */
-function ownersOf(trace: Trace): (record: TraceRecord, present: string | undefined) => string | undefined {
+function ownersOf(trace: Trace): (record: Step, present: string | undefined) => string | undefined {
   const path = requestedPath(trace, 'registrar', 'register');
   if (path !== undefined && seesZnodes(trace)) {
     const entries = znodeChanges(trace, path).filter(({ change }) => change === 'created');
@@ -162,8 +159,7 @@ function ownersOf(trace: Trace): (record: TraceRecord, present: string | undefin
   }
   let owner: string | undefined;
   return (record, present) => {
-    if (record.kind !== 'step' || !record.actor.endsWith('/registrar') || record.event['id'] !== 'register')
-      return owner;
+    if (!record.actor.endsWith('/registrar') || record.event['id'] !== 'register') return owner;
     const { error } = record.event;
     if (error === null) owner = present;
     else if (error === 'ConnectionLoss') owner = undefined;

@@ -1,7 +1,7 @@
 import { outagesOf, deathOf } from '../../core/facts/faults.ts';
 import { requestsIn, isAnswered, callsTo } from '../../core/facts/calls.ts';
 import { isComplete, stepsInto, stepsOf, endMsOf } from '../../core/facts/steps.ts';
-import { type Check, holdsSoFar } from '../../core/check/verdict.ts';
+import { type Check, holdsSoFar, noneOf } from '../../core/check/verdict.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
@@ -68,12 +68,11 @@ export function repeatsAtMost(server: string, share: number): Check {
     const calls = callsTo(trace, server);
     // The last number of a call's name counts the tries.
     const again = calls.filter(({ event }) => !String(event['call']).endsWith('.1'));
-    const found = { measured: Math.round((100 * again.length) / Math.max(1, calls.length)), expected: 100 * share };
-    if (again.length > share * calls.length) {
-      const why = `${again.length} of ${calls.length} calls repeat another`;
-      return { verdict: 'broken', why, records: again.map(({ seq }) => seq).slice(0, 10), ...found, unit: '%' };
-    }
-    return { verdict: isComplete(trace) ? 'holds' : 'unknown', ...found, unit: '%' };
+    const measured = Math.round((100 * again.length) / Math.max(1, calls.length));
+    const found = { measured, expected: 100 * share, unit: '%' };
+    if (again.length <= share * calls.length) return holdsSoFar(trace, found);
+    const why = `${again.length} of ${calls.length} calls repeat another`;
+    return { verdict: 'broken', why, records: again.map(({ seq }) => seq).slice(0, 10), ...found };
   };
 }
 
@@ -83,15 +82,8 @@ export function noneForNobody(server: string, asker: string): Check {
     const left = stepsOf(trace, asker).find(({ to }) => to === 'gone') ?? deathOf(trace, participantOf(asker));
     const isTheirs = (call: unknown) => typeof call !== 'string' || call.startsWith(`${asker}#`);
     const calls = callsTo(trace, server).filter(({ event, seq }) => isTheirs(event['call']) && left && seq > left.seq);
-    const found = { measured: calls.length, expected: 0, unit: 'calls' };
-    if (calls.length === 0) return holdsSoFar(trace, found);
-    const records = calls.slice(0, 10).map(({ seq }) => seq);
-    return {
-      verdict: 'broken',
-      why: `the server gets ${counted(calls.length, 'calls')} for somebody who has left`,
-      records,
-      ...found,
-    };
+    const why = `the server gets ${counted(calls.length, 'calls')} for somebody who has left`;
+    return noneOf(trace, calls, 'calls', why);
   };
 }
 

@@ -7,47 +7,41 @@ import { ground, inTurn } from '../../core/frame/figure/spans.ts';
 const fast = { look: 'ground', tone: 'holds', label: 'fast', says: 'fast' } as const;
 const slow = { look: 'silent', tone: 'done', label: 'slow', says: 'slow' } as const;
 
-/** When a server is told how long a call takes. */
-function changesOf(run: RunView, server: string): { atMs: number; serviceMs: number }[] {
-  return stepsOf(run.trace, server).flatMap(({ atMs, event }) => {
+/** When the model is told how long a call takes. */
+function changesOf(run: RunView): { atMs: number; serviceMs: number }[] {
+  return stepsOf(run.trace, 'the-model').flatMap(({ atMs, event }) => {
     const serviceMs = event.type === 'slow' ? numberOf(event, 'serviceMs') : undefined;
     return serviceMs === undefined ? [] : [{ atMs, serviceMs }];
   });
 }
 
-/** When a server is at its slowest, if that changes during the run. @param id the address of its queue. */
-export function slowness(id: string, name: string): LaneOf {
-  return (run) => {
-    const changes = changesOf(run, id);
-    const slowestMs = Math.max(...changes.map(({ serviceMs }) => serviceMs));
-    const states = changes.map(({ atMs, serviceMs }) => ({ atMs, ...(serviceMs === slowestMs ? slow : fast) }));
-    return { id, name, spans: inTurn([{ atMs: 0, ...fast }, ...states]) };
-  };
-}
+/** When the model is at its slowest, if that changes during the run. */
+export const slowness: LaneOf = (run) => {
+  const changes = changesOf(run);
+  const slowestMs = Math.max(...changes.map(({ serviceMs }) => serviceMs));
+  const states = changes.map(({ atMs, serviceMs }) => ({ atMs, ...(serviceMs === slowestMs ? slow : fast) }));
+  return { id: 'the-model', name: 'The model', spans: inTurn([{ atMs: 0, ...fast }, ...states]) };
+};
 
 const [few, tooMany] = [ground('holds', 'few'), ground('harm', 'too many')];
 /** Calls are averaged over this many seconds, so that a chance cluster doesn't look like overload. */
 const seconds = 3;
 
-/**
- * How many calls a second a server gets, against how many it can serve.
- *
- * @param users their address. The lane is left out if the run has no such actor.
- * @param serviceMs how long it takes for a call when it is fast.
- */
-export function load(id: string, name: string, server: string, users: string, serviceMs: number): LaneOf {
+/** The model's calls a second against its capacity, in runs with many users. @param serviceMs its normal response time. */
+export function load(serviceMs: number): LaneOf {
   return (run) => {
-    if (stepsOf(run.trace, users).length === 0) return undefined;
-    const calls = callsTo(run.trace, server);
+    if (stepsOf(run.trace, 'users/client').length === 0) return undefined;
+    const calls = callsTo(run.trace, 'the-model');
     const stairs = Array.from({ length: Math.ceil(run.endMs / 1000) }, (_, second) => {
       const atMs = 1000 * second;
       const recent = calls.filter((call) => call.atMs <= atMs && call.atMs > atMs - 1000 * seconds);
       return { atMs, count: Math.round(recent.length / seconds) };
     });
-    const changes = changesOf(run, server);
+    const changes = changesOf(run);
     const capacityAt = (atMs: number) =>
       1000 / (changes.findLast((change) => change.atMs <= atMs)?.serviceMs ?? serviceMs);
     const spans = inTurn(stairs.map(({ atMs, count }) => ({ atMs, ...(count > capacityAt(atMs) ? tooMany : few) })));
-    return { id, name, spans, stairs, limit: { count: 1000 / serviceMs, label: 'its capacity' } };
+    const limit = { count: 1000 / serviceMs, label: 'its capacity' };
+    return { id: 'load', name: 'Calls a second', spans, stairs, limit };
   };
 }

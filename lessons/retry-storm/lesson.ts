@@ -68,8 +68,8 @@ export default lesson({
     tries('app', 'The app', 'ana/asker'),
     tries('framework', 'The framework', 'ana/asker'),
     tries('library', 'The library', 'ana/asker'),
-    slowness('the-model', 'The model'),
-    load('load', 'Calls a second', 'the-model', 'users/client', serviceMs),
+    slowness,
+    load(serviceMs),
     calls('questions', 'The questions', 'users/client'),
   ],
   remedies: {

@@ -1,6 +1,7 @@
+import { amendLane } from '../kit/amend-lane.ts';
 import { isComplete, effectsIn, stepsOf } from '../../core/facts/steps.ts';
 import { faultIntervals } from '../../core/facts/faults.ts';
-import type { Arrow } from '../../core/frame/figure/figure.ts';
+import type { Arrow, Span } from '../../core/frame/figure/figure.ts';
 import type { LaneOf } from '../../core/frame/figure/run.ts';
 import { ground, inTurn, type LookChange } from '../../core/frame/figure/spans.ts';
 import { beliefs } from '../../core/lanes/beliefs.ts';
@@ -9,19 +10,17 @@ import { billsIn, customers } from './checks.ts';
 
 /** A replica and the lock: when its job is due, and why it skips it. */
 export function replica(who: string): LaneOf {
-  return (run) => {
-    const lane = beliefs(who)(run);
+  return amendLane(beliefs(who), (lane, run) => {
     const steps = stepsOf(run.trace, `${who}/job`);
     const skips = steps.filter(({ from, to }) => to === 'skipped' && from !== to);
     const notes = skips.map(({ atMs, from }) => ({ atMs, text: `${whySkipped[from ?? '']}: skips`, short: 'skips' }));
     // Ana's job is due on time.
     const due = steps.find(({ event }) => who === 'ana' && event.type === 'due');
     if (due) notes.unshift({ atMs: due.atMs, text: 'midnight', short: 'midnight' });
-    const spans = lane?.spans?.map((span) =>
-      span.tone === 'waits' && span.toMs - span.fromMs > 100 ? { ...span, label: 'waits' } : span,
-    );
-    return lane && { ...lane, spans: spans ?? [], notes, marks: [...(lane.marks ?? []), ...skips.map(stopAt)] };
-  };
+    const isLongWait = ({ tone, fromMs, toMs }: Span) => tone === 'waits' && toMs - fromMs > 100;
+    const spans = lane.spans.map((span) => (isLongWait(span) ? { ...span, label: 'waits' } : span));
+    return { spans, notes, marks: [...lane.marks, ...skips.map(stopAt)] };
+  });
 }
 
 /** By the state in which the job is skipped. */
@@ -34,18 +33,10 @@ export const billed: LaneOf = (run) => {
   const some = (count: number, words: string) => (count < customers ? `${count} of ${customers} ${words}` : words);
   const changes: LookChange[] = [{ atMs: 0, ...ground('done', 'no bill yet', 'none') }];
   const byFirst = firsts.filter(({ who }) => who === firsts[0]?.who).length;
-  if (firsts[0])
-    changes.push({
-      atMs: firsts[0].atMs,
-      ...ground('holds', some(byFirst, 'billed once'), 'once'),
-      says: 'billed once',
-    });
-  if (seconds[0])
-    changes.push({
-      atMs: seconds[0].atMs,
-      ...ground('harm', some(seconds.length, 'billed twice'), 'twice'),
-      says: 'billed twice',
-    });
+  const once = { ...ground('holds', some(byFirst, 'billed once'), 'once'), says: 'billed once' };
+  const twice = { ...ground('harm', some(seconds.length, 'billed twice'), 'twice'), says: 'billed twice' };
+  if (firsts[0]) changes.push({ atMs: firsts[0].atMs, ...once });
+  if (seconds[0]) changes.push({ atMs: seconds[0].atMs, ...twice });
   else if (firsts.length < customers && isComplete(run.trace)) {
     // It's final once the last replica has made up its mind, or is dead.
     const decidedMs = stepsOf(run.trace, 'job').findLast(({ from, to }) => from !== to)?.atMs ?? 0;

@@ -48,8 +48,8 @@ const replicas =
   ({ jobMs, ifTaken }: { jobMs: number; ifTaken: number }, { servers }: { servers: number }): Actors => {
     const gate = ifTaken === 0 ? 'waits' : 'tries';
     const input: ScheduledJobInput = { items: customers, itemMs: jobMs / customers, gate, ...help };
-    const one = input.gate === 'leads' ? standing : locking;
-    return { ...one('ana', input, servers), ...one('bo', input, servers) };
+    const actorsOf = input.gate === 'leads' ? standing : locking;
+    return { ...actorsOf('ana', input, servers), ...actorsOf('bo', input, servers) };
   };
 
 const noting = (when: 'before' | 'after') => replicas({ note: { path: notePath, when } });

@@ -1,3 +1,4 @@
+import { amendLane } from '../kit/amend-lane.ts';
 import type { Span } from '../../core/frame/figure/figure.ts';
 import type { LaneOf, RunView } from '../../core/frame/figure/run.ts';
 import { sessionRecordsOf } from '../../core/facts/sessions.ts';
@@ -12,20 +13,16 @@ const aNewOne = { look: 'ground', tone: 'holds', label: 'a new one', says: 'aliv
 const isDisconnected = ({ tone }: Span) => tone === 'doubtful';
 
 /** Ana's session, and how much of it is left when her client says Disconnected. */
-export const anasSession: LaneOf = (run) => {
-  const lane = session('ana', 'Ana’s session')(run);
-  const renewed = during(lane?.spans ?? [], laterSessionsOf(run), aNewOne);
+export const anasSession = amendLane(session('ana', 'Ana’s session'), (lane, run) => {
+  const renewed = during(lane.spans, laterSessionsOf(run), aNewOne);
   let spans = inTurn(renewed.map((span) => ({ ...span, atMs: span.fromMs })));
   for (const { leftMs, ...stretch } of remaindersOf(run)) {
     const short = `${Math.max(1, Math.round(leftMs / 1000))} s`;
-    spans = during(
-      spans,
-      [stretch],
-      ({ tone }) => tone === 'holds' && { tone: 'waits', label: `${short} left`, short },
-    );
+    const countdown = { tone: 'waits', label: `${short} left`, short } as const;
+    spans = during(spans, [stretch], ({ tone }) => tone === 'holds' && countdown);
   }
-  return lane && { ...lane, spans };
-};
+  return { spans };
+});
 
 /** @returns her sessions after the first, whether or not she has an entry in them. */
 function laterSessionsOf(run: RunView): Interval[] {
@@ -48,27 +45,24 @@ function remaindersOf(run: RunView): (Interval & { leftMs: number })[] {
 }
 
 /** Ana's connection, in the words of her log. */
-export const ana: LaneOf = (run) => {
-  const lane = connection('ana')(run);
+export const ana = amendLane(connection('ana'), (lane, run) => {
   const expiries = effectsIn(stepsOf(run.trace, 'ana/session'), 'expired');
-  const spans = (lane?.spans ?? []).map((span): Span => {
+  const spans = lane.spans.map((span): Span => {
     if (isDisconnected(span)) return { label: 'Disconnected', ...span };
     const isExpired = span.look === 'none' && expiries.some(({ atMs }) => isIn([span], atMs));
     return isExpired ? { ...span, look: 'ground', label: 'Expired' } : span;
   });
-  return lane && { ...lane, spans };
-};
+  return { spans };
+});
 
 const listed = { label: 'clients find her', short: 'found', says: 'on the list' };
 const missing = { look: 'ground', label: 'clients can’t find her', short: 'not found' } as const;
 
-/** Whether clients find a service on the list. Being off it is harm if it lasts to the end of the run. */
-export function listing(who: string, name: string): LaneOf {
-  return (run) => {
-    const listings = listingsOf(run.trace).filter(({ participant }) => participant === who);
-    const spans = owned(run, listings, () => listed, 'off the list').map((span): Span => {
-      return span.look === 'gap' ? { ...span, ...missing, tone: span.toMs === Infinity ? 'harm' : 'waits' } : span;
-    });
-    return { id: 'entry', name, spans };
-  };
-}
+/** Whether clients find Ana on the list. Being off it is harm if it lasts to the end of the run. */
+export const listing: LaneOf = (run) => {
+  const listings = listingsOf(run.trace).filter(({ participant }) => participant === 'ana');
+  const spans = owned(run, listings, () => listed, 'off the list').map((span): Span => {
+    return span.look === 'gap' ? { ...span, ...missing, tone: span.toMs === Infinity ? 'harm' : 'waits' } : span;
+  });
+  return { id: 'entry', name: 'Ana’s entry', spans };
+};

@@ -1,12 +1,12 @@
 import { foundInTheEnd, registeredInVain } from '../../core/check/found-in-the-end.ts';
-import { reached, didNotHappen, type Check } from '../../core/check/verdict.ts';
-import { entered, isComplete, stepsOf } from '../../core/facts/steps.ts';
+import { reached, didNotHappen, type Finding } from '../../core/check/verdict.ts';
+import { entered, isComplete, stepsOf, effectsIn, endMsOf, stepsWith } from '../../core/facts/steps.ts';
 import { network } from '../../core/lanes/session.ts';
 import type { RegistrarInput } from '../../core/machines/registry/registrar.ts';
 import { clientPresets } from '../../core/machines/session/behaviour.ts';
 import { cutOff } from '../../core/scenario/faults.ts';
 import { lookup, registered } from '../../core/cast/registries.ts';
-import { choice, ms, seconds } from '../kit/knobs.ts';
+import { choice, ms, seconds, sessionTimeoutKnob } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { ana, anasSession, listing } from './lanes.ts';
 import { readLog } from './read-log.ts';
@@ -39,7 +39,7 @@ export default lesson({
   question: 'You’re disconnected. Is your session gone?',
   path: 'Locks and sessions',
   knobs: {
-    sessionTimeoutMs: ms('Session timeout', 10_000, { min: 4000, max: 40_000, step: 1000 }),
+    sessionTimeoutMs: sessionTimeoutKnob,
     trouble: choice('Ana', ['is cut off', 'freezes']),
     silentFromMs: ms('It begins at', 4000, { min: 1000, max: 10_000, step: 500 }),
     silenceMs: ms('Outage or freeze lasts', 18_000, { min: 0, max: 60_000, step: 1000 }),
@@ -54,7 +54,7 @@ export default lesson({
   endMs: 75_000,
   readLog,
   axisMs: 30_000,
-  lanes: [listing('ana', 'Ana’s entry'), anasSession, network('ana'), ana],
+  lanes: [listing, anasSession, network('ana'), ana],
   remedies: {
     'new-session': {
       title: 'Let the client open a new session',
@@ -115,16 +115,16 @@ show 25 s`,
   claims: {
     'gone-for-good': {
       statement: 'Ana’s session ends, and nobody opens another.',
-      check: leftWithoutSession('ana'),
+      check: leftWithoutSession,
       of: ['as-written', 'gives-up'],
     },
     'log-line': {
       statement: 'When the network is silent, the client logs two thirds of its session timeout.',
-      check: logsSilence('ana'),
+      check: logsSilence,
     },
     'late-log-line': {
       statement: 'When the client itself stood still, it logs more than that.',
-      check: reached(logsSilence('ana')),
+      check: reached(logsSilence),
       of: ['frozen'],
     },
     'never-found-again': {
@@ -145,31 +145,20 @@ show 25 s`,
   ],
 });
 
-/** A client's session ends, and it doesn't open a new one. Measures the time without a session, up to the end of the run. */
-function leftWithoutSession(who: string): Check {
-  return (trace) => {
-    const opened = stepsOf(trace, `${who}/session`).flatMap(({ seq, effects }) =>
-      effects.flatMap(({ type, sessionId }) => (type === 'connected' ? [{ seq, session: String(sessionId) }] : [])),
-    );
-    const last = opened.at(-1);
-    const ended = last && endOf(last.session, who, trace);
-    if (!ended || ended.seq < last.seq || !isComplete(trace))
-      return didNotHappen(trace, `${who} has a session in the end`);
-    const measured = Math.round(trace.records.at(-1)!.atMs - ended.atMs);
-    return { verdict: 'holds', records: [ended.seq], measured, unit: 'ms' };
-  };
+/** Ana's session ends, and she doesn't open a new one. Measures the time without a session, up to the end of the run. */
+function leftWithoutSession(trace: Trace): Finding {
+  const opened = stepsWith(trace, 'connected', 'ana/session').at(-1);
+  const ended = opened && endOf(opened.effects.findLast(({ type }) => type === 'connected')!['sessionId'], trace);
+  if (!ended || ended.seq < opened.seq || !isComplete(trace))
+    return didNotHappen(trace, 'ana has a session in the end');
+  return { verdict: 'holds', records: [ended.seq], measured: Math.round(endMsOf(trace) - ended.atMs), unit: 'ms' };
 }
 
 /** When the ensemble expires the session or, in a client's trace, when the client learns of it. */
-function endOf(session: string, who: string, { records }: Trace): TraceRecord | undefined {
-  const isTold = (record: TraceRecord) =>
-    record.kind === 'step' &&
-    record.actor === `${who}/session` &&
-    record.effects.some(({ type }) => type === 'expired');
-  return (
-    records.find((record) => record.kind === 'session' && record.session === session && record.change === 'expired') ??
-    records.findLast(isTold)
-  );
+function endOf(session: unknown, trace: Trace): TraceRecord | undefined {
+  const isExpiry = (record: TraceRecord) =>
+    record.kind === 'session' && record.session === session && record.change === 'expired';
+  return trace.records.find(isExpiry) ?? stepsWith(trace, 'expired', 'ana/session').at(-1);
 }
 
 /**
@@ -178,26 +167,21 @@ function endOf(session: string, who: string, { records }: Trace): TraceRecord | 
  *
  * Source: `ClientCnxn.SendThread.run` of Apache ZooKeeper 3.8.0.
  */
-export function loggedInTime(who: string): Check {
-  return (trace) => {
-    const steps = stepsOf(trace, `${who}/session`);
-    const gaveUp = steps.findIndex(({ event }) => event.type.startsWith('xstate.after.readTimeout.'));
-    const ended = steps.slice(gaveUp).find(({ event }) => event.type === 'disconnected');
-    const granted = steps.flatMap(({ effects }) => effects.filter(({ type }) => type === 'connected'))[0];
-    if (gaveUp === -1 || !ended || !granted) return { verdict: 'unknown', why: `${who} gave up on no server` };
-    // Reported without a unit, as in the log line.
-    const [measured, expected] = [Math.round(Number(ended.event['silentMs'])), (2 / 3) * Number(granted['timeoutMs'])];
-    if (measured < 1.05 * expected) return { verdict: 'holds', measured };
-    const why = `${who} logs ${measured} ms, more than two thirds of its session timeout`;
-    return { verdict: 'broken', why, records: [ended.seq], measured };
-  };
+export function loggedInTime(trace: Trace): Finding {
+  const steps = stepsOf(trace, 'ana/session');
+  const gaveUp = steps.findIndex(({ event }) => event.type.startsWith('xstate.after.readTimeout.'));
+  const ended = steps.slice(gaveUp).find(({ event }) => event.type === 'disconnected');
+  const granted = effectsIn(steps, 'connected')[0]?.effect;
+  if (gaveUp === -1 || !ended || !granted) return { verdict: 'unknown', why: 'ana gave up on no server' };
+  // Reported without a unit, as in the log line.
+  const [measured, expected] = [Math.round(Number(ended.event['silentMs'])), (2 / 3) * Number(granted['timeoutMs'])];
+  if (measured < 1.05 * expected) return { verdict: 'holds', measured };
+  const why = `ana logs ${measured} ms, more than two thirds of its session timeout`;
+  return { verdict: 'broken', why, records: [ended.seq], measured };
 }
 
 /** The same check, but broken if a complete run never logs the line. */
-export function logsSilence(who: string): Check {
-  const inTime = loggedInTime(who);
-  return (trace) => {
-    const found = inTime(trace);
-    return found.verdict === 'unknown' ? didNotHappen(trace, found.why!) : found;
-  };
+export function logsSilence(trace: Trace): Finding {
+  const found = loggedInTime(trace);
+  return found.verdict === 'unknown' ? didNotHappen(trace, found.why!) : found;
 }

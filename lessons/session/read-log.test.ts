@@ -15,7 +15,7 @@ const java = (silentMs: number) =>
 function verdictOf(log: string): string {
   const { variant: id, knobs } = readLog(log)!;
   const trace = play(lesson, choicesOf(lesson, variantOf(lesson, id), knobs, 7));
-  return loggedInTime('ana')(trace).verdict;
+  return loggedInTime(trace).verdict;
 }
 
 test.each([
@@ -123,24 +123,24 @@ const silent = (fault: Fault) => {
 
 test('a silent link or server is given up after two thirds of the timeout, and the log says so', () => {
   const cut = silent({ type: 'partition', between: ['ana', 'server-1'], fromMs: 4000, toMs: 12_000 });
-  expect(loggedInTime('ana')(cut)).toEqual({ verdict: 'holds', measured: 6667 });
+  expect(loggedInTime(cut)).toEqual({ verdict: 'holds', measured: 6667 });
   const stopped = silent({ type: 'pause', process: 'server-1', fromMs: 4000, toMs: 12_000 });
-  expect(loggedInTime('ana')(stopped)).toEqual({ verdict: 'holds', measured: 6667 });
+  expect(loggedInTime(stopped)).toEqual({ verdict: 'holds', measured: 6667 });
 });
 
 test('a client that stood still looks at the clock late, and logs more', () => {
-  const found = loggedInTime('ana')(silent({ type: 'pause', process: 'ana', fromMs: 4000, toMs: 12_000 }));
+  const found = loggedInTime(silent({ type: 'pause', process: 'ana', fromMs: 4000, toMs: 12_000 }));
   expect(found.verdict).toBe('broken');
   // It last heard from its server before it froze.
   expect(found.measured).toBeGreaterThan(8000);
 });
 
 test('where no server was given up there is no such line', () => {
-  const found = loggedInTime('ana')(silent({ type: 'pause', process: 'ana', fromMs: 4000, toMs: 5000 }));
+  const found = loggedInTime(silent({ type: 'pause', process: 'ana', fromMs: 4000, toMs: 5000 }));
   expect(found.verdict).toBe('unknown');
 });
 
 test('of a whole run without such a line, that it did not come', () => {
   const short = silent({ type: 'pause', process: 'ana', fromMs: 4000, toMs: 5000 });
-  expect(logsSilence('ana')(short)).toMatchObject({ verdict: 'broken', didNotOccur: true });
+  expect(logsSilence(short)).toMatchObject({ verdict: 'broken', didNotOccur: true });
 });

@@ -1,8 +1,8 @@
 import { seesZnodes, requestedPath, znodeChanges } from '../../core/facts/znodes.ts';
-import { isComplete, oncePerTrace, stepsWith, stepsOf, type Step } from '../../core/facts/steps.ts';
+import { isComplete, oncePerTrace, stepsWith, stepsOf, type Step, effectsIn } from '../../core/facts/steps.ts';
 import { didNotHappen, type Check, type Finding, holdsSoFar } from '../../core/check/verdict.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
-import type { RecordOf, Trace, TraceRecord } from '../../core/trace/record.ts';
+import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 import { at, no, timeOf, topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
@@ -27,12 +27,12 @@ export const actsOnLatest: Check = (trace) =>
 
 /** A client that is told of a version reads until that one is there, or a newer one. */
 export const readsTold: Check = (trace) => {
-  const told = new Map<string, number>();
+  const versions = new Map<string, number>();
   let reads = 0;
   for (const { actor, seq, event, effects } of stepsOf(trace, 'reader')) {
-    if (event.type === 'told') told.set(actor, Number(event['version']));
+    if (event.type === 'told') versions.set(actor, Number(event['version']));
     const read = effects.find(({ type }) => type === 'knows');
-    const wanted = told.get(actor);
+    const wanted = versions.get(actor);
     if (!read || wanted === undefined) continue;
     reads++;
     if (Number(read['version']) >= wanted) continue;
@@ -82,19 +82,16 @@ export interface Known extends Change {
 
 /** @returns who got to know the value, in order of time. */
 export const knownIn = oncePerTrace((trace): readonly Known[] =>
-  trace.records.flatMap((record) => {
-    if (record.kind !== 'step' || !/\/(reader|writer)$/.test(record.actor)) return [];
-    const { seq, atMs, actor, effects } = record;
-    const found = { seq, atMs, who: participantOf(actor), isConfirmation: actor.endsWith('/writer') };
-    return effects
-      .filter(({ type }) => type === 'knows')
-      .map(({ value, version, zxid }) => {
-        return { ...found, value: String(value), version: Number(version), zxid: Number(zxid) };
-      });
+  stepsOf(trace).flatMap((step) => {
+    if (!/\/(reader|writer)$/.test(step.actor)) return [];
+    const found = { seq: step.seq, isConfirmation: step.actor.endsWith('/writer') };
+    return effectsIn([step], 'knows').map(({ atMs, who, effect: { value, version, zxid } }) => {
+      return { ...found, atMs, who, value: String(value), version: Number(version), zxid: Number(zxid) };
+    });
   }),
 );
 
-function judgeUses(trace: Trace, does: string, useIn: (step: RecordOf<'step'>) => Use | undefined): Finding {
+function judgeUses(trace: Trace, does: string, useIn: (step: Step) => Use | undefined): Finding {
   const changes = changesIn(trace);
   let uses = 0;
   for (const record of stepsOf(trace)) {
@@ -123,8 +120,6 @@ export const parcelAddress: OutcomeReader = (trace, { goal }) => {
     return [note('harm', 'the old address', ['Bo ships to the old address', `${at(atMs)}.`], atMs), stale];
   const sent = stepsWith(trace, 'acts')[0];
   if (sent) return [note('well', 'the latest address', 'Bo ships to the latest address.', sent.atMs), stale];
-  return [
-    topic('parcel', 'Parcel sent')(goal.verdict === 'broken' ? 'harm' : 'open', 'no', 'Bo never ships the parcel.'),
-    stale,
-  ];
+  const is = goal.verdict === 'broken' ? 'harm' : 'open';
+  return [topic('parcel', 'Parcel sent')(is, 'no', 'Bo never ships the parcel.'), stale];
 };

@@ -1,3 +1,4 @@
+import { amendLane } from '../kit/amend-lane.ts';
 import type { LaneOf, RunView, BandOf } from '../../core/frame/figure/run.ts';
 import { type RequestInterval, requestsIn } from '../../core/facts/calls.ts';
 import { intersect } from '../../core/facts/overlaps.ts';
@@ -13,21 +14,18 @@ import type { Arrow } from '../../core/frame/figure/figure.ts';
 import { arrowOf, arrowsOf } from '../../core/lanes/messages.ts';
 import { type Known, knownIn } from './checks.ts';
 
-/**
- * What one server has stored in a znode, which may be older than what others have.
- *
- * @param server its name, which is also the lane's id: `server-1`.
- * @param marked what a reader's mark says: `shipped`.
- */
-export function copy(server: string, name: string, path: string, marked: string): LaneOf {
+export const path = '/order';
+
+/** What one server has stored in the order's znode, which may be older than what others have. @param server `server-1` */
+export function copy(server: string, name: string): LaneOf {
   return (run) => {
     const known = knownValues(run);
     let value = '';
     const spans = inTurn(
-      changesAt(run, server, path).map((change, version) => {
+      changesAt(run, server).map((change, version) => {
         const written = known.find(({ zxid }) => zxid === change.zxid)?.value;
-        value = written ?? `${value}, ${marked}`;
-        const short = written?.split(' ', 1)[0] ?? marked;
+        value = written ?? `${value}, shipped`;
+        const short = written?.split(' ', 1)[0] ?? 'shipped';
         return { ...ground(version === 0 ? 'done' : 'holds', value, short), atMs: change.atMs };
       }),
     );
@@ -35,7 +33,7 @@ export function copy(server: string, name: string, path: string, marked: string)
   };
 }
 
-function changesAt({ trace }: RunView, server: string, path: string): RecordOf<'znode'>[] {
+function changesAt({ trace }: RunView, server: string): RecordOf<'znode'>[] {
   return trace.records
     .filter((record) => record.kind === 'znode')
     .filter((change) => change.actor === server && change.path === path);
@@ -45,19 +43,15 @@ function changesAt({ trace }: RunView, server: string, path: string): RecordOf<'
 const worthShowingMs = 100;
 
 /** Two servers have different versions of a znode. That is harm once a client has acted on the older one. */
-export function disagree(between: [string, string], path: string): BandOf {
+export function disagree(between: [string, string]): BandOf {
   return (lanes, _arrows, run) => {
     const [ours = [], theirs = []] = between.map((server) =>
-      changesAt(run, server, path).map(({ zxid, atMs }, at, all) => {
+      changesAt(run, server).map(({ zxid, atMs }, at, all) => {
         return { zxid, fromMs: atMs, toMs: Math.min(all[at + 1]?.atMs ?? Infinity, run.endMs) };
       }),
     );
-    const apart = ours.flatMap((version) =>
-      intersect(
-        [version],
-        theirs.filter(({ zxid }) => zxid !== version.zxid),
-      ),
-    );
+    const otherThan = (zxid: number) => theirs.filter((version) => version.zxid !== zxid);
+    const apart = ours.flatMap((version) => intersect([version], otherThan(version.zxid)));
     const harmsMs = lanes.flatMap(({ spans }) =>
       spans.filter(({ tone }) => tone === 'harm').map(({ fromMs }) => fromMs),
     );
@@ -68,22 +62,13 @@ export function disagree(between: [string, string], path: string): BandOf {
 
 /** Adds the number of its version to each value of a copy. */
 export function numbered(laneOf: LaneOf): LaneOf {
-  return (run) => {
-    const lane = laneOf(run);
-    return lane && { ...lane, spans: (lane.spans ?? []).map((span, number) => ({ ...span, number })) };
-  };
+  return amendLane(laneOf, ({ spans }) => ({ spans: spans.map((span, number) => ({ ...span, number })) }));
 }
 
-/**
- * What a client knows of a znode's value from its last read or write, with its requests and its messages to others.
- *
- * @param actor a reader or a writer: `bo/reader`.
- * @param did what was done with the value: `shipped to the`.
- */
-export function knowledgeLane(actor: string, did = ''): LaneOf {
+/** What a client knows of the order from its last read or write, with its requests and messages. @param actor `bo/reader` */
+export function knowledgeLane(actor: string): LaneOf {
   return (run) => {
     const id = participantOf(actor);
-    const name = nameOf(id);
     const known = knownValues(run).filter(({ who }) => who === id);
     const steps = stepsOf(run.trace, actor);
     const states = steps.map(({ atMs, to }): LookChange => {
@@ -91,7 +76,7 @@ export function knowledgeLane(actor: string, did = ''): LaneOf {
       const last = known.findLast((entry) => entry.atMs <= atMs);
       if (mark === 'waits' || mark === 'calls') return { atMs, look: 'thin', tone: mark, says: word };
       if (!last) return { atMs, ...blank };
-      if (mark === 'done') return { atMs, ...acted(did, last.value, last.outdatedMs <= atMs) };
+      if (mark === 'done') return { atMs, ...shipped(last.value, last.outdatedMs <= atMs) };
       if (machineOf(actor) === 'writer') return { atMs, ...blank, says: `wrote the ${last.value}` };
       const label = steps.some((step) => step.to === 'marking' && step.atMs < atMs) ? 'packs again' : 'packs';
       return { atMs, look: 'bar', tone: 'holds', label, says: `packs for the ${last.value}` };
@@ -104,29 +89,28 @@ export function knowledgeLane(actor: string, did = ''): LaneOf {
     const judged = during(spans, outdated, (span) => isBelief(span) && { wrong: true }).map((span, i, all) =>
       span.wrong && i > 0 && isBelief(all[i - 1]!) ? { ...span, label: 'now it’s old', short: 'old' } : span,
     );
-    return { id, name, spans: judged, arrows: requestsOf(run, actor) };
+    return { id, name: nameOf(id), spans: judged, arrows: requestsOf(run, actor) };
   };
 }
 
-/** Acting on a value that has been replaced is harm. */
-function acted(did: string, value: string, isOutdated: boolean): Look {
+/** Shipping to an address that has been replaced is harm. */
+function shipped(value: string, isOutdated: boolean): Look {
   // After a second change, what was the new value is out of date, too.
-  const says = `${did} ${isOutdated ? value.replace(/^new /, 'outdated ') : value}`;
-  const [short] = did.split(' ', 1);
-  return isOutdated ? { ...ground('harm', says, short), look: 'bar' } : ground('holds', says, short);
+  const says = `shipped to the ${isOutdated ? value.replace(/^new /, 'outdated ') : value}`;
+  return isOutdated ? { ...ground('harm', says, 'shipped'), look: 'bar' } : ground('holds', says, 'shipped');
 }
 
 /** @returns a client's requests to servers, and its direct messages to other clients. @param actor `ana/writer`. */
 function requestsOf(run: RunView, actor: string): Arrow[] {
   const who = participantOf(actor);
-  const told = arrowsOf(run, who, ({ sent }) => {
+  const messages = arrowsOf(run, who, ({ sent }) => {
     return sent.actor === actor ? { label: `tells ${nameOf(participantOf(sent.to))}` } : undefined;
   });
   const asked = requestsIn(stepsOf(run.trace, actor), 'submit', 'replied').flatMap((ask) => {
     const op = textOf(ask.request['request'], 'op');
     return op === 'getData' ? readIn(run, ask, who) : op === 'setData' ? writeIn(run, ask, actor) : [];
   });
-  return [...told, ...asked];
+  return [...messages, ...asked];
 }
 
 /** A read is drawn as its answer, from the server that gave it, with the number of the version. */
@@ -138,17 +122,8 @@ function readIn(run: RunView, { toMs, answer }: RequestInterval, who: string): A
   const known = knownValues(run).find((candidate) => candidate.who === who && candidate.atMs === toMs);
   const sentMs = records[arrival.cause ?? -1]?.atMs ?? toMs;
   const tone = known && known.outdatedMs <= toMs ? 'harm' : 'calls';
-  return [
-    {
-      from: arrival.from,
-      to: who,
-      sentMs,
-      arrivedMs: toMs,
-      tone,
-      label: `version ${number}`,
-      short: `v${number}`,
-    },
-  ];
+  const words = { label: `version ${number}`, short: `v${number}` };
+  return [{ from: arrival.from, to: who, sentMs, arrivedMs: toMs, tone, ...words }];
 }
 
 /** A write is drawn as what became of it at the leader, with the number of the version that a reader names. */

@@ -1,3 +1,4 @@
+import { actorsFor, named } from '../../core/cast/groups.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { abandoning } from '../../core/machines/calls/call-timeout.ts';
 import { pollerMachine } from '../../core/machines/workload/poller.ts';
@@ -6,7 +7,7 @@ import { stack } from '../../core/machines/stack/stack.ts';
 import { type TaskSeekerInput, taskSeekerMachine } from '../../core/machines/tasks/task-seeker.ts';
 import type { Cue } from '../../core/scenario/scenario.ts';
 import { lockActor, sessionActor } from '../../core/cast/zookeeper.ts';
-import { poolFiller } from '../../core/cast/task-pool.ts';
+import { poolFiller, createCue } from '../../core/cast/task-pool.ts';
 import { newTask, shop } from './checks.ts';
 
 export type Idling = Pick<TaskSeekerInput, 'whenIdle' | 'jitters'>;
@@ -23,28 +24,19 @@ export const endMs = 24_000;
 
 const numbers = (count: number) => Array.from({ length: count }, (_, at) => at);
 const taskOf = (at: number) => `task-${String(at + 1).padStart(2, '0')}`;
-const workerOf = (at: number) => `worker-${at + 1}`;
 /** Staggered, so that their heartbeats don't coincide. */
 const startMs = (at: number, poolSize: number) => 1200 + Math.round((2400 * at) / poolSize);
 
 export function starts({ poolSize }: Knobs): Record<string, number> {
-  return {
-    shop: allBusyMs - 200,
-    ...Object.fromEntries(numbers(poolSize).map((at) => [workerOf(at), startMs(at, poolSize)])),
-  };
+  const workers = named('worker', poolSize).map((name, at) => [name, startMs(at, poolSize)] as const);
+  return { shop: allBusyMs - 200, ...Object.fromEntries(workers) };
 }
 
 /** One task per worker, and optionally a late one. */
 export function tasks({ poolSize, newTaskAtMs }: Knobs): Cue[] {
-  const create = (atMs: number, below: string): Cue => {
-    const request = { op: 'create', path: path + below, data: '', mode: 'persistent' };
-    return { atMs, to: 'pool/session', event: { type: 'submit', id: 'fill', request } };
-  };
   const first = ['', '/open', '/claims', ...numbers(poolSize).map((at) => `/open/${taskOf(at)}`)];
-  return [
-    ...first.map((below) => create(1, below)),
-    ...(newTaskAtMs > 0 ? [create(newTaskAtMs, `/open/${newTask}`)] : []),
-  ];
+  const late = newTaskAtMs > 0 ? [createCue(newTaskAtMs, `${path}/open/${newTask}`)] : [];
+  return [...first.map((below) => createCue(1, path + below)), ...late];
 }
 
 /** The long tasks outlast the run. */
@@ -78,6 +70,6 @@ export const pool =
   (idling: Idling) =>
   (knobs: Knobs, { servers }: { servers: number }): Actors => {
     const how = { ...idling, path, lengthsMs: lengthsOf(knobs), sleepMs: knobs.sleepMs };
-    const all = numbers(knobs.poolSize).map((offset) => worker(workerOf(offset), { ...how, offset }, servers));
-    return Object.assign({}, poolFiller(servers), shopOf(knobs, servers), ...all) as Actors;
+    const all = actorsFor(named('worker', knobs.poolSize), (name, offset) => worker(name, { ...how, offset }, servers));
+    return { ...poolFiller(servers), ...shopOf(knobs, servers), ...all };
   };

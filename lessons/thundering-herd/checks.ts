@@ -15,12 +15,8 @@ export const shopIsServed: Check = (trace) => {
   const failed = callsOf(trace, shop).flatMap(({ answer }) => (answer && !isSuccess(answer.event) ? [answer.seq] : []));
   const found = { measured: failed.length, expected: 0, unit: 'pages' };
   if (failed.length === 0) return holdsSoFar(trace, found);
-  return {
-    verdict: 'broken',
-    why: `the shop can’t serve ${counted(failed.length, 'pages')}`,
-    records: failed.slice(0, 1),
-    ...found,
-  };
+  const why = `the shop can’t serve ${counted(failed.length, 'pages')}`;
+  return { verdict: 'broken', why, records: failed.slice(0, 1), ...found };
 };
 
 /** Fewer claims fail than there are workers. Measures those that fail. */

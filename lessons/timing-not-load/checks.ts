@@ -1,6 +1,7 @@
-import { isComplete, stepsInto, stepsOf } from '../../core/facts/steps.ts';
+import { callsTo } from '../../core/facts/calls.ts';
+import { isComplete, stepsInto, stepsOf, type Step } from '../../core/facts/steps.ts';
 import { restarted } from '../../core/facts/faults.ts';
-import { didNotHappen, type Check, type Finding, holdsSoFar } from '../../core/check/verdict.ts';
+import { didNotHappen, type Check, type Finding, holdsSoFar, noneOf } from '../../core/check/verdict.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { at, share, timeOf, topic } from '../kit/outcome/note.ts';
@@ -15,15 +16,10 @@ export function allServedIn(count: number, [fromMs, toMs]: readonly [number, num
     const done = stepsInto(trace, 'caller', 'done');
     if (done.length < count) {
       const why = `${done.length} of ${count} callers have their answer`;
-      return {
-        verdict: isComplete(trace) ? 'broken' : 'unknown',
-        why,
-        measured: done.length,
-        expected: count,
-        unit: 'callers',
-      };
+      const verdict = isComplete(trace) ? 'broken' : 'unknown';
+      return { verdict, why, measured: done.length, expected: count, unit: 'callers' };
     }
-    const first = stepsOf(trace, 'model').find(({ event }) => event.type === 'call');
+    const first = callsTo(trace, 'model')[0];
     const last = stepsOf(trace, 'model').findLast(({ event }) => event.type === 'worked');
     if (!first || !last) return { verdict: 'unknown', why: 'the trace does not show the model' };
     const measured = Math.round(last.atMs - first.atMs);
@@ -33,41 +29,15 @@ export function allServedIn(count: number, [fromMs, toMs]: readonly [number, num
   };
 }
 
-interface Load {
-  calls: number;
-  throttles: number[];
-  /** The most calls that were served at the same time, and the record at which that was reached. */
-  peak: number;
-  peakAt: number | undefined;
-}
-
-/** The model's load, from its own steps. */
-function loadOf(trace: Trace): Load {
-  const load: Load = { calls: 0, throttles: [], peak: 0, peakAt: undefined };
-  let serving = 0;
-  for (const { seq, event, effects } of stepsOf(trace, 'model')) {
-    if (event.type === 'call') load.calls++;
-    if (event.type === 'worked') serving--;
-    if (event.type === restarted) serving = 0;
-    if (effects.some(({ type }) => type === 'work')) serving++;
-    // A model that draws a random number before it works has accepted the call.
-    if (event.type === 'call' && !effects.some(({ type }) => type === 'work' || type === 'draw'))
-      load.throttles.push(seq);
-    if (serving > load.peak) [load.peak, load.peakAt] = [serving, seq];
-  }
-  return load;
+/** @returns the calls that the model refused. One that draws a random number before it works has accepted the call. */
+export function throttledCalls(trace: Trace): Step[] {
+  const isAccepted = ({ effects }: Step) => effects.some(({ type }) => type === 'work' || type === 'draw');
+  return callsTo(trace, 'model').filter((call) => !isAccepted(call));
 }
 
 export const neverThrottled: Check = (trace) => {
-  const { throttles } = loadOf(trace);
-  const found = { measured: throttles.length, expected: 0, unit: 'refused' };
-  if (throttles.length === 0) return holdsSoFar(trace, found);
-  return {
-    verdict: 'broken',
-    why: `the model throttled ${counted(throttles.length, 'calls')}`,
-    records: throttles.slice(0, 10),
-    ...found,
-  };
+  const calls = throttledCalls(trace);
+  return noneOf(trace, calls, 'refused', `the model throttled ${counted(calls.length, 'calls')}`);
 };
 
 /** Some callers never get their turn. Measures how many. */
@@ -81,9 +51,15 @@ export const someTurnedAway: Check = (trace) => {
 /** Never more than `limit` calls were served at the same time. */
 export function servesAtMost(limit: number): Check {
   return (trace) => {
-    const { peak, peakAt } = loadOf(trace);
+    let [serving, peak, peakAt] = [0, 0, 0];
+    for (const { seq, event, effects } of stepsOf(trace, 'model')) {
+      if (event.type === 'worked') serving--;
+      if (event.type === restarted) serving = 0;
+      if (effects.some(({ type }) => type === 'work')) serving++;
+      if (serving > peak) [peak, peakAt] = [serving, seq];
+    }
     const found = { measured: peak, expected: limit, unit: 'at once' };
-    if (peak > limit && peakAt !== undefined)
+    if (peak > limit)
       return { verdict: 'broken', why: `the model served ${peak} calls at once`, records: [peakAt], ...found };
     return holdsSoFar(trace, found);
   };
@@ -94,7 +70,7 @@ export function callsInRounds(callers: number, limit: number): Check {
   let expected = 0;
   for (let left = callers; left > 0; left -= limit) expected += left;
   return (trace): Finding => {
-    const { calls } = loadOf(trace);
+    const calls = callsTo(trace, 'model').length;
     const found = { measured: calls, expected, unit: 'calls' };
     if (!isComplete(trace)) return { verdict: 'unknown', ...found };
     if (Math.abs(calls - expected) <= expected / 10) return { verdict: 'holds', ...found };

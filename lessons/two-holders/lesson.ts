@@ -9,11 +9,11 @@ import type { LockHolderInput } from '../../core/machines/lock/holder.ts';
 import { cutOff } from '../../core/scenario/faults.ts';
 import { lockHolder, resource, sessionActor } from '../../core/cast/zookeeper.ts';
 import { kazooLockHolder, kazooPlace } from '../../core/cast/kazoo.ts';
-import { ms, seconds } from '../kit/knobs.ts';
+import { ms, seconds, sessionTimeoutKnob } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { refused, writtenLate } from '../kit/story/events.ts';
 import { twoHolders, lateWrite } from '../kit/outcome/locks.ts';
-import { toldOnlyAfter } from './checks.ts';
+import { learnsLate } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 
 interface Help {
@@ -24,6 +24,7 @@ interface Help {
 }
 
 const path = '/report-lock';
+const deleteAnasPlace = { op: 'delete', path: kazooPlace('ana', path), version: -1 };
 
 /** Ana and Bo each work for a while and then write the report, as `with zk.Lock(path): work()` does. */
 const workers =
@@ -31,12 +32,9 @@ const workers =
   (knobs: { sessionTimeoutMs: number; workMs: number }, { servers }: { servers: number }) => {
     const gate = { path, permits: 1, sessionTimeoutMs: knobs.sessionTimeoutMs, servers };
     // kazoo's lock has no fencing token, and doesn't report a suspended session.
-    const ours = checks || stopsOn === 'doubt';
-    const worker = (name: string, writes: number) =>
-      (ours ? lockHolder : kazooLockHolder)(
-        { name, resource: 'resource', workMs: knobs.workMs, writes, stopsOn },
-        gate,
-      );
+    const holder = checks || stopsOn === 'doubt' ? lockHolder : kazooLockHolder;
+    const work = { resource: 'resource', workMs: knobs.workMs, stopsOn };
+    const worker = (name: string, writes: number) => holder({ name, writes, ...work }, gate);
     return { ...worker('ana', writes), ...worker('bo', 1), ...resource({ checks }) };
   };
 
@@ -47,7 +45,7 @@ export default lesson({
   path: 'Locks and sessions',
   explains: 'overlapping-holders',
   knobs: {
-    sessionTimeoutMs: ms('Session timeout', 10_000, { min: 4000, max: 40_000, step: 1000 }),
+    sessionTimeoutMs: sessionTimeoutKnob,
     silentFromMs: ms('Ana freezes at', 2000, { min: 500, max: 60_000, step: 500 }),
     silenceMs: ms('Ana is frozen for', 20_000, { min: 0, max: 90_000, step: 500 }),
     workMs: ms('Work before each write', 4500, { min: 100, max: 20_000, step: 100 }),
@@ -101,15 +99,7 @@ export default lesson({
       }),
       faults: () => [],
       script: () => [
-        {
-          atMs: 2000,
-          to: 'cleo/session',
-          event: {
-            type: 'submit',
-            id: 'delete',
-            request: { op: 'delete', path: kazooPlace('ana', path), version: -1 },
-          },
-        },
+        { atMs: 2000, to: 'cleo/session', event: { type: 'submit', id: 'delete', request: deleteAnasPlace } },
         { atMs: 3000, to: 'cleo/session', event: { type: 'close' } },
       ],
     },
@@ -158,7 +148,7 @@ expect a late write`,
     'told-late': {
       statement:
         'Ana learns that her session has expired only when she can reach ZooKeeper again, after Bo got the lock.',
-      check: toldOnlyAfter('ana'),
+      check: learnsLate,
       of: ['partitioned'],
     },
   },

@@ -46,22 +46,12 @@ export const eachLock: OutcomeReader = (trace) => {
   return histories.map((history) => {
     const note = topic(history.id, history.service);
     const { who: writer = '', atMs = 0 } = history.writes.find((write) => isLate(write) || !write.isAccepted) ?? {};
-    if (isWrittenLate(history))
-      return note(
-        'harm',
-        `a late write, ${at(atMs)}`,
-        [`${who(writer)} writes late`, `with ${namesOf(isWrittenLate)}.`],
-        atMs,
-      );
+    const harm = [`${who(writer)} writes late`, `with ${namesOf(isWrittenLate)}.`];
+    if (isWrittenLate(history)) return note('harm', `a late write, ${at(atMs)}`, harm, atMs);
     if (!isComplete(trace)) return note('open', 'no late write so far');
     if (isStuck(history)) return note('open', 'Bo waits for good', `Bo never gets the lock, with ${namesOf(isStuck)}.`);
-    if (isRefused(history))
-      return note(
-        'well',
-        `a write is refused, ${at(atMs)}`,
-        `${who(writer)} is refused with ${namesOf(isRefused)}.`,
-        atMs,
-      );
+    const refusal = `${who(writer)} is refused with ${namesOf(isRefused)}.`;
+    if (isRefused(history)) return note('well', `a write is refused, ${at(atMs)}`, refusal, atMs);
     const gotMs = boGotMs(history);
     return gotMs === Infinity ? note('well', 'Bo isn’t let in') : note('well', `Bo’s ${at(gotMs)}`, undefined, gotMs);
   });

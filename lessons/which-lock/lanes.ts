@@ -60,8 +60,10 @@ export const ana: LaneOf = (run) => {
 
 /** Bo has a lane of his own where there is only one lock. */
 export const bo: LaneOf = (run) => {
-  const [one, ...others] = historiesOf(run.trace);
-  return one && others.length === 0 ? { id: 'bo', name: 'Bo', spans: statesOf(run, `bo/${one.id}/lock`) } : undefined;
+  const [first, ...others] = historiesOf(run.trace);
+  return first && others.length === 0
+    ? { id: 'bo', name: 'Bo', spans: statesOf(run, `bo/${first.id}/lock`) }
+    : undefined;
 };
 
 /** Whose a lock is, why Bo waits for it, and what becomes of the writes under it. */

@@ -1,5 +1,5 @@
-import { opensAtFailure, opensOnlyWhenSick } from '../checks.ts';
-import { reached, type Check, type Finding, holdsSoFar } from '../../../core/check/verdict.ts';
+import { opensAtFailure, opensOnlyWhenSick, callsIn } from '../checks.ts';
+import { reached, type Check, type Finding, holdsSoFar, noneOf } from '../../../core/check/verdict.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import type { Claim } from '../../kit/model.ts';
 import { breakerSteps, type BreakerStep, mostProbes } from '../../../core/facts/breaker.ts';
@@ -13,8 +13,6 @@ const sick = 0.5;
 
 /** This many calls unanswered for this long are a silence that a breaker should have noticed. */
 const silence = [20, 10_000] as const;
-
-const failingOf = ({ failing = 0 }: Knobs) => failing / 1000;
 
 function claim(id: string, statement: string, check: Claim['check']): Claim {
   return { id, statement, check };
@@ -35,10 +33,10 @@ export const claims = {
   theory: claim(
     'availability',
     'Behind it, as many calls are answered as theory says: M(1 − p) / (M + n·R·rps), with M = F/p.',
-    ({ openMs = 0, perSecond = 0, ...knobs }) => availabilityAbout({ openMs, perSecond, failing: failingOf(knobs) }),
+    availabilityAbout,
   ),
-  free: claim('costs-nothing', 'Behind it, as many calls are answered as the service answers.', (knobs) =>
-    costsNothing(failingOf(knobs)),
+  free: claim('costs-nothing', 'Behind it, as many calls are answered as the service answers.', ({ failing = 0 }) =>
+    costsNothing(failing / 1000),
   ),
   rush: claim('rush', 'Half-open, it lets everybody through.', ({ burst = 0 }) => reached(triesAtMost(burst - 1))),
   fewTry: claim('few-try', 'Half-open, it lets through only as many calls as it needs.', () => triesAtMost(trials)),
@@ -87,7 +85,7 @@ const closesOnTrials: Check = (trace) => {
     if (to !== from) [trials, succeeded] = [new Set(), 0];
     if (to === 'halfOpen') for (const call of passed) trials.add(call);
   }
-  return { verdict: isComplete(trace) ? 'holds' : 'unknown', measured: closings, unit: 'times closed' };
+  return holdsSoFar(trace, { measured: closings, unit: 'times closed' });
 };
 
 /** Closed, it does not go on letting calls through while `calls` of them have had no answer for `silentMs`. */
@@ -107,7 +105,7 @@ function hearsSilence(calls: number, silentMs: number): Check {
       }
       for (const call of passed) open.set(call, atMs);
     }
-    return { verdict: isComplete(trace) ? 'holds' : 'unknown', measured: most, unit: 'without answer' };
+    return holdsSoFar(trace, { measured: most, unit: 'without answer' });
   };
 }
 
@@ -116,10 +114,7 @@ const decidesAtOnce: Check = (trace) => {
   const waits = stepsOf(trace, 'breaker').filter(
     ({ event, effects }) => event.type === 'call' && !effects.some(({ type }) => type === 'call' || type === 'settled'),
   );
-  const found = { measured: waits.length, expected: 0, unit: 'calls kept waiting' };
-  if (waits.length === 0) return holdsSoFar(trace, found);
-  const records = waits.slice(0, 10).map(({ seq }) => seq);
-  return { verdict: 'broken', why: `${waits.length} calls wait for the breaker to decide`, records, ...found };
+  return noneOf(trace, waits, 'calls kept waiting', `${waits.length} calls wait for the breaker to decide`);
 };
 
 /** It was open, and is closed again at the end. */
@@ -136,13 +131,6 @@ const opensAndCloses: Check = (trace) => {
 /** How many standard deviations a share may lie from what theory expects before chance is no excuse. */
 const deviations = 4;
 
-export interface SteadyCalls {
-  /** The probability that a call fails. */
-  failing: number;
-  openMs: number;
-  perSecond: number;
-}
-
 /**
  * The share of calls that are answered well is the one that theory gives for a breaker whose count of failures never
  * decays: A = M(1−p) / (M + n·R·rps), where M calls were let through for n openings of length R, and F failures among them
@@ -151,7 +139,8 @@ export interface SteadyCalls {
  * How many calls F failures take is left to chance, and few come early or late by much: M may be off by the factor e^(z/√F),
  * and that decides how near the measured share must be. Counts whole cycles: to the end of the last open time.
  */
-function availabilityAbout({ failing: p, openMs, perSecond }: SteadyCalls): Check {
+function availabilityAbout({ failing = 0, openMs = 0, perSecond = 0 }: Knobs): Check {
+  const p = failing / 1000;
   return (trace) => {
     const life = breakerSteps(trace);
     const end = life.findLastIndex(({ from, to }) => from === 'open' && to !== 'open');
@@ -171,7 +160,7 @@ function availabilityAbout({ failing: p, openMs, perSecond }: SteadyCalls): Chec
 function costsNothing(failing: number): Check {
   return (trace) => {
     const life = breakerSteps(trace);
-    const calls = life.reduce((sum, { passed, rejected }) => sum + passed.length + rejected.length, 0);
+    const calls = callsIn(life);
     if (calls === 0 || !isComplete(trace)) return { verdict: 'unknown' };
     const expected = 1 - failing;
     const tolerance = deviations * Math.sqrt((failing * expected) / calls) + 1 / calls;
@@ -180,30 +169,24 @@ function costsNothing(failing: number): Check {
 }
 
 function within(found: number, expected: number, [least, most]: readonly [number, number]): Finding {
-  const told = { measured: percent(found), expected: percent(expected), unit: '% answered' };
-  if (found >= least && found <= most) return { verdict: 'holds', ...told };
-  return { verdict: 'broken', why: `chance allows ${percent(least)} to ${percent(most)} %`, ...told };
+  const shares = { measured: percent(found), expected: percent(expected), unit: '% answered' };
+  if (found >= least && found <= most) return { verdict: 'holds', ...shares };
+  return { verdict: 'broken', why: `chance allows ${percent(least)} to ${percent(most)} %`, ...shares };
 }
 
 /** The share of all calls that succeeded. */
 function share(life: readonly BreakerStep[]): number {
-  const came = life.reduce((sum, { passed, rejected }) => sum + passed.length + rejected.length, 0);
-  return life.filter(({ ended }) => ended?.ok === true).length / came;
+  return life.filter(({ ended }) => ended?.ok === true).length / callsIn(life);
 }
 
 function percent(part: number): number {
   return Math.round(part * 1000) / 10;
 }
 
-/** In plain multiplications, which every engine rounds alike. */
-function power(base: number, exponent: number): number {
-  let product = 1;
-  for (let one = 0; one < exponent; one++) product *= base;
-  return product;
-}
-
-/** e^x, near enough. */
+/** Approximates e^x with plain multiplications, which every engine rounds alike. */
 function exponential(x: number): number {
   const steps = 1000;
-  return power(1 + x / steps, steps);
+  let product = 1;
+  for (let step = 0; step < steps; step++) product *= 1 + x / steps;
+  return product;
 }

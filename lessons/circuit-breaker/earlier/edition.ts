@@ -1,6 +1,8 @@
 /** The released edition: a steady day and several bad ones, under six sets of breaker rules. */
 
-import type { Actors } from '../../../core/kernel/actor.ts';
+import { breakerFigure } from '../lanes.ts';
+import { flakyService } from '../../../core/cast/breaker.ts';
+import { actorsFor } from '../../../core/cast/groups.ts';
 import { breakerMachine } from '../../../core/machines/breaker/breaker.ts';
 import { libraries } from '../../../core/machines/breaker/libraries.ts';
 import {
@@ -11,13 +13,8 @@ import {
 } from '../../../core/machines/breaker/rules.ts';
 import { endpointCallMachine } from '../../../core/machines/calls/endpoint-call.ts';
 import { arrivalsMachine } from '../../../core/machines/workload/arrivals.ts';
-import { flakyServiceMachine } from '../../../core/machines/workload/flaky-service.ts';
-import { type Cue, type Scenario, assembleScenario, startCue } from '../../../core/scenario/scenario.ts';
-import type { Knobs } from '../../../core/trace/record.ts';
+import { type Cue, assembleScenario, startCue } from '../../../core/scenario/scenario.ts';
 import type { Edition, Variant } from '../../kit/model.ts';
-import { harms } from '../../../core/lanes/bands.ts';
-import { breaker, countsOfBreaker } from '../../../core/lanes/breaker.ts';
-import { service } from '../../../core/lanes/calls.ts';
 import { count, ms } from '../../kit/knobs.ts';
 import { claims, trials } from './claims.ts';
 
@@ -108,19 +105,19 @@ function callsUntil({ perSecond }: Settings, atMs: number): number {
 }
 
 function scenario(rules: (settings: Settings) => BreakerRules, day: (settings: Settings) => Day): Variant['scenario'] {
-  return (values: Knobs): Scenario => {
+  return (values) => {
     const settings = values as Settings;
     const { perSecond, latencyMs } = settings;
     const { calls = settings.calls, failing = settings.failing, script = [] } = day(settings);
     const gapMs = (callers.length * 1000) / perSecond;
-    const clients = callers.map((name, index): Actors => {
+    const clients = actorsFor(callers, (name, index) => {
       const input = { name: `${name}/client`, gapMs, calls: Math.ceil((calls - index) / callers.length) };
       return { [input.name]: { machine: arrivalsMachine, input, wires: { call: ['breaker'] } } };
     });
     const starts = callers.map((name, index) => startCue(Math.round((index * 1000) / perSecond), `${name}/client`));
     return assembleScenario({
       actors: {
-        ...(Object.assign({}, ...clients) as Actors),
+        ...clients,
         breaker: {
           machine: breakerMachine,
           input: { name: 'breaker', rules: rules(settings) },
@@ -132,7 +129,7 @@ function scenario(rules: (settings: Settings) => BreakerRules, day: (settings: S
           input: { name: 'breaker/call', endpoint: 'service' },
           wires: { settled: ['breaker'] },
         },
-        service: { machine: flakyServiceMachine, input: { failing: failing / 1000 } },
+        ...flakyService(failing),
       },
       script: [...starts, ...script],
       latencyMs,
@@ -155,15 +152,7 @@ const { fewTry, hears, probesClose, protects, oneTries, keepsWaiting } = claims;
 
 export const earlier: Edition = {
   knobs,
-  figure: {
-    lanes: [
-      service('The service'),
-      breaker('The breaker', (found, { variant, knobs }) =>
-        countsOfBreaker(found, rulesOf(variant, knobs as Settings)),
-      ),
-    ],
-    bands: [harms(['service', 'breaker'], 'refuses calls to a healthy service', 'refuses calls')],
-  },
+  figure: breakerFigure((variant, knobs) => rulesOf(variant, knobs as Settings)),
   variants: [
     {
       id: 'as-written',

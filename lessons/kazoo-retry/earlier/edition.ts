@@ -10,7 +10,7 @@ import { pollerMachine } from '../../../core/machines/workload/poller.ts';
 import { kazoo28 } from '../../../core/machines/retry/kazoo-presets.ts';
 import { kazooRetryLayer } from '../../../core/machines/stack/layers.ts';
 import { type Layer, stack } from '../../../core/machines/stack/stack.ts';
-import { ms } from '../../kit/knobs.ts';
+import { ms, sessionTimeoutKnob } from '../../kit/knobs.ts';
 import { network, connection } from '../../../core/lanes/session.ts';
 import { statesOf } from '../../../core/lanes/states.ts';
 import { edition } from '../../kit/lesson.ts';
@@ -21,7 +21,7 @@ const knobs = {
   deadlineMs: ms('The deadline', 500, { min: 100, max: 20_000, step: 100 }),
   stallMs: ms('The first request is stuck for', 2000, { min: 0, max: 28_000, step: 50 }),
   outageMs: ms('Then the network is down for', 20_500, { min: 0, max: 30_000, step: 500 }),
-  sessionTimeoutMs: ms('Session timeout', 10_000, { min: 4000, max: 40_000, step: 1000 }),
+  sessionTimeoutMs: sessionTimeoutKnob,
 };
 type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
@@ -43,7 +43,32 @@ function limitedTries(below: Layer, knobs: Knobs): Layer {
   return kazooRetryLayer(patient(below, knobs), { ...policy, retryOn: [...policy.retryOn, 'timeout'] });
 }
 
-const inTime = callsInTime(poller, 'deadlineMs');
+/** Ana's calls, one after another. A call that goes on past the deadline is harm. */
+const timedCalls: LaneOf = (run) => {
+  const deadlineMs = Number(run.trace.header.knobs['deadlineMs']);
+  const states = statesOf(run, poller);
+  const spans = states.map((span, at): Span => {
+    if (span.tone === 'calls') return { ...span, look: 'bar' };
+    const call = states[at - 1];
+    if (call?.tone !== 'calls') return { ...span, says: '' };
+    const what = span.tone === 'holds' ? 'answer' : 'error';
+    const took = formatDuration(call.toMs - call.fromMs);
+    // Consecutive successful calls need no label.
+    if (span.tone === 'holds' && states[at - 2]?.tone === 'holds') return span;
+    return { ...span, label: `${what} after ${took}`, short: took };
+  });
+  const calls = states.filter(({ tone }) => tone === 'calls');
+  const overdue = calls
+    .map(({ fromMs, toMs }) => ({ fromMs: fromMs + deadlineMs, toMs }))
+    .filter(({ fromMs, toMs }) => fromMs < toMs);
+  return {
+    id: 'call',
+    name: 'Ana’s worker',
+    spans: during(spans, overdue, { tone: 'harm', says: 'waits past the deadline' }),
+  };
+};
+
+const inTime = callsInTime(poller);
 
 export const earlier = edition({
   knobs,
@@ -60,11 +85,7 @@ export const earlier = edition({
   },
   endMs: 45_000,
   axisMs: 29_000,
-  lanes: [
-    network('ana'),
-    timedCalls('call', 'Ana’s worker', poller, 'deadlineMs'),
-    connection('ana', { id: 'connection', name: 'Its connection' }),
-  ],
+  lanes: [network('ana'), timedCalls, connection('ana', { id: 'connection', name: 'Its connection' })],
   remedies: {
     tries: { title: 'More tries', summary: 'None is made.', cast: asking(withDeadline({ max_tries: 10 })) },
     session: {
@@ -86,7 +107,7 @@ export const earlier = edition({
   claims: {
     'late-answer': {
       statement: 'A call is answered more than 0.1 s after its deadline, and there is no error.',
-      check: reached(callsInTime(poller, 'deadlineMs', 'an answer')),
+      check: reached(callsInTime(poller, 'an answer')),
       of: ['as-written', 'tries', 'session'],
     },
     overdue: {
@@ -97,32 +118,3 @@ export const earlier = edition({
     'in-time': { statement: 'No call goes on for more than 0.1 s after its deadline.', check: inTime, of: ['around'] },
   },
 });
-
-/**
- * A caller that makes one call after another, each with a deadline: a call that goes on after that is overdue, and
- * harm.
- *
- * @param caller its address: `ana/poller`.
- * @param knob which has the deadline.
- */
-function timedCalls(id: string, name: string, caller: string, knob: string): LaneOf {
-  return (run) => {
-    const deadlineMs = Number(run.trace.header.knobs[knob]);
-    const states = statesOf(run, caller);
-    const spans = states.map((span, at): Span => {
-      if (span.tone === 'calls') return { ...span, look: 'bar' };
-      const call = states[at - 1];
-      if (call?.tone !== 'calls') return { ...span, says: '' };
-      const what = span.tone === 'holds' ? 'answer' : 'error';
-      const took = formatDuration(call.toMs - call.fromMs);
-      // Consecutive successful calls need no label.
-      if (span.tone === 'holds' && states[at - 2]?.tone === 'holds') return span;
-      return { ...span, label: `${what} after ${took}`, short: took };
-    });
-    const calls = states.filter(({ tone }) => tone === 'calls');
-    const overdue = calls
-      .map(({ fromMs, toMs }) => ({ fromMs: fromMs + deadlineMs, toMs }))
-      .filter(({ fromMs, toMs }) => fromMs < toMs);
-    return { id, name, spans: during(spans, overdue, { tone: 'harm', says: 'waits past the deadline' }) };
-  };
-}

@@ -1,12 +1,13 @@
 /** The lesson as it was released: a line of workers who all watch the holder. Stored links and traces open it. */
 
+import { actorsFor } from '../../../core/cast/groups.ts';
 import { reached } from '../../../core/check/verdict.ts';
 import { total } from '../../../core/lanes/callers.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import type { LockHolderInput } from '../../../core/machines/lock/holder.ts';
 import { type Gate, holding, lockHolder, resource } from '../../../core/cast/zookeeper.ts';
 import { crowding, homemadeLock, namesOf } from '../cast.ts';
-import { count, ms } from '../../kit/knobs.ts';
+import { count, ms, sessionTimeoutKnob } from '../../kit/knobs.ts';
 import { edition } from '../../kit/lesson.ts';
 import { everyoneWakes, requestsATurn, wokenAtOnce } from '../checks.ts';
 import { waitingLine } from '../../../core/lanes/line.ts';
@@ -14,7 +15,7 @@ import { waitingLine } from '../../../core/lanes/line.ts';
 const knobs = {
   workers: count('Workers', 20, { min: 2, max: 60 }, 'workers'),
   workMs: ms('Each holds the lock for', 500, { min: 100, max: 5000, step: 100 }),
-  sessionTimeoutMs: ms('Session timeout', 10_000, { min: 4000, max: 40_000, step: 1000 }),
+  sessionTimeoutMs: sessionTimeoutKnob,
 };
 type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
@@ -23,8 +24,8 @@ const workers =
   (make: (input: LockHolderInput, gate: Gate) => Actors) =>
   ({ workers, workMs, sessionTimeoutMs }: Knobs, { servers }: { servers: number }): Actors => {
     const gate = { path: '/lock', permits: 1, sessionTimeoutMs, servers };
-    const all = namesOf(workers).map((name) => make({ name, resource: 'resource', workMs, stopsOn: 'nothing' }, gate));
-    return Object.assign({}, ...all, resource({ checks: false })) as Actors;
+    const worker = (name: string) => make({ name, resource: 'resource', workMs, stopsOn: 'nothing' }, gate);
+    return { ...actorsFor(namesOf(workers), worker), ...resource({ checks: false }) };
   };
 
 const homemade = (how: { pollMs?: number } = {}) =>

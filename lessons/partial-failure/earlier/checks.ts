@@ -11,11 +11,11 @@ import { type Check, didNotHappen, type Finding } from '../../../core/check/verd
  */
 export function asTold(asker: string, servers: readonly string[]): Check {
   return (trace) => {
-    const told = stepsOf(trace, asker).find(({ event }) => event.type === 'settled');
+    const settled = stepsOf(trace, asker).find(({ event }) => event.type === 'settled');
     const asks = stepsWith(trace, 'call', asker).length > 0;
-    if (!told && asks) return didNotHappen(trace, 'nobody is told how it ended');
-    if (!told || !isComplete(trace)) return { verdict: 'unknown', why: 'nobody is told how it ended' };
-    const { type, error } = told.event['outcome'] as { type: string; error?: string };
+    if (!settled && asks) return didNotHappen(trace, 'nobody is told how it ended');
+    if (!settled || !isComplete(trace)) return { verdict: 'unknown', why: 'nobody is told how it ended' };
+    const { type, error } = settled.event['outcome'] as { type: string; error?: string };
     const changes = servers.flatMap((server) => {
       const steps = stepsOf(trace, server);
       // A restarted server has lost its counter.
@@ -32,9 +32,9 @@ export function asTold(asker: string, servers: readonly string[]): Check {
     const undone = changes.find(({ value }) => value < 0);
     if (undone) return broken('a server undoes what it never did', undone.seq);
     if (type === 'succeeded' && 2 * measured <= servers.length)
-      return broken('told that it succeeded, and most servers lack it', told.seq);
+      return broken('told that it succeeded, and most servers lack it', settled.seq);
     if (type === 'failed' && error !== 'unknown' && measured > 0)
-      return broken('told that it failed, and a server has it', told.seq);
+      return broken('told that it failed, and a server has it', settled.seq);
     return { verdict: 'holds', measured, unit: 'servers' };
   };
 }

@@ -64,12 +64,12 @@ function changing(form: QuorumForm, quorum = 2) {
   };
 }
 
-const told = asTold('ana/asker', servers);
+const matchesAnswer = asTold('ana/asker', servers);
 const answerLost = { second: fates.indexOf('answer lost') };
 
 /** For a change on three servers. */
 const toldOfChange: OutcomeReader = (trace) => {
-  const goal = told(trace);
+  const goal = matchesAnswer(trace);
   const note = topic('told', 'Ana is told');
   const settled = stepsOf(trace, 'ana/asker').find(({ event }) => event.type === 'settled');
   if (!settled) return [note(goal.verdict === 'broken' ? 'harm' : 'open', 'nothing', 'Ana never hears how it ended.')];
@@ -98,10 +98,7 @@ const released = edition({
   starts: { ana: asksMs },
   endMs: 8000,
   axisMs: 2400,
-  lanes: [
-    askerLane('ana', 'Ana', 'ana/asker'),
-    ...servers.map((server, at) => counter(server, `Server ${at + 1}`, 'ana/asker')),
-  ],
+  lanes: [askerLane('ana', 'Ana', 'ana/asker'), ...servers.map((server, at) => counter(server, `Server ${at + 1}`))],
   remedies: {
     all: {
       title: 'All three must say yes',
@@ -141,36 +138,32 @@ const released = edition({
   claims: {
     'told-wrong': {
       statement: 'What the servers end up with isn’t what Ana was told.',
-      check: reached(told),
+      check: reached(matchesAnswer),
       of: ['as-written', 'unheard'],
     },
     'as-told': {
       statement: 'The servers end up with what Ana was told.',
-      check: told,
+      check: matchesAnswer,
       of: ['all', 'saga', 'register', 'unheard-saga', 'unheard-register'],
     },
   },
 });
 
-export const earlier: Edition = {
-  ...released,
-  outcome: [toldOfChange],
-};
+export const earlier: Edition = { ...released, outcome: [toldOfChange] };
 
 /**
  * What one server has: a counter that a change takes from 0 to 1, with what it is asked and answers. It does harm below 0, and
- * when it keeps a change of which somebody was told that it failed.
+ * when it keeps a change of which Ana was told that it failed.
  *
  * @param id the server's address, which is also the lane's id.
- * @param asker who is told how the change ended: `ana/asker`.
  */
-function counter(id: string, name: string, asker: string): LaneOf {
+function counter(id: string, name: string): LaneOf {
   return (run) => {
     const changes = effectsIn(stepsOf(run.trace, id), 'has').map(({ atMs, effect }) => {
       return { atMs, ...has(String(effect['value']).replace('-', '−')) };
     });
     const spans = inTurn([{ atMs: 0, ...has('0') }, ...changes]);
-    const failed = stepsOf(run.trace, asker).find(({ event }) => isFailure(event['outcome']));
+    const failed = stepsOf(run.trace, 'ana/asker').find(({ event }) => isFailure(event['outcome']));
     const wrong = failed ? [{ fromMs: failed.atMs, toMs: Infinity }] : [];
     const isKept = ({ label, toMs }: Span) => label !== '0' && toMs === Infinity;
     return {

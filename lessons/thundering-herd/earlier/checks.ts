@@ -15,25 +15,14 @@ export function failedClaimsATask(most: number): Check {
     // The evidence is the first failure over the limit.
     const tooMany = missed[most * claimed];
     if (tooMany === undefined) return { verdict: 'holds', ...found };
-    return {
-      verdict: 'broken',
-      why: `${counted(missed.length, 'claims')} failed for ${counted(claimed, 'tasks')}`,
-      records: [tooMany.seq],
-      ...found,
-    };
+    const why = `${counted(missed.length, 'claims')} failed for ${counted(claimed, 'tasks')}`;
+    return { verdict: 'broken', why, records: [tooMany.seq], ...found };
   };
 }
 
-/** How a worker of a task pool fared when it first tried to claim a task. */
-export interface FirstTry {
-  seq: number;
-  atMs: number;
-  got: boolean;
-}
-
-/** @returns the first answer of each worker that tried, in order. */
-export const firstTriesOf = oncePerTrace((trace): readonly FirstTry[] => {
-  const tries = new Map<string, FirstTry>();
+/** @returns how each worker fared when it first tried to claim a task, in order. */
+export const firstTriesOf = oncePerTrace((trace) => {
+  const tries = new Map<string, { seq: number; atMs: number; got: boolean }>();
   for (const record of stepsOf(trace)) {
     if (tries.has(record.actor)) continue;
     const answer = record.effects.find(({ type }) => type === 'claimed' || type === 'missed');
@@ -49,11 +38,8 @@ export function firstTriesLost(expected: number, within: number): Check {
     const found = { measured: lost.length, expected: Math.round(expected), unit: 'workers' };
     if (!isComplete(trace)) return { verdict: 'unknown', ...found };
     if (Math.abs(lost.length - expected) <= within) return { verdict: 'holds', ...found };
-    return {
-      verdict: 'broken',
-      why: `${counted(lost.length, 'workers')} got nothing, not about ${found.expected}`,
-      ...found,
-    };
+    const why = `${counted(lost.length, 'workers')} got nothing, not about ${found.expected}`;
+    return { verdict: 'broken', why, ...found };
   };
 }
 
@@ -85,17 +71,15 @@ export function tasksDone(count: number): Check {
 }
 
 /** A cell for each worker of a task pool: whether it got a task when it first tried to claim one. */
-export function firstTries(id: string, name: string): LaneOf {
-  return (run) => {
-    const workers = new Set(stepsOf(run.trace, 'worker').map(({ actor }) => actor));
-    const answers: Cells['answers'] = [];
-    for (const { got, ...answer } of firstTriesOf(run.trace)) {
-      const atMs = Math.round(answer.atMs);
-      const sign = got ? '+' : '-';
-      const last = answers.at(-1);
-      if (last?.atMs === atMs) last.got += sign;
-      else answers.push({ atMs, got: sign });
-    }
-    return { id, name, cells: { count: workers.size, answers }, counts: 'got nothing' };
-  };
-}
+export const firstTries: LaneOf = (run) => {
+  const workers = new Set(stepsOf(run.trace, 'worker').map(({ actor }) => actor));
+  const answers: Cells['answers'] = [];
+  for (const { got, ...answer } of firstTriesOf(run.trace)) {
+    const atMs = Math.round(answer.atMs);
+    const sign = got ? '+' : '-';
+    const last = answers.at(-1);
+    if (last?.atMs === atMs) last.got += sign;
+    else answers.push({ atMs, got: sign });
+  }
+  return { id: 'workers', name: 'First tries', cells: { count: workers.size, answers }, counts: 'got nothing' };
+};

@@ -1,5 +1,6 @@
 /** The lesson as it was released: a thousand workers race for the last hundred tasks. Stored links and traces open it. */
 
+import { actorsFor, named } from '../../../core/cast/groups.ts';
 import { type Check, reached } from '../../../core/check/verdict.ts';
 import { total } from '../../../core/lanes/callers.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
@@ -22,17 +23,13 @@ const path = '/tasks';
 /** Long enough for the pool to be filled, on a real ensemble as well. */
 const startMs = 1000;
 
-function namesOf(workers: number): string[] {
-  return Array.from({ length: workers }, (_, at) => `worker-${at + 1}`);
-}
-
 const pool =
   (rules: Partial<TaskRules> = {}) =>
   ({ workers, workMs, sessionTimeoutMs }: Knobs, { servers }: { servers: number }): Actors => {
     const how = { ...taskRulesAsWritten, ...rules, path, workers, workMs };
-    const all = namesOf(workers).map((name) => taskWorker({ ...how, name }, sessionTimeoutMs, servers));
+    const all = actorsFor(named('worker', workers), (name) => taskWorker({ ...how, name }, sessionTimeoutMs, servers));
     // The filler connects first: a server's backlog holds fifty connections, and the rest are delayed by a second.
-    return Object.assign({}, poolFiller(servers), ...all) as Actors;
+    return { ...poolFiller(servers), ...all };
   };
 
 /** Each worker picks a task at random. All workers except one per picked task lose their first claim. */
@@ -47,10 +44,10 @@ const all = ['as-written', 'fifty', 'wait', 'turns', 'home'];
 const released = edition({
   knobs,
   cast: pool(),
-  starts: ({ workers }) => Object.fromEntries(namesOf(workers).map((name) => [name, startMs])),
+  starts: ({ workers }) => Object.fromEntries(named('worker', workers).map((name) => [name, startMs])),
   script: ({ tasks }) => fillPool(path, tasks, startMs - 100),
   axisMs: [startMs, 1300],
-  lanes: [firstTries('workers', 'First tries'), total('claims', 'Claims', 'failed', 'missed')],
+  lanes: [firstTries, total('claims', 'Claims', 'failed', 'missed')],
   remedies: {
     wait: {
       title: 'Wait after a failed claim',
