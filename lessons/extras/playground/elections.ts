@@ -1,29 +1,35 @@
 /** Candidates for leader on one lock: kazoo's election, a latch, and a selector. */
 
+import { count, ms, sessionTimeoutKnob } from '../../kit/knobs.ts';
+import { actorsFor } from '../../../core/cast/groups.ts';
 import { bothHold } from '../../../core/lanes/bands.ts';
 import { beliefs, leading } from '../../../core/lanes/beliefs.ts';
-import type { Actors } from '../../../core/kernel/actor.ts';
-import { latch, lockAroundFunction, selector, type ElectionInput } from '../../../core/machines/lock/election.ts';
-import { type EnsembleSettings, type Scenario, startCue } from '../../../core/scenario/scenario.ts';
-import type { Knobs } from '../../../core/trace/record.ts';
+import { latch, lockAroundFunction, selector, type ElectionRules } from '../../../core/machines/lock/election.ts';
+import { type Scenario, startCue } from '../../../core/scenario/scenario.ts';
 import { elector, kazooElector } from '../../../core/cast/elections.ts';
 import { leaders } from '../../kit/outcome/locks.ts';
-import { networkKnobs, setOf, staged, knobValue } from './set.ts';
+import { networkKnobs, setOf, staged } from './set.ts';
+
+const knobs = {
+  electors: count('Candidates', 3, { min: 1, max: 5 }),
+  termMs: ms('Length of a term', 8000, { min: 100, max: 60_000, step: 100 }),
+  sessionTimeoutMs: { ...sessionTimeoutKnob, value: 6000 },
+  endMs: ms('The run ends after', 30_000, { min: 1000, max: 120_000, step: 1000 }),
+  ...networkKnobs,
+};
+type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
 const names = ['ana', 'bo', 'cleo', 'dan', 'eve'];
 
-type Make = (name: string, input: ElectionInput, gate: Parameters<typeof kazooElector>[2]) => Actors;
-
-function standing(knobs: Knobs, options: Partial<ElectionInput>, make: Make, servers: 1 | 3 = 1): Scenario {
-  const standing = names.slice(0, knobValue(knobs, 'electors'));
-  const gate = { path: '/leader', sessionTimeoutMs: knobValue(knobs, 'sessionTimeoutMs'), servers };
-  const ensemble: EnsembleSettings = servers === 3 ? { servers } : {};
-  const input = { ...options, termMs: knobValue(knobs, 'termMs') } as ElectionInput;
+function standing(knobs: Knobs, rules: ElectionRules, make: typeof kazooElector, servers: 1 | 3 = 1): Scenario {
+  const { electors, termMs, sessionTimeoutMs, endMs } = knobs;
+  const candidates = names.slice(0, electors);
+  const gate = { path: '/leader', sessionTimeoutMs, servers };
   return staged(knobs, {
-    actors: Object.assign({}, ...standing.map((name) => make(name, input, gate))) as Actors,
-    ensemble,
-    script: standing.map((name, place) => startCue(200 + 300 * place, `${name}/election`)),
-    endMs: knobValue(knobs, 'endMs'),
+    actors: actorsFor(candidates, (name) => make(name, { ...rules, termMs }, gate)),
+    ensemble: servers === 3 ? { servers } : {},
+    script: candidates.map((name, place) => startCue(200 + 300 * place, `${name}/election`)),
+    endMs,
   });
 }
 
@@ -38,13 +44,7 @@ export const elections = setOf({
     lanes: names.map((name) => beliefs(name, leading)),
     bands: [bothHold(names, 'both lead', 'two lead', 'election')],
   },
-  knobs: {
-    electors: { label: 'Candidates', unit: '', value: 3, min: 1, max: 5 },
-    termMs: { label: 'Length of a term', unit: 'ms', value: 8000, min: 100, max: 60_000, step: 100 },
-    sessionTimeoutMs: { label: 'Session timeout', unit: 'ms', value: 6000, min: 4000, max: 40_000, step: 1000 },
-    endMs: { label: 'The run ends after', unit: 'ms', value: 30_000, min: 1000, max: 120_000, step: 1000 },
-    ...networkKnobs,
-  },
+  knobs,
   variants: {
     'as-written': {
       title: 'As written',

@@ -1,5 +1,7 @@
 /** Callers of a model with limited concurrency: unguarded, or behind a limiter, a lock or a semaphore. */
 
+import { count, ms, sessionTimeoutKnob } from '../../kit/knobs.ts';
+import { actorsFor, named } from '../../../core/cast/groups.ts';
 import { callers, limit } from '../../../core/lanes/callers.ts';
 import type { Actor, Actors } from '../../../core/kernel/actor.ts';
 import type { CallerInput } from '../../../core/machines/workload/caller.ts';
@@ -7,40 +9,48 @@ import { limiterPolicyMachine } from '../../../core/machines/limit/limiter-polic
 import type { Quota } from '../../../core/machines/limit/limiter-quota.ts';
 import { readLock, writeLock } from '../../../core/machines/lock/read-write-lock.ts';
 import { type Scenario, startCue } from '../../../core/scenario/scenario.ts';
-import type { Knobs } from '../../../core/trace/record.ts';
 import { limiter, lockedCaller, model, plainCaller, type Gate } from '../../../core/cast/zookeeper.ts';
-import { named, networkKnobs, setOf, staged, knobValue } from './set.ts';
+import { networkKnobs, setOf, staged } from './set.ts';
 import { queueLockPath, semaphoreMachine } from '../../../core/machines/lock/semaphore.ts';
 import { throttled } from '../../timing-not-load/checks.ts';
+
+const knobs = {
+  callers: count('Callers', 20, { min: 1, max: 200 }, 'callers'),
+  spreadMs: ms('Callers arrive within', 0, { min: 0, max: 120_000, step: 500 }),
+  limit: count('The model serves at once', 5, { min: 1, max: 50 }, 'calls'),
+  serviceMs: ms('One call takes', 1000, { min: 10, max: 20_000, step: 10 }),
+  retryMs: ms('A throttled caller waits', 1000, { min: 10, max: 60_000, step: 10 }),
+  permits: count('Semaphore permits', 5, { min: 1, max: 50 }, 'permits'),
+  quotaPerMinute: count('Rate limit', 120, { min: 1, max: 6000 }, '1/min'),
+  burst: count('Burst or window size', 5, { min: 1, max: 100 }, 'calls'),
+  sessionTimeoutMs: sessionTimeoutKnob,
+  ...networkKnobs,
+};
+type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
 type Make = (input: CallerInput) => Actors;
 
 function callersBefore(knobs: Knobs, gate: CallerInput['gate'], make: Make, gateActors: Actors = {}): Scenario {
-  const [serviceMs, retryMs] = [knobValue(knobs, 'serviceMs'), knobValue(knobs, 'retryMs')];
-  const names = named('caller', knobValue(knobs, 'callers'));
-  const inputs = names.map((name) => make({ name, gate, retryMs, callTimeoutMs: 20 * serviceMs + 1000 }));
+  const { callers, spreadMs, limit, serviceMs, retryMs } = knobs;
+  const names = named('caller', callers);
   return staged(knobs, {
     actors: {
-      ...(Object.assign({}, ...inputs) as Actors),
+      ...actorsFor(names, (name) => make({ name, gate, retryMs, callTimeoutMs: 20 * serviceMs + 1000 })),
       ...gateActors,
-      ...model({ limit: knobValue(knobs, 'limit'), serviceMs }),
+      ...model({ limit, serviceMs }),
     },
-    script: names.map((name, index) =>
-      startCue(Math.round(200 + (index * knobValue(knobs, 'spreadMs')) / names.length), `${name}/caller`),
-    ),
+    script: names.map((name, index) => startCue(Math.round(200 + (index * spreadMs) / callers), `${name}/caller`)),
     endMs: 900_000,
   });
 }
 
-function limited(knobs: Knobs, quota: (knobs: Knobs) => Quota): Scenario {
-  const gate: Actors = {
-    limiter: { machine: limiterPolicyMachine, input: { name: 'limiter', quota: quota(knobs) }, clocked: true },
-  };
-  return callersBefore(knobs, 'limiter', plainCaller, gate);
+function limited(knobs: Knobs, quota: Quota): Scenario {
+  const limiter = { machine: limiterPolicyMachine, input: { name: 'limiter', quota }, clocked: true };
+  return callersBefore(knobs, 'limiter', plainCaller, { limiter });
 }
 
 function locked(knobs: Knobs, permits: number, servers: number, make = lockedCaller): Scenario {
-  const lock = { path: '/model-gate', permits, sessionTimeoutMs: knobValue(knobs, 'sessionTimeoutMs'), servers };
+  const lock = { path: '/model-gate', permits, sessionTimeoutMs: knobs.sessionTimeoutMs, servers };
   return callersBefore(knobs, 'lock', (input) => make(input, lock));
 }
 
@@ -55,7 +65,7 @@ function readingOrWriting(input: CallerInput, gate: Gate): Actors {
   return { ...actors, [`${input.name}/lock`]: { ...lock, input: own } };
 }
 
-const intervalOf = (knobs: Knobs) => 60_000 / knobValue(knobs, 'quotaPerMinute');
+const intervalOf = (knobs: Knobs) => 60_000 / knobs.quotaPerMinute;
 
 export const gates = setOf({
   id: 'gates',
@@ -65,18 +75,7 @@ export const gates = setOf({
   path: 'Overload',
   outcome: [throttled],
   figure: { lanes: [limit('The limit'), callers('callers', 'The callers')] },
-  knobs: {
-    callers: { label: 'Callers', unit: 'callers', value: 20, min: 1, max: 200 },
-    spreadMs: { label: 'Callers arrive within', unit: 'ms', value: 0, min: 0, max: 120_000, step: 500 },
-    limit: { label: 'The model serves at once', unit: 'calls', value: 5, min: 1, max: 50 },
-    serviceMs: { label: 'One call takes', unit: 'ms', value: 1000, min: 10, max: 20_000, step: 10 },
-    retryMs: { label: 'A throttled caller waits', unit: 'ms', value: 1000, min: 10, max: 60_000, step: 10 },
-    permits: { label: 'Semaphore permits', unit: 'permits', value: 5, min: 1, max: 50 },
-    quotaPerMinute: { label: 'Rate limit', unit: '1/min', value: 120, min: 1, max: 6000 },
-    burst: { label: 'Burst or window size', unit: 'calls', value: 5, min: 1, max: 100 },
-    sessionTimeoutMs: { label: 'Session timeout', unit: 'ms', value: 10_000, min: 4000, max: 40_000, step: 1000 },
-    ...networkKnobs,
-  },
+  knobs,
   turns: { serviceMs: (serviceMs) => [{ to: 'model', event: { type: 'slow', serviceMs } }] },
   variants: {
     none: {
@@ -94,23 +93,18 @@ export const gates = setOf({
       title: 'Fixed window',
       summary: 'A fixed number of calls per window of time.',
       scenario: (knobs) =>
-        limited(knobs, () => {
-          const quota = knobValue(knobs, 'burst');
-          return { kind: 'fixedWindow', quota, windowMs: quota * intervalOf(knobs) };
-        }),
+        limited(knobs, { kind: 'fixedWindow', quota: knobs.burst, windowMs: knobs.burst * intervalOf(knobs) }),
     },
     'token-bucket': {
       title: 'Token bucket',
       summary: 'One token per interval. Unused tokens are saved.',
       scenario: (knobs) =>
-        limited(knobs, () => {
-          return { kind: 'tokenBucket', capacity: knobValue(knobs, 'burst'), intervalMs: intervalOf(knobs) };
-        }),
+        limited(knobs, { kind: 'tokenBucket', capacity: knobs.burst, intervalMs: intervalOf(knobs) }),
     },
     paced: {
       title: 'Paced',
       summary: 'Calls are evenly spaced (GCRA with no burst).',
-      scenario: (knobs) => limited(knobs, () => ({ kind: 'paced', intervalMs: intervalOf(knobs), toleranceMs: 0 })),
+      scenario: (knobs) => limited(knobs, { kind: 'paced', intervalMs: intervalOf(knobs), toleranceMs: 0 }),
     },
     lock: {
       title: 'Lock',
@@ -125,12 +119,12 @@ export const gates = setOf({
     semaphore: {
       title: 'Semaphore',
       summary: 'The first few in the line hold a permit.',
-      scenario: (knobs, { servers }) => locked(knobs, knobValue(knobs, 'permits'), servers),
+      scenario: (knobs, { servers }) => locked(knobs, knobs.permits, servers),
     },
     leases: {
       title: 'Leases',
       summary: 'kazoo’s and Curator’s semaphore: a lock keeps the line for a few leases.',
-      scenario: (knobs, { servers }) => locked(knobs, knobValue(knobs, 'permits'), servers, leasingCaller),
+      scenario: (knobs, { servers }) => locked(knobs, knobs.permits, servers, leasingCaller),
     },
   },
 });
@@ -140,6 +134,7 @@ function leasingCaller(input: CallerInput, gate: Gate): Actors {
   const { name } = input;
   const [lock, line, session] = [`${name}/lock`, `${name}/line`, `${name}/session`];
   const both = [lock, line];
+  const results = { held: [lock], failed: [lock], doubted: [lock], lost: [lock], released: [lock] };
   const actors = lockedCaller(input, { ...gate, path: queueLockPath(gate.path), permits: 1 });
   const [below, client] = [actors[lock] as Actor, actors[session] as Actor];
   return {
@@ -149,18 +144,7 @@ function leasingCaller(input: CallerInput, gate: Gate): Actors {
       input: { path: gate.path, lease: name, permits: gate.permits },
       wires: { ...below.wires, acquire: [line], release: [line] },
     },
-    [line]: {
-      ...below,
-      wires: {
-        submit: [session],
-        held: [lock],
-        failed: [lock],
-        doubted: [lock],
-        lost: [lock],
-        released: [lock],
-        queued: [],
-      },
-    },
+    [line]: { ...below, wires: { submit: [session], ...results, queued: [] } },
     [session]: {
       ...client,
       wires: { connected: both, suspended: both, expired: both, replied: both, notified: both, closed: both },

@@ -1,5 +1,6 @@
 /** Workers that share a lock and write to the resource it protects. */
 
+import { actorsFor } from '../../../core/cast/groups.ts';
 import { kazooLockHolder } from '../../../core/cast/kazoo.ts';
 import { lockHolder, resource, type Gate } from '../../../core/cast/zookeeper.ts';
 import { stepsInto } from '../../../core/facts/steps.ts';
@@ -10,35 +11,37 @@ import { lock } from '../../../core/lanes/lock.ts';
 import { stored } from '../../../core/lanes/stored.ts';
 import type { LockHolderInput } from '../../../core/machines/lock/holder.ts';
 import { type Scenario, startCue } from '../../../core/scenario/scenario.ts';
-import type { Knobs } from '../../../core/trace/record.ts';
-import { choice } from '../../kit/knobs.ts';
+import { choice, count, ms, sessionTimeoutKnob } from '../../kit/knobs.ts';
 import { inWords, topic, who } from '../../kit/outcome/note.ts';
 import type { OutcomeReader } from '../../kit/outcome/outcome.ts';
 import { twoHolders, stuckInLine, lateWrite } from '../../kit/outcome/locks.ts';
-import { knobValue, networkKnobs, setOf, staged } from './set.ts';
+import { networkKnobs, setOf, staged } from './set.ts';
 
 const names = ['ana', 'bo', 'cleo', 'dan', 'eve', 'finn', 'gil', 'hana'];
 const reasons = ['nothing', 'loss', 'doubt'] as const;
 
-type Make = (input: LockHolderInput, gate: Gate) => Actors;
+const knobs = {
+  holders: count('Holders', 3, { min: 1, max: 8 }),
+  apartMs: ms('Time between arrivals', 500, { min: 0, max: 10_000, step: 100 }),
+  rounds: count('Each takes the lock', 1, { min: 1, max: 10 }, 'times'),
+  workMs: ms('Work before each write', 2000, { min: 10, max: 20_000, step: 10 }),
+  writes: count('Writes per turn', 2, { min: 1, max: 10 }),
+  heeds: choice('They stop working on', reasons),
+  checks: choice('The resource', ['takes every write', 'refuses old tokens']),
+  patienceMs: ms('Give up waiting after', 5000, { min: 100, max: 60_000, step: 100 }),
+  sessionTimeoutMs: { ...sessionTimeoutKnob, value: 6000 },
+  ...networkKnobs,
+};
+type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
-function holding(knobs: Knobs, servers: number, make: Make): Scenario {
-  const holders = names.slice(0, knobValue(knobs, 'holders'));
-  const gate = { path: '/lock', permits: 1, sessionTimeoutMs: knobValue(knobs, 'sessionTimeoutMs'), servers };
-  const actors = holders.map((name) => {
-    const input: LockHolderInput = {
-      name,
-      resource: 'resource',
-      workMs: knobValue(knobs, 'workMs'),
-      writes: knobValue(knobs, 'writes'),
-      rounds: knobValue(knobs, 'rounds'),
-      stopsOn: reasons[knobValue(knobs, 'heeds')] ?? 'nothing',
-    };
-    return make(input, gate);
-  });
+function holding(knobs: Knobs, servers: number, make: (input: LockHolderInput, gate: Gate) => Actors): Scenario {
+  const { apartMs, rounds, workMs, writes, heeds, checks, sessionTimeoutMs } = knobs;
+  const holders = names.slice(0, knobs.holders);
+  const gate = { path: '/lock', permits: 1, sessionTimeoutMs, servers };
+  const work = { resource: 'resource', workMs, writes, rounds, stopsOn: reasons[heeds] ?? 'nothing' };
   return staged(knobs, {
-    actors: { ...(Object.assign({}, ...actors) as Actors), ...resource({ checks: knobValue(knobs, 'checks') === 1 }) },
-    script: holders.map((name, place) => startCue(200 + place * knobValue(knobs, 'apartMs'), `${name}/caller`)),
+    actors: { ...actorsFor(holders, (name) => make({ name, ...work }, gate)), ...resource({ checks: checks === 1 }) },
+    script: holders.map((name, place) => startCue(200 + place * apartMs, `${name}/caller`)),
     endMs: 300_000,
   });
 }
@@ -60,36 +63,23 @@ export const locks = setOf({
     lanes: [lock('The lock'), ...names.map((name) => beliefs(name)), stored('resource', 'The resource', 'numbers')],
     bands: [bothHold(names, 'both think they hold it', 'two holders')],
   },
-  knobs: {
-    holders: { label: 'Holders', unit: '', value: 3, min: 1, max: 8 },
-    apartMs: { label: 'Time between arrivals', unit: 'ms', value: 500, min: 0, max: 10_000, step: 100 },
-    rounds: { label: 'Each takes the lock', unit: 'times', value: 1, min: 1, max: 10 },
-    workMs: { label: 'Work before each write', unit: 'ms', value: 2000, min: 10, max: 20_000, step: 10 },
-    writes: { label: 'Writes per turn', unit: '', value: 2, min: 1, max: 10 },
-    heeds: choice('They stop working on', reasons),
-    checks: choice('The resource', ['takes every write', 'refuses old tokens']),
-    patienceMs: { label: 'Give up waiting after', unit: 'ms', value: 5000, min: 100, max: 60_000, step: 100 },
-    sessionTimeoutMs: { label: 'Session timeout', unit: 'ms', value: 6000, min: 4000, max: 40_000, step: 1000 },
-    ...networkKnobs,
-  },
+  knobs,
   variants: {
     'as-written': {
       title: 'As written',
       summary: 'kazoo’s lock and client: the lock never tells a holder that it’s lost.',
-      scenario: (knobs, { servers }) => holding(knobs, servers, (input, gate) => kazooLockHolder(input, gate)),
+      scenario: (knobs, { servers }) => holding(knobs, servers, kazooLockHolder),
     },
     lock: {
       title: 'Lock',
       summary: 'A line of znodes, each watching the one before it; with a fencing token.',
-      scenario: (knobs, { servers }) => holding(knobs, servers, (input, gate) => lockHolder(input, gate)),
+      scenario: (knobs, { servers }) => holding(knobs, servers, lockHolder),
     },
     patient: {
       title: 'Giving up',
       summary: 'The same, but a worker that waits too long gives up.',
-      scenario: (knobs, { servers }) => {
-        const acquireWithinMs = knobValue(knobs, 'patienceMs');
-        return holding(knobs, servers, (input, gate) => lockHolder(input, { ...gate, acquireWithinMs }));
-      },
+      scenario: (knobs, { servers }) =>
+        holding(knobs, servers, (input, gate) => lockHolder(input, { ...gate, acquireWithinMs: knobs.patienceMs })),
     },
   },
 });

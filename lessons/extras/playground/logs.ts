@@ -1,6 +1,8 @@
 /** Nodes that agree on one sequence of commands, and a client that proposes them. */
 
-import { stepsOf, effectsIn, stepsWith } from '../../../core/facts/steps.ts';
+import { count, ms } from '../../kit/knobs.ts';
+import { actorsFor, named } from '../../../core/cast/groups.ts';
+import { stepsOf, effectsIn, stepsWith, type Step, type TimedEffect } from '../../../core/facts/steps.ts';
 import { faultOf } from '../../../core/facts/faults.ts';
 import type { LaneOf } from '../../../core/frame/figure/run.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
@@ -11,23 +13,31 @@ import { replicatedLogMachine } from '../../../core/machines/agreement/replicate
 import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
 import { counted } from '../../../core/text/count.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
-import type { Knobs, Trace } from '../../../core/trace/record.ts';
+import type { Trace } from '../../../core/trace/record.ts';
 import { overlap } from '../../kit/outcome/locks.ts';
 import { at, inWords, share, topic, who } from '../../kit/outcome/note.ts';
 import type { OutcomeNote, OutcomeReader } from '../../kit/outcome/outcome.ts';
-import { knobValue, named, networkKnobs, setOf, staged } from './set.ts';
+import { networkKnobs, setOf, staged } from './set.ts';
+
+const knobs = {
+  commands: count('Commands proposed', 24, { min: 0, max: 200 }),
+  everyMs: ms('Time between commands', 500, { min: 1, max: 10_000 }),
+  electionMs: ms('Shortest election timeout', 1000, { min: 20, max: 5000, step: 10 }),
+  heartbeatMs: ms('Heartbeat interval', 300, { min: 5, max: 2000, step: 5 }),
+  endMs: ms('The run ends after', 16_000, { min: 100, max: 60_000, step: 100 }),
+  ...networkKnobs,
+};
+type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
 function agreeing(knobs: Knobs, count: number): Scenario {
-  const [electionMs, heartbeatMs] = [knobValue(knobs, 'electionMs'), knobValue(knobs, 'heartbeatMs')];
-  const everyMs = knobValue(knobs, 'everyMs');
+  const { commands, everyMs, electionMs, endMs } = knobs;
   // Sent to all of them; only the leader accepts it.
-  const proposals = Array.from({ length: knobValue(knobs, 'commands') }, (_, index): Cue[] => {
+  const proposals = Array.from({ length: commands }, (_, index): Cue[] => {
     const id = `c${index + 1}`;
     const event = { type: 'propose', id, command: { type: 'set', value: id } };
     return named('node', count).map((node) => ({ atMs: 3 * electionMs + index * everyMs, to: `${node}/log`, event }));
   }).flat();
-  const endMs = knobValue(knobs, 'endMs');
-  return staged(knobs, { actors: logNodes(count, { electionMs, heartbeatMs }), script: proposals, endMs });
+  return staged(knobs, { actors: logNodes(count, knobs), script: proposals, endMs });
 }
 
 const leading: Matter = {
@@ -43,9 +53,14 @@ const leading: Matter = {
   says: 'still thinks it leads',
 };
 
+/** @returns the commits of commands, as opposed to the empty entry with which a leader begins. */
+function commandsIn(steps: readonly Step[]): TimedEffect[] {
+  return effectsIn(steps, 'committed').filter(({ effect }) => effect['command']);
+}
+
 /** How many commands are decided: the leader is the first to know. */
 const decided: LaneOf = (run) => {
-  const committed = effectsIn(stepsOf(run.trace), 'committed').filter(({ effect }) => effect['command']);
+  const committed = commandsIn(stepsOf(run.trace));
   const first = new Map(committed.toReversed().map(({ atMs, effect }) => [effect['id'], atMs]));
   const stairs = [...first.values()].sort((a, b) => a - b).map((atMs, i) => ({ atMs, count: i + 1 }));
   return { id: 'decided', name: 'Decided', stairs, counts: 'commands' };
@@ -61,14 +76,10 @@ const among = (nodes: number) => ({
 
 /** Two leaders do a replicated log no harm: only the one with a majority can decide. */
 const logOutcome: OutcomeReader = (trace) => {
-  const committed = stepsWith(trace, 'committed').flatMap(({ effects }) =>
-    effects.filter((effect) => effect.type === 'committed' && effect['command']).map((effect) => effect['id']),
-  );
+  const committed = commandsIn(stepsOf(trace)).map(({ effect }) => effect['id']);
   const [decided, proposed] = [new Set(committed).size, trace.header.knobs['commands'] ?? 0];
-  const commands = topic('decided', 'Commands decided')(
-    decided < proposed ? 'plain' : 'well',
-    `${decided} of ${proposed}`,
-  );
+  const is = decided < proposed ? 'plain' : 'well';
+  const commands = topic('decided', 'Commands decided')(is, `${decided} of ${proposed}`);
   const elections = stepsWith(trace, 'elected');
   const [leader, last] = [topic('leader', 'Last to be elected'), elections.at(-1)];
   if (!last) return [leader('open', 'nobody', 'No leader is elected, so nothing is decided.'), commands];
@@ -99,9 +110,8 @@ function whileCutOff(trace: Trace): OutcomeNote[] {
   const [fromMs, toMs] = [own.at(-1)!.fromMs, Math.min(...own.map((cut) => cut.toMs))];
   const others = [...new Set(own.map(({ other }) => who(other)))];
   const nodes = new Set(trace.records.map(({ actor }) => actor).filter((actor) => actor.endsWith('/log'))).size;
-  const decided = stepsOf(trace, `${first.leader}/log`)
-    .filter(({ atMs, to }) => atMs > fromMs && atMs < toMs && to.startsWith('up.leader'))
-    .flatMap(({ effects }) => effects.filter((effect) => effect.type === 'committed' && effect['command'])).length;
+  const isLeading = ({ atMs, to }: Step) => atMs > fromMs && atMs < toMs && to.startsWith('up.leader');
+  const decided = commandsIn(stepsOf(trace, `${first.leader}/log`).filter(isLeading)).length;
   const from = others.length === nodes - 1 ? 'everyone' : inWords(others);
   const note = topic('cut-off', `Decided by ${who(first.leader)} while cut off from ${from}`);
   const why = 2 * (nodes - others.length) > nodes ? ', as it still reaches a majority' : '';
@@ -119,43 +129,28 @@ export const logs = setOf({
     lanes: [decided, ...nodes.map((node) => beliefs(node, leading))],
     bands: [bothHold(nodes, 'both think they lead', 'two leaders', 'log')],
   },
-  knobs: {
-    commands: { label: 'Commands proposed', unit: '', value: 24, min: 0, max: 200 },
-    everyMs: { label: 'Time between commands', unit: 'ms', value: 500, min: 1, max: 10_000 },
-    electionMs: { label: 'Shortest election timeout', unit: 'ms', value: 1000, min: 20, max: 5000, step: 10 },
-    heartbeatMs: { label: 'Heartbeat interval', unit: 'ms', value: 300, min: 5, max: 2000, step: 5 },
-    endMs: { label: 'The run ends after', unit: 'ms', value: 16_000, min: 100, max: 60_000, step: 100 },
-    ...networkKnobs,
-  },
+  knobs,
   variants: { 'nodes-3': among(3), 'nodes-5': among(5), 'nodes-7': among(7) },
 });
 
 /** The nodes' timeouts, which are well above the network delay. */
-export interface LogWaits {
-  electionMs: number;
-  heartbeatMs: number;
-}
+type LogWaits = Pick<Knobs, 'electionMs' | 'heartbeatMs'>;
 
 /** Nodes of a replicated log. With a lease term, each also has a lease table that applies the log. */
 export function logNodes(count: number, { electionMs, heartbeatMs }: LogWaits, termMs?: number): Actors {
   const nodes = named('node', count).map((name) => `${name}/log`);
-  const logs = nodes.map((name): Actors => {
+  const logs = actorsFor(nodes, (name) => {
     const table = termMs === undefined ? [] : [tableOf(name)];
     const input = { name, nodes, electionTimeoutMs: [electionMs, 2 * electionMs], heartbeatMs };
-    return {
-      [name]: { machine: replicatedLogMachine, input, wires: { elected: [], committed: table, redirected: table } },
-    };
+    const wires = { elected: [], committed: table, redirected: table };
+    return { [name]: { machine: replicatedLogMachine, input, wires } };
   });
-  const tables =
-    termMs === undefined
-      ? []
-      : nodes.map((log): Actors => {
-          const name = tableOf(log);
-          return {
-            [name]: { machine: leaseReplicaMachine, input: { name, termMs }, wires: { propose: [log] }, clocked: true },
-          };
-        });
-  return Object.assign({}, ...logs, ...tables) as Actors;
+  if (termMs === undefined) return logs;
+  const tables = actorsFor(nodes, (log) => {
+    const input = { name: tableOf(log), termMs };
+    return { [input.name]: { machine: leaseReplicaMachine, input, wires: { propose: [log] }, clocked: true } };
+  });
+  return { ...logs, ...tables };
 }
 
 /** @returns the addresses of the nodes' lease tables. */

@@ -1,8 +1,7 @@
 /** Ways to handle a failed call: no retry, the published retry, the corrected one, and related policies. */
 
+import { flakyService } from '../../../core/cast/breaker.ts';
 import { service } from '../../../core/lanes/calls.ts';
-import type { Backoff } from '../../../core/machines/retry/backoff.ts';
-import { flakyServiceMachine } from '../../../core/machines/workload/flaky-service.ts';
 import { kazoo211, kazoo28 } from '../../../core/machines/retry/kazoo-presets.ts';
 import {
   endpointLayer,
@@ -12,58 +11,63 @@ import {
   retryBudgetLayer,
   timeoutLayer,
 } from '../../../core/machines/stack/layers.ts';
-import { asWritten, corrected, transientErrors } from '../../../core/machines/retry/policy.ts';
+import { asWritten, corrected, transientErrors, type RetryPolicy } from '../../../core/machines/retry/policy.ts';
 import type { Layer } from '../../../core/machines/stack/stack.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
-import type { Knobs } from '../../../core/trace/record.ts';
-import { choice } from '../../kit/knobs.ts';
+import { choice, count, ms } from '../../kit/knobs.ts';
 import { serviceKnobs, unwell } from './breakers.ts';
-import { networkKnobs, setOf, knobValue, callerOutcomes } from './set.ts';
+import { networkKnobs, setOf, callerOutcomes } from './set.ts';
 import { callKnobs, callLanes, stacked } from './stacks.ts';
+
+const knobs = {
+  ...callKnobs,
+  ...serviceKnobs,
+  failing: { ...serviceKnobs.failing, value: 200 },
+  hangs: { ...serviceKnobs.hangs, value: 1 },
+  tries: count('Tries, including the first', 3, { min: 1, max: 10 }, 'calls'),
+  baseMs: ms('Wait before the first retry', 500, { min: 10, max: 10_000, step: 10 }),
+  timeoutMs: ms('Timeout per try', 2000, { min: 50, max: 30_000, step: 50 }),
+  unsure: { ...choice('Retry calls that may have succeeded', ['no', 'yes']), value: 1 },
+  hedgeMs: ms('Hedge after', 200, { min: 10, max: 10_000, step: 10 }),
+  ...networkKnobs,
+};
+type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
 const retryOn = [...transientErrors, 'broken'];
 
 function calling(knobs: Knobs, layers: (below: Layer) => Layer, { connects = false } = {}): Scenario {
-  const service = { machine: flakyServiceMachine, input: { failing: knobValue(knobs, 'failing') / 1000 } };
-  return stacked(knobs, () => layers(endpointLayer('service', { connects })), {
-    actors: { service },
-    script: unwell(knobs),
-  });
-}
-
-function backoffOf(knobs: Knobs, jitter: 'full' | 'none'): Backoff {
-  const exponential = {
-    kind: 'exponential',
-    baseMs: knobValue(knobs, 'baseMs'),
-    factor: 2,
-    windowCapMs: 10_000,
-  } as const;
-  return jitter === 'full' ? { ...exponential, jitter } : exponential;
+  return stacked(
+    knobs,
+    () => layers(endpointLayer('service', { connects })),
+    flakyService(knobs.failing),
+    unwell(knobs),
+  );
 }
 
 /** The number of tries, the timeouts per try and in total, and whether to retry after an unknown outcome. */
-function policyOf(knobs: Knobs) {
+function policyOf({ tries, timeoutMs, baseMs, unsure }: Knobs): RetryPolicy {
   return {
-    totalCalls: knobValue(knobs, 'tries'),
-    tryTimeoutMs: knobValue(knobs, 'timeoutMs'),
+    ...corrected,
+    totalCalls: tries,
+    tryTimeoutMs: timeoutMs,
     retryOn,
-    backoff: backoffOf(knobs, 'full'),
-    deadlineMs: 3 * knobValue(knobs, 'timeoutMs'),
-    whenUnsure: knobValue(knobs, 'unsure') === 1 ? ('always' as const) : ('ifIdempotent' as const),
+    backoff: { kind: 'exponential', baseMs, factor: 2, windowCapMs: 10_000, jitter: 'full' },
+    deadlineMs: 3 * timeoutMs,
+    whenUnsure: unsure === 1 ? 'always' : 'ifIdempotent',
   };
 }
 
 /** The connect timeout is a quarter of the reply timeout. A call that never connected is safe to retry. */
 function connecting(knobs: Knobs): Scenario {
-  const readTimeoutMs = knobValue(knobs, 'timeoutMs');
-  const { tryTimeoutMs: _, ...policy } = { ...corrected, ...policyOf(knobs), whenUnsure: 'ifIdempotent' as const };
+  const readTimeoutMs = knobs.timeoutMs;
+  const { tryTimeoutMs: _, ...policy } = policyOf({ ...knobs, unsure: 0 });
   const patience = { connectTimeoutMs: readTimeoutMs / 4, readTimeoutMs, totalMs: 2 * readTimeoutMs };
   return calling(knobs, (below) => retryLayer(timeoutLayer(below, patience), policy), { connects: true });
 }
 
 function byKazoo(knobs: Knobs, kazoo: typeof kazoo28): Scenario {
-  const policy = kazoo({ max_tries: knobValue(knobs, 'tries'), delay: knobValue(knobs, 'baseMs') / 1000 });
-  const deadlineMs = 3 * knobValue(knobs, 'timeoutMs');
+  const policy = kazoo({ max_tries: knobs.tries, delay: knobs.baseMs / 1000 });
+  const deadlineMs = 3 * knobs.timeoutMs;
   return calling(knobs, (below) => kazooRetryLayer(below, { ...policy, retryOn, deadlineMs }));
 }
 
@@ -75,18 +79,7 @@ export const retries = setOf({
   path: 'Overload',
   outcome: [callerOutcomes],
   figure: { lanes: [service('The service'), ...callLanes] },
-  knobs: {
-    ...callKnobs,
-    ...serviceKnobs,
-    failing: { ...serviceKnobs.failing, value: 200 },
-    hangs: { ...serviceKnobs.hangs, value: 1 },
-    tries: { label: 'Tries, including the first', unit: 'calls', value: 3, min: 1, max: 10 },
-    baseMs: { label: 'Wait before the first retry', unit: 'ms', value: 500, min: 10, max: 10_000, step: 10 },
-    timeoutMs: { label: 'Timeout per try', unit: 'ms', value: 2000, min: 50, max: 30_000, step: 50 },
-    unsure: { ...choice('Retry calls that may have succeeded', ['no', 'yes']), value: 1 },
-    hedgeMs: { label: 'Hedge after', unit: 'ms', value: 200, min: 10, max: 10_000, step: 10 },
-    ...networkKnobs,
-  },
+  knobs,
   variants: {
     none: {
       title: 'None',
@@ -96,24 +89,22 @@ export const retries = setOf({
     'as-written': {
       title: 'As written',
       summary: 'Three tries after any error, with waits of 1 s and 2 s and no timeout.',
-      scenario: (knobs) =>
-        calling(knobs, (below) => retryLayer(below, { ...asWritten, totalCalls: knobValue(knobs, 'tries') })),
+      scenario: (knobs) => calling(knobs, (below) => retryLayer(below, { ...asWritten, totalCalls: knobs.tries })),
     },
     corrected: {
       title: 'Corrected',
       summary: 'Full jitter, a timeout per try, and an overall deadline.',
-      scenario: (knobs) => calling(knobs, (below) => retryLayer(below, { ...corrected, ...policyOf(knobs) })),
+      scenario: (knobs) => calling(knobs, (below) => retryLayer(below, policyOf(knobs))),
     },
     budget: {
       title: 'Budget',
       summary: 'The same, with a budget of one retry per ten calls.',
-      scenario: (knobs) =>
-        calling(knobs, (below) => retryLayer(retryBudgetLayer(below), { ...corrected, ...policyOf(knobs) })),
+      scenario: (knobs) => calling(knobs, (below) => retryLayer(retryBudgetLayer(below), policyOf(knobs))),
     },
     timeout: {
       title: 'Timeout',
       summary: 'One try, with a timeout.',
-      scenario: (knobs) => calling(knobs, (below) => timeoutLayer(below, { totalMs: knobValue(knobs, 'timeoutMs') })),
+      scenario: (knobs) => calling(knobs, (below) => timeoutLayer(below, { totalMs: knobs.timeoutMs })),
     },
     connect: {
       title: 'Connect',
@@ -124,10 +115,8 @@ export const retries = setOf({
       title: 'Hedge',
       summary: 'A slow call is sent a second time, and the first answer wins.',
       scenario: (knobs) => {
-        const copies = { totalCalls: 2, hedgingDelayMs: knobValue(knobs, 'hedgeMs'), hedges: 'everything' } as const;
-        return calling(knobs, (below) =>
-          hedgeLayer(timeoutLayer(below, { totalMs: knobValue(knobs, 'timeoutMs') }), copies),
-        );
+        const copies = { totalCalls: 2, hedgingDelayMs: knobs.hedgeMs, hedges: 'everything' } as const;
+        return calling(knobs, (below) => hedgeLayer(timeoutLayer(below, { totalMs: knobs.timeoutMs }), copies));
       },
     },
     'kazoo-2.8': {

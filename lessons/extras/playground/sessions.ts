@@ -1,33 +1,36 @@
 /** Clients without a recipe: how each library handles its connection, and how servers agree. */
 
+import { count, ms } from '../../kit/knobs.ts';
+import { actorsFor } from '../../../core/cast/groups.ts';
 import { connection } from '../../../core/lanes/session.ts';
-import type { Actors } from '../../../core/kernel/actor.ts';
 import { clientPresets, type ClientPreset } from '../../../core/machines/session/behaviour.ts';
-import type { Cue, EnsembleSettings, Scenario } from '../../../core/scenario/scenario.ts';
-import type { Knobs } from '../../../core/trace/record.ts';
+import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
 import { sessionActor } from '../../../core/cast/zookeeper.ts';
 import { expiredSessions, lostConnections } from '../../kit/outcome/sessions.ts';
-import { networkKnobs, setOf, staged, knobValue } from './set.ts';
+import { networkKnobs, setOf, staged } from './set.ts';
+
+const knobs = {
+  clients: count('Clients', 2, { min: 1, max: 5 }),
+  sessionTimeoutMs: ms('Session timeout', 6000, { min: 1000, max: 40_000, step: 500 }),
+  tickTimeMs: ms('Server tick (tickTime)', 2000, { min: 100, max: 4000, step: 100 }),
+  everyMs: ms('Time between writes', 5000, { min: 100, max: 60_000, step: 100 }),
+  fsyncMs: ms('Time to write to disk', 0, { min: 0, max: 500 }),
+  endMs: ms('The run ends after', 25_000, { min: 4000, max: 120_000, step: 1000 }),
+  ...networkKnobs,
+};
+type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
 const names = ['ana', 'bo', 'cleo', 'dan', 'eve'];
 
 function connected(knobs: Knobs, preset: ClientPreset, servers: 1 | 3 | 5, begins: 'serving' | 'looking'): Scenario {
-  const clients = names.slice(0, knobValue(knobs, 'clients'));
-  const behaviour = clientPresets[preset];
-  const input = { timeoutMs: knobValue(knobs, 'sessionTimeoutMs'), servers, behaviour };
-  const actors = clients.map((name) => sessionActor(name, input, []));
-  const ensemble: EnsembleSettings = {
-    servers,
-    begins,
-    tickTimeMs: knobValue(knobs, 'tickTimeMs'),
-    fsyncMs: knobValue(knobs, 'fsyncMs'),
-  };
-  const endMs = knobValue(knobs, 'endMs');
+  const { sessionTimeoutMs, tickTimeMs, everyMs, fsyncMs, endMs } = knobs;
+  const clients = names.slice(0, knobs.clients);
+  const input = { timeoutMs: sessionTimeoutMs, servers, behaviour: clientPresets[preset] };
   return staged(knobs, {
-    actors: Object.assign({}, ...actors) as Actors,
-    ensemble,
+    actors: actorsFor(clients, (name) => sessionActor(name, input, [])),
+    ensemble: { servers, begins, tickTimeMs, fsyncMs },
     script: clients.flatMap((name, place) => [
-      ...requestCues(name, 1000 + 200 * place, knobValue(knobs, 'everyMs'), endMs),
+      ...requestCues(name, 1000 + 200 * place, everyMs, endMs),
       { atMs: endMs - 500 + 50 * place, to: `${name}/session`, event: { type: 'close' } },
     ]),
     endMs,
@@ -65,15 +68,7 @@ export const sessions = setOf({
   path: 'Locks and sessions',
   outcome: [expiredSessions, lostConnections],
   figure: { lanes: names.map((name) => connection(name)) },
-  knobs: {
-    clients: { label: 'Clients', unit: '', value: 2, min: 1, max: 5 },
-    sessionTimeoutMs: { label: 'Session timeout', unit: 'ms', value: 6000, min: 1000, max: 40_000, step: 500 },
-    tickTimeMs: { label: 'Server tick (tickTime)', unit: 'ms', value: 2000, min: 100, max: 4000, step: 100 },
-    everyMs: { label: 'Time between writes', unit: 'ms', value: 5000, min: 100, max: 60_000, step: 100 },
-    fsyncMs: { label: 'Time to write to disk', unit: 'ms', value: 0, min: 0, max: 500 },
-    endMs: { label: 'The run ends after', unit: 'ms', value: 25_000, min: 4000, max: 120_000, step: 1000 },
-    ...networkKnobs,
-  },
+  knobs,
   variants: {
     'one-server': variant('One server', 'ZooKeeper 3.8’s own client.', 'zooKeeper38', 1),
     'three-servers': variant('Three', 'Three servers that have a leader: a majority is two.', 'zooKeeper38', 3),

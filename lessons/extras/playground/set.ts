@@ -1,6 +1,6 @@
 import { type Scenario, assembleScenario } from '../../../core/scenario/scenario.ts';
 import { counted, formatCount } from '../../../core/text/count.ts';
-import type { Knobs, Trace } from '../../../core/trace/record.ts';
+import type { Trace } from '../../../core/trace/record.ts';
 import { type Knob, latencyKnob } from '../../kit/knobs.ts';
 import type { Model, Variant } from '../../kit/model.ts';
 import { topic } from '../../kit/outcome/note.ts';
@@ -12,17 +12,18 @@ export interface PlaygroundSet extends Model {
   summary: string;
 }
 
-export type SetParts = Pick<
+export interface SetParts<K extends string> extends Pick<
   PlaygroundSet,
-  'id' | 'title' | 'question' | 'summary' | 'path' | 'knobs' | 'turns' | 'figure' | 'outcome'
-> & {
+  'id' | 'title' | 'question' | 'summary' | 'path' | 'turns' | 'figure' | 'outcome'
+> {
+  knobs: Record<K, Knob>;
   /** By id. The first is the default. */
-  variants: Readonly<Record<string, SetVariant>>;
-  /** The knobs and variants of a released edition. */
-  earlier?: Pick<Model, 'knobs'> & Pick<SetParts, 'variants'>;
-};
+  variants: Readonly<Record<string, SetVariant<NoInfer<K>>>>;
+}
 
-type SetVariant = Pick<Variant, 'title' | 'summary' | 'scenario'>;
+interface SetVariant<K extends string> extends Pick<Variant, 'title' | 'summary'> {
+  scenario: (knobs: Readonly<Record<K, number>>, place: { servers: number }) => Scenario;
+}
 
 /** The prefix of every set's id, in links, traces and worker jobs. */
 const prefix = 'playground/';
@@ -31,16 +32,22 @@ export function isSet({ id }: Pick<Model, 'id'>): boolean {
   return id.startsWith(prefix);
 }
 
-export function setOf({ id, earlier, ...parts }: SetParts): PlaygroundSet {
-  const set = ({ variants, ...rest }: Omit<SetParts, 'id' | 'earlier'>): PlaygroundSet => ({
-    ...rest,
+export function setOf<K extends string>({ id, variants, ...parts }: SetParts<K>): PlaygroundSet {
+  return {
+    ...parts,
     id: prefix + id,
     vantage: 'omniscient',
     seed: 7,
     sources: [],
-    variants: Object.entries(variants).map(([id, variant]) => ({ id, ...variant, claims: [] })),
-  });
-  return { ...set(parts), ...(earlier && { earlier: set({ ...parts, ...earlier }) }) };
+    variants: Object.entries(variants).map(([id, variant]): Variant => {
+      return {
+        id,
+        ...variant,
+        scenario: (knobs, place) => variant.scenario(knobs as Record<K, number>, place),
+        claims: [],
+      };
+    }),
+  };
 }
 
 /** @returns the lesson or set, and the variant, that `two-holders/corrected` or `playground/locks/lock` names. */
@@ -55,24 +62,12 @@ export const networkKnobs = {
   loss: { label: 'Messages that are lost', unit: 'of 1000', value: 0, min: 0, max: 300 },
 } as const satisfies Record<string, Knob>;
 
-export function knobValue(knobs: Knobs, id: string): number {
-  const value = knobs[id];
-  if (value === undefined) throw new RangeError(`there is no knob "${id}"`);
-  return value;
-}
-
 /** Assembles a set's scenario, with the network that `networkKnobs` describe. */
-export function staged(knobs: Knobs, parts: Omit<Scenario, 'faults' | 'network'>): Scenario {
-  return assembleScenario({
-    ...parts,
-    latencyMs: knobValue(knobs, 'latencyMs'),
-    loss: knobValue(knobs, 'loss') / 1000,
-  });
-}
-
-/** @returns `caller-1`, `caller-2`, … up to `count`. */
-export function named(word: string, count: number): string[] {
-  return Array.from({ length: count }, (_, index) => `${word}-${index + 1}`);
+export function staged(
+  { latencyMs, loss }: Record<keyof typeof networkKnobs, number>,
+  parts: Omit<Scenario, 'faults' | 'network'>,
+): Scenario {
+  return assembleScenario({ ...parts, latencyMs, loss: loss / 1000 });
 }
 
 /** For sets that only count something. @param lead the heading up to the count: `The source gets`. */
@@ -84,13 +79,8 @@ export function tally(
 ): OutcomeReader {
   return (trace) => {
     const total = find(trace).length;
-    return [
-      topic('count', label)(
-        'plain',
-        formatCount(total),
-        `${lead} ${total === 0 ? `no ${things}` : counted(total, things)}.`,
-      ),
-    ];
+    const heading = `${lead} ${total === 0 ? `no ${things}` : counted(total, things)}.`;
+    return [topic('count', label)('plain', formatCount(total), heading)];
   };
 }
 

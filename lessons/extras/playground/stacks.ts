@@ -1,52 +1,47 @@
 /** All policies in one stack, each switched by a knob: `gate(retry(budget(breaker(bulkhead(timeout(call))))))`. */
 
+import { actorsFor, named } from '../../../core/cast/groups.ts';
+import { flakyService } from '../../../core/cast/breaker.ts';
 import { calls, service } from '../../../core/lanes/calls.ts';
 import { aimd } from '../../../core/machines/limit/adaptive-limit-rules.ts';
 import { breakerCorrected } from '../../../core/machines/breaker/rules.ts';
-import { flakyServiceMachine } from '../../../core/machines/workload/flaky-service.ts';
 import * as layers from '../../../core/machines/stack/layers.ts';
 import { corrected, transientErrors } from '../../../core/machines/retry/policy.ts';
 import { type Layer, stack } from '../../../core/machines/stack/stack.ts';
 import { type Cue, type Scenario, startCue } from '../../../core/scenario/scenario.ts';
-import type { Knobs } from '../../../core/trace/record.ts';
-import { type Knob, choice } from '../../kit/knobs.ts';
+import { type Knob, choice, count, ms } from '../../kit/knobs.ts';
 import { model } from '../../../core/cast/zookeeper.ts';
 import { serviceKnobs, unwell } from './breakers.ts';
-import { named, networkKnobs, setOf, staged, knobValue, callerOutcomes } from './set.ts';
+import { networkKnobs, setOf, staged, callerOutcomes } from './set.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { arrivalsMachine } from '../../../core/machines/workload/arrivals.ts';
 import { exponential } from '../../../core/machines/workload/service-time.ts';
 
 /** The number of callers, their rate, and how many calls each may have in flight. */
 export const callKnobs = {
-  callers: { label: 'Callers', unit: 'callers', value: 3, min: 1, max: 12 },
-  perSecond: { label: 'Calls per second, in total', unit: '1/s', value: 3, min: 1, max: 100 },
-  calls: { label: 'Calls per caller', unit: 'calls', value: 20, min: 1, max: 200 },
-  atOnce: { label: 'Concurrent calls per caller', unit: 'calls', value: 4, min: 1, max: 20 },
-} as const satisfies Record<string, Knob>;
+  callers: count('Callers', 3, { min: 1, max: 12 }, 'callers'),
+  perSecond: count('Calls per second, in total', 3, { min: 1, max: 100 }, '1/s'),
+  calls: count('Calls per caller', 20, { min: 1, max: 200 }, 'calls'),
+  atOnce: count('Concurrent calls per caller', 4, { min: 1, max: 20 }, 'calls'),
+};
+type CallKnobs = Readonly<Record<keyof typeof callKnobs | keyof typeof networkKnobs, number>>;
 
 /** Lanes for the first three callers. A wait of over two seconds is marked. */
 export const callLanes = [1, 2, 3].map((n) => calls(`caller-${n}`, `Caller ${n}`, `caller-${n}/calls`, 2000));
 
-interface Below {
-  /** The actors that the stack calls. */
-  actors: Actors;
-  script?: readonly Cue[];
-}
-
-/** Callers with random arrivals, each with its own stack of policies. */
-export function stacked(knobs: Knobs, layers: () => Layer, { actors, script = [] }: Below): Scenario {
-  const names = named('caller', knobValue(knobs, 'callers'));
-  const gapMs = (names.length * 1000) / knobValue(knobs, 'perSecond');
-  const callers = names.map((name): Actors => {
+/** Callers with random arrivals, each with its own stack of policies. @param called the actors below the stacks. */
+export function stacked(knobs: CallKnobs, layers: () => Layer, called: Actors, script: readonly Cue[] = []): Scenario {
+  const names = named('caller', knobs.callers);
+  const gapMs = (names.length * 1000) / knobs.perSecond;
+  const callers = actorsFor(names, (name) => {
     const calls = `${name}/calls`;
-    const below = stack(name, layers(), { callsAtOnce: knobValue(knobs, 'atOnce'), callers: [calls] });
+    const below = stack(name, layers(), { callsAtOnce: knobs.atOnce, callers: [calls] });
     const [top = ''] = Object.keys(below);
-    const input = { name: calls, gapMs, calls: knobValue(knobs, 'calls'), spread: exponential };
+    const input = { name: calls, gapMs, calls: knobs.calls, spread: exponential };
     return { [calls]: { machine: arrivalsMachine, input, wires: { call: [top] } }, ...below };
   });
   return staged(knobs, {
-    actors: { ...(Object.assign({}, ...callers) as Actors), ...actors },
+    actors: { ...callers, ...called },
     script: [...names.map((name, index) => startCue(500 + index * 50, `${name}/calls`)), ...script],
     endMs: 180_000,
   });
@@ -55,20 +50,18 @@ export function stacked(knobs: Knobs, layers: () => Layer, { actors, script = []
 /** The policies, from the innermost to the outermost. */
 const policies: Record<
   string,
-  { label: string; value: 0 | 1; over: (below: Layer, knobs: Knobs, servers: number) => Layer }
+  { label: string; value: 0 | 1; over: (below: Layer, timeoutMs: number, servers: number) => Layer }
 > = {
   timeout: {
     label: 'Timeout',
     value: 1,
-    over: (below, knobs) => layers.timeoutLayer(below, { totalMs: knobValue(knobs, 'timeoutMs') }),
+    over: (below, totalMs) => layers.timeoutLayer(below, { totalMs }),
   },
   hedge: {
     label: 'Hedge, after half that',
     value: 0,
-    over: (below, knobs) => {
-      const hedgingDelayMs = knobValue(knobs, 'timeoutMs') / 2;
-      return layers.hedgeLayer(below, { totalCalls: 2, hedgingDelayMs, hedges: 'everything' });
-    },
+    over: (below, timeoutMs) =>
+      layers.hedgeLayer(below, { totalCalls: 2, hedgingDelayMs: timeoutMs / 2, hedges: 'everything' }),
   },
   bulkhead: {
     label: 'Bulkhead of two',
@@ -115,14 +108,25 @@ const switches = Object.fromEntries(
   }),
 );
 
+const knobs = {
+  ...callKnobs,
+  callers: { ...callKnobs.callers, max: 6 },
+  atOnce: { ...callKnobs.atOnce, value: 2, max: 4 },
+  ...switches,
+  timeoutMs: ms('Timeout of a call', 1000, { min: 50, max: 20_000, step: 50 }),
+  ...serviceKnobs,
+  unwellFromMs: { ...serviceKnobs.unwellFromMs, value: 5000 },
+  unwellForMs: { ...serviceKnobs.unwellForMs, value: 5000 },
+  ...networkKnobs,
+};
+type Knobs = Readonly<Record<keyof typeof knobs, number>>;
+
 function all(knobs: Knobs, endpoint: 'service' | 'model', servers: number): Scenario {
-  const chosen = Object.entries(policies).filter(([id]) => knobValue(knobs, id) === 1);
-  const top = () => chosen.reduce((below, [, { over }]) => over(below, knobs, servers), layers.endpointLayer(endpoint));
-  const service = { machine: flakyServiceMachine, input: { failing: knobValue(knobs, 'failing') / 1000 } };
-  return stacked(knobs, top, {
-    actors: endpoint === 'service' ? { service } : model({ limit: 2, serviceMs: 400 }),
-    script: endpoint === 'service' ? unwell(knobs) : [],
-  });
+  const chosen = Object.entries(policies).filter(([id]) => knobs[id as keyof Knobs] === 1);
+  const top = () =>
+    chosen.reduce((below, [, { over }]) => over(below, knobs.timeoutMs, servers), layers.endpointLayer(endpoint));
+  if (endpoint === 'model') return stacked(knobs, top, model({ limit: 2, serviceMs: 400 }));
+  return stacked(knobs, top, flakyService(knobs.failing), unwell(knobs));
 }
 
 export const stacks = setOf({
@@ -134,17 +138,7 @@ export const stacks = setOf({
   path: 'Overload',
   outcome: [callerOutcomes],
   figure: { lanes: [service('The service'), ...callLanes] },
-  knobs: {
-    ...callKnobs,
-    callers: { ...callKnobs.callers, max: 6 },
-    atOnce: { ...callKnobs.atOnce, value: 2, max: 4 },
-    ...switches,
-    timeoutMs: { label: 'Timeout of a call', unit: 'ms', value: 1000, min: 50, max: 20_000, step: 50 },
-    ...serviceKnobs,
-    unwellFromMs: { ...serviceKnobs.unwellFromMs, value: 5000 },
-    unwellForMs: { ...serviceKnobs.unwellForMs, value: 5000 },
-    ...networkKnobs,
-  },
+  knobs,
   variants: {
     service: {
       title: 'A service',

@@ -38,11 +38,11 @@ export function toldCell({ nextMs, toldMs }: Times, trialId: TrialId, digits = 0
 }
 
 /** @returns the cell with what its time hides: that the news comes only after her write, or that a warning came first. */
-export function withHow(told: Cell, trials: readonly Pick<ServiceTrial, 'how' | 'warnedMs'>[]): Cell {
+export function withHow(cell: Cell, trials: readonly Pick<ServiceTrial, 'how' | 'warnedMs'>[]): Cell {
   if (trials.every(({ how }) => how === 'release'))
-    return { says: 'only at release', more: `after her write (${told.says})`, tone: 'harm' };
+    return { says: 'only at release', more: `after her write (${cell.says})`, tone: 'harm' };
   const warnings = trials.map(({ warnedMs }) => warnedMs ?? Infinity);
-  return warnings.every((ms) => ms < awayMs) ? { ...told, more: `warned after ${rangeOf(warnings, 0)}` } : told;
+  return warnings.every((ms) => ms < awayMs) ? { ...cell, more: `warned after ${rangeOf(warnings, 0)}` } : cell;
 }
 
 /** @returns the cell with whether a kept lock gets a whole new term. No run shows that while its holder renews it. */

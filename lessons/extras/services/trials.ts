@@ -104,13 +104,13 @@ export function runTrial(client: ClientId, trialId: TrialId, seed: number): Serv
   const untilMs = fromMs + watchedMs;
   const watched = <T extends { atMs: number }>(all: T[]) => all.find(({ atMs }) => atMs <= untilMs);
   const next = watched(effectsIn(stepsOf(view.trace, 'bo/lock'), 'held'));
-  const told = watched(newsOf(view));
+  const news = watched(newsOf(view));
   const warned = watched(effectsIn(stepsOf(view.trace, 'ana/session'), 'suspended'));
   const bothUntilMs = Math.min(untilMs, believesUntilMs(view, 'ana'), believesUntilMs(view, 'bo'));
   return {
     nextMs: next ? Math.round(next.atMs - fromMs) : null,
-    toldMs: told ? Math.round(told.atMs - fromMs) : null,
-    how: told?.how ?? null,
+    toldMs: news ? Math.round(news.atMs - fromMs) : null,
+    how: news?.how ?? null,
     warnedMs: warned ? Math.round(warned.atMs - fromMs) : null,
     overlapMs: next ? Math.round(Math.max(0, bothUntilMs - next.atMs)) : 0,
     isLate: watched(occurrences({ id: 'lateWrite' }, view, setup)) !== undefined,

@@ -1,5 +1,9 @@
 /** A cache with a fast store in front of a slow source: as written, as intended, and corrected. */
 
+import { count, ms } from '../../../kit/knobs.ts';
+import { named } from '../../../../core/cast/groups.ts';
+import { callsTo } from '../../../../core/facts/calls.ts';
+import { outageCues } from '../../../../core/cast/breaker.ts';
 import type { Actors } from '../../../../core/kernel/actor.ts';
 import { breakerCorrected } from '../../../../core/machines/breaker/rules.ts';
 import { breakerMachine } from '../../../../core/machines/breaker/breaker.ts';
@@ -14,16 +18,29 @@ import { cacheMachine } from '../../../../core/machines/cache/cache.ts';
 import { endpointCallMachine } from '../../../../core/machines/calls/endpoint-call.ts';
 import { flakyServiceMachine } from '../../../../core/machines/workload/flaky-service.ts';
 import type { Cue, Scenario } from '../../../../core/scenario/scenario.ts';
-import type { Knobs } from '../../../../core/trace/record.ts';
-import { named, networkKnobs, setOf, staged, knobValue, tally } from '../set.ts';
+import { networkKnobs, setOf, staged, tally } from '../set.ts';
 import { activityLane } from '../../../../core/lanes/states.ts';
-import { stepsOf } from '../../../../core/facts/steps.ts';
+
+const knobs = {
+  reads: count('Reads', 60, { min: 1, max: 1000 }, 'reads'),
+  everyMs: ms('One every', 100, { min: 1, max: 5000 }),
+  keys: count('Keys', 30, { min: 1, max: 1000 }, 'keys'),
+  crowd: count('Readers of one new key at the end', 10, { min: 0, max: 500 }, 'reads'),
+  ttlMs: ms('A value is kept for', 2000, { min: 10, max: 60_000, step: 10 }),
+  hangsFromMs: ms('The store hangs from', 2000, { min: 0, max: 60_000, step: 100 }),
+  hangsForMs: ms('For so long', 3000, { min: 0, max: 60_000, step: 100 }),
+  openMs: ms('The breaker is open for', 2000, { min: 100, max: 60_000, step: 100 }),
+  places: count('Calls to the source at once', 5, { min: 1, max: 100 }, 'calls'),
+  ...networkKnobs,
+  latencyMs: { ...networkKnobs.latencyMs, value: 5 },
+};
+type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
 /** Readers call the cache, which calls the store and the source over the network. */
 function cached(knobs: Knobs, rules: CacheRules, guarded: boolean): Scenario {
+  const { hangsFromMs, hangsForMs } = knobs;
   const [toStore, toSource] = guarded ? ['cache/breaker', 'cache/bulkhead'] : ['cache/store-call', 'cache/source-call'];
-  const openForMs = knobValue(knobs, 'openMs');
-  const breaker = breakerCorrected({ slowMs: 40, openForMs, windowMs: 5000, minimumCalls: 10 });
+  const breaker = breakerCorrected({ slowMs: 40, openForMs: knobs.openMs, windowMs: 5000, minimumCalls: 10 });
   const guards: Actors = {
     'cache/breaker': {
       machine: breakerMachine,
@@ -34,7 +51,7 @@ function cached(knobs: Knobs, rules: CacheRules, guarded: boolean): Scenario {
     'cache/bulkhead': {
       machine: bulkheadMachine,
       clocked: true,
-      input: { name: 'cache/bulkhead', maxConcurrent: knobValue(knobs, 'places'), queueLength: 1000 },
+      input: { name: 'cache/bulkhead', maxConcurrent: knobs.places, queueLength: 1000 },
       wires: { call: ['cache/source-call'], cancel: ['cache/source-call'], settled: ['cache/cache'] },
     },
   };
@@ -43,12 +60,7 @@ function cached(knobs: Knobs, rules: CacheRules, guarded: boolean): Scenario {
       'cache/cache': {
         machine: cacheMachine,
         clocked: true,
-        input: {
-          name: 'cache/cache',
-          store: toStore,
-          source: toSource,
-          rules: { ...rules, ttlMs: knobValue(knobs, 'ttlMs') },
-        },
+        input: { name: 'cache/cache', store: toStore, source: toSource, rules: { ...rules, ttlMs: knobs.ttlMs } },
         wires: { call: [toStore, toSource], cancel: [toStore, toSource], settled: [] },
       },
       ...(guarded && guards),
@@ -57,7 +69,10 @@ function cached(knobs: Knobs, rules: CacheRules, guarded: boolean): Scenario {
       store: { machine: flakyServiceMachine, input: { failing: 0 } },
       source: { machine: flakyServiceMachine, input: { failing: 0 } },
     },
-    script: [...asked(knobs), ...hanging(knobs)],
+    script: [
+      ...asked(knobs),
+      ...(hangsForMs === 0 ? [] : outageCues('hung', hangsFromMs, hangsFromMs + hangsForMs, 'store')),
+    ],
     endMs: 120_000,
   });
 }
@@ -68,25 +83,13 @@ function callTo(endpoint: string, hears: string): Actors {
 }
 
 /** Reads that cycle through the readers and a few keys, then a burst for one key. */
-function asked(knobs: Knobs): Cue[] {
-  const [reads, keys, everyMs] = [knobValue(knobs, 'reads'), knobValue(knobs, 'keys'), knobValue(knobs, 'everyMs')];
+function asked({ reads, keys, everyMs, crowd }: Knobs): Cue[] {
   const get = (atMs: number, call: string, key: string): Cue => {
     return { atMs, to: 'cache/cache', event: { type: 'call', call, from: 'reader', key } };
   };
-  const one = (index: number) => get(100 + index * everyMs, `read#${index + 1}`, `key-${index % keys}`);
-  const rush = named('crowd', knobValue(knobs, 'crowd')).map((name) =>
-    get(100 + reads * everyMs, `${name}#1`, 'key-new'),
-  );
-  return [...Array.from({ length: reads }, (_, index) => one(index)), ...rush];
-}
-
-function hanging(knobs: Knobs): Cue[] {
-  const [from, forMs] = [knobValue(knobs, 'hangsFromMs'), knobValue(knobs, 'hangsForMs')];
-  if (forMs === 0) return [];
-  return [
-    { atMs: from, to: 'store', event: { type: 'hung' } },
-    { atMs: from + forMs, to: 'store', event: { type: 'recovered' } },
-  ];
+  const read = (index: number) => get(100 + index * everyMs, `read#${index + 1}`, `key-${index % keys}`);
+  const rush = named('crowd', crowd).map((name) => get(100 + reads * everyMs, `${name}#1`, 'key-new'));
+  return [...Array.from({ length: reads }, (_, index) => read(index)), ...rush];
 }
 
 export const caches = setOf({
@@ -95,25 +98,9 @@ export const caches = setOf({
   question: 'The store hangs. Who still asks it, and what does the source get?',
   summary: 'A cache over a store that may hang and a source; corrected, with a breaker and a bulkhead below it.',
   path: 'Overload',
-  outcome: [
-    tally('Calls to the source', 'The source gets', 'calls', (trace) =>
-      stepsOf(trace, 'source').filter(({ event }) => event.type === 'call'),
-    ),
-  ],
+  outcome: [tally('Calls to the source', 'The source gets', 'calls', (trace) => callsTo(trace, 'source'))],
   figure: { lanes: [activityLane('cache/breaker', 'breaker'), activityLane('store'), activityLane('source')] },
-  knobs: {
-    reads: { label: 'Reads', unit: 'reads', value: 60, min: 1, max: 1000 },
-    everyMs: { label: 'One every', unit: 'ms', value: 100, min: 1, max: 5000 },
-    keys: { label: 'Keys', unit: 'keys', value: 30, min: 1, max: 1000 },
-    crowd: { label: 'Readers of one new key at the end', unit: 'reads', value: 10, min: 0, max: 500 },
-    ttlMs: { label: 'A value is kept for', unit: 'ms', value: 2000, min: 10, max: 60_000, step: 10 },
-    hangsFromMs: { label: 'The store hangs from', unit: 'ms', value: 2000, min: 0, max: 60_000, step: 100 },
-    hangsForMs: { label: 'For so long', unit: 'ms', value: 3000, min: 0, max: 60_000, step: 100 },
-    openMs: { label: 'The breaker is open for', unit: 'ms', value: 2000, min: 100, max: 60_000, step: 100 },
-    places: { label: 'Calls to the source at once', unit: 'calls', value: 5, min: 1, max: 100 },
-    ...networkKnobs,
-    latencyMs: { ...networkKnobs.latencyMs, value: 5 },
-  },
+  knobs,
   variants: {
     'as-written': {
       title: 'As written',

@@ -1,5 +1,6 @@
 /** Ways to protect a service from overload: a rate limit, a concurrency limit, or an adaptive limit. */
 
+import { count, ms } from '../../../kit/knobs.ts';
 import { aimd, gradient2, vegas, type LimitRule } from '../../../../core/machines/limit/adaptive-limit-rules.ts';
 import {
   adaptiveLimitLayer,
@@ -10,28 +11,39 @@ import {
 import type { Quota } from '../../../../core/machines/limit/limiter-quota.ts';
 import type { Layer } from '../../../../core/machines/stack/stack.ts';
 import type { Scenario } from '../../../../core/scenario/scenario.ts';
-import type { Knobs } from '../../../../core/trace/record.ts';
 import { model } from '../../../../core/cast/zookeeper.ts';
-import { networkKnobs, setOf, knobValue, callerOutcomes } from '../set.ts';
+import { networkKnobs, setOf, callerOutcomes } from '../set.ts';
 import { callKnobs, callLanes, stacked } from '../stacks.ts';
 
+const knobs = {
+  ...callKnobs,
+  perSecond: { ...callKnobs.perSecond, value: 12 },
+  calls: { ...callKnobs.calls, value: 40 },
+  atOnce: { ...callKnobs.atOnce, value: 8, max: 40 },
+  limit: count('The model serves at once', 6, { min: 1, max: 100 }, 'calls'),
+  serviceMs: ms('One call takes', 500, { min: 10, max: 10_000, step: 10 }),
+  rate: count('Rate of each limiter', 3, { min: 1, max: 100 }, '1/s'),
+  burst: count('Saved up, or in one window', 3, { min: 1, max: 100 }, 'calls'),
+  waitMs: ms('A call may wait for its turn', 2000, { min: 0, max: 60_000, step: 100 }),
+  inside: count('At once, or to begin with', 2, { min: 1, max: 40 }, 'calls'),
+  queue: count('So many may wait outside', 2, { min: 0, max: 100 }, 'calls'),
+  ...networkKnobs,
+};
+type Knobs = Readonly<Record<keyof typeof knobs, number>>;
+
 function before(knobs: Knobs, layers: (below: Layer) => Layer): Scenario {
-  const actors = model({ limit: knobValue(knobs, 'limit'), serviceMs: knobValue(knobs, 'serviceMs') });
-  return stacked(knobs, () => layers(endpointLayer('model')), { actors });
+  const { limit, serviceMs } = knobs;
+  return stacked(knobs, () => layers(endpointLayer('model')), model({ limit, serviceMs }));
 }
 
 function atRate(knobs: Knobs, quota: (intervalMs: number, burst: number) => Quota): Scenario {
-  const intervalMs = 1000 / knobValue(knobs, 'rate');
-  const maxWaitMs = knobValue(knobs, 'waitMs');
-  return before(knobs, (below) =>
-    rateLimitLayer(below, { quota: quota(intervalMs, knobValue(knobs, 'burst')), maxWaitMs }),
-  );
+  const { rate, burst, waitMs } = knobs;
+  return before(knobs, (below) => rateLimitLayer(below, { quota: quota(1000 / rate, burst), maxWaitMs: waitMs }));
 }
 
 function adapted(knobs: Knobs, rule: LimitRule): Scenario {
-  const start = knobValue(knobs, 'inside');
-  const lowered = { ...rule, ...('min' in rule && { min: 1 }), start, max: 50 } as LimitRule;
-  return before(knobs, (below) => adaptiveLimitLayer(below, { rule: lowered, queueLength: knobValue(knobs, 'queue') }));
+  const lowered = { ...rule, ...('min' in rule && { min: 1 }), start: knobs.inside, max: 50 } as LimitRule;
+  return before(knobs, (below) => adaptiveLimitLayer(below, { rule: lowered, queueLength: knobs.queue }));
 }
 
 export const limits = setOf({
@@ -42,20 +54,7 @@ export const limits = setOf({
   path: 'Overload',
   outcome: [callerOutcomes],
   figure: { lanes: callLanes },
-  knobs: {
-    ...callKnobs,
-    perSecond: { ...callKnobs.perSecond, value: 12 },
-    calls: { ...callKnobs.calls, value: 40 },
-    atOnce: { ...callKnobs.atOnce, value: 8, max: 40 },
-    limit: { label: 'The model serves at once', unit: 'calls', value: 6, min: 1, max: 100 },
-    serviceMs: { label: 'One call takes', unit: 'ms', value: 500, min: 10, max: 10_000, step: 10 },
-    rate: { label: 'Rate of each limiter', unit: '1/s', value: 3, min: 1, max: 100 },
-    burst: { label: 'Saved up, or in one window', unit: 'calls', value: 3, min: 1, max: 100 },
-    waitMs: { label: 'A call may wait for its turn', unit: 'ms', value: 2000, min: 0, max: 60_000, step: 100 },
-    inside: { label: 'At once, or to begin with', unit: 'calls', value: 2, min: 1, max: 40 },
-    queue: { label: 'So many may wait outside', unit: 'calls', value: 2, min: 0, max: 100 },
-    ...networkKnobs,
-  },
+  knobs,
   turns: { serviceMs: (serviceMs) => [{ to: 'model', event: { type: 'slow', serviceMs } }] },
   variants: {
     none: {
@@ -82,15 +81,13 @@ export const limits = setOf({
     bulkhead: {
       title: 'Bulkhead',
       summary: 'So many at once; the next wait, or are turned away.',
-      scenario: (knobs) => {
-        const places = { maxConcurrent: knobValue(knobs, 'inside'), queueLength: knobValue(knobs, 'queue') };
-        return before(knobs, (below) => bulkheadLayer(below, places));
-      },
+      scenario: (knobs) =>
+        before(knobs, (below) => bulkheadLayer(below, { maxConcurrent: knobs.inside, queueLength: knobs.queue })),
     },
     aimd: {
       title: 'AIMD',
       summary: 'One more for what goes well, a tenth less for what does not.',
-      scenario: (knobs) => adapted(knobs, { ...aimd, timeoutMs: 2 * knobValue(knobs, 'serviceMs') } as LimitRule),
+      scenario: (knobs) => adapted(knobs, { ...aimd, timeoutMs: 2 * knobs.serviceMs } as LimitRule),
     },
     vegas: {
       title: 'Vegas',

@@ -1,6 +1,6 @@
 /** Operations on several nodes: the published rollback, a register that repairs forward, and a saga that undoes by id. */
 
-import type { Actors } from '../../../../core/kernel/actor.ts';
+import { actorsFor, named } from '../../../../core/cast/groups.ts';
 import { quorumAsWrittenMachine } from '../../../../core/machines/quorum/as-written.ts';
 import { quorumReplicaMachine, type Reaction } from '../../../../core/machines/quorum/replica.ts';
 import { registerReplicaMachine } from '../../../../core/machines/quorum/register-replica.ts';
@@ -8,11 +8,23 @@ import { registerMachine } from '../../../../core/machines/quorum/register.ts';
 import { sagaReplicaMachine } from '../../../../core/machines/quorum/saga-replica.ts';
 import { sagaMachine } from '../../../../core/machines/quorum/saga.ts';
 import type { Cue, Scenario } from '../../../../core/scenario/scenario.ts';
-import type { Knobs } from '../../../../core/trace/record.ts';
-import { choice } from '../../../kit/knobs.ts';
-import { named, networkKnobs, setOf, staged, knobValue, tally } from '../set.ts';
+import { choice, count, ms } from '../../../kit/knobs.ts';
+import { networkKnobs, setOf, staged, tally } from '../set.ts';
 import { activityLane } from '../../../../core/lanes/states.ts';
 import { stepsWith } from '../../../../core/facts/steps.ts';
+
+const knobs = {
+  nodes: count('Nodes', 3, { min: 3, max: 7 }),
+  quorum: count('Quorum', 2, { min: 1, max: 7 }, 'nodes'),
+  operations: count('Operations', 4, { min: 1, max: 50 }),
+  everyMs: ms('One every', 1000, { min: 1, max: 20_000 }),
+  manner: choice('The last node', ['answers', 'refuses', 'resets']),
+  answerMs: ms('A node answers after', 0, { min: 0, max: 10_000 }),
+  timeoutMs: ms('A node is waited for', 2000, { min: 10, max: 20_000, step: 10 }),
+  stragglerMs: ms('Stragglers are, as written', 100, { min: 0, max: 10_000, step: 10 }),
+  ...networkKnobs,
+};
+type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
 const machines = {
   asWritten: { coordinator: quorumAsWrittenMachine, replica: quorumReplicaMachine },
@@ -24,40 +36,32 @@ const coordinators = ['ana', 'bo'];
 
 function voting(knobs: Knobs, form: keyof typeof machines): Scenario {
   const { coordinator, replica } = machines[form];
-  const nodes = named('node', knobValue(knobs, 'nodes'));
-  const replicas = nodes.map((name, place): Actors => {
-    const reaction = place === nodes.length - 1 ? (reactions[knobValue(knobs, 'manner')] ?? 'answers') : 'answers';
-    return {
-      [name]: { machine: replica, input: { reaction, answerMs: knobValue(knobs, 'answerMs') }, wires: { has: [] } },
-    };
+  const nodes = named('node', knobs.nodes);
+  const { manner, answerMs, timeoutMs, stragglerMs } = knobs;
+  const replicas = actorsFor(nodes, (name, place) => {
+    const reaction = place === nodes.length - 1 ? (reactions[manner] ?? 'answers') : 'answers';
+    return { [name]: { machine: replica, input: { reaction, answerMs }, wires: { has: [] } } };
   });
   const majority = Math.floor(nodes.length / 2) + 1;
-  const wanted = Math.min(nodes.length, knobValue(knobs, 'quorum'));
-  const waits = {
-    timeoutMs: knobValue(knobs, 'timeoutMs'),
-    ...(form === 'asWritten' && { stragglerMs: knobValue(knobs, 'stragglerMs') }),
-  };
+  const wanted = Math.min(nodes.length, knobs.quorum);
+  const waits = { timeoutMs, ...(form === 'asWritten' && { stragglerMs }) };
   // Only the published form accepts any quorum size.
   const quorum = form === 'asWritten' ? wanted : Math.max(majority, wanted);
-  const said = ['settled', 'concluded', 'repaired', 'compensated', 'completed'];
-  const wires = Object.fromEntries(said.map((type) => [type, []]));
-  const asking = coordinators.map((name): Actors => {
+  const effects = ['settled', 'concluded', 'repaired', 'compensated', 'completed'];
+  const wires = Object.fromEntries(effects.map((type) => [type, []]));
+  const asking = actorsFor(coordinators, (name) => {
     return { [`${name}/quorum`]: { machine: coordinator, input: { name, nodes, quorum, ...waits }, wires } };
   });
-  return staged(knobs, {
-    actors: Object.assign({}, ...asking, ...replicas) as Actors,
-    script: operations(knobs, form),
-    endMs: 60_000,
-  });
+  return staged(knobs, { actors: { ...asking, ...replicas }, script: operations(knobs, form), endMs: 60_000 });
 }
 
 /** With a register, Ana writes and Bo reads in turn. Otherwise each adds one. */
 function operations(knobs: Knobs, form: keyof typeof machines): Cue[] {
-  return Array.from({ length: knobValue(knobs, 'operations') }, (_, index): Cue => {
+  return Array.from({ length: knobs.operations }, (_, index): Cue => {
     const name = coordinators[index % coordinators.length] ?? '';
     const payload = form === 'register' ? (name === 'ana' ? { payload: `v${index + 1}` } : {}) : { payload: '+1' };
     const event = { type: 'call', call: `${name}#${index + 1}`, from: `${name}/caller`, ...payload };
-    return { atMs: 200 + index * knobValue(knobs, 'everyMs'), to: `${name}/quorum`, event };
+    return { atMs: 200 + index * knobs.everyMs, to: `${name}/quorum`, event };
   });
 }
 
@@ -74,17 +78,7 @@ export const quorums = setOf({
       ...named('node', 7).map((name) => activityLane(name)),
     ],
   },
-  knobs: {
-    nodes: { label: 'Nodes', unit: '', value: 3, min: 3, max: 7 },
-    quorum: { label: 'Quorum', unit: 'nodes', value: 2, min: 1, max: 7 },
-    operations: { label: 'Operations', unit: '', value: 4, min: 1, max: 50 },
-    everyMs: { label: 'One every', unit: 'ms', value: 1000, min: 1, max: 20_000 },
-    manner: choice('The last node', ['answers', 'refuses', 'resets']),
-    answerMs: { label: 'A node answers after', unit: 'ms', value: 0, min: 0, max: 10_000 },
-    timeoutMs: { label: 'A node is waited for', unit: 'ms', value: 2000, min: 10, max: 20_000, step: 10 },
-    stragglerMs: { label: 'Stragglers are, as written', unit: 'ms', value: 100, min: 0, max: 10_000, step: 10 },
-    ...networkKnobs,
-  },
+  knobs,
   variants: {
     'as-written': {
       title: 'As written',

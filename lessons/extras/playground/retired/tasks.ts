@@ -1,6 +1,7 @@
 /** Workers that list, claim and run tasks stored as znodes: as written, corrected, and with a leader. */
 
-import type { Actors } from '../../../../core/kernel/actor.ts';
+import { count, ms } from '../../../kit/knobs.ts';
+import { actorsFor, named } from '../../../../core/cast/groups.ts';
 import {
   taskRulesAsWritten,
   taskRulesCorrected,
@@ -8,30 +9,30 @@ import {
   type TaskRules,
 } from '../../../../core/machines/tasks/task-rules.ts';
 import { type Scenario, startCue } from '../../../../core/scenario/scenario.ts';
-import type { Knobs } from '../../../../core/trace/record.ts';
 import { fillPool, poolFiller, taskWorker } from '../../../../core/cast/task-pool.ts';
-import { named, networkKnobs, setOf, staged, knobValue } from '../set.ts';
+import { networkKnobs, setOf, staged } from '../set.ts';
 import { activityLane } from '../../../../core/lanes/states.ts';
 import { taskClaims } from '../../../thundering-herd/checks.ts';
 
+const knobs = {
+  workers: count('Workers', 4, { min: 1, max: 120 }),
+  tasks: count('Tasks', 10, { min: 1, max: 300 }),
+  workMs: ms('A task takes', 800, { min: 10, max: 20_000, step: 10 }),
+  sessionTimeoutMs: ms('Session timeout', 4000, { min: 2000, max: 20_000, step: 500 }),
+  ...networkKnobs,
+};
+type Knobs = Readonly<Record<keyof typeof knobs, number>>;
+
 const path = '/tasks';
+
 function pool(knobs: Knobs, rules: TaskRules, servers: number): Scenario {
-  const workers = named('worker', knobValue(knobs, 'workers'));
-  const timeoutMs = knobValue(knobs, 'sessionTimeoutMs');
-  const actors = workers.map((name) => {
-    const input = { ...rules, leaves: true, name, path, workers: workers.length, workMs: knobValue(knobs, 'workMs') };
-    return taskWorker(input, timeoutMs, servers);
-  });
+  const workers = named('worker', knobs.workers);
+  const work = { ...rules, leaves: true, path, workers: workers.length, workMs: knobs.workMs };
+  const actors = actorsFor(workers, (name) => taskWorker({ ...work, name }, knobs.sessionTimeoutMs, servers));
   return staged(knobs, {
-    actors: {
-      ...(Object.assign({}, ...actors) as Actors),
-      ...poolFiller(servers),
-    },
+    actors: { ...actors, ...poolFiller(servers) },
     ensemble: { tickTimeMs: 1000 },
-    script: [
-      ...fillPool(path, knobValue(knobs, 'tasks'), 800),
-      ...workers.map((name) => startCue(1000, `${name}/worker`)),
-    ],
+    script: [...fillPool(path, knobs.tasks, 800), ...workers.map((name) => startCue(1000, `${name}/worker`))],
     endMs: 120_000,
   });
 }
@@ -44,13 +45,7 @@ export const tasks = setOf({
   path: 'Locks and sessions',
   outcome: [taskClaims],
   figure: { lanes: named('worker', 8).map((name) => activityLane(`${name}/worker`)) },
-  knobs: {
-    workers: { label: 'Workers', unit: '', value: 4, min: 1, max: 120 },
-    tasks: { label: 'Tasks', unit: '', value: 10, min: 1, max: 300 },
-    workMs: { label: 'A task takes', unit: 'ms', value: 800, min: 10, max: 20_000, step: 10 },
-    sessionTimeoutMs: { label: 'Session timeout', unit: 'ms', value: 4000, min: 2000, max: 20_000, step: 500 },
-    ...networkKnobs,
-  },
+  knobs,
   variants: {
     'as-written': {
       title: 'As written',
