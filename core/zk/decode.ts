@@ -8,7 +8,7 @@ import { errorName } from './errors.ts';
 import { JuteReader } from './jute-reader.ts';
 import { authXid, notificationXid, pingXid, setWatchesXid } from './messages.ts';
 import type { Notification, Op, Reply, Request, RequestMessage } from './messages.ts';
-import { readReplyBody } from './reply-body.ts';
+import { readReplyBody, readStat } from './reply-body.ts';
 import { readRequestBody } from './request-body.ts';
 import { decodeUtf8Loosely } from './utf8.ts';
 import { createContainerCode, opCodes, watchEventCodes, wordFor } from './wire-codes.ts';
@@ -68,6 +68,8 @@ export function decodeServerMessage(frame: Uint8Array, opOf: (xid: number) => Op
   if (op === undefined) throw new WireError(`a reply to xid ${xid}, which has no pending request`);
   if (code === 0) {
     const body = readReplyBody(jute, op);
+    // The server answers a create of a container as if it had been a create2.
+    if (op === 'create' && jute.left() > 0) readStat(jute);
     jute.end(`a reply to ${op}`);
     return { type: 'reply', xid, zxid, error: null, body };
   }

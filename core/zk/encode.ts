@@ -6,31 +6,23 @@
  *
  * Source: `zookeeper.jute`, `ClientCnxn` and `FinalRequestProcessor` of Apache ZooKeeper 3.8.
  */
-import { fromBase64 } from './base64.ts';
 import { errors } from './errors.ts';
 import { writeConnectRequest, writeConnectResponse } from './handshake.ts';
-import { fromNumber } from './int64.ts';
-import { writeFrame } from './jute-writer.ts';
-import type { JuteWriter } from './jute-writer.ts';
-import { notificationXid } from './messages.ts';
-import type { ClientMessage, Request, ServerMessage } from './messages.ts';
-import { codeOf } from './op-body.ts';
+import { writeFrame, type JuteWriter } from './jute-writer.ts';
+import { notificationXid, type ClientMessage, type ServerMessage } from './messages.ts';
 import { writeReplyBody } from './reply-body.ts';
-import { writeRequestBody } from './request-body.ts';
-import { opCodes, syncConnected, watchEventCodes } from './wire-codes.ts';
+import { codeOf, writeRequestBody } from './request-body.ts';
+import { syncConnected, watchEventCodes } from './wire-codes.ts';
 
-/**
- * Any create of a container is sent as createContainer, as in `ZooKeeper.create`.
- *
- * @throws {WireError}
- */
+/** @throws {WireError} */
 export function encodeClientMessage(message: ClientMessage): Uint8Array {
   return writeFrame((jute) => {
     if (message.type === 'connect') {
       writeConnectRequest(jute, message);
     } else {
       jute.int(message.xid, 'xid');
-      writeRequest(jute, message.request);
+      jute.int(codeOf(message.request), 'op');
+      writeRequestBody(jute, message.request);
     }
   });
 }
@@ -56,22 +48,8 @@ export function encodeServerMessage(message: ServerMessage, { readOnlyByte = tru
   });
 }
 
-function writeRequest(jute: JuteWriter, request: Request): void {
-  if (request.op === 'unreadable') {
-    jute.int(request.code, 'op');
-    jute.raw(fromBase64(request.body));
-  } else {
-    jute.int(isCreate(request) ? codeOf(request) : opCodes[request.op], 'op');
-    writeRequestBody(jute, request);
-  }
-}
-
-function isCreate(request: Request): request is Extract<Request, { op: 'create' | 'create2' }> {
-  return request.op === 'create' || request.op === 'create2';
-}
-
 function writeReplyHeader(jute: JuteWriter, xid: number, zxid: number, error: number): void {
   jute.int(xid, 'xid');
-  jute.long(fromNumber(zxid, 'zxid'));
+  jute.exactLong(zxid, 'zxid');
   jute.int(error, 'error');
 }

@@ -39,7 +39,7 @@ export function splitFrames(carry: Uint8Array, chunk: Uint8Array, maxBytes = max
   return { frames, carry: new Uint8Array(bytes.subarray(at)) };
 }
 
-function joined(first: Uint8Array, second: Uint8Array): Uint8Array {
+export function joined(first: Uint8Array, second: Uint8Array): Uint8Array {
   const both = new Uint8Array(first.length + second.length);
   both.set(first);
   both.set(second, first.length);

@@ -4,8 +4,8 @@
  * Source: `ConnectRequest` and `ConnectResponse` in `zookeeper.jute`, `ZooKeeperServer.processConnectRequest`
  * of Apache ZooKeeper 3.8.
  */
-import { fromBase64, toBase64 } from './base64.ts';
-import { fromHexId, fromNumber, toHexId, toNumber } from './int64.ts';
+import { fromBase64 } from './base64.ts';
+import { fromHexId } from './int64.ts';
 import { JuteReader } from './jute-reader.ts';
 import type { JuteWriter } from './jute-writer.ts';
 import type { ConnectRequest, ConnectResponse } from './messages.ts';
@@ -13,7 +13,7 @@ import { WireError } from './wire-error.ts';
 
 export function writeConnectRequest(jute: JuteWriter, request: ConnectRequest): void {
   jute.int(0, 'protocolVersion');
-  jute.long(fromNumber(request.lastZxidSeen, 'lastZxidSeen'));
+  jute.exactLong(request.lastZxidSeen, 'lastZxidSeen');
   jute.int(request.timeoutMs, 'timeoutMs');
   jute.long(fromHexId(request.sessionId, 'sessionId'));
   jute.buffer(fromBase64(request.password));
@@ -33,7 +33,7 @@ export function writeConnectResponse(jute: JuteWriter, response: ConnectResponse
 export function decodeConnectRequest(frame: Uint8Array): ConnectRequest {
   const jute = new JuteReader(frame);
   readProtocolVersion(jute);
-  const lastZxidSeen = toNumber(jute.long('lastZxidSeen'), 'lastZxidSeen');
+  const lastZxidSeen = jute.exactLong('lastZxidSeen');
   const timeoutMs = jute.int('timeoutMs');
   const lease = readSession(jute);
   jute.end('a connect request');
@@ -68,8 +68,8 @@ function readProtocolVersion(jute: JuteReader): void {
 
 /** The session id and password. Skips the readOnly byte, which is sent since 3.4. */
 function readSession(jute: JuteReader): { sessionId: string; password: string } {
-  const sessionId = toHexId(jute.long('sessionId'));
-  const password = toBase64(jute.buffer('password') ?? new Uint8Array(0));
+  const sessionId = jute.hexLong('sessionId');
+  const password = jute.base64('password') ?? '';
   if (jute.left() > 0) jute.bool('readOnly');
   return { sessionId, password };
 }

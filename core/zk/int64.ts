@@ -8,7 +8,7 @@ import { WireError } from './wire-error.ts';
 export function toNumber(value: bigint, what: string): number {
   const number = Number(value);
   if (!Number.isSafeInteger(number))
-    throw new WireError(`${what} 0x${BigInt.asUintN(64, value).toString(16)} is beyond 2^53: it has no exact number`);
+    throw new WireError(`${what} ${toHexId(value)} is beyond 2^53: it has no exact number`);
   return number;
 }
 

@@ -7,6 +7,7 @@
  *
  * Source: `org.apache.jute.BinaryInputArchive` and `BinaryOutputArchive` of Apache ZooKeeper 3.8.
  */
+import { toBase64 } from './base64.ts';
 import { toNumber } from './int64.ts';
 import { decodeUtf8 } from './utf8.ts';
 import { WireError } from './wire-error.ts';
@@ -66,6 +67,13 @@ export class JuteReader {
     if (length === null) return null;
     const from = this.#take(length, what);
     return new Uint8Array(this.#bytes.subarray(from, from + length));
+  }
+
+  /** A buffer as messages show it. Null is not the same as empty. */
+  base64(what: string): string | null {
+    const bytes = this.buffer(what);
+    if (bytes === null) return null;
+    return bytes.length === 0 ? '' : toBase64(bytes);
   }
 
   skip(what: string): void {

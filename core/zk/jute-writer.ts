@@ -1,3 +1,5 @@
+import { fromBase64 } from './base64.ts';
+import { fromNumber } from './int64.ts';
 import { encodeUtf8 } from './utf8.ts';
 import { WireError } from './wire-error.ts';
 
@@ -47,6 +49,10 @@ export class JuteWriter {
     this.#putInt32(from + 4, Number(BigInt.asIntN(32, value)));
   }
 
+  exactLong(value: number, what: string): void {
+    this.long(fromNumber(value, what));
+  }
+
   bool(value: boolean): void {
     const at = this.#grow(1);
     this.#bytes[at] = value ? 1 : 0;
@@ -55,6 +61,11 @@ export class JuteWriter {
   buffer(value: Uint8Array | null): void {
     this.int(value === null ? -1 : value.length, 'a length');
     if (value !== null) this.raw(value);
+  }
+
+  base64(data: string | null): void {
+    if (data === '') this.int(0, 'a length');
+    else this.buffer(data === null ? null : fromBase64(data));
   }
 
   /** Bytes that need no length in front. */

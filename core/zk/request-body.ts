@@ -4,27 +4,43 @@
  * Source: `zookeeper.jute` of Apache ZooKeeper 3.8.
  */
 import { readRequestedAcl, writeAcl } from './acl.ts';
-import { readData, writeData, readMultiOps, readReadOps, writeOps, readOp, writeOp } from './op-body.ts';
-import { fromNumber, toClampedNumber } from './int64.ts';
+import { fromBase64 } from './base64.ts';
+import { toClampedNumber } from './int64.ts';
 import type { JuteReader } from './jute-reader.ts';
 import type { JuteWriter } from './jute-writer.ts';
-import type { Op, Request } from './messages.ts';
-import { watchTables, watchModes, wordFor } from './wire-codes.ts';
+import type { CreateMode, Op, Request } from './messages.ts';
+import { readMulti, writeMultiEnd, writeMultiHeader } from './multi.ts';
+import { createContainerCode, createFlags, opCodes, watchTables, watchModes, wordFor } from './wire-codes.ts';
 import { WireError } from './wire-error.ts';
 
-export type ReadableRequest = Exclude<Request, { op: 'unreadable' }>;
+type ReadableOp = Exclude<Op, 'unreadable'>;
 
-export function writeRequestBody(jute: JuteWriter, request: ReadableRequest): void {
+/** The op code on the wire. Any create of a container uses createContainer, as in `ZooKeeper.create`. */
+export function codeOf(request: Request): number {
+  if (request.op === 'unreadable') return request.code;
+  const isCreate = request.op === 'create' || request.op === 'create2';
+  return isCreate && (request.mode === 'container' || request.asContainer) ? createContainerCode : opCodes[request.op];
+}
+
+export function writeRequestBody(jute: JuteWriter, request: Request): void {
   switch (request.op) {
     case 'create':
     case 'create2':
     case 'createTTL':
+      jute.ustring(request.path);
+      jute.base64(request.data);
+      writeAcl(jute, request.acl);
+      jute.int(typeof request.mode === 'number' ? request.mode : createFlags[request.mode], 'flags');
+      if (request.op === 'createTTL') jute.exactLong(request.ttlMs, 'ttlMs');
+      return;
+    case 'setData':
     case 'delete':
     case 'check':
-    case 'setData':
+      jute.ustring(request.path);
+      if (request.op === 'setData') jute.base64(request.data);
+      return jute.int(request.version, 'version');
     case 'getData':
     case 'getChildren':
-      return writeOp(jute, request);
     case 'exists':
     case 'getChildren2':
       jute.ustring(request.path);
@@ -41,14 +57,18 @@ export function writeRequestBody(jute: JuteWriter, request: ReadableRequest): vo
       return jute.int(request.version, 'version');
     case 'multi':
     case 'multiRead':
-      return writeOps(jute, request.ops);
+      for (const part of request.ops) {
+        writeMultiHeader(jute, codeOf(part), -1);
+        writeRequestBody(jute, part);
+      }
+      return writeMultiEnd(jute);
     case 'auth':
       jute.int(0, 'type');
       jute.ustring(request.scheme);
-      return writeData(jute, request.auth);
+      return jute.base64(request.auth);
     case 'setWatches':
     case 'setWatches2':
-      jute.long(fromNumber(request.relativeZxid, 'relativeZxid'));
+      jute.exactLong(request.relativeZxid, 'relativeZxid');
       for (const list of watchLists[request.op])
         jute.vector((request as Record<WatchList, string[]>)[list], (path) => jute.ustring(path));
       return;
@@ -63,9 +83,11 @@ export function writeRequestBody(jute: JuteWriter, request: ReadableRequest): vo
       jute.ustring(request.joining);
       jute.ustring(request.leaving);
       jute.ustring(request.members);
-      return jute.long(fromNumber(request.configId, 'configId'));
+      return jute.exactLong(request.configId, 'configId');
     case 'sasl':
-      return writeData(jute, request.token);
+      return jute.base64(request.token);
+    case 'unreadable':
+      return jute.raw(fromBase64(request.body));
     case 'whoAmI':
     case 'ping':
     case 'closeSession':
@@ -74,17 +96,24 @@ export function writeRequestBody(jute: JuteWriter, request: ReadableRequest): vo
 }
 
 /** @param code the op code on the wire. */
-export function readRequestBody(jute: JuteReader, op: Exclude<Op, 'unreadable'>, code: number): ReadableRequest {
+export function readRequestBody(jute: JuteReader, op: ReadableOp, code: number): Request {
   switch (op) {
     case 'create':
     case 'create2':
-    case 'createTTL':
+    case 'createTTL': {
+      const path = jute.ustring('path');
+      const fields = { data: jute.base64('data'), ...readRequestedAcl(jute), mode: readMode(jute, code) };
+      if (op === 'createTTL') return { op, path, ...fields, ttlMs: toClampedNumber(jute.long('ttlMs')) };
+      const isOdd = code === createContainerCode && fields.mode !== 'container';
+      return { op, path, ...fields, ...(isOdd && { asContainer: true }) };
+    }
+    case 'setData':
+      return { op, path: jute.ustring('path'), data: jute.base64('data'), version: jute.int('version') };
     case 'delete':
     case 'check':
-    case 'setData':
+      return { op, path: jute.ustring('path'), version: jute.int('version') };
     case 'getData':
     case 'getChildren':
-      return readOp(jute, op, code);
     case 'exists':
     case 'getChildren2':
       return { op, path: jute.ustring('path'), watch: jute.bool('watch') };
@@ -94,18 +123,16 @@ export function readRequestBody(jute: JuteReader, op: Exclude<Op, 'unreadable'>,
       return { op, path: jute.ustring('path') };
     case 'getEphemerals':
       return { op, prefix: jute.nullableString('prefix') ?? '' };
-    case 'setACL': {
-      const path = jute.ustring('path');
-      return { op, path, ...readRequestedAcl(jute), version: jute.int('version') };
-    }
+    case 'setACL':
+      return { op, path: jute.ustring('path'), ...readRequestedAcl(jute), version: jute.int('version') };
     case 'multi':
-      return { op, ops: readMultiOps(jute) };
+      return { op, ops: readOps(jute, ['create', 'create2', 'createTTL', 'delete', 'check', 'setData']) };
     case 'multiRead':
-      return { op, ops: readReadOps(jute) };
+      return { op, ops: readOps(jute, ['getData', 'getChildren']) };
     case 'auth':
       jute.int('type');
       // A server treats a null scheme like an empty one: as unknown.
-      return { op, scheme: jute.nullableString('scheme') ?? '', auth: readData(jute, 'auth') };
+      return { op, scheme: jute.nullableString('scheme') ?? '', auth: jute.base64('auth') };
     case 'setWatches':
     case 'setWatches2':
       return readSetWatches(jute, op);
@@ -120,12 +147,27 @@ export function readRequestBody(jute: JuteReader, op: Exclude<Op, 'unreadable'>,
       return { op, joining: joining!, leaving: leaving!, members: members!, configId };
     }
     case 'sasl':
-      return { op, token: readData(jute, 'token') };
+      return { op, token: jute.base64('token') };
     case 'whoAmI':
     case 'ping':
     case 'closeSession':
       return { op };
   }
+}
+
+function readMode(jute: JuteReader, code: number): CreateMode {
+  const flags = jute.int('flags');
+  const word = wordFor(createFlags, flags);
+  const mayBeContainer = code === createContainerCode || code === opCodes.createTTL;
+  return word === undefined || (word === 'container' && !mayBeContainer) ? flags : word;
+}
+
+function readOps<Name extends ReadableOp>(jute: JuteReader, allowed: readonly Name[]): (Request & { op: Name })[] {
+  return readMulti(jute, (code) => {
+    const op = allowed.find((name) => opCodes[name] === (code === createContainerCode ? opCodes.create2 : code));
+    if (op === undefined) throw new WireError(`op ${code} in a multi`);
+    return readRequestBody(jute, op, code) as Request & { op: Name };
+  });
 }
 
 const oneShot = ['dataWatches', 'existWatches', 'childWatches'] as const;
@@ -135,7 +177,7 @@ const watchLists = {
 } as const;
 type WatchList = (typeof watchLists)['setWatches2'][number];
 
-function readSetWatches(jute: JuteReader, op: 'setWatches' | 'setWatches2'): ReadableRequest {
+function readSetWatches(jute: JuteReader, op: 'setWatches' | 'setWatches2'): Request {
   const relativeZxid = toClampedNumber(jute.long('relativeZxid'));
   const leastBytes = 4;
   const lists = watchLists[op].map((list) => {
@@ -146,7 +188,7 @@ function readSetWatches(jute: JuteReader, op: 'setWatches' | 'setWatches2'): Rea
     if (paths === null) throw new WireError(`${list} is null`);
     return [list, paths.filter((path) => path !== null)] as const;
   });
-  return { op, relativeZxid, ...Object.fromEntries(lists) } as ReadableRequest;
+  return { op, relativeZxid, ...Object.fromEntries(lists) } as Request;
 }
 
 function readWord<Word extends string>(jute: JuteReader, table: Record<Word, number>, what: string): Word {

@@ -40,6 +40,9 @@ export const opCodes = {
 /** Encoded like a create and answered like a create2. It has its own op code so that old servers reject it. */
 export const createContainerCode = 19;
 
+/** Sent by the leader itself. Clients aren't meant to send it, but ZooKeeper treats it as a write anyway. */
+export const deleteContainerCode = 20;
+
 /** The type of an error result in the reply to a multi. */
 export const errorCode = -1;
 

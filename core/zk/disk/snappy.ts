@@ -3,6 +3,7 @@
  *
  * Source: Snappy's `format_description.txt`.
  */
+import { joined } from '../frames.ts';
 import { WireError } from '../wire-error.ts';
 
 /** @throws {WireError} when it is damaged. */
@@ -49,13 +50,10 @@ function unpackSnappy(packed: Uint8Array): Uint8Array {
 
 /** Unpacks the stream that snappy-java writes: a header of 16 bytes, then blocks, each after its length. @throws {WireError} */
 export function* unpackedSnappy(pieces: Iterable<Uint8Array>): Generator<Uint8Array> {
-  let rest = new Uint8Array();
+  let rest: Uint8Array = new Uint8Array();
   let at = 16;
   for (const piece of pieces) {
-    const whole = new Uint8Array(rest.length + piece.length);
-    whole.set(rest);
-    whole.set(piece, rest.length);
-    rest = whole;
+    rest = joined(rest, piece);
     for (let end = blockEnd(rest, at); end <= rest.length; end = blockEnd(rest, at)) {
       yield unpackSnappy(rest.subarray(at + 4, end));
       at = end;

@@ -1,3 +1,4 @@
+import { joined } from '../frames.ts';
 import { JuteReader } from '../jute-reader.ts';
 import { decodeUtf8Loosely } from '../utf8.ts';
 import { WireError } from '../wire-error.ts';
@@ -60,13 +61,10 @@ function recordsIn(pieces: Iterator<Uint8Array>) {
     add();
     const rest = buffer.slice(at);
     const next = pieces.next();
-    if (next.done === true) {
-      [buffer, at, summed] = [rest, 0, 0];
-      return false;
-    }
-    buffer = rest.length === 0 ? next.value : joined(rest, next.value);
+    if (next.done === true) buffer = rest;
+    else buffer = rest.length === 0 ? next.value : joined(rest, next.value);
     [at, summed] = [0, 0];
-    return true;
+    return next.done !== true;
   }
 
   return {
@@ -89,11 +87,4 @@ function recordsIn(pieces: Iterator<Uint8Array>) {
       return sum;
     },
   };
-}
-
-function joined(a: Uint8Array, b: Uint8Array): Uint8Array {
-  const whole = new Uint8Array(a.length + b.length);
-  whole.set(a);
-  whole.set(b, a.length);
-  return whole;
 }

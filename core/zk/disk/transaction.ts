@@ -7,7 +7,7 @@
  */
 import { JuteReader } from '../jute-reader.ts';
 import { decodeUtf8Loosely } from '../utf8.ts';
-import { createContainerCode, errorCode, opCodes } from '../wire-codes.ts';
+import { createContainerCode, deleteContainerCode, errorCode, opCodes } from '../wire-codes.ts';
 import { WireError } from '../wire-error.ts';
 
 export interface Transaction {
@@ -38,9 +38,8 @@ export type LoggedChange =
   /** `paths`: the ephemerals that go with it; absent before 3.6. */
   | { type: 'sessionClosed'; paths?: readonly string[] };
 
-/** Only servers use these. */
+/** Only servers use it. */
 const createSessionCode = -10;
-const deleteContainerCode = 20;
 
 export interface Reading {
   /** Faster than the default, if the platform has one. */
