@@ -2,8 +2,8 @@ import { openAcl } from '../../zk/acl.ts';
 import type { ErrorName } from '../../zk/errors.ts';
 import type { CreateMode, MultiOp, Request } from '../../zk/messages.ts';
 import { validatePath } from '../../zk/paths.ts';
-import { opCodes } from '../../zk/wire-codes.ts';
-import { resolveAcl, permission, permits } from '../tree/access.ts';
+import { deleteContainerCode, opCodes } from '../../zk/wire-codes.ts';
+import { accessible, resolveAcl, permission } from '../tree/access.ts';
 import type { TreeView } from '../tree/data-tree.ts';
 import type { PartTxn, WriteTxn, ZnodeKind } from '../tree/txn.ts';
 import { outstandingChanges } from './outstanding-changes.ts';
@@ -40,13 +40,11 @@ interface PrepareContext {
 /** A request that goes through the leader and uses up a zxid, even if it fails. */
 export type WriteRequest =
   | MultiOp
-  | SetAcl
-  | Extract<Request, { op: 'multi' | 'reconfig' }>
-  | Extract<Request, { op: 'unreadable' }>
+  | Extract<Request, { op: 'setACL' | 'multi' | 'reconfig' | 'unreadable' }>
   /** Sent by the leader itself, to remove containers and TTL znodes. */
   | { op: 'deleteContainer'; path: string };
 
-type SetAcl = Extract<Request, { op: 'setACL' }>;
+type RequestOf<Op> = Extract<Request, { op: Op }>;
 
 /**
  * Turns a write into a transaction, or into an error. The order of the checks decides which error a client sees when
@@ -58,6 +56,16 @@ type SetAcl = Extract<Request, { op: 'setACL' }>;
  */
 export function prepare(request: WriteRequest, tree: TreeView, context: PrepareContext): WriteTxn {
   switch (request.op) {
+    case 'create':
+    case 'create2':
+    case 'createTTL':
+      return prepareCreate(request, tree, context);
+    case 'delete':
+      return prepareDelete(request, tree, context);
+    case 'setData':
+      return prepareSetData(request, tree, context);
+    case 'check':
+      return prepareCheck(request, tree, context);
     case 'setACL':
       return prepareSetAcl(request, tree, context);
     case 'multi':
@@ -69,33 +77,27 @@ export function prepare(request: WriteRequest, tree: TreeView, context: PrepareC
       return prepareDeleteContainer(request.path, tree);
     case 'unreadable':
       return errorResult(errorOf(request, context));
-    default:
-      return preparePart(request, tree, context);
   }
 }
 
 const validatePathFirst: readonly number[] = [opCodes.setData, opCodes.setACL, opCodes.check];
 
 /** Depending on the op, a null path makes Java fail validation or throw, possibly after it has checked other fields. */
-function errorOf({ code, hasNull }: Extract<Request, { op: 'unreadable' }>, { rules }: PrepareContext): ErrorName {
+function errorOf({ code, hasNull }: RequestOf<'unreadable'>, { rules }: PrepareContext): ErrorName {
   // ZooKeeper misparses a client's deleteContainer, and finds NUL characters in the path.
-  if (code === 20) return 'BadArguments';
+  if (code === deleteContainerCode) return 'BadArguments';
   if (!hasNull) return 'MarshallingError';
   if (code === opCodes.createTTL && !rules.extendedTypesEnabled) return 'Unimplemented';
   return validatePathFirst.includes(code) ? 'BadArguments' : 'MarshallingError';
 }
 
-function prepareSetAcl(
-  { path, acl = [...openAcl], version }: SetAcl,
-  tree: TreeView,
-  { auth }: PrepareContext,
-): WriteTxn {
+function prepareSetAcl(request: RequestOf<'setACL'>, tree: TreeView, { auth }: PrepareContext): WriteTxn {
+  const { path, acl = openAcl, version } = request;
   if (validatePath(path) !== undefined) return errorResult('BadArguments');
   const storedAcl = resolveAcl(acl, auth);
   if (typeof storedAcl === 'string') return errorResult(storedAcl);
-  const znode = tree.find(path);
-  if (!znode) return errorResult('NoNode');
-  if (!permits(znode.acl, permission.admin, auth)) return errorResult('NoAuth');
+  const znode = accessible(tree.find(path), permission.admin, auth);
+  if (typeof znode === 'string') return errorResult(znode);
   if (!isVersion(version, znode.aversion)) return errorResult('BadVersion');
   return { type: 'setACL', path, acl: storedAcl, version: (znode.aversion + 1) | 0 };
 }
@@ -118,7 +120,7 @@ function prepareMulti(ops: readonly MultiOp[], tree: TreeView, context: PrepareC
   for (const op of ops) {
     // ZooKeeper throws on such a create inside a multi.
     if ((op.op === 'create' || op.op === 'create2') && isTtlMode(op.mode)) return errorResult('MarshallingError');
-    const part = preparePart(asPart(op), futureTree, context);
+    const part = prepare(asPart(op), futureTree, context) as PartTxn;
     // Java doesn't catch this per operation, so the whole request fails.
     if (part.type === 'error' && part.error === 'MarshallingError') return part;
     if (part.type === 'error') return failedMulti(parts.length, part, ops.length);
@@ -136,7 +138,7 @@ function asPart(op: MultiOp): MultiOp {
   return asContainer || op.mode === 4 ? { ...plain, mode: op.mode === 4 ? 'container' : op.mode } : op;
 }
 
-function isTtlMode(mode: CreateMode): boolean {
+export function isTtlMode(mode: CreateMode): boolean {
   return mode === 'persistentWithTtl' || mode === 'persistentSequentialWithTtl';
 }
 
@@ -148,37 +150,16 @@ function failedMulti(failedAt: number, error: PartTxn, count: number): WriteTxn 
   return { type: 'multi', parts };
 }
 
-type Versioned<Name extends MultiOp['op']> = Extract<MultiOp, { op: Name; version: number }>;
+type PathAndVersion = RequestOf<'delete' | 'check'>;
 
 /** Source: `DataTree.isSpecialPath`. */
 const specialPaths = ['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config'];
 
-/** A write that can stand alone as well as in a multi. Source: `PrepRequestProcessor.pRequest2Txn`. */
-function preparePart(request: MultiOp, tree: TreeView, context: PrepareContext): PartTxn {
-  switch (request.op) {
-    case 'create':
-    case 'create2':
-    case 'createTTL':
-      return prepareCreate(request, tree, context);
-    case 'delete':
-      return prepareDelete(request, tree, context);
-    case 'setData':
-      return prepareSetData(request, tree, context);
-    case 'check':
-      return prepareCheck(request, tree, context);
-  }
-}
-
-function prepareDelete(
-  { path, version }: Versioned<'delete' | 'check'>,
-  tree: TreeView,
-  { auth }: PrepareContext,
-): PartTxn {
+function prepareDelete({ path, version }: PathAndVersion, tree: TreeView, { auth }: PrepareContext): PartTxn {
   const slash = path.lastIndexOf('/');
   if (slash === -1 || path.includes('\0') || specialPaths.includes(path)) return errorResult('BadArguments');
-  const parent = tree.find(path.slice(0, slash));
-  if (!parent) return errorResult('NoNode');
-  if (!permits(parent.acl, permission.delete, auth)) return errorResult('NoAuth');
+  const parent = accessible(tree.find(path.slice(0, slash)), permission.delete, auth);
+  if (typeof parent === 'string') return errorResult(parent);
   const znode = tree.find(path);
   if (!znode) return errorResult('NoNode');
   if (!isVersion(version, znode.version)) return errorResult('BadVersion');
@@ -186,12 +167,11 @@ function prepareDelete(
   return { type: 'delete', path };
 }
 
-function prepareSetData(request: Versioned<'setData'>, tree: TreeView, { auth, rules }: PrepareContext): PartTxn {
+function prepareSetData(request: RequestOf<'setData'>, tree: TreeView, { auth, rules }: PrepareContext): PartTxn {
   const { path, data, version } = request;
   if (validatePath(path) !== undefined) return errorResult('BadArguments');
-  const znode = tree.find(path);
-  if (!znode) return errorResult('NoNode');
-  if (!permits(znode.acl, permission.write, auth)) return errorResult('NoAuth');
+  const znode = accessible(tree.find(path), permission.write, auth);
+  if (typeof znode === 'string') return errorResult(znode);
   const addedBytes = byteLength(data) - byteLength(znode.data);
   const tooMuch = rules.enforceQuota && quotaError(tree.quotaOn(path), 0, addedBytes);
   if (tooMuch) return errorResult(tooMuch);
@@ -199,25 +179,15 @@ function prepareSetData(request: Versioned<'setData'>, tree: TreeView, { auth, r
   return { type: 'setData', path, data, version: (znode.version + 1) | 0 };
 }
 
-function prepareCheck(
-  { path, version }: Versioned<'delete' | 'check'>,
-  tree: TreeView,
-  { auth }: PrepareContext,
-): PartTxn {
+function prepareCheck({ path, version }: PathAndVersion, tree: TreeView, { auth }: PrepareContext): PartTxn {
   if (validatePath(path) !== undefined) return errorResult('BadArguments');
-  const znode = tree.find(path);
-  if (!znode) return errorResult('NoNode');
-  if (!permits(znode.acl, permission.read, auth)) return errorResult('NoAuth');
+  const znode = accessible(tree.find(path), permission.read, auth);
+  if (typeof znode === 'string') return errorResult(znode);
   if (!isVersion(version, znode.version)) return errorResult('BadVersion');
   return { type: 'check', path, version: (znode.version + 1) | 0 };
 }
 
-type CreateRequest = Extract<MultiOp, { op: 'create' | 'create2' | 'createTTL' }>;
-
-interface Mode {
-  kind: ZnodeKind;
-  sequential: boolean;
-}
+type CreateRequest = RequestOf<'create' | 'create2' | 'createTTL'>;
 
 const modes = {
   persistent: { kind: 'persistent', sequential: false },
@@ -229,14 +199,13 @@ const modes = {
   persistentSequentialWithTtl: { kind: 'ttl', sequential: true },
   /** The container flag, sent with an op other than createContainer. */
   4: { kind: 'persistent', sequential: false },
-} as const satisfies Record<string, Mode>;
+} as const satisfies Record<string, { kind: ZnodeKind; sequential: boolean }>;
 
 /** Source: `EphemeralType.TTL`, which has 40 bits for it. */
 const longestTtlMs = 2 ** 40 - 1;
 
 /** Source: `PrepRequestProcessor.pRequest2TxnCreate`. */
-function prepareCreate(request: CreateRequest, tree: TreeView, context: PrepareContext): PartTxn {
-  const { rules, auth } = context;
+function prepareCreate(request: CreateRequest, tree: TreeView, { rules, auth }: PrepareContext): PartTxn {
   if (!Object.hasOwn(modes, request.mode)) return errorResult('BadArguments');
   const mode = modes[request.mode as keyof typeof modes];
   if (mode.kind === 'ttl' && !rules.extendedTypesEnabled) return errorResult('Unimplemented');
@@ -246,9 +215,8 @@ function prepareCreate(request: CreateRequest, tree: TreeView, context: PrepareC
   if (slash === -1 || request.path.includes('\0')) return errorResult('BadArguments');
   const acl = resolveAcl(request.acl ?? openAcl, auth);
   if (typeof acl === 'string') return errorResult(acl);
-  const parent = tree.find(request.path.slice(0, slash));
-  if (!parent) return errorResult('NoNode');
-  if (!permits(parent.acl, permission.create, auth)) return errorResult('NoAuth');
+  const parent = accessible(tree.find(request.path.slice(0, slash)), permission.create, auth);
+  if (typeof parent === 'string') return errorResult(parent);
   const path = mode.sequential ? request.path + sequenceSuffix(parent.childrenCreated) : request.path;
   if (validatePath(path) !== undefined) return errorResult('BadArguments');
   if (tree.find(path)) return errorResult('NodeExists');

@@ -76,12 +76,11 @@ export class FollowerRole implements Role {
         return host.flushed(message.ticket);
       case 'validated':
         return host.validated(message.ticket, message.valid);
-      case 'ping':
-        this.#send({
-          type: 'pong',
-          touched: [...this.#touched].map(([session, timeoutMs]) => ({ session, timeoutMs })),
-        });
-        return this.#touched.clear();
+      case 'ping': {
+        const touched = [...this.#touched].map(([session, timeoutMs]) => ({ session, timeoutMs }));
+        this.#touched.clear();
+        return this.#send({ type: 'pong', touched });
+      }
       default:
     }
   }

@@ -1,47 +1,20 @@
 import { later } from '../time.ts';
 import type { Proposal } from '../changes/proposal.ts';
 
+/** A proposal, or a marker that the log is synchronized with the leader of an epoch. */
+export type JournalItem = { proposal: Proposal } | { epoch: number };
+
 /**
  * A server's disk: the epochs that it has accepted, and the log of proposals. It survives a crash, except for writes
  * that haven't finished.
  *
  * Limitation: there are no snapshots. Instead, the log is kept from the last transaction that every server has applied.
  * Source: `SyncRequestProcessor`, `FileTxnLog`, `QuorumPeer.acceptedEpoch` and `currentEpoch`.
- */
-export interface Journal {
-  /** The latest epoch whose leader it has agreed to follow. */
-  acceptedEpoch: number;
-  /** The epoch of the last leader that it has synchronized with. */
-  currentEpoch: number;
-  /** The zxid of the last entry, including entries that are still being written. */
-  lastZxid(): number;
-  /** @returns the greatest zxid in the log that is not above this one. */
-  floor(zxid: number): number;
-  /** The entries above a zxid. */
-  after(zxid: number): readonly Proposal[];
-  /** The first entry above a zxid. */
-  next(zxid: number): Proposal | undefined;
-  find(zxid: number): Proposal | undefined;
-  /** Drops the entries above a zxid, and the unfinished writes for a previous leader. */
-  truncate(zxid: number): void;
-  /** Queues a write. `written` is called when it is on disk, which may be immediately. */
-  write(nowMs: number, item: JournalItem): void;
-  nextDeadlineMs(): number | undefined;
-  wake(nowMs: number): void;
-  /** Loses the unfinished writes. @param appliedZxid entries up to here are committed, and are kept. */
-  crash(appliedZxid: number): void;
-  /** Allows the entries up to this zxid to be dropped. */
-  forget(zxid: number): void;
-}
-
-/** A proposal, or a marker that the log is synchronized with the leader of an epoch. */
-export type JournalItem = { proposal: Proposal } | { epoch: number };
-
-/**
+ *
  * @param firstZxid the last zxid of the empty log.
  * @param fsyncMs how long one fsync takes. It covers everything that is queued when it starts.
  */
-export function journal(firstZxid: number, fsyncMs: () => number, written: (item: JournalItem) => void): Journal {
+export function journal(firstZxid: number, fsyncMs: () => number, written: (item: JournalItem) => void) {
   let baseZxid = firstZxid;
   let entries: Proposal[] = [];
   let onDisk = 0;
@@ -79,24 +52,26 @@ export function journal(firstZxid: number, fsyncMs: () => number, written: (item
 
   const survives = (zxid: number) => (item: JournalItem) => 'proposal' in item && item.proposal.header.zxid <= zxid;
 
-  const self: Journal = {
+  const self = {
+    /** The latest epoch whose leader it has agreed to follow. */
     acceptedEpoch: 0,
+    /** The epoch of the last leader that it has synchronized with. */
     currentEpoch: 0,
+    /** Includes entries that are still being written. */
     lastZxid: () => entries.at(-1)?.header.zxid ?? baseZxid,
-    floor: (zxid) => entries[above(zxid) - 1]?.header.zxid ?? baseZxid,
-    after: (zxid) => entries.slice(above(zxid)),
-    next: (zxid) => entries[above(zxid)],
-    find(zxid) {
-      const entry = entries[above(zxid) - 1];
-      return entry?.header.zxid === zxid ? entry : undefined;
-    },
-    truncate(zxid) {
+    /** The greatest zxid in the log that is not above this one. */
+    floor: (zxid: number) => entries[above(zxid) - 1]?.header.zxid ?? baseZxid,
+    after: (zxid: number) => entries.slice(above(zxid)),
+    next: (zxid: number) => entries[above(zxid)],
+    /** Drops the entries above a zxid, and the unfinished writes for a previous leader. */
+    truncate(zxid: number): void {
       entries = entries.slice(0, above(zxid));
       onDisk = Math.min(onDisk, entries.length);
       writing = writing.filter(survives(zxid));
       waiting = waiting.filter(survives(zxid));
     },
-    write(nowMs, item) {
+    /** Queues a write. `written` is called when it is on disk, which may be immediately. */
+    write(nowMs: number, item: JournalItem): void {
       if ('proposal' in item) entries.push(item.proposal);
       if (doneMs !== undefined) {
         waiting.push(item);
@@ -109,13 +84,15 @@ export function journal(firstZxid: number, fsyncMs: () => number, written: (item
     },
     nextDeadlineMs: () => doneMs,
     wake,
-    crash(appliedZxid) {
+    /** Loses the unfinished writes. @param appliedZxid entries up to here are committed, and are kept. */
+    crash(appliedZxid: number): void {
       entries = entries.slice(0, Math.max(onDisk, above(appliedZxid)));
       onDisk = entries.length;
       [writing, waiting] = [[], []];
       doneMs = undefined;
     },
-    forget(zxid) {
+    /** Allows the entries up to this zxid to be dropped. */
+    forget(zxid: number): void {
       const gone = above(zxid);
       // Waits until half the entries can go, so that the cost per entry is constant.
       if (gone === 0 || 2 * gone < entries.length) return;

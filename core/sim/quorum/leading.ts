@@ -131,10 +131,8 @@ export class LeaderRole implements Role {
       case 'ack':
         if (link.unacked && link.unacked.zxid <= message.zxid) link.unacked = undefined;
         return this.#broadcast?.acked(message.zxid, link.server);
-      case 'submit': {
-        const { session, ask, auth = [], asker } = message;
-        return this.#broadcast?.submit({ session, ask, auth, ...(asker && { asker }) }, link.server);
-      }
+      case 'submit':
+        return this.#broadcast?.submit(message, link.server);
       case 'flush': {
         const last = this.#broadcast?.pending().at(-1);
         if (!last) return this.#sendFlushed(link.server, message.ticket);

@@ -4,7 +4,7 @@ import type { Store } from './store.ts';
 /** A snapshot of one server, for monitoring. It never affects a run. */
 export interface ServerStatus {
   /** Undefined while it has no leader and serves no clients. */
-  mode: 'standalone' | 'leader' | 'follower' | undefined;
+  mode: Role['mode'] | undefined;
   /** The last zxid applied. */
   zxid: number;
   znodes: number;

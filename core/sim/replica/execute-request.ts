@@ -1,9 +1,9 @@
 import type { ErrorName } from '../../zk/errors.ts';
-import type { CreateMode, MultiResult, Op, ReplyBody, Request } from '../../zk/messages.ts';
-import { createContainerCode, createFlags, opCodes, wordFor } from '../../zk/wire-codes.ts';
+import type { MultiResult, Op, ReplyBody, Request } from '../../zk/messages.ts';
+import { createContainerCode, createFlags, deleteContainerCode, opCodes, wordFor } from '../../zk/wire-codes.ts';
 import type { AuthInfos } from '../tree/auth-infos.ts';
 import type { TxnResult } from '../tree/data-tree.ts';
-import type { WriteRequest } from '../changes/prepare.ts';
+import { isTtlMode, type WriteRequest } from '../changes/prepare.ts';
 import type { WatchOwner } from '../tree/watches.ts';
 import type { Effect, ReadRequest, Replica } from './replica.ts';
 
@@ -51,9 +51,6 @@ const routes = {
   auth: 'immediate',
   sasl: 'immediate',
 } as const satisfies Record<Exclude<Op, 'unreadable'>, RequestRoute>;
-
-/** Clients aren't meant to send it, but ZooKeeper treats it as a write anyway. */
-const deleteContainerCode = 20;
 
 export function routeOf(request: Request): RequestRoute {
   if (request.op !== 'unreadable') return routes[request.op];
@@ -123,10 +120,13 @@ export function executeImmediately(request: Request, auth: AuthInfos): Immediate
  *
  * Source: `FinalRequestProcessor.processRequest`.
  */
-function replyTo(request: WriteRequest, result: TxnResult): ReplyBody | ErrorName | undefined {
+function replyTo(request: WriteRequest, result: TxnResult): RequestResult {
+  const { op } = request;
   switch (result.type) {
-    case 'create':
-      return createReply(request, result);
+    case 'create': {
+      const { path, stat } = result;
+      return op === 'create' ? { op, path } : { op: op === 'createTTL' ? op : 'create2', path, stat };
+    }
     case 'setData':
     case 'setACL':
       return { op: result.type, stat: result.stat };
@@ -143,15 +143,6 @@ function replyTo(request: WriteRequest, result: TxnResult): ReplyBody | ErrorNam
   }
 }
 
-function createReply({ op }: WriteRequest, { path, stat }: Extract<TxnResult, { type: 'create' }>): ReplyBody {
-  return op === 'create' ? { op, path } : { op: op === 'createTTL' ? op : 'create2', path, stat };
-}
-
-const modesWithStat: readonly (CreateMode | undefined)[] = [
-  ...(['container', 'persistentWithTtl', 'persistentSequentialWithTtl'] as const),
-  createFlags.container,
-];
-
 /** In a multi, only the results of container and TTL creates include a stat. */
 function multiResults(request: WriteRequest, results: readonly TxnResult[]): MultiResult[] {
   const ops = request.op === 'multi' ? request.ops : [];
@@ -160,8 +151,9 @@ function multiResults(request: WriteRequest, results: readonly TxnResult[]): Mul
     switch (result.type) {
       case 'create': {
         const { path, stat } = result;
-        const mode = operation && 'mode' in operation ? operation.mode : undefined;
-        return modesWithStat.includes(mode) ? { op: 'create2', path, stat } : { op: 'create', path };
+        const mode = operation && 'mode' in operation ? operation.mode : 'persistent';
+        const hasStat = mode === 'container' || mode === createFlags.container || isTtlMode(mode);
+        return hasStat ? { op: 'create2', path, stat } : { op: 'create', path };
       }
       case 'setData':
         return { op: 'setData', stat: result.stat };

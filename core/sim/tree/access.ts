@@ -17,6 +17,16 @@ export function permits(acl: readonly Acl[], wanted: number, auth: readonly Auth
   return entries.some((entry) => isAnyone(entry) || auth.some((info) => matches(info, entry)));
 }
 
+/** @returns the znode, if it exists and its ACL `permits` this. */
+export function accessible<Znode extends { acl: readonly Acl[] }>(
+  znode: Znode | undefined,
+  wanted: number,
+  auth: readonly AuthInfo[],
+): Znode | 'NoNode' | 'NoAuth' {
+  if (!znode) return 'NoNode';
+  return permits(znode.acl, wanted, auth) ? znode : 'NoAuth';
+}
+
 /** @returns the ACL to store, with `auth` entries replaced by the client's authenticated identities, or an error. */
 export function resolveAcl(acl: readonly RequestedAcl[], auth: readonly AuthInfo[]): Acl[] | ErrorName {
   const unique = withoutDuplicates(acl);
@@ -24,7 +34,8 @@ export function resolveAcl(acl: readonly RequestedAcl[], auth: readonly AuthInfo
   const resolved: Acl[] = [];
   for (const { perms, scheme, id } of unique) {
     if (scheme === 'auth') {
-      const identities = authenticated(auth).map((info) => ({ perms, ...info }));
+      // An IP address doesn't count as authentication.
+      const identities = auth.filter((info) => info.scheme === 'digest').map((info) => ({ perms, ...info }));
       if (identities.length === 0) return 'InvalidACL';
       resolved.push(...identities);
     } else if (scheme === null || !schemes.includes(scheme)) return 'InvalidACL';
@@ -48,11 +59,6 @@ function isAnyone({ scheme, id }: Acl): boolean {
 function matches(info: AuthInfo, { scheme, id }: Acl): boolean {
   if (info.scheme !== scheme) return false;
   return scheme === 'ip' ? isInIpRange(info.id, id) : info.id === id;
-}
-
-/** An IP address doesn't count as authentication. */
-function authenticated(auth: readonly AuthInfo[]): AuthInfo[] {
-  return auth.filter(({ scheme }) => scheme === 'digest');
 }
 
 const schemes = ['world', 'ip', 'digest'];

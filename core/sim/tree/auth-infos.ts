@@ -22,8 +22,9 @@ export function authInfos(address: string) {
     /** @returns whether the credentials are accepted: any `name:password` for `digest`, anything for `ip`. */
     add(scheme: string, auth: string | null): boolean {
       const info = scheme === 'ip' ? ipIdentity : scheme === 'digest' ? digestOf(auth) : undefined;
-      if (info && !known.some((other) => isSame(info, other))) known = inBuckets([...known, info]);
-      return info !== undefined;
+      if (!info) return false;
+      if (!known.some((other) => other.scheme === scheme && other.id === info.id)) known = inBuckets([...known, info]);
+      return true;
     },
     /** In Java's iteration order, which is visible in whoAmI and in expanded `auth` ACLs. */
     list: (): readonly AuthInfo[] => known,
@@ -37,10 +38,6 @@ export function clientInfo({ scheme, id }: AuthInfo): ClientInfo {
 
 function digestOf(auth: string | null): AuthInfo | undefined {
   return auth === null ? undefined : { scheme: 'digest', id: digestId(decodeUtf8Loosely(fromBase64(auth))) };
-}
-
-function isSame(a: AuthInfo, b: AuthInfo): boolean {
-  return a.scheme === b.scheme && a.id === b.id;
 }
 
 /** The iteration order of a `ConcurrentHashMap`, which starts with 16 buckets and grows at 12 entries. */

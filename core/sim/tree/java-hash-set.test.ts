@@ -37,7 +37,7 @@ test('a clone goes its own way', () => {
   const clone = set.clone();
   clone.add('/b');
   clone.delete('/a');
-  expect([set.keys(), clone.keys(), clone.size, clone.has('/a')]).toEqual([['/a'], ['/b'], 1, false]);
+  expect([set.keys(), clone.keys(), clone.size]).toEqual([['/a'], ['/b'], 1]);
 });
 
 test('what was listed stays as it was, however long it is and whatever becomes of the set', () => {

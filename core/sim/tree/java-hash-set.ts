@@ -35,10 +35,6 @@ export class JavaHashSet {
     return this.#hashes.size;
   }
 
-  has(key: string): boolean {
-    return this.#hashes.has(key);
-  }
-
   add(key: string): void {
     if (this.#hashes.has(key)) return;
     const hash = spread(javaHashCode(key));

@@ -1,28 +1,16 @@
 import type { ErrorName } from '../../zk/errors.ts';
 import type { MultiResult, ReadOp, ReplyBody, Request } from '../../zk/messages.ts';
-import { maskedAcl, permission, permits } from './access.ts';
+import { accessible, maskedAcl, permission, permits } from './access.ts';
 import { clientInfo, type AuthInfo } from './auth-infos.ts';
 import type { DataTree } from './data-tree.ts';
 import type { SetWatch } from './watches.ts';
-import { statOf, type TreeNode } from './znode.ts';
+import { statOf } from './znode.ts';
 
 /** Reads of the tree. Requests that only concern watches are handled by the replica. */
-export type PlainRead = Extract<
-  Request,
-  {
-    op:
-      | 'exists'
-      | 'getData'
-      | 'getChildren'
-      | 'getChildren2'
-      | 'getACL'
-      | 'getAllChildrenNumber'
-      | 'getEphemerals'
-      | 'multiRead'
-      | 'sync'
-      | 'whoAmI';
-  }
->;
+export type PlainRead =
+  | ReadOp
+  | Extract<Request, { op: 'exists' | 'getChildren2' | 'multiRead' }>
+  | Extract<Request, { op: 'getACL' | 'getAllChildrenNumber' | 'getEphemerals' | 'sync' | 'whoAmI' }>;
 
 /** The client that reads, and how to set a watch for it. */
 export interface ReadContext {
@@ -47,7 +35,7 @@ export function executeRead(request: PlainRead, tree: DataTree, reader: ReadCont
       return readOne(request, tree, reader);
     case 'getChildren2': {
       const { op, path, watch } = request;
-      const znode = readable(path, tree, reader);
+      const znode = accessible(tree.find(path), permission.read, reader.auth);
       if (typeof znode === 'string') return znode;
       if (watch) reader.setWatch('children', path);
       return { op, children: znode.children.listed(), stat: statOf(znode) };
@@ -55,7 +43,7 @@ export function executeRead(request: PlainRead, tree: DataTree, reader: ReadCont
     case 'getACL':
       return readAcl(request.path, tree, reader);
     case 'getAllChildrenNumber': {
-      const znode = readable(request.path, tree, reader);
+      const znode = accessible(tree.find(request.path), permission.read, reader.auth);
       return typeof znode === 'string' ? znode : { op: request.op, count: tree.countBelow(request.path) };
     }
     case 'getEphemerals':
@@ -70,7 +58,7 @@ export function executeRead(request: PlainRead, tree: DataTree, reader: ReadCont
 }
 
 function readOne({ op, path, watch }: ReadOp, tree: DataTree, reader: ReadContext) {
-  const znode = readable(path, tree, reader);
+  const znode = accessible(tree.find(path), permission.read, reader.auth);
   if (typeof znode === 'string') return znode;
   if (watch) reader.setWatch(op === 'getData' ? 'data' : 'children', path);
   return op === 'getData' ? { op, data: znode.data, stat: statOf(znode) } : { op, children: znode.children.listed() };
@@ -82,16 +70,9 @@ function readPart(op: ReadOp, tree: DataTree, reader: ReadContext): MultiResult 
   return typeof outcome === 'string' ? { op: 'error', error: outcome } : outcome;
 }
 
-function readable(path: string, tree: DataTree, { auth }: ReadContext): TreeNode | 'NoNode' | 'NoAuth' {
-  const znode = tree.find(path);
-  if (!znode) return 'NoNode';
-  return permits(znode.acl, permission.read, auth) ? znode : 'NoAuth';
-}
-
 function readAcl(path: string, tree: DataTree, { auth }: ReadContext): ReplyBody | ErrorName {
-  const znode = tree.find(path);
-  if (!znode) return 'NoNode';
-  if (!permits(znode.acl, permission.read | permission.admin, auth)) return 'NoAuth';
+  const znode = accessible(tree.find(path), permission.read | permission.admin, auth);
+  if (typeof znode === 'string') return znode;
   const acl = permits(znode.acl, permission.admin, auth) ? [...znode.acl] : maskedAcl(znode.acl);
   return { op: 'getACL', acl, stat: statOf(znode) };
 }

@@ -17,8 +17,7 @@ export type WriteTxn =
   | PartTxn
   | { type: 'setACL'; path: string; acl: readonly Acl[]; version: number }
   /** Atomic: either none of its parts is an error, or all are. */
-  | { type: 'multi'; parts: PartTxn[] }
-  | ErrorTxn;
+  | { type: 'multi'; parts: PartTxn[] };
 
 export type PartTxn =
   | CreateTxn

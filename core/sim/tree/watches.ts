@@ -4,31 +4,6 @@ import { permission, permits } from './access.ts';
 import type { AuthInfos } from './auth-infos.ts';
 import type { ZnodeChange } from './data-tree.ts';
 
-/**
- * The watches on one server. A watch belongs to a connection rather than to a session, and is in one of two tables:
- * getData and exists set a data watch, getChildren a child watch, and addWatch both. It fires once, unless addWatch set
- * it. A recursive watch also covers all descendants, but never reports changed children.
- *
- * Setting a watch replaces an existing one, so a getData turns a persistent watch into a one-time watch. Source:
- * `WatchManager`, `WatcherModeManager`; `DataTree.createNode`, `deleteNode` and `setData` for what fires when.
- */
-export interface Watches {
-  /** @returns false if this watcher already had one. */
-  set(table: Table, path: string, watcher: WatchOwner, mode?: Mode): boolean;
-  /** Fires the watches for a change, in order, and removes the one-time watches. */
-  fire(change: ZnodeChange): Fired[];
-  /**
-   * Whether any client watches a path. ZooKeeper doesn't check which.
-   *
-   * @returns undefined for a malformed path, on which ZooKeeper throws while walking up to the root.
-   */
-  has(table: WatchTable, path: string): boolean | undefined;
-  /** @returns whether there was one to remove. */
-  remove(table: WatchTable, path: string, watcher: WatchOwner): boolean;
-  drop(watcher: WatchOwner): void;
-  all(): { table: Table; path: string; session: string }[];
-}
-
 type Table = 'data' | 'children';
 type Mode = WatchMode | 'once';
 
@@ -59,7 +34,15 @@ interface WatchIndex {
   recursive: number;
 }
 
-export function watches(): Watches {
+/**
+ * The watches on one server. A watch belongs to a connection rather than to a session, and is in one of two tables:
+ * getData and exists set a data watch, getChildren a child watch, and addWatch both. It fires once, unless addWatch set
+ * it. A recursive watch also covers all descendants, but never reports changed children.
+ *
+ * Setting a watch replaces an existing one, so a getData turns a persistent watch into a one-time watch. Source:
+ * `WatchManager`, `WatcherModeManager`; `DataTree.createNode`, `deleteNode` and `setData` for what fires when.
+ */
+export function watches() {
   const tables: Record<Table, WatchIndex> = { data: noWatches(), children: noWatches() };
   const tablesFor = (table: WatchTable) => (table === 'any' ? [tables.children, tables.data] : [tables[table]]);
 
@@ -89,12 +72,14 @@ export function watches(): Watches {
   }
 
   return {
-    set(table, path, watcher, mode = 'once') {
-      const fresh = !tables[table].byPath.get(path)?.has(watcher);
+    /** @returns false if this watcher already had one. */
+    set(table: Table, path: string, watcher: WatchOwner, mode: Mode = 'once'): boolean {
+      const isNew = !tables[table].byPath.get(path)?.has(watcher);
       addWatch(tables[table], path, watcher, mode);
-      return fresh;
+      return isNew;
     },
-    fire({ change, path, acl, parentAcl }) {
+    /** Fires the watches for a change, in order, and removes the one-time watches. */
+    fire({ change, path, acl, parentAcl }: ZnodeChange): Fired[] {
       const { data, children } = tables;
       if (change === 'aclChanged') return [];
       if (change === 'changed') return trigger(data, path, 'NodeDataChanged', acl);
@@ -103,21 +88,27 @@ export function watches(): Watches {
       const parent = parentOf(path) ?? rootPath;
       return [...first, ...second, ...trigger(children, parent, 'NodeChildrenChanged', parentAcl)];
     },
-    has(table, path) {
+    /**
+     * Whether any client watches a path. ZooKeeper doesn't check which.
+     *
+     * @returns undefined for a malformed path, on which ZooKeeper throws while walking up to the root.
+     */
+    has(table: WatchTable, path: string): boolean | undefined {
       const found = tablesFor(table).map((index) => isWatched(index, path));
       return found.includes(undefined) ? undefined : found.includes(true);
     },
-    remove: (table, path, watcher) => tablesFor(table).filter((index) => removeWatch(index, path, watcher)).length > 0,
+    /** @returns whether there was one to remove. */
+    remove: (table: WatchTable, path: string, watcher: WatchOwner) =>
+      tablesFor(table).filter((index) => removeWatch(index, path, watcher)).length > 0,
     all: () =>
       (['data', 'children'] as const).flatMap((table) =>
         [...tables[table].byPath].flatMap(([path, watchers]) =>
           [...watchers.keys()].map(({ session }) => ({ table, path, session })),
         ),
       ),
-    drop(watcher) {
-      for (const index of [tables.data, tables.children]) {
+    drop(watcher: WatchOwner): void {
+      for (const index of [tables.data, tables.children])
         for (const path of [...(index.byWatcher.get(watcher) ?? [])]) removeWatch(index, path, watcher);
-      }
     },
   };
 }

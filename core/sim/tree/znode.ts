@@ -4,7 +4,9 @@ import { baseName, parentOf, rootPath } from '../../zk/paths.ts';
 import { JavaHashSet } from './java-hash-set.ts';
 import type { CreateTxn } from './txn.ts';
 
-export interface TreeNode extends Pick<CreateTxn, 'data' | 'acl' | 'kind' | 'ttlMs'> {
+type ZnodeContent = Pick<CreateTxn, 'data' | 'acl' | 'kind' | 'ttlMs'>;
+
+export interface TreeNode extends ZnodeContent {
   /** The session of an ephemeral, `0x0` for any other. */
   owner: string;
   czxid: number;
@@ -19,20 +21,14 @@ export interface TreeNode extends Pick<CreateTxn, 'data' | 'acl' | 'kind' | 'ttl
   children: JavaHashSet;
 }
 
-export type ZnodeContent = Pick<TreeNode, 'data' | 'acl' | 'kind' | 'ttlMs'>;
-
 /** Only an administrator may change the configuration. Source: `DataTree.addConfigNode`. */
 const readOnlyAcl: readonly Acl[] = [{ perms: 1, scheme: 'world', id: 'anyone' }];
 
 /** Shared by all znodes that never had a child. */
 const childless = new JavaHashSet();
 
-export function newZnode(
-  { data, acl, kind, ttlMs }: ZnodeContent,
-  owner: string,
-  zxid: number,
-  timeMs: number,
-): TreeNode {
+export function newZnode(content: ZnodeContent, owner: string, zxid: number, timeMs: number): TreeNode {
+  const { data, acl, kind, ttlMs } = content;
   return {
     data,
     acl,
