@@ -1,7 +1,7 @@
 import type { AnyStateMachine } from 'xstate';
 import type { StepRecord, Typed } from '../trace/record.ts';
 import type { Agenda, AgendaEntry } from './agenda.ts';
-import type { SteppedState, MachineState, Stepper, TimerCommand } from './xstate.ts';
+import type { MachineState, Stepper, TimerCommand } from './xstate.ts';
 
 /** A running machine: what the kernel runs at an address such as `caller-3/lock`. */
 export interface Actor {
@@ -78,12 +78,6 @@ export interface Timer {
   event: Typed;
 }
 
-type TimersOfStep = Pick<StepRecord, 'set' | 'cancelled'>;
-
-export function createInstance(address: string, actor: Actor, stepper: Stepper): ActorInstance {
-  return { address, actor, stepper, subscribers: new Map(), state: undefined, timers: [] };
-}
-
 /** An event as its machine receives it: a clocked actor also gets the time. */
 export function clockedEvent({ actor }: ActorInstance, event: Typed, nowUs: number): Typed {
   if (!actor.clocked) return event;
@@ -94,20 +88,12 @@ export function clockedEvent({ actor }: ActorInstance, event: Typed, nowUs: numb
   return copy as Typed;
 }
 
-/** Takes one step. The caller still has to set its timers. */
-export function stepActor(instance: ActorInstance, event: Typed): SteppedState {
-  const { stepper, state: before, actor } = instance;
-  const moved = before ? stepper.step(before, event) : stepper.begin(actor.input);
-  instance.state = moved;
-  return moved;
-}
-
 /** Resets the machine for a new process: it is back before its first step, with what was on its disk. */
 export function resetInstance(instance: ActorInstance): void {
-  const { actor, state: situation } = instance;
+  const { actor, state } = instance;
   instance.state = undefined;
-  if (!actor.disk || !situation) return;
-  const persisted = Object.entries(situation.context).filter(([field]) => actor.disk!.includes(field));
+  if (!actor.disk || !state) return;
+  const persisted = Object.entries(state.context).filter(([field]) => actor.disk!.includes(field));
   instance.actor = { ...actor, input: { ...actor.input, ...Object.fromEntries(persisted) } };
 }
 
@@ -117,7 +103,7 @@ export function setTimers(
   agenda: Agenda<Timer>,
   nowUs: number,
   commands: readonly TimerCommand[],
-): TimersOfStep | undefined {
+): Pick<StepRecord, 'set' | 'cancelled'> | undefined {
   if (commands.length === 0) return undefined;
   let set: Record<string, number> | undefined;
   let cancelled: string[] | undefined;

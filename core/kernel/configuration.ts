@@ -5,7 +5,6 @@ import { statePath } from './xstate.ts';
 export interface Configuration {
   /** In the order in which they were entered, which is the order of regions in `value`. */
   nodes: readonly AnyStateNode[];
-  has: ReadonlySet<AnyStateNode>;
   value: StateValue;
   /** `value` as text. */
   path: string;
@@ -21,11 +20,9 @@ export function configuration(nodes: readonly AnyStateNode[]): Configuration {
     if (siblings) siblings.push(node);
     else childrenOf.set(node.parent, [node]);
   }
-  const value = valueOf(
-    nodes.find(({ parent }) => !parent)!,
-    childrenOf,
-  );
-  return { nodes, has: new Set(nodes), value, path: statePath(value), childrenOf };
+  const root = nodes.find(({ parent }) => !parent)!;
+  const value = valueOf(root, childrenOf);
+  return { nodes, value, path: statePath(value), childrenOf };
 }
 
 function valueOf(node: AnyStateNode, childrenOf: ReadonlyMap<AnyStateNode, readonly AnyStateNode[]>): StateValue {
@@ -68,7 +65,7 @@ function domainOf({ source, target = [], reenter }: Edge): AnyStateNode | undefi
   if (!reenter && target.every((node) => node === source || isDescendant(node, source))) return source;
   const all = [...target, source];
   const common = ancestors(all[0]!).find((above) => all.slice(1).every((node) => isDescendant(node, above)));
-  return common ?? (reenter ? undefined : rootOf(source));
+  return common ?? (reenter ? undefined : source.machine.root);
 }
 
 export function exitSet(edges: readonly Edge[], active: Iterable<AnyStateNode>): Set<AnyStateNode> {
@@ -140,8 +137,4 @@ function addRegions(node: AnyStateNode, entered: Set<AnyStateNode>): void {
 
 function intersect(a: ReadonlySet<AnyStateNode>, b: ReadonlySet<AnyStateNode>): boolean {
   return [...a].some((node) => b.has(node));
-}
-
-function rootOf(node: AnyStateNode): AnyStateNode {
-  return node.parent ? rootOf(node.parent) : node;
 }

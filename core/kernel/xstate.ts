@@ -17,8 +17,6 @@ import {
 } from 'xstate';
 import type { Typed } from '../trace/record.ts';
 
-type Command = { kind: 'effect'; effect: Typed } | TimerCommand;
-
 export type TimerCommand =
   { kind: 'setTimer'; timer: string; afterMs: number; event: Typed } | { kind: 'cancelTimer'; timer: string };
 
@@ -31,10 +29,9 @@ interface Params {
 
 type Action = Pick<ExecutableActionObject, 'type' | 'params'>;
 
-/** @throws when a machine asks for anything but an effect or a timer. */
-function toCommand(action: Action): Command {
+/** @throws for an action that neither sets nor cancels a timer. */
+function toTimerCommand(action: Action): TimerCommand {
   const params = action.params as Params;
-  if (action.type === 'xstate.emit') return { kind: 'effect', effect: params.event };
   if (action.type === 'xstate.cancel') return { kind: 'cancelTimer', timer: timerName(params.sendId) };
   if (action.type === 'xstate.raise' && params.id !== undefined && params.delay !== undefined)
     return { kind: 'setTimer', timer: timerName(params.id), afterMs: params.delay, event: params.event };
@@ -142,9 +139,9 @@ function catching(run: () => AnyMachineSnapshot): StepResult {
   if (snapshot.status === 'error') throw snapshot.error;
   const effects: Typed[] = [];
   const timers: TimerCommand[] = [];
-  for (const command of caught.map(toCommand)) {
-    if (command.kind === 'effect') effects.push(command.effect);
-    else timers.push(command);
+  for (const action of caught) {
+    if (action.type === 'xstate.emit') effects.push((action.params as Params).event);
+    else timers.push(toTimerCommand(action));
   }
   return { snapshot, effects, timers };
 }
@@ -214,7 +211,7 @@ function transitionsOf(node: AnyStateNode) {
   return [...node.transitions.values(), node.always ?? []].flat();
 }
 
-function nodesOf(node: AnyStateNode): AnyStateNode[] {
+export function nodesOf(node: AnyStateNode): AnyStateNode[] {
   return [node, ...Object.values(node.states).flatMap(nodesOf)];
 }
 
