@@ -2,6 +2,7 @@ import type { Finding } from '../check/verdict.ts';
 import type { Decision } from '../scenario/decision.ts';
 import type { TraceRecord } from '../trace/record.ts';
 import { decisionsOf, type Candidate } from './candidates.ts';
+import { memoize } from './memoize.ts';
 
 /** A run's verdict and its records. */
 export interface RunEnding extends Pick<Finding, 'verdict' | 'why'> {
@@ -20,31 +21,17 @@ export interface AttemptResult {
   shape: number;
 }
 
-/** An ending without its records, of which there may be millions in all. */
-interface Judged extends Pick<RunEnding, 'verdict'> {
-  why: string | undefined;
-  length: number;
-  shape: number;
-}
-
 /** Makes, counts and caches the runs of one search. */
 export function attempts(run: RunWithDecisions) {
   const calm = run([]);
   const calmShape = shapeOf(calm.records);
   const firsts = new Map<number, Candidate>();
   const count = { runs: 1, pairs: 0, unknown: 0, records: calm.records.length };
-  /** The second pass asks again for the longest fault at each moment. */
-  const known = new Map<string, Judged>();
-
-  function judge(faults: readonly Candidate[]): Judged {
-    const key = JSON.stringify(faults);
-    const found = known.get(key);
-    if (found) return found;
+  /** The second pass asks again for the longest fault at each moment. Records aren't kept: there may be millions in all. */
+  const judge = memoize((faults: readonly Candidate[]) => {
     const { verdict, why, records } = run(faults.flatMap(decisionsOf));
-    const made = { verdict, why, length: records.length, shape: shapeOf(records) };
-    known.set(key, made);
-    return made;
-  }
+    return { verdict, why, length: records.length, shape: shapeOf(records) };
+  });
 
   return {
     /** Without any fault. */

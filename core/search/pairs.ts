@@ -3,18 +3,14 @@ import { UnsentMessage } from '../sim/message-faults.ts';
 import type { Attempts, RunWithDecisions } from './attempts.ts';
 import { durationBetween, bySize, decisionsOf, type Candidate } from './candidates.ts';
 import { momentsIn, type SearchLimits } from './moments.ts';
-import { type Counterexample, interleaved, candidateAt } from './singles.ts';
+import { type Counterexample, interleaved, candidateAt, type SearchSteps } from './singles.ts';
 
 /**
  * Adds a second fault to runs that a first one changed without harm. Yields after every run, and stops at the first harm.
  *
  * @returns whether all pairs were tried within the limit.
  */
-export function* pairs(
-  run: RunWithDecisions,
-  attempts: Attempts,
-  limits: SearchLimits,
-): Generator<Counterexample | undefined, boolean> {
+export function* pairs(run: RunWithDecisions, attempts: Attempts, limits: SearchLimits): SearchSteps<boolean> {
   const { allows, spares } = limits;
   for (const first of attempts.firsts().sort((a, b) => bySize([a], [b]))) {
     const { records } = run(decisionsOf(first));
@@ -36,11 +32,7 @@ export function* pairs(
 }
 
 /** Makes each of two faults as short as it can be. */
-function* shrink(
-  found: Counterexample,
-  attempts: Attempts,
-  { restartMs }: SearchLimits,
-): Generator<Counterexample, void> {
+function* shrink(found: Counterexample, attempts: Attempts, { restartMs }: SearchLimits): SearchSteps {
   for (const at of [1, 0]) {
     const { kind } = found.faults[at]!;
     let lowMs = kind === 'kill' ? restartMs - 1 : 0;

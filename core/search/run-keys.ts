@@ -2,6 +2,7 @@ import { roundToMicros, type Fault } from '../scenario/faults.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { TraceRecord } from '../trace/record.ts';
+import { memoize } from './memoize.ts';
 import { instantsOf } from './moments.ts';
 
 /**
@@ -17,13 +18,7 @@ export function runKeys(
   run: (scenario: Scenario, seed: number) => readonly TraceRecord[],
 ): (scenario: Scenario, seed: number) => string {
   const calmSetting = settingOf(calm);
-  const instants = new Map<string, number[]>();
-
-  function nextActMs(process: string, fromMs: number, seed: number): number | undefined {
-    const key = `${seed} ${process}`;
-    if (!instants.has(key)) instants.set(key, instantsOf(process, run(calm, seed)));
-    return instants.get(key)!.find((atMs) => atMs >= fromMs);
-  }
+  const calmInstants = memoize((process: string, seed: number) => instantsOf(process, run(calm, seed)));
 
   function keyOf(scenario: Scenario, seed: number): string {
     const freeze = scenario.faults.at(-1);
@@ -33,7 +28,7 @@ export function runKeys(
       settingOf({ ...scenario, faults: scenario.faults.slice(0, -1) }) === calmSetting;
     if (!isOnlyChange) return settingOf(scenario);
     const fromMs = roundToMicros(freeze.fromMs);
-    const nextMs = nextActMs(freeze.process, fromMs, seed);
+    const nextMs = calmInstants(freeze.process, seed).find((atMs) => atMs >= fromMs);
     if (nextMs === undefined) return calmSetting;
     // At the freeze's own instant, a cue comes before it and a timer after it.
     if (nextMs === fromMs) return settingOf(scenario);

@@ -1,7 +1,7 @@
 import { attempts as attemptsWith, type RunEnding, type RunWithDecisions } from './attempts.ts';
 import { momentsIn, type SearchLimits } from './moments.ts';
 import { pairs } from './pairs.ts';
-import { type Counterexample, withoutWakeOrder, singles } from './singles.ts';
+import { type Counterexample, type SearchSteps, withoutWakeOrder, singles } from './singles.ts';
 import { bySize, type SearchKind, searchKinds } from './candidates.ts';
 
 /** The progress and results of a search so far. */
@@ -52,21 +52,12 @@ export function* search(
   function report(isDone = false): SearchReport {
     const { runs, pairs, unknown, records } = attempts.count;
     const found = [...best.values()].sort((a, b) => bySize(a.faults, b.faults));
-    return {
-      calm: attempts.calm,
-      found,
-      runs,
-      pairs,
-      unknown,
-      tried,
-      part: Math.min(1, records / limits.records),
-      isFirstPassDone,
-      isDone,
-    };
+    const part = Math.min(1, records / limits.records);
+    return { calm: attempts.calm, found, runs, pairs, unknown, tried, part, isFirstPassDone, isDone };
   }
 
   /** @returns whether all was tried. */
-  function* track(steps: Generator<Counterexample | undefined, boolean>): Generator<SearchReport, boolean> {
+  function* track(steps: SearchSteps<boolean>): Generator<SearchReport, boolean> {
     for (;;) {
       const { value, done } = steps.next();
       if (done) return value;
@@ -80,11 +71,8 @@ export function* search(
   const isFirstComplete = yield* track(first);
   isFirstPassDone = true;
   const areSinglesComplete = (yield* track(second)) && isFirstComplete;
-  for (const [kind, found] of best)
-    best.set(
-      kind,
-      withoutWakeOrder(found, (faults) => attempts.of(faults).harm),
-    );
+  const harmOf = (faults: Counterexample['faults']) => attempts.of(faults).harm;
+  for (const [kind, found] of best) best.set(kind, withoutWakeOrder(found, harmOf));
   if (best.size > 0) return report(areSinglesComplete);
   const arePairsComplete = yield* track(pairs(run, attempts, limits));
   return report(areSinglesComplete && arePairsComplete);

@@ -1,13 +1,6 @@
 import type { Attempts, AttemptResult } from './attempts.ts';
 import type { InjectionPoint, SearchLimits } from './moments.ts';
-import {
-  type SearchKind,
-  searchKinds,
-  type Candidate,
-  durationBetween,
-  lengthsFrom,
-  shorterThan,
-} from './candidates.ts';
+import { searchKinds, type Candidate, durationBetween, lengthsFrom, shorterThan } from './candidates.ts';
 
 /** Faults that do harm, and the harm in one sentence. */
 export interface Counterexample {
@@ -15,8 +8,8 @@ export interface Counterexample {
   harm: string;
 }
 
-/** Yields after every run. Returns whether it finished within its budget. */
-type Pass = Generator<Counterexample | undefined, boolean>;
+/** Yields the best result so far after each run. */
+export type SearchSteps<T = void> = Generator<Counterexample | undefined, T>;
 
 /**
  * Tries one fault at a time, and finds the smallest of each kind. The first pass usually finds it; the second, which takes most of
@@ -26,12 +19,17 @@ export function singles(
   moments: readonly InjectionPoint[],
   attempts: Attempts,
   limits: SearchLimits,
-): [first: Pass, second: Pass] {
+): [first: SearchSteps<boolean>, second: SearchSteps<boolean>] {
   const { count } = attempts;
-  const searches = searchKinds.map((kind) => searchFor(kind, moments, attempts, limits));
+  const searches = searchKinds.map((kind) => {
+    const ofKind = moments.filter((point) => point.kind === kind);
+    if (kind === 'drop') return firstHarmfulDrop(ofKind, attempts);
+    return shortest(ofKind, attempts, kind === 'kill' ? limits.restartMs : 1, limits.longestMs);
+  });
   let partsLeft = 2 * searches.length;
 
-  function* pass(which: 'first' | 'second'): Pass {
+  /** @returns whether it finished within its budget. */
+  function* pass(which: 'first' | 'second'): SearchSteps<boolean> {
     let isAll = true;
     for (const search of searches) {
       // What a search leaves of its share goes to the later ones.
@@ -49,17 +47,6 @@ export function singles(
   return [pass('first'), pass('second')];
 }
 
-function searchFor(
-  kind: SearchKind,
-  all: readonly InjectionPoint[],
-  attempts: Attempts,
-  { restartMs, longestMs }: SearchLimits,
-) {
-  const moments = all.filter((point) => point.kind === kind);
-  if (kind === 'drop') return firstHarmfulDrop(moments, attempts);
-  return shortest(moments, attempts, kind === 'kill' ? restartMs : 1, longestMs);
-}
-
 /** Leaves out what a paused process handles first, if the same harm happens without saying so. */
 export function withoutWakeOrder(
   { faults, harm }: Counterexample,
@@ -68,9 +55,6 @@ export function withoutWakeOrder(
   const simple = faults.map(({ first: _, ...fault }) => fault);
   return faults.some((fault) => fault.first) && harmOf(simple) === harm ? { faults: simple, harm } : { faults, harm };
 }
-
-/** Yields the best result so far after each run. */
-type Steps<T = void> = Generator<Counterexample | undefined, T>;
 
 /** Looks for the shortest fault of one kind that does harm. */
 function shortest(moments: readonly InjectionPoint[], attempts: Attempts, leastMs: number, mostMs: number) {
@@ -81,7 +65,7 @@ function shortest(moments: readonly InjectionPoint[], attempts: Attempts, leastM
   /** Longer faults have left too little of the run to judge. */
   let judgedMs = mostMs;
 
-  function* attempt(moment: InjectionPoint, lastsMs: number): Steps<AttemptResult> {
+  function* attempt(moment: InjectionPoint, lastsMs: number): SearchSteps<AttemptResult> {
     const fault = candidateAt(moment, lastsMs);
     const outcome = attempts.of([fault]);
     if (outcome.harm !== undefined) found = { faults: [(best = fault)], harm: outcome.harm };
@@ -90,7 +74,7 @@ function shortest(moments: readonly InjectionPoint[], attempts: Attempts, leastM
   }
 
   /** Bisects between a harmless duration and the best one, down to a round number. */
-  function* shorten(moment: InjectionPoint, noneMs = leastMs - 1): Steps {
+  function* shorten(moment: InjectionPoint, noneMs = leastMs - 1): SearchSteps {
     for (;;) {
       const next = durationBetween(noneMs, best!.lastsMs);
       if (next === undefined) return;
@@ -100,7 +84,12 @@ function shortest(moments: readonly InjectionPoint[], attempts: Attempts, leastM
   }
 
   /** Between two durations whose runs differ in shape, there may be one with a third shape that does harm. */
-  function* islands(moment: InjectionPoint, lengths: readonly number[], low: number, high: number): Steps<boolean> {
+  function* islands(
+    moment: InjectionPoint,
+    lengths: readonly number[],
+    low: number,
+    high: number,
+  ): SearchSteps<boolean> {
     if (lengths.length < 3 || low === high) return false;
     const middle = Math.floor(lengths.length / 2);
     const { harm, shape } = yield* attempt(moment, lengths[middle]!);
@@ -116,7 +105,7 @@ function shortest(moments: readonly InjectionPoint[], attempts: Attempts, leastM
 
   return {
     /** Longer is usually worse, so each moment gets one run that is just shorter than the best. */
-    *first(): Steps {
+    *first(): SearchSteps {
       for (const moment of early) {
         if (toBeatMs() < leastMs) return;
         let outcome = yield* attempt(moment, Math.min(judgedMs, toBeatMs()));
@@ -128,7 +117,7 @@ function shortest(moments: readonly InjectionPoint[], attempts: Attempts, leastM
       }
     },
     /** Looks for the exceptions, where a long fault does no harm but a shorter one does. */
-    *second(): Steps {
+    *second(): SearchSteps {
       for (const moment of early) {
         const lengths = lengthsFrom(leastMs, toBeatMs());
         if (lengths.length < 3) return;
@@ -146,7 +135,7 @@ function shortest(moments: readonly InjectionPoint[], attempts: Attempts, leastM
 /** Looks for a message whose loss does harm. */
 function firstHarmfulDrop(moments: readonly InjectionPoint[], attempts: Attempts) {
   return {
-    *first(): Steps {
+    *first(): SearchSteps {
       for (const moment of moments) {
         const fault = candidateAt(moment, 0);
         const { harm } = attempts.of([fault]);
@@ -154,7 +143,7 @@ function firstHarmfulDrop(moments: readonly InjectionPoint[], attempts: Attempts
         if (harm !== undefined) return;
       }
     },
-    *second(): Steps {},
+    *second(): SearchSteps {},
   };
 }
 

@@ -94,25 +94,21 @@ export function readHeader(line: string): TraceHeader {
  * @throws {TraceError}
  */
 export function readRecord(line: string, seq: number, earliest = 0): TraceRecord {
-  const number = seq + 2;
+  const invalid = (problem: string) => new TraceError(seq + 2, problem);
   const found = parse(line);
-  if (found === undefined) throw new TraceError(number, `this is not JSON; it must be one record, such as ${example}`);
-  if (!isObject(found))
-    throw new TraceError(number, `this is not an object; it must be one record, such as ${example}`);
+  if (found === undefined) throw invalid(`this is not JSON; it must be one record, such as ${example}`);
+  if (!isObject(found)) throw invalid(`this is not an object; it must be one record, such as ${example}`);
   const { kind } = found;
   if (typeof kind !== 'string' || !Object.hasOwn(recordSchemas, kind))
-    throw new TraceError(
-      number,
-      `"kind" is ${shown(kind)}; it must be one of ${Object.keys(recordSchemas).join(', ')}`,
-    );
+    throw invalid(`"kind" is ${shown(kind)}; it must be one of ${Object.keys(recordSchemas).join(', ')}`);
   const result = v.safeParse(recordSchemas[kind as RecordKind], found, { abortEarly: true });
-  if (!result.success) throw new TraceError(number, problemIn(`this ${kind}`, result.issues[0]));
+  if (!result.success) throw invalid(problemIn(`this ${kind}`, result.issues[0]));
   const record = found as unknown as TraceRecord;
-  if (record.seq !== seq) throw new TraceError(number, `"seq" is ${record.seq}; it must be ${seq}`);
+  if (record.seq !== seq) throw invalid(`"seq" is ${record.seq}; it must be ${seq}`);
   if (record.cause !== null && record.cause >= record.seq)
-    throw new TraceError(number, `"cause" is ${record.cause}; it must be the seq of an earlier record, or null`);
+    throw invalid(`"cause" is ${record.cause}; it must be the seq of an earlier record, or null`);
   if (record.atMs < earliest)
-    throw new TraceError(number, `"atMs" is ${record.atMs}; it must not be before the record above, at ${earliest}`);
+    throw invalid(`"atMs" is ${record.atMs}; it must not be before the record above, at ${earliest}`);
   return record;
 }
 

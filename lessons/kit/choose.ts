@@ -23,13 +23,12 @@ export interface RunRequest {
 /** The parts of a lesson, or of a page's data about it, that a choice is checked against. */
 type Choosable = Pick<Model, 'id' | 'seed' | 'knobs'> & Partial<Pick<Model | LessonData, 'turns'>>;
 
+const idsOf = (all: readonly { id: string }[]) => all.map(({ id }) => id).join(', ');
+
 /** @throws {ChoiceError} */
 export function findLesson<Named extends { id: string }>(lessons: readonly Named[], id: string): Named {
   const found = lessons.find((lesson) => lesson.id === id);
-  if (!found)
-    throw new ChoiceError(
-      `there is no lesson "${id}"; the lessons are: ${lessons.map((lesson) => lesson.id).join(', ')}`,
-    );
+  if (!found) throw new ChoiceError(`there is no lesson "${id}"; the lessons are: ${idsOf(lessons)}`);
   return found;
 }
 
@@ -39,14 +38,11 @@ export function findLesson<Named extends { id: string }>(lessons: readonly Named
  */
 export function choose<V extends Variant | VariantData>(
   lesson: Choosable & { variants: readonly V[] },
-  { variant: id, seed, knobs: values = [], decisions = [] }: RunRequest,
+  { variant: id, seed, knobs: values, decisions = [] }: RunRequest,
 ): Choices<V> {
   const { variants } = lesson;
   const variant = id === undefined ? variants[0] : variants.find((variant) => variant.id === id);
-  if (!variant)
-    throw new ChoiceError(
-      `"${lesson.id}" has no variant "${id}"; it has: ${variants.map((variant) => variant.id).join(', ')}`,
-    );
+  if (!variant) throw new ChoiceError(`"${lesson.id}" has no variant "${id}"; it has: ${idsOf(variants)}`);
   const knobs = readKnobs(lesson, variant, values);
   return {
     variant,
@@ -75,11 +71,7 @@ export function readSeed(text: string): number {
   throw new ChoiceError(`a seed is a whole number from 0 to ${maxSeed}, not "${text}"`);
 }
 
-function readKnobs(
-  lesson: Choosable,
-  variant: Pick<Variant, 'knobs'>,
-  values: readonly (readonly [string, string])[],
-): Knobs {
+function readKnobs(lesson: Choosable, variant: Pick<Variant, 'knobs'>, values: RunRequest['knobs'] = []): Knobs {
   const knobs = defaultKnobs(lesson, variant);
   for (const [id, text] of values) {
     const knob = Object.hasOwn(lesson.knobs, id) ? lesson.knobs[id] : undefined;

@@ -1,4 +1,5 @@
 import type { Scenario } from '../../core/scenario/scenario.ts';
+import { memoize } from '../../core/search/memoize.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import { defaultKnobs } from './knobs.ts';
 import { faultTargets, withFullSize, type Claim, type Model, type Variant } from './model.ts';
@@ -49,7 +50,8 @@ export function dataOf(lesson: Model): LessonData {
 
 function variantDataOf(lesson: Model, variant: Variant): VariantData {
   const { id, title, summary, knobs, claims } = variant;
-  const shared = { ...variant, scenario: memoized(variant.scenario) };
+  // A scenario may have thousands of actors, and the cast and the idle knobs are read from many of the same ones.
+  const shared = { ...variant, scenario: memoize(variant.scenario) };
   const cast = new Set<string>();
   for (const settings of settingsOf(lesson, variant)) for (const name of faultTargets(shared, settings)) cast.add(name);
   return {
@@ -60,16 +62,6 @@ function variantDataOf(lesson: Model, variant: Variant): VariantData {
     claims: claims.map(({ id, statement }) => ({ id, statement })),
     cast: [...cast],
     idleKnobs: idleKnobsOf(lesson, shared),
-  };
-}
-
-/** A scenario may have thousands of actors, and the cast and the idle knobs are read from many of the same ones. */
-function memoized(scenario: Variant['scenario']): Variant['scenario'] {
-  const made = new Map<string, Scenario>();
-  return (knobs, place) => {
-    const key = JSON.stringify([knobs, place]);
-    if (!made.has(key)) made.set(key, scenario(knobs, place));
-    return made.get(key)!;
   };
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { stepsInto } from '../../core/facts/steps.ts';
 import { runOf } from '../kit/fixtures/means.ts';
-import { gradeRun } from '../kit/story/fifty-runs.ts';
+import { endingOf } from '../kit/story/fifty-runs.ts';
 import lesson from './lesson.ts';
 
 /** Long enough to cost the connection, and too short to cost the session. */
@@ -18,5 +18,5 @@ test.each([
 ])('%s: a change during an outage of %d ms ends %s', (variant, outageMs, outcome) => {
   const trace = runOf(lesson, variant, lesson.seed, { outageMs, saleEndsMs: 9000 });
   expect(stepsInto(trace, 'ana/session', 'suspended')).not.toEqual([]);
-  expect(gradeRun(lesson, trace)).toBe(outcome);
+  expect(endingOf(lesson, trace).outcome).toBe(outcome);
 });

@@ -96,10 +96,10 @@ function dotsOf(lesson: Lesson, map: DangerMap, variant: Variant, runs: number):
   const shown = [begins[0], lasts[0], ...Object.keys(knobs)];
   if (!Object.keys(lesson.story.danger).every((knob) => shown.includes(knob))) return [];
   return [...gradedRuns(lesson, variant, runs)]
-    .filter((stroke) => Object.entries(knobs).every(([id, value]) => (stroke.knobs[id] ?? value) === value))
-    .map((stroke) => {
-      const values = { ...defaultKnobs(lesson), ...stroke.knobs };
-      return { beginsMs: values[begins[0]]!, lastsMs: values[lasts[0]]!, outcome: stroke.outcome };
+    .filter((run) => Object.entries(knobs).every(([id, value]) => (run.knobs[id] ?? value) === value))
+    .map((run) => {
+      const values = { ...defaultKnobs(lesson), ...run.knobs };
+      return { beginsMs: values[begins[0]]!, lastsMs: values[lasts[0]]!, outcome: run.outcome };
     });
 }
 

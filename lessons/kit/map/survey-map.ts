@@ -1,4 +1,5 @@
 import { shapeOf } from '../../../core/search/attempts.ts';
+import { memoize } from '../../../core/search/memoize.ts';
 import type { TraceRecord } from '../../../core/trace/record.ts';
 import type { Sides, MapPoint } from './danger-map.ts';
 import { emptyLattice, type CellResult, type Lattice, refine } from './lattice.ts';
@@ -21,7 +22,6 @@ const otherSeeds = [1, 2, 3];
  * @param finest how far apart runs may be along a border: 1, 2, 4 …
  */
 export function* surveyMap(map: Sides, runAt: RunAt, seed: number, finest = 1): Generator<Survey, void> {
-  const known = new Map<string, Judged>();
   const judged = cachedJudge(runAt);
   let seeds = [seed];
   let runs = 0;
@@ -31,12 +31,7 @@ export function* surveyMap(map: Sides, runAt: RunAt, seed: number, finest = 1): 
     return judged(spot, runSeed);
   }
   /** Cached, because a second seed makes the survey start over. */
-  function cachedEnding(column: number, row: number, runSeed: number) {
-    const key = `${column},${row},${runSeed}`;
-    const ending = known.get(key) ?? endingOf(spotAt(map, column, row), runSeed);
-    known.set(key, ending);
-    return ending;
-  }
+  const cachedEnding = memoize((column: number, row: number, seed: number) => endingOf(spotAt(map, column, row), seed));
   function endingAt(column: number, row: number): CellResult {
     const endings = seeds.map((seed) => cachedEnding(column, row, seed));
     const harmed = endings.filter(({ isHarmed }) => isHarmed).length;
@@ -46,9 +41,9 @@ export function* surveyMap(map: Sides, runAt: RunAt, seed: number, finest = 1): 
     };
   }
   const isHarm = (spot: MapPoint) => seeds.some((seed) => endingOf(spot, seed).isHarmed);
-  const snapshot = (step: number, border: Border | undefined): Survey => {
+  function snapshot(step: number, border: Border | undefined): Survey {
     return { step, spots: digitsOf(lattice, step), runs, ...(border && { border }) };
-  };
+  }
 
   let lattice = emptyLattice(size.columns, size.rows);
   refine(lattice, coarsest, endingAt);

@@ -76,10 +76,8 @@ function longerTimeoutOf({ settings: { sessionTimeoutMs = 10_000 } }: Script, { 
 /** A longer timeout only moves the border of the harm; other remedies may remove it. */
 function remediesIn(text: string, script: Script, calm: TextRun): [title: string, text: string][] {
   const names = script.declarations.flatMap((cast) => cast.names);
-  const titled = (sentence: string) => {
-    const named = sentence.replace(/[\w-]+/g, (word) => (names.includes(word) ? nameOf(word) : word));
-    return capitalize(named);
-  };
+  const titled = (sentence: string) =>
+    capitalize(sentence.replace(/[\w-]+/g, (word) => (names.includes(word) ? nameOf(word) : word)));
   const timeoutMs = longerTimeoutOf(script, calm);
   const time = `${(timeoutMs ?? 0) / 1000} s`;
   const longer = `${hasSessions(calm.setup) ? 'session timeout' : 'TTL'} ${time}`;

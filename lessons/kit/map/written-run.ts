@@ -1,4 +1,4 @@
-import { viewOf } from '../../../core/frame/figure/run.ts';
+import { viewOf, type RunView } from '../../../core/frame/figure/run.ts';
 import type { Figure } from '../../../core/frame/figure/figure.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
 import { runKeys } from '../../../core/search/run-keys.ts';
@@ -10,7 +10,6 @@ import type { ScheduledFault, Script, Expectation } from '../../../core/language
 import { wordsOf } from '../../../core/cast/words.ts';
 import { onMap, type Sides, type MapPoint } from './danger-map.ts';
 import type { RunAt } from './survey-map.ts';
-import type { RunView } from '../../../core/frame/figure/run.ts';
 import type { ScriptEvent, Counter } from '../../../core/language/parse/events.ts';
 import { judge } from '../../../core/language/judge/judge.ts';
 import { occurrences } from '../../../core/language/judge/occurrences.ts';
@@ -76,11 +75,8 @@ export function writtenRunAt(text: string, sides: Sides, spot: MapPoint): Writte
 }
 
 /** @returns the text with its fault at a spot, or without it if the duration is 0. */
-function textWith(
-  text: string,
-  { line, text: original, fault }: ScheduledFault,
-  { beginsMs, lastsMs }: MapPoint,
-): string {
+function textWith(text: string, scheduled: ScheduledFault, { beginsMs, lastsMs }: MapPoint): string {
+  const { line, text: original, fault } = scheduled;
   const sentence = formatFaultSentence({ ...fault, forMs: lastsMs }, beginsMs);
   const lines = text.split('\n');
   const own = lines[line - 1]!;
@@ -99,11 +95,10 @@ interface Harm {
 /** A text's expectations show what counts as harm, whether it expects the harm or its absence. */
 export function harmOf({ expects }: Script): Harm {
   const feared = expects.flatMap(({ claim }) => (isAboutHarm(claim) ? [claim.counter] : []));
+  const labels = feared.map(({ id, singular }) => (id === 'charge' ? 'more than one charge' : `a ${singular}`));
   if (feared.length > 0)
     return {
-      label: [
-        ...new Set(feared.map(({ id, singular }) => (id === 'charge' ? 'more than one charge' : `a ${singular}`))),
-      ].join(' or '),
+      label: [...new Set(labels)].join(' or '),
       isIn: (run, setup) => feared.some(({ id }) => happens(id, run, setup)),
       // These are read from lanes, whose spans a freeze splits.
       readsFaults: feared.some(({ id }) => id === 'falseHolder' || id === 'falseLeader'),

@@ -3,6 +3,7 @@ import type { Finding } from '../../../core/check/verdict.ts';
 import { counted, formatCount } from '../../../core/text/count.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import { whoIs } from '../../../core/text/names.ts';
+import { formatList } from '../../../core/text/sentence.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import type { OutcomeFact, OutcomeNote, OutcomeReader } from './outcome.ts';
@@ -46,8 +47,7 @@ export function times(count: number): string {
 
 /** @returns `Ana`, `Ana and Bo`, `Ana, Bo and Cleo`; of more than four, the first three and a count. */
 export function inWords(names: readonly string[]): string {
-  const shown = names.length > 4 ? [...names.slice(0, 3), `${names.length - 3} more`] : names;
-  return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
+  return formatList(names.length > 4 ? [...names.slice(0, 3), `${names.length - 3} more`] : names);
 }
 
 /** @returns `3 of 20 calls wait`, `1 of 20 calls waits`, `all 20 calls wait`. */

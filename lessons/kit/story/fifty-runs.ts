@@ -5,11 +5,9 @@ import type { Lesson } from '../lesson.ts';
 import type { Variant } from '../model.ts';
 import { choicesOf, play } from '../run.ts';
 
-/**
- * @param draw the run's random number generator, in [0, 1).
- * @returns a random value for each knob in `danger`.
- */
-function drawDanger(danger: Danger<string>, draw: () => number): Knobs {
+/** @returns a random value for each knob in `danger`. */
+function drawDanger(danger: Danger<string>, seed: number): Knobs {
+  const draw = streams(seed)('danger');
   return Object.fromEntries(
     Object.entries(danger).map(([knob, range = [0, 0]]) => {
       const [least, most, mostly] = range;
@@ -22,10 +20,6 @@ function drawDanger(danger: Danger<string>, draw: () => number): Knobs {
 
 /** How one of the fifty runs ended. `late`: no harm, but it took too long. */
 export type RunGrade = 'well' | 'late' | 'harm';
-
-export function gradeRun(lesson: Lesson, trace: Trace): RunGrade {
-  return endingOf(lesson, trace).outcome;
-}
 
 /** @returns how a run ended, and when that was decided: when it went wrong, or else at its end. */
 export function endingOf({ story: { goal, inTime } }: Lesson, trace: Trace): { outcome: RunGrade; atMs: number } {
@@ -53,9 +47,10 @@ export interface GradedRun {
 /** Runs a variant many times with random danger knobs, least dangerous first. */
 export function* gradedRuns(lesson: Lesson, variant: Variant, runs: number): Generator<GradedRun> {
   const names = Object.keys(lesson.story.danger);
-  const dangers = Array.from({ length: runs }, (_, i) => {
-    return { seed: i + 1, danger: drawDanger(lesson.story.danger, streams(i + 1)('danger')) };
-  });
+  const dangers = Array.from({ length: runs }, (_, i) => ({
+    seed: i + 1,
+    danger: drawDanger(lesson.story.danger, i + 1),
+  }));
   dangers.sort(({ danger: a }, { danger: b }) => {
     const differing = names.find((name) => a[name] !== b[name]) ?? '';
     return (a[differing] ?? 0) - (b[differing] ?? 0);

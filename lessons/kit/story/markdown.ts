@@ -61,7 +61,7 @@ export type ReportProblem = (line: number, problem: string) => void;
 /** Runs `make`. If that throws a RangeError, reports it at `line` and returns the fallback. */
 export type Attempt = <T>(line: number, fallback: T, make: () => T) => T;
 
-export function beatsIn(markdown: string, report: ReportProblem): BeatText[] {
+export function beatsIn(markdown: string, report: ReportProblem = () => {}): BeatText[] {
   const lines = markdown.split('\n').map((text, at): Located => ({ text, line: at + 1 }));
   const starts = lines.flatMap(({ text }, at) => (text.startsWith('## ') ? [at] : []));
   for (const { text, line } of lines.slice(0, starts[0]))
@@ -151,7 +151,7 @@ export function choiceIn(key: string): Record<'answer' | 'id' | 'misconception',
  * @throws {RangeError} if it has no choices.
  */
 export function earlierQuestionIn(markdown: string): EarlierQuestion {
-  const [ask] = beatsIn(markdown.replace(/(?<=\w)'(?=\w)/g, '’'), () => undefined);
+  const [ask] = beatsIn(markdown.replace(/(?<=\w)'(?=\w)/g, '’'));
   if (!ask?.items.length) throw new RangeError('an earlier question is "## ask: …?" with its choices');
   const choices = ask.items.map(({ key }) => {
     const { answer = key, id = idOfChoice(answer) } = choiceIn(key);

@@ -10,7 +10,6 @@
  *     {danger/perSecond}                      the range of a knob in the fifty runs: 2 to 6 calls a second
  */
 import { formatCount, withUnit } from '../../../core/text/count.ts';
-
 import type { Trace } from '../../../core/trace/record.ts';
 import { recordOf } from './events.ts';
 import type { Lesson } from '../lesson.ts';
@@ -81,7 +80,7 @@ export function momentIn(text: string, lesson: Lesson, trace: Trace): number {
  * @throws {RangeError} when there is no such beat, or this run never gets there.
  */
 export function restOf(lesson: Lesson, markdown: string, trace: Trace, beat: number): number {
-  const beats = beatsIn(markdown, () => undefined);
+  const beats = beatsIn(markdown);
   const found = beats.find(({ number, was }) => number === beat || was.includes(beat));
   if (!found)
     throw new RangeError(`"${lesson.id}" has no beat ${beat}; it has ${beats.map(({ number }) => number).join(', ')}`);

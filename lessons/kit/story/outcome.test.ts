@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Check } from '../../../core/check/verdict.ts';
 import twoHolders from '../../two-holders/lesson.ts';
 import { runOf } from '../fixtures/means.ts';
-import { endingOf, gradeRun } from './fifty-runs.ts';
+import { endingOf } from './fifty-runs.ts';
 
 const holds: Check = () => ({ verdict: 'holds' });
 const broken: Check = () => ({ verdict: 'broken' });
@@ -16,7 +16,7 @@ test.each([
   ['harm', broken, broken],
 ] as const)('a run is %s', (outcome, goal, inTime) => {
   const story = { ...twoHolders.story, goal, ...(inTime && { inTime }) };
-  expect(gradeRun({ ...twoHolders, story }, trace)).toBe(outcome);
+  expect(endingOf({ ...twoHolders, story }, trace).outcome).toBe(outcome);
 });
 
 test('a run that goes wrong does so at the last record that the check names, and any other ends', () => {

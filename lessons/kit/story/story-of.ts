@@ -1,9 +1,10 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
+import { memoize } from '../../../core/search/memoize.ts';
 import type { Knobs, Trace } from '../../../core/trace/record.ts';
 import { isTerm } from './glossary.ts';
 import { type Lesson, textForKnobs } from '../lesson.ts';
 import { baseline, variantOf, type Model } from '../model.ts';
-import type { TurnReply, Beat, Choice, Offer, Story, ReaderTurn, DangerLabel, RemediesBeat, Remedy } from './story.ts';
+import type { TurnReply, Beat, Choice, Offer, Story, ReaderTurn, DangerLabel, Remedy } from './story.ts';
 import { drawOnce } from './draw-once.ts';
 import {
   type Attempt,
@@ -78,18 +79,14 @@ interface Context {
 }
 
 function createContext(lesson: Lesson, services: BuildServices, report: ReportProblem): Context {
-  const traces = new Map<string, Trace>();
-  function runOf(name: string): Trace {
-    const known = traces.get(name);
-    if (known) return known;
+  const runOf = memoize((name: string) => {
     const [, variant = baseline] = /^recorded(?:\/(.+))?$/.exec(name) ?? [];
     const trace = name.startsWith('recorded')
       ? services.recorded(variant)
       : services.simulate(variantOf(lesson, name).id);
     if (!trace) throw new RangeError(`there is no recording of "${variant}": npm run record ${lesson.id}/${variant}`);
-    traces.set(name, trace);
     return trace;
-  }
+  });
   const attempt: Attempt = (line, fallback, make) => {
     try {
       return make();
@@ -103,7 +100,7 @@ function createContext(lesson: Lesson, services: BuildServices, report: ReportPr
 }
 
 function compileBeat(context: Context, text: BeatText): Beat {
-  const { lesson, services, report, attempt, runOf, figure } = context;
+  const { lesson, services, attempt, runOf, figure } = context;
   const { kind, items, line } = text;
   const run = settingOf(text, 'run');
   const variant = run ? attempt(run.line, baseline, () => variantOf(lesson, run.text).id) : baseline;
@@ -127,16 +124,13 @@ function compileBeat(context: Context, text: BeatText): Beat {
       const steps = settingOf(text, 'steps');
       if (!steps || text.settings.length > 1) return { ...common, kind: 'your-turn', turn: readerTurn(context, text) };
       const replies = items.map((item) => turnReply(context, item));
-      const simulateSteps = () =>
-        runsPerStep(steps.text, lesson, replies, (knobs) => services.simulate(baseline, knobs));
-      return {
-        ...common,
-        kind: 'steps',
-        ...attempt(steps.line, { label: '', isChoice: false, steps: [] }, simulateSteps),
-      };
+      const simulate = (knobs: Knobs) => services.simulate(baseline, knobs);
+      const none = { label: '', isChoice: false, steps: [] };
+      const made = attempt(steps.line, none, () => runsPerStep(steps.text, lesson, replies, simulate));
+      return { ...common, kind: 'steps', ...made };
     }
     case 'remedies':
-      return { ...common, kind, ...remediesIn(text, lesson, (why) => inlineHtml(context, why), report) };
+      return { ...common, kind, ...remediesIn(context, text) };
     case 'compare':
     case 'real':
     case 'end':
@@ -249,20 +243,14 @@ function checkTerms(text: string): string {
   return text;
 }
 
-type Remedies = Pick<RemediesBeat, 'remedies' | 'runs' | 'danger' | 'canBeLate' | 'outcomes'>;
-
 /**
  * Reads the list of a remedies beat. Each line is shown once its remedy has had its fifty runs.
  *
  *     - careful: She wrote before she heard.                    why it lost
  *     - corrected ✓: The report refuses her, however late.      why it won
  */
-function remediesIn(
-  { items }: BeatText,
-  lesson: Lesson,
-  html: (text: Located) => string,
-  report: ReportProblem,
-): Remedies {
+function remediesIn(context: Context, { items }: BeatText) {
+  const { lesson, report } = context;
   const { remedies: ids, inTime, outcomes } = lesson.story;
   const idOf = (key: string) => key.replace(/ ✓$/, '');
   for (const { key, line } of items)
@@ -270,7 +258,7 @@ function remediesIn(
   const remedies = ids.map((id): Remedy => {
     const { title: name, summary: cost } = variantOf(lesson, id);
     const item = items.find(({ key }) => idOf(key) === id);
-    return { id, name, cost, why: item ? html(item) : '', wins: item?.key.endsWith('✓') ?? false };
+    return { id, name, cost, why: item ? inlineHtml(context, item) : '', wins: item?.key.endsWith('✓') ?? false };
   });
   return {
     remedies,
