@@ -39,7 +39,7 @@ export function courseCards(root: string, pages: readonly PageCard[]): CourseCar
 /** @returns each beat's number, with those of the beats that it has replaced. */
 export function beatsOf(root: string, lesson: string): number[][] {
   const markdown = readFileSync(`${root}/lessons/${lesson}/story.md`, 'utf8');
-  return beatsIn(markdown, () => undefined).map(({ number, was }) => [number, ...was]);
+  return beatsIn(markdown).map(({ number, was }) => [number, ...was]);
 }
 
 const room = { width: 264, height: 104, isCard: true };

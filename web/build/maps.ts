@@ -56,8 +56,6 @@ function mapsOfLesson(root: string, lesson: Lesson): Atlas {
 
 function mapsOfExample(): Atlas {
   const atlas = writtenAtlas(exampleTexts[0]!.text)!;
-  const sheets = atlas.sheets.map((sheet) => {
-    return { ...sheet, survey: wholeSurvey(atlas, writtenRuns(sheet.text!, atlas), 7) };
-  });
-  return { ...atlas, sheets };
+  const surveyOf = (text: string) => wholeSurvey(atlas, writtenRuns(text, atlas), 7);
+  return { ...atlas, sheets: atlas.sheets.map((sheet) => ({ ...sheet, survey: surveyOf(sheet.text!) })) };
 }

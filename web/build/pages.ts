@@ -3,6 +3,7 @@
  * preview, its size budget, its search entry and the home page's and courses' links to it all come from that row.
  */
 import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import { looks } from '../../core/frame/figure/looks.ts';
 import { fallacies } from '../../lessons/extras/fallacies.ts';
@@ -227,10 +228,8 @@ const links = () => pages.map(({ name, link }) => link && markup`<a href="./${na
 
 /** A real lock on a real ZooKeeper, and the logs of the two jobs that wanted it. */
 function exampleIncident(root: string): { name: string; base64: string }[] {
-  return Object.entries({ 'version-2/log.1': 'log.1', 'ana.log': 'ana.log', 'ben.log': 'ben.log' }).map(
-    ([name, file]) => ({
-      name,
-      base64: readFileSync(`${root}/core/node/fixtures/two-jobs/${file}`, 'base64'),
-    }),
-  );
+  return ['version-2/log.1', 'ana.log', 'ben.log'].map((name) => ({
+    name,
+    base64: readFileSync(`${root}/core/node/fixtures/two-jobs/${basename(name)}`, 'base64'),
+  }));
 }

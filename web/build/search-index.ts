@@ -26,13 +26,12 @@ export function searchTargets(root: string): Targets {
   return { 'zootrope:search': { kind: 'module', needs: lessons.map(storyStep), make } };
 }
 
-/** @param root the repository. */
 function entriesOf(root: string): SearchEntry[] {
   const stories = lessons.map((lesson): SearchEntry => {
     const { id, title, question, path } = lesson;
     const file = `${root}/lessons/${id}/keywords.txt`;
     const keywords = `${title}\n${existsSync(file) ? readFileSync(file, 'utf8') : ''}`;
-    const text = lessonText(root, lesson).markdown;
+    const text = lessonText(root, lesson);
     return { kind: 'lesson', title: question, place: path, href: `./${id}.html`, keywords, text };
   });
   const terms = Object.entries<GlossaryTerm>(glossary).map(([id, { term, definition, also = '' }]): SearchEntry => {

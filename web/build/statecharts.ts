@@ -33,7 +33,7 @@ const files = import.meta.glob<Record<string, unknown>>(
 export const charts: Readonly<Record<string, Chart>> = Object.fromEntries(
   Object.values(files)
     .flatMap((exports) => Object.values(exports))
-    .filter((each): each is AnyStateMachine => each instanceof StateMachine)
+    .filter((value): value is AnyStateMachine => value instanceof StateMachine)
     .map((machine) => [machine.id, chartOf(machine)]),
 );
 
@@ -47,7 +47,7 @@ type Placed = ChartLayout & { boxes: ChartBox[] };
 /** Lays out nested states in the smallest height that the width allows. */
 function layoutOf(root: AnyStateNode, width: number): ChartLayout {
   const tries = shares.map((share) => pack(childrenOf(root), width, width * share));
-  const fitting = tries.filter((each) => each.width <= width);
+  const fitting = tries.filter((layout) => layout.width <= width);
   return (fitting.length > 0 ? fitting : tries).reduce((a, b) => (b.height < a.height ? b : a));
 }
 

@@ -6,7 +6,7 @@ import twoHolders from '../../lessons/two-holders/lesson.ts';
 const root = join(import.meta.dirname, '../..');
 
 test('a lesson as text has the numbers of its run, and no links into the page', () => {
-  const { markdown } = lessonText(root, twoHolders);
+  const markdown = lessonText(root, twoHolders);
   expect(markdown).toContain('ZooKeeper gave the lock to Bo 10\u00a0s before Ana woke up.');
   const [story, code] = markdown.split('### The fix in kazoo');
   expect(story).not.toMatch(/[{}]|\]\(#|until:/);

@@ -3,13 +3,13 @@ import { lessons } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
 import { makeStory, storyStep } from './stories.ts';
 import { type Targets, targetsFor } from './target.ts';
-import type { Beat, Snippet, Story } from '../../lessons/kit/story/story.ts';
+import type { Beat, Snippet } from '../../lessons/kit/story/story.ts';
 
 /** `ID.md` for every lesson, and `llms.txt` with a list of them (https://llmstxt.org). @param root the repository. */
 export function textTargets(root: string): Targets {
   return {
     ...targetsFor(lessons, (lesson) => ({
-      [`${lesson.id}.md`]: { kind: 'file', needs: [storyStep(lesson)], make: () => lessonText(root, lesson).markdown },
+      [`${lesson.id}.md`]: { kind: 'file', needs: [storyStep(lesson)], make: () => lessonText(root, lesson) },
     })),
     'llms.txt': { kind: 'file', needs: lessons.map(storyStep), make: () => contentsText(root) },
   };
@@ -17,7 +17,7 @@ export function textTargets(root: string): Targets {
 
 function contentsText(root: string): string {
   const list = lessons.map(
-    (lesson) => `- [${lesson.question}](${lesson.id}.md): ${lessonText(root, lesson).description}`,
+    (lesson) => `- [${lesson.question}](${lesson.id}.md): ${makeStory(root, lesson, 'markdown').description}`,
   );
   const terms = Object.values(glossary).map(({ term, definition }) => `- **${term}**: ${definition}`);
   return [about, '## Lessons', list.join('\n'), '## Glossary', terms.join('\n')].join('\n\n') + '\n';
@@ -27,20 +27,9 @@ const about = `# Zootrope
 
 > Short lessons on distributed coordination: locks, sessions and overload, on Apache ZooKeeper. Every figure is a run of the real state machines, and every number in the text is taken from a run.`;
 
-/** A lesson without its figures. */
-interface PlainLesson {
-  description: string;
-  markdown: string;
-}
-
-/** @returns a lesson's text, filled in with the numbers of its runs. @param root the repository. */
-export function lessonText(root: string, lesson: Lesson): PlainLesson {
-  const story = makeStory(root, lesson, 'markdown');
-  return { description: story.description, markdown: storyText(story) };
-}
-
-/** @returns a story in Markdown. @param story made with Markdown where its page has HTML. */
-function storyText({ question, description, path, beats, snippets = [] }: Story): string {
+/** @returns a lesson as Markdown, filled in with the numbers of its runs. @param root the repository. */
+export function lessonText(root: string, lesson: Lesson): string {
+  const { question, description, path, beats, snippets = [] } = makeStory(root, lesson, 'markdown');
   const parts = [...beats.flatMap(beatText), ...snippets.flatMap(snippetText)];
   return [`# ${question}`, `> ${path}. ${description}`, ...parts].join('\n\n') + '\n';
 }

@@ -33,9 +33,9 @@ export function showFigure(container: HTMLElement, shown: EmbeddedFigure, onRest
   // changes.
   const answers = (turn?.answers ?? []).map(({ html }) => html.replace(/<.*?>/g, ''));
   const spacers = [...stops.map(({ text }) => text), ...answers].map((text) => {
-    const container = make('p', { ariaHidden: 'true' });
-    container.dataset['text'] = text;
-    return container;
+    const spacer = make('p', { ariaHidden: 'true' });
+    spacer.dataset['text'] = text;
+    return spacer;
   });
   const box = make(
     'figure',
@@ -72,10 +72,7 @@ export function showFigure(container: HTMLElement, shown: EmbeddedFigure, onRest
 
   /** Plays forward to a stop, or jumps back to one. A press during playback skips to the end. */
   function go(to: number): void {
-    if (stopPlaying) {
-      stopPlaying();
-      return;
-    }
+    if (stopPlaying) return stopPlaying();
     const stop = stops[to];
     if (!stop) return;
     const fromMs = nowMs;

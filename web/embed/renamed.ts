@@ -29,6 +29,6 @@ export function renamed(names: string, shown: EmbeddedFigure): EmbeddedFigure {
   return {
     ...shown,
     ...rename({ figure, stops, title }),
-    ...(turn && { turn: { ...rename(turn), attempt: async (field) => rename(await turn.attempt(field)) } }),
+    ...(turn && { turn: { ...rename(turn), attempt: async (value) => rename(await turn.attempt(value)) } }),
   };
 }

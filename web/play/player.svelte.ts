@@ -35,10 +35,15 @@ export function createPlayer() {
     atMs = Math.min(endMs, Math.max(0, toMs));
   }
 
-  function load(next: NarratedIndex, toMs: number): void {
-    index = next;
+  /** Pauses at an instant. */
+  function halt(toMs: number): void {
     playing = false;
     seek(toMs);
+  }
+
+  function load(next: NarratedIndex, toMs: number): void {
+    index = next;
+    halt(toMs);
   }
 
   function tick(onScreenMs: number): void {
@@ -55,9 +60,8 @@ export function createPlayer() {
 
   /** Pauses, and goes to the nearest instant in a direction, or to that end of the run if there is none. */
   function step(instants: readonly number[], direction: 1 | -1): void {
-    playing = false;
-    const to = direction === 1 ? instants[countUntil(instants, atMs)] : instants.findLast((frameMs) => frameMs < atMs);
-    seek(to ?? (direction === 1 ? endMs : 0));
+    const to = direction === 1 ? instants[countUntil(instants, atMs)] : instants.findLast((ms) => ms < atMs);
+    halt(to ?? (direction === 1 ? endMs : 0));
   }
 
   return {
@@ -78,14 +82,10 @@ export function createPlayer() {
     },
     load,
     seek,
+    halt,
     tick,
     extend(toMs: number) {
       extendedMs = toMs;
-    },
-    /** Pauses at an instant. */
-    halt(atMs: number) {
-      playing = false;
-      seek(atMs);
     },
     play() {
       if (atMs >= endMs) atMs = 0;
@@ -126,18 +126,13 @@ export function stopsAfter(stopsMs: readonly number[], startMs: number, endMs: n
 /** How long an idle stretch takes on screen at most. */
 const idleOnScreenMs = 900;
 
-/** @returns milliseconds of run time per millisecond on screen. */
-function rateAt({ pace, idle = [] }: Playback, atMs: number): number {
-  const gap = idle.find(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs);
-  return Math.max(speedAt(pace, atMs), gap ? (gap.toMs - gap.fromMs) / idleOnScreenMs : 0);
-}
-
 /** @returns where the cursor is after `onScreenMs` of playing; it halts at the next decisive moment. */
 export function advance({ atMs }: Playing, onScreenMs: number, playback: Playback): Playing {
-  const { endMs, idle = [], stopsMs } = playback;
-  const far = atMs + onScreenMs * rateAt(playback, atMs);
+  const { endMs, pace, idle = [], stopsMs } = playback;
+  const gap = idle.find(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs);
+  const speed = Math.max(speedAt(pace, atMs), gap ? (gap.toMs - gap.fromMs) / idleOnScreenMs : 0);
   // Stop at the end of an idle interval, so that its speed doesn't carry over.
-  const next = Math.min(far, idle.find(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs)?.toMs ?? far);
+  const next = Math.min(atMs + onScreenMs * speed, gap?.toMs ?? Infinity);
   const stop = stopsMs.find((stopMs) => stopMs > atMs && stopMs <= next);
   if (stop !== undefined) return { atMs: stop, playing: false };
   return next >= endMs ? { atMs: endMs, playing: false } : { atMs: next, playing: true };
@@ -157,10 +152,10 @@ export function leap(now: Playing, onScreenMs: number, playback: Playback, momen
 export function keepTime(tick: (onScreenMs: number) => void): () => void {
   // A frame's timestamp can precede the call that requested it, so the first frame only starts the clock.
   let lastMs: number | null = null;
-  let frame = requestAnimationFrame(function frameMs(nowMs) {
+  let frame = requestAnimationFrame(function onFrame(nowMs) {
     if (lastMs !== null) tick(nowMs - lastMs);
     lastMs = nowMs;
-    frame = requestAnimationFrame(frameMs);
+    frame = requestAnimationFrame(onFrame);
   });
   return () => cancelAnimationFrame(frame);
 }

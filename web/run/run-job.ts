@@ -22,8 +22,8 @@ import { lessons } from '../../lessons/index.ts';
 import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';
 import { wordsOf } from '../../core/cast/words.ts';
 import { gradedRuns } from '../../lessons/kit/story/fifty-runs.ts';
-import { findByTurning, storyLesson, tried } from './reader-turn.ts';
-import { isLesson } from '../../lessons/kit/lesson.ts';
+import { findByTurning, tried } from './reader-turn.ts';
+import { isLesson, type Lesson } from '../../lessons/kit/lesson.ts';
 import type { RunReply, RunJob, RunResult } from './job.ts';
 
 /** Runs a job and yields its replies. @throws when the lesson doesn't exist or can't be run that way. */
@@ -43,9 +43,9 @@ export function* runJob(job: RunJob, known: readonly Model[] = lessons): Generat
     for (const seed of task.seeds)
       yield { kind: 'checked', seed, findings: verdicts(variant, run(seed)).map(withoutRecords) };
   } else if (task.kind === 'try') {
-    yield tried(lesson, variant, job.knobs, task);
+    yield tried(storyLesson(lesson), variant, job.knobs, task);
   } else if (task.kind === 'find') {
-    yield findByTurning(lesson, variant, job.knobs, task);
+    yield findByTurning(storyLesson(lesson), variant, job.knobs, task);
   } else if (task.kind === 'draw') {
     yield { kind: 'drawn', figure: draw(lesson, run(task.seed)) };
   } else if (task.kind === 'full-size') {
@@ -83,6 +83,12 @@ function find(job: RunJob, known: readonly Model[]): { lesson: Model; variant: V
   return { lesson, variant };
 }
 
+/** @throws {RangeError} when the model has no story. */
+function storyLesson(model: Model): Lesson {
+  if (isLesson(model)) return model;
+  throw new RangeError(`"${model.id}" has no story`);
+}
+
 /** @param trace simulated or recorded. */
 function runOf(lesson: Model, variant: Variant, trace: Trace, actors: Actors): RunResult {
   const words = wordsOf(actors);
@@ -103,10 +109,10 @@ function wholeFigure(lesson: Model, trace: Trace, words: Words): Figure {
   // A state that begins at the very end of the axis would not be drawn.
   const endMs = (trace.records.at(-1)?.atMs ?? 0) + 1;
   const whole = draw(lesson, trace, endMs, words);
-  const [storyMs, toldMs] = [lesson.figure.endMs ?? endMs, whole.told.at(-1)?.atMs ?? 0];
+  const [storyMs, lastEventMs] = [lesson.figure.endMs ?? endMs, whole.told.at(-1)?.atMs ?? 0];
   // A write after the story's end needs room to show what it wrote.
-  const isLate = whole.arrows.some(({ sentMs }) => sentMs > storyMs && sentMs > 0.9 * toldMs);
-  const lastMs = isLate && isComplete(trace) ? Math.round(1.1 * toldMs) : Math.max(storyMs, toldMs);
+  const isLate = whole.arrows.some(({ sentMs }) => sentMs > storyMs && sentMs > 0.9 * lastEventMs);
+  const lastMs = isLate && isComplete(trace) ? Math.round(1.1 * lastEventMs) : Math.max(storyMs, lastEventMs);
   return lastMs === endMs ? whole : draw(lesson, trace, lastMs, words);
 }
 

@@ -23,7 +23,7 @@ export interface CacheSettings {
 let settings: CacheSettings | undefined;
 const remembered = new Map<string, unknown>();
 
-/** Enables the disk cache. Without this call, as in unit tests, they stay in memory. */
+/** Enables the disk cache. Without this call, as in unit tests, results stay in memory. */
 export function useDiskCache(given: CacheSettings): void {
   settings = given;
 }

@@ -29,8 +29,8 @@ export function factHtml({ says, from }: SourcedStatement): Markup {
 }
 
 /** @returns the address of a trial's run. */
-export function runHref(client: ClientId, trouble: TrialId): string {
-  return `./write.html#${new URLSearchParams({ text: trialText(client, trouble)! }).toString()}`;
+export function runHref(client: ClientId, trial: TrialId): string {
+  return `./write.html#${new URLSearchParams({ text: trialText(client, trial)! }).toString()}`;
 }
 
 export function pickerHtml(): Markup[] {
@@ -77,12 +77,12 @@ export function summariesHtml(simulated: readonly TrialRuns[]): Markup[] {
 }
 
 function outcomesOf(simulated: readonly TrialRuns[], client: ClientId): [about: string, outcome: HtmlContent][] {
-  const of = (trouble: TrialId) => runsIn(simulated, client, trouble)!;
-  const link = (trouble: TrialId, text: string) => markup`<a href="${runHref(client, trouble)}">${text}</a>`;
-  const gets = (trouble: TrialId) => {
-    const { value, says } = nextCell(of(trouble), trouble);
-    if (value === 'never') return link(trouble, 'Bo never gets it');
-    return link(trouble, `Bo gets it ${value === 'later' ? `after ${says.replace('–', ' to ')}` : says}`);
+  const of = (trial: TrialId) => runsIn(simulated, client, trial)!;
+  const link = (trial: TrialId, text: string) => markup`<a href="${runHref(client, trial)}">${text}</a>`;
+  const gets = (trial: TrialId) => {
+    const { value, says } = nextCell(of(trial), trial);
+    if (value === 'never') return link(trial, 'Bo never gets it');
+    return link(trial, `Bo gets it ${value === 'later' ? `after ${says.replace('–', ' to ')}` : says}`);
   };
   const isTaken = of('frozen').nextMs.some((ms) => ms !== null && ms < awayMs);
   const fate = withTermAfter(fateCell(of('crash'), of('hung')), 'crash', afterOf(client));

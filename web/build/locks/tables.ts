@@ -26,8 +26,8 @@ interface Table {
   intro: string;
   /** A column for each trial, and how to describe its runs. `calm`: the client's runs in which nothing breaks. */
   trials?: {
-    columns: readonly [trouble: TrialId, name: string, more: string][];
-    cellOf: (times: Times, trouble: TrialId, digits: number, calm: Times) => Cell;
+    columns: readonly [trial: TrialId, name: string, more: string][];
+    cellOf: (times: Times, trial: TrialId, digits: number, calm: Times) => Cell;
     /** Adds what the times alone don't tell. */
     explain?: (cell: Cell, runs: Simulated) => Cell;
   };
@@ -78,8 +78,8 @@ const tables: readonly Table[] = [
         ['clock', 'Clock', '+1 min'],
         ['reset', 'Socket', 'reset'],
       ],
-      cellOf: (times, _trouble, _digits, calm) => fateCell(times, calm),
-      explain: (cell, { client, trouble }) => withTermAfter(cell, trouble, afterOf(client)),
+      cellOf: (times, _trial, _digits, calm) => fateCell(times, calm),
+      explain: (cell, { client, trouble: trial }) => withTermAfter(cell, trial, afterOf(client)),
     },
   },
   {
@@ -100,7 +100,7 @@ export function tablesHtml(simulated: readonly Simulated[], measured: readonly T
       const isUsual = serviceNotes.some(({ usual }) => usual === client);
       return markup`<tr data-client="${client}"${isUsual && markup` class="usual"`}>
         <th scope="row">${note.service} <small>${note.name}</small></th>
-        ${columns.map(([trouble]) => trialHtml(trials!, client, trouble, simulated, measured))}
+        ${columns.map(([trial]) => trialHtml(trials!, client, trial, simulated, measured))}
         ${facts.map(([name, of]) => factsHtml(name, of(note)))}
       </tr>`;
     });
@@ -126,19 +126,19 @@ function factsHtml(about: string, facts: readonly SourcedStatement[]): Markup {
 function trialHtml(
   { cellOf, explain }: NonNullable<Table['trials']>,
   client: ClientId,
-  trouble: TrialId,
+  trial: TrialId,
   simulated: readonly Simulated[],
   measured: readonly TrialRuns[],
 ): Markup {
-  const [runs, real] = [runsIn(simulated, client, trouble), runsIn(measured, client, trouble)];
+  const [runs, real] = [runsIn(simulated, client, trial), runsIn(measured, client, trial)];
   if (!runs) return markup`<td><small>no replicas</small></td>`;
   const calm = runsIn(simulated, client, 'hung')!;
-  const plain = cellOf(runs, trouble, 0, calm);
+  const plain = cellOf(runs, trial, 0, calm);
   const { says, more, tone } = explain?.(plain, runs) ?? plain;
   // Real runs have only times, so they can't confirm what was added.
-  const seen = real && cellOf(real, trouble, 1, calm).says.replace(/ s$/, '\u00a0s');
+  const seen = real && cellOf(real, trial, 1, calm).says.replace(/ s$/, '\u00a0s');
   const notes = [more, seen && markup`real: <span>${seen === says && !more ? 'same' : seen}</span>`];
-  return markup`<td><a href="${runHref(client, trouble)}">
+  return markup`<td><a href="${runHref(client, trial)}">
     <b${tone && markup` class="${tone}"`}>${says}</b>${notes.map((note) => note && markup` <small>${note}</small>`)}
   </a></td>`;
 }

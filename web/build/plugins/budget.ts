@@ -2,10 +2,7 @@ import { gzipSync } from 'node:zlib';
 import type { Plugin, Rolldown } from 'vite';
 import type { Generator } from '../generator/generator.ts';
 
-interface Log {
-  info(message: string): void;
-  warn(message: string): void;
-}
+type Log = Pick<Rolldown.PluginContext, 'info' | 'warn'>;
 
 /** Prints how much of a budget the files use, compressed, and warns from 90 % on. It never fails the build. */
 export function reportBudget(log: Log, what: string, files: readonly string[], budgetBytes: number): void {
@@ -32,8 +29,8 @@ export function pageBudgets(generator: Generator): Plugin {
           const entry = Object.values(bundle).find(
             (output) => output.type === 'chunk' && output.facadeModuleId?.endsWith(`/${page}`),
           );
-          if (!entry) throw new Error(`${page} has a budget, and no script`);
-          reportBudget(this, page, neededBy(entry.fileName, bundle), budgetBytes);
+          if (entry?.type !== 'chunk') throw new Error(`${page} has a budget, and no script`);
+          reportBudget(this, page, neededBy(entry, bundle), budgetBytes);
         }
       },
     },
@@ -41,14 +38,9 @@ export function pageBudgets(generator: Generator): Plugin {
 }
 
 /** @returns the code of a chunk and of its static imports. */
-function neededBy(first: string, bundle: Rolldown.OutputBundle): string[] {
-  const needed = new Map<string, string>();
-  const need = (file: string): void => {
-    const output = bundle[file];
-    if (needed.has(file) || output?.type !== 'chunk') return;
-    needed.set(file, output.code);
-    output.imports.forEach(need);
-  };
-  need(first);
-  return [...needed.values()];
+function neededBy(first: Rolldown.OutputChunk, bundle: Rolldown.OutputBundle): string[] {
+  const chunks = new Set([first]);
+  for (const { imports } of chunks)
+    for (const imported of imports.map((file) => bundle[file])) if (imported?.type === 'chunk') chunks.add(imported);
+  return [...chunks].map(({ code }) => code);
 }

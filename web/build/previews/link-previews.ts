@@ -73,10 +73,7 @@ const zoom = 1.4;
 function figureSvg(figure: Figure, { y, width, height }: { y: number; width: number; height: number }): string {
   const room = { width: width / zoom, height: height / zoom };
   const svg = plainSvg(svgOf(figure, { ...room, ...untilAnswer(figure), title: '', description: '', theme: 'light' }));
-  return `<g transform="translate(${edge} ${y}) scale(${zoom})">${svg}</g>`.replaceAll(
-    'system-ui,sans-serif',
-    'Zoo Sans',
-  );
+  return `<g transform="translate(${edge} ${y}) scale(${zoom})">${svg.replaceAll('system-ui,sans-serif', 'Zoo Sans')}</g>`;
 }
 
 /**
