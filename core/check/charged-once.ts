@@ -38,32 +38,32 @@ export function chargedAgain(bank: string): Check {
  */
 export function toldOfCharge(payer: string, bank: string): Check {
   return (trace) => {
-    const { told, hasWorked, charges, found } = answerOf(trace, payer, bank);
-    if (!told || !isComplete(trace)) return { verdict: 'unknown', why: `${payer} is told nothing` };
+    const { answer, hasWorked, charges, found } = answerOf(trace, payer, bank);
+    if (!answer || !isComplete(trace)) return { verdict: 'unknown', why: `${payer} is told nothing` };
     if (hasWorked === charges.length > 0) return { verdict: 'holds', ...found };
     const why = hasWorked ? 'a payment that never happened “worked”' : 'a payment that happened “failed”';
-    return { verdict: 'broken', why, records: [told.seq], ...found };
+    return { verdict: 'broken', why, records: [answer.seq], ...found };
   };
 }
 
 /** The customer is told that it failed, and in the end there is a charge, or none. Measures the charges made by then. */
 export function toldItFailed(payer: string, bank: string, is: 'charged' | 'not charged'): Check {
   return (trace) => {
-    const { told, hasWorked, charges, found } = answerOf(trace, payer, bank);
-    const happens = told && !hasWorked && charges.length > 0 === (is === 'charged');
+    const { answer, hasWorked, charges, found } = answerOf(trace, payer, bank);
+    const happens = answer && !hasWorked && charges.length > 0 === (is === 'charged');
     // A charge may still come.
     if (!happens || (is === 'not charged' && !isComplete(trace)))
       return didNotHappen(trace, `${payer} is not told that it failed and ${is}`, found);
-    return { verdict: 'holds', records: [told.seq], ...found };
+    return { verdict: 'holds', records: [answer.seq], ...found };
   };
 }
 
 function answerOf(trace: Trace, payer: string, bank: string) {
-  const told = stepsOf(trace, payer).find(({ event }) => event.type === 'settled');
+  const answer = stepsOf(trace, payer).find(({ event }) => event.type === 'settled');
   const charges = stepsWith(trace, 'charged', bank);
-  const hasWorked = isSuccess(told?.event);
-  const soFar = charges.filter(({ seq }) => seq < (told?.seq ?? Infinity));
-  return { told, hasWorked, charges, found: { measured: soFar.length, unit: 'charges' } };
+  const hasWorked = isSuccess(answer?.event);
+  const soFar = charges.filter(({ seq }) => seq < (answer?.seq ?? Infinity));
+  return { answer, hasWorked, charges, found: { measured: soFar.length, unit: 'charges' } };
 }
 
 /**

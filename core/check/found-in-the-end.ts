@@ -35,14 +35,8 @@ export const registeredInVain: Check = (trace) => {
   return { verdict: 'holds', records, ...found };
 };
 
-interface Entry {
-  isThere: boolean;
-  /** The record that created or deleted it; undefined if the entry never existed. */
-  since: TraceRecord | undefined;
-}
-
-/** @returns undefined if no client looks for an entry. */
-function entryIn(trace: Trace): Entry | undefined {
+/** @returns undefined if no client looks for an entry. `since` created or deleted it, if it ever existed. */
+function entryIn(trace: Trace): { isThere: boolean; since: TraceRecord | undefined } | undefined {
   const path = requestedPath(trace, 'lookup', 'look');
   if (path !== undefined && seesZnodes(trace)) {
     const since = znodeChanges(trace, path).findLast(({ change }) => change !== 'changed');

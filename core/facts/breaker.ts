@@ -5,7 +5,6 @@ import { oncePerTrace, stepsOf, type Interval } from './steps.ts';
 import { textOf } from '../trace/fields.ts';
 import type { Typed, Trace } from '../trace/record.ts';
 
-/** What a breaker did in one step. */
 export interface BreakerStep {
   seq: number;
   atMs: number;

@@ -192,10 +192,7 @@ export function termsIn(trace: Trace): Leadership[] {
   return stepsWith(trace, 'lead').map(({ seq, atMs, actor, effects }) => {
     const who = participantOf(actor);
     const grant = grantsOf(trace).findLast((candidate) => candidate.who === who && candidate.step.seq < seq);
-    const epoch = numberOf(
-      effects.find(({ type }) => type === 'lead'),
-      'epoch',
-    );
-    return { who, seq, atMs, epoch, turn: grant?.turn ?? seq };
+    const lead = effects.find(({ type }) => type === 'lead');
+    return { who, seq, atMs, epoch: numberOf(lead, 'epoch'), turn: grant?.turn ?? seq };
   });
 }

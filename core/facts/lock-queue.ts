@@ -1,3 +1,5 @@
+/** The line for a lock, with what each client knew of its place. holdings.ts has only the grantor's view, for any lock. */
+
 import type { RecordOf, Trace, TraceRecord } from '../trace/record.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import { entered, oncePerTrace, effectsIn, stepsOf, type Step } from './steps.ts';
@@ -29,14 +31,20 @@ export interface QueueEntry {
  * with its request and ends when a client is notified.
  */
 export const placesOf = oncePerTrace((trace): readonly QueueEntry[] => {
-  const line = new Line(trace);
+  const places: QueueEntry[] = [];
+  const [{ owners }, lines, isOmniscient] = [sessionsOf(trace), linesOf(trace), seesZnodes(trace)];
+  const seen = new Set<string>();
   for (const record of trace.records) {
     const dead = killed(record);
-    if (dead !== undefined) line.leave(dead, record);
-    if (record.kind === 'znode') line.change(record);
-    if (record.kind === 'step') line.step(record);
+    if (dead !== undefined) leave(places, dead, record);
+    if (record.kind === 'step') applyStep(places, record, isOmniscient);
+    if (record.kind !== 'znode' || record.owner === '0x0' || !lines.has(parentOf(record.path))) continue;
+    // Every server records the change; the first record is from the first server to apply it.
+    const key = `${record.zxid} ${record.change} ${record.path}`;
+    if (!seen.has(key)) applyChange(places, record, owners.get(record.owner) ?? record.owner);
+    seen.add(key);
   }
-  return line.places;
+  return places;
 });
 
 /** @returns the record at which a holder stopped using the lock or lost it; undefined if it still has it. */
@@ -65,12 +73,11 @@ const isLock = ({ actor }: TraceRecord) => /\/\w*lock$/.test(actor);
 
 /** @returns the paths under which locks request or have a place. Other sequential ephemerals are not places. */
 function linesOf(trace: Trace): ReadonlySet<string> {
-  const paths = effectsIn(stepsOf(trace).filter(isLock), 'held', 'submit').map(
-    ({ effect: { type, path, request } }) => {
-      if (type === 'held') return path;
-      return textOf(request, 'mode') === 'ephemeralSequential' ? textOf(request, 'path') : undefined;
-    },
-  );
+  const paths = effectsIn(stepsOf(trace).filter(isLock), 'held', 'submit').map(({ effect }) => {
+    const { type, path, request } = effect;
+    if (type === 'held') return path;
+    return textOf(request, 'mode') === 'ephemeralSequential' ? textOf(request, 'path') : undefined;
+  });
   return new Set(paths.filter((path) => typeof path === 'string').map(parentOf));
 }
 
@@ -81,74 +88,47 @@ function parentOf(path: string): string {
 /** Lock states in which the client doesn't want the lock, or no longer does. */
 const unwanted = /^(idle|releasing|cleaning|lost|failed)/;
 
-class Line {
-  places: QueueEntry[] = [];
-  /** The participant, by session id. */
-  readonly #owners: ReadonlyMap<string, string>;
-  readonly #seen = new Set<string>();
-  readonly #seesZnodes: boolean;
-  readonly #lines: ReadonlySet<string>;
+function leave(places: readonly QueueEntry[], who: string, record: TraceRecord): void {
+  for (const place of places) if (place.who === who && !place.gone) place.left ??= record;
+}
 
-  constructor(trace: Trace) {
-    this.#owners = sessionsOf(trace).owners;
-    this.#seesZnodes = seesZnodes(trace);
-    this.#lines = linesOf(trace);
+function placeAt(places: readonly QueueEntry[], path: unknown): QueueEntry | undefined {
+  return places.find((place) => place.path === path && !place.gone);
+}
+
+function applyChange(places: QueueEntry[], record: RecordOf<'znode'>, who: string): void {
+  const { path, change } = record;
+  const existing = placeAt(places, path);
+  if (change === 'deleted' && existing) existing.gone = record;
+  if (change !== 'created') return;
+  const request = places.find((place) => place.who === who && !place.path && !place.left);
+  if (request) places.splice(places.indexOf(request), 1);
+  places.push({ ...request, who, path, came: record });
+}
+
+function applyStep(places: QueueEntry[], record: Step, isOmniscient: boolean): void {
+  const { actor, event, effects, to } = record;
+  const who = participantOf(actor);
+  if (event.type === 'close' && actor.endsWith('/session')) leave(places, who, record);
+  if (!isLock(record)) return;
+  const openPlace = () => places.findLast((place) => place.who === who && !endOf(place));
+  const own = openPlace();
+  if (event.type === 'acquire' && !own) places.push({ who, asked: record });
+  const held = effects.find(({ type }) => type === 'held');
+  if (held || entered(record, 'lock', 'held')) {
+    const path = held?.['path'] as string | undefined;
+    if (!isOmniscient && !openPlace()) places.push({ who });
+    const place = isOmniscient ? placeAt(places, path) : openPlace();
+    if (place) place.heard ??= record;
+    if (place && path !== undefined) place.path = path;
   }
-
-  leave(who: string, record: TraceRecord): void {
-    for (const place of this.places) if (place.who === who && !place.gone) place.left ??= record;
-  }
-
-  change(record: RecordOf<'znode'>): void {
-    const { path, change, owner, zxid } = record;
-    // Every server records the change; the first record is from the first server to apply it.
-    const key = `${zxid} ${change} ${path}`;
-    if (this.#seen.has(key) || owner === '0x0' || !this.#lines.has(parentOf(path))) return;
-    this.#seen.add(key);
-    const place = this.#at(path);
-    if (change === 'deleted' && place) place.gone = record;
-    if (change !== 'created') return;
-    const who = this.#owners.get(owner) ?? owner;
-    const asked = this.places.find((place) => place.who === who && !place.path && !place.left);
-    this.places = [...this.places.filter((place) => place !== asked), { ...asked, who, path, came: record }];
-  }
-
-  step(record: Step): void {
-    const { actor, event, effects, to } = record;
-    const who = participantOf(actor);
-    if (event.type === 'close' && actor.endsWith('/session')) this.leave(who, record);
-    if (!isLock(record)) return;
-    const own = this.#openOf(who);
-    if (event.type === 'acquire' && !own) this.places.push({ who, asked: record });
-    const held = effects.find(({ type }) => type === 'held');
-    if (held || entered(record, 'lock', 'held')) this.#take(who, held?.['path'] as string | undefined, record);
-    if (!this.#seesZnodes) this.#infer(own, record);
-    if (unwanted.test(to) || event.type === 'cancel') this.leave(who, record);
-  }
-
-  #at(path: unknown): QueueEntry | undefined {
-    return this.places.find((place) => place.path === path && !place.gone);
-  }
-
-  #openOf(who: string): QueueEntry | undefined {
-    return this.places.findLast((place) => place.who === who && !endOf(place));
-  }
-
-  #take(who: string, path: string | undefined, record: TraceRecord): void {
-    let place = this.#seesZnodes ? this.#at(path) : this.#openOf(who);
-    if (!place && !this.#seesZnodes) this.places.push((place = { who }));
-    if (!place) return;
-    place.heard ??= record;
-    if (path !== undefined) place.path = path;
-  }
-
-  /** Infers from what clients are told that a place is gone: their own, or their predecessor's. */
-  #infer(own: QueueEntry | undefined, record: Step): void {
-    const { event } = record;
-    const watched = event.type === 'notified' && event['event'] === 'NodeDeleted' && this.#at(event['path']);
-    if (watched) watched.gone ??= record;
+  if (!isOmniscient) {
+    // What clients are told shows that a place is gone: their predecessor's, or their own.
+    const watched = event.type === 'notified' && event['event'] === 'NodeDeleted' && placeAt(places, event['path']);
+    if (watched) watched.gone = record;
     if (event.type === 'expired' && own?.heard) own.gone ??= record;
   }
+  if (unwanted.test(to) || event.type === 'cancel') leave(places, who, record);
 }
 
 /** The lock passing from one holder to the next. */

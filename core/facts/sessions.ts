@@ -3,7 +3,7 @@
 import { oncePerTrace } from './steps.ts';
 import { textOf, numberOf, fieldOf } from '../trace/fields.ts';
 import { machineOf, participantOf } from '../trace/participant-of.ts';
-import type { Trace, RecordOf, Typed } from '../trace/record.ts';
+import type { Trace, RecordOf } from '../trace/record.ts';
 
 export interface Sessions {
   /** The participant, by session id. */
@@ -84,28 +84,30 @@ function seenByEnsemble(trace: Trace): WatchChange[] {
   const { owners } = sessionsOf(trace);
   return trace.records
     .filter((record) => record.kind === 'watch')
-    .map(({ atMs, path, session, change }) => ({
-      atMs,
-      path,
-      participant: owners.get(session) ?? '',
-      isSet: change === 'set',
-    }));
+    .map((record) => ({ ...record, participant: owners.get(record.session) ?? '', isSet: record.change === 'set' }));
 }
 
 /** For a client, a watch is set once the reply has arrived. */
-function seenByClients({ records }: Trace): WatchChange[] {
-  const pending = new Map<string, Typed>();
-  return records.flatMap((record): WatchChange[] => {
+function seenByClients(trace: Trace): WatchChange[] {
+  return sessionMessagesOf(trace).flatMap(({ atMs, participant, message, request }): WatchChange[] => {
+    if (textOf(message, 'type') === 'notification')
+      return [{ atMs, path: textOf(message, 'path') ?? '', participant, isSet: false }];
+    if (fieldOf(request, 'watch') !== true) return [];
+    return [{ atMs, path: textOf(request, 'path') ?? '', participant, isSet: true }];
+  });
+}
+
+/** @returns the messages that clients got from ZooKeeper. A reply without an error comes with its `request`. */
+export function sessionMessagesOf({ records }: Trace) {
+  const requests = new Map<string, unknown>();
+  return records.flatMap((record) => {
     if (machineOf(record.actor) !== 'session') return [];
     const participant = participantOf(record.actor);
-    const keyOf = (message: unknown) => `${participant} ${numberOf(message, 'xid') ?? ''}`;
-    if (record.kind === 'send' && record.message.type === 'request') pending.set(keyOf(record.message), record.message);
-    if (record.kind !== 'arrive' || !record.message) return [];
-    const { message, atMs } = record;
-    if (message.type === 'notification')
-      return [{ atMs, path: textOf(message, 'path') ?? '', participant, isSet: false }];
-    const request = fieldOf(pending.get(keyOf(message)), 'request');
-    if (message.type !== 'reply' || fieldOf(message, 'error') || fieldOf(request, 'watch') !== true) return [];
-    return [{ atMs, path: textOf(request, 'path') ?? '', participant, isSet: true }];
+    const keyOf = (message: unknown) => `${participant} ${numberOf(message, 'xid')}`;
+    if (record.kind === 'send') requests.set(keyOf(record.message), record.message['request']);
+    if (record.kind !== 'arrive') return [];
+    const message = record.message ?? fieldOf(records[record.cause ?? -1], 'message');
+    const isSuccess = textOf(message, 'type') === 'reply' && !fieldOf(message, 'error');
+    return [{ atMs: record.atMs, participant, message, request: isSuccess ? requests.get(keyOf(message)) : undefined }];
   });
 }

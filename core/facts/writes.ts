@@ -30,9 +30,8 @@ const guardsWrites = ({ step }: Grant) => /\/\w*lock$/.test(step.actor);
 const clientOf = (address: string) => address.slice(0, address.lastIndexOf('/') + 1);
 
 const allWrites = oncePerTrace((trace): readonly ResourceWrite[] => {
-  const grants = new Map(
-    grantsOf(trace).flatMap((grant) => (guardsWrites(grant) ? [[grant.step, grant] as const] : [])),
-  );
+  const guarding = grantsOf(trace).filter(guardsWrites);
+  const grants = new Map(guarding.map((grant) => [grant.step, grant]));
   const turnByClient = new Map<string, number>();
   const turnByMessage = new Map<string, number>();
   const turnOf = (writer: string) => turnByClient.get(clientOf(writer)) ?? -1;
@@ -74,11 +73,9 @@ export function writesOf(
     typeof selected === 'string' ? stepsOf(trace, selected).filter(({ event }) => event.type === 'read') : [];
   /** By participant: the last step at which it knew what is stored. */
   const seen = new Map<string, Step>();
-  let [newest, last, nextRead]: [ResourceWrite | undefined, ResourceWrite | undefined, number] = [
-    undefined,
-    undefined,
-    0,
-  ];
+  let newest: ResourceWrite | undefined;
+  let last: ResourceWrite | undefined;
+  let nextRead = 0;
   return allWrites(trace)
     .filter(isSelected)
     .map((write): ResourceWrite => {

@@ -1,9 +1,8 @@
 /** The znodes of a run, from the ensemble's records or, in a client's trace, from the replies that clients got. */
 
-import { sessionsOf } from './sessions.ts';
+import { sessionsOf, sessionMessagesOf } from './sessions.ts';
 import { oncePerTrace, effectsIn, stepsOf } from './steps.ts';
 import { numberOf, fieldOf, textOf } from '../trace/fields.ts';
-import { machineOf, participantOf } from '../trace/participant-of.ts';
 import type { Trace, RecordOf } from '../trace/record.ts';
 
 /** One znode, from its creation to its deletion. */
@@ -74,22 +73,13 @@ const changeByOperation: Readonly<Record<string, ZnodeChange['change']>> = {
 };
 
 /** Limitation: this misses what no client requested, such as the deletion of an ephemeral znode when its session expires. */
-function seenByClients({ records }: Trace): ZnodeChange[] {
-  const requests = new Map<string, unknown>();
-  return records.flatMap((record): ZnodeChange[] => {
-    if (machineOf(record.actor) !== 'session') return [];
-    const participant = participantOf(record.actor);
-    const keyOf = (message: unknown) => `${participant} ${numberOf(message, 'xid')}`;
-    if (record.kind === 'send') requests.set(keyOf(record.message), record.message['request']);
-    if (record.kind !== 'arrive') return [];
-    const reply = record.message ?? fieldOf(records[record.cause ?? -1], 'message');
-    if (textOf(reply, 'type') !== 'reply' || fieldOf(reply, 'error')) return [];
-    const request = requests.get(keyOf(reply));
+function seenByClients(trace: Trace): ZnodeChange[] {
+  return sessionMessagesOf(trace).flatMap(({ atMs, participant, message: reply, request }): ZnodeChange[] => {
     const change = changeByOperation[textOf(request, 'op') ?? ''];
     if (change === undefined) return [];
     const path = textOf(fieldOf(reply, 'body'), 'path') ?? textOf(request, 'path') ?? '';
     const owner = /ephemeral/i.test(textOf(request, 'mode') ?? '') ? participant : '';
-    return [{ change, atMs: record.atMs, path, zxid: numberOf(reply, 'zxid') ?? 0, owner }];
+    return [{ change, atMs, path, zxid: numberOf(reply, 'zxid') ?? 0, owner }];
   });
 }
 
