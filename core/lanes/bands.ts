@@ -54,11 +54,8 @@ export function waitsOn(between: [breaker: string, service: string], label: stri
     const moves = breakerOf(trace)?.moves;
     const silent = lanes.find(({ id }) => id === between[1])?.spans.filter(({ look }) => look === 'silent') ?? [];
     const waits = moves ? intersect(periodsIn('closed', moves), silent) : [];
-    return bandsAt(
-      waits,
-      { between, label, short },
-      waits.map(({ fromMs }) => fromMs),
-    );
+    const startsMs = waits.map(({ fromMs }) => fromMs);
+    return bandsAt(waits, { between, label, short }, startsMs);
   };
 }
 

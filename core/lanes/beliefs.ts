@@ -33,11 +33,10 @@ export const leading: Matter = {
   truth: (next = 'nobody') => `${next} leads`,
   says: 'still acts as leader',
   // The lock has no lane of its own to show the countdown.
-  wedges: (run, who) =>
-    silencesOf(
-      run,
-      lockHoldings(run).filter(({ participant }) => participant === who),
-    ),
+  wedges(run, who) {
+    const own = lockHoldings(run).filter(({ participant }) => participant === who);
+    return silencesOf(run, own);
+  },
 };
 
 const whoseIs = (next?: string) => `it’s ${next ?? 'nobody'}’s`;
@@ -68,7 +67,7 @@ export function beliefs(who: string, matter = theLock): LaneOf {
       return { wrong: true, label: undefined, says: look === 'bar' ? says : now };
     });
     const others = all.filter(({ participant }) => participant !== who);
-    spans = corrected(spans, others, run, truth);
+    spans = labelTruth(spans, others, run, truth);
     return {
       id: who,
       name: run.nameOf(who),
@@ -80,12 +79,8 @@ export function beliefs(who: string, matter = theLock): LaneOf {
 }
 
 /** Labels a false belief with what is true instead, and again whenever that changes. */
-function corrected(
-  spans: Span[],
-  others: readonly Holding[],
-  { endMs, nameOf }: RunView,
-  truth: (next?: string) => string,
-): Span[] {
+function labelTruth(spans: Span[], others: Holding[], run: RunView, truth: (next?: string) => string): Span[] {
+  const { endMs, nameOf } = run;
   const ownerAt = (atMs: number) =>
     others.find(({ fromMs, toMs }) => fromMs < atMs + noticeableMs && toMs > atMs)?.participant;
   const changes = others.flatMap(({ fromMs, toMs }) => [fromMs, toMs]).filter((atMs) => atMs < endMs);

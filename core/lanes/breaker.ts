@@ -8,6 +8,8 @@ import type { BreakerRules } from '../machines/breaker/rules.ts';
 import { counted } from '../text/count.ts';
 import { type BreakerPosition, type Breaker, breakerOf } from '../facts/breaker.ts';
 
+type LaneCount = Pick<Lane, 'stairs' | 'counts' | 'limit'>;
+
 const looks: Readonly<Record<BreakerPosition, Look>> = {
   closed: { look: 'bar', tone: 'holds', says: 'closed' },
   open: { look: 'bar', tone: 'harm', says: 'open' },
@@ -25,11 +27,7 @@ const probeMs = 2000;
  * @param countsOf reads what it counts.
  * @param limitMs the callers' timeout.
  */
-export function breaker(
-  name: string,
-  countsOf: (breaker: Breaker, header: TraceHeader) => Pick<Lane, 'stairs' | 'counts' | 'limit'>,
-  limitMs = 0,
-): LaneOf {
+export function breaker(name: string, countsOf: (of: Breaker, header: TraceHeader) => LaneCount, limitMs = 0): LaneOf {
   return (run) => {
     const life = breakerOf(run.trace);
     if (!life) return { id: 'breaker', name };
@@ -57,10 +55,7 @@ export function breaker(
 }
 
 /** What a closed breaker counts under its rules, failures or their share of the calls, and the threshold. */
-export function countsOfBreaker(
-  { calls, moves }: Breaker,
-  { window: kind, trips: [trip] }: BreakerRules,
-): Pick<Lane, 'stairs' | 'counts' | 'limit'> {
+export function countsOfBreaker({ calls, moves }: Breaker, { window: kind, trips: [trip] }: BreakerRules): LaneCount {
   if (!trip) return { stairs: [] };
   const stairs: Lane['stairs'] = [{ atMs: 0, count: 0 }];
   let [window, state] = [emptyWindow(kind), 'closed'];

@@ -26,7 +26,6 @@ export function callers(id: string, name: string): LaneOf {
       const tone = wastedMs.length > 0 ? 'harm' : 'waits';
       return { askedMs: calls[0]!.atMs, fromMs, toMs, wastedMs, waits: { tone, says: 'waits' } };
     });
-    all.sort((a, b) => (a.fromMs === b.fromMs ? 0 : a.fromMs - b.fromMs));
     return { id, name, ...turns(all, 'is served'), counts: 'refused calls' };
   };
 }
@@ -41,8 +40,9 @@ export interface CallerTurn {
   waits: Pick<Span, 'tone' | 'says'>;
 }
 
-/** A thin row for each caller, with its wait, its turn, and a tick for each wasted request. */
-export function turns(all: readonly CallerTurn[], says: string): Pick<LaneRead, 'rows' | 'spans' | 'marks'> {
+/** A thin row for each caller in the order of their turns, with its wait, its turn, and a tick for each wasted request. */
+export function turns(unsorted: readonly CallerTurn[], says: string): Pick<LaneRead, 'rows' | 'spans' | 'marks'> {
+  const all = unsorted.toSorted((a, b) => (a.fromMs === b.fromMs ? 0 : a.fromMs - b.fromMs));
   return {
     rows: all.length,
     spans: all.flatMap(({ askedMs, fromMs, toMs, waits }, row): Span[] => [

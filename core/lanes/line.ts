@@ -22,11 +22,9 @@ export function inLine(who: string): LaneOf {
     if (!lane || !gaveUp) return lane;
     const { spans = [], marks = [] } = lane;
     const { atMs: fromMs } = gaveUp;
-    const left = queueOf(run.trace)
-      .contenders.filter(
-        (contender) =>
-          contender.participant === who && contender.createdMs < fromMs && contender.deletedMs > fromMs + soonMs,
-      )
+    const own = queueOf(run.trace).contenders.filter(({ participant }) => participant === who);
+    const left = own
+      .filter(({ createdMs, deletedMs }) => createdMs < fromMs && deletedMs > fromMs + soonMs)
       .map(({ deletedMs }) => ({ fromMs, toMs: deletedMs }));
     const label = `${run.nameOf(who)}’s place, empty`;
     return {
@@ -58,7 +56,6 @@ export function waitingLine(id: string, name: string): LaneOf {
       const waits = { tone: 'waits', says: 'waits for the lock' } as const;
       return [{ askedMs: asked.atMs, fromMs, toMs, wastedMs: wasted.map(({ atMs }) => atMs), waits }];
     });
-    all.sort((a, b) => (a.fromMs === b.fromMs ? 0 : a.fromMs - b.fromMs));
     return { id, name, ...turns(all, 'holds the lock'), counts: 'wasted looks' };
   };
 }

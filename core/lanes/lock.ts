@@ -13,19 +13,19 @@ import { sessionRecordsOf, sessionsOf } from '../facts/sessions.ts';
 export function lock(name: string): LaneOf {
   return (run) => {
     const holdings = holdingsOf(run.trace, run.endMs);
-    const { during } = fencingNumbersOf(run.trace);
-    const spans = owned(
-      run,
-      holdings,
-      (holding) => {
-        const whose = `${run.nameOf(holding.participant)}’s`;
-        return { label: whose, says: whose, number: during(holding) };
-      },
-      'nobody’s',
-      (owner) => ({ label: `${owner}’s, who is dead`, short: `${owner}’s`, says: `still ${owner}’s` }),
-    );
+    const spans = lockSpans(run, holdings, fencingNumbersOf(run.trace).during);
     return { id: 'lock', name, spans, wedges: silencesOf(run, holdings) };
   };
+}
+
+/** @param tokenOf the fencing number to show on a holding. */
+export function lockSpans(run: RunView, holdings: Holding[], tokenOf?: (of: Holding) => number | undefined): Span[] {
+  const held = (holding: Holding) => {
+    const whose = `${run.nameOf(holding.participant)}’s`;
+    return { label: whose, says: whose, number: tokenOf?.(holding) };
+  };
+  const left = (owner: string) => ({ label: `${owner}’s, who is dead`, short: `${owner}’s`, says: `still ${owner}’s` });
+  return owned(run, holdings, held, 'nobody’s', left);
 }
 
 /**

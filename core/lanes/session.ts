@@ -40,14 +40,9 @@ export function connection(who: string, lane?: Pick<Lane, 'id' | 'name'>): LaneO
 export function entry(who: string, name: string, id = 'entry'): LaneOf {
   return (run) => {
     const listings = listingsOf(run.trace).filter(({ participant }) => participant === who);
-    const left = { label: 'left by the dead process', short: 'old', says: 'left over' };
-    const spans = owned(
-      run,
-      listings,
-      () => ({ label: run.nameOf(who), says: 'on the list' }),
-      'missing',
-      () => left,
-    );
+    const listed = () => ({ label: run.nameOf(who), says: 'on the list' });
+    const left = () => ({ label: 'left by the dead process', short: 'old', says: 'left over' });
+    const spans = owned(run, listings, listed, 'missing', left);
     const believed = (registration(who)(run)?.spans ?? []).filter(({ look }) => look === 'bar');
     return {
       id,
@@ -87,11 +82,8 @@ const down = { look: 'silent', tone: 'done', label: 'down', says: 'down' } as co
 
 /** Whether the network is up between a client and ZooKeeper. */
 export function network(who: string): LaneOf {
-  return (run) => {
-    return {
-      id: 'network',
-      name: 'The network',
-      spans: during([up], faultIntervals(run.trace, 'partition', who), down),
-    };
+  return ({ trace }) => {
+    const outages = faultIntervals(trace, 'partition', who);
+    return { id: 'network', name: 'The network', spans: during([up], outages, down) };
   };
 }

@@ -5,7 +5,7 @@ import { fencingNumbersOf } from './lock.ts';
 import type { Arrow, Span } from '../frame/figure/figure.ts';
 import { arrowsOf } from './messages.ts';
 import type { LaneOf, RunView } from '../frame/figure/run.ts';
-import { ground, inTurn, type LookChange } from '../frame/figure/spans.ts';
+import { ground, inTurn, type LookChange, blank } from '../frame/figure/spans.ts';
 
 /**
  * The content of the resource behind a lock, and the writes that it received. Late writes and lost updates are harm.
@@ -44,13 +44,7 @@ export function stored(id: string, name: string, what: string): LaneOf {
 function refusalsOf(arrows: readonly Arrow[]): Span[] {
   return arrows
     .filter(({ refused }) => refused)
-    .map(({ arrivedMs, label = '' }) => ({
-      fromMs: arrivedMs!,
-      toMs: Infinity,
-      look: 'none',
-      tone: 'done',
-      says: label,
-    }));
+    .map(({ arrivedMs, label = '' }) => ({ fromMs: arrivedMs!, toMs: Infinity, ...blank, says: label }));
 }
 
 /** A write, with the number that it carries. @param newest the greatest number so far. */

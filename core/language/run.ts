@@ -32,7 +32,6 @@ export interface TextRun extends JudgedScript {
   scenario?: Scenario;
 }
 
-/** A fault with its time. */
 interface TimedFault {
   scheduled: ScheduledFault;
   fromMs: number;
@@ -48,57 +47,6 @@ export function runScript(
     'atMs' in scheduled.when ? [{ scheduled, fromMs: scheduled.when.atMs }] : [],
   );
   let waiting = script.faults.filter(({ when }) => 'after' in when);
-  let run = runOf(script, setup, injected, simulate, seed);
-  while (waiting.length > 0) {
-    const due = waiting.flatMap((scheduled) => {
-      const first = 'after' in scheduled.when ? timesOf(scheduled.when.after, run, setup)[0] : undefined;
-      if (!first) return [];
-      const atMs = first.fromMs + ('byMs' in scheduled.when ? scheduled.when.byMs : 0);
-      return [{ scheduled, fromMs: scheduled.fault.type === 'hang' ? workingFrom(atMs, scheduled, run) : atMs }];
-    });
-    // What comes first may keep the others from happening. Until then the run is the same as without it.
-    const [next] = due.sort((a, b) => a.fromMs - b.fromMs);
-    if (!next) break;
-    injected.push(next);
-    waiting = waiting.filter((fault) => fault !== next.scheduled);
-    run = runOf(script, setup, injected, simulate, seed);
-  }
-  const judged = script.expects.map((expectation) => ({
-    line: expectation.line,
-    text: expectation.text,
-    ...judge(expectation, run, setup),
-  }));
-  const scenario = scenarioOf(script, setup, injected);
-  return {
-    script,
-    diagnostics: [],
-    setup,
-    scenario,
-    run,
-    judged,
-    idle: waiting,
-    ...(draws && { figure: drawn(script, setup, run, injected) }),
-  };
-}
-
-/** Work can only hang once it has begun, and that is a moment after the lock was granted. */
-function workingFrom(atMs: number, { fault: strike }: ScheduledFault, run: RunView): number {
-  return Math.max(atMs, atWork(run, strike.targets[0]!).find(({ toMs }) => toMs > atMs)?.fromMs ?? 0);
-}
-
-/** @returns what a trace of this text is read with. */
-export function runIn(trace: Trace, { actors, names }: Setup): RunView {
-  return viewOf(trace, wordsOf(actors), namingOf(names));
-}
-
-function runOf(
-  script: Script,
-  setup: Setup,
-  injected: readonly TimedFault[],
-  simulate: Simulate,
-  seed: number,
-): RunView {
-  const scenario = scenarioOf(script, setup, injected);
   const header: TraceHeader = {
     schema: 'zootrope-trace',
     version: traceVersion,
@@ -109,15 +57,44 @@ function runOf(
     world: 'sim',
     vantage: 'omniscient',
   };
-  return runIn(simulate({ header, scenario }), setup);
+  const runSoFar = () => runIn(simulate({ header, scenario: scenarioOf(script, setup, injected) }), setup);
+  let run = runSoFar();
+  while (waiting.length > 0) {
+    const due = waiting.flatMap((scheduled) => {
+      const first = 'after' in scheduled.when ? timesOf(scheduled.when.after, run, setup)[0] : undefined;
+      if (!first) return [];
+      const atMs = first.fromMs + ('byMs' in scheduled.when ? scheduled.when.byMs : 0);
+      return [{ scheduled, fromMs: scheduled.fault.type === 'hang' ? workingFrom(atMs, scheduled, run) : atMs }];
+    });
+    // The earliest fault may prevent the others. Up to its time, the run is the same with or without it.
+    const [next] = due.sort((a, b) => a.fromMs - b.fromMs);
+    if (!next) break;
+    injected.push(next);
+    waiting = waiting.filter((fault) => fault !== next.scheduled);
+    run = runSoFar();
+  }
+  const judged = script.expects.map(({ line, text, claim }) => ({ line, text, ...judge({ claim }, run, setup) }));
+  const scenario = scenarioOf(script, setup, injected);
+  const figure = draws ? drawFigure(script, setup, run, injected) : undefined;
+  return { script, diagnostics: [], setup, scenario, run, judged, idle: waiting, figure };
+}
+
+/** Work can only hang once it has begun, and that is a moment after the lock was granted. */
+function workingFrom(atMs: number, { fault }: ScheduledFault, run: RunView): number {
+  return Math.max(atMs, atWork(run, fault.targets[0]!).find(({ toMs }) => toMs > atMs)?.fromMs ?? 0);
+}
+
+/** @returns a trace of this text, with the names and state descriptions that verdicts and figures need. */
+export function runIn(trace: Trace, { actors, names }: Setup): RunView {
+  return viewOf(trace, wordsOf(actors), namingOf(names));
 }
 
 function scenarioOf({ settings, expects }: Script, setup: Setup, injected: readonly TimedFault[]): Scenario {
   const { latencyMs = 10, servers = 1, showMs } = settings;
-  const done = injected.map(({ scheduled: { fault: strike }, fromMs }) => {
-    const hangs = strike.type === 'hang' ? strike.targets : [];
+  const done = injected.map(({ scheduled: { fault }, fromMs }) => {
+    const hangs = fault.type === 'hang' ? fault.targets : [];
     const cues = hangs.map((who) => ({ atMs: fromMs + 0.001, to: `${who}/caller`, event: { type: 'hang' } }));
-    return { cues, ...(setup.inject?.(strike, fromMs) ?? { faults: faultsOf(strike, fromMs, servers) }) };
+    return { cues, ...(setup.inject?.(fault, fromMs) ?? { faults: faultsOf(fault, fromMs, servers) }) };
   });
   const lastMs = Math.max(0, ...injected.map(({ scheduled, fromMs }) => fromMs + (scheduled.fault.forMs ?? 0)));
   const endMs =
@@ -133,17 +110,13 @@ function scenarioOf({ settings, expects }: Script, setup: Setup, injected: reado
   });
 }
 
-/** Sessions end up to two ticks late, and then there is news to be heard. */
+/** Sessions end up to two ticks late, and clients need time to learn of it. */
 const expiryMs = 5000;
 
-/** The time axis ends a little after the last change that it shows, or the last fault: that nothing comes of one is worth seeing. */
-function drawn({ settings }: Script, setup: Setup, run: RunView, injected: readonly TimedFault[]): Figure {
-  const whole = figureOf(run.trace, {
-    lanes: setup.lanes,
-    bands: setup.bands,
-    words: run.words,
-    naming: namingOf(setup.names),
-  });
+/** The time axis ends a little after the last change that it shows, or the last fault, even one that has no effect. */
+function drawFigure({ settings }: Script, setup: Setup, run: RunView, injected: readonly TimedFault[]): Figure {
+  const spec = { lanes: setup.lanes, bands: setup.bands, words: run.words, naming: namingOf(setup.names) };
+  const whole = figureOf(run.trace, spec);
   const edges = whole.lanes.flatMap(({ spans, marks }) => [
     ...spans.flatMap(({ look, fromMs, toMs }) => (look === 'none' ? [] : [fromMs, toMs])),
     ...marks.map(({ atMs }) => atMs),
@@ -156,13 +129,7 @@ function drawn({ settings }: Script, setup: Setup, run: RunView, injected: reado
     mayBeStuck &&
     whole.lanes.some(({ spans }) => spans.some(({ tone, toMs }) => tone === 'waits' && toMs >= whole.endMs));
   const endMs = settings.showMs ?? roundedUp(Math.max(lastMs * 1.08, isStuck ? Math.max(0, ...faults) + stuckMs : 0));
-  return figureOf(run.trace, {
-    lanes: setup.lanes,
-    bands: setup.bands,
-    words: run.words,
-    naming: namingOf(setup.names),
-    endMs,
-  });
+  return figureOf(run.trace, { ...spec, endMs });
 }
 
 /** Long enough to see that a wait outlasts any usual timeout. */

@@ -36,10 +36,10 @@ type FaultsInText = Pick<Broken, 'text' | 'harm' | 'lines'>;
  * @returns undefined for a text that has errors or is already broken.
  */
 export function* breaking(text: string, known: readonly string[] = []): Generator<Broken, Broken | undefined> {
-  const played = run(text, { draws: false });
-  if (!played.run || failureIn(played.script, played.run, played.setup!) !== undefined) return undefined;
-  const subject = excludingHarms(known, subjectOf(played));
-  const steps = search(subject, { allows: isExpressible(played.setup!), records: 1_000_000 });
+  const original = run(text, { draws: false });
+  if (!original.run || failureIn(original.script, original.run, original.setup!) !== undefined) return undefined;
+  const subject = excludingHarms(known, subjectOf(original));
+  const steps = search(subject, { allows: isExpressible(original.setup!), records: 1_000_000 });
   let best: Counterexample | undefined;
   let inText: FaultsInText | undefined;
   for (;;) {
@@ -73,11 +73,8 @@ function subjectOf({ script, scenario, setup, run }: TextRun): RunWithDecisions 
     });
     const trace = simulate({ header: run!.trace.header, scenario: applyDecisions(scenario!, faults) });
     const why = failureIn(script, runIn(trace, setup!), setup!);
-    return {
-      verdict: why === undefined ? 'holds' : 'broken',
-      ...(why !== undefined && { why }),
-      records: trace.records,
-    };
+    const { records } = trace;
+    return why === undefined ? { verdict: 'holds', records } : { verdict: 'broken', why, records };
   };
 }
 

@@ -6,7 +6,6 @@ import { whoIs } from '../../text/names.ts';
 
 export interface Divergence {
   atMs: number;
-  /** Describes the difference in a sentence. */
   sentence: string;
 }
 
@@ -26,7 +25,7 @@ export function divergenceOf(here: Comparable, there: Comparable): Divergence | 
 }
 
 function momentDivergence(here: readonly Moment[], there: readonly Moment[]): Divergence | undefined {
-  const pair = firstMismatch(here, there, sameMoment);
+  const pair = firstMismatch(here, there, (a, b) => a.atMs === b.atMs && a.caption === b.caption);
   if (!pair) return undefined;
   const [ours, theirs] = pair;
   const [hereMs, thereMs] = [ours?.atMs ?? Infinity, theirs?.atMs ?? Infinity];
@@ -34,10 +33,6 @@ function momentDivergence(here: readonly Moment[], there: readonly Moment[]): Di
   if (hereMs === thereMs) return { atMs, sentence: `Here: “${ours?.caption}” There: “${theirs?.caption}”` };
   const sentence = hereMs < thereMs ? `Here: “${ours?.caption}” Not there.` : `There: “${theirs?.caption}” Not here.`;
   return { atMs, sentence };
-}
-
-function sameMoment(a: Moment, b: Moment): boolean {
-  return a.atMs === b.atMs && a.caption === b.caption;
 }
 
 /** Ignores background messages such as heartbeats, which aren't drawn. */

@@ -9,10 +9,8 @@ export interface Axis {
   startedAtMs?: number;
 }
 
-export function axisOf(figure: Figure, left: number, right: number, besideMs = 0): Axis {
-  const { startMs = 0, endMs, startedAtMs } = figure;
-  const ends = { fromMs: startMs, toMs: Math.max(endMs, besideMs, startMs + 1), left, right };
-  return startedAtMs === undefined ? ends : { ...ends, startedAtMs };
+export function axisOf({ startMs = 0, endMs, startedAtMs }: Figure, left: number, right: number, besideMs = 0): Axis {
+  return { fromMs: startMs, toMs: Math.max(endMs, besideMs, startMs + 1), left, right, startedAtMs };
 }
 
 export function xOf({ fromMs, toMs, left, right }: Axis, atMs: number): number {
@@ -20,16 +18,15 @@ export function xOf({ fromMs, toMs, left, right }: Axis, atMs: number): number {
   return left + Math.min(1, Math.max(0, part)) * (right - left);
 }
 
-const steps = [1, 2, 5].flatMap((digit) => [1, 10, 100, 1000, 10_000].map((power) => digit * power));
-const secondSteps = [
-  15_000, 30_000, 60_000, 120_000, 300_000, 600_000, 1_800_000, 3_600_000, 10_800_000, 43_200_000, 86_400_000,
+const stepsMs = [
+  1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 15_000, 30_000, 60_000, 120_000, 300_000, 600_000,
+  1_800_000, 3_600_000, 10_800_000, 43_200_000, 86_400_000,
 ];
-const allSteps = [...steps.filter((step) => step <= 10_000), ...secondSteps].sort((a, b) => a - b);
 
 /** @returns instants for the axis, as close together as `gap` pixels allow. */
 export function ticksOf({ fromMs, toMs, left, right, startedAtMs = 0 }: Axis, gap: number): number[] {
   const leastMs = ((toMs - fromMs) * gap) / Math.max(1, right - left);
-  const stepMs = allSteps.find((step) => step >= leastMs) ?? toMs - fromMs;
+  const stepMs = stepsMs.find((step) => step >= leastMs) ?? toMs - fromMs;
   const first = Math.ceil((startedAtMs + fromMs) / stepMs);
   const count = Math.floor((startedAtMs + toMs) / stepMs) - first + 1;
   return Array.from({ length: count }, (_, i) => (first + i) * stepMs - startedAtMs);

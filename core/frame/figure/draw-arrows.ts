@@ -10,7 +10,7 @@ import {
   type Sheet,
   type TextAnchor,
 } from './sheet.ts';
-import type { Arrow, Figure } from './figure.ts';
+import type { Arrow } from './figure.ts';
 import { smallest, thinPart, type LanePosition } from './plan.ts';
 import type { Box } from './shape.ts';
 
@@ -24,7 +24,7 @@ interface Line {
 }
 
 /** Messages and writes: from one lane down or up to another. @returns the lines, for `nameArrows`. */
-export function drawArrows(sheet: Sheet, { arrows }: Figure): Line[] {
+export function drawArrows(sheet: Sheet, arrows: readonly Arrow[]): Line[] {
   const lines = arrows.flatMap((arrow) => lineOf(sheet, arrow));
   for (const line of lines) {
     drawArrow(sheet, line);
@@ -69,12 +69,11 @@ function drawArrow(sheet: Sheet, { arrow: { tone, refused, arrivedMs }, from, to
   const tip = (isHarm ? 7 : 5) * (sheet.room.isCard ? 0.7 : 1);
   const look = `line ${tone}${isHarm ? ' thick' : ''}`;
   if (arrivedMs === null) cross(sheet, look, to, 4);
-  if (!hasArrived || refused) line(sheet, look, from, to);
-  if (hasArrived && refused) {
-    const [at, y] = to;
-    line(sheet, 'line ink thick', [at - 2 * tip, y], [at + 2 * tip, y]);
+  if (!hasArrived || refused) {
+    line(sheet, look, from, to);
+    if (hasArrived) line(sheet, 'line ink thick', [to[0] - 2 * tip, to[1]], [to[0] + 2 * tip, to[1]]);
+    return;
   }
-  if (!hasArrived || refused) return;
   const [across, along] = [to[0] - from[0], to[1] - from[1]];
   const length = Math.sqrt(across * across + along * along) || 1;
   const [ahead, down] = [(across / length) * tip, (along / length) * tip];
@@ -143,12 +142,6 @@ function writeOnTarget(sheet: Sheet, arrow: Arrow, at: number): boolean {
   );
   if (!on || isHatched) return false;
   const spot: TextAnchor = [on.x + on.width - 8, on.y + on.height / 2 + 5, 'end'];
-  return (
-    write(sheet, [arrow.label, arrow.short], [spot], {
-      size: sheet.plan.isWide ? 14 : smallest,
-      look: 'strong ink',
-      within: on,
-      isOnBar: true,
-    }) !== undefined
-  );
+  const style = { size: sheet.plan.isWide ? 14 : smallest, look: 'strong ink', within: on, isOnBar: true };
+  return write(sheet, [arrow.label, arrow.short], [spot], style) !== undefined;
 }

@@ -8,9 +8,8 @@ export function drawBands(sheet: Sheet, { bands, endMs }: Figure): void {
   for (const band of bands) {
     const box = bandBox(sheet, band);
     if (!box) continue;
-    const harmful =
-      band.harmsFromMs === undefined ? box.x + box.width : x(sheet, Math.min(band.harmsFromMs, sheet.nowMs));
     const right = box.x + box.width;
+    const harmful = band.harmsFromMs === undefined ? right : x(sheet, Math.min(band.harmsFromMs, sheet.nowMs));
     const { tone = 'waits' } = band;
     if (harmful > box.x) rect(sheet, `band ${tone}`, { ...box, width: harmful - box.x });
     if (right > harmful) rect(sheet, 'band harm', { ...box, x: harmful, width: right - harmful });
@@ -45,11 +44,8 @@ export function nameBands(sheet: Sheet, { bands, endMs }: Figure): void {
     if (bands.some(({ toMs }) => toMs === band.fromMs)) beside.shift();
     const { left, right } = sheet.plan.axis;
     const around = { ...box, x: left, width: right - left };
-    if (
-      write(sheet, texts, inside, { ...wording, within: box }) ??
-      write(sheet, texts, beside, { ...wording, within: around })
-    )
-      continue;
+    if (write(sheet, texts, inside, { ...wording, within: box })) continue;
+    if (write(sheet, texts, beside, { ...wording, within: around })) continue;
     // A bare duration only makes sense inside the band.
     if (!lasts) write(sheet, [length], inside, { ...wording, within: box });
   }

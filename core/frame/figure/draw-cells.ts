@@ -11,14 +11,12 @@ export function drawCells(sheet: Sheet, { lane, y, height }: LanePosition): void
   const row = columns * pitch;
   // Rounded to a tenth of a pixel, so that a cell’s path is the same text at any position and compresses well.
   const paths = new Map<string, string>();
-  for (const [look, from, to] of stretchesOf(lane.cells, sheet.nowMs, columns)) {
+  for (const [look, from, to] of runsOf(lane.cells, sheet.nowMs, columns)) {
     const part = look === 'pale harm' ? 0.7 : 0.85;
     const side = px(pitch * part);
     const inset = (pitch - side) / 2;
-    const [atX, atY] = [
-      px(left + (from % columns) * pitch + inset),
-      px(y + Math.floor(from / columns) * pitch + inset),
-    ];
+    const atX = px(left + (from % columns) * pitch + inset);
+    const atY = px(y + Math.floor(from / columns) * pitch + inset);
     const cell = `h${side}v${side}h-${side}z`;
     const next = `m${pitch} 0${cell}`;
     paths.set(look, `${paths.get(look) ?? ''}M${atX} ${atY}${cell}${next.repeat(to - from - 1)}`);
@@ -35,11 +33,7 @@ function gridIn(width: number, height: number, count: number): { pitch: number; 
 }
 
 /** Runs of adjacent cells that look alike, as half-open ranges. */
-function* stretchesOf(
-  cells: Cells,
-  nowMs: number,
-  columns: number,
-): Generator<[look: string, from: number, to: number]> {
+function* runsOf(cells: Cells, nowMs: number, columns: number): Generator<[look: string, from: number, to: number]> {
   const looks = cellsAt(cells, nowMs);
   const lookOf = (at: number) => ({ '+': 'fill holds', '-': 'pale harm' })[looks[at] ?? ''] ?? 'band done';
   for (let from = 0, to = 1; from < cells.count; from = to++) {

@@ -97,17 +97,12 @@ export function drawMarks(sheet: Sheet, { lane, y, height }: LanePosition): void
     const half = Math.max(reach, 1);
     const at = Math.min(Math.max(x(sheet, atMs), half), sheet.room.width - half);
     const ink = tone === 'done' ? 'ink' : tone;
-    if (look === 'dot')
-      rect(
-        sheet,
-        `fill halo ${tone}`,
-        { x: at - reach, y: middle - reach, width: 2 * reach, height: 2 * reach },
-        reach,
-      );
+    const box = { x: at - reach, y: middle - reach, width: 2 * reach, height: 2 * reach };
+    if (look === 'dot') rect(sheet, `fill halo ${tone}`, box, reach);
     else if (look === 'tick') rect(sheet, `fill ${tone}`, { x: at - 1, y, width: 2, height });
     else if (look === 'stop')
       rect(sheet, `fill ${ink}`, { x: at - reach / 4, y: middle - 1.5 * reach, width: reach / 2, height: 3 * reach });
     else cross(sheet, `line ${ink}${reach > 5 ? ' thick' : ''}`, [at, middle], reach);
-    sheet.taken.push({ x: at - reach, y: middle - reach, width: 2 * reach, height: 2 * reach });
+    sheet.taken.push(box);
   }
 }

@@ -23,11 +23,7 @@ export function drawHead(sheet: Sheet, place: LanePosition): void {
   const at: TextAnchor[] = [[isWide ? 0 : axis.left, base]];
   // Stairs start low, so if there is no room above them, the name goes over their first steps.
   if (!isWide && height === 0) at.push([axis.left, base + nameSize + 4]);
-  const name = write(sheet, [lane.name], at, {
-    size: nameSize,
-    look: 'strong halo ink',
-    isName: true,
-  });
+  const name = write(sheet, [lane.name], at, { size: nameSize, look: 'strong halo ink', isName: true });
   if (!status || !name) return;
   // The final status goes above the lane's end. Next to the name, it would read as the initial one.
   const after: TextAnchor =
@@ -38,10 +34,8 @@ export function drawHead(sheet: Sheet, place: LanePosition): void {
   write(sheet, [status.says], spots, { size: 14, look: `halo ${status.tone}` });
 }
 
-function statusAt(
-  { spans, marks, counts, stairs, rows, cells }: Lane,
-  nowMs: number,
-): { says: string; tone: string } | undefined {
+function statusAt(lane: Lane, nowMs: number): { says: string; tone: string } | undefined {
+  const { spans, marks, counts, stairs, rows, cells } = lane;
   if (counts && cells) {
     const count = cellsAt(cells, nowMs).replaceAll('+', '').length;
     return { says: counted(count, counts), tone: count > 0 ? 'harm' : 'done' };

@@ -1,6 +1,6 @@
 import { drawCells } from './draw-cells.ts';
 import { drawNumber, line, type Point, rect, type Sheet, type TextAnchor, write, x } from './sheet.ts';
-import type { Lane, Span } from './figure.ts';
+import type { Span } from './figure.ts';
 import { type LanePosition, smallest, thinPart } from './plan.ts';
 import { type Box, px, textWidth, touch } from './shape.ts';
 
@@ -91,13 +91,9 @@ function drawStack(sheet: Sheet, { lane, y, height }: LanePosition): void {
   for (const { atMs, tone, row: index = 0 } of lane.marks)
     if (atMs <= sheet.nowMs) add(`fill ${tone}`, index, x(sheet, atMs), x(sheet, atMs) + 1.5);
   for (const [look, d] of paths) sheet.shapes.push({ is: 'path', look, d });
-  sheet.bars.push(stackBox(sheet, lane, y, height));
-}
-
-function stackBox(sheet: Sheet, { spans }: Lane, y: number, height: number): Box {
-  const left = x(sheet, Math.min(...spans.map(({ fromMs }) => fromMs)));
-  const right = x(sheet, Math.min(sheet.nowMs, Math.max(...spans.map(({ toMs }) => toMs))));
-  return { x: left, y, width: Math.max(0, right - left), height };
+  const left = x(sheet, Math.min(...lane.spans.map(({ fromMs }) => fromMs)));
+  const right = x(sheet, Math.min(sheet.nowMs, Math.max(...lane.spans.map(({ toMs }) => toMs))));
+  sheet.bars.push({ x: left, y, width: Math.max(0, right - left), height });
 }
 
 /** Notes go above the lane. If the opening note doesn't fit, the closing one is left out too. */
@@ -112,11 +108,8 @@ function drawNotes(sheet: Sheet, { lane, y }: LanePosition, size: number): void 
     ];
     const nextMs = Math.min(...next.filter((ms) => ms > atMs));
     const isRoomy = short === undefined || at + 5 + textWidth(text, size, true) + size < x(sheet, nextMs);
-    const box = write(sheet, [isRoomy ? text : short], [[at + 5, y - 5]], {
-      size,
-      look: 'strong halo ink',
-      isName: true,
-    });
+    const style = { size, look: 'strong halo ink', isName: true };
+    const box = write(sheet, [isRoomy ? text : short], [[at + 5, y - 5]], style);
     if (!box) return;
     // Leave a gap, so that the next label doesn't read as part of this one.
     sheet.taken.push({ ...box, width: box.width + size / 2 });
@@ -143,12 +136,8 @@ export function nameSpans(sheet: Sheet, place: LanePosition): void {
       const isMarked = place.lane.marks.some(({ atMs }) => Math.abs(x(sheet, atMs) - box.x) < 8);
       const first = isMarked ? [box.x + 14, box.x + 8] : [box.x + 8];
       const spots = [...first, ...crossing.sort((a, b) => a - b)].map((at) => [at, base] as const);
-      const text = write(sheet, [span.label, span.short], spots, {
-        size,
-        look: `${span.look === 'ghost' ? 'halo onhatch ' : ''}${tone}`,
-        within: on,
-        isOnBar: true,
-      });
+      const look = `${span.look === 'ghost' ? 'halo onhatch ' : ''}${tone}`;
+      const text = write(sheet, [span.label, span.short], spots, { size, look, within: on, isOnBar: true });
       const after = text ? text.x + text.width + 16 : box.x + 14;
       if (span.number !== undefined) drawNumber(sheet, span.number, [[after, box.y + box.height / 2]], [], box);
     } else nameAbove(sheet, span, [box.x, place.y - 6], size);

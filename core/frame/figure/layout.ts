@@ -16,23 +16,17 @@ import { line, placeText, textBox, x, type Sheet } from './sheet.ts';
  * scaled: bars and gaps shrink, type stays legible, and labels that don't fit are left out.
  */
 export function shapesOf(figure: Figure, room: Room): Shape[] {
-  const fullPlan = planOf(figure, room);
-  const nowMs = Math.min(room.nowMs ?? figure.endMs, fullPlan.axis.toMs);
-  const plan = {
-    ...fullPlan,
-    places: fullPlan.places.map((place) => ({ ...place, lane: hideAnswer(place.lane, room) })),
-  };
-  const sheet: Sheet = { plan, room, nowMs, shapes: [], bars: [], lines: [], taken: [] };
-  const { places } = plan;
+  const plan = planOf(figure, room);
+  const nowMs = Math.min(room.nowMs ?? figure.endMs, plan.axis.toMs);
+  const places = plan.places.map((place) => ({ ...place, lane: hideAnswer(place.lane, room) }));
+  const sheet: Sheet = { plan: { ...plan, places }, room, nowMs, shapes: [], bars: [], lines: [], taken: [] };
   drawNew(sheet);
   drawAxis(sheet);
   drawBands(sheet, figure);
   for (const place of places) drawSpans(sheet, place);
   for (const place of places) for (const draw of [drawWedges, drawStairs, drawMarks]) draw(sheet, place);
-  const arrows = drawArrows(sheet, {
-    ...figure,
-    arrows: figure.arrows.filter((arrow) => !isHiddenByQuestion(arrow, room)),
-  });
+  const shown = figure.arrows.filter((arrow) => !isHiddenByQuestion(arrow, room));
+  const arrows = drawArrows(sheet, shown);
   drawAhead(sheet);
   if (!room.isCard) {
     drawNow(sheet);

@@ -13,7 +13,7 @@ export interface StyleRule {
   sets: Readonly<Record<string, string | Ink>>;
 }
 
-const ink = (name: string, share?: number): Ink => ({ ink: name, ...(share !== undefined && { share }) });
+const ink = (name: string, share?: number): Ink => ({ ink: name, share });
 const tone = (word: string, area = word, letters = `${area}-ink`): StyleRule => {
   return { word, sets: { '--c': ink(area), '--i': ink(letters) } };
 };

@@ -78,7 +78,7 @@ export function planOf(figure: Figure, room: Room): FigureGeometry {
   const hasPill = showsNow || (room.grips ?? []).some(({ label }) => label !== undefined);
   const bottom = height - (isCard ? 1 : 22);
   const nameRoom = isWide || isCard ? 0 : nameSize + 6;
-  const grids = gridPlaces(figure.lanes, { height: bottom, nameRoom, isCard });
+  const grids = gridPlaces(figure.lanes, bottom, nameRoom, isCard);
   const timed = figure.lanes.filter(({ cells }) => !cells);
   const top = (grids.at(-1)?.bottom ?? 0) + (isCard ? 1 : hasPill ? 34 : 4);
   const sizes = countSizes(timed, bottom - top, isCard ? 5 : isWide ? 11 : 7);
@@ -94,10 +94,7 @@ export function planOf(figure: Figure, room: Room): FigureGeometry {
 }
 
 /** Cells have no time axis, so they go above the lanes that do, and get two thirds of the height. */
-function gridPlaces(
-  lanes: readonly Lane[],
-  { height, nameRoom, isCard }: { height: number; nameRoom: number; isCard: boolean },
-): (LanePosition & { bottom: number })[] {
+function gridPlaces(lanes: readonly Lane[], height: number, nameRoom: number, isCard: boolean) {
   const grids = lanes.filter(({ cells }) => cells);
   const each = (height * (isCard ? 0.75 : 0.66)) / Math.max(1, grids.length);
   return grids.map((lane, i) => {

@@ -33,13 +33,8 @@ export function area(sheet: Sheet, look: string, ...points: readonly Point[]): v
 }
 
 /** Places a text unconditionally, whatever else is there. */
-export function placeText(
-  sheet: Sheet,
-  look: string,
-  text: string,
-  size: number,
-  [x, y, anchor = 'start']: TextAnchor,
-): void {
+export function placeText(sheet: Sheet, look: string, text: string, size: number, spot: TextAnchor): void {
+  const [x, y, anchor = 'start'] = spot;
   sheet.shapes.push({ is: 'text', look, x: px(x), y: px(y), size, text, anchor });
 }
 
@@ -114,14 +109,8 @@ export function lanePosition(sheet: Sheet, id: string): LanePosition | undefined
 
 const chip = { width: 20, height: 19, size: 13 };
 
-/** A fencing number, on a chip that looks the same on the lock and in flight. @returns whether there was room for it. */
-export function drawNumber(
-  sheet: Sheet,
-  number: number,
-  centres: readonly (readonly [number, number])[],
-  besides: readonly Box[],
-  on?: Box,
-): boolean {
+/** A fencing number, on a chip that looks the same on the lock and in flight. It goes at the first centre with room. */
+export function drawNumber(sheet: Sheet, number: number, centres: readonly Point[], besides: Box[], on?: Box): void {
   for (const [at, y] of centres) {
     const box = { x: at - chip.width / 2, y: y - chip.height / 2, width: chip.width, height: chip.height };
     const isFree = ![...sheet.taken, ...sheet.lines].some((other) => !besides.includes(other) && touch(box, other));
@@ -131,7 +120,6 @@ export function drawNumber(
     rect(sheet, 'fill ink', box, 5);
     placeText(sheet, 'strong onpill', String(number), chip.size, [at, y + 4.7, 'middle']);
     sheet.taken.push(box);
-    return true;
+    return;
   }
-  return false;
 }

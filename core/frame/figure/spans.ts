@@ -62,8 +62,6 @@ export function laneUntil(lane: Lane, endMs: number): Lane {
     marks: lane.marks.filter(({ atMs }) => atMs <= endMs),
     wedges: lane.wedges.filter(({ fromMs }) => fromMs < endMs),
     stairs: lane.stairs.filter(({ atMs }) => atMs <= endMs),
-    ...(lane.cells && {
-      cells: { ...lane.cells, answers: lane.cells.answers.filter(({ atMs }) => atMs <= endMs) },
-    }),
+    ...(lane.cells && { cells: { ...lane.cells, answers: lane.cells.answers.filter(({ atMs }) => atMs <= endMs) } }),
   };
 }

@@ -73,12 +73,8 @@ function elementOf(shape: Shape, paint: (is: string, look: string) => Properties
 }
 
 export function element(tagName: string, properties: Properties, ...children: (Element | string)[]): Element {
-  return {
-    type: 'element',
-    tagName,
-    properties,
-    children: children.map((child) => (typeof child === 'string' ? { type: 'text', value: child } : child)),
-  };
+  const nodes = children.map((child) => (typeof child === 'string' ? { type: 'text' as const, value: child } : child));
+  return { type: 'element', tagName, properties, children: nodes };
 }
 
 export function markupOf({ tagName, properties, children }: Element): string {

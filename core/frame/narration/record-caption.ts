@@ -6,46 +6,38 @@ import { spaced, wordsFor, type Words } from '../reading/words.ts';
 import { delayOf, eventWord, leavesOf } from '../views/statechart.ts';
 import { shortName } from '../views/znode-tree.ts';
 
-/** A sentence about a record, with the placeholders `{who}` and `{other}` for names. */
-export interface RecordCaption {
-  caption: string;
-  /** The other actor it mentions; empty if there is none. */
-  other: string;
-}
-
-export function captionRecord(record: TraceRecord, words: Words, owners: ReadonlyMap<string, string>): RecordCaption {
-  const owner = (session: string) => owners.get(session) ?? 'some-client';
+/** @returns a sentence about a record, with the placeholders `{who}` and `{other}` for names. */
+export function captionRecord(record: TraceRecord, words: Words): string {
   switch (record.kind) {
     case 'step':
-      return { caption: stepCaption(record, words), other: '' };
+      return stepCaption(record, words);
     case 'send':
-      return { caption: sendCaption(record), other: participantOf(record.to) };
+      return sendCaption(record);
     case 'arrive':
-      return { caption: '{who} hears from {other}.', other: participantOf(record.from) };
+      return '{who} hears from {other}.';
     case 'lost':
-      return {
-        caption: `The message to {who} is ${record.why === 'loss' ? 'lost' : 'lost with its connection'}.`,
-        other: '',
-      };
+      return `The message to {who} is ${record.why === 'loss' ? 'lost' : 'lost with its connection'}.`;
     case 'znode':
-      return {
-        caption: `{who} ${znodeWords[record.change]} ${shortName(record.path.slice(record.path.lastIndexOf('/') + 1))}.`,
-        other: '',
-      };
+      return `{who} ${znodeWords[record.change]} ${shortName(record.path.slice(record.path.lastIndexOf('/') + 1))}.`;
     case 'session':
-      return { caption: `{who} ${sessionWords[record.change]} {other}.`, other: owner(record.session) };
+      return `{who} ${sessionWords[record.change]} {other}.`;
     case 'watch':
-      return {
-        caption: `{who} ${record.change === 'set' ? 'notes' : 'fires'} a watch of {other}.`,
-        other: owner(record.session),
-      };
+      return `{who} ${record.change === 'set' ? 'notes' : 'fires'} a watch of {other}.`;
     case 'ensemble':
-      return { caption: `{who}: ${spaced(record.change)}.`, other: record.server ?? '' };
+      return `{who}: ${spaced(record.change)}.`;
     case 'fault':
-      return { caption: `${faultWords(record)}.`, other: '' };
+      return `${faultWords(record)}.`;
     case 'end':
-      return { caption: 'The run is over.', other: '' };
+      return 'The run is over.';
   }
+}
+
+/** @returns the `{other}` of a record's caption; empty if there is none. */
+export function otherIn(record: TraceRecord, owners: ReadonlyMap<string, string>): string {
+  if (record.kind === 'send') return participantOf(record.to);
+  if (record.kind === 'arrive') return participantOf(record.from);
+  if (record.kind === 'session' || record.kind === 'watch') return owners.get(record.session) ?? 'some-client';
+  return record.kind === 'ensemble' ? (record.server ?? '') : '';
 }
 
 const znodeWords = { created: 'creates', changed: 'changes', deleted: 'deletes' };

@@ -1,13 +1,13 @@
 import { capitalize } from '../../text/sentence.ts';
 import type { RecordKind, RecordOf, Trace, TraceRecord } from '../../trace/record.ts';
-import { textOf } from '../../trace/fields.ts';
 import { whoIs } from '../../text/names.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
 import { type Words, wordsFor } from '../reading/words.ts';
 import type { Sessions } from '../../facts/sessions.ts';
 import { firedTimer, type Lives } from '../views/statechart-life.ts';
 import { countUntil, createStringTable } from '../reading/timeline.ts';
-import { isNarrated, captionRecord } from './record-caption.ts';
+import { isNarrated, captionRecord, otherIn } from './record-caption.ts';
+import { affectedBy } from '../../facts/faults.ts';
 
 /** The cause of each record, in typed arrays indexed by `seq` to keep it small. */
 export interface CauseIndex {
@@ -48,13 +48,12 @@ export function whyOf({ records }: Trace, words: Words, { owners }: Sessions, li
   const causeOf = causeFinder(lives);
   records.forEach((record, seq) => {
     const cause = causeOf(record);
-    const { caption, other } = captionRecord(record, words, owners);
     why.causes[seq] = cause?.seq ?? -1;
     why.waited[seq] = cause?.waited ? 1 : 0;
     why.atMs[seq] = record.atMs;
     why.who[seq] = intern(participantOf(record.actor));
-    why.caption[seq] = intern(caption);
-    why.other[seq] = intern(other);
+    why.caption[seq] = intern(captionRecord(record, words));
+    why.other[seq] = intern(otherIn(record, owners));
     why.narrated[seq] = isNarrated(record) ? 1 : 0;
   });
   return { ...why, words: strings };
@@ -77,11 +76,6 @@ function findDisturbances(records: Trace['records'], words: Words, owners: Sessi
     if (isHeld) holders.add(who);
     return affected.length > 0 ? [{ seq, affected }] : [];
   });
-}
-
-function affectedBy({ fault }: RecordOf<'fault'>): string[] {
-  const { between } = fault;
-  return Array.isArray(between) ? between.map(String) : [textOf(fault, 'process') ?? ''];
 }
 
 /** A record of a chain, as a point on a participant's lane. */
@@ -139,83 +133,64 @@ function meanwhile(why: CauseIndex, seq: number): CauseLink[] {
   if (why.waited[seq] !== 1) return [];
   const [since, affected] = [why.causes[seq] ?? 0, [why.words[why.other[seq] ?? 0], why.words[why.who[seq] ?? 0]]];
   return why.disturbances
-    .filter(
-      (disturbances) =>
-        disturbances.seq > since &&
-        disturbances.seq < seq &&
-        disturbances.affected.some((name) => affected.includes(name)),
-    )
-    .map((disturbances) => linkOf(why, disturbances.seq, 'meanwhile'));
+    .filter((event) => event.seq > since && event.seq < seq && event.affected.some((name) => affected.includes(name)))
+    .map((event) => linkOf(why, event.seq, 'meanwhile'));
 }
 
 /** The first narrated record on each causal path that leads away from `seq`. */
-function effectsOf({ causes, narrated, ...why }: CauseIndex, seq: number): CauseLink[] {
+function effectsOf(why: CauseIndex, seq: number): CauseLink[] {
   const open = new Set([seq]);
   const effects: CauseLink[] = [];
-  for (let at = seq + 1; at < causes.length; at += 1) {
-    if (!open.has(causes[at] ?? -1)) continue;
-    if (narrated[at] === 1) effects.push(linkOf({ causes, narrated, ...why }, at));
+  for (let at = seq + 1; at < why.causes.length; at += 1) {
+    if (!open.has(why.causes[at] ?? -1)) continue;
+    if (why.narrated[at] === 1) effects.push(linkOf(why, at));
     else open.add(at);
   }
   return effects;
 }
 
-function linkOf(why: CauseIndex, seq: number, by?: CauseLink['by']): CauseLink {
+function linkOf(why: CauseIndex, seq: number, by: CauseLink['by'] = why.waited[seq] ? 'waiting' : 'cause'): CauseLink {
   const word = (places: Int32Array) => why.words[places[seq] ?? 0] ?? '';
   const [who, other] = [word(why.who), word(why.other)];
   const caption = word(why.caption).replace('{who}', whoIs(who)).replace('{other}', whoIs(other));
-  return {
-    seq,
-    who,
-    atMs: why.atMs[seq] ?? 0,
-    by: by ?? (why.waited[seq] === 1 ? 'waiting' : 'cause'),
-    caption: capitalize(caption),
-  };
-}
-
-/** `waited`: only time passed between the cause and its effect. */
-interface Cause {
-  seq: number;
-  waited: boolean;
+  return { seq, who, atMs: why.atMs[seq] ?? 0, by, caption: capitalize(caption) };
 }
 
 /**
  * Returns a function that gives each record's cause, and must be called in trace order. Most causes are in the trace.
  * The rest are inferred from the order of records: which step set a timer, when an expired session was last heard from,
  * and what led to what within one instant on a server (a session expires, its znode is deleted, a watch fires, the
- * watcher is notified).
+ * watcher is notified). `waited` means that only time passed between the cause and its effect.
  */
-function causeFinder(lives: Lives): (record: TraceRecord) => Cause | null {
+function causeFinder(lives: Lives): (record: TraceRecord) => { seq: number; waited: boolean } | null {
   const lastSeen = new Map<string, number>();
   const latest = new Map<string, TraceRecord>();
-  const atSameInstant = <K extends RecordKind>(record: TraceRecord, kind: K): RecordOf<K> | undefined => {
-    const found = latest.get(`${record.actor} ${kind}`);
-    return found?.atMs === record.atMs ? (found as RecordOf<K>) : undefined;
-  };
   return (record) => {
     const since = waitStart(record, lives, lastSeen);
     if (record.kind === 'session') lastSeen.set(record.session, record.seq);
     latest.set(`${record.actor} ${record.kind}`, record);
     if (record.cause === null && since !== undefined) return { seq: since, waited: true };
-    const seq = serverCause(record, atSameInstant)?.seq ?? record.cause;
+    const seq = serverCause(record, latest)?.seq ?? record.cause;
     return seq === null ? null : { seq, waited: false };
   };
 }
 
-type FindAtSameInstant = <K extends RecordKind>(record: TraceRecord, kind: K) => RecordOf<K> | undefined;
-
-/** The record that led to this one, on the same server at the same instant. */
-function serverCause(record: TraceRecord, atSameInstant: FindAtSameInstant): TraceRecord | undefined {
+/** The record that led to this one, on the same server at the same instant. @param latest by actor and kind. */
+function serverCause(record: TraceRecord, latest: ReadonlyMap<string, TraceRecord>): TraceRecord | undefined {
+  const atSameInstant = <K extends RecordKind>(kind: K): RecordOf<K> | undefined => {
+    const found = latest.get(`${record.actor} ${kind}`);
+    return found?.atMs === record.atMs ? (found as RecordOf<K>) : undefined;
+  };
   if (record.kind === 'znode' && record.cause === null) {
-    const session = atSameInstant(record, 'session');
+    const session = atSameInstant('session');
     return session?.session === record.owner ? session : undefined;
   }
   if (record.kind === 'watch' && record.change === 'fired') {
-    const znode = atSameInstant(record, 'znode');
+    const znode = atSameInstant('znode');
     return znode?.path.startsWith(record.path) ? znode : undefined;
   }
   if (record.kind !== 'send' || record.message.type !== 'notification') return undefined;
-  const watch = atSameInstant(record, 'watch');
+  const watch = atSameInstant('watch');
   return watch?.change === 'fired' && watch.path === record.message['path'] ? watch : undefined;
 }
 

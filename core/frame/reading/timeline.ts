@@ -31,14 +31,8 @@ export function countUntil(timesMs: readonly number[], atMs: number): number {
   return low;
 }
 
-export interface TimelineEntry<T> {
-  fromMs: number;
-  toMs: number;
-  value: T;
-}
-
 /** @returns the stretches over which each value held; the last one ends at `endMs`. Empty stretches are left out. */
-export function spans<T>(line: Timeline<T>, endMs: number): TimelineEntry<T>[] {
+export function spans<T>(line: Timeline<T>, endMs: number): { fromMs: number; toMs: number; value: T }[] {
   return line.timesMs
     .map((fromMs, i) => ({ fromMs, toMs: line.timesMs[i + 1] ?? endMs, value: line.values[i] as T }))
     .filter(({ fromMs, toMs }) => toMs > fromMs);

@@ -58,14 +58,12 @@ export interface CallerOrder {
 
 /** Callers in the order in which they get to call; if nothing makes them wait, in the order in which they begin. */
 export function callerOrder(activity: Activity, cast: Cast): CallerOrder {
-  const beginsAt = (name: string): number => {
+  const firstMs = (name: string, matches: (state: StateWords) => boolean): number => {
     const line = activity.get(name);
-    return line?.timesMs[line.values.findIndex(({ mark }) => mark !== 'idle' && mark !== 'waits')] ?? Infinity;
+    return line?.timesMs[line.values.findIndex(matches)] ?? Infinity;
   };
-  const doneAt = (name: string): number => {
-    const line = activity.get(name);
-    return line?.timesMs[line.values.findIndex(({ mark }) => mark === 'done')] ?? Infinity;
-  };
+  const beginsAt = (name: string) => firstMs(name, ({ mark }) => mark !== 'idle' && mark !== 'waits');
+  const doneAt = (name: string) => firstMs(name, ({ mark }) => mark === 'done');
   // If all begin together, their order is random, and sorting by it would only shuffle the names.
   const began = new Map(cast.callers.map((name) => [name, beginsAt(name)]));
   const spread = Math.max(...began.values()) - Math.min(...began.values());
@@ -85,12 +83,8 @@ const togetherMs = 1000;
  *
  * @param selected is always among them.
  */
-export function frontAt(
-  { names, throughMs }: CallerOrder,
-  atMs: number,
-  rows: number,
-  selected: string | null,
-): string[] {
+export function frontAt(order: CallerOrder, atMs: number, rows: number, selected: string | null): string[] {
+  const { names, throughMs } = order;
   const step = Math.max(1, rows - 1);
   const front = Math.min(countUntil(throughMs, atMs), names.length - 1);
   const first = Math.max(0, Math.min(names.length - rows, step * Math.floor(front / step) - 1));
@@ -124,10 +118,7 @@ export function activityOf({ records }: Trace, words: Words): Activity {
 }
 
 /** Faults of a process and the role of a server are treated as if they were machines. */
-function stateAfter(
-  record: TraceRecord,
-  words: Words,
-): { who: string; machine: string; doing: StateWords } | undefined {
+function stateAfter(record: TraceRecord, words: Words) {
   const who = participantOf(record.actor);
   if (record.kind === 'step')
     return { who, machine: machineOf(record.actor), doing: alone(wordsFor(words, record.actor, record.to)) };

@@ -43,7 +43,8 @@ export function flightsOf({ records }: Trace, { others }: Cast): Flights {
   const nameOf = messageNames();
   const all: Flight[] = [];
   const add = (record: TraceRecord, from: string, to: string, message: Typed): Flight => {
-    const asks = isQuestion(message) || (!others.includes(participantOf(from)) && !isAnswer(record, to, records));
+    const isQuestion = message.type === 'call' || message.type === 'request';
+    const asks = isQuestion || (!others.includes(participantOf(from)) && !isAnswer(record, to, records));
     const flight = flightOf(record, from, to, message, asks);
     nameReply(flight, message, pending);
     bySend.set(record.seq, flight);
@@ -52,22 +53,16 @@ export function flightsOf({ records }: Trace, { others }: Cast): Flights {
   };
   for (const record of records) {
     if (record.kind === 'send') add(record, record.actor, record.to, record.message).name = nameOf(record);
-    else if (record.kind === 'arrive') {
-      const sent = record.cause === null ? undefined : bySend.get(record.cause);
-      if (sent) sent.endMs = record.atMs;
-      else if (record.message) add(record, record.from, record.actor, record.message).endMs = record.atMs;
-    } else if (record.kind === 'lost') {
-      const sent = record.cause === null ? undefined : bySend.get(record.cause);
-      if (sent) Object.assign(sent, { lost: true, endMs: record.atMs });
-    }
+    if (record.kind !== 'arrive' && record.kind !== 'lost') continue;
+    const sent = bySend.get(record.cause ?? -1);
+    if (sent && record.kind === 'lost') sent.lost = true;
+    if (sent) sent.endMs = record.atMs;
+    else if (record.kind === 'arrive' && record.message)
+      add(record, record.from, record.actor, record.message).endMs = record.atMs;
   }
   const taken = all.flatMap(({ sentMs, endMs }) => (endMs === null ? [] : [endMs - sentMs])).sort((a, b) => a - b);
   const medianMs = taken[taken.length >> 1] ?? 0;
   return { all, sentMs: all.map(({ sentMs }) => sentMs), longestMs: taken.at(-1) ?? 0, medianMs };
-}
-
-function isQuestion({ type }: Typed): boolean {
-  return type === 'call' || type === 'request';
 }
 
 /** Between peers, a message counts as an answer if a message from its recipient caused it. */

@@ -2,13 +2,10 @@ import type { Interval } from '../../facts/steps.ts';
 import type { NarratedIndex } from '../narration/moments.ts';
 
 /**
- * The playback speed. The interval between two decisive moments takes a few seconds on screen, whether it lasts 40 ms
- * or 40 s in the run.
+ * The boundaries of the intervals between decisive moments, ascending from 0 to the end. Each interval takes a few
+ * seconds on screen, whether it lasts 40 ms or 40 s in the run.
  */
-export interface Pace {
-  /** The boundaries of the intervals, ascending from 0 to the end. */
-  stopsMs: readonly number[];
-}
+export type Pace = readonly number[];
 
 const shortestOnScreenMs = 2_500;
 const longestOnScreenMs = 15_000;
@@ -18,11 +15,11 @@ const longEnoughMs = 100;
 const lengthShare = 0.4;
 
 export function paceOf(decisiveMs: readonly number[], endMs: number): Pace {
-  return { stopsMs: [...new Set([0, ...decisiveMs.filter((atMs) => atMs > 0 && atMs < endMs), endMs])] };
+  return [...new Set([0, ...decisiveMs.filter((atMs) => atMs > 0 && atMs < endMs), endMs])];
 }
 
 /** @returns milliseconds of run time per millisecond on screen. */
-export function speedAt({ stopsMs }: Pace, atMs: number): number {
+export function speedAt(stopsMs: Pace, atMs: number): number {
   const after = stopsMs.findIndex((stop) => stop > atMs);
   const next = after === -1 ? stopsMs.length - 1 : after;
   const intervalMs = (stopsMs[next] ?? 0) - (stopsMs[next - 1] ?? 0);

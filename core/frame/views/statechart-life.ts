@@ -2,6 +2,7 @@ import type { RecordOf, Trace } from '../../trace/record.ts';
 import { countUntil, createStringTable } from '../reading/timeline.ts';
 import { spaced } from '../reading/words.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
+import { isInState } from '../../facts/steps.ts';
 
 /** Every event that one machine received, and every timer that it set. */
 export interface MachineHistory {
@@ -56,10 +57,8 @@ export function firedTimer(eventType: string): string | undefined {
 }
 
 /** Ends timers before starting new ones: re-entering a state restarts its timer, and a new process has no timers. */
-function recordTimers(
-  waits: TimerHistory[],
-  { atMs, seq, event, from, set = {}, cancelled = [] }: RecordOf<'step'>,
-): void {
+function recordTimers(waits: TimerHistory[], step: RecordOf<'step'>): void {
+  const { atMs, seq, event, from, set = {}, cancelled = [] } = step;
   const ended = [...cancelled, ...Object.keys(set), firedTimer(event.type)];
   for (const wait of waits) {
     const last = wait.untilMs.length - 1;
@@ -111,18 +110,12 @@ export function lifeAt({ words, byActor }: Lives, actor: string, atMs: number): 
 }
 
 /** @returns when a machine next enters one of these states, or null if it never does. */
-export function nextInto(
-  { words, byActor }: Lives,
-  actor: string,
-  atMs: number,
-  paths: readonly string[],
-): number | null {
+export function nextInto(lives: Lives, actor: string, atMs: number, paths: readonly string[]): number | null {
+  const { words, byActor } = lives;
   const life = byActor.get(actor);
   if (!life) return null;
   const isIn = (index: number) =>
-    (words[life.states[index] ?? -1] ?? '')
-      .split(' + ')
-      .some((leaf) => paths.some((path) => leaf === path || leaf.startsWith(`${path}.`)));
+    (words[life.states[index] ?? -1] ?? '').split(' + ').some((leaf) => paths.some((path) => isInState(leaf, path)));
   for (let index = countUntil(life.timesMs, atMs); index < life.timesMs.length; index += 1)
     if (isIn(index) && !(index > 0 && isIn(index - 1) && life.states[index] === life.states[index - 1]))
       return life.timesMs[index] ?? null;

@@ -101,8 +101,7 @@ function depthOf(path: string): number {
 
 /** @returns an event type for display: `after pingInterval`, `replied`. */
 export function eventWord(event: string): string {
-  if (event === 'start-of-run' || event === 'restart-of-process' || event === '') return '';
-  return eventName(event);
+  return ['start-of-run', 'restart-of-process', ''].includes(event) ? '' : eventName(event);
 }
 
 /** Extracts the statechart from a machine's definition: the machine first, then its states, parents before children. */

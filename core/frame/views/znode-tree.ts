@@ -1,5 +1,5 @@
 import type { Znodes, ZnodeHistory } from '../../facts/znodes.ts';
-import type { Watching } from '../../facts/sessions.ts';
+import type { Queue } from '../../facts/holdings.ts';
 import { countUntil } from '../reading/timeline.ts';
 
 /** A row of the tree. */
@@ -20,12 +20,8 @@ export interface ZnodeNow {
  * @param sinceMs changes after this instant count as new; znodes deleted since then are still shown, as ghosts.
  * @returns the tree, with each znode after its parent.
  */
-export function treeAt(
-  { all, createdMs }: Znodes,
-  { watches }: { watches: readonly Watching[] },
-  atMs: number,
-  sinceMs: number,
-): ZnodeNow[] {
+export function treeAt(znodes: Znodes, { watches }: Pick<Queue, 'watches'>, atMs: number, sinceMs: number): ZnodeNow[] {
+  const { all, createdMs } = znodes;
   const here = all.slice(0, countUntil(createdMs, atMs)).filter(({ deletedMs }) => deletedMs > sinceMs);
   const paths = new Set(here.map(({ path }) => path));
   const watchersOf = new Map<string, string[]>();

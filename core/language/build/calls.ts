@@ -22,56 +22,49 @@ import {
   type Participant,
   type Participants,
 } from './participants.ts';
-import { called, mergeActors, serviceChanges, type Setup } from './setup.ts';
+import { called, mergeActors, serviceChanges, type BuiltSetup } from './setup.ts';
 
 /** Callers of a service that may fail or hang. They can have a timeout, retries or a shared breaker. */
-export function callSetup(participants: Participants): Setup {
+export function callSetup(participants: Participants): BuiltSetup {
   const { clients, resources, forMs } = participants;
   const [{ actions }] = clients as [Participant];
   const { target, everyMs } = findAction(actions, 'call')!;
   const rules = breakerRules(resources.flatMap((resource) => resource.actions));
-  if (rules) return breakerSetup(clients, calledService(target, resources), forMs, rules);
+  if (rules) return breakerSetup(participants, rules);
   if (isCallChain(clients) || (clients.length === 1 && everyMs === undefined)) return chainSetup(participants);
   const { setup, actors } = calledService(target, resources);
   const [limitMs, tries] = [findAction(actions, 'giveUp')?.ms ?? 0, retriesOf(actions)];
-  const names = clients.map((client) => client.name);
+  const names = [...participants.names, target];
   // Without a rate, each calls once.
   const gapMs = everyMs ?? 1;
   const count = everyMs === undefined ? 1 : Math.ceil(forMs / gapMs);
   const callsAtOnce = Math.min(count, Math.ceil(60_000 / gapMs));
-  const callers = names.map((name) => {
-    const input = { name: `${name}/calls`, gapMs, calls: count };
+  const callers = clients.map(({ name }) => {
+    const source = `${name}/calls`;
     const limited =
       limitMs > 0 ? timeoutLayer(endpointLayer('service'), { totalMs: limitMs }) : endpointLayer('service');
     const layers = tries.totalCalls > 1 ? retryLayer(limited, { ...asWritten, ...tries }) : limited;
-    const below = stack(name, layers, { callsAtOnce, callers: [input.name] });
-    return { [input.name]: { machine: arrivalsMachine, input, wires: { call: [Object.keys(below)[0]!] } }, ...below };
+    const below = stack(name, layers, { callsAtOnce, callers: [source] });
+    return { ...arrivals(source, gapMs, count, Object.keys(below)[0]!), ...below };
   });
   return {
     ...setup,
-    names: [...names, target],
+    names,
     actors: mergeActors([...callers, actors]),
     starts: staggeredStarts(clients, gapMs),
     lanes: [
-      service(called(target, [...names, target]), 'service', limitMs),
-      ...names.map((name) => calls(name, called(name, [...names, target]), `${name}/calls`)),
+      service(called(target, names), 'service', limitMs),
+      ...clients.map(({ name }) => calls(name, called(name, names), `${name}/calls`)),
     ],
-    bands: [],
   };
 }
 
-function breakerSetup(
-  clients: readonly Participant[],
-  { target, setup }: ReturnType<typeof calledService>,
-  forMs: number,
-  rules: BreakerRules,
-): Setup {
+function breakerSetup({ clients, resources, names, forMs }: Participants, rules: BreakerRules): BuiltSetup {
   const [{ actions }] = clients as [Participant];
-  const { everyMs = 1000 } = findAction(actions, 'call')!;
+  const { target, everyMs = 1000 } = findAction(actions, 'call')!;
   const limitMs = findAction(actions, 'giveUp')?.ms ?? 0;
-  const names = clients.map((client) => client.name);
   return {
-    ...setup,
+    ...calledService(target, resources).setup,
     names: [...names, target, 'breaker'],
     actors: behindBreaker(names, rules, { perSecond: (1000 * names.length) / everyMs, forMs, failing: 0, limitMs }),
     starts: staggeredStarts(clients, everyMs),
@@ -87,7 +80,7 @@ function breakerSetup(
 }
 
 /** Spreads the callers evenly over one interval. */
-function staggeredStarts(clients: readonly Participant[], everyMs: number): Setup['starts'] {
+function staggeredStarts(clients: readonly Participant[], everyMs: number): Record<string, number> {
   return Object.fromEntries(
     clients.map(({ name, atMs }, at) => [name, atMs ?? 200 + Math.round((at * everyMs) / clients.length)]),
   );
@@ -117,10 +110,11 @@ function breakerRules(actions: readonly Action[]): BreakerRules | undefined {
 }
 
 /** A chain of callers that ends at a service, each with its own timeout and retries. The first may make just one call. */
-function chainSetup({ clients, resources, forMs }: Participants): Setup {
+function chainSetup({ clients, resources, forMs }: Participants): BuiltSetup {
   const chain = callChain(clients);
   const [first, last] = [chain[0]!, chain.at(-1)!];
-  const { target, setup, actors } = calledService(calleeOf(last)!, resources);
+  const target = calleeOf(last)!;
+  const { setup, actors } = calledService(target, resources);
   const { everyMs } = findAction(first.actions, 'call')!;
   const [limitMs, times] = timeoutAndTries(first);
   // A caller with one call and one try needs no layers of its own.
@@ -139,7 +133,7 @@ function chainSetup({ clients, resources, forMs }: Participants): Setup {
     actors: {
       ...(everyMs === undefined
         ? asker(first.name, top, { patienceMs: onlyWaits && limitMs > 0 ? limitMs : 600_000 })
-        : arrivals(source, everyMs, forMs, top)),
+        : arrivals(source, everyMs, Math.ceil(forMs / everyMs), top)),
       ...below,
       ...actors,
     },
@@ -151,7 +145,6 @@ function chainSetup({ clients, resources, forMs }: Participants): Setup {
         : [calls(first.name, called(first.name, names), source)]),
       service(called(target, names), 'service', timeoutAndTries(last)[0]),
     ],
-    bands: [],
   };
 }
 
@@ -182,18 +175,15 @@ function addLayer(below: Layer, client: Participant): Layer {
   return { ...retryLayer(limited, { ...asWritten, ...tries }), name: `${client.name}/retry` };
 }
 
-function arrivals(name: string, gapMs: number, forMs: number, below: string): Actors {
-  const input = { name, gapMs, calls: Math.ceil(forMs / gapMs) };
-  return { [name]: { machine: arrivalsMachine, input, wires: { call: [below] } } };
+function arrivals(name: string, gapMs: number, calls: number, below: string): Actors {
+  return { [name]: { machine: arrivalsMachine, input: { name, gapMs, calls }, wires: { call: [below] } } };
 }
 
 /** The called service, at the address `service` for every caller: its health, and the faults it can suffer. */
 function calledService(target: string, resources: readonly Participant[]) {
   const actors: Actors = { service: { machine: flakyServiceMachine, input: { failing: 0 } } };
   const declarations = resources.filter(({ name }) => name === target);
-  const setup: Pick<Setup, 'permits' | 'holds' | 'served' | 'cues' | 'faultTypes' | 'inject' | 'partitionable'> = {
-    permits: 1,
-    holds: undefined,
+  const setup: Omit<BuiltSetup, 'actors' | 'starts' | 'lanes'> = {
     served: 'service',
     cues: [
       ...serviceChanges(declarations, 'last', (action) => ({
@@ -213,5 +203,5 @@ function calledService(target: string, resources: readonly Participant[]) {
       return { cues: outageCues(type === 'kill' ? 'broke' : 'hung', fromMs, fromMs + (forMs ?? Infinity)) };
     },
   };
-  return { target, actors, setup };
+  return { actors, setup };
 }

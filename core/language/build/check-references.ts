@@ -18,16 +18,14 @@ interface Scope {
 
 type SourceLine = Pick<ScheduledFault, 'line' | 'text'>;
 
-export function checkReferences(
-  { faults, expects, settings, lines }: Script,
-  setup: Setup,
-  topic: Topic,
-): Diagnostic[] {
+export function checkReferences(script: Script, setup: Setup, topic: Topic): Diagnostic[] {
+  const { faults, expects, settings, lines } = script;
   const usesZooKeeper = Object.keys(setup.actors).some((address) => address.endsWith('/session'));
   const service = serviceOf(settings);
   const scope = { setup, service, servers: usesZooKeeper ? serverNames(settings.servers ?? 1) : [] };
   const statements = [...faults, ...expects];
   const zooKeeperSettings = [lines.sessionTimeoutMs, lines.servers, service ? undefined : lines.client];
+  const misplaced = usesZooKeeper ? [] : zooKeeperSettings.filter((line) => line !== undefined);
   return [
     ...faults.flatMap((fault) => checkFault(fault, scope) ?? []),
     ...expects.flatMap((expectation) =>
@@ -38,11 +36,7 @@ export function checkReferences(
       const observed = [...counter, ...eventsIn(statement).map(({ does }) => does)];
       return observed.flatMap((what) => checkPossible(statement.line, what, setup, topic) ?? []);
     }),
-    ...zooKeeperSettings.flatMap((line) =>
-      usesZooKeeper || line === undefined
-        ? []
-        : diagnosticAt(line, 'inapplicable', 'This run has no ZooKeeper sessions'),
-    ),
+    ...misplaced.map((line) => diagnosticAt(line, 'inapplicable', 'This run has no ZooKeeper sessions')),
   ];
 }
 
@@ -77,12 +71,8 @@ function checkEvent(source: SourceLine, { who, count, does, path }: ScriptEvent,
     return paths.length > 1 ? diagnosticAt(line, 'unknown-name', `Which lock? This text has ${locks}`) : undefined;
   if (paths.includes(path)) return undefined;
   const near = nearestWord(path, paths);
-  return diagnosticAt(
-    line,
-    'unknown-name',
-    `There is no ${path} here; this text has ${locks}`,
-    near && text.replace(path, near),
-  );
+  const suggestion = near && text.replace(path, near);
+  return diagnosticAt(line, 'unknown-name', `There is no ${path} here; this text has ${locks}`, suggestion);
 }
 
 function checkFault(scheduled: ScheduledFault, scope: Scope): Diagnostic | undefined {
@@ -109,9 +99,8 @@ function checkFault(scheduled: ScheduledFault, scope: Scope): Diagnostic | undef
   const hitsServer = serviceTarget !== undefined || targets.some((name) => servers.includes(name));
   if (hitsServer && !isServiceFault && !canInject('simulator', type, 'server'))
     return invalid(`The faults for a server are ${list(injectableKinds('simulator', 'server'))}`);
-  return needsServers === 'one' && servers.length > 1
-    ? invalid('That doesn’t work with several servers yet')
-    : undefined;
+  if (needsServers === 'one' && servers.length > 1) return invalid('That doesn’t work with several servers yet');
+  return undefined;
 }
 
 type Observable = ScriptEvent['does'] | Counter['id'];
@@ -170,9 +159,6 @@ function checkPossible(line: number, what: Observable, setup: Setup, topic: Topi
     );
   if (setup.paths?.length === 0 && ['hold', 'letGo', 'lose', 'falseHolder', 'deadlock'].includes(what))
     return inapplicable('There is no lock here');
-  if (isInTopic) return undefined;
-  return needsTopic(
-    line,
-    topics.find((other) => observables[other].includes(what))!,
-  );
+  const itsTopic = topics.find((other) => observables[other].includes(what))!;
+  return isInTopic ? undefined : needsTopic(line, itsTopic);
 }

@@ -7,10 +7,10 @@ import { bothHold } from '../../lanes/bands.ts';
 import { beliefs, leading } from '../../lanes/beliefs.ts';
 import { obeys } from '../../lanes/stored.ts';
 import { exceedsKazoo, findAction, startTimes, type Participants } from './participants.ts';
-import { mergeActors, sessionOptions, titled, zooKeeperFaultTypes, type Setup } from './setup.ts';
+import { mergeActors, sessionOptions, titled, zooKeeperFaultTypes, type BuiltSetup } from './setup.ts';
 
 /** Candidates in an election on ZooKeeper. The leader may write at intervals. */
-export function electionSetup({ clients, resources, settings, names, written, checks }: Participants): Setup {
+export function electionSetup({ clients, resources, settings, names, written, checks }: Participants): BuiltSetup {
   const { timeoutMs: sessionTimeoutMs, servers, ...behaviour } = sessionOptions(settings);
   const gate = { path: '/leader', sessionTimeoutMs, servers };
   const usesKazoo = !exceedsKazoo({ clients, resources }) && (settings.client ?? 'kazoo') === 'kazoo';
@@ -19,14 +19,10 @@ export function electionSetup({ clients, resources, settings, names, written, ch
     const termMs = findAction(actions, 'stepDown')?.ms;
     const led = write ? [`${name}/orders`] : [];
     const term = termMs === undefined ? {} : { termMs };
+    const whenInDoubt = stopWhen ? 'pauses' : 'goesOn';
     const standing = usesKazoo
       ? kazooElector(name, { ...lockAroundFunction, ...term }, gate, led)
-      : elector(
-          name,
-          { ...latch, ...term, whenInDoubt: stopWhen ? 'pauses' : 'goesOn' },
-          { ...gate, ...behaviour },
-          led,
-        );
+      : elector(name, { ...latch, ...term, whenInDoubt }, { ...gate, ...behaviour }, led);
     const wires = { resign: [`${name}/election`], close: [`${name}/session`] };
     const everyMs = write?.everyMs ?? 1000;
     // Enough orders for the longest run.
@@ -34,8 +30,6 @@ export function electionSetup({ clients, resources, settings, names, written, ch
     return { ...standing, ...(write && { [`${name}/orders`]: { machine: ordersMachine, input, wires } }) };
   });
   return {
-    names,
-    permits: 1,
     holds: 'election',
     faultTypes: zooKeeperFaultTypes,
     restMs: sessionTimeoutMs,

@@ -16,10 +16,10 @@ import {
   writersTakeLock,
   type Participants,
 } from './participants.ts';
-import { mergeActors, titled, type Setup } from './setup.ts';
+import { mergeActors, titled, type BuiltSetup } from './setup.ts';
 
 /** Clients that work and write under a lock with a TTL, which they may renew. */
-export function leaseSetup({ clients, names, written, checks }: Participants): Setup {
+export function leaseSetup({ clients, names, written, checks }: Participants): BuiltSetup {
   const { path, leaseMs: termMs = 0 } = findInAny(clients, 'take')!;
   const hasSteps = needsStepLists(clients);
   const holders = clients.map((client): Actors => {
@@ -32,10 +32,8 @@ export function leaseSetup({ clients, names, written, checks }: Participants): S
     return leaseHolder({ name, resource: 'resource', ...workOf(actions), stopsOn }, lease);
   });
   return {
-    names,
     paths: [path],
     isGuarded: writersTakeLock(clients),
-    permits: 1,
     holds: 'lock',
     holdings: leased.holdings,
     ...(hasSteps && { jobs: (run) => finishedJobs(run, clients) }),

@@ -21,13 +21,13 @@ import {
   type Participant,
   type Participants,
 } from './participants.ts';
-import { mergeActors, nounOf, sessionOptions, titled, zooKeeperFaultTypes, type Setup } from './setup.ts';
+import { mergeActors, nounOf, sessionOptions, titled, zooKeeperFaultTypes, type BuiltSetup } from './setup.ts';
 
 /** With more clients, the figure shows totals instead of a lane for each. */
 const maxLanes = 6;
 
 /** Clients that work and write under one ZooKeeper lock or semaphore. */
-export function lockSetup({ clients, resources, settings, names, written, checks }: Participants): Setup {
+export function lockSetup({ clients, resources, settings, names, written, checks }: Participants): BuiltSetup {
   const { timeoutMs: sessionTimeoutMs, servers, ...behaviour } = sessionOptions(settings);
   const path = findAction(clients[0]!.actions, 'take')!.path;
   const permits =
@@ -45,12 +45,12 @@ export function lockSetup({ clients, resources, settings, names, written, checks
     return findAction(actions, 'stay') ? stayingConnected(holder) : holder;
   });
   const isCrowd = names.length > maxLanes;
-  const laneOf = (name: string) => (permits === 1 ? inLine(name) : permitLane(name, permits));
+  const holders =
+    permits === 1 ? [lock('The lock'), ...names.map(inLine)] : names.map((name) => permitLane(name, permits));
   const lanes: LaneOf[] = isCrowd
     ? [total('zookeeper', 'ZooKeeper', 'requests', 'submit'), waitingLine('workers', 'The line')]
-    : [...(permits === 1 ? [lock('The lock')] : []), ...names.map(laneOf)];
+    : [...holders, ...(written === undefined ? [] : [stored('resource', titled(written), nounOf(written))])];
   return {
-    names,
     paths: [path],
     permits,
     lanes,
@@ -60,8 +60,6 @@ export function lockSetup({ clients, resources, settings, names, written, checks
     actors: { ...mergeActors(actors), ...resource({ checks }) },
     starts: startTimes(clients),
     bands: permits === 1 && !isCrowd ? [bothHold(names, 'both think they hold it', 'false holder')] : [],
-    ...(written !== undefined &&
-      !isCrowd && { lanes: [...lanes, stored('resource', titled(written), nounOf(written))] }),
   };
 }
 
@@ -81,12 +79,8 @@ function flatPath(path: string): string {
 /** Passes `permits` on, because it is otherwise inferred from watches, which fails when no client had to wait. */
 function permitLane(who: string, permits: number): LaneOf {
   const holdings = ({ trace, endMs }: RunView) => holdingsOf(trace, endMs, { permits });
-  const lane = beliefs(who, {
-    machine: 'lock',
-    holdings,
-    says: 'still thinks it has a permit',
-    truth: () => 'it’s gone',
-  });
+  const says = 'still thinks it has a permit';
+  const lane = beliefs(who, { machine: 'lock', holdings, says, truth: () => 'it’s gone' });
   return (run) => {
     const read = lane(run);
     const gaveUp = effectsIn(stepsOf(run.trace, `${who}/lock`), 'failed').map(stopAt);

@@ -6,15 +6,7 @@ import { serviceOf } from '../parse/services.ts';
 import { maxRunMs, type Settings } from '../parse/settings.ts';
 
 /** A client or a resource, with the actions of all its declarations. */
-export interface Participant {
-  name: string;
-  line: number;
-  /** The whole line. */
-  text?: string;
-  atMs: number | undefined;
-  isCrowd: boolean;
-  actions: readonly Action[];
-}
+export type Participant = Omit<Declaration, 'names'> & { name: string };
 
 /** The input of a builder. */
 export interface Participants {
@@ -50,7 +42,7 @@ export function groupByName(declarations: readonly Declaration[]): Participant[]
       const known = all.find((participant) => participant.name === name);
       const adds = known && declaration.atMs === undefined && !topicIn(declaration.actions);
       if (adds) known.actions = [...known.actions, ...declaration.actions];
-      else all.push({ name, atMs: undefined, ...declaration });
+      else all.push({ name, ...declaration });
     }
   return all;
 }
@@ -94,12 +86,14 @@ export function findAction<Does extends Action['does']>(actions: readonly Action
   return actions.find((action): action is Extract<Action, { does: Does }> => action.does === does);
 }
 
+type WithActions = Pick<Participant, 'actions'>;
+
 /** @returns the first action of this kind that any of the participants has. */
-export function findInAny<Does extends Action['does']>(participants: readonly Participant[], does: Does) {
+export function findInAny<Does extends Action['does']>(participants: readonly WithActions[], does: Does) {
   return findAction(allActions(participants), does);
 }
 
-export const allActions = (participants: readonly Participant[]): Action[] =>
+export const allActions = (participants: readonly WithActions[]): Action[] =>
   participants.flatMap(({ actions }) => actions);
 
 export function lockPaths(clients: readonly Participant[]): string[] {
@@ -150,9 +144,7 @@ export const writersTakeLock = (clients: readonly Participant[]): boolean =>
   clients.every(({ actions }) => findAction(actions, 'take') ?? !findAction(actions, 'write'));
 
 /** How often a client tries, and its wait between tries if the text gives one. */
-export function retriesOf(
-  actions: readonly Action[],
-): Pick<RetryPolicy, 'totalCalls'> & Partial<Pick<RetryPolicy, 'backoff'>> {
+export function retriesOf(actions: readonly Action[]): { totalCalls: number; backoff?: RetryPolicy['backoff'] } {
   const wait = findAction(actions, 'wait');
   const totalCalls = findAction(actions, 'try')?.times ?? 1;
   return { totalCalls, ...(wait && { backoff: { kind: 'fixed', baseMs: wait.ms } }) };

@@ -7,12 +7,12 @@ import { stack } from '../../machines/stack/stack.ts';
 import { asker } from '../../cast/calls.ts';
 import { attemptsLane, charges } from '../../lanes/payments.ts';
 import { findAction, retriesOf, type Participants } from './participants.ts';
-import { called, serviceChanges, type Setup } from './setup.ts';
+import { called, serviceChanges, type BuiltSetup } from './setup.ts';
 
 const defaultChargeMs = 100;
 
 /** A client that pays over the network, and retries when no answer comes. */
-export function paymentSetup({ clients, resources }: Participants): Setup {
+export function paymentSetup({ clients, resources }: Participants): BuiltSetup {
   const { name, actions, atMs = 200 } = clients[0]!;
   const bank = findAction(actions, 'pay')!.target;
   const declarations = resources.filter((resource) => resource.name === bank);
@@ -30,8 +30,6 @@ export function paymentSetup({ clients, resources }: Participants): Setup {
   const [api, charging] = [`${bank}/api`, `${bank}/charges`];
   return {
     names,
-    permits: 1,
-    holds: undefined,
     served: charging,
     actors: {
       ...asker('customer', `${name}/retry`, { patienceMs: 120_000, key }),
@@ -53,7 +51,6 @@ export function paymentSetup({ clients, resources }: Participants): Setup {
       attemptsLane(name, called(name, names), `${name}/retry`, { succeeded: 'Thank you', failed: 'Payment failed' }),
       charges(called(bank, names), charging),
     ],
-    bands: [],
     inject({ type, forMs }, fromMs) {
       // A `cut` between a and b loses the next message from b to a.
       const toMs = fromMs + (forMs ?? 600_000);

@@ -4,10 +4,10 @@ import { lookup, registered } from '../../cast/registries.ts';
 import { harms } from '../../lanes/bands.ts';
 import { entry, registration } from '../../lanes/session.ts';
 import { findAction, type Participants } from './participants.ts';
-import { mergeActors, sessionOptions, zooKeeperFaultTypes, type Setup } from './setup.ts';
+import { mergeActors, sessionOptions, zooKeeperFaultTypes, type BuiltSetup } from './setup.ts';
 
 /** Services that register in ZooKeeper, each with a client that looks it up. */
-export function registrySetup({ clients, settings, names }: Participants): Setup {
+export function registrySetup({ clients, settings, names }: Participants): BuiltSetup {
   const session = sessionOptions(settings);
   const { nameOf } = namingOf(names);
   const actors = clients.map(({ name, actions }): Actors => {
@@ -22,8 +22,6 @@ export function registrySetup({ clients, settings, names }: Participants): Setup
     return { ...registered(name, { path: own, strategy }, session), ...lookup(reader, own, session.servers) };
   });
   return {
-    names,
-    permits: 1,
     holds: 'registrar',
     faultTypes: zooKeeperFaultTypes,
     restMs: 2 * session.timeoutMs,

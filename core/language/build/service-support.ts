@@ -22,9 +22,8 @@ export function checkServiceSupport(script: Script, id: PresetId): Diagnostic[] 
   const diagnostics: Diagnostic[] = [];
   const reject = (line: number | undefined, message: string | undefined, suggestion?: string) => {
     if (line === undefined || message === undefined) return;
-    diagnostics.push(
-      diagnosticAt(line, suggestion === undefined ? 'unsupported' : 'wrong-service', message, suggestion),
-    );
+    const code = suggestion === undefined ? 'unsupported' : 'wrong-service';
+    diagnostics.push(diagnosticAt(line, code, message, suggestion));
   };
   const locks = lockPaths(clients).length + Number(clients.some(({ actions }) => actions[0]!.does === 'stand'));
   if (locks !== 1) reject(clients.at(-1)!.line, `On ${service}, a text has one lock`);
@@ -34,15 +33,11 @@ export function checkServiceSupport(script: Script, id: PresetId): Diagnostic[] 
   reject(lines.sessionTimeoutMs, `Only ZooKeeper has a session timeout. On ${service}, a lock ${lifetime}`, ttl);
   reject(lines.servers, `The servers of ${service} count as one here, which can “fail over for 2 s”`, '');
   reject(lines.ttlMs, whyNoTtl(id, settings.ttlMs));
+  const noWarning = `On ${service}, a client gets no warning before it loses the lock`;
   for (const { line, text = '', actions } of declarations)
     for (const action of actions) {
       if (action.does !== 'stopWhen' || action.news !== 'disconnected') reject(line, whyUnsupported(action, id));
-      else
-        reject(
-          line,
-          `On ${service}, a client gets no warning before it loses the lock`,
-          text.replace(/disconnected/i, 'expired'),
-        );
+      else reject(line, noWarning, text.replace(/disconnected/i, 'expired'));
     }
   for (const statement of [...faults, ...expects]) {
     const type = 'fault' in statement ? statement.fault.type : undefined;

@@ -36,10 +36,10 @@ import {
   type Participant,
   type Participants,
 } from './participants.ts';
-import { mergeActors, nounOf, serviceAddress, titled, type Setup } from './setup.ts';
+import { mergeActors, nounOf, serviceAddress, titled, type BuiltSetup } from './setup.ts';
 
 /** Clients that work, or lead, while they hold a lock on Redis, etcd, Kubernetes or PostgreSQL. */
-export function serviceSetup({ clients, settings, names, written, checks }: Participants): Setup {
+export function serviceSetup({ clients, settings, names, written, checks }: Participants): BuiltSetup {
   const id = presetOf(settings)!;
   const { service } = presets[id];
   const termMs = clients.flatMap(({ actions }) => findAction(actions, 'take')?.leaseMs ?? [])[0] ?? settings.ttlMs;
@@ -56,16 +56,14 @@ export function serviceSetup({ clients, settings, names, written, checks }: Part
   const matter: Matter = {
     machine: 'lock',
     holdings: ({ trace }) => leasesOf(trace),
-    ...(isElection ? { says: leading.says, truth: leading.truth! } : { says: 'still acts as holder' }),
+    ...(isElection ? { says: leading.says, truth: leading.truth } : { says: 'still acts as holder' }),
   };
   return {
-    names,
-    permits: 1,
     believer: 'lock',
     ...(isElection ? { holds: 'election', restMs: 2 * (rules.termMs ?? 10_000) } : { holds: 'lock', paths }),
-    ...(rules.termMs !== undefined && { termMs: rules.termMs }),
+    termMs: rules.termMs,
     isGuarded: isElection || writersTakeLock(clients),
-    holdings: ({ trace }) => leasesOf(trace),
+    holdings: matter.holdings,
     ...(hasSteps && { jobs: (run) => finishedJobs(run, clients) }),
     faultTypes: injectableKinds('lockService', 'client', 'server', 'service', ...(hasSteps ? [] : ['work' as const])),
     inject: (fault, atMs) => (fault.type === 'hang' ? undefined : serviceFaults(fault, atMs + 0.001, names)),
@@ -127,12 +125,8 @@ function faultsFor(process: string, fault: FaultSentence, fromMs: number, names:
   const { type, forMs } = fault;
   const toMs = fromMs + (forMs ?? maxRunMs);
   const only = (...faults: Fault[]): ServiceFault => ({ faults, cues: [] });
-  const silence = (process === serviceAddress ? names : [process]).map((client): Fault => ({
-    type: 'partition',
-    between: [client, serviceAddress],
-    fromMs,
-    toMs,
-  }));
+  const cutOff = process === serviceAddress ? names : [process];
+  const silence = cutOff.map((who): Fault => ({ type: 'partition', between: [who, serviceAddress], fromMs, toMs }));
   switch (type) {
     case 'terminate':
       return terminated(process, fromMs);
@@ -166,13 +160,10 @@ function serviceLane(name: string): LaneOf {
         return [{ ...look, fromMs, toMs, number: numbers.during(grant) }, ...free(toMs, grants[at + 1]?.fromMs)];
       }),
     ];
-    for (const [type, says] of [
-      ['pause', 'frozen'],
-      ['kill', 'down'],
-    ] as const) {
-      const away = { look: 'hatched', tone: 'done', label: says, short: says, says, number: undefined } as const;
-      spans = during(spans, faultIntervals(run.trace, type, serviceAddress), away);
-    }
+    const away = (says: string) =>
+      ({ look: 'hatched', tone: 'done', label: says, short: says, says, number: undefined }) as const;
+    spans = during(spans, faultIntervals(run.trace, 'pause', serviceAddress), away('frozen'));
+    spans = during(spans, faultIntervals(run.trace, 'kill', serviceAddress), away('down'));
     const jumps = faultRecordsOf(run.trace).filter(({ fault }) => fault.type === 'skew');
     const notes = jumps.map(({ atMs }) => ({ atMs, text: 'clock jumps', short: 'clock' }));
     return { id: serviceAddress, name, spans, notes };

@@ -36,7 +36,7 @@ export interface Setup {
   /** How long a service's lock lasts without a renewal, if there is a limit. */
   termMs?: number;
   /** What the clients compete for. */
-  holds: 'lock' | 'election' | 'registrar' | undefined;
+  holds?: 'lock' | 'election' | 'registrar';
   /** The machine whose states tell what a participant believes, if it isn't named like `holds`. */
   believer?: string;
   /** Who really holds it. By default this is read from the znodes. */
@@ -61,7 +61,10 @@ export interface Setup {
   served?: string;
 }
 
-export type SetupBuilder = (participants: Participants) => Setup;
+/** By default, a setup has the clients' names, one permit and no bands. */
+export type BuiltSetup = Partial<Setup> & Pick<Setup, 'actors' | 'starts' | 'lanes' | 'faultTypes'>;
+
+export type SetupBuilder = (participants: Participants) => BuiltSetup;
 
 /** The actor for Redis, etcd, Kubernetes or PostgreSQL. */
 export const serviceAddress = 'lock-service';

@@ -7,14 +7,14 @@ import { lockMachine } from '../../machines/lock/lock.ts';
 import { resource, sessionActor } from '../../cast/zookeeper.ts';
 import { beliefs } from '../../lanes/beliefs.ts';
 import type { Holding } from '../../facts/holdings.ts';
-import { owned } from '../../lanes/lock.ts';
+import { lockSpans } from '../../lanes/lock.ts';
 import { stored } from '../../lanes/stored.ts';
 import { finishedJobs, stepListOf, holdingsAt, lockAddress, takes, type Locks } from './steps.ts';
 import { findAction, lockPaths, startTimes, type Participant, type Participants } from './participants.ts';
-import { mergeActors, sessionOptions, titled, zooKeeperFaultTypes, type Setup } from './setup.ts';
+import { mergeActors, sessionOptions, titled, zooKeeperFaultTypes, type BuiltSetup, type Setup } from './setup.ts';
 
 /** Clients that each go through their own list of steps, with one ZooKeeper lock or several. */
-export function stepListSetup({ clients, settings, names, written, checks }: Participants): Setup {
+export function stepListSetup({ clients, settings, names, written, checks }: Participants): BuiltSetup {
   const session = sessionOptions(settings);
   const paths = lockPaths(clients);
   const writers = clients.filter(({ actions }) => findAction(actions, 'write'));
@@ -25,25 +25,19 @@ export function stepListSetup({ clients, settings, names, written, checks }: Par
     const [errand, lockAddresses] = [`${name}/errand`, taken.map((path) => lockAddress(name, path, locks))];
     const notices = { held: [errand], failed: [errand], released: [errand], queued: [], doubted: [], lost: [] };
     const wires = { submit: [`${name}/session`], ...notices };
+    const withinMs = findAction(actions, 'giveUp')?.ms;
+    const limit = withinMs ? { acquireWithinMs: withinMs } : {};
+    const lockActors = taken.map((path, at): Actors => {
+      const input = { path, contender: name, permits: 1, as: String(at + 1), ...limit };
+      return { [lockAddress(name, path, locks)]: { machine: lockMachine, input, wires, clocked: true } };
+    });
     return {
       [errand]: {
         machine: stepListMachine,
         input: { name, steps: stepListOf(name, actions, locks) },
         wires: { acquire: lockAddresses, release: lockAddresses, close: [`${name}/session`] },
       },
-      ...Object.fromEntries(
-        taken.map((path, at) => {
-          const withinMs = findAction(actions, 'giveUp')?.ms;
-          const input = {
-            path,
-            contender: name,
-            permits: 1,
-            as: String(at + 1),
-            ...(withinMs && { acquireWithinMs: withinMs }),
-          };
-          return [lockAddress(name, path, locks), { machine: lockMachine, input, wires, clocked: true }];
-        }),
-      ),
+      ...mergeActors(lockActors),
       ...sessionActor(name, session, lockAddresses),
     };
   });
@@ -52,10 +46,8 @@ export function stepListSetup({ clients, settings, names, written, checks }: Par
   const starts = startTimes(clients, Math.min(...lastingMs.filter((ms) => ms > 0), 1600, ...crossingMs(clients)));
   const says = 'still thinks it has a lock';
   return {
-    names,
     paths,
     isGuarded: guard !== undefined,
-    permits: 1,
     holds: 'lock',
     believer: 'errand',
     holdings: (run, path) => (path === undefined ? paths : [path]).flatMap((lockPath) => holdingsAt(run, lockPath)),
@@ -64,10 +56,7 @@ export function stepListSetup({ clients, settings, names, written, checks }: Par
     noDeadlock: (run) => whyNoDeadlock(run, clients, starts),
     faultTypes: zooKeeperFaultTypes,
     restMs: lastingMs.reduce((sum, ms) => sum + ms, 0) + session.timeoutMs,
-    actors: {
-      ...mergeActors(actors),
-      ...resource({ checks }),
-    },
+    actors: { ...mergeActors(actors), ...resource({ checks }) },
     starts,
     lanes: [
       ...paths.map(lockLane),
@@ -76,7 +65,6 @@ export function stepListSetup({ clients, settings, names, written, checks }: Par
       ),
       ...(written === undefined ? [] : [stored('resource', titled(written), written)]),
     ],
-    bands: [],
   };
 }
 
@@ -86,18 +74,7 @@ function holdingsOfAnyLock(run: RunView, who: string, paths: readonly string[]):
 }
 
 function lockLane(path: string): LaneOf {
-  return (run) => {
-    const look = ({ participant }: Holding) => ({
-      label: `${run.nameOf(participant)}’s`,
-      says: `${run.nameOf(participant)}’s`,
-    });
-    const left = (owner: string) => ({
-      label: `${owner}’s, who is dead`,
-      short: `${owner}’s`,
-      says: `still ${owner}’s`,
-    });
-    return { id: path, name: path, spans: owned(run, holdingsAt(run, path), look, 'nobody’s', left) };
-  };
+  return (run) => ({ id: path, name: path, spans: lockSpans(run, holdingsAt(run, path)) });
 }
 
 interface Waiting {
@@ -148,20 +125,13 @@ function crossingMs(clients: readonly Participant[]): number[] {
     );
   if (![...next.keys()].some((path) => leadsTo(path, path))) return [];
   return clients.map(({ actions }) => {
-    const untilLast = actions.slice(
-      0,
-      actions.findLastIndex(({ does }) => does === 'take'),
-    );
-    return untilLast.reduce((sum, action) => sum + (action.does === 'work' ? action.ms : 0), 0);
+    const lastTake = actions.findLastIndex(({ does }) => does === 'take');
+    return actions.slice(0, lastTake).reduce((sum, action) => sum + (action.does === 'work' ? action.ms : 0), 0);
   });
 }
 
 /** When clients take locks in different orders, an early starter may get all of its locks before the next asks for any. */
-function whyNoDeadlock(
-  run: RunView,
-  clients: readonly Participant[],
-  starts: Readonly<Record<string, number>>,
-): string | undefined {
+function whyNoDeadlock(run: RunView, clients: readonly Participant[], starts: Setup['starts']): string | undefined {
   const orders = clients.map((client) => lockPaths([client]));
   const firsts = new Set(orders.map(([path]) => path));
   const [first, next] = clients;

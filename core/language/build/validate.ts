@@ -31,7 +31,7 @@ export const exampleDeclaration = 'ana and bo take /lock, work 5 s, write the re
  */
 export function validate(script: Script, build: SetupBuilder): { setup?: Setup; diagnostics: Diagnostic[] } {
   const participants = participantsOf(script);
-  const { clients, resources, written } = participants;
+  const { clients, resources, names, written } = participants;
   if (!clients[0]) {
     const message = `Who takes part, and what do they do? For example: “${exampleDeclaration}”`;
     return { diagnostics: [diagnosticAt(resources[0]?.line ?? 1, 'no-participants', message)] };
@@ -47,6 +47,9 @@ export function validate(script: Script, build: SetupBuilder): { setup?: Setup; 
   ]);
   if (diagnostics.length > 0) return { diagnostics };
   const setup: Setup = {
+    names,
+    permits: 1,
+    bands: [],
     rounds: Object.fromEntries(clients.map(({ name, actions }) => [name, workOf(actions).rounds])),
     isRead: findInAny(clients, 'read') !== undefined,
     ...(written !== undefined && { written: { address: 'resource', name: written } }),
@@ -91,9 +94,8 @@ function checkSettings({ settings, lines }: Script, participants: Participants, 
   const diagnostics: Diagnostic[] = [];
   if (settings.ttlMs !== undefined && topic !== 'take' && !serviceOf(settings)) {
     const message = 'Only a lock has a TTL; here it is the session that expires';
-    diagnostics.push(
-      diagnosticAt(lines.ttlMs!, 'invalid-setting', message, `session timeout ${settings.ttlMs / 1000} s`),
-    );
+    const suggestion = `session timeout ${settings.ttlMs / 1000} s`;
+    diagnostics.push(diagnosticAt(lines.ttlMs!, 'invalid-setting', message, suggestion));
   }
   if (settings.client === 'kazoo' && exceedsKazoo(participants)) {
     const message = 'kazoo’s locks have no tokens and no permits, and don’t report a lost connection';
@@ -180,6 +182,7 @@ function checkCallChain({ faults }: Script, { clients, resources }: Participants
   );
   const outside = clients.filter((client) => !chain.includes(client));
   const periodic = chain.slice(1).filter(({ actions }) => findAction(actions, 'call')?.everyMs !== undefined);
+  const breaker = resources.find(isBreaker);
   const tooDeep = chain.length > limits.layers ? [chain.at(-1)!] : [];
   return [
     ...clients.flatMap((client) => checkClient(client, [], 'call') ?? []),
@@ -189,10 +192,7 @@ function checkCallChain({ faults }: Script, { clients, resources }: Participants
     ...kills.map(({ line }) =>
       diagnosticAt(line, 'invalid-fault', 'In a chain of calls, only the last service can be killed'),
     ),
-    ...resources
-      .filter(isBreaker)
-      .slice(0, 1)
-      .map((breaker) => invalid(breaker, 'A breaker guards a single service, not a chain')),
+    ...(breaker ? [invalid(breaker, 'A breaker guards a single service, not a chain')] : []),
   ];
 }
 
@@ -205,6 +205,8 @@ function checkStepLists({ clients, resources }: Participants): Diagnostic[] {
   const written = new Set(all.flatMap((action) => ('what' in action ? [action.what] : [])));
   const lockOptions: readonly Verb[] = ttls.has(undefined) ? ['giveUp'] : ttls.size > 0 ? ['renew'] : [];
   const allowed: readonly Verb[] = ['take', 'letGo', 'work', 'read', 'write', 'repeat', ...lockOptions];
+  const isAllowed = (action: Action) =>
+    allowed.includes(action.does) && (action.does !== 'write' || action.everyMs === undefined);
   const invalid = (line: number, message: string) => [diagnosticAt(line, 'invalid-action', message)];
   const unfit = 'That doesn’t go with several locks, or with steps in a custom order';
   return [
@@ -214,12 +216,7 @@ function checkStepLists({ clients, resources }: Participants): Diagnostic[] {
     ...clients.flatMap(({ name, line, actions }, at) => {
       if (clients.findIndex((client) => client.name === name) < at)
         return diagnosticAt(line, 'duplicate', `${name} already has a line`);
-      if (
-        actions.some(
-          (action) => !allowed.includes(action.does) || (action.does === 'write' && action.everyMs !== undefined),
-        )
-      )
-        return invalid(line, unfit);
+      if (!actions.every(isAllowed)) return invalid(line, unfit);
       if (ttls.size > 1) return invalid(line, sameTtl);
       if (!ttls.has(undefined) && locks > 1) return invalid(line, 'A text can have only one lock with a TTL');
       if (releasesUnheld(actions)) return invalid(line, `${name} lets go of a lock without holding it`);
@@ -246,11 +243,8 @@ function checkResource(resource: Participant, clients: readonly Participant[], t
   const { noun, properties } = rules[topic];
   if (actions.some(({ does }) => !properties.includes(does))) {
     const isClient = actions.some(({ does }) => ['work', 'write', 'giveUp', 'try'].includes(does));
-    return diagnosticAt(
-      line,
-      'invalid-action',
-      isClient ? `${name} needs ${noun} first` : `That doesn’t go with ${noun}`,
-    );
+    const message = isClient ? `${name} needs ${noun} first` : `That doesn’t go with ${noun}`;
+    return diagnosticAt(line, 'invalid-action', message);
   }
   // Only properties with a value can contradict each other.
   if (hasDuplicates(actions.filter((action) => Object.keys(action).length > 1)))
@@ -264,11 +258,8 @@ function checkResource(resource: Participant, clients: readonly Participant[], t
     'path' in action ? [action.path] : 'what' in action ? [action.what] : 'target' in action ? [action.target] : [],
   );
   if (name === 'breaker' || known.includes(name) || (name === 'lock' && known.includes('/lock'))) return undefined;
-  return diagnosticAt(
-    line,
-    'unknown-name',
-    `There is no ${name} here; this text has ${[...new Set(known)].join(', ')}`,
-  );
+  const message = `There is no ${name} here; this text has ${[...new Set(known)].join(', ')}`;
+  return diagnosticAt(line, 'unknown-name', message);
 }
 
 function checkLimits({ declarations, faults }: Script, { clients, resources, forMs }: Participants): Diagnostic[] {
@@ -307,7 +298,6 @@ function checkCallRate({ clients, forMs }: Participants): Diagnostic[] {
   const perSecond = Math.floor(1000 / gapOf(caller) / excess);
   if (rate === undefined || perSecond < 1) return [diagnosticAt(line, 'limit', `That’s ${total}`)];
   const slower = `${perSecond} times a second`;
-  return [
-    diagnosticAt(line, 'limit', `Calling ${rate} makes ${total}. It runs with ${slower}`, text.replace(rate, slower)),
-  ];
+  const message = `Calling ${rate} makes ${total}. It runs with ${slower}`;
+  return [diagnosticAt(line, 'limit', message, text.replace(rate, slower))];
 }

@@ -15,7 +15,7 @@ import { textOf } from '../../trace/fields.ts';
 import type { Trace, Typed } from '../../trace/record.ts';
 
 /** `who` is set for an event of `somebody`. */
-interface EventTime extends Interval {
+export interface EventTime extends Interval {
   who?: string;
 }
 
@@ -27,7 +27,7 @@ export const wholeRun: Interval = { fromMs: 0, toMs: Infinity };
 /** @returns when an event happened or a state held, according to the authority on it, not to what an actor believes. */
 export function timesOf(event: ScriptEvent, run: RunView, setup: Setup): EventTime[] {
   const { who, count, isAgain, does, isState } = event;
-  if (count) return timesTogether(event, count, run, setup);
+  if (count) return timesTogether(event, run, setup);
   if (who === 'somebody')
     return setup.names
       .flatMap((name) => timesOf({ ...event, who: name }, run, setup).map((time) => ({ ...time, who: name })))
@@ -38,12 +38,8 @@ export function timesOf(event: ScriptEvent, run: RunView, setup: Setup): EventTi
 }
 
 /** When this many participants are in a state at once or, for an instantaneous event, when this many have done it. */
-function timesTogether(
-  { count: _, ...event }: ScriptEvent,
-  { least, most }: { least: number; most: number },
-  run: RunView,
-  setup: Setup,
-): Interval[] {
+function timesTogether({ count: range, ...event }: ScriptEvent, run: RunView, setup: Setup): Interval[] {
+  const { least, most } = range!;
   const times = setup.names.map((who) => {
     const own = timesOf({ ...event, who }, run, setup);
     return event.isState ? own : own.slice(0, 1).map(({ fromMs }) => ({ fromMs, toMs: Infinity }));
@@ -52,9 +48,8 @@ function timesTogether(
   const instants = [...new Set([0, ...edges])].filter((atMs) => atMs <= run.endMs).sort((a, b) => a - b);
   const matching = instants.flatMap((fromMs, at) => {
     const count = times.filter((own) => isIn(own, fromMs)).length;
-    return count < Math.min(least, times.length) || count > most
-      ? []
-      : [{ fromMs, toMs: instants[at + 1] ?? Infinity }];
+    const isInRange = count >= Math.min(least, times.length) && count <= most;
+    return isInRange ? [{ fromMs, toMs: instants[at + 1] ?? Infinity }] : [];
   });
   return joinIntervals(matching);
 }
@@ -89,12 +84,8 @@ function allTimesOf({ who, does, path, isState, lasts }: ScriptEvent, run: RunVi
       );
       const isWanted = (holding: Holding) =>
         does === 'letGo' ? isReleased(holding, releases) : holding.toMs < run.endMs && !isReleased(holding, releases);
-      return instants(
-        holdersOf(run, setup)
-          .filter(isOwn)
-          .filter(isWanted)
-          .map(({ toMs }) => ({ atMs: toMs })),
-      );
+      const ended = holdersOf(run, setup).filter(isOwn).filter(isWanted);
+      return instants(ended.map(({ toMs }) => ({ atMs: toMs })));
     }
     case 'done': {
       const jobs = jobsDone(run, setup).filter((job) => job.who === who);

@@ -4,12 +4,19 @@ import type { Interval } from '../../facts/steps.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { RunView } from '../../frame/figure/run.ts';
 import { isIn } from '../../frame/figure/spans.ts';
-import { holdersOf, timesOf, wholeRun, momentMs, writesIn } from './event-times.ts';
-import type { ScriptEvent, Counter } from '../parse/events.ts';
+import { holdersOf, timesOf, wholeRun, momentMs, writesIn, type EventTime } from './event-times.ts';
+import type { ScriptEvent } from '../parse/events.ts';
 import { occurrences, tallyOf, nearMiss, whyNone, whoAndWhen } from './occurrences.ts';
 import { lateStart, formatNearLimit, upToTheEnd, describeEvent, formatInterval } from './wording.ts';
 import { called, type Setup } from '../build/setup.ts';
-import type { Bound, Assertion, Expectation } from '../parse/script.ts';
+import type {
+  Bound,
+  Assertion,
+  Expectation,
+  CountAssertion,
+  EventAssertion,
+  FrequencyAssertion,
+} from '../parse/script.ts';
 
 /** Whether an expectation is met, and one sentence that explains it. */
 export interface Judgement {
@@ -57,9 +64,7 @@ const touches = (part: Interval) => (interval: Interval) =>
 
 function describeNever(event: ScriptEvent, run: RunView, setup: Setup): string {
   // For a group, name a member that never does it.
-  const member = event.count
-    ? setup.names.find((who) => timesOf(alone(event, who), run, setup).length === 0)
-    : undefined;
+  const member = event.count && setup.names.find((who) => timesOf(alone(event, who), run, setup).length === 0);
   return `${describeEvent(member === undefined ? event : alone(event, member), setup).never}${upToTheEnd(run)}.`;
 }
 
@@ -68,14 +73,15 @@ const alone = ({ count: _, ...event }: ScriptEvent, who: string): ScriptEvent =>
 function ever(event: ScriptEvent, run: RunView, setup: Setup): Judgement {
   const [first] = timesOf(event, run, setup);
   if (!first) return { holds: false, says: describeNever(event, run, setup) };
-  const { does } = describeEvent(whose(event, first), setup);
   // For these states, the length says more than the start.
   const isLong = event.isState && ['missing', 'findable', 'open'].includes(event.does);
-  return {
-    holds: true,
-    says: `${does} ${isLong ? formatInterval(first, run) : `at ${formatDuration(first.fromMs)}`}.`,
-    atMs: first.fromMs,
-  };
+  return { holds: true, ...describeTime(event, first, isLong, run, setup) };
+}
+
+/** @param isLong whether to give the whole interval, or only its start. */
+function describeTime(event: ScriptEvent, time: EventTime, isLong: boolean | undefined, run: RunView, setup: Setup) {
+  const when = isLong ? formatInterval(time, run) : `at ${formatDuration(time.fromMs)}`;
+  return { says: `${describeEvent(whose(event, time), setup).does} ${when}.`, atMs: time.fromMs };
 }
 
 /** Replaces `somebody` with the participant that it turned out to be. */
@@ -91,22 +97,11 @@ function never(event: ScriptEvent, part: Interval, run: RunView, setup: Setup): 
   const found = times.find(touches(part));
   const shown = found ?? times.at(part.fromMs > 0 ? -1 : 0);
   if (!shown) return { holds: true, says: describeNever(event, run, setup) };
-  const { does } = describeEvent(whose(event, shown), setup);
-  const isLong = part.fromMs > 0 && event.isState;
-  return {
-    holds: !found,
-    says: `${does} ${isLong ? formatInterval(shown, run) : `at ${formatDuration(shown.fromMs)}`}.`,
-    atMs: shown.fromMs,
-  };
+  return { holds: !found, ...describeTime(event, shown, part.fromMs > 0 && event.isState, run, setup) };
 }
 
 /** Counts from the first time that the state holds, unless a bound says otherwise. Short handovers don't count as gaps. */
-function always(
-  { event, bound }: Extract<Assertion, { event: ScriptEvent }>,
-  part: Interval,
-  run: RunView,
-  setup: Setup,
-): Judgement {
+function always({ event, bound }: EventAssertion, part: Interval, run: RunView, setup: Setup): Judgement {
   const times = joinIntervals(timesOf(event, run, setup), momentMs);
   const [first] = times;
   if (!first) return { holds: false, says: describeNever(event, run, setup) };
@@ -117,12 +112,7 @@ function always(
   return { holds, says: `${does} ${formatList(times.map((time) => formatInterval(time, run)))}.`, atMs: fromMs };
 }
 
-function often(
-  { event, least, most }: { event: ScriptEvent; least: number; most: number },
-  part: Interval,
-  run: RunView,
-  setup: Setup,
-): Judgement {
+function often({ event, least, most }: FrequencyAssertion, part: Interval, run: RunView, setup: Setup): Judgement {
   const times = timesOf(event, run, setup).filter(touches(part));
   const [first] = times;
   const holds = times.length >= least && times.length <= most;
@@ -153,68 +143,48 @@ function inTime(event: ScriptEvent, bound: Bound, run: RunView, setup: Setup): J
   const apartMs = Math.round(Math.abs(first - limitMs));
   // Two writes this close together could have come in either order.
   const isClose = !holds && apartMs < 500 && event.does === 'write' && other?.does === 'write';
-  const by = isClose ? `, ${formatDuration(apartMs)} ${first < limitMs ? 'before' : 'after'}` : '';
-  const beside = other ? describeEvent(other, setup).does.replace(/^The /, 'the ') : '';
-  const next = isClose
-    ? `${by} ${called(other.who, setup.names)}`
-    : other
-      ? `, ${beside} at ${formatDuration(limitMs)}`
-      : holds
-        ? ''
-        : lateStart(event, first, limitMs, setup);
-  return {
-    holds,
-    says: `${words.does} at ${formatNearLimit(first, 'atMs' in than ? than.atMs : limitMs)}${next}.`,
-    atMs: first,
-    ...(isClose && { isClose }),
-  };
+  let detail = '';
+  if (isClose)
+    detail = `, ${formatDuration(apartMs)} ${first < limitMs ? 'before' : 'after'} ${called(other.who, setup.names)}`;
+  else if (other)
+    detail = `, ${describeEvent(other, setup).does.replace(/^The /, 'the ')} at ${formatDuration(limitMs)}`;
+  else if (!holds) detail = lateStart(event, first, limitMs, setup);
+  const time = formatNearLimit(first, 'atMs' in than ? than.atMs : limitMs);
+  return { holds, says: `${words.does} at ${time}${detail}.`, atMs: first, ...(isClose && { isClose }) };
 }
 
 function atTime(event: ScriptEvent, atMs: number, run: RunView, setup: Setup): Judgement {
   const times = timesOf(event, run, setup);
+  const covers = ({ fromMs, toMs }: Interval) => fromMs <= atMs && atMs <= toMs;
   // Verdicts round their times, so “at 22 s” has to match what is shown as 22 s.
-  const now = times.find(({ fromMs, toMs }) => {
-    return (fromMs <= atMs && atMs <= toMs) || formatDuration(fromMs) === formatDuration(atMs);
-  });
-  if (event.who === 'nobody' && !now) {
-    const has = holdersOf(run, setup, event.path).find(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs);
-    if (has) {
-      const { does } = describeEvent({ ...event, who: has.participant }, setup);
-      return { holds: false, says: `${does} at ${formatDuration(atMs)}.`, atMs };
-    }
+  const now = times.find((time) => covers(time) || formatDuration(time.fromMs) === formatDuration(atMs));
+  const holder = event.who === 'nobody' && !now && holdersOf(run, setup, event.path).find(covers);
+  if (holder) {
+    const { does } = describeEvent({ ...event, who: holder.participant }, setup);
+    return { holds: false, says: `${does} at ${formatDuration(atMs)}.`, atMs };
   }
-  if (now && event.who === 'somebody') {
-    const { does } = describeEvent(whose({ ...event, isState: true }, now), setup);
-    return { holds: true, says: `${does} ${formatInterval(now, run)}.`, atMs };
-  }
-  const [end] = event.lasts && !now && times.length > 0 ? [times.at(-1)!.toMs] : [];
+  const state = { ...event, isState: true };
+  if (now && event.who === 'somebody') return { holds: true, ...describeTime(state, now, true, run, setup), atMs };
+  const end = event.lasts && !now ? times.at(-1)?.toMs : undefined;
   if (end !== undefined)
     return { holds: false, says: `${called(event.who, setup.names)} closes at ${formatDuration(end)}.`, atMs: end };
-  const lasting = describeEvent({ ...event, isState: true }, setup);
-  const says =
-    times.length === 0
-      ? describeNever({ ...event, isState: true }, run, setup)
-      : `${lasting.does} ${times.map((time) => formatInterval(time, run)).join(' and ')}.`;
-  return { holds: now !== undefined, says, atMs };
+  if (times.length === 0) return { holds: false, says: describeNever(state, run, setup), atMs };
+  const intervals = times.map((time) => formatInterval(time, run)).join(' and ');
+  return { holds: now !== undefined, says: `${describeEvent(state, setup).does} ${intervals}.`, atMs };
 }
 
-function judgeCount(
-  { counter, least, most, bound }: Extract<Assertion, { counter: Counter }>,
-  part: Interval,
-  run: RunView,
-  setup: Setup,
-): Judgement {
+function judgeCount(claim: CountAssertion, part: Interval, run: RunView, setup: Setup): Judgement {
+  const { counter, least, most, bound } = claim;
   const isExpected = (count: number) => count >= least && count <= most;
   const when = bound ? `${bound.is} ${describeBound(bound, part, setup)}, ` : '';
   const tally = tallyOf(counter.id, run, setup, part);
   if (tally) {
-    const { count, says, isClose = false, atMs } = tally;
-    const holds = isExpected(count);
+    const holds = isExpected(tally.count);
     return {
       holds,
-      says: `${when}${says}.`,
-      ...(atMs !== undefined && { atMs }),
-      ...(isClose && !holds && { isClose }),
+      says: `${when}${tally.says}.`,
+      atMs: tally.atMs,
+      ...(tally.isClose && !holds && { isClose: true }),
     };
   }
   const all = occurrences(counter, run, setup, part).filter(({ atMs, toMs = atMs }) =>

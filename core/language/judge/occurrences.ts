@@ -18,6 +18,9 @@ import { formatList } from '../../text/sentence.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Trace } from '../../trace/record.ts';
 
+/** The counters for what can go wrong with a lock or an election. */
+export const lockHarms = ['lateWrite', 'lostUpdate', 'strayWrite', 'falseHolder', 'falseLeader', 'deadlock'] as const;
+
 interface Occurrence {
   atMs: number;
   /** For something that lasts. */
@@ -33,26 +36,23 @@ export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, setup: Se
   const { trace, nameOf } = run;
   const resource = resourceName(setup);
   const what = resource === undefined ? '' : ` ${resource}`;
-  const accepted = () => writesIn(run, setup).filter(({ isAccepted }) => isAccepted);
-  const described = (writes: readonly ResourceWrite[], predicate: string) =>
-    writes.map(({ atMs, who }) => ({ atMs, says: `${nameOf(who)} ${predicate}` }));
+  const writes = (isAccepted: boolean) => writesIn(run, setup).filter((write) => write.isAccepted === isAccepted);
+  const described = (some: readonly ResourceWrite[], predicate: string) =>
+    some.map(({ atMs, who }) => ({ atMs, says: `${nameOf(who)} ${predicate}` }));
   switch (id) {
     case 'write':
-      return described(accepted(), `writes${what}`);
+      return described(writes(true), `writes${what}`);
     case 'lateWrite':
-      return lateWrites(accepted(), run, setup);
+      return lateWrites(writes(true), run, setup);
     case 'lostUpdate':
-      return accepted().flatMap(({ atMs, who, overwrites }) => {
+      return writes(true).flatMap(({ atMs, who, overwrites }) => {
         if (!overwrites) return [];
         const read = `read${what} at ${formatDuration(overwrites.readMs)}`;
         const lost = `${nameOf(overwrites.who)}’s of ${formatDuration(overwrites.atMs)}`;
         return [{ atMs, says: `${nameOf(who)}, who ${read}, overwrites ${lost}` }];
       });
     case 'refusedWrite':
-      return described(
-        writesIn(run, setup).filter(({ isAccepted }) => !isAccepted),
-        'is refused, since the token is too old',
-      );
+      return described(writes(false), 'is refused, since the token is too old');
     case 'strayWrite':
       return described(strayWrites(run, setup), `writes${what} without the lock`);
     case 'falseHolder':
@@ -161,23 +161,14 @@ function holdersAtOnce(run: RunView, setup: Setup, part: Interval): Tally {
     const { who, fromMs } = mistaken;
     const next = holdings.find((holding) => holding.fromMs >= fromMs - 1000 && holding.participant !== who);
     const truth = next ? `only ${nameOf(next.participant)} ${has} ${since(next)} on` : `nobody else ${has}`;
-    return {
-      count: 1,
-      says: `${truth}: ${nameOf(who)} has lost it and doesn’t know that`,
-      atMs: fromMs,
-      isClose: true,
-    };
+    const says = `${truth}: ${nameOf(who)} has lost it and doesn’t know that`;
+    return { count: 1, says, atMs: fromMs, isClose: true };
   }
   const changes = holdings.filter(({ participant }, at) => participant !== holdings[at - 1]?.participant);
   const turns = changes.slice(0, 3).map((holding) => `${nameOf(holding.participant)} ${since(holding)}`);
   const [stray] = holds === 'lock' && setup.isGuarded !== false ? strayWrites(run, setup) : [];
   const but = stray ? `. But ${whoAndWhen([stray], run, ' writes without it')}` : '';
-  return {
-    count: 1,
-    says: `only one at a time ${has}: ${turns.join(', ')}${but}`,
-    atMs,
-    ...(stray && { isClose: true }),
-  };
+  return { count: 1, says: `only one at a time ${has}: ${turns.join(', ')}${but}`, atMs, isClose: stray !== undefined };
 }
 
 function workersAtOnce(run: RunView, { names }: Setup, part: Interval): Tally {
@@ -205,11 +196,8 @@ function jobs(run: RunView, setup: Setup, part: Interval): Tally {
   const [first] = all;
   if (!first) return { count: 0, says: 'nobody comes to the end of the work' };
   const more = all.length > 3 ? `, and ${all.length - 3} more` : '';
-  return {
-    count: all.length,
-    says: `${whoAndWhen(all.slice(0, 3), run, ' has done the work')}${more}`,
-    atMs: first.atMs,
-  };
+  const says = `${whoAndWhen(all.slice(0, 3), run, ' has done the work')}${more}`;
+  return { count: all.length, says, atMs: first.atMs };
 }
 
 /** Calls that fail for their caller, or never end. Each counts at its end, or at its start if it has none. */

@@ -2,7 +2,7 @@ import type { Interval } from '../../facts/steps.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { holdersOf, timesOf, jobsDone } from './event-times.ts';
 import { counters, type Counter } from '../parse/events.ts';
-import { occurrences, tallyOf } from './occurrences.ts';
+import { occurrences, tallyOf, lockHarms } from './occurrences.ts';
 import { formatInterval } from './wording.ts';
 import type { Expectation, ScheduledFault, Script } from '../parse/script.ts';
 import type { Judgement } from './judge.ts';
@@ -57,15 +57,7 @@ export function verdictOf({ script, judged, idle = [], run, setup }: JudgedScrip
   return { ...answer('true', 'True.', shown), isWell };
 }
 
-const harms: readonly Counter['id'][] = [
-  'lateWrite',
-  'lostUpdate',
-  'strayWrite',
-  'falseHolder',
-  'falseLeader',
-  'deadlock',
-  'refusedCall',
-];
+const harms: readonly Counter['id'][] = [...lockHarms, 'refusedCall'];
 
 /** For a text without an expectation: the worst thing that happened, and an expectation that describes it. */
 function remarkOn(script: Script, run: RunView, setup: Setup): Remark {
@@ -86,9 +78,8 @@ function doneBeforeFaults({ faults }: Script, run: RunView, setup: Setup): Remar
   if (setup.holds !== 'lock' || faults.length === 0) return undefined;
   const firstMs = Math.min(...faults.map(({ when }) => ('atMs' in when ? when.atMs : 0)));
   const lastMs = Math.max(...jobsDone(run, setup).map(({ atMs }) => atMs));
-  return lastMs < firstMs
-    ? { says: `Everybody is done at ${formatDuration(lastMs)}, before anything breaks.` }
-    : undefined;
+  if (lastMs >= firstMs) return undefined;
+  return { says: `Everybody is done at ${formatDuration(lastMs)}, before anything breaks.` };
 }
 
 /** Calls and payments that failed for their caller. */
@@ -114,13 +105,10 @@ function failures(run: RunView, setup: Setup): Remark | undefined {
 
 /** A participant lost the lock or the lead without releasing it, and who has it afterwards. */
 function lossIn(run: RunView, setup: Setup): Remark | undefined {
-  const { names, holds, permits } = setup;
+  const { holds, permits } = setup;
   if (holds === 'registrar') return absence(run, setup);
   if (holds === undefined || permits > 1) return undefined;
-  const losses = names.flatMap((who) =>
-    timesOf({ who, does: 'lose' }, run, setup).map(({ fromMs }) => ({ who, fromMs })),
-  );
-  const [first] = losses.sort((a, b) => a.fromMs - b.fromMs);
+  const [first] = timesOf({ who: 'somebody', does: 'lose' }, run, setup);
   if (!first) return undefined;
   const next = holdersOf(run, setup).find(({ fromMs }) => fromMs >= first.fromMs);
   const [what, has] = holds === 'election' ? ['the lead', 'leads'] : ['the lock', 'has it'];
@@ -129,7 +117,7 @@ function lossIn(run: RunView, setup: Setup): Remark | undefined {
     : `nobody ${has} after that`;
   const offer = next && holds === 'election' ? `${next.participant} leads` : `${first.who} loses the lock`;
   return {
-    says: `${run.nameOf(first.who)} loses ${what} at ${formatDuration(first.fromMs)}, and ${then}.`,
+    says: `${run.nameOf(first.who!)} loses ${what} at ${formatDuration(first.fromMs)}, and ${then}.`,
     offer: `expect ${offer}`,
   };
 }
@@ -139,13 +127,10 @@ function unfinished(run: RunView, setup: Setup): Remark | undefined {
   if (setup.holds !== 'lock') return undefined;
   const jobs = jobsDone(run, setup);
   const who = setup.names.find((name) => !jobs.some((job) => job.who === name));
+  if (who === undefined) return undefined;
   const count = jobs.length === 1 ? 'once' : `${jobs.length} times`;
-  return who === undefined
-    ? undefined
-    : {
-        says: `${run.nameOf(who)} doesn’t come to the end of the work.`,
-        ...(jobs.length > 0 && { offer: `expect the job runs ${count}` }),
-      };
+  const offer = jobs.length > 0 ? `expect the job runs ${count}` : undefined;
+  return { says: `${run.nameOf(who)} doesn’t come to the end of the work.`, offer };
 }
 
 /** @returns the first harm in a sentence, and the expectation that describes it. */
@@ -164,10 +149,8 @@ export function harmIn(run: RunView, setup: Setup, ids: readonly Counter['id'][]
 /** @returns a participant that never gets the lock, or isn't registered at the end. */
 export function emptyHanded(run: RunView, setup: Setup): Remark | undefined {
   const { names, holds } = setup;
-  const without =
-    names.length > 6 || holds !== 'lock'
-      ? undefined
-      : names.find((who) => timesOf({ who, does: 'hold' }, run, setup).length === 0);
+  const neverHolds = (who: string) => timesOf({ who, does: 'hold' }, run, setup).length === 0;
+  const without = holds === 'lock' && names.length <= 6 && names.find(neverHolds);
   if (without)
     return { says: `${run.nameOf(without)} never gets the lock.`, offer: `expect ${without} never holds the lock` };
   return holds === 'registrar' ? absence(run, setup, ({ toMs }) => toMs === Infinity) : undefined;

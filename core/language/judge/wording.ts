@@ -13,10 +13,8 @@ export function upToTheEnd({ trace, endMs }: RunView): string {
 }
 
 /** An event as a sentence without its full stop, and its negation. */
-export function describeEvent(
-  { who, does, path, isAgain, isState, count }: ScriptEvent,
-  setup: Setup,
-): { does: string; never: string } {
+export function describeEvent(event: ScriptEvent, setup: Setup): { does: string; never: string } {
+  const { who, does, path, isAgain, isState, count } = event;
   const name = count || who === 'somebody' ? capitalize(who) : called(who, setup.names);
   const words = {
     hold: setup.permits > 1 ? 'has a permit' : `has ${path ?? 'the lock'}`,
@@ -43,16 +41,13 @@ export function describeEvent(
 
 export function formatInterval({ fromMs, toMs }: Interval, { endMs }: RunView): string {
   if (fromMs === toMs) return `at ${formatDuration(fromMs)}`;
-  return toMs >= endMs
-    ? `from ${formatDuration(fromMs)} on`
-    : `from ${formatDuration(fromMs)} to ${formatDuration(toMs)}`;
+  return `from ${formatDuration(fromMs)} ${toMs >= endMs ? 'on' : `to ${formatDuration(toMs)}`}`;
 }
 
 /** Formats a time that is compared with a limit, with more digits if the two would otherwise look equal. */
 export function formatNearLimit(atMs: number, limitMs: number): string {
-  return formatDuration(atMs) === formatDuration(limitMs) && atMs !== limitMs
-    ? `${Math.round(atMs) / 1000} s`
-    : formatDuration(atMs);
+  const looksEqual = formatDuration(atMs) === formatDuration(limitMs) && atMs !== limitMs;
+  return looksEqual ? `${Math.round(atMs) / 1000} s` : formatDuration(atMs);
 }
 
 /** Explains a delay that is only due to a late start, which the text may not mention: `, since Bo starts only at 1 s`. */

@@ -1,4 +1,4 @@
-import { firstWord, form, type Form, type Value } from './form.ts';
+import { firstWord, form, type Form, type Value, isVerb } from './form.ts';
 
 /** One clause of a declaration: what a participant does, or a property of a resource. */
 export type Action =
@@ -52,6 +52,9 @@ function action<P extends string>(
 
 const stopWhen = (news: 'disconnected' | 'expired', synonyms: string) =>
   form<Action>(`stop when ${news}`, `stop when ${news}`, synonyms, () => ({ does: 'stopWhen', news }));
+
+const callAtRate = (target: string, rate: number): Action => ({ does: 'call', target, everyMs: 1000 / rate });
+const failShare = (calls: number, forMs?: number): Action => ({ does: 'fail', calls, of: 100, forMs });
 
 /** Completions are offered in this order. */
 export const actionForms: readonly Form<Action>[] = [
@@ -129,16 +132,8 @@ export const actionForms: readonly Form<Action>[] = [
     target,
     everyMs,
   })),
-  action('call {word} {count} time second', 'call payments 100 times a second', 'per rps qps hit', (target, rate) => ({
-    does: 'call',
-    target,
-    everyMs: 1000 / rate,
-  })),
-  action('call {word} {count} time per second', 'call payments 100 times a second', '', (target, rate) => ({
-    does: 'call',
-    target,
-    everyMs: 1000 / rate,
-  })),
+  action('call {word} {count} time second', 'call payments 100 times a second', 'per rps qps hit', callAtRate),
+  action('call {word} {count} time per second', 'call payments 100 times a second', '', callAtRate),
   action('pay {word}', 'pay the bank', 'charge buy purchase bill payment', (target) => ({ does: 'pay', target })),
   action('try {count} time', 'try 3 times', 'retry retries attempts attempt tries again', (times) => ({
     does: 'try',
@@ -168,17 +163,8 @@ export const actionForms: readonly Form<Action>[] = [
     calls,
     of,
   })),
-  action('fail {share} of calls', 'fails 1 % of calls', 'errors error rate percent time', (calls) => ({
-    does: 'fail',
-    calls,
-    of: 100,
-  })),
-  action('fail {share} of calls for {time}', 'fails 50 % of calls for 10 s', '', (calls, forMs) => ({
-    does: 'fail',
-    calls,
-    of: 100,
-    forMs,
-  })),
+  action('fail {share} of calls', 'fails 1 % of calls', 'errors error rate percent time', failShare),
+  action('fail {share} of calls for {time}', 'fails 50 % of calls for 10 s', '', failShare),
   action(
     'open at {share} of at least {count} calls in {time} for {time}',
     'opens at 50 % of at least 20 calls in 60 s for 30 s',
@@ -211,4 +197,6 @@ export const actionForms: readonly Form<Action>[] = [
   ),
 ];
 
-export const actionVerbs = [...new Set(actionForms.map(firstWord))];
+const actionVerbs = [...new Set(actionForms.map(firstWord))];
+
+export const isActionVerb = (word = ''): boolean => actionVerbs.some((verb) => isVerb(word, verb));

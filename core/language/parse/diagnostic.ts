@@ -58,3 +58,5 @@ export class ParseError extends Error {
 export function notUnderstood(words: string, suggestion?: string): ParseError {
   return new ParseError('not-understood', `“${words}” isn’t understood`, suggestion);
 }
+
+export const syntaxError = (message: string, suggestion?: string) => new ParseError('syntax', message, suggestion);

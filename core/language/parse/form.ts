@@ -65,17 +65,14 @@ export function matchAny<Node>(forms: readonly Form<Node>[], tokens: readonly To
   return undefined;
 }
 
-function matchParts(
-  [part, ...parts]: readonly string[],
-  tokens: readonly Token[],
-  isFirst: boolean,
-): Value[] | undefined {
+function matchParts(pattern: readonly string[], tokens: readonly Token[], isFirst = false): Value[] | undefined {
+  const [part, ...parts] = pattern;
   const [token, ...rest] = tokens;
   if (part === undefined) return token ? undefined : [];
   if (!token) return undefined;
   if (part === '{who}') return matchNames(parts, tokens);
   if (!fits(part, token, isFirst)) return undefined;
-  const others = matchParts(parts, rest, false);
+  const others = matchParts(parts, rest);
   return others && part.startsWith('{') ? [{ ...token, names: [] }, ...others] : others;
 }
 
@@ -88,7 +85,7 @@ function matchNames(parts: readonly string[], tokens: readonly Token[]): Value[]
     names.push(text);
     const next = tokens[at + 1]?.text;
     if (next === ',' || next === 'and') continue;
-    const others = matchParts(parts, tokens.slice(at + 1), false);
+    const others = matchParts(parts, tokens.slice(at + 1));
     return others && [{ kind: 'who', text: names.join(' and '), value: 0, names }, ...others];
   }
   return undefined;

@@ -1,9 +1,10 @@
-import { notUnderstood, ParseError } from './diagnostic.ts';
+import { notUnderstood, ParseError, syntaxError } from './diagnostic.ts';
 import { counters, eventForms, parseEvent, type Counter, type ScriptEvent } from './events.ts';
 import { isVerb, matchAny, withoutArticles } from './form.ts';
 import { nearestWord } from './nearest.ts';
 import type { Assertion, Bound, Expectation } from './script.ts';
 import { replaceTokens, sourceText, tokenize, type Token } from './tokens.ts';
+import { capitalize } from '../../text/sentence.ts';
 
 /** `expect a late write`, `expect at most 3 calls`, `expect bo never holds the lock`, `expect no failed call after 30 s`. */
 export function parseExpectation(
@@ -18,7 +19,7 @@ export function parseExpectation(
   const at = tokens.findIndex((token, i) => isBound(token, tokens[i + 1]));
   const own = at === -1 ? tokens : tokens.slice(0, at);
   const is = tokens[at]?.text as Bound['is'] | undefined;
-  if (withoutArticles(own).length === 0) throw new ParseError('syntax', 'Expect what?', 'expect no late write');
+  if (withoutArticles(own).length === 0) throw syntaxError('Expect what?', 'expect no late write');
   const counted = parseJobCount(own, names) ?? parseAmount(own);
   const counter = findCounter(counted);
   const claim: Assertion = counter
@@ -37,12 +38,7 @@ function withBound(claim: Assertion, bound: Bound | undefined): Assertion {
 }
 
 /** `bo never holds the lock`, `the breaker opens 3 times`. */
-function parseSingle(
-  line: string,
-  tokens: readonly Token[],
-  names: readonly string[],
-  is: Bound['is'] | undefined,
-): Assertion {
+function parseSingle(line: string, tokens: readonly Token[], names: readonly string[], is?: Bound['is']): Assertion {
   const [who] = withoutArticles(tokens);
   if (!names.includes(who!.text) && !isAnybody(who!.text)) throw uncheckable(line, tokens, names);
   const often = parseRepetitions(tokens);
@@ -101,11 +97,7 @@ function parseBound(line: string, tokens: readonly Token[], names: readonly stri
     return { is, than: { after: { ...claim.event, who: only.text } } };
   if (is === 'at' || than.length === 0 || than[0]!.kind === 'number') {
     const time = than[0]?.kind === 'number' ? `${than[0].text} s` : '15 s';
-    throw new ParseError(
-      'syntax',
-      `${is === 'at' ? 'At' : is === 'before' ? 'Before' : 'After'} what time?`,
-      replaceTokens(line, tokens, `${is} ${time}`),
-    );
+    throw syntaxError(`${capitalize(is)} what time?`, replaceTokens(line, tokens, `${is} ${time}`));
   }
   return { is, than: { after: parseEvent(line, than, names) } };
 }
@@ -125,7 +117,7 @@ function wrongTimeLimit(line: string, word: Token, time: Token, faultMs = 0): Pa
   if (word.text !== 'within' || faultMs === 0) return notUnderstood(word.text, replaceTokens(line, [word], 'before'));
   const atS = (faultMs + time.value) / 1000;
   const message = `Times count from the beginning of the run, and the fault is at ${faultMs / 1000} s`;
-  return new ParseError('syntax', message, replaceTokens(line, [word, time], `before ${atS} s`));
+  return syntaxError(message, replaceTokens(line, [word, time], `before ${atS} s`));
 }
 
 interface Amount {
@@ -181,38 +173,33 @@ function findCounter({ rest, least, most }: Amount): Counter | undefined {
 function uncheckable(line: string, all: readonly Token[], names: readonly string[]): ParseError {
   const tokens = (parseJobCount(all, names) ?? parseAmount(all)).rest;
   const message = `“${line.trim().replace(/^\S+ /, '')}” can’t be checked`;
+  const suggest = (text: string) => new ParseError('uncheckable', message, replaceTokens(line, all, text));
   const words = tokens.map(({ text }) => text);
   const scored = counters
     .filter(({ id }) => !['holder', 'leader', 'job', 'worker'].includes(id))
     .map((counter) => {
       const own = counter.singular.split(' ').filter((word) => word !== 'the' && word !== 'lock');
       const hits = words.filter((word) => own.includes(word) || nearestWord(word, own) !== undefined).length;
-      return {
-        counter,
-        score: 2 * hits + words.filter((word) => counter.synonyms.includes(word)).length - own.length / 10,
-      };
+      const synonyms = words.filter((word) => counter.synonyms.includes(word)).length;
+      return { counter, score: 2 * hits + synonyms - own.length / 10 };
     });
   const { counter, score } = scored.reduce((a, b) => (b.score > a.score ? b : a));
   const number = all.find(({ kind }, at) => kind === 'number' && at > 0);
   // `exactly 1 leader` must not become `1 false leader`.
-  if (number && scored.some((candidate) => candidate.score > 1) && !counter.id.startsWith('false')) {
-    const phrase = `${number.text} ${number.value === 1 ? counter.singular : counter.plural}`;
-    return new ParseError('uncheckable', message, replaceTokens(line, all, phrase));
-  }
+  if (number && scored.some((candidate) => candidate.score > 1) && !counter.id.startsWith('false'))
+    return suggest(`${number.text} ${number.value === 1 ? counter.singular : counter.plural}`);
   const isCount = all.length > tokens.length;
   const [who] = withoutArticles(all);
   const name = isCount ? undefined : nearestWord(who?.text ?? '', names);
   if (name !== undefined)
     return new ParseError('unknown-name', `Unknown name “${who!.text}”`, replaceTokens(line, [who!], name));
   const isNo = words.some((word) => ['no', 'not', 'never', 'without', 'one', 'only', '1'].includes(word));
-  const amount =
-    all.length > tokens.length ? sourceText(line, all.slice(0, all.length - tokens.length)) : isNo ? 'no' : 'a';
+  const amount = isCount ? sourceText(line, all.slice(0, all.length - tokens.length)) : isNo ? 'no' : 'a';
   const count = /^\d|^a$|^an$|^no$|^at /.test(amount) ? amount : 'a';
   const noun = /\d/.test(count) && !/ 1$|^1$/.test(count) ? counter.plural : counter.singular;
   if (counter.id === 'charge' && words.some((word) => /^(double|twice|duplicate)/.test(word)))
-    return new ParseError('uncheckable', message, replaceTokens(line, all, 'at least 2 charges'));
+    return suggest('at least 2 charges');
   // Nearly every run has a write, a charge or a call, so expecting one would check nothing.
   const saysNothing = count === 'a' && ['write', 'charge', 'call'].includes(counter.id);
-  if (score <= 0 || saysNothing) return new ParseError('uncheckable', message);
-  return new ParseError('uncheckable', message, replaceTokens(line, all, `${count} ${noun}`));
+  return score <= 0 || saysNothing ? new ParseError('uncheckable', message) : suggest(`${count} ${noun}`);
 }

@@ -1,6 +1,6 @@
 import { serverNames } from '../../scenario/faults.ts';
-import { actionForms, actionVerbs, type Action } from './actions.ts';
-import { ParseError } from './diagnostic.ts';
+import { actionForms, type Action, isActionVerb } from './actions.ts';
+import { ParseError, syntaxError } from './diagnostic.ts';
 import { parseEvent } from './events.ts';
 import { faultForms } from './faults.ts';
 import { isVerb, matchAny, withoutArticles } from './form.ts';
@@ -59,8 +59,7 @@ function parseTokens(line: string, tokens: readonly Token[], names: readonly str
   rejectBreakerProperties(line, tokens);
   const when = colon === -1 ? undefined : parseTrigger(line, tokens.slice(0, colon), names);
   const body = tokens.slice(colon + 1);
-  if (body.length === 0)
-    throw new ParseError('syntax', 'What happens then?', `${line.trim()} pause ${names[0] ?? 'ana'} for 20 s`);
+  if (body.length === 0) throw syntaxError('What happens then?', `${line.trim()} pause ${names[0] ?? 'ana'} for 20 s`);
   const fault = matchAny(faultForms, body);
   if (fault) return { scheduled: { text: line.trim(), when: when ?? { atMs: 200 }, fault } };
   const setting = when ? undefined : matchAny(settingForms, body);
@@ -78,7 +77,7 @@ function rejectServerCount(line: string, tokens: readonly Token[]): void {
   const count = tokens[first]!.value;
   const names = serverNames(Math.min(5, count)).join(' and ');
   const suggestion = replaceTokens(line, tokens.slice(first, last + 1), names);
-  throw new ParseError('syntax', `Servers have names: ${count} of them are ${names}`, suggestion);
+  throw syntaxError(`Servers have names: ${count} of them are ${names}`, suggestion);
 }
 
 /** `breaker: failure rate 50 %, wait 10 s` */
@@ -86,11 +85,7 @@ function rejectBreakerProperties(line: string, tokens: readonly Token[]): void {
   const [share, time] = [tokens.find(({ kind }) => kind === 'share'), tokens.find(({ kind }) => kind === 'time')];
   if (!share || !/^(the )?breaker\s*:/i.test(line)) return;
   const suggestion = `the breaker opens at ${share.text} of at least 20 calls in 60 s for ${time?.text ?? '30 s'}`;
-  throw new ParseError(
-    'syntax',
-    'A breaker needs a failure rate, a number of calls and a time to stay open',
-    suggestion,
-  );
+  throw syntaxError('A breaker needs a failure rate, a number of calls and a time to stay open', suggestion);
 }
 
 /** `2 s`, `when ana holds the lock`, `1 s after ana holds the lock`. */
@@ -105,7 +100,7 @@ function parseTrigger(line: string, tokens: readonly Token[], names: readonly st
   const trigger = time?.text ?? (number ? `${number.text} s` : `when ${names[0] ?? 'ana'} holds the lock`);
   const message =
     number && !time ? `${number.text} what? A time needs a unit` : `“${sourceText(line, tokens)}” isn’t a time`;
-  throw new ParseError('syntax', message, replaceTokens(line, tokens, trigger));
+  throw syntaxError(message, replaceTokens(line, tokens, trigger));
 }
 
 /** `ana and bo take /lock, work 5 s and write the report`. */
@@ -113,9 +108,9 @@ function parseDeclaration(sentence: UnmatchedSentence): Omit<Declaration, 'line'
   const { when } = sentence;
   const tokens = withoutArticles(sentence.tokens);
   const { subjects, isCrowd, verbAt } = parseSubjects(tokens);
-  const hasVerb = actionVerbs.some((verb) => isVerb(tokens[verbAt]?.text ?? '', verb));
+  const hasVerb = isActionVerb(tokens[verbAt]?.text);
   if (subjects.length === 0 || subjects[0] === 'nobody' || !hasVerb) throw new NoMatchError(sentence);
-  if (when && !('atMs' in when)) throw new ParseError('syntax', 'A participant starts at a time, not on an event');
+  if (when && !('atMs' in when)) throw syntaxError('A participant starts at a time, not on an event');
   const actions = splitClauses(tokens.slice(verbAt)).map((clause): Action => {
     const action = matchAny(actionForms, clause);
     if (action) return action;
@@ -129,7 +124,7 @@ export function needsOwnSentence(line: string, clause: readonly Token[], text: s
   const rest = replaceTokens(line, clause, '')
     .replace(/(,|\band\b)\s*(?=,|$)/g, '')
     .trim();
-  return new ParseError('syntax', `“${sourceText(line, clause)}” needs its own sentence`, `${rest}. ${text}`);
+  return syntaxError(`“${sourceText(line, clause)}” needs its own sentence`, `${rest}. ${text}`);
 }
 
 /** A list of names, `20 workers` or a path. */

@@ -34,13 +34,9 @@ interface MutableScript extends Script {
   expects: Expectation[];
 }
 
-export const emptyScript = (): MutableScript => ({
-  declarations: [],
-  settings: {},
-  lines: {},
-  faults: [],
-  expects: [],
-});
+export function emptyScript(): MutableScript {
+  return { declarations: [], settings: {}, lines: {}, faults: [], expects: [] };
+}
 
 /** Takes `names` and `faultMs` as `parseSentence` does. */
 export function parseSentences(

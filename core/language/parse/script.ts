@@ -43,11 +43,10 @@ export interface Expectation {
 }
 
 /** A range for a counter, a range for how often an event occurs, or that an event occurs ever, never or always. */
-export type Assertion = (
-  | { counter: Counter; least: number; most: number }
-  | { event: ScriptEvent; least: number; most: number }
-  | { event: ScriptEvent; how: 'ever' | 'never' | 'always' }
-) & { bound?: Bound };
+export type Assertion = CountAssertion | FrequencyAssertion | EventAssertion;
+export type CountAssertion = { counter: Counter; least: number; most: number; bound?: Bound };
+export type FrequencyAssertion = { event: ScriptEvent; least: number; most: number; bound?: Bound };
+export type EventAssertion = { event: ScriptEvent; how: 'ever' | 'never' | 'always'; bound?: Bound };
 
 /** Limits an assertion to a part of the run. */
 export interface Bound {

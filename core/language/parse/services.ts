@@ -30,9 +30,7 @@ export const clientsOn = {
 export type Client = (typeof clientsOn)[LockHost][number];
 
 export function hostOfClient(client: string | undefined): LockHost | undefined {
-  return (Object.keys(clientsOn) as LockHost[]).find((host) =>
-    clientsOn[host].some((candidate) => candidate === client),
-  );
+  return [...hosts.values()].find((host) => clientsOn[host].some((candidate) => candidate === client));
 }
 
 /** @returns undefined for a text on ZooKeeper. A client implies its service. */

@@ -48,14 +48,8 @@ export function splitSentences(lines: readonly string[]): SourceSentence[] {
     return found.map((sentence, i) => ({
       line,
       text: sentence.replace(/\s*[.;!]+$/, ''),
-      before: found
-        .slice(0, i)
-        .map((other) => `${other} `)
-        .join(''),
-      after: found
-        .slice(i + 1)
-        .map((other) => ` ${other}`)
-        .join(''),
+      before: [...found.slice(0, i), ''].join(' '),
+      after: ['', ...found.slice(i + 1)].join(' '),
     }));
   });
 }
@@ -120,13 +114,7 @@ export function tokenize(line: string): Token[] {
       // `50 workers`: a number, and then a word.
       const [digits = ''] = /^\d+(\.\d+)?/.exec(time)!;
       tokenPattern.lastIndex = range.from + digits.length;
-      tokens.push({
-        kind: 'number',
-        text: digits,
-        value: Number(digits),
-        from: range.from,
-        to: tokenPattern.lastIndex,
-      });
+      tokens.push({ kind: 'number', text: digits, value: Number(digits), ...range, to: tokenPattern.lastIndex });
     } else if (number !== undefined) tokens.push({ kind: 'number', text: number, value: Number(number), ...range });
     else if (path !== undefined) tokens.push({ kind: 'path', text: path, value: 0, ...range });
     else if (mark !== undefined) tokens.push({ kind: 'mark', text: mark, value: 0, ...range });

@@ -36,12 +36,8 @@ export function checkSuggestion(diagnostic: UncheckedDiagnostic, written: string
   );
   const isUnexplained = (token: Token) => !relevant.some((reason) => mentions(reason, token));
   const unexplained = { lost: lost.filter(isUnexplained), added: added.filter(isUnexplained) };
-  const changes =
-    suggestion === ''
-      ? []
-      : replacesText
-        ? notesOnText(written, unexplained)
-        : notesOnLine(written, suggestion, unexplained, context);
+  const explain = replacesText ? notesOnText : notesOnLine;
+  const changes = suggestion === '' ? [] : explain(unexplained, written, suggestion, context);
   if (!changes) return { line, code, message };
   const all = [...new Set([...notes, ...relevant, ...changes])];
   return {
@@ -60,12 +56,7 @@ interface Changed {
 }
 
 /** @returns undefined if the suggestion says something else than the line. */
-function notesOnLine(
-  written: string,
-  suggestion: string,
-  { lost, added }: Changed,
-  context: ScriptContext,
-): string[] | undefined {
+function notesOnLine({ lost, added }: Changed, written: string, suggestion: string, context: ScriptContext) {
   const [original, suggested] = [rewrittenTokens(written, context), tokensIn(suggestion)];
   const names = namesChanged(original, suggested, context);
   if (lost.length > 0 || names.lost.length > 0 || isUngrounded(original, suggested)) return undefined;
@@ -86,9 +77,7 @@ function notesOnLine(
 function isInSeconds(written: readonly Token[], suggested: readonly Token[]): boolean {
   const isOnlyUnit =
     written.length === suggested.length &&
-    written.every(
-      (token, at) => token.text === suggested[at]!.text.replace(/ s$/, '') || token.text === suggested[at]!.text,
-    );
+    suggested.every(({ text }, at) => [text, text.replace(/ s$/, '')].includes(written[at]!.text));
   if (isOnlyUnit) return false;
   const timesIn = (tokens: readonly Token[], ms: number) =>
     tokens.filter(({ kind, value }) => kind === 'time' && value === ms).length;
@@ -98,7 +87,7 @@ function isInSeconds(written: readonly Token[], suggested: readonly Token[]): bo
 }
 
 /** A replacement for a whole text may leave out a lot, but not the longest time: that is what the story is about. */
-function notesOnText(written: string, { lost, added }: Changed): string[] | undefined {
+function notesOnText({ lost, added }: Changed, written: string): string[] | undefined {
   const times = tokensIn(written.replace(timestampsAndAddresses, '')).flatMap(({ kind, value }) =>
     kind === 'time' ? [value] : [],
   );
@@ -111,9 +100,8 @@ function notesOnText(written: string, { lost, added }: Changed): string[] | unde
 }
 
 function exampleNote(examples: readonly string[]): string[] {
-  return examples.length === 0
-    ? []
-    : [`${formatList(examples)} ${examples.length > 1 ? 'are examples' : 'is an example'}`];
+  if (examples.length === 0) return [];
+  return [`${formatList(examples)} ${examples.length > 1 ? 'are examples' : 'is an example'}`];
 }
 
 /** Numbers that mean nothing for a run. */
@@ -148,7 +136,7 @@ function isSame(a: Pick<Token, 'kind' | 'value'>, b: Pick<Token, 'kind' | 'value
     : [1, 1000, 60_000].some((ms) => plain.value * ms === withUnit.value);
 }
 
-function valuesChanged(written: readonly Token[], suggested: readonly Token[]): { lost: Token[]; added: Token[] } {
+function valuesChanged(written: readonly Token[], suggested: readonly Token[]): Changed {
   // `node 2` is server-2
   const isPresent = (token: Token, to: readonly Token[]) =>
     to.some((other) => isSame(token, other) || (token.kind === 'number' && other.text.endsWith(`-${token.text}`)));
@@ -160,24 +148,11 @@ function valuesChanged(written: readonly Token[], suggested: readonly Token[]): 
 }
 
 /** A name that is nearly the same counts as a corrected typo. */
-function namesChanged(
-  written: readonly Token[],
-  suggested: readonly Token[],
-  { names, services }: ScriptContext,
-): { lost: string[]; added: string[] } {
-  const isName = ({ text }: Token) => names.includes(text) || services.includes(text) || /^server-\d$/.test(text);
+function namesChanged(written: readonly Token[], suggested: readonly Token[], { names, services }: ScriptContext) {
+  const isName = (text: string) => names.includes(text) || services.includes(text) || /^server-\d$/.test(text);
   const missing = (from: readonly Token[], to: readonly Token[]) => {
-    const present = to.map(({ text }) => text);
-    return [
-      ...new Set(
-        from.flatMap((token) =>
-          isName(token) &&
-          !present.some((other) => other === token.text || nearestWord(other, [token.text]) !== undefined)
-            ? [token.text]
-            : [],
-        ),
-      ),
-    ];
+    const mentioned = [...new Set(from.map(({ text }) => text))].filter(isName);
+    return mentioned.filter((name) => !to.some(({ text }) => nearestWord(text, [name]) !== undefined));
   };
   return { lost: missing(written, suggested), added: missing(suggested, written) };
 }
@@ -204,8 +179,7 @@ function wordsLost(written: readonly Token[], suggested: readonly Token[], { nam
   return written.flatMap(({ kind, text }, at) => {
     // `20 ss`
     if (written[at - 1]?.kind === 'number' && /^[sm]\w{0,2}$/.test(text)) return [];
-    if (kind === 'path')
-      return present.some((other) => other === text || nearestWord(text, [other]) !== undefined) ? [] : [text];
+    if (kind === 'path') return nearestWord(text, present) === undefined ? [text] : [];
     if (kind !== 'word' || fillerWords.has(text) || names.includes(text)) return [];
     const isPresent =
       [...present, ...parts, ...synonyms].some((word) => isAlike(text, word)) ||

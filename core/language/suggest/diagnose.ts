@@ -12,6 +12,7 @@ import { parseWithSuggestions } from './parse-with-suggestions.ts';
 import type { ScriptContext } from './rewrite/context.ts';
 import { rewriteSentence } from './rewrite/rewrite-sentence.ts';
 import { findUnsupported } from './unsupported.ts';
+import type { Topic } from '../build/participants.ts';
 
 /** @returns the diagnostics of a text that doesn't parse or validate, with their suggestions. */
 export function diagnose(text: string): Diagnostic[] {
@@ -70,7 +71,7 @@ function addExamples(diagnostic: Diagnostic, context: ScriptContext): Diagnostic
   if (suggestion !== undefined || (code !== 'unknown-event' && code !== 'uncheckable')) return diagnostic;
   const { names, services, about = 'take', written, paths } = context;
   const [who = 'ana', next = who] = names.filter((name) => !services.includes(name) && name !== 'breaker');
-  const examples: Partial<Record<typeof about, string[]>> = {
+  const examples: Record<Topic, string[]> = {
     take:
       paths.length === 0 && written !== undefined
         ? ['no lost update', `${next} writes`]
@@ -80,7 +81,7 @@ function addExamples(diagnostic: Diagnostic, context: ScriptContext): Diagnostic
     call: ['no failed call', names.includes('breaker') ? 'the breaker stays open' : 'at most 9 calls'],
     pay: ['1 charge', `${who} gives up`],
   };
-  const [first, second] = examples[about] ?? examples.take!;
+  const [first, second] = examples[about];
   return appendToMessage(diagnostic, [`Try “expect ${first}” or “expect ${second}”`]);
 }
 

@@ -26,8 +26,6 @@ export function inferContext(sentences: readonly SourceSentence[]): ScriptContex
   const settings = parsed.flatMap((sentence) => ('setting' in sentence ? [sentence.setting] : []));
   const hosts = parsed.flatMap((sentence) => ('on' in sentence ? [{ on: sentence.on }] : []));
   const service = [...hosts, ...settings].map(serviceOf).find(Boolean);
-  const sessionMs = settings.find((setting) => setting.sessionTimeoutMs !== undefined)?.sessionTimeoutMs;
-  const count = finalCount(sentences.map(({ text }) => text));
   // If no declaration parses to its end, their first clauses still show the topic.
   const firstClauses = () => declarationsIn(rewritten.flatMap(({ text }) => tryParse(text.split(',')[0]!)));
   const names = [...new Set([...guessNames(sentences), ...guessNames(rewritten)])];
@@ -37,9 +35,9 @@ export function inferContext(sentences: readonly SourceSentence[]): ScriptContex
     servers: settings.find((setting) => setting.servers !== undefined)?.servers ?? 1,
     hasTtl: base.hasTtl === true || settings.some((setting) => setting.ttlMs !== undefined),
     stepDownMs: Math.min(...declarations.flatMap(({ actions }) => findAction(actions, 'stepDown')?.ms ?? [])),
-    ...(service && { service }),
-    ...(sessionMs !== undefined && { sessionMs }),
-    ...(count !== undefined && { finalCount: count }),
+    service,
+    sessionMs: settings.find((setting) => setting.sessionTimeoutMs !== undefined)?.sessionTimeoutMs,
+    finalCount: finalCount(sentences.map(({ text }) => text)),
     // Any other setting may change how long it takes to get a free lock.
     ...(!service &&
       settings.every((setting) => setting.sessionTimeoutMs !== undefined) && { requests: lockRequests(declarations) }),
@@ -63,9 +61,6 @@ function declarationsIn(sentences: readonly Sentence[]): Declaration[] {
 function participantContext(declarations: readonly Declaration[], names: readonly string[]): ScriptContext {
   const all = groupByName(declarations);
   const actions = all.flatMap((participant) => participant.actions);
-  const about = topicIn(actions);
-  const written = findAction(actions, 'write')?.what;
-  const slow = all.find((participant) => findAction(participant.actions, 'last'))?.name;
   const services = [...new Set(actions.flatMap((action) => ('target' in action ? [action.target] : [])))];
   const starts = startTimes(all, 1600);
   return {
@@ -79,9 +74,9 @@ function participantContext(declarations: readonly Declaration[], names: readonl
     hasPermits: actions.some(({ does }) => does === 'permit'),
     paths: lockPaths(all),
     hasTtl: actions.some((action) => 'leaseMs' in action),
-    ...(about && { about }),
-    ...(slow !== undefined && { slow }),
-    ...(written !== undefined && { written }),
+    about: topicIn(actions),
+    slow: all.find((participant) => findAction(participant.actions, 'last'))?.name,
+    written: findAction(actions, 'write')?.what,
   };
 }
 
@@ -104,7 +99,6 @@ function faultContext(sentences: readonly SourceSentence[], context: ScriptConte
     scheduled.push(...tryParse(text).flatMap((parsed) => ('scheduled' in parsed ? [parsed.scheduled] : [])));
     return { ...sentence, text };
   });
-  const faultMs = lastFaultMs(sentences) ?? lastFaultMs(rewritten);
   const endsMs = scheduled.flatMap(({ when, fault }) =>
     'atMs' in when && fault.forMs !== undefined ? [when.atMs + fault.forMs] : [],
   );
@@ -115,7 +109,7 @@ function faultContext(sentences: readonly SourceSentence[], context: ScriptConte
     scheduled,
     faultyServers: new Set(targets.filter((target) => /^server-\d$/.test(target))).size,
     ...(victim !== undefined && context.names.includes(victim) && { victim }),
-    ...(faultMs !== undefined && { faultMs }),
+    faultMs: lastFaultMs(sentences) ?? lastFaultMs(rewritten),
     ...(endsMs.length > 0 && { overMs: Math.max(...endsMs) }),
   };
 }

@@ -48,25 +48,20 @@ function lockStory(lines: readonly Token[][]): string[] {
   const tokens = lines.flat();
   const path = tokens.find(({ kind, text }) => kind === 'path' && /^\/[a-z]/i.test(text))?.text ?? '/lock';
   const indexOfWord = (word: RegExp) => tokens.findIndex(({ text }) => word.test(text));
-  const [freeze, sourceText, death] = [indexOfWord(pauseWords), indexOfWord(partitionWords), indexOfWord(killWords)];
-  const fault = [freeze, death, sourceText].find((at) => at !== -1) ?? -1;
+  const [freeze, partition, death] = [indexOfWord(pauseWords), indexOfWord(partitionWords), indexOfWord(killWords)];
+  const fault = [freeze, death, partition].find((at) => at !== -1) ?? -1;
   const names = namesIn(tokens);
   // The fault's target held the lock.
   const who = tokens.slice(0, fault + 1).findLast(isName)?.text ?? names[0] ?? 'ana';
   const other = names.find((name) => name !== who) ?? (who === 'ana' ? 'bo' : 'another');
-  const timeout = timeNear(lines, sessionWords, 4000, 40_000);
   const all = (more = '') => `${who} and ${other} take ${path}, work 5 s, write the report${more}`;
-  const settings = timeout === undefined ? [] : [`session timeout ${timeout}`];
+  const settings = sessionSetting(lines);
   const forMs = (word: RegExp) => timeNear(lines, word, 1000, 500_000) ?? '20 s';
   if (freeze !== -1) return [all(), ...settings, `2 s: pause ${who} for ${forMs(pauseWords)}`, 'expect a late write'];
   if (death !== -1) return [all(), ...settings, `2 s: kill ${who}`, `expect ${other} holds the lock`];
-  if (sourceText === -1) return [all(), ...settings];
-  return [
-    all(' 5 times'),
-    ...settings,
-    `2 s: partition ${who} for ${forMs(partitionWords)}`,
-    'expect a write without the lock',
-  ];
+  if (partition === -1) return [all(), ...settings];
+  const cutOff = `2 s: partition ${who} for ${forMs(partitionWords)}`;
+  return [all(' 5 times'), ...settings, cutOff, 'expect a write without the lock'];
 }
 
 function electionStory(lines: readonly Token[][]): string[] {
@@ -77,15 +72,19 @@ function electionStory(lines: readonly Token[][]): string[] {
     : hasWord(lines, killWords)
       ? `kill ${who}`
       : `partition ${who} for ${forMs(partitionWords)}`;
-  const timeout = timeNear(lines, sessionWords, 4000, 40_000);
   const claim =
     hasWord(lines, killWords) && !hasWord(lines, pauseWords) ? `expect ${other} leads` : 'expect a false leader';
   return [
     `${who} and ${other} stand for leader, write the orders every 2 s`,
-    ...(timeout === undefined ? [] : [`session timeout ${timeout}`]),
+    ...sessionSetting(lines),
     `5 s: ${what}`,
     claim,
   ];
+}
+
+function sessionSetting(lines: readonly Token[][]): string[] {
+  const timeout = timeNear(lines, sessionWords, 4000, 40_000);
+  return timeout === undefined ? [] : [`session timeout ${timeout}`];
 }
 
 /** If a story has a single duration, that is the fault's. */

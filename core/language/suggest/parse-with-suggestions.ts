@@ -39,11 +39,7 @@ export function parseWithSuggestions(text: string): {
 }
 
 /** One diagnostic about the whole text can help more than one for each line. */
-function mostHelpful(
-  all: RankedDiagnostic[],
-  lines: readonly string[],
-  hasParticipants: boolean,
-): UncheckedDiagnostic[] {
+function mostHelpful(all: RankedDiagnostic[], lines: string[], hasParticipants: boolean): UncheckedDiagnostic[] {
   const [offTopic] = all.filter(({ topicRank }) => topicRank !== undefined).sort((a, b) => a.topicRank! - b.topicRank!);
   if (offTopic && !hasParticipants) return [offTopic];
   // Among the sentences of a line, an unsupported one comes first.
@@ -111,9 +107,8 @@ function timesTooLong(sentences: readonly SourceSentence[], diagnostics: readonl
     const long = tokenize(text).find(
       ({ kind, value, from, to }) => kind === 'time' && value > maxRunMs && /[a-z]$/i.test(text.slice(from, to)),
     );
-    return long
-      ? diagnosticAt(line, 'limit', `A run lasts 10 min at most, and ${long.text} is longer. Try shorter times`)
-      : [];
+    if (!long) return [];
+    return diagnosticAt(line, 'limit', `A run lasts 10 min at most, and ${long.text} is longer. Try shorter times`);
   });
 }
 

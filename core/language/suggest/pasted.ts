@@ -20,11 +20,8 @@ function chat(lines: readonly string[]): Diagnostic | undefined {
   const written = lines.filter((line) => line !== '' && !line.startsWith('#'));
   const speakers = written.map((line) => speaker.exec(line)?.[1]);
   if (speakers.includes(undefined) || new Set(speakers).size === speakers.length) return undefined;
-  return replaceText(
-    lines.indexOf(written[0]!) + 1,
-    'Leave out who wrote each line',
-    lines.map((line) => line.replace(speaker, '')).join('\n'),
-  );
+  const withoutSpeakers = lines.map((line) => line.replace(speaker, '')).join('\n');
+  return replaceText(lines.indexOf(written[0]!) + 1, 'Leave out who wrote each line', withoutSpeakers);
 }
 
 const isCode =
@@ -37,6 +34,8 @@ const callPatterns = {
   redlock: /\bredlock\.(?:acquire|lock|using)\(\s*\[?\s*'?([\w/:.-]+)'?\s*\]?\s*,\s*(\d+)/i,
   key: /\b(?:set|setIfAbsent|setnx)\(\s*'?([\w/:.-]+)'?\s*,/i,
 };
+
+const libraries = { curator: /InterProcess|Leader(?:Latch|Selector)|curator/i, kazoo: /kazoo/i };
 
 /** If the program takes a lock, suggests two clients that run it, with its path, library and times. */
 function program(lines: readonly string[]): Diagnostic | undefined {
@@ -68,27 +67,19 @@ function program(lines: readonly string[]): Diagnostic | undefined {
       msIn(/acquire\([^)]*timeout\s*=\s*([\d.]+)/.exec(text), 1000));
   const sessionMs = msIn(/KazooClient\([^)]*timeout\s*=\s*([\d.]+)/.exec(text), 1000);
   const isLock = leader === undefined;
-  const client = /InterProcess|Leader(?:Latch|Selector)|curator/i.test(text)
-    ? 'curator'
-    : /kazoo/i.test(text)
-      ? 'kazoo'
-      : undefined;
+  const [client] = Object.entries(libraries).find(([, calls]) => calls.test(text)) ?? [];
   const actions = [
     `ana and bo ${action}`,
     ...(isLock && acquireMs !== undefined ? [`give up after ${acquireMs / 1000} s`] : []),
     ...(isLock && workMs !== undefined ? [`work ${workMs / 1000} s`] : []),
-    ...(what === undefined
-      ? []
-      : [isLock ? `write the ${what.toLowerCase()}` : `write the ${what.toLowerCase()} every 2 s`]),
+    ...(what === undefined ? [] : [`write the ${what.toLowerCase()}${isLock ? '' : ' every 2 s'}`]),
   ];
   const claims = lines.filter((line) => /^expect\b/i.test(line));
   // The verdict depends on how long they work, so that must not be guessed.
-  if (isLock && workMs === undefined && claims.length > 0)
-    return {
-      line,
-      code: 'pasted',
-      message: `That’s a program. Say in a sentence how long it works, as in “${actions[0]}, work 5 s”`,
-    };
+  if (isLock && workMs === undefined && claims.length > 0) {
+    const message = `That’s a program. Say in a sentence how long it works, as in “${actions[0]}, work 5 s”`;
+    return { line, code: 'pasted', message };
+  }
   const suggestion = [
     ...(client === undefined || isRedis ? [] : [`client ${client}`]),
     actions.join(', '),
@@ -131,11 +122,8 @@ const isField = (key: string): key is Field => Object.hasOwn(defaults, key);
 function breakerConfiguration(lines: readonly string[]): Diagnostic | undefined {
   const found = lines.map((line) => {
     const [, key = '', value = ''] = /^([\w.[\]-]+)\s*[:=]\s*(.*)$/.exec(line) ?? [];
-    const field = key
-      .split('.')
-      .at(-1)!
-      .replace(/[^a-z]/gi, '')
-      .toLowerCase();
+    const name = key.slice(key.lastIndexOf('.') + 1);
+    const field = name.replace(/[^a-z]/gi, '').toLowerCase();
     return { line, field, value: value.replace(/\s*#.*$/, '').replace(/^'|'$/g, '') };
   });
   const first = found.findIndex(({ field }) => isField(field));
@@ -144,24 +132,15 @@ function breakerConfiguration(lines: readonly string[]): Diagnostic | undefined 
   for (const { field, value } of found) if (isField(field) && value !== '') set[field] = value;
   const isBreakerLine = ({ field, value, line }: (typeof found)[number]) =>
     isField(field) || (value === '' && /^[\w.[\]-]+:$/.test(line)) || /resilience4j|circuitbreaker/i.test(line);
-  const others = found.map((match, at) =>
-    at === first ? breakerSentence(set) : isBreakerLine(match) ? '' : match.line,
-  );
-  return replaceText(
-    first + 1,
-    'That’s a resilience4j configuration. Here it is as a sentence',
-    others.filter((line) => line !== '').join('\n'),
-  );
+  const others = found.map((match) => (isBreakerLine(match) ? '' : match.line));
+  const suggestion = others.with(first, breakerSentence(set)).filter(Boolean).join('\n');
+  return replaceText(first + 1, 'That’s a resilience4j configuration. Here it is as a sentence', suggestion);
 }
 
 function breakerSentence(set: Record<Field, string>): string {
   const [size, least] = [Number(set.slidingwindowsize), Number(set.minimumnumberofcalls)];
-  const isTime = /time/i.test(set.slidingwindowtype);
-  const calls = isTime
-    ? `at least ${least} calls in ${size} s`
-    : least < size
-      ? `at least ${least} of the last ${size} calls`
-      : `the last ${size} calls`;
+  const last = least < size ? `at least ${least} of the last ${size} calls` : `the last ${size} calls`;
+  const calls = /time/i.test(set.slidingwindowtype) ? `at least ${least} calls in ${size} s` : last;
   return `the breaker opens at ${set.failureratethreshold} % of ${calls} for ${parseDuration(set.waitdurationinopenstate)}`;
 }
 

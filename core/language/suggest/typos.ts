@@ -1,5 +1,5 @@
-import { actionForms, actionVerbs } from '../parse/actions.ts';
-import { notUnderstood, ParseError } from '../parse/diagnostic.ts';
+import { actionForms, isActionVerb } from '../parse/actions.ts';
+import { notUnderstood, ParseError, syntaxError } from '../parse/diagnostic.ts';
 import { commonFaultForms } from '../parse/faults.ts';
 import { firstWord, inSingular, isVerb, matchAny, withoutArticles } from '../parse/form.ts';
 import { nearestForm, nearestWord } from '../parse/nearest.ts';
@@ -26,12 +26,9 @@ function guessAction({ line, tokens: all, when, names }: UnmatchedSentence, clau
   if (error) return error;
   const { subjects, isCrowd } = parseSubjects(withoutArticles(all));
   const isSingular = subjects.length === 1 && !isCrowd;
-  if (clause.length === 1 && clause[0]!.kind === 'path')
-    return new ParseError(
-      'syntax',
-      `What about ${clause[0]!.text}?`,
-      replaceTokens(line, clause, `${isSingular ? 'takes' : 'take'} ${clause[0]!.text}`),
-    );
+  const path = clause.length === 1 && clause[0]!.kind === 'path' && clause[0]!.text;
+  if (path)
+    return syntaxError(`What about ${path}?`, replaceTokens(line, clause, `take${isSingular ? 's' : ''} ${path}`));
   const near = nearestForm(actionForms, clause, names);
   const fault = nearestForm(commonFaultForms, all, names);
   const setting = nearestForm(settingForms, clause, names);
@@ -46,14 +43,11 @@ function guessAction({ line, tokens: all, when, names }: UnmatchedSentence, clau
 /** For a line that doesn't start with names and a verb. */
 function guessSentence({ line, tokens: all, when, names }: UnmatchedSentence): ParseError {
   const tokens = withoutArticles(all);
-  const verb = tokens.findIndex(({ text }, at) => at > 0 && actionVerbs.some((verb) => isVerb(text, verb)));
+  const verb = tokens.findIndex(({ text }, at) => at > 0 && isActionVerb(text));
   const name = tokens.slice(0, verb);
   const common = when ? undefined : commonTypo(line, all);
   if (common) return common;
-  if (verb > 1 && verb < 4 && !when && name.every(({ kind }) => kind === 'word')) {
-    const joined = name.map(({ text }) => text).join('-');
-    return new ParseError('syntax', `A name is one word: ${joined}`, replaceTokens(line, name, joined));
-  }
+  if (verb > 1 && verb < 4 && !when && name.every(({ kind }) => kind === 'word')) return joinName(line, name);
   const { subjects, isCrowd, verbAt } = parseSubjects(tokens);
   const [clause = []] = splitClauses(tokens.slice(verbAt));
   const again = retriesTypo(line, clause);
@@ -86,34 +80,22 @@ const expectSynonyms = ['assert', 'assume', 'ensure', 'verify', 'claim', 'check'
 
 /** Sentences that are right except for one mark, one word or the position of the time. */
 function commonTypo(line: string, tokens: readonly Token[]): ParseError | undefined {
-  const [first, ...rest] = tokens;
+  const [first, second] = tokens;
   if (!first) return undefined;
   const [, amount, unit = 'ms'] = /^[\w.]*session[._]?timeout[._]?(?:ms)?\s*[=:]\s*(\d+)\s*(ms|s)?$/i.exec(line) ?? [];
   if (amount !== undefined)
-    return new ParseError(
-      'syntax',
-      'That’s a setting',
-      `session timeout ${unit === 's' ? amount : Number(amount) / 1000} s`,
-    );
+    return syntaxError('That’s a setting', `session timeout ${unit === 's' ? amount : Number(amount) / 1000} s`);
   const equals = tokens.find(({ text }) => text === '=' || text === ':');
   if (equals && first.kind === 'word')
-    return new ParseError(
-      'syntax',
-      `“${equals.text}” isn’t needed`,
-      replaceTokens(line, [equals], ' ').replace(/ +/g, ' '),
-    );
-  const and = tokens.find(
-    ({ text, kind }, at) =>
-      at === 1 &&
-      (text === '&' ||
-        text === '+' ||
-        (kind === 'word' && ['an', 'adn', 'nad', 'ad', 'und', 'et', 'y', 'och'].includes(text))),
-  );
-  if (and) return notUnderstood(sourceText(line, [and]), replaceTokens(line, [and], 'and'));
+    return syntaxError(`“${equals.text}” isn’t needed`, replaceTokens(line, [equals], ' ').replace(/ +/g, ' '));
+  if (second && ['&', '+', 'an', 'adn', 'nad', 'ad', 'und', 'et', 'y', 'och'].includes(second.text))
+    return misspelt(line, second, 'and');
   const isClaim = expectSynonyms.includes(first.text) || nearestWord(first.text, ['expect']) !== undefined;
-  if (isClaim && rest.length > 0)
-    return notUnderstood(sourceText(line, [first]), replaceTokens(line, [first], 'expect'));
-  return misplacedTime(line, tokens);
+  return isClaim && second ? misspelt(line, first, 'expect') : misplacedTime(line, tokens);
+}
+
+function misspelt(line: string, token: Token, word: string): ParseError {
+  return notUnderstood(sourceText(line, [token]), replaceTokens(line, [token], word));
 }
 
 /** `2 s pause ana`, `pause ana for 20 s at 2 s`, `after 2 s pause ana`. */
@@ -124,38 +106,30 @@ function misplacedTime(line: string, tokens: readonly Token[]): ParseError | und
   });
   const time = tokens[at];
   if (!time) return undefined;
-  const [from, to] = [at === 0 ? 0 : at - 1, at + 1];
-  const others = [sourceText(line, tokens.slice(0, from)), sourceText(line, tokens.slice(to))].filter((_, i) =>
-    i === 0 ? from > 0 : to < tokens.length,
-  );
-  const what = others.join(' ').replace(/^[\s,]+/, '');
-  return what === ''
-    ? undefined
-    : new ParseError('syntax', 'The time comes first, with a colon', `${time.text}: ${what}`);
+  const others = [tokens.slice(0, Math.max(0, at - 1)), tokens.slice(at + 1)].filter((part) => part.length > 0);
+  const what = others
+    .map((part) => sourceText(line, part))
+    .join(' ')
+    .replace(/^[\s,]+/, '');
+  return what === '' ? undefined : syntaxError('The time comes first, with a colon', `${time.text}: ${what}`);
 }
 
 /** `take /lock work 5 s` */
 function missingComma(line: string, clause: readonly Token[]): ParseError | undefined {
   const isAction = (tokens: readonly Token[]) => matchAny(actionForms, tokens) !== undefined;
   const at = clause.findIndex(
-    ({ kind, text }, i) =>
-      i > 0 && kind === 'word' && actionVerbs.some((verb) => isVerb(text, verb)) && isAction(clause.slice(0, i)),
+    ({ kind, text }, i) => i > 0 && kind === 'word' && isActionVerb(text) && isAction(clause.slice(0, i)),
   );
-  const [last, length] = [clause.at(-2), clause.length];
+  const last = clause.at(-2);
   // `take /lock for 5 s`
-  if (at === -1 && last?.text === 'for' && clause.at(-1)!.kind === 'time' && isAction(clause.slice(0, length - 2)))
-    return new ParseError(
-      'syntax',
+  if (at === -1 && last?.text === 'for' && clause.at(-1)!.kind === 'time' && isAction(clause.slice(0, -2)))
+    return syntaxError(
       'Work is a separate action, after a comma',
       replaceTokens(line, [last], ', work').replace(' , ', ', '),
     );
   if (at === -1) return undefined;
-  const [before, after] = [clause.slice(0, at), clause.slice(at)];
-  return new ParseError(
-    'syntax',
-    'A comma is missing',
-    replaceTokens(line, clause, `${sourceText(line, before)}, ${sourceText(line, after)}`),
-  );
+  const [before, after] = [sourceText(line, clause.slice(0, at)), sourceText(line, clause.slice(at))];
+  return syntaxError('A comma is missing', replaceTokens(line, clause, `${before}, ${after}`));
 }
 
 /** `write the orders table`: a name of two words. */
@@ -166,8 +140,12 @@ function longName(line: string, [verb, ...name]: readonly Token[]): ParseError |
   // `teh report`
   if (nearestWord(article!.text, ['the']) !== undefined)
     return notUnderstood(sourceText(line, [article!]), replaceTokens(line, name, `the ${sourceText(line, rest)}`));
+  return joinName(line, name);
+}
+
+function joinName(line: string, name: readonly Token[]): ParseError {
   const joined = name.map(({ text }) => text).join('-');
-  return new ParseError('syntax', `A name is one word: ${joined}`, replaceTokens(line, name, joined));
+  return syntaxError(`A name is one word: ${joined}`, replaceTokens(line, name, joined));
 }
 
 /** `retries 3 times`: that is one try, and three more. */
@@ -175,7 +153,7 @@ function retriesTypo(line: string, [verb, count, ...more]: readonly Token[]): Pa
   if (!verb || !isVerb(verb.text, 'retry') || count?.kind !== 'number') return undefined;
   const clause = [verb, count, ...more];
   const message = `One try and ${count.value} more are ${count.value + 1} tries`;
-  return new ParseError('syntax', message, replaceTokens(line, clause, `tries ${count.value + 1} times`));
+  return syntaxError(message, replaceTokens(line, clause, `tries ${count.value + 1} times`));
 }
 
 /** `take the printer` */
@@ -183,10 +161,7 @@ function missingPath(line: string, clause: readonly Token[]): ParseError | undef
   const [verb, ...more] = clause;
   const isTaken = verb && isVerb(verb.text, 'take') && more.length > 0;
   if (!isTaken || more.some(({ kind }) => kind === 'path' || kind === 'time')) return undefined;
-  return new ParseError(
-    'syntax',
-    `“${sourceText(line, clause)}” isn’t understood: a lock is written as a path, such as /lock`,
-  );
+  return syntaxError(`“${sourceText(line, clause)}” isn’t understood: a lock is written as a path, such as /lock`);
 }
 
 /** `web calls payments, payments fails 20 % of calls`: the subject changes within the sentence. */
@@ -194,8 +169,6 @@ function otherSubject(line: string, clause: readonly Token[]): ParseError | unde
   const [who, verb] = clause;
   if (who?.kind !== 'word' || verb?.kind !== 'word' || clause.length < 3) return undefined;
   const does = nearestForm(actionForms, clause.slice(1), []);
-  const isAction = actionVerbs.some((known) => isVerb(verb.text, known));
-  return isAction && does.text !== undefined
-    ? needsOwnSentence(line, clause, `${who.text} ${inSingular(does.text)}`)
-    : undefined;
+  if (!isActionVerb(verb.text) || does.text === undefined) return undefined;
+  return needsOwnSentence(line, clause, `${who.text} ${inSingular(does.text)}`);
 }

@@ -182,10 +182,8 @@ interface Unsupported {
 }
 
 /** @returns why a sentence can't be written in the language at all, if that is known. */
-export function findUnsupported(
-  sentence: string,
-  { names, about, hasTtl, service }: ScriptContext,
-): Unsupported | undefined {
+export function findUnsupported(sentence: string, context: ScriptContext): Unsupported | undefined {
+  const { names, about, hasTtl, service } = context;
   // Names and paths don't count: a participant may be called `consumer`.
   const written = sentence
     .toLowerCase()

@@ -20,11 +20,14 @@ function explainDroppedPath([all]: readonly string[]): string | undefined {
   return path && `An election needs no path: this leaves out ${path}`;
 }
 
-const tries = (number: number) => `tryS ${number} time${number === 1 ? '' : 's'}`;
+const numberValue = (number: string) => tokenize(number)[0]!.value;
 const explainRetries = ([, n]: readonly string[]) =>
   `One try and ${numberValue(n!)} more are ${numberValue(n!) + 1} tries`;
-const numberValue = (number: string) => tokenize(number)[0]!.value;
-const retriesAsTries = (number: string) => tries(numberValue(number) + 1);
+
+function retriesAsTries([, n]: readonly string[]): string {
+  const tries = numberValue(n!) + 1;
+  return `, tryS ${tries} time${tries === 1 ? '' : 's'}`;
+}
 
 function rateOf(number: string, unit: string): string {
   const value = numberValue(number);
@@ -34,6 +37,10 @@ function rateOf(number: string, unit: string): string {
 /** A lock is a path, or a Redis key with colons. */
 function pathOf(key: string): string {
   return /^\/|:/.test(key) ? key : `/${key}`;
+}
+
+function payerUsesKey([all]: readonly string[], { names, services, about }: ScriptContext): string {
+  return about === 'pay' ? `the ${names.find((name) => !services.includes(name))} uses a key` : all!;
 }
 
 /** Matches where the subject of a line ends. */
@@ -75,17 +82,17 @@ export const actionRules: readonly RewriteRule[] = [
   // Tries
   [
     regex`,? (?:and )?(?:with |at most |up to |max(?:imum|\.)? |has )*(?:retry|retries|re-?tries)(?: up to| at most)?(?: ?[:=] ?| )${countPattern}(?: ?x\b| times?\b)?(?: more)?`,
-    ([, n]) => `, ${retriesAsTries(n!)}`,
+    retriesAsTries,
     explainRetries,
   ],
   [
     regex`,? (?:and )?(?:with |at most |up to |max(?:imum|\.)? |has |does )*${countPattern} (?:retry|retries|re-?tries)\b`,
-    ([, n]) => `, ${retriesAsTries(n!)}`,
+    retriesAsTries,
     explainRetries,
   ],
   [
     regex`,? (?:and )?(?:with |makes? |at most |up to |max(?:imum|\.)? )+${countPattern} (?:attempts|tries)\b`,
-    ([, n]) => `, tryS ${n} times`,
+    ', tryS $1 times',
   ],
   [
     regex`,? (?:and )?(?:never retr(?:y|ies)|(?:with )?no retr(?:y|ies)|without retr(?:y|ies|ying)|(?:does not|doesn't) retry)\b`,
@@ -244,11 +251,8 @@ export const sentenceRules: readonly RewriteRule[] = [
   [
     regex`^([a-z][\w-]*?)(-?)(\d+) ?(?:to|through|thru|\.\.+|…) ?\1\2(\d+) (?=[a-z])`,
     ([all, name, dash, first, last]) => {
-      const count = Number(last) - Number(first) + 1;
-      const names = Array.from(
-        { length: Math.max(0, Math.min(60, count)) },
-        (_, at) => `${name}${dash}${Number(first) + at}`,
-      );
+      const count = Math.max(0, Math.min(60, Number(last) - Number(first) + 1));
+      const names = Array.from({ length: count }, (_, at) => `${name}${dash}${Number(first) + at}`);
       return names.length > 1 ? `${formatList(names)} ` : all!;
     },
   ],
@@ -303,16 +307,12 @@ export const sentenceRules: readonly RewriteRule[] = [
   // The payee recognizes a repeated payment by its key.
   [
     regex`^(?:the )?([\w-]+) (?:(?:check|compare|remember|recognise|recognize|know|honou?r|store|support|verifie|accept|use)s? (?:the |an? |its )?(?:idempotency[- ]?|payment )?keys?|(?:deduplicates?|dedupes?|is idempotent)(?: (?:payments|requests|charges))?(?: (?:by|with|using|on) (?:the |an? )?(?:idempotency[- ]?)?keys?)?)$`,
-    ([all, who], { names, services, about }) => {
-      const isPaid = about === 'pay' && services.includes(who!.toLowerCase());
-      return isPaid ? `the ${names.find((name) => !services.includes(name))} uses a key` : all!;
-    },
+    ([all, who], context) => (context.services.includes(who!.toLowerCase()) ? payerUsesKey([all!], context) : all!),
   ],
   // `every try sends the same idempotency key`
   [
     regex`^(?:every|each|all|the|both) (?:tr(?:y|ies)|attempts?|requests?|retr(?:y|ies)|calls?|charges?|payments?) (?:sends?|re-?uses?|uses?|carr(?:y|ies)|has|have|shares?|comes? with|includes?|contains?) (?:the same |an? |its |one |the )*(?:idempotency[- ]?|payment )?keys?$`,
-    ([all], { names, services, about }) =>
-      about === 'pay' ? `the ${names.find((name) => !services.includes(name))} uses a key` : all!,
+    payerUsesKey,
   ],
   [
     regex`^(?:the )?([\w-]+) (?:rejects?|refuses?|ignores?|fences off) (?:all |any |writes with )?(?:an? )?(?:old|stale|older|outdated|expired)(?: fencing)? (?:tokens?|writes?|holders?)$`,

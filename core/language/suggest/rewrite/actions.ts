@@ -1,6 +1,6 @@
 import { formatList } from '../../../text/sentence.ts';
-import { actionVerbs } from '../../parse/actions.ts';
-import { isVerb, withoutArticles } from '../../parse/form.ts';
+import { isActionVerb } from '../../parse/actions.ts';
+import { withoutArticles } from '../../parse/form.ts';
 import { jobDuration } from '../../parse/parse-text.ts';
 import { tokenize } from '../../parse/tokens.ts';
 import { rewriteFault } from './faults.ts';
@@ -55,18 +55,16 @@ export function rewriteActions(sentence: string, context: ScriptContext): Rewrit
       .replace(/ +/g, ' ')
       .replace(/ ,/g, ','),
   );
-  const { actions, settings, reasons: more } = splitOffSettings(text, context);
-  reasons.push(...more);
-  const result = [actions, ...settings].filter((part) => part !== '').join('. ');
-  return `${trigger}${result}` === sentence ? undefined : { text: `${trigger}${result}`, reasons };
+  const split = splitOffSettings(text, context);
+  const result = `${trigger}${split.text}`;
+  return result === sentence ? undefined : { text: result, reasons: [...reasons, ...split.reasons] };
 }
 
 /** `ana takes /lock at 8 s, works 3 s` and `at 8 s ana takes /lock, works 3 s` → `8 s: ana takes /lock, works 3 s` */
 function moveTimeFirst(sentence: string): string {
   const start = new RegExp(`^(?:at (${time}) (?=\\p{L})|([^,:]* /[^\\s,:]+) at (${time}|\\d+)(?=,|$))`, 'iu');
-  const [all, first, action = '', then = ''] = /^(?:expect|assert)\b/i.test(sentence)
-    ? []
-    : (start.exec(sentence) ?? []);
+  if (/^(?:expect|assert)\b/i.test(sentence)) return sentence;
+  const [all, first, action = '', then = ''] = start.exec(sentence) ?? [];
   if (all === undefined) return sentence;
   const when = first ?? (/\d$/.test(then) ? `${then} s` : then);
   return `${when}: ${action}${sentence.slice(all.length)}`;
@@ -84,23 +82,16 @@ function conjugate(text: string): string {
 }
 
 /** A setting or a fault among the actions becomes a separate sentence. */
-function splitOffSettings(
-  text: string,
-  context: ScriptContext,
-): { actions: string; settings: string[]; reasons: string[] } {
+function splitOffSettings(text: string, context: ScriptContext): Rewrite {
   const clauses = text.split(/, (?:and |but |then )*/);
   const [who = ''] = clauses[0]!.split(' ');
   const settings = clauses.map((clause) => {
-    if (isAction(clause)) return undefined;
+    if (isActionVerb(clause.split(' ')[0]!.toLowerCase())) return undefined;
     const isTtl = /^ttl /.test(clause) && clauses.length > 1;
     const fault = / (?:after|at) \d/.test(clause) ? rewriteFault(`${who} ${clause}`, context) : undefined;
     return rewriteSetting(clause, context) ?? (isTtl ? { text: clause, reasons: [] } : fault);
   });
-  return {
-    actions: clauses.filter((_, at) => settings[at] === undefined).join(', '),
-    settings: settings.flatMap((setting) => setting?.text ?? []),
-    reasons: settings.flatMap((setting) => setting?.reasons ?? []),
-  };
+  const actions = clauses.filter((_, at) => settings[at] === undefined).join(', ');
+  const sentences = [actions, ...settings.map((setting) => setting?.text)].filter(Boolean);
+  return { text: sentences.join('. '), reasons: settings.flatMap((setting) => setting?.reasons ?? []) };
 }
-
-const isAction = (clause: string) => actionVerbs.some((verb) => isVerb(clause.split(' ')[0]!.toLowerCase(), verb));

@@ -1,4 +1,4 @@
-import type { Action } from '../../parse/actions.ts';
+import type { Topic } from '../../build/participants.ts';
 import type { ScheduledFault } from '../../parse/script.ts';
 
 /** What the rest of a text says. The meaning of a word in one sentence depends on it. */
@@ -11,8 +11,7 @@ export interface ScriptContext {
   /** The services that call another service. */
   layers?: readonly string[];
   hasPermits?: boolean;
-  /** The topic of the text. */
-  about?: Action['does'];
+  about?: Topic;
   paths: readonly string[];
   /** The service that has a latency. */
   slow?: string;

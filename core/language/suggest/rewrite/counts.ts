@@ -107,10 +107,8 @@ function times(counter: string, isNot: boolean, how = '', word = ''): Rewrite {
 function writes({ text, reasons: given }: Rewrite, { about, names, faults }: ScriptContext): Rewrite {
   const { value = 0 } = tokenize(text).find(({ kind }) => kind === 'number') ?? {};
   const isAlways = about === 'take' && faults > 0 && value > 1 && value === names.length && !/^at/.test(text);
-  return {
-    text,
-    reasons: isAlways ? [...given, `Each writes in turn, so there are ${value} even if nothing goes wrong`] : given,
-  };
+  const reason = `Each writes in turn, so there are ${value} even if nothing goes wrong`;
+  return { text, reasons: isAlways ? [...given, reason] : given };
 }
 
 const paid = String.raw`(?:charged|billed|debited|pays|pay|charges|paid)`;
@@ -247,7 +245,6 @@ export function rewriteFinalCount(sentence: string, { finalCount }: ScriptContex
   const [, number] =
     /^expect (?:that )?(?:the )?[\w-]+ (?:is|to be|=|ends (?:at|with)) (\d+)(?: (?:at|in) the end)?$/i.exec(sentence) ??
     [];
-  return number !== undefined && Number(number) === finalCount
-    ? { text: 'expect no lost update', reasons: [`It is ${number} if no update is lost`] }
-    : undefined;
+  if (Number(number) !== finalCount) return undefined;
+  return { text: 'expect no lost update', reasons: [`It is ${number} if no update is lost`] };
 }

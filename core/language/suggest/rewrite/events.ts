@@ -1,62 +1,52 @@
 import { path, type ScriptContext, type Rewrite } from './context.ts';
 import { tokenize } from '../../parse/tokens.ts';
+import type { Topic } from '../../build/participants.ts';
 
-const isCalling = (about: ScriptContext['about']) => about === 'call' || about === 'pay';
-
-/** Common ways to say an event, and its form. Each must match all that follows the name. */
-const events: readonly [RegExp, (about: ScriptContext['about']) => string | undefined][] = [
+/** Common ways to say an event, and its form, which may depend on the topic. Each must match all that follows the name. */
+const events: readonly [RegExp, string | Partial<Record<Topic, string>>][] = [
   [
     /^(?:is |gets? |becomes? |be |becoming )?(?:the |a |an )?(?:new |next |current |only |elected |acting )*(?:leader|leading|elected|promoted|master|primary|in charge)$/,
-    () => 'leads',
+    'leads',
   ],
   [
     /^(?:leads?|wins? (?:the )?(?:election|leadership|vote)|(?:gets?|has|have|takes?|acquires?|holds?) (?:the )?(?:leadership|lead)(?: back)?)$/,
-    () => 'leads',
+    'leads',
   ],
   [
     /^(?:takes? over|is active|becomes? active|gets? in|is next|gets? (?:its|his|her|a) turn)(?: (?:the )?(?:lock|job|work|leadership))?$/,
-    (about) => (about === 'stand' ? 'leads' : about === 'take' ? 'holds the lock' : undefined),
+    { stand: 'leads', take: 'holds the lock' },
   ],
   [
     /^(?:(?:gets to )?runs?|(?:starts?|begins?)(?: (?:to )?(?:work|run|\w+ing))?(?: (?:the |its |his |her |on )*[\w-]+)?)$|^turn comes$/,
-    (about) => (about === 'take' ? 'holds the lock' : undefined),
+    { take: 'holds the lock' },
   ],
   [
     /^(?:is |are |be |gets? |has |have |been )*(?:done|finished|through|ready|complete|completed|completes?|finish|finishes)(?: (?:with )?(?:the |its |his |her |their )?(?:work|job|task|turn|it|everything))?$/,
-    (about) => (about === 'take' ? 'is done' : isCalling(about) ? 'succeeds' : undefined),
+    { take: 'is done', call: 'succeeds', pay: 'succeeds' },
   ],
   [
     /^(?:(?:gets?|receives?|has|have|hears?) (?:an? |its |his |her |the )?(?:good )?(?:answer|reply|response|result|confirmation)|(?:is|gets) (?:answered|served)|(?:gets?|goes|comes) through|succeeds?|works)$/,
-    (about) => (isCalling(about) ? 'succeeds' : undefined),
+    { call: 'succeeds', pay: 'succeeds' },
   ],
   [
     /^(?:(?:late |old |stale )?[\w-]+ )?(?:is|gets|be) (?:refused|rejected|denied|fenced(?: off)?|ignored|turned away)$/,
-    (about) => (about === 'take' || about === 'stand' ? 'is refused' : undefined),
+    { take: 'is refused', stand: 'is refused' },
   ],
-  [/^(?:lose|loses|lost|drops?) (?:the |its |his |her )?(?:lock|lease)$/, () => 'loses the lock'],
-  [
-    /^(?:releases?|unlocks?|frees?|lets? go of|gives? back|returns?) (?:the |its |his |her )?(?:lock|it)$/,
-    () => 'lets go',
-  ],
-  [
-    /^(?:session (?:expires?|ends?|times out)|(?:loses?|lost) (?:its |his |her |the )?session|expires?)$/,
-    () => 'expires',
-  ],
+  [/^(?:lose|loses|lost|drops?) (?:the |its |his |her )?(?:lock|lease)$/, 'loses the lock'],
+  [/^(?:releases?|unlocks?|frees?|lets? go of|gives? back|returns?) (?:the |its |his |her )?(?:lock|it)$/, 'lets go'],
+  [/^(?:session (?:expires?|ends?|times out)|(?:loses?|lost) (?:its |his |her |the )?session|expires?)$/, 'expires'],
   [
     /^(?:is |are |be |comes? )?(?:back )?(?:on the list|listed|registered|found|visible|discoverable|findable|in the registry|available|back)$/,
-    () => 'is listed',
+    'is listed',
   ],
   [
     /^(?:is |are |be )?(?:missing|gone|unlisted|unregistered|deregistered|off the list|removed(?: from (?:the )?(?:list|registry))?|unavailable|not listed|not registered|not on the list|not found)$/,
-    () => 'is missing',
+    'is missing',
   ],
-  [
-    /^(?:disappears?|vanish(?:es)?|drops? off the list|disappears? from the list|leaves? the list)$/,
-    () => 'is missing',
-  ],
+  [/^(?:disappears?|vanish(?:es)?|drops? off the list|disappears? from the list|leaves? the list)$/, 'is missing'],
   [
     /^(?:gives? up|(?:thinks?|believes?|is told|hears?)(?: that)? (?:it|she|he|they|the payment|the call)(?: has| have)? failed|times? out|fails?(?: to (?:get|take|acquire) (?:the lock|it))?|doesn't get the lock in time)$/,
-    () => 'gives up',
+    'gives up',
   ],
 ];
 
@@ -72,26 +62,17 @@ const holds = new RegExp(
   'i',
 );
 
-/** `writing` → `writes` */
-const stems: Readonly<Record<string, string>> = {
-  writ: 'write',
-  sav: 'save',
-  updat: 'update',
-  stor: 'store',
-  tak: 'take',
-  acquir: 'acquire',
-  gett: 'get',
-  los: 'lose',
-  releas: 'release',
-};
-
 export function rewritePredicate(verb: string, who: string, context: ScriptContext): string | undefined {
   const { about, paths, written } = context;
   if (/breaker$/i.test(who)) return breaker.find(([words]) => words.test(verb))?.[1];
-  const isDoing = /^(writ|sav|updat|stor|tak|acquir|hold|gett|gain|lead|los|releas)ing\b/.exec(verb);
-  if (isDoing) return rewritePredicate(verb.replace(isDoing[0], `${stems[isDoing[1]!] ?? isDoing[1]}s`), who, context);
-  const known = events.find(([words]) => words.test(verb));
-  if (known) return known[1](about);
+  // `writing` → `writes`
+  const present = verb
+    .replace(/^(writ|sav|updat|stor|tak|acquir|los|releas)ing\b/, '$1es')
+    .replace(/^(hold|gain|lead)ing\b/, '$1s')
+    .replace(/^getting\b/, 'gets');
+  if (present !== verb) return rewritePredicate(present, who, context);
+  const [, known] = events.find(([words]) => words.test(verb)) ?? [];
+  if (known) return typeof known === 'string' ? known : about && known[about];
   const writing = /^(?:writes?|saves?|updates?|stores?|overwrites?)(?: (?:to )?(?:the |a |its )?([\w-]+))?$/.exec(verb);
   if (writing) return [undefined, written, 'it'].includes(writing[1]) ? 'writes' : undefined;
   const [, what] = holds.exec(verb) ?? [];
@@ -100,12 +81,8 @@ export function rewritePredicate(verb: string, who: string, context: ScriptConte
   if (/^(?:lock|mutex|lease|it)$/.test(what)) return about === 'stand' ? 'leads' : 'holds the lock';
   if (paths.includes(what)) return `holds ${what}`;
   // `the partition`, of /partition-0
-  const candidates = paths.filter((path) =>
-    path
-      .toLowerCase()
-      .split(/[/:_-]/)
-      .includes(what.replace(/^\//, '')),
-  );
+  const partsOf = (path: string) => path.toLowerCase().split(/[/:_-]/);
+  const candidates = paths.filter((path) => partsOf(path).includes(what.replace(/^\//, '')));
   return candidates.length === 1 ? `holds ${candidates[0]}` : undefined;
 }
 
@@ -174,9 +151,8 @@ export function subjectIn(event: string, context: ScriptContext): Subject | unde
     const done = verbIn(predicate, member, context);
     // Finishing last means last of all the actors.
     const isLast = done === 'is done' && place.toLowerCase() === 'last';
-    return done === undefined
-      ? undefined
-      : { who: isLast ? 'everybody' : member, does: done, reasons: [`The ${place} one is ${member}`] };
+    if (done === undefined) return undefined;
+    return { who: isLast ? 'everybody' : member, does: done, reasons: [`The ${place} one is ${member}`] };
   }
   const [, count = '', ofAll = ''] =
     /^((?:(?:at least|at most|both|all|every(?:one|body)?|each)(?: (?:the )?(?:\d+|two|three|four|five)\b)?|(?:only |exactly |just )?(?:\d+|one|two|three|four|five)))(?: of (?:them|the [\w-]+))? (.+)$/i.exec(

@@ -75,15 +75,11 @@ function rewriteOrder(claim: string, context: ScriptContext): Rewrite | undefine
   if (!known(who, target)) return undefined;
   const waits = is.toLowerCase() === 'until' && /^(?:waits?|has to wait|must wait|is blocked|blocks)$/i.test(verb);
   if (is.toLowerCase() === 'until' && !waits) return undefined;
-  const [event, next] = [
-    waits ? rewritePredicate('gets the lock', who, context) : rewritePredicate(verb.toLowerCase(), who, context),
-    rewritePredicate(does.toLowerCase(), target, context),
-  ];
-  if (event && next && /^only/i.test(is))
-    return { text: `${sentenceOf(who, event, 'never')} before ${target} ${next}`, reasons: [] };
-  return event && next
-    ? { text: `${who} ${event} ${waits ? 'after' : is.toLowerCase()} ${target} ${next}`, reasons: [] }
-    : undefined;
+  const event = rewritePredicate(waits ? 'gets the lock' : verb.toLowerCase(), who, context);
+  const next = rewritePredicate(does.toLowerCase(), target, context);
+  if (!event || !next) return undefined;
+  if (/^only/i.test(is)) return { text: `${sentenceOf(who, event, 'never')} before ${target} ${next}`, reasons: [] };
+  return { text: `${who} ${event} ${waits ? 'after' : is.toLowerCase()} ${target} ${next}`, reasons: [] };
 }
 
 const limits = new RegExp(
@@ -93,10 +89,10 @@ const limits = new RegExp(
 
 /** These may occur anywhere in a sentence. */
 const qualifiers = {
-  isStill: /\b(?:still|keeps?|stays?|remains?)\b/i,
-  isAgain: /\bagain\b|\ba second time\b|\b(?:is|are|comes?|gets?|has) (?:\w+ ){0,2}back\b/i,
-  isNot: /\b(?:not|never|doesn't|don't|won't|isn't|aren't|cannot|can't|no longer)\b/i,
-  isAlways: /\b(?:always|at (?:any|all|every) (?:times?|moments?)|all the time|the whole time|throughout)\b/i,
+  still: /\b(?:still|keeps?|stays?|remains?)\b/i,
+  again: /\bagain\b|\ba second time\b|\b(?:is|are|comes?|gets?|has) (?:\w+ ){0,2}back\b/i,
+  not: /\b(?:not|never|doesn't|don't|won't|isn't|aren't|cannot|can't|no longer)\b/i,
+  always: /\b(?:always|at (?:any|all|every) (?:times?|moments?)|all the time|the whole time|throughout)\b/i,
 };
 
 function rewriteEvent(claim: string, context: ScriptContext): Rewrite | undefined {
@@ -129,9 +125,7 @@ function rewriteTimedEvent(claim: string, context: ScriptContext): Rewrite | und
       '',
     );
   const [, before = rest, word = '', limit = ''] = limits.exec(rest) ?? [];
-  const how = Object.fromEntries(
-    Object.entries(qualifiers).map(([name, words]) => [name, words.test(before)]),
-  ) as Record<keyof typeof qualifiers, boolean>;
+  const has = (qualifier: keyof typeof qualifiers) => qualifiers[qualifier].test(before);
   const found = subjectIn(withoutQualifiers(before), context);
   if (!found) return undefined;
   const { who, does, reasons } = found;
@@ -139,17 +133,18 @@ function rewriteTimedEvent(claim: string, context: ScriptContext): Rewrite | und
   const at = isEnd ? 'the end' : /^\d+$/.test(limit) ? `${limit} s` : limit;
   const is = word.toLowerCase();
   // A breaker is closed before it ever opens: the first time that it closes, it is closed again.
-  const again = how.isAgain && does !== 'closes' ? ' again' : '';
+  const again = has('again') && does !== 'closes' ? ' again' : '';
   // `all are listed again` includes those that were never missing.
-  if (how.isAgain && who === 'everybody')
+  if (has('again') && who === 'everybody')
     return { text: sentenceOf(who, `${does} at ${is === '' || isEnd ? 'the end' : at}`), reasons };
   const rewrite = (text: string, always = ''): Rewrite => ({ text: sentenceOf(who, text, always), reasons });
   const until = /^(?:before|until|till|not before|not until|by)$/.test(is);
-  if (how.isAlways && !how.isNot) {
-    const when = is === '' || isEnd ? '' : ` ${/^(?:after|from)$/.test(is) ? 'after' : until ? 'before' : ''} ${at}`;
-    return when.startsWith('  ') ? undefined : rewrite(`${does}${when}`, 'always');
+  if (has('always') && !has('not')) {
+    if (is === '' || isEnd) return rewrite(does, 'always');
+    if (/^(?:after|from)$/.test(is)) return rewrite(`${does} after ${at}`, 'always');
+    return until ? rewrite(`${does} before ${at}`, 'always') : undefined;
   }
-  if (how.isStill && !how.isNot) {
+  if (has('still') && !has('not')) {
     const isKept = /^(?:leads|is listed)$/.test(does) && !/\bstill\b/i.test(before);
     if (isKept && (is === '' || (isEnd && is !== 'at'))) return rewrite(does, 'always');
     // A client that is done releases the lock; it hasn't lost it.
@@ -158,7 +153,7 @@ function rewriteTimedEvent(claim: string, context: ScriptContext): Rewrite | und
     if (is === '' || isEnd) return rewrite(`${does} at the end`);
     return /^(?:at|after|until|till)$/.test(is) ? rewrite(`${does} at ${at}`) : undefined;
   }
-  if (how.isNot || is.startsWith('not ')) {
+  if (has('not') || is.startsWith('not ')) {
     if (is === '' || (isEnd && is !== 'at')) return rewrite(`${does}${again}`, 'never');
     const when = until ? 'before' : /^(?:after|from|later than)$/.test(is) ? 'after' : is === 'at' ? 'at' : undefined;
     return when && rewrite(`${does}${again} ${when} ${at}`, 'never');
@@ -174,11 +169,8 @@ function rewriteTimedEvent(claim: string, context: ScriptContext): Rewrite | und
   if (isHeld && /^(?:until|till)$/.test(is)) return rewrite(`${does} at ${at}`);
   if (/^(?:after|later than|from)$/.test(is)) return rewrite(`${does}${again} after ${at}`);
   // `breaker open at 15 s`
-  const isState = /breaker$/i.test(who) && is === 'at';
-  if (is === 'at')
-    return rewrite(
-      `${isState ? does.replace('opens', 'is open').replace('closes', 'is closed') : does}${again} at ${at}`,
-    );
+  const state = /breaker$/i.test(who) ? does.replace('opens', 'is open').replace('closes', 'is closed') : does;
+  if (is === 'at') return rewrite(`${state}${again} at ${at}`);
   return isEnd ? rewrite(`${does}${again}`) : rewrite(`${does}${again} before ${at}`);
 }
 
@@ -188,7 +180,7 @@ function withoutQualifiers(event: string): string {
     .replace(/\b(?:stays|remains|remain|stay|isn't)\b/gi, 'is')
     .replace(/\baren't\b/gi, 'are')
     .replace(/(?<=\b(?:lock|lead|leadership|permit|it)) back\b/i, '')
-    .replace(qualifiers.isAlways, '')
+    .replace(qualifiers.always, '')
     .replace(
       /\b(?:still|again|a second time|does|do|did|not|never|doesn't|don't|won't|cannot|can't|no longer|ever|really)(?![\w-]) ?/gi,
       '',

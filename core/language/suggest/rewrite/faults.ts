@@ -1,6 +1,5 @@
-import { serverNames } from '../../../scenario/faults.ts';
+import { serverNames, type FaultKind } from '../../../scenario/faults.ts';
 import { formatList } from '../../../text/sentence.ts';
-import type { FaultSentence } from '../../parse/faults.ts';
 import { formatTime, tokenize, type Token } from '../../parse/tokens.ts';
 import { rewritePredicate, ordinals } from './events.ts';
 import type { Rewrite, ScriptContext } from './context.ts';
@@ -61,7 +60,7 @@ const phrases: readonly [RegExp, string][] = [
   ],
 ];
 
-const kinds: readonly [FaultSentence['type'], RegExp][] = [
+const kinds: readonly [FaultKind, RegExp][] = [
   ['expire', /^expires?d?$/],
   ['partition', /^(partition(s|ed)?|isolated?|isolates|unreachable|offline|unplug(s|ged)?|disconnected)$/],
   [
@@ -98,7 +97,7 @@ export function rewriteFault(sentence: string, context: ScriptContext): Rewrite 
   let text = nameServers(addUnits(whole.text.toLowerCase()), context, reasons);
   for (const [phrase, word] of phrases) text = text.replace(phrase, word);
   const tokens = tokenize(text).filter((token) => token.text !== ':' && token.text !== ',');
-  const found = new Set<FaultSentence['type']>();
+  const found = new Set<FaultKind>();
   const targets: string[] = [];
   for (const { kind, text: word } of tokens) {
     if (kind === 'time' || word === '-' || word === '–') continue;
@@ -147,36 +146,25 @@ const after =
 /** `5 s after ana gets the lock, she crashes` is about ana. */
 function splitOffTrigger(sentence: string, context: ScriptContext): { trigger: string; rest: string } {
   const [, head, , whose, doing] = after.exec(sentence) ?? [];
-  if (head !== undefined)
-    return splitOffTrigger(
-      `when ${whose ?? head.split(' ').find((word) => context.names.includes(word.toLowerCase()))} ${doing}, ${head}`,
-      context,
-    );
+  if (head !== undefined) {
+    const subject = whose ?? head.split(' ').find((word) => context.names.includes(word.toLowerCase()));
+    return splitOffTrigger(`when ${subject} ${doing}, ${head}`, context);
+  }
   const [, when = '', who = '', verb = '', rest = ''] = event.exec(sentence) ?? [];
-  const fault = context.names.includes(who.toLowerCase())
-    ? rewritePredicate(verb.toLowerCase(), who, context)
-    : undefined;
-  if (fault === undefined) return { trigger: '', rest: sentence };
+  const does = context.names.includes(who.toLowerCase()) && rewritePredicate(verb.toLowerCase(), who, context);
+  if (!does) return { trigger: '', rest: sentence };
   const start = / after$/i.test(when) ? when : 'when';
-  return { trigger: `${start} ${who} ${fault}`, rest: rest.replace(/^(?:she|he|it|they)\b/i, who) };
+  return { trigger: `${start} ${who} ${does}`, rest: rest.replace(/^(?:she|he|it|they)\b/i, who) };
 }
 
 /** `the bank is down`, and not `the bank goes down`. */
 const isState = /\b(?:is|are) (?:down|dead|offline|unreachable|gone|unavailable|broken|frozen|stuck)\b/i;
 
 /** For a sentence with no word for a fault, or with two: `restart` is a kill, and a network that is `down` a partition. */
-function resolveAmbiguous(
-  found: ReadonlySet<FaultSentence['type']>,
-  tokens: readonly Token[],
-): FaultSentence['type'] | undefined {
-  if (found.size > 1)
-    return found.has('partition') &&
-      found.size === 2 &&
-      found.has('kill') &&
-      tokens.some(({ text }) => text === 'network')
-      ? 'partition'
-      : undefined;
-  return tokens.some(({ text }) => /^(restart|bounce|reboot)/.test(text)) ? 'kill' : undefined;
+function resolveAmbiguous(found: ReadonlySet<FaultKind>, tokens: readonly Token[]): FaultKind | undefined {
+  if (found.size === 0) return tokens.some(({ text }) => /^(restart|bounce|reboot)/.test(text)) ? 'kill' : undefined;
+  const isKillOrPartition = found.size === 2 && found.has('kill') && found.has('partition');
+  return isKillOrPartition && tokens.some(({ text }) => text === 'network') ? 'partition' : undefined;
 }
 
 /** `kill bo at 2`: a number without a unit is in seconds. */
@@ -202,11 +190,9 @@ function timesIn(tokens: readonly Token[]): { atMs?: number; forMs?: number; unt
       /^(at|from|between)$/.test(before) ||
       (at === 1 && /^(after|in)$/.test(before)) ||
       /^(to|until|till|-|–)$/.test(after);
-    if (isOver && before === 'at') untilMs = value;
-    else if (isUntil) untilMs = value;
+    if (isUntil || (isOver && before === 'at')) untilMs = value;
     else if (isOver && (before === 'after' || before === 'in' || after === 'later')) forMs = value;
-    else if (isStart && atMs === undefined) atMs = value;
-    else if (before === 'after' && atMs === undefined) atMs = value;
+    else if ((isStart || before === 'after') && atMs === undefined) atMs = value;
     else if (forMs === undefined) forMs = value;
     else return undefined;
   }
@@ -216,7 +202,7 @@ function timesIn(tokens: readonly Token[]): { atMs?: number; forMs?: number; unt
     if (untilMs <= atMs || forMs !== undefined) return undefined;
     return { atMs, forMs: untilMs - atMs, untilMs };
   }
-  return { ...(atMs !== undefined && { atMs }), ...(forMs !== undefined && { forMs }) };
+  return { atMs, forMs };
 }
 
 /** `partition n1 and n2 from n3, n4 and n5`: clients talk to ZooKeeper alone, which is with the larger group. */
@@ -262,15 +248,16 @@ function resolveOrdinals(sentence: string, { names, services }: ScriptContext): 
   const members = names.filter((name) => !services.includes(name) && name !== 'breaker');
   const text = sentence.replace(
     /\b(?:the )?(first|second|third|fourth|fifth|last) (?:(one|of them)\b|([a-z]+(?: [a-z]+)?))/gi,
-    (all: string, place: string, article: string | undefined, noun: string | undefined) => {
-      const nouns = [noun ?? '', (noun ?? '').replace(/ .*/, '')].map((some) => some.toLowerCase());
-      for (const some of article === undefined ? nouns : ['']) {
-        const called = new RegExp(`(?:^|-)${some.replace(' ', '-')}-\\d+$`);
-        const theirs = article === undefined ? members.filter((name) => called.test(name)) : members;
-        const who = place.toLowerCase() === 'last' ? theirs.at(-1) : theirs[ordinals.indexOf(place.toLowerCase())];
+    (all: string, place: string, pronoun: string | undefined, noun: string = '') => {
+      const position = place.toLowerCase();
+      // The noun may have two words or one.
+      for (const words of [noun, noun.replace(/ .*/, '')]) {
+        const numbered = new RegExp(`(?:^|-)${words.toLowerCase().replace(' ', '-')}-\\d+$`);
+        const candidates = pronoun ? members : members.filter((name) => numbered.test(name));
+        const who = position === 'last' ? candidates.at(-1) : candidates[ordinals.indexOf(position)];
         if (who === undefined) continue;
-        reasons.push(`The ${place.toLowerCase()} one is ${who}`);
-        return `${who}${(noun ?? '').slice(some.length)}`;
+        reasons.push(`The ${position} one is ${who}`);
+        return `${who}${noun.slice(words.length)}`;
       }
       return all;
     },
@@ -279,11 +266,8 @@ function resolveOrdinals(sentence: string, { names, services }: ScriptContext): 
 }
 
 /** `zookeeper node 2` is server-2, and `2 zookeeper nodes` are server-1 and server-2. */
-function nameServers(
-  text: string,
-  { names: known, about, servers, faultyServers = 0 }: ScriptContext,
-  reasons: string[],
-): string {
+function nameServers(text: string, context: ScriptContext, reasons: string[]): string {
+  const { names: known, about, servers, faultyServers = 0 } = context;
   const [others, more = ''] =
     /\b(?:(\d|one|two) (?:more|other|further)|another) (?:zookeeper |zk )?(?:servers?|nodes?)\b/.exec(text) ?? [];
   if (others !== undefined && faultyServers > 0) {
@@ -326,13 +310,8 @@ const tickMs = 2000;
  * @returns undefined if only the run can tell, as during a takeover or after a fault that a session may survive.
  */
 function leaderAt(atMs: number | undefined, context: ScriptContext): string | undefined {
-  const {
-    startOrder: names = context.names,
-    faults,
-    scheduled = [],
-    sessionMs = 10_000,
-    stepDownMs = Infinity,
-  } = context;
+  const { faults, scheduled = [], sessionMs = 10_000, stepDownMs = Infinity } = context;
+  const names = context.startOrder ?? context.names;
   if (atMs === undefined) return faults > 1 ? undefined : names[0];
   if (atMs >= stepDownMs) return undefined;
   const deposed: string[] = [];

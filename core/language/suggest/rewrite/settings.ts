@@ -30,11 +30,7 @@ export function rewriteSetting(sentence: string, { about, names, service }: Scri
       ],
     };
   const [, period] = /^retry[ _-]?period(?:seconds)?\s*[:=]?\s*(\d+)/i.exec(sentence) ?? [];
-  if (period !== undefined)
-    return {
-      text: '',
-      reasons: [`A retry period can’t be set: this leaves out ${period} s`],
-    };
+  if (period !== undefined) return { text: '', reasons: [`A retry period can’t be set: this leaves out ${period} s`] };
   for (const [words, unit] of sessions) {
     const [, number, own = ''] = words.exec(sentence) ?? [];
     if (number === undefined) continue;
