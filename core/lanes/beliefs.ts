@@ -39,7 +39,7 @@ export const leading: Matter = {
   },
 };
 
-const whoseIs = (next?: string) => `it’s ${next ?? 'nobody'}’s`;
+const describeOwner = (next?: string) => `it’s ${next ?? 'nobody'}’s`;
 
 /**
  * What a participant believes. A frozen process notices neither the time passing nor its session ending.
@@ -48,7 +48,7 @@ const whoseIs = (next?: string) => `it’s ${next ?? 'nobody'}’s`;
  * @param matter what the belief is about; by default, holding the lock.
  */
 export function beliefs(who: string, matter = theLock): LaneOf {
-  const { machine, holdings, says, truth = whoseIs, wedges } = matter;
+  const { machine, holdings, says, truth = describeOwner, wedges } = matter;
   return (run) => {
     let spans = statesOf(run, `${who}/${machine}`);
     if (spans.length === 0) return undefined;

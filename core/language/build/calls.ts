@@ -22,7 +22,7 @@ import {
   type Participant,
   type Participants,
 } from './participants.ts';
-import { called, mergeActors, serviceChanges, type BuiltSetup } from './setup.ts';
+import { displayName, mergeActors, serviceChanges, type BuiltSetup } from './setup.ts';
 
 /** Callers of a service that may fail or hang. They can have a timeout, retries or a shared breaker. */
 export function callSetup(participants: Participants): BuiltSetup {
@@ -53,8 +53,8 @@ export function callSetup(participants: Participants): BuiltSetup {
     actors: mergeActors([...callers, actors]),
     starts: staggeredStarts(clients, gapMs),
     lanes: [
-      service(called(target, names), 'service', limitMs),
-      ...clients.map(({ name }) => calls(name, called(name, names), `${name}/calls`)),
+      service(displayName(target, names), 'service', limitMs),
+      ...clients.map(({ name }) => calls(name, displayName(name, names), `${name}/calls`)),
     ],
   };
 }
@@ -69,7 +69,7 @@ function breakerSetup({ clients, resources, names, forMs }: Participants, rules:
     actors: behindBreaker(names, rules, { perSecond: (1000 * names.length) / everyMs, forMs, failing: 0, limitMs }),
     starts: staggeredStarts(clients, everyMs),
     lanes: [
-      service(called(target, [...names, target]), 'service', limitMs),
+      service(displayName(target, [...names, target]), 'service', limitMs),
       breaker('The breaker', (found) => countsOfBreaker(found, rules), limitMs),
     ],
     bands: [
@@ -126,7 +126,7 @@ function chainSetup({ clients, resources, forMs }: Participants): BuiltSetup {
   const [top] = Object.keys(below) as [string];
   const names = [...chain.map(({ name }) => name), target];
   const triesLane = (participant: Participant) =>
-    tries(participant.name, called(participant.name, names), source, `${participant.name}/retry`);
+    tries(participant.name, displayName(participant.name, names), source, `${participant.name}/retry`);
   return {
     ...setup,
     names,
@@ -139,11 +139,11 @@ function chainSetup({ clients, resources, forMs }: Participants): BuiltSetup {
     },
     starts: { [first.name]: first.atMs ?? 200 },
     lanes: [
-      ...(onlyWaits ? [askerLane(first.name, called(first.name, names), source)] : []),
+      ...(onlyWaits ? [askerLane(first.name, displayName(first.name, names), source)] : []),
       ...(everyMs === undefined
         ? (onlyWaits ? chain.slice(1) : chain).map(triesLane)
-        : [calls(first.name, called(first.name, names), source)]),
-      service(called(target, names), 'service', timeoutAndTries(last)[0]),
+        : [calls(first.name, displayName(first.name, names), source)]),
+      service(displayName(target, names), 'service', timeoutAndTries(last)[0]),
     ],
   };
 }

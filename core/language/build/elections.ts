@@ -7,7 +7,7 @@ import { bothHold } from '../../lanes/bands.ts';
 import { beliefs, leading } from '../../lanes/beliefs.ts';
 import { obeys } from '../../lanes/stored.ts';
 import { exceedsKazoo, findAction, startTimes, type Participants } from './participants.ts';
-import { mergeActors, sessionOptions, titled, zooKeeperFaultTypes, type BuiltSetup } from './setup.ts';
+import { mergeActors, sessionOptions, resourceTitle, zooKeeperFaultTypes, type BuiltSetup } from './setup.ts';
 
 /** Candidates in an election on ZooKeeper. The leader may write at intervals. */
 export function electionSetup({ clients, resources, settings, names, written, checks }: Participants): BuiltSetup {
@@ -40,7 +40,7 @@ export function electionSetup({ clients, resources, settings, names, written, ch
     starts: startTimes(clients, 1600),
     lanes: [
       ...names.map((name) => beliefs(name, leading)),
-      ...(written === undefined ? [] : [obeys(written, titled(written), written)]),
+      ...(written === undefined ? [] : [obeys(written, resourceTitle(written), written)]),
     ],
     bands: [bothHold(names, 'both lead', 'two lead', 'election')],
     ...(written !== undefined && { written: { address: written, name: written } }),

@@ -16,7 +16,7 @@ import {
   writersTakeLock,
   type Participants,
 } from './participants.ts';
-import { mergeActors, titled, type BuiltSetup } from './setup.ts';
+import { mergeActors, resourceTitle, type BuiltSetup } from './setup.ts';
 
 /** Clients that work and write under a lock with a TTL, which they may renew. */
 export function leaseSetup({ clients, names, written, checks }: Participants): BuiltSetup {
@@ -48,7 +48,7 @@ export function leaseSetup({ clients, names, written, checks }: Participants): B
     lanes: [
       lease('grantor', 'The lock'),
       ...names.map((name) => beliefs(name, leased)),
-      ...(written === undefined ? [] : [stored('resource', titled(written), written)]),
+      ...(written === undefined ? [] : [stored('resource', resourceTitle(written), written)]),
     ],
     bands: [bothHold(names, 'both think they hold it', 'false holder')],
   };

@@ -21,7 +21,7 @@ import {
   type Participant,
   type Participants,
 } from './participants.ts';
-import { mergeActors, nounOf, sessionOptions, titled, zooKeeperFaultTypes, type BuiltSetup } from './setup.ts';
+import { mergeActors, nounOf, sessionOptions, resourceTitle, zooKeeperFaultTypes, type BuiltSetup } from './setup.ts';
 
 /** With more clients, the figure shows totals instead of a lane for each. */
 const maxLanes = 6;
@@ -49,7 +49,7 @@ export function lockSetup({ clients, resources, settings, names, written, checks
     permits === 1 ? [lock('The lock'), ...names.map(inLine)] : names.map((name) => permitLane(name, permits));
   const lanes: LaneOf[] = isCrowd
     ? [total('zookeeper', 'ZooKeeper', 'requests', 'submit'), waitingLine('workers', 'The line')]
-    : [...holders, ...(written === undefined ? [] : [stored('resource', titled(written), nounOf(written))])];
+    : [...holders, ...(written === undefined ? [] : [stored('resource', resourceTitle(written), nounOf(written))])];
   return {
     paths: [path],
     permits,

@@ -7,7 +7,7 @@ import { stack } from '../../machines/stack/stack.ts';
 import { asker } from '../../cast/calls.ts';
 import { attemptsLane, charges } from '../../lanes/payments.ts';
 import { findAction, retriesOf, type Participants } from './participants.ts';
-import { called, serviceChanges, type BuiltSetup } from './setup.ts';
+import { displayName, serviceChanges, type BuiltSetup } from './setup.ts';
 
 const defaultChargeMs = 100;
 
@@ -48,8 +48,11 @@ export function paymentSetup({ clients, resources }: Participants): BuiltSetup {
     })),
     faultTypes: ['pause', 'kill', 'partition', 'loseReply', 'loseRequest'],
     lanes: [
-      attemptsLane(name, called(name, names), `${name}/retry`, { succeeded: 'Thank you', failed: 'Payment failed' }),
-      charges(called(bank, names), charging),
+      attemptsLane(name, displayName(name, names), `${name}/retry`, {
+        succeeded: 'Thank you',
+        failed: 'Payment failed',
+      }),
+      charges(displayName(bank, names), charging),
     ],
     inject({ type, forMs }, fromMs) {
       // A `cut` between a and b loses the next message from b to a.

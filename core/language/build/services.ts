@@ -36,7 +36,7 @@ import {
   type Participant,
   type Participants,
 } from './participants.ts';
-import { mergeActors, nounOf, serviceAddress, titled, type BuiltSetup } from './setup.ts';
+import { mergeActors, nounOf, serviceAddress, resourceTitle, type BuiltSetup } from './setup.ts';
 
 /** Clients that work, or lead, while they hold a lock on Redis, etcd, Kubernetes or PostgreSQL. */
 export function serviceSetup({ clients, settings, names, written, checks }: Participants): BuiltSetup {
@@ -77,7 +77,7 @@ export function serviceSetup({ clients, settings, names, written, checks }: Part
     lanes: [
       serviceLane(usesIncr ? 'Redis with INCR' : service),
       ...names.map((name) => beliefs(name, matter)),
-      ...(written === undefined ? [] : [stored('resource', titled(written), nounOf(written))]),
+      ...(written === undefined ? [] : [stored('resource', resourceTitle(written), nounOf(written))]),
     ],
     bands: [
       isElection

@@ -112,13 +112,13 @@ export function serviceChanges<Does extends Change['does']>(
 }
 
 /** A participant's name at the start of a sentence: `The bank`, `Payments`. */
-export function called(name: string, names: readonly string[]): string {
+export function displayName(name: string, names: readonly string[]): string {
   const naming = namingOf(names);
-  return nameOf(name) === name ? titled(name) : naming.capitalize(naming.nameOf(name));
+  return nameOf(name) === name ? resourceTitle(name) : naming.capitalize(naming.nameOf(name));
 }
 
 /** `report` → `The report`; a path stays what it is. */
-export function titled(what: string): string {
+export function resourceTitle(what: string): string {
   return what.startsWith('/') ? what : `The ${what.replaceAll('-', ' ')}`;
 }
 

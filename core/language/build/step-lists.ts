@@ -11,7 +11,14 @@ import { lockSpans } from '../../lanes/lock.ts';
 import { stored } from '../../lanes/stored.ts';
 import { finishedJobs, stepListOf, holdingsAt, lockAddress, takes, type Locks } from './steps.ts';
 import { findAction, lockPaths, startTimes, type Participant, type Participants } from './participants.ts';
-import { mergeActors, sessionOptions, titled, zooKeeperFaultTypes, type BuiltSetup, type Setup } from './setup.ts';
+import {
+  mergeActors,
+  sessionOptions,
+  resourceTitle,
+  zooKeeperFaultTypes,
+  type BuiltSetup,
+  type Setup,
+} from './setup.ts';
 
 /** Clients that each go through their own list of steps, with one ZooKeeper lock or several. */
 export function stepListSetup({ clients, settings, names, written, checks }: Participants): BuiltSetup {
@@ -63,7 +70,7 @@ export function stepListSetup({ clients, settings, names, written, checks }: Par
       ...names.map((name) =>
         beliefs(name, { machine: 'errand', holdings: (run) => holdingsOfAnyLock(run, name, paths), says }),
       ),
-      ...(written === undefined ? [] : [stored('resource', titled(written), written)]),
+      ...(written === undefined ? [] : [stored('resource', resourceTitle(written), written)]),
     ],
   };
 }

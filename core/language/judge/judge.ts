@@ -8,7 +8,7 @@ import { holdersOf, timesOf, wholeRun, momentMs, writesIn, type EventTime } from
 import type { ScriptEvent } from '../parse/events.ts';
 import { occurrences, tallyOf, nearMiss, whyNone, whoAndWhen } from './occurrences.ts';
 import { lateStart, formatNearLimit, upToTheEnd, describeEvent, formatInterval } from './wording.ts';
-import { called, type Setup } from '../build/setup.ts';
+import { displayName, type Setup } from '../build/setup.ts';
 import type {
   Bound,
   Assertion,
@@ -145,7 +145,7 @@ function inTime(event: ScriptEvent, bound: Bound, run: RunView, setup: Setup): J
   const isClose = !holds && apartMs < 500 && event.does === 'write' && other?.does === 'write';
   let detail = '';
   if (isClose)
-    detail = `, ${formatDuration(apartMs)} ${first < limitMs ? 'before' : 'after'} ${called(other.who, setup.names)}`;
+    detail = `, ${formatDuration(apartMs)} ${first < limitMs ? 'before' : 'after'} ${displayName(other.who, setup.names)}`;
   else if (other)
     detail = `, ${describeEvent(other, setup).does.replace(/^The /, 'the ')} at ${formatDuration(limitMs)}`;
   else if (!holds) detail = lateStart(event, first, limitMs, setup);
@@ -167,7 +167,11 @@ function atTime(event: ScriptEvent, atMs: number, run: RunView, setup: Setup): J
   if (now && event.who === 'somebody') return { holds: true, ...describeTime(state, now, true, run, setup), atMs };
   const end = event.lasts && !now ? times.at(-1)?.toMs : undefined;
   if (end !== undefined)
-    return { holds: false, says: `${called(event.who, setup.names)} closes at ${formatDuration(end)}.`, atMs: end };
+    return {
+      holds: false,
+      says: `${displayName(event.who, setup.names)} closes at ${formatDuration(end)}.`,
+      atMs: end,
+    };
   if (times.length === 0) return { holds: false, says: describeNever(state, run, setup), atMs };
   const intervals = times.map((time) => formatInterval(time, run)).join(' and ');
   return { holds: now !== undefined, says: `${describeEvent(state, setup).does} ${intervals}.`, atMs };

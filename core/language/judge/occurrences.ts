@@ -9,7 +9,7 @@ import { type Interval, stepsOf } from '../../facts/steps.ts';
 import type { ResourceWrite } from '../../facts/writes.ts';
 import type { RunView } from '../../frame/figure/run.ts';
 import { isIn } from '../../frame/figure/spans.ts';
-import { type Setup, called } from '../build/setup.ts';
+import { type Setup, displayName } from '../build/setup.ts';
 import { wholeRun, writesIn, strayWrites, falseBeliefs, timesOf, holdersOf, atWork, jobsDone } from './event-times.ts';
 import { resourceName } from './wording.ts';
 import type { Counter } from '../parse/events.ts';
@@ -64,7 +64,7 @@ export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, setup: Se
     case 'charge': {
       const who = participantOf(setup.served ?? '');
       const charges = timesOf({ who, does: 'charge' }, run, setup);
-      return charges.map(({ fromMs }) => ({ atMs: fromMs, says: `${called(who, setup.names)} charges` }));
+      return charges.map(({ fromMs }) => ({ atMs: fromMs, says: `${displayName(who, setup.names)} charges` }));
     }
     case 'call':
       return callsTo(trace, setup.served).map(({ atMs }) => ({ atMs, says: 'a call comes' }));

@@ -7,7 +7,7 @@ import { formatInterval } from './wording.ts';
 import type { Expectation, ScheduledFault, Script } from '../parse/script.ts';
 import type { Judgement } from './judge.ts';
 import type { RunView } from '../../frame/figure/run.ts';
-import { called, type Setup } from '../build/setup.ts';
+import { displayName, type Setup } from '../build/setup.ts';
 
 /** A script, and its run if it has no diagnostics. */
 export interface JudgedScript {
@@ -98,7 +98,7 @@ function failures(run: RunView, setup: Setup): Remark | undefined {
   const charged = charges[0] ? `, and is charged at ${formatDuration(charges[0].atMs)}` : ', and isn’t charged';
   const though = served === 'service' ? '' : charged;
   return {
-    says: `${called(who, names)} gives up at ${formatDuration(failed.fromMs)}${though}.`,
+    says: `${displayName(who, names)} gives up at ${formatDuration(failed.fromMs)}${though}.`,
     offer: `expect ${who} gives up`,
   };
 }

@@ -4,7 +4,7 @@ import type { RunView } from '../../frame/figure/run.ts';
 import type { Interval } from '../../facts/steps.ts';
 import { inPlural, isPlural } from '../parse/form.ts';
 import type { ScriptEvent } from '../parse/events.ts';
-import { called, type Setup } from '../build/setup.ts';
+import { displayName, type Setup } from '../build/setup.ts';
 
 /** Qualifies a “never” if the run hit its time limit: the event might have come later. */
 export function upToTheEnd({ trace, endMs }: RunView): string {
@@ -15,7 +15,7 @@ export function upToTheEnd({ trace, endMs }: RunView): string {
 /** An event as a sentence without its full stop, and its negation. */
 export function describeEvent(event: ScriptEvent, setup: Setup): { does: string; never: string } {
   const { who, does, path, isAgain, isState, count } = event;
-  const name = count || who === 'somebody' ? capitalize(who) : called(who, setup.names);
+  const name = count || who === 'somebody' ? capitalize(who) : displayName(who, setup.names);
   const words = {
     hold: setup.permits > 1 ? 'has a permit' : `has ${path ?? 'the lock'}`,
     write: setup.written ? `writes ${resourceName(setup)}` : 'writes',
@@ -55,7 +55,7 @@ export function lateStart({ who }: ScriptEvent, atMs: number, limitMs: number, {
   const [last] = (names.includes(who) ? [who] : names).toSorted((a, b) => starts[b]! - starts[a]!);
   const startMs = starts[last!] ?? 0;
   const isCause = atMs >= limitMs && startMs > 500 && startMs <= atMs && atMs - startMs < 300;
-  return isCause ? `, since ${called(last!, names)} starts only at ${formatDuration(startMs)}` : '';
+  return isCause ? `, since ${displayName(last!, names)} starts only at ${formatDuration(startMs)}` : '';
 }
 
 /** `the report`, or a path as it is. Undefined if the text writes to nothing. */
