@@ -4,6 +4,7 @@ import type { ClientLog, LogEntry, LossDiagnosis } from './client-log/client-log
 import { diagnoseLoss } from './client-log/diagnose.ts';
 import { baseName } from '../zk/paths.ts';
 import type { EphemeralHolding } from './incident.ts';
+import { bisect } from './bisect.ts';
 
 export interface Aftermath {
   name: string;
@@ -44,9 +45,8 @@ export function aftermathFromTrace(
   { ephemeral, toMs }: EphemeralHolding,
 ): Aftermath | undefined {
   const untilMs = sureUntilMs.get(baseName(ephemeral.path));
-  return untilMs === undefined
-    ? undefined
-    : { name, session: ephemeral.session, believesUntilMs: Math.max(toMs, untilMs) };
+  if (untilMs === undefined) return undefined;
+  return { name, session: ephemeral.session, believesUntilMs: Math.max(toMs, untilMs) };
 }
 
 /** The same client's other holdings. */
@@ -97,12 +97,12 @@ export function aftermathFromLog(
   return {
     name,
     session,
-    ...(isSeen && workOf(after, { isBusy, mentionsWrites: log.mentionsWrites })),
+    ...(isSeen && workOf(after, log, isBusy)),
     believesUntilMs: isSeen ? Math.max(lastWriteMs, Math.min(noticedMs, untilMs)) : toMs,
     ...(silence && { silence: { ...silence, wasPaused: whose === 'client' } }),
-    ...(whose && { whose }),
-    ...(gaveUpMs !== undefined && { gaveUpMs }),
-    ...(doubted && { doubtedMs: doubted.atMs }),
+    whose,
+    gaveUpMs,
+    doubtedMs: doubted?.atMs,
     ...(covered && { seenUntilMs: Math.min(covered.toMs, untilMs) }),
     ...(!isSeen && { isBlind: endsMs === undefined ? {} : { endsMs } }),
   };
@@ -116,16 +116,13 @@ function restartIn({ sessions }: ClientLog, session: string, heldFromMs: number)
 }
 
 /** Its work after the loss. If the log never mentions writes, any other work may be one. */
-function workOf(
-  after: readonly LogEntry[],
-  { isBusy, mentionsWrites }: { isBusy: boolean; mentionsWrites: boolean },
-): Pick<Aftermath, 'writes' | 'firstWrite' | 'work'> {
+function workOf(after: readonly LogEntry[], { mentionsWrites }: ClientLog, isBusy: boolean): Partial<Aftermath> {
   const written = after.filter(({ kind }) => kind === 'wrote');
   const work = after.filter(({ kind }) => kind === 'mayWrite' || kind === 'refused' || kind === 'skipped');
   const isSilent = work.length > 0 && (isBusy || !mentionsWrites);
   return {
     ...(!isSilent && { writes: written.map(({ atMs }) => atMs) }),
-    ...(written[0] && { firstWrite: written[0] }),
+    firstWrite: written[0],
     ...(work.length > 0 && { work }),
   };
 }
@@ -161,16 +158,7 @@ function noticeOf(entries: readonly LogEntry[], lostMs: number): [LogEntry | und
   return [undefined, nearest(after, 1)?.atMs ?? lostMs];
 }
 
-/** @returns the index of the first entry that is later than this. */
-function indexAfter(entries: readonly LogEntry[], atMs: number): number {
-  let [low, high] = [0, entries.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (entries[middle]!.atMs > atMs) high = middle;
-    else low = middle + 1;
-  }
-  return low;
-}
+const indexAfter = (entries: readonly LogEntry[], atMs: number) => bisect(entries, (entry) => entry.atMs > atMs);
 
 /** A client's clock may be off by this much. */
 const nearMs = 1000;
@@ -190,12 +178,10 @@ function silenceIn(
   wasPaused: boolean,
 ): TimeRange | undefined {
   const lengthMs = ({ fromMs, toMs }: TimeRange) => toMs - fromMs;
-  const found = silences.find((silence) => {
-    const isLong = lengthMs(silence) > longPart * held.timeoutMs;
-    return (
-      isLong && silence.fromMs >= held.fromMs && silence.fromMs < held.toMs && silence.toMs > held.toMs - held.timeoutMs
-    );
-  });
+  const isLong = (silence: TimeRange) => lengthMs(silence) > longPart * held.timeoutMs;
+  const isAroundLoss = ({ fromMs, toMs }: TimeRange) =>
+    fromMs >= held.fromMs && fromMs < held.toMs && toMs > held.toMs - held.timeoutMs;
+  const found = silences.find((silence) => isLong(silence) && isAroundLoss(silence));
   const isUsual = found && silences.some((silence) => silence !== found && lengthMs(silence) > lengthMs(found) / 2);
   return isUsual && !wasPaused ? undefined : found;
 }

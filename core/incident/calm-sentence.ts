@@ -11,6 +11,7 @@ import {
   type IncidentTopic,
 } from './wording.ts';
 import { formatLongDuration } from '../text/duration.ts';
+import { formatList } from '../text/sentence.ts';
 
 export function calmSentence(incident: Incident, options: NarrationOptions): Headline {
   const { purpose, absent, doubtful } = incident;
@@ -23,23 +24,23 @@ export function calmSentence(incident: Incident, options: NarrationOptions): Hea
 }
 
 /** A waiter whose znode another client has deleted may wait forever. */
-function displaced({ queue: line }: Incident, options: NarrationOptions): string {
-  const one = line.ephemerals.findLast(({ end, heldFromMs }) => end === 'removed' && heldFromMs === undefined);
-  if (!one) return '';
-  const who = options.nameOf(one.session);
-  return ` ${capitalizeName(removerOf(one))} deleted the znode with which ${who} was in line, at ${wallClockTime(one.toMs!, options)}.`;
+function displaced({ queue }: Incident, options: NarrationOptions): string {
+  const removed = queue.ephemerals.findLast(({ end, heldFromMs }) => end === 'removed' && heldFromMs === undefined);
+  if (!removed) return '';
+  const who = options.nameOf(removed.session);
+  return ` ${capitalizeName(removerOf(removed))} deleted the znode with which ${who} was in line, at ${wallClockTime(removed.toMs!, options)}.`;
 }
 
 const noticeableMs = 1000;
 
 function perhaps(
-  { path, queue: line }: Incident,
+  { path, queue }: Incident,
   { ephemeral, toMs }: EphemeralHolding,
   options: NarrationOptions,
 ): Headline {
   const who = options.nameOf(ephemeral.session);
   const end = ephemeral.end === 'removed' ? 'znode was deleted by another client' : 'session expired';
-  const before = (line.missedAt ?? [0]).includes(0) ? ': they begin too late' : ', which are not complete';
+  const before = (queue.missedAt ?? [0]).includes(0) ? ': they begin too late' : ', which are not complete';
   const text = `${who}’s ${end} at ${wallClockTime(toMs, options)} while it was in line for ${path}. Whether it held it is not in these logs${before}.`;
   return { text, topic: 'absent-holder' };
 }
@@ -54,8 +55,8 @@ function nobodyThere({ path, holdings }: Incident, idle: EphemeralHolding, optio
   return { text, topic: 'absent-holder' };
 }
 
-function calmList({ path, queue: line }: Incident, { sinceMs }: NarrationOptions): Headline {
-  const isKnown = line.isWhole && !line.ephemerals.some(({ end }) => end === 'unseen');
+function calmList({ path, queue }: Incident, { sinceMs }: NarrationOptions): Headline {
+  const isKnown = queue.isWhole && !queue.ephemerals.some(({ end }) => end === 'unseen');
   const since = sinceMs === undefined ? '' : ` after ${formatDayAndTime(sinceMs)}`;
   return {
     text: `${isKnown ? 'No' : 'As far as these logs tell, no'} session in ${path} expired${since}.`,
@@ -64,11 +65,11 @@ function calmList({ path, queue: line }: Incident, { sinceMs }: NarrationOptions
 }
 
 function calm(incident: Incident, options: NarrationOptions): Headline {
-  const { path, purpose, holdings, queue: line, losses } = incident;
+  const { path, purpose, holdings, queue, losses } = incident;
   const { nameOf, sinceMs } = options;
   const topic = purpose === 'election' ? 'leadership' : 'orderly-queue';
   const last = holdings.at(-1);
-  const isKnown = line.isWhole && !line.ephemerals.some(({ end }) => end === 'unseen');
+  const isKnown = queue.isWhole && !queue.ephemerals.some(({ end }) => end === 'unseen');
   const nobody = isKnown ? 'Nobody' : 'As far as these logs tell, nobody';
   if (!last) return { text: `${nobody} got ${path}.`, topic };
   if (last.toMs === Infinity) return stillHeld(incident, last, options, topic);
@@ -86,12 +87,12 @@ function calm(incident: Incident, options: NarrationOptions): Headline {
       : '';
     return { text: `Nobody lost ${path} after ${formatDayAndTime(sinceMs)}.${before}`, topic };
   }
-  const isQuiet = !line.ephemerals.some(({ end }) => end === 'expired');
+  const isQuiet = !queue.ephemerals.some(({ end }) => end === 'expired');
   return { text: `Every holder of ${path} released it; no ${isQuiet ? '' : 'holder’s '}session expired.`, topic };
 }
 
 function stillHeld(
-  { path, queue: line, holdings }: Incident,
+  { path, queue, holdings }: Incident,
   last: EphemeralHolding,
   options: NarrationOptions,
   calmTopic: IncidentTopic,
@@ -99,19 +100,17 @@ function stillHeld(
   const { nameOf, sinceMs, isMoment } = options;
   const { session } = last.ephemeral;
   const who = nameOf(session);
-  const waiting = waitingIn(line.ephemerals);
+  const waiting = waitingIn(queue.ephemerals);
   const itself = waiting.find((ephemeral) => ephemeral.session === session);
-  const others = waitText(
-    waiting.filter((ephemeral) => ephemeral.session !== session),
-    options,
-  );
+  const otherWaiters = waiting.filter((ephemeral) => ephemeral.session !== session);
+  const others = waitText(otherWaiters, options);
   if (itself) {
     const text =
       `${who} has two znodes in line for ${path}: the first holds it, and since ${wallClockTime(itself.fromMs, options)} the second ` +
       `has been waiting for the first.${others} The first may be left over from an attempt that failed, or belong to another thread.`;
     return { text, topic: 'blocked-queue' };
   }
-  const isKnown = line.isWhole && !holdings.some(({ ephemeral }) => ephemeral.end === 'unseen');
+  const isKnown = queue.isWhole && !holdings.some(({ ephemeral }) => ephemeral.end === 'unseen');
   const since = sinceMs === undefined ? '' : ` after ${formatDayAndTime(sinceMs)}`;
   const calmly = isKnown ? `No holder’s session expired${since}.` : 'Part of its history is missing.';
   return {
@@ -131,22 +130,15 @@ function waitText(waiting: readonly Ephemeral[], options: NarrationOptions): str
   const since = wallClockTime(first.fromMs, options);
   const who = capitalizeName(options.nameOf(first.session));
   if (waiting.length === 1) return ` ${who} has been waiting for it since ${since}.`;
-  const names = waiting.slice(0, mostNames).map((ephemeral) => options.nameOf(ephemeral.session));
-  const all =
-    waiting.length > mostNames
-      ? `${who} and ${waiting.length - 1} others`
-      : capitalizeName(`${names.slice(0, -1).join(', ')} and ${names.at(-1)}`);
+  const names = waiting.map(({ session }) => options.nameOf(session));
+  const all = names.length > mostNames ? `${who} and ${names.length - 1} others` : capitalizeName(formatList(names));
   return ` ${all} have been waiting for it, the first since ${since}.`;
 }
 
 /** The znodes still waiting at the end. A lease holder's own znode in the queue doesn't count. */
 export function waitingIn(ephemerals: readonly Ephemeral[]): Ephemeral[] {
-  const holders = new Set(ephemerals.flatMap((ephemeral) => (isHeld(ephemeral) ? [ephemeral.session] : [])));
-  return ephemerals.filter(({ toMs, heldFromMs, kind, session }) => {
-    return toMs === undefined && heldFromMs === undefined && !(kind === 'turn' && holders.has(session));
-  });
-}
-
-function isHeld({ toMs, heldFromMs }: Ephemeral): boolean {
-  return toMs === undefined && heldFromMs !== undefined;
+  const live = ephemerals.filter(({ toMs }) => toMs === undefined);
+  const holders = new Set(live.filter(({ heldFromMs }) => heldFromMs !== undefined).map(({ session }) => session));
+  const waiting = live.filter(({ heldFromMs }) => heldFromMs === undefined);
+  return waiting.filter(({ kind, session }) => !(kind === 'turn' && holders.has(session)));
 }

@@ -88,15 +88,11 @@ export function historyOfTraces(
   traces: readonly ClientTraceFile[],
   { path: isWanted, toMs = Infinity }: HistoryQuery,
 ): ServerHistory {
-  const queues = queuesOfTraces(
-    traces.map(({ trace }) => trace),
-    isWanted,
-  ).map((line) => ({
-    ...line,
-    ephemerals: line.ephemerals.filter((ephemeral) => ephemeral.fromMs <= toMs),
-  }));
+  const clients = traces.map(({ trace }) => trace);
+  const isEarly = ({ fromMs }: Ephemeral) => fromMs <= toMs;
+  const queues = queuesOfTraces(clients, isWanted);
   return {
-    queues,
+    queues: queues.map((queue) => ({ ...queue, ephemerals: queue.ephemerals.filter(isEarly) })),
     fromMs: Math.min(...traces.map((trace) => trace.fromMs)),
     toMs: Math.max(...traces.map((trace) => trace.toMs)),
     transactions: 0,
@@ -216,11 +212,8 @@ export function queuesOfTraces(traces: readonly ClientTrace[], isWanted: (path: 
   const wanted = traces.flatMap(({ ephemerals }) => ephemerals).filter(({ path }) => isWanted(path));
   return [...groupBy(wanted, ({ path }) => queuePosition(path).parent)].map(([path, all]): EphemeralQueue => {
     const nextMs = nextHolders(all);
-    const ephemerals = all
-      .sort((a, b) => a.fromMs - b.fromMs)
-      .map((ephemeral) =>
-        withEnd(ephemeral, Math.min(goneMs.get(ephemeral.path) ?? Infinity, nextMs.get(ephemeral) ?? Infinity)),
-      );
+    const endMs = (own: Ephemeral) => Math.min(goneMs.get(own.path) ?? Infinity, nextMs.get(own) ?? Infinity);
+    const ephemerals = all.sort((a, b) => a.fromMs - b.fromMs).map((own) => withEnd(own, endMs(own)));
     // Clients that keep no trace may have been there, too.
     return { path, ephemerals, count: ephemerals.length, isWhole: false, recordsHolders: true };
   });

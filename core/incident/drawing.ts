@@ -6,7 +6,7 @@ import { formatDay, removerOf } from './wording.ts';
 import type { NamedIncident } from './explain.ts';
 import type { LogEntry } from './client-log/client-log.ts';
 import type { Ephemeral } from './ephemeral.ts';
-import type { Incident } from './incident.ts';
+import type { Incident, EphemeralHolding } from './incident.ts';
 import { capitalizeName } from './names.ts';
 import { formatLongDuration } from '../text/duration.ts';
 
@@ -38,20 +38,13 @@ export function figureNarration(named: NamedIncident, history: ServerHistory): F
   const view = viewOf(named, history);
   if (!lost) return narrate(incident, view);
   const ephemerals = [lost, ...(successor ? [successor] : [])].map(({ ephemeral }) => ephemeral);
-  return narrate(
-    { ...incident, queue: { ...queue, ephemerals } },
-    {
-      ...view,
-      fromMs: Math.max(lost.ephemeral.fromMs, history.fromMs),
-      toMs: Math.max(successor?.fromMs ?? 0, aftermath?.believesUntilMs ?? 0, lost.toMs),
-    },
-  );
+  const fromMs = Math.max(lost.ephemeral.fromMs, history.fromMs);
+  const toMs = Math.max(successor?.fromMs ?? 0, aftermath?.believesUntilMs ?? 0, lost.toMs);
+  return narrate({ ...incident, queue: { ...queue, ephemerals } }, { ...view, fromMs, toMs });
 }
 
 function viewOf({ incident, nameOf, aftermath }: NamedIncident, history: ServerHistory): FigureWindow {
-  const { gaps, unconfirmedFromMs, source, outages } = history;
-  const range = incidentWindow(incident, history, aftermath);
-  return { ...range, gaps, nameOf, unconfirmedFromMs, aftermath, outages, source };
+  return { ...history, ...incidentWindow(incident, history, aftermath), nameOf, aftermath };
 }
 
 const maxSentences = 60;
@@ -64,30 +57,23 @@ function narrate(incident: Incident, view: FigureWindow): Figure['told'] {
     (ephemeral) => ephemeral.fromMs <= toMs && (ephemeral.toMs ?? Infinity) >= fromMs,
   );
   const events = near.flatMap((ephemeral) => narrateEphemeral(ephemeral, holdings.get(ephemeral), incident, view));
-  for (const gap of gaps) events.push({ atMs: gap.fromMs, text: 'From here on, transactions are missing.' });
+  const add = (atMs: number, text: string) => events.push({ atMs, text });
+  for (const gap of gaps) add(gap.fromMs, 'From here on, transactions are missing.');
   for (const outage of outages) {
-    events.push({
-      atMs: outage.fromMs,
-      text: 'The last that ZooKeeper logged before it restarted or chose a new leader.',
-    });
-    events.push({ atMs: outage.toMs, text: 'ZooKeeper is known to work again.' });
+    add(outage.fromMs, 'The last that ZooKeeper logged before it restarted or chose a new leader.');
+    add(outage.toMs, 'ZooKeeper is known to work again.');
   }
-  const [first, ...more] = aftermath?.writes ?? [];
-  if (aftermath && first !== undefined) {
-    events.push({
-      atMs: first,
-      text: `${aftermath.name} still writes${aftermath.firstWrite ? `: ${quoteOf(aftermath.firstWrite)}` : ''}.`,
-    });
-    if (more.length > 0) events.push({ atMs: more.at(-1)!, text: `${aftermath.name} writes for the last time.` });
-  }
-  for (const entry of aftermath?.work?.slice(0, 5) ?? [])
-    events.push({ atMs: entry.atMs, text: `${aftermath!.name} logs ${quoteOf(entry)}.` });
-  if (aftermath && !aftermath.writes && !aftermath.work && !aftermath.isBlind)
-    events.push({ atMs: aftermath.believesUntilMs, text: `${aftermath.name} stops relying on it.` });
-  if (aftermath?.silence) {
-    const why = aftermath.silence.wasPaused ? ': the process stood still' : '';
-    const length = formatLongDuration(aftermath.silence.toMs - aftermath.silence.fromMs);
-    events.push({ atMs: aftermath.silence.fromMs, text: `${aftermath.name}’s log is silent for ${length}${why}.` });
+  if (aftermath) {
+    const { name, writes, firstWrite, work, isBlind, silence } = aftermath;
+    const [first, ...more] = writes ?? [];
+    if (first !== undefined) add(first, `${name} still writes${firstWrite ? `: ${quoteOf(firstWrite)}` : ''}.`);
+    if (more.length > 0) add(more.at(-1)!, `${name} writes for the last time.`);
+    for (const entry of work?.slice(0, 5) ?? []) add(entry.atMs, `${name} logs ${quoteOf(entry)}.`);
+    if (!writes && !work && !isBlind) add(aftermath.believesUntilMs, `${name} stops relying on it.`);
+    if (silence) {
+      const why = silence.wasPaused ? ': the process stood still' : '';
+      add(silence.fromMs, `${name}’s log is silent for ${formatLongDuration(silence.toMs - silence.fromMs)}${why}.`);
+    }
   }
   return events
     .filter(({ atMs }) => atMs >= fromMs && atMs <= toMs)
@@ -96,14 +82,13 @@ function narrate(incident: Incident, view: FigureWindow): Figure['told'] {
     .map(({ atMs, text }) => ({ atMs, text: capitalizeName(text) }));
 }
 
-/** A line of a client’s log, and the file that it is in. */
 function quoteOf({ text, file }: LogEntry): string {
   return `“${text.trim().slice(0, 100)}”${file === undefined ? '' : ` (${file})`}`;
 }
 
 function narrateEphemeral(
   ephemeral: Ephemeral,
-  holding: Incident['holdings'][number] | undefined,
+  holding: EphemeralHolding | undefined,
   { purpose }: Incident,
   view: FigureWindow,
 ): Figure['told'] {

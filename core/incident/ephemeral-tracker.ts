@@ -147,12 +147,10 @@ export class EphemeralTracker {
   }
 
   #session(id: string): Session {
-    let session = this.#sessions.get(id);
-    if (!session)
-      this.#sessions.set(
-        id,
-        (session = { timeoutMs: undefined, openedMs: undefined, ephemerals: new LiveEphemerals() }),
-      );
+    const known = this.#sessions.get(id);
+    if (known) return known;
+    const session: Session = { timeoutMs: undefined, openedMs: undefined, ephemerals: new LiveEphemerals() };
+    this.#sessions.set(id, session);
     return session;
   }
 

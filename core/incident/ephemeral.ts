@@ -86,6 +86,11 @@ export function newEphemeral(
   };
 }
 
+/** Whether its owner lost it, as opposed to giving it up. */
+export function isLoss({ end }: Ephemeral): boolean {
+  return end === 'expired' || end === 'removed';
+}
+
 /** The ephemerals below one znode, or those that contend with each other. */
 export interface EphemeralQueue {
   path: string;

@@ -1,6 +1,5 @@
 /** What is said of an incident, from the files of the servers alone. */
 import { expect, test } from 'vitest';
-import { decodeUtf8Loosely } from '../zk/utf8.ts';
 import { serverLog } from './fixtures/server-log.ts';
 import { namesFromData } from './names.ts';
 import { readHistory } from './read-history.ts';
@@ -10,7 +9,7 @@ import { explainIncidents } from './explain.ts';
 function tell(files: readonly NamedFile[], sinceMs?: number) {
   const read = readHistory(serverFilesIn(files), { path: () => true, data: true });
   const ephemerals = read.queues.flatMap((line) => line.ephemerals);
-  const told = explainIncidents(read, { names: namesFromData(ephemerals, decodeUtf8Loosely), evidence: [], sinceMs });
+  const told = explainIncidents(read, { names: namesFromData(ephemerals), evidence: [], sinceMs });
   return {
     notes: read.notes,
     says: told.map(({ headline: sentence }) => sentence.text),

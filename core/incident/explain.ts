@@ -48,23 +48,14 @@ export function explainIncidents(
       names.set(session, client.log.name);
       logs.set(session, client);
     }
-  const nameOf = clientNamer(
-    incidents.flatMap(({ queue }) => queue.ephemerals),
-    names,
-  );
-  const { outages = [], shownMs, isMoment } = history;
+  const ephemerals = incidents.flatMap(({ queue }) => queue.ephemerals);
+  const nameOf = clientNamer(ephemerals, names);
+  const { outages, shownMs, isMoment } = history;
   const holds = holdingsByClient(incidents, logs);
   const explained = incidents.map((whole): NamedIncident & { harm: number } => {
     const { aftermath, harm = 0, ...worst } = worstOf(whole, { logs, holds, sinceMs }) ?? {};
     const incident = { ...whole, ...worst };
-    const headline = incidentHeadline(incident, {
-      nameOf,
-      aftermath,
-      outages,
-      sinceMs,
-      isMoment,
-      shownMs,
-    });
+    const headline = incidentHeadline(incident, { nameOf, aftermath, outages, sinceMs, isMoment, shownMs });
     return { incident, nameOf, headline, harm, aftermath };
   });
   // Those in which a client’s log proves harm come first.
@@ -78,14 +69,14 @@ function since(incident: Incident, sinceMs = -Infinity): Incident | undefined {
   const ephemerals = incident.queue.ephemerals.filter(isLater);
   if (ephemerals.length === 0) return undefined;
   const worst = worstLoss(incident.losses.filter(({ lost }) => isLater(lost)));
-  const { lost: _lost, successor: _heir, ...rest } = incident;
   return {
-    ...rest,
+    ...incident,
+    lost: worst?.lost,
+    successor: worst?.successor,
     queue: { ...incident.queue, ephemerals },
     holdings: incident.holdings.filter(isLater),
     absent: incident.absent.filter(isLater),
     doubtful: incident.doubtful.filter(isLater),
-    ...worst,
   };
 }
 
@@ -116,12 +107,9 @@ function otherHoldings(
   // The next holder was waiting meanwhile and writes to the same log: their lines cannot be told apart.
   if (log.isShared && successor && successor.ephemeral.fromMs < toMs && holds.includes(successor))
     return { isBusy: true };
-  return {
-    againMs: holds.find((hold) => hold.fromMs >= toMs)?.fromMs,
-    isBusy: holds.some(
-      (hold) => hold.fromMs < toMs && hold.toMs > toMs && hold.ephemeral.session !== ephemeral.session,
-    ),
-  };
+  const heldThen = holds.filter((hold) => hold.fromMs < toMs && hold.toMs > toMs);
+  const isBusy = heldThen.some((hold) => hold.ephemeral.session !== ephemeral.session);
+  return { againMs: holds.find((hold) => hold.fromMs >= toMs)?.fromMs, isBusy };
 }
 
 /** @returns the most harmful loss according to the clients' logs, or else the incident's own, with its aftermath. */

@@ -13,21 +13,13 @@ import type { Ephemeral, EphemeralKind, TimeRange } from './ephemeral.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';
 import type { Aftermath } from './aftermath.ts';
 import { capitalizeName, type NameOf } from './names.ts';
+import type { ServerHistory } from './read-history.ts';
 
 /** What to draw, and what is known about it. */
-export interface FigureWindow {
-  fromMs: number;
-  toMs: number;
-  /** Transactions are missing here. */
-  gaps: readonly TimeRange[];
-  /** Later transactions may never have been committed. */
-  unconfirmedFromMs?: number;
+export interface FigureWindow
+  extends TimeRange, Pick<ServerHistory, 'gaps' | 'unconfirmedFromMs' | 'outages' | 'source'> {
   nameOf: NameOf;
   aftermath?: Aftermath;
-  /** When the ensemble may have been unreachable, according to its logs. */
-  outages?: readonly TimeRange[];
-  /** Set if the evidence comes from clients' traces, which show beliefs, and not from the servers. */
-  source?: 'clients';
 }
 
 /** As many as a reader can follow. */
@@ -76,31 +68,24 @@ function lockLane({ holdings, purpose, lost }: Incident, view: FigureWindow): La
   return { ...emptyLane, id: 'lock', name, spans, wedges: lost ? countdownOf(lost) : [] };
 }
 
-function heldSpan(
-  { ephemeral: { session, token, fromMs: sinceMs }, ...held }: EphemeralHolding,
-  { nameOf, ...view }: FigureWindow,
-): Span {
+function heldSpan({ ephemeral, ...held }: EphemeralHolding, view: FigureWindow): Span {
+  const { session, token } = ephemeral;
   // The start of the holding may be unknown, but it can't precede the znode.
-  const [fromMs, toMs] = [Math.max(held.fromMs, sinceMs), held.toMs];
+  const [fromMs, toMs] = [Math.max(held.fromMs, ephemeral.fromMs), held.toMs];
   const isCertain = fromMs < (view.unconfirmedFromMs ?? Infinity);
-  const short = `${isCertain ? '' : 'perhaps '}${nameOf(session)}’s`;
+  const short = `${isCertain ? '' : 'perhaps '}${view.nameOf(session)}’s`;
   const label = token === 0 ? short : `${short}, token ${token}`;
   return { fromMs, toMs, look: 'ground', tone: isCertain ? 'holds' : 'doubtful', label, short, says: short };
 }
 
 /** How long the ensemble had heard nothing when it ended the session; it may have been longer. */
 function countdownOf({ ephemeral: { timeoutMs, end }, toMs }: EphemeralHolding): Wedge[] {
-  return timeoutMs === undefined || end === 'removed'
-    ? []
-    : [{ fromMs: toMs - timeoutMs, toMs, label: 'time left without a heartbeat' }];
+  if (timeoutMs === undefined || end === 'removed') return [];
+  return [{ fromMs: toMs - timeoutMs, toMs, label: 'time left without a heartbeat' }];
 }
 
-function clientLane(
-  { queue, holdings, lost }: Incident,
-  view: FigureWindow,
-  session: string,
-  isExclusive: boolean,
-): Lane {
+function clientLane(incident: Incident, view: FigureWindow, session: string, isExclusive: boolean): Lane {
+  const { queue, holdings, lost } = incident;
   const held = holdings.filter(({ ephemeral }) => ephemeral.session === session);
   const waits = queue.ephemerals.flatMap((other): Span[] => {
     const toMs =
@@ -117,24 +102,20 @@ function clientLane(
     const says = words[holding.ephemeral.kind];
     return [isExclusive ? { ...span, says } : { ...span, label: says, says }];
   });
+  const writes = aftermath?.writes ?? [];
   return {
     ...emptyLane,
     id: session,
     name: capitalizeName(view.nameOf(session)),
     spans: [...waits, ...has].sort((a, b) => a.fromMs - b.fromMs),
-    marks: (aftermath?.writes ?? []).map((atMs): Mark => ({ atMs, look: 'dot', tone: 'harm' })),
-    notes: (aftermath?.writes ?? [])
-      .slice(0, 1)
-      .map((atMs) => ({ atMs, text: `${aftermath!.name} writes`, short: 'writes' })),
+    marks: writes.map((atMs): Mark => ({ atMs, look: 'dot', tone: 'harm' })),
+    notes: writes.slice(0, 1).map((atMs) => ({ atMs, text: `${aftermath!.name} writes`, short: 'writes' })),
     wedges: isExclusive ? [] : held.filter(({ ephemeral }) => ephemeral.end === 'expired').flatMap(countdownOf),
   };
 }
 
 /** The gaps during which it was queued. It may have reached the head of the queue in one of them. */
-export function gapsIn(
-  { fromMs, toMs = Infinity }: Ephemeral,
-  { gaps }: Pick<FigureWindow, 'gaps'>,
-): FigureWindow['gaps'] {
+export function gapsIn({ fromMs, toMs = Infinity }: Ephemeral, { gaps }: FigureWindow): TimeRange[] {
   return gaps.filter((gap) => gap.fromMs >= fromMs && gap.fromMs < toMs);
 }
 

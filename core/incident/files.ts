@@ -24,15 +24,9 @@ export interface DiskFile extends NamedFile {
   zxid: number;
 }
 
-/** The logs of one server, by ascending zxid. */
-export interface ServerLogs {
-  /** The folder, plus any prefix or suffix that distinguishes its files from another server's. */
-  name: string;
-  logs: DiskFile[];
-}
-
 export interface ServerFiles {
-  servers: ServerLogs[];
+  /** The logs of each server, by ascending zxid. */
+  servers: DiskFile[][];
   /** The snapshots of all servers, by ascending zxid. The state is the same on each. */
   snapshots: DiskFile[];
   /** Files of other kinds. */
@@ -49,7 +43,8 @@ const snapshotName = /snapshot\.([0-9a-f]+)/;
 const packedSnapshot = /^snapshot\.[0-9a-f]+\.(gz|snappy)$/;
 
 export function serverFilesIn(files: readonly NamedFile[]): ServerFiles {
-  const servers = new Map<string, ServerLogs>();
+  /** By folder, plus any prefix or suffix that distinguishes a server's files from another's. */
+  const logs = new Map<string, DiskFile[]>();
   const [snapshots, others]: [DiskFile[], NamedFile[]] = [[], []];
   for (const file of files) {
     const folder = file.name.slice(0, file.name.lastIndexOf('/') + 1);
@@ -63,16 +58,14 @@ export function serverFilesIn(files: readonly NamedFile[]): ServerFiles {
       }
       const [, before = '', behind = ''] = logName.exec(name) ?? [];
       const key = `${folder}${before}${behind}`;
-      const server = servers.get(key) ?? { name: key, logs: [] };
-      servers.set(key, server);
-      server.logs.push({ ...file, zxid });
+      logs.set(key, [...(logs.get(key) ?? []), { ...file, zxid }]);
     } else if (isSnapshot(file.head) || packedSnapshot.test(name))
       snapshots.push({ ...file, zxid: parseInt(snapshotName.exec(name)?.[1] ?? '0', 16) });
     else others.push(file);
   }
-  const all = [...servers.values()];
-  for (const some of [snapshots, ...all.map(({ logs }) => logs)]) some.sort((a, b) => a.zxid - b.zxid);
-  return { servers: all, snapshots, others };
+  const servers = [...logs.values()];
+  for (const list of [snapshots, ...servers]) list.sort((a, b) => a.zxid - b.zxid);
+  return { servers, snapshots, others };
 }
 
 function zxidAt(bytes: Uint8Array, at: number): number {

@@ -32,20 +32,15 @@ function lostLock({ path, purpose, lost, successor }: Incident, options: Narrati
   const what = purpose === 'semaphore' ? `a lease of ${path}` : path;
   const how = lost!.ephemeral.kind === 'shared' ? 'while holding it as a reader' : 'while holding it';
   const first = `${who} lost ${what} ${how}: ${reasonOf(lost!, options)}.`;
-  if (!successor || purpose === 'semaphore')
-    return { text: `${first}${workOf(aftermath, options)}`, topic: 'absent-holder' };
+  if (!successor || purpose === 'semaphore') return { text: `${first}${workOf(options)}`, topic: 'absent-holder' };
   const next = nameOf(successor.ephemeral.session);
   const isOther = next !== who;
   const bothMs = aftermath && isOther ? Math.min(aftermath.believesUntilMs, successor.toMs) - successor.fromMs : 0;
   const topic = purpose === 'election' ? 'leadership' : 'overlapping-holders';
   if (aftermath && bothMs > 0) {
     const count = aftermath.writes?.filter((atMs) => atMs >= successor.fromMs).length ?? 0;
-    const harm =
-      count > 0
-        ? ` ${who} wrote ${times(count)} after it had passed to ${next}.`
-        : aftermath.writes || aftermath.work
-          ? workOf(aftermath, options)
-          : '';
+    const otherWork = aftermath.writes || aftermath.work ? workOf(options) : '';
+    const harm = count > 0 ? ` ${who} wrote ${times(count)} after it had passed to ${next}.` : otherWork;
     const why = capitalizeName(reasonOf(lost!, options, who));
     return { text: `Two clients believed they held ${what} for ${overlapText(bothMs)}.${harm} ${why}.`, topic };
   }
@@ -53,15 +48,13 @@ function lostLock({ path, purpose, lost, successor }: Incident, options: Narrati
   const when = gapMs < 10 ? 'at once' : `${formatLongDuration(gapMs)} later`;
   if (!isOther) {
     const again = successor.ephemeral.session === lost!.ephemeral.session ? '' : ', with a new session';
-    return {
-      text: `${first} ${capitalizeName(next)} got it again ${when}${again}.${workOf(aftermath, options)}`,
-      topic: 'absent-holder',
-    };
+    const text = `${first} ${capitalizeName(next)} got it again ${when}${again}.${workOf(options)}`;
+    return { text, topic: 'absent-holder' };
   }
   const isUnknown = gapMs <= longAloneMs && !knowsAfter(aftermath);
   const doubt = isUnknown ? doubtOf(lost!, who, options) : '';
   return {
-    text: `${first} ${capitalizeName(next)} got it ${when}.${doubt}${workOf(aftermath, options)}`,
+    text: `${first} ${capitalizeName(next)} got it ${when}.${doubt}${workOf(options)}`,
     topic: gapMs > longAloneMs ? 'absent-holder' : topic,
   };
 }
@@ -71,10 +64,8 @@ const longAloneMs = 300_000;
 
 /** Whether the client's log shows what it believed after the loss. */
 function knowsAfter(aftermath: Aftermath | undefined): boolean {
-  return (
-    aftermath !== undefined &&
-    (!aftermath.isBlind || aftermath.gaveUpMs !== undefined || aftermath.doubtedMs !== undefined)
-  );
+  if (!aftermath) return false;
+  return !aftermath.isBlind || aftermath.gaveUpMs !== undefined || aftermath.doubtedMs !== undefined;
 }
 
 function doubtOf(lost: EphemeralHolding, who: string, options: NarrationOptions): string {
@@ -107,18 +98,16 @@ function reasonOf(lost: EphemeralHolding, options: NarrationOptions, who?: strin
 }
 
 /** After an outage, a new leader gives every session its whole timeout once more. */
-function outageBefore(
-  { ephemeral, toMs }: EphemeralHolding,
-  { outages = [] }: NarrationOptions,
-): TimeRange | undefined {
+function outageBefore({ ephemeral, toMs }: EphemeralHolding, { outages }: NarrationOptions): TimeRange | undefined {
   const { timeoutMs = 10_000 } = ephemeral;
-  const outage = outages.findLast((outage) => outage.toMs <= toMs);
+  const outage = outages?.findLast((outage) => outage.toMs <= toMs);
   if (!outage || toMs - outage.toMs > 2 * timeoutMs) return undefined;
   return outage.toMs - outage.fromMs > timeoutMs / 3 ? outage : undefined;
 }
 
 /** What the client's log shows of its work after the loss. */
-function workOf(aftermath: Aftermath | undefined, options: NarrationOptions): string {
+function workOf(options: NarrationOptions): string {
+  const { aftermath } = options;
   if (!aftermath) return '';
   const { writes, work = [], isBlind, name } = aftermath;
   if (aftermath.gaveUpMs !== undefined)

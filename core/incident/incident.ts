@@ -1,7 +1,8 @@
 /** What happened to a lock: who held it, and who lost it. */
-import type { Ephemeral, EphemeralQueue } from './ephemeral.ts';
+import { type Ephemeral, type EphemeralQueue, isLoss } from './ephemeral.ts';
 import { groupBy } from './group-by.ts';
 import { type LockLocation, locationsIn, type Purpose } from './locations.ts';
+import { bisect } from './bisect.ts';
 
 /** A holding according to the ensemble. The client may have believed something else. */
 export interface EphemeralHolding {
@@ -18,14 +19,12 @@ export interface LockLoss {
   successor?: EphemeralHolding;
 }
 
-export interface Incident extends LockLocation {
+/** Its own `lost` and `successor` are those of the loss to report first: the last one with a successor. */
+export interface Incident extends LockLocation, Partial<LockLoss> {
   /** Without those in `absent`. */
   holdings: EphemeralHolding[];
   /** In order. */
   losses: LockLoss[];
-  /** The loss to report first: the last one with a successor. */
-  lost?: EphemeralHolding;
-  successor?: EphemeralHolding;
   /** Clients that were already silent when their turn came. They blocked the lock until their sessions expired. */
   absent: EphemeralHolding[];
   /** Clients that lost their znode, but may only have been waiting. */
@@ -47,7 +46,7 @@ function incidentAt(location: LockLocation): Incident {
     location.queue.recordsHolders ? [] : all.filter((holding, at) => wasAbsent(holding, all[at - 1])),
   );
   const holdings = all.filter((holding) => !absent.has(holding));
-  const ended = holdings.filter(({ ephemeral: { end } }) => end === 'expired' || end === 'removed');
+  const ended = holdings.filter(({ ephemeral }) => isLoss(ephemeral));
   const doubtful = ended.filter(({ ephemeral }) => ephemeral.isDoubtful);
   const successorOf = successorFinder(holdings, location.purpose);
   const losses = ended.flatMap((lost): LockLoss[] => {
@@ -83,36 +82,23 @@ const isReader = ({ ephemeral: { kind } }: EphemeralHolding) => kind === 'shared
 
 /** Whether this contender was first only for a moment, while a client deleted the whole queue. */
 function wasSwept({ ephemeral, fromMs, toMs }: EphemeralHolding, before: EphemeralHolding | undefined): boolean {
-  const { removedBy } = ephemeral;
-  return (
-    removedBy !== undefined &&
-    before?.ephemeral.removedBy === removedBy &&
-    before.toMs === fromMs &&
-    toMs - fromMs < tickMs
-  );
+  const isSameRemover = ephemeral.removedBy !== undefined && before?.ephemeral.removedBy === ephemeral.removedBy;
+  return isSameRemover && before.toMs === fromMs && toMs - fromMs < tickMs;
 }
 
 /** @returns a function that finds the next holder; in a list, the next entry with the same name. */
-function successorFinder(
-  holdings: readonly EphemeralHolding[],
-  purpose: Purpose,
-): (lost: EphemeralHolding) => EphemeralHolding | undefined {
+function successorFinder(holdings: readonly EphemeralHolding[], purpose: Purpose) {
   if (purpose === 'list') {
     const byPath = groupBy(holdings, ({ ephemeral }) => ephemeral.path);
-    return (lost) =>
+    return (lost: EphemeralHolding) =>
       byPath.get(lost.ephemeral.path)!.find((holding) => holding !== lost && holding.fromMs >= lost.toMs);
   }
-  return (lost) => {
+  return (lost: EphemeralHolding) => {
     // Holdings are sorted by their start.
-    let [low, high] = [0, holdings.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (holdings[middle]!.fromMs < lost.toMs) low = middle + 1;
-      else high = middle;
-    }
+    let at = bisect(holdings, ({ fromMs }) => fromMs >= lost.toMs);
     const isOther = (holding: EphemeralHolding) => holding !== lost && !(isReader(lost) && isReader(holding));
-    while (holdings[low] && !isOther(holdings[low]!)) low++;
-    return holdings[low];
+    while (holdings[at] && !isOther(holdings[at]!)) at++;
+    return holdings[at];
   };
 }
 

@@ -35,17 +35,10 @@ function split(queue: EphemeralQueue): EphemeralQueue[] {
   )) {
     const ephemerals = all.map((ephemeral): Ephemeral => ({ ...ephemeral, kind: 'exclusive' }));
     const isPlain = all[0]!.number < 0;
-    const name = isPlain ? path : queue.path;
     const isLock = changesHands(all) || (isPlain && isCalledLock(path) && !everCoexist(all));
-    if (isLock && !knownAt(path)?.isList)
-      // Only one client can own such a znode, so its owner has no predecessor.
-      found.push({
-        ...queue,
-        path: name,
-        ephemerals,
-        count: all.length,
-        ...(isPlain && { isWhole: true, missedAt: [] }),
-      });
+    // Only one client can own a plain znode, so its owner has no predecessor.
+    const ofPlain = isPlain && { path, isWhole: true, missedAt: [] };
+    if (isLock && !knownAt(path)?.isList) found.push({ ...queue, ephemerals, count: all.length, ...ofPlain });
     else entries.push(...all);
   }
   if (entries.length > 0)
@@ -83,10 +76,7 @@ function changesHands(all: readonly Ephemeral[]): boolean {
 }
 
 function everCoexist(all: readonly Ephemeral[]): boolean {
-  return all.some((ephemeral, at) => {
-    const next = all[at + 1];
-    return next !== undefined && next.token < (ephemeral.endZxid ?? Infinity);
-  });
+  return all.slice(1).some((next, at) => next.token < (all[at]!.endZxid ?? Infinity));
 }
 
 /** Clients queue for a semaphore's leases: kazoo's for `/pool` in `/pool-__lock__`, Curator's in `/pool/locks`. */
@@ -144,26 +134,20 @@ interface Step {
  * The holders are the first in the queue, or all readers before the first writer, or as many as there are leases. A
  * transaction is atomic: a session that is both first and second in the queue does not hold twice when it ends.
  */
-function withHolders({
-  ephemerals,
-  isWhole,
-  missedAt = isWhole ? [] : [0],
-  cutAt = 0,
-  recordsHolders,
-}: EphemeralQueue): Ephemeral[] {
+function withHolders(queue: EphemeralQueue): Ephemeral[] {
+  const { ephemerals, isWhole, missedAt = isWhole ? [] : [0], cutAt = 0, recordsHolders } = queue;
   if (recordsHolders) return [...ephemerals];
   const all = ephemerals.map((ephemeral): Ephemeral => {
     if (!waits(ephemeral)) return { ...ephemeral, heldFromMs: ephemeral.fromMs };
     return { ...ephemeral, heldFromMs: cutAt > 0 && ephemeral.token <= cutAt ? ephemeral.heldFromMs : undefined };
   });
-  const queue = new QueueReplay(missedAt);
+  const replay = new QueueReplay(missedAt);
   const steps = all
     .filter((ephemeral) => waits(ephemeral) && (ephemeral.endZxid ?? Infinity) > cutAt)
     .flatMap((ephemeral): Step[] => {
-      const isCreation: Step = { zxid: ephemeral.token || (ephemeral.fromZxid ?? 0), ephemeral, isCreation: true };
-      return ephemeral.endZxid === undefined
-        ? [isCreation]
-        : [isCreation, { zxid: ephemeral.endZxid, ephemeral, isCreation: false }];
+      const creation = { zxid: ephemeral.token || (ephemeral.fromZxid ?? 0), ephemeral, isCreation: true };
+      if (ephemeral.endZxid === undefined) return [creation];
+      return [creation, { zxid: ephemeral.endZxid, ephemeral, isCreation: false }];
     })
     .sort(
       (a, b) =>
@@ -173,10 +157,10 @@ function withHolders({
     const { zxid } = steps[at]!;
     let atMs = -Infinity;
     for (let step = steps[at]; step?.zxid === zxid; step = steps[++at]) {
-      queue.apply(step);
+      replay.apply(step);
       atMs = Math.max(atMs, step.isCreation ? step.ephemeral.fromMs : step.ephemeral.toMs!);
     }
-    queue.promote(zxid, atMs);
+    replay.promote(zxid, atMs);
   }
   return all;
 }

@@ -2,7 +2,7 @@
 import type { ClientLog, LossDiagnosis, LogFile } from './client-log/client-log.ts';
 import { zoneOfOffset, zoneOfExpiry } from './client-log/clock-offset.ts';
 import { baseName } from '../zk/paths.ts';
-import type { Ephemeral, TimeRange } from './ephemeral.ts';
+import { type Ephemeral, type TimeRange, isLoss } from './ephemeral.ts';
 import { groupBy } from './group-by.ts';
 import { formatLongDuration } from '../text/duration.ts';
 import type { ClientEvidence } from './explain.ts';
@@ -12,7 +12,6 @@ import { fileName, linesIn, type NamedFile } from './files.ts';
 
 /** Files with the same `name` belong to one client. */
 export interface ClientFile extends Pick<NamedFile, 'pieces'> {
-  /** What to call the client. */
   name: string;
   /** The file’s own name, without its folders; not for pasted lines. */
   file?: string;
@@ -72,23 +71,16 @@ const hourMs = 3_600_000;
 // eslint-disable-next-line no-restricted-syntax -- reads the time zone, not the clock
 const aheadMs = (localMs: number): number => localMs - Date.parse(new Date(localMs).toISOString().slice(0, -1));
 
-export function readClients(
-  files: readonly ClientFile[],
-  ephemerals: readonly Ephemeral[],
-  hints: Omit<Hints, 'given' | 'files'>,
-): Matched {
-  if (files.length === 0) return { evidence: [], addresses: new Map(), notes: [], clocks: [], unmatched: [] };
+/** When the ensemble opened and expired each session, and the times around the losses. */
+function timesOf(ephemerals: readonly Ephemeral[]) {
   const opened = ephemerals.filter(({ openedMs }) => openedMs !== undefined);
-  const openedMs = new Map(opened.map((ephemeral) => [ephemeral.session, ephemeral.openedMs!]));
   const expired = ephemerals.filter(({ end }) => end === 'expired');
-  const expiredMs = new Map(expired.map(({ session, toMs }) => [session, toMs!]));
-  const around = ephemerals
-    .filter(({ end }) => end === 'expired' || end === 'removed')
-    .map(({ toMs }) => ({ fromMs: toMs! - hourMs, toMs: toMs! + hourMs }));
-  const logs = readClientLogs(files.map(logOf), { openedMs, expiredMs, around: mergeIntervals(around), aheadMs });
-  const given = new Map(files.flatMap(({ name, session }) => (session === undefined ? [] : [[name, session]])));
-  const named = new Map(files.flatMap(({ name, file }) => (file === undefined ? [] : [[name, file]])));
-  return matchLogsToSessions(logs, ephemerals, { ...hints, given, files: named });
+  const around = ephemerals.filter(isLoss).map(({ toMs }) => ({ fromMs: toMs! - hourMs, toMs: toMs! + hourMs }));
+  return {
+    openedMs: new Map(opened.map(({ session, openedMs }) => [session, openedMs!])),
+    expiredMs: new Map(expired.map(({ session, toMs }) => [session, toMs!])),
+    around: mergeIntervals(around),
+  };
 }
 
 /** Merges overlapping intervals, because every line of a log is compared with them. */
@@ -134,10 +126,6 @@ export interface Matched {
 }
 
 export interface Hints {
-  /** The sessions that the user named, by log name. */
-  given: ReadonlyMap<string, string>;
-  /** File names, by log name. */
-  files: ReadonlyMap<string, string>;
   /** Names from the znodes' data, by session. */
   fromData: ReadonlyMap<string, string>;
   /** Words the advice on how to name a log's session, which differs between the command line and the page. */
@@ -148,29 +136,28 @@ export interface Hints {
  * A log belongs to a session if it opened that session or created one of its znodes, or if the znode's data has the
  * client's name. A mere mention doesn't count.
  */
-function matchLogsToSessions(
-  logs: readonly ClientLog[],
+export function readClients(
+  files: readonly ClientFile[],
   ephemerals: readonly Ephemeral[],
-  { given, files, fromData, sessionHint }: Hints,
+  { fromData, sessionHint }: Hints,
 ): Matched {
-  const titleOf = ({ name }: ClientLog) => files.get(name) ?? `${name}’s log`;
-  const served = logs.flatMap((log) => log.served);
-  const addresses = new Map(
-    served.flatMap(({ session, address }) => (address === undefined ? [] : [[session, address]])),
-  );
+  if (files.length === 0) return { evidence: [], addresses: new Map(), notes: [], clocks: [], unmatched: [] };
+  const { openedMs, expiredMs, around } = timesOf(ephemerals);
+  const logs = readClientLogs(files.map(logOf), { openedMs, expiredMs, around, aheadMs });
+  const given = new Map(files.flatMap(({ name, session }) => (session === undefined ? [] : [[name, session]])));
+  const titles = new Map(files.flatMap(({ name, file }) => (file === undefined ? [] : [[name, file]])));
+  const served = logs.flatMap((log) => log.served).filter(({ address }) => address !== undefined);
+  const addresses = new Map(served.map(({ session, address }) => [session, address!]));
   const known = new Set(ephemerals.map(({ session }) => session));
   const creators = new Map(ephemerals.map(({ path, session }) => [baseName(path), session]));
   const named = groupBy(fromData.keys(), (session) => fromData.get(session)!);
-  const openedMs = new Map(ephemerals.map((ephemeral) => [ephemeral.session, ephemeral.openedMs]));
-  const expiredMs = new Map(
-    ephemerals.flatMap((ephemeral) => (ephemeral.end === 'expired' ? [[ephemeral.session, ephemeral.toMs!]] : [])),
-  );
   const notes: string[] = [];
   const clocks: string[] = [];
   const unmatched: Unmatched[] = [];
   const claims = logs.flatMap((original) => {
     let log = original;
     if (log.served.length > 0) return [];
+    const title = titles.get(log.name) ?? `${log.name}’s log`;
     const own = [
       given.get(log.name),
       ...log.sessions.map(({ id }) => id),
@@ -178,8 +165,8 @@ function matchLogsToSessions(
     ].filter((id): id is string => id !== undefined && known.has(id));
     const sessions = new Set(own.length > 0 ? own : named.get(log.name));
     if (sessions.size === 0) {
-      const offered = candidatesFor(log, titleOf(log), ephemerals);
-      notes.push(offered ? `${offered.message}: ${sessionHint(offered.sessions[0]!)}` : whyUnknown(log, titleOf(log)));
+      const offered = candidatesFor(log, title, ephemerals);
+      notes.push(offered ? `${offered.message}: ${sessionHint(offered.sessions[0]!)}` : whyUnknown(log, title));
       if (offered) unmatched.push({ name: log.name, sessions: offered.sessions });
     } else {
       log = correctClock(
@@ -187,27 +174,20 @@ function matchLogsToSessions(
         [...sessions].flatMap((session) => openedMs.get(session) ?? []),
         [...sessions].flatMap((session) => expiredMs.get(session) ?? []),
       );
-      notes.push(...doubtsAbout(log, titleOf(log)));
-      clocks.push(...conversionOf(log, titleOf(log)));
+      notes.push(...doubtsAbout(log, title));
+      clocks.push(...conversionOf(log, title));
     }
     return [...sessions].map((session) => ({ session, log }));
   });
-  const evidence = new Map<ClientLog, Set<string>>();
+  const sessionsOf = new Map<ClientLog, Set<string>>();
   for (const [session, all] of groupBy(claims, (claim) => claim.session)) {
-    const [{ log }] = all as [(typeof all)[number]];
-    if (all.length > 1)
-      notes.push(
-        `The logs of ${all.map((claimant) => claimant.log.name).join(' and ')} both claim session ${session}, so both are ignored`,
-      );
-    else evidence.set(log, (evidence.get(log) ?? new Set<string>()).add(session));
+    const { log } = all[0]!;
+    const claimants = all.map((claim) => claim.log.name).join(' and ');
+    if (all.length > 1) notes.push(`The logs of ${claimants} both claim session ${session}, so both are ignored`);
+    else sessionsOf.set(log, (sessionsOf.get(log) ?? new Set<string>()).add(session));
   }
-  return {
-    evidence: [...evidence].map(([log, sessions]) => ({ log, sessions })),
-    addresses,
-    notes,
-    clocks,
-    unmatched,
-  };
+  const evidence = [...sessionsOf].map(([log, sessions]) => ({ log, sessions }));
+  return { evidence, addresses, notes, clocks, unmatched };
 }
 
 /**

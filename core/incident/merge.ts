@@ -40,7 +40,7 @@ export function* merge(
     const rest = transactions[Symbol.iterator]() as Iterator<Transaction, undefined>;
     return { rest, next: rest.next().value, ahead: [], hasBegun: false };
   });
-  const proven = newestByEpoch(snapshots);
+  const newestByEpoch = new Map(snapshots.toSorted((a, b) => a - b).map((zxid) => [epochOf(zxid), zxid]));
   for (;;) {
     let first: Transaction | undefined;
     for (const { next } of sources) if (next && (!first || next.zxid < first.zxid)) first = next;
@@ -51,7 +51,7 @@ export function* merge(
       throw new Unreadable(
         `two servers disagree about transaction 0x${zxid.toString(16)}, so they belong to different ensembles; open them separately`,
       );
-    const isProven = zxid <= (proven.get(epochOf(zxid)) ?? -1);
+    const isProven = zxid <= (newestByEpoch.get(epochOf(zxid)) ?? -1);
     const without = isProven ? undefined : sources.find((source) => skipped(source, zxid))?.next;
     const isDiscarded = without && !having.some((source) => enteredNextEpoch(source, without));
     for (const source of having) {
@@ -65,12 +65,6 @@ export function* merge(
     if (having.length > 1) shared(first);
     yield first;
   }
-}
-
-function newestByEpoch(snapshots: readonly number[]): Map<number, number> {
-  const newest = new Map<number, number>();
-  for (const zxid of snapshots) newest.set(epochOf(zxid), Math.max(zxid, newest.get(epochOf(zxid)) ?? -1));
-  return newest;
 }
 
 /** Whether a server followed the next leader from its first transaction on, and never had this one. */

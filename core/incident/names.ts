@@ -1,5 +1,7 @@
 import type { Ephemeral } from './ephemeral.ts';
 import { groupBy } from './group-by.ts';
+import { decodeUtf8Loosely } from '../zk/utf8.ts';
+import { capitalize } from '../text/sentence.ts';
 
 /** @returns what to call a client in a sentence. */
 export type NameOf = (session: string) => string;
@@ -41,12 +43,8 @@ function sharedNames(ephemerals: readonly Ephemeral[], given: ReadonlyMap<string
   for (const [name, all] of groupBy(named, ({ session }) => given.get(session)!)) {
     let last: Ephemeral | undefined;
     for (const ephemeral of all) {
-      if (
-        last &&
-        last.session !== ephemeral.session &&
-        (ephemeral.openedMs ?? ephemeral.fromMs) < aliveUntilMs(last, ephemeral)
-      )
-        shared.add(name);
+      const sinceMs = ephemeral.openedMs ?? ephemeral.fromMs;
+      if (last && last.session !== ephemeral.session && sinceMs < aliveUntilMs(last, ephemeral)) shared.add(name);
       if (!last || (ephemeral.toMs ?? Infinity) >= (last.toMs ?? Infinity)) last = ephemeral;
     }
   }
@@ -54,10 +52,8 @@ function sharedNames(ephemerals: readonly Ephemeral[], given: ReadonlyMap<string
 }
 
 /** Until when its client was certainly running. A restarted client's old session lives on for a while. */
-function aliveUntilMs(
-  { fromMs, toMs = Infinity, end, timeoutMs = 10_000, removedBy }: Ephemeral,
-  next: Ephemeral,
-): number {
+function aliveUntilMs(ephemeral: Ephemeral, next: Ephemeral): number {
+  const { fromMs, toMs = Infinity, end, timeoutMs = 10_000, removedBy } = ephemeral;
   if (end === 'unseen') return fromMs;
   const wasAbandoned = end === 'expired' || removedBy === next.session;
   return wasAbandoned ? Math.max(fromMs, toMs - timeoutMs - tickMs) : toMs;
@@ -73,13 +69,10 @@ function ownName(session: string, path: string): string | undefined {
 const maxNameLength = 40;
 
 /** @returns names by session: kazoo, for one, writes a contender's name into its znode. */
-export function namesFromData(
-  ephemerals: readonly Ephemeral[],
-  decode: (bytes: Uint8Array) => string,
-): Map<string, string> {
+export function namesFromData(ephemerals: readonly Ephemeral[]): Map<string, string> {
   const names = new Map<string, string>();
   for (const { session, data } of ephemerals) {
-    const name = data && nameIn(decode(data));
+    const name = data && nameIn(decodeUtf8Loosely(data));
     if (name) names.set(session, name);
   }
   return names;
@@ -92,23 +85,16 @@ const unprintable = /\u001b\[[0-9;?]*[ -/]*[@-~]|[\u0000-\u001f\u007f-\u009f\u20
 /** @returns undefined for what cannot be a name, such as numbers in binary. */
 function nameIn(text: string): string | undefined {
   if (text.includes('\ufffd') || text.includes('\u0000')) return undefined;
-  const label = /^\s*\{/.test(text) ? inJson(text) : text;
+  const label = /^\s*\{/.test(text) ? nameField.exec(text)?.[1] : text;
   const first = label?.split(/[\r\n]/).find((line) => line.trim() !== '');
   const name = first?.replace(unprintable, '').trim();
-  return name === undefined || name === ''
-    ? undefined
-    : name.length > maxNameLength
-      ? `${name.slice(0, maxNameLength - 1)}…`
-      : name;
+  return name && name.length > maxNameLength ? `${name.slice(0, maxNameLength - 1)}…` : name;
 }
 
 /** Registrations often hold an object with the name or the address of their owner. */
-function inJson(text: string): string | undefined {
-  const [, name] = /"(?:name|host|hostname|address|id|instance_?id|node_?name)"\s*:\s*"([^"\\]+)"/i.exec(text) ?? [];
-  return name;
-}
+const nameField = /"(?:name|host|hostname|address|id|instance_?id|node_?name)"\s*:\s*"([^"\\]+)"/i;
 
 /** Capitalises a generated name at the start of a sentence. Names that users chose stay as they are. */
 export function capitalizeName(text: string): string {
-  return text.replace(/^(client|somebody|another client)\b/, (word) => word[0]!.toUpperCase() + word.slice(1));
+  return text.replace(/^(client|somebody|another client)\b/, capitalize);
 }

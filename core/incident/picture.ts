@@ -18,13 +18,7 @@ export function incidentSvg(figure: Figure, { title, lead, height, theme }: Pict
   const lines = wrapped(lead, width - 4 * margin);
   const top = 40 + lines.length * lineHeight + 10;
   const text = (line: string, at: number, look = '') => `<text x="${margin}" y="${at}"${look}>${escaped(line)}</text>`;
-  const inner = svgOf(figure, {
-    width: width - 2 * margin,
-    height,
-    title,
-    nowMs: figure.endMs,
-    ...(theme && { theme }),
-  });
+  const inner = svgOf(figure, { width: width - 2 * margin, height, title, nowMs: figure.endMs, theme });
   const all = top + height + margin;
   return (
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${all}" viewBox="0 0 ${width} ${all}">` +

@@ -1,4 +1,4 @@
-import type { Ephemeral, EphemeralQueue } from './ephemeral.ts';
+import { type Ephemeral, type EphemeralQueue, isLoss } from './ephemeral.ts';
 
 /** Deleted ephemerals kept in each queue, however many queues there are. */
 const minKept = 4;
@@ -149,10 +149,6 @@ export class QueueLog {
       sweptMs: this.sweptMs,
     };
   }
-}
-
-function isLoss({ end }: Ephemeral): boolean {
-  return end === 'expired' || end === 'removed';
 }
 
 /**

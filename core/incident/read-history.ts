@@ -1,19 +1,17 @@
 /** Reads what the servers of one ensemble have written, and follows the ephemerals in it. */
-import { transactionsIn } from '../zk/disk/log-file.ts';
+import { transactionsIn, type Damage } from '../zk/disk/log-file.ts';
 import { readSnapshot, type SnapshotState } from '../zk/disk/snapshot-file.ts';
 import type { Reading, Transaction } from '../zk/disk/transaction.ts';
 import { epochOf, follows } from '../zk/disk/zxid.ts';
 import type { EphemeralQueue, TimeRange } from './ephemeral.ts';
 import { EphemeralTracker, type TrackerOptions } from './ephemeral-tracker.ts';
 import { type Findings, merge } from './merge.ts';
-import type { DiskFile, ServerFiles, ServerLogs } from './files.ts';
+import type { DiskFile, ServerFiles } from './files.ts';
 import { formatLongDuration } from '../text/duration.ts';
 import { formatIsoTime } from './wording.ts';
 
-export interface HistoryQuery extends TrackerOptions {
+export interface HistoryQuery extends TrackerOptions, Reading {
   toMs?: number;
-  /** Faster than the default, if the platform has one. */
-  decodeText?: NonNullable<Reading['decodeText']>;
   /** @param part the share of all bytes read so far, from 0 to 1. */
   onProgress?: (part: number, atMs: number) => void;
 }
@@ -32,7 +30,7 @@ export interface ServerHistory {
   notes: string[];
   /** Which files were left out, and whose times were converted, a sentence each. */
   asides?: string[];
-  /** Set if it comes from clients' traces and not from the servers. */
+  /** Set if it comes from clients' traces, which show beliefs, and not from the servers. */
   source?: 'clients';
   /** Between the last transaction before a restart or a new leader, and the first after it. */
   outages?: TimeRange[];
@@ -52,25 +50,23 @@ const progressEvery = 20_000;
 /** A file that ends after fewer transactions suggests a restart. Source: `snapCount`, 100,000 by default. */
 const fewInFile = 10_000;
 
-export function readHistory(
-  files: ServerFiles,
-  { toMs = Infinity, onProgress, ...options }: HistoryQuery,
-): ServerHistory {
-  const tracker = new EphemeralTracker(options);
+export function readHistory(files: ServerFiles, query: HistoryQuery): ServerHistory {
+  const { toMs = Infinity, onProgress, data, decodeText } = query;
+  const tracker = new EphemeralTracker(query);
   const notes: string[] = [];
   const gaps: TimeRange[] = [];
   const outages: TimeRange[] = [];
   const clock = steadyClock();
   const snapshots = snapshotsOf(files.snapshots, notes);
-  const totalBytes = files.servers.flatMap(({ logs }) => logs).reduce((sum, { bytes }) => sum + bytes, 0);
-  const starts = new Set(files.servers.length === 1 ? files.servers[0]!.logs.map(({ zxid }) => zxid) : []);
+  const totalBytes = files.servers.flat().reduce((sum, { bytes }) => sum + bytes, 0);
+  const starts = new Set(files.servers.length === 1 ? files.servers[0]!.map(({ zxid }) => zxid) : []);
   let [bytes, transactions, inFile, discarded, fromMs, sinceZxid] = [0, 0, 0, 0, NaN, 0];
   let last: Transaction | undefined;
   let confirmed = { zxid: snapshots.newest, atMs: -Infinity };
 
   const all = committedIn(files, {
-    data: options.data ?? false,
-    ...(options.decodeText && { decodeText: options.decodeText }),
+    data,
+    decodeText,
     onRead: (more) => (bytes += more),
     damaged: (note) => notes.push(note),
     discarded: () => discarded++,
@@ -102,18 +98,14 @@ export function readHistory(
     last = transaction;
     if (++transactions % progressEvery === 0) onProgress?.(bytes / totalBytes, raw);
   }
-  if (discarded > 0)
-    notes.push(
-      discarded === 1
-        ? '1 transaction was never committed, and is left out'
-        : `${discarded} transactions were never committed, and are left out`,
-    );
+  if (discarded === 1) notes.push('1 transaction was never committed, and is left out');
+  if (discarded > 1) notes.push(`${discarded} transactions were never committed, and are left out`);
   for (const { lastMs, byMs } of clock.setBack())
     notes.push(
       `The clock of ZooKeeper’s leader was set back by ${formatLongDuration(byMs)} at ${formatIsoTime(clock.shown(lastMs))}: times before and after that ` +
         'cannot be compared',
     );
-  if (!last) return { ...fromSnapshotOnly(tracker, snapshots), notes };
+  if (!last) return { ...fromSnapshotOnly(tracker, snapshots.last()), notes };
   const isOpen = epochOf(last.zxid) > 0 && last.zxid > Math.max(confirmed.zxid, snapshots.newest);
   const unconfirmedFromMs = Math.max(confirmed.atMs, last.atMs - loneLeaderMs);
   return {
@@ -130,22 +122,11 @@ export function readHistory(
 }
 
 /** There is no log: the last snapshot says who held at that time. */
-function fromSnapshotOnly(
-  tracker: EphemeralTracker,
-  snapshots: ReturnType<typeof snapshotsOf>,
-): Omit<ServerHistory, 'notes'> {
+function fromSnapshotOnly(tracker: EphemeralTracker, state: SnapshotState | undefined): Omit<ServerHistory, 'notes'> {
   tracker.addGap();
-  const state = snapshots.last();
   if (state) tracker.addSnapshot(state);
   const atMs = state?.atMs ?? NaN;
-  return {
-    queues: state ? tracker.queues() : [],
-    fromMs: atMs,
-    toMs: atMs,
-    transactions: 0,
-    gaps: [],
-    isMoment: true,
-  };
+  return { queues: state ? tracker.queues() : [], fromMs: atMs, toMs: atMs, transactions: 0, gaps: [], isMoment: true };
 }
 
 /** The snapshots of all servers, read only when they are needed. */
@@ -192,7 +173,7 @@ export interface CommittedReading extends Reading, Findings {
 
 /** @returns what the servers of one ensemble have committed, in order. @throws {Unreadable} */
 export function committedIn({ servers, snapshots }: ServerFiles, reading: CommittedReading): Iterable<Transaction> {
-  const logs = servers.map((server) => transactionsOf(server, reading));
+  const logs = servers.map((files) => transactionsOf(files, reading));
   const zxids = snapshots.map(({ zxid }) => zxid);
   return logs.length === 1 ? logs[0]! : merge(logs, zxids, reading);
 }
@@ -201,22 +182,18 @@ export function committedIn({ servers, snapshots }: ServerFiles, reading: Commit
 const maxDamages = 3;
 
 /** All transactions of a server, file after file. */
-function* transactionsOf({ logs }: ServerLogs, reading: CommittedReading): Generator<Transaction, undefined> {
+function* transactionsOf(logs: readonly DiskFile[], reading: CommittedReading): Generator<Transaction, undefined> {
   const { damaged, onRead, data = false, decodeText } = reading;
   let last = 0;
   for (const { name, pieces } of logs) {
     const short = name.split('/').slice(-2).join('/');
     let damages = 0;
-    const onDamage: NonNullable<Parameters<typeof transactionsIn>[1]>['onDamage'] = ({ is, atByte, goesOn }) => {
+    const onDamage = ({ is, atByte, goesOn }: Damage) => {
       if (++damages > maxDamages) return;
       if (is === 'cut') damaged(`${short} ends in the middle of a record at byte ${atByte}`);
       else damaged(`${short} is damaged at byte ${atByte}${goesOn ? ', and was read from the next record on' : ''}`);
     };
-    for (const batch of transactionsIn(reportingBytes(pieces(), onRead), {
-      data,
-      onDamage,
-      ...(decodeText && { decodeText }),
-    }))
+    for (const batch of transactionsIn(reportingBytes(pieces(), onRead), { data, onDamage, decodeText }))
       for (const transaction of batch) {
         // After a restart, the end of one file may be repeated in the next.
         if (transaction.zxid <= last) continue;

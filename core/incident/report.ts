@@ -28,10 +28,12 @@ const maxLosses = 8;
 
 export function reportOf(named: NamedIncident, history: ServerHistory): IncidentReport {
   const { incident, headline } = named;
+  const { shownMs = (ms: number) => ms } = history;
+  const events = figureNarration(named, history).slice(-maxEvents);
   return {
     headline: headline.text,
     when: incidentTime(incident, history),
-    events: timeline(named, history),
+    events: events.map(({ atMs, text }) => ({ time: timeOfDay(shownMs(atMs)), text })),
     about: [...sessionsInvolved(named, history), ...causeOf(named), ...productOf(incident), ...asidesOf(history)],
     losses: otherLosses(named, history),
     doubts: doubtsOf(history, incident, relevantUntilMs(incident)),
@@ -48,12 +50,6 @@ function relevantUntilMs({ losses }: Incident): number {
 export function reportLines({ headline, when, events, about, losses, doubts }: IncidentReport, why: string): string[] {
   const timed = events.map(({ time, text }) => `  ${time}  ${text}`);
   return [headline, `When: ${when}`, ...timed, ...about, ...losses, ...doubts, why];
-}
-
-function timeline(named: NamedIncident, history: ServerHistory): IncidentReport['events'] {
-  const { shownMs = (ms: number) => ms } = history;
-  const events = figureNarration(named, history).slice(-maxEvents);
-  return events.map(({ atMs, text }) => ({ time: timeOfDay(shownMs(atMs)), text }));
 }
 
 /** @returns the sessions involved in the incident. The servers’ own logs map them to client addresses. */
@@ -79,15 +75,12 @@ export function asidesOf({ asides = [] }: ServerHistory): string[] {
   return asides.map((aside) => `${aside}.`);
 }
 
-const causes = {
-  client: (name: string) => `By its own log, ${name}’s process was paused, so it sent no heartbeats.`,
-  ensemble: (name: string) => `By its own log, ${name} was running: the server or the network was silent.`,
-};
-
 /** Why ZooKeeper got no heartbeats. */
 function causeOf({ incident: { lost }, aftermath }: NamedIncident): string[] {
-  if (!aftermath?.whose || aftermath.whose === 'unknown' || lost?.ephemeral.end !== 'expired') return [];
-  return [causes[aftermath.whose](aftermath.name)];
+  if (!aftermath || lost?.ephemeral.end !== 'expired') return [];
+  const { name, whose } = aftermath;
+  if (whose === 'client') return [`By its own log, ${name}’s process was paused, so it sent no heartbeats.`];
+  return whose === 'ensemble' ? [`By its own log, ${name} was running: the server or the network was silent.`] : [];
 }
 
 function productOf({ path }: Incident): string[] {
@@ -95,7 +88,6 @@ function productOf({ path }: Incident): string[] {
   return known ? [`${path} is ${known.description}.`] : [];
 }
 
-/** The other times that it was lost, if there are any. */
 function otherLosses({ incident, nameOf }: NamedIncident, { shownMs = (ms) => ms }: ServerHistory): string[] {
   const others = incident.losses.filter(({ lost }) => lost !== incident.lost);
   if (others.length === 0) return [];
@@ -126,12 +118,9 @@ export function doubtsOf(
   { queue, purpose }: Incident,
   toMs: number,
 ): string[] {
-  const doubts = [
-    ...notes.map((note) => `${note}.`),
-    ...gaps
-      .slice(0, maxGaps)
-      .map((gap) => `Transactions are missing between ${formatIsoTime(gap.fromMs)} and ${formatIsoTime(gap.toMs)}.`),
-  ];
+  const doubts = notes.map((note) => `${note}.`);
+  for (const gap of gaps.slice(0, maxGaps))
+    doubts.push(`Transactions are missing between ${formatIsoTime(gap.fromMs)} and ${formatIsoTime(gap.toMs)}.`);
   if (gaps.length > maxGaps) {
     const missingMs = gaps.slice(maxGaps).reduce((sum, gap) => sum + gap.toMs - gap.fromMs, 0);
     doubts.push(`There are ${gaps.length - maxGaps} more gaps, of ${formatLongDuration(missingMs)} in all.`);

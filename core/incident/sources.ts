@@ -2,13 +2,13 @@
 import { type Hints, type Unmatched, type ClientFile, clientNames, isClientLog, readClients } from './match-clients.ts';
 import { namesFromData } from './names.ts';
 import { formatFirst } from '../text/sentence.ts';
-import { decodeUtf8Loosely } from '../zk/utf8.ts';
 import { type HistoryQuery, type ServerHistory, readHistory } from './read-history.ts';
 import { historyOfTraces, isTrace, readClientTraces, type ClientTraceFile } from './client-trace.ts';
 import { fileName, type NamedFile, type ServerFiles, serverFilesIn } from './files.ts';
 import { formatIsoTime } from './wording.ts';
 import { type NamedIncident, explainIncidents } from './explain.ts';
 import { isTransactionLog } from '../zk/disk/log-record.ts';
+import { baseName } from '../zk/paths.ts';
 
 export interface IncidentSources {
   servers: ServerFiles;
@@ -44,9 +44,8 @@ export function hasHistory({ servers, traces }: IncidentSources): boolean {
 
 /** @throws {Unreadable} */
 export function readSources({ servers, traces }: IncidentSources, query: HistoryQuery): ServerHistory {
-  return servers.servers.length + servers.snapshots.length > 0
-    ? readHistory(servers, query)
-    : historyOfTraces(traces, query);
+  const hasServerFiles = servers.servers.length + servers.snapshots.length > 0;
+  return hasServerFiles ? readHistory(servers, query) : historyOfTraces(traces, query);
 }
 
 export interface IncidentOptions extends Pick<Hints, 'sessionHint'> {
@@ -60,8 +59,8 @@ export function explainSources(
   history: ServerHistory,
   options: IncidentOptions,
 ): { incidents: NamedIncident[]; unmatched: Unmatched[] } {
-  const ephemerals = history.queues.flatMap((line) => line.ephemerals);
-  const fromData = namesFromData(ephemerals, decodeUtf8Loosely);
+  const ephemerals = history.queues.flatMap((queue) => queue.ephemerals);
+  const fromData = namesFromData(ephemerals);
   const clients = readClients(sources.clients, ephemerals, { fromData, sessionHint: options.sessionHint });
   history.notes.push(...clients.notes);
   history.asides = [...clients.clocks, ...sources.leftOut];
@@ -130,9 +129,9 @@ const maxNames = 5;
 
 /** @returns a sentence naming the unused files that the user may have expected to be read. */
 function describeIgnoredFiles(others: readonly NamedFile[]): string[] {
-  const missed = others.filter(({ name, bytes, head }) => {
-    return bytes > 0 && !isTransactionLog(head) && !usual.test(name.slice(name.lastIndexOf('/') + 1));
-  });
+  const missed = others.filter(
+    ({ name, bytes, head }) => bytes > 0 && !isTransactionLog(head) && !usual.test(baseName(name)),
+  );
   if (missed.length === 0) return [];
   const names = formatFirst(missed.map(nameWithKind), maxNames);
   return [`Ignored, because neither a server nor a client wrote ${missed.length === 1 ? 'it' : 'them'}: ${names}`];

@@ -193,7 +193,7 @@ export interface LossDiagnosis {
   whose: 'client' | 'ensemble' | 'unknown';
   /** Whether a session was lost, and not only a connection. */
   expired: boolean;
-  atMs: number | undefined;
-  silentMs: number | undefined;
-  timeoutMs: number | undefined;
+  atMs?: number;
+  silentMs?: number;
+  timeoutMs?: number;
 }

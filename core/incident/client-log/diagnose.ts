@@ -8,6 +8,7 @@ import type {
   LostConnection,
   Pause,
   ServedSession,
+  Expiry,
 } from './client-log.ts';
 import { reasonIn } from './messages.ts';
 
@@ -32,8 +33,7 @@ const cannotTell =
 export function diagnoseLoss(log: ClientLog): LossDiagnosis | undefined {
   if (log.losses.length === 0) return diagnoseServerLog(log);
   const expired = log.losses.filter(({ expiry }) => expiry);
-  const loss = expired.at(-1) ?? longest(log.losses);
-  if (!loss) return undefined;
+  const loss = expired.at(-1) ?? log.losses.reduce((a, b) => (goneMs(a) > goneMs(b) ? a : b));
   const { text, whose } = causeOf(loss, log);
   const others = expired.length > 1 ? ` It’s the last of ${expired.length} sessions that were lost.` : '';
   return {
@@ -49,18 +49,10 @@ export function diagnoseLoss(log: ClientLog): LossDiagnosis | undefined {
 /** Explains a fragment such as `Connection refused`, assuming that it is about ZooKeeper. */
 export function diagnosePhrase(text: string): LossDiagnosis | undefined {
   const why = reasonIn(text);
-  if (why === 'unknown') return undefined;
-  const [atMs, silentMs, timeoutMs] = [undefined, undefined, undefined];
-  return { text: failureTexts[why], whose: 'ensemble', expired: false, atMs, silentMs, timeoutMs };
+  return why === 'unknown' ? undefined : { text: failureTexts[why], whose: 'ensemble', expired: false };
 }
 
-function longest(losses: readonly LostConnection[]): LostConnection | undefined {
-  const goneMs = ({ silentMs = 0, atMs, backMs = Infinity }: LostConnection) => silentMs + (backMs - atMs || 0);
-  return losses.reduce<LostConnection | undefined>(
-    (best, loss) => (best && goneMs(best) > goneMs(loss) ? best : loss),
-    undefined,
-  );
-}
+const goneMs = ({ silentMs = 0, atMs, backMs = Infinity }: LostConnection) => silentMs + (backMs - atMs || 0);
 
 function causeOf(loss: LostConnection, log: ClientLog): Cause {
   const pause = pauseAt(loss, log.pauses);
@@ -141,10 +133,8 @@ function explainSilence(loss: LostConnection, log: ClientLog): Cause {
   if (loss.tried > 0) return { whose: 'ensemble', text: `${heard}${after}` };
   const proof = lateMs !== undefined ? 'was on time' : linesBefore(loss, log) === 'ran' ? 'kept logging' : undefined;
   if (proof === undefined) return { whose: 'unknown', text: `${heard}${after} ${cannotTell}` };
-  return {
-    whose: 'ensemble',
-    text: `${heard} Your own process ${proof}: the server or the network was silent.${after}`,
-  };
+  const cause = `Your own process ${proof}: the server or the network was silent.`;
+  return { whose: 'ensemble', text: `${heard} ${cause}${after}` };
 }
 
 const failureTexts: Record<ConnectionFailure['why'], string> = {
@@ -182,21 +172,12 @@ function explainLostConnection(loss: LostConnection): Cause {
   return { whose: 'unknown', text: `The connection was lost${after ? '.' : ''}${text}` };
 }
 
-function explainLostSession(
-  loss: LostConnection,
-  { atMs, by, text, silentMs }: NonNullable<LostConnection['expiry']>,
-  log: ClientLog,
-): Cause {
-  if (loss.text === text && by === 'client')
-    return {
-      whose: 'unknown',
-      text: `${describeGivingUp(text, silentMs)} The lines before it say how the connection was lost.`,
-    };
-  if (loss.text === text)
-    return {
-      whose: 'unknown',
-      text: 'The session is gone. These lines don’t say why: the ones about the lost connection are missing.',
-    };
+function explainLostSession(loss: LostConnection, { atMs, by, text, silentMs }: Expiry, log: ClientLog): Cause {
+  if (loss.text === text) {
+    const gaveUp = `${describeGivingUp(text, silentMs)} The lines before it say how the connection was lost.`;
+    const wasTold = 'The session is gone. These lines don’t say why: the ones about the lost connection are missing.';
+    return { whose: 'unknown', text: by === 'client' ? gaveUp : wasTold };
+  }
   const sinceMs = atMs - loss.atMs;
   const isSudden = sinceMs <= suddenMs(loss);
   if ((loss.tried > 0 && !isSudden) || by === 'client') {
@@ -229,13 +210,12 @@ function explainSuddenExpiry(loss: LostConnection, sinceMs: number, log: ClientL
       whose: 'unknown',
       text: `${expired} Your own process was running: it logged until then. Its server may have lost its quorum: check the servers’ logs.`,
     };
-  const noticed = `${expired} A running client would have noticed long before.`;
-  if (before === 'paused')
-    return { whose: 'client', text: `${noticed} ${youWerePaused} Its log is silent before that, too.` };
-  return {
-    whose: 'client',
-    text: `${noticed} ${youWerePaused} Or its server had lost its quorum, which the servers’ logs would show.`,
-  };
+  const caveat =
+    before === 'paused'
+      ? 'Its log is silent before that, too.'
+      : 'Or its server had lost its quorum, which the servers’ logs would show.';
+  const text = `${expired} A running client would have noticed long before. ${youWerePaused} ${caveat}`;
+  return { whose: 'client', text };
 }
 
 /** Whether the process kept logging during the silence. A quiet program may log nothing without being paused. */
@@ -282,46 +262,43 @@ const togetherMs = 3000;
 /** Explains the last session expiry in a server's own log. */
 function diagnoseServerLog({ served, refusals, pauses }: ClientLog): LossDiagnosis | undefined {
   const ended = served.filter(({ expiredMs }) => expiredMs !== undefined);
-  const last = ended.reduce<ServedSession | undefined>(
-    (a, b) => (a && a.expiredMs! >= b.expiredMs! ? a : b),
-    undefined,
-  );
-  if (!last) return explainRefusal(refusals.at(-1));
-  const { session, address, timeoutMs, hungUpMs, expiredMs } = last;
-  const atOnce = ended.filter((session) => Math.abs(session.expiredMs! - expiredMs!) < togetherMs).length;
+  if (ended.length === 0) return explainRefusal(refusals.at(-1));
+  const last = ended.reduce((a, b) => (a.expiredMs! >= b.expiredMs! ? a : b));
+  const { session, address, timeoutMs, expiredMs } = last;
   const silence = timeoutMs === undefined ? 'its whole session timeout' : formatLongDuration(timeoutMs);
   const who = `${session}${address === undefined ? '' : ` (${address})`}`;
-  const verdict = `ZooKeeper ended session ${who} because it hadn’t heard from the client for ${silence}.`;
+  const { whose, text } = causeOnServer(last, ended, pauses);
+  return {
+    expired: true,
+    atMs: Number.isNaN(expiredMs) ? undefined : expiredMs,
+    silentMs: timeoutMs,
+    timeoutMs,
+    whose,
+    text: `ZooKeeper ended session ${who} because it hadn’t heard from the client for ${silence}. ${text}`,
+  };
+}
+
+function causeOnServer(last: ServedSession, ended: readonly ServedSession[], pauses: readonly Pause[]): Cause {
+  const { timeoutMs = 10_000, hungUpMs, expiredMs = NaN } = last;
   const pause = pauses.find(
-    ({ fromMs, toMs }) =>
-      toMs <= expiredMs! + 1000 && toMs > expiredMs! - 2 * (timeoutMs ?? 10_000) && toMs - fromMs > 1000,
+    ({ fromMs, toMs }) => toMs <= expiredMs + 1000 && toMs > expiredMs - 2 * timeoutMs && toMs - fromMs > 1000,
   );
-  const rest = { expired: true, atMs: Number.isNaN(expiredMs) ? undefined : expiredMs, silentMs: timeoutMs, timeoutMs };
   if (pause)
     return {
-      ...rest,
       whose: 'ensemble',
-      text: `${verdict} But the server itself had been paused or waiting for its disk: “${pause.text}”`,
+      text: `But the server itself had been paused or waiting for its disk: “${pause.text}”`,
     };
-  if (atOnce > 2)
-    return {
-      ...rest,
-      whose: 'ensemble',
-      text: `${verdict} ${atOnce} sessions expired at once, so the server or the network was the cause, not one client.`,
-    };
-  if (hungUpMs !== undefined && hungUpMs <= expiredMs!) {
-    const earlier = hungUpMs < expiredMs! ? `${formatLongDuration(expiredMs! - hungUpMs)} earlier` : 'before';
-    return {
-      ...rest,
-      whose: 'unknown',
-      text: `${verdict} Its connection had closed ${earlier}: the client exited or was cut off. The server was healthy.`,
-    };
+  const atOnce = ended.filter((session) => Math.abs(session.expiredMs! - expiredMs) < togetherMs).length;
+  if (atOnce > 2) {
+    const text = `${atOnce} sessions expired at once, so the server or the network was the cause, not one client.`;
+    return { whose: 'ensemble', text };
   }
-  return {
-    ...rest,
-    whose: 'unknown',
-    text: `${verdict} The client’s own log can show whether it was paused or cut off.`,
-  };
+  if (hungUpMs !== undefined && hungUpMs <= expiredMs) {
+    const earlier = hungUpMs < expiredMs ? `${formatLongDuration(expiredMs - hungUpMs)} earlier` : 'before';
+    const text = `Its connection had closed ${earlier}: the client exited or was cut off. The server was healthy.`;
+    return { whose: 'unknown', text };
+  }
+  return { whose: 'unknown', text: 'The client’s own log can show whether it was paused or cut off.' };
 }
 
 /** @param text the server's line. */
@@ -333,5 +310,5 @@ function explainRefusal(text: string | undefined): LossDiagnosis | undefined {
     : text.includes('Refusing')
       ? 'The server refused the client because the server was behind: its data would have been older than what the client had seen.'
       : 'The server was up but not serving requests: it had no quorum, or was still starting.';
-  return { text: why, whose: 'ensemble', expired: false, atMs: undefined, silentMs: undefined, timeoutMs: undefined };
+  return { text: why, whose: 'ensemble', expired: false };
 }

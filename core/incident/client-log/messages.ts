@@ -324,14 +324,14 @@ export function parseMessage(text: string, atMs: number): LogMessage | undefined
       isAttempt,
       text: quoted(text),
       why: why ?? reasonIn(text),
-      session: fields['session'] === undefined ? undefined : hexOf(fields['session']),
+      session: fields['session'] && hexOf(fields['session']),
       timeoutMs: number('timeoutMs') ?? number('askedMs'),
       silentMs: number('silentMs'),
       lateMs: isOnTime ? 0 : number('lateMs'),
       pausedMs: kind === 'paused' ? pausedMs : undefined,
       servers: fields['servers']?.split(',').length,
-      address: fields['address'] === undefined ? undefined : quoted(fields['address']),
-      path: fields['path'] === undefined ? undefined : quoted(fields['path']),
+      address: fields['address'] && quoted(fields['address']),
+      path: fields['path'] && quoted(fields['path']),
       repeats: 0,
     };
   }

@@ -1,11 +1,12 @@
 import type { TimeRange } from '../ephemeral.ts';
-import type { ClientLog, LogEntry, LogFile, ReadOptions, ServedSession, ClockCorrection } from './client-log.ts';
+import type { ClientLog, LogEntry, LogFile, ReadOptions, ServedSession } from './client-log.ts';
 import { clockCorrection } from './clock-offset.ts';
 import { reconstructSessions } from './sessions.ts';
 import { type LogMessage, mayBeMessage, quoted, reasonIn, parseMessage } from './messages.ts';
 import { timestampReader, type Timestamp } from './timestamps.ts';
 import { headingOf, sourceOfJson, unwrap, unwrapAfterTimestamp, joinJsonRecords, textOfJson } from './unwrap.ts';
 import { mayBeWork, workIn } from './work.ts';
+import { groupBy } from '../group-by.ts';
 
 /**
  * Reads the logs of programs that use ZooKeeper, line by line and in bounded memory.
@@ -13,9 +14,7 @@ import { mayBeWork, workIn } from './work.ts';
  * @returns one entry for each process. A file without any useful line gets an entry too, with only the time it covers.
  */
 export function readClientLogs(files: readonly LogFile[], options: ReadOptions = {}): ClientLog[] {
-  const names = [...new Set(files.map(({ name }) => name))];
-  return names.flatMap((name) => {
-    const own = files.filter((file) => file.name === name);
+  return [...groupBy(files, ({ name }) => name)].flatMap(([name, own]) => {
     const first = readClient(name, own, options, 0);
     const off = first.find(({ log, isPartial }) => isPartial && log.clock.offMs !== 0)?.log.clock.offMs;
     // The lines to drop were chosen with the uncorrected clock, so read again.
@@ -60,9 +59,8 @@ const jumpMs = 60_000;
 
 /** @returns each process's lines, in several parts if the times jump back. */
 function readFile({ lines, file }: LogFile, options: ReadOptions, offMs: number): Map<string, ProcessLog[]> {
-  const { around = [], openedMs } = options;
+  const { around = [], openedMs, aheadMs } = options;
   const nearMs = around.at(-1)?.toMs ?? (openedMs?.size ? Math.max(...openedMs.values()) : options.nearMs);
-  const near = { nearMs, aheadMs: options.aheadMs };
   const matters = (atMs: number) => around.some(({ fromMs, toMs }) => atMs - offMs >= fromMs && atMs - offMs <= toMs);
   const stampReaders = new Map<string, ReturnType<typeof timestampReader>>();
   const readers = new Map<string, ReturnType<typeof processReader>>();
@@ -74,7 +72,7 @@ function readFile({ lines, file }: LogFile, options: ReadOptions, offMs: number)
     const next = headingOf(line);
     heading = next ?? heading;
     if (line === '' || next !== undefined) continue;
-    const readTimestamp = stampReaders.get(pod ?? '') ?? timestampReader(near);
+    const readTimestamp = stampReaders.get(pod ?? '') ?? timestampReader({ nearMs, aheadMs });
     if (!stampReaders.has(pod ?? '')) stampReaders.set(pod ?? '', readTimestamp);
     const stamp = readTimestamp(line);
     const isJson = line.startsWith('{');
@@ -148,7 +146,7 @@ function servedIn(messages: readonly LogMessage[]): ServedSession[] {
 interface ProcessLog {
   span: TimeRange;
   silences: TimeRange[];
-  knownBy: Exclude<ClockCorrection['knownBy'], 'record'>;
+  knownBy: Timestamp['knownBy'];
   messages: LogMessage[];
   work: LogEntry[];
   /** Whether entries were dropped because the log is very long. */

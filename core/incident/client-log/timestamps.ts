@@ -162,9 +162,8 @@ interface Minute extends ParsedTime {
 
 function minuteOf(time: string, column: number, { atMs, knownBy, zone }: ParsedTime): Minute | undefined {
   const [, text, seconds, part] = /^(.*:\d\d:)(\d\d)(?:[.,](\d+))?$/s.exec(time) ?? [];
-  return text === undefined
-    ? undefined
-    : { text, column, atMs: atMs - 1000 * Number(seconds) - partMs(part), knownBy, zone };
+  if (text === undefined) return undefined;
+  return { text, column, atMs: atMs - 1000 * Number(seconds) - partMs(part), knownBy, zone };
 }
 
 function atSameMinute(line: string, { text, column, atMs, knownBy, zone }: Minute): Timestamp | undefined {
@@ -210,14 +209,10 @@ function ambiguousDate(
 ): number | undefined {
   const found = likely.flatMap((order) => {
     const [year, month, day] = orders[order].map((index) => numbers[index]!) as [number, number, number];
-    return month >= 1 && month <= 12 && day >= 1 && day <= 31
-      ? [utcMs(year < 100 ? 2000 + year : year, month, day)]
-      : [];
+    const isValid = month >= 1 && month <= 12 && day >= 1 && day <= 31;
+    return isValid ? [utcMs(year < 100 ? 2000 + year : year, month, day)] : [];
   });
-  if (nearMs === undefined) return found[0];
+  if (nearMs === undefined || found.length === 0) return found[0];
   const distance = (atMs: number) => Math.abs(atMs - nearMs);
-  return found.reduce<number | undefined>(
-    (best, candidate) => (best === undefined || distance(candidate) < distance(best) - dayMs ? candidate : best),
-    undefined,
-  );
+  return found.reduce((best, candidate) => (distance(candidate) < distance(best) - dayMs ? candidate : best));
 }

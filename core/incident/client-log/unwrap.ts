@@ -69,7 +69,7 @@ export function textOfJson(line: string): string {
     return line;
   }
   const values = fields.map((field) => entry[field]).filter((value) => value !== undefined && value !== null);
-  return values.map((value) => asText(value)).join(' ');
+  return values.map(asText).join(' ');
 }
 
 /** @returns the pod, or the host and process, that wrote the line. */
@@ -81,9 +81,7 @@ export function sourceOfJson(line: string): string | undefined {
 
 function asText(value: unknown): string {
   if (typeof value !== 'object' || value === null) return String(value);
-  return Object.values(value)
-    .map((part) => asText(part))
-    .join(' ');
+  return Object.values(value).map(asText).join(' ');
 }
 
 /**

@@ -9,6 +9,9 @@ import type { WorkEvent } from './client-log.ts';
 /** A whole word, not part of a path, a file name or a class name. */
 const word = (words: string) => String.raw`(?<![\w.$/-])(?:${words})(?![\w$/-]|\.\w)`;
 
+/** Joins the parts of a case-insensitive pattern. */
+const anyCase = (...parts: string[]) => new RegExp(parts.join(''), 'i');
+
 const written = 'wrote|written|writ(?:e|es|ing)|overwr(?:ote|itten|iting)|rewr(?:ote|iting)';
 const changed = [
   'sav(?:es?|ed|ing)|stor(?:es|ed|ing)|persist(?:s|ed|ing)?|insert(?:s|ed|ing)?|updat(?:es?|ed|ing)|upsert(?:s|ed|ing)?',
@@ -19,78 +22,57 @@ const changed = [
 ].join('|');
 const any = word(`${written}|${changed}`);
 
-const isWritten = new RegExp(word(written), 'i');
-const isChanged = new RegExp(
-  `${any}|${String.raw`\b(?:POST|PUT|PATCH|DELETE) /|\bINSERT INTO\b|\bUPDATE \S+ SET\b`}`,
-  'i',
-);
+const isWritten = anyCase(word(written));
+const isChanged = anyCase(String.raw`${any}|\b(?:POST|PUT|PATCH|DELETE) /|\bINSERT INTO\b|\bUPDATE \S+ SET\b`);
 /** Up to three words between two that belong together. */
 const gap = String.raw`(?:\s+[\w'’"-]+){0,3}?\s+`;
 
 /** `write lock`, `write timeout`: no work at all. */
 const isCompoundNoun =
   /\bwrites?[ -](?:lock|access|permission|timeout|buffer|latency|mode|concern|thread|quorum|ahead|rate|cache|load|path)s?\b|\bread[/ -]write\b/i;
-const isSkipped = new RegExp(
-  [
-    String.raw`\b(?:skip(?:s|ped|ping)?|ignor(?:es|ed|ing)|suppress(?:es|ed|ing)|not|\w+n['’]t|no longer|never|no(?: more| further)?|stop(?:s|ped|ping)?`,
-    String.raw`|without|won['’]t|refrain(?:s|ed|ing)?|instead of|paus(?:es|ed|ing)|suspend(?:s|ed|ing)?|halt(?:s|ed|ing)?|nothing(?: left)? to`,
-    String.raw`|no need to|avoid(?:s|ed|ing)?|postpon(?:es|ed|ing)|cancel(?:s|l?ed|l?ing)?|dry[ -]run:?|would(?: have)?|disabl(?:es|ed|ing))`,
-    `${gap}${any}|${any}${gap}(?:skipped|ignored|suppressed|disabled|postponed|cancell?ed|paused|suspended|stopped)\\b|${any} 0 `,
-  ].join(''),
-  'i',
+const isSkipped = anyCase(
+  String.raw`\b(?:skip(?:s|ped|ping)?|ignor(?:es|ed|ing)|suppress(?:es|ed|ing)|not|\w+n['’]t|no longer|never|no(?: more| further)?|stop(?:s|ped|ping)?`,
+  String.raw`|without|won['’]t|refrain(?:s|ed|ing)?|instead of|paus(?:es|ed|ing)|suspend(?:s|ed|ing)?|halt(?:s|ed|ing)?|nothing(?: left)? to`,
+  String.raw`|no need to|avoid(?:s|ed|ing)?|postpon(?:es|ed|ing)|cancel(?:s|l?ed|l?ing)?|dry[ -]run:?|would(?: have)?|disabl(?:es|ed|ing))`,
+  `${gap}${any}|${any}${gap}(?:skipped|ignored|suppressed|disabled|postponed|cancell?ed|paused|suspended|stopped)\\b|${any} 0 `,
 );
-const isRefused = new RegExp(
-  [
-    String.raw`\b(?:fail(?:s|ed|ure|ing)?|unable|could(?: not|n['’]t)|cannot|can['’]t|did(?: not|n['’]t)|refus(?:es|ed|ing)|error|exception|not allowed)`,
-    `${gap}${any}`,
-    `|${word('writ(?:e|es|ing|ten)|sav(?:e|ing)|stor(?:e|ing)|insert(?:ing)?|updat(?:e|ing)|upload(?:ing)?|send(?:ing)?|publish(?:ing)?|commit(?:ting)?|delet(?:e|ing)|append(?:ing)?|post(?:ing)?|upsert')}`,
-    String.raw`(?:\s+[^\s:;,]+){0,6}?:?\s+(?:was |were |is |has been |got )?(?:rejected|refused|denied|failed|aborted|forbidden|declined|timed out|rolled back|conflict(?:ed)?)(?=$|[\s]*[:;,.(!]|\s+(?:by|with|because|since|as|after|due|at|in|for)\b)`,
-  ].join(''),
-  'i',
+const isRefused = anyCase(
+  String.raw`\b(?:fail(?:s|ed|ure|ing)?|unable|could(?: not|n['’]t)|cannot|can['’]t|did(?: not|n['’]t)|refus(?:es|ed|ing)|error|exception|not allowed)`,
+  `${gap}${any}`,
+  `|${word('writ(?:e|es|ing|ten)|sav(?:e|ing)|stor(?:e|ing)|insert(?:ing)?|updat(?:e|ing)|upload(?:ing)?|send(?:ing)?|publish(?:ing)?|commit(?:ting)?|delet(?:e|ing)|append(?:ing)?|post(?:ing)?|upsert')}`,
+  String.raw`(?:\s+[^\s:;,]+){0,6}?:?\s+(?:was |were |is |has been |got )?(?:rejected|refused|denied|failed|aborted|forbidden|declined|timed out|rolled back|conflict(?:ed)?)(?=$|[\s]*[:;,.(!]|\s+(?:by|with|because|since|as|after|due|at|in|for)\b)`,
 );
-const isPlanned = new RegExp(
+const isPlanned = anyCase(
   String.raw`\b(?:about to|going to|will|ready to|wait(?:s|ing)? (?:to|for)|wants? to|try(?:ing)? to|before|may|can|allowed to|until)${gap}${any}`,
-  'i',
 );
 
 /** `write error: broken pipe`, `rejected write of page 3`: something went wrong, though not in a form that is known. */
-const isProblem = new RegExp(
-  [
-    String.raw`\b(?:writ(?:e|ing)\b.*\b(?:reject|refus|den[iy]|fenc(?:ed|ing off)|blocked|unsuccessful|broken pipe|connection reset|timeout\b|discard|dropped|queued|pending)`,
-    String.raw`|write (?:error|fail)|(?:reject|refus|deny|denied|discard|drop|abort|block(?:ed|ing)|roll(?:ed|ing) back)\w*${gap}writ)`,
-  ].join(''),
-  'i',
+const isProblem = anyCase(
+  String.raw`\b(?:writ(?:e|ing)\b.*\b(?:reject|refus|den[iy]|fenc(?:ed|ing off)|blocked|unsuccessful|broken pipe|connection reset|timeout\b|discard|dropped|queued|pending)`,
+  String.raw`|write (?:error|fail)|(?:reject|refus|deny|denied|discard|drop|abort|block(?:ed|ing)|roll(?:ed|ing) back)\w*${gap}writ)`,
 );
 /** `last write was at …`, `rows written: 0`, `writing heap dump`: about writes, or not the program's work. */
-const isMention = new RegExp(
-  [
-    String.raw`\b(?:last|previous|next|pending|check(?:s|ed|ing)?)\s+write\b|\bnothing${gap}writ|\bwrit(?:e|ten)\s*[:=]\s*0(?![\w.])`,
-    String.raw`|\b(?:heap|thread|core) ?dump|\bpid ?file|\b(?:another|other|somebody|someone)${gap}(?:writing|wrote)\b`,
-  ].join(''),
-  'i',
+const isMention = anyCase(
+  String.raw`\b(?:last|previous|next|pending|check(?:s|ed|ing)?)\s+write\b|\bnothing${gap}writ|\bwrit(?:e|ten)\s*[:=]\s*0(?![\w.])`,
+  String.raw`|\b(?:heap|thread|core) ?dump|\bpid ?file|\b(?:another|other|somebody|someone)${gap}(?:writing|wrote)\b`,
 );
 
-const isUnsure = new RegExp([isPlanned, isProblem, isMention, /\bwrites\b/].map(({ source }) => source).join('|'), 'i');
+const isUnsure = anyCase([isPlanned, isProblem, isMention, /\bwrites\b/].map(({ source }) => source).join('|'));
 
 const held = 'lock|mutex|lease|leadership|leader latch|semaphore|permit';
-const isAcquired = new RegExp(
-  [
-    String.raw`\b(?:acquired|got|obtained|took|gained|won|granted|entered|holding|i have|now holds?)\b(?:\s+\S+){0,4}?\s+\S*(?:${held})\b`,
-    String.raw`|\b(?:${held})\b(?:\s+\S+){0,4}?\s+(?:acquired|obtained|granted|taken)\b`,
-    String.raw`|\b(?:became|becoming|becomes|elected(?: as)?|i am|i['’]m|is now|now|took over as)(?: the)?(?: new)?(?: active)? (?:leader|master|primary|controller)\b`,
-  ].join(''),
-  'i',
+const isAcquired = anyCase(
+  String.raw`\b(?:acquired|got|obtained|took|gained|won|granted|entered|holding|i have|now holds?)\b(?:\s+\S+){0,4}?\s+\S*(?:${held})\b`,
+  String.raw`|\b(?:${held})\b(?:\s+\S+){0,4}?\s+(?:acquired|obtained|granted|taken)\b`,
+  String.raw`|\b(?:became|becoming|becomes|elected(?: as)?|i am|i['’]m|is now|now|took over as)(?: the)?(?: new)?(?: active)? (?:leader|master|primary|controller)\b`,
 );
 const isNotAcquired =
   /\b(?:not|n['’]t|fail\w*|unable|wait\w*|try\w*|attempt\w*|before|until|without|lost|losing|timed out|another|other|someone|somebody|by|would|will|cannot|if|already)\b/i;
-const isReleased = new RegExp(
-  [
-    String.raw`\b(?:releas(?:ed|ing)|unlock(?:ed|ing)|relinquish(?:ed|ing)|gave up|giving up|given up|lost)\b(?:\s+\S+){0,4}?\s+\S*(?:${held})\b`,
-    String.raw`|\b(?:${held})\b(?:\s+\S+){0,4}?\s+(?:released|relinquished|given up|lost)\b`,
-    String.raw`|\b(?:resign(?:ed|ing)|step(?:ped|ping) down|no longer(?: the)? (?:leader|master|primary|active))\b`,
-  ].join(''),
-  'i',
+const isReleased = anyCase(
+  String.raw`\b(?:releas(?:ed|ing)|unlock(?:ed|ing)|relinquish(?:ed|ing)|gave up|giving up|given up|lost)\b(?:\s+\S+){0,4}?\s+\S*(?:${held})\b`,
+  String.raw`|\b(?:${held})\b(?:\s+\S+){0,4}?\s+(?:released|relinquished|given up|lost)\b`,
+  String.raw`|\b(?:resign(?:ed|ing)|step(?:ped|ping) down|no longer(?: the)? (?:leader|master|primary|active))\b`,
 );
+const isNotReleased = /\b(?:not|fail\w*|unable|before|until|waiting)\b/i;
 
 const isAboutLocks = /lock|mutex|lease|lead|semaphore|permit|master|primary|controller|active|resign|step|release/i;
 const isNegative =
@@ -101,16 +83,12 @@ const isDoubleNegative = /\b(?:not|never|\w+n['’]t)\s+(?:stop|skip|fail|refus|
 const isBareRelease = (text: string) => /\breleased\W*$/i.test(text) && text.trim().split(/\s+/, 5).length < 5;
 
 /** A fast pre-filter: most lines have none of these words. */
-export const mayBeWork = new RegExp(`${isChanged.source}|${isAboutLocks.source}`, 'i');
+export const mayBeWork = anyCase(`${isChanged.source}|${isAboutLocks.source}`);
 
 /** @returns what the line says the program did; undefined for most lines. */
 export function workIn(text: string): WorkEvent | undefined {
   if (isAboutLocks.test(text)) {
-    if (
-      (isReleased.test(text) || isBareRelease(text)) &&
-      !/\b(?:not|fail\w*|unable|before|until|waiting)\b/i.test(text)
-    )
-      return 'released';
+    if ((isReleased.test(text) || isBareRelease(text)) && !isNotReleased.test(text)) return 'released';
     if (isAcquired.test(text) && !isNotAcquired.test(text)) return 'acquired';
   }
   if (!isChanged.test(text)) return undefined;
@@ -119,6 +97,5 @@ export function workIn(text: string): WorkEvent | undefined {
   const isDenied = isNegative.test(text) && !isDoubleNegative.test(text);
   if (isDenied && isRefused.test(text)) return 'refused';
   if (isDenied && isSkipped.test(text)) return 'skipped';
-  const isSure = isWrite && !isUnsure.test(text);
-  return isSure ? 'wrote' : 'mayWrite';
+  return isWrite && !isUnsure.test(text) ? 'wrote' : 'mayWrite';
 }

@@ -11,7 +11,6 @@ import { formatDuration } from '../../text/duration.ts';
 import type { Ephemeral } from '../../incident/ephemeral.ts';
 import { capitalizeName, type NameOf, namesFromData, clientNamer } from '../../incident/names.ts';
 import { waitingIn } from '../../incident/calm-sentence.ts';
-import { decodeUtf8Loosely } from '../../zk/utf8.ts';
 
 /** How long a server that is down may delay the report. */
 const connectWithinMs = 3_000;
@@ -112,7 +111,7 @@ interface ReportOptions {
 /** @returns the holders and waiters, as text or as one line of JSON. */
 function whoReport(path: string, snapshot: LockSnapshot, { connections, data, json }: ReportOptions): string {
   const all = snapshot.incident?.queue.ephemerals ?? [];
-  const nameOf = clientNamer(all, data ? namesFromData(all, decodeUtf8Loosely) : new Map());
+  const nameOf = clientNamer(all, data ? namesFromData(all) : new Map());
   const holders = all.filter(({ heldFromMs }) => heldFromMs !== undefined);
   const waiting = waitingIn(all).sort((a, b) => a.number - b.number);
   const { heldSinceMs, stat } = snapshot;

@@ -16,7 +16,7 @@ function logsIn(path: string) {
   const notes: string[] = [];
   const { servers } = serverFilesIn(filesAt([path], (note) => notes.push(note)));
   expect(notes).toEqual([]);
-  return servers.flatMap(({ logs }) => logs.map(({ name }) => name.slice(folder.length + 1)));
+  return servers.flatMap((logs) => logs.map(({ name }) => name.slice(folder.length + 1)));
 }
 
 test('links to another disk are followed, also those that lead back', () => {
