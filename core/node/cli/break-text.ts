@@ -4,7 +4,7 @@ import { run } from '../../language/index.ts';
 import { verdictOf } from '../../language/judge/verdict.ts';
 import { formatCount } from '../../text/count.ts';
 import { diagnosticLines } from '../docs/report.ts';
-import { nameOfText, readText } from '../docs/text-file.ts';
+import { readText, locationOf } from '../docs/text-file.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { earlyAnswer, untilStopped } from './search-progress.ts';
 import type { Options } from './options.ts';
@@ -18,9 +18,8 @@ export async function breakText(file: string, { json, another = [], ...others }:
     throw new UsageError(`--${unsupported} goes with a lesson; in a text, write a line for it`);
   const text = await readText(file);
   const played = withProgress((bar) => run(text, { simulate: simulateShowing(bar) }));
-  const place = { file: nameOfText(file), firstLine: 1 };
   if (played.diagnostics.length > 0) {
-    process.stderr.write(`${diagnosticLines({ played, expected: [], idle: [] }, place).join('\n')}\n`);
+    process.stderr.write(`${diagnosticLines({ played }, locationOf(file)).join('\n')}\n`);
     return 2;
   }
   const known: string[] = [];
@@ -38,10 +37,8 @@ export async function breakText(file: string, { json, another = [], ...others }:
   const { runs = 1, isDone = true, harm = broken ? undefined : verdictOf(played)?.says, lines = [] } = broken ?? {};
   const link = broken?.text === undefined ? undefined : linkTo(broken.text);
   if (json) process.stdout.write(`${JSON.stringify({ harm: harm ?? null, add: lines, link, runs, isDone })}\n`);
-  else
-    early.finish(
-      broken ? formatAnswer(broken, known, serviceOf(played.script.settings)) : `It goes wrong as it stands: ${harm}\n`,
-    );
+  else if (broken) early.finish(formatAnswer(broken, known, serviceOf(played.script.settings)));
+  else early.finish(`It goes wrong as it stands: ${harm}\n`);
   return harm === undefined ? 0 : 1;
 }
 

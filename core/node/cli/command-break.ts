@@ -12,9 +12,8 @@ import { search, defaultLimits, type SearchReport } from '../../search/search.ts
 import { type Counterexample, withoutWakeOrder } from '../../search/singles.ts';
 import { decisionsOf, searchLabels, type Candidate } from '../../search/candidates.ts';
 import { UsageError } from '../wire/usage-error.ts';
-import { readSetting } from './command-run.ts';
 import { earlyAnswer, untilStopped } from './search-progress.ts';
-import type { Options } from './options.ts';
+import { type Options, readSetting } from './options.ts';
 import { isText } from './is-text.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { whoIs } from '../../text/names.ts';
@@ -128,14 +127,12 @@ const decisionsFor = ({ faults }: Counterexample) => faults.flatMap(decisionsOf)
 
 function commandFor(lesson: Lesson, { variant, seed, knobs }: Choices, found?: Counterexample): string {
   const defaults = defaultKnobs(lesson, variant);
-  return [
-    `zootrope run ${lesson.id}${variant === lesson.variants[0] ? '' : `/${variant.id}`}`,
-    ...(seed === lesson.seed ? [] : [`--seed ${seed}`]),
-    ...Object.entries(knobs).flatMap(([knob, value]) => (defaults[knob] === value ? [] : [`--set ${knob}=${value}`])),
-    ...(found ? decisionsFor(found) : []).map(
-      (decision) => `--decide ${decision.includes('>') ? `'${decision}'` : decision}`,
-    ),
-  ].join(' ');
+  const words = [`zootrope run ${lesson.id}${variant === lesson.variants[0] ? '' : `/${variant.id}`}`];
+  if (seed !== lesson.seed) words.push(`--seed ${seed}`);
+  for (const [knob, value] of Object.entries(knobs)) if (defaults[knob] !== value) words.push(`--set ${knob}=${value}`);
+  for (const decision of found ? decisionsFor(found) : [])
+    words.push(`--decide ${decision.includes('>') ? `'${decision}'` : decision}`);
+  return words.join(' ');
 }
 
 /** @returns functions that describe faults, and the harm they do to a run. */

@@ -9,7 +9,7 @@ import { timeIn } from '../../trace/time-in.ts';
 import { svgOf } from '../../frame/figure/svg.ts';
 import type { Trace } from '../../trace/record.ts';
 import { packageFile } from '../wire/version.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError, asUsage } from '../wire/usage-error.ts';
 import { figurePage, type TitledFigure } from './figure-page.ts';
 import { isText } from './is-text.ts';
 import type { Options } from './options.ts';
@@ -74,10 +74,5 @@ function timeUpTo(endMs: number, at: string): number | undefined {
 function restAt(at: string, lesson: Lesson, trace: Trace): number {
   if (!/^\d+$/.test(at)) throw new UsageError(`--at takes a time, such as 12s, or the number of a beat, not "${at}"`);
   const story = readFileSync(packageFile(`lessons/${lesson.id}/story.md`), 'utf8');
-  try {
-    return restOf(lesson, story, trace, Number(at));
-  } catch (error) {
-    if (error instanceof RangeError) throw new UsageError(`--at ${at}: ${error.message}`);
-    throw error;
-  }
+  return asUsage(`--at ${at}: `, () => restOf(lesson, story, trace, Number(at)));
 }

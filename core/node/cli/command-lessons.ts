@@ -38,6 +38,9 @@ function summary({ earlier, ...lesson }: Model) {
 
 function page(lesson: Lesson): string {
   const { id, title, question, path, minutes, vantage, seed, variants, knobs } = lesson;
+  const knobRows = Object.entries(knobs).map(([knob, { label, unit, value, min, max, choices }]) => {
+    return [knob, choices?.[value - min] ?? `${value} ${unit}`, choices?.join(', ') ?? `${min} to ${max}`, label];
+  });
   return [
     `${id}: ${title}`,
     `  ${question}`,
@@ -45,14 +48,7 @@ function page(lesson: Lesson): string {
     '  Variants',
     ...table(variants.map((variant) => [variant.id, variant.summary])),
     '  Knobs',
-    ...table(
-      Object.entries(knobs).map(([knob, { label, unit, value, min, max, choices }]) => [
-        knob,
-        choices?.[value - min] ?? `${value} ${unit}`,
-        choices?.join(', ') ?? `${min} to ${max}`,
-        label,
-      ]),
-    ),
+    ...table(knobRows),
     '  Claims',
     ...table(claimsOf(lesson).map((claim) => [claim.id, claim.statement])),
   ].join('\n');

@@ -16,7 +16,7 @@ import { clientOf, diagnoseClients } from '../../incident/match-clients.ts';
 import type { HistoryQuery, ServerHistory } from '../../incident/read-history.ts';
 import { isTrace, readClientTrace } from '../../incident/client-trace.ts';
 import { shortOutcome, reportLines, reportOf, incidentTime } from '../../incident/report.ts';
-import { fileName, type NamedFile, serverFilesIn, Unreadable } from '../../incident/files.ts';
+import { fileName, type NamedFile, serverFilesIn } from '../../incident/files.ts';
 import type { NamedIncident } from '../../incident/explain.ts';
 import { filesAt } from '../incident/find-files.ts';
 import { fastText, useNative } from '../wire/native.ts';
@@ -41,7 +41,7 @@ export function openCommand(paths: string[], options: Options): number {
   const history = readAll(sources, query);
   const { incidents } = explainSources(sources, history, {
     sinceMs: query.fromMs,
-    data: options.data ?? false,
+    data: options.data,
     sessionHint: (session) => `pass the right session in place of the name, as in --client ${session}=FILE`,
   });
   const [first] = incidents;
@@ -65,18 +65,16 @@ function filesIn(paths: readonly string[], { client = [] }: Options): OpenedFile
   const given = client.map(readClientOption);
   const files = new Set(given.map(({ file }) => resolve(file)));
   const others = filesAt(paths, note).filter(({ name }) => !files.has(resolve(name)));
-  return orUsage(() => {
-    const notOfServers = new Set(serverFilesIn(others).others);
-    const shown = others.map((file) => (notOfServers.has(file) ? withReadProgress(file) : file));
-    const sources = classifyFiles(shown, (name) => paths.includes(name));
-    for (const { file, ...named } of given)
-      for (const other of filesAt([file], note)
-        .filter(({ name }) => name === file)
-        .map(withReadProgress))
-        if (isTrace(other)) sources.traces.push(readClientTrace(other, named.name));
-        else sources.clients.push({ ...named, file: fileName(file), pieces: other.pieces });
-    return { ...sources, notes };
-  });
+  const notOfServers = new Set(serverFilesIn(others).others);
+  const shown = others.map((file) => (notOfServers.has(file) ? withReadProgress(file) : file));
+  const sources = classifyFiles(shown, (name) => paths.includes(name));
+  for (const { file, ...client } of given) {
+    const log = filesAt([file], note).find(({ name }) => name === file);
+    if (!log) continue;
+    if (isTrace(log)) sources.traces.push(readClientTrace(withReadProgress(log), client.name));
+    else sources.clients.push({ ...client, file: fileName(file), pieces: withReadProgress(log).pieces });
+  }
+  return { ...sources, notes };
 }
 
 /** Shows progress whenever a client's log or trace is read. The servers' files have one bar for all: see `readAll`. */
@@ -97,16 +95,6 @@ function withReadProgress(file: NamedFile): NamedFile {
   return { ...file, pieces };
 }
 
-/** Reports unusable files as a UsageError. */
-function orUsage<T>(history: () => T): T {
-  try {
-    return history();
-  } catch (error) {
-    if (error instanceof Unreadable) throw new UsageError(error.message);
-    throw error;
-  }
-}
-
 /** Parses `NAME=FILE`. A session id may replace the name. @throws {UsageError} */
 function readClientOption(given: string): { name: string; file: string; session?: string } {
   const [, name, file] = /^([^=]+)=(.+)$/s.exec(given) ?? [];
@@ -115,11 +103,7 @@ function readClientOption(given: string): { name: string; file: string; session?
 }
 
 /** With only clients' logs, we can still say why a session was lost. */
-function reportClientLogs(
-  { clients, servers, notes }: OpenedFiles,
-  paths: readonly string[],
-  { json = false }: Options,
-): number {
+function reportClientLogs({ clients, servers, notes }: OpenedFiles, paths: string[], { json }: Options): number {
   const logs = diagnoseClients(clients);
   const judged = logs.flatMap(({ name, judgement }) => (judgement ? [{ name, judgement }] : []));
   if (judged.length === 0) {
@@ -137,15 +121,10 @@ function reportClientLogs(
 }
 
 function queryOf({ path, from, to, data }: Options, hasClients: boolean): HistoryQuery & { fromMs?: number } {
-  const root = path?.replace(/(?<=.)\/+$/, '');
+  const root = path?.replace(/(?<=.)\/+$/, '') ?? '/';
   return {
     // kazoo keeps a semaphore's queue next to it.
-    path: (at) =>
-      root === undefined ||
-      root === '/' ||
-      at === root ||
-      at.startsWith(`${root}/`) ||
-      at.startsWith(`${root}-__lock__/`),
+    path: (at) => root === '/' || at === root || at.startsWith(`${root}/`) || at.startsWith(`${root}-__lock__/`),
     ...(from !== undefined && { fromMs: instantOf('from', from) }),
     ...(to !== undefined && { toMs: instantOf('to', to) }),
     // The znodes' data also helps to match clients' logs to sessions.
@@ -166,7 +145,7 @@ function readAll(sources: OpenedFiles, query: HistoryQuery): ServerHistory {
   return withProgress((bar) => {
     const onProgress = (part: number, atMs: number) =>
       bar.update(`${Math.round(100 * part)} %, ${new Date(atMs).toISOString()}`, part);
-    const history = orUsage(() => readSources(sources, { ...query, decodeText: fastText(), onProgress }));
+    const history = readSources(sources, { ...query, decodeText: fastText(), onProgress });
     return { ...history, notes: [...sources.notes, ...history.notes] };
   });
 }

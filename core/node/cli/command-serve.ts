@@ -7,9 +7,10 @@ import { controlPort } from '../serve/trial/control-port.ts';
 import { readScript } from '../serve/trial/fault-script.ts';
 import { startTrial, type Trial } from '../serve/trial/trial.ts';
 import { withFileErrors } from '../wire/file-lines.ts';
-import { UsageError } from '../wire/usage-error.ts';
-import type { Options } from './options.ts';
+import { UsageError, asUsage } from '../wire/usage-error.ts';
+import { type Options, readNumber } from './options.ts';
 import { reportTrial } from './report-trial.ts';
+import { readClaim } from '../serve/trial/lock-claim.ts';
 
 /** `zootrope serve` */
 export async function serveCommand(operands: string[], options: Options): Promise<number> {
@@ -22,13 +23,7 @@ export async function serveCommand(operands: string[], options: Options): Promis
   const { connectString, servers, stop } = trial ?? (await listening('port', settings.host, () => serve(settings)));
   const controller = trial && control !== undefined ? await openControlPort(control, trial) : undefined;
   const { tickTimeMs } = settings;
-  const about = {
-    connectString,
-    servers,
-    tickTimeMs,
-    pid: process.pid,
-    ...(controller && { control: controller.url }),
-  };
+  const about = { connectString, servers, tickTimeMs, pid: process.pid, control: controller?.url };
   process.stdout.write(`${options.json ? JSON.stringify(about) : connectString}\n`);
   if (!isLoopback(settings.host)) process.stderr.write(`zootrope: anyone who can reach ${settings.host} can use it\n`);
   const many = settings.servers === 1 ? 'one server' : `${settings.servers} servers`;
@@ -43,22 +38,10 @@ export async function serveCommand(operands: string[], options: Options): Promis
 }
 
 function startScriptedTrial(settings: ServeSettings, { script, check: claims = [] }: Options): Promise<Trial> {
-  const names = serverNames(settings.servers);
-  const faults =
-    script === undefined
-      ? []
-      : readScript(
-          withFileErrors(script, () => readFileSync(script, 'utf8')),
-          script,
-          names,
-        );
-  return listening('port', settings.host, async () => {
-    try {
-      return await startTrial(settings, { faults, claims });
-    } catch (error) {
-      throw error instanceof RangeError ? new UsageError(`--check: ${error.message}`) : error;
-    }
-  });
+  const text = script === undefined ? '' : withFileErrors(script, () => readFileSync(script, 'utf8'));
+  const faults = readScript(text, script ?? '', serverNames(settings.servers));
+  for (const claim of claims) asUsage('--check: ', () => readClaim(claim));
+  return listening('port', settings.host, () => startTrial(settings, { faults, claims }));
 }
 
 async function openControlPort(port: number, trial: Trial) {
@@ -98,13 +81,6 @@ function readSettings(options: Options): ServeSettings {
     tickTimeMs: readNumber('tick-time', options['tick-time'] ?? '2000', 10, 3_600_000),
     maxConnections: readNumber('max-connections', options['max-connections'] ?? '0', 0, 1_000_000),
   };
-}
-
-function readNumber(option: string, text: string, min: number, max: number): number {
-  const value = Number(text);
-  if (!/^\d+$/.test(text) || value < min || value > max)
-    throw new UsageError(`--${option} takes a whole number from ${min} to ${max}, not "${text}"`);
-  return value;
 }
 
 function isLoopback(host: string): boolean {

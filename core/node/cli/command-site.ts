@@ -5,7 +5,7 @@ import { join, extname, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { UsageError } from '../wire/usage-error.ts';
 import { packageFile } from '../wire/version.ts';
-import type { Options } from './options.ts';
+import { type Options, readNumber } from './options.ts';
 import { readFile } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 
@@ -17,13 +17,12 @@ const reasons: Readonly<Record<string, string>> = { EADDRINUSE: 'is taken', EACC
 export async function siteCommand(operands: string[], options: Options, folder = built): Promise<number> {
   const { host = '127.0.0.1', port = '4173' } = options;
   if (operands.length > 0) throw new UsageError(`"site" takes no operand, and was given "${operands[0]}"`);
-  if (!/^\d+$/.test(port) || Number(port) > 65_535)
-    throw new UsageError(`--port takes a whole number from 0 to 65535, not "${port}"`);
+  const portNumber = readNumber('port', port, 0, 65_535);
   // Node takes an empty host to mean every address.
   if (host === '') throw new UsageError('--host takes an address, such as 127.0.0.1');
   if (!existsSync(join(folder, 'index.html')))
     throw new UsageError('the site is not built; run "npm run build" in the checkout of Zootrope');
-  const server = await serveSite(folder, host, Number(port)).catch((error: unknown) => {
+  const server = await serveSite(folder, host, portNumber).catch((error: unknown) => {
     const { code = '' } = error as NodeJS.ErrnoException;
     const why = reasons[code] ?? `cannot be used (${code})`;
     throw new UsageError(`port ${port} of ${host} ${why}; --port N and --host ADDRESS choose others`);

@@ -3,7 +3,7 @@ import { timeIn } from '../../trace/time-in.ts';
 import { readClaim } from '../serve/trial/lock-claim.ts';
 import { attempt, brokenIn, attemptHarm, type ProgramRun, type ProgramUnderTest } from '../serve/try/attempt.ts';
 import { firstRun } from '../serve/try/first-run.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError, asUsage } from '../wire/usage-error.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';
 import { waitingFor } from './progress.ts';
@@ -22,7 +22,7 @@ export async function tryCommand(command: string[], options: Options): Promise<n
   if (!command[0]) throw new UsageError('say which program to run: zootrope try -- python3 job.py {hosts}');
   const { check: claims = [] } = options;
   const limitMs = readLimit(options.limit ?? '30 s');
-  for (const claim of claims) checkClaim(claim);
+  for (const claim of claims) asUsage('--check: ', () => readClaim(claim));
   const stop = new AbortController();
   const interrupt = () => stop.abort();
   // Not `once`: a second signal would end us before the program has ended.
@@ -41,14 +41,6 @@ function readLimit(text: string): number {
   return limitMs;
 }
 
-function checkClaim(claim: string): void {
-  try {
-    readClaim(claim);
-  } catch (error) {
-    throw new UsageError(`--check: ${(error as Error).message}`);
-  }
-}
-
 /** @returns the exit status: 1 if something was found. */
 async function tryFaults(subject: ProgramUnderTest, limitMs: number, { json, out }: Options): Promise<number> {
   // With --json, the readable report goes to stderr.
@@ -60,13 +52,18 @@ async function tryFaults(subject: ProgramUnderTest, limitMs: number, { json, out
   if (action !== undefined) note(`it took ${formatDuration(tookMs)}, and ${action}`);
   if (faults.length > 0) note(`running it with ${faults.length} faults, ${times} times each`);
 
+  const isStopped = () => subject.stop.aborted;
   const tried: FaultResult[] = [];
   const withoutFault = brokenIn(calm);
   let page = out !== undefined && withoutFault !== undefined ? trialPage(calm.trial) : undefined;
   for (const fault of faults) {
-    const runs = await repeated(subject, fault, tookMs + limitMs, (run, done) =>
-      waitingFor(`fault ${tried.length + 1} of ${faults.length}`, run, (tried.length + done / times) / faults.length),
-    );
+    const runs: ProgramRun[] = [];
+    while (runs.length < times && !isStopped()) {
+      const label = `fault ${tried.length + 1} of ${faults.length}`;
+      const part = (tried.length + runs.length / times) / faults.length;
+      const run = await waitingFor(label, attempt(subject, tookMs + limitMs, { fault }), part);
+      if (!isStopped()) runs.push(run);
+    }
     if (runs.length === 0) break;
     tried.push(resultOf(fault, runs));
     if (tried[0]!.runs === 0)
@@ -87,22 +84,6 @@ async function tryFaults(subject: ProgramUnderTest, limitMs: number, { json, out
     say(`The first run that broke: ${out}`);
   }
   return found ? 1 : 0;
-}
-
-/** @returns the runs that finished before an interrupt. */
-async function repeated(
-  subject: ProgramUnderTest,
-  fault: string,
-  limitMs: number,
-  showing: (run: Promise<ProgramRun>, done: number) => Promise<ProgramRun>,
-): Promise<ProgramRun[]> {
-  const isStopped = () => subject.stop.aborted;
-  const runs: ProgramRun[] = [];
-  while (runs.length < times && !isStopped()) {
-    const run = await showing(attempt(subject, limitMs, { fault }), runs.length);
-    if (!isStopped()) runs.push(run);
-  }
-  return runs;
 }
 
 function note(text: string): void {
@@ -136,13 +117,9 @@ export function resultOf(fault: string, all: readonly ProgramRun[]): FaultResult
 }
 
 export function resultLines({ fault, runs, broken, why, missed }: FaultResult, coloured: boolean): string[] {
-  const share = `${broken} of ${runs} broken`;
-  const [colour, head] =
-    runs === 0
-      ? (['yellow', '– did not happen'] as const)
-      : broken > 0
-        ? (['red', `✗ ${share}`] as const)
-        : (['green', `✓ ${share}`] as const);
+  const verdict = broken > 0 ? ({ colour: 'red', sign: '✗' } as const) : ({ colour: 'green', sign: '✓' } as const);
+  const head = runs === 0 ? '– did not happen' : `${verdict.sign} ${broken} of ${runs} broken`;
+  const colour = runs === 0 ? 'yellow' : verdict.colour;
   const others = runs === 0 ? '' : 'in the other runs it did not happen: ';
   const notes = [...why.slice(0, 1), ...(missed === undefined ? [] : [`${others}${missed}`])];
   return [`${coloured ? styleText(colour, head) : head}  ${fault}`, ...notes.map((note) => `    ${note}`)];
@@ -157,10 +134,8 @@ export function summaryOf(all: readonly FaultResult[], untried: readonly string[
   const faults = counted(tried.length, 'faults');
   const found =
     broke === 0 ? `No fault broke it: ${faults}, ${counted(runs, 'runs')}.` : `${broke} of ${faults} broke it.`;
-  const rest =
-    untried.length === 0
-      ? ''
-      : ` Stopped early: ${untried.length} more ${untried.length === 1 ? 'was' : 'were'} not tried.`;
+  const were = untried.length === 1 ? 'was' : 'were';
+  const rest = untried.length === 0 ? '' : ` Stopped early: ${untried.length} more ${were} not tried.`;
   return [`${found}${rest}`, ...rangesIn(tried)];
 }
 

@@ -73,7 +73,7 @@ async function follow(
     const changed = new Promise<'changed'>((resolve) => (notify = () => resolve('changed')));
     try {
       const connections = await connectionsOfAll(observers);
-      const snapshot = await inspectLock(zk, path, { data, ...(stopped && { onChange }) });
+      const snapshot = await inspectLock(zk, path, { data, onChange: stopped && onChange });
       process.stdout.write(`${whoReport(path, snapshot, { connections, data, json })}\n`);
     } catch (error) {
       if (!(error instanceof ZooKeeperError)) throw error;
@@ -115,25 +115,46 @@ function whoReport(path: string, snapshot: LockSnapshot, { connections, data, js
   const holders = all.filter(({ heldFromMs }) => heldFromMs !== undefined);
   const waiting = waitingIn(all).sort((a, b) => a.number - b.number);
   const { heldSinceMs, stat } = snapshot;
-  if (json) {
-    const facts = (ephemeral: Ephemeral) => factsOf(ephemeral, nameOf, connections.get(ephemeral.session), heldSinceMs);
-    const exists = stat !== undefined;
-    return JSON.stringify({ path, exists, holders: holders.map(facts), waiting: waiting.map(facts) });
+
+  function factsOf({ session, token, fromMs, path: znode, heldFromMs }: Ephemeral) {
+    const connection = connections.get(session);
+    const since = heldFromMs === undefined ? undefined : heldSinceMs.get(session);
+    return {
+      name: nameOf(session),
+      session,
+      inLineSince: new Date(fromMs).toISOString(),
+      // Null for a waiter, and when the znode doesn't show it.
+      heldSince: since === undefined ? null : new Date(since).toISOString(),
+      token,
+      sessionTimeoutMs: connection?.timeoutMs ?? null,
+      address: connection?.address ?? null,
+      silentMs: connection?.silentMs ?? null,
+      znode,
+    };
   }
+
+  function cellsOf({ session, token, fromMs, heldFromMs }: Ephemeral): string[] {
+    const connection = connections.get(session);
+    const since = heldFromMs === undefined || heldSinceMs.has(session) ? 'since' : 'in line since';
+    const cells = [nameOf(session), `${since} ${timeText(fromMs)}`, `token ${token}`, `session ${session}`];
+    if (connection) {
+      const { address, timeoutMs, silentMs } = connection;
+      cells.push(`timeout ${formatDuration(timeoutMs)}`, address, `last heard from ${formatDuration(silentMs)} ago`);
+    } else if (connections.size > 0) cells.push('not connected to the servers given');
+    return cells;
+  }
+
+  const exists = stat !== undefined;
+  if (json) return JSON.stringify({ path, exists, holders: holders.map(factsOf), waiting: waiting.map(factsOf) });
   if (holders.length === 0) return describeUnheld(path, snapshot);
   // Either the znode itself is held, or it has a list of entries.
   const isList = snapshot.incident?.purpose === 'list' && holders.some(({ path: at }) => at !== path);
   const rows = [
-    ...holders.map((holder) => [
-      isList ? baseName(holder.path) : 'holds',
-      ...cellsOf(holder, nameOf, connections, heldSinceMs),
-    ]),
-    ...waiting.map((ephemeral) => ['waits', ...cellsOf(ephemeral, nameOf, connections, heldSinceMs)]),
+    ...holders.map((holder) => [isList ? baseName(holder.path) : 'holds', ...cellsOf(holder)]),
+    ...waiting.map((waiter) => ['waits', ...cellsOf(waiter)]),
   ];
-  const lines = [
-    isList ? `Registered at ${path}: ${holders.length}.` : summary(path, holders, waiting, nameOf),
-    ...formatColumns(rows),
-  ];
+  const heading = isList ? `Registered at ${path}: ${holders.length}.` : summary(path, holders, waiting.length, nameOf);
+  const lines = [heading, ...formatColumns(rows)];
   if (connections.size === 0)
     lines.push('Addresses and session timeouts are unknown: the server does not allow the four-letter word cons.');
   return lines.join('\n');
@@ -160,59 +181,12 @@ function describeUnheld(path: string, { stat, nearest, below }: LockSnapshot): s
   return `Nobody holds ${path}: it exists, and its queue is empty.${persistent}`;
 }
 
-function summary(
-  path: string,
-  holders: readonly Ephemeral[],
-  { length }: readonly Ephemeral[],
-  nameOf: NameOf,
-): string {
+function summary(path: string, holders: readonly Ephemeral[], waiters: number, nameOf: NameOf): string {
   const who =
     holders.length === 1 ? `${capitalizeName(nameOf(holders[0]!.session))} holds` : `${holders.length} clients hold`;
-  return `${who} ${path}; ${length === 0 ? 'nobody is' : length === 1 ? '1 is' : `${length} are`} waiting.`;
+  return `${who} ${path}; ${waiters || 'nobody'} ${waiters > 1 ? 'are' : 'is'} waiting.`;
 }
 
 function timeText(atMs: number): string {
   return `${new Date(atMs).toISOString().slice(0, 19)}Z`;
-}
-
-function factsOf(
-  { session, token, fromMs, path, heldFromMs }: Ephemeral,
-  nameOf: NameOf,
-  connection: Connection | undefined,
-  heldSinceMs: LockSnapshot['heldSinceMs'],
-) {
-  const since = heldFromMs === undefined ? undefined : heldSinceMs.get(session);
-  return {
-    name: nameOf(session),
-    session,
-    inLineSince: new Date(fromMs).toISOString(),
-    // Null for a waiter, and when the znode doesn't show it.
-    heldSince: since === undefined ? null : new Date(since).toISOString(),
-    token,
-    sessionTimeoutMs: connection?.timeoutMs ?? null,
-    address: connection?.address ?? null,
-    silentMs: connection?.silentMs ?? null,
-    znode: path,
-  };
-}
-
-function cellsOf(
-  ephemeral: Ephemeral,
-  nameOf: NameOf,
-  connections: ReportOptions['connections'],
-  heldSinceMs: LockSnapshot['heldSinceMs'],
-): string[] {
-  const connection = connections.get(ephemeral.session);
-  const isSure = ephemeral.heldFromMs === undefined || heldSinceMs.has(ephemeral.session);
-  const cells = [
-    nameOf(ephemeral.session),
-    `${isSure ? 'since' : 'in line since'} ${timeText(ephemeral.fromMs)}`,
-    `token ${ephemeral.token}`,
-    `session ${ephemeral.session}`,
-  ];
-  if (connection) {
-    const { address, timeoutMs, silentMs } = connection;
-    cells.push(`timeout ${formatDuration(timeoutMs)}`, address, `last heard from ${formatDuration(silentMs)} ago`);
-  } else if (connections.size > 0) cells.push('not connected to the servers given');
-  return cells;
 }

@@ -3,9 +3,9 @@ import { lessons } from '../../../lessons/index.ts';
 import { escaped } from '../../frame/figure/svg.ts';
 import { doubtsOf, asidesOf, sessionsInvolved } from '../../incident/report.ts';
 import { drawIncident } from '../../incident/drawing.ts';
-import type { Incident, EphemeralHolding } from '../../incident/incident.ts';
+import type { Incident } from '../../incident/incident.ts';
 import { incidentSvg } from '../../incident/picture.ts';
-import type { TimeRange } from '../../incident/ephemeral.ts';
+import type { TimeRange, Ephemeral } from '../../incident/ephemeral.ts';
 import type { ServerHistory } from '../../incident/read-history.ts';
 import type { Headline } from '../../incident/wording.ts';
 import type { NamedIncident } from '../../incident/explain.ts';
@@ -59,10 +59,7 @@ export function incidentJson(incidents: readonly NamedIncident[], history: Serve
   const { notes, asides = [], gaps, outages = [], transactions } = history;
   const { unconfirmedFromMs, shownMs = (ms: number) => ms } = history;
   const isoOf = (atMs: number) => (Number.isFinite(atMs) ? new Date(shownMs(atMs)).toISOString() : null);
-  const range = (interval: TimeRange) => ({
-    from: isoOf(interval.fromMs),
-    to: isoOf(interval.toMs),
-  });
+  const range = ({ fromMs, toMs }: TimeRange) => ({ from: isoOf(fromMs), to: isoOf(toMs) });
   return {
     log: {
       ...range(history),
@@ -74,7 +71,7 @@ export function incidentJson(incidents: readonly NamedIncident[], history: Serve
     ...(unconfirmedFromMs !== undefined && { unconfirmedFrom: isoOf(unconfirmedFromMs) }),
     incidents: incidents.map(({ incident, nameOf, headline }) => {
       const { path, purpose, queue, holdings, losses } = incident;
-      const client = ({ ephemeral: { session } }: EphemeralHolding) => ({ session, name: nameOf(session) });
+      const client = ({ session }: Ephemeral) => ({ session, name: nameOf(session) });
       return {
         path,
         purpose,
@@ -84,27 +81,24 @@ export function incidentJson(incidents: readonly NamedIncident[], history: Serve
         count: queue.count,
         losses: losses.map(({ lost, successor }) => ({
           at: isoOf(lost.toMs),
-          ...client(lost),
+          ...client(lost.ephemeral),
           end: lost.ephemeral.end ?? null,
           deletedBy: lost.ephemeral.removedBy ?? null,
-          next: successor ? { ...client(successor), from: isoOf(successor.fromMs) } : null,
+          next: successor ? { ...client(successor.ephemeral), from: isoOf(successor.fromMs) } : null,
         })),
         holdings: holdings.map(({ ephemeral, ...held }) => ({
-          session: ephemeral.session,
-          name: nameOf(ephemeral.session),
-          from: isoOf(held.fromMs),
-          to: isoOf(held.toMs),
+          ...client(ephemeral),
+          ...range(held),
           end: ephemeral.end ?? null,
           token: ephemeral.token,
           inLineSince: isoOf(ephemeral.fromMs),
           sessionTimeoutMs: ephemeral.timeoutMs ?? null,
           znode: ephemeral.path,
         })),
-        waiting: waitingIn(queue.ephemerals).map(({ session, fromMs: since, path: znode }) => ({
-          session,
-          name: nameOf(session),
-          since: isoOf(since),
-          znode,
+        waiting: waitingIn(queue.ephemerals).map((waiter) => ({
+          ...client(waiter),
+          since: isoOf(waiter.fromMs),
+          znode: waiter.path,
         })),
       };
     }),

@@ -53,3 +53,18 @@ export function readAuth(option: string | undefined): PlainCredential[] {
     throw new UsageError('--auth and $ZOOTROPE_AUTH take SCHEME:CREDENTIAL, such as digest:USER:PASSWORD');
   return [{ scheme, auth }];
 }
+
+/** @throws {UsageError} */
+export function readNumber(option: string, text: string, min: number, max: number): number {
+  const value = Number(text);
+  if (!/^\d+$/.test(text) || value < min || value > max)
+    throw new UsageError(`--${option} takes a whole number from ${min} to ${max}, not "${text}"`);
+  return value;
+}
+
+/** Parses `KNOB=VALUE`. @throws {UsageError} */
+export function readSetting(text: string): [string, string] {
+  const equals = text.indexOf('=');
+  if (equals < 1) throw new UsageError(`--set takes KNOB=VALUE, not "${text}"`);
+  return [text.slice(0, equals), text.slice(equals + 1)];
+}

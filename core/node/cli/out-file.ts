@@ -7,7 +7,6 @@ import {
   readlinkSync,
   renameSync,
   rmSync,
-  type Stats,
   statSync,
   writeFileSync,
 } from 'node:fs';
@@ -79,21 +78,13 @@ function open(file: string): { descriptor: number; part?: string } {
 /** Whether this file is our standard output, such as `/dev/stdout` redirected to a file or pipe. */
 export function isStandardOutput(file: string): boolean {
   const stats = statSync(file, { throwIfNoEntry: false });
-  return stats !== undefined && !stats.isCharacterDevice() && isSame(stats, fstatSync(standardOutput));
-}
-
-function isSame(a: Stats, b: Stats): boolean {
-  return a.dev === b.dev && a.ino === b.ino;
-}
-
-interface TraceFile extends Pick<ReturnType<typeof outFile>, 'keep' | 'discard'> {
-  add(record: TraceRecord): void;
-  /** Shows progress, unless the records themselves go to the screen. */
-  addAll(records: readonly TraceRecord[]): void;
+  if (!stats || stats.isCharacterDevice()) return false;
+  const { dev, ino } = fstatSync(standardOutput);
+  return stats.dev === dev && stats.ino === ino;
 }
 
 /** Writes records as they come, so that a killed process leaves what it saw. @throws {UsageError} as `outFile` does. */
-export function traceFile(file: string, header: TraceHeader): TraceFile {
+export function traceFile(file: string, header: TraceHeader) {
   const { write, keep, discard } = outFile(file);
   try {
     write(writeHeader(header));
@@ -103,6 +94,7 @@ export function traceFile(file: string, header: TraceHeader): TraceFile {
   }
   const add = (record: TraceRecord) => write(writeRecord(record));
   const isOnScreen = statSync(file, { throwIfNoEntry: false })?.isCharacterDevice();
+  /** Shows progress, unless the records themselves go to the screen. */
   const addAll = (records: readonly TraceRecord[]) =>
     withProgress((bar) => {
       for (const [at, record] of records.entries()) {

@@ -47,10 +47,8 @@ function checkPage(
     return { ...text, file, proof, verdict };
   });
   if (write) {
-    const written = withVerdicts(
-      lines,
-      checked.flatMap(({ verdict }) => verdict ?? []),
-    );
+    const verdicts = checked.flatMap(({ verdict }) => verdict ?? []);
+    const written = withVerdicts(lines, verdicts);
     const lineEnd = bytes.includes('\r\n') ? '\r\n' : '\n';
     if (written.join('\n') !== page) saveText(file, written.map((line) => line + lineEnd).join(''));
   }

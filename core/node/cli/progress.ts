@@ -1,4 +1,3 @@
-/** A line that shows a command's progress. */
 export interface Progress {
   /** Cheap enough to call in a loop. @param part from 0 to 1, where it's known. */
   update: (label: string, part?: number) => void;
@@ -6,7 +5,7 @@ export interface Progress {
   clear: () => void;
 }
 
-interface Terminal {
+export interface Terminal {
   isTTY?: boolean;
   columns?: number;
   write(text: string): unknown;

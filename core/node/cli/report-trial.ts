@@ -1,5 +1,4 @@
 import { trialOutcome, type Trial } from '../serve/trial/trial.ts';
-import { UsageError } from '../wire/usage-error.ts';
 import { type Incident, incidentsIn } from '../../incident/incident.ts';
 import type { Aftermath } from '../../incident/aftermath.ts';
 import { capitalizeName, type NameOf } from '../../incident/names.ts';
@@ -19,7 +18,12 @@ import { incidentPage } from './incident-output.ts';
 export function reportTrial(trial: Trial, { out, json }: Options): number {
   const outcome = trialOutcome(trial);
   const page = out === undefined ? undefined : trialPage(trial);
-  const failure = out === undefined || page === undefined ? undefined : failureOf(() => saveText(out, page));
+  let failure: Error | undefined;
+  try {
+    if (out !== undefined && page !== undefined) saveText(out, page);
+  } catch (error) {
+    failure = error as Error;
+  }
   if (json) process.stdout.write(`${JSON.stringify(outcome)}\n`);
   else {
     const lines = outcome.claims.map((claim) => claimLine(claim, process.stdout.isTTY));
@@ -33,42 +37,29 @@ export function reportTrial(trial: Trial, { out, json }: Options): number {
   return outcome.passed ? 0 : 1;
 }
 
-function failureOf(act: () => void): UsageError | undefined {
-  try {
-    act();
-    return undefined;
-  } catch (error) {
-    if (error instanceof UsageError) return error;
-    throw error;
-  }
-}
-
 /** @returns the lock that a claim is about, or else the one with the worst incident, as `zootrope open` draws it; undefined if there was none. */
 export function trialPage(trial: Trial): string | undefined {
   const { observer, claims, plan, ensemble } = trial;
   const expired = new Set(plan.all.flatMap((status) => status.expired ?? []));
   // A client whose session a fault ended was not silent before, so there is no countdown to draw.
-  const lines = observer.lines().map((line) => ({
-    ...line,
-    ephemerals: line.ephemerals.map((ephemeral) =>
+  const queues = observer.queues().map((queue) => ({
+    ...queue,
+    ephemerals: queue.ephemerals.map((ephemeral) =>
       expired.has(ephemeral.session) ? { ...ephemeral, timeoutMs: undefined } : ephemeral,
     ),
   }));
   const checked = claims.find(({ violations }) => violations.length > 0) ?? claims[0];
-  const incident = incidentsIn(lines).find(({ path }) => checked === undefined || path === checked.lock);
+  const incident = incidentsIn(queues).find(({ path }) => checked === undefined || path === checked.lock);
   if (!incident) return undefined;
   const aftermath = lateWritesIn(incident, trial);
   const isForced = !aftermath && incident.lost !== undefined && expired.has(incident.lost.ephemeral.session);
-  const sentence = isForced
-    ? forcedExpiry(incident, observer.nameOf)
-    : incidentHeadline(incident, { nameOf: observer.nameOf, aftermath });
+  const { nameOf } = observer;
+  const headline = isForced ? forcedExpiry(incident, nameOf) : incidentHeadline(incident, { nameOf, aftermath });
   const notes = plan.all.flatMap(({ fault, atMs }) =>
     atMs === undefined ? [] : [`Fault at ${new Date(atMs).toISOString().slice(11, 23)}: ${fault}`],
   );
-  return incidentPage(
-    { incident, nameOf: observer.nameOf, headline: sentence, ...(aftermath && { aftermath }) },
-    { queues: lines, fromMs: 0, toMs: ensemble.dateMs(), transactions: 0, gaps: [], notes },
-  );
+  const history = { queues, fromMs: 0, toMs: ensemble.dateMs(), transactions: 0, gaps: [], notes };
+  return incidentPage({ incident, nameOf, headline, aftermath }, history);
 }
 
 function forcedExpiry({ path, lost, successor }: Incident, nameOf: NameOf): Headline {

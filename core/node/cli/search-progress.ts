@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { formatCount } from '../../text/count.ts';
-import { progress } from './progress.ts';
+import { progress, type Terminal } from './progress.ts';
 
 interface SearchProgress {
   part: number;
@@ -50,16 +50,11 @@ export async function untilStopped<Known extends SearchProgress, Result>(
   }
 }
 
-interface Output {
-  isTTY?: boolean;
-  write(text: string): unknown;
-}
-
 /**
  * Prints a search's answer before the search has ended. A program that reads standard output expects only the final answer there, so
  * unless that is a terminal, the early one goes to standard error.
  */
-export function earlyAnswer({ stdout, stderr }: { stdout: Output; stderr: Output } = process) {
+export function earlyAnswer({ stdout, stderr }: { stdout: Terminal; stderr: Terminal } = process) {
   let shown: string | undefined;
   return {
     show(answer: string): void {

@@ -3,7 +3,7 @@ import { readSeed } from '../../../lessons/kit/choose.ts';
 import { ineffectiveFaults } from '../../language/index.ts';
 import { verdictOf } from '../../language/judge/verdict.ts';
 import { prove } from '../docs/prove.ts';
-import { nameOfText, readText } from '../docs/text-file.ts';
+import { readText, locationOf } from '../docs/text-file.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import type { TitledFigure } from './figure-page.ts';
 import type { Options } from './options.ts';
@@ -18,9 +18,9 @@ export async function runText(file: string, { seed, out, json, ...others }: Opti
   if (stray !== undefined)
     throw new UsageError(`--${stray} applies only to lessons; in a text, write it as a sentence`);
   const text = await readText(file);
-  const place = { file: nameOfText(file), firstLine: 1 };
-  const chosen = seed === undefined ? {} : { seed: readSeed(seed) };
-  const proof = withProgress((bar) => prove(text, { ...chosen, simulate: simulateShowing(bar) }));
+  const place = locationOf(file);
+  const chosen = seed === undefined ? undefined : readSeed(seed);
+  const proof = withProgress((bar) => prove(text, { seed: chosen, simulate: simulateShowing(bar) }));
   const { played } = proof;
   if (out !== undefined && played.run) {
     const { header, records } = played.run.trace;
@@ -53,7 +53,7 @@ export async function figureOfText(file: string): Promise<TitledFigure | undefin
   const proof = withProgress((bar) => prove(text, { simulate: simulateShowing(bar) }));
   const { figure, script } = proof.played;
   if (!figure) {
-    process.stderr.write(`${diagnosticLines(proof, { file: nameOfText(file), firstLine: 1 }).join('\n')}\n`);
+    process.stderr.write(`${diagnosticLines(proof, locationOf(file)).join('\n')}\n`);
     return undefined;
   }
   const { says } = verdictOf(proof.played)!;

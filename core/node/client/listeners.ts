@@ -35,7 +35,7 @@ export function sessionListeners() {
 
   return {
     watchers,
-    /** @returns stops listening. */
+    /** @returns a function that stops listening. */
     on<K extends keyof SessionEvents>(type: K, listener: SessionListener<K>): () => void {
       listeners[type].add(listener);
       return () => void listeners[type].delete(listener);

@@ -30,7 +30,7 @@ import type { SendRequest } from './requests.ts';
 import type { Watcher } from './listeners.ts';
 import { describeRequest, ZooKeeperError } from './zookeeper-error.ts';
 
-export { base64, type Data, type Operation };
+export type { Data, Operation };
 
 export interface CreateOptions {
   /** Persistent unless given. */

@@ -90,10 +90,7 @@ function isLike(value: unknown, models: readonly unknown[]): boolean {
   if (typeof value === 'number') return value >= 0 && models.some((model) => typeof model === 'number');
   if (typeof value !== 'object' || value === null) return models.includes(value);
   const records = models.filter((model) => typeof model === 'object' && model !== null) as Record<string, unknown>[];
-  const isPart = (field: string) =>
-    isLike(
-      (value as Record<string, unknown>)[field],
-      records.map((record) => record[field]),
-    );
+  const modelsOf = (field: string) => records.map((record) => record[field]);
+  const isPart = (field: string) => isLike((value as Record<string, unknown>)[field], modelsOf(field));
   return records.length > 0 && Object.keys(records[0]!).every(isPart);
 }

@@ -49,7 +49,7 @@ export interface Recipes {
   register(path: string, data?: Data): Promise<Registration>;
 }
 
-/** @param makeRoot creates the client's chroot znode. */
+/** @param createChroot creates the client's chroot znode. */
 export function clientRecipes(session: ClientSession, createChroot: () => Promise<void>): Recipes {
   let contenders = 0;
   /** Each call is a separate contender, so that calls exclude each other. */
@@ -63,22 +63,15 @@ export function clientRecipes(session: ClientSession, createChroot: () => Promis
   const acquire = (input: LockInput, waiting: LockOptions) => call((session) => acquireLock(session, input, waiting));
 
   return {
-    lock(path, options) {
-      const [input, waiting] = [writeLock(on(path, 'lock'), kazooKinds), validSignal(options)];
-      return acquire(input, waiting);
-    },
-    readLock(path, options) {
-      const [input, waiting] = [readLock(on(path, 'readLock'), kazooKinds), validSignal(options)];
-      return acquire(input, waiting);
-    },
+    lock: (path, options) => acquire(writeLock(on(path, 'lock'), kazooKinds), validSignal(options)),
+    readLock: (path, options) => acquire(readLock(on(path, 'readLock'), kazooKinds), validSignal(options)),
     semaphore(path, permits, options) {
       if (!Number.isInteger(permits) || permits < 1)
         throw new TypeError(`permits must be a positive whole number, not ${String(permits)}`);
       // The name includes the number of permits, for people reading server logs. Curator's contenders look for its
       // suffix.
       const input = { permits, kind: `-lease-of-${permits}-lock-`, ...on(path, 'semaphore') };
-      const waiting = validSignal(options);
-      return acquire(input, waiting);
+      return acquire(input, validSignal(options));
     },
     lead(path, work, options) {
       const [input, waiting] = [writeLock(on(path, 'lock'), kazooKinds), validSignal(options)];

@@ -1,6 +1,6 @@
 import { registrarMachine } from '../../machines/registry/registrar.ts';
 import type { ErrorName } from '../../zk/errors.ts';
-import { base64, type Data } from './operations.ts';
+import { base64, type Data } from './arguments.ts';
 import { runRecipe, type RecipeStep } from './run-recipe.ts';
 import type { RecipeSession } from './session.ts';
 import { ZooKeeperError } from './zookeeper-error.ts';

@@ -9,11 +9,8 @@ export interface Fence {
   before: string;
 }
 
-interface OpenFence {
+interface OpenFence extends Pick<Fence, 'line' | 'before'> {
   mark: string;
-  before: string;
-  isOurs: boolean;
-  line: number;
   lines: string[];
 }
 
@@ -35,8 +32,8 @@ export function fencesIn(page: string): Fence[] {
     const [, before = '', mark, name] = isComment ? [] : (opening.exec(line) ?? []);
     if (line.includes('-->')) isComment = false;
     if (mark === undefined) continue;
-    open = { mark, before, isOurs: name === 'zootrope', line: at + 2, lines: [] };
-    if (open.isOurs) found.push(open);
+    open = { mark, before, line: at + 2, lines: [] };
+    if (name === 'zootrope') found.push(open);
   }
   return found.map(({ line, lines, before }) => {
     return { line, text: lines.join('\n').trimEnd(), lastLine: line + lines.length, before };

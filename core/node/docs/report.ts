@@ -4,7 +4,6 @@ import type { Proof } from './prove.ts';
 
 /** Where a text comes from. */
 export interface TextLocation {
-  /** As shown in messages. */
   file: string;
   /** The line of the file that is the text’s first. */
   firstLine: number;
@@ -17,7 +16,7 @@ export function exitStatus({ played, expected, idle }: Proof): 0 | 1 | 2 {
 }
 
 /** @returns the diagnostics with their suggestions, each with a `file:line` that editors and terminals can open. */
-export function diagnosticLines({ played }: Proof, { file, firstLine }: TextLocation): string[] {
+export function diagnosticLines({ played }: Pick<Proof, 'played'>, { file, firstLine }: TextLocation): string[] {
   return played.diagnostics.map(({ line, message, suggestion, replacesText }) => {
     const [first = '', ...more] = suggestion?.split('\n') ?? [];
     const what = replacesText ? 'try this for the whole text' : 'try';

@@ -3,19 +3,17 @@ import { buffer } from 'node:stream/consumers';
 import { withFileErrors } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { fencesIn } from './fences.ts';
+import type { TextLocation } from './report.ts';
 
-/** What a text from standard input is called in messages. */
-export const nameOfText = (file: string) => (file === '-' ? 'stdin' : file);
+/** How messages refer to a text that is a whole file, or standard input. */
+export const locationOf = (file: string): TextLocation => ({ file: file === '-' ? 'stdin' : file, firstLine: 1 });
 
 /** Reads one text from a file, or from standard input for `-`. @throws {UsageError} when it cannot be read, or is something else. */
 export async function readText(file: string): Promise<string> {
   const text = await readContent(file);
-  const what = text.startsWith('{"schema"')
-    ? 'a trace'
-    : fencesIn(text).length > 0
-      ? 'a page with sentences in it'
-      : '';
-  if (what !== '') throw new UsageError(`${nameOfText(file)} is ${what}: use zootrope check ${file}`);
+  const wrongKind = (kind: string) => new UsageError(`${locationOf(file).file} is ${kind}: use zootrope check ${file}`);
+  if (text.startsWith('{"schema"')) throw wrongKind('a trace');
+  if (fencesIn(text).length > 0) throw wrongKind('a page with sentences in it');
   return text;
 }
 

@@ -79,7 +79,7 @@ const headBytes = 300;
 
 function fileAt(name: string, bytes: number, note: (text: string) => void): NamedFile {
   const packed = name.endsWith('.gz') ? 'gzip' : name.endsWith('.snappy') ? 'snappy' : undefined;
-  const start = startOf(name, packed ? 64 * 1024 : headBytes);
+  const [start = new Uint8Array()] = piecesOf(name, packed ? 64 * 1024 : headBytes);
 
   function* unpacked(): Generator<Uint8Array> {
     try {
@@ -106,19 +106,7 @@ function headOf(start: Uint8Array, packed: 'gzip' | 'snappy' | undefined): Uint8
   return new Uint8Array();
 }
 
-function startOf(file: string, bytes: number): Uint8Array {
-  const head = Buffer.alloc(bytes);
-  const descriptor = openSync(file, 'r');
-  try {
-    return head.subarray(0, readSync(descriptor, head, 0, bytes, 0));
-  } finally {
-    closeSync(descriptor);
-  }
-}
-
-const pieceBytes = 256 * 1024;
-
-function* piecesOf(file: string): Generator<Uint8Array> {
+function* piecesOf(file: string, pieceBytes = 256 * 1024): Generator<Uint8Array> {
   const descriptor = openSync(file, 'r');
   const piece = Buffer.allocUnsafeSlow(pieceBytes);
   try {

@@ -49,9 +49,8 @@ export async function inspectLock(
     const stat = await zk.exists(at);
     if (!stat || stat.ephemeralOwner === '0x0') return [];
     const held = data ? await ifExists(zk.getData(at)) : undefined;
-    return [
-      { path: at, owner: stat.ephemeralOwner, czxid: stat.czxid, ctimeMs: stat.ctimeMs, data: held?.data ?? null },
-    ];
+    const { ephemeralOwner: owner, czxid, ctimeMs } = stat;
+    return [{ path: at, owner, czxid, ctimeMs, data: held?.data ?? null }];
   }
 
   async function queueAt(at: string): Promise<Znode[]> {
@@ -70,7 +69,7 @@ export async function inspectLock(
   const incident = incidentOf(path, found.flat(), data);
   const stat = (await zk.exists(path)) ?? undefined;
   return {
-    ...(incident && { incident }),
+    incident,
     heldSinceMs: incident ? heldSince(incident, lastChange) : new Map(),
     stat,
     ...(!stat && !incident && { nearest: await nearestAbove(zk, path) }),
@@ -82,8 +81,7 @@ export async function inspectLock(
     const there = await Promise.all(
       names.slice(0, maxBelow).map(async (name) => {
         const at = joinPath(path, name);
-        const children = (await ifExists(zk.getChildren(at))) ?? [];
-        const [first] = children;
+        const [first] = (await ifExists(zk.getChildren(at))) ?? [];
         return first !== undefined && (await znodeAt(joinPath(at, first))).length > 0 ? [at] : [];
       }),
     );
@@ -99,12 +97,8 @@ function incidentOf(path: string, ephemerals: readonly Znode[], data: boolean): 
   const [first] = incidents;
   if (own || !first) return own;
   // Each znode in it is a lock of its own.
-  return {
-    ...first,
-    path,
-    purpose: 'list',
-    queue: { ...first.queue, ephemerals: incidents.flatMap((incident) => incident.queue.ephemerals) },
-  };
+  const holders = incidents.flatMap((incident) => incident.queue.ephemerals);
+  return { ...first, path, purpose: 'list', queue: { ...first.queue, ephemerals: holders } };
 }
 
 /**

@@ -8,21 +8,9 @@ import { dial, type ConnectionListener, type ZkConnection } from '../wire/zk-con
 import { chrooted, stripChroot, unchrooted } from '../../machines/session/chroot.ts';
 import type { ErrorName } from '../../zk/errors.ts';
 import { authXid, noSession, type Reply, type Request, type MultiOp } from '../../zk/messages.ts';
-import { base64 } from '../client/operations.ts';
+import { base64 } from '../client/arguments.ts';
 
-/**
- * Keeps a run from disturbing a real ensemble: it applies a chroot and credentials, and cleans up afterwards. The
- * machines know none of this, so it isn't in the trace.
- */
-export interface EnsembleSandbox {
-  dial: typeof dial;
-  /** Creates the chroot where it is missing. @throws {Unreachable} */
-  setUp(): Promise<void>;
-  /** Closes the sessions whose connections are open. */
-  closeSessions(): Promise<void>;
-  /** Closes all other sessions and deletes what the run created. @returns what could not be done, a line each. */
-  cleanUp(): Promise<string[]>;
-}
+export type EnsembleSandbox = ReturnType<typeof ensembleSandbox>;
 
 interface SandboxSettings extends ConnectString {
   auth: readonly PlainCredential[];
@@ -33,17 +21,15 @@ interface SandboxSettings extends ConnectString {
 /** How long each cleanup step waits for a reply. */
 const answerWithinMs = 3000;
 
-export function ensembleSandbox({ servers, chroot, auth, denied }: SandboxSettings): EnsembleSandbox {
+/**
+ * Keeps a run from disturbing a real ensemble: it applies a chroot and credentials, and cleans up afterwards. The
+ * machines know none of this, so it isn't in the trace.
+ */
+export function ensembleSandbox({ servers, chroot, auth, denied }: SandboxSettings) {
   const sessions = new Map<string, string>();
   const created = createdZnodes();
   const connections = new Set<SandboxConnection>();
-  const shared = {
-    chroot,
-    auth,
-    sessions,
-    created,
-    denied: (error: string, what: string) => denied(denial(error, what)),
-  };
+  const shared = { chroot, auth, denied, sessions, created };
 
   /** Runs `act` in a separate session, without the chroot. */
   async function housekeeping<T>(act: (zk: ZooKeeper) => Promise<T>): Promise<T> {
@@ -62,12 +48,13 @@ export function ensembleSandbox({ servers, chroot, auth, denied }: SandboxSettin
   }
 
   return {
-    dial(server, listener) {
+    dial(server: ServerAddress, listener: ConnectionListener): ZkConnection {
       const connection = sandboxConnection(shared, server, listener);
       connections.add(connection);
       return connection;
     },
-    async setUp() {
+    /** Creates the chroot where it is missing. @throws {Unreachable} */
+    async setUp(): Promise<void> {
       if (chroot === '') return;
       try {
         await housekeeping((zk) => ensure(zk, chroot));
@@ -76,11 +63,13 @@ export function ensembleSandbox({ servers, chroot, auth, denied }: SandboxSettin
         throw error;
       }
     },
-    async closeSessions() {
+    /** Closes the sessions whose connections are open. */
+    async closeSessions(): Promise<void> {
       const timeout = delay(answerWithinMs, undefined, { ref: false });
       await Promise.race([timeout, Promise.all([...connections].map((connection) => connection.closeSession()))]);
     },
-    async cleanUp() {
+    /** Closes all other sessions and deletes what the run created. @returns what could not be done, a line each. */
+    async cleanUp(): Promise<string[]> {
       try {
         const open = [...sessions].map(([sessionId, password]) => ({ sessionId, password }));
         await Promise.all(open.map((session) => closeSession(servers, session, answerWithinMs * servers.length)));
@@ -106,15 +95,10 @@ function denial(error: string, what: string): Unreachable {
 }
 
 /** What the connections of one sandbox share. */
-interface SharedState {
-  /** Empty for the real root. */
-  chroot: string;
-  auth: readonly PlainCredential[];
+interface SharedState extends Omit<SandboxSettings, 'servers'> {
   /** Passwords of the sessions that are open, by session id. */
   sessions: Map<string, string>;
-  created: CreatedZnodes;
-  /** Called for each request that the ensemble denies, such as `create /report-lock`. */
-  denied(error: ErrorName, what: string): void;
+  created: ReturnType<typeof createdZnodes>;
 }
 
 /** Errors that don't depend on the run: the ensemble forbids the request or doesn't support it. */
@@ -149,7 +133,7 @@ function sandboxConnection(
   server: ServerAddress,
   listener: ConnectionListener,
 ): SandboxConnection {
-  const { chroot, auth, sessions, created } = shared;
+  const { chroot, sessions, created } = shared;
   const asked = new Map<number, Request>();
   let sessionId = noSession;
   let closing = false;
@@ -169,12 +153,8 @@ function sandboxConnection(
       sessions.delete(sessionId);
       sessionId = message.sessionId;
       if (sessionId !== noSession) sessions.set(sessionId, message.password);
-      for (const credential of auth)
-        connection.send({
-          type: 'request',
-          xid: authXid,
-          request: { op: 'auth', scheme: credential.scheme, auth: base64(credential.auth) },
-        });
+      for (const { scheme, auth } of shared.auth)
+        connection.send({ type: 'request', xid: authXid, request: { op: 'auth', scheme, auth: base64(auth) } });
       if (closing) ask(lastXid, { op: 'closeSession' });
       listener.received(message);
     },
@@ -190,7 +170,7 @@ function sandboxConnection(
     const request = asked.get(reply.xid) ?? { op: 'auth', scheme: '', auth: null };
     asked.delete(reply.xid);
     if (reply.error !== null && denials.has(reply.error))
-      shared.denied(reply.error, 'path' in request ? `${request.op} ${request.path}` : request.op);
+      shared.denied(denial(reply.error, 'path' in request ? `${request.op} ${request.path}` : request.op));
     if (reply.xid === authXid) return;
     created.answered(request, reply);
     if (request.op === 'closeSession') {
@@ -229,7 +209,7 @@ function createdZnodes() {
   const writes = new Map<string, number>();
 
   function count(request: Request, by: 1 | -1): void {
-    for (const { path } of createsIn(request)) {
+    for (const { path } of operationsIn(request).filter(isCreate)) {
       const parent = parentOf(path) ?? path;
       childrenCreated.set(parent, (childrenCreated.get(parent) ?? 0) + by);
     }
@@ -245,10 +225,6 @@ function createdZnodes() {
     return hadOurChildren && stat.version === (writes.get(path) ?? 0);
   }
 
-  function asked(request: Request): void {
-    count(request, 1);
-  }
-
   function answered(request: Request, { error, body }: Reply): void {
     if (error !== null) return count(request, -1);
     const results = 'results' in body ? body.results : [body];
@@ -259,7 +235,7 @@ function createdZnodes() {
   }
 
   return {
-    asked,
+    asked: (request: Request) => count(request, 1),
     answered,
     /** Creates a persistent znode for the run, unless it already exists. */
     async create(zk: ZooKeeper, path: string): Promise<void> {
@@ -292,18 +268,12 @@ function createdZnodes() {
   };
 }
 
-type CreatedZnodes = ReturnType<typeof createdZnodes>;
-
 function deepestFirst(a: string, b: string): number {
   return b.split('/').length - a.split('/').length;
 }
 
 function isEphemeral({ mode }: Create): boolean {
   return mode === 'ephemeral' || mode === 'ephemeralSequential';
-}
-
-function createsIn(request: Request): Create[] {
-  return operationsIn(request).filter(isCreate);
 }
 
 function operationsIn(request: Request): readonly Request[] {

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { Agent, createServer, request, type ServerResponse } from 'node:http';
+import { Agent, createServer, request, type ServerResponse, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Typed } from '../../trace/record.ts';
 
@@ -28,11 +28,7 @@ export async function httpEndpoint(listener: EndpointListener) {
   const agent = new Agent({ keepAlive: true });
 
   const server = createServer((incoming, response) => {
-    let body = '';
-    incoming.setEncoding('utf8');
-    incoming.on('data', (chunk: string) => (body += chunk));
-    incoming.on('end', () => {
-      const envelope = JSON.parse(body) as Envelope;
+    readEnvelope(incoming, (envelope) => {
       open.set(String(envelope.message['call']), response);
       listener.onRequest(envelope);
     });
@@ -44,12 +40,9 @@ export async function httpEndpoint(listener: EndpointListener) {
   return {
     /** Posts a message to the endpoint. The response goes to `onResponse`. */
     request(envelope: Envelope): void {
-      const outgoing = request({ host: '127.0.0.1', port, method: 'POST', path: '/call', agent }, (response) => {
-        let body = '';
-        response.setEncoding('utf8');
-        response.on('data', (chunk: string) => (body += chunk));
-        response.on('end', () => listener.onResponse(JSON.parse(body) as Envelope));
-      });
+      const outgoing = request({ host: '127.0.0.1', port, method: 'POST', path: '/call', agent }, (response) =>
+        readEnvelope(response, listener.onResponse),
+      );
       // The caller notices a missing response by its own timeout.
       outgoing.on('error', () => {});
       outgoing.end(JSON.stringify(envelope));
@@ -71,4 +64,10 @@ export async function httpEndpoint(listener: EndpointListener) {
       await once(server, 'close');
     },
   };
+}
+
+function readEnvelope(incoming: IncomingMessage, onEnvelope: (envelope: Envelope) => void): void {
+  let body = '';
+  incoming.setEncoding('utf8').on('data', (chunk: string) => (body += chunk));
+  incoming.on('end', () => onEnvelope(JSON.parse(body) as Envelope));
 }

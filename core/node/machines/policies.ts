@@ -86,10 +86,8 @@ export function circuitBreaker<F extends WorkFunction>(
 ): CircuitBreaker<F> {
   const rules = 'rules' in options ? options.rules : breakerCorrected(options);
   const { policy, stack, stacked } = addPolicy(work, options, (below) => layers.breakerLayer(below, rules));
-  const send = (type: string) => () => stack.host.command(stacked, { type });
-  const commands = Object.fromEntries(
-    ['isolate', 'disable', 'observe', 'trip', 'reset'].map((type) => [type, send(type)]),
-  );
+  const types = ['isolate', 'disable', 'observe', 'trip', 'reset'];
+  const commands = Object.fromEntries(types.map((type) => [type, () => stack.host.command(stacked, { type })]));
   Object.defineProperty(policy, 'state', { get: () => stacked.free[0]!.state, enumerable: true });
   return Object.assign(policy, commands) as unknown as CircuitBreaker<F>;
 }

@@ -50,9 +50,8 @@ const systemErrors: Record<string, ErrorMeaning> = {
 export function meaningOf(thrown: unknown): ErrorMeaning {
   if (typeof thrown !== 'object' || thrown === null) return { error: 'error', definite: false };
   const { error, definite, retryAfterMs, code, status, name } = thrown as Record<string, unknown>;
-  if (typeof error === 'string' && typeof definite === 'boolean')
-    return { error, definite, ...(typeof retryAfterMs === 'number' && { retryAfterMs }) };
   const later = typeof retryAfterMs === 'number' ? { retryAfterMs } : {};
+  if (typeof error === 'string' && typeof definite === 'boolean') return { error, definite, ...later };
   if (status === 429) return { error: 'throttled', definite: true, ...later };
   if (status === 503) return { error: 'unavailable', definite: false, ...later };
   if (name === 'TimeoutError' || name === 'AbortError') return { error: 'timeout', definite: false };

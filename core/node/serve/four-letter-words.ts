@@ -67,8 +67,8 @@ const words: Record<string, Answer> = {
   cons: ({ connections }) => lines([...connections.map(connectionLine), '']),
   dump: ({ status, connections }) => lines(dump(status, connections)),
   wchs: ({ status }) => lines(watchSummary(status)),
-  wchc: ({ status }) => lines([...watchesBySession(status), '']),
-  wchp: ({ status }) => lines([...watchesByPath(status), '']),
+  wchc: ({ status }) => lines([...watchesBy('session', 'path', status), '']),
+  wchp: ({ status }) => lines([...watchesBy('path', 'session', status), '']),
   // Nothing is kept on a disk.
   dirs: () => 'datadir_size: 0\nlogdir_size: 0\n',
   isro: () => 'rw',
@@ -220,8 +220,7 @@ function connectionLine(stats: ConnectionStats): string {
     avglat: Math.floor(Number(averageMs(traffic))),
     maxlat: maxMs,
   };
-  const words = Object.entries(facts).map(([key, value]) => `${key}=${value}`);
-  return `${address(stats)}(${[packets(stats), ...words].join(',')})`;
+  return `${address(stats)}(${[packets(stats), ...pairs(facts, '=')].join(',')})`;
 }
 
 /** The brackets hold the socket's interest set: 1 to read, 4 to write, 0 for the connection that sent the word. */
@@ -270,25 +269,16 @@ const operations: Partial<Record<Op, string>> = {
 /** Sessions, their ephemerals and their connections. Source: `DumpCommand`, `SessionTrackerImpl.dumpSessions`. */
 function dump(status: ServerStatus, connections: readonly ConnectionStats[]): string[] {
   const { ephemerals } = status;
+  const sessions = status.sessions.map(({ session, expiresMs = 0 }) => ({ name: session, expiresMs }));
   return [
     'SessionTracker dump:',
-    ...(status.mode === 'follower' ? globalSessions(status) : sessionSets(status)),
+    ...(status.mode === 'follower' ? globalSessions(status) : expirySets('Session Sets', sessions)),
     'ephemeral nodes dump:',
     `Sessions with Ephemerals (${ephemerals.length}):`,
     ...ephemerals.flatMap(({ session, paths }) => [`${session}:`, ...paths.map((path) => `\t${path}`)]),
     'Connections dump:',
-    ...expirySets('Connections Sets', connections, connectionExpiresMs, connectionAddress),
+    ...expirySets('Connections Sets', connections.map(connectionExpiry)),
   ];
-}
-
-/** For a server that tracks session expiry itself. */
-function sessionSets({ sessions }: ServerStatus): string[] {
-  return expirySets(
-    'Session Sets',
-    sessions,
-    ({ expiresMs = 0 }) => expiresMs,
-    ({ session }) => session,
-  );
 }
 
 /** Source: `LearnerSessionTracker.dumpSessions`. */
@@ -301,18 +291,13 @@ function globalSessions({ sessions }: ServerStatus): string[] {
 }
 
 /** Groups items by their expiry time. Source: `ExpiryQueue.dump`. */
-function expirySets<Item>(
-  title: string,
-  items: readonly Item[],
-  expiresMs: (item: Item) => number,
-  name: (item: Item) => string,
-): string[] {
-  const sets = [...groupBy(items, expiresMs)].sort(([a], [b]) => a - b);
+function expirySets(title: string, items: readonly { name: string; expiresMs: number }[]): string[] {
+  const sets = [...groupBy(items, ({ expiresMs }) => expiresMs)].sort(([a], [b]) => a - b);
   return [
     `${title} (${sets.length})/(${items.length}):`,
     ...sets.flatMap(([atMs, due]) => [
       `${due.length} expire at ${javaDate(atMs)}:`,
-      ...due.map((item) => `\t${name(item)}`),
+      ...due.map(({ name }) => `\t${name}`),
     ]),
   ];
 }
@@ -320,13 +305,10 @@ function expirySets<Item>(
 /** The timeout of a sessionless connection, and the interval of the check. Source: `NIOServerCnxnFactory`. */
 const sessionlessTimeoutMs = 10_000;
 
-function connectionExpiresMs({ session, last, sinceMs }: ConnectionStats): number {
+function connectionExpiry({ peer, session, last, sinceMs }: ConnectionStats) {
   const endsMs = (last?.atMs ?? sinceMs) + (session?.timeoutMs ?? sessionlessTimeoutMs);
-  return (Math.floor(endsMs / sessionlessTimeoutMs) + 1) * sessionlessTimeoutMs;
-}
-
-function connectionAddress({ peer, session }: ConnectionStats): string {
-  return `ip: /${peer} sessionId: ${session?.id ?? '0x0'}`;
+  const expiresMs = (Math.floor(endsMs / sessionlessTimeoutMs) + 1) * sessionlessTimeoutMs;
+  return { name: `ip: /${peer} sessionId: ${session?.id ?? '0x0'}`, expiresMs };
 }
 
 /** These three show data watches only. Source: `DataTree.dumpWatchesSummary`. */
@@ -337,18 +319,9 @@ function watchSummary(status: ServerStatus): string[] {
   return [`${sessions} connections watching ${paths} paths`, `Total watches:${watches.length}`];
 }
 
-function watchesBySession(status: ServerStatus): string[] {
-  return [...groupBy(dataWatches(status), ({ session }) => session)].flatMap(([session, watches]) => [
-    session,
-    ...watches.map(({ path }) => `\t${path}`),
-  ]);
-}
-
-function watchesByPath(status: ServerStatus): string[] {
-  return [...groupBy(dataWatches(status), ({ path }) => path)].flatMap(([path, watches]) => [
-    path,
-    ...watches.map(({ session }) => `\t${session}`),
-  ]);
+function watchesBy(heading: 'session' | 'path', item: 'session' | 'path', status: ServerStatus): string[] {
+  const groups = groupBy(dataWatches(status), (watch) => watch[heading]);
+  return [...groups].flatMap(([name, watches]) => [name, ...watches.map((watch) => `\t${watch[item]}`)]);
 }
 
 function dataWatches({ watches }: ServerStatus) {

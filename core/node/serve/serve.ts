@@ -53,11 +53,11 @@ export class PortError extends Error {
  */
 export async function serve(
   { host, port, servers, tickTimeMs, maxConnections }: ServeSettings,
-  { applied, onRequest: asked }: ServeObserver = {},
+  { applied, onRequest }: ServeObserver = {},
 ): Promise<Serving> {
   const ports: ServedPort[] = [];
   const socketOf = (connection: string) => ports.map((port) => port.outletOf(connection)).find((found) => found);
-  const network = clientNetwork(socketOf, asked);
+  const network = clientNetwork(socketOf, onRequest);
   const ensemble = wallClockEnsemble({ servers, tickTimeMs }, network.outletOf, applied);
   const reached = network.before(ensemble);
   const stop = async () => {

@@ -29,7 +29,7 @@ export function wallClockEnsemble(
 ) {
   const startedMs = Date.now();
   const nowMs = clock();
-  const members = ensemble(settings, { startedMs, drawOf: () => Math.random, ...(applied && { applied }) });
+  const members = ensemble(settings, { startedMs, drawOf: () => Math.random, applied });
   for (const server of members.servers) members.setClock(0, server, 1, startedMs);
   const running = processes<() => void>();
   let isStopped = false;

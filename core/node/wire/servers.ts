@@ -2,7 +2,7 @@ import { isIP, isIPv6, type LookupFunction } from 'node:net';
 import { validatePath } from '../../zk/paths.ts';
 import dns, { type LookupAddress } from 'node:dns';
 import { setTimeout as delay } from 'node:timers/promises';
-import { UsageError } from './usage-error.ts';
+import { asUsage } from './usage-error.ts';
 
 export interface ServerAddress {
   host: string;
@@ -23,11 +23,7 @@ export interface ConnectString {
 
 /** Parses a connect string from the command line. @param prefix for the error message. @throws {UsageError} */
 export function readOnOption(text: string, prefix = '--on: '): ConnectString {
-  try {
-    return readConnectString(text);
-  } catch (error) {
-    throw new UsageError(`${prefix}${(error as Error).message}`);
-  }
+  return asUsage(prefix, () => readConnectString(text), TypeError);
 }
 
 /**

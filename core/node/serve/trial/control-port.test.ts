@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { connect } from '../../client.ts';
-import { controlPort, type ControlPort } from './control-port.ts';
+import { controlPort } from './control-port.ts';
 import { startTrial, type Trial } from './trial.ts';
 
 let trial: Trial;
-let control: ControlPort;
+let control: Awaited<ReturnType<typeof controlPort>>;
 beforeAll(async () => {
   trial = await startTrial({ host: '127.0.0.1', port: 0, servers: 1, tickTimeMs: 200, maxConnections: 0 }, {});
   control = await controlPort(0, trial);

@@ -12,17 +12,11 @@ import { UsageError } from '../../wire/usage-error.ts';
  *
  *   POST /faults   one fault per line, as in a script; times count from now
  *   GET /state     claims, faults and clients so far
- *   POST /stop     the same, and then ends the trial
+ *   POST /stop     the same, and then resolves `stopped`, which ends the trial
+ *
+ * @param port 0 for any free port. @throws {PortError}
  */
-export interface ControlPort {
-  url: string;
-  /** Resolves on `POST /stop`. */
-  stopped: Promise<void>;
-  close(): Promise<void>;
-}
-
-/** @param port 0 for any free port. @throws {PortError} */
-export async function controlPort(port: number, trial: Trial): Promise<ControlPort> {
+export async function controlPort(port: number, trial: Trial) {
   let stop = () => {};
   const stopped = new Promise<void>((resolve) => (stop = resolve));
 

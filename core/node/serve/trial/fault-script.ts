@@ -4,7 +4,7 @@ import { parseFaultSentence, type FaultSentence } from '../../../language/parse/
 import { form, matchForm, type Form, type Value } from '../../../language/parse/form.ts';
 import { tokenize, type Token } from '../../../language/parse/tokens.ts';
 import { canInject, classifyTarget, describeRefusal, faultKinds, isServer } from '../../../scenario/faults.ts';
-import { UsageError } from '../../wire/usage-error.ts';
+import { asUsage } from '../../wire/usage-error.ts';
 
 /** A line of a script. Its targets are servers, names of clients, or `roles`. */
 export interface ServedFault extends FaultSentence {
@@ -43,12 +43,7 @@ export function readScript(text: string, name: string, servers: readonly string[
   return text.split('\n').flatMap((line, index) => {
     const fault = line.trim();
     if (fault === '' || fault.startsWith('#')) return [];
-    try {
-      return [readFault(fault, servers)];
-    } catch (error) {
-      if (error instanceof RangeError) throw new UsageError(`${name}:${index + 1}: ${error.message}`);
-      throw error;
-    }
+    return [asUsage(`${name}:${index + 1}: `, () => readFault(fault, servers))];
   });
 }
 

@@ -2,7 +2,7 @@ import type { Finding } from '../../../check/verdict.ts';
 import type { Proposal } from '../../../sim/changes/proposal.ts';
 import type { Txn } from '../../../sim/tree/txn.ts';
 import type { Ephemeral } from '../../../incident/ephemeral.ts';
-import { type TransactionObserver, isAtOrBelow } from './transaction-observer.ts';
+import { type TransactionObserver, isAtOrBelow, partsOf } from './transaction-observer.ts';
 
 /** A write without the lock. */
 export interface Violation {
@@ -13,31 +13,24 @@ export interface Violation {
   isOver: boolean;
 }
 
-/**
- * Checks mutual exclusion: no client writes at or below a path while another holds the lock, or overwrites what a later
- * holder wrote. Writes that ZooKeeper makes safe by itself are ignored: those that name the version they replace, and
- * those in one transaction with a check of the holder's znode.
- */
-export interface LockClaim {
-  lock: string;
-  path: string;
-  statement: string;
-  /** Call it with each transaction, after the observer has seen it. */
-  onTransaction(proposal: Proposal): void;
-  finding(): Finding;
-  violations: readonly Violation[];
-}
+export type LockClaim = ReturnType<typeof lockClaim>;
 
 /** @param claim such as `/report under /lock`. @throws {RangeError} if it has another form. */
-export function readClaim(claim: string): Pick<LockClaim, 'path' | 'lock'> {
+export function readClaim(claim: string): { path: string; lock: string } {
   const [, path, lock] = /^(\/\S*) under (\/\S+)$/.exec(claim.trim()) ?? [];
   if (path === undefined || lock === undefined)
     throw new RangeError(`"${claim}" is not a claim; try "/report under /lock"`);
   return { path, lock };
 }
 
-/** @throws {RangeError} if the text is not a claim. */
-export function lockClaim(claim: string, observer: TransactionObserver): LockClaim {
+/**
+ * Checks mutual exclusion: no client writes at or below a path while another holds the lock, or overwrites what a later
+ * holder wrote. Writes that ZooKeeper makes safe by itself are ignored: those that name the version they replace, and
+ * those in one transaction with a check of the holder's znode.
+ *
+ * @throws {RangeError} if the text is not a claim.
+ */
+export function lockClaim(claim: string, observer: TransactionObserver) {
   const { path, lock } = readClaim(claim);
   const turns = lockTurns(lock, observer);
   const violations: Violation[] = [];
@@ -49,10 +42,7 @@ export function lockClaim(claim: string, observer: TransactionObserver): LockCla
   const isGuarded = (change: Change) => isAtOrBelow(change.path, path) && !isAtOrBelow(change.path, lock);
 
   /** @returns the later holder whose write a change without the lock overwrites, if any. */
-  function overwrittenBy(
-    session: string,
-    { type, path: at }: Change,
-  ): Pick<Violation, 'holder' | 'isOver'> | undefined {
+  function overwrittenBy(session: string, { type, path: at }: Change) {
     const last = written.get(at);
     if (type !== 'setData' || !last || (turns.turnOf(session) ?? Infinity) >= last.turn) return undefined;
     return { holder: last.holder, isOver: true };
@@ -63,7 +53,8 @@ export function lockClaim(claim: string, observer: TransactionObserver): LockCla
     path,
     violations,
     statement: `nobody writes ${path} while another client holds ${lock}, or over what a later holder wrote`,
-    onTransaction(proposal) {
+    /** Call it with each transaction, after the observer has seen it. */
+    onTransaction(proposal: Proposal): void {
       const { txn, namesVersions } = proposal;
       const { session, timeMs: atMs } = proposal.header;
       const before = turns.holders();
@@ -86,7 +77,7 @@ export function lockClaim(claim: string, observer: TransactionObserver): LockCla
       }
       for (const { type, path: at } of changes) if (type === 'delete') written.delete(at);
     },
-    finding() {
+    finding(): Finding {
       const [first] = violations;
       if (!first && allowed === 0) return { verdict: 'unknown', why: `no holder of ${lock} wrote ${path}` };
       if (!first) return { verdict: 'holds' };
@@ -100,10 +91,6 @@ export function lockClaim(claim: string, observer: TransactionObserver): LockCla
 }
 
 type Change = Extract<Txn, { type: 'create' | 'delete' | 'setData' }>;
-
-function partsOf(txn: Txn): readonly Txn[] {
-  return txn.type === 'multi' ? txn.parts : [txn];
-}
 
 function changesIn(txn: Txn): Change[] {
   return partsOf(txn).filter((part): part is Change => ['create', 'delete', 'setData'].includes(part.type));

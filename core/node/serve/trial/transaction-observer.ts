@@ -3,7 +3,7 @@ import { EphemeralTracker } from '../../../incident/ephemeral-tracker.ts';
 import { incidentsIn } from '../../../incident/incident.ts';
 import type { Proposal } from '../../../sim/changes/proposal.ts';
 import type { Txn } from '../../../sim/tree/txn.ts';
-import type { LoggedChange, Transaction } from '../../../zk/disk/transaction.ts';
+import type { LoggedChange } from '../../../zk/disk/transaction.ts';
 import { fromBase64 } from '../../../zk/base64.ts';
 
 /** Learns from an ensemble's transactions who its clients are, and which of them holds which lock. */
@@ -30,20 +30,22 @@ export function transactionObserver() {
     names.set(session, text);
   }
 
+  const incidents = () => incidentsIn(log.queues());
+  const incidentAt = (lock: string) => incidents().find(({ path }) => path === lock);
+
   /** The znodes of a lock's holders. */
   function holdingsOf(lock: string): Ephemeral[] {
-    const held = incidentsIn(log.queues()).find(({ path }) => path === lock)?.holdings ?? [];
+    const held = incidentAt(lock)?.holdings ?? [];
     return held.filter(({ toMs }) => toMs === Infinity).map(({ ephemeral }) => ephemeral);
   }
 
   return {
-    add(proposal: Proposal): void {
-      const { header, txn } = proposal;
-      if (txn.type === 'createSession') sessions.push(header.session);
-      for (const part of txn.type === 'multi' ? txn.parts : [txn])
-        if (part.type === 'create') learnName(header.session, part.data, part.kind === 'ephemeral');
-        else if (part.type === 'setData') learnName(header.session, part.data, false);
-      log.add(transactionOf(proposal));
+    add({ header: { zxid, timeMs: atMs, session }, txn, asker }: Proposal): void {
+      if (txn.type === 'createSession') sessions.push(session);
+      for (const part of partsOf(txn))
+        if (part.type === 'create') learnName(session, part.data, part.kind === 'ephemeral');
+        else if (part.type === 'setData') learnName(session, part.data, false);
+      log.add({ zxid, atMs, session, byServer: !asker, changes: changesIn(txn) });
     },
     /**
      * Looks up a client by its session, by `client-2` for the second that connected, or by its name: what it writes into its
@@ -58,26 +60,21 @@ export function transactionObserver() {
     sessions: (): readonly string[] => sessions,
     /** The session that has waited longest for a lock. */
     nextInLine: (lock: string) =>
-      incidentsIn(log.queues())
-        .find(({ path }) => path === lock)
-        ?.queue.ephemerals.find(({ heldFromMs, toMs }) => heldFromMs === undefined && toMs === undefined)?.session,
+      incidentAt(lock)?.queue.ephemerals.find(({ heldFromMs, toMs }) => heldFromMs === undefined && toMs === undefined)
+        ?.session,
     /** The paths of the locks and elections that have been used so far. */
-    locks: () =>
-      incidentsIn(log.queues())
-        .filter(({ purpose }) => purpose !== 'list')
-        .map(({ path }) => path),
+    locks: () => incidents().flatMap(({ purpose, path }) => (purpose === 'list' ? [] : [path])),
     holdersOf: (lock: string) => holdingsOf(lock).map(({ session }) => session),
     holdingsOf,
-    lines: () => log.queues(),
+    queues: () => log.queues(),
   };
 }
 
-/** @returns a simulated transaction as a real server would log it. */
-function transactionOf({ header, txn, asker }: Proposal): Transaction {
-  const { zxid, timeMs: atMs, session } = header;
-  return { zxid, atMs, session, byServer: !asker, changes: changesIn(txn) };
+export function partsOf(txn: Txn): readonly Txn[] {
+  return txn.type === 'multi' ? txn.parts : [txn];
 }
 
+/** @returns the changes of a simulated transaction as a real server would log them. */
 function changesIn(txn: Txn): readonly LoggedChange[] {
   switch (txn.type) {
     case 'createSession':

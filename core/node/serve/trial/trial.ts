@@ -1,9 +1,8 @@
 import { type ServeObserver, serve, type ServeSettings, type Serving } from '../serve.ts';
-import { faultPlan, type FaultPlan, type FaultStatus } from './fault-plan.ts';
+import { faultPlan, type FaultPlan } from './fault-plan.ts';
 import { lockClaim, type LockClaim } from './lock-claim.ts';
 import type { ServedFault } from './fault-script.ts';
 import { transactionObserver, type TransactionObserver } from './transaction-observer.ts';
-import type { Finding } from '../../../check/verdict.ts';
 
 /** A simulated ensemble that injects planned faults while a user's tests run against it. */
 export interface Trial extends Serving {
@@ -12,12 +11,10 @@ export interface Trial extends Serving {
   observer: TransactionObserver;
 }
 
-interface TrialOptions {
+interface TrialOptions extends Pick<ServeObserver, 'applied'> {
   faults?: readonly ServedFault[];
   /** Such as `/report under /lock`. */
   claims?: readonly string[];
-  /** Called with each transaction. */
-  applied?: ServeObserver['applied'];
 }
 
 /** @throws {RangeError} for an invalid claim, and whatever `serve` throws. */
@@ -45,16 +42,9 @@ export async function startTrial(
 }
 
 /** The state of a trial so far, as `--json` and the control port report it. */
-export interface TrialOutcome {
-  /** Whether every claim holds and every fault has happened: a test whose faults never happened proves little. */
-  passed: boolean;
-  claims: (Finding & { statement: string })[];
-  faults: readonly FaultStatus[];
-  clients: { client: string; name?: string; session: string }[];
-}
-
-export function trialOutcome({ claims: checks, plan, observer }: Trial): TrialOutcome {
+export function trialOutcome({ claims: checks, plan, observer }: Trial) {
   const claims = checks.map(({ statement, finding }) => ({ statement, ...finding() }));
+  // A test whose faults never happened proves little.
   const happened = plan.all.every(({ atMs }) => atMs !== undefined);
   const clients = observer.sessions().map((session, index) => {
     const [client, name] = [`client-${index + 1}`, observer.nameOf(session)];

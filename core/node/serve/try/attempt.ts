@@ -2,6 +2,7 @@ import { formatDuration } from '../../../text/duration.ts';
 import { trialOutcome, startTrial, type Trial } from '../trial/trial.ts';
 import { readFault } from '../trial/fault-script.ts';
 import { type ProgramExit, runProgram } from './run-program.ts';
+import type { ServeObserver } from '../serve.ts';
 
 /** The user's program. */
 export interface ProgramUnderTest {
@@ -13,7 +14,6 @@ export interface ProgramUnderTest {
   stop: AbortSignal;
 }
 
-/** How one run went. */
 export interface ProgramRun {
   trial: Trial;
   ended: ProgramExit;
@@ -33,10 +33,10 @@ const settings = { host: '127.0.0.1', port: 0, servers: 1, tickTimeMs: 200, maxC
 export async function attempt(
   { command, claims, stop }: ProgramUnderTest,
   limitMs: number,
-  { fault, applied }: { fault?: string; applied?: Parameters<typeof startTrial>[1]['applied'] },
+  { fault, applied }: { fault?: string; applied?: ServeObserver['applied'] },
 ): Promise<ProgramRun> {
   const faults = fault === undefined ? [] : [readFault(fault, ['server-1'])];
-  const trial = await startTrial(settings, { faults, claims, ...(applied && { applied }) });
+  const trial = await startTrial(settings, { faults, claims, applied });
   try {
     const { connectString } = trial;
     const words = command.map((word) => word.replaceAll('{hosts}', connectString));

@@ -1,6 +1,6 @@
 import { formatDuration } from '../../../text/duration.ts';
 import { trialOutcome, type Trial } from '../trial/trial.ts';
-import { type TransactionObserver, isAtOrBelow } from '../trial/transaction-observer.ts';
+import { type TransactionObserver, isAtOrBelow, partsOf } from '../trial/transaction-observer.ts';
 import { UsageError } from '../../wire/usage-error.ts';
 import { attempt, brokenIn, describeExit, hostsVariable, type ProgramRun, type ProgramUnderTest } from './attempt.ts';
 import { type Incident, incidentsIn } from '../../../incident/incident.ts';
@@ -47,14 +47,12 @@ function obstacleIn({ trial, ended }: ProgramRun, work: ObservedWork | undefined
 function actionIn({ session, lock, path, workMs }: ObservedWork, { nameOf }: TransactionObserver): string {
   const who = nameOf(session);
   if (lock === undefined) return `${who} wrote ${path} without a lock`;
-  return path === undefined
-    ? `${who} held ${lock}`
-    : `${who} held ${lock} and wrote ${path} after ${formatDuration(workMs)}`;
+  if (path === undefined) return `${who} held ${lock}`;
+  return `${who} held ${lock} and wrote ${path} after ${formatDuration(workMs)}`;
 }
 
 /** What a program did, as far as it matters for faults. */
 interface ObservedWork {
-  /** The session that did it. */
   session: string;
   /** The lock that was held, or else the list that was joined; absent if there was neither. */
   lock?: string;
@@ -74,21 +72,20 @@ interface Write {
   path: string;
 }
 
-/** Records the writes of a run. */
 function workRecorder() {
   const writes: Write[] = [];
   let timeoutMs = 0;
   return {
     applied({ header: { session, timeMs: atMs }, txn }: Proposal): void {
       if (txn.type === 'createSession') timeoutMs = Math.max(timeoutMs, txn.timeoutMs);
-      for (const part of txn.type === 'multi' ? txn.parts : [txn])
+      for (const part of partsOf(txn))
         if (part.type === 'setData') writes.push({ session, atMs, path: part.path });
         else if (part.type === 'create' && part.kind !== 'ephemeral')
           writes.push({ session, atMs, path: withoutNumber(part.path) });
     },
     /** @returns undefined if no client held or wrote anything; with a claim, only its lock and path count. */
     summarize({ observer, claims: [claim] }: Pick<Trial, 'observer' | 'claims'>): ObservedWork | undefined {
-      const all = incidentsIn(observer.lines()).filter(({ path }) => claim === undefined || path === claim.lock);
+      const all = incidentsIn(observer.queues()).filter(({ path }) => claim === undefined || path === claim.lock);
       const locks = all.filter(({ purpose }) => purpose !== 'list');
       const candidates = (locks.length > 0 ? locks : all).flatMap(
         (incident) => workUnder(incident, writes, claim) ?? [],
@@ -108,7 +105,7 @@ function withoutNumber(path: string): string {
 }
 
 function workUnder(
-  { path: lock, holdings, queue: line }: Incident,
+  { path: lock, holdings, queue }: Incident,
   writes: readonly Write[],
   claim?: LockClaim,
 ): Omit<ObservedWork, 'timeoutMs'> | undefined {
@@ -124,13 +121,12 @@ function workUnder(
   const turn = turns.find(({ write }) => write) ?? turns[0];
   if (!turn) return undefined;
   const { session, write, workMs, sampleMs } = turn;
-  const isContended = line.ephemerals.some(({ fromMs, toMs = Infinity, heldFromMs = Infinity }) => {
+  const isContended = queue.ephemerals.some(({ fromMs, toMs = Infinity, heldFromMs = Infinity }) => {
     return fromMs < sampleMs && toMs > sampleMs && heldFromMs > sampleMs;
   });
   return { session, lock, ...(write && { path: claim?.path ?? write.path }), workMs, isContended };
 }
 
-/** How many faults are tried. */
 const maxFaults = 10;
 
 /**

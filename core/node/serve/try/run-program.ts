@@ -3,7 +3,6 @@ import { once } from 'node:events';
 import type { Readable } from 'node:stream';
 import { UsageError } from '../../wire/usage-error.ts';
 
-/** How a program ended. */
 export interface ProgramExit {
   /** Null if a signal ended it. */
   exit: number | null;
