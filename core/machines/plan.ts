@@ -17,6 +17,14 @@ interface Types<Input, Context, Event, Effect> {
 /** An event with its time of delivery, as `clocked` actors receive it. */
 export type Clocked<Event> = Event & { nowMs: number };
 
+/** The time of an event, or 0 for an actor that isn't `clocked`. */
+export function nowOf(event: object): number {
+  return (event as { nowMs?: number }).nowMs ?? 0;
+}
+
+/** The answer to the effect `draw`: uniform in [0, 1). */
+export type DrawResult = { type: 'drawn'; draw: number };
+
 export interface Plan<Context, Effect> {
   change: Partial<Context>;
   effects: readonly Effect[];

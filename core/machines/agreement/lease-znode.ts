@@ -45,8 +45,9 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import type { Request, Stat } from '../../zk/messages.ts';
-import { submit, type Replied } from '../session/events.ts';
+import type { Request } from '../../zk/messages.ts';
+import { submit, type Replied, type WatchNotice } from '../session/events.ts';
+import { requesting, replyGuards, outcomeOf, isNotified, statIn } from '../session/replies.ts';
 import { types, when } from '../plan.ts';
 
 interface LeaseZnodeInput {
@@ -63,7 +64,7 @@ type LeaseZnodeEvent =
   | { type: 'acquire' | 'release' }
   | { type: 'connected'; sessionId: string }
   | { type: 'suspended' | 'expired' }
-  | { type: 'notified'; event: string; path: string }
+  | WatchNotice
   | Replied;
 
 type LeaseZnodeEffect =
@@ -72,10 +73,6 @@ type LeaseZnodeEffect =
   | { type: 'released' };
 
 type Purpose = 'make' | 'look' | 'verify' | 'leave';
-type Of = { of: Purpose };
-
-const isAnswer = (event: LeaseZnodeEvent, { of }: Of): event is Replied => event.type === 'replied' && event.id === of;
-const statOf = (event: LeaseZnodeEvent) => (event as { body: { stat: Stat } | null }).body?.stat;
 
 const givenBack = { target: '#leaseZnode.idle', actions: 'announceRelease' } as const;
 
@@ -83,16 +80,12 @@ export const leaseZnodeMachine = setup({
   types: types<LeaseZnodeInput, LeaseZnodeContext, LeaseZnodeEvent, LeaseZnodeEffect>(),
   guards: {
     hasSession: ({ context }) => context.sessionId !== '',
-    done: ({ event }, of: Of) => isAnswer(event, of) && event.error === null,
-    ours: ({ context, event }, of: Of) => isAnswer(event, of) && statOf(event)?.ephemeralOwner === context.sessionId,
-    exists: ({ event }, of: Of) => isAnswer(event, of) && event.error === 'NodeExists',
-    noNode: ({ event }, of: Of) => isAnswer(event, of) && event.error === 'NoNode',
-    unknown: ({ event }, of: Of) => isAnswer(event, of) && event.error === 'ConnectionLoss',
-    hasGone: ({ context, event }) =>
-      event.type === 'notified' && event.event === 'NodeDeleted' && event.path === context.path,
+    ...replyGuards<Purpose>(),
+    ours: ({ context, event }, { of }: { of: Purpose }) =>
+      outcomeOf(event, of) === null && statIn(event).ephemeralOwner === context.sessionId,
+    hasGone: ({ context, event }) => isNotified(event, 'NodeDeleted', context.path),
     /** A watch fires once, so it must be set again to keep waiting. */
-    hasChanged: ({ context, event }) =>
-      event.type === 'notified' && event.event === 'NodeDataChanged' && event.path === context.path,
+    hasChanged: ({ context, event }) => isNotified(event, 'NodeDataChanged', context.path),
   },
   actions: {
     meetSession: assign(({ event }) => ({ sessionId: (event as { sessionId: string }).sessionId })),
@@ -100,7 +93,7 @@ export const leaseZnodeMachine = setup({
     look: emit(({ context: { path } }) => submit('look', { op: 'exists', path, watch: true })),
     verify: emit(({ context: { path } }) => submit('verify', { op: 'exists', path, watch: false })),
     leave: emit(({ context: { path } }) => submit('leave', { op: 'delete', path, version: -1 })),
-    noteToken: assign(({ event }) => ({ token: statOf(event)!.czxid })),
+    noteToken: assign(({ event }) => ({ token: statIn(event).czxid })),
     announceHeld: emit(({ context }) => ({ type: 'held', token: context.token })),
     announceDoubt: emit(({ context }) => ({ type: 'doubted', token: context.token })),
     announceLoss: emit(({ context }) => ({ type: 'lost', token: context.token })),
@@ -127,28 +120,18 @@ export const leaseZnodeMachine = setup({
           always: { guard: 'hasSession', target: 'making' },
           on: { connected: { target: 'making', actions: 'meetSession' } },
         },
-        making: {
-          entry: 'make',
-          on: {
-            replied: [
-              { guard: when('done', 'make'), target: '#leaseZnode.held', actions: 'noteToken' },
-              { guard: when('exists', 'make'), target: 'looking' },
-              // The znode's owner will show whether the create succeeded.
-              { guard: when('unknown', 'make'), target: 'looking' },
-            ],
-          },
-        },
-        looking: {
-          entry: 'look',
-          on: {
-            replied: [
-              { guard: when('ours', 'look'), target: '#leaseZnode.held', actions: 'noteToken' },
-              { guard: when('done', 'look'), target: 'waiting' },
-              { guard: when('noNode', 'look'), target: 'making' },
-              { guard: when('unknown', 'look'), target: 'looking', reenter: true },
-            ],
-          },
-        },
+        making: requesting('make', [
+          { guard: when('done', 'make'), target: '#leaseZnode.held', actions: 'noteToken' },
+          { guard: when('exists', 'make'), target: 'looking' },
+          // The znode's owner will show whether the create succeeded.
+          { guard: when('unknown', 'make'), target: 'looking' },
+        ]),
+        looking: requesting('look', [
+          { guard: when('ours', 'look'), target: '#leaseZnode.held', actions: 'noteToken' },
+          { guard: when('done', 'look'), target: 'waiting' },
+          { guard: when('noNode', 'look'), target: 'making' },
+          { guard: when('unknown', 'look'), target: 'looking', reenter: true },
+        ]),
         waiting: {
           tags: 'waits',
           description: 'waits for the lease',
@@ -203,27 +186,17 @@ export const leaseZnodeMachine = setup({
       on: { expired: { target: 'idle', actions: 'announceRelease' } },
       states: {
         // Delete only our own znode: it may already be gone, and another client's may be there.
-        checking: {
-          entry: 'verify',
-          on: {
-            replied: [
-              { guard: when('ours', 'verify'), target: 'leaving' },
-              { guard: when('unknown', 'verify'), target: 'checking', reenter: true },
-              { guard: when('done', 'verify'), ...givenBack },
-              { guard: when('noNode', 'verify'), ...givenBack },
-            ],
-          },
-        },
-        leaving: {
-          entry: 'leave',
-          on: {
-            replied: [
-              { guard: when('unknown', 'leave'), target: 'checking' },
-              { guard: when('done', 'leave'), ...givenBack },
-              { guard: when('noNode', 'leave'), ...givenBack },
-            ],
-          },
-        },
+        checking: requesting('verify', [
+          { guard: when('ours', 'verify'), target: 'leaving' },
+          { guard: when('unknown', 'verify'), target: 'checking', reenter: true },
+          { guard: when('done', 'verify'), ...givenBack },
+          { guard: when('noNode', 'verify'), ...givenBack },
+        ]),
+        leaving: requesting('leave', [
+          { guard: when('unknown', 'leave'), target: 'checking' },
+          { guard: when('done', 'leave'), ...givenBack },
+          { guard: when('noNode', 'leave'), ...givenBack },
+        ]),
       },
     },
   },

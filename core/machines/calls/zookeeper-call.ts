@@ -13,9 +13,9 @@
 import { assign, emit, setup } from 'xstate';
 import { errors } from '../../zk/errors.ts';
 import type { Request } from '../../zk/messages.ts';
-import type { Replied } from '../session/events.ts';
+import { submit, type Replied } from '../session/events.ts';
 import { types } from '../plan.ts';
-import type { Call, Cancel, Outcome, Settled } from './layer.ts';
+import { settled, type Call, type Cancel, type Outcome, type Settled } from './layer.ts';
 
 interface ZooKeeperCallInput {
   request: Request;
@@ -34,17 +34,14 @@ export const zooKeeperCallMachine = setup({
   types: types<ZooKeeperCallInput, ZooKeeperCallContext, ZooKeeperCallEvent, ZooKeeperCallEffect>(),
   guards: { isAsked: ({ context, event }) => Object.hasOwn(context.asking, (event as Replied).id) },
   actions: {
-    submit: emit(({ context, event }) => {
-      return { type: 'submit', id: (event as Call).call, request: context.request };
-    }),
+    submit: emit(({ context, event }) => submit((event as Call).call, context.request)),
     note: assign(({ context, event }) => {
       const { call, from } = event as Call;
       return { asking: { ...context.asking, [call]: from } };
     }),
     settle: emit(({ context, event }) => {
       const replied = event as Replied;
-      const { id: call } = replied;
-      return { type: 'settled', call, to: context.asking[call]!, outcome: outcomeOf(replied) };
+      return settled({ call: replied.id, from: context.asking[replied.id]! }, outcomeOf(replied));
     }),
     forget: assign(({ context, event }) => {
       const done = event.type === 'replied' ? event.id : event.call;

@@ -35,7 +35,8 @@ import { and, assign, emit, setup } from 'xstate';
 import type { ErrorName } from '../../zk/errors.ts';
 import type { Request } from '../../zk/messages.ts';
 import { joinPath, baseName } from '../../zk/paths.ts';
-import { submit, type Replied } from '../session/events.ts';
+import { submit, type Replied, type WatchNotice } from '../session/events.ts';
+import { requesting, replyGuards, outcomeOf, isNotified, childrenIn, createEmpty } from '../session/replies.ts';
 import { types, when } from '../plan.ts';
 import { aheadOf } from './line.ts';
 
@@ -57,8 +58,7 @@ interface HomemadeLockContext extends HomemadeLockInput {
   watched: string;
 }
 
-type HomemadeLockEvent =
-  { type: 'acquire' | 'release' | 'cancel' | 'expired' } | { type: 'notified'; event: string; path: string } | Replied;
+type HomemadeLockEvent = { type: 'acquire' | 'release' | 'cancel' | 'expired' } | WatchNotice | Replied;
 
 type HomemadeLockEffect =
   | { type: 'submit'; id: Purpose; request: Request }
@@ -68,37 +68,24 @@ type HomemadeLockEffect =
 
 type Purpose = 'enter' | 'make-parent' | 'list' | 'watch' | 'leave';
 
-const isAnswer = (event: HomemadeLockEvent, of: Purpose): event is Replied =>
-  event.type === 'replied' && event.id === of;
-
 export const homemadeLockMachine = setup({
   types: types<HomemadeLockInput, HomemadeLockContext, HomemadeLockEvent, HomemadeLockEffect>(),
   delays: { pollInterval: ({ context }) => context.pollMs ?? Infinity },
   guards: {
     polls: ({ context }) => context.pollMs !== undefined,
-    done: ({ event }, { of }: { of: Purpose }) => isAnswer(event, of) && event.error === null,
-    noNode: ({ event }, { of }: { of: Purpose }) => isAnswer(event, of) && event.error === 'NoNode',
-    answered: ({ event }, { of }: { of: Purpose }) => isAnswer(event, of),
+    ...replyGuards<Purpose>(),
     isFirst: ({ context, event }) => aheadIn(context, event)?.length === 0,
     isBehind: ({ context, event }) => aheadIn(context, event) !== undefined,
     /** Deleted or written to: a watch fires once, whatever the cause. */
     watchedChanged: ({ context, event }) => event.type === 'notified' && event.path === context.watched,
-    watchedGone: ({ context, event }) =>
-      event.type === 'notified' && event.path === context.watched && event.event === 'NodeDeleted',
+    watchedGone: ({ context, event }) => isNotified(event, 'NodeDeleted', context.watched),
     assumesTurn: ({ context }) => context.assumesTurn === true,
   },
   actions: {
     enter: emit(({ context: { path, contender } }) =>
-      submit('enter', {
-        op: 'create',
-        path: joinPath(path, `${contender}-lock-`),
-        data: '',
-        mode: 'ephemeralSequential',
-      }),
+      submit('enter', createEmpty(joinPath(path, `${contender}-lock-`), 'ephemeralSequential')),
     ),
-    makeParent: emit(({ context: { path } }) =>
-      submit('make-parent', { op: 'create', path, data: '', mode: 'persistent' }),
-    ),
+    makeParent: emit(({ context: { path } }) => submit('make-parent', createEmpty(path, 'persistent'))),
     takePlace: assign(({ event }) => ({ own: (event as { body: { path: string } }).body.path })),
     list: emit(({ context: { path } }) => submit('list', { op: 'getChildren', path, watch: false })),
     noteWatched: assign(({ context, event }) => ({
@@ -128,20 +115,12 @@ export const homemadeLockMachine = setup({
         replied: { target: 'failed', actions: 'announceError' },
       },
       states: {
-        entering: {
-          entry: 'enter',
-          on: {
-            replied: [
-              { guard: when('done', 'enter'), target: '#homemadeLock.queued', actions: 'takePlace' },
-              { guard: when('noNode', 'enter'), target: 'makingParent' },
-            ],
-          },
-        },
+        entering: requesting('enter', [
+          { guard: when('done', 'enter'), target: '#homemadeLock.queued', actions: 'takePlace' },
+          { guard: when('noNode', 'enter'), target: 'makingParent' },
+        ]),
         // Another client may have created it meanwhile.
-        makingParent: {
-          entry: 'makeParent',
-          on: { replied: { guard: when('answered', 'make-parent'), target: 'entering' } },
-        },
+        makingParent: requesting('makeParent', [{ guard: when('answered', 'make-parent'), target: 'entering' }]),
       },
     },
     queued: {
@@ -154,25 +133,15 @@ export const homemadeLockMachine = setup({
         replied: { target: 'failed', actions: 'announceError' },
       },
       states: {
-        looking: {
-          entry: 'list',
-          on: {
-            replied: [
-              { guard: 'isFirst', target: '#homemadeLock.held' },
-              { guard: and(['isBehind', 'polls']), target: 'waiting' },
-              { guard: 'isBehind', target: 'watching', actions: 'noteWatched' },
-            ],
-          },
-        },
-        watching: {
-          entry: 'watch',
-          on: {
-            replied: [
-              { guard: when('done', 'watch'), target: 'waiting' },
-              { guard: when('noNode', 'watch'), target: 'looking' },
-            ],
-          },
-        },
+        looking: requesting('list', [
+          { guard: 'isFirst', target: '#homemadeLock.held' },
+          { guard: and(['isBehind', 'polls']), target: 'waiting' },
+          { guard: 'isBehind', target: 'watching', actions: 'noteWatched' },
+        ]),
+        watching: requesting('watch', [
+          { guard: when('done', 'watch'), target: 'waiting' },
+          { guard: when('noNode', 'watch'), target: 'looking' },
+        ]),
         waiting: {
           on: {
             notified: [
@@ -203,6 +172,6 @@ export const homemadeLockMachine = setup({
 
 /** @returns who is ahead of us in a listing; undefined for any other reply, or if we aren't listed. */
 function aheadIn({ own }: HomemadeLockContext, event: HomemadeLockEvent): string[] | undefined {
-  if (!isAnswer(event, 'list') || event.error !== null) return undefined;
-  return aheadOf((event.body as { children: readonly string[] }).children, baseName(own));
+  if (outcomeOf(event, 'list') !== null) return undefined;
+  return aheadOf([...childrenIn(event)], baseName(own));
 }

@@ -60,10 +60,11 @@
 
 import { assign, emit, setup } from 'xstate';
 import type { ErrorName } from '../../zk/errors.ts';
-import type { ReplyBody, Request } from '../../zk/messages.ts';
+import type { Request } from '../../zk/messages.ts';
 import { joinPath } from '../../zk/paths.ts';
-import { submit, type Replied } from '../session/events.ts';
-import { types, when } from '../plan.ts';
+import { submit, type Replied, type WatchNotice } from '../session/events.ts';
+import { requesting, replyGuards, outcomeOf, childrenIn, createEmpty } from '../session/replies.ts';
+import { types, when, nowOf } from '../plan.ts';
 import { aheadOf } from './line.ts';
 
 interface KazooLockInput {
@@ -94,7 +95,7 @@ interface KazooLockContext extends KazooLockInput {
 type KazooLockEvent =
   | { type: 'acquire'; nowMs?: number }
   | { type: 'release' | 'cancel' | 'connected' | 'suspended' | 'expired' | 'closed' }
-  | { type: 'notified'; event: string; path: string }
+  | WatchNotice
   | { type: 'drawn'; draw: number; nowMs?: number }
   | Replied;
 
@@ -127,10 +128,7 @@ export const kazooLockMachine = setup({
     retrySleep: ({ context }) => context.sleepMs,
   },
   guards: {
-    done: ({ event }, { of }: { of: Purpose }) => isReply(event, of) && event.error === null,
-    noNode: ({ event }, { of }: { of: Purpose }) => isReply(event, of) && event.error === 'NoNode',
-    exists: ({ event }, { of }: { of: Purpose }) => isReply(event, of) && event.error === 'NodeExists',
-    answered: ({ event }, { of }: { of: Purpose }) => isReply(event, of),
+    ...replyGuards<Purpose>(),
     /** `RETRY_EXCEPTIONS` and `EXPIRED_EXCEPTIONS`. */
     isRetried: ({ event }) =>
       event.type === 'replied' && (event.error === 'ConnectionLoss' || event.error === 'SessionExpired'),
@@ -139,12 +137,9 @@ export const kazooLockMachine = setup({
     hasTried: ({ context }) => context.assured && context.tried,
     isCancelled: ({ context }) => context.cancelled,
     knowsNode: ({ context }) => context.node !== '',
-    finds: ({ context, event }) =>
-      isReply(event, 'find') && event.error === null && ownAmong(context, event) !== undefined,
-    isMissing: ({ context, event }) =>
-      isReply(event, 'list') && event.error === null && aheadIn(context, event) === undefined,
-    isFirst: ({ context, event }) =>
-      isReply(event, 'list') && event.error === null && aheadIn(context, event)?.length === 0,
+    finds: ({ context, event }) => outcomeOf(event, 'find') === null && ownAmong(context, event) !== undefined,
+    isMissing: ({ context, event }) => outcomeOf(event, 'list') === null && aheadIn(context, event) === undefined,
+    isFirst: ({ context, event }) => outcomeOf(event, 'list') === null && aheadIn(context, event)?.length === 0,
     isOfPredecessor: ({ context, event }) =>
       event.type === 'notified' && event.path === joinPath(context.path, context.predecessor),
     isTooLate: ({ context, event }) =>
@@ -158,18 +153,11 @@ export const kazooLockMachine = setup({
       stopAtMs: context.acquireTimeoutMs === undefined ? null : nowOf(event) + context.acquireTimeoutMs,
     })),
     ensure: emit(({ context: { path } }) => submit('ensure', { op: 'exists', path, watch: false })),
-    makePath: emit(({ context: { path } }) =>
-      submit('make-path', { op: 'create', path, data: '', mode: 'persistent' }),
-    ),
+    makePath: emit(({ context: { path } }) => submit('make-path', createEmpty(path, 'persistent'))),
     noteAssured: assign({ assured: true }),
     find: emit(({ context: { path } }) => submit('find', { op: 'getChildren', path, watch: false })),
     create: emit(({ context }) =>
-      submit('create', {
-        op: 'create',
-        path: joinPath(context.path, prefix(context)),
-        data: '',
-        mode: 'ephemeralSequential',
-      }),
+      submit('create', createEmpty(joinPath(context.path, prefix(context)), 'ephemeralSequential')),
     ),
     noteTried: assign({ tried: true }),
     noteFound: assign(({ context, event }) => ({ node: ownAmong(context, event)! })),
@@ -243,62 +231,34 @@ export const kazooLockMachine = setup({
             { target: 'ensuring' },
           ],
         },
-        ensuring: {
-          entry: 'ensure',
-          on: {
-            replied: [
-              { guard: when('done', 'ensure'), target: 'deciding', actions: 'noteAssured' },
-              { guard: when('noNode', 'ensure'), target: 'makingPath' },
-            ],
-          },
-        },
-        makingPath: {
-          entry: 'makePath',
-          on: {
-            replied: [
-              { guard: when('done', 'make-path'), target: 'deciding', actions: 'noteAssured' },
-              { guard: when('exists', 'make-path'), target: 'deciding', actions: 'noteAssured' },
-            ],
-          },
-        },
-        finding: {
-          entry: 'find',
-          on: {
-            replied: [
-              { guard: 'finds', target: 'looking', actions: 'noteFound' },
-              { guard: when('done', 'find'), target: 'creating' },
-            ],
-          },
-        },
-        creating: {
-          entry: 'create',
-          on: { replied: { guard: when('done', 'create'), target: 'looking', actions: 'noteCreated' } },
-        },
+        ensuring: requesting('ensure', [
+          { guard: when('done', 'ensure'), target: 'deciding', actions: 'noteAssured' },
+          { guard: when('noNode', 'ensure'), target: 'makingPath' },
+        ]),
+        makingPath: requesting('makePath', [
+          { guard: when('done', 'make-path'), target: 'deciding', actions: 'noteAssured' },
+          { guard: when('exists', 'make-path'), target: 'deciding', actions: 'noteAssured' },
+        ]),
+        finding: requesting('find', [
+          { guard: 'finds', target: 'looking', actions: 'noteFound' },
+          { guard: when('done', 'find'), target: 'creating' },
+        ]),
+        creating: requesting('create', [{ guard: when('done', 'create'), target: 'looking', actions: 'noteCreated' }]),
         looking: {
           always: [
             { guard: 'isCancelled', target: '#kazooLock.cleaning', actions: 'blameCancel' },
             { target: 'listing' },
           ],
         },
-        listing: {
-          entry: 'list',
-          on: {
-            replied: [
-              { guard: 'isMissing', target: '#kazooLock.backingOff' },
-              { guard: 'isFirst', target: '#kazooLock.held' },
-              { guard: when('done', 'list'), target: 'watching', actions: 'notePredecessor' },
-            ],
-          },
-        },
-        watching: {
-          entry: 'watch',
-          on: {
-            replied: [
-              { guard: when('done', 'watch'), target: 'waiting' },
-              { guard: when('noNode', 'watch'), target: 'looking' },
-            ],
-          },
-        },
+        listing: requesting('list', [
+          { guard: 'isMissing', target: '#kazooLock.backingOff' },
+          { guard: 'isFirst', target: '#kazooLock.held' },
+          { guard: when('done', 'list'), target: 'watching', actions: 'notePredecessor' },
+        ]),
+        watching: requesting('watch', [
+          { guard: when('done', 'watch'), target: 'waiting' },
+          { guard: when('noNode', 'watch'), target: 'looking' },
+        ]),
         waiting: {
           tags: 'waits',
           description: 'waits for the lock',
@@ -340,19 +300,11 @@ export const kazooLockMachine = setup({
       initial: 'deciding',
       states: {
         deciding: { always: [{ guard: 'knowsNode', target: 'deleting' }, { target: 'finding' }] },
-        finding: {
-          entry: 'find',
-          on: {
-            replied: [
-              { guard: 'finds', target: 'deleting', actions: 'noteFound' },
-              { guard: when('answered', 'find'), target: 'over' },
-            ],
-          },
-        },
-        deleting: {
-          entry: 'delete',
-          on: { replied: { guard: when('answered', 'delete'), target: 'over' } },
-        },
+        finding: requesting('find', [
+          { guard: 'finds', target: 'deleting', actions: 'noteFound' },
+          { guard: when('answered', 'find'), target: 'over' },
+        ]),
+        deleting: requesting('delete', [{ guard: when('answered', 'delete'), target: 'over' }]),
         over: { always: { target: '#kazooLock.idle', actions: 'announceFailure' } },
       },
     },
@@ -367,19 +319,14 @@ export const kazooLockMachine = setup({
       description: 'gives the lock back',
       initial: 'deleting',
       states: {
-        deleting: {
-          entry: 'delete',
-          on: {
-            replied: [
-              { guard: 'isRetried', target: 'drawing' },
-              {
-                guard: when('answered', 'delete'),
-                target: '#kazooLock.idle',
-                actions: ['announceRelease', 'forgetNode'],
-              },
-            ],
+        deleting: requesting('delete', [
+          { guard: 'isRetried', target: 'drawing' },
+          {
+            guard: when('answered', 'delete'),
+            target: '#kazooLock.idle',
+            actions: ['announceRelease', 'forgetNode'],
           },
-        },
+        ]),
         drawing: { entry: 'draw', on: { drawn: { target: 'sleeping', actions: 'noteSleep' } } },
         sleeping: { after: { retrySleep: 'deleting' } },
       },
@@ -395,31 +342,19 @@ function prefix({ guid }: KazooLockContext): string {
   return `${guid}${nodeName}`;
 }
 
-function childrenOf(event: KazooLockEvent): string[] {
-  return [...(event as { body: Extract<ReplyBody, { op: 'getChildren' }> }).body.children];
-}
-
 /** @returns the contenders ahead of it, or undefined if it is not among the children. */
 function aheadIn({ node }: KazooLockContext, event: KazooLockEvent): string[] | undefined {
-  return aheadOf(childrenOf(event), node, { waitsFor: [nodeName] });
+  return aheadOf([...childrenIn(event)], node, { waitsFor: [nodeName] });
 }
 
 function pathOf({ path, node }: KazooLockContext): string {
   return joinPath(path, node);
 }
 
-function isReply(event: KazooLockEvent, of: Purpose): event is Replied {
-  return event.type === 'replied' && event.id === of;
-}
-
 function ownAmong(context: KazooLockContext, event: KazooLockEvent): string | undefined {
-  return childrenOf(event).find((name) => name.startsWith(prefix(context)));
+  return [...childrenIn(event)].find((name) => name.startsWith(prefix(context)));
 }
 
 function sleepOf({ delayMs }: KazooLockContext, draw: number): number {
   return delayMs * (1 - jitter + 2 * jitter * draw);
-}
-
-function nowOf(event: KazooLockEvent): number {
-  return (event as { nowMs?: number }).nowMs ?? 0;
 }

@@ -35,6 +35,7 @@
 import { and, assign, emit, setup } from 'xstate';
 import type { Request } from '../../zk/messages.ts';
 import { submit, type Replied } from '../session/events.ts';
+import { requesting, createEmpty } from '../session/replies.ts';
 import { types } from '../plan.ts';
 
 export interface ScheduledJobInput {
@@ -86,9 +87,7 @@ export const scheduledJobMachine = setup({
     close: emit({ type: 'close' }),
     noteLeader: assign(({ event }) => ({ isLeader: event.type === 'lead' })),
     findNote: emit(({ context }) => submit('find-note', { op: 'exists', path: context.note!.path, watch: false })),
-    writeNote: emit(({ context }) =>
-      submit('write-note', { op: 'create', path: context.note!.path, data: '', mode: 'persistent' }),
-    ),
+    writeNote: emit(({ context }) => submit('write-note', createEmpty(context.note!.path, 'persistent'))),
     count: assign(({ context }) => ({ finished: context.finished + 1 })),
     finish: emit(({ context }) => ({ type: 'did', item: context.finished })),
   },
@@ -123,15 +122,12 @@ export const scheduledJobMachine = setup({
     checking: {
       tags: 'calls',
       description: 'looks for the note',
-      entry: 'findNote',
-      on: {
-        replied: [
-          { guard: and(['isMissing', 'notesBefore']), target: 'noting' },
-          { guard: 'isMissing', target: 'working' },
-          { guard: 'isLost', target: 'checking', reenter: true },
-          { guard: 'isOurs', target: 'skipped', actions: 'release' },
-        ],
-      },
+      ...requesting('findNote', [
+        { guard: and(['isMissing', 'notesBefore']), target: 'noting' },
+        { guard: 'isMissing', target: 'working' },
+        { guard: 'isLost', target: 'checking', reenter: true },
+        { guard: 'isOurs', target: 'skipped', actions: 'release' },
+      ]),
     },
     working: {
       tags: 'holds',
@@ -147,14 +143,11 @@ export const scheduledJobMachine = setup({
     noting: {
       tags: 'calls',
       description: 'writes the note',
-      entry: 'writeNote',
-      on: {
-        replied: [
-          { guard: and(['isWritten', 'notesBefore']), target: 'working' },
-          { guard: 'isLost', target: 'noting', reenter: true },
-          { guard: 'isOurs', target: 'lingering' },
-        ],
-      },
+      ...requesting('writeNote', [
+        { guard: and(['isWritten', 'notesBefore']), target: 'working' },
+        { guard: 'isLost', target: 'noting', reenter: true },
+        { guard: 'isOurs', target: 'lingering' },
+      ]),
     },
     lingering: {
       tags: 'holds',

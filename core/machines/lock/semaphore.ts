@@ -38,11 +38,11 @@
  * Source: `kazoo.recipe.lock.Semaphore` of kazoo 2.8.0; Curator `InterProcessSemaphoreV2`.
  */
 
-import type { Names } from '../../zk/name-list.ts';
 import { assign, emit, setup } from 'xstate';
-import type { Request, Stat } from '../../zk/messages.ts';
+import type { Request } from '../../zk/messages.ts';
 import { joinPath } from '../../zk/paths.ts';
-import type { Replied } from '../session/events.ts';
+import { submit, type Replied, type WatchNotice } from '../session/events.ts';
+import { requesting, replyGuards, outcomeOf, childrenIn, statIn, createEmpty } from '../session/replies.ts';
 import { types, when } from '../plan.ts';
 
 export interface SemaphoreInput {
@@ -63,7 +63,7 @@ type SemaphoreEvent =
   /** Events from the lock that keeps the line, and session events such as `connected`. */
   | { type: 'held' | 'failed' | 'doubted' | 'lost' | 'released' }
   | { type: 'connected' | 'suspended' | 'expired' | 'closed' }
-  | { type: 'notified'; event: string; path: string }
+  | WatchNotice
   | Replied;
 
 type SemaphoreEffect =
@@ -85,29 +85,25 @@ export function queueLockPath(path: string): string {
 export const semaphoreMachine = setup({
   types: types<SemaphoreInput, SemaphoreContext, SemaphoreEvent, SemaphoreEffect>(),
   guards: {
-    done: ({ event }, { of }: { of: Purpose }) => answers(event, of) && event.error === null,
-    unknown: ({ event }, { of }: { of: Purpose }) => answers(event, of) && event.error === 'ConnectionLoss',
-    answered: ({ event }, { of }: { of: Purpose }) => answers(event, of) && event.error !== 'ConnectionLoss',
-    noNode: ({ event }, { of }: { of: Purpose }) => answers(event, of) && event.error === 'NoNode',
+    ...replyGuards<Purpose>(idOf),
+    /** A lost connection is no answer. */
+    answered: ({ event }, { of }: { of: Purpose }) =>
+      event.type === 'replied' && event.id === idOf(of) && event.error !== 'ConnectionLoss',
     isFree: ({ context, event }) =>
-      answers(event, 'count') &&
-      event.error === null &&
-      (event.body as { children: Names }).children.length < context.permits,
+      outcomeOf(event, idOf('count')) === null && childrenIn(event).length < context.permits,
     changed: ({ context, event }) => event.type === 'notified' && event.path === context.path,
   },
   actions: {
     acquireLine: emit({ type: 'acquire' }),
     releaseLine: emit({ type: 'release' }),
-    makeParent: emit(({ context: { path } }) =>
-      submit('make-parent', { op: 'create', path, data: '', mode: 'persistent' }),
-    ),
-    count: emit(({ context: { path } }) => submit('count', { op: 'getChildren', path, watch: true })),
+    makeParent: emit(({ context: { path } }) => submit(idOf('make-parent'), createEmpty(path, 'persistent'))),
+    count: emit(({ context: { path } }) => submit(idOf('count'), { op: 'getChildren', path, watch: true })),
     lease: emit(({ context }) =>
-      submit('lease', { op: 'create2', path: leaseOf(context), data: '', mode: 'ephemeral' }),
+      submit(idOf('lease'), { op: 'create2', path: leaseOf(context), data: '', mode: 'ephemeral' }),
     ),
-    verify: emit(({ context }) => submit('verify', { op: 'exists', path: leaseOf(context), watch: false })),
-    return: emit(({ context }) => submit('return', { op: 'delete', path: leaseOf(context), version: -1 })),
-    keepToken: assign(({ event }) => ({ token: (event as { body: { stat: Stat } }).body.stat.czxid })),
+    verify: emit(({ context }) => submit(idOf('verify'), { op: 'exists', path: leaseOf(context), watch: false })),
+    return: emit(({ context }) => submit(idOf('return'), { op: 'delete', path: leaseOf(context), version: -1 })),
+    keepToken: assign(({ event }) => ({ token: statIn(event).czxid })),
     announceHeld: emit(({ context }) => ({ type: 'held', token: context.token, path: leaseOf(context) })),
     announceDoubt: emit(({ context }) => ({ type: 'doubted', token: context.token })),
     announceLoss: emit(({ context }) => ({ type: 'lost', token: context.token })),
@@ -132,43 +128,27 @@ export const semaphoreMachine = setup({
       initial: 'counting',
       on: { doubted: 'undoing', lost: 'undoing' },
       states: {
-        counting: {
-          entry: 'count',
-          on: {
-            replied: [
-              { guard: 'isFree', target: 'leasing' },
-              { guard: when('done', 'count'), target: 'waiting' },
-              { guard: when('noNode', 'count'), target: 'makingParent' },
-            ],
-          },
-        },
-        makingParent: {
-          entry: 'makeParent',
-          on: { replied: { guard: when('answered', 'make-parent'), target: 'counting' } },
-        },
+        counting: requesting('count', [
+          { guard: 'isFree', target: 'leasing' },
+          { guard: when('done', 'count'), target: 'waiting' },
+          { guard: when('noNode', 'count'), target: 'makingParent' },
+        ]),
+        makingParent: requesting('makeParent', [{ guard: when('answered', 'make-parent'), target: 'counting' }]),
         waiting: { on: { notified: { guard: 'changed', target: 'counting' } } },
-        leasing: {
-          entry: 'lease',
-          on: {
-            replied: [
-              { guard: when('done', 'lease'), target: '#semaphore.held', actions: 'keepToken' },
-              { guard: when('answered', 'lease'), target: '#semaphore.undoing' },
-            ],
-          },
-        },
+        leasing: requesting('lease', [
+          { guard: when('done', 'lease'), target: '#semaphore.held', actions: 'keepToken' },
+          { guard: when('answered', 'lease'), target: '#semaphore.undoing' },
+        ]),
       },
     },
     // Retries until answered: a lease created without our knowledge would count for as long as the session lives.
     undoing: {
       tags: 'calls',
       description: 'leaves the line',
-      entry: 'return',
-      on: {
-        replied: [
-          { guard: when('unknown', 'return'), target: 'undoing', reenter: true },
-          { guard: when('answered', 'return'), target: 'failed', actions: 'releaseLine' },
-        ],
-      },
+      ...requesting('return', [
+        { guard: when('unknown', 'return'), target: 'undoing', reenter: true },
+        { guard: when('answered', 'return'), target: 'failed', actions: 'releaseLine' },
+      ]),
     },
     held: {
       tags: 'holds',
@@ -184,28 +164,20 @@ export const semaphoreMachine = setup({
       on: { release: 'returning', expired: 'lost', closed: 'lost' },
       states: {
         silent: { on: { connected: 'verifying' } },
-        verifying: {
-          entry: 'verify',
-          on: {
-            replied: [
-              { guard: when('done', 'verify'), target: '#semaphore.held' },
-              { guard: when('unknown', 'verify'), target: 'silent' },
-              { guard: when('answered', 'verify'), target: '#semaphore.lost' },
-            ],
-          },
-        },
+        verifying: requesting('verify', [
+          { guard: when('done', 'verify'), target: '#semaphore.held' },
+          { guard: when('unknown', 'verify'), target: 'silent' },
+          { guard: when('answered', 'verify'), target: '#semaphore.lost' },
+        ]),
       },
     },
     returning: {
       tags: 'calls',
       description: 'gives its permit back',
-      entry: 'return',
-      on: {
-        replied: [
-          { guard: when('unknown', 'return'), target: 'returning', reenter: true },
-          { guard: when('answered', 'return'), target: 'idle', actions: 'announceRelease' },
-        ],
-      },
+      ...requesting('return', [
+        { guard: when('unknown', 'return'), target: 'returning', reenter: true },
+        { guard: when('answered', 'return'), target: 'idle', actions: 'announceRelease' },
+      ]),
     },
     lost: {
       tags: 'lost',
@@ -217,12 +189,8 @@ export const semaphoreMachine = setup({
   },
 });
 
-function submit(purpose: Purpose, request: Request) {
-  return { type: 'submit' as const, id: `lease/${purpose}`, request };
-}
-
-function answers(event: SemaphoreEvent, purpose: Purpose): event is Replied {
-  return event.type === 'replied' && event.id === `lease/${purpose}`;
+function idOf(purpose: Purpose): string {
+  return `lease/${purpose}`;
 }
 
 function leaseOf({ path, lease }: SemaphoreInput): string {

@@ -16,6 +16,7 @@
 import { emit, setup } from 'xstate';
 import type { Request } from '../../zk/messages.ts';
 import { submit, type Replied } from '../session/events.ts';
+import { requesting } from '../session/replies.ts';
 import { types } from '../plan.ts';
 
 interface LookupInput {
@@ -47,15 +48,12 @@ export const lookupMachine = setup({
     looking: {
       tags: 'calls',
       description: 'looks the service up',
-      entry: 'look',
-      on: {
-        replied: [
-          { guard: 'finds', target: 'found' },
-          { guard: 'findsNothing', target: 'missing' },
-          { guard: 'isUnanswered', target: 'looking', reenter: true },
-          { target: 'away' },
-        ],
-      },
+      ...requesting('look', [
+        { guard: 'finds', target: 'found' },
+        { guard: 'findsNothing', target: 'missing' },
+        { guard: 'isUnanswered', target: 'looking', reenter: true },
+        { target: 'away' },
+      ]),
     },
     found: { tags: 'holds', description: 'finds the service', on: again },
     missing: { tags: 'lost', description: 'finds no service', on: again },

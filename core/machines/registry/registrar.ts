@@ -46,9 +46,10 @@
 
 import { assign, emit, setup } from 'xstate';
 import type { ErrorName } from '../../zk/errors.ts';
-import type { Request, Stat } from '../../zk/messages.ts';
+import type { Request } from '../../zk/messages.ts';
 import { ancestorsOf, parentOf } from '../../zk/paths.ts';
-import { submit, type Replied } from '../session/events.ts';
+import { submit, type Replied, type WatchNotice } from '../session/events.ts';
+import { requesting, outcomeOf, isNotified, statIn, createEmpty } from '../session/replies.ts';
 import { planAction, noChange, emits, types } from '../plan.ts';
 
 export interface RegistrarInput {
@@ -68,18 +69,13 @@ interface RegistrarContext extends RegistrarInput {
 
 type RegistrarEvent =
   | { type: 'connected'; sessionId: string }
-  | { type: 'notified'; event: string; path: string }
+  | WatchNotice
   /** Deregisters the service. */
   | { type: 'withdraw' }
   | Replied;
 
 type RegistrarEffect = { type: 'submit'; id: Purpose; request: Request };
 type Purpose = 'makeAbove' | 'makeList' | 'register' | 'look' | 'attend' | 'delete';
-
-interface Answer {
-  of: Purpose;
-  error: ErrorName | null;
-}
 
 const act = planAction<RegistrarContext, RegistrarEvent, RegistrarEffect>;
 const answer = (of: Purpose, error: ErrorName | null) => ({ type: 'answer', params: { of, error } }) as const;
@@ -91,11 +87,11 @@ export const registrarMachine = setup({
       (context.strategy === 'everySession' || context.strategy === 'ownEntry') &&
       event.type === 'connected' &&
       event.sessionId !== context.sessionId,
-    answer: ({ event }, expected: Answer) => isAnswer(event, expected),
+    answer: ({ event }, { of, error }: { of: Purpose; error: ErrorName | null }) => outcomeOf(event, of) === error,
     looksWhoseItIs: ({ context, event }) =>
-      context.strategy === 'ownEntry' && isAnswer(event, { of: 'register', error: 'NodeExists' }),
+      context.strategy === 'ownEntry' && outcomeOf(event, 'register') === 'NodeExists',
     isInTheWay: ({ context, event }) =>
-      context.strategy === 'replacing' && isAnswer(event, { of: 'register', error: 'NodeExists' }),
+      context.strategy === 'replacing' && outcomeOf(event, 'register') === 'NodeExists',
     hasLooked: ({ event }) => event.type === 'replied' && event.id === 'look',
     hasDeleted: ({ event }) => event.type === 'replied' && event.id === 'delete',
     isAboutList: ({ event }) => event.type === 'replied' && event.id === 'makeList',
@@ -106,17 +102,16 @@ export const registrarMachine = setup({
       ![null, 'ConnectionLoss', 'SessionExpired', 'NodeExists'].includes(event.error) &&
       (event.error !== 'NoNode' || event.id === 'makeList'),
     ours: ({ context, event }) =>
-      isAnswer(event, { of: 'look', error: null }) &&
-      (event.body as { stat: Stat }).stat.ephemeralOwner === context.sessionId,
-    hasGone: ({ context, event }) => hasGone(context, event),
+      outcomeOf(event, 'look') === null && statIn(event).ephemeralOwner === context.sessionId,
+    hasGone: ({ context, event }) => isNotified(event, 'NodeDeleted', context.path),
     isMissing: ({ context, event }) =>
-      context.restores === true && (isAnswer(event, { of: 'attend', error: 'NoNode' }) || hasGone(context, event)),
+      context.restores === true &&
+      (outcomeOf(event, 'attend') === 'NoNode' || isNotified(event, 'NodeDeleted', context.path)),
     isTaken: ({ context, event }) =>
-      isAnswer(event, { of: 'attend', error: null }) &&
-      (event.body as { stat: Stat }).stat.ephemeralOwner !== context.sessionId,
+      outcomeOf(event, 'attend') === null && statIn(event).ephemeralOwner !== context.sessionId,
     /** A watch fires once, and some clients forget theirs when they reconnect. */
     needsWatch: ({ context, event }) =>
-      (event.type === 'notified' && event.event === 'NodeDataChanged' && event.path === context.path) ||
+      isNotified(event, 'NodeDataChanged', context.path) ||
       (event.type === 'connected' && event.sessionId === context.sessionId),
   },
   actions: {
@@ -124,12 +119,12 @@ export const registrarMachine = setup({
     /** Doesn't wait for the ancestors: the reply for the list itself shows whether they exist. */
     makeList: act((context) => {
       const list = parentOf(context.path)!;
-      const make = (of: Purpose, path: string) => submit(of, { op: 'create', path, data: '', mode: 'persistent' });
+      const make = (of: Purpose, path: string) => submit(of, createEmpty(path, 'persistent'));
       return emits(...ancestorsOf(list).map((path) => make('makeAbove', path)), make('makeList', list));
     }),
-    register: emit(({ context: { path, data = '' } }) => {
-      return submit('register', { op: 'create', path, data, mode: 'ephemeral' });
-    }),
+    register: emit(({ context: { path, data = '' } }) =>
+      submit('register', { op: 'create', path, data, mode: 'ephemeral' }),
+    ),
     delete: emit(({ context: { path } }) => submit('delete', { op: 'delete', path, version: -1 })),
     look: emit(({ context: { path } }) => submit('look', { op: 'exists', path, watch: true })),
     /** Sets no watch. */
@@ -158,42 +153,27 @@ export const registrarMachine = setup({
       initial: 'making',
       on: { replied: { guard: 'isRefused', target: 'refused' } },
       states: {
-        making: {
-          entry: 'register',
-          on: {
-            replied: [
-              { guard: answer('register', null), target: '#registrar.registered' },
-              { guard: 'looksWhoseItIs', target: 'looking' },
-              { guard: 'isInTheWay', target: 'deleting' },
-              { guard: answer('register', 'NodeExists'), target: '#registrar.registered' },
-              { guard: answer('register', 'NoNode'), target: 'makingList' },
-              { guard: answer('register', 'ConnectionLoss'), target: 'making', reenter: true },
-              { guard: answer('register', 'SessionExpired'), target: '#registrar.away' },
-            ],
-          },
-        },
-        makingList: {
-          entry: 'makeList',
-          on: {
-            replied: [
-              { guard: 'isRefused', target: '#registrar.refused' },
-              { guard: 'isAboutList', target: 'making' },
-            ],
-          },
-        },
+        making: requesting('register', [
+          { guard: answer('register', null), target: '#registrar.registered' },
+          { guard: 'looksWhoseItIs', target: 'looking' },
+          { guard: 'isInTheWay', target: 'deleting' },
+          { guard: answer('register', 'NodeExists'), target: '#registrar.registered' },
+          { guard: answer('register', 'NoNode'), target: 'makingList' },
+          { guard: answer('register', 'ConnectionLoss'), target: 'making', reenter: true },
+          { guard: answer('register', 'SessionExpired'), target: '#registrar.away' },
+        ]),
+        makingList: requesting('makeList', [
+          { guard: 'isRefused', target: '#registrar.refused' },
+          { guard: 'isAboutList', target: 'making' },
+        ]),
         deleting: { entry: 'delete', on: { replied: 'making' } },
-        looking: {
-          entry: 'look',
-          on: {
-            replied: [
-              { guard: 'ours', target: '#registrar.registered' },
-              { guard: answer('look', null), target: 'waiting' },
-              { guard: answer('look', 'NoNode'), target: 'making' },
-              { guard: answer('look', 'ConnectionLoss'), target: 'looking', reenter: true },
-              { guard: answer('look', 'SessionExpired'), target: '#registrar.away' },
-            ],
-          },
-        },
+        looking: requesting('look', [
+          { guard: 'ours', target: '#registrar.registered' },
+          { guard: answer('look', null), target: 'waiting' },
+          { guard: answer('look', 'NoNode'), target: 'making' },
+          { guard: answer('look', 'ConnectionLoss'), target: 'looking', reenter: true },
+          { guard: answer('look', 'SessionExpired'), target: '#registrar.away' },
+        ]),
         waiting: {
           tags: 'waits',
           description: 'waits for the old entry to go',
@@ -232,34 +212,18 @@ export const registrarMachine = setup({
       // An entry of an earlier session has gone with it.
       on: { connected: { guard: 'registersAgain', target: 'withdrawn' } },
       states: {
-        looking: {
-          entry: 'lookOnce',
-          on: {
-            replied: [
-              { guard: 'ours', target: 'deleting' },
-              { guard: answer('look', 'ConnectionLoss'), target: 'looking', reenter: true },
-              { guard: 'hasLooked', target: '#registrar.withdrawn' },
-            ],
-          },
-        },
-        deleting: {
-          entry: 'delete',
-          on: {
-            replied: [
-              { guard: answer('delete', 'ConnectionLoss'), target: 'looking' },
-              { guard: 'hasDeleted', target: '#registrar.withdrawn' },
-            ],
-          },
-        },
+        looking: requesting('lookOnce', [
+          { guard: 'ours', target: 'deleting' },
+          { guard: answer('look', 'ConnectionLoss'), target: 'looking', reenter: true },
+          { guard: 'hasLooked', target: '#registrar.withdrawn' },
+        ]),
+        deleting: requesting('delete', [
+          { guard: answer('delete', 'ConnectionLoss'), target: 'looking' },
+          { guard: 'hasDeleted', target: '#registrar.withdrawn' },
+        ]),
       },
     },
     // Even in a new session.
     withdrawn: { tags: 'done', description: 'has withdrawn', on: { connected: {} } },
   },
 });
-
-const hasGone = ({ path }: RegistrarInput, event: RegistrarEvent) =>
-  event.type === 'notified' && event.event === 'NodeDeleted' && event.path === path;
-
-const isAnswer = (event: RegistrarEvent, { of, error }: Answer): event is Replied =>
-  event.type === 'replied' && event.id === of && event.error === error;

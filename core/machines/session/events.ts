@@ -72,3 +72,6 @@ export type SessionEffect =
 export type Replied = { type: 'replied'; id: string; watching?: true; unwatched?: string[] } & (
   { error: null; body: ReplyBody } | { error: ErrorName; body: null }
 );
+
+/** As much of the effect `notified` as a machine needs to follow its watches. */
+export type WatchNotice = { type: 'notified'; event: string; path: string };

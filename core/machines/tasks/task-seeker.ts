@@ -44,10 +44,11 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import type { ReplyBody, Request } from '../../zk/messages.ts';
+import type { Request } from '../../zk/messages.ts';
 import { joinPath } from '../../zk/paths.ts';
 import { types, when } from '../plan.ts';
 import { submit, type Replied } from '../session/events.ts';
+import { requesting, replyGuards, childrenIn, createEmpty } from '../session/replies.ts';
 
 export interface TaskSeekerInput {
   /** Others create `open` and `claims` below it. */
@@ -92,8 +93,7 @@ export const taskSeekerMachine = setup({
     sleep: ({ context }) => context.nextSleepMs,
   },
   guards: {
-    done: ({ event }, { of }: { of: Purpose }) => event.type === 'replied' && event.id === of && hasSucceeded(event),
-    answered: ({ event }, { of }: { of: Purpose }) => event.type === 'replied' && event.id === of,
+    ...replyGuards<Purpose>(),
     hasUntried: ({ context }) => context.untried.length > 0,
     sleeps: ({ context }) => context.whenIdle === 'sleeps',
     jitters: ({ context }) => context.jitters,
@@ -105,36 +105,26 @@ export const taskSeekerMachine = setup({
     listOpen: emit(({ context }) => submit('list-open', listing(context, 'open'))),
     listClaims: emit(({ context }) => submit('list-claims', listing(context, 'claims'))),
     noteOpen: assign(({ context, event }) => {
-      const tasks = namesIn(event).sort();
+      const tasks = [...childrenIn(event)].sort();
       const first = context.offset % Math.max(1, tasks.length);
       return { untried: [...tasks.slice(first), ...tasks.slice(0, first)] };
     }),
     skipClaimed: assign(({ context, event }) => {
-      const claimed = namesIn(event);
+      const claimed = [...childrenIn(event)];
       return { untried: context.untried.filter((task) => !claimed.includes(task)) };
     }),
     /** The task may have been finished since it was listed. */
-    claim: emit(({ context }) =>
-      submit('claim', {
-        op: 'multi',
-        ops: [
-          { op: 'check', path: pathOf(context, 'open'), version: -1 },
-          { op: 'create', path: pathOf(context, 'claims'), data: '', mode: 'ephemeral' },
-        ],
-      }),
-    ),
+    claim: emit(({ context }) => {
+      const isOpen = { op: 'check', path: pathOf(context, 'open'), version: -1 } as const;
+      return submit('claim', { op: 'multi', ops: [isOpen, createEmpty(pathOf(context, 'claims'), 'ephemeral')] });
+    }),
     announceClaimed: emit(({ context }) => ({ type: 'claimed', task: context.untried[0]! })),
     announceMissed: emit(({ context }) => ({ type: 'missed', task: context.untried[0]! })),
     skipTried: assign(({ context }) => ({ untried: context.untried.slice(1) })),
-    finish: emit(({ context }) =>
-      submit('finish', {
-        op: 'multi',
-        ops: [
-          { op: 'delete', path: pathOf(context, 'open'), version: -1 },
-          { op: 'delete', path: pathOf(context, 'claims'), version: -1 },
-        ],
-      }),
-    ),
+    finish: emit(({ context }) => {
+      const paths = [pathOf(context, 'open'), pathOf(context, 'claims')];
+      return submit('finish', { op: 'multi', ops: paths.map((path) => ({ op: 'delete', path, version: -1 })) });
+    }),
     draw: emit({ type: 'draw' }),
     noteSleep: assign(({ context, event }) => ({
       nextSleepMs: 2 * context.sleepMs * (event as { draw: number }).draw,
@@ -158,25 +148,18 @@ export const taskSeekerMachine = setup({
       description: 'looks for a task',
       initial: 'listing',
       states: {
-        listing: {
-          entry: ['settle', 'listOpen'],
-          on: {
-            replied: [
-              { guard: when('done', 'list-open'), target: 'listed', actions: 'noteOpen' },
-              { guard: when('answered', 'list-open'), target: '#taskSeeker.sleeping' },
-            ],
-          },
-        },
+        listing: requesting(
+          ['settle', 'listOpen'],
+          [
+            { guard: when('done', 'list-open'), target: 'listed', actions: 'noteOpen' },
+            { guard: when('answered', 'list-open'), target: '#taskSeeker.sleeping' },
+          ],
+        ),
         listed: { always: [{ guard: 'sleeps', target: 'choosing' }, { target: 'checking' }] },
-        checking: {
-          entry: 'listClaims',
-          on: {
-            replied: [
-              { guard: when('done', 'list-claims'), target: 'choosing', actions: 'skipClaimed' },
-              { guard: when('answered', 'list-claims'), target: '#taskSeeker.sleeping' },
-            ],
-          },
-        },
+        checking: requesting('listClaims', [
+          { guard: when('done', 'list-claims'), target: 'choosing', actions: 'skipClaimed' },
+          { guard: when('answered', 'list-claims'), target: '#taskSeeker.sleeping' },
+        ]),
         choosing: {
           always: [
             { guard: 'hasUntried', target: 'claiming' },
@@ -185,15 +168,10 @@ export const taskSeekerMachine = setup({
             { target: '#taskSeeker.queueing' },
           ],
         },
-        claiming: {
-          entry: 'claim',
-          on: {
-            replied: [
-              { guard: when('done', 'claim'), target: 'claimed', actions: 'announceClaimed' },
-              { guard: when('answered', 'claim'), target: 'choosing', actions: ['announceMissed', 'skipTried'] },
-            ],
-          },
-        },
+        claiming: requesting('claim', [
+          { guard: when('done', 'claim'), target: 'claimed', actions: 'announceClaimed' },
+          { guard: when('answered', 'claim'), target: 'choosing', actions: ['announceMissed', 'skipTried'] },
+        ]),
         claimed: { always: [{ guard: 'isFirst', target: 'leavingLine' }, { target: '#taskSeeker.working' }] },
         leavingLine: { entry: ['release', 'forgetFirst'], on: { released: '#taskSeeker.working' } },
       },
@@ -204,10 +182,7 @@ export const taskSeekerMachine = setup({
       initial: 'busy',
       states: {
         busy: { after: { work: 'finishing' } },
-        finishing: {
-          entry: 'finish',
-          on: { replied: { guard: when('answered', 'finish'), target: '#taskSeeker.seeking' } },
-        },
+        finishing: requesting('finish', [{ guard: when('answered', 'finish'), target: '#taskSeeker.seeking' }]),
       },
     },
     sleeping: {
@@ -231,12 +206,6 @@ export const taskSeekerMachine = setup({
   },
 });
 
-/** A multi reports its errors in its results. */
-function hasSucceeded(reply: Replied): boolean {
-  if (reply.error !== null) return false;
-  return reply.body.op !== 'multi' || reply.body.results.every(({ op }) => op !== 'error');
-}
-
 function watches({ whenIdle, isFirst }: TaskSeekerContext): boolean {
   return whenIdle === 'watches' || isFirst;
 }
@@ -247,8 +216,4 @@ function listing(context: TaskSeekerContext, list: 'open' | 'claims'): Request {
 
 function pathOf({ path, untried }: TaskSeekerContext, list: 'open' | 'claims'): string {
   return joinPath(joinPath(path, list), untried[0]!);
-}
-
-function namesIn(event: TaskSeekerEvent): string[] {
-  return [...(event as { body: Extract<ReplyBody, { op: 'getChildren' }> }).body.children];
 }

@@ -99,14 +99,12 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import type { MultiResult, ReplyBody, Request, Stat } from '../../zk/messages.ts';
-import type { ErrorName } from '../../zk/errors.ts';
+import type { MultiResult, Request, Stat } from '../../zk/messages.ts';
 import { charactersIn, withoutName, type Names } from '../../zk/name-list.ts';
 import { joinPath } from '../../zk/paths.ts';
-import type { Replied } from '../session/events.ts';
-import { toBase64 } from '../../zk/base64.ts';
-import { encodeUtf8 } from '../../zk/utf8.ts';
-import { types, when } from '../plan.ts';
+import type { Replied, WatchNotice } from '../session/events.ts';
+import { requesting, replyGuards, outcomeOf, childrenIn, createEmpty, textData } from '../session/replies.ts';
+import { types, when, type DrawResult } from '../plan.ts';
 import type { TaskRules } from './task-rules.ts';
 
 export interface TaskWorkerInput extends TaskRules {
@@ -161,7 +159,7 @@ type TaskEvent =
   | { type: 'start' }
   | { type: 'connected'; sessionId: string; timeoutMs: number }
   | { type: 'expired' }
-  | { type: 'notified'; event: string; path: string }
+  | WatchNotice
   | { type: 'drawn'; draw: number }
   | { type: 'worked'; id: string }
   | { type: 'held' | 'failed' | 'released' }
@@ -186,8 +184,6 @@ type TaskEffect =
 type Purpose =
   'enlist' | 'list' | 'claim' | 'verify' | 'prune' | 'finish' | 'retire' | 'clear' | 'inspect' | 'muster' | 'recover';
 
-type Of = { of: Purpose };
-type Drawn = Extract<TaskEvent, { type: 'drawn' }>;
 type Connected = Extract<TaskEvent, { type: 'connected' }>;
 
 /** Moves on to `target` if a listing times out. */
@@ -218,26 +214,20 @@ const claiming = {
   claiming: {
     tags: 'calls',
     description: 'claims a task',
-    entry: 'claim',
-    on: {
-      replied: [
-        { guard: when('done', 'claim'), target: 'claimed', actions: ['keep', 'tellClaimed'] },
-        { guard: 'mayBeOurs', target: 'verifying' },
-        { guard: when('answered', 'claim'), target: 'tallying', actions: ['tellMissed', 'countLoss'] },
-      ],
-    },
+    ...requesting('claim', [
+      { guard: when('done', 'claim'), target: 'claimed', actions: ['keep', 'tellClaimed'] },
+      { guard: 'mayBeOurs', target: 'verifying' },
+      { guard: when('answered', 'claim'), target: 'tallying', actions: ['tellMissed', 'countLoss'] },
+    ]),
   },
   verifying: {
     tags: 'doubtful',
     description: 'may have claimed a task',
-    entry: 'verify',
-    on: {
-      replied: [
-        { guard: when('done', 'verify'), target: 'claimed', actions: ['keep', 'tellClaimed'] },
-        { guard: when('noNode', 'verify'), target: 'tallying', actions: 'countLoss' },
-        { guard: when('unknown', 'verify'), target: 'verifying', reenter: true },
-      ],
-    },
+    ...requesting('verify', [
+      { guard: when('done', 'verify'), target: 'claimed', actions: ['keep', 'tellClaimed'] },
+      { guard: when('noNode', 'verify'), target: 'tallying', actions: 'countLoss' },
+      { guard: when('unknown', 'verify'), target: 'verifying', reenter: true },
+    ]),
   },
   claimed: { always: [{ guard: 'isPersistent', target: 'pruning' }, { target: 'tallying' }] },
   // As written, the result is ignored.
@@ -266,17 +256,14 @@ const working = {
   finishing: {
     tags: 'calls',
     description: 'records its result',
-    entry: 'finish',
-    on: {
-      replied: [
-        { guard: when('done', 'finish'), target: 'continuing', actions: ['tellFinished', 'drop'] },
-        // Within a session no other worker can remove the claim, so the first request, whose reply was lost, succeeded.
-        { guard: 'wasUnsure', target: 'continuing', actions: ['tellFinished', 'drop'] },
-        { guard: when('unknown', 'finish'), target: 'finishing', reenter: true, actions: 'doubt' },
-        { guard: when('noNode', 'finish'), target: 'continuing', actions: ['tellForfeited', 'drop'] },
-        { guard: when('exists', 'finish'), target: 'continuing', actions: ['tellForfeited', 'drop'] },
-      ],
-    },
+    ...requesting('finish', [
+      { guard: when('done', 'finish'), target: 'continuing', actions: ['tellFinished', 'drop'] },
+      // Within a session no other worker can remove the claim, so the first request, whose reply was lost, succeeded.
+      { guard: 'wasUnsure', target: 'continuing', actions: ['tellFinished', 'drop'] },
+      { guard: when('unknown', 'finish'), target: 'finishing', reenter: true, actions: 'doubt' },
+      { guard: when('noNode', 'finish'), target: 'continuing', actions: ['tellForfeited', 'drop'] },
+      { guard: when('exists', 'finish'), target: 'continuing', actions: ['tellForfeited', 'drop'] },
+    ]),
   },
   retiring: {
     tags: 'calls',
@@ -341,14 +328,11 @@ const resting = {
     recovering: {
       tags: 'calls',
       description: 'frees a lost task',
-      entry: 'recover',
-      on: {
-        replied: [
-          { guard: when('done', 'recover'), target: 'sorting', actions: ['tellRecovered', 'dropOrphan'] },
-          // Another worker released it, or perhaps we did. The next listing will show.
-          { guard: when('answered', 'recover'), target: 'sorting', actions: 'dropOrphan' },
-        ],
-      },
+      ...requesting('recover', [
+        { guard: when('done', 'recover'), target: 'sorting', actions: ['tellRecovered', 'dropOrphan'] },
+        // Another worker released it, or perhaps we did. The next listing will show.
+        { guard: when('answered', 'recover'), target: 'sorting', actions: 'dropOrphan' },
+      ]),
     },
     waiting: {
       always: { guard: 'isStirred', target: '#taskWorker.seeking' },
@@ -372,14 +356,11 @@ export const taskWorkerMachine = setup({
     isPersistent: ({ context }) => context.claim === 'persistent',
     isLed: ({ context }) => context.turns === 'led',
     isBounded: ({ context }) => context.callTimeoutMs !== null,
-    done: ({ context, event }, { of }: Of) => outcome(context, event, of) === null,
-    exists: ({ context, event }, { of }: Of) => outcome(context, event, of) === 'NodeExists',
-    noNode: ({ context, event }, { of }: Of) => outcome(context, event, of) === 'NoNode',
-    unknown: ({ context, event }, { of }: Of) => outcome(context, event, of) === 'ConnectionLoss',
-    answered: ({ context, event }, { of }: Of) => outcome(context, event, of) !== undefined,
-    listedSome: ({ context, event }) => outcome(context, event, 'list') === null && namesIn(event).length > 0,
-    attempts: ({ context, event }) => (event as Drawn).draw < context.share,
-    isSpare: ({ context, event }) => (event as Drawn).draw >= context.stays,
+    ...replyGuards<Purpose, TaskContext>(idOf),
+    listedSome: ({ context, event }) =>
+      outcomeOf(event, idOf('list', context)) === null && childrenIn(event).length > 0,
+    attempts: ({ context, event }) => (event as DrawResult).draw < context.share,
+    isSpare: ({ context, event }) => (event as DrawResult).draw >= context.stays,
     mayTryAnother: ({ context }) => context.tries > 0 && context.offered.length > 0,
     hasWork: ({ context }) => context.held.length > 0,
     foundNone: ({ context }) => context.foundNone,
@@ -389,9 +370,9 @@ export const taskWorkerMachine = setup({
     mustRecord: ({ context, event }) => isOurWork(context, event) && context.claim === 'transaction',
     mustRetire: ({ context, event }) => isOurWork(context, event) && context.claim === 'ephemeral',
     mayBeOurs: ({ context, event }) =>
-      context.claim === 'transaction' && outcome(context, event, 'claim') === 'ConnectionLoss',
+      context.claim === 'transaction' && outcomeOf(event, idOf('claim', context)) === 'ConnectionLoss',
     isOurWork: ({ context, event }) => isOurWork(context, event),
-    wasUnsure: ({ context, event }) => outcome(context, event, 'finish') === 'NoNode' && context.unsure,
+    wasUnsure: ({ context, event }) => outcomeOf(event, idOf('finish', context)) === 'NoNode' && context.unsure,
     hasOrphans: ({ context }) => context.orphans.length > 0,
     isStirred: ({ context }) => context.stirred,
     isAllDone: ({ context }) => context.leaves && context.claims.length === 0,
@@ -399,8 +380,8 @@ export const taskWorkerMachine = setup({
       event.type === 'notified' &&
       [joinPath(context.path, 'available'), joinPath(context.path, 'workers')].includes(event.path),
     // A permanent error. In transaction mode, an expired session is handled separately.
-    refused: ({ context, event }, { of }: Of) => {
-      const error = outcome(context, event, of) ?? null;
+    refused: ({ context, event }, { of }: { of: Purpose }) => {
+      const error = outcomeOf(event, idOf(of, context)) ?? null;
       const passes = error === 'ConnectionLoss' || (error === 'SessionExpired' && context.claim === 'transaction');
       return error !== null && !passes;
     },
@@ -422,7 +403,11 @@ export const taskWorkerMachine = setup({
     acquire: emit({ type: 'acquire' }),
     release: emit({ type: 'release' }),
     close: emit({ type: 'close' }),
-    tellListed: emit(({ event }) => ({ type: 'listed', names: namesIn(event).length, bytes: bytesOf(namesIn(event)) })),
+    tellListed: emit(({ event }) => ({
+      type: 'listed',
+      names: childrenIn(event).length,
+      bytes: bytesOf(childrenIn(event)),
+    })),
     tellClaimed: emit(({ context }) => ({ type: 'claimed', ...context.held.at(-1)! })),
     tellMissed: emit(({ context }) => ({ type: 'missed', task: context.wanted })),
     tellBegun: emit(({ context }) => ({ type: 'begun', ...context.held[0]! })),
@@ -436,22 +421,25 @@ export const taskWorkerMachine = setup({
     tellStopped: emit(({ event }) => ({ type: 'stopped', error: String((event as { error: unknown }).error) })),
     meetSession: assign(({ event }) => ({ owner: (event as Connected).sessionId.slice(2) })),
     loseSession: assign(() => withoutSession),
-    takeList: assign(({ context, event }) => withListing(context, namesIn(event))),
+    takeList: assign(({ context, event }) => withListing(context, childrenIn(event))),
     giveUpList: assign(({ context }) => {
       return { lists: context.lists + 1, losses: context.losses + 1, foundNone: false };
     }),
     missList: assign(({ context }) => ({ lists: context.lists + 1 })),
-    pick: assign(({ context, event }) => picked(context, (event as Drawn).draw)),
-    keep: assign(({ context, event }) => withClaim(context, event)),
+    pick: assign(({ context, event }) => picked(context, (event as DrawResult).draw)),
+    keep: assign(({ context: { held, wanted }, event }) => ({
+      held: [...held, { task: wanted, token: tokenIn(event) }],
+      losses: 0,
+    })),
     countLoss: assign(({ context }) => ({ losses: context.losses + 1 })),
-    drawWait: assign(({ context, event }) => ({ waitMs: backOffMs(context, (event as Drawn).draw) })),
+    drawWait: assign(({ context, event }) => ({ waitMs: backOffMs(context, (event as DrawResult).draw) })),
     // By now, those that began when it did may be done as well.
     drop: assign(({ context }) => ({ held: context.held.slice(1), unsure: false, idle: context.workers })),
     doubt: assign({ unsure: true }),
     leaveWatch: assign({ watching: true }),
     noteStir: assign({ stirred: true }),
-    noteClaims: assign(({ event }) => ({ claims: [...namesIn(event)] })),
-    noteOrphans: assign(({ context, event }) => ({ orphans: orphansAmong(context.claims, [...namesIn(event)]) })),
+    noteClaims: assign(({ event }) => ({ claims: [...childrenIn(event)] })),
+    noteOrphans: assign(({ context, event }) => ({ orphans: orphansAmong(context.claims, [...childrenIn(event)]) })),
     dropOrphan: assign(({ context }) => ({ orphans: context.orphans.slice(1), stirred: true })),
   },
 }).createMachine({
@@ -501,17 +489,12 @@ export const taskWorkerMachine = setup({
             { guard: 'hasSession', target: '#taskWorker.seeking' },
           ],
         },
-        enlisting: {
-          entry: 'enlist',
-          on: {
-            replied: [
-              { guard: when('done', 'enlist'), target: '#taskWorker.seeking' },
-              { guard: when('exists', 'enlist'), target: '#taskWorker.seeking' },
-              { guard: when('unknown', 'enlist'), target: 'enlisting', reenter: true },
-              { guard: when('refused', 'enlist'), target: '#taskWorker.stopped' },
-            ],
-          },
-        },
+        enlisting: requesting('enlist', [
+          { guard: when('done', 'enlist'), target: '#taskWorker.seeking' },
+          { guard: when('exists', 'enlist'), target: '#taskWorker.seeking' },
+          { guard: when('unknown', 'enlist'), target: 'enlisting', reenter: true },
+          { guard: when('refused', 'enlist'), target: '#taskWorker.stopped' },
+        ]),
       },
     },
     seeking: { always: [{ guard: 'isLed', target: 'queueing' }, { target: 'listing' }] },
@@ -584,19 +567,6 @@ export function partsOfClaim(name: string): [task: string, owner: string] {
   return colon === -1 ? [name, ''] : [name.slice(0, colon), name.slice(colon + 1)];
 }
 
-/** A request's error; for a multi, that of the first part that failed. */
-function errorOf(event: Replied): ErrorName | null {
-  if (event.error !== null || event.body.op !== 'multi') return event.error;
-  const wrong = event.body.results.find((result): result is Extract<MultiResult, { op: 'error' }> => {
-    return result.op === 'error' && result.error !== null && result.error !== 'RuntimeInconsistency';
-  });
-  return wrong?.error ?? null;
-}
-
-function namesIn(event: TaskEvent): Names {
-  return (event as { body: Extract<ReplyBody, { op: 'getChildren' }> }).body.children;
-}
-
 /** A listing's size on the wire, without the reply's header: a count, and a length before each name. */
 export function bytesOf(names: Names): number {
   return 4 + 4 * names.length + charactersIn(names);
@@ -609,12 +579,6 @@ export function shardHash(task: string): number {
   return hash >>> 0;
 }
 
-/** @returns the outcome of the request that the worker waits for; undefined for an answer to any other. */
-function outcome(context: TaskContext, event: TaskEvent, of: Purpose): string | null | undefined {
-  if (event.type !== 'replied' || event.id !== idOf(context, of)) return undefined;
-  return errorOf(event);
-}
-
 function isOurWork(context: TaskContext, event: TaskEvent): boolean {
   return event.type === 'worked' && event.id === workId(context);
 }
@@ -623,14 +587,14 @@ function isOurWork(context: TaskContext, event: TaskEvent): boolean {
 const listings: readonly Purpose[] = ['list', 'inspect', 'muster'];
 
 /** The id of a request, apart from those of a lock in the same session. */
-function idOf({ lists }: TaskContext, purpose: Purpose): string {
+function idOf(purpose: Purpose, { lists }: TaskContext): string {
   return listings.includes(purpose) ? `task/${purpose}-${lists}` : `task/${purpose}`;
 }
 
 /** An action that submits the request for a purpose. */
 function submit(purpose: Purpose) {
   return emit<TaskContext, TaskEvent, undefined, TaskEvent, TaskEffect>(({ context }) => {
-    return { type: 'submit', id: idOf(context, purpose), request: requests[purpose](context) };
+    return { type: 'submit', id: idOf(purpose, context), request: requests[purpose](context) };
   });
 }
 
@@ -653,7 +617,7 @@ const requests: Record<Purpose, (context: TaskContext) => Request> = {
       op: 'multi',
       ops: [
         { op: 'delete', path: availableOf(context, context.wanted), version },
-        { op: 'create', path, data: '', mode: 'persistent' },
+        createEmpty(path, 'persistent'),
         { op: 'setData', path, data, version },
       ],
     };
@@ -684,15 +648,11 @@ const requests: Record<Purpose, (context: TaskContext) => Request> = {
       op: 'multi',
       ops: [
         { op: 'delete', path: joinPath(joinPath(context.path, 'pending'), name), version },
-        { op: 'create', path: availableOf(context, partsOfClaim(name)[0]), data: '', mode: 'persistent' },
+        createEmpty(availableOf(context, partsOfClaim(name)[0]), 'persistent'),
       ],
     };
   },
 };
-
-function textData(text: string): string {
-  return toBase64(encodeUtf8(text));
-}
 
 /** The state that is lost with a session. Other workers will release its claims. */
 const withoutSession: Partial<TaskContext> = {
@@ -750,11 +710,6 @@ function picked({ offered, share, tries }: TaskContext, draw: number): Partial<T
   // With no try left it lists again before it picks another.
   const left = tries > 1 ? withoutName(offered, at) : [];
   return { wanted: offered.at(at)!, offered: left, tries: tries - 1, share: 1 };
-}
-
-/** The claim is made, or found to have been made. */
-function withClaim({ held, wanted }: TaskContext, event: TaskEvent): Partial<TaskContext> {
-  return { held: [...held, { task: wanted, token: tokenIn(event) }], losses: 0 };
 }
 
 function tokenIn(event: TaskEvent): Claim['token'] {

@@ -22,12 +22,11 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { fromBase64 } from '../../zk/base64.ts';
-import type { Request, Stat } from '../../zk/messages.ts';
-import { decodeUtf8Loosely } from '../../zk/utf8.ts';
+import type { Request } from '../../zk/messages.ts';
 import { submit, type Replied } from '../session/events.ts';
+import { requesting, valueIn } from '../session/replies.ts';
 import { types } from '../plan.ts';
-import type { Knows } from './writer.ts';
+import { knows, type Knows } from './writer.ts';
 
 export interface FollowerInput {
   path: string;
@@ -56,8 +55,6 @@ type FollowerEvent =
 type FollowerEffect =
   { type: 'submit'; id: 'watch' | 'read'; request: Request } | Knows | { type: 'uses'; value: string; version: number };
 
-type ReadReply = Extract<Replied, { error: null }> & { body: { data: string | null; stat: Stat } };
-
 export const followerMachine = setup({
   types: types<FollowerInput, FollowerContext, FollowerEvent, FollowerEffect>(),
   delays: { poll: ({ context }) => context.pollMs ?? Infinity, retry: 1000 },
@@ -80,13 +77,8 @@ export const followerMachine = setup({
     read: emit(({ context: { path, isPersistent, pollMs } }) =>
       submit('read', { op: 'getData', path, watch: !isPersistent && pollMs === undefined }),
     ),
-    keep: assign(({ event }) => {
-      const { data, stat } = (event as ReadReply).body;
-      return { value: decodeUtf8Loosely(fromBase64(data ?? '')), version: stat.version };
-    }),
-    know: emit(({ context: { value, version }, event }) => {
-      return { type: 'knows', value, version, zxid: (event as ReadReply).body.stat.mzxid };
-    }),
+    keep: assign(({ event }) => valueIn(event)),
+    know: emit(({ context, event }) => knows(context.value, event)),
     use: emit(({ context: { value, version } }) => ({ type: 'uses', value, version })),
   },
 }).createMachine({
@@ -110,14 +102,11 @@ export const followerMachine = setup({
     watching: {
       tags: 'calls',
       description: 'sets a watch',
-      entry: 'watch',
-      on: {
-        replied: [
-          { guard: 'isLost', target: 'watching', reenter: true },
-          { guard: 'hasValue', target: 'following' },
-          { target: 'reading' },
-        ],
-      },
+      ...requesting('watch', [
+        { guard: 'isLost', target: 'watching', reenter: true },
+        { guard: 'hasValue', target: 'following' },
+        { target: 'reading' },
+      ]),
     },
     reading: {
       tags: 'calls',

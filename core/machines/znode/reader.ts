@@ -30,12 +30,11 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { fromBase64, toBase64 } from '../../zk/base64.ts';
-import type { Request, Stat } from '../../zk/messages.ts';
-import { decodeUtf8Loosely, encodeUtf8 } from '../../zk/utf8.ts';
+import type { Request } from '../../zk/messages.ts';
 import { submit, type Replied } from '../session/events.ts';
+import { requesting, statIn, textData, valueIn } from '../session/replies.ts';
 import { types } from '../plan.ts';
-import type { Knows, WriterResult } from './writer.ts';
+import { knows, type Knows, type WriterResult } from './writer.ts';
 
 export interface ReaderInput {
   path: string;
@@ -74,24 +73,19 @@ export const readerMachine = setup({
     isDone: ({ event }) => event.type === 'replied' && event.error === null,
     isLost: ({ event }) => event.type === 'replied' && event.error === 'ConnectionLoss',
     isTooOld: ({ context, event }) =>
-      context.care === 'readsUntilTold' && isRead(event) && event.body.stat.version < context.toldVersion,
+      context.care === 'readsUntilTold' && isRead(event) && statIn(event).version < context.toldVersion,
     /** Its own mark was taken, though the answer got lost. */
-    isMarked: ({ context, event }) => isRead(event) && textIn(event.body.data) === marked(context),
+    isMarked: ({ context, event }) => isRead(event) && valueIn(event).value === marked(context),
   },
   actions: {
     noteTold: assign(({ event }) => ({ toldVersion: (event as WriterResult).version })),
     sync: emit(({ context: { path } }) => submit('sync', { op: 'sync', path })),
     read: emit(({ context: { path } }) => submit('read', { op: 'getData', path, watch: false })),
-    keep: assign(({ event }) => {
-      const { data, stat } = (event as ReadReply).body;
-      return { value: textIn(data), version: stat.version };
-    }),
-    know: emit(({ context: { value, version }, event }) => {
-      return { type: 'knows', value, version, zxid: (event as ReadReply).body.stat.mzxid };
-    }),
+    keep: assign(({ event }) => valueIn(event)),
+    know: emit(({ context, event }) => knows(context.value, event)),
     mark: emit(({ context }) => {
       const { path, version } = context;
-      return submit('mark', { op: 'setData', path, data: toBase64(encodeUtf8(marked(context))), version });
+      return submit('mark', { op: 'setData', path, data: textData(marked(context)), version });
     }),
     act: emit(({ context: { value, version } }) => ({ type: 'acts', value, version })),
   },
@@ -112,30 +106,24 @@ export const readerMachine = setup({
     syncing: {
       tags: 'calls',
       description: 'asks its server to catch up',
-      entry: 'sync',
-      on: {
-        replied: [
-          { guard: 'isDone', target: 'reading' },
-          { guard: 'isLost', target: 'syncing', reenter: true },
-          { target: 'refused' },
-        ],
-      },
+      ...requesting('sync', [
+        { guard: 'isDone', target: 'reading' },
+        { guard: 'isLost', target: 'syncing', reenter: true },
+        { target: 'refused' },
+      ]),
     },
     // Its session has expired, maybe permanently, so retrying at once would loop forever.
     refused: { tags: 'waits', description: 'waits before it asks again', after: { wait: 'syncing' } },
     reading: {
       tags: 'calls',
       description: 'reads',
-      entry: 'read',
-      on: {
-        replied: [
-          { guard: 'isTooOld', target: 'waiting' },
-          { guard: 'isMarked', target: 'acted' },
-          { guard: 'isDone', target: 'working', actions: ['keep', 'know'] },
-          // Another connection may lead to a server that is further behind.
-          { target: 'waiting' },
-        ],
-      },
+      ...requesting('read', [
+        { guard: 'isTooOld', target: 'waiting' },
+        { guard: 'isMarked', target: 'acted' },
+        { guard: 'isDone', target: 'working', actions: ['keep', 'know'] },
+        // Another connection may lead to a server that is further behind.
+        { target: 'waiting' },
+      ]),
     },
     working: {
       tags: 'holds',
@@ -152,16 +140,10 @@ export const readerMachine = setup({
   },
 });
 
-type ReadReply = Extract<Replied, { error: null }> & { body: { data: string | null; stat: Stat } };
-
-function isRead(event: ReaderEvent): event is ReadReply {
+function isRead(event: ReaderEvent): boolean {
   return event.type === 'replied' && event.error === null && event.body.op === 'getData';
 }
 
 function marked({ value, mark }: ReaderContext): string {
   return `${value}, ${mark}`;
-}
-
-function textIn(data: string | null): string {
-  return decodeUtf8Loosely(fromBase64(data ?? ''));
 }

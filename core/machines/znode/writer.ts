@@ -20,10 +20,9 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { toBase64 } from '../../zk/base64.ts';
-import type { Request, Stat } from '../../zk/messages.ts';
-import { encodeUtf8 } from '../../zk/utf8.ts';
+import type { Request } from '../../zk/messages.ts';
 import { submit, type Replied } from '../session/events.ts';
+import { requesting, statIn, textData } from '../session/replies.ts';
 import { types } from '../plan.ts';
 
 export interface WriterInput {
@@ -67,17 +66,14 @@ export const writerMachine = setup({
   },
   actions: {
     create: emit(({ context: { path, value } }) =>
-      submit('write', { op: 'create2', path, data: toBase64(encodeUtf8(value)), mode: 'persistent' }),
+      submit('write', { op: 'create2', path, data: textData(value), mode: 'persistent' }),
     ),
     write: emit(({ context: { path, value, version } }) =>
-      submit('write', { op: 'setData', path, data: toBase64(encodeUtf8(value)), version }),
+      submit('write', { op: 'setData', path, data: textData(value), version }),
     ),
     keepValue: assign(({ event }) => ({ value: (event as { value: string }).value })),
-    keepVersion: assign(({ event }) => ({ version: statOf(event).version })),
-    know: emit(({ context: { value }, event }) => {
-      const { version, mzxid: zxid } = statOf(event);
-      return { type: 'knows', value, version, zxid };
-    }),
+    keepVersion: assign(({ event }) => ({ version: statIn(event).version })),
+    know: emit(({ context, event }) => knows(context.value, event)),
     tell: emit(({ context: { tells, version } }) => ({ type: 'post', to: tells, message: { type: 'told', version } })),
   },
 }).createMachine({
@@ -89,13 +85,10 @@ export const writerMachine = setup({
     creating: {
       tags: 'calls',
       description: 'creates the znode',
-      entry: 'create',
-      on: {
-        replied: [
-          { guard: 'isConfirmed', target: 'resting', actions: ['keepVersion', 'know'] },
-          { guard: 'isUnknown', target: 'creating', reenter: true },
-        ],
-      },
+      ...requesting('create', [
+        { guard: 'isConfirmed', target: 'resting', actions: ['keepVersion', 'know'] },
+        { guard: 'isUnknown', target: 'creating', reenter: true },
+      ]),
     },
     resting: {
       tags: 'holds',
@@ -105,15 +98,12 @@ export const writerMachine = setup({
     writing: {
       tags: 'calls',
       description: 'writes a new value',
-      entry: 'write',
-      on: {
-        replied: [
-          { guard: 'isConfirmed', target: 'telling', actions: ['keepVersion', 'know'] },
-          { guard: 'isUnknown', target: 'writing', reenter: true },
-          // Either another client changed it, or this write succeeded and its reply was lost.
-          { target: 'resting' },
-        ],
-      },
+      ...requesting('write', [
+        { guard: 'isConfirmed', target: 'telling', actions: ['keepVersion', 'know'] },
+        { guard: 'isUnknown', target: 'writing', reenter: true },
+        // Either another client changed it, or this write succeeded and its reply was lost.
+        { target: 'resting' },
+      ]),
     },
     telling: {
       tags: 'holds',
@@ -124,6 +114,7 @@ export const writerMachine = setup({
   },
 });
 
-function statOf(event: WriterEvent): Stat {
-  return (event as { body: { stat: Stat } }).body.stat;
+export function knows(value: string, reply: object): Knows {
+  const { version, mzxid: zxid } = statIn(reply);
+  return { type: 'knows', value, version, zxid };
 }
