@@ -17,6 +17,9 @@ interface Types<Input, Context, Event, Effect> {
 /** An event with its time of delivery, as `clocked` actors receive it. */
 export type Clocked<Event> = Event & { nowMs: number };
 
+/** Half the clock's resolution: allows for rounding when times are compared. */
+export const epsilonMs = 0.0005;
+
 /** The time of an event, or 0 for an actor that isn't `clocked`. */
 export function nowOf(event: object): number {
   return (event as { nowMs?: number }).nowMs ?? 0;
@@ -24,6 +27,17 @@ export function nowOf(event: object): number {
 
 /** The answer to the effect `draw`: uniform in [0, 1). */
 export type DrawResult = { type: 'drawn'; draw: number };
+
+/** The effect that sends a message over the network. */
+export type Post<Message> = { type: 'post'; to: string; message: Message };
+
+export function post<const Message>(to: string, message: Message): Post<Message> {
+  return { type: 'post', to, message };
+}
+
+/** The effect that takes time and can't be cancelled, and the event that ends it. */
+export type Work = { type: 'work'; id: string; forMs: number };
+export type Worked = { type: 'worked'; id: string };
 
 export interface Plan<Context, Effect> {
   change: Partial<Context>;
@@ -67,4 +81,9 @@ export function planAction<Context extends MachineContext, Event extends EventOb
 /** @returns the guard that checks a request's outcome: `when('done', 'claim')`. */
 export function when<const Guard extends string, const Of extends string>(guard: Guard, of: Of) {
   return { type: guard, params: { of } };
+}
+
+/** Looks up a key that comes from outside, and so may be `constructor`. */
+export function ownEntry<Value>(record: Readonly<Record<string, Value>>, key: string): Value | undefined {
+  return Object.hasOwn(record, key) ? record[key] : undefined;
 }

@@ -20,7 +20,7 @@
 
 import { setup } from 'xstate';
 import { clockOf, type LeaseAnswer, type LeaseRequest } from './lease-table.ts';
-import { planAction, emits, types, type Clocked, type Plan } from '../plan.ts';
+import { planAction, emits, types, post, type Clocked, type Plan, type Post, type Work, type Worked } from '../plan.ts';
 
 export interface LeaseAsWrittenInput {
   name: string;
@@ -46,11 +46,11 @@ type LeaseAsWrittenEvent =
   | Clocked<{ type: 'acquire'; call: string; holder: string }>
   | Clocked<LeaseAnswer & { from: string }>
   | Clocked<{ type: 'failed'; id: string; error: string; from: string }>
-  | Clocked<{ type: 'worked'; id: string }>;
+  | Clocked<Worked>;
 
 type LeaseAsWrittenEffect =
-  | { type: 'post'; to: string; message: LeaseRequest }
-  | { type: 'work'; id: string; forMs: number }
+  | Post<LeaseRequest>
+  | Work
   /** All that a caller is told: there is no token and no term. */
   | { type: 'acquired'; call: string; granted: boolean }
   | { type: 'threw'; call: string; error: string }
@@ -132,7 +132,7 @@ function propose(lock: Lock, { call, holder }: EventOf<'acquire'>): Step {
   const id = `${lock.name}-${lock.asked + 1}`;
   return {
     change: { asked: lock.asked + 1, acquiring: [...lock.acquiring, { id, holder, call }] },
-    effects: [{ type: 'post', to: lock.grantor, message: { type: 'acquire', id, holder } }],
+    effects: [post(lock.grantor, { type: 'acquire', id, holder })],
   };
 }
 
@@ -156,7 +156,7 @@ function renew(lock: Lock, { id: renewer }: EventOf<'worked'>): Step {
   const { holder } = lock.renewers.find((candidate) => candidate.renewer === renewer)!;
   return {
     change: { asked: lock.asked + 1, renewing: [...lock.renewing, { id, renewer }] },
-    effects: [{ type: 'post', to: lock.grantor, message: { type: 'renew', id, holder } }],
+    effects: [post(lock.grantor, { type: 'renew', id, holder })],
   };
 }
 

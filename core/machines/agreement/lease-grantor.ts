@@ -21,7 +21,7 @@
 
 import { setup } from 'xstate';
 import { clockOf, decideLease, noLease, type LeaseAnswer, type LeaseRequest, type LeaseTable } from './lease-table.ts';
-import { planAction, updates, emits, types, type Plan } from '../plan.ts';
+import { planAction, updates, emits, types, post, type Plan, type Post } from '../plan.ts';
 
 export interface LeaseGrantorInput {
   /** By the server's clock. */
@@ -55,7 +55,7 @@ type LeaseGrantorEvent =
 type Message = LeaseAnswer | { type: 'failed'; id: string; error: string } | { type: 'revoked'; token: number };
 
 type LeaseGrantorEffect =
-  | { type: 'post'; to: string; message: Message }
+  | Post<Message>
   /** The ground truth, whatever the clients believe. */
   | { type: 'leased'; holder: string; token: number }
   | { type: 'ended'; holder: string; token: number };
@@ -77,7 +77,7 @@ export const leaseGrantorMachine = setup({
     decide: act(decide),
     failOne: act(({ toFail }, { from, id }: Received<LeaseRequest>) => ({
       change: { toFail: toFail - 1 },
-      effects: [{ type: 'post', to: from, message: { type: 'failed', id, error: 'unavailable' } }],
+      effects: [post(from, { type: 'failed', id, error: 'unavailable' })],
     })),
     failNext: act((_, { next }: Extract<LeaseGrantorEvent, { type: 'fail' }>) => updates({ toFail: next })),
     end: act(end),
@@ -145,7 +145,7 @@ const answerTo = (context: Grantor, event: LeaseGrantorEvent) =>
 
 function decide(context: Grantor, event: Received<LeaseRequest>): Step {
   const { table, answer } = decided(context, event);
-  const posted: LeaseGrantorEffect = { type: 'post', to: event.from, message: answer };
+  const posted: LeaseGrantorEffect = post(event.from, answer);
   if (answer.type !== 'granted') return { change: { table }, effects: [posted] };
   if (answer.token === context.table.token) return { change: { table, heldFrom: event.from }, effects: [posted] };
   const leased: LeaseGrantorEffect = { type: 'leased', holder: event.holder, token: answer.token };
@@ -162,5 +162,5 @@ function end({ table }: Grantor): Step {
 }
 
 function revoke({ table, heldFrom }: Grantor): Step {
-  return emits({ type: 'post', to: heldFrom!, message: { type: 'revoked', token: table.token } });
+  return emits(post(heldFrom!, { type: 'revoked', token: table.token }));
 }

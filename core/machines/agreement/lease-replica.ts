@@ -14,7 +14,7 @@
 
 import { setup } from 'xstate';
 import { decideLease, noLease, type LeaseAnswer, type LeaseRequest, type LeaseTable } from './lease-table.ts';
-import { planAction, updates, emits, types, type Plan } from '../plan.ts';
+import { planAction, updates, emits, types, post, type Plan, type Post } from '../plan.ts';
 import type { Command } from './replicated-log.ts';
 
 interface LeaseReplicaInput {
@@ -43,8 +43,7 @@ type LeaseReplicaEvent =
 
 type Message = LeaseAnswer | { type: 'redirected'; id: string; leader: string | null };
 
-type LeaseReplicaEffect =
-  { type: 'propose'; id: string; command: Proposed } | { type: 'post'; to: string; message: Message };
+type LeaseReplicaEffect = { type: 'propose'; id: string; command: Proposed } | Post<Message>;
 
 type Step = Plan<LeaseReplicaContext, LeaseReplicaEffect>;
 
@@ -91,12 +90,12 @@ function apply(context: LeaseReplicaContext, event: { command: Proposed }): Step
   const { table, answer } = decideLease(context.table, request, clockMs, context.termMs);
   return {
     change: { table, clockMs },
-    effects: via === context.name ? [{ type: 'post', to: from, message: answer }] : [],
+    effects: via === context.name ? [post(from, answer)] : [],
   };
 }
 
 function redirect(_: LeaseReplicaContext, { id: proposal, leader }: { id: string; leader: string | null }): Step {
   const [to, id] = proposal.split(' ') as [string, string];
   const table = leader === null ? null : `${leader.slice(0, leader.lastIndexOf('/'))}/table`;
-  return emits({ type: 'post', to, message: { type: 'redirected', id, leader: table } });
+  return emits(post(to, { type: 'redirected', id, leader: table }));
 }

@@ -17,8 +17,8 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import type { Write } from '../lock/resource.ts';
-import { types } from '../plan.ts';
+import { postWrite, type Write } from '../lock/resource.ts';
+import { types, type Post, type Work, type Worked } from '../plan.ts';
 
 interface LeaseWriterInput {
   name: string;
@@ -35,11 +35,11 @@ type LeaseWriterEvent =
   | { type: 'held'; token: number }
   | { type: 'acquired'; granted: boolean }
   | { type: 'lost' }
-  | { type: 'worked'; id: string }
+  | Worked
   | { type: 'written'; write: string }
   | { type: 'refused'; write: string; latest: number };
 
-type LeaseWriterEffect = { type: 'work'; id: string; forMs: number } | { type: 'post'; to: string; message: Write };
+type LeaseWriterEffect = Work | Post<Write>;
 
 export const leaseWriterMachine = setup({
   types: types<LeaseWriterInput, LeaseWriterContext, LeaseWriterEvent, LeaseWriterEffect>(),
@@ -47,11 +47,7 @@ export const leaseWriterMachine = setup({
   actions: {
     noteToken: assign(({ event }) => ({ token: event.type === 'held' ? event.token : null })),
     prepare: emit(({ context }) => ({ type: 'work', id: context.name, forMs: context.prepareMs })),
-    write: emit(({ context: { name, resource, token } }) => ({
-      type: 'post',
-      to: resource,
-      message: { type: 'write', write: name, value: name, ...(token !== null && { token }) },
-    })),
+    write: emit(({ context: { name, resource, token } }) => postWrite(resource, name, token ?? undefined)),
   },
 }).createMachine({
   id: 'leaseWriter',

@@ -45,8 +45,7 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import type { Request } from '../../zk/messages.ts';
-import { submit, type Replied, type WatchNotice } from '../session/events.ts';
+import { submit, type Replied, type WatchNotice, type Submit } from '../session/events.ts';
 import { requesting, replyGuards, outcomeOf, isNotified, statIn } from '../session/replies.ts';
 import { types, when } from '../plan.ts';
 
@@ -67,10 +66,7 @@ type LeaseZnodeEvent =
   | WatchNotice
   | Replied;
 
-type LeaseZnodeEffect =
-  | { type: 'submit'; id: Purpose; request: Request }
-  | { type: 'held' | 'doubted' | 'lost'; token: number }
-  | { type: 'released' };
+type LeaseZnodeEffect = Submit<Purpose> | { type: 'held' | 'doubted' | 'lost'; token: number } | { type: 'released' };
 
 type Purpose = 'make' | 'look' | 'verify' | 'leave';
 

@@ -42,7 +42,8 @@
  */
 
 import { setup } from 'xstate';
-import { planAction, updates, emits, types, type Clocked, type Plan } from '../plan.ts';
+import { planAction, updates, emits, types, post } from '../plan.ts';
+import type { Clocked, Plan, Post, DrawResult } from '../plan.ts';
 import { clientTermMs, clockOf, type LeaseAnswer, type LeaseRequest } from './lease-table.ts';
 
 export interface LeaseInput {
@@ -95,7 +96,7 @@ type LeaseEvent =
   | Clocked<{ type: 'acquire' | 'release' }>
   /** Asks whether it holds the lease. Answered at once, from local state. */
   | Clocked<{ type: 'look'; id: string }>
-  | Clocked<{ type: 'drawn'; draw: number }>
+  | Clocked<DrawResult>
   | Clocked<LeaseAnswer & { from: string }>
   | Clocked<{ type: 'failed'; id: string; error: string; from: string }>
   /** `leader` is null if the server doesn't know who leads. */
@@ -103,7 +104,7 @@ type LeaseEvent =
   | Clocked<{ type: 'revoked'; token: number; from: string }>;
 
 type LeaseEffect =
-  | { type: 'post'; to: string; message: LeaseRequest }
+  | Post<LeaseRequest>
   | { type: 'draw' }
   /** The token must accompany everything that is done under the lease. */
   | { type: 'held'; token: number }
@@ -143,7 +144,8 @@ export const leaseMachine = setup({
     },
     waits: ({ context, event }) => context.waits && requestOf(context, event) !== undefined,
     isNamed: ({ context, event }) =>
-      requestOf(context, event) !== undefined && isNamed(context, event as EventOf<'redirected'>),
+      requestOf(context, event) !== undefined &&
+      context.grantors.includes((event as EventOf<'redirected'>).leader ?? ''),
     isOver: ({ context, event }) => clockOf(context, event) >= context.untilMs,
     isOurToken: ({ context, event }) => (event as EventOf<'revoked'>).token === context.token,
   },
@@ -299,8 +301,7 @@ function requestOf({ inFlight }: LeaseContext, event: object) {
 function sendUntracked(context: LeaseContext, what: RequestDraft) {
   const id = `${context.name}-${context.asked + 1}`;
   const message = { ...what, id, holder: context.name } as LeaseRequest;
-  const post: LeaseEffect = { type: 'post', to: context.grantors[context.grantor]!, message };
-  return { id, change: { asked: context.asked + 1 }, effects: [post] };
+  return { id, change: { asked: context.asked + 1 }, effects: [post(context.grantors[context.grantor]!, message)] };
 }
 
 function request(context: LeaseContext, what: RequestDraft, event: LeaseEvent): Step {
@@ -339,15 +340,10 @@ function noteRenewal(context: LeaseContext, event: EventOf<'renewed'>): Step {
   return updates({ untilMs, inFlight: context.inFlight.filter(({ id }) => id !== event.id) });
 }
 
-function isNamed({ grantors }: LeaseContext, { leader }: EventOf<'redirected'>): boolean {
-  return leader !== null && grantors.includes(leader);
-}
-
 /** Moves on to the leader named in the redirect, or else to the next grantor. */
 function turn(context: LeaseContext, { leader }: EventOf<'redirected'>): Step {
-  const named = leader === null ? -1 : context.grantors.indexOf(leader);
-  const grantor = named === -1 ? nextGrantor(context) : named;
-  return updates({ grantor });
+  const named = context.grantors.indexOf(leader ?? '');
+  return updates({ grantor: named === -1 ? nextGrantor(context) : named });
 }
 
 /** Releases only what this request may have been granted, since a later request of ours may arrive first. */

@@ -25,7 +25,7 @@
 
 import { setup } from 'xstate';
 import type { LeaseRequest } from './lease-table.ts';
-import { planAction, updates, emits, types, type Plan } from '../plan.ts';
+import { planAction, updates, emits, types, post, type Plan, type Post } from '../plan.ts';
 
 interface NaiveConsensusInput {
   name: string;
@@ -49,8 +49,7 @@ type NaiveConsensusEvent =
   | { type: 'refused' | 'released'; id: string }
   | { type: 'redirected'; id: string; leader: string | null };
 
-type NaiveConsensusEffect =
-  { type: 'post'; to: string; message: LeaseRequest } | { type: 'acquired'; granted: boolean } | { type: 'released' };
+type NaiveConsensusEffect = Post<LeaseRequest> | { type: 'acquired'; granted: boolean } | { type: 'released' };
 
 type Step = Plan<Naive, NaiveConsensusEffect>;
 type Granted = Extract<NaiveConsensusEvent, { type: 'granted' }>;
@@ -58,6 +57,23 @@ type Redirected = Extract<NaiveConsensusEvent, { type: 'redirected' }>;
 
 const act = planAction<Naive, NaiveConsensusEvent, NaiveConsensusEffect>;
 const idOf = ({ name, asked }: Naive) => `${name}-${asked}`;
+
+/** Repeats a request until the leader answers it: it follows redirects, and moves on from a node that is silent. */
+const askingLeader = <const Entry, const Answers>(entry: Entry, answers: Answers) =>
+  ({
+    asking: {
+      entry,
+      on: {
+        ...answers,
+        redirected: [
+          { guard: 'isNamed', target: 'asking', reenter: true, actions: 'turn' },
+          { guard: 'isOurs', target: 'pausing', actions: 'turn' },
+        ],
+      },
+      after: { answerTimeout: { target: 'asking', reenter: true, actions: 'askNext' } },
+    },
+    pausing: { after: { pause: 'asking' } },
+  }) as const;
 
 export const naiveConsensusMachine = setup({
   types: types<NaiveConsensusInput, Naive, NaiveConsensusEvent, NaiveConsensusEffect>(),
@@ -101,20 +117,9 @@ export const naiveConsensusMachine = setup({
       description: 'proposes itself',
       initial: 'asking',
       on: { granted: { guard: 'isOurs', target: 'held', actions: 'sayTrue' } },
-      states: {
-        asking: {
-          entry: 'proposeAcquire',
-          on: {
-            refused: { guard: 'isOurs', target: '#naiveConsensus.idle', actions: 'sayFalse' },
-            redirected: [
-              { guard: 'isNamed', target: 'asking', reenter: true, actions: 'turn' },
-              { guard: 'isOurs', target: 'pausing', actions: 'turn' },
-            ],
-          },
-          after: { answerTimeout: { target: 'asking', reenter: true, actions: 'askNext' } },
-        },
-        pausing: { after: { pause: 'asking' } },
-      },
+      states: askingLeader('proposeAcquire', {
+        refused: { guard: 'isOurs', target: '#naiveConsensus.idle', actions: 'sayFalse' },
+      }),
     },
     held: {
       tags: 'holds',
@@ -129,19 +134,7 @@ export const naiveConsensusMachine = setup({
         released: { guard: 'isOurs', target: 'idle', actions: 'announceRelease' },
         granted: { guard: 'isLater', target: 'releasing', reenter: true, actions: 'noteToken' },
       },
-      states: {
-        asking: {
-          entry: 'proposeRelease',
-          on: {
-            redirected: [
-              { guard: 'isNamed', target: 'asking', reenter: true, actions: 'turn' },
-              { guard: 'isOurs', target: 'pausing', actions: 'turn' },
-            ],
-          },
-          after: { answerTimeout: { target: 'asking', reenter: true, actions: 'askNext' } },
-        },
-        pausing: { after: { pause: 'asking' } },
-      },
+      states: askingLeader('proposeRelease', {}),
     },
   },
 });
@@ -151,7 +144,7 @@ function ask(context: Naive, type: 'acquire' | 'release'): Step {
   // A delayed release must not undo a later acquire.
   const which = type === 'release' ? { token: context.token } : {};
   const message: LeaseRequest = { type, id: idOf({ ...context, asked }), holder: context.name, ...which };
-  return { change: { asked }, effects: [{ type: 'post', to: context.nodes[context.node]!, message }] };
+  return { change: { asked }, effects: [post(context.nodes[context.node]!, message)] };
 }
 
 /** Moves on to the leader named in the redirect, or else to the next node. */

@@ -30,7 +30,7 @@
  */
 
 import { setup } from 'xstate';
-import { planAction, updates, noChange, emits, types, type Plan } from '../plan.ts';
+import { planAction, updates, noChange, emits, types, post, type Plan, type Post, type DrawResult } from '../plan.ts';
 
 export interface Command {
   type: string;
@@ -94,19 +94,16 @@ type LogMessage =
 type MessageOf<T extends LogMessage['type']> = Extract<LogMessage, { type: T }> & { from: string };
 
 type LogEvent =
-  | MessageOf<'standing'>
-  | MessageOf<'voted'>
-  | MessageOf<'append'>
-  | MessageOf<'acked'>
+  | MessageOf<LogMessage['type']>
   | { type: 'propose'; id: string; command: Command }
-  | { type: 'drawn'; draw: number }
+  | DrawResult
   | { type: 'crashed' }
   /** Memory is lost. With `disk: 'lost'`, so is the disk, which breaks the algorithm's assumptions. */
   | { type: 'restarted'; disk?: 'lost' };
 
 type LogEffect =
   | { type: 'draw' }
-  | { type: 'post'; to: string; message: LogMessage }
+  | Post<LogMessage>
   /** This node leads from now on; its log goes to `lastIndex`. */
   | { type: 'elected'; epoch: number; lastIndex: number }
   /** This entry and all before it are committed. */
@@ -265,10 +262,6 @@ export const replicatedLogMachine = setup({
   },
 });
 
-function lastIndex({ log }: LogContext): number {
-  return log.length;
-}
-
 /** @returns 0 if there is no entry at the index. */
 function epochAt({ log }: LogContext, index: number): number {
   return log[index - 1]?.epoch ?? 0;
@@ -282,12 +275,10 @@ function majority({ nodes }: LogInput): number {
   return Math.floor(nodes.length / 2) + 1;
 }
 
-const post = (to: string, message: LogMessage): LogEffect => ({ type: 'post', to, message });
-
 /** Stands for election in the next epoch, and votes for itself. */
 function stand(context: LogContext): Step {
   const epoch = context.epoch + 1;
-  const last = { lastIndex: lastIndex(context), lastEpoch: epochAt(context, lastIndex(context)) };
+  const last = { lastIndex: context.log.length, lastEpoch: epochAt(context, context.log.length) };
   const standing = peers(context).map((peer) => post(peer, { type: 'standing', epoch, ...last }));
   const change = { epoch, votedFor: context.name, votes: [context.name], leader: null };
   return { change, effects: [{ type: 'draw' }, ...standing] };
@@ -302,8 +293,8 @@ function inEpoch(context: LogContext, epoch: number): Partial<LogContext> {
 function grants(context: LogContext, { epoch, from, ...last }: MessageOf<'standing'>): boolean {
   if (epoch < context.epoch) return false;
   const votedFor = epoch > context.epoch ? null : context.votedFor;
-  const ownEpoch = epochAt(context, lastIndex(context));
-  const isComplete = last.lastEpoch > ownEpoch || (last.lastEpoch === ownEpoch && last.lastIndex >= lastIndex(context));
+  const ownEpoch = epochAt(context, context.log.length);
+  const isComplete = last.lastEpoch > ownEpoch || (last.lastEpoch === ownEpoch && last.lastIndex >= context.log.length);
   return isComplete && (votedFor === null || votedFor === from);
 }
 
@@ -329,7 +320,7 @@ const appendToAll = (context: LogContext) => peers(context).map((peer) => append
 
 /** Opens the epoch with an entry of its own. */
 function lead(context: LogContext): Step {
-  const last = lastIndex(context);
+  const last = context.log.length;
   const next = Object.fromEntries(peers(context).map((peer) => [peer, last + 1]));
   const match = Object.fromEntries(peers(context).map((peer) => [peer, 0]));
   const led = { ...context, leader: context.name, next, match };
@@ -350,7 +341,7 @@ function appended(context: LogContext, entry: Entry): Step {
  * majority and still be overwritten (figure 8 of the paper).
  */
 function decide(context: LogContext): Step {
-  const held = [lastIndex(context), ...peers(context).map((peer) => context.match[peer]!)].sort((a, b) => b - a);
+  const held = [context.log.length, ...peers(context).map((peer) => context.match[peer]!)].sort((a, b) => b - a);
   const index = held[majority(context) - 1]!;
   return epochAt(context, index) === context.epoch ? commitUpTo(context, index) : noChange;
 }
@@ -358,12 +349,12 @@ function decide(context: LogContext): Step {
 function commitUpTo(context: LogContext, index: number): Step {
   if (index <= context.committed) return noChange;
   const news = context.log.slice(context.committed, index);
-  const effects = news.map((entry, at): LogEffect => ({
+  const effects = news.map(({ epoch, command, id }, at): LogEffect => ({
     type: 'committed',
     index: context.committed + 1 + at,
-    epoch: entry.epoch,
-    command: entry.command,
-    id: entry.id,
+    epoch,
+    command,
+    id,
   }));
   return { change: { committed: index }, effects };
 }
@@ -373,8 +364,8 @@ function take(context: LogContext, message: MessageOf<'append'>): Step {
   const { epoch, from, prevIndex, entries } = message;
   const followed = { ...inEpoch(context, epoch), leader: from };
   const answer = (accepted: boolean, upTo: number) => post(from, { type: 'acked', epoch, accepted, upTo });
-  if (prevIndex > lastIndex(context) || epochAt(context, prevIndex) !== message.prevEpoch) {
-    return { change: followed, effects: [answer(false, Math.min(lastIndex(context), prevIndex - 1))] };
+  if (prevIndex > context.log.length || epochAt(context, prevIndex) !== message.prevEpoch) {
+    return { change: followed, effects: [answer(false, Math.min(context.log.length, prevIndex - 1))] };
   }
   const upTo = prevIndex + entries.length;
   const log = merged(context.log, prevIndex, entries);
@@ -396,10 +387,8 @@ function refuseAppend(context: LogContext, { from }: MessageOf<'append'>): Step 
 
 function noteAck(context: LogContext, { from, accepted, upTo }: MessageOf<'acked'>): Step {
   if (!accepted) {
-    const next = {
-      ...context.next,
-      [from]: Math.max(context.match[from]! + 1, Math.min(context.next[from]! - 1, upTo + 1)),
-    };
+    const index = Math.max(context.match[from]! + 1, Math.min(context.next[from]! - 1, upTo + 1));
+    const next = { ...context.next, [from]: index };
     return { change: { next }, effects: [appendTo({ ...context, next }, from)] };
   }
   const match = { ...context.match, [from]: Math.max(context.match[from]!, upTo) };

@@ -22,8 +22,8 @@
 
 import { assign, emit, setup } from 'xstate';
 import { types, type Clocked } from '../plan.ts';
-import { isMadeFor, forwardedCall, settled, turnedAway } from './layer.ts';
-import type { Call, Cancel, Connected, Outcome, Reconfigured, Settled, Addressed } from './layer.ts';
+import { isMadeFor, forwardedCall, settled, turnedAway, failure } from './layer.ts';
+import type { Call, Cancel, Connected, Reconfigured, Settled, Addressed, LayerMessage } from './layer.ts';
 
 export interface CallTimeoutInput extends Addressed {
   /** The time until the bottom layer reports `connected`, if it does so. Includes waits on the way down. */
@@ -52,7 +52,6 @@ type CallTimeoutEvent = Clocked<
   | { type: 'progressed'; call: string }
   | Reconfigured<Pick<CallTimeoutInput, 'totalMs'>>
 >;
-type CallTimeoutEffect = Call | Cancel | Settled;
 
 /** The source's settings for requests: 3.05 s to connect and 27 s between bytes, with no limit on the whole call. */
 export const timeoutsAsWritten: Omit<CallTimeoutInput, 'name'> = {
@@ -79,7 +78,7 @@ export const timeoutsCorrected: Omit<CallTimeoutInput, 'name'> = {
 
 /** Run it `clocked`. Wires: call and cancel to the layer below, settled to those above. */
 export const callTimeoutMachine = setup({
-  types: types<CallTimeoutInput, CallTimeoutContext, CallTimeoutEvent, CallTimeoutEffect>(),
+  types: types<CallTimeoutInput, CallTimeoutContext, CallTimeoutEvent, LayerMessage>(),
   delays: {
     connectTimeout: ({ context, event }) => Math.min(context.connectTimeoutMs!, leftMs(context, event)),
     readTimeout: ({ context, event }) => Math.min(context.readTimeoutMs ?? Infinity, leftMs(context, event)),
@@ -106,9 +105,9 @@ export const callTimeoutMachine = setup({
     pass: emit(({ context, event }) => passed(context, event as Clocked<Call>)),
     takeBack: emit(({ context }) => ({ type: 'cancel', call: context.call!.call })),
     answer: emit(({ context, event }) => settled(context.call!, (event as Settled).outcome)),
-    answerUnmade: emit(({ context }) => settled(context.call!, timedOut(true))),
-    answerUnsure: emit(({ context }) => settled(context.call!, timedOut(false))),
-    refuseLate: emit(({ event }) => settled(event as Call, timedOut(true))),
+    answerUnmade: emit(({ context }) => turnedAway(context.call!, 'timeout')),
+    answerUnsure: emit(({ context }) => settled(context.call!, failure('timeout', false))),
+    refuseLate: emit(({ event }) => turnedAway(event as Call, 'timeout')),
     turnAway: emit(({ event }) => turnedAway(event as Call, 'full')),
   },
 }).createMachine({
@@ -172,8 +171,4 @@ function passed(context: CallTimeoutContext, event: Clocked<Call>): Call {
   const { leftMs: _, ...made } = forwardedCall(event, context.name);
   const left = endOf(context, event) - event.nowMs;
   return left < Infinity && context.callersDeadline === 'kept' ? { ...made, leftMs: left } : made;
-}
-
-function timedOut(definite: boolean): Outcome {
-  return { type: 'failed', error: 'timeout', definite };
 }

@@ -15,7 +15,7 @@
 import { assign, emit, setup } from 'xstate';
 import { fromEndpointAnswer, forwardedCall, settled } from './layer.ts';
 import type { Call, Cancel, Connected, EndpointAnswer, Settled, Asking } from './layer.ts';
-import { planAction, types, type Clocked, type Plan } from '../plan.ts';
+import { planAction, types, post, type Clocked, type Plan, type Post } from '../plan.ts';
 
 interface ConnectingCallInput {
   name: string;
@@ -31,15 +31,11 @@ interface ConnectingCallContext extends ConnectingCallInput {
   asking: readonly Asking[];
 }
 
-type Accepted = Clocked<Connected>;
-
 type ConnectingCallEvent =
   Clocked<Call | Cancel | Connected> | EndpointAnswer | { type: 'refused'; call: string; of: 'connect' };
 
 type ConnectingCallEffect =
-  | Settled
-  | (Connected & { to: string })
-  | { type: 'post'; to: string; message: Omit<Call, 'from'> | { type: 'connect'; call: string } };
+  Settled | (Connected & { to: string }) | Post<Omit<Call, 'from'> | { type: 'connect'; call: string }>;
 
 type Step = Plan<ConnectingCallContext, ConnectingCallEffect>;
 
@@ -82,19 +78,21 @@ export const connectingCallMachine = setup({
 });
 
 function dial({ endpoint, dialling }: ConnectingCallContext, event: Clocked<Call>): Step {
-  const message = { type: 'connect', call: event.call } as const;
-  return { change: { dialling: [...dialling, event] }, effects: [{ type: 'post', to: endpoint, message }] };
+  return {
+    change: { dialling: [...dialling, event] },
+    effects: [post(endpoint, { type: 'connect', call: event.call })],
+  };
 }
 
 /** There is a connection: the caller is told, and the call goes out. */
-function send(context: ConnectingCallContext, { call, nowMs }: Accepted): Step {
+function send(context: ConnectingCallContext, { call, nowMs }: Clocked<Connected>): Step {
   const { name, endpoint, dialling, asking, tells = {} } = context;
   const dialled = dialling.find((clocked) => clocked.call === call)!;
   const { from, ...message } = forwardedCall(dialled, name, nowMs - dialled.nowMs);
-  const told = (tells[dialled.from] ?? []).map((to) => ({ type: 'connected', call, to }) as const);
+  const notices = (tells[dialled.from] ?? []).map((to) => ({ type: 'connected', call, to }) as const);
   return {
     change: { dialling: without(dialling, call), asking: [...asking, { call, from: dialled.from }] },
-    effects: [...told, { type: 'post', to: endpoint, message }],
+    effects: [...notices, post(endpoint, message)],
   };
 }
 
@@ -104,6 +102,6 @@ function awaitedOf({ dialling, asking }: ConnectingCallContext, event: Connectin
   return awaited.find(({ call }) => call === event.call);
 }
 
-function without<One extends Asking>(calls: readonly One[], call: string): readonly One[] {
+function without<T extends Asking>(calls: readonly T[], call: string): readonly T[] {
   return calls.filter((other) => other.call !== call);
 }

@@ -11,7 +11,7 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { types } from '../plan.ts';
+import { types, post, type Post } from '../plan.ts';
 import { fromEndpointAnswer, forwardedCall, settled } from './layer.ts';
 import type { Call, Cancel, EndpointAnswer, Settled, Asking } from './layer.ts';
 
@@ -27,7 +27,7 @@ interface EndpointCallContext extends EndpointCallInput {
 
 type EndpointCallEvent = Call | Cancel | EndpointAnswer;
 
-type EndpointCallEffect = Settled | { type: 'post'; to: string; message: Omit<Call, 'from'> };
+type EndpointCallEffect = Settled | Post<Omit<Call, 'from'>>;
 
 export const endpointCallMachine = setup({
   types: types<EndpointCallInput, EndpointCallContext, EndpointCallEvent, EndpointCallEffect>(),
@@ -35,7 +35,7 @@ export const endpointCallMachine = setup({
   actions: {
     ask: emit(({ context, event }) => {
       const { from: _, ...message } = forwardedCall(event as Call, context.name);
-      return { type: 'post', to: context.endpoint, message };
+      return post(context.endpoint, message);
     }),
     note: assign(({ context, event }) => {
       const { call, from } = event as Call;

@@ -13,14 +13,14 @@
 import { setup } from 'xstate';
 import { toEndpointAnswer, forwardedCall } from './layer.ts';
 import type { Call, EndpointAnswer, Settled, Addressed, Asking } from './layer.ts';
-import { planAction, noChange, types, type Plan } from '../plan.ts';
+import { planAction, noChange, types, post, type Plan, type Post } from '../plan.ts';
 
 interface EndpointContext extends Addressed {
   serving: readonly Asking[];
 }
 
 type EndpointEvent = Call | Settled;
-type EndpointEffect = Call | { type: 'post'; to: string; message: EndpointAnswer };
+type EndpointEffect = Call | Post<EndpointAnswer>;
 
 type Step = Plan<EndpointContext, EndpointEffect>;
 
@@ -34,7 +34,7 @@ function answer({ serving }: EndpointContext, { call, outcome }: Settled): Step 
   if (!served) return noChange;
   return {
     change: { serving: serving.filter((asking) => asking !== served) },
-    effects: [{ type: 'post', to: served.from, message: toEndpointAnswer(call, outcome) }],
+    effects: [post(served.from, toEndpointAnswer(call, outcome))],
   };
 }
 

@@ -12,8 +12,7 @@
 
 import { assign, emit, setup } from 'xstate';
 import { types } from '../plan.ts';
-import { forwardedCall, settled } from './layer.ts';
-import type { Addressed, Asking, Call, Settled } from './layer.ts';
+import { forwardedCall, settled, success, type Addressed, type Asking, type Call, type Settled } from './layer.ts';
 
 interface FallbackInput extends Addressed {
   value: string;
@@ -34,7 +33,7 @@ export const fallbackMachine = setup({
     passOn: emit(({ context, event }) => forwardedCall(event as Call, context.name)),
     answer: emit(({ context: { asking, value }, event }) => {
       const { outcome } = event as Settled;
-      return settled(asking!, outcome.type === 'succeeded' ? outcome : { type: 'succeeded', value });
+      return settled(asking!, outcome.type === 'succeeded' ? outcome : success(value));
     }),
   },
 }).createMachine({

@@ -20,18 +20,10 @@
 
 import { assign, emit, setup } from 'xstate';
 import { planAction, types, type Clocked, type Plan } from '../plan.ts';
-import {
-  forwardedCall,
-  turnedAway,
-  type Call,
-  type Cancel,
-  type Failure,
-  type Settled,
-  type Addressed,
-} from './layer.ts';
+import { forwardedCall, turnedAway, settled } from './layer.ts';
+import type { Call, Cancel, Failure, Settled, Addressed, LayerMessage } from './layer.ts';
 
-type HedgeEvent = Clocked<Call | Cancel | Settled>;
-type HedgeEffect = Call | Cancel | Settled;
+type HedgeEvent = Clocked<LayerMessage>;
 
 export interface HedgeInput extends Addressed {
   /** Including the first. */
@@ -55,11 +47,13 @@ interface HedgeContext extends HedgeInput {
   unsure: boolean;
 }
 
-type Step = Plan<HedgeContext, Call | Cancel | Settled>;
+type Step = Plan<HedgeContext, LayerMessage>;
+
+const act = planAction<HedgeContext, HedgeEvent, LayerMessage>;
 
 /** Run it `clocked`. Wires: call and cancel to the layer below, settled to those above. */
 export const hedgeMachine = setup({
-  types: types<HedgeInput, HedgeContext, HedgeEvent, HedgeEffect>(),
+  types: types<HedgeInput, HedgeContext, HedgeEvent, LayerMessage>(),
   delays: { hedgingDelay: ({ context }) => context.nextInMs },
   guards: {
     isCurrent: ({ context, event }) => (event as Cancel).call === context.call!.call,
@@ -70,11 +64,11 @@ export const hedgeMachine = setup({
       context.underWay.includes(event.call) && leaving(context, event as Settled).nextInMs < Infinity,
   },
   actions: {
-    begin: planAction((context: HedgeContext, event: Clocked<Call>) => sent(context, event.nowMs, event)),
-    send: planAction((context: HedgeContext, event: Clocked<Cancel>) => sent(context, event.nowMs)),
+    begin: act((context, call: Clocked<Call>) => nextCopy(beginning(context, call), call.nowMs)),
+    send: act((context, { nowMs }: HedgeEvent) => nextCopy(context, nowMs)),
     leave: assign(({ context, event }) => leaving(context, event as Settled)),
-    decide: planAction((context: HedgeContext, event: Settled) => settled(context, event)),
-    takeBack: planAction((context: HedgeContext) => cancelled(context)),
+    decide: act(decide),
+    takeBack: act(({ underWay }) => ({ change: { underWay: [] }, effects: underWay.map(cancelOf) })),
     turnAway: emit(({ event }) => turnedAway(event as Call, 'full')),
   },
 }).createMachine({
@@ -129,15 +123,13 @@ export const hedgeDefaults: Omit<HedgeInput, 'name'> = {
   hedges: 'idempotent',
 };
 
-/** Sends the next copy, or the first of a new call. */
-function sent(context: HedgeContext, nowMs: number, incoming?: Call & { nowMs: number }): Step {
-  const begun = incoming ? beginning(context, incoming) : context;
-  const copies = begun.copies + 1;
-  const call = `${begun.call!.call}.${copies}`;
-  const { leftMs: _, ...asked } = begun.call!;
+function nextCopy(context: HedgeContext, nowMs: number): Step {
+  const copies = context.copies + 1;
+  const call = `${context.call!.call}.${copies}`;
+  const { leftMs: _, ...asked } = context.call!;
   const made = { ...asked, call, from: context.name, attempt: copies };
-  const leftMs = begun.deadlineAtMs - nowMs;
-  const change = { ...begun, copies, underWay: [...begun.underWay, call], nextInMs: context.hedgingDelayMs };
+  const leftMs = context.deadlineAtMs - nowMs;
+  const change = { ...context, copies, underWay: [...context.underWay, call], nextInMs: context.hedgingDelayMs };
   return { change, effects: [leftMs < Infinity ? { ...made, leftMs } : made] };
 }
 
@@ -161,31 +153,19 @@ function leaving(
 }
 
 /** The answer goes up; the other copies are cancelled. */
-function settled(context: HedgeContext, { call, outcome }: Settled): Step {
+function decide(context: HedgeContext, { call, outcome }: Settled): Step {
   const others = context.underWay.filter((other) => other !== call);
   const isCertain = outcome.type === 'succeeded' || (outcome.definite && !context.unsure && others.length === 0);
-  const told = isCertain ? outcome : { ...outcome, definite: false };
-  const answer: Settled = { type: 'settled', call: context.call!.call, to: context.call!.from, outcome: told };
+  const answer = settled(context.call!, isCertain ? outcome : { ...outcome, definite: false });
   return { change: { underWay: [] }, effects: [...others.map(cancelOf), answer] };
 }
 
-function cancelled({ underWay }: HedgeContext): Step {
-  return { change: { underWay: [] }, effects: underWay.map(cancelOf) };
-}
-
-function beginning(context: HedgeContext, incoming: Call & { nowMs: number }): HedgeContext {
+function beginning(context: HedgeContext, incoming: Clocked<Call>): HedgeContext {
   const call = forwardedCall(incoming, incoming.from);
   const isSafe = context.hedges === 'everything' || call.idempotent === true || call.key !== undefined;
   const most = isSafe ? context.totalCalls : 1;
-  return {
-    ...context,
-    call,
-    deadlineAtMs: incoming.nowMs + (incoming.leftMs ?? Infinity),
-    copies: 0,
-    most,
-    underWay: [],
-    unsure: false,
-  };
+  const deadlineAtMs = incoming.nowMs + (incoming.leftMs ?? Infinity);
+  return { ...context, call, deadlineAtMs, copies: 0, most, underWay: [], unsure: false };
 }
 
 function isNonFatal({ nonFatal }: HedgeInput, failure: Failure): boolean {

@@ -9,7 +9,7 @@
 
 import { assign, setup } from 'xstate';
 import { planAction, types } from '../plan.ts';
-import { settled, type Call, type Cancel, type Settled } from './layer.ts';
+import { settled, type Call, type Cancel, type Settled, type LayerMessage, type Asking } from './layer.ts';
 
 interface LanesInput {
   name: string;
@@ -18,17 +18,16 @@ interface LanesInput {
 
 interface LanesContext extends LanesInput {
   /** The call that each lane is handling, or null while it is free. */
-  taken: readonly ({ call: string; from: string } | null)[];
+  taken: readonly (Asking | null)[];
   waiting: readonly Call[];
 }
 
-type LanesEvent = Call | Cancel | Settled;
 type LanesEffect = (Call & { to: string }) | (Cancel & { to: string }) | Settled;
 
-const act = planAction<LanesContext, LanesEvent, LanesEffect>;
+const act = planAction<LanesContext, LayerMessage, LanesEffect>;
 
 export const lanesMachine = setup({
-  types: types<LanesInput, LanesContext, LanesEvent, LanesEffect>(),
+  types: types<LanesInput, LanesContext, LayerMessage, LanesEffect>(),
   guards: {
     isFree: ({ context }) => context.taken.includes(null),
     isTaken: ({ context, event }) => laneOf(context, event.call) !== -1,
@@ -45,12 +44,11 @@ export const lanesMachine = setup({
     /** The call has ended or was cancelled; its lane goes to the longest waiter. */
     passOn: act((context, event: Settled | Cancel) => {
       const lane = laneOf(context, event.call);
-      const { call, from } = context.taken[lane]!;
       const [next, ...waiting] = context.waiting;
       const over: LanesEffect =
         event.type === 'settled'
-          ? settled({ call, from }, event.outcome)
-          : { type: 'cancel', call, to: context.lanes[lane]! };
+          ? settled(context.taken[lane]!, event.outcome)
+          : { type: 'cancel', call: event.call, to: context.lanes[lane]! };
       return {
         change: { taken: put(context, lane, next ?? null), waiting },
         effects: next ? [over, sent(context, lane, next)] : [over],

@@ -7,6 +7,8 @@
  * Retry, breaker, bulkhead, timeout, hedge and cache all use only this protocol, so they stack in any order.
  */
 
+import type { Post } from '../plan.ts';
+
 /** A layer that makes calls needs its own address, where it receives their outcomes. */
 export interface Addressed {
   name: string;
@@ -62,6 +64,8 @@ export interface Settled {
   outcome: Outcome;
 }
 
+export type LayerMessage = Call | Cancel | Settled;
+
 export type Asking = Pick<Call, 'call' | 'from'>;
 
 /** @returns the event that reports a call's outcome to its caller. */
@@ -71,7 +75,7 @@ export function settled({ call, from }: Asking, outcome: Outcome): Settled {
 
 /** Rejects a call, which definitely didn't happen. */
 export function turnedAway(asked: Asking, error: string): Settled {
-  return settled(asked, { type: 'failed', error, definite: true });
+  return settled(asked, failure(error, true));
 }
 
 export type Outcome = Success | Failure;
@@ -89,6 +93,14 @@ export interface Failure {
   definite: boolean;
   /** The server's request not to retry sooner than this. */
   retryAfterMs?: number;
+}
+
+export function success(value?: string): Success {
+  return value === undefined ? { type: 'succeeded' } : { type: 'succeeded', value };
+}
+
+export function failure(error: string, definite: boolean): Failure {
+  return { type: 'failed', error, definite };
 }
 
 /** A call as a policy passes it down: with `waitedMs` taken off its deadline, and without `nowMs` and `to`. */
@@ -113,7 +125,7 @@ export function fromEndpointAnswer(answer: EndpointAnswer): Outcome {
       return { type: 'failed', error, definite, ...(retryAfterMs !== undefined && { retryAfterMs }) };
     }
     case 'answered':
-      return { type: 'succeeded', ...(answer.value !== undefined && { value: answer.value }) };
+      return success(answer.value);
   }
 }
 
@@ -129,13 +141,7 @@ export interface ConnectAsked {
   from: string;
 }
 
-export interface Accepted {
-  type: 'post';
-  to: string;
-  message: { type: 'connected'; call: string };
-}
-
 /** A listening endpoint accepts at once, because its kernel does so however busy the application is. */
-export function accepted({ call, from }: ConnectAsked): Accepted {
+export function accepted({ call, from }: ConnectAsked): Post<Connected> {
   return { type: 'post', to: from, message: { type: 'connected', call } };
 }

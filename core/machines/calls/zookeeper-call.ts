@@ -13,7 +13,7 @@
 import { assign, emit, setup } from 'xstate';
 import { errors } from '../../zk/errors.ts';
 import type { Request } from '../../zk/messages.ts';
-import { submit, type Replied } from '../session/events.ts';
+import { submit, type Replied, type Submit } from '../session/events.ts';
 import { types } from '../plan.ts';
 import { settled, type Call, type Cancel, type Outcome, type Settled } from './layer.ts';
 
@@ -27,7 +27,7 @@ interface ZooKeeperCallContext extends ZooKeeperCallInput {
 }
 
 type ZooKeeperCallEvent = Call | Cancel | Replied;
-type ZooKeeperCallEffect = { type: 'submit'; id: string; request: Request } | Settled;
+type ZooKeeperCallEffect = Submit | Settled;
 
 /** Wires: submit to a session, settled to those above. */
 export const zooKeeperCallMachine = setup({

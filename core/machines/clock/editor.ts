@@ -13,7 +13,7 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { types } from '../plan.ts';
+import { types, post, type Post } from '../plan.ts';
 import type { Versioned } from './versioned-store.ts';
 
 interface EditorInput {
@@ -30,7 +30,7 @@ interface Editor extends EditorInput {
 
 type Say = { type: 'say'; id: string; to: string };
 type EditorEvent = Say | (Versioned & { type: 'heard' | 'conflict' });
-type EditorEffect = { type: 'post'; to: string; message: { type: 'save'; id: string; replaces: number } };
+type EditorEffect = Post<{ type: 'save'; id: string; replaces: number }>;
 
 export const editorMachine = setup({
   types: types<EditorInput, Editor, EditorEvent, EditorEffect>(),
@@ -39,9 +39,7 @@ export const editorMachine = setup({
   actions: {
     see: assign(({ event }) => ({ version: (event as Versioned).version })),
     write: assign(({ event }) => ({ write: { id: (event as Say).id, to: (event as Say).to } })),
-    save: emit(({ context: { write, version } }) => {
-      return { type: 'post', to: write.to, message: { type: 'save', id: write.id, replaces: version } };
-    }),
+    save: emit(({ context: { write, version } }) => post(write.to, { type: 'save', id: write.id, replaces: version })),
   },
 }).createMachine({
   id: 'editor',

@@ -15,7 +15,7 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { types } from '../plan.ts';
+import { types, post, type Post } from '../plan.ts';
 import { hybridBound, hybridReceive, hybridRestart, hybridStart, hybridTick } from './hybrid-clock.ts';
 import type { HybridRules, HybridTime } from './hybrid-clock.ts';
 import {
@@ -62,7 +62,7 @@ type ClockNodeEvent = { nowMs: number } & (
 type ClockNodeEffect =
   | { type: 'stamped'; id: string; stamp: Stamp }
   | { type: 'refused'; id: string; aheadMs: number }
-  | { type: 'post'; to: string; message: { type: 'heard'; id: string; stamp: Stamp } };
+  | Post<{ type: 'heard'; id: string; stamp: Stamp }>;
 
 type EventOf<T extends ClockNodeEvent['type']> = Extract<ClockNodeEvent, { type: T }>;
 
@@ -75,7 +75,7 @@ export const clockNodeMachine = setup({
     tell: emit(({ context, event }) => ({ type: 'stamped', id: (event as { id: string }).id, stamp: context.stamp })),
     say: emit(({ context, event }) => {
       const { id, to } = event as EventOf<'say'>;
-      return { type: 'post', to, message: { type: 'heard', id, stamp: context.stamp } };
+      return post(to, { type: 'heard', id, stamp: context.stamp });
     }),
     refuse: emit(({ context, event }) => {
       const { id, stamp, nowMs } = event as EventOf<'heard'>;

@@ -12,7 +12,7 @@
  */
 
 import { emit, setup } from 'xstate';
-import { planAction, types, type Plan } from '../plan.ts';
+import { planAction, types, post, type Plan, type Post } from '../plan.ts';
 import { hybridCompare } from './hybrid-clock.ts';
 import type { Stamp } from './node.ts';
 import { vectorOrder, type CausalOrder } from './clocks.ts';
@@ -40,7 +40,7 @@ type StampedStoreEvent =
 type StampedStoreEffect =
   /** A write's outcome: the clock that decided, what it said, and all that is stored now. */
   | { type: 'kept' | 'dropped'; id: string; clock: DecidingClock; time: number | null; stored: readonly string[] }
-  | { type: 'post'; to: string; message: Write & { type: 'heard'; siblings?: readonly string[] } };
+  | Post<Write & { type: 'heard'; siblings?: readonly string[] }>;
 
 export const stampedStoreMachine = setup({
   types: types<StampedStoreInput, StampedStoreContext, StampedStoreEvent, StampedStoreEffect>(),
@@ -51,7 +51,7 @@ export const stampedStoreMachine = setup({
       const { id, stamp } = context.stored.at(-1)!;
       const siblings = context.stored.slice(0, -1).map((write) => write.id);
       const message = { type: 'heard', id, stamp, ...(siblings.length > 0 && { siblings }) } as const;
-      return { type: 'post', to: (event as { by: string }).by, message };
+      return post((event as { by: string }).by, message);
     }),
   },
 }).createMachine({
@@ -75,18 +75,9 @@ function decided(
   const isKept = stored.every((other) => ['after', 'concurrent'].includes(orderTo(other)));
   const left = stored.filter((other) => !isKept || orderTo(other) !== 'after');
   const now = isKept ? [...left, { id, stamp }] : left;
-  return {
-    change: { stored: now },
-    effects: [
-      {
-        type: isKept ? 'kept' : 'dropped',
-        id,
-        clock,
-        time: timeOf(clock, stamp),
-        stored: now.map((write) => write.id),
-      },
-    ],
-  };
+  const type = isKept ? 'kept' : 'dropped';
+  const ids = now.map((write) => write.id);
+  return { change: { stored: now }, effects: [{ type, id, clock, time: timeOf(clock, stamp), stored: ids }] };
 }
 
 const orders: Record<DecidingClock, (a: Stamp, b: Stamp) => CausalOrder> = {

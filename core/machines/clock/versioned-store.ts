@@ -10,7 +10,7 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { types } from '../plan.ts';
+import { types, post, type Post } from '../plan.ts';
 
 export interface Versioned {
   /** What was written; null in an empty store. */
@@ -23,7 +23,7 @@ type VersionedStoreEvent = Save | { type: 'read'; by: string };
 
 type VersionedStoreEffect =
   | { type: 'kept' | 'refused'; id: string; replaces: number; stored: readonly string[] }
-  | { type: 'post'; to: string; message: Versioned & { type: 'heard' | 'conflict' } };
+  | Post<Versioned & { type: 'heard' | 'conflict' }>;
 
 export const versionedStoreMachine = setup({
   types: types<Partial<Versioned>, Versioned, VersionedStoreEvent, VersionedStoreEffect>(),
@@ -37,8 +37,8 @@ export const versionedStoreMachine = setup({
     refuse: emit(({ context, event }) => outcome('refused', context, event as Save)),
     show: emit(({ context, event }) =>
       event.type === 'read'
-        ? { type: 'post', to: event.by, message: { type: 'heard', ...context } }
-        : { type: 'post', to: event.from, message: { type: 'conflict', ...context } },
+        ? post(event.by, { type: 'heard', ...context })
+        : post(event.from, { type: 'conflict', ...context }),
     ),
   },
 }).createMachine({

@@ -14,7 +14,7 @@
  */
 
 import { emit, setup } from 'xstate';
-import { types } from '../plan.ts';
+import { types, post, type Post } from '../plan.ts';
 
 interface WarehouseInput {
   /** Its own address, and the store's. */
@@ -23,13 +23,13 @@ interface WarehouseInput {
 }
 
 type WarehouseEvent = { type: 'start' } | { type: 'heard'; id: string; siblings?: readonly string[] };
-type WarehouseEffect = { type: 'post'; to: string; message: { type: 'read'; by: string } };
+type WarehouseEffect = Post<{ type: 'read'; by: string }>;
 
 export const warehouseMachine = setup({
   types: types<WarehouseInput, WarehouseInput, WarehouseEvent, WarehouseEffect>(),
   guards: { hasSiblings: ({ event }) => 'siblings' in event },
   actions: {
-    read: emit(({ context: { name, store } }) => ({ type: 'post', to: store, message: { type: 'read', by: name } })),
+    read: emit(({ context: { name, store } }) => post(store, { type: 'read', by: name })),
   },
 }).createMachine({
   id: 'warehouse',

@@ -12,9 +12,10 @@
  */
 
 import { setup } from 'xstate';
-import { settled, type Call, type Cancel, type Failure, type Outcome, type Settled } from '../calls/layer.ts';
-import { planAction, noChange, types, type Plan } from '../plan.ts';
-import type { Consult, Consulted, StoreRequest } from './store.ts';
+import { settled, success } from '../calls/layer.ts';
+import type { Call, Cancel, Failure, Outcome, Settled, LayerMessage } from '../calls/layer.ts';
+import { planAction, noChange, types, ownEntry, type Plan } from '../plan.ts';
+import { consult, type Consult, type Consulted } from './store.ts';
 
 export interface IdempotencyAsWrittenInput {
   name: string;
@@ -37,8 +38,8 @@ interface AsWrittenContext extends IdempotencyAsWrittenInput {
   calls: Readonly<Record<string, Handling>>;
 }
 
-type IdempotencyAsWrittenEvent = Call | Cancel | Settled | Consulted;
-type IdempotencyAsWrittenEffect = Call | Cancel | Settled | Consult;
+type IdempotencyAsWrittenEvent = LayerMessage | Consulted;
+type IdempotencyAsWrittenEffect = LayerMessage | Consult;
 type Step = Plan<AsWrittenContext, IdempotencyAsWrittenEffect>;
 
 export const idempotencyAsWrittenMachine = setup({
@@ -71,16 +72,8 @@ const typeError: Failure = { type: 'failed', error: 'typeError', definite: false
 const connectionError: Failure = { type: 'failed', error: 'connectionError', definite: false };
 const unavailable: Failure = { type: 'failed', error: 'unavailable', definite: true };
 
-function handlingOf({ calls }: AsWrittenContext, call: string): Handling | undefined {
-  return Object.hasOwn(calls, call) ? calls[call] : undefined;
-}
-
 function keyOf({ keys }: AsWrittenContext, { key, payload = '' }: Call): string {
   return keys === 'content' || key === undefined ? contentKey(payload) : key;
-}
-
-function consult({ name }: AsWrittenContext, call: Call, request: StoreRequest): Consult {
-  return { type: 'consult', id: call.call, from: name, request };
 }
 
 function keep(context: AsWrittenContext, handling: Handling, effects: IdempotencyAsWrittenEffect[]): Step {
@@ -115,24 +108,19 @@ function store(context: AsWrittenContext, handling: Handling, outcome: Outcome):
 }
 
 function storeFailure(context: AsWrittenContext, handling: Handling, outcome: Failure): Step {
-  const { error } = outcome;
   const key = keyOf(context, handling.call);
-  const request = consult(context, handling.call, {
-    op: 'set',
-    key,
-    record: { status: 'failed', error },
-    forMs: context.keepsFailureMs,
-  });
+  const record = { status: 'failed' as const, error: outcome.error };
+  const request = consult(context, handling.call, { op: 'set', key, record, forMs: context.keepsFailureMs });
   return keep(context, { ...handling, phase: 'storingFailure', outcome }, [request]);
 }
 
 function settle(context: AsWrittenContext, { call, outcome }: Settled): Step {
-  const handling = handlingOf(context, call);
+  const handling = ownEntry(context.calls, call);
   return handling?.phase === 'running' ? store(context, handling, outcome) : noChange;
 }
 
 function hear(context: AsWrittenContext, { id, result }: Consulted): Step {
-  const handling = handlingOf(context, id);
+  const handling = ownEntry(context.calls, id);
   if (!handling) return noChange;
   const failed = result.type === 'unavailable';
   switch (handling.phase) {
@@ -140,8 +128,7 @@ function hear(context: AsWrittenContext, { id, result }: Consulted): Step {
       if (failed) return answer(context, handling, unavailable);
       if (result.type !== 'found') return run(context, handling);
       if (result.record.status !== 'success') return answer(context, handling, keyError);
-      const { value } = result.record;
-      return answer(context, handling, { type: 'succeeded', ...(value !== undefined && { value }) });
+      return answer(context, handling, success(result.record.value));
     }
     case 'storing':
       return failed ? storeFailure(context, handling, connectionError) : answer(context, handling, handling.outcome!);
@@ -155,7 +142,7 @@ function hear(context: AsWrittenContext, { id, result }: Consulted): Step {
 /** Cancellation isn't caught, so nothing is stored. */
 function forget(context: AsWrittenContext, { call }: Cancel): Step {
   const { [call]: _, ...others } = context.calls;
-  const isRunning = handlingOf(context, call)?.phase === 'running';
+  const isRunning = ownEntry(context.calls, call)?.phase === 'running';
   return { change: { calls: others }, effects: isRunning ? [{ type: 'cancel', call }] : [] };
 }
 

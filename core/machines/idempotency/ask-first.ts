@@ -15,7 +15,7 @@
 
 import { assign, emit, setup } from 'xstate';
 import { forwardedCall, settled } from '../calls/layer.ts';
-import type { Addressed, Call, Cancel, Settled } from '../calls/layer.ts';
+import type { Addressed, Call, Cancel, Settled, LayerMessage } from '../calls/layer.ts';
 import { types } from '../plan.ts';
 
 interface AskFirstInput extends Addressed {
@@ -28,11 +28,10 @@ interface AskFirstContext extends AskFirstInput {
   call: Call | null;
 }
 
-type AskFirstEvent = Call | Cancel | Settled;
 type AskFirstEffect = ((Call | Cancel) & { to: string }) | Settled;
 
 export const askFirstMachine = setup({
-  types: types<AskFirstInput, AskFirstContext, AskFirstEvent, AskFirstEffect>(),
+  types: types<AskFirstInput, AskFirstContext, LayerMessage, AskFirstEffect>(),
   guards: {
     isRetry: ({ event }) => ((event as Call).attempt ?? 1) > 1,
     isUnpaid: ({ event }) => {

@@ -12,8 +12,8 @@
  */
 
 import { setup } from 'xstate';
-import { settled, type Call, type Cancel, type Outcome, type Settled, type Asking } from '../calls/layer.ts';
-import { planAction, updates, noChange, types, type Plan } from '../plan.ts';
+import { settled, success, type Call, type Cancel, type Outcome, type Settled, type Asking } from '../calls/layer.ts';
+import { planAction, updates, noChange, types, ownEntry, type Plan, type Work, type Worked } from '../plan.ts';
 
 export interface ChargeInput {
   serviceMs: number;
@@ -38,17 +38,13 @@ interface ChargeContext extends ChargeInput {
   decline: number;
 }
 
-type Worked = { type: 'worked'; id: string };
 type GoesWrong = { type: 'lose' | 'refuse' | 'decline'; calls: number };
 
 /** From now on a charge takes this long. */
 type Slow = { type: 'slow'; serviceMs: number };
 
 type ChargeEvent = Call | Cancel | Worked | GoesWrong | Slow;
-type ChargeEffect =
-  | Settled
-  | { type: 'work'; id: string; forMs: number }
-  | { type: 'charged'; charge: string; key: string | null; payload: string };
+type ChargeEffect = Settled | Work | { type: 'charged'; charge: string; key: string | null; payload: string };
 
 type Step = Plan<ChargeContext, ChargeEffect>;
 
@@ -60,8 +56,8 @@ function take(context: ChargeContext, { call, from, key, payload }: Call): Step 
   const asks = { call, from };
   if (context.refuse > 0) return { change: { refuse: context.refuse - 1 }, effects: [settled(asks, refused)] };
   if (context.knowsKeys && key !== undefined) {
-    const value = Object.hasOwn(context.known, key) ? context.known[key] : undefined;
-    if (value !== undefined) return answer(context, [asks], { type: 'succeeded', value });
+    const value = ownEntry(context.known, key);
+    if (value !== undefined) return answer(context, [asks], success(value));
     const underWay = Object.entries(context.serving).find(([, job]) => job.key === key);
     if (underWay) return join(context, ...underWay, asks);
   }
@@ -88,7 +84,7 @@ function finish(context: ChargeContext, { id }: Worked): Step {
   }
   const value = `ch_${context.charges + 1}`;
   const remembers = context.knowsKeys && key !== undefined;
-  const { change, effects } = answer(context, waiting, { type: 'succeeded', value });
+  const { change, effects } = answer(context, waiting, success(value));
   return {
     change: {
       ...change,

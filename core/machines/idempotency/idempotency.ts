@@ -20,17 +20,10 @@
  */
 
 import { setup } from 'xstate';
-import { planAction, noChange, types, type Clocked, type Plan } from '../plan.ts';
-import {
-  forwardedCall,
-  settled,
-  type Call,
-  type Cancel,
-  type Failure,
-  type Outcome,
-  type Settled,
-} from '../calls/layer.ts';
-import type { Consult, Consulted, StoreRequest } from './store.ts';
+import { planAction, noChange, types, ownEntry, type Clocked, type Plan } from '../plan.ts';
+import { forwardedCall, settled, failure } from '../calls/layer.ts';
+import type { Call, Cancel, Outcome, Settled, LayerMessage } from '../calls/layer.ts';
+import { consult, type Consult, type Consulted } from './store.ts';
 
 export interface IdempotencyInput {
   name: string;
@@ -66,8 +59,8 @@ interface IdempotencyContext extends IdempotencyInput {
   calls: Readonly<Record<string, Handling>>;
 }
 
-type IdempotencyEvent = Clocked<Call | Cancel | Settled | Consulted>;
-type IdempotencyEffect = Call | Cancel | Settled | Consult;
+type IdempotencyEvent = Clocked<LayerMessage | Consulted>;
+type IdempotencyEffect = LayerMessage | Consult;
 type Step = Plan<IdempotencyContext, IdempotencyEffect>;
 
 export const idempotencyMachine = setup({
@@ -110,16 +103,6 @@ export const idempotencyDefaults: Omit<IdempotencyInput, 'name'> = {
   recovery: 'again',
 };
 
-const failure = (error: string, definite: boolean): Failure => ({ type: 'failed', error, definite });
-
-function handlingOf({ calls }: IdempotencyContext, call: string): Handling | undefined {
-  return Object.hasOwn(calls, call) ? calls[call] : undefined;
-}
-
-function consult({ name }: IdempotencyContext, { call }: Handling, request: StoreRequest): Consult {
-  return { type: 'consult', id: call.call, from: name, request };
-}
-
 function keep(context: IdempotencyContext, handling: Handling, effects: IdempotencyEffect[]): Step {
   return { change: { calls: { ...context.calls, [handling.call.call]: handling } }, effects };
 }
@@ -143,7 +126,7 @@ function claim(context: IdempotencyContext, { nowMs, ...call }: Clocked<Call>): 
     unstored: false,
   };
   if (key === undefined) return end(context, handling, failure('keyMissing', true));
-  const request = consult(context, handling, { op: 'claim', key, fingerprint, forMs: context.leaseMs });
+  const request = consult(context, handling.call, { op: 'claim', key, fingerprint, forMs: context.leaseMs });
   return keep(context, handling, [request]);
 }
 
@@ -153,26 +136,26 @@ function run(context: IdempotencyContext, handling: Handling, nowMs: number): St
 }
 
 function release(context: IdempotencyContext, handling: Handling, outcome: Outcome): Step {
-  const request = consult(context, handling, { op: 'release', key: handling.call.key!, fence: handling.fence });
+  const request = consult(context, handling.call, { op: 'release', key: handling.call.key!, fence: handling.fence });
   return keep(context, { ...handling, phase: 'releasing', outcome }, [request]);
 }
 
-function finishRequest(context: IdempotencyContext, { call, fence, outcome }: Handling): StoreRequest {
-  return { op: 'finish', key: call.key!, fence, outcome: outcome!, forMs: context.retentionMs };
+function finishRequest(context: IdempotencyContext, { call, fence, outcome }: Handling): Consult {
+  return consult(context, call, { op: 'finish', key: call.key!, fence, outcome: outcome!, forMs: context.retentionMs });
 }
 
 /** An answer is stored. A call that was never sent releases the key, and an unknown outcome keeps it. */
 function settle(context: IdempotencyContext, { call, outcome }: Settled): Step {
-  const handling = handlingOf(context, call);
+  const handling = ownEntry(context.calls, call);
   if (handling?.phase !== 'running') return noChange;
   if (outcome.type === 'failed' && !context.answers.includes(outcome.error))
     return outcome.definite ? release(context, handling, outcome) : end(context, handling, outcome);
   const finishing: Handling = { ...handling, phase: 'finishing', outcome };
-  return keep(context, finishing, [consult(context, finishing, finishRequest(context, finishing))]);
+  return keep(context, finishing, [finishRequest(context, finishing)]);
 }
 
 function hear(context: IdempotencyContext, { id, result, nowMs }: Clocked<Consulted>): Step {
-  const handling = handlingOf(context, id);
+  const handling = ownEntry(context.calls, id);
   if (!handling) return noChange;
   if (handling.phase === 'claiming') return hearClaim(context, handling, result, nowMs);
   if (handling.phase === 'releasing') return end(context, handling, handling.outcome!);
@@ -211,7 +194,7 @@ function hearClaim(context: IdempotencyContext, handling: Handling, result: Cons
 
 /** A running call may still take effect, so its claim stays until it expires. Any other claim is released. */
 function forget(context: IdempotencyContext, { call }: Cancel): Step {
-  const handling = handlingOf(context, call);
+  const handling = ownEntry(context.calls, call);
   if (!handling) return noChange;
   if (handling.phase !== 'running') return keep(context, { ...handling, waits: false }, []);
   const { change } = end(context, handling, failure('cancelled', false));
@@ -223,6 +206,6 @@ function storeAgain(context: IdempotencyContext): Step {
   const calls = Object.fromEntries(unstored.map((handling) => [handling.call.call, { ...handling, unstored: false }]));
   return {
     change: { calls: { ...context.calls, ...calls } },
-    effects: unstored.map((handling) => consult(context, handling, finishRequest(context, handling))),
+    effects: unstored.map((handling) => finishRequest(context, handling)),
   };
 }

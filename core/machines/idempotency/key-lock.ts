@@ -18,7 +18,7 @@ import { assign, emit, setup } from 'xstate';
 import { forwardedCall, settled } from '../calls/layer.ts';
 import type { Addressed, Call, Outcome, Settled } from '../calls/layer.ts';
 import { types } from '../plan.ts';
-import type { Consult, Consulted, StoreRequest } from './store.ts';
+import { consult, type Consult, type Consulted } from './store.ts';
 
 interface KeyLockInput extends Addressed {
   leaseMs: number;
@@ -40,12 +40,14 @@ export const keyLockMachine = setup({
   actions: {
     begin: assign(({ event }) => ({ call: event as Call })),
     take: emit(({ context }) =>
-      consult(context, { op: 'claim', key: lockOf(context), fingerprint: '', forMs: context.leaseMs }),
+      consult(context, context.call!, { op: 'claim', key: lockOf(context), fingerprint: '', forMs: context.leaseMs }),
     ),
     noteFence: assign(({ event }) => ({ fence: ((event as Consulted).result as { fence: number }).fence })),
     call: emit(({ context }) => forwardedCall(context.call!, context.name)),
     noteOutcome: assign(({ event }) => ({ outcome: (event as Settled).outcome })),
-    release: emit(({ context }) => consult(context, { op: 'release', key: lockOf(context), fence: context.fence })),
+    release: emit(({ context }) =>
+      consult(context, context.call!, { op: 'release', key: lockOf(context), fence: context.fence }),
+    ),
     answer: emit(({ context }) => settled(context.call!, context.outcome!)),
   },
 }).createMachine({
@@ -78,8 +80,4 @@ export const keyLockMachine = setup({
 
 function lockOf({ call }: KeyLockContext): string {
   return `lock:${call!.key ?? ''}`;
-}
-
-function consult({ name, call }: KeyLockContext, request: StoreRequest): Consult {
-  return { type: 'consult', id: call!.call, from: name, request };
 }

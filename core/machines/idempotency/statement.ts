@@ -11,18 +11,17 @@
 
 import { assign, emit, setup } from 'xstate';
 import { toEndpointAnswer, type Call, type EndpointAnswer } from '../calls/layer.ts';
-import { types } from '../plan.ts';
+import { types, post, type Post } from '../plan.ts';
 
 type Charged = { type: 'charged'; charge: string };
-type Answer = { type: 'post'; to: string; message: EndpointAnswer };
 
 export const statementMachine = setup({
-  types: types<object, { latest: { value?: string } }, Call | Charged, Answer>(),
+  types: types<object, { latest: { value?: string } }, Call | Charged, Post<EndpointAnswer>>(),
   actions: {
     note: assign(({ event }) => ({ latest: { value: (event as Charged).charge } })),
     answer: emit(({ context, event }) => {
       const { call, from } = event as Call;
-      return { type: 'post', to: from, message: toEndpointAnswer(call, { type: 'succeeded', ...context.latest }) };
+      return post(from, toEndpointAnswer(call, { type: 'succeeded', ...context.latest }));
     }),
   },
 }).createMachine({

@@ -11,8 +11,9 @@
  */
 
 import { setup } from 'xstate';
-import type { Outcome } from '../calls/layer.ts';
-import { planAction, types, type Clocked, type Plan } from '../plan.ts';
+import type { Outcome, Addressed, Asking } from '../calls/layer.ts';
+import { planAction, types, ownEntry, updates, noChange } from '../plan.ts';
+import type { Clocked, Plan, Work, Worked } from '../plan.ts';
 
 /** A claim on a key. */
 interface InProgress {
@@ -63,6 +64,11 @@ export interface Consult {
   request: StoreRequest;
 }
 
+/** A layer's request to the store, on behalf of a call. */
+export function consult({ name }: Addressed, { call }: Asking, request: StoreRequest): Consult {
+  return { type: 'consult', id: call, from: name, request };
+}
+
 export interface Consulted {
   type: 'consulted';
   id: string;
@@ -90,10 +96,9 @@ interface IdempotencyStoreContext extends IdempotencyStoreInput {
   takesEffect: boolean;
 }
 
-type Worked = { type: 'worked'; id: string };
 type Blip = { type: 'blip'; requests: number; takesEffect: boolean };
 type IdempotencyStoreEvent = Clocked<Consult | Worked | Blip>;
-type IdempotencyStoreEffect = Consulted | { type: 'work'; id: string; forMs: number };
+type IdempotencyStoreEffect = Consulted | Work;
 type Step = Plan<IdempotencyStoreContext, IdempotencyStoreEffect>;
 type Answer = { result: StoreResult; change?: Partial<IdempotencyStoreContext> };
 
@@ -102,9 +107,9 @@ export const idempotencyStoreMachine = setup({
   actions: {
     take: planAction(take),
     finishWork: planAction(finishWork),
-    blip: planAction((_context: IdempotencyStoreContext, { requests, takesEffect }: Blip): Step => {
-      return { change: { blips: requests, takesEffect }, effects: [] };
-    }),
+    blip: planAction((_: IdempotencyStoreContext, { requests, takesEffect }: Blip): Step =>
+      updates({ blips: requests, takesEffect }),
+    ),
   },
 }).createMachine({
   id: 'idempotencyStore',
@@ -141,23 +146,23 @@ function take(context: IdempotencyStoreContext, event: Clocked<Consult>): Step {
 }
 
 function finishWork(context: IdempotencyStoreContext, { id, nowMs }: Clocked<Worked>): Step {
-  const { [id]: consult, ...pending } = context.pending;
-  if (!consult) return { change: {}, effects: [] };
-  const { change, effects } = answer(context, consult, nowMs);
+  const { [id]: asked, ...pending } = context.pending;
+  if (!asked) return noChange;
+  const { change, effects } = answer(context, asked, nowMs);
   return { change: { ...change, pending }, effects };
 }
 
 function answer(context: IdempotencyStoreContext, { id, from, request }: Consult, nowMs: number): Step {
   const { result, change = {} } = carryOut(context, request, nowMs);
-  const told = (result: StoreResult): Consulted => ({ type: 'consulted', id, to: from, result });
-  if (context.blips === 0) return { change, effects: [told(result)] };
+  const reply = (result: StoreResult): Consulted => ({ type: 'consulted', id, to: from, result });
+  if (context.blips === 0) return { change, effects: [reply(result)] };
   const blips = context.blips - 1;
-  return { change: { ...(context.takesEffect && change), blips }, effects: [told({ type: 'unavailable' })] };
+  return { change: { ...(context.takesEffect && change), blips }, effects: [reply({ type: 'unavailable' })] };
 }
 
 function carryOut(context: IdempotencyStoreContext, request: StoreRequest, nowMs: number): Answer {
   const { key } = request;
-  const entry = Object.hasOwn(context.entries, key) ? context.entries[key] : undefined;
+  const entry = ownEntry(context.entries, key);
   const there = entry && nowMs < entry.untilMs ? entry : undefined;
   const put = (record: IdempotencyRecord, forMs: number) => {
     const { entries, sweptMs } = swept(context, nowMs);

@@ -20,17 +20,9 @@
  */
 
 import { setup } from 'xstate';
-import {
-  forwardedCall,
-  turnedAway,
-  type Call,
-  type Cancel,
-  type Outcome,
-  type Reconfigured,
-  type Settled,
-  type Addressed,
-} from '../calls/layer.ts';
-import { planAction, updates, types, type Clocked, type Plan } from '../plan.ts';
+import { forwardedCall, turnedAway, settled } from '../calls/layer.ts';
+import type { Call, Cancel, Outcome, Reconfigured, Settled, Addressed, LayerMessage, Asking } from '../calls/layer.ts';
+import { epsilonMs, planAction, updates, types, type Clocked, type Plan, type DrawResult } from '../plan.ts';
 import {
   adjusted,
   drawn,
@@ -60,9 +52,7 @@ export interface BulkheadState extends BulkheadSettings {
   nowMs: number;
 }
 
-interface Inside {
-  call: string;
-  from: string;
+interface Inside extends Asking {
   sinceMs: number;
   /** How many were inside when it came in, itself included. */
   inFlight: number;
@@ -75,16 +65,15 @@ interface Waiting {
   untilMs?: number;
 }
 
-type Drawn = { type: 'drawn'; draw: number };
 type Resized = Reconfigured<{ maxConcurrent: number; queueLength: number }>;
-type BulkheadEffect = Call | Cancel | Settled | { type: 'draw' };
+type BulkheadEffect = LayerMessage | { type: 'draw' };
 type Step = Plan<BulkheadState, BulkheadEffect>;
 
 export interface BulkheadInput extends BulkheadSettings {
   maxConcurrent: number;
 }
 
-type BulkheadEvent = Clocked<Call | Cancel | Settled | Drawn | Resized>;
+type BulkheadEvent = Clocked<LayerMessage | DrawResult | Resized>;
 
 const act = planAction<BulkheadState, BulkheadEvent, BulkheadEffect>;
 
@@ -141,9 +130,6 @@ export const bulkheadMachine = bulkheadSetup<BulkheadInput>().createMachine({
 /** Errors from below that indicate overload. */
 const signsOfOverload: readonly string[] = ['timeout', 'throttled', 'full', 'shed', 'unavailable'];
 
-/** Half the clock's resolution. */
-const epsilonMs = 0.0005;
-
 export function emptyBulkhead(rule: LimitRule, input: BulkheadSettings): BulkheadState {
   return { ...input, rule, limit: startingLimit(rule), inside: [], waiting: [], nowMs: 0 };
 }
@@ -170,14 +156,13 @@ function leave(places: BulkheadState, { call: id, outcome, nowMs }: Clocked<Sett
   if (!ours) return updates({ nowMs });
   const known = learned(places, ours, outcome, nowMs);
   const next = admitted({ ...places, ...known, nowMs, inside: places.inside.filter((call) => call !== ours) });
-  const answer: Settled = { type: 'settled', call: id, to: ours.from, outcome };
   return {
     change: { ...known, ...next.change },
-    effects: [answer, ...next.effects, ...draws({ ...places, ...known })],
+    effects: [settled(ours, outcome), ...next.effects, ...draws({ ...places, ...known })],
   };
 }
 
-function jitter({ limit }: BulkheadState, { draw, nowMs }: Clocked<Drawn>): Step {
+function jitter({ limit }: BulkheadState, { draw, nowMs }: Clocked<DrawResult>): Step {
   return updates({ limit: drawn(limit, draw), nowMs });
 }
 

@@ -20,9 +20,11 @@
  */
 
 import { setup } from 'xstate';
-import { forwardedCall, settled, type Call, type Cancel, type Settled, type Addressed } from '../calls/layer.ts';
+import { forwardedCall, settled } from '../calls/layer.ts';
+import type { Call, Cancel, Settled, Addressed, LayerMessage, Asking } from '../calls/layer.ts';
 import { book, freshStanding, isAsNew, type Quota, type QuotaState } from './limiter-quota.ts';
-import { planAction, updates, noChange, types, type Clocked, type Plan } from '../plan.ts';
+import { epsilonMs, planAction, updates, noChange, types, post, ownEntry } from '../plan.ts';
+import type { Clocked, Plan, Post } from '../plan.ts';
 
 export interface LimiterPolicyInput extends Addressed {
   quota: Quota;
@@ -48,23 +50,16 @@ interface Limiter extends LimiterPolicyInput {
   booked: Readonly<Record<string, QuotaState>>;
   /** Soonest turn first. */
   waiting: readonly Waiting[];
-  inFlight: readonly { call: string; from: string }[];
+  inFlight: readonly Asking[];
 }
 
 type Acquire = { type: 'acquire'; from: string };
 
-type LimiterPolicyEvent = Clocked<Call | Cancel | Settled | Acquire>;
-type LimiterPolicyEffect =
-  | Call
-  | Cancel
-  | Settled
-  | { type: 'post'; to: string; message: { type: 'admitted' } | { type: 'throttled'; retryAfterMs: number } };
+type LimiterPolicyEvent = Clocked<LayerMessage | Acquire>;
+type LimiterPolicyEffect = LayerMessage | Post<{ type: 'admitted' } | { type: 'throttled'; retryAfterMs: number }>;
 
 type Step = Plan<Limiter, LimiterPolicyEffect>;
 const act = planAction<Limiter, LimiterPolicyEvent, LimiterPolicyEffect>;
-
-/** Half the clock's resolution. */
-const epsilonMs = 0.0005;
 
 export const limiterPolicyMachine = setup({
   types: types<LimiterPolicyInput, Limiter, LimiterPolicyEvent, LimiterPolicyEffect>(),
@@ -105,7 +100,7 @@ function ask(before: Limiter, asked: Asked, nowMs: number): Step {
   const waitMs = turn.atMs - nowMs;
   const booked = { ...limiter.booked, [quotaKey]: turn.after };
   if (waitMs > Math.min(limiter.maxWaitMs ?? Infinity, asked.call?.leftMs ?? Infinity) + epsilonMs)
-    return { change: { nowMs }, effects: [turnedAway(asked, waitMs)] };
+    return { change: { nowMs }, effects: [throttled(asked, waitMs)] };
   const waiter = { ...asked, cameMs: nowMs, turnMs: turn.atMs };
   if (waitMs <= epsilonMs) {
     const { change, effects } = pass(limiter, [waiter], nowMs);
@@ -171,16 +166,16 @@ function quotaOf({ per = 'all' }: Limiter, { from }: Asked): string {
 }
 
 function standing({ quota }: Limiter, standings: Limiter['passed'], whose: string): QuotaState {
-  return Object.hasOwn(standings, whose) ? standings[whose]! : freshStanding(quota);
+  return ownEntry(standings, whose) ?? freshStanding(quota);
 }
 
 function admission({ name }: Limiter, { call, from, cameMs }: Waiting, nowMs: number): LimiterPolicyEffect {
-  if (!call) return { type: 'post', to: from, message: { type: 'admitted' } };
+  if (!call) return post(from, { type: 'admitted' });
   return forwardedCall(call, name, nowMs - cameMs);
 }
 
-function turnedAway({ call, from }: Asked, retryAfterMs: number): LimiterPolicyEffect {
-  if (!call) return { type: 'post', to: from, message: { type: 'throttled', retryAfterMs } };
+function throttled({ call, from }: Asked, retryAfterMs: number): LimiterPolicyEffect {
+  if (!call) return post(from, { type: 'throttled', retryAfterMs });
   const outcome = { type: 'failed', error: 'throttled', definite: true, retryAfterMs } as const;
   return settled(call, outcome);
 }

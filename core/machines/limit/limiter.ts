@@ -13,7 +13,7 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { types } from '../plan.ts';
+import { types, post, type Post } from '../plan.ts';
 
 export interface LimiterInput {
   /** Tokens the bucket can hold: the burst that passes at once. At least 1. */
@@ -28,7 +28,7 @@ interface LimiterContext extends LimiterInput {
 }
 
 type LimiterEvent = { type: 'acquire'; from: string };
-type LimiterEffect = { type: 'post'; to: string; message: { type: 'admitted' } };
+type LimiterEffect = Post<{ type: 'admitted' }>;
 
 export const limiterMachine = setup({
   types: types<LimiterInput, LimiterContext, LimiterEvent, LimiterEffect>(),
@@ -39,8 +39,8 @@ export const limiterMachine = setup({
     isLastToken: ({ context }) => context.tokens === context.capacity - 1,
   },
   actions: {
-    admit: emit(({ event }) => ({ type: 'post', to: event.from, message: { type: 'admitted' } })),
-    admitFirst: emit(({ context }) => ({ type: 'post', to: context.waiting[0]!, message: { type: 'admitted' } })),
+    admit: emit(({ event }) => post(event.from, { type: 'admitted' })),
+    admitFirst: emit(({ context }) => post(context.waiting[0]!, { type: 'admitted' })),
     spend: assign(({ context }) => ({ tokens: context.tokens - 1 })),
     earn: assign(({ context }) => ({ tokens: context.tokens + 1 })),
     enqueue: assign(({ context, event }) => ({ waiting: [...context.waiting, event.from] })),

@@ -12,7 +12,7 @@
 
 import { setup } from 'xstate';
 import type { Write } from '../lock/resource.ts';
-import { planAction, updates, emits, types } from '../plan.ts';
+import { planAction, updates, emits, types, post, type Post } from '../plan.ts';
 
 interface Store {
   holder: string | null;
@@ -21,7 +21,7 @@ interface Store {
 type Sent = Write & { from: string };
 type Leased = { type: 'leased'; holder: string };
 type StoreEvent = Sent | Leased | { type: 'ended' };
-type StoreEffect = { type: 'post'; to: string; message: { type: 'written' | 'refused'; write: string } };
+type StoreEffect = Post<{ type: 'written' | 'refused'; write: string }>;
 
 const act = planAction<Store, StoreEvent, StoreEffect>;
 
@@ -32,7 +32,7 @@ export const guardedStoreMachine = setup({
     shut: act(() => updates({ holder: null })),
     answer: act(({ holder }, { from, write }: Sent) => {
       const type = from.split('/')[0] === holder ? 'written' : 'refused';
-      return emits<StoreEffect>({ type: 'post', to: from, message: { type, write } });
+      return emits<StoreEffect>(post(from, { type, write }));
     }),
   },
 }).createMachine({

@@ -1,6 +1,6 @@
 /** A lock service's state, and how requests and time change it. Times are simulated time, not the server's clock. */
 
-import { updates, noChange, emits, type Plan } from '../plan.ts';
+import { updates, noChange, emits, post, type Plan, type Post } from '../plan.ts';
 import { atTick, type ServerRules } from './rules.ts';
 
 /**
@@ -59,7 +59,7 @@ export interface Ledger {
 }
 
 export type LedgerEffect =
-  | { type: 'post'; to: string; message: LockAnswer }
+  | Post<LockAnswer>
   /** The holder according to the service, whatever the clients believe. */
   | { type: 'leased'; holder: string; token?: number }
   | { type: 'ended'; holder: string; why: ReleaseReason };
@@ -209,8 +209,6 @@ function tokenOf({ rules, grants }: Ledger): { token?: number } {
   return rules.number === undefined ? {} : { token: grants };
 }
 
-type Unaddressed<A> = A extends unknown ? Omit<A, 'id'> : never;
-
-function answer({ id, address }: Pick<Claimant, 'id' | 'address'>, message: Unaddressed<LockAnswer>): LedgerEffect {
-  return { type: 'post', to: address, message: { ...message, id } };
+function answer({ id, address }: Pick<Claimant, 'id' | 'address'>, message: AnswerBody): LedgerEffect {
+  return post(address, { ...message, id });
 }

@@ -43,7 +43,7 @@
  */
 
 import { and, emit, not, setup } from 'xstate';
-import { planAction, updates, emits, types, type Clocked } from '../plan.ts';
+import { planAction, updates, emits, types, post, type Clocked, type Post, type DrawResult } from '../plan.ts';
 import type { LockAnswer, LockRequest } from './ledger.ts';
 import { atTick, type LockRules } from './rules.ts';
 
@@ -66,15 +66,13 @@ interface Client extends LockClientInput {
 }
 
 /** Needs the time with every event. `terminate` is SIGTERM. */
-type LockClientEvent = Clocked<
-  { type: 'acquire' | 'release' | 'terminate' } | { type: 'drawn'; draw: number } | LockAnswer
->;
+type LockClientEvent = Clocked<{ type: 'acquire' | 'release' | 'terminate' } | DrawResult | LockAnswer>;
 
 /** How a client found out that the lock is gone. */
 export type Discovery = 'refusal' | 'deadline' | 'release';
 
 type LockClientEffect =
-  | { type: 'post'; to: string; message: LockRequest }
+  | Post<LockRequest>
   | { type: 'draw' | 'released' | 'failed' }
   | { type: 'held'; token?: number }
   | { type: 'lost'; how: Discovery };
@@ -234,13 +232,8 @@ export const lockClientMachine = setup({
   },
 });
 
-function request(
-  { service, id, name }: Client,
-  type: LockRequest['type'],
-  sentMs: number,
-  more = {},
-): LockClientEffect {
-  return { type: 'post', to: service, message: { type, id, holder: name, sentMs, ...more } };
+function request(client: Client, type: LockRequest['type'], sentMs: number, more = {}): LockClientEffect {
+  return post(client.service, { type, id: client.id, holder: client.name, sentMs, ...more });
 }
 
 function ask(client: Client, { nowMs }: LockClientEvent) {

@@ -30,8 +30,8 @@
  */
 
 import { and, assign, emit, not, setup } from 'xstate';
-import { types } from '../plan.ts';
-import type { Write } from './resource.ts';
+import { types, type Post } from '../plan.ts';
+import { postWrite, type Write } from './resource.ts';
 
 export interface LockHolderInput {
   name: string;
@@ -68,7 +68,7 @@ type LockHolderEvent =
   /** From now on its work never finishes. */
   | { type: 'hang' };
 
-type LockHolderEffect = { type: 'acquire' | 'release' | 'close' } | { type: 'post'; to: string; message: Write };
+type LockHolderEffect = { type: 'acquire' | 'release' | 'close' } | Post<Write>;
 
 export const lockHolderMachine = setup({
   types: types<LockHolderInput, LockHolderContext, LockHolderEvent, LockHolderEffect>(),
@@ -95,16 +95,7 @@ export const lockHolderMachine = setup({
       written: context.round * (context.writes ?? 1),
     })),
     countWrite: assign(({ context }) => ({ written: context.written + 1 })),
-    write: emit(({ context }) => ({
-      type: 'post',
-      to: context.resource,
-      message: {
-        type: 'write',
-        write: writeId(context),
-        value: writeId(context),
-        ...(context.token !== undefined && { token: context.token }),
-      },
-    })),
+    write: emit(({ context }) => postWrite(context.resource, writeId(context), context.token)),
   },
 }).createMachine({
   id: 'lockHolder',

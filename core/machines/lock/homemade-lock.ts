@@ -33,9 +33,8 @@
 
 import { and, assign, emit, setup } from 'xstate';
 import type { ErrorName } from '../../zk/errors.ts';
-import type { Request } from '../../zk/messages.ts';
 import { joinPath, baseName } from '../../zk/paths.ts';
-import { submit, type Replied, type WatchNotice } from '../session/events.ts';
+import { submit, type Replied, type WatchNotice, type Submit } from '../session/events.ts';
 import { requesting, replyGuards, outcomeOf, isNotified, childrenIn, createEmpty } from '../session/replies.ts';
 import { types, when } from '../plan.ts';
 import { aheadOf } from './line.ts';
@@ -61,7 +60,7 @@ interface HomemadeLockContext extends HomemadeLockInput {
 type HomemadeLockEvent = { type: 'acquire' | 'release' | 'cancel' | 'expired' } | WatchNotice | Replied;
 
 type HomemadeLockEffect =
-  | { type: 'submit'; id: Purpose; request: Request }
+  | Submit<Purpose>
   | { type: 'held'; path: string }
   | { type: 'released' }
   | { type: 'failed'; why: 'expired' | 'cancelled' | ErrorName };

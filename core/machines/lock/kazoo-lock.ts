@@ -60,9 +60,8 @@
 
 import { assign, emit, setup } from 'xstate';
 import type { ErrorName } from '../../zk/errors.ts';
-import type { Request } from '../../zk/messages.ts';
 import { joinPath } from '../../zk/paths.ts';
-import { submit, type Replied, type WatchNotice } from '../session/events.ts';
+import { submit, type Replied, type WatchNotice, type Submit } from '../session/events.ts';
 import { requesting, replyGuards, outcomeOf, childrenIn, createEmpty } from '../session/replies.ts';
 import { types, when, nowOf } from '../plan.ts';
 import { aheadOf } from './line.ts';
@@ -100,7 +99,7 @@ type KazooLockEvent =
   | Replied;
 
 type KazooLockEffect =
-  | { type: 'submit'; id: Purpose; request: Request }
+  | Submit<Purpose>
   | { type: 'draw' }
   | { type: 'queued'; ahead: number }
   /** Without a token: the lock gives none. */

@@ -23,8 +23,8 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { planAction, types } from '../plan.ts';
-import type { Write } from './resource.ts';
+import { planAction, types, type Post } from '../plan.ts';
+import { postWrite, type Write } from './resource.ts';
 
 interface OrdersInput {
   name: string;
@@ -46,7 +46,7 @@ interface OrdersContext extends OrdersInput {
 type OrdersEvent =
   { type: 'lead'; epoch?: number } | { type: 'stepDown' } | { type: 'written' | 'refused'; write: string };
 
-type OrdersEffect = { type: 'post'; to: string; message: Write } | { type: 'resign' | 'close' };
+type OrdersEffect = Post<Write> | { type: 'resign' | 'close' };
 
 export const ordersMachine = setup({
   types: types<OrdersInput, OrdersContext, OrdersEvent, OrdersEffect>(),
@@ -112,10 +112,5 @@ export const ordersMachine = setup({
 
 /** Identifies an order by its sender and number: `ana#1`. Number 0 only announces the leader. */
 function order({ name, epoch }: OrdersContext, to: string, number: number): OrdersEffect {
-  const write = `${name}#${number}`;
-  return {
-    type: 'post',
-    to,
-    message: { type: 'write', write, value: write, ...(epoch !== undefined && { token: epoch }) },
-  };
+  return postWrite(to, `${name}#${number}`, epoch);
 }

@@ -16,7 +16,7 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { types } from '../plan.ts';
+import { types, post, type Post } from '../plan.ts';
 
 export interface ResourceInput {
   checks: boolean;
@@ -38,6 +38,11 @@ export interface Write {
   value: string;
 }
 
+/** Sends a write whose value is its own name. */
+export function postWrite(to: string, write: string, token: number | undefined): Post<Write> {
+  return post(to, { type: 'write', write, value: write, ...(token !== undefined && { token }) });
+}
+
 /** `read`: its id in the run, like a write's. */
 export interface ResourceRead {
   type: 'read';
@@ -47,10 +52,10 @@ export interface ResourceRead {
 type ResourceEvent = (Write | ResourceRead) & { from: string };
 
 type ResourceEffect =
-  | { type: 'post'; to: string; message: { type: 'found'; read: string; value: string | null } }
-  | { type: 'post'; to: string; message: { type: 'written'; write: string } }
+  | Post<{ type: 'found'; read: string; value: string | null }>
+  | Post<{ type: 'written'; write: string }>
   /** `latest`: the greatest token seen, which exceeds the write's. */
-  | { type: 'post'; to: string; message: { type: 'refused'; write: string; latest: number } };
+  | Post<{ type: 'refused'; write: string; latest: number }>;
 
 export const resourceMachine = setup({
   types: types<ResourceInput, ResourceContext, ResourceEvent, ResourceEffect>(),
@@ -64,15 +69,13 @@ export const resourceMachine = setup({
       const { token = 0, value } = event as Write;
       return { latest: Math.max(context.latest, token), value };
     }),
-    confirm: emit(({ event }) => {
-      return { type: 'post', to: event.from, message: { type: 'written', write: (event as Write).write } };
-    }),
-    refuse: emit(({ context: { latest }, event }) => {
-      return { type: 'post', to: event.from, message: { type: 'refused', write: (event as Write).write, latest } };
-    }),
-    show: emit(({ context: { value }, event }) => {
-      return { type: 'post', to: event.from, message: { type: 'found', read: (event as ResourceRead).read, value } };
-    }),
+    confirm: emit(({ event }) => post(event.from, { type: 'written', write: (event as Write).write })),
+    refuse: emit(({ context: { latest }, event }) =>
+      post(event.from, { type: 'refused', write: (event as Write).write, latest }),
+    ),
+    show: emit(({ context: { value }, event }) =>
+      post(event.from, { type: 'found', read: (event as ResourceRead).read, value }),
+    ),
   },
 }).createMachine({
   id: 'resource',

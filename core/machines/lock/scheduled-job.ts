@@ -33,8 +33,7 @@
  */
 
 import { and, assign, emit, setup } from 'xstate';
-import type { Request } from '../../zk/messages.ts';
-import { submit, type Replied } from '../session/events.ts';
+import { submit, type Replied, type Submit } from '../session/events.ts';
 import { requesting, createEmpty } from '../session/replies.ts';
 import { types } from '../plan.ts';
 
@@ -59,7 +58,7 @@ type ScheduledJobEvent =
 
 type ScheduledJobEffect =
   | { type: 'acquire' | 'cancel' | 'release' | 'close' }
-  | { type: 'submit'; id: 'find-note' | 'write-note'; request: Request }
+  | Submit<'find-note' | 'write-note'>
   /** It can't be undone. Items are counted from 1. */
   | { type: 'did'; item: number };
 

@@ -39,9 +39,8 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import type { Request } from '../../zk/messages.ts';
 import { joinPath } from '../../zk/paths.ts';
-import { submit, type Replied, type WatchNotice } from '../session/events.ts';
+import { submit, type Replied, type WatchNotice, type Submit } from '../session/events.ts';
 import { requesting, replyGuards, outcomeOf, childrenIn, statIn, createEmpty } from '../session/replies.ts';
 import { types, when } from '../plan.ts';
 
@@ -67,7 +66,7 @@ type SemaphoreEvent =
   | Replied;
 
 type SemaphoreEffect =
-  | { type: 'submit'; id: string; request: Request }
+  | Submit
   /** For the lock that keeps the line. */
   | { type: 'acquire' | 'release' }
   /** To the caller. */

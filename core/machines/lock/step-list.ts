@@ -30,8 +30,8 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { types } from '../plan.ts';
-import type { ResourceRead, Write } from './resource.ts';
+import { types, post, type Post } from '../plan.ts';
+import { postWrite, type ResourceRead, type Write } from './resource.ts';
 
 export type ListedStep =
   /** `lock`: the address of its lock machine. */
@@ -62,9 +62,7 @@ export type StepListEvent =
   | { type: 'found'; read: string };
 
 export type StepListEffect =
-  | { type: 'acquire' | 'release'; to: string }
-  | { type: 'close' }
-  | { type: 'post'; to: string; message: ResourceRead | Write };
+  { type: 'acquire' | 'release'; to: string } | { type: 'close' } | Post<ResourceRead | Write>;
 
 export const stepListMachine = setup({
   types: types<StepListInput, StepListContext, StepListEvent, StepListEffect>(),
@@ -78,13 +76,11 @@ export const stepListMachine = setup({
     release: emit(({ context }) => ({ type: 'release', to: lockOf(context) })),
     write: emit(({ context }) => {
       const { to } = currentStep(context) as Extract<ListedStep, { does: 'write' }>;
-      const write = `${context.name}#${context.done + 1}`;
-      const token = context.token === undefined ? {} : { token: context.token };
-      return { type: 'post', to, message: { type: 'write', write, value: write, ...token } };
+      return postWrite(to, `${context.name}#${context.done + 1}`, context.token);
     }),
     read: emit(({ context }) => {
       const { to } = currentStep(context) as Extract<ListedStep, { does: 'read' }>;
-      return { type: 'post', to, message: { type: 'read', read: `${context.name}#${context.done + 1}` } };
+      return post(to, { type: 'read', read: `${context.name}#${context.done + 1}` });
     }),
     close: emit({ type: 'close' }),
     goOn: assign(({ context }) => ({ done: context.done + 1 })),

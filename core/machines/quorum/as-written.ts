@@ -18,8 +18,8 @@
  */
 
 import { setup } from 'xstate';
-import { settled, type Call, type Cancel, type Outcome, type Settled } from '../calls/layer.ts';
-import { planAction, updates, types, type Plan } from '../plan.ts';
+import { settled, failure, type Call, type Cancel, type Outcome, type Settled } from '../calls/layer.ts';
+import { planAction, updates, types, post, type Plan, type Post } from '../plan.ts';
 import type { QuorumConfig } from './votes.ts';
 
 interface QuorumInput extends QuorumConfig {
@@ -45,7 +45,7 @@ interface Quorum extends QuorumInput {
 type QuorumEvent = Call | Cancel | { type: 'applied' | 'refused'; op: string; from: string };
 
 type QuorumEffect =
-  | { type: 'post'; to: string; message: { type: 'apply' | 'rollback'; op: string; what: string } }
+  | Post<{ type: 'apply' | 'rollback'; op: string; what: string }>
   | Settled
   /** The results that it based its decision on, for the trace. */
   | { type: 'concluded'; op: string; results: readonly NodeResult[] };
@@ -68,25 +68,21 @@ export const quorumAsWrittenMachine = setup({
     hasAll: ({ context }) => context.results.length === context.nodes.length,
   },
   actions: {
-    execute: act((context, call: Call) => {
-      return { change: { call, results: [] }, effects: messagesTo(call, context.nodes, 'apply') };
-    }),
+    execute: act(({ nodes }, call: Call) => ({
+      change: { call, results: [] },
+      effects: messagesTo(call, nodes, 'apply'),
+    })),
     noteSuccess: act((context, { from }: { from: string }) => noted(context, [from], 'success')),
     noteFailure: act((context, { from }: { from: string }) => noted(context, [from], 'failed')),
-    timeOutTheRest: act((context) =>
-      noted(
-        context,
-        context.nodes.filter((node) => !context.results.some((result) => result.node === node)),
-        'timeout',
-      ),
-    ),
+    timeOutTheRest: act((context) => {
+      const silent = context.nodes.filter((node) => !context.results.some((result) => result.node === node));
+      return noted(context, silent, 'timeout');
+    }),
     succeed: act((context) =>
       concluded(context, { type: 'succeeded' }, [...nodesWith(context, 'failed'), ...nodesWith(context, 'timeout')]),
     ),
     // It claims that nothing has changed, which may be false.
-    fail: act((context) =>
-      concluded(context, { type: 'failed', error: 'failed', definite: true }, nodesWith(context, 'success')),
-    ),
+    fail: act((context) => concluded(context, failure('failed', true), nodesWith(context, 'success'))),
   },
 }).createMachine({
   id: 'quorumAsWritten',
@@ -126,7 +122,7 @@ function noted({ results }: Quorum, nodes: readonly string[], status: NodeResult
 }
 
 function messagesTo({ call, payload }: Call, nodes: readonly string[], type: 'apply' | 'rollback'): QuorumEffect[] {
-  return nodes.map((to) => ({ type: 'post', to, message: { type, op: call, what: payload! } }));
+  return nodes.map((to) => post(to, { type, op: call, what: payload! }));
 }
 
 function concluded({ call, results }: Quorum, outcome: Outcome, undo: readonly string[]): Step {

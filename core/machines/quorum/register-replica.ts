@@ -11,7 +11,7 @@
  */
 
 import { setup } from 'xstate';
-import { planAction, emits, types, type Plan } from '../plan.ts';
+import { planAction, emits, types, post, type Plan, type Post } from '../plan.ts';
 import type { Reaction } from './replica.ts';
 
 /** Writers break ties: no two write the same version. */
@@ -55,7 +55,7 @@ type Message =
   | { type: 'failed'; to: string; definite: boolean };
 
 type RegisterReplicaEffect =
-  | { type: 'post'; to: string; message: Message }
+  | Post<Message>
   /** Its current value, for the trace. */
   | ({ type: 'has' } & RegisterValue);
 
@@ -72,8 +72,8 @@ export const registerReplicaMachine = setup({
     refusesToStore: ({ context }) => context.reaction === 'refuses' || context.reaction === 'readOnly',
   },
   actions: {
-    answer: act(({ copy }, { from, to }: Asked) => reply(from, { type: 'answered', to, copy })),
-    refuse: act((_, { from, to }: Asked) => reply(from, { type: 'failed', to, definite: true })),
+    answer: act(({ copy }, { from, to }: Asked) => emits(post(from, { type: 'answered', to, copy }))),
+    refuse: act((_, { from, to }: Asked) => emits(post(from, { type: 'failed', to, definite: true }))),
     store: act(store),
   },
 }).createMachine({
@@ -92,13 +92,9 @@ export const registerReplicaMachine = setup({
   },
 });
 
-function reply(to: string, message: Message): Step {
-  return emits({ type: 'post', to, message });
-}
-
 function store({ reaction, copy: own }: Replica, { from, to, copy }: Stored): Step {
   const answer: Message = reaction === 'resets' ? { type: 'failed', to, definite: false } : { type: 'stored', to };
-  const posted: RegisterReplicaEffect = { type: 'post', to: from, message: answer };
+  const posted: RegisterReplicaEffect = post(from, answer);
   if (!isNewer(copy.version, own.version)) return emits(posted);
   return { change: { copy }, effects: [{ type: 'has', ...copy }, posted] };
 }

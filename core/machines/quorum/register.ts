@@ -26,9 +26,10 @@
  */
 
 import { setup } from 'xstate';
-import { settled, turnedAway, type Call, type Cancel, type Settled } from '../calls/layer.ts';
-import { planAction, updates, emits, types, type Plan } from '../plan.ts';
-import { checkQuorum, doneBy, hasQuorum, isBeyond, mayHave, type QuorumConfig, type Votes } from './votes.ts';
+import { settled, turnedAway, failure, success, type Call, type Cancel, type Settled } from '../calls/layer.ts';
+import { planAction, updates, emits, types, post, type Plan, type Post } from '../plan.ts';
+import { checkQuorum, mayHave, unconfirmed, tallyGuards, countSuccess, countFailure } from './votes.ts';
+import type { QuorumConfig, VoteTally } from './votes.ts';
 import { isNewer, unwritten, type RegisterValue } from './register-replica.ts';
 
 interface RegisterInput extends QuorumConfig {
@@ -42,11 +43,10 @@ interface RegisterInput extends QuorumConfig {
   tries?: number;
 }
 
-interface Register extends Required<RegisterInput> {
+interface Register extends Required<RegisterInput>, VoteTally {
   call: Call;
   /** The name of the call's current round, so that an answer to the first isn't counted for the second. */
   round: string;
-  votes: Votes;
   /** The newest value seen so far. In the second round, the value that it stores. */
   newest: RegisterValue;
   /** The greatest counter it has ever written with. It may not know that write's outcome. */
@@ -63,17 +63,12 @@ type RegisterEvent =
   | { type: 'failed'; to: string; definite: boolean; from: string };
 
 type RegisterEffect =
-  | {
-      type: 'post';
-      to: string;
-      message: { type: 'query'; to: string } | { type: 'store'; to: string; copy: RegisterValue };
-    }
+  | Post<{ type: 'query'; to: string } | { type: 'store'; to: string; copy: RegisterValue }>
   | Settled
   /** Every copy has what this operation wrote, or something newer. */
   | { type: 'repaired'; op: string };
 
 type Step = Plan<Register, RegisterEffect>;
-type EventOf<T extends RegisterEvent['type']> = Extract<RegisterEvent, { type: T }>;
 
 const act = planAction<Register, RegisterEvent, RegisterEffect>;
 
@@ -86,33 +81,24 @@ export const registerMachine = setup({
   guards: {
     isOurs: ({ context, event }) => (event as { to: string }).to === context.round,
     isOurCall: ({ context, event }) => (event as Cancel).call === context.call.call,
-    hasQuorum: ({ context }) => hasQuorum(context, context.votes),
-    isBeyond: ({ context }) => isBeyond(context, context.votes),
-    isEverywhere: ({ context }) => doneBy(context, context.votes).length === context.nodes.length,
+    ...tallyGuards,
     hasTriesLeft: ({ context }) => context.tried < context.tries,
   },
   actions: {
     begin: act((_, call: Call) => updates({ call, round: `${call.call}?`, votes: {}, newest: unwritten, tried: 0 })),
-    query: act(({ nodes, round }) => {
-      return { change: {}, effects: nodes.map((to) => ({ type: 'post', to, message: { type: 'query', to: round } })) };
-    }),
-    noteCopy: act(({ votes, newest }, { from, copy }: EventOf<'answered'>) =>
+    query: act(({ nodes, round }) => emits(...nodes.map((node) => post(node, { type: 'query', to: round })))),
+    noteCopy: act(({ votes, newest }, { from, copy }: Extract<RegisterEvent, { type: 'answered' }>) =>
       updates({ votes: { ...votes, [from]: 'done' }, newest: isNewer(copy.version, newest.version) ? copy : newest }),
     ),
-    noteStored: act(({ votes }, { from }: EventOf<'stored'>) => updates({ votes: { ...votes, [from]: 'done' } })),
-    noteFailure: act(({ votes }, { from, definite }: EventOf<'failed'>) =>
-      updates({ votes: { ...votes, [from]: definite ? 'refused' : 'unclear' } }),
-    ),
+    noteStored: act(countSuccess),
+    noteFailure: act(countFailure),
     choose: act(choose),
     store: act((context) => emits(...storeTo(context, context.nodes))),
     storeAgain: act((context) => ({
       change: { tried: context.tried + 1 },
-      effects: storeTo(
-        context,
-        context.nodes.filter((node) => context.votes[node] !== 'done'),
-      ),
+      effects: storeTo(context, unconfirmed(context)),
     })),
-    succeed: act(succeed),
+    succeed: act(({ call, newest }) => emits(settled(call, success(newest.value)))),
     giveUpRefused: act((context) => giveUp(context, 'refused')),
     giveUpLate: act((context) => giveUp(context, 'timeout')),
     fail: act((context) => emits(turnedAway(context.call, 'refused'))),
@@ -202,15 +188,11 @@ function choose({ call, name, newest, written }: Register): Step {
 }
 
 function storeTo({ round, newest }: Register, nodes: readonly string[]): RegisterEffect[] {
-  return nodes.map((to) => ({ type: 'post', to, message: { type: 'store', to: round, copy: newest } }));
-}
-
-function succeed(context: Register): Step {
-  return emits(settled(context.call, { type: 'succeeded', value: context.newest.value }));
+  return nodes.map((to) => post(to, { type: 'store', to: round, copy: newest }));
 }
 
 /** A failed read has changed nothing. A failed write may have, unless every replica refused it. */
 function giveUp(context: Register, error: 'refused' | 'timeout'): Step {
-  const definite = context.call.payload === undefined || mayHave(context, context.votes).length === 0;
-  return emits(settled(context.call, { type: 'failed', error: definite ? error : 'unknown', definite }));
+  const definite = context.call.payload === undefined || mayHave(context).length === 0;
+  return emits(settled(context.call, failure(definite ? error : 'unknown', definite)));
 }

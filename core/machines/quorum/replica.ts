@@ -12,12 +12,12 @@
  */
 
 import { setup } from 'xstate';
-import { planAction, emits, types, type Plan } from '../plan.ts';
+import { planAction, emits, types, post, type Plan, type Post, type Work, type Worked } from '../plan.ts';
 
 /** How a node responds: normally, by refusing, or by applying the operation and losing the connection. */
 export type Reaction = 'answers' | 'refuses' | 'resets';
 
-interface QuorumReplicaInput {
+export interface QuorumReplicaInput {
   reaction: Reaction;
   /** The delay between acting and answering; 0 by default. */
   answerMs?: number;
@@ -31,12 +31,11 @@ interface Replica extends Required<QuorumReplicaInput> {
 }
 
 /** `what`: `+1` to add one, anything else to set it. */
-type QuorumReplicaEvent =
-  { type: 'apply' | 'rollback'; op: string; what: string; from: string } | { type: 'worked'; id: string };
+type QuorumReplicaEvent = { type: 'apply' | 'rollback'; op: string; what: string; from: string } | Worked;
 
 type QuorumReplicaEffect =
-  | { type: 'post'; to: string; message: { type: 'applied' | 'refused'; op: string } }
-  | { type: 'work'; id: string; forMs: number }
+  | Post<{ type: 'applied' | 'refused'; op: string }>
+  | Work
   /** Its current value, for the trace. */
   | { type: 'has'; value: string };
 
@@ -50,11 +49,9 @@ export const quorumReplicaMachine = setup({
   guards: { refuses: ({ context }) => context.reaction === 'refuses' },
   actions: {
     apply: act(apply),
-    refuse: act((_, { op, from }: Operation) => reply(from, 'refused', op)),
+    refuse: act((_, { op, from }: Operation) => emits(post(from, { type: 'refused', op }))),
     rollBack: act(rollBack),
-    answer: act(({ reaction, askedBy }, { id }: { id: string }) =>
-      reply(askedBy[id]!, reaction === 'resets' ? 'refused' : 'applied', id),
-    ),
+    answer: act((context, { id }: Worked) => emits(answer(context, context.askedBy[id]!, id))),
   },
 }).createMachine({
   id: 'quorumReplica',
@@ -78,8 +75,8 @@ export function changed(value: string, what: string, sign = 1): string {
   return what.startsWith('+') ? String(Number(value) + sign * Number(what)) : what;
 }
 
-function reply(to: string, type: 'applied' | 'refused', op: string): Step {
-  return emits({ type: 'post', to, message: { type, op } });
+function answer({ reaction }: Replica, to: string, op: string): QuorumReplicaEffect {
+  return post(to, { type: reaction === 'resets' ? 'refused' : 'applied', op });
 }
 
 function apply(context: Replica, { op, what, from }: Operation): Step {
@@ -90,9 +87,7 @@ function apply(context: Replica, { op, what, from }: Operation): Step {
     askedBy: { ...context.askedBy, [op]: from },
   };
   const answers: QuorumReplicaEffect =
-    context.answerMs > 0
-      ? { type: 'work', id: op, forMs: context.answerMs }
-      : { type: 'post', to: from, message: { type: context.reaction === 'resets' ? 'refused' : 'applied', op } };
+    context.answerMs > 0 ? { type: 'work', id: op, forMs: context.answerMs } : answer(context, from, op);
   return { change, effects: [{ type: 'has', value }, answers] };
 }
 

@@ -13,24 +13,17 @@
  */
 
 import { setup } from 'xstate';
-import { planAction, emits, types, type Plan } from '../plan.ts';
-import { changed, type Reaction } from './replica.ts';
+import { planAction, emits, types, post, type Plan, type Post, type Work, type Worked } from '../plan.ts';
+import { changed, type QuorumReplicaInput } from './replica.ts';
 
-interface SagaReplicaInput {
-  reaction: Reaction;
-  /** The delay between acting and answering; 0 by default. */
-  answerMs?: number;
-}
-
-interface Replica extends Required<SagaReplicaInput> {
+interface Replica extends Required<QuorumReplicaInput> {
   value: string;
   ops: Readonly<Record<string, 'done' | 'undone'>>;
   askedBy: Readonly<Record<string, string>>;
 }
 
 /** `what`: `+1`. */
-type SagaReplicaEvent =
-  { type: 'perform' | 'undo'; op: string; what: string; from: string } | { type: 'worked'; id: string };
+type SagaReplicaEvent = { type: 'perform' | 'undo'; op: string; what: string; from: string } | Worked;
 
 type Message =
   | { type: 'performed' | 'undone'; op: string }
@@ -38,8 +31,8 @@ type Message =
   | { type: 'failed'; op: string; definite: boolean };
 
 type SagaReplicaEffect =
-  | { type: 'post'; to: string; message: Message }
-  | { type: 'work'; id: string; forMs: number }
+  | Post<Message>
+  | Work
   /** Its current value, for the trace. */
   | { type: 'has'; value: string };
 
@@ -50,7 +43,7 @@ const act = planAction<Replica, SagaReplicaEvent, SagaReplicaEffect>;
 const fateOf = ({ ops }: Replica, event: object) => ops[(event as Operation).op];
 
 export const sagaReplicaMachine = setup({
-  types: types<SagaReplicaInput, Replica, SagaReplicaEvent, SagaReplicaEffect>(),
+  types: types<QuorumReplicaInput, Replica, SagaReplicaEvent, SagaReplicaEffect>(),
   guards: {
     refuses: ({ context }) => context.reaction === 'refuses',
     isDone: ({ context, event }) => fateOf(context, event) === 'done',
@@ -58,15 +51,15 @@ export const sagaReplicaMachine = setup({
   },
   actions: {
     perform: act(perform),
-    answer: act((replica, { op, from }: Operation) => reply(from, answerTo(replica, op))),
-    answerAtLast: act((replica, { id }: { id: string }) => reply(replica.askedBy[id]!, answerTo(replica, id))),
-    refuse: act((_, { op, from }: Operation) => reply(from, { type: 'failed', op, definite: true })),
+    answer: act((replica, { op, from }: Operation) => emits(post(from, answerTo(replica, op)))),
+    answerAtLast: act((replica, { id }: { id: string }) => emits(post(replica.askedBy[id]!, answerTo(replica, id)))),
+    refuse: act((_, { op, from }: Operation) => emits(post(from, { type: 'failed', op, definite: true }))),
     undo: act(undo),
     bury: act(({ ops }, { op, from }: Operation) => ({
       change: { ops: { ...ops, [op]: 'undone' } },
-      effects: reply(from, { type: 'undone', op }).effects,
+      effects: [post(from, { type: 'undone', op })],
     })),
-    confirm: act((_, { op, from }: Operation) => reply(from, { type: 'undone', op })),
+    confirm: act((_, { op, from }: Operation) => emits(post(from, { type: 'undone', op }))),
   },
 }).createMachine({
   id: 'sagaReplica',
@@ -90,10 +83,6 @@ export const sagaReplicaMachine = setup({
   },
 });
 
-function reply(to: string, message: Message): Step {
-  return emits({ type: 'post', to, message });
-}
-
 /** The operation may have been undone by the time it is answered. */
 function answerTo(replica: Replica, op: string): Message {
   if (fateOf(replica, { op }) !== 'done') return { type: 'failed', op, definite: true };
@@ -106,7 +95,7 @@ function perform(replica: Replica, { op, what, from }: Operation): Step {
   const answered: SagaReplicaEffect =
     replica.answerMs > 0
       ? { type: 'work', id: op, forMs: replica.answerMs }
-      : { type: 'post', to: from, message: answerTo({ ...replica, ops }, op) };
+      : post(from, answerTo({ ...replica, ops }, op));
   return {
     change: { value, ops, askedBy: { ...replica.askedBy, [op]: from } },
     effects: [{ type: 'has', value }, answered],
@@ -117,9 +106,6 @@ function undo({ value: before, ops }: Replica, { op, what, from }: Operation): S
   const value = changed(before, what, -1);
   return {
     change: { value, ops: { ...ops, [op]: 'undone' } },
-    effects: [
-      { type: 'has', value },
-      { type: 'post', to: from, message: { type: 'undone', op } },
-    ],
+    effects: [{ type: 'has', value }, post(from, { type: 'undone', op })],
   };
 }

@@ -32,9 +32,10 @@
  */
 
 import { setup } from 'xstate';
-import { settled, type Call, type Cancel, type Settled } from '../calls/layer.ts';
-import { planAction, updates, emits, types } from '../plan.ts';
-import { checkQuorum, doneBy, failure, hasQuorum, isBeyond, mayHave, type QuorumConfig, type Votes } from './votes.ts';
+import { settled, failure, type Call, type Cancel, type Settled } from '../calls/layer.ts';
+import { planAction, updates, emits, types, post, type Post } from '../plan.ts';
+import { checkQuorum, mayHave, unconfirmed, tallyGuards, countSuccess, countFailure } from './votes.ts';
+import type { QuorumConfig, VoteTally } from './votes.ts';
 
 interface SagaInput extends QuorumConfig {
   name: string;
@@ -44,9 +45,8 @@ interface SagaInput extends QuorumConfig {
   retryMs?: number;
 }
 
-interface Saga extends Required<SagaInput> {
+interface Saga extends Required<SagaInput>, VoteTally {
   call: Call;
-  votes: Votes;
   undone: readonly string[];
 }
 
@@ -59,7 +59,7 @@ type SagaEvent =
   | { type: 'crashed' | 'restarted' };
 
 type SagaEffect =
-  | { type: 'post'; to: string; message: { type: 'perform' | 'undo'; op: string; what: string } }
+  | Post<{ type: 'perform' | 'undo'; op: string; what: string }>
   | Settled
   /** No node has it, or ever will. */
   | { type: 'compensated'; op: string }
@@ -69,15 +69,11 @@ type SagaEffect =
 const act = planAction<Saga, SagaEvent, SagaEffect>;
 const opOf = ({ call }: Saga) => call.call;
 const messagesTo = ({ call }: Saga, nodes: readonly string[], type: 'perform' | 'undo'): SagaEffect[] =>
-  nodes.map((to) => ({ type: 'post', to, message: { type, op: call.call, what: call.payload! } }));
-const notDoneYet = (saga: Saga) => saga.nodes.filter((node) => saga.votes[node] !== 'done');
-const stillToUndo = (saga: Saga) => mayHave(saga, saga.votes).filter((node) => !saga.undone.includes(node));
+  nodes.map((to) => post(to, { type, op: call.call, what: call.payload! }));
+const stillToUndo = (saga: Saga) => mayHave(saga).filter((node) => !saga.undone.includes(node));
 
-/** The replies that a node can give to an undo. */
-const confirming = {
-  undone: { guard: 'isOurs', actions: 'noteUndone' },
-  failed: { guard: 'isOurs', actions: 'noteFailure' },
-} as const;
+/** The failure is definite only if no node can have applied the operation. */
+const fail = (saga: Saga, error: string) => emits(settled(saga.call, failure(error, mayHave(saga).length === 0)));
 
 export const sagaMachine = setup({
   types: types<SagaInput, Saga, SagaEvent, SagaEffect>(),
@@ -88,23 +84,19 @@ export const sagaMachine = setup({
   guards: {
     isOurs: ({ context, event }) => (event as { op: string }).op === opOf(context),
     isOurCall: ({ context, event }) => (event as Cancel).call === opOf(context),
-    hasQuorum: ({ context }) => hasQuorum(context, context.votes),
-    isBeyond: ({ context }) => isBeyond(context, context.votes),
-    isEverywhere: ({ context }) => doneBy(context, context.votes).length === context.nodes.length,
+    ...tallyGuards,
     isNowhere: ({ context }) => stillToUndo(context).length === 0,
   },
   actions: {
     begin: act((_, call: Call) => updates({ call, votes: {}, undone: [] })),
-    perform: act((saga) => emits(...messagesTo(saga, notDoneYet(saga), 'perform'))),
+    perform: act((saga) => emits(...messagesTo(saga, unconfirmed(saga), 'perform'))),
     undo: act((saga) => emits(...messagesTo(saga, stillToUndo(saga), 'undo'))),
-    notePerformed: act(({ votes }, { from }: { from: string }) => updates({ votes: { ...votes, [from]: 'done' } })),
-    noteFailure: act(({ votes }, { from, definite }: { from: string; definite: boolean }) =>
-      updates({ votes: { ...votes, [from]: definite ? 'refused' : 'unclear' } }),
-    ),
+    notePerformed: act(countSuccess),
+    noteFailure: act(countFailure),
     noteUndone: act(({ undone }, { from }: { from: string }) => updates({ undone: [...undone, from] })),
     succeed: act((saga) => emits(settled(saga.call, { type: 'succeeded' }))),
-    failRefused: act((saga) => emits(settled(saga.call, failure(saga, saga.votes, 'refused')))),
-    failLate: act((saga) => emits(settled(saga.call, failure(saga, saga.votes, 'timeout')))),
+    failRefused: act((saga) => fail(saga, 'refused')),
+    failLate: act((saga) => fail(saga, 'timeout')),
     announceCompensated: act((saga) => emits({ type: 'compensated', op: opOf(saga) })),
     announceCompleted: act((saga) => emits({ type: 'completed', op: opOf(saga) })),
   },
@@ -156,7 +148,11 @@ export const sagaMachine = setup({
           description: 'undoes its steps',
           entry: 'undo',
           always: { guard: 'isNowhere', target: 'idle', actions: 'announceCompensated' },
-          on: { ...confirming, crashed: '#saga.down.undecided' },
+          on: {
+            undone: { guard: 'isOurs', actions: 'noteUndone' },
+            failed: { guard: 'isOurs', actions: 'noteFailure' },
+            crashed: '#saga.down.undecided',
+          },
           after: { retry: { target: 'compensating', reenter: true } },
         },
       },

@@ -1,12 +1,12 @@
 /** The nodes' responses to one operation, and what follows from them. */
 
-import type { Failure, Outcome } from '../calls/layer.ts';
+import { updates } from '../plan.ts';
 
 /**
  * `done`: the server has it. `refused`: it certainly doesn't. `unclear`: it reported a failure, but may have it anyway.
  * A server that isn't listed hasn't answered, and may also have it.
  */
-export type Votes = Readonly<Record<string, 'done' | 'refused' | 'unclear'>>;
+type Votes = Readonly<Record<string, 'done' | 'refused' | 'unclear'>>;
 
 export interface QuorumConfig {
   /** Their addresses. */
@@ -23,26 +23,32 @@ export function checkQuorum<Input extends QuorumConfig>(input: Input): Input {
   return input;
 }
 
-export function doneBy({ nodes }: QuorumConfig, votes: Votes): string[] {
-  return nodes.filter((node) => votes[node] === 'done');
+export interface VoteTally extends QuorumConfig {
+  votes: Votes;
+}
+
+export function unconfirmed({ nodes, votes }: VoteTally): string[] {
+  return nodes.filter((node) => votes[node] !== 'done');
 }
 
 /** The nodes that haven't definitely refused. */
-export function mayHave({ nodes }: QuorumConfig, votes: Votes): string[] {
+export function mayHave({ nodes, votes }: VoteTally): string[] {
   return nodes.filter((node) => votes[node] !== 'refused');
 }
 
-export function hasQuorum(config: QuorumConfig, votes: Votes): boolean {
-  return doneBy(config, votes).length >= config.quorum;
+export const tallyGuards = {
+  hasQuorum: ({ context }: { context: VoteTally }) =>
+    context.nodes.length - unconfirmed(context).length >= context.quorum,
+  isEverywhere: ({ context }: { context: VoteTally }) => unconfirmed(context).length === 0,
+  /** So many nodes have failed (n - q + 1 of n) that no quorum is possible, whatever the others say. */
+  isBeyond: ({ context: { nodes, votes, quorum } }: { context: VoteTally }) =>
+    nodes.filter((node) => votes[node] === 'refused' || votes[node] === 'unclear').length > nodes.length - quorum,
+};
+
+export function countSuccess({ votes }: VoteTally, { from }: { from: string }) {
+  return updates<Partial<VoteTally>>({ votes: { ...votes, [from]: 'done' } });
 }
 
-/** @returns whether enough nodes have failed (n - q + 1 of n) that no quorum is possible, whatever the others say. */
-export function isBeyond({ nodes, quorum }: QuorumConfig, votes: Votes): boolean {
-  const failed = nodes.filter((node) => votes[node] === 'refused' || votes[node] === 'unclear');
-  return failed.length >= nodes.length - quorum + 1;
-}
-
-/** The failure is definite only if no node can have applied the operation. */
-export function failure(config: QuorumConfig, votes: Votes, error: Failure['error']): Outcome {
-  return { type: 'failed', error, definite: mayHave(config, votes).length === 0 };
+export function countFailure({ votes }: VoteTally, { from, definite }: { from: string; definite: boolean }) {
+  return updates<Partial<VoteTally>>({ votes: { ...votes, [from]: definite ? 'refused' : 'unclear' } });
 }

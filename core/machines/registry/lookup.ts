@@ -14,8 +14,7 @@
  */
 
 import { emit, setup } from 'xstate';
-import type { Request } from '../../zk/messages.ts';
-import { submit, type Replied } from '../session/events.ts';
+import { submit, type Replied, type Submit } from '../session/events.ts';
 import { requesting } from '../session/replies.ts';
 import { types } from '../plan.ts';
 
@@ -24,7 +23,7 @@ interface LookupInput {
 }
 
 type LookupEvent = { type: 'connected' } | { type: 'notified'; path: string } | Replied;
-type LookupEffect = { type: 'submit'; id: 'look'; request: Request };
+type LookupEffect = Submit<'look'>;
 
 /** Some clients forget their watches when they reconnect. */
 const again = { connected: 'looking', notified: 'looking' } as const;

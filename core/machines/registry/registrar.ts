@@ -46,9 +46,8 @@
 
 import { assign, emit, setup } from 'xstate';
 import type { ErrorName } from '../../zk/errors.ts';
-import type { Request } from '../../zk/messages.ts';
 import { ancestorsOf, parentOf } from '../../zk/paths.ts';
-import { submit, type Replied, type WatchNotice } from '../session/events.ts';
+import { submit, type Replied, type WatchNotice, type Submit } from '../session/events.ts';
 import { requesting, outcomeOf, isNotified, statIn, createEmpty } from '../session/replies.ts';
 import { planAction, noChange, emits, types } from '../plan.ts';
 
@@ -74,7 +73,7 @@ type RegistrarEvent =
   | { type: 'withdraw' }
   | Replied;
 
-type RegistrarEffect = { type: 'submit'; id: Purpose; request: Request };
+type RegistrarEffect = Submit<Purpose>;
 type Purpose = 'makeAbove' | 'makeList' | 'register' | 'look' | 'attend' | 'delete';
 
 const act = planAction<RegistrarContext, RegistrarEvent, RegistrarEffect>;

@@ -74,8 +74,12 @@ export function nextWait(backoff: Backoff, previous: BackoffWait | undefined, dr
       const { baseMs, factor, capMs } = backoff;
       return wait(Math.min(capMs, between(baseMs, (previous?.delayMs ?? baseMs) * factor, draw)));
     }
-    case 'smooth':
-      return smooth(backoff, previous, draw, wait);
+    case 'smooth': {
+      const at = retry - 1 + draw;
+      const reached = power(backoff.factor, at) * tanh(Math.sqrt(4 * at));
+      const step = reached === Infinity ? Infinity : Math.max(0, reached - (previous?.carried ?? 0));
+      return wait(Math.min(step * smoothScale * backoff.medianMs, backoff.capMs), reached);
+    }
     case 'compounding': {
       const { baseMs, factor, spread, capMs } = backoff;
       const delayMs = (previous?.carried ?? baseMs) * between(1 - spread, 1 + spread, draw);
@@ -85,42 +89,20 @@ export function nextWait(backoff: Backoff, previous: BackoffWait | undefined, dr
 }
 
 export function isRandom(backoff: Backoff): boolean {
-  switch (backoff.kind) {
-    case 'none':
-    case 'listed':
-      return false;
-    case 'fixed':
-    case 'linear':
-    case 'exponential':
-      return (backoff.jitter ?? 'none') !== 'none';
-    case 'decorrelated':
-    case 'smooth':
-    case 'compounding':
-      return true;
-  }
+  if (backoff.kind === 'none' || backoff.kind === 'listed') return false;
+  if (backoff.kind === 'decorrelated' || backoff.kind === 'smooth' || backoff.kind === 'compounding') return true;
+  return (backoff.jitter ?? 'none') !== 'none';
 }
 
 /** So that the median of the first waits is near `medianMs`, as Polly does. */
 const smoothScale = 1 / 1.4;
 
-function smooth(
-  { medianMs, factor, capMs }: Extract<Backoff, { kind: 'smooth' }>,
-  previous: BackoffWait | undefined,
-  draw: number,
-  wait: (delayMs: number, carried: number) => BackoffWait,
-): BackoffWait {
-  const at = (previous?.retry ?? 0) + draw;
-  const reached = power(factor, at) * tanh(Math.sqrt(4 * at));
-  const step = reached === Infinity ? Infinity : Math.max(0, reached - (previous?.carried ?? 0));
-  return wait(Math.min(step * smoothScale * medianMs, capMs), reached);
-}
-
 function randomized(settings: Randomization, grownMs: number, draw: number): number {
   const { floorMs = 0, windowCapMs = Infinity, jitter = 'none', round, capMs = Infinity } = settings;
   const windowMs = Math.max(floorMs, Math.min(grownMs, windowCapMs));
   const drawnMs = jittered(jitter, floorMs, windowMs, draw);
-  const roundedMs = round === 'down' ? Math.floor(drawnMs) : round === 'nearest' ? Math.round(drawnMs) : drawnMs;
-  return Math.min(roundedMs, capMs);
+  if (round === 'down') return Math.min(Math.floor(drawnMs), capMs);
+  return Math.min(round === 'nearest' ? Math.round(drawnMs) : drawnMs, capMs);
 }
 
 function jittered(jitter: Jitter, floorMs: number, windowMs: number, draw: number): number {

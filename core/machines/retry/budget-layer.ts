@@ -14,21 +14,14 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import {
-  forwardedCall,
-  settled,
-  turnedAway,
-  type Call,
-  type Cancel,
-  type Settled,
-  type Addressed,
-} from '../calls/layer.ts';
+import { forwardedCall, settled, turnedAway } from '../calls/layer.ts';
+import type { Call, Settled, Addressed, LayerMessage } from '../calls/layer.ts';
 import { types, type Clocked } from '../plan.ts';
 import { affordsRetry, applyToBudget, openingBalance, retryCost, type Balance, type RetryBudget } from './budget.ts';
 
 export interface RetryBudgetInput extends Addressed {
   budget: RetryBudget;
-  /** Failures that count against the budget: those that say that the server is in trouble. */
+  /** Failures that count against the budget: those that say that the server is unhealthy. */
   counts: 'anything' | readonly string[];
 }
 
@@ -40,12 +33,11 @@ interface RetryBudgetContext extends RetryBudgetInput {
   lastErrors: Readonly<Record<string, string>>;
 }
 
-type RetryBudgetEvent = Clocked<Call | Cancel | Settled>;
-type RetryBudgetEffect = Call | Cancel | Settled;
+type RetryBudgetEvent = Clocked<LayerMessage>;
 
 /** Run it `clocked`. Wires: call and cancel to the layer below, settled to those above. */
 export const retryBudgetMachine = setup({
-  types: types<RetryBudgetInput, RetryBudgetContext, RetryBudgetEvent, RetryBudgetEffect>(),
+  types: types<RetryBudgetInput, RetryBudgetContext, RetryBudgetEvent, LayerMessage>(),
   guards: {
     isWithinBudget: ({ context, event }) =>
       !isRetry(event) || affordsRetry(context.budget, context.balance, event.nowMs, costOf(context, event)),

@@ -130,20 +130,16 @@ export function affordsRetry(budget: RetryBudget, balance: Balance, nowMs: numbe
   return tokensLeft(budget, balance, nowMs) - cost >= budget.keeps;
 }
 
-function changeOf(
-  { perRequest, perSuccess, perFailure, refunds }: RetryBudget,
-  entry: BudgetEvent,
-  cost: number,
-): number {
+function changeOf(budget: RetryBudget, entry: BudgetEvent, cost: number): number {
   switch (entry) {
     case 'request':
-      return perRequest;
+      return budget.perRequest;
     case 'success':
-      return perSuccess;
+      return budget.perSuccess;
     case 'retrySuccess':
-      return refunds ? cost : perSuccess;
+      return budget.refunds ? cost : budget.perSuccess;
     case 'failure':
-      return -perFailure;
+      return -budget.perFailure;
     case 'retry':
       return -cost;
   }

@@ -26,7 +26,7 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { types } from '../plan.ts';
+import { types, type DrawResult } from '../plan.ts';
 import { nextWait, type Backoff, type BackoffWait } from './backoff.ts';
 
 interface KazooConnectionInput {
@@ -48,7 +48,7 @@ type KazooConnectionEvent =
   /** Every server was dialled, and none answered. */
   | { type: 'failed' }
   | { type: 'dropped' }
-  | { type: 'drawn'; draw: number }
+  | DrawResult
   /** The program calls `restart()`. */
   | { type: 'restarted' };
 type KazooConnectionEffect = { type: 'dial' | 'draw' | 'connected' | 'suspended' | 'lost' };

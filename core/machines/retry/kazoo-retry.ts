@@ -24,16 +24,9 @@
 
 import { assign, emit, setup } from 'xstate';
 import { nextWait, type Backoff, type BackoffWait } from './backoff.ts';
-import {
-  forwardedCall,
-  settled,
-  turnedAway,
-  type Call,
-  type Cancel,
-  type Outcome,
-  type Settled,
-} from '../calls/layer.ts';
-import { planAction, types, type Clocked, type Plan } from '../plan.ts';
+import { forwardedCall, settled, turnedAway, failure } from '../calls/layer.ts';
+import type { Call, Cancel, Outcome, Settled, LayerMessage, Addressed } from '../calls/layer.ts';
+import { planAction, types, type Clocked, type Plan, type DrawResult } from '../plan.ts';
 
 export interface KazooRetryPolicy {
   /** Including the first. May be Infinity. */
@@ -48,10 +41,7 @@ export interface KazooRetryPolicy {
   interrupt: 'heeded' | 'none';
 }
 
-interface KazooRetryInput extends KazooRetryPolicy {
-  /** Its own address. */
-  name: string;
-}
+type KazooRetryInput = KazooRetryPolicy & Addressed;
 
 interface KazooRetryContext extends KazooRetryInput {
   call: Call | null;
@@ -65,10 +55,8 @@ interface KazooRetryContext extends KazooRetryInput {
 }
 
 type KazooRetryEvent = Clocked<
-  | Call
-  | Cancel
-  | Settled
-  | { type: 'drawn'; draw: number }
+  | LayerMessage
+  | DrawResult
   /** A request to stop retrying. */
   | { type: 'interrupted' }
   /** The wall clock was set. */
@@ -112,8 +100,8 @@ export const kazooRetryMachine = setup({
     abandon: assign({ interrupted: true, abandoned: true }),
     setClock: assign(({ context, event }) => ({ stopAtMs: context.stopAtMs - (event as { byMs: number }).byMs })),
     answer: planAction((context: KazooRetryContext, event: Settled) => answered(context, event.outcome)),
-    fail: planAction((context: KazooRetryContext) => answered(context, failedAs('retryFailed'))),
-    failInterrupted: planAction((context: KazooRetryContext) => answered(context, failedAs('interrupted'))),
+    fail: planAction((context: KazooRetryContext) => answered(context, failure('retryFailed', false))),
+    failInterrupted: planAction((context: KazooRetryContext) => answered(context, failure('interrupted', false))),
     turnAway: emit(({ event }) => turnedAway(event as Call, 'full')),
   },
 }).createMachine({
@@ -195,10 +183,6 @@ function sliceMs({ interrupt, remainingMs }: KazooRetryContext): number {
 
 function leftAfterSlice({ interrupt, remainingMs }: KazooRetryContext): number {
   return interrupt === 'heeded' ? remainingMs - lookMs : 0;
-}
-
-function failedAs(error: string): Outcome {
-  return { type: 'failed', error, definite: false };
 }
 
 function answered({ call, abandoned }: KazooRetryContext, outcome: Outcome): Plan<KazooRetryContext, Settled> {

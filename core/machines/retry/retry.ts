@@ -27,14 +27,9 @@
 import { assign, emit, setup } from 'xstate';
 import { isRandom, nextWait, type BackoffWait } from './backoff.ts';
 import { forwardedCall, settled, turnedAway } from '../calls/layer.ts';
-import type { Call, Cancel, Failure, Reconfigured, Settled } from '../calls/layer.ts';
-import { types, type Clocked } from '../plan.ts';
+import type { Call, Cancel, Failure, Reconfigured, Settled, LayerMessage, Addressed } from '../calls/layer.ts';
+import { types, type Clocked, type DrawResult } from '../plan.ts';
 import type { RetryPolicy } from './policy.ts';
-
-interface RetryInput extends RetryPolicy {
-  /** Its own address. */
-  name: string;
-}
 
 interface RetryContext {
   name: string;
@@ -52,16 +47,14 @@ interface RetryContext {
   unsure: boolean;
 }
 
-type RetryEvent = Clocked<
-  Call | Cancel | Settled | { type: 'drawn'; draw: number } | Reconfigured<Pick<RetryPolicy, 'totalCalls'>>
->;
-type RetryEffect = Call | Cancel | Settled | { type: 'draw' };
+type RetryEvent = Clocked<LayerMessage | DrawResult | Reconfigured<Pick<RetryPolicy, 'totalCalls'>>>;
+type RetryEffect = LayerMessage | { type: 'draw' };
 
 const timedOut: Failure = { type: 'failed', error: 'timeout', definite: false };
 
 /** Run it `clocked`. Wires: call and cancel to the layer below, settled to those above. */
 export const retryMachine = setup({
-  types: types<RetryInput, RetryContext, RetryEvent, RetryEffect>(),
+  types: types<RetryPolicy & Addressed, RetryContext, RetryEvent, RetryEffect>(),
   delays: {
     /** The sooner of the attempt's timeout and the overall deadline. */
     patience: ({ context, event }) => patienceMs(context, event.nowMs),
@@ -71,7 +64,8 @@ export const retryMachine = setup({
     comesTooLate: ({ context, event }) => deadlineOf(context.policy, event) <= event.nowMs,
     isCurrent: ({ context, event }) => (event as Cancel).call === context.call!.call,
     hasSucceeded: ({ context, event }) => isOurs(context, event) && (event as Settled).outcome.type === 'succeeded',
-    isOverBudget: ({ context, event }) => isOurs(context, event) && errorOf(event) === 'overBudget',
+    isOverBudget: ({ context, event }) =>
+      isOurs(context, event) && ((event as Settled).outcome as Failure).error === 'overBudget',
     hasFailed: ({ context, event }) => isOurs(context, event),
     isHopeless: ({ context, event }) =>
       context.attempt >= context.policy.totalCalls || context.deadlineAtMs <= event.nowMs || !isWorthIt(context),
@@ -176,11 +170,6 @@ function attemptId({ call }: Call, attempt: number): string {
 
 function isOurs({ id }: RetryContext, event: RetryEvent): boolean {
   return (event as Settled).call === id;
-}
-
-function errorOf(event: RetryEvent): string | undefined {
-  const { outcome } = event as Settled;
-  return outcome.type === 'failed' ? outcome.error : undefined;
 }
 
 function deadlineOf({ deadlineMs = Infinity, callersDeadline }: RetryPolicy, event: RetryEvent): number {

@@ -34,8 +34,9 @@ export interface PendingRequest {
   watcher?: string;
 }
 
-export interface Submit extends PendingRequest {
+export interface Submit<Id extends string = string> extends PendingRequest {
   type: 'submit';
+  id: Id;
 }
 
 export type SessionEvent =
@@ -46,8 +47,8 @@ export type SessionEvent =
   | { type: 'disconnected'; draw: number; silentMs?: number };
 
 /** The effect that submits a request to a session. Its outcome comes back under this id. */
-export function submit<const Id extends string>(id: Id, request: Request) {
-  return { type: 'submit' as const, id, request };
+export function submit<const Id extends string>(id: Id, request: Request): Submit<Id> {
+  return { type: 'submit', id, request };
 }
 
 export type SessionEffect =

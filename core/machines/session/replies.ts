@@ -21,7 +21,7 @@ export function requesting<const Entry, const Transitions>(entry: Entry, replied
 export function outcomeOf(event: AnyEvent, id: string): ErrorName | null | undefined {
   const reply = event as Replied;
   if (event.type !== 'replied' || reply.id !== id) return undefined;
-  if (reply.error !== null || reply.body.op !== 'multi') return reply.error;
+  if (reply.body?.op !== 'multi') return reply.error;
   for (const result of reply.body.results)
     if (result.op === 'error' && result.error !== null && result.error !== 'RuntimeInconsistency') return result.error;
   return null;

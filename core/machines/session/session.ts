@@ -104,7 +104,7 @@ export interface SessionContext {
   lastZxid: number;
   nextXid: number;
   /** Sent and not answered, oldest first: the ensemble answers in order. */
-  pending: Fifo<PendingRequest & { xid: number }>;
+  pending: Fifo<Pending>;
   /** Not sent yet, because there is no connection. */
   queued: Fifo<PendingRequest>;
   /** Presented on every connection, in this order. */
@@ -232,16 +232,10 @@ export const sessionMachine = setup({
       effects: [{ type: 'send', message: { type: 'request', xid: nextXid, request: { op: 'closeSession' } } }],
     })),
     expireByClock: act((context) => expire(context, 'clock')),
-    denied: act((context) => {
-      const { change, effects } = fail(context, 'AuthFailed');
-      return { change, effects: [...effects, { type: 'authFailed' }] };
-    }),
+    denied: act((context) => failAndAnnounce(context, 'AuthFailed', { type: 'authFailed' })),
     refuse: act((_context, { id }: Submit) => refusal(id, 'SessionExpired')),
     refuseUnknown: act((_context, { id }: Submit) => refusal(id, 'AuthFailed')),
-    end: act((context) => {
-      const { change, effects } = fail(context, 'ConnectionLoss');
-      return { change, effects: [...effects, { type: 'closed' }] };
-    }),
+    end: act((context) => failAndAnnounce(context, 'ConnectionLoss', { type: 'closed' })),
   },
 }).createMachine({
   id: 'session',
@@ -601,6 +595,11 @@ function fail(context: SessionContext, error: ErrorName): Step {
     change: { pending: emptyFifo, queued: emptyFifo, authPending: [] },
     effects: ids.flatMap((id) => (id === ownId ? [] : { type: 'replied', id, error, body: null })),
   };
+}
+
+function failAndAnnounce(context: SessionContext, error: ErrorName, announcement: SessionEffect): Step {
+  const { change, effects } = fail(context, error);
+  return { change, effects: [...effects, announcement] };
 }
 
 /** Reports that there is no connection, and forgets the watches if this kind of client does. */

@@ -112,7 +112,7 @@ type Lists = Record<WatchKind, string[]>;
 export function catchUp(watches: ClientWatches, relativeZxid: number): Request[] {
   const batches: Lists[] = [];
   let bytes = Infinity;
-  for (const kind of ['data', 'exist', 'child', 'persistent', 'persistentRecursive'] as const) {
+  for (const kind of allKinds) {
     for (const path of new Set(watches[kind].map((watch) => watch.path))) {
       const more = encodeUtf8(path).length;
       if (bytes + more > mostBytes) {

@@ -22,7 +22,7 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { settled, turnedAway, type Call, type Cancel, type Settled } from '../calls/layer.ts';
+import { settled, turnedAway, type Call, type Cancel, type Settled, type LayerMessage } from '../calls/layer.ts';
 import { planAction, emits, types, type Clocked } from '../plan.ts';
 
 export interface GateInput {
@@ -42,10 +42,10 @@ interface GateContext extends GateInput {
 }
 
 type GateEvent = Clocked<
-  Call | Cancel | Settled | { type: 'held'; token: number } | { type: 'failed' | 'released' | 'doubted' | 'lost' }
+  LayerMessage | { type: 'held'; token: number } | { type: 'failed' | 'released' | 'doubted' | 'lost' }
 >;
 
-type GateEffect = { type: 'acquire' | 'release' } | Call | Cancel | Settled;
+type GateEffect = { type: 'acquire' | 'release' } | LayerMessage;
 
 export const gateMachine = setup({
   types: types<GateInput, GateContext, GateEvent, GateEffect>(),

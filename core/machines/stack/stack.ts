@@ -79,12 +79,6 @@ export function stacks(tops: Record<string, Layer>, options: StackOptions = {}):
   const waiting = new Map<Layer, Above[]>();
   const unused = numbering(actors);
 
-  function wait(layer: Layer, above: Above): void {
-    const known = waiting.get(layer);
-    if (known) known.push(above);
-    else waiting.set(layer, [above]);
-  }
-
   function place(layer: Layer, above: readonly Above[]): void {
     const owners = new Set(above.map(({ owner }) => owner));
     const owner = owners.size === 1 ? [...owners][0]! : '';
@@ -92,8 +86,7 @@ export function stacks(tops: Record<string, Layer>, options: StackOptions = {}):
     const callsAtOnce = above.reduce((sum, above) => sum + above.callsAtOnce, 0);
     const callers = [...new Set(above.flatMap((parent) => parent.callers))];
     for (const other of above) connect(actors, other, address);
-    if (layer.kind === 'shared') return add(layer, owner, address, callers, callsAtOnce);
-    if (callsAtOnce === 1) return add(layer, owner, address, callers, 1);
+    if (layer.kind === 'shared' || callsAtOnce === 1) return add(layer, owner, address, callers, callsAtOnce);
     const lanes = Array.from({ length: callsAtOnce }, (_, index) => `${address}-${index + 1}`);
     const wires = { call: lanes, cancel: lanes, settled: callers.slice() };
     actors[address] = { machine: lanesMachine, input: { name: address, lanes }, wires };
@@ -108,12 +101,12 @@ export function stacks(tops: Record<string, Layer>, options: StackOptions = {}):
     actors[address] = { machine, input: { ...input, name: address }, wires, ...(clocked && { clocked }) };
     for (const [at, actor] of Object.entries(beside?.actors ?? {})) actors[at] = mergeWires(actors[at], actor);
     const own = { owner, callers: [address], callsAtOnce: callsAtOnce * spreads };
-    if (below) wait(below, own);
-    for (const [branch, branchLayer] of Object.entries(branches)) wait(branchLayer, { ...own, branch });
+    if (below) append(waiting, below, own);
+    for (const [branch, branchLayer] of Object.entries(branches)) append(waiting, branchLayer, { ...own, branch });
   }
 
   for (const [owner, layer] of Object.entries(tops))
-    wait(layer, { owner, callers: options.callers ?? [], callsAtOnce: options.callsAtOnce ?? 1 });
+    append(waiting, layer, { owner, callers: options.callers ?? [], callsAtOnce: options.callsAtOnce ?? 1 });
   // Tallest first, so that every layer above it has been placed.
   for (let layer = tallest(waiting); layer; layer = tallest(waiting)) {
     const above = waiting.get(layer)!;
@@ -200,10 +193,12 @@ export function tellOfConnections(actors: StackActors, layerOf: ReadonlyMap<stri
 function callersOf(actors: StackActors): ReadonlyMap<string, readonly string[]> {
   const callers = new Map<string, string[]>();
   for (const [caller, { wires }] of Object.entries(actors))
-    for (const called of wires['call'] ?? []) {
-      const known = callers.get(called);
-      if (known) known.push(caller);
-      else callers.set(called, [caller]);
-    }
+    for (const called of wires['call'] ?? []) append(callers, called, caller);
   return callers;
+}
+
+function append<Key, Value>(lists: Map<Key, Value[]>, key: Key, value: Value): void {
+  const list = lists.get(key);
+  if (list) list.push(value);
+  else lists.set(key, [value]);
 }

@@ -21,7 +21,7 @@
  */
 
 import { emit, setup } from 'xstate';
-import { types } from '../plan.ts';
+import { types, post, type Post } from '../plan.ts';
 
 export interface OrderInput {
   id: string;
@@ -37,7 +37,7 @@ export interface OrderInput {
 }
 
 type OrderEvent = { type: 'start' | 'taken' | 'soldOut' | 'undone' };
-type OrderEffect = { type: 'post'; to: string; message: { type: 'take' | 'undo'; order: string } };
+type OrderEffect = Post<{ type: 'take' | 'undo'; order: string }>;
 
 export const orderMachine = setup({
   types: types<OrderInput, OrderInput, OrderEvent, OrderEffect>(),
@@ -48,8 +48,8 @@ export const orderMachine = setup({
     undoesInDoubt: ({ context }) => context.undoesInDoubt,
   },
   actions: {
-    take: emit(({ context: { id, stock } }) => ({ type: 'post', to: stock, message: { type: 'take', order: id } })),
-    undo: emit(({ context: { id, stock } }) => ({ type: 'post', to: stock, message: { type: 'undo', order: id } })),
+    take: emit(({ context: { id, stock } }) => post(stock, { type: 'take', order: id })),
+    undo: emit(({ context: { id, stock } }) => post(stock, { type: 'undo', order: id })),
   },
 }).createMachine({
   id: 'order',

@@ -11,7 +11,7 @@
  */
 
 import { setup } from 'xstate';
-import { planAction, types, type Plan } from '../plan.ts';
+import { planAction, types, post, emits, type Plan, type Post } from '../plan.ts';
 
 export interface StockInput {
   /** How many there were before the first order. */
@@ -29,7 +29,7 @@ interface Stock extends StockInput {
 type StockEvent = { type: 'take' | 'undo'; order: string; from: string };
 
 type StockEffect =
-  | { type: 'post'; to: string; message: { type: 'taken' | 'soldOut' | 'undone' } }
+  | Post<{ type: 'taken' | 'soldOut' | 'undone' }>
   /** The count has changed. */
   | { type: 'has'; count: number };
 
@@ -46,9 +46,9 @@ export const stockMachine = setup({
     take: act((stock, event: StockEvent) => counted(stock, event, 'taken', -1)),
     putBack: act((stock, event: StockEvent) => counted(stock, event, 'undone', 1)),
     confirm: act((stock, event: StockEvent) => counted(stock, event, 'undone', 0)),
-    refuse: act((_, { from }: StockEvent) => answer(from, 'soldOut')),
+    refuse: act((_, { from }: StockEvent) => emits(post(from, { type: 'soldOut' }))),
     repeat: act(({ orders }, { order, from }: StockEvent) =>
-      answer(from, orders[order] === 'taken' ? 'taken' : 'soldOut'),
+      emits(post(from, { type: orders[order] === 'taken' ? 'taken' : 'soldOut' })),
     ),
   },
 }).createMachine({
@@ -72,15 +72,11 @@ function passes({ checks, count, delivered, orders }: Stock, { order }: StockEve
   return { nothing: true, count: count < delivered, repeats: last !== 'undone', order: last === 'taken' }[checks];
 }
 
-function answer(to: string, type: 'taken' | 'soldOut' | 'undone'): Plan<Stock, StockEffect> {
-  return { change: {}, effects: [{ type: 'post', to, message: { type } }] };
-}
-
 function counted(stock: Stock, event: StockEvent, done: 'taken' | 'undone', by: number): Plan<Stock, StockEffect> {
   const count = stock.count + by;
   const changes: StockEffect[] = by === 0 ? [] : [{ type: 'has', count }];
   return {
     change: { count, orders: { ...stock.orders, [event.order]: done } },
-    effects: [...changes, ...answer(event.from, done).effects],
+    effects: [...changes, post(event.from, { type: done })],
   };
 }

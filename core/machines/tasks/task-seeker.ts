@@ -46,8 +46,8 @@
 import { assign, emit, setup } from 'xstate';
 import type { Request } from '../../zk/messages.ts';
 import { joinPath } from '../../zk/paths.ts';
-import { types, when } from '../plan.ts';
-import { submit, type Replied } from '../session/events.ts';
+import { types, when, type DrawResult } from '../plan.ts';
+import { submit, type Replied, type Submit } from '../session/events.ts';
 import { requesting, replyGuards, childrenIn, createEmpty } from '../session/replies.ts';
 
 export interface TaskSeekerInput {
@@ -74,14 +74,10 @@ interface TaskSeekerContext extends TaskSeekerInput {
 }
 
 type TaskSeekerEvent =
-  | { type: 'start' | 'held' | 'failed' | 'released' | 'notified' | 'expired' }
-  | { type: 'drawn'; draw: number }
-  | Replied;
+  { type: 'start' | 'held' | 'failed' | 'released' | 'notified' | 'expired' } | DrawResult | Replied;
 
 type TaskSeekerEffect =
-  | { type: 'submit'; id: Purpose; request: Request }
-  | { type: 'acquire' | 'release' | 'draw' }
-  | { type: 'claimed' | 'missed'; task: string };
+  Submit<Purpose> | { type: 'acquire' | 'release' | 'draw' } | { type: 'claimed' | 'missed'; task: string };
 
 /** Unlike the ids of a lock in the same session. */
 type Purpose = 'list-open' | 'list-claims' | 'claim' | 'finish';

@@ -102,9 +102,9 @@ import { assign, emit, setup } from 'xstate';
 import type { MultiResult, Request, Stat } from '../../zk/messages.ts';
 import { charactersIn, withoutName, type Names } from '../../zk/name-list.ts';
 import { joinPath } from '../../zk/paths.ts';
-import type { Replied, WatchNotice } from '../session/events.ts';
+import type { Replied, WatchNotice, Submit } from '../session/events.ts';
 import { requesting, replyGuards, outcomeOf, childrenIn, createEmpty, textData } from '../session/replies.ts';
-import { types, when, type DrawResult } from '../plan.ts';
+import { types, when, type DrawResult, type Work, type Worked } from '../plan.ts';
 import type { TaskRules } from './task-rules.ts';
 
 export interface TaskWorkerInput extends TaskRules {
@@ -160,15 +160,15 @@ type TaskEvent =
   | { type: 'connected'; sessionId: string; timeoutMs: number }
   | { type: 'expired' }
   | WatchNotice
-  | { type: 'drawn'; draw: number }
-  | { type: 'worked'; id: string }
+  | DrawResult
+  | Worked
   | { type: 'held' | 'failed' | 'released' }
   | Replied;
 
 type TaskEffect =
-  | { type: 'submit'; id: string; request: Request }
+  | Submit
   | { type: 'draw' }
-  | { type: 'work'; id: string; forMs: number }
+  | Work
   /** To the lock by which a leader is elected. */
   | { type: 'acquire' }
   | { type: 'release' | 'close' }
@@ -215,16 +215,16 @@ const claiming = {
     tags: 'calls',
     description: 'claims a task',
     ...requesting('claim', [
-      { guard: when('done', 'claim'), target: 'claimed', actions: ['keep', 'tellClaimed'] },
+      { guard: when('done', 'claim'), target: 'claimed', actions: ['keep', 'announceClaimed'] },
       { guard: 'mayBeOurs', target: 'verifying' },
-      { guard: when('answered', 'claim'), target: 'tallying', actions: ['tellMissed', 'countLoss'] },
+      { guard: when('answered', 'claim'), target: 'tallying', actions: ['announceMissed', 'countLoss'] },
     ]),
   },
   verifying: {
     tags: 'doubtful',
     description: 'may have claimed a task',
     ...requesting('verify', [
-      { guard: when('done', 'verify'), target: 'claimed', actions: ['keep', 'tellClaimed'] },
+      { guard: when('done', 'verify'), target: 'claimed', actions: ['keep', 'announceClaimed'] },
       { guard: when('noNode', 'verify'), target: 'tallying', actions: 'countLoss' },
       { guard: when('unknown', 'verify'), target: 'verifying', reenter: true },
     ]),
@@ -244,12 +244,12 @@ const working = {
   working: {
     tags: 'calls',
     description: 'works on a task',
-    entry: ['tellBegun', 'work'],
+    entry: ['announceBegun', 'work'],
     on: {
       worked: [
         { guard: 'mustRecord', target: 'finishing' },
-        { guard: 'mustRetire', target: 'retiring', actions: 'tellFinished' },
-        { guard: 'isOurWork', target: 'clearing', actions: 'tellFinished' },
+        { guard: 'mustRetire', target: 'retiring', actions: 'announceFinished' },
+        { guard: 'isOurWork', target: 'clearing', actions: 'announceFinished' },
       ],
     },
   },
@@ -257,12 +257,12 @@ const working = {
     tags: 'calls',
     description: 'records its result',
     ...requesting('finish', [
-      { guard: when('done', 'finish'), target: 'continuing', actions: ['tellFinished', 'drop'] },
+      { guard: when('done', 'finish'), target: 'continuing', actions: ['announceFinished', 'drop'] },
       // Within a session no other worker can remove the claim, so the first request, whose reply was lost, succeeded.
-      { guard: 'wasUnsure', target: 'continuing', actions: ['tellFinished', 'drop'] },
+      { guard: 'wasUnsure', target: 'continuing', actions: ['announceFinished', 'drop'] },
       { guard: when('unknown', 'finish'), target: 'finishing', reenter: true, actions: 'doubt' },
-      { guard: when('noNode', 'finish'), target: 'continuing', actions: ['tellForfeited', 'drop'] },
-      { guard: when('exists', 'finish'), target: 'continuing', actions: ['tellForfeited', 'drop'] },
+      { guard: when('noNode', 'finish'), target: 'continuing', actions: ['announceForfeited', 'drop'] },
+      { guard: when('exists', 'finish'), target: 'continuing', actions: ['announceForfeited', 'drop'] },
     ]),
   },
   retiring: {
@@ -329,7 +329,7 @@ const resting = {
       tags: 'calls',
       description: 'frees a lost task',
       ...requesting('recover', [
-        { guard: when('done', 'recover'), target: 'sorting', actions: ['tellRecovered', 'dropOrphan'] },
+        { guard: when('done', 'recover'), target: 'sorting', actions: ['announceRecovered', 'dropOrphan'] },
         // Another worker released it, or perhaps we did. The next listing will show.
         { guard: when('answered', 'recover'), target: 'sorting', actions: 'dropOrphan' },
       ]),
@@ -403,22 +403,22 @@ export const taskWorkerMachine = setup({
     acquire: emit({ type: 'acquire' }),
     release: emit({ type: 'release' }),
     close: emit({ type: 'close' }),
-    tellListed: emit(({ event }) => ({
+    announceListed: emit(({ event }) => ({
       type: 'listed',
       names: childrenIn(event).length,
       bytes: bytesOf(childrenIn(event)),
     })),
-    tellClaimed: emit(({ context }) => ({ type: 'claimed', ...context.held.at(-1)! })),
-    tellMissed: emit(({ context }) => ({ type: 'missed', task: context.wanted })),
-    tellBegun: emit(({ context }) => ({ type: 'begun', ...context.held[0]! })),
-    tellFinished: emit(({ context }) => ({ type: 'finished', ...context.held[0]! })),
-    tellForfeited: emit(({ context }) => ({ type: 'forfeited', tasks: [context.held[0]!.task] })),
-    tellAllForfeited: emit(({ context }) => ({ type: 'forfeited', tasks: context.held.map(({ task }) => task) })),
-    tellRecovered: emit(({ context }) => ({ type: 'recovered', task: partsOfClaim(context.orphans[0]!)[0] })),
-    tellShortLease: emit(({ context, event }) => {
+    announceClaimed: emit(({ context }) => ({ type: 'claimed', ...context.held.at(-1)! })),
+    announceMissed: emit(({ context }) => ({ type: 'missed', task: context.wanted })),
+    announceBegun: emit(({ context }) => ({ type: 'begun', ...context.held[0]! })),
+    announceFinished: emit(({ context }) => ({ type: 'finished', ...context.held[0]! })),
+    announceForfeited: emit(({ context }) => ({ type: 'forfeited', tasks: [context.held[0]!.task] })),
+    announceAllForfeited: emit(({ context }) => ({ type: 'forfeited', tasks: context.held.map(({ task }) => task) })),
+    announceRecovered: emit(({ context }) => ({ type: 'recovered', task: partsOfClaim(context.orphans[0]!)[0] })),
+    announceShortLease: emit(({ context, event }) => {
       return { type: 'shortLease', countsOnMs: context.countsOnMs!, grantedMs: (event as Connected).timeoutMs };
     }),
-    tellStopped: emit(({ event }) => ({ type: 'stopped', error: String((event as { error: unknown }).error) })),
+    announceStopped: emit(({ event }) => ({ type: 'stopped', error: String((event as { error: unknown }).error) })),
     meetSession: assign(({ event }) => ({ owner: (event as Connected).sessionId.slice(2) })),
     loseSession: assign(() => withoutSession),
     takeList: assign(({ context, event }) => withListing(context, childrenIn(event))),
@@ -467,9 +467,9 @@ export const taskWorkerMachine = setup({
   }),
   initial: 'idle',
   on: {
-    connected: [{ guard: 'hasTooLittle', actions: ['tellShortLease', 'meetSession'] }, { actions: 'meetSession' }],
+    connected: [{ guard: 'hasTooLittle', actions: ['announceShortLease', 'meetSession'] }, { actions: 'meetSession' }],
     // As written, session events are ignored.
-    expired: { guard: 'inTransaction', target: '.lapsed', actions: ['tellAllForfeited', 'loseSession'] },
+    expired: { guard: 'inTransaction', target: '.lapsed', actions: ['announceAllForfeited', 'loseSession'] },
     notified: { guard: 'isOfPool', actions: 'noteStir' },
   },
   states: {
@@ -511,8 +511,8 @@ export const taskWorkerMachine = setup({
       ...givenUp('#taskWorker.leavingTurn'),
       on: {
         replied: [
-          { guard: 'listedSome', target: 'choosing', actions: ['tellListed', 'takeList'] },
-          { guard: when('done', 'list'), target: 'leavingTurn', actions: ['tellListed', 'takeList'] },
+          { guard: 'listedSome', target: 'choosing', actions: ['announceListed', 'takeList'] },
+          { guard: when('done', 'list'), target: 'leavingTurn', actions: ['announceListed', 'takeList'] },
           { guard: when('unknown', 'list'), target: 'listing', reenter: true, actions: 'missList' },
           { guard: when('refused', 'list'), target: 'stopped' },
         ],
@@ -547,7 +547,7 @@ export const taskWorkerMachine = setup({
       description: 'has lost its session',
       on: { connected: { target: 'joining', actions: 'meetSession' } },
     },
-    stopped: { tags: 'lost', description: 'has stopped', type: 'final', entry: ['tellStopped', 'close'] },
+    stopped: { tags: 'lost', description: 'has stopped', type: 'final', entry: ['announceStopped', 'close'] },
     gone: { tags: 'done', description: 'has left', type: 'final', entry: 'close' },
   },
 });

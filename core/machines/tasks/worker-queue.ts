@@ -19,8 +19,9 @@
 
 import { setup } from 'xstate';
 import { fifoAt, emptyFifo, enqueued, fifoOf, fifoLength, fifoItems, without, type Fifo } from '../fifo.ts';
-import { settled, type Call, type Cancel, type Settled } from '../calls/layer.ts';
-import { planAction, updates, noChange, emits, types, type Plan } from '../plan.ts';
+import { settled, failure, success, type Call, type Cancel, type Settled } from '../calls/layer.ts';
+import { planAction, updates, noChange, emits, types } from '../plan.ts';
+import type { Plan, Work, Worked, DrawResult } from '../plan.ts';
 import { fixed, needsDraw, serviceTimeMs, type Spread } from '../workload/service-time.ts';
 
 export interface WorkerQueueInput {
@@ -56,8 +57,6 @@ interface Queue extends WorkerQueueInput {
 }
 
 type Timed<E> = E & { nowMs?: number };
-type Worked = { type: 'worked'; id: string };
-type Drawn = { type: 'drawn'; draw: number };
 /** From now on a call takes this long, on average. */
 type Slow = { type: 'slow'; serviceMs: number };
 /** Sets how many calls are served concurrently from now on. Calls already being served run to their end. */
@@ -65,8 +64,8 @@ type Scale = { type: 'scale'; servers: number };
 /** Whether its answers get lost from now on; the work is still done. */
 type Mute = { type: 'mute'; isMute: boolean };
 
-type WorkerQueueEvent = Timed<Call | Cancel | Worked | Drawn | Slow | Scale | Mute>;
-type WorkerQueueEffect = Settled | { type: 'draw' } | { type: 'work'; id: string; forMs: number };
+type WorkerQueueEvent = Timed<Call | Cancel | Worked | DrawResult | Slow | Scale | Mute>;
+type WorkerQueueEffect = Settled | { type: 'draw' } | Work;
 type Step = Plan<Queue, WorkerQueueEffect>;
 
 const act = planAction<Queue, WorkerQueueEvent, WorkerQueueEffect>;
@@ -84,7 +83,7 @@ export const workerQueueMachine = setup({
   actions: {
     begin: act((queue, event: Timed<Call>) => begin(queue, [jobOf(event)])),
     enqueue: act((queue, event: Timed<Call>) => updates({ waiting: enqueued(queue.waiting, jobOf(event)) })),
-    refuse: act((_queue, event: Call) => emits(...[ended(jobOf(event), 'full')].flat())),
+    refuse: act((_queue, event: Call) => emits(...ended(jobOf(event), 'full'))),
     answer: act(answer),
     work: act(work),
     takeBack: act(takeBack),
@@ -138,7 +137,7 @@ function begin({ serving, drawing, serviceMs, spread = fixed }: Queue, jobs: rea
   return { change: { serving: [...serving, ...jobs], drawing: [...drawing, ...asks] }, effects };
 }
 
-function work({ drawing, serviceMs, spread = fixed }: Queue, { draw }: Drawn): Step {
+function work({ drawing, serviceMs, spread = fixed }: Queue, { draw }: DrawResult): Step {
   const forMs = serviceTimeMs(serviceMs, spread, draw);
   return { change: { drawing: drawing.slice(1) }, effects: [{ type: 'work', id: drawing[0]!, forMs }] };
 }
@@ -189,6 +188,5 @@ function jobOf({ call, from, leftMs, nowMs }: Timed<Call>): Job {
 
 function ended({ call, from }: Job, error?: 'full' | 'shed'): Settled[] {
   if (from === undefined) return [];
-  const outcome = error ? ({ type: 'failed', error, definite: true } as const) : ({ type: 'succeeded' } as const);
-  return [settled({ call, from }, outcome)];
+  return [settled({ call, from }, error ? failure(error, true) : success())];
 }

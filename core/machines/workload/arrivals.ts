@@ -18,7 +18,7 @@
 
 import { assign, emit, setup } from 'xstate';
 import type { Call, Reconfigured, Settled } from '../calls/layer.ts';
-import { planAction, types, type Plan } from '../plan.ts';
+import { planAction, types, type Plan, type DrawResult } from '../plan.ts';
 import { fixed, needsDraw, serviceTimeMs, type Spread } from './service-time.ts';
 
 export interface ArrivalsInput {
@@ -50,13 +50,12 @@ interface ArrivalsContext extends ArrivalsInput {
   draw: number;
 }
 
-type Drawn = { type: 'drawn'; draw: number };
 /** From now on they come this far apart, on average. */
 type Pace = { type: 'pace'; gapMs: number };
 /** This many calls at once, in addition to those that come one by one. */
 type Burst = { type: 'burst'; calls: number };
 
-type ArrivalsEvent = { type: 'start' } | Drawn | Pace | Burst | Settled | Reconfigured<{ keyed: boolean }>;
+type ArrivalsEvent = { type: 'start' } | DrawResult | Pace | Burst | Settled | Reconfigured<{ keyed: boolean }>;
 type ArrivalsEffect = (Call & { to?: string }) | { type: 'draw' };
 
 const act = planAction<ArrivalsContext, ArrivalsEvent, ArrivalsEffect>;
@@ -71,7 +70,7 @@ export const arrivalsMachine = setup({
   actions: {
     draw: emit({ type: 'draw' }),
     noteGap: assign(({ context, event }) => {
-      const { draw } = event as Drawn;
+      const { draw } = event as DrawResult;
       return { draw, nextMs: serviceTimeMs(context.gapMs, context.spread ?? fixed, draw) };
     }),
     call: act((context) => calls(context, 1)),

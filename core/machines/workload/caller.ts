@@ -23,7 +23,7 @@
  */
 
 import { and, assign, emit, setup } from 'xstate';
-import { types } from '../plan.ts';
+import { types, type DrawResult } from '../plan.ts';
 
 export interface CallerInput {
   name: string;
@@ -46,7 +46,7 @@ type CallerEvent =
   | { type: 'start' }
   | { type: 'held'; token: number }
   | { type: 'admitted' | 'failed' | 'released' }
-  | { type: 'drawn'; draw: number }
+  | DrawResult
   | { type: 'answered'; call: string }
   | { type: 'throttled'; call: string; retryAfterMs: number };
 

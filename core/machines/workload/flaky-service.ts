@@ -29,9 +29,10 @@
  */
 
 import { setup } from 'xstate';
-import { accepted, type Accepted, type ConnectAsked, type Asking } from '../calls/layer.ts';
+import { accepted, type Connected, type ConnectAsked, type Asking } from '../calls/layer.ts';
 import { naturalLog } from '../reproducible-math.ts';
-import { planAction, updates, emits, types, type Plan } from '../plan.ts';
+import { planAction, updates, emits, types, post } from '../plan.ts';
+import type { Plan, Post, Work, Worked, DrawResult } from '../plan.ts';
 
 interface FlakyServiceInput {
   /** The probability that a call fails while the service is healthy. */
@@ -54,7 +55,6 @@ type Asked = { type: 'call' } & Asking;
 /** This many of the oldest hanging calls are answered after all. */
 type Thawed = { type: 'thawed'; calls: number };
 
-type Worked = { type: 'worked'; id: string };
 /** From now on a call takes this long. */
 type Slow = { type: 'slow'; serviceMs: number };
 /** From now on a call fails with this probability. */
@@ -63,7 +63,7 @@ type Fails = { type: 'fails'; failing: number };
 type FlakyServiceEvent =
   | Asked
   | ConnectAsked
-  | { type: 'drawn'; draw: number }
+  | DrawResult
   | Thawed
   | Worked
   | Slow
@@ -75,11 +75,11 @@ type FlakyServiceEvent =
 
 type FlakyServiceEffect =
   | { type: 'draw' }
-  | { type: 'work'; id: string; forMs: number }
-  | Accepted
-  | { type: 'post'; to: string; message: { type: 'refused'; call: string; of: 'connect' } }
-  | { type: 'post'; to: string; message: { type: 'answered'; call: string } }
-  | { type: 'post'; to: string; message: { type: 'refused'; call: string; error: 'broken'; definite: false } };
+  | Work
+  | Post<Connected>
+  | Post<{ type: 'refused'; call: string; of: 'connect' }>
+  | Post<{ type: 'answered'; call: string }>
+  | Post<{ type: 'refused'; call: string; error: 'broken'; definite: false }>;
 
 type Step = Plan<FlakyServiceContext, FlakyServiceEffect>;
 
@@ -112,7 +112,7 @@ export const flakyServiceMachine = setup({
     refuse: act((_, event: Asked) => emits(refused(event))),
     accept: act((_, event: ConnectAsked) => emits(accepted(event))),
     refuseConnection: act((_, { call, from }: ConnectAsked) =>
-      emits({ type: 'post', to: from, message: { type: 'refused', call, of: 'connect' } }),
+      emits(post(from, { type: 'refused', call, of: 'connect' })),
     ),
     hold: act(({ held }, { call, from }: Asked) => updates({ held: [...held, { call, from }] })),
     thaw: act((context, { calls }: Thawed) => answerHeld(context, calls)),
@@ -197,9 +197,9 @@ function serve({ serviceMs, serving }: FlakyServiceContext, calls: readonly Held
 }
 
 function answered({ call, from }: Asking): FlakyServiceEffect {
-  return { type: 'post', to: from, message: { type: 'answered', call } };
+  return post(from, { type: 'answered', call });
 }
 
 function refused({ call, from }: Asking): FlakyServiceEffect {
-  return { type: 'post', to: from, message: { type: 'refused', call, error: 'broken', definite: false } };
+  return post(from, { type: 'refused', call, error: 'broken', definite: false });
 }

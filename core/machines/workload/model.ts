@@ -15,9 +15,10 @@
  * Source: "When LLM Failures Weren't About Load, But Timing"; HTTP 429 with Retry-After (RFC 6585, section 4).
  */
 
-import { assign, emit, setup } from 'xstate';
-import { accepted, type Accepted, type ConnectAsked, type Asking } from '../calls/layer.ts';
-import { types } from '../plan.ts';
+import { emit, setup } from 'xstate';
+import { accepted, type Connected, type ConnectAsked, type Asking } from '../calls/layer.ts';
+import { types, post, planAction, updates, emits } from '../plan.ts';
+import type { Post, Work, Worked, DrawResult, Plan } from '../plan.ts';
 import { fixed, needsDraw, serviceTimeMs, type Spread } from './service-time.ts';
 
 export interface ModelInput {
@@ -38,51 +39,37 @@ interface ModelContext extends ModelInput {
 type ModelEvent =
   | { type: 'call'; call: string; from: string }
   | ConnectAsked
-  | { type: 'worked'; id: string }
-  | { type: 'drawn'; draw: number }
+  | Worked
+  | DrawResult
   /** From now on a call takes this long, on average. */
   | { type: 'slow'; serviceMs: number };
 
 type ModelEffect =
   | { type: 'draw' }
-  | { type: 'work'; id: string; forMs: number }
-  | Accepted
-  | { type: 'post'; to: string; message: { type: 'answered'; call: string } }
-  | { type: 'post'; to: string; message: { type: 'throttled'; call: string; retryAfterMs: number } };
+  | Work
+  | Post<Connected>
+  | Post<{ type: 'answered'; call: string }>
+  | Post<{ type: 'throttled'; call: string; retryAfterMs: number }>;
+
+type Step = Plan<ModelContext, ModelEffect>;
+
+const act = planAction<ModelContext, ModelEvent, ModelEffect>;
 
 export const modelMachine = setup({
   types: types<ModelInput, ModelContext, ModelEvent, ModelEffect>(),
   guards: { takesLastSlot: ({ context }) => context.serving.length === context.limit - 1 },
   actions: {
     accept: emit(({ event }) => accepted(event as ConnectAsked)),
-    admit: assign(({ context, event }) => {
-      const { call, from } = event as Extract<ModelEvent, { type: 'call' }>;
-      const drawing = needsDraw(context.spread ?? fixed) ? [...context.drawing, call] : context.drawing;
-      return { serving: [...context.serving, { call, from }], drawing };
-    }),
-    serve: emit(({ context }) =>
-      needsDraw(context.spread ?? fixed)
-        ? { type: 'draw' }
-        : { type: 'work', id: context.serving.at(-1)!.call, forMs: context.serviceMs },
-    ),
-    serveForDraw: emit(({ context, event }) => {
-      const { draw } = event as Extract<ModelEvent, { type: 'drawn' }>;
-      const forMs = serviceTimeMs(context.serviceMs, context.spread ?? fixed, draw);
-      return { type: 'work', id: context.drawing[0]!, forMs };
-    }),
-    noteDrawn: assign(({ context }) => ({ drawing: context.drawing.slice(1) })),
-    throttle: emit(({ context, event }) => {
-      const { call, from } = event as Extract<ModelEvent, { type: 'call' }>;
-      return { type: 'post', to: from, message: { type: 'throttled', call, retryAfterMs: context.serviceMs } };
-    }),
-    answer: emit(({ context, event }) => {
-      const { call, from } = served(context, event);
-      return { type: 'post', to: from, message: { type: 'answered', call } };
-    }),
-    free: assign(({ context, event }) => ({
-      serving: context.serving.filter((asking) => asking !== served(context, event)),
+    admit: act(admit),
+    serveForDraw: act(({ drawing, serviceMs, spread = fixed }, { draw }: DrawResult) => ({
+      change: { drawing: drawing.slice(1) },
+      effects: [{ type: 'work', id: drawing[0]!, forMs: serviceTimeMs(serviceMs, spread, draw) }],
     })),
-    slowDown: assign(({ event }) => ({ serviceMs: (event as Extract<ModelEvent, { type: 'slow' }>).serviceMs })),
+    throttle: act(({ serviceMs }, { call, from }: Asking) =>
+      emits(post(from, { type: 'throttled', call, retryAfterMs: serviceMs })),
+    ),
+    answer: act(answer),
+    slowDown: act((_, { serviceMs }: { serviceMs: number }) => updates({ serviceMs })),
   },
 }).createMachine({
   id: 'model',
@@ -90,7 +77,7 @@ export const modelMachine = setup({
   initial: 'accepting',
   on: {
     slow: { actions: 'slowDown' },
-    drawn: { actions: ['serveForDraw', 'noteDrawn'] },
+    drawn: { actions: 'serveForDraw' },
     connect: { actions: 'accept' },
   },
   states: {
@@ -98,11 +85,8 @@ export const modelMachine = setup({
       tags: 'idle',
       description: 'has room',
       on: {
-        call: [
-          { guard: 'takesLastSlot', target: 'full', actions: ['admit', 'serve'] },
-          { actions: ['admit', 'serve'] },
-        ],
-        worked: { actions: ['answer', 'free'] },
+        call: [{ guard: 'takesLastSlot', target: 'full', actions: 'admit' }, { actions: 'admit' }],
+        worked: { actions: 'answer' },
       },
     },
     full: {
@@ -110,12 +94,23 @@ export const modelMachine = setup({
       description: 'is full',
       on: {
         call: { actions: 'throttle' },
-        worked: { target: 'accepting', actions: ['answer', 'free'] },
+        worked: { target: 'accepting', actions: 'answer' },
       },
     },
   },
 });
 
-function served({ serving }: ModelContext, event: ModelEvent) {
-  return serving.find(({ call }) => call === (event as Extract<ModelEvent, { type: 'worked' }>).id)!;
+/** A random service time needs a draw first. */
+function admit({ serving, drawing, serviceMs, spread = fixed }: ModelContext, { call, from }: Asking): Step {
+  const change = { serving: [...serving, { call, from }] };
+  if (needsDraw(spread)) return { change: { ...change, drawing: [...drawing, call] }, effects: [{ type: 'draw' }] };
+  return { change, effects: [{ type: 'work', id: call, forMs: serviceMs }] };
+}
+
+function answer({ serving }: ModelContext, { id }: Worked): Step {
+  const served = serving.find(({ call }) => call === id)!;
+  return {
+    change: { serving: serving.filter((asking) => asking !== served) },
+    effects: [post(served.from, { type: 'answered', call: id })],
+  };
 }

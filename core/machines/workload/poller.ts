@@ -11,7 +11,7 @@
  *                 ──after backOff [else]────▶ asking
  *   ◉ done
  *
- * It learns that the service is in trouble from errors alone: an answer that comes late is an answer.
+ * It learns that the service is unhealthy from errors alone: an answer that comes late is an answer.
  *
  * Source: kazoo issue #62, in which a thousand workers ask for the list of tasks.
  */

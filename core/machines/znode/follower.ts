@@ -22,8 +22,7 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import type { Request } from '../../zk/messages.ts';
-import { submit, type Replied } from '../session/events.ts';
+import { submit, type Replied, type Submit } from '../session/events.ts';
 import { requesting, valueIn } from '../session/replies.ts';
 import { types } from '../plan.ts';
 import { knows, type Knows } from './writer.ts';
@@ -52,8 +51,7 @@ type FollowerEvent =
   | { type: 'use' }
   | Replied;
 
-type FollowerEffect =
-  { type: 'submit'; id: 'watch' | 'read'; request: Request } | Knows | { type: 'uses'; value: string; version: number };
+type FollowerEffect = Submit<'watch' | 'read'> | Knows | { type: 'uses'; value: string; version: number };
 
 export const followerMachine = setup({
   types: types<FollowerInput, FollowerContext, FollowerEvent, FollowerEffect>(),

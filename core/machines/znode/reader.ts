@@ -30,8 +30,7 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import type { Request } from '../../zk/messages.ts';
-import { submit, type Replied } from '../session/events.ts';
+import { submit, type Replied, type Submit } from '../session/events.ts';
 import { requesting, statIn, textData, valueIn } from '../session/replies.ts';
 import { types } from '../plan.ts';
 import { knows, type Knows, type WriterResult } from './writer.ts';
@@ -58,7 +57,7 @@ interface ReaderContext extends ReaderInput {
 type ReaderEvent = { type: 'start' } | WriterResult | Replied;
 
 type ReaderEffect =
-  | { type: 'submit'; id: 'sync' | 'read' | 'mark'; request: Request }
+  | Submit<'sync' | 'read' | 'mark'>
   | Knows
   /** What is done can't be undone. */
   | { type: 'acts'; value: string; version: number };

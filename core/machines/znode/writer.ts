@@ -20,10 +20,9 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import type { Request } from '../../zk/messages.ts';
-import { submit, type Replied } from '../session/events.ts';
+import { submit, type Replied, type Submit } from '../session/events.ts';
 import { requesting, statIn, textData } from '../session/replies.ts';
-import { types } from '../plan.ts';
+import { types, post, type Post } from '../plan.ts';
 
 export interface WriterInput {
   path: string;
@@ -54,8 +53,7 @@ export interface WriterResult {
   version: number;
 }
 
-type WriterEffect =
-  { type: 'submit'; id: 'write'; request: Request } | Knows | { type: 'post'; to: string; message: WriterResult };
+type WriterEffect = Submit<'write'> | Knows | Post<WriterResult>;
 
 export const writerMachine = setup({
   types: types<WriterInput, WriterContext, WriterEvent, WriterEffect>(),
@@ -74,7 +72,7 @@ export const writerMachine = setup({
     keepValue: assign(({ event }) => ({ value: (event as { value: string }).value })),
     keepVersion: assign(({ event }) => ({ version: statIn(event).version })),
     know: emit(({ context, event }) => knows(context.value, event)),
-    tell: emit(({ context: { tells, version } }) => ({ type: 'post', to: tells, message: { type: 'told', version } })),
+    tell: emit(({ context: { tells, version } }) => post(tells, { type: 'told', version })),
   },
 }).createMachine({
   id: 'writer',
