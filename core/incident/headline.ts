@@ -1,6 +1,6 @@
 /** A report's first sentences. Each clause has evidence in the logs, or is marked as a possibility. */
 import type { TimeRange } from './ephemeral.ts';
-import { calmSentence } from './calm-sentence.ts';
+import { noLossHeadline } from './no-loss-headline.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';
 import type { Aftermath } from './aftermath.ts';
 import { capitalizeName } from './names.ts';
@@ -13,7 +13,7 @@ export function incidentHeadline(incident: Incident, options: NarrationOptions):
 }
 
 function baseHeadline(incident: Incident, options: NarrationOptions): Headline {
-  if (!incident.lost) return calmSentence(incident, options);
+  if (!incident.lost) return noLossHeadline(incident, options);
   return incident.purpose === 'list' ? lostRegistration(incident, options) : lostLock(incident, options);
 }
 

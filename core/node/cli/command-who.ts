@@ -10,7 +10,7 @@ import { formatColumns, formatFirst } from '../../text/sentence.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Ephemeral } from '../../incident/ephemeral.ts';
 import { capitalizeName, type NameOf, namesFromData, clientNamer } from '../../incident/names.ts';
-import { waitingIn } from '../../incident/calm-sentence.ts';
+import { waitingIn } from '../../incident/no-loss-headline.ts';
 
 /** How long a server that is down may delay the report. */
 const connectWithinMs = 3_000;

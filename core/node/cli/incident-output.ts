@@ -10,7 +10,7 @@ import type { ServerHistory } from '../../incident/read-history.ts';
 import type { Headline } from '../../incident/wording.ts';
 import type { NamedIncident } from '../../incident/explain.ts';
 import { figurePage } from './figure-page.ts';
-import { waitingIn } from '../../incident/calm-sentence.ts';
+import { waitingIn } from '../../incident/no-loss-headline.ts';
 
 /** @returns the page to attach to a report: a sentence, the figure, and what happened. */
 export function incidentPage(named: NamedIncident, history: ServerHistory): string {

@@ -13,18 +13,18 @@ import {
 import { formatLongDuration } from '../text/duration.ts';
 import { formatList } from '../text/sentence.ts';
 
-export function calmSentence(incident: Incident, options: NarrationOptions): Headline {
+export function noLossHeadline(incident: Incident, options: NarrationOptions): Headline {
   const { purpose, absent, doubtful } = incident;
-  if (purpose === 'list') return calmList(incident, options);
-  const maybe = doubtful.at(-1);
-  if (maybe) return perhaps(incident, maybe, options);
+  if (purpose === 'list') return listHeadline(incident, options);
+  const doubted = doubtful.at(-1);
+  if (doubted) return doubtfulLoss(incident, doubted, options);
   const idle = absent.findLast((holding) => holding.toMs - holding.fromMs >= noticeableMs);
-  const { text, topic } = idle ? nobodyThere(incident, idle, options) : calm(incident, options);
-  return { text: `${text}${displaced(incident, options)}`, topic };
+  const { text, topic } = idle ? absentHolder(incident, idle, options) : lockHeadline(incident, options);
+  return { text: `${text}${removedWaiterText(incident, options)}`, topic };
 }
 
 /** A waiter whose znode another client has deleted may wait forever. */
-function displaced({ queue }: Incident, options: NarrationOptions): string {
+function removedWaiterText({ queue }: Incident, options: NarrationOptions): string {
   const removed = queue.ephemerals.findLast(({ end, heldFromMs }) => end === 'removed' && heldFromMs === undefined);
   if (!removed) return '';
   const who = options.nameOf(removed.session);
@@ -33,7 +33,7 @@ function displaced({ queue }: Incident, options: NarrationOptions): string {
 
 const noticeableMs = 1000;
 
-function perhaps(
+function doubtfulLoss(
   { path, queue }: Incident,
   { ephemeral, toMs }: EphemeralHolding,
   options: NarrationOptions,
@@ -45,7 +45,7 @@ function perhaps(
   return { text, topic: 'absent-holder' };
 }
 
-function nobodyThere({ path, holdings }: Incident, idle: EphemeralHolding, options: NarrationOptions): Headline {
+function absentHolder({ path, holdings }: Incident, idle: EphemeralHolding, options: NarrationOptions): Headline {
   const { nameOf } = options;
   const next = holdings.find(({ fromMs }) => fromMs >= idle.toMs);
   const passed = next ? `, and ${nameOf(next.ephemeral.session)} got it` : '';
@@ -55,7 +55,7 @@ function nobodyThere({ path, holdings }: Incident, idle: EphemeralHolding, optio
   return { text, topic: 'absent-holder' };
 }
 
-function calmList({ path, queue }: Incident, { sinceMs }: NarrationOptions): Headline {
+function listHeadline({ path, queue }: Incident, { sinceMs }: NarrationOptions): Headline {
   const isKnown = queue.isWhole && !queue.ephemerals.some(({ end }) => end === 'unseen');
   const since = sinceMs === undefined ? '' : ` after ${formatDayAndTime(sinceMs)}`;
   return {
@@ -64,7 +64,7 @@ function calmList({ path, queue }: Incident, { sinceMs }: NarrationOptions): Hea
   };
 }
 
-function calm(incident: Incident, options: NarrationOptions): Headline {
+function lockHeadline(incident: Incident, options: NarrationOptions): Headline {
   const { path, purpose, holdings, queue, losses } = incident;
   const { nameOf, sinceMs } = options;
   const topic = purpose === 'election' ? 'leadership' : 'orderly-queue';
@@ -95,7 +95,7 @@ function stillHeld(
   { path, queue, holdings }: Incident,
   last: EphemeralHolding,
   options: NarrationOptions,
-  calmTopic: IncidentTopic,
+  usualTopic: IncidentTopic,
 ): Headline {
   const { nameOf, sinceMs, isMoment } = options;
   const { session } = last.ephemeral;
@@ -112,12 +112,12 @@ function stillHeld(
   }
   const isKnown = queue.isWhole && !holdings.some(({ ephemeral }) => ephemeral.end === 'unseen');
   const since = sinceMs === undefined ? '' : ` after ${formatDayAndTime(sinceMs)}`;
-  const calmly = isKnown ? `No holder’s session expired${since}.` : 'Part of its history is missing.';
+  const expiries = isKnown ? `No holder’s session expired${since}.` : 'Part of its history is missing.';
   return {
     text: isMoment
       ? `${who} held ${path} when the last snapshot was taken.${others}`
-      : `${who} holds ${path} when the log ends. ${calmly}${others}`,
-    topic: waiting.length > 0 ? 'blocked-queue' : calmTopic,
+      : `${who} holds ${path} when the log ends. ${expiries}${others}`,
+    topic: waiting.length > 0 ? 'blocked-queue' : usualTopic,
   };
 }
 
