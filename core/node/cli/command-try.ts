@@ -102,7 +102,7 @@ export interface FaultResult {
   missed?: string;
 }
 
-export function resultOf(fault: string, all: readonly ProgramRun[]): FaultResult {
+function resultOf(fault: string, all: readonly ProgramRun[]): FaultResult {
   const planned = all.map(({ trial }) => trial.plan.all[0]!);
   const missed = planned.find(({ atMs }) => atMs === undefined);
   const runs = all.filter((_run, index) => planned[index]!.atMs !== undefined);
