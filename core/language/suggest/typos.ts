@@ -1,5 +1,5 @@
 import { actionForms, isActionVerb } from '../parse/actions.ts';
-import { notUnderstood, ParseError, syntaxError } from '../parse/diagnostic.ts';
+import { notUnderstood, type ParseError, syntaxError } from '../parse/diagnostic.ts';
 import { commonFaultForms } from '../parse/faults.ts';
 import { firstWord, inSingular, isVerb, matchAny, withoutArticles } from '../parse/form.ts';
 import { nearestForm, nearestWord } from '../parse/nearest.ts';
