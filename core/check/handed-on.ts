@@ -39,7 +39,7 @@ export function passedOn(limitMs = Infinity, how?: 'closed'): Check {
 /** The lock is handed on, however late, and no client is left waiting at the end. */
 export const handedOnToAll: Check = (trace) => {
   const found = passedOn()(trace);
-  const waiting = openPlaces(trace).find(({ heard }) => !heard);
+  const waiting = openPlaces(trace).find(({ acquired }) => !acquired);
   if (found.verdict !== 'holds' || !waiting) return found;
   const isBlocked = heldWhileHung(trace).verdict === 'holds';
   return { verdict: isBlocked ? 'broken' : 'unknown', why: `${waiting.who} still waits for the lock in the end` };
@@ -50,7 +50,7 @@ function inTime(trace: Trace, handovers: readonly Handover[], limitMs: number): 
   const found = { measured: Math.round(longest?.freeMs ?? 0), unit: 'ms' };
   if (!longest || longest.freeMs <= limitMs) return holdsSoFar(trace, found);
   const why = `the next holder had to wait ${found.measured} ms for a free lock`;
-  return { verdict: 'broken', why, records: [longest.to.heard!.seq], ...found };
+  return { verdict: 'broken', why, records: [longest.to.acquired!.seq], ...found };
 }
 
 /** At the end of the run the lock is unused, yet a client is waiting. */
@@ -58,9 +58,9 @@ function stalled(trace: Trace): Finding | undefined {
   const places = placesOf(trace);
   const open = openPlaces(trace);
   const [next] = open;
-  if (!next || open.some(({ heard }) => heard) || !isComplete(trace)) return undefined;
+  if (!next || open.some(({ acquired }) => acquired) || !isComplete(trace)) return undefined;
   const ends = places.flatMap((place) => (hadTheLock(place, places) ? [endOf(place)?.atMs ?? 0] : []));
-  const freeMs = endMsOf(trace) - Math.max((next.asked ?? next.came)!.atMs, ...ends);
+  const freeMs = endMsOf(trace) - Math.max((next.asked ?? next.created)!.atMs, ...ends);
   // Until then, whatever blocks the lock may still expire with its session.
   if (freeMs <= longestSessionMs(trace))
     return { verdict: 'unknown', why: `the run is over before ${next.who} can have the lock` };
@@ -83,9 +83,11 @@ function hasClosed({ left }: QueueEntry): boolean {
  */
 export const heldWhileHung: Check = (trace) => {
   const open = openPlaces(trace);
-  const hung = open.find(({ who, heard }) => heard && stepsOf(trace, `${who}/caller`).at(-1)?.to.endsWith('.hanging'));
-  const waiting = open.find(({ heard }) => !heard);
-  const since = waiting?.asked ?? waiting?.came;
+  const hung = open.find(
+    ({ who, acquired }) => acquired && stepsOf(trace, `${who}/caller`).at(-1)?.to.endsWith('.hanging'),
+  );
+  const waiting = open.find(({ acquired }) => !acquired);
+  const since = waiting?.asked ?? waiting?.created;
   if (!hung || !since || !isComplete(trace)) return didNotHappen(trace, 'nobody waits for a hung holder in the end');
   return { verdict: 'holds', measured: Math.round(endMsOf(trace) - since.atMs), unit: 'ms' };
 };

@@ -16,13 +16,13 @@ export interface QueueEntry {
   /** The client asked for the lock. */
   asked?: TraceRecord;
   /** The znode was created. */
-  came?: TraceRecord;
+  created?: TraceRecord;
   /** The client learned that it had the lock, while it still had it. */
-  heard?: TraceRecord;
+  acquired?: TraceRecord;
   /** The client let go or gave up, closed its session, or was killed. Its znode may stay for a while. */
   left?: TraceRecord;
   /** The znode was deleted. */
-  gone?: TraceRecord;
+  deleted?: TraceRecord;
 }
 
 /**
@@ -48,8 +48,8 @@ export const placesOf = oncePerTrace((trace): readonly QueueEntry[] => {
 });
 
 /** @returns the record at which a holder stopped using the lock or lost it; undefined if it still has it. */
-export function endOf({ left, gone }: QueueEntry): TraceRecord | undefined {
-  return left && gone ? (left.seq < gone.seq ? left : gone) : (left ?? gone);
+export function endOf({ left, deleted }: QueueEntry): TraceRecord | undefined {
+  return left && deleted ? (left.seq < deleted.seq ? left : deleted) : (left ?? deleted);
 }
 
 /** @returns the places that still exist, and are still wanted, at the end of the trace. */
@@ -58,15 +58,17 @@ export function openPlaces(trace: Trace): QueueEntry[] {
 }
 
 /** @returns whether the place was removed while its client still wanted it. */
-export function isRobbed(place: QueueEntry): boolean {
-  return place.gone !== undefined && endOf(place) === place.gone;
+export function wasEvicted(place: QueueEntry): boolean {
+  return place.deleted !== undefined && endOf(place) === place.deleted;
 }
 
 /** @returns whether that client had the lock before its place ended. The first in line has it, even if it never finds out. */
 export function hadTheLock(place: QueueEntry, places: readonly QueueEntry[]): boolean {
   const end = endOf(place);
-  if (place.heard || !place.came || !end) return place.heard !== undefined;
-  return places.slice(0, places.indexOf(place)).every(({ gone }) => gone !== undefined && gone.atMs < end.atMs);
+  if (place.acquired || !place.created || !end) return place.acquired !== undefined;
+  return places
+    .slice(0, places.indexOf(place))
+    .every(({ deleted }) => deleted !== undefined && deleted.atMs < end.atMs);
 }
 
 const isLock = ({ actor }: TraceRecord) => /\/\w*lock$/.test(actor);
@@ -89,21 +91,21 @@ function parentOf(path: string): string {
 const unwanted = /^(idle|releasing|cleaning|lost|failed)/;
 
 function leave(places: readonly QueueEntry[], who: string, record: TraceRecord): void {
-  for (const place of places) if (place.who === who && !place.gone) place.left ??= record;
+  for (const place of places) if (place.who === who && !place.deleted) place.left ??= record;
 }
 
 function placeAt(places: readonly QueueEntry[], path: unknown): QueueEntry | undefined {
-  return places.find((place) => place.path === path && !place.gone);
+  return places.find((place) => place.path === path && !place.deleted);
 }
 
 function applyChange(places: QueueEntry[], record: RecordOf<'znode'>, who: string): void {
   const { path, change } = record;
   const existing = placeAt(places, path);
-  if (change === 'deleted' && existing) existing.gone = record;
+  if (change === 'deleted' && existing) existing.deleted = record;
   if (change !== 'created') return;
   const request = places.find((place) => place.who === who && !place.path && !place.left);
   if (request) places.splice(places.indexOf(request), 1);
-  places.push({ ...request, who, path, came: record });
+  places.push({ ...request, who, path, created: record });
 }
 
 function applyStep(places: QueueEntry[], record: Step, isOmniscient: boolean): void {
@@ -119,14 +121,14 @@ function applyStep(places: QueueEntry[], record: Step, isOmniscient: boolean): v
     const path = held?.['path'] as string | undefined;
     if (!isOmniscient && !openPlace()) places.push({ who });
     const place = isOmniscient ? placeAt(places, path) : openPlace();
-    if (place) place.heard ??= record;
+    if (place) place.acquired ??= record;
     if (place && path !== undefined) place.path = path;
   }
   if (!isOmniscient) {
     // What clients are told shows that a place is gone: their predecessor's, or their own.
     const watched = event.type === 'notified' && event['event'] === 'NodeDeleted' && placeAt(places, event['path']);
-    if (watched) watched.gone = record;
-    if (event.type === 'expired' && own?.heard) own.gone ??= record;
+    if (watched) watched.deleted = record;
+    if (event.type === 'expired' && own?.acquired) own.deleted ??= record;
   }
   if (unwanted.test(to) || event.type === 'cancel') leave(places, who, record);
 }
@@ -144,9 +146,9 @@ export function handoversOf(trace: Trace): Handover[] {
   const places = placesOf(trace);
   const hadIt = places.filter((place) => hadTheLock(place, places));
   return hadIt.flatMap((to) => {
-    const heardSeq = to.heard?.seq ?? -Infinity;
+    const acquiredSeq = to.acquired?.seq ?? -Infinity;
     // A client that never learned it had the lock still held it until its place ended.
-    const before = hadIt.filter((place) => (place.heard?.seq ?? endSeq(place)) < heardSeq);
+    const before = hadIt.filter((place) => (place.acquired?.seq ?? endSeq(place)) < acquiredSeq);
     const [from] = before.sort((a, b) => endSeq(b) - endSeq(a));
     return from ? [{ from, to, freeMs: freeMs(from, to) }] : [];
   });
@@ -156,9 +158,9 @@ function endSeq(place: QueueEntry): number {
   return endOf(place)?.seq ?? Infinity;
 }
 
-function freeMs(from: QueueEntry, { heard, came, asked }: QueueEntry): number {
+function freeMs(from: QueueEntry, { acquired, created, asked }: QueueEntry): number {
   const end = endOf(from);
   // The holders overlap, or no client was waiting.
-  if (!end || end.seq > heard!.seq || (came && came.seq > end.seq)) return 0;
-  return heard!.atMs - Math.max(end.atMs, came ? 0 : (asked?.atMs ?? heard!.atMs));
+  if (!end || end.seq > acquired!.seq || (created && created.seq > end.seq)) return 0;
+  return acquired!.atMs - Math.max(end.atMs, created ? 0 : (asked?.atMs ?? acquired!.atMs));
 }

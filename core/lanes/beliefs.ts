@@ -9,7 +9,7 @@ import { silencesOf } from './lock.ts';
 import { crossAt, statesOf } from './states.ts';
 
 /** What a belief is about. */
-export interface Matter {
+export interface BeliefSubject {
   /** The machine whose states tell what a participant believes: `lock`. */
   machine: string;
   /** Who really holds it, and when. */
@@ -24,10 +24,10 @@ export interface Matter {
 
 const lockHoldings = ({ trace, endMs }: RunView) => holdingsOf(trace, endMs);
 
-const theLock: Matter = { machine: 'lock', holdings: lockHoldings, says: 'still acts as holder' };
+const theLock: BeliefSubject = { machine: 'lock', holdings: lockHoldings, says: 'still acts as holder' };
 
 /** The holder of the lock leads. */
-export const leading: Matter = {
+export const leading: BeliefSubject = {
   machine: 'election',
   holdings: lockHoldings,
   truth: (next = 'nobody') => `${next} leads`,
@@ -45,10 +45,10 @@ const describeOwner = (next?: string) => `it’s ${next ?? 'nobody'}’s`;
  * What a participant believes. A frozen process notices neither the time passing nor its session ending.
  *
  * @param who a participant: `ana`. The lane is left out if the run has no such participant.
- * @param matter what the belief is about; by default, holding the lock.
+ * @param subject what the belief is about; by default, holding the lock.
  */
-export function beliefs(who: string, matter = theLock): LaneOf {
-  const { machine, holdings, says, truth = describeOwner, wedges } = matter;
+export function beliefs(who: string, subject = theLock): LaneOf {
+  const { machine, holdings, says, truth = describeOwner, wedges } = subject;
   return (run) => {
     let spans = statesOf(run, `${who}/${machine}`);
     if (spans.length === 0) return undefined;

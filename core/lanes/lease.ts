@@ -7,7 +7,7 @@ import type { Span, Wedge } from '../frame/figure/figure.ts';
 import { arrowsOf } from './messages.ts';
 import type { LaneOf, RunView } from '../frame/figure/run.ts';
 import { ground } from '../frame/figure/spans.ts';
-import type { Matter } from './beliefs.ts';
+import type { BeliefSubject } from './beliefs.ts';
 
 /** Only messages that take at least this long, or are lost, get an arrow. */
 const slowMs = 300;
@@ -37,7 +37,7 @@ export function lease(grantor: string, name: string): LaneOf {
 }
 
 /** The belief in holding a lease, with the holder's own countdown under its lane. */
-export const leased: Matter = {
+export const leased: BeliefSubject = {
   machine: 'lock',
   holdings: ({ trace }) => leasesOf(trace),
   says: 'still acts as holder',

@@ -2,7 +2,7 @@ import { getsTheLock } from '../../core/check/handed-on.ts';
 import { killed } from '../../core/facts/faults.ts';
 import { seesZnodes } from '../../core/facts/znodes.ts';
 import { numberOf } from '../../core/trace/fields.ts';
-import { handoversOf, endOf, hadTheLock, isRobbed, placesOf } from '../../core/facts/lock-queue.ts';
+import { handoversOf, endOf, hadTheLock, wasEvicted, placesOf } from '../../core/facts/lock-queue.ts';
 import { isComplete, stepsInto, stepsOf, effectsIn } from '../../core/facts/steps.ts';
 import { didNotHappen, type Finding, holdsSoFar } from '../../core/check/verdict.ts';
 import { formatRoughDuration } from '../../core/text/duration.ts';
@@ -36,15 +36,15 @@ export function keptWhileAlive(trace: Trace): Finding {
 /** In a client's trace, a holder has also lost the lock once another client acquires it. */
 function lossesOf(trace: Trace): { who: string; seq: number }[] {
   const places = placesOf(trace);
-  const evicted = places.filter((place) => isRobbed(place) && hadTheLock(place, places));
-  const losses = evicted.map(({ who, gone }) => ({ who, seq: gone!.seq }));
+  const evicted = places.filter((place) => wasEvicted(place) && hadTheLock(place, places));
+  const losses = evicted.map(({ who, deleted }) => ({ who, seq: deleted!.seq }));
   if (seesZnodes(trace)) return losses;
-  const holders = places.filter(({ heard }) => heard);
+  const holders = places.filter(({ acquired }) => acquired);
   const replaced = holders.flatMap((place) => {
     const next = holders.find(
-      ({ heard }) => heard!.seq > place.heard!.seq && heard!.seq < (endOf(place)?.seq ?? Infinity),
+      ({ acquired }) => acquired!.seq > place.acquired!.seq && acquired!.seq < (endOf(place)?.seq ?? Infinity),
     );
-    return next ? [{ who: place.who, seq: next.heard!.seq }] : [];
+    return next ? [{ who: place.who, seq: next.acquired!.seq }] : [];
   });
   return [...losses, ...replaced].sort((a, b) => a.seq - b.seq);
 }
@@ -54,11 +54,11 @@ function lossesOf(trace: Trace): { who: string; seq: number }[] {
  * at most. Measures how long.
  */
 export function staysWithTheDead(trace: Trace): Finding {
-  const dead = placesOf(trace).find(({ who, heard, left }) => heard && left && killed(left) === who);
+  const dead = placesOf(trace).find(({ who, acquired, left }) => acquired && left && killed(left) === who);
   if (!dead) return didNotHappen(trace, 'no holder is killed');
   // A client's trace doesn't show when the znode was deleted, only who had the lock next.
-  const next = handoversOf(trace).find(({ from }) => from === dead)?.to.heard;
-  const end = dead.gone ?? next;
+  const next = handoversOf(trace).find(({ from }) => from === dead)?.to.acquired;
+  const end = dead.deleted ?? next;
   if (!end) return didNotHappen(trace, 'the lock stays with the dead holder until the end of the run');
   const granted = effectsIn(stepsOf(trace, `${dead.who}/session`), 'connected').at(-1)?.effect;
   const [stayedMs, timeoutMs] = [end.atMs - dead.left!.atMs, numberOf(granted, 'timeoutMs') ?? 0];
@@ -72,7 +72,7 @@ export const lostAlive: OutcomeReader = (trace, { goal }) => {
   const found = keptWhileAlive(trace);
   const atMs = timeOf(trace, found);
   if (atMs !== undefined) {
-    const place = placesOf(trace).find(({ gone }) => gone?.seq === found.records?.[0]);
+    const place = placesOf(trace).find(({ deleted }) => deleted?.seq === found.records?.[0]);
     const name = place ? who(place.who) : 'the holder';
     return [note('harm', `yes, ${at(atMs)}`, [`${name} is alive`, `but loses the lock ${at(atMs)}.`], atMs)];
   }

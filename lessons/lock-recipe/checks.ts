@@ -36,7 +36,7 @@ export function requestsATurn(most: number): Check {
     const found = { measured, expected: most * turns, unit: 'requests' };
     if (!isComplete(trace) || turns === 0) return { verdict: 'unknown', ...found };
     if (measured <= most * turns) return { verdict: 'holds', ...found };
-    const waiting = openPlaces(trace).filter(({ heard }) => !heard).length;
+    const waiting = openPlaces(trace).filter(({ acquired }) => !acquired).length;
     if (measured <= most * (turns + waiting))
       return { verdict: 'unknown', why: `${waiting} still wait for their turn`, ...found };
     return { verdict: 'broken', why: `${counted(turns, 'turns')} cost ${counted(measured, 'requests')}`, ...found };

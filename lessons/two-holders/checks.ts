@@ -1,5 +1,5 @@
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
-import { endOf, isRobbed, placesOf } from '../../core/facts/lock-queue.ts';
+import { endOf, wasEvicted, placesOf } from '../../core/facts/lock-queue.ts';
 import { stepsInto } from '../../core/facts/steps.ts';
 import { faultRecordsOf, faultOf } from '../../core/facts/faults.ts';
 import { type Check, didNotHappen } from '../../core/check/verdict.ts';
@@ -24,11 +24,14 @@ export const learnsLate: Check = (trace) => {
 function takenFromAna(trace: Trace): TraceRecord | undefined {
   const places = placesOf(trace);
   const own = places.filter((place) => place.who === 'ana');
-  const lost = own.find(isRobbed) ?? own.find(({ heard }) => heard);
+  const lost = own.find(wasEvicted) ?? own.find(({ acquired }) => acquired);
   if (!lost) return undefined;
-  const next = places.find((place) => place.who !== 'ana' && (endOf(place)?.seq ?? Infinity) > (lost.gone?.seq ?? 0));
-  if (lost.came && lost.gone && next?.came) return next.came.seq > lost.gone.seq ? next.came : lost.gone;
-  return next?.heard;
+  const next = places.find(
+    (place) => place.who !== 'ana' && (endOf(place)?.seq ?? Infinity) > (lost.deleted?.seq ?? 0),
+  );
+  if (lost.created && lost.deleted && next?.created)
+    return next.created.seq > lost.deleted.seq ? next.created : lost.deleted;
+  return next?.acquired;
 }
 
 /** @returns when the partition or pause ends that Ana is in at this record; undefined if she is in none. */

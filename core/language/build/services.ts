@@ -13,7 +13,7 @@ import {
   type ServiceFault,
 } from '../../cast/services.ts';
 import { bothHold } from '../../lanes/bands.ts';
-import { beliefs, leading, type Matter } from '../../lanes/beliefs.ts';
+import { beliefs, leading, type BeliefSubject } from '../../lanes/beliefs.ts';
 import { stored } from '../../lanes/stored.ts';
 import { finishedJobs, stepListActor } from './steps.ts';
 import { maxRunMs } from '../parse/settings.ts';
@@ -53,7 +53,7 @@ export function serviceSetup({ clients, settings, names, written, checks }: Part
   const holders = clients.map((client) =>
     hasSteps ? stepListActors(client, rules, paths) : holderActors(client, rules),
   );
-  const matter: Matter = {
+  const subject: BeliefSubject = {
     machine: 'lock',
     holdings: ({ trace }) => leasesOf(trace),
     ...(isElection ? { says: leading.says, truth: leading.truth } : { says: 'still acts as holder' }),
@@ -63,7 +63,7 @@ export function serviceSetup({ clients, settings, names, written, checks }: Part
     ...(isElection ? { holds: 'election', restMs: 2 * (rules.termMs ?? 10_000) } : { holds: 'lock', paths }),
     termMs: rules.termMs,
     isGuarded: isElection || writersTakeLock(clients),
-    holdings: matter.holdings,
+    holdings: subject.holdings,
     ...(hasSteps && { jobs: (run) => finishedJobs(run, clients) }),
     faultTypes: injectableKinds('lockService', 'client', 'server', 'service', ...(hasSteps ? [] : ['work' as const])),
     inject: (fault, atMs) => (fault.type === 'hang' ? undefined : serviceFaults(fault, atMs + 0.001, names)),
@@ -76,7 +76,7 @@ export function serviceSetup({ clients, settings, names, written, checks }: Part
     starts: startTimes(clients, isElection ? 1600 : undefined),
     lanes: [
       serviceLane(usesIncr ? 'Redis with INCR' : service),
-      ...names.map((name) => beliefs(name, matter)),
+      ...names.map((name) => beliefs(name, subject)),
       ...(written === undefined ? [] : [stored('resource', resourceTitle(written), nounOf(written))]),
     ],
     bands: [

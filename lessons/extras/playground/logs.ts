@@ -7,7 +7,7 @@ import { faultOf } from '../../../core/facts/faults.ts';
 import type { LaneOf } from '../../../core/frame/figure/run.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { bothHold } from '../../../core/lanes/bands.ts';
-import { beliefs, type Matter } from '../../../core/lanes/beliefs.ts';
+import { beliefs, type BeliefSubject } from '../../../core/lanes/beliefs.ts';
 import { leaseReplicaMachine } from '../../../core/machines/agreement/lease-replica.ts';
 import { replicatedLogMachine } from '../../../core/machines/agreement/replicated-log.ts';
 import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
@@ -40,7 +40,7 @@ function agreeing(knobs: Knobs, count: number): Scenario {
   return staged(knobs, { actors: logNodes(count, knobs), script: proposals, endMs });
 }
 
-const leading: Matter = {
+const leading: BeliefSubject = {
   machine: 'log',
   // A node believes it leads until it learns of a newer leader.
   holdings(run) {

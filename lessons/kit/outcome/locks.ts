@@ -35,7 +35,7 @@ export const lateWrite: OutcomeReader = (trace) => {
 export const stuckInLine: OutcomeReader = (trace) => {
   const note = topic('stuck', 'Stuck in line');
   const open = openPlaces(trace);
-  const [waiting, holding] = [open.find(({ heard }) => !heard), open.find(({ heard }) => heard)];
+  const [waiting, holding] = [open.find(({ acquired }) => !acquired), open.find(({ acquired }) => acquired)];
   if (!waiting) return [no(trace, note)];
   const name = who(waiting.who);
   if (holding && heldWhileHung(trace).verdict === 'holds')
@@ -50,10 +50,10 @@ export const handover: OutcomeReader = (trace, { goal, inTime }) => {
   const note = topic('handover', 'Longest wait for an unused lock');
   const [longest] = handoversOf(trace).toSorted((a, b) => b.freeMs - a.freeMs);
   if (!longest || longest.freeMs === 0) return [];
-  const [name, length, { atMs }] = [who(longest.to.who), formatRoughDuration(longest.freeMs), longest.to.heard!];
+  const [name, length, { atMs }] = [who(longest.to.who), formatRoughDuration(longest.freeMs), longest.to.acquired!];
   if (inTime.verdict !== 'broken' || !inTime.records)
     return [note('well', length, `The lock passes to ${name} in ${length}.`, atMs)];
-  const isTooLong = goal.verdict === 'broken' && goal.records?.[0] === longest.to.heard!.seq;
+  const isTooLong = goal.verdict === 'broken' && goal.records?.[0] === longest.to.acquired!.seq;
   return [note(isTooLong ? 'harm' : 'open', length, `${name} waits ${length} for a lock that nobody is using.`, atMs)];
 };
 
