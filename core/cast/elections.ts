@@ -2,8 +2,8 @@
 
 import type { Actors } from '../kernel/actor.ts';
 import { electionMachine, type ElectionInput } from '../machines/lock/election.ts';
-import { kazooLockOf, type KazooGate } from './kazoo.ts';
-import { lockWithSession, type HolderGate } from './zookeeper.ts';
+import { kazooLockOf, type KazooLockSettings } from './kazoo.ts';
+import { lockWithSession, type HolderLockSettings } from './zookeeper.ts';
 
 /**
  * A candidate for leader, with its own lock and session; its election is told to `start`.
@@ -13,15 +13,15 @@ import { lockWithSession, type HolderGate } from './zookeeper.ts';
 export function elector(
   name: string,
   input: ElectionInput,
-  gate: Omit<HolderGate, 'permits'>,
+  lock: Omit<HolderLockSettings, 'permits'>,
   led: string[] = [],
 ): Actors {
-  return { ...electing(name, input, led), ...lockWithSession(name, `${name}/election`, { ...gate, permits: 1 }) };
+  return { ...electing(name, input, led), ...lockWithSession(name, `${name}/election`, { ...lock, permits: 1 }) };
 }
 
 /** The same over kazoo's lock and client. */
-export function kazooElector(name: string, input: ElectionInput, gate: KazooGate, led: string[] = []): Actors {
-  return { ...electing(name, input, led), ...kazooLockOf(name, `${name}/election`, gate) };
+export function kazooElector(name: string, input: ElectionInput, lock: KazooLockSettings, led: string[] = []): Actors {
+  return { ...electing(name, input, led), ...kazooLockOf(name, `${name}/election`, lock) };
 }
 
 function electing(name: string, input: ElectionInput, led: string[]): Actors {

@@ -4,15 +4,15 @@ import type { Actors } from '../kernel/actor.ts';
 import type { LockHolderInput } from '../machines/lock/holder.ts';
 import { kazooLockMachine } from '../machines/lock/kazoo-lock.ts';
 import { clientPresets } from '../machines/session/behaviour.ts';
-import { holding, sessionActor, type Gate } from './zookeeper.ts';
+import { holding, sessionActor, type LockSettings } from './zookeeper.ts';
 
 /** The input of kazoo's lock: it has no permits, and its GUID is derived from its owner's name. */
-export type KazooGate = Omit<Gate, 'permits'> & { acquireTimeoutMs?: number };
+export type KazooLockSettings = Omit<LockSettings, 'permits'> & { acquireTimeoutMs?: number };
 
 /** kazoo's lock and client, as written. The lock reports no doubt or loss, so the asker gets the client's session events. */
-export function kazooLockOf(name: string, asker: string, gate: KazooGate): Actors {
+export function kazooLockOf(name: string, asker: string, settings: KazooLockSettings): Actors {
   const address = `${name}/lock`;
-  const { sessionTimeoutMs: timeoutMs, servers, ...input } = gate;
+  const { sessionTimeoutMs: timeoutMs, servers, ...input } = settings;
   const both = [address, asker];
   const sessionWires = { connected: both, suspended: both, expired: both, closed: [address] };
   return {
@@ -32,8 +32,8 @@ export function kazooPlace(name: string, path: string): string {
 }
 
 /** A lock holder under kazoo's lock and on kazoo's client, as written. */
-export function kazooLockHolder(input: LockHolderInput, gate: KazooGate): Actors {
-  return { ...holding(input), ...kazooLockOf(input.name, `${input.name}/caller`, gate) };
+export function kazooLockHolder(input: LockHolderInput, settings: KazooLockSettings): Actors {
+  return { ...holding(input), ...kazooLockOf(input.name, `${input.name}/caller`, settings) };
 }
 
 /** 32 hexadecimal digits unique to a name: its character codes, padded with zeros. */

@@ -17,7 +17,7 @@ export function plainCaller(input: CallerInput): Actors {
 }
 
 /** A lock's settings, and those of its client's session. */
-export interface Gate {
+export interface LockSettings {
   path: string;
   permits: number;
   sessionTimeoutMs: number;
@@ -45,14 +45,14 @@ export function lockActor(name: string, asker: string, input: Omit<LockInput, 'c
 }
 
 /** A caller that calls only while it holds a permit of the lock at `path`; with a session of its own. */
-export function lockedCaller(input: CallerInput, { path, permits, sessionTimeoutMs, servers }: Gate): Actors {
+export function lockedCaller(input: CallerInput, { path, permits, sessionTimeoutMs, servers }: LockSettings): Actors {
   const { name } = input;
-  const [caller, gate] = [`${name}/caller`, `${name}/lock`];
-  const wires = { acquire: [gate], release: [gate], close: [`${name}/session`] };
+  const [caller, lock] = [`${name}/caller`, `${name}/lock`];
+  const wires = { acquire: [lock], release: [lock], close: [`${name}/session`] };
   return {
     [caller]: { machine: callerMachine, input, wires },
     ...lockActor(name, caller, { path, permits }),
-    ...sessionActor(name, { timeoutMs: sessionTimeoutMs, servers }, [gate]),
+    ...sessionActor(name, { timeoutMs: sessionTimeoutMs, servers }, [lock]),
   };
 }
 
@@ -64,15 +64,15 @@ export function limiter(input: LimiterInput): Actors {
   return { limiter: { machine: limiterMachine, input } };
 }
 
-/** A gate, plus further options for the lock and its client. */
-export type HolderGate = Gate &
+/** The same, plus further options for the lock and its client. */
+export type HolderLockSettings = LockSettings &
   Pick<LockInput, 'kind' | 'waitsFor' | 'acquireWithinMs' | 'reentrant' | 'revocable'> & {
     behaviour?: ClientBehaviour;
   };
 
 /** A lock and a session for an actor of `name` that asks for the lock, and is told when it is in doubt or lost. */
-export function lockWithSession(name: string, asker: string, gate: HolderGate): Actors {
-  const { sessionTimeoutMs: timeoutMs, servers, behaviour, ...input } = gate;
+export function lockWithSession(name: string, asker: string, settings: HolderLockSettings): Actors {
+  const { sessionTimeoutMs: timeoutMs, servers, behaviour, ...input } = settings;
   const address = `${name}/lock`;
   const lock = lockActor(name, asker, input)[address]!;
   const warnings = { doubted: [asker], lost: [asker], unwelcome: [asker] };
@@ -83,8 +83,8 @@ export function lockWithSession(name: string, asker: string, gate: HolderGate): 
 }
 
 /** A worker that holds a lock and writes to a resource; its caller is told to `start`, and to `hang`. */
-export function lockHolder(input: LockHolderInput, gate: HolderGate): Actors {
-  return { ...holding(input), ...lockWithSession(input.name, `${input.name}/caller`, gate) };
+export function lockHolder(input: LockHolderInput, settings: HolderLockSettings): Actors {
+  return { ...holding(input), ...lockWithSession(input.name, `${input.name}/caller`, settings) };
 }
 
 /** Lock holders whose processes have other work afterwards, so their sessions stay open. */

@@ -1,6 +1,6 @@
 import { handedOn } from '../../core/check/handed-on.ts';
 import { all, reached } from '../../core/check/verdict.ts';
-import { type HolderGate, lockHolder, resource } from '../../core/cast/zookeeper.ts';
+import { type HolderLockSettings, lockHolder, resource } from '../../core/cast/zookeeper.ts';
 import { ms, seconds } from '../kit/knobs.ts';
 import { lock } from '../../core/lanes/lock.ts';
 import { lesson } from '../kit/lesson.ts';
@@ -23,7 +23,7 @@ type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
 /** Ana and Bo run the same code. */
 const workers =
-  (options: Pick<HolderGate, 'acquireWithinMs'> = {}) =>
+  (options: Pick<HolderLockSettings, 'acquireWithinMs'> = {}) =>
   ({ sessionTimeoutMs, workMs, limitMs }: Knobs, { servers }: { servers: number }) => {
     const gate = { path: '/lock', permits: 1, sessionTimeoutMs, servers, ...options };
     const work = { resource: 'resource', workMs, ...(limitMs > 0 && { holdWithinMs: limitMs }) };

@@ -1,6 +1,6 @@
 import type { Actors } from '../../core/kernel/actor.ts';
 import { type HomemadeLockInput, homemadeLockMachine } from '../../core/machines/lock/homemade-lock.ts';
-import { type Gate, sessionActor } from '../../core/cast/zookeeper.ts';
+import { type LockSettings, sessionActor } from '../../core/cast/zookeeper.ts';
 
 export type How = Omit<HomemadeLockInput, 'path' | 'contender'>;
 
@@ -8,7 +8,7 @@ export type How = Omit<HomemadeLockInput, 'path' | 'contender'>;
 export function homemadeLock(
   name: string,
   asker: string,
-  { path, sessionTimeoutMs, servers }: Omit<Gate, 'permits'>,
+  { path, sessionTimeoutMs, servers }: Omit<LockSettings, 'permits'>,
   how: How,
 ): Actors {
   const lock = `${name}/lock`;

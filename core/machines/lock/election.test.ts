@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { elector, kazooElector } from '../../cast/elections.ts';
-import type { KazooGate } from '../../cast/kazoo.ts';
+import type { KazooLockSettings } from '../../cast/kazoo.ts';
 import { oneLeader } from '../../check/fixtures/one-leader.ts';
 import { stepsInto, stepsOf } from '../../facts/steps.ts';
 import type { Actors } from '../../kernel/actor.ts';
@@ -86,7 +86,7 @@ describe('a leader who is cut off', () => {
   const pair = (make: (name: string) => Actors) => ({ ...make('ana'), ...make('bo') });
 
   test('as written: leads on beside the next one', () => {
-    const kazoo: KazooGate = gate;
+    const kazoo: KazooLockSettings = gate;
     const trace = elect(
       pair((name) => kazooElector(name, lockAroundFunction, kazoo)),
       script,

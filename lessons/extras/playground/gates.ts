@@ -9,7 +9,7 @@ import { limiterPolicyMachine } from '../../../core/machines/limit/limiter-polic
 import type { Quota } from '../../../core/machines/limit/limiter-quota.ts';
 import { readLock, writeLock } from '../../../core/machines/lock/read-write-lock.ts';
 import { type Scenario, startCue } from '../../../core/scenario/scenario.ts';
-import { limiter, lockedCaller, model, plainCaller, type Gate } from '../../../core/cast/zookeeper.ts';
+import { limiter, lockedCaller, model, plainCaller, type LockSettings } from '../../../core/cast/zookeeper.ts';
 import { networkKnobs, setOf, staged } from './set.ts';
 import { queueLockPath, semaphoreMachine } from '../../../core/machines/lock/semaphore.ts';
 import { throttled } from '../../timing-not-load/checks.ts';
@@ -55,7 +55,7 @@ function locked(knobs: Knobs, permits: number, servers: number, make = lockedCal
 }
 
 /** Every second caller writes. The others read, and may hold the lock together. */
-function readingOrWriting(input: CallerInput, gate: Gate): Actors {
+function readingOrWriting(input: CallerInput, gate: LockSettings): Actors {
   const of = { path: gate.path, contender: input.name };
   const actors = lockedCaller(input, gate);
   const lock = actors[`${input.name}/lock`] as Actors[string];
@@ -130,7 +130,7 @@ export const gates = setOf({
 });
 
 /** A caller that takes one of a semaphore's leases. A separate lock orders the waiters. */
-function leasingCaller(input: CallerInput, gate: Gate): Actors {
+function leasingCaller(input: CallerInput, gate: LockSettings): Actors {
   const { name } = input;
   const [lock, line, session] = [`${name}/lock`, `${name}/line`, `${name}/session`];
   const both = [lock, line];

@@ -2,14 +2,12 @@
 
 import { actorsFor } from '../../../core/cast/groups.ts';
 import { kazooLockHolder } from '../../../core/cast/kazoo.ts';
-import { lockHolder, resource, type Gate } from '../../../core/cast/zookeeper.ts';
+import { lockHolder, resource } from '../../../core/cast/zookeeper.ts';
 import { stepsInto } from '../../../core/facts/steps.ts';
-import type { Actors } from '../../../core/kernel/actor.ts';
 import { bothHold } from '../../../core/lanes/bands.ts';
 import { beliefs } from '../../../core/lanes/beliefs.ts';
 import { lock } from '../../../core/lanes/lock.ts';
 import { stored } from '../../../core/lanes/stored.ts';
-import type { LockHolderInput } from '../../../core/machines/lock/holder.ts';
 import { type Scenario, startCue } from '../../../core/scenario/scenario.ts';
 import { choice, count, ms, sessionTimeoutKnob } from '../../kit/knobs.ts';
 import { inWords, topic, who } from '../../kit/outcome/note.ts';
@@ -34,7 +32,7 @@ const knobs = {
 };
 type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
-function holding(knobs: Knobs, servers: number, make: (input: LockHolderInput, gate: Gate) => Actors): Scenario {
+function holding(knobs: Knobs, servers: number, make: typeof lockHolder): Scenario {
   const { apartMs, rounds, workMs, writes, heeds, checks, sessionTimeoutMs } = knobs;
   const holders = names.slice(0, knobs.holders);
   const gate = { path: '/lock', permits: 1, sessionTimeoutMs, servers };

@@ -4,8 +4,7 @@ import { actorsFor } from '../../../core/cast/groups.ts';
 import { reached } from '../../../core/check/verdict.ts';
 import { total } from '../../../core/lanes/callers.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
-import type { LockHolderInput } from '../../../core/machines/lock/holder.ts';
-import { type Gate, holding, lockHolder, resource } from '../../../core/cast/zookeeper.ts';
+import { holding, lockHolder, resource } from '../../../core/cast/zookeeper.ts';
 import { crowding, homemadeLock, namesOf } from '../cast.ts';
 import { count, ms, sessionTimeoutKnob } from '../../kit/knobs.ts';
 import { edition } from '../../kit/lesson.ts';
@@ -21,7 +20,7 @@ type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
 /** Workers who take turns with one lock. */
 const workers =
-  (make: (input: LockHolderInput, gate: Gate) => Actors) =>
+  (make: typeof lockHolder) =>
   ({ workers, workMs, sessionTimeoutMs }: Knobs, { servers }: { servers: number }): Actors => {
     const gate = { path: '/lock', permits: 1, sessionTimeoutMs, servers };
     const worker = (name: string) => make({ name, resource: 'resource', workMs, stopsOn: 'nothing' }, gate);
