@@ -5,7 +5,8 @@ import type { Trace } from '../../core/trace/record.ts';
 import { timeOf, topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
-export const [store, warehouse] = ['store', 'warehouse'];
+export const store = 'store';
+export const warehouse = 'warehouse';
 
 /**
  * Of all writes to a store that keeps the later stamp, the one that was made last is there in the end. Measures how much older

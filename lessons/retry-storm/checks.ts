@@ -62,19 +62,17 @@ export function callsForOne(server: string, expected: number): Check {
   };
 }
 
-/** Of the calls that the server gets, at most this share are another try of the layer above it. Measures that share. */
-export function repeatsAtMost(server: string, share: number): Check {
-  return (trace) => {
-    const calls = callsTo(trace, server);
-    // The last number of a call's name counts the tries.
-    const again = calls.filter(({ event }) => !String(event['call']).endsWith('.1'));
-    const measured = Math.round((100 * again.length) / Math.max(1, calls.length));
-    const found = { measured, expected: 100 * share, unit: '%' };
-    if (again.length <= share * calls.length) return holdsSoFar(trace, found);
-    const why = `${again.length} of ${calls.length} calls repeat another`;
-    return { verdict: 'broken', why, records: again.map(({ seq }) => seq).slice(0, 10), ...found };
-  };
-}
+/** At most one in ten of the model's calls is another try of the layer above it. Measures that share. */
+export const fewRepeats: Check = (trace) => {
+  const calls = callsTo(trace, 'the-model');
+  // The last number of a call's name counts the tries.
+  const again = calls.filter(({ event }) => !String(event['call']).endsWith('.1'));
+  const measured = Math.round((100 * again.length) / Math.max(1, calls.length));
+  const found = { measured, expected: 10, unit: '%' };
+  if (again.length <= 0.1 * calls.length) return holdsSoFar(trace, found);
+  const why = `${again.length} of ${calls.length} calls repeat another`;
+  return { verdict: 'broken', why, records: again.map(({ seq }) => seq).slice(0, 10), ...found };
+};
 
 /** Once a caller has left or is dead, the server gets no more calls for it. @param asker its address, which begins the ids of its calls. */
 export function noneForNobody(server: string, asker: string): Check {

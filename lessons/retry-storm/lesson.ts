@@ -7,7 +7,7 @@ import { count, ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { enters, hears, last, emits } from '../kit/story/events.ts';
 import { load, slowness } from './lanes.ts';
-import { answersAgain, callsForOne, noneForNobody, repeatsAtMost, storm } from './checks.ts';
+import { answersAgain, callsForOne, noneForNobody, fewRepeats, storm } from './checks.ts';
 
 const knobs = {
   tries: count('Tries of each layer', 3, { min: 1, max: 4 }, 'tries'),
@@ -169,7 +169,7 @@ show 70 s`;
     },
     'few-again': {
       statement: 'Of all calls that the library makes, at most one in ten repeats another.',
-      check: repeatsAtMost('the-model', 0.1),
+      check: fewRepeats,
       of: ['budget'],
     },
     'for-nobody': {
