@@ -18,10 +18,10 @@ export interface ClientNote {
   settings: readonly SourcedStatement[];
 }
 
-const measured = (says: string): SourcedStatement => ({ says, from: 'measured' });
+const measured = (text: string): SourcedStatement => ({ text, from: 'measured' });
 
 const fsync: SourcedStatement = {
-  says: 'The append-only file keeps the lock through a crash. A power cut needs `appendfsync always`.',
+  text: 'The append-only file keeps the lock through a crash. A power cut needs `appendfsync always`.',
   from: 'redis',
 };
 
@@ -29,15 +29,15 @@ const redisPy = {
   service: 'Redis',
   hears: measured('Only if she asks: `owned()` is false, and `extend()` and `release()` raise `LockNotOwnedError`.'),
   number: measured('None. `INCR` a counter in the script that takes the lock. A crash can set it back.'),
-  settings: [{ says: '`timeout`: none by default. `extend()` adds time.', from: 'redisPy' }, fsync],
+  settings: [{ text: '`timeout`: none by default. `extend()` adds time.', from: 'redisPy' }, fsync],
 } as const;
 
 const redlock = {
   service: 'Redis',
-  number: { says: 'None: its servers share no counter.', from: 'redis' },
+  number: { text: 'None: its servers share no counter.', from: 'redis' },
   settings: [
     measured('You choose the duration. By default a waiter gives up after about 2 s (`retryCount`).'),
-    { ...fsync, says: `${fsync.says} Or keep a crashed server down for longer than the longest lock.` },
+    { ...fsync, text: `${fsync.text} Or keep a crashed server down for longer than the longest lock.` },
   ],
 } as const;
 
@@ -45,15 +45,15 @@ const clientGo = {
   service: 'Kubernetes',
   hears: measured('`OnStoppedLeading` is called and her context is cancelled, once `RenewDeadline` is over.'),
   number: {
-    says: '`leaseTransitions` in the Lease. Your callbacks don’t get it, and it restarts at 0 if the Lease is deleted.',
+    text: '`leaseTransitions` in the Lease. Your callbacks don’t get it, and it restarts at 0 if the Lease is deleted.',
     from: 'clientGo',
   },
   settings: [
     {
-      says: '`LeaseDuration`, `RenewDeadline`, `RetryPeriod`: 15, 10 and 2 s in Kubernetes’ own components. `ReleaseOnCancel`: off.',
+      text: '`LeaseDuration`, `RenewDeadline`, `RetryPeriod`: 15, 10 and 2 s in Kubernetes’ own components. `ReleaseOnCancel`: off.',
       from: 'clientGo',
     },
-    { says: 'Bo polls, and counts from the last change he saw.', from: 'clientGo' },
+    { text: 'Bo polls, and counts from the last change he saw.', from: 'clientGo' },
   ],
 } as const;
 
@@ -63,12 +63,12 @@ const advisory = {
   number: measured('None, but a write on the connection that held the lock fails once that is gone.'),
   settings: [
     {
-      says: '`tcp_keepalives_idle`: the system’s, two hours on Linux. A dead machine keeps the lock that long.',
+      text: '`tcp_keepalives_idle`: the system’s, two hours on Linux. A dead machine keeps the lock that long.',
       from: 'keepalives',
     },
     measured('`client_connection_check_interval`: off, so a killed holder’s running query keeps the lock.'),
     {
-      says: '`idle_session_timeout`, `idle_in_transaction_session_timeout`: off. A hang in a query isn’t idle: set `statement_timeout`.',
+      text: '`idle_session_timeout`, `idle_in_transaction_session_timeout`: off. A hang in a query isn’t idle: set `statement_timeout`.',
       from: 'idleTimeouts',
     },
   ],
@@ -95,7 +95,7 @@ export const clientNotes: Readonly<Record<ClientId, ClientNote>> = {
   'redis-py-default': {
     ...redisPy,
     name: 'redis-py, no timeout',
-    surprise: { says: 'This is the default: the lock stays until `release()` is called.', from: 'redisPy' },
+    surprise: { text: 'This is the default: the lock stays until `release()` is called.', from: 'redisPy' },
   },
   redlock: {
     ...redlock,
@@ -114,13 +114,13 @@ export const clientNotes: Readonly<Record<ClientId, ClientNote>> = {
   redisson: {
     service: 'Redis',
     name: 'Redisson',
-    surprise: { says: 'Its watchdog renews the lock. With a `leaseTime`, the lock just runs out.', from: 'redisson' },
-    hears: { says: 'Only if she asks: `unlock()` throws `IllegalMonitorStateException`.', from: 'redisson' },
-    number: { says: 'None with `RLock`. `RFencedLock` hands out a token.', from: 'redisson' },
+    surprise: { text: 'Its watchdog renews the lock. With a `leaseTime`, the lock just runs out.', from: 'redisson' },
+    hears: { text: 'Only if she asks: `unlock()` throws `IllegalMonitorStateException`.', from: 'redisson' },
+    number: { text: 'None with `RLock`. `RFencedLock` hands out a token.', from: 'redisson' },
     settings: [
-      { says: '`lockWatchdogTimeout`: 30 s.', from: 'redisson' },
+      { text: '`lockWatchdogTimeout`: 30 s.', from: 'redisson' },
       {
-        says: 'By default one replica has to confirm the lock. A failover to another replica can still lose it.',
+        text: 'By default one replica has to confirm the lock. A failover to another replica can still lose it.',
         from: 'redissonReplicas',
       },
     ],
@@ -129,16 +129,16 @@ export const clientNotes: Readonly<Record<ClientId, ClientNote>> = {
     service: 'etcd',
     name: 'etcdctl lock',
     surprise: {
-      says: 'These runs are without a command. With one, it never tells you that the lock is lost, and on SIGTERM it waits for the command.',
+      text: 'These runs are without a command. With one, it never tells you that the lock is lost, and on SIGTERM it waits for the command.',
       from: 'etcdctl',
     },
     hears: {
-      says: '`etcdctl` is built on Go’s `Mutex` and its session, whose `Done()` closes. In Go, watch it.',
+      text: '`etcdctl` is built on Go’s `Mutex` and its session, whose `Done()` closes. In Go, watch it.',
       from: 'etcdctl',
     },
     number: measured('The create revision of the lock’s key. A command gets `$ETCD_LOCK_REV`, which also grows.'),
     settings: [
-      { says: 'In Go, `WithTTL` is 60 s by default. Close the session yourself on SIGTERM.', from: 'etcdSession' },
+      { text: 'In Go, `WithTTL` is 60 s by default. Close the session yourself on SIGTERM.', from: 'etcdSession' },
       measured('A restart or a new etcd leader starts every lease’s time again, so Bo can wait longer.'),
     ],
   },
@@ -150,7 +150,7 @@ export const clientNotes: Readonly<Record<ClientId, ClientNote>> = {
   'client-go-release': {
     ...clientGo,
     name: 'client-go, ReleaseOnCancel',
-    surprise: { says: 'If work is still running when you cancel, there can be two leaders.', from: 'clientGo' },
+    surprise: { text: 'If work is still running when you cancel, there can be two leaders.', from: 'clientGo' },
   },
   'pg-advisory': {
     ...advisory,
@@ -179,19 +179,19 @@ export const clientNotes: Readonly<Record<ClientId, ClientNote>> = {
     ),
     hears: measured('Only if she asks: her `UPDATE` matches no row.'),
     number: measured('A column of your own, from `RETURNING token`.'),
-    settings: [{ says: 'You choose the duration. Replication is asynchronous by default.', from: 'replication' }],
+    settings: [{ text: 'You choose the duration. Replication is asynchronous by default.', from: 'replication' }],
   },
   kazoo: {
     ...zooKeeper,
     name: 'kazoo',
-    settings: [{ says: '`timeout`, of the session: 10 s.', from: 'kazoo' }],
+    settings: [{ text: '`timeout`, of the session: 10 s.', from: 'kazoo' }],
   },
   curator: {
     ...zooKeeper,
     name: 'Curator up to 5.8',
     settings: [
-      { says: '`sessionTimeoutMs`: 60 s.', from: 'curatorDefaults' },
-      { says: 'By default a server grants at most 20 ticks: 40 s with a `tickTime` of 2 s.', from: 'sessions' },
+      { text: '`sessionTimeoutMs`: 60 s.', from: 'curatorDefaults' },
+      { text: 'By default a server grants at most 20 ticks: 40 s with a `tickTime` of 2 s.', from: 'sessions' },
     ],
   },
 };

@@ -7,7 +7,7 @@ export interface ServiceNote {
   /** The client that stands for the service. */
   usual: ClientId;
   /** What it does best, and the trial of its usual client that shows it. */
-  best: { says: string; trialId: TrialId };
+  best: { text: string; trialId: TrialId };
   /** What its users have to know. */
   advice: readonly SourcedStatement[];
 }
@@ -17,77 +17,77 @@ export const serviceNotes: readonly ServiceNote[] = [
     name: 'Redis',
     usual: 'redis-py',
     best: {
-      says: 'One command takes the lock. If nothing renews it, a holder that hangs costs no more than your timeout.',
+      text: 'One command takes the lock. If nothing renews it, a holder that hangs costs no more than your timeout.',
       trialId: 'hung',
     },
     advice: [
-      { says: 'Redis itself tells you to use fencing tokens, and that expiry follows the wall clock.', from: 'redis' },
+      { text: 'Redis itself tells you to use fencing tokens, and that expiry follows the wall clock.', from: 'redis' },
       {
-        says: 'Replication is asynchronous, so a failover can lose a lock. Redlock avoids that with independent servers, not replicas.',
+        text: 'Replication is asynchronous, so a failover can lose a lock. Redlock avoids that with independent servers, not replicas.',
         from: 'redis',
       },
-      { says: 'A full Redis can evict a lock. Keep `maxmemory-policy noeviction`.', from: 'measured' },
-      { says: 'Martin Kleppmann has criticized Redlock, and its author disagrees.', from: 'redlockDispute' },
+      { text: 'A full Redis can evict a lock. Keep `maxmemory-policy noeviction`.', from: 'measured' },
+      { text: 'Martin Kleppmann has criticized Redlock, and its author disagrees.', from: 'redlockDispute' },
     ],
   },
   {
     name: 'etcd',
     usual: 'etcd',
-    best: { says: 'The lock survives crashes and failovers, and comes with a growing number.', trialId: 'crash' },
+    best: { text: 'The lock survives crashes and failovers, and comes with a growing number.', trialId: 'crash' },
     advice: [
-      { says: 'Inside etcd, put `Mutex.IsOwner()` in the transaction that writes.', from: 'etcdMutex' },
-      { says: 'Outside etcd, the lock alone protects nothing. Send the revision as a fencing token.', from: 'etcd' },
+      { text: 'Inside etcd, put `Mutex.IsOwner()` in the transaction that writes.', from: 'etcdMutex' },
+      { text: 'Outside etcd, the lock alone protects nothing. Send the revision as a fencing token.', from: 'etcd' },
     ],
   },
   {
     name: 'Kubernetes',
     usual: 'client-go',
-    best: { says: 'A leader that is cut off is told to stop seconds before the next one starts.', trialId: 'cut-off' },
+    best: { text: 'A leader that is cut off is told to stop seconds before the next one starts.', trialId: 'cut-off' },
     advice: [
-      { says: 'This is leader election, not a lock. It doesn’t promise a single leader.', from: 'clientGo' },
+      { text: 'This is leader election, not a lock. It doesn’t promise a single leader.', from: 'clientGo' },
       {
-        says: 'Kubernetes refuses an update to an object that changed since you read it. It never checks who leads.',
+        text: 'Kubernetes refuses an update to an object that changed since you read it. It never checks who leads.',
         from: 'apiConventions',
       },
       {
-        says: 'When you stop leading, end the work or exit. controller-runtime stops its manager for you.',
+        text: 'When you stop leading, end the work or exit. controller-runtime stops its manager for you.',
         from: 'controllerRuntime',
       },
-      { says: 'If the API server is away for longer than `RenewDeadline`, a healthy leader stops.', from: 'clientGo' },
+      { text: 'If the API server is away for longer than `RenewDeadline`, a healthy leader stops.', from: 'clientGo' },
     ],
   },
   {
     name: 'PostgreSQL',
     usual: 'pg-advisory',
     best: {
-      says: 'A killed holder costs no wait. Write on the lock’s own connection, and you need no token.',
+      text: 'A killed holder costs no wait. Write on the lock’s own connection, and you need no token.',
       trialId: 'killed',
     },
     advice: [
-      { says: 'An advisory lock belongs to a session or to a transaction, and ends with it.', from: 'advisoryLocks' },
+      { text: 'An advisory lock belongs to a session or to a transaction, and ends with it.', from: 'advisoryLocks' },
       {
-        says: 'Never take a session’s lock through a pooler in transaction mode. Use `pg_advisory_xact_lock`.',
+        text: 'Never take a session’s lock through a pooler in transaction mode. Use `pg_advisory_xact_lock`.',
         from: 'pgBouncer',
       },
       {
-        says: 'Set the TCP keepalives. An idle timeout ends a hang, but also takes the lock from a slow or frozen holder.',
+        text: 'Set the TCP keepalives. An idle timeout ends a hang, but also takes the lock from a slow or frozen holder.',
         from: 'measured',
       },
-      { says: 'If all the data is in one database, a row lock may be all you need.', from: 'rowLocks' },
+      { text: 'If all the data is in one database, a row lock may be all you need.', from: 'rowLocks' },
     ],
   },
   {
     name: 'ZooKeeper',
     usual: 'kazoo',
     best: {
-      says: 'A holder that is cut off gets the earliest warning, while the lock is still hers.',
+      text: 'A holder that is cut off gets the earliest warning, while the lock is still hers.',
       trialId: 'cut-off',
     },
     advice: [
-      { says: '`SUSPENDED` means: stop until you know. Don’t wait for `LOST`.', from: 'curatorStates' },
-      { says: 'Every lock comes with a growing number. Use it as the fencing token.', from: 'kleppmann' },
-      { says: 'For data in ZooKeeper, `check` the lock’s node in the `multi` that writes.', from: 'measured' },
-      { says: 'Close the client on SIGTERM, and Bo gets the lock at once.', from: 'measured' },
+      { text: '`SUSPENDED` means: stop until you know. Don’t wait for `LOST`.', from: 'curatorStates' },
+      { text: 'Every lock comes with a growing number. Use it as the fencing token.', from: 'kleppmann' },
+      { text: 'For data in ZooKeeper, `check` the lock’s node in the `multi` that writes.', from: 'measured' },
+      { text: 'Close the client on SIGTERM, and Bo gets the lock at once.', from: 'measured' },
     ],
   },
 ];

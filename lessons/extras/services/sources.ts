@@ -1,6 +1,6 @@
 /** A statement about a service or a client, with its source. Code is in backticks. */
 export interface SourcedStatement {
-  says: string;
+  text: string;
   /** Measured on real servers, or the document that says so. */
   from: 'measured' | keyof typeof sources;
 }

@@ -21,8 +21,8 @@ export interface Measured {
 
 export const offered = Object.entries(clientNotes) as [ClientId, ClientNote][];
 
-export function factHtml({ says, from }: SourcedStatement): Markup {
-  const words = says.split('`').map((text, at) => (at % 2 === 1 ? markup`<code>${text}</code>` : text));
+export function factHtml({ text, from }: SourcedStatement): Markup {
+  const words = text.split('`').map((part, at) => (at % 2 === 1 ? markup`<code>${part}</code>` : part));
   if (from === 'measured') return markup`${words} <span class="from">measured</span>`;
   const [name, href] = sources[from];
   return markup`${words} <a class="from" href="${href}">${name}</a>`;
@@ -121,7 +121,7 @@ export function servicesHtml(): Markup[] {
   return serviceNotes.map(
     ({ name, usual, best, advice }) => markup`<div>
       <h3>${name}</h3>
-      <p>${best.says} <a class="from" href="${runHref(usual, best.trialId)}">see the run</a></p>
+      <p>${best.text} <a class="from" href="${runHref(usual, best.trialId)}">see the run</a></p>
       <ul>${advice.map((fact) => markup`<li>${factHtml(fact)}</li>`)}</ul>
     </div>`,
   );
