@@ -77,11 +77,11 @@ export const leaseAsWrittenMachine = setup({
     isThere: ({ context }) => context.cached !== null,
   },
   actions: {
-    sayTrue: act((_, { call }: EventOf<'acquire'>) => reply(call, true)),
-    sayFalse: act((_, { call }: EventOf<'acquire'>) => reply(call, false)),
+    answerTrue: act((_, { call }: EventOf<'acquire'>) => reply(call, true)),
+    answerFalse: act((_, { call }: EventOf<'acquire'>) => reply(call, false)),
     propose: act(propose),
     keep: act(keep),
-    sayRefused: act((lock, event: Answer) => reply(acquireOf(lock, event)!.call, false)),
+    announceRefused: act((lock, event: Answer) => reply(acquireOf(lock, event)!.call, false)),
     throw: act((lock, event: EventOf<'failed'>) =>
       emits({ type: 'threw', call: acquireOf(lock, event)!.call, error: event.error }),
     ),
@@ -105,12 +105,12 @@ export const leaseAsWrittenMachine = setup({
   initial: 'unheld',
   on: {
     acquire: [
-      { guard: 'isCachedForAsker', actions: 'sayTrue' },
-      { guard: 'isCached', actions: 'sayFalse' },
+      { guard: 'isCachedForAsker', actions: 'answerTrue' },
+      { guard: 'isCached', actions: 'answerFalse' },
       { actions: 'propose' },
     ],
     granted: { target: '.held', actions: 'keep' },
-    refused: { actions: 'sayRefused' },
+    refused: { actions: 'announceRefused' },
     worked: { actions: 'renew' },
     // The reply is ignored, so the cache isn't refreshed.
     renewed: { actions: 'sleepAgain' },

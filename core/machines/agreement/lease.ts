@@ -160,8 +160,8 @@ export const leaseMachine = setup({
     withdraw: act(withdraw),
     giveBack: act((context, { id }: EventOf<'granted'>) => sendUntracked(context, { type: 'release', of: id })),
     giveUp: act((context, event: LeaseEvent) => request(context, { type: 'release', of: context.grant }, event)),
-    sayYes: act(({ token }, { id }: EventOf<'look'>) => emits({ type: 'looked', id, holds: true, token })),
-    sayNo: act(({ token }, { id }: EventOf<'look'>) => emits({ type: 'looked', id, holds: false, token })),
+    answerYes: act(({ token }, { id }: EventOf<'look'>) => emits({ type: 'looked', id, holds: true, token })),
+    answerNo: act(({ token }, { id }: EventOf<'look'>) => emits({ type: 'looked', id, holds: false, token })),
     announceLoss: act(({ token }) => emits({ type: 'lost', token })),
     announceRelease: act(() => emits({ type: 'released' })),
     announceFailure: act(() => emits({ type: 'failed' })),
@@ -191,7 +191,7 @@ export const leaseMachine = setup({
   initial: 'idle',
   on: {
     drawn: { actions: 'noteDraw' },
-    look: { actions: 'sayNo' },
+    look: { actions: 'answerNo' },
     // A grant for a request that was abandoned.
     granted: { actions: 'giveBack' },
   },
@@ -237,7 +237,7 @@ export const leaseMachine = setup({
       description: 'believes it holds the lease',
       type: 'parallel',
       on: {
-        look: [{ guard: 'isOver', target: 'lost', actions: 'sayNo' }, { actions: 'sayYes' }],
+        look: [{ guard: 'isOver', target: 'lost', actions: 'answerNo' }, { actions: 'answerYes' }],
         lapsed: { guard: 'isOurs', target: 'lost' },
         revoked: { guard: 'isOurToken', target: 'lost' },
         release: 'releasing',

@@ -93,9 +93,9 @@ export const naiveConsensusMachine = setup({
     proposeRelease: act((context) => ask(context, 'release')),
     turn: act(turn),
     askNext: act(({ node, nodes }) => updates({ node: (node + 1) % nodes.length })),
-    sayTrue: act((_, { token }: Granted) => ({ change: { token }, effects: [{ type: 'acquired', granted: true }] })),
+    answerTrue: act((_, { token }: Granted) => ({ change: { token }, effects: [{ type: 'acquired', granted: true }] })),
     noteToken: act((_, { token }: Granted) => updates({ token })),
-    sayFalse: act(() => emits({ type: 'acquired', granted: false })),
+    answerFalse: act(() => emits({ type: 'acquired', granted: false })),
     announceRelease: act(() => emits({ type: 'released' })),
   },
 }).createMachine({
@@ -116,9 +116,9 @@ export const naiveConsensusMachine = setup({
       tags: 'calls',
       description: 'proposes itself',
       initial: 'asking',
-      on: { granted: { guard: 'isOurs', target: 'held', actions: 'sayTrue' } },
+      on: { granted: { guard: 'isOurs', target: 'held', actions: 'answerTrue' } },
       states: askingLeader('proposeAcquire', {
-        refused: { guard: 'isOurs', target: '#naiveConsensus.idle', actions: 'sayFalse' },
+        refused: { guard: 'isOurs', target: '#naiveConsensus.idle', actions: 'answerFalse' },
       }),
     },
     held: {

@@ -122,12 +122,14 @@ export const lockClientMachine = setup({
     ),
     renew: act((client, { nowMs }: LockClientEvent) => emits(request(client, 'renew', nowMs))),
     release: act((client, { nowMs }: LockClientEvent) => emits(request(client, 'release', nowMs))),
-    sayHeld: act((_, { token }: EventOf<'granted'>) => emits({ type: 'held', ...(token !== undefined && { token }) })),
-    sayRefused: emit({ type: 'lost', how: 'refusal' }),
-    sayOverdue: emit({ type: 'lost', how: 'deadline' }),
-    sayTooLate: emit({ type: 'lost', how: 'release' }),
-    sayReleased: emit({ type: 'released' }),
-    sayFailed: emit({ type: 'failed' }),
+    announceHeld: act((_, { token }: EventOf<'granted'>) =>
+      emits({ type: 'held', ...(token !== undefined && { token }) }),
+    ),
+    announceRefused: emit({ type: 'lost', how: 'refusal' }),
+    announceOverdue: emit({ type: 'lost', how: 'deadline' }),
+    announceTooLate: emit({ type: 'lost', how: 'release' }),
+    announceReleased: emit({ type: 'released' }),
+    announceFailed: emit({ type: 'failed' }),
   },
 }).createMachine({
   id: 'lockClient',
@@ -140,12 +142,12 @@ export const lockClientMachine = setup({
       description: 'waits for the lock',
       initial: 'new',
       on: {
-        granted: { guard: 'isOurs', target: 'held', actions: 'sayHeld' },
+        granted: { guard: 'isOurs', target: 'held', actions: 'announceHeld' },
         vacant: { guard: 'isOurs', target: '.woken' },
-        release: { target: 'withdrawing', actions: 'sayReleased' },
+        release: { target: 'withdrawing', actions: 'announceReleased' },
         terminate: { guard: 'releasesOnStop', target: 'withdrawing' },
       },
-      after: { acquireDeadline: { target: 'withdrawing', actions: 'sayFailed' } },
+      after: { acquireDeadline: { target: 'withdrawing', actions: 'announceFailed' } },
       states: {
         new: { entry: 'draw', on: { drawn: { target: 'asking', actions: 'chooseId' } } },
         asking: {
@@ -166,13 +168,13 @@ export const lockClientMachine = setup({
       states: {
         kept: {
           initial: 'fresh',
-          after: { restOfLease: givingUp('sayOverdue') },
+          after: { restOfLease: givingUp('announceOverdue') },
           states: {
             fresh: { after: { renewal: 'renewing' } },
             renewing: {
               initial: 'trying',
               on: { renewed: { guard: 'isOurs', target: '#lockClient.held.kept', reenter: true } },
-              after: { tries: givingUp('sayOverdue') },
+              after: { tries: givingUp('announceOverdue') },
               states: {
                 trying: {
                   entry: 'renew',
@@ -184,7 +186,7 @@ export const lockClientMachine = setup({
                   },
                   after: { retry: { target: 'trying', reenter: true } },
                 },
-                refused: { after: { insists: givingUp('sayRefused') } },
+                refused: { after: { insists: givingUp('announceRefused') } },
               },
             },
           },
@@ -196,17 +198,17 @@ export const lockClientMachine = setup({
       tags: 'lost',
       description: 'knows that the lock is gone',
       // The service may still count it as the owner.
-      on: { release: { target: 'released', actions: 'sayReleased' } },
+      on: { release: { target: 'released', actions: 'announceReleased' } },
     },
     releasing: {
       tags: 'idle',
       description: 'lets go of the lock',
       entry: 'release',
       on: {
-        released: { guard: 'isOurs', target: 'released', actions: 'sayReleased' },
+        released: { guard: 'isOurs', target: 'released', actions: 'announceReleased' },
         notOwned: [
           { guard: and(['isOurs', 'insists']), target: 'insisting' },
-          { guard: 'isOurs', target: 'released', actions: ['sayTooLate', 'sayReleased'] },
+          { guard: 'isOurs', target: 'released', actions: ['announceTooLate', 'announceReleased'] },
         ],
       },
       after: { retry: { target: 'releasing', reenter: true } },
@@ -214,7 +216,7 @@ export const lockClientMachine = setup({
     insisting: {
       tags: 'idle',
       description: 'lets go of the lock',
-      after: { insists: { target: 'released', actions: ['sayTooLate', 'sayReleased'] } },
+      after: { insists: { target: 'released', actions: ['announceTooLate', 'announceReleased'] } },
     },
     // The service may have given it the lock meanwhile, or still do so.
     withdrawing: {

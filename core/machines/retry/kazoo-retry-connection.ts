@@ -68,9 +68,9 @@ export const kazooConnectionMachine = setup({
     plan: assign(({ context, event }) => ({
       wait: nextWait(context.backoff, context.wait, (event as { draw: number }).draw),
     })),
-    sayConnected: emit({ type: 'connected' }),
-    saySuspended: emit({ type: 'suspended' }),
-    sayLost: emit({ type: 'lost' }),
+    announceConnected: emit({ type: 'connected' }),
+    announceSuspended: emit({ type: 'suspended' }),
+    announceLost: emit({ type: 'lost' }),
   },
 }).createMachine({
   id: 'kazooConnection',
@@ -115,19 +115,19 @@ export const kazooConnectionMachine = setup({
         lost: {
           tags: 'lost',
           description: 'has lost its session',
-          on: { opened: { target: 'connected', actions: 'sayConnected' } },
+          on: { opened: { target: 'connected', actions: 'announceConnected' } },
         },
         connected: {
           tags: 'holds',
           description: 'is connected',
-          on: { dropped: { target: 'suspended', actions: 'saySuspended' } },
+          on: { dropped: { target: 'suspended', actions: 'announceSuspended' } },
         },
         suspended: {
           tags: 'doubtful',
           description: 'is disconnected',
-          always: { guard: 'isExhausted', target: 'lost', actions: 'sayLost' },
-          on: { opened: { target: 'connected', actions: 'sayConnected' } },
-          after: { lostAfter: { target: 'lost', actions: 'sayLost' } },
+          always: { guard: 'isExhausted', target: 'lost', actions: 'announceLost' },
+          on: { opened: { target: 'connected', actions: 'announceConnected' } },
+          after: { lostAfter: { target: 'lost', actions: 'announceLost' } },
         },
       },
     },
