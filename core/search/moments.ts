@@ -15,8 +15,8 @@ export interface SearchLimits {
   longestMs: number;
   /** A process needs this long to start again. */
   restartMs: number;
-  /** Moments for each kind of fault and participant. */
-  each: number;
+  /** How many moments to try for each kind of fault and participant. */
+  maxMoments: number;
   /** The budget, in records of all runs, so that it is the same on every machine. */
   records: number;
   /** Runs with two faults. */
@@ -24,7 +24,7 @@ export interface SearchLimits {
   /** Which faults to try; all by default. */
   allows: (point: InjectionPoint) => boolean;
   /** Actors that no fault hits: people and observers. */
-  spares: readonly string[];
+  exemptActors: readonly string[];
 }
 
 /**
@@ -33,13 +33,13 @@ export interface SearchLimits {
  */
 export function momentsIn(
   records: readonly TraceRecord[],
-  { each, spares }: Pick<SearchLimits, 'each' | 'spares'>,
+  { maxMoments, exemptActors }: Pick<SearchLimits, 'maxMoments' | 'exemptActors'>,
   sinceMs = 0,
 ): InjectionPoint[] {
   const found = new Map<string, InjectionPoint[]>();
   const typical = typicalIn(records);
   const servers = [...new Set(records.flatMap((record) => (record.kind === 'session' ? [record.actor] : [])))].sort();
-  const isTarget = (who: string) => typical.has(who) && !spares.includes(who);
+  const isTarget = (who: string) => typical.has(who) && !exemptActors.includes(who);
   const nameOf = messageNames();
 
   function add(
@@ -68,7 +68,7 @@ export function momentsIn(
 
   function addMessage(sent: SendRecord, from: string, to: string, isIdle: boolean): void {
     const message = nameOf(sent);
-    if (sent.atMs < sinceMs || from === to || !isTarget(from) || spares.includes(to)) return;
+    if (sent.atMs < sinceMs || from === to || !isTarget(from) || exemptActors.includes(to)) return;
     add('drop', [from, to], sent.atMs, isIdle, { message });
     add('delay', [from, to], sent.atMs, isIdle, { message });
     add('partition', partitionTargets(from, to, servers), sent.atMs, isIdle);
@@ -89,7 +89,7 @@ export function momentsIn(
     else if (record.atMs > 0 && record.atMs >= sinceMs && isTarget(who) && acts(record, servers))
       addProcess(who, record.atMs, isIdle);
   }
-  return [...found.values()].flatMap((list) => thinned(list, each));
+  return [...found.values()].flatMap((list) => thinned(list, maxMoments));
 }
 
 /** @returns when a process takes a step or receives something. */

@@ -11,10 +11,10 @@ import { type Counterexample, interleaved, candidateAt, type SearchSteps } from 
  * @returns whether all pairs were tried within the limit.
  */
 export function* pairs(run: RunWithDecisions, attempts: Attempts, limits: SearchLimits): SearchSteps<boolean> {
-  const { allows, spares } = limits;
+  const { allows, exemptActors } = limits;
   for (const first of attempts.firsts().sort((a, b) => bySize([a], [b]))) {
     const { records } = run(decisionsOf(first));
-    const moments = momentsIn(records, { each: 8, spares }, first.fromMs);
+    const moments = momentsIn(records, { maxMoments: 8, exemptActors }, first.fromMs);
     for (const moment of interleaved(moments.filter(allows))) {
       for (const lastsMs of moment.kind === 'drop' ? [0] : [14_000, 1500]) {
         const faults = [first, candidateAt(moment, lastsMs)];

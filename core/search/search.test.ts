@@ -103,7 +103,7 @@ test('looks for nothing in a run that goes wrong by itself', () => {
 test('spares the actors it is told to', () => {
   const report = whole(
     harmedBy((pauses) => pauses.length > 0),
-    { spares: ['ana'] },
+    { exemptActors: ['ana'] },
   );
   expect(report).toMatchObject({ runs: 1, found: [], tried: expect.arrayContaining([{ kind: 'pause', moments: 0 }]) });
 });

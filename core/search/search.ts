@@ -27,11 +27,11 @@ export interface SearchReport {
 export const defaultLimits: SearchLimits = {
   longestMs: 60_000,
   restartMs: 1000,
-  each: 40,
+  maxMoments: 40,
   records: 4_000_000,
   pairs: 400,
   allows: () => true,
-  spares: [],
+  exemptActors: [],
 };
 
 /**

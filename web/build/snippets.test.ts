@@ -17,10 +17,10 @@ const folders = readdirSync(join(root, 'e2e', 'snippets'));
 describe.each(folders.filter((id) => readSnippets(root, id).length > 0))('%s', (lesson) => {
   test.each(readSnippets(root, lesson))(
     '$library fits the page and names its versions',
-    ({ lines, words, ranWith }) => {
+    ({ lines, summary, ranWith }) => {
       expect(lines.length).toBeLessThanOrEqual(12);
       expect(lines.filter((line) => line.length > 64)).toEqual([]);
-      expect(words.length).toBeLessThanOrEqual(170);
+      expect(summary.length).toBeLessThanOrEqual(170);
       expect(ranWith.filter((library) => !/ \d/.test(library))).toEqual([]);
     },
   );

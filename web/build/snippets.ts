@@ -4,11 +4,11 @@ import { join } from 'node:path';
 /** A lesson's winning remedy in one library. */
 export interface SnippetFile {
   library: string;
-  /** The whole path. */
+  /** An absolute path. */
   file: string;
   /** Such as `kazoo 2.8.0`. */
   ranWith: string[];
-  words: string;
+  summary: string;
   /** What the page shows: the file's region, dedented. */
   lines: string[];
 }
@@ -25,11 +25,17 @@ export function readSnippets(root: string, lesson: string): SnippetFile[] {
   const list = join(folder, 'snippets.md');
   const sections = existsSync(list) ? textOf(list).split(/^## /m).slice(1) : [];
   return sections.map((section) => {
-    const [, library, name, ranWith, words] = /^(.+): (\S+)\n+ran with: (.+)\n+([^]+)$/.exec(section.trim()) ?? [];
-    if (!library || !name || !ranWith || !words)
+    const [, library, name, ranWith, summary] = /^(.+): (\S+)\n+ran with: (.+)\n+([^]+)$/.exec(section.trim()) ?? [];
+    if (!library || !name || !ranWith || !summary)
       throw new Error(`${list}: write "## LIBRARY: FILE", then "ran with: VERSIONS", then a sentence`);
     const file = join(folder, name);
-    return { library, file, ranWith: ranWith.split(', '), words: words.replaceAll('\n', ' '), lines: regionOf(file) };
+    return {
+      library,
+      file,
+      ranWith: ranWith.split(', '),
+      summary: summary.replaceAll('\n', ' '),
+      lines: regionOf(file),
+    };
   });
 }
 

@@ -35,7 +35,7 @@ export async function breakRun([what, ...more]: string[], options: Options): Pro
     const run = excludingHarms(known, subjectOf(lesson, choices));
     const answer = ({ found }: SearchReport) =>
       early.show(faultLines({ lesson, choices, words }, simplified(run, found[0]!)));
-    return untilStopped(search(run, { spares: lesson.story.onlookers }), {
+    return untilStopped(search(run, { exemptActors: lesson.story.onlookers }), {
       best: ({ found: [best] }) => best?.faults.map(words.describe).join(', '),
       answer: options.json || known.length < another ? undefined : answer,
     });

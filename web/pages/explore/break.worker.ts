@@ -12,7 +12,7 @@ function* breaking(run: string): Generator<SearchProgress, SearchProgress> {
   const { lesson: id, ...asked } = JSON.parse(run) as RunRequest & { lesson: string };
   const lesson = findLesson(lessons, id);
   const choices = choose(lesson, asked);
-  const steps = search(subjectOf(lesson, choices), { spares: lesson.story.onlookers, records: 1_000_000 });
+  const steps = search(subjectOf(lesson, choices), { exemptActors: lesson.story.onlookers, records: 1_000_000 });
   for (;;) {
     const { value, done } = steps.next();
     const { runs, found } = value;
