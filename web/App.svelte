@@ -28,7 +28,7 @@
       {/if}
     {/if}
   </nav>
-  <div class="tools no-print">
+  <div class="tools no-print row">
     {#if run}
       <Share {here} />
     {:else}
@@ -85,8 +85,6 @@
     left: 0;
   }
   .tools {
-    display: flex;
-    align-items: center;
     min-width: 0;
     margin-right: -8px;
   }

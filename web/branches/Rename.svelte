@@ -25,6 +25,7 @@
 
 {#if isOpen}
   <input
+    class="boxed"
     aria-label="Name of this run"
     value={name}
     maxlength="80"
@@ -40,9 +41,6 @@
   input {
     height: 40px;
     padding: 0 10px;
-    border: 1px solid var(--line);
-    border-radius: 8px;
-    background: var(--panel);
     font: 15px var(--sans);
   }
 </style>

@@ -53,7 +53,7 @@
           {#if figure}<Figure figure={{ ...figure, told: [] }} title={name} isCard />{/if}
         </div>
         <button
-          type="button"
+          type="button" class="bare capitalized"
           aria-current={isCurrent ? 'true' : undefined}
           title={name}
           onclick={() => isCurrent || visit.go({ ...address, atMs: null })}>{name}</button
@@ -94,15 +94,10 @@
     width: 100%;
     padding: 62px 0 0;
     overflow: hidden;
-    border: 0;
-    background: none;
     color: var(--soft);
     text-align: left;
     text-overflow: ellipsis;
     white-space: nowrap;
-  }
-  button::first-letter {
-    text-transform: uppercase;
   }
   [aria-current] {
     color: var(--ink);

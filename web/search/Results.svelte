@@ -52,7 +52,7 @@
   <ol class="found" aria-label="Found">
     {#each found as { title, place, href } (href)}
       <li>
-        <a {href}><span class="picture" {@attach posterOf(href)}></span><b>{title}</b> <small>{place}</small></a>
+        <a class="row" {href}><span class="picture" {@attach posterOf(href)}></span><b>{title}</b> <small>{place}</small></a>
       </li>
     {/each}
   </ol>
@@ -69,8 +69,6 @@
     font-weight: 560;
   }
   a {
-    display: flex;
-    align-items: center;
     gap: 16px;
     min-height: 44px;
     padding: 4px 0;

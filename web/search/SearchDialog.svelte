@@ -32,7 +32,6 @@
 
 <style>
   dialog {
-    box-sizing: border-box;
     width: min(680px, 100vw - 24px);
     max-width: none;
     max-height: 84dvh;

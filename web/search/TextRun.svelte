@@ -44,8 +44,6 @@
     overflow-wrap: anywhere;
   }
   .run {
-    display: flex;
-    flex-direction: column;
     height: 260px;
   }
   a {

@@ -17,7 +17,7 @@
     <ul>
       {#each cards.filter((card) => card.path === path) as { id, question, minutes } (id)}
         <li>
-          <label>
+          <label class="row">
             <input type="checkbox" checked={picked.includes(id)} onchange={() => ontoggle(id)} />
             {question}
             {#if minutes > 0}<small>{minutes} min</small>{/if}
@@ -37,8 +37,6 @@
     padding-bottom: 26px;
   }
   label {
-    display: flex;
-    align-items: center;
     gap: 12px;
     min-height: 44px;
     padding: 7px 0;
@@ -50,7 +48,6 @@
     flex: none;
     width: 20px;
     height: 20px;
-    accent-color: var(--ink);
   }
   small {
     margin-left: auto;

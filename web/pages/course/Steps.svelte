@@ -43,11 +43,11 @@
     <p>{describeLength(course.steps, cards)}</p>
     {#if next}
       {@const host = hostOf(next.step.to)}
-      <a class="strong" href={next.href} rel="noreferrer" onclick={() => open(next)}>{hasStarted ? 'Go on' : 'Begin'}</a
+      <a class="strong no-print" href={next.href} rel="noreferrer" onclick={() => open(next)}>{hasStarted ? 'Go on' : 'Begin'}</a
       >
-      {#if host}<p class="away">Opens {host}</p>{/if}
+      {#if host}<p class="no-print">Opens {host}</p>{/if}
     {/if}
-    <button type="button" class="quiet" onclick={onchange}>Change this course</button>
+    <button type="button" class="quiet no-print" onclick={onchange}>Change this course</button>
   </div>
   <ol>
     {#each steps as entry, at (at)}
@@ -60,7 +60,7 @@
             <!-- eslint-disable-next-line svelte/no-at-html-tags -- drawn when the site was built -->
             <span class="poster">{@html poster}</span>
           {/if}
-          <span class="seen">
+          <span class="seen no-print">
             {#if seen > 0}
               <i class="unseen">{seen} of {beats} seen.</i>
               {#each { length: beats }, beat}<i class:was={beat < seen}></i>{/each}
@@ -123,11 +123,7 @@
     }
   }
   @media print {
-    :global(body > header),
-    .strong,
-    .quiet,
-    .away,
-    .seen {
+    :global(body > header) {
       display: none !important;
     }
     li {

@@ -50,7 +50,7 @@
   {:else}
     <div class="picture"><Figure {figure} {nowMs} title={run.variant.title} /></div>
   {/if}
-  <div class="ways no-print">
+  <div class="ways no-print row">
     <button type="button" aria-disabled={backMs === undefined} onclick={() => go(backMs)}>Back</button>
     <button type="button" aria-disabled={nextMs === undefined} onclick={() => go(nextMs)}>Next</button>
     <a href="./explore.html{formatAddress({ ...run, atMs: nowMs })}" target="_blank">Explore this run</a>
@@ -70,15 +70,12 @@
     line-height: 1.3;
   }
   .picture {
-    position: relative;
     height: 380px;
   }
   .messages {
     min-height: 380px;
   }
   .ways {
-    display: flex;
-    align-items: center;
     gap: 8px;
   }
   [aria-disabled='true'] {

@@ -32,11 +32,11 @@
   <fieldset class="no-print">
     <legend class="unseen">Below the figure</legend>
     {#each Object.entries(parts) as [value, title] (value)}
-      <label><input type="radio" name="part" {value} bind:group={part} />{title}</label>
+      <label><input type="radio" class="invisible" name="part" {value} bind:group={part} />{title}</label>
     {/each}
   </fieldset>
   <section class:chosen={part === 'change'} aria-labelledby="part-change">
-    <header>
+    <header class="row">
       <h2 id="part-change">Change</h2>
       {@render more('change', 'More settings')}
     </header>
@@ -48,7 +48,7 @@
     />
   </section>
   <section class:chosen={part === 'events'} aria-labelledby="part-events">
-    <header>
+    <header class="row">
       <h2 id="part-events">{visit.chain ? 'Why' : 'What happened'}</h2>
       {#if visit.chain}
         <button type="button" class="quiet" onclick={() => visit.showCauses(null)}>Back to the events</button>
@@ -71,7 +71,7 @@
     />
   </section>
   <section class="no-print" class:chosen={part === 'if'} aria-labelledby="part-if">
-    <header>
+    <header class="row">
       <h2 id="part-if">What if …</h2>
       {@render more('if', 'More ideas')}
     </header>
@@ -93,8 +93,6 @@
     display: none;
   }
   header {
-    display: flex;
-    align-items: center;
     gap: 16px;
     min-height: 40px;
   }
@@ -129,12 +127,8 @@
       outline: 2px solid var(--calls);
     }
     input {
-      position: absolute;
       width: 100%;
       height: 100%;
-      margin: 0;
-      opacity: 0;
-      cursor: pointer;
     }
     section:not(.chosen) {
       display: none;

@@ -57,7 +57,7 @@
 
 {#if problem}<p class="label" role="alert">{titles[1]} could not be {isReal ? 'read' : 'run'}: {problem}.</p>{/if}
 {#if !isReal}
-  <div class="parting">
+  <div class="parting row">
     {#if divergence}
       {@const { atMs, sentence } = divergence}
       <p><b>They diverge at {formatClock(atMs, atMs)}.</b> {sentence}</p>
@@ -70,15 +70,13 @@
 {#if other}
   {@const figures = [found.figure, other.figure] as const}
   {#each figures as figure, i (i)}
-    <h2>{titles[i]}</h2>
+    <h2 class="capitalized">{titles[i]}</h2>
     <CursorFigure {figure} title={titles[i] ?? ''} beside={figures[1 - i]!} {nowMs} {onseek} />
   {/each}
 {/if}
 
 <style>
   .parting {
-    display: flex;
-    align-items: center;
     gap: 16px;
     min-height: 48px;
     font: 16px/1.4 var(--sans);
@@ -94,8 +92,5 @@
   h2 {
     padding-top: 8px;
     font: 600 15px/1.4 var(--sans);
-  }
-  h2::first-letter {
-    text-transform: uppercase;
   }
 </style>

@@ -61,7 +61,7 @@
   {#each places as { lane, y, height: bar } (lane.id)}
     <button
       type="button"
-      class="no-print"
+      class="bare item no-print"
       class:wide={plan.isWide}
       aria-label="{lane.name}: freeze, cut off or kill"
       aria-haspopup="dialog"
@@ -97,11 +97,6 @@
     position: absolute;
     inset-inline: -8px;
     padding: 0;
-    border: 0;
-    background: none;
-  }
-  button:hover {
-    background: var(--wash);
   }
   .wide::after {
     content: '';

@@ -52,8 +52,8 @@
   }
 </script>
 
-<div class="row no-print" class:open={shown}>
-  <div role="group" aria-label="Details">
+<div class="bar row wrap no-print" class:open={shown}>
+  <div class="row wrap" role="group" aria-label="Details">
     <button
       type="button"
       class="quiet first"
@@ -65,7 +65,7 @@
       <button type="button" class="quiet" aria-pressed={id === shown?.id} onclick={() => choose(id)}>{title}</button>
     {/each}
   </div>
-  <div>{@render children()}</div>
+  <div class="row wrap">{@render children()}</div>
 </div>
 {#if shown && found}
   <section class:words={!view} aria-label={shown.title}>
@@ -104,14 +104,10 @@
 {/if}
 
 <style>
-  .row,
-  .row > div {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
+  .row {
     gap: 0 22px;
   }
-  .row {
+  .bar {
     justify-content: space-between;
     border-top: 1px solid var(--hair);
   }

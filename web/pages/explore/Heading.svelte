@@ -36,7 +36,7 @@
 
 {#snippet undo()}<button type="button" onclick={() => runAndRefocus(onundo)}>undo</button>{/snippet}
 
-<div class="says">
+<div class="heading">
   <h1 tabindex="-1" bind:this={heading}>
     <span class="unseen">{run.lesson.title}:</span>
     <em>{harm}</em>{rest}
@@ -73,7 +73,7 @@
 </div>
 
 <style>
-  .says {
+  .heading {
     position: relative;
     z-index: 1;
     min-height: 92px;
@@ -84,7 +84,6 @@
     font-weight: 620;
     line-height: 1.15;
     letter-spacing: -0.016em;
-    outline: none;
   }
   em {
     color: var(--violated-ink);
@@ -108,7 +107,7 @@
     text-underline-offset: 4px;
   }
   @media (max-width: 900px) {
-    .says {
+    .heading {
       min-height: 64px;
       padding-top: 0;
     }

@@ -25,7 +25,6 @@
 <style>
   h2 {
     padding-top: 20px;
-    font-weight: 600;
   }
   li {
     padding: 3px 0;

@@ -32,27 +32,25 @@
 
 <ul>
   {#each variants as variant (variant.id)}
-    <li>
+    <li class="row">
       <a href={linkTo(variant)} aria-current={variant === run.variant ? 'page' : undefined} title={variant.summary}
         >{variant.title}</a
       >
     </li>
   {/each}
   {#if isRecorded}
-    <li><a href={formatAddress({ ...run, beside: 'recorded', atMs: null })}>On a real ZooKeeper</a></li>
+    <li class="row"><a href={formatAddress({ ...run, beside: 'recorded', atMs: null })}>On a real ZooKeeper</a></li>
   {/if}
   {#if isFull || variants.length < most}
-    <li><button type="button" onclick={onwhatif}>A message is lost, or something else fails …</button></li>
+    <li class="row"><button type="button" onclick={onwhatif}>A message is lost, or something else fails …</button></li>
   {/if}
   {#if isWell}
-    <li><WhatBreaks text={request} onput={(link: string) => visit.open(link.slice(link.indexOf('#')))} {start} /></li>
+    <li class="row"><WhatBreaks text={request} onput={(link: string) => visit.open(link.slice(link.indexOf('#')))} {start} /></li>
   {/if}
 </ul>
 
 <style>
   li {
-    display: flex;
-    align-items: center;
     min-height: 40px;
   }
   li + li {

@@ -23,6 +23,7 @@
     /* Nothing moves when a number grows. */
     grid-template-columns: 142px 108px 122px 152px auto;
     align-items: baseline;
+    /* On a phone, this reserves room for a second line. */
     min-height: 40px;
     color: var(--soft);
     font: 15px/1.3 var(--sans);
@@ -58,8 +59,6 @@
   @media (max-width: 700px) {
     ul {
       grid-template-columns: 126px 100px auto;
-      /* Reserves room for a second line. */
-      min-height: 40px;
       align-content: start;
       font-size: 13px;
     }

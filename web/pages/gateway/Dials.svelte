@@ -24,7 +24,7 @@
       <fieldset>
         <legend>{label}</legend>
         {#each rest.choices as choice, at (choice)}
-          <label><input type="radio" name={id} checked={value === at} onchange={() => onset(id, at)} />{choice}</label>
+          <label><input type="radio" class="invisible" name={id} checked={value === at} onchange={() => onset(id, at)} />{choice}</label>
         {/each}
       </fieldset>
     {:else}
@@ -67,9 +67,7 @@
     display: block;
     width: 100%;
     height: 32px;
-    margin: 0;
     outline-offset: -3px;
-    accent-color: var(--ink);
     cursor: pointer;
   }
   fieldset {
@@ -99,11 +97,7 @@
     color: var(--ink);
   }
   [type='radio'] {
-    position: absolute;
     inset: 0;
-    margin: 0;
-    opacity: 0;
-    cursor: pointer;
   }
   label:has(:focus-visible) {
     outline: 3px solid var(--calls);

@@ -74,7 +74,7 @@
     <Counts tally={game.tally} {nowMs} />
     <div><Figure title="Black Friday" {figure} {nowMs} showsNow={!isNarrow.current} /></div>
   </section>
-  <section class="told" class:over={game.isOver} aria-live="polite">
+  <section class="words" class:over={game.isOver} aria-live="polite">
     {#if game.failure}
       <h1>{card.question}</h1>
       <p role="alert">The simulation failed: {game.failure}.</p>
@@ -98,7 +98,7 @@
     {/if}
   </section>
   {#if !game.isOver}<Dials values={settingsAfter(game.moves)} {offered} onset={game.set} />{/if}
-  <p class="buttons">
+  <p class="buttons row">
     <button type="button" class="strong" onclick={next.press}>{next.text}</button>
     {#if game.isOver}
       <button type="button" class="quiet" onclick={share}>
@@ -133,16 +133,16 @@
   .unknown :global(ul) {
     visibility: hidden;
   }
-  .told {
+  .words {
     padding-top: 16px;
   }
   .over {
     grid-row: 1 / 3;
   }
-  .told > :global(* + *) {
+  .words > :global(* + *) {
     margin-top: 12px;
   }
-  .told :global(h1) {
+  .words :global(h1) {
     font-size: 40px;
   }
   .advice {
@@ -150,9 +150,7 @@
     border-left: 3px solid var(--line);
   }
   .buttons {
-    display: flex;
     gap: 20px;
-    align-items: center;
     align-self: start;
     padding-top: 12px;
   }
@@ -173,24 +171,24 @@
       height: 0;
       overflow: hidden;
     }
-    .closed .told {
+    .closed .words {
       grid-area: 1 / 1 / 3;
       align-self: center;
       font-size: 18px;
     }
-    .closed .told h1 {
+    .closed .words h1 {
       padding-bottom: 10px;
       font-size: 31px;
     }
-    .told {
+    .words {
       padding-top: 6px;
       font-size: 15px;
       line-height: 1.35;
     }
-    .told > :global(* + *) {
+    .words > :global(* + *) {
       margin-top: 5px;
     }
-    .told :global(h1) {
+    .words :global(h1) {
       font-size: 22px;
     }
     .buttons {

@@ -49,7 +49,7 @@
     </p>
     {#if worst}
       {@const { id, question } = worst.incident.lesson}
-      <p>The lesson: <a href="./{id}.html">{question}</a></p>
+      <p>The lesson: <a class="link" href="./{id}.html">{question}</a></p>
     {/if}
     <p>Say no early, and the rest get an answer.</p>
   {/if}
@@ -68,12 +68,7 @@
     color: var(--soft);
     font: 15px/1.3 var(--sans);
   }
-  a {
-    text-decoration: underline var(--line);
-    text-underline-offset: 3px;
-  }
   div {
-    width: 100%;
     height: 72px;
   }
   @media (max-width: 700px) {

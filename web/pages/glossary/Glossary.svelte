@@ -15,19 +15,19 @@
 
 <svelte:head><svelte:element this={"style"}>{looks}</svelte:element></svelte:head>
 
-<main>
+<main class="catalogue">
   <h1>Glossary</h1>
   <dl>
     {#each terms as [id, { term: word, definition }] (id)}
       {@const { drawing, width, height, caption, href, opens } = drawn[id]!}
       <div class:asked={id === term} {@attach id === term && bring}>
-        <dt><a href="#/glossary/{id}">{word}</a></dt>
+        <dt><a class="row" href="#/glossary/{id}">{word}</a></dt>
         <dd>{definition}</dd>
         <dd class="figure">
           <!-- eslint-disable-next-line svelte/no-at-html-tags -- drawn when the site was built -->
           <svg {width} {height} viewBox="0 0 {width} {height}" aria-hidden="true">{@html drawing}</svg>
         </dd>
-        <dd class="run">{caption} <a {href}>{opens}</a></dd>
+        <dd class="run muted">{caption} <a class="row" {href}>{opens}</a></dd>
       </div>
     {/each}
   </dl>
@@ -36,12 +36,9 @@
 <style>
   main {
     max-width: 900px;
-    margin: 0 auto;
-    padding: 40px 28px 80px;
   }
   h1 {
     padding: 0 16px 16px;
-    font-size: 34px;
   }
   div {
     display: grid;
@@ -55,8 +52,6 @@
     background: var(--wash);
   }
   a {
-    display: flex;
-    align-items: center;
     width: fit-content;
     min-width: 40px;
     min-height: 40px;
@@ -65,9 +60,6 @@
     font-size: 21px;
     font-weight: 700;
     text-decoration: none;
-  }
-  dd {
-    margin: 0;
   }
   .figure {
     grid-area: 1 / 2 / 4;
@@ -80,13 +72,10 @@
   }
   .run {
     padding-top: 10px;
-    color: var(--soft);
-    font: 15px/1.4 var(--sans);
   }
   .run a {
     color: var(--ink);
     text-decoration: underline var(--line);
-    text-underline-offset: 3px;
   }
   @media (max-width: 719px) {
     main {

@@ -20,7 +20,7 @@
     <p>
       Who held a lock at that time is in the server’s files: add its <code>version-2</code> folder, or drop it here.
     </p>
-    <p>What that means for a client: <a href="./session.html">You’re disconnected. Is your session gone?</a></p>
+    <p>What that means for a client: <a class="link" href="./session.html">You’re disconnected. Is your session gone?</a></p>
   {:else}
     <h1 tabindex="-1">Now add the server’s version-2 folder</h1>
     <p>
@@ -40,17 +40,9 @@
     font-size: 29px;
     line-height: 1.25;
     letter-spacing: -0.01em;
-    outline: none;
   }
   p {
     margin-top: 18px;
-  }
-  code {
-    font: 0.86em var(--mono);
-  }
-  a {
-    text-decoration: underline var(--line);
-    text-underline-offset: 3px;
   }
   @media (max-width: 700px) {
     h1 {

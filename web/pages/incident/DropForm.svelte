@@ -26,20 +26,20 @@
         <strong>Drop a server’s <code>version-2</code> folder here</strong>, and the logs of the clients that used the
         lock. A folder with all of that in it works, too.
       </p>
-      <p class="buttons"><FileButtons {onopen} /></p>
+      <p class="buttons row wrap"><FileButtons {onopen} /></p>
     </div>
     <p class="private">Nothing leaves your browser: the files are read on this machine.</p>
-    <form
+    <form class="muted"
       onsubmit={(event) => {
         event.preventDefault();
         if (text.trim() !== '') onpaste(text);
       }}
     >
       <label for="lines">Or paste lines of a log, a client’s or a server’s:</label>
-      <textarea id="lines" rows="3" spellcheck="false" bind:value={text}></textarea>
+      <textarea id="lines" class="boxed" rows="3" spellcheck="false" bind:value={text}></textarea>
       <button type="submit" class="quiet" disabled={text.trim() === ''}>Read these lines</button>
     </form>
-    <details>
+    <details class="muted">
       <summary>Where is version-2?</summary>
       <p>
         Below the server’s <code>dataLogDir</code> if its <code>zoo.cfg</code> has one, and below its
@@ -52,7 +52,7 @@
     <section class="example" aria-labelledby="example">
       <h2 id="example">An example: two jobs and one lock</h2>
       <p>{example.incident.report.headline}</p>
-      <div class="drawing">
+      <div class="drawing still">
         {#if still}
           <!-- eslint-disable-next-line svelte/no-at-html-tags -- made when the site is built -->
           {@html still}
@@ -74,7 +74,6 @@
   }
   h1 {
     font-size: 42px;
-    outline: none;
   }
   .ask > p {
     margin-top: 12px;
@@ -91,14 +90,8 @@
     border-color: var(--calls);
     border-style: solid;
   }
-  code {
-    font: 0.86em var(--mono);
-  }
   .buttons {
-    display: flex;
-    flex-wrap: wrap;
     gap: 6px 22px;
-    align-items: center;
     padding-top: 16px;
   }
   .ask .private {
@@ -109,8 +102,6 @@
     margin-top: 18px;
     border-top: 1px solid var(--hair);
     padding-top: 12px;
-    color: var(--soft);
-    font: 15px/1.4 var(--sans);
   }
   label,
   textarea {
@@ -120,9 +111,6 @@
     width: 100%;
     margin-top: 8px;
     padding: 8px 10px;
-    border: 1px solid var(--line);
-    border-radius: 8px;
-    background: var(--panel);
     color: var(--ink);
     font: 13px/1.5 var(--mono);
     resize: vertical;
@@ -152,17 +140,7 @@
     line-height: 1.35;
   }
   .drawing {
-    position: relative;
     height: 340px;
-  }
-  .drawing > :global(svg) {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
-  }
-  .drawing > :global(svg.small) {
-    display: none;
   }
   @media (max-width: 900px) {
     .opening {
@@ -182,12 +160,6 @@
     }
     .example p {
       font-size: 17px;
-    }
-    .drawing > :global(svg.small) {
-      display: block;
-    }
-    .drawing > :global(svg.wide) {
-      display: none;
     }
   }
 </style>

@@ -140,6 +140,9 @@
 </div>
 
 <style>
+  .incident :global(code) {
+    font: 0.86em var(--mono);
+  }
   .state p {
     display: flex;
     flex-wrap: wrap;

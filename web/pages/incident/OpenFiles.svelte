@@ -18,7 +18,7 @@
   const more = $derived(names.length > most ? ` and ${names.length - most} more` : '');
 </script>
 
-<div>
+<div class="row wrap">
   <p>
     {isExample ? 'An example: ' : ''}{shown}{more}
     {#if !isExample && !isOpen}<span>These files are closed now. To add others, open them all again.</span>{/if}
@@ -29,9 +29,6 @@
 
 <style>
   div {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     gap: 0 22px;
     border-bottom: 1px solid var(--hair);
     font: 15px/1.4 var(--sans);

@@ -19,7 +19,7 @@
 
 <h2>In these logs</h2>
 {#if places.length > most}
-  <label>Filter by path <input type="search" bind:value={wanted} /></label>
+  <label>Filter by path <input type="search" class="boxed" bind:value={wanted} /></label>
 {/if}
 <ul>
   {#each shown as { path, when, outcome, at } (at)}
@@ -65,9 +65,6 @@
     width: 100%;
     height: 40px;
     padding: 0 10px;
-    border: 1px solid var(--line);
-    border-radius: 8px;
-    background: var(--panel);
     color: var(--ink);
     font: 15px var(--mono);
   }

@@ -54,8 +54,8 @@
 <OpenFiles {...files} />
 <article>
   <h1 tabindex="-1">{report.headline}</h1>
-  <p class="when"><span class="path">{path}</span> · {report.when}</p>
-  <p class="take">
+  <p class="when muted"><span class="path">{path}</span> · {report.when}</p>
+  <p class="take row wrap no-print">
     <button type="button" class="strong" onclick={copy}
       >{done === 'copied' ? confirmations[done] : 'Copy the report'}</button
     >
@@ -92,13 +92,13 @@
           <p class="whose">
             Whose log is {name}?
             {#each sessions as session (session)}
-              <button type="button" onclick={() => onmatch(name, session)}>{session}</button>
+              <button type="button" class="boxed" onclick={() => onmatch(name, session)}>{session}</button>
             {/each}
           </p>
         {/each}
       {/if}
       <h2>{why}</h2>
-      <p><a href="./{lesson.id}.html">{lesson.question}</a> A lesson of {lesson.minutes} minutes.</p>
+      <p><a class="link" href="./{lesson.id}.html">{lesson.question}</a> A lesson of {lesson.minutes} minutes.</p>
       {#if files.isOpen && places.length > 1}<PathList {places} {place} {onpick} />{/if}
     </section>
   </div>
@@ -107,30 +107,23 @@
 <style>
   article {
     padding: 20px 0 48px;
+    overflow-wrap: anywhere;
   }
   h1 {
     max-width: 30em;
     font-size: 31px;
     line-height: 1.22;
     letter-spacing: -0.012em;
-    outline: none;
-    overflow-wrap: anywhere;
   }
   .when {
     margin-top: 10px;
-    color: var(--soft);
-    font: 15px/1.4 var(--sans);
-    overflow-wrap: anywhere;
   }
   .path {
     color: var(--ink);
     font-family: var(--mono);
   }
   .take {
-    display: flex;
-    flex-wrap: wrap;
     gap: 4px 24px;
-    align-items: center;
     margin: 16px 0 22px;
   }
   .take .strong {
@@ -144,7 +137,6 @@
     padding-top: 14px;
     font-size: 17px;
     line-height: 1.45;
-    overflow-wrap: anywhere;
   }
   .more :global(h2) {
     padding: 20px 0 6px;
@@ -168,14 +160,7 @@
     min-height: 40px;
     margin: 4px 4px 4px 0;
     padding: 0 12px;
-    border: 1px solid var(--line);
-    border-radius: 8px;
-    background: var(--panel);
     font: 14px/1 var(--mono);
-  }
-  a {
-    text-decoration: underline var(--line);
-    text-underline-offset: 3px;
   }
   @media (max-width: 700px) {
     article {
@@ -189,11 +174,6 @@
     }
     .more {
       display: block;
-    }
-  }
-  @media print {
-    .take {
-      display: none;
     }
   }
 </style>

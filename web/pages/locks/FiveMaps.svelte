@@ -47,13 +47,13 @@
   }
 </script>
 
-<div class="key">
+<div class="key row wrap muted">
   <p>
     Every spot is a run: she freezes at some point in {atlas.begins[2] / 1000} s of work. Press one.
     <span><Swatch of="harm" />a late write</span>
     {#if hasLuck}<span><Swatch of="luck" />with bad luck</span>{/if}
   </p>
-  <button type="button" class="quiet" onclick={save}>Save the picture</button>
+  <button type="button" class="quiet compact" onclick={save}>Save the picture</button>
 </div>
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div class="maps" onclick={reveal} onkeyup={reveal}>
@@ -71,7 +71,7 @@
     >
       <dl>
         {#each notes as { about, says, more, tone } (about)}
-          <div>
+          <div class="wrap">
             <dt>{about}</dt>
             <dd class={tone}>{unbroken(says)}</dd>
             {#if more}<dd class={['more-of', tone]}>{more}</dd>{/if}
@@ -91,27 +91,19 @@
     </div>
   {/if}
 </div>
-<p class="key">
+<p class="key row wrap muted">
   Below each map is the shortest freeze that led to a late write. With redis-py, etcdctl, client-go, an advisory lock
   and kazoo. {atlas.wording?.settings} Other clients and settings differ: see below.
 </p>
 
 <style>
   .key {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     justify-content: space-between;
     gap: 0 22px;
-    color: var(--soft);
-    font: 15px/1.4 var(--sans);
   }
   .key span {
     margin-left: 14px;
     white-space: nowrap;
-  }
-  .quiet {
-    font-size: 15px;
   }
   .maps {
     --height: 150px;
@@ -132,15 +124,12 @@
     margin: 8px 0;
   }
   dl div {
-    display: flex;
-    flex-wrap: wrap;
     justify-content: space-between;
     gap: 0 6px;
     padding: 4px 0;
     border-top: 1px solid var(--hair);
   }
   dd {
-    margin: 0;
     color: var(--ink);
     font-weight: 600;
   }

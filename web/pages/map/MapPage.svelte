@@ -81,7 +81,7 @@
     Every spot is a run in which {fault}: when, from left to right, and for how long, from bottom to top. Press one to
     see it.
   </p>
-  <ul>
+  <ul class="wrap muted">
     <li><Swatch of="harm" />{harm}</li>
     {#if hasLuck}<li><Swatch of="luck" />the same, with bad luck</li>{/if}
     <li class="detail"><Swatch of="told" />{text === undefined ? 'the lesson’s run' : 'your run'}</li>
@@ -91,12 +91,12 @@
   </ul>
   <p class="ways">
     {#if text === undefined}
-      <a class="quiet" href="./{lesson}.html{location.search}#{atlas.beat}">Back to the lesson</a>
+      <a class="quiet compact" href="./{lesson}.html{location.search}#{atlas.beat}">Back to the lesson</a>
     {:else}
-      <a class="quiet" href="./write.html{textFragment(text)}">Back to your text</a>
+      <a class="quiet compact" href="./write.html{textFragment(text)}">Back to your text</a>
     {/if}
-    <button type="button" class="quiet" onclick={share}><span aria-live="polite">{shared}</span></button>
-    <button type="button" class="quiet" onclick={save}>Save the picture</button>
+    <button type="button" class="quiet compact" onclick={share}><span aria-live="polite">{shared}</span></button>
+    <button type="button" class="quiet compact" onclick={save}>Save the picture</button>
   </p>
   {#if live?.failure}<p role="alert">These maps are incomplete: {live.failure}.</p>{/if}
   <div class="maps" style:--sheets={sheets.length}>
@@ -145,20 +145,13 @@
     line-height: 1.4;
   }
   .page > ul {
-    display: flex;
     grid-column: 1;
-    flex-wrap: wrap;
     gap: 2px 22px;
-    color: var(--soft);
-    font: 15px/1.4 var(--sans);
   }
   .page > .ways {
     display: flex;
     grid-column: 2;
     gap: 22px;
-  }
-  .ways .quiet {
-    font-size: 15px;
   }
   .maps {
     --height: 230px;

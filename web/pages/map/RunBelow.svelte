@@ -36,7 +36,7 @@
     {/if}
   </p>
   {#if shown}
-    <a class="quiet" href={shown.href}>{shown.sheet.text === undefined ? 'Explore this run' : 'Open as text'}</a>
+    <a class="quiet link" href={shown.href}>{shown.sheet.text === undefined ? 'Explore this run' : 'Open as text'}</a>
   {/if}
   <div class="figure">
     {#if shown}<Figure figure={shown.figure} title="{shown.sheet.title}. {describeSpot(shown)}" />{/if}
@@ -61,10 +61,6 @@
   }
   .harmed {
     color: var(--violated-ink);
-  }
-  a {
-    text-decoration: underline var(--line);
-    text-underline-offset: 3px;
   }
   .figure {
     grid-column: 1 / 3;

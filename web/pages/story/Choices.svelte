@@ -14,7 +14,7 @@
 <ol>
   {#each choices as { text }, i (text)}
     <li>
-      <button type="button" aria-pressed={text === chosen} onclick={() => onanswer(text)}>
+      <button type="button" class="row" aria-pressed={text === chosen} onclick={() => onanswer(text)}>
         {text} <kbd class="digit" aria-hidden="true">{i + 1}</kbd>
       </button>
     </li>
@@ -33,8 +33,6 @@
     border-bottom: 1px solid var(--hair);
   }
   li button {
-    display: flex;
-    align-items: center;
     justify-content: space-between;
     gap: 12px;
     width: 100%;

@@ -20,7 +20,7 @@
 <pre tabindex="0" role="region" aria-label="The fix in {snippet.library}" onkeydown={keepArrows}><code
     >{#each parts as part, at (at)}<span class:comment={at % 2 === 1}>{part}</span>{/each}</code
   ></pre>
-<p class="ran">
+<p class="ran row">
   <span>Tested against this fault with {snippet.ranWith}.</span>
   <button type="button" class="quiet" onclick={async () => (isCopied = await copyText(snippet.code))}
     ><span aria-live="polite">{isCopied ? 'Copied' : 'Copy'}</span></button
@@ -52,8 +52,6 @@
     color: var(--soft);
   }
   .ran {
-    display: flex;
-    align-items: center;
     justify-content: space-between;
     gap: 16px;
     color: var(--soft);

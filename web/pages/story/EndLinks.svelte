@@ -41,7 +41,7 @@
   }
 </script>
 
-<div>
+<div class="row wrap">
   <a class="strong" href={next.href}
     >{#if next.lead}<small>{next.lead}</small>{/if}
     {next.text}</a
@@ -60,17 +60,12 @@
 
 <style>
   div {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     justify-content: space-between;
     gap: 8px 26px;
   }
   .strong {
     flex-direction: column;
     align-items: start;
-    justify-content: center;
-    gap: 0;
     height: auto;
     min-height: 60px;
     padding: 6px 26px;

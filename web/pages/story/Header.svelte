@@ -3,7 +3,7 @@
   const { title, explore }: { title: string; explore: string } = $props();
 </script>
 
-<header>
+<header class="row">
   <a class="name" href="./">Zootrope</a>
   <h1>{title}</h1>
   <a class="explore" href={explore}>Explore this run</a>
@@ -13,34 +13,14 @@
 
 <style>
   header {
-    display: flex;
-    align-items: center;
     gap: 26px;
     padding: 0 var(--edge);
-    color: var(--soft);
-    font: 15px/1 var(--sans);
-  }
-  .name {
-    color: var(--ink);
-    font-size: 17px;
-    font-weight: 700;
-    letter-spacing: -0.01em;
   }
   h1 {
     font: inherit;
   }
   .explore {
     margin-left: auto;
-  }
-  a,
-  button {
-    display: inline-flex;
-    align-items: center;
-    height: 44px;
-  }
-  .explore:hover,
-  button:hover {
-    color: var(--ink);
   }
   @media (max-width: 700px) {
     header {

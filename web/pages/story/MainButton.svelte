@@ -14,7 +14,7 @@
   const { label, isModest, back, onclick, children }: Props = $props();
 </script>
 
-<div class="go">
+<div class="go row">
   <button type="button" class="strong" class:modest={isModest} {onclick}>{label}</button>
   <a class="quiet" href="#{back}">Back</a>
   {@render children()}
@@ -22,8 +22,6 @@
 
 <style>
   .go {
-    display: flex;
-    align-items: center;
     gap: 22px;
     margin-top: 30px;
   }

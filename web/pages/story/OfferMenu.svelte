@@ -42,12 +42,12 @@
 <div role="group" aria-label={name} class:open={isOpen} bind:this={container}>
   {#if isOpen || offers.length === 1}
     {#each offers as offer (offer.words)}
-      <button type="button" class:only={isOnly} aria-pressed={taken.includes(offer)} onclick={() => press(offer)}
+      <button type="button" class="chip" class:only={isOnly} aria-pressed={taken.includes(offer)} onclick={() => press(offer)}
         >{offer.words}</button
       >
     {/each}
   {:else}
-    <button type="button" onclick={() => setOpen(true)}>Change {name.replace(/^The /, 'the ')}</button>
+    <button type="button" class="chip" onclick={() => setOpen(true)}>Change {name.replace(/^The /, 'the ')}</button>
   {/if}
 </div>
 
@@ -64,11 +64,7 @@
     box-shadow: 0 0 0 1px var(--line);
   }
   button {
-    border: 1.5px solid var(--ink);
-    border-radius: 8px;
-    padding: 9px 12px;
     background: var(--ground);
-    font: 600 15px/1 var(--sans);
     white-space: nowrap;
     pointer-events: auto;
   }
@@ -78,11 +74,7 @@
     position: absolute;
     inset: 0;
   }
-  button:hover {
-    background: var(--wash);
-  }
-  button.only,
-  button[aria-pressed='true'] {
+  button.only {
     background: var(--ink);
     color: var(--ground);
   }

@@ -9,7 +9,7 @@
 </script>
 
 {#each figures as { title, note, figure }, i (i)}
-  <section>
+  <section class="stack">
     <h3>{title} <span><Prose html={note} /></span></h3>
     <Figure {figure} beside={figures.find((other) => other.figure !== figure)?.figure} title="{title}: {plain(note)}" />
   </section>
@@ -17,11 +17,8 @@
 
 <style>
   section {
-    display: flex;
     flex: 1;
-    flex-direction: column;
     gap: 6px;
-    min-height: 0;
   }
   section + section {
     margin-top: 10px;

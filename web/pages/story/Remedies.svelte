@@ -23,7 +23,7 @@
 <div>
   <!-- Every remedy is run with the same danger knobs. -->
   <Legend {beat} results={fifty.isDone(baseline) ? (fifty.resultsOf(baseline) ?? []) : []} />
-  <ul>
+  <ul class="stack">
     {#each beat.remedies as remedy, digit (remedy.id)}
       {@const results = fifty.resultsOf(remedy)}
       <RemedyRow
@@ -51,12 +51,6 @@
     flex: 1;
     flex-direction: column;
     justify-content: center;
-  }
-  ul {
-    display: flex;
-    flex: 0 1 auto;
-    flex-direction: column;
-    min-height: 0;
   }
   @media (min-width: 901px) {
     div {

@@ -11,7 +11,7 @@
   const { lead, reply, right }: Props = $props();
 </script>
 
-<div class:right>
+<div class="reply" data-mark={right ? 'holds' : undefined}>
   <strong>{lead}</strong>
   <Prose html={reply} />
 </div>
@@ -19,20 +19,10 @@
 <style>
   div {
     margin-top: 18px;
-    border-left: 3px solid var(--ink);
     border-radius: 0 8px 8px 0;
     padding: 10px 14px;
     background: var(--panel);
     font: 17px/1.42 var(--sans);
-  }
-  .right {
-    border-color: var(--holds);
-  }
-  strong {
-    display: block;
-  }
-  .right strong {
-    color: var(--holds-ink);
   }
   @media (max-width: 900px) {
     div {

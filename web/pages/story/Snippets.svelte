@@ -31,8 +31,8 @@
 </script>
 
 <div class="tomorrow" class:chosen>
-  <div class="run">{@render children()}</div>
-  <div class="libraries" role="group" aria-label="The fix, in your library">
+  <div class="run stack">{@render children()}</div>
+  <div class="libraries row" role="group" aria-label="The fix, in your library">
     <h3>The fix in</h3>
     <button type="button" class="back" aria-pressed={!chosen} onclick={() => (chosen = undefined)}>The run</button>
     {#each snippets as snippet (snippet.library)}
@@ -44,7 +44,7 @@
       >
     {/each}
   </div>
-  <div class="code">
+  <div class="code stack">
     {#key shown}<Code snippet={shown} />{/key}
   </div>
 </div>
@@ -56,10 +56,7 @@
   }
   .run,
   .code {
-    display: flex;
-    flex-direction: column;
     min-width: 0;
-    min-height: 0;
   }
   .run {
     grid-area: run;
@@ -68,9 +65,7 @@
     grid-area: code;
   }
   .libraries {
-    display: flex;
     grid-area: libraries;
-    align-items: center;
     gap: 20px;
     font: 500 17px/1 var(--sans);
     white-space: nowrap;

@@ -13,7 +13,7 @@
 </script>
 
 {#if !isChoice}
-  <label class="knob">
+  <label class="knob row">
     <span>{label}</span>
     <span class="track" style:--share={at / Math.max(1, names.length - 1)}>
       <b aria-hidden="true">{names[at]}</b>
@@ -21,11 +21,11 @@
     </span>
   </label>
 {:else}
-  <div class="knob" role="radiogroup" aria-labelledby={id}>
+  <div class="knob row wrap" role="radiogroup" aria-labelledby={id}>
     <span {id}>{label}</span>
-    <span class="choices">
+    <span class="choices wrap">
       {#each names as name, i (name)}
-        <label><input type="radio" name={id} value={i} bind:group={at} {onkeydown} />{name}</label>
+        <label class="chip"><input type="radio" name={id} value={i} bind:group={at} {onkeydown} />{name}</label>
       {/each}
     </span>
   </div>
@@ -33,8 +33,6 @@
 
 <style>
   .knob {
-    display: flex;
-    align-items: center;
     gap: 16px;
     margin-top: 18px;
     font: 600 16px/1.3 var(--sans);
@@ -62,31 +60,15 @@
     display: block;
     width: 100%;
     height: 44px;
-    margin: 0;
-    accent-color: var(--ink);
   }
   div.knob {
-    flex-wrap: wrap;
     gap: 6px 12px;
   }
   .choices {
-    display: flex;
-    flex-wrap: wrap;
     gap: 6px;
   }
   .choices label {
     position: relative;
-    border: 1.5px solid var(--ink);
-    border-radius: 8px;
-    padding: 9px 12px;
-    font: 600 15px/1 var(--sans);
-  }
-  .choices label:hover {
-    background: var(--wash);
-  }
-  .choices label:has(:checked) {
-    background: var(--ink);
-    color: var(--ground);
   }
   /* The whole button is the input, so it has the focus ring. */
   .choices input {

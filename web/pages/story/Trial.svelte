@@ -55,12 +55,12 @@
   });
 </script>
 
-<div class="trial" bind:this={container} bind:clientWidth={width} bind:clientHeight={height}>
+<div class="trial stack" bind:this={container} bind:clientWidth={width} bind:clientHeight={height}>
   {#if figure}
     <Figure {figure} title="The run as you left it" {grips} ondrag={trial.moveTo} onrest={trial.letGo} />
     <div class="hands" class:below={!plan?.isWide}>
       {#each avoidOverlaps(buttons) as { lane, offers: here, isHeld, left, top } (lane.id)}
-        <div class="hand" class:held={isHeld} style:--left="{left}px" style:--top="{top}px">
+        <div class="hand row" class:held={isHeld} style:--left="{left}px" style:--top="{top}px">
           <OfferMenu
             name={lane.name}
             offers={here}
@@ -78,18 +78,13 @@
 
 <style>
   .trial {
-    display: flex;
     position: relative;
     flex: 1;
-    flex-direction: column;
-    min-height: 0;
   }
   .hand {
-    display: flex;
     position: absolute;
     top: var(--top);
     inset-inline: 0;
-    align-items: center;
     min-height: 44px;
     translate: 0 -50%;
     pointer-events: none;

@@ -12,7 +12,7 @@
   {@const results = fifty.resultsOf(remedy) ?? []}
   {@const late = lateIn(results, fifty.outcomes?.late)}
   {@const wins = remedy.id === winner?.id}
-  <p class:wins>
+  <p class="reply" data-mark={wins ? 'holds' : undefined}>
     <strong>{wins ? 'Best: ' : ''}{remedy.name}</strong>
     {#if fifty.isDone(remedy)}
       <b>{[`${wellIn(results)} of ${results.length}`, late].filter(Boolean).join(', and ')}.</b>
@@ -23,25 +23,15 @@
 {/snippet}
 
 <div role="status">
-  {#if failure}<p role="alert">The runs failed: {failure}.</p>{/if}
+  {#if failure}<p class="reply" role="alert">The runs failed: {failure}.</p>{/if}
   {#if picked && picked.id !== winner?.id}{@render verdict(picked)}{/if}
   {#if winner}{@render verdict(winner)}{/if}
 </div>
 
 <style>
   p {
-    border-left: 3px solid var(--ink);
     padding: 2px 0 2px 14px;
     font: 17px/1.42 var(--sans);
-  }
-  .wins {
-    border-color: var(--holds);
-  }
-  strong {
-    display: block;
-  }
-  .wins strong {
-    color: var(--holds-ink);
   }
   small {
     display: none;

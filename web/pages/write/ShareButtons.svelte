@@ -53,9 +53,9 @@
   }
 </script>
 
-<p>
+<p class="wrap no-print">
   {#each options as option (option.label)}
-    <button type="button" class="quiet" disabled={option.act === savePicture && !figure} onclick={() => share(option)}
+    <button type="button" class="quiet compact" disabled={option.act === savePicture && !figure} onclick={() => share(option)}
       >{done === option.message ? option.message : option.label}</button
     >
   {/each}
@@ -63,20 +63,10 @@
 
 <style>
   p {
-    display: flex;
-    flex-wrap: wrap;
     gap: 0 22px;
-  }
-  button {
-    font-size: 15px;
   }
   button:disabled {
     opacity: 0.5;
     cursor: default;
-  }
-  @media print {
-    p {
-      display: none;
-    }
   }
 </style>

@@ -45,7 +45,7 @@
     </h2>
     {#if shown.sentences !== undefined}<p>{shown.sentences}</p>{/if}
     {#if status?.action || status?.breakable || status?.map || canUndo}
-      <div>
+      <div class="row wrap no-print">
         {#if status?.action}
           {@const { label, text } = status.action}
           <button type="button" class="strong" onclick={() => onput(text)}>{label}</button>
@@ -67,7 +67,6 @@
     min-height: 158px;
     padding: 14px 0 10px;
     background: var(--ground);
-    transition: opacity 0.2s;
   }
   /* It would cover the story. */
   .long {
@@ -103,10 +102,7 @@
     white-space: pre-line;
     text-indent: 24px hanging each-line;
   }
-  div div {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
+  .row {
     gap: 8px 20px;
     margin-top: 12px;
   }
@@ -127,9 +123,6 @@
   @media print {
     .saying {
       position: static;
-    }
-    div div {
-      display: none;
     }
   }
 </style>

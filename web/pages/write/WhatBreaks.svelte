@@ -50,17 +50,10 @@
 
 {#if isSearching}
   <button type="button" class="quiet" onclick={settle}>Stop looking</button>
-  <span>{formatCount(runs)} runs</span>
+  <span class="muted">{formatCount(runs)} runs</span>
 {:else if unbroken === text}
-  <span role="status">Nothing broke it in {formatCount(runs)} runs. That’s no proof.</span>
+  <span class="muted" role="status">Nothing broke it in {formatCount(runs)} runs. That’s no proof.</span>
 {:else}
   <button type="button" class="quiet" onclick={look}>What breaks it?</button>
-  {#if failure && text === sought}<span role="alert">The search failed: {failure}.</span>{/if}
+  {#if failure && text === sought}<span class="muted" role="alert">The search failed: {failure}.</span>{/if}
 {/if}
-
-<style>
-  span {
-    color: var(--soft);
-    font: 15px/1.4 var(--sans);
-  }
-</style>

@@ -159,7 +159,7 @@
 <div class="write" bind:this={page}>
   <div class="top">
     <h1>Your own run, in a few sentences</h1>
-    <p id="how">Who does what, what goes wrong, and what you expect: one sentence per line.</p>
+    <p id="how" class="muted">Who does what, what goes wrong, and what you expect: one sentence per line.</p>
   </div>
   <div class="words" oninput={follow}>
     <Field
@@ -180,10 +180,10 @@
     onput={put}
     onundo={() => undo()}
   />
-  <figure class="run" class:other={isStale} class:none={isStale && !figure}>
+  <figure class="run stack" class:other={isStale} class:none={isStale && !figure}>
     {#if title}<figcaption>{title}</figcaption>{/if}
     {#if figure && isStale}<p>{isEmpty ? 'The run of the example' : 'The run before this change'}</p>{/if}
-    <div class="drawing">
+    <div class="drawing still">
       {#if still}
         <!-- eslint-disable-next-line svelte/no-at-html-tags -- made when the site is built -->
         {@html still}
@@ -193,9 +193,9 @@
     </div>
   </figure>
   <ShareButtons {text} {title} figure={current?.figure} ondone={(message) => (done = message)} />
-  <nav aria-label="Examples">
+  <nav class="no-print" aria-label="Examples">
     <h2>Start with</h2>
-    <ul>
+    <ul class="wrap">
       {#each exampleTexts as example (example.name)}
         <li>
           <button type="button" aria-pressed={text === example.text} onclick={() => put(example.text)}
@@ -207,7 +207,7 @@
         <li><button type="button" onclick={() => put(own!)}>Your last text</button></li>
       {/if}
     </ul>
-    <p>Or turn knobs in the <a href="./explore.html#/playground">playground</a>.</p>
+    <p>Or turn knobs in the <a class="link" href="./explore.html#/playground">playground</a>.</p>
   </nav>
   <div class="unseen" role="status">{done || announced}</div>
 </div>
@@ -232,14 +232,10 @@
   }
   .top p {
     margin: 2px 0 10px;
-    color: var(--soft);
-    font: 15px/1.4 var(--sans);
   }
   .run {
-    display: flex;
     position: sticky;
     top: 12px;
-    flex-direction: column;
     grid-row: 1 / 6;
     grid-column: 2;
     align-self: start;
@@ -271,22 +267,12 @@
     visibility: hidden;
   }
   .drawing {
-    position: relative;
     flex: 1;
     min-height: 0;
     transition: opacity 0.2s;
   }
   .other .drawing {
     opacity: 0.3;
-  }
-  .drawing > :global(svg) {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
-  }
-  .drawing > :global(svg.small) {
-    display: none;
   }
   nav {
     display: block;
@@ -300,8 +286,6 @@
     font: 13px/1.4 var(--sans);
   }
   ul {
-    display: flex;
-    flex-wrap: wrap;
     gap: 0 20px;
   }
   nav button {
@@ -317,10 +301,6 @@
   }
   nav button[aria-pressed='true'] {
     box-shadow: inset 0 -2px var(--ink);
-  }
-  nav a {
-    text-decoration: underline var(--line);
-    text-underline-offset: 3px;
   }
   @media (max-width: 900px) {
     .write {
@@ -348,12 +328,6 @@
       padding-bottom: 8px;
       font-size: 16px;
     }
-    .drawing > :global(svg.small) {
-      display: block;
-    }
-    .drawing > :global(svg.wide) {
-      display: none;
-    }
     nav {
       margin-top: 10px;
     }
@@ -364,9 +338,6 @@
   @media print {
     .write {
       display: block;
-    }
-    nav {
-      display: none;
     }
     .run {
       position: static;

@@ -63,7 +63,7 @@
       </li>
     {/each}
   </ul>
-  <div class="many-seeds no-print">
+  <div class="many-seeds no-print row">
     {#if stop}
       <button type="button" onclick={() => stop?.abort()}>Stop</button>
       <progress max={seeds.length} value={checked} aria-label="Seeds checked"></progress>
@@ -88,21 +88,14 @@
   .facts li {
     padding: 3px 0;
   }
-  .harm {
-    color: var(--violated-ink);
-    font-weight: 600;
-  }
   .many {
     color: var(--ink);
   }
   .many-seeds {
-    display: flex;
-    align-items: center;
     gap: 12px;
     padding: 8px 0 14px;
   }
   progress {
     flex: 1;
-    accent-color: var(--ink);
   }
 </style>

@@ -45,17 +45,10 @@
     font: 16px/1.35 var(--sans);
   }
   .row {
-    display: flex;
-    align-items: center;
     gap: 12px;
     margin-bottom: 12px;
   }
-  progress {
-    accent-color: var(--ink);
-  }
   .figure {
-    display: flex;
-    flex-direction: column;
     height: 340px;
   }
 </style>

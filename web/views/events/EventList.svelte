@@ -40,7 +40,7 @@
       <li {@attach moment === current && keepOnView}>
         <button
           type="button"
-          class="event"
+          class="event bare row"
           class:harm={isHarm(moment)}
           aria-current={moment === current ? 'step' : undefined}
           onclick={() => onpress(moment.atMs)}
@@ -68,13 +68,9 @@
     display: flex;
   }
   .event {
-    display: flex;
     flex: 1;
-    align-items: center;
     padding: 2px 0;
-    border: 0;
-    background: none;
-    font: 16px/1.2 var(--sans);
+    font-size: 16px;
     text-align: left;
     outline-offset: -2px;
   }
@@ -88,10 +84,6 @@
     color: var(--soft);
     font-weight: 400;
     font-variant-numeric: tabular-nums;
-  }
-  .harm {
-    color: var(--violated-ink);
-    font-weight: 600;
   }
   li:has([aria-current]) {
     background: var(--wash);

@@ -35,7 +35,7 @@
   </dl>
   <ul>
     {#each colours as [mark, means] (mark)}
-      <li data-mark={mark}><i></i>{means}</li>
+      <li class="row" data-mark={mark}><i></i>{means}</li>
     {/each}
   </ul>
   <p>Among messages, a filled dot is a request, and a hollow one a reply.</p>
@@ -48,8 +48,6 @@
     padding: 22px 26px 24px;
     border: 1px solid var(--hair);
     border-radius: 14px;
-    background: var(--panel);
-    color: var(--ink);
     font-size: 15.5px;
   }
   dialog::backdrop {
@@ -68,13 +66,8 @@
     grid-template-columns: 104px 1fr;
     padding: 4px 0;
   }
-  dd {
-    margin: 0;
-  }
   kbd {
     padding: 2px 7px;
-    border: 1px solid var(--line);
-    border-radius: 5px;
     font: 12px var(--mono);
   }
   ul {
@@ -84,8 +77,6 @@
     padding-bottom: 12px;
   }
   li {
-    display: flex;
-    align-items: center;
     gap: 8px;
     font: 14px/1.4 var(--sans);
   }

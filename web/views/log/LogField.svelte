@@ -14,7 +14,7 @@
 </script>
 
 <label for="{id}-log">Paste what your ZooKeeper client, Curator or kazoo logged. It stays on this page.</label>
-<textarea id="{id}-log" class="mono" rows="4" spellcheck="false" bind:value={log}></textarea>
+<textarea id="{id}-log" class="mono boxed" rows="4" spellcheck="false" bind:value={log}></textarea>
 <div role="status">
   {#if reading}
     <p>{reading.says}</p>
@@ -35,12 +35,8 @@
     font: 14px/1.4 var(--sans);
   }
   textarea {
-    box-sizing: border-box;
     width: 100%;
     padding: 8px 10px;
-    border: 1px solid var(--line);
-    border-radius: 8px;
-    background: var(--panel);
     color: var(--ink);
     font-size: 13px;
     resize: vertical;

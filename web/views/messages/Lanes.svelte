@@ -80,7 +80,7 @@
         data-node={row}
       >
         <button
-          type="button"
+          type="button" class="bare"
           aria-pressed={row === selected}
           aria-label="Lane of {nameOf(row)}"
           onclick={() => onselect(row === selected ? null : row)}>{nameOf(row)}</button
@@ -142,11 +142,7 @@
   button {
     display: block;
     width: 100%;
-    min-height: 40px;
     overflow: hidden;
-    border: 0;
-    border-radius: 8px;
-    background: none;
     padding: 0 10px 0 0;
     text-align: right;
     text-overflow: ellipsis;

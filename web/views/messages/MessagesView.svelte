@@ -32,7 +32,7 @@
 
 <div class="view">
   <Lanes {index} {names} {nowMs} endMs={Math.max(1, endMs)} {view} {...rest} onmove={move} onrelease={release} />
-  <div class="below no-print">
+  <div class="below no-print row wrap">
     <div role="group" aria-label="Visible time range">
       <button
         type="button"
@@ -70,11 +70,7 @@
 
 <style>
   .below {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     gap: 0 8px;
-    min-height: 40px;
   }
   .below > label {
     margin-left: auto;

@@ -32,7 +32,7 @@
       style:width="{width}px"
       style:height="{height}px"
     >
-      <span class="name">
+      <span class="name row">
         {#if state?.initial}<i class="initial"></i>{:else if state?.final}<i class="final"></i>{/if}{toPlainEnglish(
           state?.name ?? '',
         )}
@@ -95,8 +95,6 @@
     color: var(--ground);
   }
   .name {
-    display: flex;
-    align-items: center;
     gap: 5px;
   }
   .initial,

@@ -74,11 +74,11 @@
     <p class="label">This machine's definition is not available. Its state: {where}.</p>
   {/if}
   <div class="side">
-    <div class="choice">
+    <div class="choice row wrap">
       <select aria-label="Whose machine" value={who} onchange={(event) => selectParticipant(event.currentTarget.value)}>
         {#each participants as name (name)}<option value={name}>{nameOf(name)}</option>{/each}
       </select>
-      <div role="group" aria-label="Which of its machines">
+      <div class="wrap" role="group" aria-label="Which of its machines">
         {#each own.length > 1 ? own : [] as item (item)}
           <button
             type="button"
@@ -115,19 +115,11 @@
     min-width: 0;
   }
   .choice {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     gap: 4px 8px;
-    min-height: 40px;
   }
   select {
     max-width: 130px;
     padding: 0 6px;
-  }
-  [role='group'] {
-    display: flex;
-    flex-wrap: wrap;
   }
   [role='group'] button {
     padding: 0 7px;

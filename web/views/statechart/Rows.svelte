@@ -34,14 +34,14 @@
   {#each shown as transition (`${transition.path} ${transition.row.targets.join()}`)}
     <li>
       <button
-        type="button"
+        type="button" class="bare item"
         onpointerenter={() => onpreview(transition)}
         onpointerleave={() => onpreview(null)}
         onfocus={() => onpreview(transition)}
         onblur={() => onpreview(null)}
         onclick={() => onfollow(transition)}
       >
-        <span class="says">{toPlainEnglish(transition.row.label)}</span>
+        <span class="event">{toPlainEnglish(transition.row.label)}</span>
         <span class="target">
           <span class="unseen">leads to</span><span aria-hidden="true">→</span>
           {targetOf(transition)}
@@ -77,21 +77,17 @@
     width: 100%;
     min-height: var(--least);
     padding: 2px 6px;
-    border: 0;
     border-top: 1px solid var(--hair);
     border-radius: 0;
-    background: none;
-    text-align: left;
     font: 12.5px/1.25 var(--sans);
   }
-  li button:hover,
   li button:focus-visible {
     background: var(--wash);
   }
   li:first-child button {
     border-color: transparent;
   }
-  .says {
+  .event {
     overflow-wrap: anywhere;
     color: var(--soft);
   }

@@ -30,7 +30,7 @@
 
 <div class="scrubber" style:--at={part(player.atMs)}>
   <input
-    type="range"
+    type="range" class="invisible"
     aria-label="Time"
     aria-valuetext={spoken}
     min="0"
@@ -58,13 +58,9 @@
   }
   /* Half a thumb wider at both ends, so that a press lands where the bar shows it. */
   input {
-    position: absolute;
     inset: 0 -8px;
     width: calc(100% + 16px);
     height: 100%;
-    margin: 0;
-    opacity: 0;
-    cursor: pointer;
   }
   /* Firefox's default is wider. */
   input::-moz-range-thumb {

@@ -15,7 +15,7 @@
   const atEnd = $derived(player.endMs > 0 && player.atMs >= player.endMs);
 </script>
 
-<div class="transport no-print" role="group" aria-label="Transport">
+<div class="transport no-print row" role="group" aria-label="Transport">
   <div class="buttons">
     <button
       type="button"
@@ -48,11 +48,8 @@
 
 <style>
   .transport {
-    display: flex;
-    align-items: center;
     gap: 14px;
     min-height: 56px;
-    font-family: var(--sans);
   }
   p {
     min-height: 28px;

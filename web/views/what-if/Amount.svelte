@@ -11,10 +11,10 @@
   let { label, unit, value = $bindable(), min, max = 3_600_000, step = 1 }: Props = $props();
 </script>
 
-<span class="amount">
+<span class="amount row">
   <input
     type="number"
-    class="mono"
+    class="mono boxed"
     aria-label="{label}, {unit}"
     required
     {min}
@@ -31,16 +31,12 @@
 
 <style>
   .amount {
-    display: flex;
-    align-items: center;
     gap: 6px;
   }
   input {
     width: 88px;
     height: 40px;
     padding: 0 8px;
-    border: 1px solid var(--line);
-    border-radius: 8px;
     background: var(--ground);
     font-size: 13px;
     text-align: right;

@@ -32,7 +32,7 @@
 {/if}
 {#if timers.length > 0}<NextRows title="Due next" rows={timerRows(timers, nowMs, onseek)} most={5} />{/if}
 <h3 class="label">Who</h3>
-<ul>
+<ul class="wrap">
   {#each [...others, ...callers.slice(0, most)] as name (name)}
     <li><button type="button" onclick={() => onnode(name)}>{whoIs(name)}</button></li>
   {/each}
@@ -51,11 +51,8 @@
   }
   h3 {
     margin: 10px 0 6px;
-    font-weight: 600;
   }
   ul {
-    display: flex;
-    flex-wrap: wrap;
     gap: 6px;
   }
   ul button {

@@ -35,23 +35,20 @@
   }
 </script>
 
-<h2 id="what-if"><b>{whoIs(name)}</b> at {formatDuration(chosen.fromMs)}</h2>
+<h2 class="capitalized" id="what-if"><b>{whoIs(name)}</b> at {formatDuration(chosen.fromMs)}</h2>
 <div role="menu" tabindex="-1" aria-labelledby="what-if" {onkeydown}>
   {#each items as { text, more, decisions }, i (text)}
-    <button type="button" role="menuitem" onclick={() => ondecide(decisions)}>
+    <button type="button" class="bare row" role="menuitem" onclick={() => ondecide(decisions)}>
       {text} <small>{more}</small><kbd aria-hidden="true">{i + 1}</kbd>
     </button>
   {/each}
-  <button type="button" role="menuitem" onclick={onmore}><small>Something else …</small></button>
+  <button type="button" class="bare row" role="menuitem" onclick={onmore}><small>Something else …</small></button>
 </div>
 
 <style>
   h2 {
     color: var(--soft);
     font: 15px/1.3 var(--sans);
-  }
-  h2::first-letter {
-    text-transform: uppercase;
   }
   b {
     color: var(--ink);
@@ -60,19 +57,12 @@
     margin: 6px -12px 0;
   }
   button {
-    display: flex;
-    align-items: center;
     gap: 10px;
     width: 100%;
     min-height: 44px;
     padding: 0 12px;
-    border: 0;
-    background: none;
     font: 18px var(--serif);
     outline-offset: -2px;
-  }
-  button:is(:hover, :focus-visible) {
-    background: var(--wash);
   }
   small {
     color: var(--soft);
@@ -81,8 +71,6 @@
   kbd {
     margin-left: auto;
     padding: 5px 8px;
-    border: 1px solid var(--line);
-    border-radius: 5px;
     color: var(--soft);
     font: 600 13px/1 var(--sans);
   }

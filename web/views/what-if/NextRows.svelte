@@ -16,7 +16,7 @@
 <ul aria-labelledby="{id}-title">
   {#each rows.slice(0, most) as { key, what, whose, when, disabled = false, onpress } (key)}
     <li>
-      <button type="button" {disabled} onclick={onpress}>
+      <button type="button" class="item" {disabled} onclick={onpress}>
         <code>{what}</code>
         <span class="label">{whose}</span>
         <span class="label when">{when}</span>
@@ -29,7 +29,6 @@
 <style>
   h3 {
     margin-top: 8px;
-    font-weight: 600;
   }
   ul {
     margin: 0 -10px;
@@ -40,12 +39,6 @@
     gap: 8px;
     width: 100%;
     padding: 10px;
-    border-color: transparent;
-    background: none;
-    text-align: left;
-  }
-  button:hover:not(:disabled) {
-    background: var(--wash);
   }
   code {
     color: var(--ink);

@@ -12,9 +12,9 @@
   const { option, ondecide, children }: Props = $props();
 </script>
 
-<li>
+<li class="row">
   <button
-    type="button"
+    type="button" class="item"
     aria-disabled={option.decision === null}
     onclick={() => {
       if (option.decision !== null) ondecide(option.decision);
@@ -28,19 +28,11 @@
 
 <style>
   li {
-    display: flex;
-    align-items: center;
     gap: 8px;
   }
   button {
     flex: 1;
     padding: 4px 10px;
-    border-color: transparent;
-    background: none;
-    text-align: left;
-  }
-  button:hover {
-    background: var(--wash);
   }
   [aria-disabled='true'] {
     color: var(--soft);

@@ -201,7 +201,6 @@
 
 <style>
   dialog {
-    position: fixed;
     left: clamp(8px, var(--x), 100vw - 340px);
     top: clamp(8px, var(--y), max(8px, 100vh - var(--height) - 12px));
     width: 332px;
@@ -210,9 +209,6 @@
     padding: 0;
     border: 1px solid var(--line);
     border-radius: 12px;
-    background: var(--panel);
-    color: var(--ink);
-    overflow-y: auto;
     box-shadow: 0 8px 28px rgb(0 0 0 / 0.14);
   }
   dialog::backdrop {

@@ -31,7 +31,7 @@
   <ol aria-label="Causes">
     {#each shown as { link: { seq, atMs, who, caption, by }, i } (seq)}
       <li class={by} class:asked={i === last}>
-        <button type="button" onclick={() => onseek(atMs, who)}>
+        <button type="button" class="bare item" onclick={() => onseek(atMs, who)}>
           <span class="at mono">{(atMs / 1000).toFixed(3)} s</span>
           <span>
             {#if by === 'waiting'}<em>nothing came for {lagOf(i)}:</em>{:else if by === 'meanwhile'}<em>meanwhile:</em
@@ -42,7 +42,7 @@
       </li>
       {#if i === 0 && folded > 1}
         <li class="folded">
-          <button type="button" onclick={() => (all = true)}><span></span>show {folded} more steps</button>
+          <button type="button" class="bare item" onclick={() => (all = true)}><span></span>show {folded} more steps</button>
         </li>
       {/if}
     {/each}
@@ -52,7 +52,7 @@
     <ul>
       {#each chain.effects as { seq, atMs, caption } (seq)}
         <li>
-          <button type="button" onclick={() => onask(seq)}>
+          <button type="button" class="bare item" onclick={() => onask(seq)}>
             <span class="at mono">{(atMs / 1000).toFixed(3)} s</span>
             <span>{caption}</span>
           </button>
@@ -65,10 +65,6 @@
 <style>
   .why {
     min-height: 360px;
-    font-family: var(--sans);
-  }
-  ol {
-    position: relative;
   }
   li {
     position: relative;
@@ -120,16 +116,9 @@
     align-items: center;
     gap: 6px;
     width: 100%;
-    min-height: 40px;
     padding: 3px 6px 3px 18px;
-    border: 0;
-    background: none;
-    text-align: left;
     font: 13px/1.3 var(--sans);
     overflow-wrap: anywhere;
-  }
-  button:hover {
-    background: var(--wash);
   }
   .asked button {
     font-weight: 600;
@@ -145,6 +134,5 @@
   }
   h3 {
     padding: 12px 0 2px 18px;
-    font-weight: 600;
   }
 </style>

@@ -29,7 +29,7 @@
     {#each rows as row (row.path)}
       <tr class:selected={row.owner !== '' && row.owner === selected} class={row.news}>
         <th scope="row" title={row.path}>
-          <span class="name" style:padding-left="{row.depth * 16}px">
+          <span class="name row" style:padding-left="{row.depth * 16}px">
             <ZnodeIcon ephemeral={row.ephemeral} />
             <span class="unseen">{row.ephemeral ? 'ephemeral' : 'persistent'}</span>
             <span class="mono">{row.depth === 0 ? '/' : ''}{shortName(row.name)}</span>
@@ -38,7 +38,7 @@
         </th>
         <td>
           {#if row.owner}
-            <button type="button" aria-pressed={row.owner === selected} onclick={() => onselect(row.owner)}>
+            <button type="button" class="bare" aria-pressed={row.owner === selected} onclick={() => onselect(row.owner)}>
               {nameOf(row.owner)}
             </button>
           {:else}
@@ -87,8 +87,6 @@
     display: table-cell;
   }
   .name {
-    display: flex;
-    align-items: center;
     gap: 7px;
   }
   .created .mono,
@@ -111,8 +109,6 @@
   button {
     min-height: calc(var(--least) - 1px);
     min-width: var(--least);
-    border: 0;
-    background: none;
     padding: 0;
     font-size: 12.5px;
   }

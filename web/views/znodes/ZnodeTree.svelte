@@ -27,7 +27,7 @@
   const toggle = (name: string) => onselect(name === selected ? null : name);
 </script>
 
-<div class="tree" bind:clientWidth={width} style:--least="{least}px">
+<div class="tree stack" bind:clientWidth={width} style:--least="{least}px">
   <div class="columns" class:two={columns === 2}>
     {#each columns === 2 ? [shown.slice(0, half), shown.slice(half)] : [shown] as part, i (i)}
       <ZnodeTable rows={part} {selected} onselect={toggle} roomy={columns === 1 && width >= 652} />
@@ -42,8 +42,6 @@
 
 <style>
   .tree {
-    display: flex;
-    flex-direction: column;
     justify-content: space-between;
     min-height: inherit;
   }
