@@ -1,4 +1,4 @@
-<!-- The frame round every page: the name, where one is, the theme. -->
+<!-- The header and routes of explore.html. -->
 <script lang="ts">
   import { isSet } from '../lessons/extras/playground/set.ts';
   import type { Location } from './address/location.svelte.ts';

@@ -53,7 +53,8 @@
           {#if figure}<Figure figure={{ ...figure, told: [] }} title={name} isCard />{/if}
         </div>
         <button
-          type="button" class="bare capitalized"
+          type="button"
+          class="bare capitalized"
           aria-current={isCurrent ? 'true' : undefined}
           title={name}
           onclick={() => isCurrent || visit.go({ ...address, atMs: null })}>{name}</button

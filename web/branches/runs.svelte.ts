@@ -28,15 +28,11 @@ function roundedText(knob: Knob, value: number): string {
 }
 
 /** The runs that a reader can go back to: the lesson's own, the one with their settings, and its branches. */
-export function createRuns(runOf: () => RunAddress, visit: ExploreState) {
-  const run = $derived(runOf());
+export function createRuns(visit: ExploreState) {
+  const { run } = $derived(visit);
   const family = $derived(familyKey(run));
-  const branches = $derived(
-    createBranches(
-      family,
-      untrack(() => defaultKnobs(run.lesson, run.variant)),
-    ),
-  );
+  const usualKnobs = () => defaultKnobs(run.lesson, run.variant);
+  const branches = $derived(createBranches(family, untrack(usualKnobs)));
   const made = $derived(requestFor(run).decisions);
   const parent = $derived(made.slice(0, made.length - lastChange(run.decisions).length));
   const usual = $derived({ ...run, ...usualRun(run.lesson) });

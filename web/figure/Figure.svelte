@@ -72,14 +72,8 @@
 {#snippet drawn()}
   {#each shapes as shape, i (i)}
     {#if shape.is === 'rect'}
-      <rect
-        data-look={shape.look}
-        x={shape.x}
-        y={shape.y}
-        width={shape.width}
-        height={shape.height}
-        rx={shape.radius}
-      />
+      {@const { look, x, y, width, height, radius } = shape}
+      <rect data-look={look} {x} {y} {width} {height} rx={radius} />
     {:else if shape.is === 'path'}
       <path data-look={shape.look} d={shape.d} />
     {:else if shape.is === 'text'}

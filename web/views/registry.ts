@@ -2,7 +2,7 @@ import type { Component } from 'svelte';
 import type { NarratedIndex } from '../../core/frame/narration/moments.ts';
 import type { ViewProps } from './view-props.ts';
 
-export interface View {
+interface View {
   id: string;
   title: string;
   applies: (index: NarratedIndex) => boolean;

@@ -20,16 +20,13 @@
   /** The course whose link was copied last. */
   let copied = $state.raw<Course>();
 
+  const setSteps = (next: Course['steps']) => onchange({ name, steps: next });
+  const remove = (at: number) => setSteps(steps.toSpliced(at, 1));
+  const moveUp = (at: number) => setSteps(steps.toSpliced(at - 1, 2, steps[at]!, steps[at - 1]!));
+  const write = (at: number, words: Omit<CourseStep, 'to'>) => setSteps(steps.with(at, { ...steps[at]!, ...words }));
+
   function toggle(id: string): void {
-    onchange({ name, steps: picked.includes(id) ? steps.filter(({ to }) => to !== id) : [...steps, { to: id }] });
-  }
-
-  function moveUp(at: number): void {
-    onchange({ name, steps: steps.toSpliced(at - 1, 2, steps[at]!, steps[at - 1]!) });
-  }
-
-  function write(at: number, words: Omit<CourseStep, 'to'>): void {
-    onchange({ name, steps: steps.with(at, { ...steps[at]!, ...words }) });
+    setSteps(picked.includes(id) ? steps.filter(({ to }) => to !== id) : [...steps, { to: id }]);
   }
 
   function add(event: SubmitEvent): void {
@@ -38,7 +35,7 @@
     problem = to === undefined ? 'Paste a link that begins with https:// or http:// and has no user name in it.' : '';
     if (to === undefined) return;
     pasted = '';
-    onchange({ name, steps: [...steps, { to }] });
+    setSteps([...steps, { to }]);
   }
 
   async function copy(): Promise<void> {
@@ -66,11 +63,7 @@
         <li>
           <span>{at + 1}. {titleOf({ to: step.to }, cards)}</span>
           <button type="button" disabled={at === 0} aria-label="Move {at + 1} up" onclick={() => moveUp(at)}>↑</button>
-          <button
-            type="button"
-            aria-label="Remove {at + 1}"
-            onclick={() => onchange({ name, steps: steps.toSpliced(at, 1) })}>×</button
-          >
+          <button type="button" aria-label="Remove {at + 1}" onclick={() => remove(at)}>×</button>
           {#if hostOf(step.to)}
             <input
               aria-label="Title of {at + 1}"

@@ -22,9 +22,8 @@
   /** The custom element is a separate script. */
   $effect(() => {
     if (!isElement) return;
-    const script = document.createElement('script');
-    Object.assign(script, { type: 'module', src: './embed/zootrope-figure.js' });
-    document.head.append(script);
+    const script = { type: 'module', src: './embed/zootrope-figure.js' };
+    document.head.append(Object.assign(document.createElement('script'), script));
   });
   $effect(() => {
     if (height > 0 && parent !== window) parent.postMessage({ type: 'zootrope:size', height }, '*');

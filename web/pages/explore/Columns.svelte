@@ -1,20 +1,18 @@
 <!-- The three columns below the figure: Change, What happened and What if. A phone shows one at a time. -->
 <script lang="ts">
-  import type { RunAddress } from '../../address/address.ts';
   import EventList from '../../views/events/EventList.svelte';
   import Knobs from '../../views/knobs/Knobs.svelte';
   import Variants from './Variants.svelte';
   import type { PhoneColumn, ExploreState } from './visit.svelte.ts';
 
   interface Props {
-    run: RunAddress;
     visit: ExploreState;
     part: PhoneColumn;
     hidden: boolean;
     onwhatif: () => void;
   }
-  let { run, visit, part = $bindable(), hidden, onwhatif }: Props = $props();
-  const { player } = $derived(visit);
+  let { visit, part = $bindable(), hidden, onwhatif }: Props = $props();
+  const { run, player } = $derived(visit);
 
   const parts = { change: 'Change', events: 'What happened', if: 'What if' };
   /** Which columns are expanded. */
@@ -43,7 +41,7 @@
     <Knobs
       {run}
       isFull={isFull.change}
-      onchange={(next: Partial<RunAddress>) => visit.drag.move({ ...run, ...next, atMs: null })}
+      onchange={(next) => visit.drag.move({ ...run, ...next, atMs: null })}
       onrest={visit.drag.end}
     />
   </section>
@@ -75,7 +73,7 @@
       <h2 id="part-if">What if …</h2>
       {@render more('if', 'More ideas')}
     </header>
-    <Variants {run} {visit} isFull={isFull.if} {onwhatif} />
+    <Variants {visit} isFull={isFull.if} {onwhatif} />
   </section>
 </div>
 

@@ -4,7 +4,7 @@
   import { frontAt } from '../../../core/frame/stage/cast.ts';
   import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
   import { variantOf, type LogReading } from '../../../lessons/kit/model.ts';
-  import { type RunAddress, runKey } from '../../address/address.ts';
+  import { runKey } from '../../address/address.ts';
   import { writeStored, readStored } from '../../storage/storage.ts';
   import Claims from '../../views/claims/Claims.svelte';
   import FullSize from '../../views/claims/FullSize.svelte';
@@ -14,16 +14,15 @@
   import type { ExploreState } from './visit.svelte.ts';
 
   interface Props {
-    run: RunAddress;
     visit: ExploreState;
     open: string | null;
     onwhatif: () => void;
     /** Other controls for the same row. */
     children: Snippet;
   }
-  let { run, visit, open = $bindable(), onwhatif, children }: Props = $props();
+  let { visit, open = $bindable(), onwhatif, children }: Props = $props();
+  const { run, found, player } = $derived(visit);
   const { lesson } = $derived(run);
-  const { found, player } = $derived(visit);
 
   const timed = $derived(views.filter(({ applies }) => found && applies(found.index)));
   const details = $derived([

@@ -1,7 +1,6 @@
 <!-- The figure, with bars to press and a handle at the end of the reader's last fault; or two runs, compared. -->
 <script lang="ts">
   import type { Lane } from '../../../core/frame/figure/figure.ts';
-  import type { RunAddress } from '../../address/address.ts';
   import { lastChange, lastingOf } from '../../branches/decisions.ts';
   import { type MenuPosition, stepOf } from '../../views/what-if/options.ts';
   import Compare from './Compare.svelte';
@@ -9,15 +8,14 @@
   import { busyMs, pressable, type ExploreState } from './visit.svelte.ts';
 
   interface Props {
-    run: RunAddress;
     visit: ExploreState;
     /** Called after the cursor has moved to the pressed instant. */
     onpress: (name: string, position: MenuPosition) => void;
     /** Moves the end of the last fault. */
     onresize: (toMs: number) => void;
   }
-  const { run, visit, onpress, onresize }: Props = $props();
-  const { found, player } = $derived(visit);
+  const { visit, onpress, onresize }: Props = $props();
+  const { run, found, player } = $derived(visit);
 
   const lanes = $derived(found ? pressable(found) : []);
   const fault = $derived(lastingOf(lastChange(run.decisions)));

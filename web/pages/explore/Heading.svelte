@@ -1,27 +1,25 @@
 <!-- The run's outcome, and below it what the reader did or can do. -->
 <script lang="ts">
   import { formatDuration } from '../../../core/text/duration.ts';
+  import { formatList } from '../../../core/text/sentence.ts';
   import { isSet } from '../../../lessons/extras/playground/set.ts';
-  import type { RunAddress } from '../../address/address.ts';
   import { actionText, lastChange, lastingOf } from '../../branches/decisions.ts';
   import { describeChanges } from '../../branches/runs.svelte.ts';
   import { pressable, type ExploreState } from './visit.svelte.ts';
 
   interface Props {
-    run: RunAddress;
     visit: ExploreState;
     onundo: () => void;
     onwhatif: () => void;
   }
-  const { run, visit, onundo, onwhatif }: Props = $props();
-  const { found, player } = $derived(visit);
+  const { visit, onundo, onwhatif }: Props = $props();
+  const { run, found, player } = $derived(visit);
 
   const [harm, rest] = $derived(found?.outcome.parts ?? ['', '']);
   const lanes = $derived(found ? pressable(found) : []);
-  const either = new Intl.ListFormat('en-GB', { type: 'disjunction' });
-  const targets = $derived(
-    lanes.length > 3 ? 'a bar' : either.format(lanes.map(({ name }) => name.replace(/^The /, 'the '))),
-  );
+  // Limitation: a lane has only its name as a label, so the form for mid-sentence is guessed from it.
+  const names = $derived(lanes.map(({ name }) => name.replace(/^The /, 'the ')));
+  const targets = $derived(lanes.length > 3 ? 'a bar' : formatList(names, 'or'));
   const change = $derived(lastChange(run.decisions));
   const canDrag = $derived(lanes.some(({ id }) => id === lastingOf(change)?.who));
   const isOther = $derived(run.variant !== run.lesson.variants[0]);

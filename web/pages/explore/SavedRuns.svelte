@@ -4,12 +4,7 @@
 
   const { lesson }: { lesson: string } = $props();
 
-  const links = $derived(linksIn(readStored(`runs:${lesson}`)));
-
-  function linksIn(text: string | null): string[] {
-    const links = text?.match(/#\/[^"\s]+/g) ?? [];
-    return [...new Set(links)];
-  }
+  const links = $derived([...new Set(readStored(`runs:${lesson}`)?.match(/#\/[^"\s]+/g))]);
   const nameOf = (link: string) => new URLSearchParams(link.split('?')[1]).getAll('do').join(', ') || 'A run';
 </script>
 

@@ -2,18 +2,18 @@
 <script lang="ts">
   import { requestFor } from '../../../lessons/kit/choose.ts';
   import type { VariantData } from '../../../lessons/kit/lesson-data.ts';
-  import { asVariant, formatAddress, type RunAddress } from '../../address/address.ts';
+  import { asVariant, formatAddress } from '../../address/address.ts';
   import { recordingOf } from '../../run/recordings.ts';
   import WhatBreaks from '../write/WhatBreaks.svelte';
   import type { ExploreState } from './visit.svelte.ts';
 
   interface Props {
-    run: RunAddress;
     visit: ExploreState;
     isFull: boolean;
     onwhatif: () => void;
   }
-  const { run, visit, isFull, onwhatif }: Props = $props();
+  const { visit, isFull, onwhatif }: Props = $props();
+  const { run } = $derived(visit);
 
   const isRecorded = $derived(recordingOf(run) !== undefined);
   const isWell = $derived(visit.found?.isWell ?? false);
@@ -45,7 +45,9 @@
     <li class="row"><button type="button" onclick={onwhatif}>A message is lost, or something else fails …</button></li>
   {/if}
   {#if isWell}
-    <li class="row"><WhatBreaks text={request} onput={(link: string) => visit.open(link.slice(link.indexOf('#')))} {start} /></li>
+    <li class="row">
+      <WhatBreaks text={request} onput={(link: string) => visit.open(link.slice(link.indexOf('#')))} {start} />
+    </li>
   {/if}
 </ul>
 

@@ -67,6 +67,9 @@ export function createVisit(runOf: () => RunAddress, here: Location) {
     select: (name: string | null) => (selected = name),
     /** Shows the causes of a record, or hides them for null. */
     showCauses: (seq: number | null) => (whySeq = seq),
+    get run() {
+      return run;
+    },
     get found() {
       return loader.latest;
     },

@@ -4,13 +4,12 @@ import { writeStored, readStored } from '../../storage/storage.ts';
 /** Each can be crossed out; which ones are is kept on the reader's machine. */
 const buttons = [...document.querySelectorAll<HTMLButtonElement>('li button')];
 const crossed = new Set((readStored('bitten') ?? '').split(',').flatMap((at) => (at === '' ? [] : [Number(at)])));
-const count = document.getElementById('count');
-const share = document.getElementById('share') as HTMLButtonElement | null;
+const count = document.getElementById('count')!;
+const share = document.getElementById('share')!;
 
 function show(): void {
   for (const [at, button] of buttons.entries()) button.ariaPressed = String(crossed.has(at));
-  if (count) count.textContent = crossed.size === 0 ? '' : `${crossed.size} of ${buttons.length} so far.`;
-  if (!share) return;
+  count.textContent = crossed.size === 0 ? '' : `${crossed.size} of ${buttons.length} so far.`;
   share.hidden = crossed.size === 0;
   share.textContent = 'Share';
 }
@@ -24,8 +23,8 @@ for (const [at, button] of buttons.entries())
 
 async function shareCount(): Promise<void> {
   const isCopied = await copyLink(new URL(`./fallacies-${crossed.size}.html`, location.href).href);
-  if (isCopied && share) share.textContent = 'Link copied';
+  if (isCopied) share.textContent = 'Link copied';
 }
 
-share?.addEventListener('click', () => void shareCount());
+share.addEventListener('click', () => void shareCount());
 show();

@@ -1,19 +1,20 @@
 <!-- The outcomes of all orders so far, which also serve as the figure's legend. -->
 <script lang="ts">
+  import { formatCount } from '../../../core/text/count.ts';
   import { chargedAgainCosts, type Tally } from '../../../lessons/extras/gateway/tally.ts';
 
   const { tally, nowMs }: { tally: Tally; nowMs: number } = $props();
   const came = $derived(tally.orders.filter(({ cameMs }) => cameMs <= nowMs));
   const ended = $derived(came.filter(({ endedMs }) => endedMs <= nowMs));
-  const countOf = (fate: string) => ended.filter((order) => order.fate === fate).length;
+  const countOf = (fate: string) => formatCount(ended.filter((order) => order.fate === fate).length);
   const twice = $derived(tally.chargedAgainMs.filter((atMs) => atMs <= nowMs).length);
 </script>
 
 <ul>
-  <li class="served"><b>{countOf('served').toLocaleString('en')}</b> served</li>
+  <li class="served"><b>{countOf('served')}</b> served</li>
   <li class="waiting"><b>{came.length - ended.length}</b> waiting</li>
-  <li class="lost"><b>{countOf('lost').toLocaleString('en')}</b> gave up</li>
-  <li class="away"><b>{countOf('turned away').toLocaleString('en')}</b> turned away</li>
+  <li class="lost"><b>{countOf('lost')}</b> gave up</li>
+  <li class="away"><b>{countOf('turned away')}</b> turned away</li>
   {#if twice > 0}<li class="lost twice"><b>{twice}</b> charged twice, −{chargedAgainCosts} each</li>{/if}
 </ul>
 

@@ -12,8 +12,8 @@ acceptFiles();
 showProgress();
 
 async function typeExample(): Promise<void> {
-  const { exampleTexts: beginnings } = await import('../../../lessons/extras/example-texts.ts');
-  field.value = beginnings[0]!.text.replace(/^#.*\n/, '');
+  const { exampleTexts } = await import('../../../lessons/extras/example-texts.ts');
+  field.value = exampleTexts[0]!.text.replace(/^#.*\n/, '');
   field.dispatchEvent(new Event('input'));
   field.focus();
 }

@@ -20,7 +20,9 @@
     <p>
       Who held a lock at that time is in the server’s files: add its <code>version-2</code> folder, or drop it here.
     </p>
-    <p>What that means for a client: <a class="link" href="./session.html">You’re disconnected. Is your session gone?</a></p>
+    <p>
+      What that means for a client: <a class="link" href="./session.html">You’re disconnected. Is your session gone?</a>
+    </p>
   {:else}
     <h1 tabindex="-1">Now add the server’s version-2 folder</h1>
     <p>

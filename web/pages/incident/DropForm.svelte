@@ -29,7 +29,8 @@
       <p class="buttons row wrap"><FileButtons {onopen} /></p>
     </div>
     <p class="private">Nothing leaves your browser: the files are read on this machine.</p>
-    <form class="muted"
+    <form
+      class="muted"
       onsubmit={(event) => {
         event.preventDefault();
         if (text.trim() !== '') onpaste(text);
@@ -50,7 +51,7 @@
   </section>
   {#if example}
     <section class="example" aria-labelledby="example">
-      <h2 id="example">An example: two jobs and one lock</h2>
+      <h2 id="example" class="muted">An example: two jobs and one lock</h2>
       <p>{example.incident.report.headline}</p>
       <div class="drawing still">
         {#if still}
@@ -128,8 +129,7 @@
     cursor: pointer;
   }
   h2 {
-    color: var(--soft);
-    font: 600 15px/1.4 var(--sans);
+    font-weight: 600;
   }
   .example {
     padding-top: 12px;

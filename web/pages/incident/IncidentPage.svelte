@@ -1,6 +1,6 @@
 <!-- Analyses the reader's own incident: they drop files, and the result replaces the form. -->
 <script lang="ts">
-  import { onMount, tick, untrack } from 'svelte';
+  import { onMount, tick } from 'svelte';
   import type { Card } from '../../../lessons/kit/lesson-data.ts';
   import { pasted } from './answer.ts';
   import { type FileSelection, droppedIn, type ExampleIncident, exampleFiles } from './file-selection.ts';
@@ -24,7 +24,7 @@
   let result = $state.raw<IncidentResult>();
   let isOver = $state(false);
   let page = $state<HTMLElement>();
-  const { part, why } = $derived({ part: reading.part, why: reading.why });
+  const { part, why } = $derived(reading);
   /** The history stores results, but not files. */
   const isOpen = $derived(result?.openedAtMs === reading.openedAtMs);
 
@@ -93,9 +93,7 @@
     if (isThere === wasThere) return;
     wasThere = isThere;
     void tick().then(() => {
-      untrack(() => page)
-        ?.querySelector<HTMLElement>('h1')
-        ?.focus({ preventScroll: true });
+      page?.querySelector('h1')?.focus({ preventScroll: true });
       scrollTo(0, 0);
     });
   });
@@ -111,7 +109,7 @@
 <div class="incident" bind:this={page} aria-busy={part !== undefined}>
   <div class="state" role="status">
     {#if part !== undefined}
-      <p>
+      <p class="row wrap">
         <progress value={part} aria-label="Progress"></progress>
         Reading …
         <button type="button" class="quiet" onclick={reading.stop}>Stop</button>
@@ -144,15 +142,11 @@
     font: 0.86em var(--mono);
   }
   .state p {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     gap: 4px 14px;
     min-height: 44px;
     font: 16px/1.4 var(--sans);
   }
   .state .wrong {
-    display: block;
     margin: 4px 0 12px;
     padding: 10px 14px;
     border-left: 3px solid var(--ink);

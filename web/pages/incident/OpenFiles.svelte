@@ -1,5 +1,6 @@
 <!-- The open files, with buttons to add more or start again. -->
 <script lang="ts">
+  import { formatFirst } from '../../../core/text/sentence.ts';
   import FileButtons from './FileButtons.svelte';
   import type { FileSelection } from './file-selection.ts';
 
@@ -14,13 +15,11 @@
   const { names, isExample = false, isOpen, onopen, onclose }: Props = $props();
   /** As many as fit on one line. */
   const most = 4;
-  const shown = $derived(names.slice(0, most).join(', '));
-  const more = $derived(names.length > most ? ` and ${names.length - most} more` : '');
 </script>
 
 <div class="row wrap">
   <p>
-    {isExample ? 'An example: ' : ''}{shown}{more}
+    {isExample ? 'An example: ' : ''}{formatFirst(names, most)}
     {#if !isExample && !isOpen}<span>These files are closed now. To add others, open them all again.</span>{/if}
   </p>
   {#if !isExample && isOpen}<FileButtons {onopen} isQuiet />{/if}

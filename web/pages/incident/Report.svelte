@@ -7,7 +7,7 @@
   import type { Card } from '../../../lessons/kit/lesson-data.ts';
   import Figure from '../../figure/Figure.svelte';
   import { copyText } from '../../storage/clipboard.ts';
-  import { download, pngOf } from '../../views/share/download.ts';
+  import { download, fileNameOf, pngOf } from '../../views/share/download.ts';
   import type { IncidentView, LocationSummary } from './answer.ts';
   import OpenFiles from './OpenFiles.svelte';
   import PathList from './PathList.svelte';
@@ -37,7 +37,7 @@
   async function save(): Promise<void> {
     const { figure, title, height } = drawing;
     const png = await pngOf(incidentSvg(figure, { title, lead: report.headline, height, theme: 'light' }));
-    download(`${title.replace(/[^\p{L}\d]+/gu, '-').replace(/^-|-$/g, '')}.png`, png, 'image/png');
+    download(`${fileNameOf(title)}.png`, png, 'image/png');
     showConfirmation('saved');
   }
 

@@ -1,7 +1,7 @@
 <!-- A map of one freeze on each of five services, with notes on other faults. Pressing a spot opens its run below. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import type { Atlas, RemedyMap as Mapped } from '../../../lessons/kit/map/atlas.ts';
+  import type { Atlas, RemedyMap } from '../../../lessons/kit/map/atlas.ts';
   import { onMap, type MapPoint } from '../../../lessons/kit/map/danger-map.ts';
   import { harmsIn } from '../../../lessons/kit/map/survey.ts';
   import { download } from '../../views/share/download.ts';
@@ -20,12 +20,10 @@
   /** Created at the first press, since most readers never need the simulator. */
   let run = $state.raw<ReturnType<typeof createRun>>();
   let below = $state<HTMLElement>();
-  /**
-   * The row of maps that has the run below it. It changes only after a press, so that no map moves under the pointer.
-   */
+  /** The row of maps with the run below it. It changes only after a press, so that no map moves under the pointer. */
   let row = $state<number>();
 
-  function choose(sheet: Mapped, spot: MapPoint): void {
+  function choose(sheet: RemedyMap, spot: MapPoint): void {
     [open, chosen] = [sheet.id, onMap(atlas, spot)];
     run ??= createRun(atlas);
     run.show(sheet, chosen);

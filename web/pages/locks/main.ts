@@ -12,13 +12,6 @@ const all = <T extends HTMLElement>(selector: string): T[] => [...document.query
 const links = all<HTMLAnchorElement>('#clients nav a');
 const bodies = all<HTMLTableSectionElement>('tbody').map((body) => ({ body, rows: [...body.rows] }));
 
-function followPicks(): void {
-  for (const link of links) link.addEventListener('click', (event) => pick(event, link));
-  for (const button of all<HTMLButtonElement>('button.more')) foldWith(button);
-  addEventListener('hashchange', show);
-  show();
-}
-
 /** Unlike a plain link, leaves the focus where it is, and scrolls only as far as needed. */
 function pick(event: MouseEvent, { hash }: HTMLAnchorElement): void {
   if (event.ctrlKey || event.metaKey || event.shiftKey) return;
@@ -36,12 +29,12 @@ function show(): void {
   for (const { body, rows } of bodies) body.append(...rows.toSorted((a, b) => rank(a) - rank(b)));
 }
 
-function foldWith(button: HTMLButtonElement): void {
-  button.addEventListener('click', () => (button.ariaExpanded = String(button.ariaExpanded !== 'true')));
-}
-
 const [data, target] = ['atlas', 'maps'].map((id) => document.getElementById(id));
 if (!data || !target) throw new Error('locks.html has no #atlas or no #maps');
 
 mount(FiveMaps, { target, props: { atlas: JSON.parse(data.textContent) as Atlas } });
-followPicks();
+for (const link of links) link.addEventListener('click', (event) => pick(event, link));
+for (const button of all<HTMLButtonElement>('button.more'))
+  button.addEventListener('click', () => (button.ariaExpanded = String(button.ariaExpanded !== 'true')));
+addEventListener('hashchange', show);
+show();

@@ -29,7 +29,8 @@
   const { atlas, live } = untrack(() => props);
   const { lesson, sheets, harm, fault, point } = atlas;
   const { text } = sheets[0]!;
-  const surveyOf = (id: string) => live?.surveys[id] ?? sheets.find((sheet) => sheet.id === id)!.survey;
+  const sheetOf = (id: string) => sheets.find((sheet) => sheet.id === id)!;
+  const surveyOf = (id: string) => live?.surveys[id] ?? sheetOf(id).survey;
   const run = createRun(atlas, live?.worker);
 
   const first = parseSelection(location.hash, atlas);
@@ -41,10 +42,7 @@
 
   function show(next: MapSelection): void {
     place = next;
-    run.show(
-      sheets.find(({ id }) => id === next.sheet)!,
-      next,
-    );
+    run.show(sheetOf(next.sheet), next);
   }
 
   function choose(next: MapSelection): void {
@@ -74,6 +72,7 @@
 <svelte:window onhashchange={follow} />
 
 <div class="page">
+  <!-- Limitation: any full stop before a space counts as the end of a sentence. -->
   <h1>
     {#each point.split(/(?<=\. )/) as sentence (sentence)}<span>{sentence}</span>{/each}
   </h1>

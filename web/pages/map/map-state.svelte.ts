@@ -63,11 +63,7 @@ export function createRun(atlas: Atlas, textWorker: TextWorker = createTextWorke
       [shown, failure] = [undefined, failureMessage(error)];
     }
     isRunning = false;
-    runNext();
-  }
-
-  function runNext(): void {
-    if (next && !isRunning) void run(next);
+    if (next) void run(next);
   }
 
   return {
@@ -80,7 +76,7 @@ export function createRun(atlas: Atlas, textWorker: TextWorker = createTextWorke
     },
     show(sheet: RemedyMap, { beginsMs, lastsMs }: MapPoint): void {
       next = { sheet, spot: { beginsMs, lastsMs } };
-      runNext();
+      if (!isRunning) void run(next);
     },
   };
 }
@@ -130,7 +126,7 @@ export interface MapSelection extends MapPoint {
   sheet: string;
 }
 
-/** @param hash as `formatPlace` writes it. Missing or invalid parts default to the story's run. */
+/** @param hash as `formatSelection` writes it. Missing or invalid parts default to the story's run. */
 export function parseSelection(hash: string, atlas: Atlas): MapSelection {
   const [id = '', query = ''] = hash.replace(/^#?\/?/, '').split('?');
   const parameters = new URLSearchParams(query);

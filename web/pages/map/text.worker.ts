@@ -31,10 +31,7 @@ async function surveyAll(
   sides: Sides,
   reply: (reply: MapWorkerReply) => void,
 ): Promise<void> {
-  let surveys = sheets.map(({ id, text }) => ({
-    id,
-    steps: surveyMap(sides, writtenRuns(text!, sides), seed),
-  }));
+  let surveys = sheets.map(({ id, text }) => ({ id, steps: surveyMap(sides, writtenRuns(text!, sides), seed) }));
   while (surveys.length > 0)
     for (const survey of surveys) {
       const { value, done } = survey.steps.next();

@@ -10,23 +10,15 @@
     /** The run from “your turn” as a text, if the reader changed it. */
     ownText: string | undefined;
   }
-  interface NextLink {
-    href: string;
-    lead?: string;
-    text: string;
-  }
   const { story, ownText }: Props = $props();
   const sentences = $derived(ownText ?? story.text);
   let shared = $state('Share');
-  const nextOnSite: NextLink = $derived({
-    href: `./${story.next.id}.html`,
-    lead: 'Next lesson',
-    text: story.next.question,
-  });
-  const next = $derived(nextInCourse() ?? nextOnSite);
+  const next = $derived(
+    nextInCourse() ?? { href: `./${story.next.id}.html`, lead: 'Next lesson', text: story.next.question },
+  );
 
   /** A reader who came from a course continues with it. */
-  function nextInCourse(): NextLink | undefined {
+  function nextInCourse(): { href: string; text: string; lead?: string } | undefined {
     const link = new URLSearchParams(location.search).get('course');
     const course = parseCourse(link ?? '');
     const step = stepAfter(course, story.id);

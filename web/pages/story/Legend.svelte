@@ -21,7 +21,7 @@
 </script>
 
 <div>
-  <p class="colours">
+  <p class="wrap">
     <span aria-hidden="true">
       <i></i>{names.well}
       {#if canBeLate}<i class="late"></i>{names.late}{/if}
@@ -53,9 +53,6 @@
     grid-column: 2;
     justify-content: space-between;
     min-height: 1.3em;
-  }
-  .colours {
-    flex-wrap: wrap;
   }
   /* As wide as its bars. */
   .group {

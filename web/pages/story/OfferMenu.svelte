@@ -12,6 +12,8 @@
     onpress: (offer: Offer) => void;
   }
   const { name, offers, taken, isOnly, onpress }: Props = $props();
+  // Limitation: a lane has only its name as a label, so the form for mid-sentence is guessed from it.
+  const inSentence = $derived(name.replace(/^The /, 'the '));
   let isOpen = $state(false);
   let container: HTMLElement;
 
@@ -42,12 +44,16 @@
 <div role="group" aria-label={name} class:open={isOpen} bind:this={container}>
   {#if isOpen || offers.length === 1}
     {#each offers as offer (offer.words)}
-      <button type="button" class="chip" class:only={isOnly} aria-pressed={taken.includes(offer)} onclick={() => press(offer)}
-        >{offer.words}</button
+      <button
+        type="button"
+        class="chip"
+        class:only={isOnly}
+        aria-pressed={taken.includes(offer)}
+        onclick={() => press(offer)}>{offer.words}</button
       >
     {/each}
   {:else}
-    <button type="button" class="chip" onclick={() => setOpen(true)}>Change {name.replace(/^The /, 'the ')}</button>
+    <button type="button" class="chip" onclick={() => setOpen(true)}>Change {inSentence}</button>
   {/if}
 </div>
 

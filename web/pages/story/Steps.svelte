@@ -1,12 +1,12 @@
 <!-- A knob with a few values, each with its own run. Amounts get a slider, and named choices get buttons. -->
 <script lang="ts">
   interface Props {
-    label: string;
-    names: readonly string[];
-    isChoice: boolean;
+    knob: { label: string; isChoice: boolean; steps: readonly { name: string }[] };
     at: number;
   }
-  let { label, names, isChoice, at = $bindable() }: Props = $props();
+  let { knob, at = $bindable() }: Props = $props();
+  const { label, isChoice } = $derived(knob);
+  const names = $derived(knob.steps.map(({ name }) => name));
   const id = $props.id();
   /** The arrow keys change the knob here, not the beat. */
   const onkeydown = (event: KeyboardEvent) => event.stopPropagation();

@@ -42,11 +42,11 @@ export function createAnswer({ id, beats, earlier }: Story) {
       const choice = ask?.choices.find(({ text, right }) => (chosen === notSure ? right : text === chosen));
       if (!choice) return null;
       const { text, reply, right } = choice;
-      // The reader made no guess, so don't call it right.
+      // The reader made no guess, so don't call it right. Limitation: only a leading “Right.” is recognised.
       if (chosen === notSure) return { lead: `The answer: ${text}`, reply: reply.replace(/^Right\. /, ''), right };
       return { lead: `You said: ${text}`, reply: right ? reply : withNo(reply), right };
     },
-    /** The last sentence of the heading. */
+    /** The last sentence of the heading. Limitation: a full stop in it, as in “2.5 s”, cuts it short. */
     question: /[^.!?]+\?$/.exec(ask?.heading ?? '')?.[0].trim() ?? '',
     choose(answer: string): void {
       chosen = answer;

@@ -19,7 +19,7 @@ export function createNavigation({ id, beats, figure }: Story, hash: string) {
   /** Another run plays from its start. */
   const sinceMs = $derived(beat.run?.variant === beats[at - 1]?.run?.variant ? restsMs(at - 1) : 0);
   const nowMs = $derived(sinceMs + (restsMs(at) - sinceMs) * played);
-  remember();
+  markSeen(id, numbers, at);
 
   /** The instant at which the figure stops in a beat. */
   function restsMs(index: number): number {
@@ -31,12 +31,12 @@ export function createNavigation({ id, beats, figure }: Story, hash: string) {
   function show(next: number): void {
     cancelAnimationFrame(frame);
     [at, played, hasMoved] = [next, 1, true];
-    remember();
+    markSeen(id, numbers, at);
   }
 
-  /** Stores the reader's progress for the home page. */
-  function remember(): void {
-    markSeen(id, numbers, at);
+  function goTo(next: number): void {
+    history.pushState(null, '', `#${beats[next]!.number}`);
+    show(next);
   }
 
   function play(): void {
@@ -81,30 +81,25 @@ export function createNavigation({ id, beats, figure }: Story, hash: string) {
     goOn(): void {
       if (played < 1) show(at);
       else if (at < beats.length - 1) {
-        history.pushState(null, '', `#${beats[at + 1]!.number}`);
-        show(at + 1);
+        goTo(at + 1);
         if (beat.kind === 'watch' && !prefersReducedMotion.current) play();
       }
     },
     back(): void {
-      if (at === 0) return;
-      history.pushState(null, '', `#${beats[at - 1]!.number}`);
-      show(at - 1);
+      if (at > 0) goTo(at - 1);
     },
   };
 }
 
 /**
- * @param hash `#4` is the beat that has or replaced this number, `#99` the last; anything else is the first. @returns
- * its index.
+ * @param hash `#4` is the beat that has or replaced this number, `#99` the last; anything else is the first.
+ * @returns its index.
  */
 export function beatIn(hash: string, numbers: BeatNumbers): number {
   const named = Number(/^#(\d+)$/.exec(hash)?.[1] ?? 0);
   if (named > Math.max(...numbers.flat())) return numbers.length - 1;
-  return Math.max(
-    0,
-    numbers.findIndex((own) => own.includes(named)),
-  );
+  const index = numbers.findIndex((own) => own.includes(named));
+  return Math.max(0, index);
 }
 
 /** Two to three seconds, depending on the share of the axis that is played. */

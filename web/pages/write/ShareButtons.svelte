@@ -4,7 +4,7 @@
   import { svgOf } from '../../../core/frame/figure/svg.ts';
   import { textFragment } from '../../address/text-link.ts';
   import { copyLink, copyText } from '../../storage/clipboard.ts';
-  import { download } from '../../views/share/download.ts';
+  import { download, fileNameOf } from '../../views/share/download.ts';
 
   interface Props {
     text: string;
@@ -33,11 +33,7 @@
     if (!figure) return false;
     const height = Math.max(300, 60 + 80 * figure.lanes.length);
     const svg = svgOf(figure, { width: 800, height, title: title ?? 'A run in a few sentences' });
-    const name = (title ?? 'run')
-      .toLowerCase()
-      .replace(/[^\p{L}\d]+/gu, '-')
-      .replace(/^-|-$/g, '');
-    download(`${name || 'run'}.svg`, svg, 'image/svg+xml');
+    download(`${fileNameOf((title ?? '').toLowerCase()) || 'run'}.svg`, svg, 'image/svg+xml');
     return true;
   }
 
@@ -55,8 +51,11 @@
 
 <p class="wrap no-print">
   {#each options as option (option.label)}
-    <button type="button" class="quiet compact" disabled={option.act === savePicture && !figure} onclick={() => share(option)}
-      >{done === option.message ? option.message : option.label}</button
+    <button
+      type="button"
+      class="quiet compact"
+      disabled={option.act === savePicture && !figure}
+      onclick={() => share(option)}>{done === option.message ? option.message : option.label}</button
     >
   {/each}
 </p>

@@ -29,13 +29,13 @@
     try {
       for await (const progress of ask(worker, text)) [runs, best] = [progress?.runs ?? runs, progress?.text];
       if (best === undefined) unbroken = sought;
-      settle();
+      finish();
     } catch (error) {
       [isSearching, failure] = [false, failureMessage(error)];
     }
   }
 
-  function settle(): void {
+  function finish(): void {
     worker.stop();
     isSearching = false;
     if (best !== undefined) onput(best);
@@ -49,7 +49,7 @@
 </script>
 
 {#if isSearching}
-  <button type="button" class="quiet" onclick={settle}>Stop looking</button>
+  <button type="button" class="quiet" onclick={finish}>Stop looking</button>
   <span class="muted">{formatCount(runs)} runs</span>
 {:else if unbroken === text}
   <span class="muted" role="status">Nothing broke it in {formatCount(runs)} runs. That’s no proof.</span>

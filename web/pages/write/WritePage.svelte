@@ -8,7 +8,7 @@
   import { ask, createWorker, failureMessage } from '../../worker.ts';
   import type { TextAnswer } from './first-answer.ts';
   import Field from './Field.svelte';
-  import { rewrite, undoIn } from './field-text.ts';
+  import { command, rewrite } from './field-text.ts';
   import { statusLineOf } from './status.ts';
   import Status from './Status.svelte';
   import ShareButtons from './ShareButtons.svelte';
@@ -104,7 +104,7 @@
   }
 
   function undo(change: 'undo' | 'redo' = 'undo'): void {
-    undoIn(field!, change);
+    command(field!, change);
     void keepFocus();
   }
 

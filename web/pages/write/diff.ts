@@ -43,15 +43,6 @@ export function correctionOf(line: string, suggestion: string): Correction {
   let after = 0;
   const most = Math.min(old.length, now.length) - from - 1;
   while (after < most && isSame(old.at(-1 - after), now.at(-1 - after))) after++;
-  return {
-    before: old.slice(0, from).join(''),
-    wrong: old
-      .slice(from, old.length - after)
-      .join('')
-      .trimEnd(),
-    right: now
-      .slice(from, now.length - after)
-      .join('')
-      .trim(),
-  };
+  const differing = (words: string[]) => words.slice(from, words.length - after).join('');
+  return { before: old.slice(0, from).join(''), wrong: differing(old).trimEnd(), right: differing(now).trim() };
 }

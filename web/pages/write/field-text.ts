@@ -1,23 +1,20 @@
 import { escaped } from '../../../core/frame/figure/svg.ts';
 import { changeBetween } from './diff.ts';
 
-/** A `contenteditable` element that holds plain lines. */
-type Field = HTMLElement;
-
-/** @returns the text of a field. Once someone has typed, browsers keep an extra line break at its end, which is left out. */
-export function fieldText(field: Field): string {
+/** @returns the text of a `contenteditable` field. Once someone has typed, browsers keep an extra line break at its end, which is left out. */
+export function fieldText(field: HTMLElement): string {
   const parts = [...field.childNodes].map((node) => (node.nodeName === 'BR' ? '\n' : (node.textContent ?? '')));
   return parts.join('').replace(/\n$/, '');
 }
 
 /** @returns the offset of the caret in the text; undefined when the caret is elsewhere or text is selected. */
-export function caretIn(field: Field): number | undefined {
+export function caretIn(field: HTMLElement): number | undefined {
   const selection = getSelection();
   if (!selection?.isCollapsed || !field.contains(selection.anchorNode)) return undefined;
   return startOf(field, selection.getRangeAt(0));
 }
 
-function startOf(field: Field, { startContainer, startOffset }: Range): number {
+function startOf(field: HTMLElement, { startContainer, startOffset }: Range): number {
   const before = document.createRange();
   before.setStart(field, 0);
   before.setEnd(startContainer, startOffset);
@@ -25,7 +22,7 @@ function startOf(field: Field, { startContainer, startOffset }: Range): number {
 }
 
 /** Keeps the line breaks of text that is inserted at once, as an input method can: Chromium would wrap each line in an element. */
-export function keepLines(field: Field, event: InputEvent): void {
+export function keepLines(field: HTMLElement, event: InputEvent): void {
   if (event.inputType !== 'insertText' || !event.data?.includes('\n')) return;
   event.preventDefault();
   const [text, range] = [fieldText(field), getSelection()!.getRangeAt(0)];
@@ -34,7 +31,7 @@ export function keepLines(field: Field, event: InputEvent): void {
 }
 
 /** Replaces the text of a field in one step that Ctrl+Z undoes. Only lines that differ are touched; the caret ends up behind them. */
-export function rewrite(field: Field, text: string): void {
+export function rewrite(field: HTMLElement, text: string): void {
   const change = changeBetween(fieldText(field), text);
   if (!change) return;
   const { from, to, put } = change;
@@ -47,13 +44,8 @@ export function rewrite(field: Field, text: string): void {
   command(field, 'insertText', prepare, put);
 }
 
-/** Does what Ctrl+Z and Ctrl+Shift+Z do in the field. */
-export function undoIn(field: Field, change: 'undo' | 'redo'): void {
-  command(field, change);
-}
-
 /** Runs an editing command and gives the focus back. On a phone no keyboard comes up until the reader taps the field. */
-function command(field: Field, name: string, prepare?: () => void, put?: string): void {
+export function command(field: HTMLElement, name: string, prepare?: () => void, put?: string): void {
   const left = document.activeElement;
   if (left !== field) field.inputMode = 'none';
   field.focus({ preventScroll: true });
@@ -65,7 +57,7 @@ function command(field: Field, name: string, prepare?: () => void, put?: string)
 }
 
 /** Selects from one offset to another; sets the caret where both are the same. */
-export function select(field: Field, from: number, to: number): void {
+export function select(field: HTMLElement, from: number, to: number): void {
   const range = document.createRange();
   range.selectNodeContents(field);
   const texts = document.createTreeWalker(field, NodeFilter.SHOW_TEXT);

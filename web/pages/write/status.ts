@@ -26,18 +26,16 @@ export function statusLineOf(answer: Omit<TextAnswer, 'judged' | 'ineffective'>)
     return { is: 'mistaken', message: `Was it like this?${notes}`, action, sentences: corrected };
   }
   const label = others.length > 0 ? 'Accept all corrections' : 'Accept the correction';
+  const accept = corrected !== undefined && { action: { label, text: corrected } };
   if (first && !verdict) {
     const where = text.trim().includes('\n') ? `Line ${first.line}: ` : '';
-    return {
-      is: 'mistaken',
-      message: corrected === undefined ? `${where}${first.message}.` : `Did you mean this?${notes}`,
-      ...(corrected !== undefined && { action: { label, text: corrected } }),
-    };
+    const message = accept ? `Did you mean this?${notes}` : `${where}${first.message}.`;
+    return { is: 'mistaken', message, ...accept };
   }
   if (!verdict) return undefined;
   const { lead, detail: message = verdict.says } = verdict;
   // An `expect` line has a diagnostic, shown at that line. This says what happens, without a true or false.
-  if (first) return { is: 'open', message, ...(corrected !== undefined && { action: { label, text: corrected } }) };
+  if (first) return { is: 'open', message, ...accept };
   const action =
     verdict.offer === undefined
       ? fix

@@ -1,7 +1,7 @@
 <!-- The facts of this run, the lesson's claims about it, and how often each claim holds with fifty seeds. -->
 <script lang="ts">
   import type { RunAddress } from '../../address/address.ts';
-  import type { RunResult } from '../../run/job.ts';
+  import type { RunReplies, RunResult } from '../../run/job.ts';
   import { runTask } from '../../run/runner.ts';
   import { failureMessage } from '../../worker.ts';
   import { describeFinding } from './finding-text.ts';
@@ -10,34 +10,22 @@
   const { findings, outcome } = $derived(found);
 
   const seeds = Array.from({ length: 50 }, (_, i) => i + 1);
-  let checked = $state(0);
-  let held = $state.raw<Record<string, { held: number; firstBroken: number | null }>>({});
+  let results = $state.raw<RunReplies['check'][]>([]);
+  const checked = $derived(results.length);
   let stop = $state.raw<AbortController | null>(null);
   let failure = $state('');
 
   async function check(): Promise<void> {
-    [checked, held, failure] = [0, {}, ''];
-    const controller = new AbortController();
-    stop = controller;
+    [results, failure, stop] = [[], '', new AbortController()];
     try {
-      for await (const { findings, seed } of runTask(run, { kind: 'check', seeds }, controller.signal)) {
-        checked += 1;
-        const before = held;
-        held = Object.fromEntries(
-          findings.map(({ id, verdict }) => {
-            const { held, firstBroken } = before[id] ?? { held: 0, firstBroken: null };
-            return [
-              id,
-              verdict === 'holds' ? { held: held + 1, firstBroken } : { held, firstBroken: firstBroken ?? seed },
-            ];
-          }),
-        );
-      }
+      for await (const result of runTask(run, { kind: 'check', seeds }, stop.signal)) results = [...results, result];
     } catch (error) {
       failure = failureMessage(error);
     }
     stop = null;
   }
+  const resultsAgainst = (claim: string) =>
+    results.filter(({ findings }) => findings.some(({ id, verdict }) => id === claim && verdict !== 'holds'));
   /** Cancel the check when the component is replaced for another run. */
   $effect(() => () => stop?.abort());
 </script>
@@ -49,15 +37,16 @@
   <h2>What the lesson says</h2>
   <ul>
     {#each findings as finding (finding.id)}
-      {@const tally = held[finding.id]}
+      {@const against = resultsAgainst(finding.id)}
       {@const { statement, verdict, didNotOccur, why } = finding}
       <li>
         <p>{statement}</p>
         <p class="label">{describeFinding(finding)}</p>
         {#if verdict !== 'holds' && !didNotOccur && why !== undefined}<p class="label">{why}</p>{/if}
-        {#if tally}
+        {#if checked > 0}
           <p class="label many">
-            True in {tally.held} of {checked} runs{#if tally.firstBroken !== null}, but not with seed {tally.firstBroken}{/if}.
+            True in {checked - against.length} of {checked} runs{#if against[0]}, but not with seed {against[0]
+                .seed}{/if}.
           </p>
         {/if}
       </li>

@@ -20,7 +20,7 @@ export function valueTyped(knob: Knob, typed: number): number | undefined {
   return Math.min(max, Number((min + Math.round((value - min) / step) * step).toFixed(6)));
 }
 
-/** A label with one of these endings is the start of a sentence, and takes no colon. */
+/** A label with one of these endings starts a sentence, and takes no colon. Limitation: other endings get one. */
 const leadsOn = / (is|are|at|for|every|after|before|by|to|over|within|lasts|takes|waits|sent)$/;
 
 /** @returns `Session timeout: 10 s`, but `Ana is frozen for 10 s`. */

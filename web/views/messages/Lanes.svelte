@@ -8,10 +8,7 @@
   import { plotGeometry, type TimeWindow } from './geometry.ts';
   import Plot from './Plot.svelte';
 
-  interface Props extends Pick<
-    ViewProps,
-    'index' | 'names' | 'nowMs' | 'endMs' | 'selected' | 'lit' | 'onselect' | 'onseek'
-  > {
+  interface Props extends Omit<ViewProps, 'machines'> {
     view: TimeWindow;
     onmove: (view: TimeWindow) => void;
     /** A gesture has ended. */
@@ -80,7 +77,8 @@
         data-node={row}
       >
         <button
-          type="button" class="bare"
+          type="button"
+          class="bare"
           aria-pressed={row === selected}
           aria-label="Lane of {nameOf(row)}"
           onclick={() => onselect(row === selected ? null : row)}>{nameOf(row)}</button

@@ -30,24 +30,16 @@
   }
 </script>
 
+{#snippet zoom(label: string, sign: string, toMs: number, disabled: boolean)}
+  <button type="button" class="plain" aria-label={label} {disabled} onclick={() => (wantedMs = toMs)}>{sign}</button>
+{/snippet}
+
 <div class="view">
   <Lanes {index} {names} {nowMs} endMs={Math.max(1, endMs)} {view} {...rest} onmove={move} onrelease={release} />
   <div class="below no-print row wrap">
     <div role="group" aria-label="Visible time range">
-      <button
-        type="button"
-        class="plain"
-        aria-label="Zoom out"
-        disabled={lengthMs >= endMs}
-        onclick={() => (wantedMs = lengthMs * factor)}>–</button
-      >
-      <button
-        type="button"
-        class="plain"
-        aria-label="Zoom in"
-        disabled={lengthMs <= 20}
-        onclick={() => (wantedMs = lengthMs / factor)}>+</button
-      >
+      {@render zoom('Zoom out', '–', lengthMs * factor, lengthMs >= endMs)}
+      {@render zoom('Zoom in', '+', lengthMs / factor, lengthMs <= 20)}
     </div>
     <p class="label hint">
       Drag to move, <span class="wheel">Ctrl/⌘ + wheel</span><span class="fingers">pinch</span> to zoom

@@ -46,7 +46,7 @@ export function plotGeometry(width: number, lanes: number, { fromMs, toMs }: Tim
     bar,
     ticks: marks.map((atMs) => ({ x: time(atMs), text: `${(atMs / 1000).toFixed(digits)} s` })),
     atMs: (x: number) => time.invert(x),
-    inside: (atMs: number) => inside(atMs),
+    inside,
   };
 }
 

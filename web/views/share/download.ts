@@ -9,6 +9,9 @@ export function download(name: string, content: string | Blob, type: string): vo
   setTimeout(() => URL.revokeObjectURL(url), 60_000);
 }
 
+/** @returns a title as a file name, with hyphens between its words. */
+export const fileNameOf = (title: string): string => title.replace(/[^\p{L}\d]+/gu, '-').replace(/^-|-$/g, '');
+
 /** Twice the SVG's resolution, to be sharp on most screens and in print. */
 const scale = 2;
 /** `--ground` in the light theme. */
@@ -27,12 +30,9 @@ export async function pngOf(svg: string): Promise<Blob> {
     if (context) context.fillStyle = paper;
     context?.fillRect(0, 0, canvas.width, canvas.height);
     context?.drawImage(image, 0, 0, canvas.width, canvas.height);
-    return await new Promise((resolve, reject) =>
-      canvas.toBlob(
-        (blob) => (blob ? resolve(blob) : reject(new Error('the picture could not be drawn'))),
-        'image/png',
-      ),
-    );
+    const blob = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, 'image/png'));
+    if (!blob) throw new Error('the picture could not be drawn');
+    return blob;
   } finally {
     URL.revokeObjectURL(url);
   }

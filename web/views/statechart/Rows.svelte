@@ -34,7 +34,8 @@
   {#each shown as transition (`${transition.path} ${transition.row.targets.join()}`)}
     <li>
       <button
-        type="button" class="bare item"
+        type="button"
+        class="bare item"
         onpointerenter={() => onpreview(transition)}
         onpointerleave={() => onpreview(null)}
         onfocus={() => onpreview(transition)}

@@ -30,7 +30,8 @@
 
 <div class="scrubber" style:--at={part(player.atMs)}>
   <input
-    type="range" class="invisible"
+    type="range"
+    class="invisible"
     aria-label="Time"
     aria-valuetext={spoken}
     min="0"

@@ -15,16 +15,15 @@
   const atEnd = $derived(player.endMs > 0 && player.atMs >= player.endMs);
 </script>
 
+{#snippet step(by: -1 | 1, label: string, key: string, icon: string)}
+  <button type="button" aria-label={label} title="{label} ({key})" onclick={() => player.stepMoment(by)}>
+    <svg viewBox="0 0 16 16"><path d={icon} /></svg>
+  </button>
+{/snippet}
+
 <div class="transport no-print row" role="group" aria-label="Transport">
   <div class="buttons">
-    <button
-      type="button"
-      aria-label="Previous moment"
-      title="Previous moment (←)"
-      onclick={() => player.stepMoment(-1)}
-    >
-      <svg viewBox="0 0 16 16"><path d="M12 3v10L5.5 8zM3.5 3h1.8v10H3.5z" /></svg>
-    </button>
+    {@render step(-1, 'Previous moment', '←', 'M12 3v10L5.5 8zM3.5 3h1.8v10H3.5z')}
     <button
       type="button"
       class="play"
@@ -36,9 +35,7 @@
         {#if player.playing}<path d="M4 3h3v10H4zM9 3h3v10H9z" />{:else}<path d="M4.5 2.5v11L13 8z" />{/if}
       </svg>
     </button>
-    <button type="button" aria-label="Next moment" title="Next moment (→)" onclick={() => player.stepMoment(1)}>
-      <svg viewBox="0 0 16 16"><path d="M4 3v10l6.5-5zM10.7 3h1.8v10h-1.8z" /></svg>
-    </button>
+    {@render step(1, 'Next moment', '→', 'M4 3v10l6.5-5zM10.7 3h1.8v10h-1.8z')}
   </div>
   <Scrubber {player} {moments} />
   <button type="button" class="what-if" title="What may happen next (w)" onclick={onwhatif}>What if …</button>
@@ -80,7 +77,6 @@
     text-align: right;
     white-space: nowrap;
     font-size: 13px;
-    font-variant-numeric: tabular-nums;
   }
   @media (max-width: 619px) {
     .transport {

@@ -18,7 +18,7 @@
   }
   const { underWay, timers, cast, nowMs, onmessage, onnode, onseek }: Props = $props();
 
-  /** With more callers than these, the rest are in a list. */
+  /** Any further callers go in a dropdown. */
   const most = 12;
   const { callers, others } = $derived(cast);
   let hidden = $state('');

@@ -1,5 +1,5 @@
 <!-- One menu entry: a button, its fields, and the reason if it is disabled. -->
-<script lang="ts" generics="T">
+<script lang="ts" generics="T extends object">
   import type { Snippet } from 'svelte';
   import type { Option } from './options.ts';
 
@@ -10,20 +10,15 @@
     children?: Snippet;
   }
   const { option, ondecide, children }: Props = $props();
+  const { decision } = $derived(option);
 </script>
 
 <li class="row">
-  <button
-    type="button" class="item"
-    aria-disabled={option.decision === null}
-    onclick={() => {
-      if (option.decision !== null) ondecide(option.decision);
-    }}
-  >
+  <button type="button" class="item" aria-disabled={!decision} onclick={() => decision && ondecide(decision)}>
     {option.text}
     {#if option.why}<small>{option.why}</small>{/if}
   </button>
-  {#if option.decision !== null}{@render children?.()}{/if}
+  {#if decision}{@render children?.()}{/if}
 </li>
 
 <style>

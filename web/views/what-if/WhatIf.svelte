@@ -4,6 +4,7 @@
 -->
 <script lang="ts">
   import { tick } from 'svelte';
+  import { on } from 'svelte/events';
   import { flightsBetween } from '../../../core/frame/stage/messages.ts';
   import { timersDueAt } from '../../../core/frame/views/statechart-life.ts';
   import type { NarratedIndex } from '../../../core/frame/narration/moments.ts';
@@ -106,25 +107,16 @@
     onseek(dueMs);
   }
 
-  $effect(() => {
-    const box = figure;
-    if (!box) return;
-    const onclick = (event: MouseEvent) => {
-      const at = { x: event.clientX, y: event.clientY };
-      const found = subjectAt(event.target);
-      // A click on a name selects it; the menu then opens for the selection.
-      if (!found || (event.type === 'click' && found.kind === 'node')) return;
-      event.stopPropagation();
-      event.preventDefault();
-      void ask(found, at);
-    };
-    box.addEventListener('click', onclick, true);
-    box.addEventListener('contextmenu', onclick, true);
-    return () => {
-      box.removeEventListener('click', onclick, true);
-      box.removeEventListener('contextmenu', onclick, true);
-    };
-  });
+  function onclick(event: MouseEvent): void {
+    const found = subjectAt(event.target);
+    // A click on a name selects it; the menu then opens for the selection.
+    if (!found || (event.type === 'click' && found.kind === 'node')) return;
+    event.stopPropagation();
+    event.preventDefault();
+    void ask(found, { x: event.clientX, y: event.clientY });
+  }
+  $effect(() => figure && on(figure, 'click', onclick, { capture: true }));
+  $effect(() => figure && on(figure, 'contextmenu', onclick, { capture: true }));
 
   function onkeydown({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent): void {
     if (key !== 'w' || ctrlKey || metaKey || altKey) return;

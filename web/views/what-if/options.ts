@@ -38,31 +38,22 @@ export function messageOptions(flights: Flights, flight: Flight, byMs: number): 
     const why = flight.lost ? 'It is lost already.' : 'Nobody saw it arrive.';
     return Object.entries(texts).map(([id, text]) => ({ id, text, decision: null, why }));
   }
-  const enabled = (id: keyof typeof texts, decision: MessageFault, text: string = texts[id]) => ({
-    id,
-    text,
-    decision,
-    why: '',
-  });
-  const disabled = (id: keyof typeof texts, why: string) => ({ id, text: texts[id], decision: null, why });
-  const stream = isOverTcp(flight);
+  const always = [option('drop', { type: 'drop', message }), option('delay', { type: 'delay', message, byMs })];
+  if (isOverTcp(flight))
+    return [
+      ...always,
+      option('overtake', null, 'ZooKeeper speaks TCP: what was sent first arrives first.'),
+      option('twice', null, 'ZooKeeper speaks TCP: nothing arrives twice.'),
+    ];
+  const twice = option('twice', { type: 'twice', message });
   const next = overtakerOf(flights, flight);
-  return [
-    enabled('drop', { type: 'drop', message }),
-    enabled('delay', { type: 'delay', message, byMs }),
-    stream
-      ? disabled('overtake', 'ZooKeeper speaks TCP: what was sent first arrives first.')
-      : next === undefined
-        ? disabled('overtake', 'Nothing else is on its way there.')
-        : enabled(
-            'overtake',
-            { type: 'delay', message, byMs: delayToFollow(flight, next) },
-            `Let the ${describeMessage(next)} overtake it`,
-          ),
-    stream
-      ? disabled('twice', 'ZooKeeper speaks TCP: nothing arrives twice.')
-      : enabled('twice', { type: 'twice', message }),
-  ];
+  if (!next) return [...always, option('overtake', null, 'Nothing else is on its way there.'), twice];
+  const overtake = option('overtake', { type: 'delay', message, byMs: delayToFollow(flight, next) });
+  return [...always, { ...overtake, text: `Let the ${describeMessage(next)} overtake it` }, twice];
+}
+
+function option(id: keyof typeof texts, decision: MessageFault | null, why = ''): Option<MessageFault> {
+  return { id, text: texts[id], decision, why };
 }
 
 const texts = {

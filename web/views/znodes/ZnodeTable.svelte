@@ -38,7 +38,12 @@
         </th>
         <td>
           {#if row.owner}
-            <button type="button" class="bare" aria-pressed={row.owner === selected} onclick={() => onselect(row.owner)}>
+            <button
+              type="button"
+              class="bare"
+              aria-pressed={row.owner === selected}
+              onclick={() => onselect(row.owner)}
+            >
               {nameOf(row.owner)}
             </button>
           {:else}
