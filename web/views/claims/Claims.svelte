@@ -70,9 +70,11 @@
     padding: 16px 0 4px;
     font-size: 17px;
   }
+  ul {
+    font: 16px/1.35 var(--sans);
+  }
   li {
     padding: 6px 0;
-    font: 16px/1.35 var(--sans);
   }
   .facts li {
     padding: 3px 0;
