@@ -63,7 +63,11 @@ export function createRun(atlas: Atlas, textWorker: TextWorker = createTextWorke
       [shown, failure] = [undefined, failureMessage(error)];
     }
     isRunning = false;
-    if (next) void run(next);
+    runNext();
+  }
+
+  function runNext(): void {
+    if (next && !isRunning) void run(next);
   }
 
   return {
@@ -76,7 +80,7 @@ export function createRun(atlas: Atlas, textWorker: TextWorker = createTextWorke
     },
     show(sheet: RemedyMap, { beginsMs, lastsMs }: MapPoint): void {
       next = { sheet, spot: { beginsMs, lastsMs } };
-      if (!isRunning) void run(next);
+      runNext();
     },
   };
 }
