@@ -101,7 +101,7 @@ export interface CourseCard extends Pick<Model, 'question'> {
  * @returns the knobs that do nothing in a variant: its scenario is the same at both ends of their range. A knob that matters
  * only once another is turned, such as the settings of a layer that is switched off, is not idle.
  */
-export function idleKnobsOf(lesson: Model, variant: Variant): string[] {
+function idleKnobsOf(lesson: Model, variant: Variant): string[] {
   const own = defaultKnobs(lesson, variant);
   const knobs = Object.entries(lesson.knobs);
   const turned = knobs.flatMap(([id, { min, max, choices }]) => {
