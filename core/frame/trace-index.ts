@@ -1,7 +1,7 @@
 import type { Trace, TraceHeader } from '../trace/record.ts';
 import type { Words } from './reading/words.ts';
-import { type CallerOrder, callerOrder, activityOf, type Activity, type Cast, castOf } from './stage/cast.ts';
-import { flightsOf, type Flights } from './stage/messages.ts';
+import { type CallerOrder, callerOrder, activityOf, type Activity, type Cast, castOf } from './views/cast.ts';
+import { flightsOf, type Flights } from './views/messages.ts';
 import { livesOf, type Lives } from './views/statechart-life.ts';
 import { queueOf, type Queue } from '../facts/holdings.ts';
 import { sessionsOf, type Sessions } from '../facts/sessions.ts';

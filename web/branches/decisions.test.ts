@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Flight, Flights } from '../../core/frame/stage/messages.ts';
+import type { Flight, Flights } from '../../core/frame/views/messages.ts';
 import { parseDecision } from '../../core/scenario/decision.ts';
 import { fork, justAfter } from './decisions.ts';
 

@@ -1,5 +1,5 @@
 import { formatDuration } from '../../core/text/duration.ts';
-import { flightNamed, type Flight, type Flights } from '../../core/frame/stage/messages.ts';
+import { flightNamed, type Flight, type Flights } from '../../core/frame/views/messages.ts';
 import { whoIs } from '../../core/text/names.ts';
 import type { Decision } from '../../core/scenario/decision.ts';
 import {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { divergenceOf } from '../../core/frame/branches/divergence.ts';
-import type { Flight } from '../../core/frame/stage/messages.ts';
+import type { Flight } from '../../core/frame/views/messages.ts';
 import { indexWithMoments, type NarratedIndex } from '../../core/frame/narration/moments.ts';
 import { choose } from '../../lessons/kit/choose.ts';
 import { lessons } from '../../lessons/index.ts';

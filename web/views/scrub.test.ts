@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { windowOf } from '../../core/frame/views/lanes.ts';
-import { frontAt } from '../../core/frame/stage/cast.ts';
+import { frontAt } from '../../core/frame/views/cast.ts';
 import { chartAt } from '../../core/frame/views/statechart.ts';
 import { lifeAt } from '../../core/frame/views/statechart-life.ts';
 import { treeAt } from '../../core/frame/views/znode-tree.ts';

@@ -1,6 +1,6 @@
 import { capitalize } from '../../text/sentence.ts';
 import { formatDuration } from '../../text/duration.ts';
-import type { Flight } from '../stage/messages.ts';
+import type { Flight } from '../views/messages.ts';
 import type { Moment, NarratedIndex } from '../narration/moments.ts';
 import { whoIs } from '../../text/names.ts';
 

@@ -1,5 +1,5 @@
 import type { Interval } from '../../facts/steps.ts';
-import { flightsBetween, type Flight } from '../stage/messages.ts';
+import { flightsBetween, type Flight } from './messages.ts';
 import type { StateWords } from '../reading/words.ts';
 import { spans } from '../reading/timeline.ts';
 import type { TraceIndex } from '../trace-index.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { frontAt } from '../../../core/frame/stage/cast.ts';
+import { frontAt } from '../../../core/frame/views/cast.ts';
 import { indexTrace } from '../../../core/frame/trace-index.ts';
 import { windowOf } from '../../../core/frame/views/lanes.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';

@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { frontAt } from '../../../core/frame/stage/cast.ts';
+  import { frontAt } from '../../../core/frame/views/cast.ts';
   import { formatAddress, type RunAddress } from '../../address/address.ts';
   import Figure from '../../figure/Figure.svelte';
   import type { RunResult } from '../../run/job.ts';

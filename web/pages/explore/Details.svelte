@@ -1,7 +1,7 @@
 <!-- The detailed views of a run, one at a time. They replace the three columns. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { frontAt } from '../../../core/frame/stage/cast.ts';
+  import { frontAt } from '../../../core/frame/views/cast.ts';
   import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
   import { variantOf, type LogReading } from '../../../lessons/kit/model.ts';
   import { runKey } from '../../address/address.ts';

@@ -2,7 +2,7 @@
   Messages between lanes. Most are batched into a few paths; highlighted, selected and hovered ones are drawn singly.
 -->
 <script lang="ts">
-  import type { Flight } from '../../../core/frame/stage/messages.ts';
+  import type { Flight } from '../../../core/frame/views/messages.ts';
   import { lineAt, batchLines, type MessageLine, type PlotGeometry } from './geometry.ts';
 
   interface Props {

@@ -10,7 +10,7 @@ import {
   batchLines,
   type MessageLine,
 } from './geometry.ts';
-import type { Flight } from '../../../core/frame/stage/messages.ts';
+import type { Flight } from '../../../core/frame/views/messages.ts';
 
 const wide = plotGeometry(836, 7, { fromMs: 0, toMs: 1000 });
 

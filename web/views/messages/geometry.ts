@@ -2,7 +2,7 @@ import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import { zoomIdentity, type ZoomTransform } from 'd3-zoom';
 import { px } from '../../../core/frame/figure/shape.ts';
 import { ticksOf } from '../../../core/frame/figure/axis.ts';
-import type { Flight } from '../../../core/frame/stage/messages.ts';
+import type { Flight } from '../../../core/frame/views/messages.ts';
 
 export interface TimeWindow {
   fromMs: number;

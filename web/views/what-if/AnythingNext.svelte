@@ -1,7 +1,7 @@
 <!-- The menu when nothing is selected: messages in flight, pending timers and all participants. -->
 <script lang="ts">
-  import type { Cast } from '../../../core/frame/stage/cast.ts';
-  import type { Flight } from '../../../core/frame/stage/messages.ts';
+  import type { Cast } from '../../../core/frame/views/cast.ts';
+  import type { Flight } from '../../../core/frame/views/messages.ts';
   import type { Due } from '../../../core/frame/views/statechart-life.ts';
   import { whoIs } from '../../../core/text/names.ts';
   import NextRows from './NextRows.svelte';

@@ -1,7 +1,7 @@
 <!-- The faults that can be injected into one message. -->
 <script lang="ts">
   import { formatDuration } from '../../../core/text/duration.ts';
-  import type { Flight, Flights } from '../../../core/frame/stage/messages.ts';
+  import type { Flight, Flights } from '../../../core/frame/views/messages.ts';
   import type { Decision } from '../../../core/scenario/decision.ts';
   import { whoIs } from '../../../core/text/names.ts';
   import Amount from './Amount.svelte';

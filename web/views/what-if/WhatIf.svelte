@@ -5,7 +5,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { on } from 'svelte/events';
-  import { flightsBetween } from '../../../core/frame/stage/messages.ts';
+  import { flightsBetween } from '../../../core/frame/views/messages.ts';
   import { timersDueAt } from '../../../core/frame/views/statechart-life.ts';
   import type { NarratedIndex } from '../../../core/frame/narration/moments.ts';
   import type { Decision } from '../../../core/scenario/decision.ts';

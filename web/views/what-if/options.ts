@@ -1,4 +1,4 @@
-import { type Flight, type Flights, flightsBetween } from '../../../core/frame/stage/messages.ts';
+import { type Flight, type Flights, flightsBetween } from '../../../core/frame/views/messages.ts';
 import type { FaultDecision } from '../../../core/scenario/decision.ts';
 import {
   canInject,
