@@ -1,0 +1,218 @@
+import type { Tone } from '../figure/figure.ts';
+import type { Instant, Track } from './track.ts';
+
+/**
+ * What the stage draws of a run: plain data, computed once from the trace by `core/stage`. It has three tiers, joined by wires.
+ *
+ *   above   what the code can't see into: ZooKeeper, services
+ *   code    a card for each process, or one for a crowd
+ *   below   what is at stake: stores, customers
+ */
+export interface Stage {
+  /** From left to right within each tier, in the order of the timeline's lanes. */
+  boxes: StageBox[];
+  wires: StageWire[];
+  /** The first is the run at rest before anything happens, and the last is its end. Their `seq` ascends strictly. */
+  steps: StageStep[];
+}
+
+export type StageBox = ZooKeeperBox | PanelBox | CardBox | CrowdBox;
+export type Tier = 'above' | 'code' | 'below';
+
+interface BoxBase {
+  /** The participant, or a name for the group: `ana`, `zookeeper`, `callers`. */
+  id: string;
+  /** `Ana`, `The stock`, `50 callers`. */
+  name: string;
+  tier: Tier;
+  /** The participants that it stands for. */
+  members: string[];
+  /** A fault of the whole box. */
+  condition: Track<'frozen' | 'dead' | null>;
+}
+
+/** A few words and their colour. */
+export interface Status {
+  text: string;
+  /** A fallback of at most 14 characters, for when the text is too long. */
+  short?: string;
+  tone: Tone;
+  /** A belief that is no longer true. Its tone is `waits` until it does harm, then `harm`. */
+  isFalse?: boolean;
+}
+
+/** Something that exists from one record until another, or to the end of the run. */
+export interface Lifetime {
+  from: Instant;
+  to?: Instant;
+}
+
+export interface ZooKeeperBox extends BoxBase {
+  kind: 'zookeeper';
+  /** The path that the znodes share, shown beside the name: `/lock`. */
+  parent?: string;
+  /** Without parents and other scaffolding, in the order of their creation. */
+  znodes: StageZnode[];
+  /** Only those of cards, and only in runs where a session is in danger. */
+  sessions: StageSession[];
+  watches: StageWatch[];
+  /** For an ensemble of several: `leads`, `follows`, `behind: has $10`, `dead`. */
+  servers: { id: string; name: string; status: Track<Status> }[];
+}
+
+export interface StageZnode extends Lifetime {
+  path: string;
+  /** `lock-0001`, `/price`. */
+  name: string;
+  /** The box whose session owns it. Absent for a persistent znode. */
+  owner?: string;
+  /** The line under its name, or its data: `Ana’s, and first`, `$20`. The tone `holds` makes it green. */
+  status: Track<Status>;
+  /** The status is its data, and is set in larger type. */
+  hasData?: boolean;
+}
+
+export interface StageSession extends Lifetime {
+  /** The card whose session it is. */
+  owner: string;
+  isExpired?: boolean;
+  /** At each heartbeat: when ZooKeeper would expire it. Empty in a recording, which doesn't see that. */
+  expiresMs: Track<number>;
+  /** Whether a heartbeat is overdue. */
+  isLow: Track<boolean>;
+}
+
+export interface StageWatch extends Lifetime {
+  /** The box that set it. */
+  owner: string;
+  path: string;
+  /** How it ends: it fires, or it goes with its session. */
+  end?: 'fired' | 'lost';
+}
+
+/** A service, a store or a person. It shows its parts side by side. */
+export interface PanelBox extends BoxBase {
+  kind: 'panel';
+  status: Track<Status | null>;
+  parts: StagePart[];
+  /** Up to two lines that decide what it accepts, such as the check of a fencing token. */
+  listing?: StageListing;
+}
+
+export type StagePart =
+  /** What it holds now: `9 left`. `note` is set small beside it: `was 10`. */
+  | { is: 'value'; value: Track<Status & { note?: string }> }
+  /** What it has done, such as charges or sales. The latest that fit are drawn. */
+  | { is: 'entries'; entries: StageEntry[] }
+  /** Calls in progress, a cell for each slot. */
+  | { is: 'slots'; count: number; jobs: StageJob[] }
+  /** A dot for each that waits: `12 in the queue`. */
+  | { is: 'queue'; label: string; length: Track<number> }
+  /** How much of a limit is used: `50 of 300 a minute`. */
+  | { is: 'gauge'; label: string; limit: number; used: Track<number> }
+  /** A number and its label: `45 refused`. It takes its tone once it is above 0. */
+  | { is: 'count'; label: string; tone: Tone; count: Track<number> };
+
+export interface StageEntry {
+  from: Instant;
+  /** `charge 2`, `$10`. */
+  label: string;
+  /** `paid again`. With an empty text, the entry is a small chip that has only its label and this tone. */
+  status: Track<Status>;
+  /** A bar fills until then. */
+  dueMs?: number;
+  /** The attempt that made it, from 1: it stands at the end of that attempt's wire. */
+  attempt?: number;
+}
+
+export interface StageJob extends Lifetime {
+  /** From 0. */
+  slot: number;
+  dueMs?: number;
+  /** The participant that it works for. If that is in a crowd, its dot sits in the slot. */
+  caller?: string;
+  /** From when nobody waits for the answer. */
+  abandoned?: Instant;
+}
+
+/** Three to six lines of Python-like code for what a process's machines do. */
+export interface StageListing {
+  lines: CodeLine[];
+  /** The line at fault, marked from the harm on. */
+  blame?: { line: number; from: Instant; /** `should be while`, `no token`. */ note?: string };
+}
+
+export interface CodeLine {
+  /** At most 30 characters where there are three cards, and 40 otherwise. A comment begins with `#`. */
+  text: string;
+  /** The characters that differ from the lesson's baseline. */
+  changed?: [from: number, to: number];
+}
+
+export interface CardBox extends BoxBase {
+  kind: 'card';
+  /** What it believes. */
+  status: Track<Status>;
+  listing: StageListing;
+  /** The current line, from 0; -1 before its code starts and after it ends. */
+  line: Track<number>;
+  /** For each line, the value beside it: `10`. The tone `harm` marks one that is stale or that clashes with another. */
+  values: Track<Status | null>[];
+  /** The wait or work that the current line is in. */
+  timer: Track<{ fromMs: number; toMs: number } | null>;
+  /** Such as a breaker's count of failures. At most one. */
+  parts: StagePart[];
+}
+
+/** Many processes with the same code. Each is a dot on its current line. */
+export interface CrowdBox extends BoxBase {
+  kind: 'crowd';
+  listing: StageListing;
+  /** For each member. `line` is -1 before it starts, and the number of lines once it is done. */
+  places: Track<{ line: number; tone: Tone }>[];
+}
+
+/** Two boxes that exchange messages. */
+export interface StageWire {
+  /** The one that calls comes first. */
+  between: [string, string];
+  /** `up` by default. `down`: not connected. `cut`: the network is down. */
+  state: Track<'up' | 'down' | 'cut'>;
+  /** For a single call that is tried two to four times: each attempt gets a wire of its own, until the caller stops waiting. */
+  attempts?: Lifetime[];
+}
+
+/** One message, timer or fault. The picture at rest is the run after the record `seq`. */
+export interface StageStep extends Instant {
+  /** One plain sentence, or two short ones. */
+  text: string;
+  /** The box to look at. */
+  focus: string;
+  /** The line of that box's listing that the sentence is about, if that isn't its current line. */
+  line?: number;
+  /** In the order in which they travel; at most three. They stay where they arrive until the next step. */
+  messages: StageMessage[];
+  /** Harm is done in this step. */
+  isHarm?: boolean;
+}
+
+export interface StageMessage {
+  /** Boxes. */
+  from: string;
+  to: string;
+  /** `lock-0001 was deleted`. */
+  label: string;
+  /** A fallback of at most 14 characters. */
+  short?: string;
+  /** `calls`, or `harm` if it does harm, or `done` if nobody waits for it. */
+  tone: Tone;
+  /** Its send record. For a call that doesn't cross the network, the step that makes it. */
+  sent: Instant;
+  /** When it arrives or is lost. Absent if it's still on its way when the step ends: it then waits at the start of its wire. */
+  ended?: Instant;
+  isLost?: boolean;
+  /** Its name in decisions, by which a reader drops or delays it. Absent if it doesn't cross the network. */
+  name?: string;
+  /** The attempt on whose wire it travels, from 1. */
+  attempt?: number;
+}
