@@ -1,15 +1,14 @@
 import { formatDuration } from '../../../core/text/duration.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { isWanted, type KnobGrip, type Offer, type Story, type ReaderTurn } from '../../../lessons/kit/story/story.ts';
-import { createRunWorker, type RunJob, type RunReplies } from '../../run/job.ts';
-import { askOnce, failureMessage } from '../../worker.ts';
+import { createTryRunner, type TryReply, type TryTask } from '../../run/try-runner.svelte.ts';
 
 export type TurnState = ReturnType<typeof createTrial>;
 
 /** The state of a “your turn” beat: the reader's edits to the story's run, and the run that they lead to. */
 export function createTrial({ id, figure: { endMs } }: Story, turn: ReaderTurn) {
   const edits = createEdits(turn, endMs);
-  const runner = createRunner(id, edits, tryTask, onReply);
+  const runner = createTryRunner(id, () => edits.knobs, tryTask, onReply);
   const [firstGrip] = [turn, ...turn.offers].flatMap(({ grips }) => grips);
   /** The offer that the reader is asked to find, if the goal is an offer. */
   const wanted = turn.offers.find(({ words }) => turn.answers.some(({ when }) => when === `just ${words}`));
@@ -23,13 +22,13 @@ export function createTrial({ id, figure: { endMs } }: Story, turn: ReaderTurn) 
   let hasSeenSolution = $state(false);
   let comparison = $state('');
 
-  function tryTask(): Task {
+  function tryTask(): TryTask {
     const grip = lastDragged ?? edits.grips.at(-1);
     const oneLess = grip ? { [grip.knob]: edits.valueOf(grip.knob) - grip.stepMs } : {};
     return { kind: 'try', endMs, answers: edits.isTouched || turn.stepped ? turn.answers : [], oneLess };
   }
 
-  function onReply(reply: Reply): void {
+  function onReply(reply: TryReply): void {
     comparison = solution ? describeMiss(solution.ownMs, reply.knobs[firstGrip!.knob]!) : '';
     if (solution) edits.set(reply.knobs);
     if (!isDragging && !runner.isRunning && reply.isSought) hasSeenSolution = true;
@@ -99,52 +98,6 @@ function describeMiss(ownMs: number | undefined, foundMs: number): string {
   if (ownMs === undefined || ownMs === foundMs) return '';
   const by = formatDuration(Math.abs(ownMs - foundMs));
   return ` Your ${formatDuration(ownMs)} was ${by} ${ownMs > foundMs ? 'more than it takes' : 'short'}.`;
-}
-
-type Task = RunJob<'try' | 'find'>['task'];
-type Reply = RunReplies['try' | 'find'];
-
-/** Simulates the edited run in a worker, one run at a time. Requests made meanwhile are merged into one. */
-function createRunner(lesson: string, edits: Edits, nextTask: () => Task, onReply: (reply: Reply) => void) {
-  const worker = createRunWorker<'try' | 'find'>();
-  let reply = $state.raw<Reply>();
-  let failure = $state('');
-  let [isRunning, isStale] = [false, false];
-
-  async function post(task: Task): Promise<void> {
-    try {
-      reply = await askOnce(worker, { lesson, variant: 'as-written', knobs: edits.knobs, decisions: [], task });
-      failure = '';
-      // If a newer run is waiting, the runner stays busy.
-      isRunning = isStale;
-      onReply(reply);
-    } catch (error) {
-      failure = failureMessage(error);
-    }
-    isRunning = false;
-    if (isStale) run();
-  }
-
-  function run(): void {
-    isStale = isRunning;
-    if (isRunning) return;
-    isRunning = true;
-    void post(nextTask());
-  }
-
-  return {
-    run,
-    post,
-    get reply() {
-      return reply;
-    },
-    get failure() {
-      return failure;
-    },
-    get isRunning() {
-      return isRunning;
-    },
-  };
 }
 
 /** The offers that the reader has taken, and the resulting knobs. */
