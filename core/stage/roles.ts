@@ -1,6 +1,6 @@
 import type { Figure } from '../frame/figure/figure.ts';
 import type { RunView } from '../frame/figure/run.ts';
-import type { StageBox } from '../frame/stage/stage.ts';
+import type { StageBox, Tier } from '../frame/stage/stage.ts';
 import type { Actors } from '../kernel/actor.ts';
 import { byName } from '../text/names.ts';
 import { participantOf } from '../trace/participant-of.ts';
@@ -17,44 +17,121 @@ export interface StagedRun extends RunView {
 /** Which box stands for which participants. */
 export type BoxRole = Pick<StageBox, 'id' | 'name' | 'kind' | 'tier' | 'members'>;
 
-const services = new Set([
-  'model',
-  'endpoint',
-  'flakyService',
-  'workerQueue',
-  'lockService',
-  'leaseGrantor',
-  'limiterPolicy',
-]);
-const atStake = new Set(['resource', 'asker', 'arrivals']);
+/** A participant, with the ids of its machines. */
+interface Player {
+  id: string;
+  machines: string[];
+}
 
-/** @returns the boxes of a run. Every participant is a member of at most one. */
-export function rolesOf({ actors, figure, nameOf, whoIs, capitalize }: StagedRun): BoxRole[] {
-  const machines = new Map<string, string[]>();
-  for (const [address, { machine }] of Object.entries(actors)) {
-    const who = participantOf(address);
-    machines.set(who, [...(machines.get(who) ?? []), machine.id]);
+const services = new Set([
+  ...['model', 'endpoint', 'charge', 'statement', 'flakyService', 'workerQueue', 'lockService', 'leaseGrantor'],
+  ...['leaseReplica', 'quorumReplica', 'registerReplica', 'sagaReplica'],
+]);
+/** A service when it stands alone, and a layer when it is part of a caller. */
+const limiters = new Set(['limiter', 'limiterPolicy']);
+const atStake = new Set([
+  ...['resource', 'stock', 'idempotencyStore', 'stamped-store', 'versioned-store', 'warehouse'],
+  ...['asker', 'arrivals'],
+]);
+/** What only passes on the calls of another participant. */
+const plumbing = new Set(['lanes', 'callTimeout', 'endpoint-call', 'retryBudget', 'bulkhead']);
+/** A layer handles one call at a time, so concurrent calls need numbered copies of it. */
+const copied = new Set(['retry', 'kazooRetry', 'callTimeout', 'hedge']);
+const mostCards = 4;
+
+/** @returns the boxes of a run. Every participant is a member of at most one, and at least one is a card or a crowd. */
+export function rolesOf(run: StagedRun): BoxRole[] {
+  const players = playersOf(run.actors);
+  const byId = new Map(players.map((player) => [player.id, player]));
+  const isCopy = ({ id, machines }: Player) =>
+    machines.every((machine) => copied.has(machine)) && stemOf(id) !== id && byId.has(stemOf(id));
+  const merged = new Map<string, Player & { members: string[] }>();
+  for (const player of players) {
+    const id = isCopy(player) ? stemOf(player.id) : player.id;
+    const group = merged.get(id) ?? { id, machines: [], members: [] };
+    group.machines = [...new Set([...group.machines, ...player.machines])];
+    group.members.push(player.id);
+    merged.set(id, group);
   }
-  const roles = [...machines].map(([id, ids]): BoxRole => {
-    const name = figure.lanes.find((lane) => lane.id === id)?.name ?? capitalize(whoIs(id) || nameOf(id));
-    const tier = ids.some((own) => services.has(own))
-      ? 'above'
-      : ids.some((own) => atStake.has(own))
-        ? 'below'
-        : 'code';
-    return { id, name, kind: tier === 'code' ? 'card' : 'panel', tier, members: [id] };
-  });
-  const members = roles.flatMap(({ id, kind }) => (kind === 'card' ? [id] : [])).sort(byName);
-  const crowd: BoxRole = { id: 'callers', name: `${members.length} callers`, kind: 'crowd', tier: 'code', members };
-  const zookeeper: BoxRole = {
-    id: 'zookeeper',
-    name: 'ZooKeeper',
-    kind: 'zookeeper',
-    tier: 'above',
-    members: ['server-1'],
-  };
-  return [
-    ...([...machines.values()].flat().includes('session') ? [zookeeper] : []),
-    ...(members.length > 5 ? [...roles.filter(({ kind }) => kind !== 'card'), crowd] : roles),
-  ];
+  const groups = inLaneOrder([...merged.values()], run.figure);
+  const isPlumbing = ({ machines }: Player) => machines.every((machine) => plumbing.has(machine));
+  const roles = groups
+    .filter((group) => !isPlumbing(group))
+    .map(({ id, machines, members }): BoxRole => {
+      const tier = tierOf(machines);
+      return {
+        id,
+        name: nameIn(run, id),
+        kind: tier === 'code' ? 'card' : 'panel',
+        tier,
+        members: members.sort(byName),
+      };
+    });
+  // With nothing between them and the service, those who call are the code.
+  if (!roles.some(({ tier }) => tier === 'code')) {
+    const callers = roles.filter(({ tier }) => tier === 'below');
+    for (const role of callers.length > 0 ? callers : roles) Object.assign(role, { kind: 'card', tier: 'code' });
+  }
+  const served = roles.find(({ kind }) => kind === 'card');
+  served?.members.push(...groups.filter(isPlumbing).flatMap(({ members }) => members));
+  return [...zookeeperOf(run, players), ...withCrowds(roles, byId)];
+}
+
+/** The bare session of a pool of workers only creates their tasks, and is left out. */
+function playersOf(actors: Actors): Player[] {
+  const players = new Map<string, Player>();
+  for (const [address, { machine }] of Object.entries(actors)) {
+    const id = participantOf(address);
+    if (!players.has(id)) players.set(id, { id, machines: [] });
+    players.get(id)!.machines.push(machine.id);
+  }
+  const all = [...players.values()];
+  const isPool = all.some(({ machines }) => machines.includes('taskSeeker') || machines.includes('taskWorker'));
+  return all.filter(({ machines }) => !isPool || machines.join() !== 'session');
+}
+
+/** `app-12` → `app`. */
+const stemOf = (id: string): string => id.replace(/-\d+$/, '');
+
+function tierOf(machines: readonly string[]): Tier {
+  if (machines.some((id) => services.has(id)) || machines.every((id) => limiters.has(id))) return 'above';
+  return machines.every((id) => atStake.has(id)) ? 'below' : 'code';
+}
+
+/** Those without a lane keep their order, after the others. */
+function inLaneOrder<P extends Player>(players: P[], { lanes }: Figure): P[] {
+  const places = new Map(lanes.map(({ id }, index) => [id, index]));
+  const placeOf = ({ id }: Player) => places.get(id) ?? lanes.length;
+  return players.sort((a, b) => placeOf(a) - placeOf(b));
+}
+
+function nameIn({ figure, capitalize, whoIs }: StagedRun, id: string): string {
+  return figure.lanes.find((lane) => lane.id === id)?.name ?? capitalize(whoIs(id));
+}
+
+function zookeeperOf({ trace }: StagedRun, players: readonly Player[]): BoxRole[] {
+  if (!players.some(({ machines }) => machines.includes('session'))) return [];
+  const servers = new Set(Array.from({ length: trace.header.servers ?? 1 }, (_, index) => `server-${index + 1}`));
+  for (const { kind, actor } of trace.records) if (kind === 'ensemble') servers.add(actor);
+  return [{ id: 'zookeeper', name: 'ZooKeeper', kind: 'zookeeper', tier: 'above', members: [...servers].sort(byName) }];
+}
+
+/** Turns cards with the same machines into a crowd, the largest group first, until the cards fit. */
+function withCrowds(roles: BoxRole[], players: ReadonlyMap<string, Player>): BoxRole[] {
+  if (roles.filter(({ tier }) => tier === 'code').length <= mostCards) return roles;
+  const cards = roles.filter(({ kind }) => kind === 'card');
+  const codes = cards.map(({ id }) => [...new Set(players.get(id)!.machines)].sort().join());
+  const groups = [...new Set(codes)].map((code) => cards.filter((_, index) => codes[index] === code));
+  const [largest = []] = groups.sort((a, b) => b.length - a.length);
+  if (largest.length < 2) return roles;
+  const members = largest.flatMap((card) => card.members);
+  const stems = new Set(largest.map(({ id }) => stemOf(id)));
+  const noun = stems.size === 1 ? `${[...stems][0]!.replace(/s$/, '')}s` : 'workers';
+  const id = roles.some((role) => role.id === noun) ? `${noun}-with-${largest[0]!.id}` : noun;
+  const crowd: BoxRole = { id, name: `${largest.length} ${noun}`, kind: 'crowd', tier: 'code', members };
+  const rest = roles.filter((role) => role === largest[0] || !largest.includes(role));
+  return withCrowds(
+    rest.map((role) => (role === largest[0] ? crowd : role)),
+    players,
+  );
 }
