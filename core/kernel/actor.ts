@@ -1,6 +1,7 @@
 import type { AnyStateMachine } from 'xstate';
 import type { StepRecord, Typed } from '../trace/record.ts';
 import type { Agenda, AgendaEntry } from './agenda.ts';
+import type { RecordedValue, Scalar } from './values.ts';
 import type { MachineState, Stepper, TimerCommand } from './xstate.ts';
 
 /** A running machine: what the kernel runs at an address such as `caller-3/lock`. */
@@ -70,6 +71,9 @@ export interface ActorInstance {
   /** Undefined before its first step. */
   state: MachineState | undefined;
   readonly timers: AgendaEntry<Timer>[];
+  /** The values that its machine records, and what they were at its last step. */
+  readonly recorded: readonly RecordedValue[];
+  readonly lastValues: Scalar[];
 }
 
 export interface Timer {
@@ -92,6 +96,7 @@ export function clockedEvent({ actor }: ActorInstance, event: Typed, nowUs: numb
 export function resetInstance(instance: ActorInstance): void {
   const { actor, state } = instance;
   instance.state = undefined;
+  instance.lastValues.length = 0;
   if (!actor.disk || !state) return;
   const persisted = Object.entries(state.context).filter(([field]) => actor.disk!.includes(field));
   instance.actor = { ...actor, input: { ...actor.input, ...Object.fromEntries(persisted) } };

@@ -1,5 +1,4 @@
 import type { AnyStateNode, StateValue } from 'xstate';
-import { statePath } from './xstate.ts';
 
 /** The active state nodes of a machine, from the root down: a snapshot without its context. */
 export interface Configuration {
@@ -137,4 +136,22 @@ function addRegions(node: AnyStateNode, entered: Set<AnyStateNode>): void {
 
 function intersect(a: ReadonlySet<AnyStateNode>, b: ReadonlySet<AnyStateNode>): boolean {
   return [...a].some((node) => b.has(node));
+}
+
+/** A state as text: `suspended.pausing`; parallel regions are joined: `connected.sending + connected.hearing`. */
+export function statePath(value: StateValue): string {
+  return leaves(value).join(' + ');
+}
+
+function leaves(value: StateValue): string[] {
+  if (typeof value === 'string') return [value];
+  return Object.entries(value).flatMap(([name, inner]) => {
+    const below = inner === undefined ? [] : leaves(inner);
+    return below.length === 0 ? [name] : below.map((path) => `${name}.${path}`);
+  });
+}
+
+/** The active child of the machine itself: `open` for `open.resting`. */
+export function topState(value: StateValue): string | undefined {
+  return typeof value === 'string' ? value : Object.keys(value)[0];
 }

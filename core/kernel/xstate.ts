@@ -10,12 +10,15 @@ import {
   type AnyMachineSnapshot,
   type AnyStateMachine,
   type AnyStateNode,
+  type AnyTransitionDefinition,
   createActor,
   createMachine,
   type ExecutableActionObject,
   type StateValue,
 } from 'xstate';
 import type { Typed } from '../trace/record.ts';
+import { statePath, withoutConflicts } from './configuration.ts';
+import { leavingGuard, withGuard } from './guards.ts';
 
 export type TimerCommand =
   { kind: 'setTimer'; timer: string; afterMs: number; event: Typed } | { kind: 'cancelTimer'; timer: string };
@@ -72,7 +75,10 @@ export interface StepOutput {
 }
 
 /** A machine's state after a step, and the step's output. */
-export interface SteppedState extends MachineState, StepOutput {}
+export interface SteppedState extends MachineState, StepOutput {
+  /** The guards of the transitions that left a top-level state, in order. Undefined for the first step. */
+  guard: string | undefined;
+}
 
 /** The same in XState's terms. */
 export interface StepResult extends StepOutput {
@@ -83,7 +89,14 @@ export interface StepResult extends StepOutput {
 export const maxIterations = 100;
 
 /** The scope that XState's logic requires: an actor that never runs, and a list that collects the actions. */
-const inert = createActor(createMachine({}));
+const inert = createActor(createMachine({}), {
+  inspect(seen) {
+    if (seen.type !== '@xstate.microstep') return;
+    microsteps.push({ transitions: seen._transitions, after: seen.snapshot as AnyMachineSnapshot });
+  },
+});
+/** The transitions that XState selected in the latest step, and where each set of them led. */
+const microsteps: { transitions: readonly AnyTransitionDefinition[]; after: AnyMachineSnapshot }[] = [];
 const caught: Action[] = [];
 const scope: Parameters<AnyStateMachine['transition']>[2] = {
   self: inert,
@@ -117,15 +130,31 @@ export function stepMachine(machine: AnyStateMachine, snapshot: AnyMachineSnapsh
 }
 
 export function reference(machine: AnyStateMachine): Stepper {
-  const moved = ({ snapshot, effects, timers }: StepResult): SteppedState & Snapshotted => {
+  const moved = ({ snapshot, effects, timers }: StepResult, guard?: string): SteppedState & Snapshotted => {
     const value = snapshot.value as StateValue;
     const { status } = snapshot;
-    return { value, path: statePath(value), context: snapshot.context as object, status, effects, timers, snapshot };
+    const context = snapshot.context as object;
+    return { value, path: statePath(value), context, status, effects, timers, guard, snapshot };
   };
   return {
     begin: (input) => moved(begin(machine, input)),
-    step: (state, event) => moved(stepMachine(machine, (state as Snapshotted).snapshot, event)),
+    step(state, event) {
+      const { snapshot } = state as Snapshotted;
+      const result = stepMachine(machine, snapshot, event);
+      return moved(result, guardsSince(snapshot));
+    },
   };
+}
+
+/** The guards of the latest step, which began at `before`. XState also reports transitions that lose a conflict. */
+function guardsSince(before: AnyMachineSnapshot): string | undefined {
+  let guards: string | undefined;
+  let active = before._nodes;
+  for (const { transitions, after } of microsteps) {
+    guards = withoutConflicts(transitions, active).map(leavingGuard).reduce(withGuard, guards);
+    active = after._nodes;
+  }
+  return guards;
 }
 
 interface Snapshotted extends MachineState {
@@ -135,6 +164,7 @@ interface Snapshotted extends MachineState {
 /** @throws the error that XState caught, or for an action that a machine must not use. */
 function catching(run: () => AnyMachineSnapshot): StepResult {
   caught.length = 0;
+  microsteps.length = 0;
   const snapshot = run();
   if (snapshot.status === 'error') throw snapshot.error;
   const effects: Typed[] = [];
@@ -213,17 +243,4 @@ function transitionsOf(node: AnyStateNode) {
 
 export function nodesOf(node: AnyStateNode): AnyStateNode[] {
   return [node, ...Object.values(node.states).flatMap(nodesOf)];
-}
-
-/** A state as text: `suspended.pausing`; parallel regions are joined: `connected.sending + connected.hearing`. */
-export function statePath(value: StateValue): string {
-  return leaves(value).join(' + ');
-}
-
-function leaves(value: StateValue): string[] {
-  if (typeof value === 'string') return [value];
-  return Object.entries(value).flatMap(([name, inner]) => {
-    const below = inner === undefined ? [] : leaves(inner);
-    return below.length === 0 ? [name] : below.map((path) => `${name}.${path}`);
-  });
 }

@@ -1,6 +1,7 @@
 /** Helpers for declaring machines. A plan is a pure function's answer to an event: a change of context, and effects. */
 
 import { enqueueActions, type EventObject, type MachineContext } from 'xstate';
+import type { RecordedValue, Scalar } from '../kernel/values.ts';
 
 /** The `types` of a machine's `setup`. */
 export function types<Input, Context, Event, Effect>(): Types<Input, Context, Event, Effect> {
@@ -12,6 +13,16 @@ interface Types<Input, Context, Event, Effect> {
   context: Context;
   events: Event;
   emitted: Effect;
+}
+
+/**
+ * The `meta` of a machine whose steps record these values when they change. Each is read at every step that changes the
+ * context, so it must be cheap. Infinity is recorded as null.
+ */
+export function recording<Context>(values: Record<string, (context: Context) => Scalar>): {
+  recorded: RecordedValue[];
+} {
+  return { recorded: Object.entries(values).map(([name, read]) => ({ name, read })) };
 }
 
 /** An event with its time of delivery, as `clocked` actors receive it. */

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { RecordKind, RecordOf, TraceHeader, Typed } from './record.ts';
+import type { Json, RecordKind, RecordOf, TraceHeader, Typed } from './record.ts';
 
 /**
  * The shape of every line of a trace, matching `record.ts`; the compiler and `schema.test.ts` keep the two in sync. The
@@ -11,6 +11,8 @@ import type { RecordKind, RecordOf, TraceHeader, Typed } from './record.ts';
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 const instant = v.pipe(v.number(), v.minValue(0));
 const name = v.pipe(v.string(), v.minLength(1));
+/** Whatever was parsed from a line is JSON. */
+const json = v.unknown() as v.GenericSchema<Json>;
 
 /** An event, an effect, a message, a fault: anything with a type, and fields of its own. */
 export const typedSchema: v.GenericSchema<Typed> = v.looseObject({ type: v.string() });
@@ -50,6 +52,8 @@ export const recordSchemas = {
     effects: v.array(typedSchema),
     set: v.optional(v.record(v.string(), instant)),
     cancelled: v.optional(v.array(v.string())),
+    guard: v.optional(v.string()),
+    values: v.optional(v.record(v.string(), json)),
   }),
   send: record('send', { to: name, message: typedSchema }),
   arrive: record('arrive', { from: name, message: v.optional(typedSchema) }),
@@ -59,11 +63,14 @@ export const recordSchemas = {
     path: v.string(),
     zxid: v.pipe(v.number(), v.integer()),
     owner: v.string(),
+    data: v.optional(v.string()),
+    version: v.optional(v.pipe(v.number(), v.integer())),
   }),
   session: record('session', {
     change: v.picklist(['opened', 'touched', 'resumed', 'renewed', 'closed', 'expired', 'refused']),
     session: v.string(),
     expiresMs: v.optional(instant),
+    watches: v.optional(v.array(v.string())),
   }),
   watch: record('watch', { change: v.picklist(['set', 'fired']), path: v.string(), session: v.string() }),
   ensemble: record('ensemble', {

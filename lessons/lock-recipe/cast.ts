@@ -4,6 +4,9 @@ import { type LockSettings, sessionActor } from '../../core/cast/zookeeper.ts';
 
 export type How = Omit<HomemadeLockInput, 'path' | 'contender'>;
 
+/** The stock at the start. */
+export const inStock = 10;
+
 /** A homemade lock at `name/lock`, and its session. It never tells `asker` that the lock is in doubt or lost. */
 export function homemadeLock(
   name: string,

@@ -11,6 +11,7 @@ import { participantOf } from '../../core/trace/participant-of.ts';
 import { bothHold } from '../../core/lanes/bands.ts';
 import { beliefs } from '../../core/lanes/beliefs.ts';
 import { stored } from '../../core/lanes/stored.ts';
+import { inStock } from './cast.ts';
 
 const intrudes = {
   tone: 'harm',
@@ -68,10 +69,7 @@ function ownerOf(path = ''): string {
   return path.slice(path.lastIndexOf('/') + 1, path.lastIndexOf('-lock-'));
 }
 
-/** The run only has reads and writes. The figure counts down from here. */
-const inStock = 10;
-
-/** Each write is one less than its writer has read. */
+/** The count that each write leaves, and what it should be after that many sales. */
 function countsIn(run: RunView): LookChange[] {
   const changes: LookChange[] = [{ atMs: 0, ...ground('done', `${inStock} left`, `${inStock}`) }];
   const read = new Map<string, number>();
@@ -80,7 +78,10 @@ function countsIn(run: RunView): LookChange[] {
     const who = participantOf(String(event['from']));
     if (event.type === 'read') read.set(who, count);
     if (event.type !== 'write') continue;
-    [count, really] = [(read.get(who) ?? count) - 1, really - 1];
+    // Before format 1.2 a write had no number. It stands for one less than its writer has read.
+    const written = Number(event['value']);
+    count = Number.isNaN(written) ? (read.get(who) ?? count) - 1 : written;
+    really--;
     const look =
       count === really
         ? ground('done', `${count} left`, `${count}`)

@@ -13,7 +13,7 @@ import { waitingLine } from '../../core/lanes/line.ts';
 import { lesson } from '../kit/lesson.ts';
 import { citedBy, hears } from '../kit/story/events.ts';
 import { twoHolders, handover } from '../kit/outcome/locks.ts';
-import { crowding, homemadeLock, type How, namesOf } from './cast.ts';
+import { crowding, homemadeLock, type How, inStock, namesOf } from './cast.ts';
 import { everyoneWakes, noLostUpdate, requestsATurn, wokenAtOnce, requestsPerTurn, lostUpdate } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 import { bothWork, contender, stock } from './lanes.ts';
@@ -43,7 +43,7 @@ const sellers =
         { does: 'take', lock },
         { does: 'read', to: 'resource' },
         { does: 'work', ms: name === 'ana' ? anaWorksMs : othersWorkMs },
-        { does: 'write', to: 'resource' },
+        { does: 'write', to: 'resource', adds: -1 },
       ];
       const wires = { acquire: [lock], release: [lock], close: [`${name}/session`] };
       return {
@@ -51,7 +51,7 @@ const sellers =
         ...homemadeLock(name, errand, { path: '/lock', sessionTimeoutMs, servers }, how),
       };
     });
-    return { ...all, ...resource({ checks: false }) };
+    return { ...all, ...resource({ checks: false, value: String(inStock) }) };
   };
 
 /** @returns the worker that leaves the line in this way, if any. */

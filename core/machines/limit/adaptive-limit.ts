@@ -20,7 +20,7 @@
  */
 
 import type { LimitRule } from './adaptive-limit-rules.ts';
-import { emptyBulkhead, bulkheadSetup, bulkheadStates, type BulkheadSettings } from './bulkhead.ts';
+import { emptyBulkhead, bulkheadSetup, bulkheadStates, bulkheadValues, type BulkheadSettings } from './bulkhead.ts';
 
 export interface AdaptiveLimitInput extends BulkheadSettings {
   rule: LimitRule;
@@ -29,6 +29,7 @@ export interface AdaptiveLimitInput extends BulkheadSettings {
 export const adaptiveLimitMachine = bulkheadSetup<AdaptiveLimitInput>().createMachine({
   id: 'adaptiveLimit',
   context: ({ input }) => emptyBulkhead(input.rule, input),
+  meta: bulkheadValues,
   initial: 'open',
   on: {
     call: { target: '.deciding', actions: 'come' },

@@ -22,7 +22,7 @@
 import { setup } from 'xstate';
 import { forwardedCall, turnedAway, settled } from '../calls/layer.ts';
 import type { Call, Cancel, Outcome, Reconfigured, Settled, Addressed, LayerMessage, Asking } from '../calls/layer.ts';
-import { epsilonMs, planAction, updates, types, type Clocked, type Plan, type DrawResult } from '../plan.ts';
+import { epsilonMs, planAction, updates, recording, types, type Clocked, type Plan, type DrawResult } from '../plan.ts';
 import {
   adjusted,
   drawn,
@@ -114,9 +114,16 @@ export const bulkheadStates = <const Deciding extends string>(deciding: Deciding
     },
   }) as const;
 
+export const bulkheadValues = recording<BulkheadState>({
+  busy: ({ inside }) => inside.length,
+  limit: ({ limit }) => permitsOf(limit),
+  waiting: ({ waiting }) => waiting.length,
+});
+
 export const bulkheadMachine = bulkheadSetup<BulkheadInput>().createMachine({
   id: 'bulkhead',
   context: ({ input }) => emptyBulkhead({ kind: 'fixed', limit: input.maxConcurrent }, input),
+  meta: bulkheadValues,
   initial: 'open',
   on: {
     call: { target: '.deciding', actions: 'come' },

@@ -23,7 +23,7 @@ import { setup } from 'xstate';
 import { forwardedCall, settled } from '../calls/layer.ts';
 import type { Call, Cancel, Settled, Addressed, LayerMessage, Asking } from '../calls/layer.ts';
 import { book, freshStanding, isAsNew, type Quota, type QuotaState } from './limiter-quota.ts';
-import { epsilonMs, planAction, updates, noChange, types, post, ownEntry } from '../plan.ts';
+import { epsilonMs, planAction, updates, noChange, recording, types, post, ownEntry } from '../plan.ts';
 import type { Clocked, Plan, Post } from '../plan.ts';
 
 export interface LimiterPolicyInput extends Addressed {
@@ -75,6 +75,9 @@ export const limiterPolicyMachine = setup({
 }).createMachine({
   id: 'limiterPolicy',
   context: ({ input }) => ({ nowMs: 0, passed: {}, booked: {}, waiting: [], inFlight: [], ...input }),
+  meta: recording<Limiter>({
+    waiting: ({ waiting }) => waiting.length,
+  }),
   initial: 'open',
   on: {
     call: { target: '.deciding', actions: 'takeCall' },

@@ -13,7 +13,7 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { types, post, type Post } from '../plan.ts';
+import { recording, types, post, type Post } from '../plan.ts';
 
 export interface LimiterInput {
   /** Tokens the bucket can hold: the burst that passes at once. At least 1. */
@@ -49,6 +49,11 @@ export const limiterMachine = setup({
 }).createMachine({
   id: 'limiter',
   context: ({ input }) => ({ tokens: input.capacity, waiting: [], ...input }),
+  meta: recording<LimiterContext>({
+    used: ({ capacity, tokens }) => capacity - tokens,
+    limit: ({ capacity }) => capacity,
+    waiting: ({ waiting }) => waiting.length,
+  }),
   initial: 'resting',
   states: {
     resting: {

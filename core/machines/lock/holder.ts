@@ -30,7 +30,7 @@
  */
 
 import { and, assign, emit, not, setup } from 'xstate';
-import { types, type Post } from '../plan.ts';
+import { recording, types, type Post } from '../plan.ts';
 import { postWrite, type Write } from './resource.ts';
 
 export interface LockHolderInput {
@@ -100,6 +100,9 @@ export const lockHolderMachine = setup({
 }).createMachine({
   id: 'lockHolder',
   context: ({ input }) => ({ token: undefined, written: 0, round: 0, ...input }),
+  meta: recording<LockHolderContext>({
+    token: ({ token }) => token ?? null,
+  }),
   initial: 'idle',
   states: {
     idle: { tags: 'idle', description: 'hasn’t started', on: { start: { target: 'waiting', actions: 'countRound' } } },

@@ -36,7 +36,7 @@ import type { ErrorName } from '../../zk/errors.ts';
 import { joinPath, baseName } from '../../zk/paths.ts';
 import { submit, type Replied, type WatchNotice, type Submit } from '../session/events.ts';
 import { requesting, replyGuards, outcomeOf, isNotified, childrenIn, createEmpty } from '../session/replies.ts';
-import { types, when } from '../plan.ts';
+import { recording, types, when } from '../plan.ts';
 import { aheadOf } from './line.ts';
 
 export interface HomemadeLockInput {
@@ -102,6 +102,10 @@ export const homemadeLockMachine = setup({
 }).createMachine({
   id: 'homemadeLock',
   context: ({ input }) => ({ own: '', watched: '', ...input }),
+  meta: recording<HomemadeLockContext>({
+    own: ({ own }) => own || null,
+    watched: ({ watched }) => watched || null,
+  }),
   initial: 'idle',
   states: {
     idle: { tags: 'idle', description: 'doesn’t need the lock', on: { acquire: 'joining' } },

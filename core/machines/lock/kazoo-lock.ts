@@ -63,7 +63,7 @@ import type { ErrorName } from '../../zk/errors.ts';
 import { joinPath } from '../../zk/paths.ts';
 import { submit, type Replied, type WatchNotice, type Submit } from '../session/events.ts';
 import { requesting, replyGuards, outcomeOf, childrenIn, createEmpty } from '../session/replies.ts';
-import { types, when, nowOf } from '../plan.ts';
+import { recording, types, when, nowOf } from '../plan.ts';
 import { aheadOf } from './line.ts';
 
 interface KazooLockInput {
@@ -202,6 +202,10 @@ export const kazooLockMachine = setup({
     why: 'deadline' as const,
     ...freshRetry,
     ...input,
+  }),
+  meta: recording<KazooLockContext>({
+    own: ({ path, node }) => (node === '' ? null : joinPath(path, node)),
+    watched: ({ path, predecessor }) => (predecessor === '' ? null : joinPath(path, predecessor)),
   }),
   initial: 'idle',
   states: {

@@ -16,16 +16,18 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { types, post, type Post } from '../plan.ts';
+import { recording, types, post, type Post } from '../plan.ts';
 
 export interface ResourceInput {
   checks: boolean;
+  /** What it holds at the start; nothing if absent. */
+  value?: string | null;
 }
 
 interface ResourceContext extends ResourceInput {
   /** The greatest token of any accepted write; 0 before the first. */
   latest: number;
-  /** What was written last; null before the first. */
+  /** What was written last. */
   value: string | null;
 }
 
@@ -38,9 +40,9 @@ export interface Write {
   value: string;
 }
 
-/** Sends a write whose value is its own name. */
-export function postWrite(to: string, write: string, token: number | undefined): Post<Write> {
-  return post(to, { type: 'write', write, value: write, ...(token !== undefined && { token }) });
+/** Sends a write whose value is by default its own name. */
+export function postWrite(to: string, write: string, token: number | undefined, value = write): Post<Write> {
+  return post(to, { type: 'write', write, value, ...(token !== undefined && { token }) });
 }
 
 /** `read`: its id in the run, like a write's. */
@@ -80,6 +82,10 @@ export const resourceMachine = setup({
 }).createMachine({
   id: 'resource',
   context: ({ input }) => ({ latest: 0, value: null, ...input }),
+  meta: recording<ResourceContext>({
+    value: ({ value }) => value,
+    highest: ({ latest }) => latest,
+  }),
   initial: 'deciding',
   on: { read: { actions: 'show' } },
   states: {

@@ -30,7 +30,7 @@
  */
 
 import { assign, emit, setup } from 'xstate';
-import { types, post, type Post } from '../plan.ts';
+import { recording, types, post, type Post } from '../plan.ts';
 import { postWrite, type ResourceRead, type Write } from './resource.ts';
 
 export type ListedStep =
@@ -39,7 +39,9 @@ export type ListedStep =
   | { does: 'letGo'; lock: string }
   | { does: 'work'; ms: number }
   /** `to`: the address of a resource. */
-  | { does: 'read' | 'write'; to: string };
+  | { does: 'read'; to: string }
+  /** With `adds`, it writes the number that it has read plus this. Otherwise it writes the write's id. */
+  | { does: 'write'; to: string; adds?: number };
 
 export interface StepListInput {
   name: string;
@@ -52,6 +54,8 @@ interface StepListContext extends StepListInput {
   held: readonly string[];
   /** The token of the last lock it took; undefined if that lock has none. */
   token: number | undefined;
+  /** What its last read found; null before that. */
+  value: string | null;
 }
 
 export type StepListEvent =
@@ -59,7 +63,7 @@ export type StepListEvent =
   | { type: 'held'; token?: number }
   | { type: 'released' | 'failed' }
   | { type: 'written' | 'refused'; write: string }
-  | { type: 'found'; read: string };
+  | { type: 'found'; read: string; value: string | null };
 
 export type StepListEffect =
   { type: 'acquire' | 'release'; to: string } | { type: 'close' } | Post<ResourceRead | Write>;
@@ -75,8 +79,9 @@ export const stepListMachine = setup({
     acquire: emit(({ context }) => ({ type: 'acquire', to: lockOf(context) })),
     release: emit(({ context }) => ({ type: 'release', to: lockOf(context) })),
     write: emit(({ context }) => {
-      const { to } = currentStep(context) as Extract<ListedStep, { does: 'write' }>;
-      return postWrite(to, `${context.name}#${context.done + 1}`, context.token);
+      const { to, adds } = currentStep(context) as Extract<ListedStep, { does: 'write' }>;
+      const value = adds === undefined ? undefined : String(Number(context.value) + adds);
+      return postWrite(to, `${context.name}#${context.done + 1}`, context.token, value);
     }),
     read: emit(({ context }) => {
       const { to } = currentStep(context) as Extract<ListedStep, { does: 'read' }>;
@@ -84,6 +89,7 @@ export const stepListMachine = setup({
     }),
     close: emit({ type: 'close' }),
     goOn: assign(({ context }) => ({ done: context.done + 1 })),
+    keepValue: assign(({ event }) => ({ value: (event as { value: string | null }).value })),
     keep: assign(({ context, event }) => ({
       held: [...context.held, lockOf(context)],
       token: (event as { token?: number }).token,
@@ -92,7 +98,11 @@ export const stepListMachine = setup({
   },
 }).createMachine({
   id: 'errand',
-  context: ({ input }) => ({ done: 0, held: [], token: undefined, ...input }),
+  context: ({ input }) => ({ done: 0, held: [], token: undefined, value: null, ...input }),
+  meta: recording<StepListContext>({
+    value: ({ value }) => value,
+    token: ({ token }) => token ?? null,
+  }),
   initial: 'idle',
   states: {
     idle: { tags: 'idle', description: 'hasn’t started', on: { start: 'choosing' } },
@@ -126,7 +136,7 @@ export const stepListMachine = setup({
       tags: 'calls',
       description: 'reads',
       entry: 'read',
-      on: { found: { target: 'choosing', actions: 'goOn' } },
+      on: { found: { target: 'choosing', actions: ['keepValue', 'goOn'] } },
     },
     writing: {
       tags: 'calls',

@@ -26,7 +26,7 @@ import { assign, emit, setup } from 'xstate';
 import { nextWait, type Backoff, type BackoffWait } from './backoff.ts';
 import { forwardedCall, settled, turnedAway, failure } from '../calls/layer.ts';
 import type { Call, Cancel, Outcome, Settled, LayerMessage, Addressed } from '../calls/layer.ts';
-import { planAction, types, type Clocked, type Plan, type DrawResult } from '../plan.ts';
+import { planAction, recording, types, type Clocked, type Plan, type DrawResult } from '../plan.ts';
 
 export interface KazooRetryPolicy {
   /** Including the first. May be Infinity. */
@@ -115,6 +115,9 @@ export const kazooRetryMachine = setup({
     interrupted: false,
     abandoned: false,
     ...input,
+  }),
+  meta: recording<KazooRetryContext>({
+    attempt: ({ attempt }) => attempt,
   }),
   initial: 'idle',
   on: {

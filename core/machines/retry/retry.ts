@@ -28,7 +28,7 @@ import { assign, emit, setup } from 'xstate';
 import { isRandom, nextWait, type BackoffWait } from './backoff.ts';
 import { forwardedCall, settled, turnedAway } from '../calls/layer.ts';
 import type { Call, Cancel, Failure, Reconfigured, Settled, LayerMessage, Addressed } from '../calls/layer.ts';
-import { types, type Clocked, type DrawResult } from '../plan.ts';
+import { recording, types, type Clocked, type DrawResult } from '../plan.ts';
 import type { RetryPolicy } from './policy.ts';
 
 interface RetryContext {
@@ -105,6 +105,9 @@ export const retryMachine = setup({
     wait: undefined,
     last: timedOut,
     unsure: false,
+  }),
+  meta: recording<RetryContext>({
+    attempt: ({ attempt }) => attempt,
   }),
   initial: 'idle',
   on: { call: { actions: 'turnAway' }, reconfigured: { actions: 'reconfigure' } },

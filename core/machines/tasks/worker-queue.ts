@@ -20,7 +20,7 @@
 import { setup } from 'xstate';
 import { fifoAt, emptyFifo, enqueued, fifoOf, fifoLength, fifoItems, without, type Fifo } from '../fifo.ts';
 import { settled, failure, success, type Call, type Cancel, type Settled } from '../calls/layer.ts';
-import { planAction, updates, noChange, emits, types } from '../plan.ts';
+import { planAction, updates, noChange, emits, recording, types } from '../plan.ts';
 import type { Plan, Work, Worked, DrawResult } from '../plan.ts';
 import { fixed, needsDraw, serviceTimeMs, type Spread } from '../workload/service-time.ts';
 
@@ -94,6 +94,11 @@ export const workerQueueMachine = setup({
 }).createMachine({
   id: 'workerQueue',
   context: ({ input }) => ({ waiting: emptyFifo, serving: [], drawing: [], ...input }),
+  meta: recording<Queue>({
+    busy: ({ serving }) => serving.length,
+    limit: ({ servers }) => servers,
+    waiting: ({ waiting }) => fifoLength(waiting),
+  }),
   initial: 'free',
   on: {
     drawn: { actions: 'work' },

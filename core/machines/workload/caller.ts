@@ -23,7 +23,7 @@
  */
 
 import { and, assign, emit, setup } from 'xstate';
-import { types, type DrawResult } from '../plan.ts';
+import { recording, types, type DrawResult } from '../plan.ts';
 
 export interface CallerInput {
   name: string;
@@ -80,6 +80,9 @@ export const callerMachine = setup({
 }).createMachine({
   id: 'caller',
   context: ({ input }) => ({ attempt: 1, ...input }),
+  meta: recording<CallerContext>({
+    attempt: ({ attempt }) => attempt,
+  }),
   initial: 'idle',
   states: {
     idle: {

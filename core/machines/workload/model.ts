@@ -17,7 +17,7 @@
 
 import { emit, setup } from 'xstate';
 import { accepted, type Connected, type ConnectAsked, type Asking } from '../calls/layer.ts';
-import { types, post, planAction, updates, emits } from '../plan.ts';
+import { recording, types, post, planAction, updates, emits } from '../plan.ts';
 import type { Post, Work, Worked, DrawResult, Plan } from '../plan.ts';
 import { fixed, needsDraw, serviceTimeMs, type Spread } from './service-time.ts';
 
@@ -74,6 +74,10 @@ export const modelMachine = setup({
 }).createMachine({
   id: 'model',
   context: ({ input }) => ({ serving: [], drawing: [], ...input }),
+  meta: recording<ModelContext>({
+    busy: ({ serving }) => serving.length,
+    limit: ({ limit }) => limit,
+  }),
   initial: 'accepting',
   on: {
     slow: { actions: 'slowDown' },

@@ -24,7 +24,7 @@
 import { assign, emit, setup } from 'xstate';
 import { submit, type Replied, type Submit } from '../session/events.ts';
 import { requesting, valueIn } from '../session/replies.ts';
-import { types } from '../plan.ts';
+import { recording, types } from '../plan.ts';
 import { knows, type Knows } from './writer.ts';
 
 export interface FollowerInput {
@@ -82,6 +82,10 @@ export const followerMachine = setup({
 }).createMachine({
   id: 'follower',
   context: ({ input }) => ({ sessionId: '', value: '', version: -1, ...input }),
+  meta: recording<FollowerContext>({
+    value: ({ value, version }) => (version < 0 ? null : value),
+    version: ({ version }) => (version < 0 ? null : version),
+  }),
   initial: 'idle',
   on: {
     connected: [

@@ -32,7 +32,7 @@
 import { assign, emit, setup } from 'xstate';
 import { submit, type Replied, type Submit } from '../session/events.ts';
 import { requesting, statIn, textData, valueIn } from '../session/replies.ts';
-import { types } from '../plan.ts';
+import { recording, types } from '../plan.ts';
 import { knows, type Knows, type WriterResult } from './writer.ts';
 
 export interface ReaderInput {
@@ -91,6 +91,10 @@ export const readerMachine = setup({
 }).createMachine({
   id: 'reader',
   context: ({ input }) => ({ value: '', version: -1, toldVersion: -1, ...input }),
+  meta: recording<ReaderContext>({
+    value: ({ value, version }) => (version < 0 ? null : value),
+    version: ({ version }) => (version < 0 ? null : version),
+  }),
   initial: 'idle',
   on: { told: { actions: 'noteTold' } },
   states: {

@@ -65,9 +65,17 @@ export function traceWriter(file: string) {
     /** @returns a function that records the steps of one more recipe. */
     recipe(): (steps: readonly Draft[]) => void {
       const number = ++recipes;
-      return (steps) => write(steps.map((step) => ({ ...step, atMs: now(), actor: `${number}/${step.actor}` })));
+      return (steps) =>
+        write(steps.map((step) => ({ ...withoutValues(step), atMs: now(), actor: `${number}/${step.actor}` })));
     },
   };
+}
+
+/** A machine's values may hold the user's data, and people pass these files around. */
+function withoutValues(draft: Draft): Draft {
+  if (draft.kind !== 'step') return draft;
+  const { values: _values, ...step } = draft;
+  return step;
 }
 
 export type TraceWriter = ReturnType<typeof traceWriter>;

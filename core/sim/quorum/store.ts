@@ -1,5 +1,5 @@
 import type { Proposal } from '../changes/proposal.ts';
-import { createReplica, type Replica } from '../replica/replica.ts';
+import { createReplica, type Replica, type WatchedPaths } from '../replica/replica.ts';
 import { journal, type JournalItem } from './journal.ts';
 
 /** One server's copy of the data: its log, and the tree and sessions that result from the entries applied so far. */
@@ -7,6 +7,7 @@ export type Store = ReturnType<typeof store>;
 
 interface StoreHost {
   firstZxid: number;
+  watchedPaths?: WatchedPaths | undefined;
   /** Whether other servers may ask for entries that have been applied here. */
   shared: boolean;
   fsyncMs(): number;
@@ -17,7 +18,7 @@ interface StoreHost {
 }
 
 export function store(host: StoreHost) {
-  const replica = createReplica(host.firstZxid);
+  const replica = createReplica(host.firstZxid, host.watchedPaths);
   const log = journal(host.firstZxid, host.fsyncMs, host.written);
   /** The timeout that each session was opened with. */
   const sessions = new Map<string, number>();

@@ -164,7 +164,9 @@ export class Broadcast {
       const lease = this.#sessions.leaseOf(session);
       if (lease) this.#recordLease('opened', lease);
     } else if (proposal.txn.type === 'closeSession') {
-      this.#host.record({ kind: 'session', change: proposal.asker ? 'closed' : 'expired', session });
+      const watches = [...(this.#host.replica.watchedPaths.get(session) ?? [])];
+      const change = proposal.asker ? 'closed' : 'expired';
+      this.#host.record({ kind: 'session', change, session, ...(watches.length > 0 && { watches }) });
       this.#sessions.remove(session);
       this.#owners.delete(session);
     }

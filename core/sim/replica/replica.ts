@@ -5,6 +5,7 @@ import { type PlainRead, executeRead } from '../tree/read.ts';
 import type { Txn, TxnHeader } from '../tree/txn.ts';
 import { type SetWatch, type WatchOwner, watches } from '../tree/watches.ts';
 import type { RecordBody } from '../server/outbox.ts';
+import { znodeRecord } from './znode-record.ts';
 
 /** Requests that a server answers from its own copy of the tree. */
 export type ReadRequest =
@@ -20,27 +21,39 @@ export interface TriggeredWatch {
 }
 
 /**
+ * The paths that each session watches on its latest connection, even after that has closed. Only for the trace: the
+ * servers of an ensemble share it, because the leader records the end of a session and knows no other server's watches.
+ */
+export type WatchedPaths = Map<string, Set<string>>;
+
+/**
  * A server's copy of the tree, and the watches that its clients have set on it.
  *
  * @param firstZxid the start of the epoch.
  */
-export function createReplica(firstZxid: number) {
+export function createReplica(firstZxid: number, watchedPaths: WatchedPaths = new Map()) {
   const tree = new DataTree(firstZxid);
   const watching = watches();
 
+  /** A persistent watch outlasts its firing, and a path may have a watch in each table. */
+  function noteIfUnwatched(path: string, watcher: WatchOwner): void {
+    if (!watching.isSet(path, watcher)) watchedPaths.get(watcher.session)?.delete(path);
+  }
+
   function effectsOf(change: ZnodeChange, zxid: number): Effect[] {
-    const what = change.change === 'aclChanged' ? 'changed' : change.change;
     const fired = watching.fire(change).flatMap(({ watched, path, watcher, event }): Effect[] => {
+      noteIfUnwatched(watched, watcher);
       const record: RecordBody = { kind: 'watch', change: 'fired', path: watched, session: watcher.session };
       return event ? [{ record }, { notify: { path, watcher, event } }] : [{ record }];
     });
-    return [{ record: { kind: 'znode', change: what, path: change.path, zxid, owner: change.owner } }, ...fired];
+    return [{ record: znodeRecord(change, zxid) }, ...fired];
   }
 
   function answer(request: ReadRequest, watcher: WatchOwner, effects: Effect[]): ReplyBody | ErrorName {
     const { session } = watcher;
     const setWatch: SetWatch = (table, path, mode) => {
       const isNew = watching.set(table, path, watcher, mode);
+      watchedPaths.set(session, (watchedPaths.get(session) ?? new Set<string>()).add(path));
       if (isNew) effects.push({ record: { kind: 'watch', change: 'set', path, session } });
     };
     switch (request.op) {
@@ -59,7 +72,9 @@ export function createReplica(firstZxid: number) {
         return found ? { op: request.op } : 'NoWatcher';
       }
       case 'removeWatches':
-        return watching.remove(request.table, request.path, watcher) ? { op: request.op } : 'NoWatcher';
+        if (!watching.remove(request.table, request.path, watcher)) return 'NoWatcher';
+        noteIfUnwatched(request.path, watcher);
+        return { op: request.op };
       default:
         return executeRead(request, tree, { session, auth: watcher.auth.list(), setWatch });
     }
@@ -67,9 +82,11 @@ export function createReplica(firstZxid: number) {
 
   return {
     tree,
+    watchedPaths,
     /** Applies a transaction. Each change is followed by the watches that it fires. */
     apply(header: TxnHeader, txn: Txn): { result: TxnResult; effects: Effect[] } {
       const { changes, result } = tree.apply(header, txn);
+      if (txn.type === 'closeSession') watchedPaths.delete(header.session);
       return { result, effects: changes.flatMap((change) => effectsOf(change, header.zxid)) };
     },
     /**

@@ -10,6 +10,7 @@ import { standalone } from '../quorum/standalone.ts';
 import { statusOf, type ServerStatus } from '../quorum/status.ts';
 import { store, type Store } from '../quorum/store.ts';
 import { localClock } from '../replica/local-clock.ts';
+import type { WatchedPaths } from '../replica/replica.ts';
 import { sooner } from '../time.ts';
 import { outbox, type Outbox, type PeerOutput } from './outbox.ts';
 import { RequestProcessor } from './request-processor.ts';
@@ -32,6 +33,8 @@ interface PeerSettings extends Pick<RoleHost, 'name' | 'tickTimeMs' | 'initLimit
   /** The initial leader. Without one, the servers start with an election. */
   leader?: string;
   draw: Draw;
+  /** Shared by all servers of an ensemble. */
+  watchedPaths?: WatchedPaths;
   /** Called for each applied transaction, before clients are told. */
   applied?: (proposal: Proposal) => void;
 }
@@ -245,6 +248,7 @@ export class Peer {
   #createStore(firstZxid: number): Store {
     return store({
       firstZxid,
+      watchedPaths: this.#settings.watchedPaths,
       shared: this.#isReplicated,
       fsyncMs: () => this.#fsyncMs,
       written: (item) => this.#role?.written(item),

@@ -162,6 +162,8 @@ export class RequestProcessor {
     const { id, address } = connection;
     const { session, timeoutMs } = connection.handshake!;
     connection.client = { connection: id, session, auth: authInfos(address) };
+    // A new connection has no watches until the client sets them again.
+    this.#host.replica.watchedPaths.delete(session);
     this.#host.out.send(id, { type: 'connected', timeoutMs, sessionId: session, password: sessionPassword(session) });
     for (const message of connection.early.splice(0)) this.#serve(connection, message);
   }

@@ -30,6 +30,8 @@ export interface ZnodeChange {
   path: string;
   /** The session that owns it, `0x0` for none. */
   owner: string;
+  /** Right after the change; absent for a deletion. */
+  content?: Pick<TreeNode, 'data' | 'version'>;
   /** The ACLs decide which watchers may be notified. */
   acl: readonly Acl[];
   parentAcl: readonly Acl[];
@@ -148,7 +150,8 @@ export class DataTree implements TreeView {
     } else if (kind === 'ttl') this.#idle.set(path, timeMs);
     const stat = statOf(znode);
     this.#quotas.created(path, txn.data);
-    return { changes: [{ change: 'created', path, owner, acl, parentAcl }], result: { type: 'create', path, stat } };
+    const change: ZnodeChange = { change: 'created', path, owner, content: contentOf(znode), acl, parentAcl };
+    return { changes: [change], result: { type: 'create', path, stat } };
   }
 
   #delete({ zxid, timeMs }: TxnHeader, path: string): ZnodeChange[] {
@@ -183,6 +186,14 @@ export class DataTree implements TreeView {
     const stat = statOf(znode);
     if (txn.type === 'setData') this.#quotas.changed(path, data, txn.data);
     const change = type === 'setData' ? 'changed' : 'aclChanged';
-    return { changes: [{ change, path, owner, acl, parentAcl: acl }], result: { type, stat } };
+    return {
+      changes: [{ change, path, owner, content: contentOf(znode), acl, parentAcl: acl }],
+      result: { type, stat },
+    };
   }
+}
+
+/** A copy, because a multi may change the same znode again. */
+function contentOf({ data, version }: TreeNode): Pick<TreeNode, 'data' | 'version'> {
+  return { data, version };
 }

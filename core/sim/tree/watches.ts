@@ -97,6 +97,8 @@ export function watches() {
       const found = tablesFor(table).map((index) => isWatched(index, path));
       return found.includes(undefined) ? undefined : found.includes(true);
     },
+    isSet: (path: string, watcher: WatchOwner) =>
+      tablesFor('any').some(({ byWatcher }) => byWatcher.get(watcher)?.has(path)),
     /** @returns whether there was one to remove. */
     remove: (table: WatchTable, path: string, watcher: WatchOwner) =>
       tablesFor(table).filter((index) => removeWatch(index, path, watcher)).length > 0,
