@@ -108,7 +108,7 @@ describe('a trace that cannot be believed is a 2 and one line', async () => {
     ['cut between lines', `${lines.slice(0, -1).join('\n')}\n`, 'was cut short after'],
     ['empty', '', 'this is not a trace'],
     ['of another kind', 'hello\n', 'this is not a trace'],
-    ['of a newer major version', whole.replace('"version":"1.1"', '"version":"2.0"'), '2.0'],
+    ['of a newer major version', whole.replace('"version":"1.2"', '"version":"2.0"'), '2.0'],
     ['of an unknown lesson', whole.replace('timing-not-load', 'never-heard-of'), 'there is no lesson "never-heard-of"'],
     ['with a knob out of range', whole.replace('"callers":3', '"callers":3000'), 'knob "callers" takes'],
     ['with a line that is not JSON', [...lines.slice(0, 5), '{', ...lines.slice(5)].join('\n'), 'line 6'],
@@ -125,7 +125,7 @@ describe('a trace that cannot be believed is a 2 and one line', async () => {
 
 test('a trace from an earlier version that does not replay is checked without replay', async () => {
   await callZootrope('run', lock, '--set', 'callers=3', '--out', path('earlier.ndjson'));
-  const text = readFileSync(path('earlier.ndjson'), 'utf8').replace('"version":"1.1"', '"version":"1.0"');
+  const text = readFileSync(path('earlier.ndjson'), 'utf8').replace('"version":"1.2"', '"version":"1.0"');
   writeFileSync(path('earlier.ndjson'), text.replace(/"type":"queued"/, '"type":"lined-up"'));
   const { exit, stdout, stderr } = await callZootrope('check', path('earlier.ndjson'), '--json');
   expect([exit, stderr]).toEqual([
