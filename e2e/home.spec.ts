@@ -1,3 +1,4 @@
+import { EventEmitter, once } from 'node:events';
 import { join } from 'node:path';
 import { expect, test, type Page } from 'playwright/test';
 import { watchForTrouble } from './page.ts';
@@ -6,7 +7,7 @@ import { violations } from './violations.ts';
 const field = (page: Page) => page.getByRole('textbox', { name: 'What happened to you?' });
 const found = (page: Page) => page.getByRole('list', { name: 'Found' }).getByRole('link');
 
-test('the run plays once, for less than five seconds, and stops before the answer', async ({ page }) => {
+test('the run plays once, for less than five seconds, and leaves out the answer', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto('');
   const run = page.getByRole('figure').getByRole('img');
@@ -21,10 +22,43 @@ test('the run plays once, for less than five seconds, and stops before the answe
   await expect(run).not.toContainText('numbers');
 });
 
-test('with reduced motion, the run is there at once', async ({ page }) => {
+test('with reduced motion, the run is there at once, to be pressed and dragged', async ({ page }) => {
+  const trouble = watchForTrouble(page);
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('');
-  await expect(page.getByRole('figure').getByRole('img').locator('.bars')).toHaveCSS('animation-name', 'none');
+  const scripts = new EventEmitter();
+  const released = once(scripts, 'release');
+  await page.route('**/*.js', (route) => released.then(() => route.continue()));
+  await page.goto('', { waitUntil: 'commit' });
+  const [run, reply] = [page.getByRole('figure').getByRole('img'), page.locator('#reply')];
+  await expect(run.locator('.bars')).toHaveCSS('animation-name', 'none');
+  await expect(run).not.toContainText('both think');
+  const track = (await page.locator('.track').boundingBox())!;
+  const pointAt = (seconds: number) =>
+    page.mouse.move(track.x + (track.width * (seconds - 1)) / 20, track.y + track.height / 2, { steps: 3 });
+
+  // A press on Ana's lane counts even before any script is there.
+  await pointAt(15);
+  await page.mouse.down();
+  await page.mouse.up();
+  scripts.emit('release');
+  await expect(reply).toHaveText('Frozen for 20 s, with a 10 s timeout: both think they hold the lock.');
+  await expect(run).toContainText('both think');
+  await expect(run).toHaveAccessibleName(/Both think they hold it/);
+  expect(await run.evaluate((svg) => svg.outerHTML)).not.toMatch(/numbers|late|still acts|harm/);
+
+  await pointAt(20);
+  await page.mouse.down();
+  await pointAt(9);
+  await expect(reply).toHaveText('Frozen for 9 s, with a 10 s timeout: Ana keeps the lock, and Bo waits.');
+  await page.mouse.up();
+  await expect(run).not.toContainText('both think');
+  await expect(page.getByRole('checkbox', { name: 'Freeze Ana for 20 s' })).not.toBeChecked();
+
+  for (const key of ['ArrowRight', 'ArrowRight']) await page.keyboard.press(key);
+  await expect(reply).toHaveText('Frozen for 10 s: Ana loses the lock, but wakes up before Bo takes over.');
+  for (const key of ['Tab', 'Tab', 'Space']) await page.keyboard.press(key);
+  await expect(reply).toHaveText('Frozen for 10 s, with a 4 s timeout: both think they hold the lock.');
+  expect(trouble).toEqual([]);
 });
 
 test('on a small phone, every reader’s way in is on the first screen', { tag: '@engines' }, async ({ page }) => {

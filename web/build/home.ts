@@ -1,44 +1,16 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Room } from '../../core/frame/figure/plan.ts';
-import { element, type Element, elementsOf, markupOf, describeInWords } from '../../core/frame/figure/svg.ts';
 import { locks } from '../../lessons/extras/playground/locks.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
-import { type HtmlContent, type Markup, markup, type PageParts, responsiveSvg } from '../html.ts';
+import { type HtmlContent, type Markup, markup, type PageParts } from '../html.ts';
 import { beatsOf, cardSvg, type PageCard, untilAnswer } from './cards.ts';
+import { hero } from './home-hero.ts';
 import { lessonPoster, posterOf } from './runs.ts';
 
 /** @param root the repository. @param pages shown after the lessons. */
 export function homeParts(root: string, pages: readonly PageCard[]): PageParts {
   return { hero: hero(), gallery: gallery(root, pages), doors: doors() };
-}
-
-/** The hero figure's size in a window of 1280 × 800, and on a phone. */
-const rooms = { wide: { width: 720, height: 326 }, narrow: { width: 328, height: 232 } };
-
-/** The first lesson's run until just before the first write, with the question in place of the answer. */
-function hero(): Markup[] {
-  const figure = lessonPoster('two-holders');
-  const firstWrite = figure.arrows[0]!;
-  const nowMs = firstWrite.sentMs - 100;
-  const ahead = [{ lanes: [firstWrite.to], label: 'Who writes?' }];
-  return responsiveSvg(rooms, describeInWords(figure, nowMs), (room) =>
-    inLayers(elementsOf(figure, { ...room, nowMs, ahead }, (_, look) => ({ 'data-look': look }))),
-  );
-}
-
-/** Groups what is animated together: an animation for each shape would keep a phone busy. */
-function inLayers(elements: readonly Element[]): string {
-  return ['frame', 'bars', 'labels']
-    .map((layer) => element('g', { class: layer }, ...elements.filter((element) => layerOf(element) === layer)))
-    .map(markupOf)
-    .join('');
-}
-
-function layerOf({ tagName, properties }: Element): string {
-  const isName = tagName === 'text' && properties['x'] === 0;
-  if (isName || properties['data-look'] === 'hair' || properties['data-look'] === 'tick') return 'frame';
-  return tagName === 'text' ? 'labels' : 'bars';
 }
 
 /** A row of cards for each path of lessons, and one for the other pages. */

@@ -1,13 +1,15 @@
-// The page is complete without this script, which adds the field's answers, dropped files, and the reader's progress.
+// The page is complete without this script, which adds the first figure's tries, the field's answers, dropped files, and the reader's progress.
 import { seenOf } from '../../storage/storage.ts';
 import { attachSearch } from '../../search/field.ts';
 import { droppedIn } from '../incident/file-selection.ts';
+import { attachHero } from './hero-controls.ts';
 
 const field = document.querySelector<HTMLTextAreaElement>('#ask')!;
 attachSearch(document.getElementById('answers')!, field);
 // On a phone the keyboard takes half of the screen, and the answers need the other half.
 field.addEventListener('focus', () => innerWidth <= 700 && field.closest('section')!.scrollIntoView());
 document.getElementById('example')!.addEventListener('click', () => void typeExample());
+attachHero(document.querySelector('.hero figure')!, document.getElementById('reply')!);
 acceptFiles();
 showProgress();
 
