@@ -1,5 +1,5 @@
 import { drawCells } from './draw-cells.ts';
-import { drawNumber, line, type Point, rect, type Sheet, type TextAnchor, write, x } from './sheet.ts';
+import { drawNumber, hatch, line, type Point, rect, type Sheet, type TextAnchor, write, x } from './sheet.ts';
 import type { Span } from './figure.ts';
 import { type LanePosition, smallest, thinPart } from './plan.ts';
 import { type Box, px, textWidth, touch } from './shape.ts';
@@ -57,17 +57,6 @@ function drawSpan(sheet: Sheet, { look, tone, wrong }: Span, box: Box): void {
   const isHollow = wrong === true || look === 'ghost';
   rect(sheet, `hollow ${wrong ? 'dashed' : isHollow ? '' : 'under'} ${tone}`, inner, radius);
   if (look !== 'bar') hatch(sheet, `hatch ${tone}${isHollow ? ' thinly' : ''}`, inner);
-}
-
-/** Slanting lines, cut off at the edges of the box; they stay in place while the box grows. */
-function hatch(sheet: Sheet, look: string, { x: left, y, width, height }: Box): void {
-  const step = Math.max(5, Math.min(8, height / 2.5));
-  let d = '';
-  for (let foot = Math.floor((left - height) / step + 1) * step; foot < left + width; foot += step) {
-    const [from, to] = [Math.max(foot, left), Math.min(foot + height, left + width)];
-    if (to - from > 0.5) d += `M${px(from)} ${px(y + height - from + foot)}L${px(to)} ${px(y + height - to + foot)}`;
-  }
-  if (d !== '') sheet.shapes.push({ is: 'path', look, d });
 }
 
 /** One path for all rows that look alike: a stack has hundreds of stretches. */

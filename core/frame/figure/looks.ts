@@ -13,11 +13,11 @@ export interface StyleRule {
   sets: Readonly<Record<string, string | Ink>>;
 }
 
-const ink = (name: string, share?: number): Ink => ({ ink: name, share });
+export const ink = (name: string, share?: number): Ink => ({ ink: name, share });
 const tone = (word: string, area = word, letters = `${area}-ink`): StyleRule => {
   return { word, sets: { '--c': ink(area), '--i': ink(letters) } };
 };
-const when = (word: string, sets: StyleRule['sets']): StyleRule => ({ word, sets });
+export const when = (word: string, sets: StyleRule['sets']): StyleRule => ({ word, sets });
 const [own, ground] = [ink('c'), ink('ground')];
 
 /** How shapes look. Later rules win, except that those for one sort of shape win over those for all. */
@@ -71,14 +71,17 @@ export const styleRules: readonly StyleRule[] = [
  * The rules as a style sheet, for both painters. Selectors are on `data-look`, so that no style of a page that a figure
  * is pasted into collides with them. Colours are the site's tokens; a standalone SVG brings its own.
  */
-export const looks = `\n${styleRules
-  .map(({ of = '', word, sets }) => {
+export const looks = styleSheetOf(styleRules);
+
+export function styleSheetOf(rules: readonly StyleRule[]): string {
+  const lines = rules.map(({ of = '', word, sets }) => {
     const all = Object.entries(sets).map(
       ([name, value]) => `${name}:${typeof value === 'string' ? value : cssOf(value)}`,
     );
     return `${of}[data-look${word === undefined ? '' : `~=${word}`}]{${all.join(';')}}\n`;
-  })
-  .join('')}`;
+  });
+  return `\n${lines.join('')}`;
+}
 
 function cssOf({ ink: name, share }: Ink): string {
   return share === undefined ? `var(--${name})` : `color-mix(in srgb,var(--${name}) ${share}%,var(--panel))`;

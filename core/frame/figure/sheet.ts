@@ -2,12 +2,16 @@ import { xOf } from './axis.ts';
 import type { LanePosition, FigureGeometry, Room } from './plan.ts';
 import { type Box, isInside, px, type Shape, textWidth, touch } from './shape.ts';
 
+/** Anything that collects shapes. */
+export interface Canvas {
+  shapes: Shape[];
+}
+
 /** A figure under construction: its shapes so far, and the areas closed to text. */
-export interface Sheet {
+export interface Sheet extends Canvas {
   plan: FigureGeometry;
   room: Room;
   nowMs: number;
-  shapes: Shape[];
   /** Bars: only a bar's own label may overlap it. */
   bars: Box[];
   /** Arrows, edges and the playhead: only essential text may overlap these. */
@@ -16,7 +20,7 @@ export interface Sheet {
   taken: Box[];
 }
 
-export function rect(sheet: Sheet, look: string, { x, y, width, height }: Box, radius = 0): void {
+export function rect(sheet: Canvas, look: string, { x, y, width, height }: Box, radius = 0): void {
   const size = { width: px(Math.max(0, width)), height: px(Math.max(0, height)) };
   const rounded = Math.max(0, Math.min(radius, px(width / 2)));
   sheet.shapes.push({ is: 'rect', look, x: px(x), y: px(y), ...size, radius: rounded });
@@ -24,24 +28,35 @@ export function rect(sheet: Sheet, look: string, { x, y, width, height }: Box, r
 
 export type Point = readonly [x: number, y: number];
 
-export function line(sheet: Sheet, look: string, ...points: readonly Point[]): void {
+export function line(sheet: Canvas, look: string, ...points: readonly Point[]): void {
   sheet.shapes.push({ is: 'path', look, d: `M${points.map(([x, y]) => `${px(x)} ${px(y)}`).join('L')}` });
 }
 
-export function area(sheet: Sheet, look: string, ...points: readonly Point[]): void {
+export function area(sheet: Canvas, look: string, ...points: readonly Point[]): void {
   sheet.shapes.push({ is: 'path', look, d: `M${points.map(([x, y]) => `${px(x)} ${px(y)}`).join('L')}z` });
 }
 
 /** Places a text unconditionally, whatever else is there. */
-export function placeText(sheet: Sheet, look: string, text: string, size: number, spot: TextAnchor): void {
+export function placeText(sheet: Canvas, look: string, text: string, size: number, spot: TextAnchor): void {
   const [x, y, anchor = 'start'] = spot;
   sheet.shapes.push({ is: 'text', look, x: px(x), y: px(y), size, text, anchor });
 }
 
 /** A lost message, or a dead process. */
-export function cross(sheet: Sheet, look: string, [x, y]: Point, reach: number): void {
+export function cross(sheet: Canvas, look: string, [x, y]: Point, reach: number): void {
   const [left, right, top, bottom] = [px(x - reach), px(x + reach), px(y - reach), px(y + reach)];
   sheet.shapes.push({ is: 'path', look, d: `M${left} ${top}L${right} ${bottom}M${left} ${bottom}L${right} ${top}` });
+}
+
+/** Slanting lines, cut off at the edges of the box; they stay in place while the box grows. */
+export function hatch(sheet: Canvas, look: string, { x: left, y, width, height }: Box): void {
+  const step = Math.max(5, Math.min(8, height / 2.5));
+  let d = '';
+  for (let foot = Math.floor((left - height) / step + 1) * step; foot < left + width; foot += step) {
+    const [from, to] = [Math.max(foot, left), Math.min(foot + height, left + width)];
+    if (to - from > 0.5) d += `M${px(from)} ${px(y + height - from + foot)}L${px(to)} ${px(y + height - to + foot)}`;
+  }
+  if (d !== '') sheet.shapes.push({ is: 'path', look, d });
 }
 
 /** A candidate position for a text: its baseline and anchor. */
