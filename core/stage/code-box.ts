@@ -1,14 +1,172 @@
-import type { CardBox, CrowdBox, StageListing } from '../frame/stage/stage.ts';
-import type { BoxRole, StagedRun } from './roles.ts';
+/** The code on cards, crowds and panels. `code/` has the listings, which depend only on machines and their inputs. */
 
-export function cardCode(_role: BoxRole, _run: StagedRun): Pick<CardBox, 'listing' | 'line' | 'values' | 'timer'> {
-  return { listing: { lines: [] }, line: [], values: [], timer: [] };
+import { killed, faultRecordsOf } from '../facts/faults.ts';
+import { type Step, stepsOf } from '../facts/steps.ts';
+import type { Tone } from '../frame/figure/figure.ts';
+import { type StateMark, wordsFor } from '../frame/reading/words.ts';
+import type { CardBox, CrowdBox, StageListing, Status } from '../frame/stage/stage.ts';
+import { type Instant, instantOf, setValue, type Track } from '../frame/stage/track.ts';
+import type { Actors } from '../kernel/actor.ts';
+import { textOf } from '../trace/fields.ts';
+import { participantOf } from '../trace/participant-of.ts';
+import { markChanges } from './code/changes.ts';
+import { checksOf } from './code/checks.ts';
+import { type Listing, positionsOf } from './code/follow.ts';
+import { emits, identifier, type Line, type Program } from './code/listing.ts';
+import { codeOf, describe } from './code/listings.ts';
+import { type BoxRole, rolesOf, type StagedRun } from './roles.ts';
+
+export function cardCode(role: BoxRole, run: StagedRun): Pick<CardBox, 'listing' | 'line' | 'values' | 'timer'> {
+  const roles = rolesOf(run);
+  const program = programOf(role.members, run.actors, run, roles);
+  const listing = listingOf(program, run);
+  const line: CardBox['line'] = [[0, 0, -1]];
+  const timer: CardBox['timer'] = [[0, 0, null]];
+  for (const position of positionsOf(program, listing)) {
+    setValue(line, position.from, position.line);
+    setValue(timer, position.from, position.timer);
+  }
+  const deaths = faultRecordsOf(run.trace).filter((record) => role.members.includes(killed(record) ?? ''));
+  const values = listing.lines.map((own) => valuesOf(own, deaths));
+  return { listing: shown([listing], role.members, run, roles), line, values, timer };
 }
 
-export function crowdCode({ members }: BoxRole, _run: StagedRun): Pick<CrowdBox, 'listing' | 'places'> {
-  return { listing: { lines: [] }, places: members.map(() => []) };
+/** Limitation: the listing is the first member's. A member with other code is shown on the line of the same number. */
+export function crowdCode({ members }: BoxRole, run: StagedRun): Pick<CrowdBox, 'listing' | 'places'> {
+  const roles = rolesOf(run);
+  const programs = members.map((member) => programOf([member], run.actors, run, roles));
+  const listings = programs.map((program) => listingOf(program, run));
+  const first = listings[0]!;
+  const served = servedSteps(run);
+  const places = programs.map((program, at) => {
+    // The same lines must mean the same states for every dot.
+    const listing = isSameCode(listings[at]!, first) ? listings[at]! : first;
+    return placesOf(program, listing, run, served.get(members[at]!) ?? []);
+  });
+  const alike = listings.filter((listing) => isSameCode(listing, first));
+  return { listing: shown(alike, members.slice(0, 1), run, roles), places };
 }
 
-export function panelCode(_role: BoxRole, _run: StagedRun): StageListing | undefined {
-  return undefined;
+export function panelCode({ members }: BoxRole, { actors, baseline }: StagedRun): StageListing | undefined {
+  const checksIn = (all: Actors) =>
+    Object.values(ownedBy(members, all))
+      .map(checksOf)
+      .find((own) => own.length > 0) ?? [];
+  const lines = checksIn(actors);
+  return lines.length === 0 ? undefined : { lines: markChanges(lines, baseline ? checksIn(baseline) : lines) };
+}
+
+export function listingOf(program: Program, { words }: StagedRun): Listing {
+  return codeOf(program) ?? describe(program, words);
+}
+
+export function programOf(members: readonly string[], actors: Actors, run: StagedRun, roles: BoxRole[]): Program {
+  const nounOf = (address: string) => {
+    const who = participantOf(address);
+    return identifier(roles.find((role) => role.kind !== 'crowd' && role.members.includes(who))?.name ?? who);
+  };
+  return { own: firstClient(ownedBy(members, actors)), actors, trace: run.trace, nounOf };
+}
+
+function ownedBy(members: readonly string[], actors: Actors): Actors {
+  const own = new Set(members);
+  return Object.fromEntries(Object.entries(actors).filter(([address]) => own.has(participantOf(address))));
+}
+
+/** Limitation: of a process with a client for each of several services (`ana/etcd/lock`), only the first is shown. */
+function firstClient(own: Actors): Actors {
+  const client = /^[^/]+\/[^/]+\//.exec(Object.keys(own)[0] ?? '')?.[0] ?? '';
+  return Object.fromEntries(Object.entries(own).filter(([address]) => address.startsWith(client)));
+}
+
+function isSameCode(a: Listing, b: Listing): boolean {
+  return (
+    a.main === b.main &&
+    a.lines.length === b.lines.length &&
+    a.lines.every(({ at }, line) => String(at) === String(b.lines[line]!.at))
+  );
+}
+
+/** @param listings the same code, for each process that runs it. The first flaw to do harm is blamed. */
+function shown(
+  listings: readonly Listing[],
+  members: readonly string[],
+  run: StagedRun,
+  roles: BoxRole[],
+): StageListing {
+  const isNarrow = roles.filter(({ tier }) => tier === 'code').length >= 3;
+  const textsOf = ({ lines }: Listing) => lines.map((line) => fit(line, isNarrow));
+  const listing = listings[0]!;
+  const original = run.baseline && codeOf(programOf(members, run.baseline, run, roles));
+  const lines = markChanges(textsOf(listing), textsOf(original?.main === listing.main ? original : listing));
+  const [blame] = listings
+    .flatMap((own) => own.lines.map(({ flaw }, line) => ({ line, found: flaw?.() })))
+    .flatMap(({ line, found }) => (found ? [{ line, from: instantOf(found.from), note: found.note }] : []))
+    .sort((a, b) => a.from.seq - b.from.seq);
+  return blame ? { lines, blame } : { lines };
+}
+
+/** @returns the first wording that fits, without its comment if need be. */
+function fit({ text, values }: Line, isNarrow: boolean): string {
+  const width = isNarrow ? (values ? 26 : 30) : values ? 34 : 40;
+  const wordings = [text].flat();
+  const bare = wordings.map((wording) => wording.replace(/ {2}# .*/, ''));
+  return [...wordings, ...bare].find(({ length }) => length <= width) ?? `${bare.at(-1)!.slice(0, width - 1)}…`;
+}
+
+function valuesOf({ values }: Line, deaths: readonly Instant[]): Track<Status | null> {
+  const track: Track<Status | null> = [];
+  if (!values) return track;
+  const changes = [...values(), ...deaths.map((from) => ({ from, value: null }))];
+  let isForgotten = false;
+  for (const { from, value } of changes.sort((a, b) => a.from.seq - b.from.seq)) {
+    // A value that a dead process had can't go stale.
+    isForgotten = value === null || (isForgotten && value.text === track.at(-2)?.[2]?.text && value.tone !== 'calls');
+    if (value === null ? track.length > 0 : !isForgotten) setValue(track, from, value);
+  }
+  return track;
+}
+
+/** @returns by caller, the steps at which a service starts to work on its call. */
+function servedSteps({ trace }: StagedRun): Map<string, Step[]> {
+  const served = new Map<string, Step[]>();
+  for (const step of stepsOf(trace)) {
+    if (step.event.type !== 'call' || !(emits(step, 'work') || emits(step, 'draw'))) continue;
+    const caller = participantOf(textOf(step.event, 'from') ?? '');
+    served.set(caller, [...(served.get(caller) ?? []), step]);
+  }
+  return served;
+}
+
+const toneByMark: Readonly<Partial<Record<StateMark, Tone>>> = {
+  holds: 'holds',
+  calls: 'calls',
+  doubtful: 'doubtful',
+  waits: 'waits',
+  'backs-off': 'waits',
+};
+
+function placesOf(
+  program: Program,
+  listing: Listing,
+  run: StagedRun,
+  served: readonly Step[],
+): CrowdBox['places'][number] {
+  const track: CrowdBox['places'][number] = [[0, 0, { line: -1, tone: 'done' }]];
+  const positions = positionsOf(program, listing);
+  const lock = Object.keys(program.own).find((address) => address.endsWith('/lock'));
+  const lockSteps = lock === undefined ? [] : stepsOf(run.trace, lock);
+  const markOf = ({ actor, to }: Step) => wordsFor(run.words, actor, to).mark;
+  let hasStarted = false;
+  positions.forEach(({ from, line, step }, at) => {
+    hasStarted ||= line >= 0;
+    if (!step) return setValue(track, from, { line: hasStarted ? listing.lines.length : -1, tone: 'done' });
+    const held = lockSteps.findLast(({ seq }) => seq <= from.seq);
+    const holds = markOf(step) === 'calls' && held !== undefined && markOf(held) === 'holds';
+    const isServed = step.from === step.to && track.at(-1)![2].tone === 'holds';
+    setValue(track, from, { line, tone: holds || isServed ? 'holds' : (toneByMark[markOf(step)] ?? 'done') });
+    const start = served.find(({ seq }) => from.seq < seq && seq < (positions[at + 1]?.from.seq ?? Infinity));
+    if (start && markOf(step) === 'calls') setValue(track, start, { line, tone: 'holds' });
+  });
+  return track;
 }

@@ -1,0 +1,71 @@
+import type { CodeLine } from '../../frame/stage/stage.ts';
+
+/** @returns the lines, with the words that differ from the baseline marked. An added line is marked as a whole. */
+export function markChanges(lines: readonly string[], baseline: readonly string[]): CodeLine[] {
+  const marked: CodeLine[] = [];
+  let next = 0;
+  for (const [at, baseAt] of [...commonLines(lines, baseline), [lines.length, baseline.length] as const]) {
+    const replaced = baseline.slice(next, baseAt);
+    for (const text of lines.slice(marked.length, at)) {
+      const changed = changedRange(text, takeClosest(text, replaced));
+      marked.push(changed ? { text, changed } : { text });
+    }
+    if (at < lines.length) marked.push({ text: lines[at]! });
+    next = baseAt + 1;
+  }
+  return marked;
+}
+
+type Pair = readonly [number, number];
+
+/** @returns the indexes of a longest common subsequence. Listings are too short to need a table. */
+function commonLines(a: readonly string[], b: readonly string[], i = 0, j = 0): Pair[] {
+  if (i === a.length || j === b.length) return [];
+  if (a[i] === b[j]) return [[i, j], ...commonLines(a, b, i + 1, j + 1)];
+  const [left, right] = [commonLines(a, b, i + 1, j), commonLines(a, b, i, j + 1)];
+  return left.length >= right.length ? left : right;
+}
+
+/** Two lines are unrelated if their shared ends are less than this part of the shorter one. */
+const minShared = 0.6;
+
+/** Removes the candidate that `text` is an edit of. @returns it, or an empty line if there is none. */
+function takeClosest(text: string, candidates: string[]): string {
+  const scores = candidates.map((candidate) => {
+    const [head, tail] = sharedEnds(text.trim(), candidate.trim());
+    return (head + tail) / Math.min(text.trim().length, candidate.trim().length);
+  });
+  const best = Math.max(...scores);
+  return best < minShared ? '' : candidates.splice(scores.indexOf(best), 1)[0]!;
+}
+
+/** @returns how many characters two texts share at the start, and how many of the rest at the end. */
+function sharedEnds(a: string, b: string): Pair {
+  const most = Math.min(a.length, b.length);
+  let [head, tail] = [0, 0];
+  while (head < most && a[head] === b[head]) head++;
+  while (head + tail < most && a.at(-1 - tail) === b.at(-1 - tail)) tail++;
+  return [head, tail];
+}
+
+/** @returns undefined if the line has only lost characters, which leaves nothing to mark. */
+function changedRange(text: string, before: string): CodeLine['changed'] {
+  const [head, tail] = sharedEnds(text, before);
+  let [from, to] = [head, text.length - tail];
+  const beforeTo = before.length - tail;
+  if (splitsWord(text, from) || splitsWord(before, from)) while (isInWord(text, from - 1)) from--;
+  if (splitsWord(text, to) || splitsWord(before, beforeTo)) while (isInWord(text, to)) to++;
+  while (from < to && /[ ,]/.test(text[from]!)) from++;
+  while (from < to && text[to - 1] === ' ') to--;
+  if (text[to] === ')' && /\([^)]*$/.test(text.slice(from, to))) to++;
+  return /\w/.test(text.slice(from, to)) ? [from, to] : undefined;
+}
+
+function splitsWord(text: string, at: number): boolean {
+  return isInWord(text, at - 1) && isInWord(text, at);
+}
+
+/** A decimal point is part of its number. */
+function isInWord(text: string, at: number): boolean {
+  return /\w/.test(text[at] ?? '') || (text[at] === '.' && /^\d\.\d$/.test(text.slice(at - 1, at + 2)));
+}

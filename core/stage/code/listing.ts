@@ -1,0 +1,106 @@
+/** What a listing is made from and made of. The other files of this folder have the listings, by capability. */
+
+import { type Step, stepsOf } from '../../facts/steps.ts';
+import type { Status } from '../../frame/stage/stage.ts';
+import type { Instant } from '../../frame/stage/track.ts';
+import type { Actors } from '../../kernel/actor.ts';
+import type { Trace } from '../../trace/record.ts';
+
+/** The machines behind one box. */
+export interface Program {
+  /** Its own actors. */
+  own: Actors;
+  /** All actors of the run. */
+  actors: Actors;
+  trace: Trace;
+  /** What its code calls the actor at an address: `stock`, `model`. */
+  nounOf: (address: string) => string;
+}
+
+export interface Line {
+  /** With several wordings, the first that fits the card is used. */
+  text: string | readonly string[];
+  /** The states in which it is current, substates included: `lockHolder:calling.writing`. */
+  at?: readonly string[];
+  /**
+   * Narrows `at` to some steps. The line then stays current until the state changes or another line is chosen.
+   * @param moves how many earlier steps of the machine had an effect or set a timer.
+   */
+  when?: (step: Step, moves: number) => boolean;
+  /** The value beside it, at each record that changes it. */
+  values?: () => ValueChange[];
+  /** Looks for the harm that a known flaw of this line does. */
+  flaw?: () => Blame | undefined;
+}
+
+export interface ValueChange {
+  from: Instant;
+  value: Status | null;
+}
+
+export interface Blame {
+  from: Instant;
+  /** At most 22 characters. */
+  note: string;
+}
+
+/** A line that only some inputs have is `false` for the others. */
+export type Lines = readonly (Line | false)[];
+
+/** @returns undefined if it would misrepresent this program. */
+export type ListingOf = (program: Program) => Lines | undefined;
+
+/** @returns the address of the first actor that runs this machine. */
+export function addressOf(actors: Actors, machine: string): string | undefined {
+  return Object.keys(actors).find((address) => actors[address]!.machine.id === machine);
+}
+
+/** @returns the input of the first actor that runs this machine. */
+export function inputOf<Input>(actors: Actors, machine: string): Input | undefined {
+  return actors[addressOf(actors, machine) ?? '']?.input as Input | undefined;
+}
+
+/** @returns the steps of the program's first actor that runs this machine. */
+export function ownSteps({ own, trace }: Program, machine: string): readonly Step[] {
+  const address = addressOf(own, machine);
+  // A bare address, such as `store`, also names the machines of other participants.
+  return address === undefined ? [] : stepsOf(trace, address).filter(({ actor }) => actor === address);
+}
+
+/** @param names separated by spaces. @returns them for `Line.at`. */
+export function states(machine: string, names: string): string[] {
+  return names.split(' ').map((name) => `${machine}:${name}`);
+}
+
+export function emits({ effects }: Step, type: string): boolean {
+  return effects.some((effect) => effect.type === type);
+}
+
+/** @param read returns the text that a step sets, null if it clears the value, and undefined if it leaves it alone. */
+export function valuesIn(steps: readonly Step[], read: (step: Step) => string | null | undefined): ValueChange[] {
+  return steps.flatMap((step): ValueChange[] => {
+    const text = read(step);
+    if (text === undefined) return [];
+    return [{ from: step, value: text === null ? null : { text, tone: 'calls' } }];
+  });
+}
+
+export function blameAt(from: Instant | undefined, note: string): Blame | undefined {
+  return from && { from, note };
+}
+
+/** @returns a duration as Python's libraries take it: `0.5`. */
+export function seconds(ms: number): string {
+  return String(Number((ms / 1000).toFixed(3)));
+}
+
+/** @returns `The stock` → `stock`, `/shop/base-price` → `base_price`. */
+export function identifier(name: string): string {
+  const last = name.slice(name.lastIndexOf('/') + 1).toLowerCase();
+  const word = last.replace(/^(the|an?)[ -]/, '').replace(/[^\p{L}\d]+/gu, '_');
+  return /^\p{L}/u.test(word) ? word : `_${word}`;
+}
+
+export function isLimit(value: number | undefined): value is number {
+  return value !== undefined && Number.isFinite(value);
+}

@@ -1,0 +1,52 @@
+import { stepsOf } from '../../facts/steps.ts';
+import { type Words, wordsFor } from '../../frame/reading/words.ts';
+import { callerCode, kazooRetryCode, pollerCode, retryCode } from './calls.ts';
+import type { Listing } from './follow.ts';
+import { addressOf, type Line, type ListingOf, type Program } from './listing.ts';
+import { electionCode, lockHolderCode, scheduledJobCode, stepListCode } from './locks.ts';
+import { followerCode, lookupCode, readerCode, registrarCode, taskSeekerCode, writerCode } from './znodes.ts';
+
+/** By machine. The first that a program runs is its main one. */
+const listings: Readonly<Record<string, ListingOf>> = {
+  errand: stepListCode,
+  lockHolder: lockHolderCode,
+  caller: callerCode,
+  scheduledJob: scheduledJobCode,
+  election: electionCode,
+  taskSeeker: taskSeekerCode,
+  follower: followerCode,
+  writer: writerCode,
+  reader: readerCode,
+  registrar: registrarCode,
+  lookup: lookupCode,
+  poller: pollerCode,
+  kazooRetry: kazooRetryCode,
+  retry: retryCode,
+};
+
+const maxLines = 6;
+
+/** @returns undefined if there is no code for these machines that fits a card. */
+export function codeOf(program: Program): Listing | undefined {
+  const main = Object.keys(listings).find((machine) => addressOf(program.own, machine) !== undefined);
+  if (main === undefined) return undefined;
+  const lines = listings[main]!(program)?.filter((line) => line !== false);
+  return lines && lines.length <= maxLines ? { main, lines } : undefined;
+}
+
+/** @returns a comment for each thing that the main machine does in this run, in the words of its states. */
+export function describe({ own, trace }: Program, words: Words): Listing {
+  const addresses = Object.keys(own);
+  const address = addresses.find((candidate) => own[candidate]!.machine.id !== 'session') ?? addresses[0];
+  if (address === undefined) return { main: '', lines: [] };
+  const main = own[address]!.machine.id;
+  const statesByWord = new Map<string, string[]>();
+  for (const state of new Set(stepsOf(trace, address).flatMap(({ actor, to }) => (actor === address ? [to] : [])))) {
+    const { word } = wordsFor(words, address, state);
+    statesByWord.set(word, [...(statesByWord.get(word) ?? []), `${main}:${state.split(' + ')[0]}`]);
+  }
+  const lines = [...statesByWord].map(([word, at]): Line => ({ text: `# ${word}`, at }));
+  if (lines.length <= maxLines) return { main, lines };
+  const rest: Line = { text: '# does something else', at: lines.slice(maxLines - 1).flatMap(({ at = [] }) => at) };
+  return { main, lines: [...lines.slice(0, maxLines - 1), rest] };
+}

@@ -1,0 +1,128 @@
+/** The values beside the code of locks.ts, and the harm that its flaws do. */
+
+import { faultIntervals } from '../../facts/faults.ts';
+import { grantsOf, holdingsOf, leasesOf } from '../../facts/holdings.ts';
+import { beliefsOf, findOverlaps } from '../../facts/overlaps.ts';
+import { oncePerTrace, type Step, stepsOf } from '../../facts/steps.ts';
+import { checksTokens, isLate, writesOf } from '../../facts/writes.ts';
+import type { Instant } from '../../frame/stage/track.ts';
+import { numberOf, textOf } from '../../trace/fields.ts';
+import { machineOf, participantOf } from '../../trace/participant-of.ts';
+import { addressOf, type Blame, blameAt, ownSteps, type Program, type ValueChange, valuesIn } from './listing.ts';
+
+function whoRuns({ own }: Program): string {
+  return participantOf(Object.keys(own)[0]!);
+}
+
+/** `/lock/bo-lock-0000000001` → `0001`. */
+function shortName(path: string | undefined): string | undefined {
+  return path?.slice(-4);
+}
+
+export function ownZnodes(program: Program): ValueChange[] {
+  return valuesIn(ownSteps(program, 'homemadeLock'), ({ event, to }) => {
+    if (to === 'idle' || to === 'failed') return null;
+    return event['id'] === 'enter' ? shortName(textOf(event['body'], 'path')) : undefined;
+  });
+}
+
+export function watchedZnodes(program: Program): ValueChange[] {
+  return valuesIn(ownSteps(program, 'homemadeLock'), ({ event, effects, to }) => {
+    if (to === 'idle' || to === 'failed' || (to === 'held' && event.type === 'replied')) return null;
+    return shortName(textOf(effects.find(({ id }) => id === 'watch')?.['request'], 'path'));
+  });
+}
+
+/** A token is stale once another client has been granted the lock after it, while this one still means to use it. */
+export function tokens({ trace, actors }: Program, lock: string): ValueChange[] {
+  const grants = grantsOf(trace).filter(({ step }) => machineOf(step.actor) === machineOf(lock));
+  const releases = stepsOf(trace, lock).filter(({ event }) => event.type === 'release');
+  const isShared = (numberOf(actors[lock]?.input, 'permits') ?? 1) > 1;
+  const own = grants.filter(({ step, token }) => step.actor === lock && token !== undefined);
+  return own.flatMap(({ step, token, turn }, at): ValueChange[] => {
+    const untilSeq = Math.min(
+      own[at + 1]?.step.seq ?? Infinity,
+      releases.find(({ seq }) => seq > step.seq)?.seq ?? Infinity,
+    );
+    const newer = isShared ? undefined : grants.find((grant) => grant.turn > turn && grant.step.seq < untilSeq);
+    return turnsStale(step, String(token), newer?.step);
+  });
+}
+
+function turnsStale(from: Instant, text: string, staleFrom: Instant | undefined): ValueChange[] {
+  const fresh: ValueChange = { from, value: { text, tone: 'calls' } };
+  if (!staleFrom) return [fresh];
+  return [fresh, { from: staleFrom.seq > from.seq ? staleFrom : from, value: { text, tone: 'harm' } }];
+}
+
+/**
+ * What a step list has read. Two clients' values clash once both have read, if one's write replaces the other's.
+ * @param index of the step that reads.
+ */
+export function readValues(program: Program, resource: string, index: number): ValueChange[] {
+  const who = whoRuns(program);
+  const isFound = ({ event }: Step) => event.type === 'found';
+  const lastFound = (reader: string, byMs: number) =>
+    stepsOf(program.trace, 'errand').findLast(
+      (step) => isFound(step) && participantOf(step.actor) === reader && step.atMs <= byMs,
+    );
+  const clashes = writesOf(program.trace, resource).flatMap(({ who: writer, atMs, overwrites }) => {
+    if (!overwrites || (writer !== who && overwrites.who !== who)) return [];
+    return [[lastFound(writer, atMs), lastFound(overwrites.who, overwrites.atMs)]];
+  });
+  return ownSteps(program, 'errand').flatMap((step) => {
+    const value = step.event['value'];
+    const isShown = typeof value === 'string' || typeof value === 'number';
+    if (!isFound(step) || step.event['read'] !== `${who}#${index + 1}` || !isShown) return [];
+    const others = clashes.flatMap((pair) => (pair.includes(step) ? pair.filter((other) => other !== step) : []));
+    return turnsStale(step, String(value), others.toSorted((a, b) => (a?.seq ?? Infinity) - (b?.seq ?? Infinity))[0]);
+  });
+}
+
+const contention = oncePerTrace((trace) => ({
+  overlaps: findOverlaps(beliefsOf(trace, 'lock')),
+  holdings: holdingsOf(trace, Infinity, { permits: 1 }),
+}));
+
+/** A notification lets it in while another client is first in line, and two believe that they hold the lock. */
+export function trespass(program: Program): Blame | undefined {
+  const { overlaps, holdings } = contention(program.trace);
+  const who = whoRuns(program);
+  const wrongEntries = ownSteps(program, 'homemadeLock').filter(({ event, from, to, atMs }) => {
+    if (event.type !== 'notified' || to !== 'held' || from === to) return false;
+    return holdings.some(({ participant, fromMs, toMs }) => participant !== who && fromMs <= atMs && atMs < toMs);
+  });
+  for (const entry of wrongEntries) {
+    const overlap = overlaps.find(
+      ({ beliefs, fromMs, toMs }) =>
+        beliefs.some(({ seq }) => seq === entry.seq) || (fromMs <= entry.atMs && entry.atMs < toMs),
+    );
+    if (overlap)
+      return blameAt(program.trace.records[Math.max(entry.seq, overlap.beliefs.at(-1)!.seq)], 'should be while');
+  }
+  return undefined;
+}
+
+/** A resource that checks nothing takes this client's write after a later holder's. */
+export function lateWrite(program: Program, resources: readonly string[], number = 'token'): Blame | undefined {
+  const who = whoRuns(program);
+  const [write] = resources
+    .filter((resource) => !checksTokens(program.trace, resource))
+    .flatMap((resource) => writesOf(program.trace, resource))
+    .filter((candidate) => candidate.who === who && isLate(candidate))
+    .sort((a, b) => a.step.seq - b.step.seq);
+  return blameAt(write?.step, write?.token === undefined ? `sends no ${number}` : `no ${number} is checked`);
+}
+
+/** A holder that was never frozen sends a write after the grantor has ended its lease, and the write is late. */
+export function countsFromAnswer(program: Program, resource: string): Blame | undefined {
+  const { trace, own } = program;
+  const late = lateWrite(program, [resource]);
+  const who = whoRuns(program);
+  if (!late || faultIntervals(trace, 'pause', who).length > 0) return undefined;
+  const sent = stepsOf(trace, addressOf(own, 'lockHolder')).findLast(
+    ({ seq, to, from }) => seq < late.from.seq && to === 'calling.writing' && from !== to,
+  );
+  const holder = leasesOf(trace).find(({ fromMs, toMs }) => sent && fromMs <= sent.atMs && sent.atMs < toMs);
+  return holder?.participant === who ? undefined : blameAt(late.from, 'counts from the answer');
+}

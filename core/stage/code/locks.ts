@@ -1,0 +1,215 @@
+/** The code of programs that take a lock or lead. */
+
+import type { InputFrom } from 'xstate';
+import type { Step } from '../../facts/steps.ts';
+import { clientTermMs } from '../../machines/agreement/lease-table.ts';
+import type { LeaseInput } from '../../machines/agreement/lease.ts';
+import type { ElectionInput } from '../../machines/lock/election.ts';
+import type { LockHolderInput } from '../../machines/lock/holder.ts';
+import type { HomemadeLockInput } from '../../machines/lock/homemade-lock.ts';
+import type { ordersMachine } from '../../machines/lock/orders.ts';
+import type { ScheduledJobInput } from '../../machines/lock/scheduled-job.ts';
+import type { ListedStep, StepListInput } from '../../machines/lock/step-list.ts';
+import { numberOf, textOf } from '../../trace/fields.ts';
+import { addressOf, identifier, inputOf, type Line, type Lines, ownSteps } from './listing.ts';
+import { type Program, seconds, states } from './listing.ts';
+import { countsFromAnswer, lateWrite, ownZnodes, readValues, tokens, trespass, watchedZnodes } from './lock-facts.ts';
+
+/** @returns what the code calls a lock: `lock`, `semaphore`, `lease`, or the service that has it. */
+function lockName({ actors }: Program, address: string): string {
+  const { machine, input } = actors[address] ?? {};
+  if (machine?.id === 'lockClient') return identifier(textOf(input, 'service') ?? 'lock');
+  if (machine?.id.startsWith('lease')) return 'lease';
+  return (numberOf(input, 'permits') ?? 1) > 1 ? 'semaphore' : identifier(address);
+}
+
+/** @returns the address of the lock that a machine asks. */
+export function lockOf({ own }: Program, machine: string): string {
+  return own[addressOf(own, machine)!]!.wires?.['acquire']?.[0] ?? 'lock';
+}
+
+export function acquireText(program: Program, lock: string, prefix = ''): string[] {
+  const input = program.actors[lock]?.input;
+  const timeoutMs = numberOf(input, 'acquireWithinMs') ?? numberOf(input, 'acquireTimeoutMs');
+  const permits = numberOf(input, 'permits') ?? 1;
+  const comment = permits > 1 ? `  # ${permits} permits` : '';
+  const limits = timeoutMs === undefined ? [''] : [`timeout=${seconds(timeoutMs)}`, seconds(timeoutMs)];
+  const names = [`${lockName(program, lock)}.`, ''];
+  return names.flatMap((name) => limits.map((limit) => `${prefix}${name}acquire(${limit})${comment}`));
+}
+
+export function releaseText(program: Program, lock: string): string {
+  return `${lockName(program, lock)}.release()`;
+}
+
+function isFenced({ actors }: Program, resource: string): boolean {
+  return (actors[resource]?.input as { checks?: unknown } | undefined)?.checks === true;
+}
+
+export function lockHolderCode(program: Program): Lines {
+  const input = inputOf<LockHolderInput>(program.own, 'lockHolder')!;
+  const { resource, writes = 1, rounds = 1, keeps } = input;
+  const lock = lockOf(program, 'lockHolder');
+  const hasToken = isFenced(program, resource) && program.actors[lock]?.machine.id !== 'kazooLock';
+  const nouns = [program.nounOf(resource).replace(/^resource$/, 'result'), 'result'];
+  const save = program.actors[resource]?.machine.id === 'guardedStore' ? 'save_if_holder' : 'save';
+  const indent = writes > 1 ? '  ' : '';
+  const release = `${keeps ? 'if stopped: ' : ''}${releaseText(program, lock)}`;
+  return [
+    {
+      text: acquireText(program, lock, hasToken ? 'token = ' : ''),
+      at: ['lockHolder:waiting'],
+      ...(hasToken && { values: () => tokens(program, lock) }),
+    },
+    stopLine(program, input),
+    writes > 1 && { text: `for _ in range(${writes}):` },
+    {
+      text: nouns.map((noun) => `${indent}${noun} = build()`),
+      at: states('lockHolder', 'calling.working calling.hanging'),
+    },
+    {
+      text: nouns.map((noun) => `${indent}${save}(${noun}${hasToken ? ', token' : ''})`),
+      at: ['lockHolder:calling.writing'],
+      flaw: () => lateWrite(program, [resource]),
+    },
+    { text: rounds > 1 ? `${release}  # ${rounds} rounds` : release, at: ['lockHolder:leaving'] },
+  ];
+}
+
+/** What interrupts a holder's work. */
+function stopLine(program: Program, { stopsOn, holdWithinMs, yields, resource }: LockHolderInput): Line | false {
+  const lease = inputOf<LeaseInput>(program.own, 'lease');
+  const at = ['lockHolder:stopped'];
+  if (lease && stopsOn !== 'nothing' && holdWithinMs === undefined) {
+    const since = lease.countsFrom === 'answer' ? 'answered' : 'asked';
+    const termMs = Math.round(clientTermMs(lease.termMs, lease.drift ?? 0.01) / 10) * 10;
+    const flaw = () => (lease.countsFrom === 'answer' ? countsFromAnswer(program, resource) : undefined);
+    return { text: `stop_at(${since}_at + ${seconds(termMs)})`, at, flaw };
+  }
+  const reasons = [
+    stopsOn === 'doubt' && 'IN_DOUBT',
+    stopsOn === 'loss' && 'LOST',
+    yields === true && 'ASKED',
+    holdWithinMs !== undefined && `after=${seconds(holdWithinMs)}`,
+  ].filter((reason) => reason !== false);
+  return reasons.length > 0 && { text: `stop_when(${reasons.join(', ')})`, at };
+}
+
+/** A line for each step of the list, and one for each lock that it still has at the end. */
+export function stepListCode(program: Program): Lines {
+  const steps = withReleases(inputOf<StepListInput>(program.own, 'errand')!.steps);
+  const homemade = inputOf<HomemadeLockInput>(program.own, 'homemadeLock');
+  const hasToken = !homemade && steps.some((step) => step.does === 'write' && isFenced(program, step.to));
+  /** Work between a read and a write shares the write's line. */
+  const isUpdate = (at: number) =>
+    ['read', 'work', 'write'].every((does, offset) => steps[at - 1 + offset]?.does === does);
+  return steps.flatMap((step, index): Lines => {
+    const when = (_: Step, moves: number) => moves === index || (moves === index - 1 && isUpdate(moves));
+    const line = (text: Line['text'], names: string): Line => ({
+      text,
+      at: states('errand', names),
+      when: (own, moves) => (own.effects.length > 0 || own.set !== undefined) && when(own, moves),
+    });
+    switch (step.does) {
+      case 'take': {
+        if (homemade) return homemadeLines(program, homemade, line('me = create("lock-")', 'waiting'));
+        const acquire = line(acquireText(program, step.lock, hasToken ? 'token = ' : ''), 'waiting');
+        return [{ ...acquire, ...(hasToken && { values: () => tokens(program, step.lock) }) }];
+      }
+      case 'letGo':
+        return [line(homemade ? 'delete(me)' : releaseText(program, step.lock), 'leaving')];
+      case 'work':
+        return [!isUpdate(index) && line(`work(${seconds(step.ms)})`, 'working')];
+      case 'read': {
+        const read = line([`n = ${program.nounOf(step.to)}.read()`, 'n = read()'], 'reading');
+        return [{ ...read, values: () => readValues(program, step.to, index) }];
+      }
+      case 'write': {
+        const args = `${isUpdate(index - 1) ? 'update(n)' : 'result'}${hasToken ? ', token' : ''}`;
+        const write = line([`${program.nounOf(step.to)}.write(${args})`, `write(${args})`], 'working writing');
+        // With a homemade lock, the rightful holder's write may be the late one.
+        return [{ ...write, ...(!homemade && { flaw: () => lateWrite(program, [step.to]) }) }];
+      }
+    }
+  });
+}
+
+function withReleases(steps: readonly ListedStep[]): ListedStep[] {
+  let held: string[] = [];
+  for (const step of steps) {
+    if (step.does === 'take') held.unshift(step.lock);
+    if (step.does === 'letGo') held = held.filter((lock) => lock !== step.lock);
+  }
+  return [...steps, ...held.map((lock): ListedStep => ({ does: 'letGo', lock }))];
+}
+
+function homemadeLines(program: Program, { watches, assumesTurn, pollMs }: HomemadeLockInput, create: Line): Lines {
+  const polls = pollMs !== undefined;
+  const watchesPredecessor = watches === 'predecessor' && !polls;
+  const looksOnce = assumesTurn === true && !polls;
+  const givesUp = ownSteps(program, 'homemadeLock').some(({ to }) => to === 'withdrawing');
+  const wait = polls ? `sleep(${seconds(pollMs)})` : `wait_gone(${watchesPredecessor ? 'prev' : 'head'})`;
+  const look = watchesPredecessor ? 'prev := before(me)' : 'head := holder(me)';
+  return [
+    { ...create, values: () => ownZnodes(program) },
+    {
+      text: `${looksOnce ? 'if' : 'while'} ${polls ? 'before(me)' : look}:`,
+      at: ['homemadeLock:queued.looking'],
+      ...(!polls && { values: () => watchedZnodes(program) }),
+      ...(looksOnce && { flaw: () => trespass(program) }),
+    },
+    {
+      text: givesUp ? [`  ${wait} or give_up()`, `  ${wait} or quit()`] : `  ${wait}`,
+      at: states('homemadeLock', 'queued.watching queued.waiting withdrawing'),
+    },
+  ];
+}
+
+export function electionCode(program: Program): Lines {
+  const { whenInDoubt, termMs, requeues } = inputOf<ElectionInput>(program.own, 'election')!;
+  const orders = inputOf<InputFrom<typeof ordersMachine>>(program.own, 'orders');
+  const hasEpoch = orders?.to.some((to) => isFenced(program, to)) === true;
+  const epoch = hasEpoch ? 'epoch' : '';
+  const term = termMs === undefined ? '' : `at_most=${seconds(termMs)}`;
+  return [
+    {
+      text: `${hasEpoch ? 'epoch = ' : ''}wait_to_lead()`,
+      at: states('election', 'standing withdrawing'),
+      ...(hasEpoch && { values: () => tokens(program, lockOf(program, 'election')) }),
+    },
+    whenInDoubt !== 'goesOn' && {
+      text: `${whenInDoubt === 'pauses' ? 'pause' : 'stop'}_when(IN_DOUBT)`,
+      at: ['election:doubtful'],
+    },
+    orders?.announces === true && { text: `announce(${epoch})`, at: ['orders:announcing'] },
+    { text: orders ? `while leading(${term}):` : `lead(${term})`, at: ['election:leading'] },
+    orders !== undefined && {
+      text: [
+        `  send_order(${epoch}); sleep(${seconds(orders.everyMs)})`,
+        `  send(${epoch}); sleep(${seconds(orders.everyMs)})`,
+      ],
+      at: ['orders:ordering'],
+      flaw: () => lateWrite(program, orders.to, 'epoch'),
+    },
+    { text: requeues ? 'resign()  # and stand again' : 'resign()', at: ['election:leaving'] },
+  ];
+}
+
+export function scheduledJobCode({ own }: Program): Lines {
+  const { gate, note, lingerMs = 0, items } = inputOf<ScheduledJobInput>(own, 'scheduledJob')!;
+  const gates = { waits: 'lock.acquire()', tries: 'if not try_lock(): return', leads: 'if not is_leader: return' };
+  const noting: Line = { text: [`create("${note?.path}")`, 'create(note)'], at: ['scheduledJob:noting'] };
+  const lingering = ['scheduledJob:lingering'];
+  return [
+    { text: gates[gate], at: ['scheduledJob:waiting'] },
+    note !== undefined && {
+      text: [`if exists("${note.path}"): return`, 'if exists(note): return'],
+      at: ['scheduledJob:checking'],
+    },
+    note?.when === 'before' && noting,
+    { text: `for i in range(${items}): process(i)`, at: ['scheduledJob:working'] },
+    note?.when === 'after' && noting,
+    lingerMs > 0 && { text: `sleep(${seconds(lingerMs)})`, at: lingering },
+    { text: gate === 'leads' ? 'return' : 'lock.release()', at: lingering },
+  ];
+}

@@ -1,0 +1,193 @@
+/** The code of programs that read, write and watch znodes. */
+
+import type { InputFrom } from 'xstate';
+import { type Step, stepsOf, stepsWith } from '../../facts/steps.ts';
+import { znodeChanges } from '../../facts/znodes.ts';
+import type { Instant } from '../../frame/stage/track.ts';
+import type { lookupMachine } from '../../machines/registry/lookup.ts';
+import type { RegistrarInput } from '../../machines/registry/registrar.ts';
+import type { TaskSeekerInput } from '../../machines/tasks/task-seeker.ts';
+import type { FollowerInput } from '../../machines/znode/follower.ts';
+import type { ReaderInput } from '../../machines/znode/reader.ts';
+import type { WriterInput } from '../../machines/znode/writer.ts';
+import { numberOf, textOf } from '../../trace/fields.ts';
+import type { Typed } from '../../trace/record.ts';
+import { blameAt, emits, identifier, inputOf, type Lines, ownSteps, type Program } from './listing.ts';
+import { seconds, states, type ValueChange, valuesIn } from './listing.ts';
+
+export function followerCode(program: Program): Lines {
+  const { path, inNewSession, isPersistent, pollMs } = inputOf<FollowerInput>(program.own, 'follower')!;
+  const name = `app.${identifier(path)}`;
+  const setsWatch = !isPersistent && pollMs === undefined;
+  const missed = () => missedChange(program, path, inNewSession === 'watches');
+  const watching = ['follower:watching'];
+  return [
+    { text: 'def refresh():' },
+    {
+      text: [`"${path}"`, 'path'].map((what) => `  ${name} = zk.get(${what}${setsWatch ? ',' : ')'}`),
+      at: states('follower', 'reading waiting'),
+      values: () => knownValues(program, 'follower', path),
+    },
+    setsWatch && {
+      text: '      watch=refresh)',
+      ...(inNewSession === undefined && { flaw: () => blameAt(missed(), 'never called again') }),
+    },
+    isPersistent === true && {
+      text: [`zk.add_watch("${path}", refresh)`, 'zk.add_watch(path, refresh)'],
+      at: watching,
+      ...(inNewSession === undefined &&
+        pollMs === undefined && { flaw: () => blameAt(missed(), 'goes with the session') }),
+    },
+    { text: pollMs === undefined ? 'refresh()' : `every(${seconds(pollMs)}, refresh)` },
+    inNewSession === 'reads' && { text: 'on_new_session(refresh)' },
+    inNewSession === 'watches' && {
+      text: 'on_new_session(set_watch)',
+      at: watching,
+      ...(pollMs === undefined && { flaw: () => blameAt(missed(), 'doesn’t read again') }),
+    },
+    { text: `while True: serve(${name})`, at: ['follower:following'] },
+  ];
+}
+
+function knowledgeIn({ effects }: Step): Typed | undefined {
+  return effects.find(({ type }) => type === 'knows');
+}
+
+/** @returns where the znode first has a newer value than the one that a step has learned. */
+function outdatedAt({ trace }: Program, path: string, step: Step): Instant | undefined {
+  const zxid = numberOf(knowledgeIn(step), 'zxid') ?? Infinity;
+  const change = znodeChanges(trace, path).find((record) => record.zxid > zxid);
+  // A recording has only the confirmation that the writer gets.
+  return change ?? stepsWith(trace, 'knows', 'writer').find((own) => numberOf(knowledgeIn(own), 'zxid')! > zxid);
+}
+
+/** A value that is out of date is harmless if the program reads again before it acts on it. */
+function knownValues(program: Program, machine: string, path: string): ValueChange[] {
+  const steps = ownSteps(program, machine);
+  const reads = steps.filter(knowledgeIn);
+  return reads.flatMap((read, at): ValueChange[] => {
+    const text = textOf(knowledgeIn(read), 'value') ?? '';
+    const fresh: ValueChange = { from: read, value: { text, tone: 'calls' } };
+    const [outdated, untilSeq] = [outdatedAt(program, path, read), reads[at + 1]?.seq ?? Infinity];
+    if (!outdated || outdated.seq > untilSeq) return [fresh];
+    const from = outdated.seq > read.seq ? outdated : read;
+    const isUsed = steps.some(
+      (step) => from.seq < step.seq && step.seq < untilSeq && (emits(step, 'uses') || emits(step, 'acts')),
+    );
+    return [fresh, { from, value: { text, tone: isUsed ? 'harm' : 'waits' } }];
+  });
+}
+
+/**
+ * @param watchesAgain then only a change from before the new session is missed.
+ * @returns the first use of an old value in a new session that hasn't read it, and isn't about to.
+ */
+function missedChange(program: Program, path: string, watchesAgain: boolean): Instant | undefined {
+  let session: unknown;
+  let newSession: Step | undefined;
+  let outdated: Instant | undefined;
+  for (const step of ownSteps(program, 'follower')) {
+    if (step.from === null) session = newSession = outdated = undefined;
+    if (step.event.type === 'connected') {
+      if (session !== undefined && session !== step.event['sessionId']) newSession = step;
+      session = step.event['sessionId'];
+    }
+    if (knowledgeIn(step)) [newSession, outdated] = [undefined, outdatedAt(program, path, step)];
+    if (!newSession || !outdated || step.to !== 'following' || !emits(step, 'uses')) continue;
+    if (outdated.seq < (watchesAgain ? newSession : step).seq) return step;
+  }
+  return undefined;
+}
+
+export function writerCode(program: Program): Lines {
+  const { path, value, tellAfterMs } = inputOf<WriterInput>(program.own, 'writer')!;
+  const steps = ownSteps(program, 'writer');
+  const tells = Object.values(program.own).some(({ machine, wires }) => machine.id === 'writer' && !wires?.['post']);
+  const told = program.nounOf(inputOf<WriterInput>(program.own, 'writer')!.tells);
+  return [
+    {
+      text: [`zk.create("${path}", "${value}")`, `zk.create("${path}", first)`, 'zk.create(path, first)'],
+      at: ['writer:creating'],
+    },
+    { text: 'for value in changes():', at: states('writer', tells ? 'resting' : 'resting telling') },
+    {
+      text: [`  zk.set("${path}", value)`, '  zk.set(path, value)'],
+      at: ['writer:writing'],
+      values: () => valuesIn(steps, ({ event }) => (event.type === 'change' ? textOf(event, 'value') : undefined)),
+    },
+    tells && {
+      text: `  tell(${told}${tellAfterMs > 0 ? `, after=${seconds(tellAfterMs)}` : ''})`,
+      at: ['writer:telling'],
+    },
+  ];
+}
+
+export function readerCode(program: Program): Lines {
+  const { path, care, waitMs } = inputOf<ReaderInput>(program.own, 'reader')!;
+  const name = identifier(path);
+  const waitsElsewhere = care === 'waits' || care === 'readsUntilTold';
+  return [
+    care === 'waits' && { text: `sleep(${seconds(waitMs)})`, at: ['reader:waiting'] },
+    care === 'syncs' && { text: [`zk.sync("${path}")`, 'zk.sync(path)'], at: states('reader', 'syncing refused') },
+    {
+      text: [`${name} = zk.get("${path}")`, `${name} = zk.get(path)`],
+      at: states('reader', waitsElsewhere ? 'reading' : 'reading waiting'),
+      values: () => knownValues(program, 'reader', path),
+    },
+    care === 'readsUntilTold' && { text: `if ${name}.version < told: start_over()`, at: ['reader:waiting'] },
+    { text: `prepare(${name})`, at: ['reader:working'] },
+    care === 'marks' && { text: `if not mark(${name}.version): start_over()`, at: ['reader:marking'] },
+    { text: `act_on(${name})`, at: ['reader:acted'] },
+  ];
+}
+
+export function registrarCode(program: Program): Lines {
+  const { path, strategy, restores } = inputOf<RegistrarInput>(program.own, 'registrar')!;
+  const existing = { once: 'pass', everySession: 'pass', replacing: 'replace()', ownEntry: '' }[strategy];
+  const repeats = strategy === 'everySession' || strategy === 'ownEntry';
+  const withdraws = stepsOf(program.trace, 'registrar').some(({ event }) => event.type === 'withdraw');
+  return [
+    { text: 'def register():' },
+    {
+      text: [`  try: create_ephemeral("${path}")`, '  try: create_ephemeral(entry)'],
+      at: states('registrar', 'registering.making registering.makingList'),
+    },
+    {
+      text: existing
+        ? `  except NodeExists: ${existing}`
+        : ['  except NodeExists: wait_unless_ours()', '  except: wait_unless_ours()'],
+      at: states('registrar', 'registering.deleting registering.looking registering.waiting'),
+    },
+    { text: repeats ? 'on_every_session(register)' : 'register()', at: ['registrar:away'] },
+    { text: restores ? 'serve(on_deleted=register)' : 'serve()', at: ['registrar:registered'] },
+    withdraws && { text: 'delete_if_ours(entry)', at: ['registrar:withdrawing'] },
+  ];
+}
+
+export function lookupCode({ own }: Program): Lines {
+  const { path } = inputOf<InputFrom<typeof lookupMachine>>(own, 'lookup')!;
+  return [
+    { text: 'while True:', at: ['lookup:away'] },
+    { text: [`  entry = look_up("${path}")`, '  entry = look_up(path)'], at: ['lookup:looking'] },
+    { text: '  wait_for_change()', at: states('lookup', 'found missing') },
+  ];
+}
+
+export function taskSeekerCode({ own }: Program): Lines {
+  const { whenIdle, sleepMs, jitters } = inputOf<TaskSeekerInput>(own, 'taskSeeker')!;
+  const sleep = jitters ? `sleep(uniform(0, ${seconds(2 * sleepMs)}))` : `sleep(${seconds(sleepMs)})`;
+  return [
+    { text: 'while True:' },
+    {
+      text: `  tasks = ${whenIdle === 'sleeps' ? 'open' : 'unclaimed'}_tasks()`,
+      at: states('taskSeeker', 'seeking.listing seeking.checking'),
+    },
+    { text: '  if task := claim_one(tasks):', at: states('taskSeeker', 'seeking.claiming leavingLine') },
+    { text: '    work(task)', at: ['taskSeeker:working'] },
+    whenIdle === 'linesUp' && { text: '  elif not first: line_up()', at: ['taskSeeker:queueing'] },
+    {
+      text: `  else: ${whenIdle === 'sleeps' ? sleep : 'wait_for_change()'}`,
+      at: states('taskSeeker', 'sleeping watching'),
+    },
+  ];
+}
