@@ -112,7 +112,11 @@ describe('a trace that cannot be believed is a 2 and one line', async () => {
     ['of an unknown lesson', whole.replace('timing-not-load', 'never-heard-of'), 'there is no lesson "never-heard-of"'],
     ['with a knob out of range', whole.replace('"callers":3', '"callers":3000'), 'knob "callers" takes'],
     ['with a line that is not JSON', [...lines.slice(0, 5), '{', ...lines.slice(5)].join('\n'), 'line 6'],
-    ['altered', whole.replace(/"token":\d+/, '"token":1'), `line ${held + 1}: the replay does not produce this record`],
+    [
+      'altered',
+      whole.replace(/(?<="type":"held".*"token":)\d+/, '1'),
+      `line ${held + 1}: the replay does not produce this record`,
+    ],
   ])('%s', async (name, text, message) => {
     const file = path(`${name.replaceAll(' ', '-')}.ndjson`);
     writeFileSync(file, text);
@@ -123,9 +127,14 @@ describe('a trace that cannot be believed is a 2 and one line', async () => {
   });
 });
 
-test('a trace from an earlier version that does not replay is checked without replay', async () => {
+test('a trace from an earlier version is replayed as far as it can be, and the rest is checked without replay', async () => {
   await callZootrope('run', lock, '--set', 'callers=3', '--out', path('earlier.ndjson'));
-  const text = readFileSync(path('earlier.ndjson'), 'utf8').replace('"version":"1.2"', '"version":"1.0"');
+  const text = readFileSync(path('earlier.ndjson'), 'utf8')
+    .replace('"version":"1.2"', '"version":"1.1"')
+    .replaceAll(/,"guard":"[^"]*"|,"values":\{[^}]*\}/g, '');
+  writeFileSync(path('earlier.ndjson'), text);
+  expect(await callZootrope('check', path('earlier.ndjson'))).toMatchObject({ exit: 0, stderr: '' });
+
   writeFileSync(path('earlier.ndjson'), text.replace(/"type":"queued"/, '"type":"lined-up"'));
   const { exit, stdout, stderr } = await callZootrope('check', path('earlier.ndjson'), '--json');
   expect([exit, stderr]).toEqual([

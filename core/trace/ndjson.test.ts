@@ -185,6 +185,8 @@ describe('for any trace', () => {
       effects: fc.array(typed, { maxLength: 3 }),
       set: maybe(fc.dictionary(word, instant)),
       cancelled: maybe(fc.array(word)),
+      guard: maybe(word),
+      values: maybe(fc.dictionary(word, fc.option(word))),
     }),
     send: fc.record({ to: name, message: typed }),
     arrive: fc.record({ from: name, message: maybe(typed) }),
@@ -194,11 +196,14 @@ describe('for any trace', () => {
       path: word,
       zxid: fc.maxSafeInteger(),
       owner: word,
+      data: maybe(word),
+      version: maybe(fc.integer()),
     }),
     session: fc.record({
       change: fc.constantFrom('opened', 'expired', 'refused'),
       session: word,
       expiresMs: maybe(instant),
+      watches: maybe(fc.array(word)),
     }),
     watch: fc.record({ change: fc.constantFrom('set', 'fired'), path: word, session: word }),
     ensemble: fc.record({

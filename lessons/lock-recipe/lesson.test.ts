@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { stepsOf } from '../../core/facts/steps.ts';
+import { readTrace, writeTrace } from '../../core/trace/ndjson.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { draw } from '../kit/run.ts';
 import { lostUpdatesIn, noLostUpdate, requestsATurn } from './checks.ts';
@@ -21,6 +23,14 @@ test.each([
       .map(({ who, over }) => `${who} over ${over}`),
   ).toEqual(lost);
   expect(noLostUpdate(without('corrected', leaver, leaves)).verdict).toBe('holds');
+});
+
+test('the stock is a number in the run, and a trace from before it was one has the same figure', () => {
+  const trace = runOf(lesson, 'as-written');
+  expect(stepsOf(trace, 'resource').flatMap(({ values }) => values?.['value'] ?? [])).toEqual(['10', '9']);
+  const withoutNumbers = writeTrace(trace).replaceAll(/"write":("[^"]+"),"value":"\d+"/g, '"write":$1,"value":$1');
+  expect(withoutNumbers).toContain('"value":"cleo#4"');
+  expect(draw(lesson, readTrace(withoutNumbers))).toEqual(draw(lesson, trace));
 });
 
 test('of three, only Bo’s crash loses a sale', () => {

@@ -37,6 +37,13 @@ test('what a client keeps is a trace, in which each recipe has an address of its
   ]);
 });
 
+test('a machine’s values stay out of the file', () => {
+  const file = join(folder, 'ana.ndjson');
+  traceWriter(file).recipe()([{ ...step, values: { value: 'secret' } }]);
+  expect(readFileSync(file, 'utf8')).toContain('joining.entering');
+  expect(readFileSync(file, 'utf8')).not.toContain('secret');
+});
+
 test('a trace that cannot be written any more ends with a warning, and the client continues', async () => {
   const file = join(folder, 'ana.ndjson');
   const record = traceWriter(file).recipe();
