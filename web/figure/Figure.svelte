@@ -4,6 +4,7 @@
   import { shapesOf } from '../../core/frame/figure/layout.ts';
   import { looks } from '../../core/frame/figure/looks.ts';
   import { planOf, type Room, type DragGrip } from '../../core/frame/figure/plan.ts';
+  import Shapes from './Shapes.svelte';
 
   interface Props extends Omit<Room, 'width' | 'height' | 'grips'> {
     figure: Figure;
@@ -69,25 +70,10 @@
   }
 </script>
 
-{#snippet drawn()}
-  {#each shapes as shape, i (i)}
-    {#if shape.is === 'rect'}
-      {@const { look, x, y, width, height, radius } = shape}
-      <rect data-look={look} {x} {y} {width} {height} rx={radius} />
-    {:else if shape.is === 'path'}
-      <path data-look={shape.look} d={shape.d} />
-    {:else if shape.is === 'text'}
-      <text data-look={shape.look} x={shape.x} y={shape.y} font-size={shape.size} text-anchor={shape.anchor}
-        >{shape.text}</text
-      >
-    {/if}
-  {/each}
-{/snippet}
-
 <div class="figure" bind:clientWidth={width} bind:clientHeight={height}>
   <svg {width} {height} viewBox="0 0 {width} {height}" role="group" aria-label={title}>
     <svelte:element this={"style"}>{looks}</svelte:element>
-    <g aria-hidden="true">{@render drawn()}</g>
+    <g aria-hidden="true"><Shapes {shapes} /></g>
     {#each grips as grip (grip.id)}
       {@const shape = shapes.find((other) => other.is === 'grip' && other.id === grip.id)}
       {#if shape?.is === 'grip'}

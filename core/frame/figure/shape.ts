@@ -40,6 +40,9 @@ const widths: readonly [RegExp, number][] = [
   [/[cksvxyz]/, 0.51],
 ];
 
+/** The width of a letter of code, as a share of the font size. The painter stretches every face to it. */
+export const codeAdvance = 0.58;
+
 /** @returns about how wide a text will be, in pixels; never much less than it is. */
 export function textWidth(text: string, size: number, isBold = false): number {
   let width = 0;

@@ -1,0 +1,94 @@
+import { formatCount } from '../../text/count.ts';
+import { isAlive } from './scene.ts';
+import type { CardBox, CrowdBox, PanelBox, Stage, StageBox, StageListing, StagePart, ZooKeeperBox } from './stage.ts';
+import { hasHappened, type Instant, valueAt } from './track.ts';
+
+/** @returns what the stage shows at an instant, in a sentence or two for each box. This is what a screen reader reads. */
+export function describeStage(stage: Stage, now: Instant): string[] {
+  return stage.boxes.map((box) => {
+    const facts = [valueAt(box.condition, now), ...factsOf(stage, box, now)].filter(Boolean);
+    const code = 'listing' in box && box.listing ? describeCode(box.listing, now) : '';
+    return `${box.name}: ${facts.join('; ') || 'nothing yet'}.${code}`;
+  });
+}
+
+type Facts = (string | undefined)[];
+
+function factsOf(stage: Stage, box: StageBox, now: Instant): Facts {
+  if (box.kind === 'zookeeper') return zookeeperFacts(stage, box, now);
+  if (box.kind === 'crowd') return crowdFacts(box, now);
+  return box.kind === 'card' ? cardFacts(box, now) : panelFacts(box, now);
+}
+
+function describeCode({ lines, blame }: StageListing, now: Instant): string {
+  const code = lines.map(
+    ({ text, changed }, index) => ` Line ${index + 1}${changed ? ', changed' : ''}: ${text.trim()}.`,
+  );
+  const fault =
+    blame && hasHappened(blame.from, now)
+      ? ` Line ${blame.line + 1} is at fault${blame.note ? `: ${blame.note}` : ''}.`
+      : '';
+  return code.join('') + fault;
+}
+
+function zookeeperFacts({ boxes }: Stage, { servers, znodes, sessions, watches }: ZooKeeperBox, now: Instant): Facts {
+  const nameOf = (owner: string) => boxes.find(({ id }) => id === owner)?.name;
+  const alive = znodes.filter((znode) => isAlive(znode, now));
+  const isFew = alive.length <= 6;
+  return [
+    ...servers.map(({ name, status }) => `${name} ${valueAt(status, now)?.text ?? ''}`),
+    ...(isFew
+      ? alive.map(({ name, status }) => `${name} (${valueAt(status, now)?.text})`)
+      : [`${alive.length} znodes`]),
+    ...watches
+      .filter((watch) => isFew && isAlive(watch, now))
+      .map(
+        ({ owner, path }) => `${nameOf(owner)} watches ${znodes.find((znode) => znode.path === path)?.name ?? path}`,
+      ),
+    ...sessions
+      .filter(({ isExpired, to }) => isExpired && hasHappened(to, now))
+      .map(({ owner }) => `a session of ${nameOf(owner)} has expired`),
+  ];
+}
+
+function cardFacts({ status, line, values, parts, listing }: CardBox, now: Instant): Facts {
+  const belief = valueAt(status, now);
+  const current = valueAt(line, now) ?? -1;
+  return [
+    belief && `${belief.text}${belief.isFalse ? ', which is false' : ''}`,
+    current in listing.lines ? `at line ${current + 1}` : undefined,
+    ...values.map((track, index) =>
+      valueAt(track, now) ? `line ${index + 1} has ${valueAt(track, now)?.text}` : undefined,
+    ),
+    ...parts.map((part) => describePart(part, now)),
+  ];
+}
+
+function crowdFacts({ places, listing }: CrowdBox, now: Instant): Facts {
+  const lines = places.map((place) => valueAt(place, now)?.line);
+  return [...listing.lines, null].map((code, index) => {
+    const count = lines.filter((line) => line === index).length;
+    return count > 0 ? `${count} ${code ? `at line ${index + 1}` : 'done'}` : undefined;
+  });
+}
+
+function panelFacts({ status, parts }: PanelBox, now: Instant): Facts {
+  return [valueAt(status, now)?.text, ...parts.map((part) => describePart(part, now))];
+}
+
+function describePart(part: StagePart, now: Instant): string | undefined {
+  switch (part.is) {
+    case 'value':
+      return valueAt(part.value, now)?.text;
+    case 'entries': {
+      const latest = part.entries.filter(({ from }) => hasHappened(from, now)).slice(-4);
+      return latest.map(({ label, status }) => `${label} ${valueAt(status, now)?.text ?? ''}`.trim()).join(', ');
+    }
+    case 'slots':
+      return `${part.jobs.filter((job) => isAlive(job, now)).length} of ${part.count} slots busy`;
+    case 'gauge':
+      return `${formatCount(valueAt(part.used, now) ?? 0)} of ${formatCount(part.limit)} ${part.label}`;
+    default:
+      return `${formatCount(valueAt(part.is === 'queue' ? part.length : part.count, now) ?? 0)} ${part.label}`;
+  }
+}

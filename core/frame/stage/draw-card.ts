@@ -1,0 +1,158 @@
+import { type Box, textWidth } from '../figure/shape.ts';
+import { hatch, line, placeText, rect } from '../figure/sheet.ts';
+import { blameNow, codeWidthOf, drawBlameNote, drawCode, drawHighlight, drawStroke } from './draw-listing.ts';
+import { drawPart } from './draw-parts.ts';
+import { cardPartHeight, gutter } from './plan.ts';
+import {
+  arrowhead,
+  baseline,
+  boxesOfKind,
+  clamp,
+  drawStatus,
+  drawTag,
+  frameOf,
+  inset,
+  middleOf,
+  type Scene,
+  tagWidth,
+  writeFitting,
+} from './scene.ts';
+import type { CardBox, StageBox, Status } from './stage.ts';
+import { valueAt } from './track.ts';
+
+export function drawCard(scene: Scene, card: CardBox): void {
+  const frame = frameOf(scene, card.id);
+  const { sizes, sharedListing } = scene.plan;
+  if (sharedListing) return drawTab(scene, card, frame);
+  drawPlate(scene, card, frame, card.id === scene.openCard);
+  const y = frame.y + sizes.head / 2 + 1;
+  const room = frame.width - 2 * sizes.padding;
+  const lettering = { look: 'strong ink', size: sizes.name, width: room * 0.6 };
+  const used = writeFitting(scene, [card.name], [frame.x + sizes.padding, baseline(y, sizes.name)], lettering);
+  const status = valueAt(card.status, scene.now);
+  if (status) drawStatus(scene, status, [frame.x + sizes.padding + room, y, 'end'], room - used - 6, sizes.text);
+  drawListing(scene, card, { ...frame, y: frame.y + sizes.head, height: frame.height - sizes.head }, [card]);
+}
+
+/** A box's background. A frozen box is hatched, and a dead one is only an outline. */
+export function drawPlate(scene: Scene, box: StageBox, frame: Box, isLit: boolean): void {
+  const condition = valueAt(box.condition, scene.now);
+  const plain = box.tier === 'code' ? 'plate' : 'box';
+  rect(scene, condition === 'dead' ? 'dashed' : isLit ? 'lit' : plain, inset(frame, 0.75), 10);
+  if (condition === 'frozen') hatch(scene, 'frost', inset(frame, 3));
+  // On the edge, where it takes no room from the name and the belief.
+  if (condition) drawTag(scene, condition, 'ink', [frame.x + 6, Math.max(9, frame.y - (scene.plan.isTight ? 5 : 1))]);
+}
+
+function drawTab(scene: Scene, card: StageBox, frame: Box): void {
+  const isOpen = card.id === scene.openCard;
+  drawPlate(scene, card, { ...frame, height: frame.height + (isOpen ? 12 : 0) }, isOpen);
+  const [x, width] = [middleOf(frame), frame.width - 6];
+  writeFitting(scene, [card.name], [x, frame.y + 14, 'middle'], { look: 'strong ink', size: 14, width });
+  const status = card.kind === 'card' ? valueAt(card.status, scene.now) : undefined;
+  if (status) drawStatus(scene, status, [x, frame.y + 25, 'middle'], width, 13);
+}
+
+/** Where cards are tabs: the open card's code, with the line and the values of every card that runs the same code. */
+export function drawSharedListing(scene: Scene, frame: Box): void {
+  const cards = boxesOfKind(scene.stage, 'card');
+  const open = cards.find(({ id }) => id === scene.openCard);
+  rect(scene, 'lit', inset(frame, 0.75), 8);
+  if (!open) return;
+  const source = ({ listing }: CardBox) => listing.lines.map(({ text }) => text).join('\n');
+  const alike = cards.filter((card) => source(card) === source(open));
+  const blame = alike.map(({ listing }) => blameNow(listing, scene)).find((found) => found !== undefined);
+  drawListing(scene, { ...open, listing: { ...open.listing, blame } }, { ...frame, y: frame.y + 3 }, alike);
+}
+
+/** @param owners the cards whose lines and values it shows. */
+function drawListing(scene: Scene, card: CardBox, frame: Box, owners: readonly CardBox[]): void {
+  const { sizes } = scene.plan;
+  const blame = blameNow(card.listing, scene);
+  let y = frame.y;
+  for (const [index, code] of card.listing.lines.entries()) {
+    const row = { x: frame.x + 5, y, width: frame.width - 10, height: sizes.line };
+    const isBlamed = blame?.line === index;
+    const end = drawLine(scene, card, index, row, isBlamed);
+    const right =
+      owners.length > 1 ? drawOwners(scene, owners, index, row, end) : drawValue(scene, card, index, row, end);
+    y += sizes.line;
+    if (!isBlamed || blame.note === undefined) continue;
+    if (tagWidth(`← ${blame.note}`) < right - end - 10) {
+      drawBlameNote(scene, blame.note, [end + 8, y - sizes.line / 2], right - end, '←');
+    } else {
+      const x = frame.x + gutter + codeWidthOf(scene, /^ */.exec(code.text)![0]);
+      drawBlameNote(scene, blame.note, [x, y + sizes.line / 2], frame.x + frame.width - x - 4, '↑');
+      y += sizes.line;
+    }
+  }
+  const top = frame.y + frame.height - cardPartHeight - 6;
+  const room = inset({ ...frame, y: top, height: cardPartHeight }, gutter, 0);
+  for (const part of card.parts) drawPart(scene, part, { ...room, width: Math.min(room.width, 300) });
+}
+
+/** @returns where its text ends. */
+function drawLine(scene: Scene, card: CardBox, index: number, row: Box, isBlamed: boolean): number {
+  const { now, step, rests, stage, openCard } = scene;
+  const code = card.listing.lines[index]!;
+  const current = valueAt(card.line, now);
+  const told = step.focus === card.id && rests && scene.travelled.length > 0 ? (step.line ?? current) : current;
+  const tone = valueAt(card.status, now)?.tone ?? 'done';
+  const spot = [row.x + gutter - 5, row.y + row.height / 2] as const;
+  if (isBlamed || index === told) drawHighlight(scene, row, tone === 'harm' ? 'done' : tone, isBlamed);
+  if (index === current) {
+    arrowhead(scene, `solid ${tone}`, [0, spot[1]], [spot[0] - 3, spot[1]], 8);
+    drawTimer(scene, card, row);
+  }
+  const isOpen = card.id === openCard || boxesOfKind(stage, 'card').length < 3 || blameNow(card.listing, scene);
+  const isKey = index === current || valueAt(card.values[index] ?? [], now)?.tone === 'harm';
+  if (isOpen || isKey) {
+    const look = isBlamed || index === told || card.id === openCard ? 'ink' : '';
+    return drawCode(scene, code, spot, row.x + row.width + 3 - spot[0], look);
+  }
+  drawStroke(scene, code, spot);
+  return spot[0] + codeWidthOf(scene, code.text);
+}
+
+/** An underline that grows until the line's wait or work is over. */
+function drawTimer(scene: Scene, card: CardBox, { x, y, width, height }: Box): void {
+  const timer = valueAt(card.timer, scene.now);
+  if (!timer || timer.toMs <= timer.fromMs) return;
+  const share = clamp((scene.now.atMs - timer.fromMs) / (timer.toMs - timer.fromMs), 0, 1);
+  if (share > 0) line(scene, 'line done', [x + 3, y + height - 1], [x + 3 + (width - 6) * share, y + height - 1]);
+}
+
+/** @returns where the room after the code ends. */
+function drawValue(scene: Scene, card: CardBox, index: number, row: Box, end: number): number {
+  const value = valueAt(card.values[index] ?? [], scene.now);
+  const right = row.x + row.width - 4;
+  return value ? right - drawValueText(scene, value, row, right, right - end - 4) : right;
+}
+
+function drawValueText(scene: Scene, { text, short, tone }: Status, row: Box, right: number, room: number): number {
+  const [y, size] = [row.y + row.height / 2, scene.plan.sizes.text];
+  const shown = [text, short].find((candidate) => candidate && tagWidth(candidate, size) - 8 <= room);
+  if (shown === undefined) return 0;
+  if (tone === 'harm') return drawTag(scene, shown, tone, [right + 2, y, 'end'], size);
+  placeText(scene, 'strong ink', shown, size, [right, baseline(y, size), 'end']);
+  return textWidth(shown, size, true);
+}
+
+/** Names the cards that are at a line, or that have a value for it: `Ana 10`. @returns where the room after the code ends. */
+function drawOwners(scene: Scene, owners: readonly CardBox[], index: number, row: Box, end: number): number {
+  const entries = owners.flatMap((card) => {
+    const isHere = valueAt(card.line, scene.now) === index;
+    const value = valueAt(card.values[index] ?? [], scene.now);
+    const hasValue = value && (value.tone === 'harm' || card.id === scene.openCard);
+    return isHere || hasValue ? [{ name: card.name, isHere, value: hasValue ? value : undefined }] : [];
+  });
+  let right = row.x + row.width - 4;
+  const label = ({ name, value }: (typeof entries)[number], letters: number) =>
+    [name.slice(0, letters), value?.short ?? value?.text].join(' ').trim();
+  const total = entries.reduce((sum, entry) => sum + tagWidth(label(entry, Infinity)) + 3, 0);
+  for (const entry of entries.toReversed()) {
+    const value: Status = { text: label(entry, total < right - end ? Infinity : 1), tone: entry.value?.tone ?? 'done' };
+    right -= drawValueText(scene, value, row, right, right - end - 4) + 6;
+  }
+  return right;
+}

@@ -1,0 +1,51 @@
+import type { Tone } from '../figure/figure.ts';
+import { type Box, codeAdvance } from '../figure/shape.ts';
+import { placeText, type Point, rect } from '../figure/sheet.ts';
+import { baseline, drawTag, fitting, type Scene } from './scene.ts';
+import type { CodeLine, StageListing } from './stage.ts';
+import { hasHappened } from './track.ts';
+
+/** @returns the listing's blame once the harm has happened. */
+export function blameNow({ blame }: StageListing, { now }: Scene): StageListing['blame'] {
+  return hasHappened(blame?.from, now) ? blame : undefined;
+}
+
+export function codeWidthOf({ plan }: Scene, text: string): number {
+  return text.length * plan.sizes.code * codeAdvance;
+}
+
+/** Writes a line of code, centred on `y`, with its changed part marked. @returns where it ends. */
+export function drawCode(scene: Scene, { text, changed }: CodeLine, [x, y]: Point, room: number, look: string): number {
+  const size = scene.plan.sizes.code;
+  const letter = size * codeAdvance;
+  const letters = Math.floor(room / letter);
+  const shown = text.length > letters ? `${text.slice(0, Math.max(0, letters - 1))}…` : text;
+  if (changed && changed[0] < shown.length) {
+    const [from, to] = [Math.max(changed[0], shown.search(/\S/)), Math.min(changed[1], shown.length)];
+    const height = Math.min(size + 5, scene.plan.sizes.line);
+    rect(
+      scene,
+      'ground holds',
+      { x: x + from * letter - 2, y: y - height / 2, width: (to - from) * letter + 4, height },
+      3,
+    );
+  }
+  placeText(scene, `mono ${changed ? 'ink' : look}`, shown, size, [x, baseline(y, size)]);
+  return x + shown.length * letter;
+}
+
+/** The shape of a line of code without its letters, so that only one card asks to be read. */
+export function drawStroke(scene: Scene, { text }: CodeLine, [x, y]: Point): void {
+  const indent = codeWidthOf(scene, text) - codeWidthOf(scene, text.trimStart());
+  rect(scene, 'trough', { x: x + indent, y: y - 2, width: codeWidthOf(scene, text.trim()), height: 4 }, 2);
+}
+
+/** Highlights a line. The line at fault is outlined as well, so that colour isn't the only cue. */
+export function drawHighlight(scene: Scene, row: Box, tone: Tone, isBlamed = false): void {
+  rect(scene, isBlamed ? 'ground harm' : `tint ${tone}`, row, 4);
+}
+
+/** Says what is wrong with the line at fault, as a compiler would. */
+export function drawBlameNote(scene: Scene, note: string, [x, y]: Point, room: number, arrow: '↑' | '←' | '↓'): void {
+  drawTag(scene, fitting([`${arrow} ${note}`], room - 12, 13), 'harm', [x, y]);
+}

@@ -1,0 +1,117 @@
+import { formatCount } from '../../text/count.ts';
+import { type Box, textWidth } from '../figure/shape.ts';
+import { type Point, rect } from '../figure/sheet.ts';
+import { drawPlate } from './draw-card.ts';
+import { blameNow, drawCode, drawHighlight } from './draw-listing.ts';
+import { drawPart, slotCells } from './draw-parts.ts';
+import { attemptColumns } from './routes.ts';
+import { divide, isInline, partWeights } from './plan.ts';
+import {
+  baseline,
+  boxesOfKind,
+  drawStatus,
+  frameOf,
+  inset,
+  isAlive,
+  middleOf,
+  type Scene,
+  writeFitting,
+} from './scene.ts';
+import type { PanelBox, StagePart, Status } from './stage.ts';
+import { type Instant, valueAt } from './track.ts';
+
+/** A part with less room than this for each unit of its weight is left out. */
+const leastUnit = 22;
+
+export function drawPanel(scene: Scene, panel: PanelBox): void {
+  const frame = frameOf(scene, panel.id);
+  const { sizes } = scene.plan;
+  const { headY, nameWidth, headed, placed } = arrange(scene, panel);
+  drawPlate(scene, panel, frame, false);
+  const isHarmed = panel.parts.some((part) => part.is === 'value' && valueAt(part.value, scene.now)?.tone === 'harm');
+  if (isHarmed) rect(scene, 'ground harm', inset(frame, 0.75), 10);
+  const [left, right] = [frame.x + sizes.padding, frame.x + frame.width - sizes.padding];
+  const lettering = { look: 'strong ink', size: sizes.name, width: nameWidth };
+  writeFitting(scene, [panel.name], [left, baseline(headY, sizes.name)], lettering);
+  const status = headed ? statusOfCount(headed, scene.now) : valueAt(panel.status, scene.now);
+  if (status)
+    drawStatus(scene, status, [right, headY, 'end'], statusWidth(scene, panel, placed, nameWidth), sizes.text);
+  for (const { part, room } of placed) drawPart(scene, part, room, attemptColumns(scene, panel.id));
+  const { lines = [] } = panel.listing ?? {};
+  for (const [index, code] of lines.entries()) {
+    const y = frame.y + frame.height - 4 - (lines.length - index) * sizes.line;
+    if (blameNow(panel.listing!, scene)?.line === index)
+      drawHighlight(scene, { ...inset(frame, 4), y, height: sizes.line }, 'harm', true);
+    drawCode(scene, code, [left, y + sizes.line / 2], right - left, '');
+  }
+}
+
+type CountPart = StagePart & { is: 'count' };
+
+interface Arrangement {
+  headY: number;
+  nameWidth: number;
+  /** A count that stands in the heading, in place of a status. */
+  headed?: CountPart;
+  placed: { part: StagePart; room: Box }[];
+}
+
+function arrange(scene: Scene, panel: PanelBox): Arrangement {
+  const frame = frameOf(scene, panel.id);
+  const { sizes, width } = scene.plan;
+  const code = (panel.listing?.lines.length ?? 0) * sizes.line;
+  const body = inset({ ...frame, height: frame.height - (code > 0 ? code + 4 : 0) }, sizes.padding, 0);
+  const nameWidth = Math.min(body.width, textWidth(panel.name, sizes.name, true));
+  const hasStatus = panel.status.some(([, , status]) => status !== null);
+  const counts = panel.parts.filter((part) => part.is === 'count');
+  const headed =
+    hasStatus || counts.length === panel.parts.length ? undefined : counts.find(({ tone }) => tone === 'harm');
+  const parts = panel.parts.filter((part) => part !== headed);
+  if (!isInline(panel.tier, scene.stage.boxes.filter(({ tier }) => tier === panel.tier).length, width)) {
+    const room = { ...body, y: body.y + sizes.head, height: body.height - sizes.head - sizes.padding + 3 };
+    return { headY: frame.y + sizes.head / 2 + 1, nameWidth, headed, placed: place(parts, room) };
+  }
+  const after = hasStatus || headed ? (body.width - nameWidth) * 0.4 : 0;
+  const room = {
+    x: body.x + nameWidth + 14,
+    y: body.y + 3,
+    width: body.width - nameWidth - 14 - after,
+    height: body.height - 6,
+  };
+  return { headY: body.y + body.height / 2, nameWidth, headed, placed: place(parts, room) };
+}
+
+function place(parts: readonly StagePart[], room: Box): Arrangement['placed'] {
+  let free = room.width;
+  const shown = parts.filter(({ is }, index) => (free -= partWeights[is] * leastUnit) >= 0 || index === 0);
+  const weights = shown.map(({ is }) => partWeights[is]);
+  return divide(room, weights, 12).map((box, index) => ({ part: shown[index]!, room: box }));
+}
+
+/** The status has the rest of the heading's row. */
+function statusWidth(scene: Scene, panel: PanelBox, placed: Arrangement['placed'], nameWidth: number): number {
+  const { x, y, width } = frameOf(scene, panel.id);
+  const { padding, head } = scene.plan.sizes;
+  const beside = placed.filter(({ room }) => room.y < y + head).map(({ room }) => room.x + room.width);
+  return x + width - padding - 8 - Math.max(x + padding + nameWidth, ...beside);
+}
+
+function statusOfCount({ label, tone, count }: CountPart, now: Instant): Status {
+  const value = valueAt(count, now) ?? 0;
+  return { text: `${formatCount(value)} ${label}`, tone: value > 0 ? tone : 'done' };
+}
+
+/** @returns where the dot of each caller goes that has a slot at this instant. */
+export function seatsInSlots(scene: Scene, now: Instant): Map<string, { at: Point; radius: number }> {
+  const seats = new Map<string, { at: Point; radius: number }>();
+  for (const { part, room } of boxesOfKind(scene.stage, 'panel').flatMap((panel) => arrange(scene, panel).placed)) {
+    if (part.is !== 'slots') continue;
+    const cells = slotCells(part, room);
+    for (const { caller, slot, ...job } of part.jobs) {
+      const cell = cells[slot];
+      if (caller === undefined || !cell || !isAlive(job, now)) continue;
+      seats.set(caller, { at: [middleOf(cell), cell.y + cell.height * 0.45], radius: cell.width / 5 });
+    }
+  }
+  return seats;
+}

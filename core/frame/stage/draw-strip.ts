@@ -1,0 +1,54 @@
+import { nowText, xOf } from '../figure/axis.ts';
+import type { Figure } from '../figure/figure.ts';
+import { shapesOf } from '../figure/layout.ts';
+import { planOf } from '../figure/plan.ts';
+import type { Shape } from '../figure/shape.ts';
+import { type Canvas, line } from '../figure/sheet.ts';
+import type { StageSize } from './plan.ts';
+import { baseline, clamp, dot, drawTag, tagWidth, writeFitting } from './scene.ts';
+import type { StageStep } from './stage.ts';
+
+/** The room for the lanes' names, and for the steps and the time under the lanes. */
+export const stripMargins = { left: 96, bottom: 26 };
+
+export function stripHeight({ lanes }: Figure): number {
+  const rows = lanes.reduce(
+    (sum, { rows, stairs, cells }) => sum + (rows > 1 || stairs.length > 0 || cells ? 2 : 1),
+    0,
+  );
+  return Math.min(5, rows) * 16 + stripMargins.bottom;
+}
+
+/**
+ * The timeline as a thin strip, drawn up to now, with a dot for each step.
+ *
+ * @returns shapes whose x begins at the axis: the names lie to the left of 0.
+ */
+export function stripShapes(figure: Figure, steps: readonly StageStep[], nowMs: number, size: StageSize): Shape[] {
+  const room = {
+    width: size.width - stripMargins.left,
+    height: size.height - stripMargins.bottom,
+    nowMs,
+    isCard: true,
+  };
+  const { axis, places, stairs } = planOf(figure, room);
+  const canvas: Canvas = { shapes: shapesOf(figure, room) };
+  let free = -Infinity;
+  for (const { lane, y, height } of places) {
+    const middle = clamp(height > 0 ? y + height / 2 : y - stairs / 2, 7, room.height);
+    if (middle < free) continue;
+    writeFitting(canvas, [lane.name], [-stripMargins.left, baseline(middle, 13)], {
+      look: '',
+      size: 13,
+      width: stripMargins.left - 6,
+    });
+    free = middle + 13;
+  }
+  const [x, y] = [xOf(axis, nowMs), room.height + 4];
+  line(canvas, 'wire', [0, y], [room.width, y]);
+  for (const { atMs } of steps) dot(canvas, 'fill', [clamp(xOf(axis, atMs), 2, room.width - 2), y], 2);
+  line(canvas, 'line ink', [x, 0], [x, y + 4]);
+  const time = nowText(nowMs, axis);
+  drawTag(canvas, time, 'ink', [Math.min(x, room.width - tagWidth(time) / 2), y + 12.5, 'middle']);
+  return canvas.shapes;
+}

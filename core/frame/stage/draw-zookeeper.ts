@@ -1,0 +1,256 @@
+import { formatDuration } from '../../text/duration.ts';
+import type { Tone } from '../figure/figure.ts';
+import { type Box, textWidth } from '../figure/shape.ts';
+import { line, type Point, rect } from '../figure/sheet.ts';
+import { drawPlate } from './draw-card.ts';
+import { gridOf } from './draw-parts.ts';
+import { divide, zookeeperRows } from './plan.ts';
+import { columnOf, type Route } from './routes.ts';
+import {
+  arrowhead,
+  baseline,
+  clamp,
+  curve,
+  dot,
+  drawMeter,
+  drawStatus,
+  drawTag,
+  frameOf,
+  inset,
+  isAlive,
+  isShown,
+  middleOf,
+  type Scene,
+  writeFitting,
+} from './scene.ts';
+import type { StageSession, StageWatch, StageZnode, ZooKeeperBox } from './stage.ts';
+import { hasHappened, indexAt, valueAt } from './track.ts';
+
+interface PlacedZnode {
+  znode: StageZnode;
+  box: Box;
+}
+
+/** With less room than this for each, znodes are drawn as a queue of dots. */
+const narrowestZnode = 76;
+
+export function drawZooKeeper(scene: Scene, zookeeper: ZooKeeperBox): void {
+  const frame = frameOf(scene, zookeeper.id);
+  const { sizes, isTight } = scene.plan;
+  const rows = zookeeperRows(sizes);
+  const body = inset(frame, sizes.padding, 0);
+  drawPlate(scene, zookeeper, frame, false);
+  const y = baseline(frame.y + (isTight ? 12 : 20), sizes.name);
+  const used = writeFitting(scene, [zookeeper.name], [body.x, y], {
+    look: 'strong ink',
+    size: sizes.name,
+    width: body.width,
+  });
+  if (!isTight)
+    writeFitting(scene, [zookeeper.parent], [body.x + used + 8, y], { look: '', size: 14, width: body.width / 4 });
+  let top = frame.y + sizes.head;
+  if (zookeeper.servers.length > 0) drawServers(scene, zookeeper, { ...body, y: top, height: rows.servers - 4 });
+  top += zookeeper.servers.length > 0 ? rows.servers : 0;
+  const height = isTight ? 26 : 46;
+  const row = { ...inset(frame, 4, 0), y: top + rows.znodes - height - (isTight ? 2 : 8), height };
+  const shown = zookeeper.znodes.filter((znode) => isShown(znode, scene));
+  const isCrowded = zookeeper.znodes.some(({ owner }) =>
+    scene.stage.boxes.some(({ id, kind }) => id === owner && kind === 'crowd'),
+  );
+  for (const session of zookeeper.sessions) drawSession(scene, zookeeper, session);
+  if (isCrowded || shown.length * narrowestZnode > row.width)
+    return drawQueue(scene, zookeeper, { ...body, y: top, height: rows.znodes });
+  const placed = placeZnodes(scene, zookeeper, shown, row);
+  for (const znode of placed) drawZnode(scene, zookeeper, znode);
+  for (const watch of zookeeper.watches) drawWatch(scene, zookeeper, watch, placed, row);
+}
+
+function drawServers(scene: Scene, { servers }: ZooKeeperBox, row: Box): void {
+  const cells = divide(
+    row,
+    servers.map(() => 1),
+    6,
+  );
+  for (const [index, { name, status }] of servers.entries()) {
+    const cell = cells[index]!;
+    const [x, width, now] = [middleOf(cell), cell.width - 6, valueAt(status, scene.now)];
+    rect(scene, now?.tone === 'harm' ? 'ground harm' : 'paper', cell, 7);
+    writeFitting(scene, [name], [x, baseline(cell.y + cell.height * 0.28, 13), 'middle'], {
+      look: 'ink',
+      size: 13,
+      width,
+    });
+    if (now) drawStatus(scene, now, [x, cell.y + cell.height * 0.72, 'middle'], width, 13);
+  }
+}
+
+/** A meter that each heartbeat fills, and that is empty at the instant of expiry. */
+function drawSession(scene: Scene, zookeeper: ZooKeeperBox, session: StageSession): void {
+  const { now, plan } = scene;
+  const own = zookeeper.sessions.filter(({ owner, from }) => owner === session.owner && hasHappened(from, now));
+  const hasEnded = hasHappened(session.to, now);
+  if (own.at(-1) !== session || (hasEnded && !session.isExpired)) return;
+  const column = columnOf(scene, zookeeper.id, session.owner);
+  const width = Math.min(156, column.width - 16);
+  const meter = {
+    x: middleOf(column) - width / 2,
+    y: column.y + column.height - (plan.isTight ? 8 : 14),
+    width,
+    height: 5,
+  };
+  const [heardMs = 0, , expiresMs] = session.expiresMs[indexAt(session.expiresMs, now)] ?? [];
+  const isLow = !hasEnded && expiresMs !== undefined && valueAt(session.isLow, now) === true;
+  const name = scene.stage.boxes.find(({ id }) => id === session.owner)!.name;
+  const kind = own.length > 1 ? 'new session' : 'session';
+  const [look, ...texts] = hasEnded
+    ? ['strong ink', `${name}’s session has expired`, 'session expired', 'expired']
+    : isLow
+      ? [
+          'strong waits',
+          `session ends in ${formatDuration(Math.max(0, expiresMs - now.atMs))}`,
+          `${formatDuration(Math.max(0, expiresMs - now.atMs))} left`,
+        ]
+      : [own.length > 1 ? 'ink' : '', `${name}’s ${kind}`, kind];
+  writeFitting(scene, texts, [middleOf(column), meter.y - 5, 'middle'], {
+    look,
+    size: plan.sizes.text,
+    width: column.width - 6,
+  });
+  if (hasEnded) rect(scene, 'dashed thinly', meter, 2.5);
+  else if (expiresMs !== undefined)
+    drawMeter(scene, isLow ? 'waits' : 'done', meter, (expiresMs - now.atMs) / (expiresMs - heardMs));
+}
+
+/** A znode stands above its owner's card. Where two would overlap, they move apart. */
+function placeZnodes(scene: Scene, { id }: ZooKeeperBox, znodes: readonly StageZnode[], row: Box): PlacedZnode[] {
+  const widest = scene.plan.isTight && !znodes.some(({ hasData }) => hasData) ? 100 : 156;
+  const pitch = Math.min(widest + 8, row.width / znodes.length);
+  const wanted = znodes
+    .map((znode) => ({ znode, x: middleOf(znode.owner === undefined ? row : columnOf(scene, id, znode.owner)) }))
+    .sort((a, b) => a.x - b.x);
+  let least = row.x + pitch / 2;
+  return wanted.map(({ znode, x }, index) => {
+    const middle = clamp(x, least, row.x + row.width - (wanted.length - index - 0.5) * pitch);
+    least = middle + pitch;
+    return { znode, box: { ...row, x: middle - pitch / 2 + 4, width: pitch - 8 } };
+  });
+}
+
+function drawZnode(scene: Scene, zookeeper: ZooKeeperBox, { znode, box }: PlacedZnode): void {
+  const { now, plan } = scene;
+  const isGone = !isAlive(znode, now);
+  const status = (!isGone && valueAt(znode.status, now)) || { text: isGone ? 'deleted' : '', tone: 'done' as const };
+  const [x, y, width] = [middleOf(box), box.y + box.height / 2, box.width - 10];
+  const lettering = { look: isGone ? '' : 'ink', size: plan.sizes.text, width };
+  if (!isGone && !plan.isTight && zookeeper.sessions.some(({ owner }) => owner === znode.owner))
+    line(scene, 'wire', [x, box.y + box.height], [x, box.y + box.height + 12]);
+  rect(scene, isGone ? 'dashed' : status.tone === 'holds' ? 'ground holds' : 'paper', box, 7);
+  if (znode.hasData && !isGone) {
+    const [right, size] = [box.x + box.width - 8, plan.isTight ? 14 : 18];
+    const used =
+      status.tone === 'harm' && textWidth(status.text, size) < width / 2
+        ? drawTag(scene, status.text, 'harm', [right, y, 'end'], size)
+        : writeFitting(scene, [status.text, status.short], [right, baseline(y, size), 'end'], {
+            look: 'strong ink',
+            size,
+            width: width * 0.6,
+          });
+    writeFitting(scene, [znode.name], [box.x + 8, baseline(y, lettering.size)], {
+      ...lettering,
+      width: width - used - 10,
+    });
+  } else if (plan.isTight) writeFitting(scene, [znode.name], [x, baseline(y, 13), 'middle'], lettering);
+  else {
+    writeFitting(scene, [znode.name], [x, baseline(y - 9, 14), 'middle'], lettering);
+    drawStatus(scene, status, [x, y + 10, 'middle'], width, 13);
+  }
+}
+
+/** The znodes of a crowd, in the order of their creation. */
+function drawQueue(scene: Scene, { znodes }: ZooKeeperBox, room: Box): void {
+  const alive = znodes.filter((znode) => isAlive(znode, scene.now));
+  const tones = alive.map(({ status }): Tone => (valueAt(status, scene.now)?.tone === 'holds' ? 'holds' : 'waits'));
+  const { isTight, sizes } = scene.plan;
+  const text = `${alive.length} ${alive.length === 1 ? 'znode' : 'znodes'}`;
+  const spot = [room.x + room.width, room.y - (isTight ? 7 : 13), 'end'] as const;
+  writeFitting(scene, [text], spot, { look: '', size: sizes.text, width: room.width - (isTight ? 76 : 150) });
+  const grid = gridOf(inset(room, 0, 2), Math.max(alive.length, Math.min(60, znodes.length)));
+  for (const [index, tone] of tones.entries()) dot(scene, `fill ${tone}`, grid.spot(index), grid.radius);
+}
+
+/** @returns how a watch looks now; undefined if it isn't shown. */
+function watchLook(
+  scene: Scene,
+  { watches }: ZooKeeperBox,
+  watch: StageWatch,
+): { tone: Tone; word: string } | undefined {
+  const { now, step } = scene;
+  if (isAlive(watch, now)) return { tone: 'waits', word: 'watch' };
+  const isLatest =
+    watches.findLast(
+      ({ owner, path, from }) => owner === watch.owner && path === watch.path && hasHappened(from, now),
+    ) === watch;
+  // The absence of a lost watch is the point, so it stays until a new one is set.
+  if (watch.end === 'lost' && isLatest) return { tone: 'done', word: 'watch is gone' };
+  if (watch.end !== 'fired' || !isLatest || !isShown(watch, scene)) return undefined;
+  const isUnderWay = step.messages.some(({ to, ended }) => to === watch.owner && !hasHappened(ended, now));
+  return isUnderWay ? { tone: 'calls', word: 'watch fires' } : { tone: 'done', word: 'watch has fired' };
+}
+
+/** An arc from the watcher's own znode, or from its session, to the znode that it watches. */
+function drawWatch(
+  scene: Scene,
+  zookeeper: ZooKeeperBox,
+  watch: StageWatch,
+  placed: readonly PlacedZnode[],
+  row: Box,
+): void {
+  const look = watchLook(scene, zookeeper, watch);
+  const target = placed.findLast(({ znode }) => znode.path === watch.path);
+  if (!look || !target || target.znode.owner === watch.owner) return;
+  const own = placed.find(({ znode }) => znode.owner === watch.owner && isAlive(znode, scene.now));
+  const column = columnOf(scene, zookeeper.id, watch.owner);
+  const points = own ? arcBetween(own.box, target.box, scene.plan.isTight) : arcFromBelow(column, target.box, row);
+  // A waiter that has left the line may still have a watch, but nothing waits for it.
+  if (
+    !points ||
+    (!own && target.znode.owner !== undefined && zookeeper.znodes.some(({ owner }) => owner === watch.owner))
+  )
+    return;
+  const [from, control, to] = points;
+  curve(scene, `line ${look.tone}${look.tone === 'done' ? ' dotted' : ''}`, from, control, to);
+  arrowhead(scene, `fill ${look.tone}`, control, to, 9);
+  if (own && (scene.plan.isTight || (look.tone === 'waits' && scene.openCard !== watch.owner))) return;
+  const name = scene.stage.boxes.find(({ id }) => id === watch.owner)!.name;
+  const spot: Point = own ? [control[0], (from[1] + control[1]) / 2 - 6] : [(from[0] + to[0]) / 2, to[1] - 7];
+  const lettering = {
+    look: look.tone === 'waits' ? 'waits' : `strong ${look.tone}`,
+    size: scene.plan.sizes.text,
+    width: own ? 200 : Math.abs(to[0] - from[0]) + 60,
+  };
+  writeFitting(scene, [`${name}’s ${look.word}`, look.word], [...spot, 'middle'], lettering);
+}
+
+function arcBetween(own: Box, target: Box, isTight: boolean): Route {
+  const side = Math.sign(target.x - own.x);
+  const [from, to] = [middleOf(own) + side * own.width * 0.28, middleOf(target) - side * target.width * 0.28];
+  const rise = clamp(Math.abs(to - from) / 4, 14, isTight ? 20 : 40);
+  return [
+    [from, own.y],
+    [(from + to) / 2, own.y - rise],
+    [to, own.y - 1],
+  ];
+}
+
+function arcFromBelow(column: Box, target: Box, row: Box): Route | undefined {
+  const [x, y] = [middleOf(column), row.y + row.height / 2];
+  const side = Math.sign(middleOf(target) - x);
+  const edge = middleOf(target) - side * (target.width / 2 + 2);
+  const start = side > 0 ? Math.min(x, edge - 50) : Math.max(x, edge + 50);
+  if (side === 0 || start < row.x || start > row.x + row.width) return undefined;
+  return [
+    [start, row.y + row.height + 6],
+    [start, y],
+    [edge, y],
+  ];
+}

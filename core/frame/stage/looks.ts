@@ -1,0 +1,19 @@
+import { ink, styleRules, styleSheetOf, when } from '../figure/looks.ts';
+
+/** The timeline's looks, and those that only the stage has. */
+export const stageLooks = styleSheetOf([
+  ...styleRules,
+  { of: 'text', word: 'mono', sets: { 'font-family': ink('mono'), 'font-weight': '400', 'white-space': 'pre' } },
+  { of: 'text', word: 'heavy', sets: { 'font-weight': '700' } },
+  { of: 'text', word: 'onwaits', sets: { fill: '#1d1f23' } },
+  when('box', { fill: ink('wash') }),
+  when('plate', { fill: ink('ground'), stroke: ink('line'), 'stroke-width': '1' }),
+  when('lit', { fill: ink('panel'), stroke: ink('soft'), 'stroke-width': '1.5' }),
+  when('tint', { fill: ink('c', 20) }),
+  when('solid', { fill: ink('i') }),
+  when('outlined', { fill: ink('ground'), stroke: ink('i'), 'stroke-width': '1.25' }),
+  when('trough', { fill: ink('line'), 'fill-opacity': '.45' }),
+  when('wire', { fill: 'none', stroke: ink('line'), 'stroke-width': '1.5' }),
+  when('dotted', { 'stroke-dasharray': '2 5', 'stroke-linecap': 'round' }),
+  when('frost', { fill: 'none', stroke: ink('done'), 'stroke-width': '1.25', 'stroke-opacity': '.22' }),
+]);

@@ -1,0 +1,48 @@
+import type { Shape } from '../figure/shape.ts';
+import { drawCard, drawSharedListing } from './draw-card.ts';
+import { drawCrowd, drawCrowdDots } from './draw-crowd.ts';
+import { drawPanel } from './draw-panel.ts';
+import { drawMessages, drawWire } from './draw-wires.ts';
+import { drawZooKeeper } from './draw-zookeeper.ts';
+import type { StagePlan } from './plan.ts';
+import { momentOf, type StagePosition } from './playback.ts';
+import { boxesOfKind, type Scene } from './scene.ts';
+import type { Stage } from './stage.ts';
+
+export interface StagePicture {
+  shapes: Shape[];
+  pills: Scene['pills'];
+}
+
+/**
+ * @param open the card whose code to spell out. By default it is the one that the step is about.
+ * @returns what to draw at a position: a pure function, so the picture is the same from either direction.
+ */
+export function pictureOf(stage: Stage, plan: StagePlan, position: StagePosition, open?: string): StagePicture {
+  const openCard = open ?? cardInFocus(stage, position.step);
+  const scene: Scene = { ...momentOf(stage, position), stage, plan, openCard, shapes: [], pills: [] };
+  const { sharedListing } = plan;
+  const crowds = boxesOfKind(stage, 'crowd').filter(({ id }) => !sharedListing || id === openCard);
+  for (const wire of stage.wires) drawWire(scene, wire);
+  for (const box of boxesOfKind(stage, 'zookeeper')) drawZooKeeper(scene, box);
+  for (const box of boxesOfKind(stage, 'panel')) drawPanel(scene, box);
+  if (!sharedListing || crowds.length === 0) {
+    for (const box of boxesOfKind(stage, 'card')) drawCard(scene, box);
+    if (sharedListing) drawSharedListing(scene, sharedListing);
+  }
+  for (const crowd of crowds) drawCrowd(scene, crowd);
+  for (const crowd of crowds) drawCrowdDots(scene, crowd);
+  drawMessages(scene);
+  return { shapes: scene.shapes, pills: scene.pills };
+}
+
+/** @returns the card that this step is about, or else the one that the last such step was about. */
+export function cardInFocus({ boxes, steps }: Stage, step: number): string | undefined {
+  const cards = boxes.filter(({ tier }) => tier === 'code').map(({ id }) => id);
+  for (let index = step; index >= 0; index--) {
+    const { focus, messages } = steps[index]!;
+    const card = [focus, ...messages.flatMap(({ from, to }) => [from, to])].find((id) => cards.includes(id));
+    if (card !== undefined) return card;
+  }
+  return cards[0];
+}

@@ -1,0 +1,120 @@
+import type { Stage, StageStep } from './stage.ts';
+import { hasHappened, type Instant, instantAt } from './track.ts';
+
+/** A place in a stage. All movement is a function of it, so going back and scrubbing need no code of their own. */
+export interface StagePosition {
+  step: number;
+  /** How far the step has played, from 0 to 1. It is at rest by default. */
+  progress?: number;
+  /** A time between this step and the next, to which the reader has dragged the cursor. */
+  atMs?: number;
+}
+
+/** A position, resolved for drawing. */
+export interface StageMoment {
+  step: StageStep;
+  now: Instant;
+  /** Whether the step has finished playing. */
+  rests: boolean;
+  /** For each message of the step, how far it has travelled, from 0 to 1. Undefined if it isn't shown. */
+  travelled: (number | undefined)[];
+  /** What ended after this instant is still drawn, as an outline. */
+  since: Instant;
+  /** Things that move from place to place are `part` of the way from where they are at `from` to where they are at `to`. */
+  tween: { from: Instant; to: Instant; part: number };
+}
+
+/** A stretch of a step's animation: time passes, or a message travels. */
+interface Leg {
+  from: Instant;
+  to: Instant;
+  onScreenMs: number;
+  message?: number;
+}
+
+const onScreen = { flightMs: 520, shortestWaitMs: 200, longestWaitMs: 1300, settleMs: 160 };
+/** In a long wait a crowd may move several times, so it is played in this many parts. */
+const partsOfWait = 6;
+
+/** @returns the position at a time: the last step up to then. */
+export function positionAt({ steps }: Stage, atMs: number): StagePosition {
+  const step = Math.max(
+    0,
+    steps.findLastIndex((candidate) => candidate.atMs <= atMs),
+  );
+  return steps[step]!.atMs === atMs ? { step } : { step, atMs };
+}
+
+/** @returns how long a step takes to play. */
+export function playingMs(stage: Stage, step: number): number {
+  return legsOf(stage, step).reduce((sum, leg) => sum + leg.onScreenMs, 0);
+}
+
+export function momentOf(stage: Stage, { step: index, progress = 1, atMs }: StagePosition): StageMoment {
+  const step = stage.steps[index]!;
+  if (atMs !== undefined) {
+    const now = instantAt(atMs);
+    return { step, now, rests: true, travelled: [], since: now, tween: { from: now, to: now, part: 1 } };
+  }
+  const legs = legsOf(stage, index);
+  let leftMs = progress * playingMs(stage, index);
+  const parts = legs.map(({ onScreenMs }) => {
+    leftMs -= onScreenMs;
+    return progress >= 1 ? 1 : 1 + leftMs / onScreenMs;
+  });
+  const current = Math.max(
+    0,
+    parts.findLastIndex((part) => part >= 0),
+  );
+  const { from, to } = legs[current]!;
+  const part = Math.min(1, parts[current]!);
+  const now = part === 1 ? to : { atMs: from.atMs + (to.atMs - from.atMs) * part, seq: from.seq };
+  const travelled = step.messages.map(({ ended, sent }, message) => {
+    if (!ended) return hasHappened(sent, now) ? 0 : undefined;
+    const flown = parts[legs.findIndex((leg) => leg.message === message)]!;
+    return flown < 0 ? undefined : ease(flown);
+  });
+  const tween = { from, to, part: ease(part) };
+  return { step, now, rests: progress >= 1, travelled, since: sinceOf(stage, index), tween };
+}
+
+/** A deleted znode stays until the news of it has arrived, and that message may have left in an earlier step. */
+function sinceOf({ steps }: Stage, index: number): Instant {
+  const { messages } = steps[index]!;
+  const before = steps.slice(Math.max(0, index - 2), index);
+  return before.findLast((step) => messages.every(({ sent }) => !hasHappened(sent, step))) ?? before[0] ?? steps[0]!;
+}
+
+function legsOf({ steps }: Stage, index: number): Leg[] {
+  const step = steps[index]!;
+  const legs: Leg[] = [];
+  let from: Instant = steps[index - 1] ?? step;
+  /** The messages of a crowd overlap, so keep the clock from running backwards or past the step. */
+  const advance = (wanted: Instant, onScreenMs: number, message?: number): void => {
+    const later = hasHappened(wanted, from) ? from : wanted;
+    const to = hasHappened(later, step) ? later : step;
+    legs.push({ from, to, onScreenMs, message });
+    from = to;
+  };
+  const wait = (until: Instant): void => {
+    const [startMs, gapMs] = [from.atMs, Math.min(until.atMs, step.atMs) - from.atMs];
+    if (gapMs < 50) return;
+    const parts = gapMs > 1500 ? partsOfWait : 1;
+    const onScreenMs = Math.min(onScreen.longestWaitMs, onScreen.shortestWaitMs + gapMs / 4) / parts;
+    for (let part = 1; part < parts; part++) advance(instantAt(startMs + (gapMs * part) / parts), onScreenMs);
+    advance(until, onScreenMs);
+  };
+  for (const [message, { sent, ended }] of step.messages.entries()) {
+    if (!ended) continue;
+    wait(sent);
+    advance(ended, onScreen.flightMs, message);
+  }
+  wait(step);
+  advance(step, onScreen.settleMs);
+  return legs;
+}
+
+function ease(part: number): number {
+  const within = Math.min(1, Math.max(0, part));
+  return within * within * (3 - 2 * within);
+}

@@ -1,0 +1,130 @@
+import type { Tone } from '../figure/figure.ts';
+import { type Box, px, textWidth } from '../figure/shape.ts';
+import { area, type Canvas, placeText, type Point, rect, type TextAnchor } from '../figure/sheet.ts';
+import type { StagePlan } from './plan.ts';
+import type { StageMoment } from './playback.ts';
+import type { Lifetime, Stage, StageBox, StageMessage, Status } from './stage.ts';
+import { hasHappened, type Instant } from './track.ts';
+
+/** A picture of the stage under construction. */
+export interface Scene extends Canvas, StageMoment {
+  stage: Stage;
+  plan: StagePlan;
+  /** The card whose code is spelled out, where there isn't room or attention for all. */
+  openCard: string | undefined;
+  /** Where the messages are, for pressing them. */
+  pills: { message: StageMessage; box: Box }[];
+}
+
+export function frameOf({ plan }: Pick<Scene, 'plan'>, id: string): Box {
+  return plan.frames.get(id)!;
+}
+
+export function boxesOfKind<Kind extends StageBox['kind']>(
+  { boxes }: Stage,
+  kind: Kind,
+): (StageBox & { kind: Kind })[] {
+  return boxes.filter((box): box is StageBox & { kind: Kind } => box.kind === kind);
+}
+
+export function isAlive({ from, to }: Lifetime, now: Instant): boolean {
+  return hasHappened(from, now) && !hasHappened(to, now);
+}
+
+/** Whether it is alive, or has ended so recently that it is still drawn. */
+export function isShown({ from, to }: Lifetime, { now, since }: Scene): boolean {
+  return hasHappened(from, now) && !hasHappened(to, since);
+}
+
+export function middleOf({ x, width }: Box): number {
+  return x + width / 2;
+}
+
+export function inset({ x, y, width, height }: Box, across: number, down = across): Box {
+  return { x: x + across, y: y + down, width: width - 2 * across, height: height - 2 * down };
+}
+
+export function clamp(value: number, min: number, max: number): number {
+  return Math.max(min, Math.min(max, value));
+}
+
+/** @returns the baseline that centres a text on `y`. */
+export function baseline(y: number, size: number): number {
+  return y + size * 0.34;
+}
+
+/** @returns the first text that fits, or else the last one cut short. */
+export function fitting(texts: readonly (string | undefined)[], width: number, size: number, isBold = false): string {
+  const given = texts.filter((text) => text !== undefined);
+  let text = given.find((candidate) => textWidth(candidate, size, isBold) <= width);
+  if (text !== undefined) return text;
+  text = given.at(-1) ?? '';
+  while (text !== '' && textWidth(`${text}…`, size, isBold) > width) text = text.slice(0, -1).trimEnd();
+  return text.length < 2 ? '' : `${text}…`;
+}
+
+interface Lettering {
+  look: string;
+  size: number;
+  /** The most room that it may take. */
+  width: number;
+}
+
+/** Writes the first text that fits. @returns its width. */
+export function writeFitting(
+  canvas: Canvas,
+  texts: readonly (string | undefined)[],
+  spot: TextAnchor,
+  { look, size, width }: Lettering,
+): number {
+  const isBold = look.includes('strong');
+  const text = fitting(texts, width, size, isBold);
+  if (text !== '') placeText(canvas, look, text, size, spot);
+  return textWidth(text, size, isBold);
+}
+
+/** Writes on a filled tag, which ends, starts or is centred at `x`. @returns its width. */
+export function drawTag(canvas: Canvas, text: string, tone: Tone | 'ink', spot: TextAnchor, size = 13): number {
+  const [x, y, anchor = 'start'] = spot;
+  const width = tagWidth(text, size);
+  const left = x - width * { start: 0, middle: 0.5, end: 1 }[anchor];
+  const height = size + 4;
+  rect(canvas, tone === 'waits' ? 'fill waits' : `solid ${tone}`, { x: left, y: y - height / 2, width, height }, 4);
+  const look = tone === 'waits' ? 'strong onwaits' : 'strong onpill';
+  placeText(canvas, look, text, size, [left + width / 2, baseline(y, size), 'middle']);
+  return width;
+}
+
+export function tagWidth(text: string, size = 13): number {
+  return textWidth(text, size) + 12;
+}
+
+/** Writes a status, centred on the spot's height. A false belief goes on a tag. @returns its width. */
+export function drawStatus(canvas: Canvas, status: Status, spot: TextAnchor, width: number, size: number): number {
+  const { text, short, tone, isFalse } = status;
+  if (isFalse) return drawTag(canvas, fitting([text, short], width - 12, size), tone, spot, size);
+  const look = tone === 'holds' || tone === 'harm' ? `strong ${tone}` : tone;
+  return writeFitting(canvas, [text, short], [spot[0], baseline(spot[1], size), spot[2]], { look, size, width });
+}
+
+export function dot(canvas: Canvas, look: string, [x, y]: Point, radius: number): void {
+  rect(canvas, look, { x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius }, radius);
+}
+
+/** An arrowhead that ends at `tip` and points away from `from`. */
+export function arrowhead(canvas: Canvas, look: string, [fromX, fromY]: Point, [x, y]: Point, size: number): void {
+  const length = Math.sqrt((x - fromX) * (x - fromX) + (y - fromY) * (y - fromY)) || 1;
+  const [dx, dy] = [(size * (x - fromX)) / length, (size * (y - fromY)) / length];
+  area(canvas, look, [x, y], [x - dx - dy * 0.6, y - dy + dx * 0.6], [x - dx + dy * 0.6, y - dy - dx * 0.6]);
+}
+
+export function curve(canvas: Canvas, look: string, ...points: readonly [Point, Point, Point]): void {
+  const [from, control, to] = points.map(([x, y]) => `${px(x)} ${px(y)}`);
+  canvas.shapes.push({ is: 'path', look, d: `M${from}Q${control} ${to}` });
+}
+
+/** A bar that is filled to a share of its width. */
+export function drawMeter(canvas: Canvas, tone: Tone, box: Box, share: number): void {
+  rect(canvas, 'trough', box, box.height / 2);
+  rect(canvas, `fill ${tone}`, { ...box, width: box.width * clamp(share, 0, 1) }, box.height / 2);
+}

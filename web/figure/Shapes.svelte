@@ -1,0 +1,21 @@
+<svelte:options namespace="svg" />
+
+<!-- Paints shapes inside an <svg> whose style sheet has their looks. -->
+<script lang="ts">
+  import { codeAdvance, type Shape } from '../../core/frame/figure/shape.ts';
+
+  const { shapes }: { shapes: readonly Shape[] } = $props();
+</script>
+
+{#each shapes as shape, i (i)}
+  {#if shape.is === 'rect'}
+    {@const { look, x, y, width, height, radius } = shape}
+    <rect data-look={look} {x} {y} {width} {height} rx={radius} />
+  {:else if shape.is === 'path'}
+    <path data-look={shape.look} d={shape.d} />
+  {:else if shape.is === 'text'}
+    {@const { look, x, y, size, text, anchor } = shape}
+    {@const textLength = look.includes('mono') ? text.length * size * codeAdvance : undefined}
+    <text data-look={look} {x} {y} font-size={size} text-anchor={anchor} {textLength}>{text}</text>
+  {/if}
+{/each}

@@ -1,0 +1,187 @@
+<!-- Draws a stage at a position, in the available space. All layout comes from `planStage` and `pictureOf`. -->
+<script lang="ts">
+  import type { Box } from '../../core/frame/figure/shape.ts';
+  import { describeStage } from '../../core/frame/stage/describe.ts';
+  import { stageLooks } from '../../core/frame/stage/looks.ts';
+  import { pictureOf } from '../../core/frame/stage/picture.ts';
+  import { planStage, type StageSize } from '../../core/frame/stage/plan.ts';
+  import type { StagePosition } from '../../core/frame/stage/playback.ts';
+  import type { Stage, StageBox, StageMessage } from '../../core/frame/stage/stage.ts';
+  import { instantAt } from '../../core/frame/stage/track.ts';
+  import Shapes from '../figure/Shapes.svelte';
+
+  export interface StageProps {
+    stage: Stage;
+    position: StagePosition;
+    /** The card whose code is spelled out. By default it follows the steps. */
+    open?: string | undefined;
+    /** The box that shows its state machine in place of the code. */
+    flipped?: string | undefined;
+    /** Replaces flipping as the effect of pressing a box. */
+    boxAction?: { label: (box: StageBox) => string | undefined; press: (box: StageBox, target: HTMLElement) => void };
+    /** Makes messages pressable. */
+    messageAction?: { label: string; press: (message: StageMessage, target: HTMLElement) => void };
+  }
+  let { stage, position, open, flipped = $bindable(), boxAction, messageAction }: StageProps = $props();
+
+  /** Until the space is measured, as in a prerendered page, both are drawn and a media query picks one. */
+  const assumedSizes = { wide: { width: 752, height: 560 }, narrow: { width: 328, height: 300 } };
+  let root: HTMLElement;
+  let [width, height] = $state([0, 0]);
+  /** On a large screen everything is drawn larger, type included. */
+  const zoom = $derived(Math.max(1, Math.min(width / 800, height / 540, 1.7)));
+  const plan = $derived(width > 0 ? planStage(stage, { width: width / zoom, height: height / zoom }) : undefined);
+  const picture = $derived(plan && pictureOf(stage, plan, position, open));
+  const { step, atMs } = $derived(position);
+  const now = $derived(atMs === undefined ? stage.steps[step]! : instantAt(atMs));
+  const pills = $derived(position.progress === undefined ? (picture?.pills ?? []) : []);
+  const flippable = $derived(stage.boxes.filter(({ tier }) => tier === 'code'));
+
+  /** The chart covers the cards, or the whole of a small stage. */
+  const chartArea = $derived.by(() => {
+    if (!plan || plan.isTight) return { x: 0, y: 0, width: width / zoom, height: plan?.height ?? 0 };
+    const y = Math.max(0, Math.min(plan.codeRow.y - 24, plan.height - 300));
+    return { ...plan.codeRow, y, height: Math.min(plan.height - y, Math.max(340, plan.codeRow.height + 24)) };
+  });
+
+  /** Targets are at least 40 px high. */
+  function styleOf({ x, y, width, height }: Box): string {
+    const high = Math.max(height, 40 / zoom);
+    return `left:${x}px;top:${y - (high - height) / 2}px;width:${width}px;height:${high}px`;
+  }
+
+  function flipBack(): void {
+    const id = flipped;
+    flipped = undefined;
+    // The button appears with the next update.
+    requestAnimationFrame(() => root.querySelector<HTMLElement>(`[data-box="${CSS.escape(id ?? '')}"]`)?.focus());
+  }
+</script>
+
+{#snippet assumed(name: string, size: StageSize)}
+  {@const assumedPlan = planStage(stage, size)}
+  <svg class={name} viewBox="0 0 {size.width} {assumedPlan.height}" aria-hidden="true">
+    <Shapes shapes={pictureOf(stage, assumedPlan, position, open).shapes} />
+  </svg>
+{/snippet}
+
+<div class="stage-view" bind:this={root} bind:clientWidth={width} bind:clientHeight={height}>
+  <svelte:element this={"style"}>{stageLooks}</svelte:element>
+  {#if plan && picture}
+    <div
+      class="sheet"
+      style:width="{plan.width}px"
+      style:height="{plan.height}px"
+      style:scale={Math.min(zoom, height / plan.height)}
+    >
+      <svg viewBox="0 0 {plan.width} {plan.height}" aria-hidden="true"><Shapes shapes={picture.shapes} /></svg>
+      {#if flipped !== undefined && flippable.some(({ id }) => id === flipped)}
+        <div class="chart" style={styleOf(chartArea)}>
+          {#await import('./Machine.svelte') then { default: Machine }}
+            <Machine {stage} box={flipped} {now} since={stage.steps[step - 1] ?? now} onclose={flipBack} />
+          {:catch}
+            <p role="alert">
+              The state machine didn’t load. <button type="button" class="link" onclick={flipBack}
+                >Back to the code</button
+              >
+            </p>
+          {/await}
+        </div>
+      {:else}
+        {#each boxAction ? stage.boxes : flippable as box (box.id)}
+          {@const label = boxAction ? boxAction.label(box) : `${box.name}: show the state machine`}
+          {#if label}
+            <button
+              type="button"
+              aria-label={label}
+              title={label}
+              data-box={box.id}
+              style={styleOf(plan.frames.get(box.id)!)}
+              onclick={(event) => (boxAction ? boxAction.press(box, event.currentTarget) : (flipped = box.id))}
+            ></button>
+          {/if}
+        {/each}
+        {#each messageAction ? pills.filter(({ message }) => message.name) : [] as { message, box }, i (i)}
+          {@const label = `${message.label}: ${messageAction?.label}`}
+          <button
+            type="button"
+            aria-label={label}
+            title={label}
+            style={styleOf(box)}
+            onclick={(event) => messageAction?.press(message, event.currentTarget)}
+          ></button>
+        {/each}
+      {/if}
+    </div>
+  {:else}
+    {@render assumed('wide', assumedSizes.wide)}
+    {@render assumed('narrow', assumedSizes.narrow)}
+  {/if}
+  <ul class="unseen" aria-label="On the stage">
+    {#each describeStage(stage, now) as sentence, i (i)}<li>{sentence}</li>{/each}
+  </ul>
+</div>
+
+<style>
+  .stage-view {
+    position: relative;
+    flex: 1;
+    width: 100%;
+    height: 100%;
+    min-width: 0;
+    min-height: 0;
+  }
+  .sheet {
+    position: absolute;
+    top: 0;
+    left: 50%;
+    transform-origin: top;
+    translate: -50%;
+  }
+  svg {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    overflow: visible;
+  }
+  .narrow {
+    display: none;
+  }
+  @media (max-width: 600px) {
+    .wide {
+      display: none;
+    }
+    .narrow {
+      display: block;
+    }
+  }
+  .sheet > button,
+  .chart {
+    position: absolute;
+    min-height: 0;
+    padding: 0;
+    border: 0;
+    border-radius: 10px;
+    background: none;
+  }
+  .sheet > button {
+    cursor: pointer;
+  }
+  .sheet > button:hover {
+    box-shadow: 0 0 0 2px var(--line);
+  }
+  .chart {
+    background: var(--panel);
+  }
+  @media (prefers-reduced-motion: no-preference) {
+    .chart {
+      animation: flip 0.25s var(--ease);
+    }
+  }
+  @keyframes flip {
+    from {
+      scale: 1 0;
+    }
+  }
+</style>

@@ -1,0 +1,196 @@
+<!-- The stage with its controls: back, play and next, the step's sentence, and the timeline as a scrubber. It fills its parent. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { Figure } from '../../core/frame/figure/figure.ts';
+  import { cardInFocus } from '../../core/frame/stage/picture.ts';
+  import Stage, { type StageProps } from './Stage.svelte';
+  import { handleStepKey, type Stepper } from './stepper.svelte.ts';
+  import Strip from './Strip.svelte';
+
+  interface Props extends Omit<StageProps, 'position'> {
+    stepper: Stepper;
+    /** The timeline. Without it there is no strip. */
+    figure?: Figure | undefined;
+    /** Takes the place of the step's sentence, where the page has words of its own. */
+    caption?: Snippet | undefined;
+    /** More controls, at the end of the row. */
+    children?: Snippet;
+  }
+  let { stepper, figure, caption, children, flipped = $bindable(), ...view }: Props = $props();
+  const { stage } = $derived(view);
+  const { position, lastStep, playing } = $derived(stepper);
+  const step = $derived(stage.steps[position.step]!);
+  const icons = {
+    previous: 'M12.5 4.5 7 10l5.5 5.5',
+    next: 'M7.5 4.5 13 10l-5.5 5.5',
+    play: 'M6.5 4.5v11L15.5 10z',
+    pause: 'M7 4.5v11M13 4.5v11',
+  };
+
+  function flip(): void {
+    flipped = flipped === undefined ? (view.open ?? cardInFocus(stage, position.step)) : undefined;
+  }
+
+  /** Keys pressed in here don't reach the page, which may use them for something else. */
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.key === 'Escape' && flipped !== undefined && !(event.target as Element).closest('dialog')) flip();
+    else if (!handleStepKey(event, stepper)) return;
+    event.stopPropagation();
+  }
+</script>
+
+{#snippet control(label: string, icon: string, onclick: () => void, isOff = false)}
+  <!-- Not `disabled`, which would drop the focus at either end. -->
+  <button type="button" class="icon" aria-label={label} title={label} aria-disabled={isOff} data-steps {onclick}>
+    <svg viewBox="0 0 20 20" aria-hidden="true"><path d={icon} /></svg>
+  </button>
+{/snippet}
+
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
+<div
+  class="player stack"
+  role="group"
+  aria-label="The run, step by step"
+  data-step={position.step}
+  data-moves={stepper.moves}
+  {onkeydown}
+>
+  <Stage {...view} {position} bind:flipped />
+  <div class="bar no-print">
+    <div class="row steps">
+      {@render control(
+        'Previous step',
+        icons.previous,
+        stepper.previous,
+        position.step === 0 && position.atMs === undefined,
+      )}
+      {@render control(playing ? 'Pause' : 'Play', playing ? icons.pause : icons.play, stepper.togglePlay)}
+      {@render control('Next step', icons.next, stepper.next, position.step === lastStep)}
+    </div>
+    <div class="sentence" class:harm={step.isHarm && !caption}>
+      {#if caption}{@render caption()}{/if}
+      <!-- It appears once the movement ends, so that there is nothing to read meanwhile. -->
+      <p aria-live="polite">
+        {#if !caption && !stepper.moves}<span class="count">{position.step + 1} of {lastStep + 1}</span>
+          {step.text}{/if}
+      </p>
+    </div>
+    <div class="row more">
+      <button type="button" class="quiet" aria-pressed={flipped !== undefined} onclick={flip}>State machine</button>
+      {@render children?.()}
+    </div>
+  </div>
+  {#if figure}<div class="timeline"><Strip {stage} {figure} {stepper} /></div>{/if}
+</div>
+
+<style>
+  .player {
+    container: player / size;
+    flex: 1;
+    width: 100%;
+    height: 100%;
+  }
+  .bar {
+    display: grid;
+    flex: none;
+    grid-template: 'steps sentence more' minmax(52px, auto) / auto minmax(0, 1fr) auto;
+    gap: 0 12px;
+    align-items: center;
+    margin-top: 6px;
+  }
+  .steps {
+    grid-area: steps;
+    margin-left: -8px;
+  }
+  .more {
+    grid-area: more;
+    gap: 14px;
+  }
+  .sentence {
+    grid-area: sentence;
+    font: 500 16px/1.25 var(--sans);
+  }
+  .sentence p {
+    margin: 0;
+  }
+  .harm {
+    color: var(--violated-ink);
+  }
+  .count {
+    margin-right: 4px;
+    color: var(--soft);
+    font-size: 14px;
+    font-variant-numeric: tabular-nums;
+    white-space: nowrap;
+  }
+  .bar button {
+    min-height: 40px;
+    padding: 0;
+    border: 0;
+    background: none;
+    cursor: pointer;
+  }
+  .bar .quiet {
+    height: 40px;
+    color: var(--soft);
+    font: 15px/1 var(--sans);
+    text-decoration: underline var(--line);
+    text-underline-offset: 3px;
+  }
+  .bar .quiet:is(:hover, [aria-pressed='true']) {
+    color: var(--ink);
+  }
+  .icon {
+    display: grid;
+    place-items: center;
+    width: 40px;
+    border-radius: 8px;
+    color: var(--ink);
+  }
+  .bar .icon:hover {
+    background: var(--wash);
+  }
+  .icon[aria-disabled='true'] {
+    color: var(--line);
+  }
+  .icon svg {
+    width: 20px;
+    height: 20px;
+    fill: none;
+    stroke: currentColor;
+    stroke-width: 2;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+  .timeline {
+    flex: none;
+  }
+  @container player (max-width: 520px) {
+    .bar {
+      grid-template: 'sentence sentence' minmax(var(--sentence-height, 54px), auto) 'steps more' 40px / auto 1fr;
+      margin-top: 0;
+    }
+    .more {
+      justify-self: end;
+    }
+    .sentence {
+      font-size: 15px;
+      line-height: 1.2;
+    }
+  }
+  /* The stage needs the room more than the strip does. */
+  @container player (max-height: 500px) {
+    .timeline {
+      display: none;
+    }
+  }
+  @container player (min-width: 1000px) {
+    .sentence {
+      font-size: 20px;
+    }
+    .bar .quiet,
+    .count {
+      font-size: 17px;
+    }
+  }
+</style>
