@@ -108,6 +108,14 @@ export function sessionMessagesOf({ records }: Trace) {
     if (record.kind !== 'arrive') return [];
     const message = record.message ?? fieldOf(records[record.cause ?? -1], 'message');
     const isSuccess = textOf(message, 'type') === 'reply' && !fieldOf(message, 'error');
-    return [{ atMs: record.atMs, participant, message, request: isSuccess ? requests.get(keyOf(message)) : undefined }];
+    return [
+      {
+        atMs: record.atMs,
+        seq: record.seq,
+        participant,
+        message,
+        request: isSuccess ? requests.get(keyOf(message)) : undefined,
+      },
+    ];
   });
 }

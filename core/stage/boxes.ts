@@ -1,15 +1,37 @@
 import type { Stage, StageBox } from '../frame/stage/stage.ts';
+import { cardOf } from './boxes/card.ts';
+import { conditionOf } from './boxes/condition.ts';
+import { type Turns, turnsOf } from './boxes/line.ts';
+import { panelOf } from './boxes/panel.ts';
+import { serversIn } from './boxes/servers.ts';
+import { sessionsIn } from './boxes/sessions.ts';
+import { watchesIn } from './boxes/watches.ts';
+import { wiresOf } from './boxes/wires.ts';
+import { znodesIn } from './boxes/znodes.ts';
 import { cardCode, crowdCode, panelCode } from './code-box.ts';
-import { type BoxRole, rolesOf, type StagedRun } from './roles.ts';
+import { type BoxRole, processesOf, rolesOf, type StagedRun } from './roles.ts';
 
 export function boxesOf(run: StagedRun): Pick<Stage, 'boxes' | 'wires'> {
-  return { boxes: rolesOf(run).map((role) => boxOf(role, run)), wires: [] };
+  const roles = rolesOf(run);
+  const turns = turnsOf(run);
+  return { boxes: roles.map((role) => boxOf(run, role, roles, turns)), wires: wiresOf(run, roles) };
 }
 
-function boxOf(role: BoxRole, run: StagedRun): StageBox {
-  const base = { ...role, condition: [] };
-  if (role.kind === 'card') return { ...base, kind: 'card', status: [], parts: [], ...cardCode(role, run) };
+function boxOf(run: StagedRun, role: BoxRole, roles: readonly BoxRole[], turns: Turns): StageBox {
+  const base = { ...role, condition: conditionOf(run.trace, processesOf(role)) };
+  if (role.kind === 'card') return { ...base, kind: 'card', ...cardOf(run, role, turns), ...cardCode(role, run) };
   if (role.kind === 'crowd') return { ...base, kind: 'crowd', ...crowdCode(role, run) };
-  if (role.kind === 'panel') return { ...base, kind: 'panel', status: [], parts: [], listing: panelCode(role, run) };
-  return { ...base, kind: 'zookeeper', znodes: [], sessions: [], watches: [], servers: [] };
+  if (role.kind === 'panel') {
+    const listing = panelCode(role, run);
+    return { ...base, kind: 'panel', ...panelOf(run, role), ...(listing && { listing }) };
+  }
+  const tree = znodesIn(run, roles, turns);
+  return {
+    ...base,
+    kind: 'zookeeper',
+    ...tree,
+    sessions: sessionsIn(run, roles),
+    watches: watchesIn(run, roles),
+    servers: serversIn(run, role, tree.znodes),
+  };
 }

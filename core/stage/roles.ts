@@ -41,7 +41,7 @@ const mostCards = 4;
 
 /** @returns the boxes of a run. Every participant is a member of at most one, and at least one is a card or a crowd. */
 export function rolesOf(run: StagedRun): BoxRole[] {
-  const players = playersOf(run.actors);
+  const players = playersOf(run.actors).filter((player) => !isUnused(run, player));
   const byId = new Map(players.map((player) => [player.id, player]));
   const isCopy = ({ id, machines }: Player) =>
     machines.every((machine) => copied.has(machine)) && stemOf(id) !== id && byId.has(stemOf(id));
@@ -74,7 +74,21 @@ export function rolesOf(run: StagedRun): BoxRole[] {
   }
   const served = roles.find(({ kind }) => kind === 'card');
   served?.members.push(...groups.filter(isPlumbing).flatMap(({ members }) => members));
-  return [...zookeeperOf(run, players), ...withCrowds(roles, byId)];
+  return [...zookeeperOf(run, players), ...withCrowds(roles, byId), ...outputsOf(run, players)];
+}
+
+/** By machine: the lane that shows what it does to the world outside the run. Its box has no members. */
+const outputs: Readonly<Record<string, string>> = { follower: 'orders', scheduledJob: 'customers' };
+
+function outputsOf({ figure }: StagedRun, players: readonly Player[]): BoxRole[] {
+  const ids = new Set(players.flatMap(({ machines }) => machines.map((machine) => outputs[machine])));
+  const lanes = figure.lanes.filter(({ id }) => ids.has(id) && !players.some((player) => player.id === id));
+  return lanes.map(({ id, name }) => ({ id, name, kind: 'panel', tier: 'below', members: [] }));
+}
+
+/** @returns the processes whose faults are the box's. Plumbing that has joined a card runs in the card's process. */
+export function processesOf({ kind, id, members }: BoxRole): string[] {
+  return kind === 'card' ? [id] : members;
 }
 
 /** The bare session of a pool of workers only creates their tasks, and is left out. */
@@ -88,6 +102,12 @@ function playersOf(actors: Actors): Player[] {
   const all = [...players.values()];
   const isPool = all.some(({ machines }) => machines.includes('taskSeeker') || machines.includes('taskWorker'));
   return all.filter(({ machines }) => !isPool || machines.join() !== 'session');
+}
+
+/** Every run with a lock has a resource, also if its holders write nothing. */
+function isUnused({ trace, figure }: StagedRun, { id, machines }: Player): boolean {
+  if (machines.join() !== 'resource' || figure.lanes.some((lane) => lane.id === id)) return false;
+  return !trace.records.some((record) => record.kind === 'send' && participantOf(record.to) === id);
 }
 
 /** `app-12` → `app`. */

@@ -12,6 +12,7 @@ export function stageFor(lesson: Model, trace: Trace): Stage {
   const actors = actorsIn(lesson, trace);
   const run = viewOf(trace, wordsOf(actors));
   const original = variant === baseline ? undefined : lesson.variants.find(({ id }) => id === baseline);
-  const figure = draw(lesson, trace, run.endMs, run.words);
+  // A figure leaves out what happens at its very end.
+  const figure = draw(lesson, trace, run.endMs + 1, run.words);
   return stageOf({ ...run, actors, figure, baseline: original?.scenario(knobs, { servers }).actors });
 }

@@ -1,0 +1,81 @@
+import type { Step } from '../../facts/steps.ts';
+import type { PanelBox, StageEntry, Status } from '../../frame/stage/stage.ts';
+import { instantOf, setValue } from '../../frame/stage/track.ts';
+import { counted } from '../../text/count.ts';
+import { numberOf, textOf } from '../../trace/fields.ts';
+import type { StagedRun } from '../roles.ts';
+import type { Member } from './members.ts';
+import { totalOf } from './tracks.ts';
+
+const mostEntries = 60;
+
+/** An entry for each charge that the bank begins, and how many charges there are for how many orders. */
+export function bankOf(run: StagedRun, { steps }: Member): Pick<PanelBox, 'status' | 'parts'> {
+  const entries: StageEntry[] = [];
+  const open = new Map<unknown, StageEntry>();
+  const status: PanelBox['status'] = [];
+  const isRepeat = repeatFinder(run);
+  let [charges, orders] = [0, 0];
+  for (const step of steps) {
+    const { event, effects } = step;
+    const finish = (id: unknown, outcome: Status) => {
+      const entry = open.get(id);
+      if (entry) setValue(entry.status, step, outcome);
+      open.delete(id);
+    };
+    if (step.from === null) for (const id of open.keys()) finish(id, { text: 'never made', tone: 'done' });
+    const work = effects.find(({ type }) => type === 'work');
+    if (work) entries.push(entryOf(step, entries.length + 1, numberOf(work, 'forMs') ?? 0));
+    if (work) open.set(work['id'], entries.at(-1)!);
+    if (event.type !== 'worked') continue;
+    if (!effects.some(({ type }) => type === 'charged')) {
+      finish(event['id'], { text: 'declined', tone: 'done' });
+      continue;
+    }
+    const isAgain = isRepeat(step);
+    [charges, orders] = [charges + 1, orders + Number(!isAgain)];
+    finish(event['id'], isAgain ? { text: 'paid again', tone: 'harm' } : { text: 'paid', tone: 'holds' });
+    const short = counted(charges, 'charges');
+    setValue(status, step, {
+      text: `${short} for ${counted(orders, 'orders')}`,
+      short,
+      tone: charges > orders ? 'harm' : 'done',
+    });
+  }
+  if (entries.length <= mostEntries) return { status, parts: [{ is: 'entries', entries }] };
+  const count = totalOf(steps, ({ effects }) => effects.filter(({ type }) => type === 'charged').length);
+  return { status: [], parts: [{ is: 'count', label: 'charged', tone: 'done', count }] };
+}
+
+function entryOf(step: Step, number: number, forMs: number): StageEntry {
+  const attempt = numberOf(step.event, 'attempt');
+  return {
+    from: instantOf(step),
+    label: `charge ${number}`,
+    status: [[step.atMs, step.seq, { text: 'charging', tone: 'calls' }]],
+    dueMs: step.atMs + forMs,
+    ...(attempt !== undefined && { attempt }),
+  };
+}
+
+/**
+ * The bank can't tell which charges are for one order, since a retry may have a new key or none. The timeline marks them.
+ * Where it has no mark, a charge is a repeat if its key is.
+ */
+function repeatFinder({ figure }: StagedRun): (charge: Step) => boolean {
+  const dots = figure.lanes.flatMap(({ marks }) => marks.filter(({ look }) => look === 'dot'));
+  const keys = new Set<string>();
+  let isFirst = true;
+  return ({ atMs, effects }) => {
+    const key = textOf(
+      effects.find(({ type }) => type === 'charged'),
+      'key',
+    );
+    const own = dots.filter((dot) => dot.atMs === Math.round(atMs));
+    const isRepeat = own.length > 0 ? own.some(({ tone }) => tone === 'harm') : key !== undefined && keys.has(key);
+    if (key !== undefined) keys.add(key);
+    const verdict = isRepeat && !isFirst;
+    isFirst = false;
+    return verdict;
+  };
+}

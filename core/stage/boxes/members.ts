@@ -1,0 +1,34 @@
+import { type Step, stepsOf } from '../../facts/steps.ts';
+import { participantOf } from '../../trace/participant-of.ts';
+import type { BoxRole, StagedRun } from '../roles.ts';
+
+/** A machine of a box. */
+export interface Member {
+  address: string;
+  /** The machine's id: `kazooLock`. */
+  machine: string;
+  input: object;
+  steps: readonly Step[];
+}
+
+/** @param role all of the run's machines by default. */
+export function membersOf({ actors, trace }: StagedRun, role?: BoxRole): Member[] {
+  const participants = role && new Set(role.members);
+  return Object.entries(actors)
+    .filter(([address]) => participants?.has(participantOf(address)) ?? true)
+    .map(([address, { machine, input }]) => {
+      // A name without a slash also finds the machines of that name in other participants.
+      const named = stepsOf(trace, address);
+      const steps = address.includes('/') ? named : named.filter(({ actor }) => actor === address);
+      return { address, machine: machine.id, input, steps };
+    });
+}
+
+/** @returns a function that finds the box of an address, such as `ana/lock`. */
+export function boxFinder(roles: readonly BoxRole[]): (address: string) => BoxRole | undefined {
+  const boxes = new Map(roles.flatMap((role) => role.members.map((member) => [member, role] as const)));
+  // A client's trace doesn't say which server answered.
+  const zookeeper = roles.find(({ kind }) => kind === 'zookeeper');
+  if (zookeeper) boxes.set('ensemble', zookeeper);
+  return (address) => boxes.get(participantOf(address));
+}

@@ -1,0 +1,44 @@
+import type { PanelBox, StagePart } from '../../frame/stage/stage.ts';
+import type { BoxRole, StagedRun } from '../roles.ts';
+import { bankOf } from './bank.ts';
+import { type Member, membersOf } from './members.ts';
+import { arrivalParts, askerParts, outputParts, stateParts } from './people.ts';
+import { flakyServiceParts, limiterParts, serverParts } from './services.ts';
+import { laneStatusOf, statesOf } from './states.ts';
+import { contentParts, grantorParts, keyParts, resourceParts } from './stores.ts';
+
+/** By machine. A machine without a row shows nothing. */
+const partsByMachine: Readonly<Record<string, (run: StagedRun, member: Member, role: BoxRole) => StagePart[]>> = {
+  model: serverParts,
+  workerQueue: serverParts,
+  flakyService: flakyServiceParts,
+  limiter: limiterParts,
+  limiterPolicy: (run, member) => (member.address.includes('/') ? [] : limiterParts(run, member)),
+  lockService: grantorParts,
+  leaseGrantor: grantorParts,
+  resource: resourceParts,
+  guardedStore: resourceParts,
+  idempotencyStore: keyParts,
+  stock: contentParts,
+  'stamped-store': contentParts,
+  'versioned-store': contentParts,
+  quorumReplica: contentParts,
+  registerReplica: contentParts,
+  sagaReplica: contentParts,
+  warehouse: stateParts,
+  log: (run, member) => [{ is: 'value', value: statesOf(run, member) }],
+  asker: askerParts,
+  arrivals: arrivalParts,
+};
+
+export function panelOf(run: StagedRun, role: BoxRole): Pick<PanelBox, 'status' | 'parts'> {
+  const members = membersOf(run, role);
+  if (members.length === 0) return { status: [], parts: outputParts(run, role) };
+  const bank = members.find(({ machine }) => machine === 'charge');
+  if (bank) return bankOf(run, bank);
+  const service = members.find(({ machine }) => machine === 'flakyService');
+  return {
+    status: service ? laneStatusOf(run, role, service, statesOf(run, service)) : [],
+    parts: members.flatMap((member) => partsByMachine[member.machine]?.(run, member, role) ?? []),
+  };
+}

@@ -1,0 +1,74 @@
+/** What those who ask are told. */
+
+import { isSuccess } from '../../facts/calls.ts';
+import type { Step } from '../../facts/steps.ts';
+import type { StagePart, Status } from '../../frame/stage/stage.ts';
+import { valueAt } from '../../frame/stage/track.ts';
+import type { BoxRole, StagedRun } from '../roles.ts';
+import { copyOf } from './copies.ts';
+import { type Member, membersOf } from './members.ts';
+import { laneStatusOf, statesOf } from './states.ts';
+import { laneOf, spansOf } from './timeline.ts';
+import { derived, totalOf, trackOf } from './tracks.ts';
+
+/** A person's state, or a parcel's. */
+export function stateParts(run: StagedRun, member: Member, role: BoxRole): StagePart[] {
+  return [{ is: 'value', value: laneStatusOf(run, role, member, statesOf(run, member)) }];
+}
+
+/** A customer who pays is told whether it worked, and that may be untrue. */
+export function askerParts(run: StagedRun, member: Member, role: BoxRole): StagePart[] {
+  const bank = membersOf(run).find(({ machine }) => machine === 'charge');
+  if (!bank) return stateParts(run, member, role);
+  const states = statesOf(run, member);
+  const hasPaid = trackOf(bank.steps, ({ effects }) => effects.some(({ type }) => type === 'charged') || undefined);
+  const isToldPaid = trackOf(member.steps, ({ event, from, to }) => {
+    return event.type === 'settled' && from !== to ? isSuccess(event) : undefined;
+  });
+  const value = derived([states, hasPaid, isToldPaid], (now): (Status & { note?: string }) | undefined => {
+    const [told, truth] = [valueAt(isToldPaid, now), valueAt(hasPaid, now) ?? false];
+    if (told === undefined) return valueAt(states, now);
+    const words = told
+      ? { text: 'is told it worked', short: 'told: paid' }
+      : { text: 'is told it failed', short: 'told: failed' };
+    if (told === truth) return { ...words, tone: told ? 'holds' : 'done' };
+    return { ...words, tone: 'harm', isFalse: true, note: truth ? 'but has paid' : 'but hasn’t paid' };
+  });
+  return [{ is: 'value', value }];
+}
+
+/** The calls of a stream of customers. */
+export function arrivalParts(_run: StagedRun, { steps }: Member): StagePart[] {
+  const isSettled = ({ event }: Step) => event.type === 'settled';
+  const answered = totalOf(steps, (step) => Number(isSettled(step) && isSuccess(step.event)));
+  const failed = totalOf(steps, (step) => Number(isSettled(step) && !isSuccess(step.event)));
+  const open = totalOf(
+    steps,
+    (step) => step.effects.filter(({ type }) => type === 'call').length - Number(isSettled(step)),
+  );
+  return [
+    { is: 'count', label: 'waiting', tone: 'waits', count: open },
+    { is: 'count', label: 'answered', tone: 'done', count: answered },
+    { is: 'count', label: 'failed', tone: 'harm', count: failed },
+  ];
+}
+
+const mostOrders = 200;
+
+/** What the code has done to the world outside the run: the orders that a follower fills, or the bills that a job sends. */
+export function outputParts(run: StagedRun, { id }: BoxRole): StagePart[] {
+  const members = membersOf(run);
+  const follower = members.find(({ machine }) => machine === 'follower');
+  if (follower) return [{ is: 'entries', entries: copyOf(run, follower).uses.slice(0, mostOrders) }];
+  const steps = members.flatMap((member) => (member.machine === 'scheduledJob' ? member.steps : []));
+  const spans = spansOf(
+    run,
+    laneOf(run, id),
+    steps.sort((a, b) => a.seq - b.seq),
+  );
+  const value = derived([spans], (now): Status | undefined => {
+    const span = valueAt(spans, now);
+    return span ? { text: span.says, tone: span.tone } : undefined;
+  });
+  return [{ is: 'value', value }];
+}

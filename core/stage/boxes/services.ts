@@ -1,0 +1,138 @@
+/** What services are busy with, and what they have answered. */
+
+import { type Step, stepsOf } from '../../facts/steps.ts';
+import type { Tone } from '../../frame/figure/figure.ts';
+import type { StageJob, StagePart } from '../../frame/stage/stage.ts';
+import { type Instant, instantOf, setValue, type Track } from '../../frame/stage/track.ts';
+import { formatDuration } from '../../text/duration.ts';
+import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
+import { participantOf } from '../../trace/participant-of.ts';
+import type { Typed } from '../../trace/record.ts';
+import type { StagedRun } from '../roles.ts';
+import type { Member } from './members.ts';
+import { setValueBetween, startingWith, totalOf } from './tracks.ts';
+
+/** With more slots or jobs than these, a gauge takes the place of the cells. */
+const [mostSlots, mostJobs] = [12, 400];
+
+/** The slots of a model or a queue of workers, the calls that wait for one, and those that were refused. */
+export function serverParts(run: StagedRun, member: Member): StagePart[] {
+  const { input, steps } = member;
+  const { jobs, waiting, busy } = workOf(member);
+  const scaled = steps.flatMap(({ event }) => (event.type === 'scale' ? [numberOf(event, 'servers') ?? 0] : []));
+  const count = Math.max(numberOf(input, 'limit') ?? numberOf(input, 'servers') ?? 1, ...scaled);
+  const parts: StagePart[] = [];
+  if (count <= mostSlots && jobs.length <= mostJobs)
+    parts.push({ is: 'slots', count, jobs: withAbandonment(run, jobs) });
+  else if (Number.isFinite(count)) parts.push({ is: 'gauge', label: 'busy', limit: count, used: busy });
+  else parts.push({ is: 'count', label: 'in progress', tone: 'calls', count: busy });
+  if (waiting.length > 1) parts.push({ is: 'queue', label: 'in the queue', length: waiting });
+  const refused = countOf(steps, 'refused', 'harm', isRefusal);
+  return member.machine === 'model' ? [...parts, refused] : [...parts, ...ifCounted(refused)];
+}
+
+interface Work {
+  jobs: (StageJob & { call: string })[];
+  waiting: Track<number>;
+  busy: Track<number>;
+}
+
+function workOf({ input, steps }: Member): Work {
+  const work: Work = { jobs: [], waiting: startingWith(0), busy: startingWith(0) };
+  /** The caller of each call that waits, oldest first. */
+  const queue = new Map<string, string>();
+  const slots: (Work['jobs'][number] | undefined)[] = [];
+  const begin = (call: string, at: Instant) => {
+    const slot = slots.includes(undefined) ? slots.indexOf(undefined) : slots.length;
+    const job = { call, slot, from: instantOf(at), caller: participantOf(queue.get(call) ?? '') };
+    queue.delete(call);
+    work.jobs.push((slots[slot] = job));
+    return work.jobs.at(-1)!;
+  };
+  const end = (job: StageJob | undefined, at: Instant) => {
+    if (job) [job.to, slots[job.slot]] = [instantOf(at), undefined];
+  };
+  for (const step of steps) {
+    const { event, effects, from } = step;
+    const call = textOf(event, 'call') ?? textOf(event, 'id') ?? '';
+    // A restarted process has forgotten its work.
+    if (from === null) for (const job of slots) end(job, step);
+    if (from === null) queue.clear();
+    if (event.type === 'call') queue.set(call, textOf(event, 'from') ?? '');
+    if (event.type === 'cancel' && fieldOf(input, 'hearsCancel')) queue.delete(call);
+    if (event.type === 'worked')
+      end(
+        slots.find((job) => job?.call === call),
+        step,
+      );
+    for (const effect of effects) {
+      if (isRefusal(effect)) queue.delete(textOf(effect['message'] ?? effect, 'call') ?? '');
+      // A call takes its slot before its service time is drawn.
+      if (effect.type === 'draw') begin(queue.keys().next().value ?? '', step);
+      if (effect.type !== 'work') continue;
+      const id = textOf(effect, 'id') ?? '';
+      const job = slots.find((own) => own?.call === id && own.dueMs === undefined) ?? begin(id, step);
+      job.dueMs = step.atMs + (numberOf(effect, 'forMs') ?? 0);
+    }
+    setValue(work.waiting, step, queue.size);
+    setValue(work.busy, step, slots.filter(Boolean).length);
+  }
+  return work;
+}
+
+function withAbandonment({ trace }: StagedRun, jobs: Work['jobs']): StageJob[] {
+  const cancellations = new Map<unknown, Instant>();
+  for (const step of stepsOf(trace))
+    for (const { type, call } of step.effects)
+      if (type === 'cancel' && !cancellations.has(call)) cancellations.set(call, step);
+  return jobs.map(({ call, ...job }) => {
+    const cancelled = cancellations.get(call);
+    return cancelled && cancelled.seq < (job.to?.seq ?? Infinity) ? { ...job, abandoned: instantOf(cancelled) } : job;
+  });
+}
+
+const sends = (type: string) => (effect: Typed) => textOf(effect['message'], 'type') === type;
+
+function isRefusal(effect: Typed): boolean {
+  return sends('throttled')(effect) || textOf(effect['outcome'], 'type') === 'failed';
+}
+
+type Count = Extract<StagePart, { is: 'count' }>;
+
+function countOf(steps: readonly Step[], label: string, tone: Tone, counts: (effect: Typed) => boolean): Count {
+  return { is: 'count', label, tone, count: totalOf(steps, ({ effects }) => effects.filter(counts).length) };
+}
+
+/** Leaves out a count that stays 0. */
+const ifCounted = (part: Count): Count[] => (part.count.length > 1 ? [part] : []);
+
+export function flakyServiceParts(_run: StagedRun, { steps }: Member): StagePart[] {
+  return [countOf(steps, 'answered', 'done', sends('answered')), countOf(steps, 'failed', 'waits', sends('refused'))];
+}
+
+/** How much of a window's quota is used, who waits for a turn, and who was refused. */
+export function limiterParts(run: StagedRun, member: Member): StagePart[] {
+  const { steps } = member;
+  const answers = ({ effects }: Step) =>
+    effects.filter((effect) => sends('admitted')(effect) || isRefusal(effect)).length;
+  const waiting = totalOf(steps, (step) => Number(step.event.type === 'acquire') - answers(step));
+  const queue: StagePart[] = waiting.length > 1 ? [{ is: 'queue', label: 'waiting', length: waiting }] : [];
+  const used = quotaGauge(run, member) ?? countOf(steps, 'let through', 'done', sends('admitted'));
+  return [used, ...queue, ...ifCounted(countOf(steps, 'refused', 'harm', isRefusal))];
+}
+
+const windowNames: Readonly<Record<number, string>> = { 1000: 'a second', 60_000: 'a minute' };
+
+function quotaGauge({ endMs }: StagedRun, { input, steps }: Member): StagePart | undefined {
+  const quota = fieldOf(input, 'quota');
+  const [limit, windowMs] = [numberOf(quota, 'quota'), numberOf(quota, 'windowMs')];
+  if (limit === undefined || windowMs === undefined || textOf(input, 'per') === 'caller') return undefined;
+  const used = startingWith(0);
+  for (const [index, step] of steps.entries()) {
+    const before = step.from === null ? 0 : used.at(-1)![2];
+    setValue(used, step, before + step.effects.filter(sends('admitted')).length);
+    const resetMs = (Math.floor(step.atMs / windowMs) + 1) * windowMs;
+    if (resetMs <= (steps[index + 1]?.atMs ?? endMs)) setValueBetween(used, step, resetMs, 0);
+  }
+  return { is: 'gauge', label: windowNames[windowMs] ?? `in ${formatDuration(windowMs)}`, limit, used };
+}

@@ -1,0 +1,42 @@
+import type { Step } from '../../facts/steps.ts';
+import type { Tone } from '../../frame/figure/figure.ts';
+import { type StateMark, wordsFor } from '../../frame/reading/words.ts';
+import type { Status } from '../../frame/stage/stage.ts';
+import { type Track, valueAt } from '../../frame/stage/track.ts';
+import { type BoxRole, processesOf, type StagedRun } from '../roles.ts';
+import { conditionOf } from './condition.ts';
+import type { Member } from './members.ts';
+import { laneOf, spansOf } from './timeline.ts';
+import { derived, trackOf } from './tracks.ts';
+
+const tones: Partial<Record<StateMark, Tone>> = {
+  holds: 'holds',
+  calls: 'calls',
+  waits: 'waits',
+  'backs-off': 'waits',
+  still: 'waits',
+  doubtful: 'doubtful',
+};
+
+/** @returns the state that a step leads to, in its machine's words. */
+export function stateOf({ words }: StagedRun, { actor, to }: Step): Status {
+  const { mark, word } = wordsFor(words, actor, to);
+  return { text: word, tone: tones[mark] ?? 'done' };
+}
+
+export function statesOf(run: StagedRun, { steps }: Member): Track<Status> {
+  return trackOf(steps, (step) => (step.from === step.to ? undefined : stateOf(run, step)));
+}
+
+/** @returns what the box's lane says, and the fallback where it says nothing. A fault is left to the box's condition. */
+export function laneStatusOf(run: StagedRun, role: BoxRole, member: Member, fallback: Track<Status>): Track<Status> {
+  const spans = spansOf(run, laneOf(run, role.id), member.steps);
+  const condition = conditionOf(run.trace, processesOf(role));
+  return derived([spans, fallback, condition], (now): Status | undefined => {
+    if (valueAt(condition, now)) return undefined;
+    const span = valueAt(spans, now);
+    if (!span?.says) return valueAt(fallback, now);
+    if (!span.wrong) return { text: span.says, tone: span.tone };
+    return { text: span.says, tone: span.tone === 'harm' ? 'harm' : 'waits', isFalse: true };
+  });
+}

@@ -1,0 +1,130 @@
+/** What stores hold. */
+
+import type { Step } from '../../facts/steps.ts';
+import { type ResourceWrite, writesOf } from '../../facts/writes.ts';
+import type { StagePart, Status } from '../../frame/stage/stage.ts';
+import { setValue, type Track, valueAt } from '../../frame/stage/track.ts';
+import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
+import { machineOf, participantOf } from '../../trace/participant-of.ts';
+import type { StagedRun } from '../roles.ts';
+import type { Member } from './members.ts';
+import { laneOf, spansOf } from './timeline.ts';
+import { derived, setValueBetween, startingWith, totalOf, trackOf } from './tracks.ts';
+
+type Content = Status & { note?: string };
+
+const empty: Content = { text: 'empty', tone: 'done' };
+
+/** The last write that a resource accepted, in the timeline's words where it has them, and the writes that it refused. */
+export function resourceParts(run: StagedRun, { address, machine }: Member): StagePart[] {
+  const isAlone = !address.includes('/');
+  const writes = writesOf(run.trace, address).filter(({ isAnnouncement }) => !isAnnouncement);
+  const accepted = writes.filter(({ isAccepted }) => isAccepted);
+  const stored = isAlone ? (laneOf(run, address)?.spans.filter(({ look }) => look === 'ground') ?? []) : [];
+  const spanAt = (atMs: number) =>
+    stored.findLast(({ fromMs, toMs }) => fromMs <= Math.round(atMs) && Math.round(atMs) < toMs);
+  // Several resources in one box are told apart by their names.
+  const name = !isAlone && machine === 'resource' ? { note: machineOf(address) } : {};
+  const value = startingWith<Content>({ ...empty, text: spanAt(0)?.says ?? empty.text, ...name });
+  for (const [index, write] of accepted.entries()) {
+    // The timeline has only the last write of a millisecond.
+    const span =
+      Math.round(accepted[index + 1]?.atMs ?? Infinity) > Math.round(write.atMs) ? spanAt(write.atMs) : undefined;
+    const isHarm = span ? span.tone === 'harm' : isHarmful(write);
+    const text = span?.says ?? `${run.nameOf(write.who)}’s ${isHarm ? 'old ' : ''}write`;
+    const before = value.at(-1)![2];
+    const was = index > 0 || before.text !== empty.text ? { note: `was ${before.text}` } : {};
+    if (text !== before.text || isHarm !== (before.tone === 'harm'))
+      setValue(value, write.step, { text, tone: isHarm ? 'harm' : 'done', ...was, ...name });
+  }
+  const refusals = writes.flatMap(({ isAccepted, step }) => (isAccepted ? [] : [step]));
+  const refused: StagePart = { is: 'count', label: 'refused', tone: 'holds', count: totalOf(refusals, () => 1) };
+  return [{ is: 'value', value }, ...(refusals.length > 0 ? [refused] : [])];
+}
+
+function isHarmful({ lateAfter, overwrites }: ResourceWrite): boolean {
+  return lateAfter !== undefined || overwrites !== undefined;
+}
+
+/** @returns who has a grantor's lock or lease; null if nobody does. Empty if it never grants one. */
+export function holdersOf(steps: readonly Step[]): Track<string | null> {
+  return trackOf(steps, ({ effects }) => {
+    const last = effects.findLast(({ type }) => type === 'leased' || type === 'ended');
+    if (!last) return undefined;
+    return last.type === 'leased' ? participantOf(textOf(last, 'holder') ?? '') : null;
+  });
+}
+
+export function grantorParts({ nameOf }: StagedRun, { steps }: Member): StagePart[] {
+  const free: Content = { text: 'nobody’s', tone: 'done' };
+  const value = startingWith(free);
+  for (const [atMs, seq, holder] of holdersOf(steps))
+    setValue(value, { atMs, seq }, holder === null ? free : { text: `${nameOf(holder)}’s`, tone: 'holds' });
+  return [{ is: 'value', value }];
+}
+
+/** For a machine that reports its content with an effect. The timeline's words come first. */
+export function contentParts(run: StagedRun, { address, input, steps }: Member): StagePart[] {
+  const delivered = numberOf(input, 'delivered');
+  const first = delivered === undefined ? empty : { ...empty, text: `${delivered} left` };
+  const reported = trackOf(steps, reportedContent, first);
+  const spans = spansOf(run, laneOf(run, participantOf(address)), steps);
+  const value = derived([reported, spans], (now): Content | undefined => {
+    const span = valueAt(spans, now);
+    return span?.look === 'ground' && span.says ? { text: span.says, tone: span.tone } : valueAt(reported, now);
+  });
+  return [{ is: 'value', value }];
+}
+
+function reportedContent({ effects }: Step): Content | undefined {
+  const report = effects.findLast(({ type }) => type === 'has' || type === 'kept');
+  if (!report) return undefined;
+  const { count, stored, value } = report;
+  if (typeof count === 'number') return { text: `${count} left`, tone: 'done' };
+  return { text: Array.isArray(stored) ? stored.join(', ') : `has ${JSON.stringify(value ?? null)}`, tone: 'done' };
+}
+
+const mostKeys = 3;
+const records: Readonly<Record<string, Content>> = {
+  inProgress: { text: 'claimed', tone: 'waits' },
+  done: { text: 'result saved', tone: 'holds' },
+  success: { text: 'result saved', tone: 'holds' },
+  failed: { text: 'error saved', tone: 'waits' },
+};
+const absent: Content = { text: 'not there', tone: 'done' };
+
+/** A value for each of the first idempotency keys. */
+export function keyParts({ endMs }: StagedRun, { steps }: Member): StagePart[] {
+  const requests = new Map<unknown, unknown>();
+  const changes = new Map<string, { step: Step; content: Content; untilMs: number }[]>();
+  for (const step of steps) {
+    if (step.event.type === 'consult') requests.set(step.event['id'], step.event['request']);
+    for (const { type, id, result } of step.effects) {
+      const request = requests.get(id);
+      const key = textOf(request, 'key');
+      if (type !== 'consulted' || key === undefined) continue;
+      if (!changes.has(key)) changes.set(key, []);
+      const content = contentAfter(request, result);
+      const untilMs = numberOf(result, 'untilMs') ?? step.atMs + (numberOf(request, 'forMs') ?? Infinity);
+      if (content) changes.get(key)!.push({ step, content, untilMs });
+    }
+  }
+  return [...changes].slice(0, mostKeys).map(([note, own]): StagePart => {
+    const value = startingWith({ ...absent, note });
+    for (const [index, { step, content, untilMs }] of own.entries()) {
+      setValue(value, step, { ...content, note });
+      if (untilMs < (own[index + 1]?.step.atMs ?? endMs)) setValueBetween(value, step, untilMs, { ...absent, note });
+    }
+    return { is: 'value', value };
+  });
+}
+
+function contentAfter(request: unknown, result: unknown): Content | undefined {
+  const [op, answer] = [textOf(request, 'op'), textOf(result, 'type')];
+  if (answer === 'claimed') return records['inProgress'];
+  if (answer === 'found') return records[textOf(fieldOf(result, 'record'), 'status') ?? ''];
+  if (answer === 'unavailable') return op === 'get' ? undefined : { text: 'unknown', tone: 'doubtful' };
+  if (answer === 'nothing') return absent;
+  if (answer !== 'stored') return undefined;
+  return op === 'release' ? absent : records[textOf(fieldOf(request, 'record'), 'status') ?? 'done'];
+}

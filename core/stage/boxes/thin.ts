@@ -1,0 +1,28 @@
+import type { StageBox, StagePart } from '../../frame/stage/stage.ts';
+import { indexAt, type Instant, type Track } from '../../frame/stage/track.ts';
+
+/** Enough for a count to move smoothly while a run plays. */
+const mostEntries = 150;
+
+/** Drops most entries of the tracks that change at every call. Their values at `steps` stay exact, and so do their last. */
+export function thinBoxes(boxes: readonly StageBox[], steps: readonly Instant[]): void {
+  for (const track of boxes.flatMap(countingTracksOf)) {
+    if (track.length <= mostEntries) continue;
+    const exact = new Set([...steps.map((step) => indexAt(track, step)), track.length - 1]);
+    const every = Math.ceil(track.length / mostEntries);
+    const kept = track.filter((_, index) => index % every === 0 || exact.has(index));
+    track.length = 0;
+    track.push(...kept);
+  }
+}
+
+function countingTracksOf(box: StageBox): Track<unknown>[] {
+  if (box.kind === 'card') return [box.status, ...box.parts.flatMap(tracksOf)];
+  return box.kind === 'panel' ? box.parts.flatMap(tracksOf) : [];
+}
+
+function tracksOf(part: StagePart): Track<unknown>[] {
+  if (part.is === 'count') return [part.count];
+  if (part.is === 'queue') return [part.length];
+  return part.is === 'gauge' ? [part.used] : [];
+}

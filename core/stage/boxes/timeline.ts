@@ -1,0 +1,44 @@
+/** The timeline's words, which are the lesson's own, placed at records. A figure's times are rounded and have no `seq`. */
+
+import type { Step } from '../../facts/steps.ts';
+import type { Lane, Span } from '../../frame/figure/figure.ts';
+import { type Instant, setValue, type Track } from '../../frame/stage/track.ts';
+import type { StagedRun } from '../roles.ts';
+
+export function laneOf({ figure }: StagedRun, id: string): Lane | undefined {
+  return figure.lanes.find((lane) => lane.id === id && lane.rows === 1);
+}
+
+/**
+ * @param steps of the box, in order.
+ * @returns the last of these steps in a millisecond of the figure, or else the first record from then on.
+ */
+export function recordAt({ trace }: StagedRun, steps: readonly Step[], roundedMs: number): Instant | undefined {
+  const own = steps[firstFrom(steps, roundedMs + 1) - 1];
+  if (own && Math.round(own.atMs) === roundedMs) return own;
+  return trace.records[firstFrom(trace.records, roundedMs)];
+}
+
+function firstFrom(records: readonly Instant[], roundedMs: number): number {
+  let [low, high] = [0, records.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (Math.round(records[middle]!.atMs) < roundedMs) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** @returns what a lane shows at each record; null between its spans. Of two spans at once, the later counts. */
+export function spansOf(run: StagedRun, lane: Lane | undefined, steps: readonly Step[]): Track<Span | null> {
+  const spans = (lane?.spans ?? []).toSorted((a, b) => a.fromMs - b.fromMs);
+  const track: Track<Span | null> = [];
+  for (const [index, span] of spans.entries()) {
+    const from = recordAt(run, steps, span.fromMs);
+    if (from) setValue(track, from, span);
+    const isFollowed = span.toMs >= (spans[index + 1]?.fromMs ?? run.figure.endMs);
+    const to = isFollowed ? undefined : recordAt(run, steps, span.toMs);
+    if (to) setValue(track, to, null);
+  }
+  return track;
+}

@@ -1,0 +1,99 @@
+import { placesOf } from '../../facts/lock-queue.ts';
+import { faultRecordsOf, killed } from '../../facts/faults.ts';
+import { noticeableMs } from '../../facts/overlaps.ts';
+import type { StageZnode, Status, ZooKeeperBox } from '../../frame/stage/stage.ts';
+import { hasHappened, type Instant, type Track, valueAt } from '../../frame/stage/track.ts';
+import { textOf } from '../../trace/fields.ts';
+import { ancestorsOf, baseName, parentOf } from '../../zk/paths.ts';
+import type { BoxRole, StagedRun } from '../roles.ts';
+import { copyOf } from './copies.ts';
+import type { Turn, Turns } from './line.ts';
+import { boxFinder, membersOf } from './members.ts';
+import { derived, trackOf } from './tracks.ts';
+import { type ZnodeLife, znodeLivesOf } from './tree.ts';
+
+/** Limitation: beyond this many, as with the tasks of a pool, the znodes outside a lock's line are left out. */
+const mostOutsideLines = 12;
+
+export function znodesIn(
+  run: StagedRun,
+  roles: readonly BoxRole[],
+  turns: Turns,
+): Pick<ZooKeeperBox, 'parent' | 'znodes'> {
+  const lives = shownLives(run, turns);
+  const parents = new Set(lives.map(({ path }) => parentOf(path)));
+  const [first] = parents;
+  const parent = parents.size === 1 && first !== '/' ? first : undefined;
+  const boxOf = boxFinder(roles);
+  const znodes = lives.map((life): StageZnode => {
+    const { path, from, to } = life;
+    const owner = boxOf(life.owner ?? '');
+    const base = { path, name: nameOf(path, parent), from, ...(to && { to }), ...(owner && { owner: owner.id }) };
+    if (life.owner === undefined) return { ...base, ...dataStatus(run, life) };
+    return { ...base, status: ownerStatus(run, life, turns.get(life), owner?.kind === 'card') };
+  });
+  return { ...(parent !== undefined && { parent }), znodes };
+}
+
+function shownLives(run: StagedRun, turns: Turns): ZnodeLife[] {
+  const all = znodeLivesOf(run.trace);
+  const lockPaths = Object.values(run.actors).flatMap(({ machine, input }) =>
+    /lock|semaphore/i.test(machine.id) ? [`${textOf(input, 'path') ?? ''}/child`] : [],
+  );
+  const parents = new Set([...all.map(({ path }) => path), ...lockPaths].flatMap(ancestorsOf));
+  const leaves = all.filter(({ path }) => !parents.has(path));
+  const others = new Set(leaves.filter((life) => !turns.has(life)).map(({ path }) => path));
+  return others.size > mostOutsideLines ? leaves.filter((life) => turns.has(life)) : leaves;
+}
+
+/** `/lock/616e61__lock__0000000001` → `lock-0001`. */
+function nameOf(path: string, parent: string | undefined): string {
+  const own = baseName(path);
+  const [, word, digits] = /([a-z]+)[-_]*\d{6}(\d{4})$/.exec(own) ?? [];
+  const name = word === undefined ? own : `${word}-${digits}`;
+  return parent === undefined ? path.slice(0, -own.length) + name : name;
+}
+
+function dataStatus(run: StagedRun, { path, versions }: ZnodeLife): Pick<StageZnode, 'status' | 'hasData'> {
+  const data = trackOf(versions, (version) => version.data);
+  if (versions.every((version) => version.data === ''))
+    return { status: trackOf(versions, (): Status => ({ text: 'no data', tone: 'done' })) };
+  const followers = membersOf(run).filter(({ machine }) => machine === 'follower');
+  const beliefs = followers
+    .map((member) => copyOf(run, member))
+    .flatMap((copy) => (copy.path === path ? [copy.belief] : []));
+  const status = derived([data, ...beliefs], (now): Status | undefined => {
+    const text = valueAt(data, now);
+    const isClashing = beliefs.some((belief) => valueAt(belief, now)?.tone === 'harm');
+    return text === undefined ? undefined : { text, tone: isClashing ? 'harm' : 'done' };
+  });
+  return { status, hasData: true };
+}
+
+/** @param turn absent for a znode that isn't in a line. */
+function ownerStatus(run: StagedRun, life: ZnodeLife, turn: Track<Turn> | undefined, isOfCard: boolean): Track<Status> {
+  const whose = life.owner ? `${run.nameOf(life.owner)}’s` : 'ephemeral';
+  const short = whose.slice(0, 14);
+  const left = isOfCard ? leftAt(run, life) : undefined;
+  const changes = trackOf(left ? [life.from, left] : [life.from], (at) => at.seq);
+  return derived([changes, turn ?? []], (now): Status | undefined => {
+    if (hasHappened(life.to, now)) return undefined;
+    const place = turn && valueAt(turn, now);
+    if (hasHappened(left, now))
+      return {
+        text: `${whose}, left behind`,
+        short: 'left behind',
+        tone: place === 'first' && !life.to ? 'harm' : 'waits',
+      };
+    if (!turn) return { text: whose, tone: 'holds' };
+    if (place === 'waits') return { text: whose, tone: 'waits' };
+    return { text: `${whose}, and ${place}`, short, tone: 'holds' };
+  });
+}
+
+/** @returns when its owner died or gave it up, if the znode outlasts that for long. */
+function leftAt({ trace, endMs }: StagedRun, { path, owner, from, to }: ZnodeLife): Instant | undefined {
+  const death = faultRecordsOf(trace).find((record) => record.seq > from.seq && killed(record) === owner);
+  const left = placesOf(trace).find((place) => place.path === path)?.left ?? death;
+  return left && left.seq > from.seq && (to?.atMs ?? endMs) - left.atMs >= noticeableMs ? left : undefined;
+}
