@@ -12,13 +12,14 @@ import { participantOf } from '../trace/participant-of.ts';
 import { markChanges } from './code/changes.ts';
 import { checksOf } from './code/checks.ts';
 import { type Listing, positionsOf } from './code/follow.ts';
-import { emits, identifier, type Line, type Program } from './code/listing.ts';
+import { emits, type Line, type Program } from './code/listing.ts';
 import { codeOf, describe } from './code/listings.ts';
+import { ownedBy, programOf } from './code/program.ts';
 import { type BoxRole, rolesOf, type StagedRun } from './roles.ts';
 
 export function cardCode(role: BoxRole, run: StagedRun): Pick<CardBox, 'listing' | 'line' | 'values' | 'timer'> {
   const roles = rolesOf(run);
-  const program = programOf(role.members, run.actors, run, roles);
+  const program = programOf(role.members, run.actors, run.trace, roles);
   const listing = listingOf(program, run);
   const line: CardBox['line'] = [[0, 0, -1]];
   const timer: CardBox['timer'] = [[0, 0, null]];
@@ -34,7 +35,7 @@ export function cardCode(role: BoxRole, run: StagedRun): Pick<CardBox, 'listing'
 /** Limitation: the listing is the first member's. A member with other code is shown on the line of the same number. */
 export function crowdCode({ members }: BoxRole, run: StagedRun): Pick<CrowdBox, 'listing' | 'places'> {
   const roles = rolesOf(run);
-  const programs = members.map((member) => programOf([member], run.actors, run, roles));
+  const programs = members.map((member) => programOf([member], run.actors, run.trace, roles));
   const listings = programs.map((program) => listingOf(program, run));
   const first = listings[0]!;
   const served = servedSteps(run);
@@ -56,27 +57,8 @@ export function panelCode({ members }: BoxRole, { actors, baseline }: StagedRun)
   return lines.length === 0 ? undefined : { lines: markChanges(lines, baseline ? checksIn(baseline) : lines) };
 }
 
-export function listingOf(program: Program, { words }: StagedRun): Listing {
+function listingOf(program: Program, { words }: StagedRun): Listing {
   return codeOf(program) ?? describe(program, words);
-}
-
-export function programOf(members: readonly string[], actors: Actors, run: StagedRun, roles: BoxRole[]): Program {
-  const nounOf = (address: string) => {
-    const who = participantOf(address);
-    return identifier(roles.find((role) => role.kind !== 'crowd' && role.members.includes(who))?.name ?? who);
-  };
-  return { own: firstClient(ownedBy(members, actors)), actors, trace: run.trace, nounOf };
-}
-
-function ownedBy(members: readonly string[], actors: Actors): Actors {
-  const own = new Set(members);
-  return Object.fromEntries(Object.entries(actors).filter(([address]) => own.has(participantOf(address))));
-}
-
-/** Limitation: of a process with a client for each of several services (`ana/etcd/lock`), only the first is shown. */
-function firstClient(own: Actors): Actors {
-  const client = /^[^/]+\/[^/]+\//.exec(Object.keys(own)[0] ?? '')?.[0] ?? '';
-  return Object.fromEntries(Object.entries(own).filter(([address]) => address.startsWith(client)));
 }
 
 function isSameCode(a: Listing, b: Listing): boolean {
@@ -97,7 +79,7 @@ function shown(
   const isNarrow = roles.filter(({ tier }) => tier === 'code').length >= 3;
   const textsOf = ({ lines }: Listing) => lines.map((line) => fit(line, isNarrow));
   const listing = listings[0]!;
-  const original = run.baseline && codeOf(programOf(members, run.baseline, run, roles));
+  const original = run.baseline && codeOf(programOf(members, run.baseline, run.trace, roles));
   const lines = markChanges(textsOf(listing), textsOf(original?.main === listing.main ? original : listing));
   const [blame] = listings
     .flatMap((own) => own.lines.map(({ flaw }, line) => ({ line, found: flaw?.() })))
@@ -106,9 +88,15 @@ function shown(
   return blame ? { lines, blame } : { lines };
 }
 
+/** @returns how many characters fit on a line. */
+function widthOf(isNarrow: boolean, hasValue: boolean): number {
+  if (isNarrow) return hasValue ? 26 : 30;
+  return hasValue ? 34 : 40;
+}
+
 /** @returns the first wording that fits, without its comment if need be. */
 function fit({ text, values }: Line, isNarrow: boolean): string {
-  const width = isNarrow ? (values ? 26 : 30) : values ? 34 : 40;
+  const width = widthOf(isNarrow, values !== undefined);
   const wordings = [text].flat();
   const bare = wordings.map((wording) => wording.replace(/ {2}# .*/, ''));
   return [...wordings, ...bare].find(({ length }) => length <= width) ?? `${bare.at(-1)!.slice(0, width - 1)}…`;

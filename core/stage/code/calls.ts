@@ -5,10 +5,13 @@ import { isSuccess } from '../../facts/calls.ts';
 import { type Step, stepsOf } from '../../facts/steps.ts';
 import type { Instant } from '../../frame/stage/track.ts';
 import type { Actor } from '../../kernel/actor.ts';
+import type { CallTimeoutInput } from '../../machines/calls/call-timeout.ts';
 import type { Quota } from '../../machines/limit/limiter-quota.ts';
 import { type Backoff, isRandom, nextWait } from '../../machines/retry/backoff.ts';
 import type { KazooRetryPolicy } from '../../machines/retry/kazoo-retry.ts';
 import type { RetryPolicy } from '../../machines/retry/policy.ts';
+import type { ArrivalsInput } from '../../machines/workload/arrivals.ts';
+import type { AskerInput } from '../../machines/workload/asker.ts';
 import type { CallerInput } from '../../machines/workload/caller.ts';
 import type { pollerMachine } from '../../machines/workload/poller.ts';
 import { formatDuration } from '../../text/duration.ts';
@@ -52,31 +55,55 @@ function rateOf(quota: Quota): string {
   return `${quota.quota} ${window ?? `in ${formatDuration(quota.windowMs)}`}`;
 }
 
-/** @returns the program's layers that a call passes after this machine, and the address at which it leaves them. */
-function below({ own }: Program, machine: string): { layers: Actor[]; callee: string } {
+/** @returns the program's layers that a call passes from this address on, and the address at which it leaves them. */
+export function pathFrom({ own, actors }: Program, start: string): { layers: Actor[]; callee: string } {
   const layers: Actor[] = [];
-  let address = addressOf(own, machine)!;
-  for (let actor = own[address]; actor; actor = own[address]) {
+  // Several programs may share a budget or a bulkhead.
+  const layerAt = (at: string) => (/^(retryBudget|bulkhead)$/.test(actors[at]?.machine.id ?? '') ? actors : own)[at];
+  let address = start;
+  for (let actor = layerAt(address); actor && !layers.includes(actor); actor = layerAt(address)) {
     layers.push(actor);
     address = textOf(actor.input, 'endpoint') ?? actor.wires?.['call']?.[0] ?? '';
   }
-  return { layers: layers.slice(1), callee: address };
+  return { layers, callee: address };
 }
+
+/** What a reader should know of between a line and the service that it calls. */
+const namedLayers: Readonly<Record<string, string>> = {
+  breaker: 'breaker',
+  bulkhead: 'bulkhead',
+  hedge: 'hedge',
+  limiterPolicy: 'limiter',
+  adaptiveLimit: 'limiter',
+  retry: 'retry',
+  retryBudget: 'budget',
+};
 
 /** @returns the wordings of the call that a machine makes, with the timeout of a layer below it. */
 export function callText(program: Program, machine: string, extra: readonly string[] = []): string[] {
-  const { layers, callee } = below(program, machine);
+  const { layers, callee } = pathFrom(program, addressOf(program.own, machine)!);
   const inputBelow = (id: string) => layers.find((layer) => layer.machine.id === id)?.input;
   const timeoutMs = numberOf(inputBelow('callTimeout'), 'totalMs');
-  const timeout = isLimit(timeoutMs) ? [`timeout=${seconds(timeoutMs)}`] : [];
+  const args = [...extra, ...(isLimit(timeoutMs) ? [`timeout=${seconds(timeoutMs)}`] : [])];
   const op = textOf(fieldOf(inputBelow('zookeeper-call'), 'request'), 'op');
-  const calls = (name: string, ...args: string[]) => [
-    `${name}(${[...args, ...extra, ...timeout].join(', ')})`,
-    `${name.slice(name.indexOf('.') + 1)}(${[...extra, ...timeout].join(', ')})`,
-  ];
-  if (op !== undefined) return [...calls(`zk.${op.replace(/[A-Z]/g, '_$&').toLowerCase()}`), ...calls('zk.call')];
-  if (addressOf(program.actors, 'charge') !== undefined) return [...calls('charge', 'card'), 'charge(card, …)'];
-  return [...calls(callee === '' ? 'call' : `${program.nounOf(callee)}.call`), 'call(…)'];
+  const call = (name: string, ...first: string[]) => `${name}(${[...first, ...args].join(', ')})`;
+  const via = layers.slice(1).flatMap((layer) => namedLayers[layer.machine.id] ?? []);
+  if (via.length > 0) return [call(`with_${via.join('_')}`, 'call'), call(`${via[0]}.call`), `${via[0]}.call(…)`];
+  if (op !== undefined) return [call(op.replace(/[A-Z]/g, '_$&').toLowerCase()), call('zk.call'), 'zk.call(…)'];
+  if (pays(program)) return [call('charge', 'card'), call('charge'), 'charge(…)'];
+  return [...(callee === '' ? [] : [call(`${program.nounOf(callee)}.call`)]), call('call'), 'call(…)'];
+}
+
+function pays({ actors }: Program): boolean {
+  return addressOf(actors, 'charge') !== undefined;
+}
+
+/** @returns the limit of a timeout that wraps this machine. */
+function outerTimeoutMs(program: Program, machine: string): number {
+  const timeout = addressOf(program.own, 'callTimeout');
+  const { layers } = pathFrom(program, timeout ?? '');
+  const wraps = layers.some((layer) => layer.machine.id === machine);
+  return (wraps ? numberOf(layers[0]!.input, 'totalMs') : undefined) ?? Infinity;
 }
 
 function loopLine(program: Program, machine: string, totalCalls: number): Line {
@@ -111,11 +138,11 @@ function givesUp({ from, effects }: Step): boolean {
 
 export function retryCode(program: Program): Lines {
   const { totalCalls, backoff, tryTimeoutMs, deadlineMs, retryOn } = inputOf<RetryPolicy>(program.own, 'retry')!;
-  const pays = addressOf(program.actors, 'charge') !== undefined;
-  const hasKey = pays && sendsKeys(program);
+  const hasKey = pays(program) && sendsKeys(program);
+  const totalMs = Math.min(deadlineMs ?? Infinity, outerTimeoutMs(program, 'retry'));
   const limits = [
     isLimit(tryTimeoutMs) && `TIMEOUT = ${seconds(tryTimeoutMs)}`,
-    isLimit(deadlineMs) && `DEADLINE = ${seconds(deadlineMs)}`,
+    isLimit(totalMs) && `DEADLINE = ${seconds(totalMs)}`,
   ].filter((limit) => limit !== false);
   const error = retryOn !== 'anything' && retryOn.includes('timeout') && isLimit(tryTimeoutMs) ? 'Timeout' : 'Error';
   return [
@@ -128,13 +155,13 @@ export function retryCode(program: Program): Lines {
     {
       text: callText(program, 'retry', hasKey ? ['key=order.id'] : []).map((call) => `  try: return ${call}`),
       at: ['retry:trying'],
-      ...(pays && !hasKey && { flaw: () => blameAt(repeatedCharge(program), 'no key') }),
+      ...(pays(program) && !hasKey && { flaw: () => blameAt(repeatedCharge(program), 'no key') }),
     },
     {
       text: `  except ${error}: back_off()${waitsComment(backoff, totalCalls)}`,
       at: states('retry', 'drawing waiting'),
     },
-    { text: `raise ${pays ? 'PaymentFailed' : 'CallFailed'}`, at: ['retry:idle'], when: givesUp },
+    { text: `raise ${pays(program) ? 'PaymentFailed' : 'CallFailed'}`, at: ['retry:idle'], when: givesUp },
   ];
 }
 
@@ -186,5 +213,43 @@ export function pollerCode(program: Program): Lines {
     { text: callText(program, 'poller').map((call) => `  try: ${call}`), at: ['poller:asking'] },
     { text: `  except Error: sleep(${seconds(backOffMs)})`, at: ['poller:backingOff'] },
     { text: `  else: work(${seconds(workMs)})`, at: ['poller:working'] },
+  ];
+}
+
+export function timeoutCode(program: Program): Lines {
+  const { connectTimeoutMs, readTimeoutMs } = inputOf<CallTimeoutInput>(program.own, 'callTimeout')!;
+  const keys = ownSteps(program, 'callTimeout').some(({ event }) => event['key'] !== undefined) ? ['key'] : [];
+  const fallsBack = addressOf(program.own, 'fallback') !== undefined;
+  return [
+    isLimit(readTimeoutMs) && { text: `READ_TIMEOUT = ${seconds(readTimeoutMs)}` },
+    { text: 'try:' },
+    isLimit(connectTimeoutMs) && {
+      text: `  connect(timeout=${seconds(connectTimeoutMs)})`,
+      at: ['callTimeout:connecting'],
+    },
+    {
+      text: callText(program, 'callTimeout', keys).map((call) => `  ${call}`),
+      at: states('callTimeout', 'connecting reading'),
+    },
+    { text: `except Error: ${fallsBack ? 'use_default()' : 'fail()'}`, at: ['callTimeout:idle'], when: givesUp },
+  ];
+}
+
+export function askerCode(program: Program): Lines {
+  const { patienceMs, cancels } = inputOf<AskerInput>(program.own, 'asker')!;
+  const timeout = isLimit(patienceMs) ? [`wait=${seconds(patienceMs)}`] : [];
+  return [
+    { text: callText(program, 'asker', timeout).map((call) => `try: ${call}`), at: ['asker:waiting'] },
+    { text: `except Timeout: ${cancels ? 'cancel()' : 'leave()'}`, at: ['asker:gone'] },
+    { text: 'except Error: fail()', at: ['asker:failed'] },
+  ];
+}
+
+export function arrivalsCode(program: Program): Lines {
+  const { calls, gapMs, spread } = inputOf<ArrivalsInput>(program.own, 'arrivals')!;
+  return [
+    { text: isLimit(calls) ? `for _ in range(${calls}):` : 'while True:' },
+    { text: `  sleep(${seconds(gapMs)})${spread ? '  # on average' : ''}`, at: states('arrivals', 'asking waiting') },
+    { text: callText(program, 'arrivals').map((call) => `  spawn(${call})`) },
   ];
 }

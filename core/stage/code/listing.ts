@@ -47,9 +47,6 @@ export interface Blame {
 /** A line that only some inputs have is `false` for the others. */
 export type Lines = readonly (Line | false)[];
 
-/** @returns undefined if it would misrepresent this program. */
-export type ListingOf = (program: Program) => Lines | undefined;
-
 /** @returns the address of the first actor that runs this machine. */
 export function addressOf(actors: Actors, machine: string): string | undefined {
   return Object.keys(actors).find((address) => actors[address]!.machine.id === machine);
@@ -96,7 +93,10 @@ export function seconds(ms: number): string {
 
 /** @returns `The stock` → `stock`, `/shop/base-price` → `base_price`. */
 export function identifier(name: string): string {
-  const last = name.slice(name.lastIndexOf('/') + 1).toLowerCase();
+  const [last = ''] = name
+    .slice(name.lastIndexOf('/') + 1)
+    .toLowerCase()
+    .split(/[,:]/);
   const word = last.replace(/^(the|an?)[ -]/, '').replace(/[^\p{L}\d]+/gu, '_');
   return /^\p{L}/u.test(word) ? word : `_${word}`;
 }

@@ -1,13 +1,15 @@
 import { stepsOf } from '../../facts/steps.ts';
 import { type Words, wordsFor } from '../../frame/reading/words.ts';
-import { callerCode, kazooRetryCode, pollerCode, retryCode } from './calls.ts';
+import { arrivalsCode, askerCode, callerCode, kazooRetryCode, pollerCode, retryCode, timeoutCode } from './calls.ts';
 import type { Listing } from './follow.ts';
-import { addressOf, type Line, type ListingOf, type Program } from './listing.ts';
+import { addressOf, type Line, type Lines, type Program } from './listing.ts';
 import { electionCode, lockHolderCode, scheduledJobCode, stepListCode } from './locks.ts';
+import { breakerCode, cacheCode, idempotencyCode } from './policies.ts';
+import { clockCode, editorCode, orderCode } from './stores.ts';
 import { followerCode, lookupCode, readerCode, registrarCode, taskSeekerCode, writerCode } from './znodes.ts';
 
 /** By machine. The first that a program runs is its main one. */
-const listings: Readonly<Record<string, ListingOf>> = {
+const listings: Readonly<Record<string, (program: Program) => Lines>> = {
   errand: stepListCode,
   lockHolder: lockHolderCode,
   caller: callerCode,
@@ -21,7 +23,17 @@ const listings: Readonly<Record<string, ListingOf>> = {
   lookup: lookupCode,
   poller: pollerCode,
   kazooRetry: kazooRetryCode,
+  cache: cacheCode,
+  idempotency: idempotencyCode,
+  idempotencyAsWritten: idempotencyCode,
   retry: retryCode,
+  breaker: breakerCode,
+  callTimeout: timeoutCode,
+  order: orderCode,
+  clock: clockCode,
+  editor: editorCode,
+  asker: askerCode,
+  arrivals: arrivalsCode,
 };
 
 const maxLines = 6;
@@ -30,8 +42,8 @@ const maxLines = 6;
 export function codeOf(program: Program): Listing | undefined {
   const main = Object.keys(listings).find((machine) => addressOf(program.own, machine) !== undefined);
   if (main === undefined) return undefined;
-  const lines = listings[main]!(program)?.filter((line) => line !== false);
-  return lines && lines.length <= maxLines ? { main, lines } : undefined;
+  const lines = listings[main]!(program).filter((line) => line !== false);
+  return lines.length <= maxLines ? { main, lines } : undefined;
 }
 
 /** @returns a comment for each thing that the main machine does in this run, in the words of its states. */

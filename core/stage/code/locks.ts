@@ -51,8 +51,10 @@ export function lockHolderCode(program: Program): Lines {
   const { resource, writes = 1, rounds = 1, keeps } = input;
   const lock = lockOf(program, 'lockHolder');
   const hasToken = isFenced(program, resource) && program.actors[lock]?.machine.id !== 'kazooLock';
-  const nouns = [program.nounOf(resource).replace(/^resource$/, 'result'), 'result'];
-  const save = program.actors[resource]?.machine.id === 'guardedStore' ? 'save_if_holder' : 'save';
+  const isGuarded = program.actors[resource]?.machine.id === 'guardedStore';
+  const stored = isGuarded ? identifier(resource) : program.nounOf(resource);
+  const nouns = [stored === 'resource' ? 'result' : stored, 'result'];
+  const save = isGuarded ? 'save_if_holder' : 'save';
   const indent = writes > 1 ? '  ' : '';
   const release = `${keeps ? 'if stopped: ' : ''}${releaseText(program, lock)}`;
   return [
@@ -125,13 +127,20 @@ export function stepListCode(program: Program): Lines {
         return [{ ...read, values: () => readValues(program, step.to, index) }];
       }
       case 'write': {
-        const args = `${isUpdate(index - 1) ? 'update(n)' : 'result'}${hasToken ? ', token' : ''}`;
-        const write = line([`${program.nounOf(step.to)}.write(${args})`, `write(${args})`], 'working writing');
+        const args = `${writtenBy(step.adds, isUpdate(index - 1))}${hasToken ? ', token' : ''}`;
+        const work = isUpdate(index - 1) && step.adds !== undefined ? 'work(); ' : '';
+        const wordings = [`${work}${program.nounOf(step.to)}.write(${args})`, `${work}write(${args})`];
+        const write = line(wordings, 'working writing');
         // With a homemade lock, the rightful holder's write may be the late one.
         return [{ ...write, ...(!homemade && { flaw: () => lateWrite(program, [step.to]) }) }];
       }
     }
   });
+}
+
+function writtenBy(adds: number | undefined, followsWork: boolean): string {
+  if (adds !== undefined) return `n ${adds < 0 ? '-' : '+'} ${Math.abs(adds)}`;
+  return followsWork ? 'work(n)' : 'result';
 }
 
 function withReleases(steps: readonly ListedStep[]): ListedStep[] {

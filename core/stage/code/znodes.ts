@@ -53,22 +53,26 @@ function knowledgeIn({ effects }: Step): Typed | undefined {
   return effects.find(({ type }) => type === 'knows');
 }
 
-/** @returns where the znode first has a newer value than the one that a step has learned. */
-function outdatedAt({ trace }: Program, path: string, step: Step): Instant | undefined {
-  const zxid = numberOf(knowledgeIn(step), 'zxid') ?? Infinity;
-  const change = znodeChanges(trace, path).find((record) => record.zxid > zxid);
-  // A recording has only the confirmation that the writer gets.
-  return change ?? stepsWith(trace, 'knows', 'writer').find((own) => numberOf(knowledgeIn(own), 'zxid')! > zxid);
+/** @returns a function that finds where the znode first has a newer value than the one that a step has learned. */
+function outdating({ trace }: Program, path: string): (step: Step) => Instant | undefined {
+  const zxidIn = (step: Step) => numberOf(knowledgeIn(step), 'zxid') ?? Infinity;
+  // A recording has only the confirmations that the writer gets.
+  const changes = [
+    ...znodeChanges(trace, path),
+    ...stepsWith(trace, 'knows', 'writer').map((step) => ({ ...step, zxid: zxidIn(step) })),
+  ];
+  return (step) => changes.find(({ zxid }) => zxid > zxidIn(step));
 }
 
 /** A value that is out of date is harmless if the program reads again before it acts on it. */
 function knownValues(program: Program, machine: string, path: string): ValueChange[] {
   const steps = ownSteps(program, machine);
   const reads = steps.filter(knowledgeIn);
+  const outdatedAt = outdating(program, path);
   return reads.flatMap((read, at): ValueChange[] => {
     const text = textOf(knowledgeIn(read), 'value') ?? '';
     const fresh: ValueChange = { from: read, value: { text, tone: 'calls' } };
-    const [outdated, untilSeq] = [outdatedAt(program, path, read), reads[at + 1]?.seq ?? Infinity];
+    const [outdated, untilSeq] = [outdatedAt(read), reads[at + 1]?.seq ?? Infinity];
     if (!outdated || outdated.seq > untilSeq) return [fresh];
     const from = outdated.seq > read.seq ? outdated : read;
     const isUsed = steps.some(
@@ -83,6 +87,7 @@ function knownValues(program: Program, machine: string, path: string): ValueChan
  * @returns the first use of an old value in a new session that hasn't read it, and isn't about to.
  */
 function missedChange(program: Program, path: string, watchesAgain: boolean): Instant | undefined {
+  const outdatedAt = outdating(program, path);
   let session: unknown;
   let newSession: Step | undefined;
   let outdated: Instant | undefined;
@@ -92,7 +97,7 @@ function missedChange(program: Program, path: string, watchesAgain: boolean): In
       if (session !== undefined && session !== step.event['sessionId']) newSession = step;
       session = step.event['sessionId'];
     }
-    if (knowledgeIn(step)) [newSession, outdated] = [undefined, outdatedAt(program, path, step)];
+    if (knowledgeIn(step)) [newSession, outdated] = [undefined, outdatedAt(step)];
     if (!newSession || !outdated || step.to !== 'following' || !emits(step, 'uses')) continue;
     if (outdated.seq < (watchesAgain ? newSession : step).seq) return step;
   }
@@ -100,10 +105,10 @@ function missedChange(program: Program, path: string, watchesAgain: boolean): In
 }
 
 export function writerCode(program: Program): Lines {
-  const { path, value, tellAfterMs } = inputOf<WriterInput>(program.own, 'writer')!;
+  const { path, value, tells: listener, tellAfterMs } = inputOf<WriterInput>(program.own, 'writer')!;
   const steps = ownSteps(program, 'writer');
   const tells = Object.values(program.own).some(({ machine, wires }) => machine.id === 'writer' && !wires?.['post']);
-  const told = program.nounOf(inputOf<WriterInput>(program.own, 'writer')!.tells);
+  const told = program.nounOf(listener);
   return [
     {
       text: [`zk.create("${path}", "${value}")`, `zk.create("${path}", first)`, 'zk.create(path, first)'],
