@@ -112,8 +112,8 @@ test('the claims are decided again under fifty seeds', async ({ page }) => {
 test('details open in the place of the three columns, and the one that was chosen is remembered', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await openRun(page, asWritten, 1003);
-  await detail(page, 'State machines').press('Enter');
-  await expect(page.getByRole('img', { name: /^Statechart of the .*lock/i })).toBeVisible();
+  await detail(page, 'Messages').press('Enter');
+  await expect(page.getByRole('img', { name: /^Messages between lanes/ })).toBeVisible();
   await expect(page.getByRole('heading', { name: 'What happened' })).toBeHidden();
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
@@ -197,24 +197,6 @@ test('a wheel or a finger that goes up or down over the messages scrolls the pag
   await page.close();
 });
 
-test('a machine shows where it is, and a row in hand what would come of it', async ({ page }) => {
-  await openRun(page, asWritten, 22_100);
-  await detail(page, 'State machines').click();
-  await page.getByRole('combobox', { name: 'Whose machine' }).selectOption('Bo');
-  await page.getByRole('group', { name: 'Which of its machines' }).getByRole('button', { name: 'lock' }).click();
-  const chart = page.getByRole('img', { name: /^Statechart of the .* of Bo/ });
-  await expect(chart.locator('.next')).toHaveCount(0);
-  await page.getByRole('list', { name: 'What may come next' }).getByRole('button').first().focus();
-  await expect(chart.locator('.next').first()).toBeVisible();
-});
-
-test('the lesson about a breaker opens on the breaker, in plain words', async ({ page }) => {
-  await openRun(page, 'circuit-breaker/as-written', 1000);
-  await detail(page, 'State machines').click();
-  await expect(page.getByRole('img', { name: /^Statechart of the .*breaker/i })).toBeVisible();
-  await expect(page.getByRole('list', { name: 'What may come next' })).not.toContainText(/\[|[a-z][A-Z]/);
-});
-
 test('why: the late write names the session that expired, and who took the lock', async ({ page }) => {
   await openRun(page, asWritten, 22_013);
   const events = page.getByRole('region', { name: 'What happened' });
@@ -271,17 +253,12 @@ test('a recorded real run is laid beside the simulated one; with another knob th
   await expect(choice.getByRole('option', { name: 'real ZooKeeper' })).toHaveCount(0);
 });
 
-test('on a small screen a machine’s rows and a znode’s owner can be hit with a finger', async ({ page }) => {
+test('on a small screen a znode’s owner can be hit with a finger', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 780 });
   await openRun(page, asWritten, 1003);
-  for (const [name, target] of [
-    ['State machines', page.getByRole('list', { name: 'What may come next' }).getByRole('button').first()],
-    ['Znodes', page.getByRole('table').getByRole('button').first()],
-  ] as const) {
-    await detail(page, name).click();
-    const { width, height } = (await target.boundingBox())!;
-    expect(Math.min(width, height), name).toBeGreaterThanOrEqual(40);
-  }
+  await detail(page, 'Znodes').click();
+  const { width, height } = (await page.getByRole('table').getByRole('button').first().boundingBox())!;
+  expect(Math.min(width, height)).toBeGreaterThanOrEqual(40);
 });
 
 test('on a small screen the figure stays on view while a knob is turned', { tag: '@engines' }, async ({ page }) => {

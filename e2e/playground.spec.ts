@@ -84,8 +84,6 @@ for (const { set, title, variant } of kinds)
 
     await detail(page, 'Messages').click();
     await expect(page.getByRole('img', { name: /^Messages between lanes/ })).toBeVisible();
-    await detail(page, 'State machines').click();
-    await expect(page.getByRole('combobox', { name: 'Whose machine' })).toBeVisible();
     expect(trouble).toEqual([]);
   });
 

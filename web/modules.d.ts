@@ -19,9 +19,9 @@ declare module 'zootrope:glossary' {
   export const drawn: Readonly<Record<string, import('./build/glossary.ts').Drawn>>;
 }
 
-/** The statecharts of all machines, by id; made from the machines by web/build/statecharts.ts. */
+/** The statecharts of all machines, by id; made from the machines by web/build/charts/charts.ts. */
 declare module 'zootrope:statecharts' {
-  type Chart = import('../core/frame/views/statechart.ts').Chart;
+  type Chart = import('../core/frame/chart/chart.ts').Chart;
   export const charts: Readonly<Record<string, () => Promise<{ default: Chart }>>>;
 }
 

@@ -7,7 +7,7 @@ test('each part is computed lazily, and only once', () => {
   const index = indexTrace(breakerRun(), byHand);
   const isMade = (part: string) => 'value' in Object.getOwnPropertyDescriptor(index, part)!;
   expect(index.line).toBe(index.line);
-  expect(['activity', 'znodes', 'lives', 'flights'].filter(isMade)).toEqual(['activity']);
+  expect(['activity', 'znodes', 'timers', 'flights'].filter(isMade)).toEqual(['activity']);
 });
 
 test('it can be sent to a page', () => {

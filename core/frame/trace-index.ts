@@ -2,7 +2,7 @@ import type { Trace, TraceHeader } from '../trace/record.ts';
 import type { Words } from './reading/words.ts';
 import { type CallerOrder, callerOrder, activityOf, type Activity, type Cast, castOf } from './views/cast.ts';
 import { flightsOf, type Flights } from './views/messages.ts';
-import { livesOf, type Lives } from './views/statechart-life.ts';
+import { timersOf, type Timers } from './views/timers.ts';
 import { queueOf, type Queue } from '../facts/holdings.ts';
 import { sessionsOf, type Sessions } from '../facts/sessions.ts';
 import { znodesOf, type Znodes } from '../facts/znodes.ts';
@@ -17,7 +17,7 @@ export interface TraceIndex {
   activity: Activity;
   line: CallerOrder;
   flights: Flights;
-  lives: Lives;
+  timers: Timers;
 }
 
 /** @param words for every actor, by address. */
@@ -31,7 +31,7 @@ export function indexTrace(trace: Trace, words: Words): TraceIndex {
     activity: () => activityOf(trace, words),
     line: ({ activity, cast }) => callerOrder(activity, cast),
     flights: ({ cast }) => flightsOf(trace, cast),
-    lives: () => livesOf(trace),
+    timers: () => timersOf(trace),
   });
 }
 

@@ -1,6 +1,7 @@
 import type { Stage } from '../frame/stage/stage.ts';
 import { boxesOf } from './boxes.ts';
 import { thinBoxes } from './boxes/thin.ts';
+import { stageMachines } from './machines.ts';
 import type { StagedRun } from './roles.ts';
 import { stageSteps } from './steps.ts';
 

@@ -1,7 +1,9 @@
 /** The runs and figures that several pages show. Each is simulated once and cached. */
 import type { Figure } from '../../core/frame/figure/figure.ts';
+import type { MachineMove } from '../../core/frame/stage/stage.ts';
 import { run } from '../../core/language/index.ts';
 import { simulateInto } from '../../core/sim/simulate.ts';
+import { machineHistories } from '../../core/stage/machines.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
 import { exampleTexts } from '../../lessons/extras/example-texts.ts';
 import { chosenBy, withLanes, type Excerpt } from '../../lessons/extras/excerpt.ts';
@@ -11,7 +13,7 @@ import { createTally } from '../../lessons/extras/gateway/tally.ts';
 import { lessons } from '../../lessons/index.ts';
 import { findLesson } from '../../lessons/kit/choose.ts';
 import { type Model, type Variant, variantOf } from '../../lessons/kit/model.ts';
-import { choicesOf, play, draw } from '../../lessons/kit/run.ts';
+import { actorsIn, choicesOf, play, draw } from '../../lessons/kit/run.ts';
 import { drawOnce } from '../../lessons/kit/story/draw-once.ts';
 import { cached } from './generator/cache.ts';
 import { type Targets, targetsFor } from './target.ts';
@@ -32,7 +34,21 @@ export function runOf(lesson: Model, variant: Variant, changed: Knobs = {}): Tra
 /** @returns the whole figure of a variant. The first variant represents the lesson. */
 export function posterOf(lesson: Model, variant: Variant | undefined = lesson.variants[0]): Figure {
   if (!variant) throw new Error(`"${lesson.id}" has nothing to draw`);
-  return cached(['poster', lesson.id, variant.id], lesson.id, () => drawOnce(lesson, runOf(lesson, variant)));
+  return summaryOf(lesson, variant).figure;
+}
+
+/** @returns the changes of state in a variant's run, by machine. */
+export function movesIn(lesson: Model, variant: Variant): Record<string, MachineMove[]> {
+  return summaryOf(lesson, variant).moves;
+}
+
+/** What the site needs of every variant, from one simulation. */
+function summaryOf(lesson: Model, variant: Variant): { figure: Figure; moves: Record<string, MachineMove[]> } {
+  return cached(['summary', lesson.id, variant.id], lesson.id, () => {
+    const trace = runOf(lesson, variant);
+    const machines = machineHistories(trace, actorsIn(lesson, trace));
+    return { figure: drawOnce(lesson, trace), moves: Object.fromEntries(machines.map(({ id, moves }) => [id, moves])) };
+  });
 }
 
 /** `posterOf` by ids. */

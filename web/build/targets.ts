@@ -1,3 +1,4 @@
+import { chartTargets } from './charts/charts.ts';
 import { fallacySteps } from './fallacies.ts';
 import { figureTargets } from './figures.ts';
 import { glossaryTargets } from './glossary.ts';
@@ -6,7 +7,6 @@ import { lockSteps } from './locks/locks-page.ts';
 import { pageTargets } from './pages.ts';
 import { posterSteps } from './runs.ts';
 import { searchTargets } from './search-index.ts';
-import { statechartTargets } from './statecharts.ts';
 import { storySteps } from './stories.ts';
 import type { Targets } from './target.ts';
 import { textTargets } from './text-files.ts';
@@ -21,10 +21,10 @@ export function siteTargets(root: string): Targets {
   return {
     ...lockSteps,
     ...lessonFileTargets(root),
-    ...statechartTargets(),
     ...posterSteps,
     ...storySteps(root),
     ...figureTargets(root),
+    ...chartTargets(root),
     ...glossaryTargets(),
     ...searchTargets(root),
     ...fallacySteps,

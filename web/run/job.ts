@@ -40,8 +40,6 @@ export type ClaimFinding = Finding & { id: string; statement: string };
 
 export interface RunResult {
   index: NarratedIndex;
-  /** Which machine runs at each address. */
-  machines: Record<string, string>;
   figure: Figure;
   findings: ClaimFinding[];
   outcome: RunOutcome;

@@ -10,12 +10,11 @@ import type { RunJob } from './job.ts';
 const lesson = lessons.find(({ id }) => id === 'timing-not-load')!;
 const job = { lesson: lesson.id, variant: 'burst', knobs: { ...defaultKnobs(lesson), callers: 8 }, decisions: [] };
 
-test('a run comes with its index, its machines and its verdicts', () => {
+test('a run comes with its index and its verdicts', () => {
   const [answer, ...more] = runJob({ ...job, task: { kind: 'run', seed: 7 } });
   expect(more).toEqual([]);
   if (answer?.kind !== 'run') throw new Error(JSON.stringify(answer));
   expect(answer.run.index.cast.callers).toHaveLength(8);
-  expect(answer.run.machines).toMatchObject({ 'caller-1/caller': 'caller', model: 'model' });
   expect(answer.run.findings.map(({ verdict }) => verdict)).toContain('holds');
   expect(answer.run.index.moments.some(({ decisive }) => decisive)).toBe(true);
 });

@@ -96,8 +96,6 @@ function runOf(lesson: Model, variant: Variant, trace: Trace, actors: Actors): R
   return {
     index: indexWithMoments(trace, words, figure),
     figure,
-    // Machines can't be cloned. The page looks up their statecharts by id.
-    machines: Object.fromEntries(Object.entries(actors).map(([address, { machine }]) => [address, machine.id])),
     findings: verdicts(variant, trace),
     outcome: whatHappened(lesson, trace),
     isWell: isLesson(lesson) && lesson.story.goal(trace).verdict === 'holds',

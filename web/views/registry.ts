@@ -18,12 +18,6 @@ export const views: readonly View[] = [
     load: () => import('./messages/MessagesView.svelte'),
   },
   {
-    id: 'machine',
-    title: 'State machines',
-    applies: ({ lives }) => lives.byActor.size > 0,
-    load: () => import('./statechart/Machine.svelte'),
-  },
-  {
     id: 'znodes',
     title: 'Znodes',
     applies: ({ znodes }) => znodes.all.length > 0,

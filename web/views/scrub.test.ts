@@ -1,13 +1,10 @@
 import { expect, test } from 'vitest';
 import { windowOf } from '../../core/frame/views/lanes.ts';
 import { frontAt } from '../../core/frame/views/cast.ts';
-import { chartAt } from '../../core/frame/views/statechart.ts';
-import { lifeAt } from '../../core/frame/views/statechart-life.ts';
 import { treeAt } from '../../core/frame/views/znode-tree.ts';
 import { lessons } from '../../lessons/index.ts';
 import { defaultKnobs } from '../../lessons/kit/knobs.ts';
 import { runJob } from '../run/run-job.ts';
-import { charts } from '../build/statecharts.ts';
 
 const lesson = lessons.find(({ id }) => id === 'timing-not-load')!;
 const knobs = { ...defaultKnobs(lesson), callers: 12 };
@@ -19,17 +16,12 @@ const [answer] = runJob({
   task: { kind: 'run', seed: 7 },
 });
 if (answer?.kind !== 'run') throw new Error(JSON.stringify(answer));
-const { index, machines } = answer.run;
-const chart = charts[machines['caller-3/lock'] ?? '']!;
+const { index } = answer.run;
 
 /** All that any view looks up at one instant. */
 function frameAt(atMs: number): unknown {
   const names = frontAt(index.line, atMs, 5, null);
-  return [
-    windowOf(index, names, atMs - 2000, atMs + 1000),
-    chartAt(chart, lifeAt(index.lives, 'caller-3/lock', atMs)),
-    treeAt(index.znodes, index.queue, atMs, atMs - 100),
-  ];
+  return [windowOf(index, names, atMs - 2000, atMs + 1000), treeAt(index.znodes, index.queue, atMs, atMs - 100)];
 }
 
 test('an instant looks the same whichever way one comes to it', () => {

@@ -3,8 +3,6 @@ import type { NarratedIndex } from '../../core/frame/narration/moments.ts';
 /** The props of every view in `registry.ts`. A view uses only those that it needs. */
 export interface ViewProps {
   index: NarratedIndex;
-  /** Which machine runs at each address. */
-  machines: Readonly<Record<string, string>>;
   /** The participants that have a lane. */
   names: readonly string[];
   nowMs: number;

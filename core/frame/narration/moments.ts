@@ -26,7 +26,7 @@ export interface NarratedIndex extends TraceIndex {
 /** Adds causes, and the moments that the figure reports. Drawing a figure needs neither. */
 export function indexWithMoments(trace: Trace, words: Words, { told, endMs }: Figure): NarratedIndex {
   const index = indexTrace(trace, words);
-  const why = whyOf(trace, words, index.sessions, index.lives);
+  const why = whyOf(trace, words, index.sessions, index.timers);
   const moments = told.map(({ atMs, text, decisive = false }) => momentOf(why, atMs, text, decisive));
   return { ...index, why, moments, momentsMs: moments.map(({ atMs }) => atMs), endMs };
 }

@@ -3,7 +3,7 @@ import { isHandshake, operationOf, textOf } from '../../trace/fields.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
 import { faultWords } from './world-events.ts';
 import { spaced, wordsFor, type Words } from '../reading/words.ts';
-import { delayOf, eventWord, leavesOf } from '../views/statechart.ts';
+import { delayOf, leavesOf } from '../chart/chart.ts';
 import { shortName } from '../views/znode-tree.ts';
 
 /** @returns a sentence about a record, with the placeholders `{who}` and `{other}` for names. */
@@ -54,10 +54,9 @@ const sessionWords: Record<RecordOf<'session'>['change'], string> = {
 function stepCaption({ actor, event, from, to }: RecordOf<'step'>, words: Words): string {
   // The `caller` machine is the participant's own code, so it goes by the participant's name.
   const subject = actor.includes('/') && machineOf(actor) !== 'caller' ? `{who}’s ${machineOf(actor)}` : '{who}';
-  const word = eventWord(event.type);
-  if (from === null || word === '') return `${subject} begins.`;
+  if (from === null || ['start-of-run', 'restart-of-process', ''].includes(event.type)) return `${subject} begins.`;
   const wait = delayOf(event.type);
-  const trigger = event.type === 'start' ? 'starts' : `gets “${word}”`;
+  const trigger = event.type === 'start' ? 'starts' : `gets “${event.type}”`;
   const what = wait === undefined ? trigger : `goes on after its ${spaced(wait)}`;
   const [before, now] = [from, to].map((state) => wordsFor(words, actor, state).word);
   return before === now ? `${subject} ${what}.` : `${subject} ${what}, and now ${now}.`;

@@ -6,7 +6,7 @@ import { lockRun } from '../fixtures/lock-run.ts';
 import type { Words } from '../reading/words.ts';
 import { sessionsOf } from '../../facts/sessions.ts';
 import { indexTrace } from '../trace-index.ts';
-import { livesOf } from '../views/statechart-life.ts';
+import { timersOf } from '../views/timers.ts';
 import { chainOf, knotsOf, lastOf, whyOf } from './why.ts';
 
 /** Ana waits for her timer, is frozen while it runs, and asks a server when it is over. */
@@ -30,7 +30,7 @@ const words: Words = {
 };
 
 function whyIn(trace: Trace) {
-  return whyOf(trace, words, sessionsOf(trace), livesOf(trace));
+  return whyOf(trace, words, sessionsOf(trace), timersOf(trace));
 }
 
 test('a chain goes back to the root cause, through timers, and skips messages in transit', () => {
@@ -69,8 +69,8 @@ test('a session’s expiry is traced to the last time it was heard from', () => 
 
 test('why a write came late: meanwhile the writer’s session expired, and another took the lock', () => {
   const [trace, words] = holdersRun();
-  const { sessions, lives } = indexTrace(trace, words);
-  const why = whyOf(trace, words, sessions, lives);
+  const { sessions, timers } = indexTrace(trace, words);
+  const why = whyOf(trace, words, sessions, timers);
   const late = trace.records.findLast(({ kind, actor }) => kind === 'step' && actor === 'resource')!;
   const meanwhile = chainOf(why, late.seq).links.filter(({ by }) => by === 'meanwhile');
   expect(meanwhile.map(({ caption }) => caption)).toEqual([

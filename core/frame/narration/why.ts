@@ -4,7 +4,7 @@ import { whoIs } from '../../text/names.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
 import { type Words, wordsFor } from '../reading/words.ts';
 import type { Sessions } from '../../facts/sessions.ts';
-import { firedTimer, type Lives } from '../views/statechart-life.ts';
+import { firedTimer, type Timers } from '../views/timers.ts';
 import { countUntil, createStringTable } from '../reading/timeline.ts';
 import { isNarrated, captionRecord, otherIn } from './record-caption.ts';
 import { affectedBy } from '../../facts/faults.ts';
@@ -32,7 +32,7 @@ interface Disturbance {
   affected: readonly string[];
 }
 
-export function whyOf({ records }: Trace, words: Words, { owners }: Sessions, lives: Lives): CauseIndex {
+export function whyOf({ records }: Trace, words: Words, { owners }: Sessions, timers: Timers): CauseIndex {
   const count = records.length;
   const { intern, strings } = createStringTable();
   const why = {
@@ -45,7 +45,7 @@ export function whyOf({ records }: Trace, words: Words, { owners }: Sessions, li
     narrated: new Uint8Array(count),
     disturbances: findDisturbances(records, words, owners),
   };
-  const causeOf = causeFinder(lives);
+  const causeOf = causeFinder(timers);
   records.forEach((record, seq) => {
     const cause = causeOf(record);
     why.causes[seq] = cause?.seq ?? -1;
@@ -162,11 +162,11 @@ function linkOf(why: CauseIndex, seq: number, by: CauseLink['by'] = why.waited[s
  * and what led to what within one instant on a server (a session expires, its znode is deleted, a watch fires, the
  * watcher is notified). `waited` means that only time passed between the cause and its effect.
  */
-function causeFinder(lives: Lives): (record: TraceRecord) => { seq: number; waited: boolean } | null {
+function causeFinder(timers: Timers): (record: TraceRecord) => { seq: number; waited: boolean } | null {
   const lastSeen = new Map<string, number>();
   const latest = new Map<string, TraceRecord>();
   return (record) => {
-    const since = waitStart(record, lives, lastSeen);
+    const since = waitStart(record, timers, lastSeen);
     if (record.kind === 'session') lastSeen.set(record.session, record.seq);
     latest.set(`${record.actor} ${record.kind}`, record);
     if (record.cause === null && since !== undefined) return { seq: since, waited: true };
@@ -195,10 +195,10 @@ function serverCause(record: TraceRecord, latest: ReadonlyMap<string, TraceRecor
 }
 
 /** The record that set the timer that fired, or the last record of the session that expired. */
-function waitStart(record: TraceRecord, lives: Lives, lastSeen: ReadonlyMap<string, number>): number | undefined {
+function waitStart(record: TraceRecord, timers: Timers, lastSeen: ReadonlyMap<string, number>): number | undefined {
   if (record.kind === 'session' && record.change === 'expired') return lastSeen.get(record.session);
   if (record.kind !== 'step') return undefined;
   const fired = firedTimer(record.event.type);
-  const wait = lives.byActor.get(record.actor)?.waits.find(({ timer }) => timer === fired);
+  const wait = timers.get(record.actor)?.find(({ timer }) => timer === fired);
   return wait?.seqs[countUntil(wait.seqs, record.seq - 1) - 1];
 }

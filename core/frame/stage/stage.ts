@@ -14,6 +14,8 @@ export interface Stage {
   wires: StageWire[];
   /** The first is the run at rest before anything happens, and the last is its end. Their `seq` ascends strictly. */
   steps: StageStep[];
+  /** What a box flips to. A box's machines are those with an actor in it, and the first of them is its main one. */
+  machines?: StageMachine[];
 }
 
 export type StageBox = ZooKeeperBox | PanelBox | CardBox | CrowdBox;
@@ -215,4 +217,23 @@ export interface StageMessage {
   name?: string;
   /** The attempt on whose wire it travels, from 1. */
   attempt?: number;
+}
+
+/** A state machine, and every process that runs it. */
+export interface StageMachine {
+  /** The machine's id, which names its chart: `homemadeLock`. */
+  id: string;
+  /** Each different change of state in the run, once. */
+  moves: MachineMove[];
+  /** `moves` has the index of the actor's latest move, whose `to` is its state. */
+  actors: { box: string; name: string; moves: Track<number> }[];
+}
+
+/** A step that changes a machine's state, spelled as in its record. */
+export interface MachineMove {
+  /** Null when the machine starts. */
+  from: string | null;
+  to: string;
+  event: string;
+  guard?: string;
 }

@@ -45,7 +45,7 @@ describe.each(everyVariant)('%s, %s', (_set, variant, set) => {
     const choices = choose(set, { variant });
     const trace = play(set, choices);
     const index = indexTrace(trace, wordsOf(scenarioOf(set, choices).actors));
-    expect([...index.lives.byActor.keys()].sort()).toEqual(Object.keys(scenarioOf(set, choices).actors).sort());
+    expect([...index.timers.keys()].sort()).toEqual(Object.keys(scenarioOf(set, choices).actors).sort());
     expect(draw(set, trace).told.length).toBeGreaterThan(1);
     const names = index.cast.callers.slice(0, 7);
     const here = new Set([...Object.keys(scenarioOf(set, choices).actors).map(participantOf), ...index.cast.callers]);

@@ -14,7 +14,7 @@
     view: 'figure' | 'messages';
   }
   const { run, found, view }: Props = $props();
-  const { index, figure, machines } = $derived(found);
+  const { index, figure } = $derived(found);
 
   /** By default a figure is shown in full, and messages start at the first moment. */
   const firstMs = () => run.atMs ?? (view === 'messages' ? (index.momentsMs[0] ?? 0) : Infinity);
@@ -36,7 +36,6 @@
       {#await import('../../views/messages/MessagesView.svelte') then { default: MessagesView }}
         <MessagesView
           {index}
-          {machines}
           {nowMs}
           {selected}
           names={frontAt(index.line, nowMs, 5, selected)}

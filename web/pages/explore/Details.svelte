@@ -76,7 +76,6 @@
           {#await view.load() then { default: View }}
             <View
               index={found.index}
-              machines={found.machines}
               {names}
               nowMs={player.atMs}
               endMs={player.endMs}

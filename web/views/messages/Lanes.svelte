@@ -8,7 +8,7 @@
   import { plotGeometry, type TimeWindow } from './geometry.ts';
   import Plot from './Plot.svelte';
 
-  interface Props extends Omit<ViewProps, 'machines'> {
+  interface Props extends ViewProps {
     view: TimeWindow;
     onmove: (view: TimeWindow) => void;
     /** A gesture has ended. */

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Cast } from '../../../core/frame/views/cast.ts';
   import type { Flight } from '../../../core/frame/views/messages.ts';
-  import type { Due } from '../../../core/frame/views/statechart-life.ts';
+  import type { Due } from '../../../core/frame/views/timers.ts';
   import { whoIs } from '../../../core/text/names.ts';
   import NextRows from './NextRows.svelte';
   import { flightRows, timerRows } from './options.ts';

@@ -6,7 +6,7 @@
   import { tick } from 'svelte';
   import { on } from 'svelte/events';
   import { flightsBetween } from '../../../core/frame/views/messages.ts';
-  import { timersDueAt } from '../../../core/frame/views/statechart-life.ts';
+  import { timersDueAt } from '../../../core/frame/views/timers.ts';
   import type { NarratedIndex } from '../../../core/frame/narration/moments.ts';
   import type { Decision } from '../../../core/scenario/decision.ts';
   import { lastOf } from '../../../core/frame/narration/why.ts';
@@ -62,7 +62,7 @@
   const asked = $derived(subject?.kind === 'message' ? subject.seq : null);
   const message = $derived(asked === null ? undefined : flights.all.find(({ seq }) => seq === asked));
   const node = $derived(subject?.kind === 'node' ? subject.name : null);
-  const timers = $derived(subject === null || message ? [] : timersDueAt(index.lives, nowMs, node));
+  const timers = $derived(subject === null || message ? [] : timersDueAt(index.timers, nowMs, node));
   /** The record that “why” explains: the message, or the node's last step. */
   const explainable = $derived(asked ?? (node === null ? null : lastOf(index.why, node, nowMs)));
 

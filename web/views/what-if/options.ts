@@ -12,7 +12,7 @@ import {
 import { describeMessage } from '../../branches/decisions.ts';
 import { byName, whoIs } from '../../../core/text/names.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
-import type { Due } from '../../../core/frame/views/statechart-life.ts';
+import type { Due } from '../../../core/frame/views/timers.ts';
 import type { TraceIndex } from '../../../core/frame/trace-index.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';

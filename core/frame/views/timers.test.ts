@@ -1,30 +1,7 @@
 import { expect, test } from 'vitest';
 import { burstRun, lockRun } from '../fixtures/lock-run.ts';
 import type { StepRecord } from '../../trace/record.ts';
-import { lifeAt, livesOf, timersDueAt } from './statechart-life.ts';
-
-const burst = livesOf(burstRun());
-
-test('a machine is where its last event led, and says where it was before', () => {
-  expect(lifeAt(burst, 'caller-3/caller', 21)).toMatchObject({
-    state: 'backingOff',
-    before: 'calling',
-    event: 'throttled',
-    sinceMs: 20,
-  });
-});
-
-test('a machine has no state before its first event, or if it isn’t in the run', () => {
-  expect(lifeAt(burst, 'caller-3/caller', -1).state).toBeNull();
-  expect(lifeAt(burst, 'nobody/lock', 5).state).toBeNull();
-});
-
-test('a timer’s progress grows from when it is set until it is due', () => {
-  expect(lifeAt(burst, 'caller-3/caller', 520).waits).toEqual([
-    { timer: 'retryWait', fromMs: 20, dueMs: 1020, part: 0.5 },
-  ]);
-  expect(lifeAt(burst, 'caller-3/caller', 19).waits).toEqual([]);
-});
+import { timersDueAt, timersOf } from './timers.ts';
 
 test('a timer ends when it fires, when it is cancelled, or with its process', () => {
   const trace = lockRun();
@@ -41,17 +18,17 @@ test('a timer ends when it fires, when it is cancelled, or with its process', ()
     { ...step, seq: 3, atMs: 13, event: { type: 'd' }, from: 'c', to: 'b', set: { 'wait@b': 20 } },
     { ...step, seq: 4, atMs: 15, event: { type: 'restart-of-process' }, from: null, to: 'a' },
   ];
-  const lives = livesOf(trace);
-  const running = (atMs: number) => lifeAt(lives, 'x', atMs).waits.map(({ timer }) => timer);
-  expect([9, 10, 11, 12].map(running)).toEqual([['wait@b', 'other@b'], ['other@b'], ['other@b'], []]);
-  expect([14, 15].map(running)).toEqual([['wait@b'], []]);
+  const timers = timersOf(trace);
+  const running = (atMs: number) => timersDueAt(timers, atMs).map(({ what }) => what);
+  expect([9, 10, 11, 12].map(running)).toEqual([['wait', 'other'], ['other'], ['other'], []]);
+  expect([14, 15].map(running)).toEqual([['wait'], []]);
 });
 
 const step = (seq: number, atMs: number, actor: string, set: Record<string, number>, cancelled: string[] = []) => {
   const record = { seq, atMs, actor, set, cancelled, event: { type: 'replied' }, from: 'b', to: 'b' };
   return { kind: 'step', cause: null, effects: [], ...record } satisfies StepRecord;
 };
-const lives = livesOf({
+const timers = timersOf({
   ...lockRun(),
   records: [
     step(0, 0, 'bo/lock', { 'patience@waiting': 900 }),
@@ -61,7 +38,7 @@ const lives = livesOf({
 });
 
 test('running timers are listed soonest first, with their names and owners', () => {
-  expect(timersDueAt(lives, 100).map(({ what, who, machine, dueMs }) => [what, who, machine, dueMs])).toEqual([
+  expect(timersDueAt(timers, 100).map(({ what, who, machine, dueMs }) => [what, who, machine, dueMs])).toEqual([
     ['ping interval', 'ana', 'session', 400],
     ['deadline', 'ana', 'session', 600],
     ['patience', 'bo', 'lock', 900],
@@ -69,12 +46,12 @@ test('running timers are listed soonest first, with their names and owners', () 
 });
 
 test('cancelled timers are left out, and the list can be limited to one participant', () => {
-  expect(timersDueAt(lives, 300).map(({ what }) => what)).toEqual(['ping interval', 'patience']);
-  expect(timersDueAt(lives, 300, 'bo').map(({ what }) => what)).toEqual(['patience']);
+  expect(timersDueAt(timers, 300).map(({ what }) => what)).toEqual(['ping interval', 'patience']);
+  expect(timersDueAt(timers, 300, 'bo').map(({ what }) => what)).toEqual(['patience']);
 });
 
 test('a timer isn’t listed before it is set or after it has fired', () => {
-  const burst = livesOf(burstRun());
+  const burst = timersOf(burstRun());
   expect(timersDueAt(burst, 520, 'caller-3')).toMatchObject([{ what: 'retry wait', dueMs: 1020 }]);
   expect(timersDueAt(burst, 19, 'caller-3')).toEqual([]);
 });

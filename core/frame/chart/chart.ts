@@ -1,0 +1,140 @@
+import type { Tone } from '../figure/figure.ts';
+import type { Box } from '../figure/shape.ts';
+import type { MachineMove } from '../stage/stage.ts';
+import { type Trigger, triggerWords } from './words.ts';
+
+/**
+ * The drawable form of a machine, made from its definition at build time. A card shows a flat chart of the states that have words
+ * of their own; a state without words counts as the one around it.
+ */
+export interface Chart {
+  id: string;
+  /** The initial state is first. */
+  states: ChartState[];
+  arrows: ChartArrow[];
+  /** Layouts of what runs are known to use, smallest first. The last has every state and arrow. */
+  parts: ChartPart[];
+  whole: WholeChart;
+}
+
+export interface ChartState {
+  /** Dotted. */
+  path: string;
+  /** Follows a name: `holds the lock`. */
+  words: string;
+  tone: Tone;
+}
+
+/** All transitions from one state to another, by their paths. */
+export interface ChartArrow {
+  from: string;
+  to: string;
+  /** `source` is the path of the state that defines the transition; empty for the machine itself. */
+  triggers: (Trigger & { source: string })[];
+}
+
+export interface ChartPart {
+  wide: ChartLayout;
+  narrow: ChartLayout;
+}
+
+export interface ChartLayout {
+  /** By path, outer states first. */
+  states: Record<string, Box>;
+  /** By `arrowKey`. */
+  arrows: Record<string, Route>;
+}
+
+export interface Route {
+  points: [x: number, y: number][];
+  label: Box;
+}
+
+/** Every state as it is nested in the definition, and every transition between two of them. */
+export interface WholeChart {
+  layout: ChartLayout;
+  /** The lines of text for each state and arrow of the layout. A state's first line is its name in the source. */
+  texts: Record<string, string[]>;
+}
+
+export function arrowKey({ from, to }: Pick<ChartArrow, 'from' | 'to'>): string {
+  return `${from}>${to}`;
+}
+
+/** @returns the leaf states of a state as a trace spells it: `a.b + a.c` → `a.b`, `a.c`. */
+export function leavesOf(state: string | null): string[] {
+  return state === null || state === '' ? [] : state.split(' + ');
+}
+
+/** Whether a state, as a trace spells it, is `path` or lies within it. */
+export function isWithin(state: string | null, path: string): boolean {
+  return leavesOf(state).some((leaf) => path === '' || leaf === path || leaf.startsWith(`${path}.`));
+}
+
+/** @returns the innermost of these states around a trace's state; undefined if an old trace names one that no longer exists. */
+export function shownState(states: readonly ChartState[], state: string | null): ChartState | undefined {
+  const around = states.filter(({ path }) => isWithin(state, path));
+  return around.sort((a, b) => b.path.length - a.path.length)[0];
+}
+
+/** A move as the flat chart shows it. */
+export interface ShownMove {
+  from: ChartState | undefined;
+  to: ChartState | undefined;
+  /** Absent if the move stays in one state, or if the definition has no such arrow. */
+  arrow?: ChartArrow;
+  /** Follows “when”. */
+  words: string;
+}
+
+export function shownMove(chart: Pick<Chart, 'id' | 'states' | 'arrows'>, move: MachineMove): ShownMove {
+  const [from, to] = [shownState(chart.states, move.from), shownState(chart.states, move.to)];
+  const arrow = chart.arrows.find((other) => other.from === from?.path && other.to === to?.path);
+  const wordsOf = (trigger: Trigger): string => triggerWords(chart.id, trigger, to?.path).text;
+  const fitting = new Set(triggersOf(arrow, move).map(wordsOf));
+  // Where two guards fit and the trace doesn't say which held, the event alone is still true.
+  const [words = ''] = fitting.size === 1 ? fitting : [wordsOf({ event: eventName(move.event) })];
+  return { from, to, arrow, words };
+}
+
+function triggersOf(arrow: ChartArrow | undefined, move: MachineMove): Trigger[] {
+  const possible = arrow?.triggers.filter(({ source }) => isWithin(move.from, source)) ?? [];
+  const onEvent = possible.filter(({ event }) => event === eventName(move.event));
+  if (onEvent.length === 0) return possible.filter(({ event }) => event === '');
+  const recorded = onEvent.filter(({ guard }) => guard !== undefined && `${move.guard}, `.startsWith(`${guard}, `));
+  return recorded.length > 0 ? recorded : onEvent;
+}
+
+/** @returns the name of the delay, if the event comes from a timer. */
+export function delayOf(eventType: string): string | undefined {
+  return /^xstate\.after\.([^.]+)\./.exec(eventType)?.[1];
+}
+
+/** @returns `after pingInterval` for a timer's event, and the type of any other. */
+export function eventName(eventType: string): string {
+  const delay = delayOf(eventType);
+  return delay === undefined ? eventType : `after ${delay}`;
+}
+
+/** The states and arrows that a run uses: paths and `arrowKey`s. */
+export interface ChartUse {
+  states: string[];
+  arrows: string[];
+}
+
+/** @returns them in the chart's order. */
+export function useOf(chart: Pick<Chart, 'states' | 'arrows'>, moves: readonly ShownMove[]): ChartUse {
+  const states = new Set(moves.flatMap(({ from, to }) => [from, to]));
+  const arrows = new Set(moves.map(({ arrow }) => arrow));
+  return {
+    states: chart.states.filter((state) => states.has(state)).map(({ path }) => path),
+    arrows: chart.arrows.filter((arrow) => arrows.has(arrow)).map(arrowKey),
+  };
+}
+
+/** @returns the smallest layouts that have all that a run uses. */
+export function partFor({ parts }: Chart, { states, arrows }: ChartUse): ChartPart {
+  const covers = ({ wide }: ChartPart): boolean =>
+    states.every((path) => path in wide.states) && arrows.every((key) => key in wide.arrows);
+  return parts.find(covers) ?? parts.at(-1)!;
+}

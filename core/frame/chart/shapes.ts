@@ -1,0 +1,154 @@
+import { type Box, px, type Shape, textWidth } from '../figure/shape.ts';
+import { type Chart, type ChartLayout, isWithin, partFor, type Route, type WholeChart } from './chart.ts';
+import type { ChartScene, SceneState } from './scene.ts';
+import { type ChartForm, chartText, labelLines, sizeOfLines, stateLines } from './text.ts';
+
+export interface ChartDrawing {
+  /** The part of the plane that has shapes. */
+  view: Box;
+  shapes: Shape[];
+  /** What to keep in view if the drawing scrolls. */
+  focus: Box | undefined;
+}
+
+/** Looks that only charts have. They follow those of figures, which give the tones their colours. */
+export const chartLooks = `
+[data-look~=state]{fill:var(--panel);stroke:var(--line);stroke-width:1.25}
+[data-look~=occupied]{fill:color-mix(in srgb,var(--c) 10%,var(--panel));stroke:var(--c);stroke-width:2}
+[data-look~=group]{fill:none}
+[data-look~=route]{fill:none;stroke:var(--c);stroke-width:1.5}
+[data-look~=route][data-look~=untaken]{stroke-dasharray:3 3;stroke-width:1.25}
+[data-look~=route][data-look~=lit]{stroke-width:3}
+`;
+
+/** Below this width, a chart runs downwards. */
+const wideFrom = 520;
+
+/** @returns the states and arrows that the run uses, in the smallest layout that has them. */
+export function drawChart(chart: Chart, scene: ChartScene, width: number): ChartDrawing {
+  const form: ChartForm = width >= wideFrom ? 'wide' : 'narrow';
+  const layout = partFor(chart, scene.use)[form];
+  const arrows = Object.entries(scene.arrows).flatMap(([key, { words, isTaken }]) => {
+    const look = key === scene.lit?.arrow ? 'calls lit' : lookOfArrow(isTaken);
+    return arrowShapes(layout.arrows[key]!, labelLines(words, form), look);
+  });
+  const states = scene.states.flatMap((state) => stateShapes(state, layout.states[state.path]!, form));
+  const focus = scene.lit?.state ?? scene.states.find(({ names }) => names.length > 0)?.path;
+  return {
+    view: viewOf(layout, scene.use.states, scene.use.arrows),
+    shapes: [...states, ...arrows],
+    focus: layout.states[focus ?? ''],
+  };
+}
+
+function lookOfArrow(isTaken: boolean): string {
+  return isTaken ? 'done' : 'untaken';
+}
+
+/** @param active states as a trace spells them. */
+export function drawWhole({ layout, texts }: WholeChart, active: readonly string[]): ChartDrawing {
+  const paths = Object.keys(layout.states);
+  const isActive = (path: string): boolean => active.some((state) => isWithin(state, path));
+  const states = Object.entries(layout.states).flatMap(([path, box]): Shape[] => {
+    const isGroup = paths.some((other) => other.startsWith(`${path}.`));
+    const look = `state${isActive(path) ? ' calls occupied' : ''}${isGroup ? ' group' : ''}`;
+    const [name = '', ...words] = texts[path]!;
+    const lines = [{ text: name, look: 'ink strong' }, ...words.map((text) => ({ text, look: 'ink' }))];
+    const title = isGroup ? { ...box, height: lines.length * chartText.line + 12 } : box;
+    return [{ is: 'rect', look, ...box, radius: 9 }, ...centred(lines, title)];
+  });
+  const arrows = Object.entries(layout.arrows).flatMap(([key, route]) => arrowShapes(route, texts[key]!, 'done'));
+  return {
+    view: viewOf(layout, paths, Object.keys(layout.arrows)),
+    shapes: [...states, ...arrows],
+    focus: layout.states[paths.findLast(isActive) ?? ''],
+  };
+}
+
+function stateShapes(state: SceneState, box: Box, form: ChartForm): Shape[] {
+  const tone = state.isWrong ? 'harm' : state.tone;
+  const isOccupied = state.names.length > 0;
+  const lines = stateLines(state.words, form).map((text) => ({ text, look: 'ink' }));
+  if (isOccupied) lines.push({ text: occupants(state, box.width - 4), look: `${tone} strong` });
+  return [
+    { is: 'rect', look: isOccupied ? `state occupied ${tone}` : 'state', ...box, radius: 9 },
+    ...centred(lines, box),
+  ];
+}
+
+/** @returns the fullest list of who is in a state that fits. */
+function occupants({ names, count }: SceneState, width: number): string {
+  if (count !== undefined) return count;
+  const shorter = names.map((_, i) => `${names.slice(0, i).join(', ')} +${names.length - i}`).slice(1);
+  const fitting = [names.join(', '), ...shorter.reverse()].find((text) => textWidth(text, chartText.size) <= width);
+  return fitting ?? `${names.length} here`;
+}
+
+function arrowShapes({ points, label }: Route, lines: readonly string[], look: string): Shape[] {
+  const isLit = look.endsWith('lit');
+  const { width, height } = sizeOfLines(lines);
+  // Only a trace from another version of the machine can have an event that the build left no room for.
+  const fitting = width <= label.width && height <= label.height ? lines : [];
+  const texts = fitting.map((text) => ({ text, look: isLit ? 'calls strong' : 'done' }));
+  const head = isLit ? 9 : 7;
+  const shaft = [...points.slice(0, -1), towards(points.at(-1)!, points.at(-2)!, head - 1)];
+  return [
+    { is: 'path', look: `route ${look}`, d: roundedPath(shaft) },
+    { is: 'path', look: `fill ${look}`, d: arrowhead(points.at(-2)!, points.at(-1)!, head) },
+    ...centred(texts, besideLine(label, height, points)),
+  ];
+}
+
+type Point = Route['points'][number];
+
+/** A label that is lower than its room stays next to the line that runs under that room. */
+function besideLine(label: Box, height: number, points: readonly Point[]): Box {
+  const bottom = label.y + label.height;
+  const isAboveLine = points.some(([, y], i) => y === points[i + 1]?.[1] && y >= bottom && y <= bottom + 6);
+  return isAboveLine ? { ...label, y: bottom - height, height } : label;
+}
+
+function centred(lines: readonly { text: string; look: string }[], box: Box): Shape[] {
+  const { size, line } = chartText;
+  const top = box.y + (box.height - lines.length * line) / 2;
+  const x = px(box.x + box.width / 2);
+  return lines.map((own, i) => ({ is: 'text', ...own, x, y: px(top + i * line + 11.5), size, anchor: 'middle' }));
+}
+
+/** @returns the point at this distance from `from`, but no further than `to`. Routes are orthogonal. */
+function towards([x, y]: Point, to: Point, distance: number): Point {
+  const along = (gap: number): number => Math.sign(gap) * Math.min(Math.abs(gap), distance);
+  return [x + along(to[0] - x), y + along(to[1] - y)];
+}
+
+function roundedPath(points: readonly Point[]): string {
+  const parts = points.map((point, i) => {
+    const [before, after] = [points[i - 1], points[i + 1]];
+    if (!before || !after) return `${before ? 'L' : 'M'}${point.join(' ')}`;
+    const half = (other: Point): number => (Math.abs(other[0] - point[0]) + Math.abs(other[1] - point[1])) / 2;
+    const radius = Math.min(6, half(before), half(after));
+    return `L${towards(point, before, radius).join(' ')}Q${point.join(' ')} ${towards(point, after, radius).join(' ')}`;
+  });
+  return parts.join('');
+}
+
+function arrowhead(from: Point, [x, y]: Point, length: number): string {
+  const [dx, dy] = [Math.sign(x - from[0]) * length, Math.sign(y - from[1]) * length];
+  return `M${x} ${y}L${x - dx - dy / 2} ${y - dy - dx / 2}L${x - dx + dy / 2} ${y - dy + dx / 2}Z`;
+}
+
+function viewOf(layout: ChartLayout, states: readonly string[], arrows: readonly string[]): Box {
+  const boxes = [
+    ...states.map((path) => layout.states[path]!),
+    ...arrows.flatMap((key) => {
+      const { label, points } = layout.arrows[key]!;
+      return [label, ...points.map(([x, y]) => ({ x, y, width: 0, height: 0 }))];
+    }),
+  ];
+  if (boxes.length === 0) return { x: 0, y: 0, width: 0, height: 0 };
+  const margin = 2;
+  const [x, y] = [Math.min(...boxes.map((box) => box.x)) - margin, Math.min(...boxes.map((box) => box.y)) - margin];
+  const right = Math.max(...boxes.map((box) => box.x + box.width)) + margin;
+  const bottom = Math.max(...boxes.map((box) => box.y + box.height)) + margin;
+  return { x, y, width: right - x, height: bottom - y };
+}

@@ -1,0 +1,25 @@
+import { textWidth, wrapLines } from '../figure/shape.ts';
+import { labelOf } from './words.ts';
+
+/** In pixels. The build reserves room with these, and the page draws with them. */
+export const chartText = { size: 13, line: 15 };
+
+/** The width at which a state's words wrap, and an arrow's. */
+const wrapWidths = { wide: { state: 96, label: 66 }, narrow: { state: 120, label: 80 } };
+
+export type ChartForm = keyof typeof wrapWidths;
+
+export function stateLines(words: string, form: ChartForm): string[] {
+  return wrapLines(words, wrapWidths[form].state, chartText.size);
+}
+
+/** @param clause a trigger's words. */
+export function labelLines(clause: string, form: ChartForm): string[] {
+  return wrapLines(labelOf(clause), wrapWidths[form].label, chartText.size);
+}
+
+/** @returns the room that lines take, even when they are bold. */
+export function sizeOfLines(lines: readonly string[]): { width: number; height: number } {
+  const widths = lines.map((line) => Math.ceil(textWidth(line, chartText.size, true)));
+  return { width: Math.max(0, ...widths), height: lines.length * chartText.line };
+}

@@ -1,0 +1,221 @@
+/**
+ * The plain words of statecharts.
+ *
+ * A trigger's words follow “when”. Its key is `event`, `event [guard]` or `after delay`, optionally followed by `> state` for the
+ * transitions that end there. A guard's parameters may be left out. Words under an event alone must be true whichever guard held.
+ */
+type WordTable = Readonly<Record<string, string>>;
+
+interface MachineWords {
+  title?: string;
+  /** By path. It replaces a state's description, or gives a nested state that has none a box of its own. */
+  states?: WordTable;
+  triggers?: WordTable;
+}
+
+/** For events that mean the same in every machine. */
+export const commonTriggers: WordTable = {
+  start: 'it starts',
+  acquire: 'the code asks',
+  release: 'the code lets go',
+  cancel: 'the caller gives up',
+  call: 'a call comes',
+  settled: 'the call ends',
+  drawn: 'the wait is chosen',
+  held: 'the lock is granted',
+  released: 'the lock is freed',
+  doubted: 'the lock is in doubt',
+  lost: 'the lock is lost',
+  failed: 'the attempt fails',
+  connected: 'it connects',
+  suspended: 'the link drops',
+  expired: 'the session is lost',
+  closed: 'the session is closed',
+  notified: 'a watch fires',
+  replied: 'a request ends',
+  'replied [done]': 'the server confirms',
+  'replied [answered]': 'the server answers',
+  'replied [unknown]': 'the answer is lost',
+  'replied [noNode]': 'the znode is missing',
+  'replied [done(enter)]': 'its znode is created',
+  'replied [done(watch)]': 'the watch is set',
+  'replied [answered(leave)]': 'its znode is gone',
+  'replied [isFirst]': 'nobody is ahead',
+  'after acquireDeadline': 'the time is up',
+  'after work': 'the work is done',
+  written: 'the write is taken',
+};
+
+const lockStates = { queued: 'checks the queue', 'queued.waiting': 'waits for the lock' };
+const retryStates = { drawing: 'picks a random wait' };
+
+export const machineWords: Readonly<Record<string, MachineWords>> = {
+  session: {
+    triggers: {
+      received: 'the server answers',
+      'received > suspended': 'a reply is out of order',
+      'received [accepts]': 'the server accepts',
+      'received [refuses]': 'the server says “expired”',
+      'received [replaces]': 'the session is replaced',
+      'received [deniesUs]': 'the login is denied',
+      'received [endsSession]': 'the server confirms',
+      disconnected: 'the link drops',
+      'disconnected > connecting': 'it starts a new session',
+      '[canOpenAnother]': 'it starts a new session',
+      close: 'the code closes',
+      'after readTimeout': 'the server is silent',
+      'after pingInterval': 'a ping gets no answer',
+      'after patience': 'it gives up waiting',
+      'after mostSuspended': 'it gives up waiting',
+    },
+  },
+  lock: {
+    states: lockStates,
+    triggers: {
+      'replied [admitted]': 'its turn has come',
+      'replied [done(list)]': 'others are ahead',
+      'replied [done(recognise)]': 'its znode is found',
+      'replied [missing]': 'its znode is missing',
+      'replied [isIntruded]': 'a stranger is in the queue',
+      'replied [refusedEntry]': 'the server refuses',
+      'replied [refusedLine]': 'the server refuses',
+      'replied [stillOwn]': 'its znode is still there',
+      'replied [ownGone]': 'its znode is gone',
+      'replied [answered(verify)]': 'the check fails',
+      'replied [answered(seek)]': 'no znode is found',
+      'notified [ownGone]': 'its znode is deleted',
+      'notified [wakes]': 'its watch fires',
+    },
+  },
+  homemadeLock: {
+    title: 'lock',
+    states: lockStates,
+    triggers: {
+      'notified [watchedGone & assumesTurn]': 'the znode ahead is deleted',
+      'notified > held': 'the znode ahead is deleted',
+      'notified [watchedChanged]': 'its watch fires',
+      'replied [isBehind & polls]': 'others are ahead',
+      'replied [done(watch)]': 'others are ahead',
+      'replied > failed': 'a request fails',
+      'after pollInterval': 'the pause ends',
+    },
+  },
+  kazooLock: {
+    title: 'lock',
+    triggers: {
+      'replied [isRetried]': 'the link or session is lost',
+      'replied [isOver]': 'a request fails',
+      'replied [isMissing]': 'its znode is missing',
+      'replied [done(watch)]': 'others are ahead',
+      'replied [answered(delete)]': 'its znode is gone',
+      'drawn [isTooLate]': 'no time is left',
+      'after wakeTimeout': 'the time is up',
+      'after retrySleep': 'the pause ends',
+    },
+  },
+  lockHolder: {
+    title: 'work',
+    states: { 'calling.working': 'works under the lock', 'calling.writing': 'writes', 'calling.hanging': 'is stuck' },
+    triggers: {
+      hang: 'the work hangs',
+      unwelcome: 'it is asked to leave',
+      refused: 'the write is refused',
+      'after holdDeadline': 'the time is up',
+    },
+  },
+  errand: {
+    title: 'work',
+    triggers: { found: 'the value arrives', refused: 'the write is refused' },
+  },
+  follower: {
+    title: 'watcher',
+    triggers: {
+      'connected [readsAgain]': 'a new session starts',
+      'connected [watchesAgain]': 'a new session starts',
+      'replied [isRead]': 'the value arrives',
+      'replied > waiting': 'the read fails',
+      notified: 'its watch fires',
+      'after retry': 'the pause ends',
+      'after poll': 'the poll timer fires',
+    },
+  },
+  writer: {
+    triggers: {
+      change: 'a new value is due',
+      'replied [isConfirmed]': 'the server confirms',
+      'after tell': 'others are told',
+    },
+  },
+  caller: {
+    states: retryStates,
+    triggers: {
+      held: 'its turn comes',
+      admitted: 'its turn comes',
+      answered: 'the model answers',
+      throttled: 'it is refused',
+      released: 'its place is freed',
+      'after callTimeout': 'the call times out',
+      'after retryWait': 'the wait ends',
+    },
+  },
+  model: { triggers: { 'call [takesLastSlot]': 'the last slot is taken', worked: 'a call is done' } },
+  limiterPolicy: {
+    title: 'limiter',
+    triggers: { acquire: 'a caller asks', 'after turn': 'the next turn comes' },
+  },
+  asker: {
+    title: 'request',
+    triggers: {
+      'settled [isAnswer]': 'the call succeeds',
+      'settled > failed': 'the call fails',
+      'after patience': 'the time is up',
+    },
+  },
+  retry: {
+    states: retryStates,
+    triggers: {
+      'settled [hasSucceeded]': 'the try succeeds',
+      'settled [isOverBudget]': 'the budget is spent',
+      'settled [hasFailed]': 'the try fails',
+      'settled [hasFailed] > idle': 'the last try fails',
+      'after patience': 'the try times out',
+      'after patience > idle': 'the last try times out',
+      'drawn > idle': 'no time is left',
+      'after backoff': 'the wait ends',
+    },
+  },
+  kazooRetry: {
+    title: 'retry',
+    states: retryStates,
+    triggers: {
+      'settled [isRetryable]': 'the try fails',
+      'settled [isRetryable] > idle': 'the last try fails',
+      'drawn > idle': 'no time is left',
+      'after slice [isInterrupted]': 'it is interrupted',
+      'after slice > trying': 'the wait ends',
+    },
+  },
+  askFirst: {
+    triggers: { 'call [isRetry]': 'a retry comes', 'settled [isUnpaid]': 'no payment is found' },
+  },
+  callTimeout: { title: 'timeout' },
+  breaker: {
+    states: { closed: 'is closed: calls pass', open: 'is open: calls are refused', halfOpen: 'is half-open: on trial' },
+    triggers: {
+      'call [trips]': 'too many calls go wrong',
+      'settled [trips]': 'too many calls go wrong',
+      'cancel [trips]': 'too many calls go wrong',
+      'call [isRested]': 'the wait is over',
+      'after openTime': 'the wait is over',
+      'call [reopens]': 'the trial fails',
+      'settled [reopens]': 'the trial fails',
+      'cancel [reopens]': 'the trial fails',
+      'settled [recloses]': 'the trial succeeds',
+      'cancel [recloses]': 'the trial succeeds',
+      'after deadline': 'the trial times out',
+    },
+  },
+  election: {
+    triggers: { resign: 'it resigns', 'after term': 'its term ends' },
+  },
+};

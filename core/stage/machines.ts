@@ -1,0 +1,72 @@
+import { stepsOf } from '../facts/steps.ts';
+import type { MachineMove, StageBox, StageMachine } from '../frame/stage/stage.ts';
+import type { Track } from '../frame/stage/track.ts';
+import type { Actors } from '../kernel/actor.ts';
+import { participantOf } from '../trace/participant-of.ts';
+import type { Trace } from '../trace/record.ts';
+import type { StagedRun } from './roles.ts';
+
+/** The changes of state of all actors that run one machine. */
+interface MachineHistory extends Pick<StageMachine, 'id' | 'moves'> {
+  byActor: Map<string, Track<number>>;
+}
+
+/** The machines that lessons are about, in the order in which a box offers them. */
+const mainMachines = [
+  ...['caller', 'election', 'breaker', 'follower', 'registrar', 'reader', 'taskSeeker', 'taskWorker'],
+  ...['lock', 'homemadeLock', 'kazooLock', 'lockClient', 'lease', 'semaphore', 'retry', 'kazooRetry'],
+];
+
+/** Limitation: a machine that changes state more often, as a timeout does in a stream of calls, is left off the stage. */
+const mostChanges = 10_000;
+
+/** @returns the machines that the boxes flip to, main ones first. */
+export function stageMachines(run: StagedRun, boxes: readonly StageBox[]): StageMachine[] {
+  const boxOf = new Map(boxes.flatMap((box) => box.members.map((member) => [member, box] as const)));
+  const histories = machineHistories(run.trace, run.actors).filter(isWorthShowing);
+  return histories.toSorted(byImportance).flatMap(({ id, moves, byActor }) => {
+    const actors = [...byActor].flatMap(([address, track]) => {
+      const who = participantOf(address);
+      const box = boxOf.get(who);
+      if (!box) return [];
+      const name = box.members.length === 1 ? box.name : run.capitalize(run.nameOf(who));
+      return [{ box: box.id, name, moves: track }];
+    });
+    return actors.length === 0 ? [] : [{ id, moves, actors }];
+  });
+}
+
+export function machineHistories(trace: Trace, actors: Actors): MachineHistory[] {
+  const histories = new Map<string, MachineHistory>();
+  const indexes = new Map<string, number>();
+  for (const { actor, atMs, seq, from, to, event, guard } of stepsOf(trace)) {
+    const id = from === to ? undefined : actors[actor]?.machine.id;
+    if (id === undefined) continue;
+    if (!histories.has(id)) histories.set(id, { id, moves: [], byActor: new Map() });
+    const { moves, byActor } = histories.get(id)!;
+    const key = `${id}|${from}|${to}|${event.type}|${guard}`;
+    if (!indexes.has(key)) {
+      indexes.set(key, moves.length);
+      moves.push({ from, to, event: event.type, ...(guard !== undefined && { guard }) } satisfies MachineMove);
+    }
+    if (!byActor.has(actor)) byActor.set(actor, []);
+    byActor.get(actor)!.push([atMs, seq, indexes.get(key)!]);
+  }
+  return [...histories.values()];
+}
+
+/** A machine that stays in its first state has no chart to speak of. */
+function isWorthShowing({ moves, byActor }: MachineHistory): boolean {
+  const changes = [...byActor.values()].reduce((sum, track) => sum + track.length, 0);
+  return changes <= mostChanges && moves.some(({ from }) => from !== null);
+}
+
+function byImportance(a: MachineHistory, b: MachineHistory): number {
+  return rankOf(a) - rankOf(b) || b.moves.length - a.moves.length;
+}
+
+/** Every ZooKeeper client has a session, so it says the least about a process. */
+function rankOf({ id }: MachineHistory): number {
+  if (mainMachines.includes(id)) return mainMachines.indexOf(id);
+  return mainMachines.length + (id === 'session' ? 1 : 0);
+}

@@ -1,0 +1,53 @@
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import type { ELK, ElkExtendedEdge, ElkNode, ElkShape } from 'elkjs';
+import type { ChartLayout, Route } from '../../../core/frame/chart/chart.ts';
+import type { Box } from '../../../core/frame/figure/shape.ts';
+import { cachedLater } from '../generator/cache.ts';
+
+/** Lays out a graph whose nodes are named by their paths, and its edges by `arrowKey`. */
+export type LayOut = (graph: ElkNode) => Promise<ChartLayout>;
+
+const commonOptions = {
+  'elk.algorithm': 'layered',
+  'elk.edgeRouting': 'ORTHOGONAL',
+  'elk.json.shapeCoords': 'ROOT',
+  'elk.json.edgeCoords': 'ROOT',
+  'elk.layered.edgeLabels.sideSelection': 'ALWAYS_UP',
+  'elk.spacing.edgeLabel': '2',
+};
+
+let elk: ELK | undefined;
+
+/** ELK is 1.6 MB of code. It stays out of the generator's bundle, and is loaded for the first layout that the cache lacks. */
+export function elkIn(root: string): LayOut {
+  const require = createRequire(join(root, 'package.json'));
+  return (graph) => {
+    const { version } = require('elkjs/package.json') as { version: string };
+    return cachedLater(['layout', version, graph], async () => {
+      elk ??= new (require('elkjs') as new () => ELK)();
+      const input = { ...structuredClone(graph), layoutOptions: { ...commonOptions, ...graph.layoutOptions } };
+      return layoutFrom(await elk.layout(input));
+    });
+  };
+}
+
+function layoutFrom(root: ElkNode): ChartLayout {
+  const within = (node: ElkNode): ElkNode[] => (node.children ?? []).flatMap((child) => [child, ...within(child)]);
+  return {
+    states: Object.fromEntries(within(root).map((node) => [node.id, boxOf(node)])),
+    arrows: Object.fromEntries((root.edges ?? []).map((edge) => [edge.id, routeOf(edge)])),
+  };
+}
+
+function boxOf({ x = 0, y = 0, width = 0, height = 0 }: ElkShape): Box {
+  return { x: Math.round(x), y: Math.round(y), width: Math.round(width), height: Math.round(height) };
+}
+
+/** An edge may have been handed to ELK the other way round, to place it against the flow. */
+function routeOf({ id, sources, sections = [], labels = [] }: ElkExtendedEdge): Route {
+  const points = sections
+    .flatMap(({ startPoint, bendPoints = [], endPoint }) => [startPoint, ...bendPoints, endPoint])
+    .map(({ x, y }): [number, number] => [Math.round(x), Math.round(y)]);
+  return { points: id.startsWith(`${sources[0]}>`) ? points : points.reverse(), label: boxOf(labels[0] ?? {}) };
+}

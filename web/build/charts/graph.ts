@@ -1,0 +1,116 @@
+/** Reads the states and arrows of a chart from a machine's definition. */
+import type { AnyStateMachine, AnyStateNode, AnyTransitionDefinition } from 'xstate';
+import {
+  arrowKey,
+  type Chart,
+  type ChartArrow,
+  type ChartState,
+  eventName,
+  shownState,
+} from '../../../core/frame/chart/chart.ts';
+import { machineWords } from '../../../core/frame/chart/word-table.ts';
+import type { Trigger } from '../../../core/frame/chart/words.ts';
+import type { Tone } from '../../../core/frame/figure/figure.ts';
+import { spaced, type StateMark } from '../../../core/frame/reading/words.ts';
+import { guardName } from '../../../core/kernel/guards.ts';
+
+export type ChartGraph = Pick<Chart, 'id' | 'states' | 'arrows'>;
+
+const tones: Partial<Record<StateMark, Tone>> = {
+  holds: 'holds',
+  waits: 'waits',
+  'backs-off': 'waits',
+  calls: 'calls',
+  doubtful: 'doubtful',
+};
+
+export function graphOf({ id, root }: AnyStateMachine): ChartGraph {
+  const leaves = descendantsOf(root).filter((node) => childrenOf(node).length === 0 && !isTransient(node));
+  const resting = [...new Set([...restsAfter(root), ...leaves])];
+  const states = [...new Set(resting.map(describedAround))].map(stateOf);
+  const arrows = new Map<string, ChartArrow>();
+  for (const leaf of resting) {
+    const from = pathOf(describedAround(leaf));
+    for (const { end, trigger } of exitsOf(leaf)) {
+      const to = shownState(states, pathOf(end))!.path;
+      if (to === from) continue;
+      const arrow = arrows.get(arrowKey({ from, to })) ?? { from, to, triggers: [] };
+      arrows.set(arrowKey(arrow), arrow);
+      if (!arrow.triggers.some((other) => JSON.stringify(other) === JSON.stringify(trigger)))
+        arrow.triggers.push(trigger);
+    }
+  }
+  return { id, states, arrows: [...arrows.values()] };
+}
+
+/** The transitions that apply in a leaf state, each with a state in which the machine can come to rest after it. */
+function exitsOf(leaf: AnyStateNode): { end: AnyStateNode; trigger: ChartArrow['triggers'][number] }[] {
+  return withAncestors(leaf).flatMap((node) =>
+    transitionsOf(node).flatMap((transition) => {
+      const trigger = { source: pathOf(node), ...triggerOf(transition) };
+      return (transition.target ?? []).flatMap((target) => restsAfter(target)).map((end) => ({ end, trigger }));
+    }),
+  );
+}
+
+/** The leaf states in which a machine can rest after it enters a state, and takes any transitions that need no event. */
+function restsAfter(node: AnyStateNode, passed = new Set<AnyStateNode>()): AnyStateNode[] {
+  if (passed.has(node)) return [];
+  passed.add(node);
+  const children = childrenOf(node);
+  const entered = node.type === 'compound' ? (node.initial.target as AnyStateNode[]) : children;
+  const onward = (node.always ?? []).flatMap(({ target = [] }) => target);
+  const rests = children.length === 0 && !isTransient(node) ? [node] : [];
+  return [...rests, ...[...entered, ...onward].flatMap((next) => restsAfter(next, passed))];
+}
+
+/** A state that is always left at once never appears in a trace. */
+function isTransient({ always = [] }: AnyStateNode): boolean {
+  return always.some(({ guard, target }) => guard === undefined && target !== undefined);
+}
+
+/** The innermost state around a leaf that has words of its own, or else the outermost. */
+function describedAround(leaf: AnyStateNode): AnyStateNode {
+  const around = withAncestors(leaf).slice(0, -1);
+  // A process is in one box at a time, so the regions of a parallel state get none.
+  const outside = around.slice(
+    Math.max(
+      0,
+      around.findLastIndex(({ type }) => type === 'parallel'),
+    ),
+  );
+  return outside.find((node) => ownWords(node) !== undefined) ?? around.at(-1)!;
+}
+
+export function ownWords(node: AnyStateNode): string | undefined {
+  return machineWords[node.machine.id]?.states?.[pathOf(node)] ?? node.description;
+}
+
+function stateOf(node: AnyStateNode): ChartState {
+  const [mark] = withAncestors(node).flatMap(({ tags }) => tags as StateMark[]);
+  return { path: pathOf(node), words: ownWords(node) ?? spaced(node.key), tone: tones[mark ?? 'other'] ?? 'done' };
+}
+
+export function triggerOf({ eventType, guard }: AnyTransitionDefinition): Trigger {
+  return { event: eventName(String(eventType)), ...(guard !== undefined && { guard: guardName(guard) }) };
+}
+
+export function transitionsOf(node: AnyStateNode): AnyTransitionDefinition[] {
+  return [...node.transitions.values(), node.always ?? []].flat();
+}
+
+export function pathOf(node: AnyStateNode): string {
+  return node.path.join('.');
+}
+
+export function childrenOf(node: AnyStateNode): AnyStateNode[] {
+  return Object.values(node.states);
+}
+
+export function descendantsOf(node: AnyStateNode): AnyStateNode[] {
+  return childrenOf(node).flatMap((child) => [child, ...descendantsOf(child)]);
+}
+
+function withAncestors(node: AnyStateNode): AnyStateNode[] {
+  return node.parent ? [node, ...withAncestors(node.parent)] : [node];
+}

@@ -1,0 +1,166 @@
+<!-- The back of the cards: the statechart of a box's machine, with every process that runs it. Fills its parent. -->
+<script lang="ts">
+  import { charts } from 'zootrope:statecharts';
+  import type { Chart } from '../../core/frame/chart/chart.ts';
+  import { describeScene, machinesOf, sceneOf } from '../../core/frame/chart/scene.ts';
+  import { drawChart } from '../../core/frame/chart/shapes.ts';
+  import { machineTitle } from '../../core/frame/chart/words.ts';
+  import type { Stage } from '../../core/frame/stage/stage.ts';
+  import type { Instant } from '../../core/frame/stage/track.ts';
+  import ChartView from './ChartView.svelte';
+  import WholeMachine from './WholeMachine.svelte';
+
+  interface Props {
+    stage: Stage;
+    /** The id of the box that was pressed. */
+    box: string;
+    now: Instant;
+    /** The previous step. */
+    since: Instant;
+    onclose: () => void;
+  }
+
+  const { stage, box, now, since, onclose }: Props = $props();
+  let chosen = $state('');
+  let width = $state(0);
+  let isWholeOpen = $state(false);
+  /** By machine; null if it couldn't be loaded. */
+  let loaded = $state.raw<Record<string, Chart | null>>({});
+
+  const name = $derived(stage.boxes.find(({ id }) => id === box)?.name ?? '');
+  const machines = $derived(machinesOf(stage, box).filter(({ id }) => id in charts));
+  const machine = $derived(machines.find(({ id }) => id === chosen) ?? machines[0]);
+  const chart = $derived(machine && loaded[machine.id]);
+  const scene = $derived(machine && chart && sceneOf(chart, { stage, machine, box, now, since }));
+
+  $effect(() => {
+    if (machine) void load(machine.id);
+  });
+
+  async function load(id: string): Promise<void> {
+    const module = await charts[id]!().catch(() => undefined);
+    loaded = { ...loaded, [id]: module?.default ?? null };
+  }
+
+  function closeOnEscape(event: KeyboardEvent): void {
+    if (event.key !== 'Escape') return;
+    event.stopPropagation();
+    onclose();
+  }
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
+<section aria-label="State machine: {name}" bind:clientWidth={width} onkeydown={closeOnEscape}>
+  <header>
+    <b class="roomy">State machine</b>
+    <div class="tabs" role="group" aria-label="Machines">
+      {#each machines as { id } (id)}
+        <button type="button" class="bare" aria-pressed={id === machine?.id} onclick={() => (chosen = id)}>
+          {machineTitle(id)}
+        </button>
+      {/each}
+    </div>
+    {#if chart && scene}
+      <button type="button" class="plain whole" aria-haspopup="dialog" onclick={() => (isWholeOpen = true)}>
+        <span>{scene.states.length} of {chart.states.length} states</span> <u>Whole machine</u>
+      </button>
+    {/if}
+    <button type="button" class="plain" onclick={onclose}><u>Code</u></button>
+  </header>
+  {#if machine && chart && scene}
+    <ChartView
+      drawing={drawChart(chart, scene, width)}
+      title="Statechart of the {machineTitle(machine.id)}"
+      description={describeScene(scene)}
+    />
+    <p class:lit={scene.lit}>{scene.sentence}</p>
+    {#if isWholeOpen}
+      <WholeMachine {chart} active={scene.active} {name} onclose={() => (isWholeOpen = false)} />
+    {/if}
+  {:else if !machine}
+    <p class="empty">{name} stays in one state during this run.</p>
+  {:else if chart === null}
+    <p class="empty" role="alert">The chart couldn’t be loaded. Check your connection, and reload the page.</p>
+  {/if}
+</section>
+
+<style>
+  section {
+    container-type: inline-size;
+    display: flex;
+    flex-direction: column;
+    width: 100%;
+    height: 100%;
+    overflow: hidden;
+    border: 1px solid var(--soft);
+    border-radius: 10px;
+    background: var(--panel);
+    font: 14px/1.25 var(--sans);
+  }
+  header {
+    display: flex;
+    flex: none;
+    align-items: center;
+    padding: 0 4px;
+  }
+  .roomy {
+    padding: 0 10px;
+    font-size: 15px;
+  }
+  .tabs {
+    display: flex;
+    flex: 1;
+    min-width: 0;
+    overflow-x: auto;
+    scrollbar-width: none;
+  }
+  button {
+    flex: none;
+    min-width: 40px;
+    padding: 0 10px;
+    outline-offset: -2px;
+    text-underline-offset: 3px;
+  }
+  .tabs button {
+    border-radius: 0;
+    color: var(--soft);
+  }
+  .tabs [aria-pressed='true'] {
+    background: linear-gradient(var(--ink), var(--ink)) center bottom 6px / calc(100% - 10px) 2px no-repeat;
+    color: var(--ink);
+    font-weight: 700;
+  }
+  .whole span {
+    margin-right: 6px;
+    color: var(--soft);
+  }
+  p {
+    flex: none;
+    padding: 2px 14px 6px;
+    color: var(--soft);
+  }
+  .lit {
+    color: var(--calls-ink);
+    font-weight: 600;
+  }
+  .empty {
+    margin: auto;
+  }
+  @container (width < 520px) {
+    .roomy {
+      display: none;
+    }
+    button {
+      padding: 0 5px;
+      font-size: 13px;
+    }
+    .whole span {
+      display: block;
+      margin: 0;
+    }
+    p {
+      padding-inline: 9px;
+      font-size: 13px;
+    }
+  }
+</style>

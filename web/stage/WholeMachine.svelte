@@ -1,0 +1,73 @@
+<!-- A dialog with every state and transition of a machine. -->
+<script lang="ts">
+  import type { Chart } from '../../core/frame/chart/chart.ts';
+  import { describeWhole } from '../../core/frame/chart/scene.ts';
+  import { drawWhole } from '../../core/frame/chart/shapes.ts';
+  import ChartView from './ChartView.svelte';
+
+  interface Props {
+    chart: Chart;
+    /** The states to mark, as a trace spells them. */
+    active: readonly string[];
+    /** Who is in them. */
+    name: string;
+    onclose: () => void;
+  }
+
+  const { chart, active, name, onclose }: Props = $props();
+  const drawing = $derived(drawWhole(chart.whole, active));
+  let dialog = $state<HTMLDialogElement>();
+
+  $effect(() => dialog?.showModal());
+</script>
+
+<dialog
+  aria-label="Whole machine"
+  closedby="any"
+  bind:this={dialog}
+  {onclose}
+  onkeydown={(event) => event.stopPropagation()}
+>
+  <header>
+    <div>
+      <h2>The whole <code>{chart.id}</code> machine</h2>
+      <p>Blue: {name}, now. ● marks where a machine or a group of states starts.</p>
+    </div>
+    <button type="button" onclick={() => dialog?.close()}>Close</button>
+  </header>
+  <ChartView {drawing} title="All states and transitions" description={describeWhole(chart.whole)} />
+</dialog>
+
+<style>
+  dialog {
+    max-width: calc(100vw - 16px);
+    max-height: calc(100dvh - 16px);
+    padding: 12px;
+    border: 1px solid var(--line);
+    border-radius: 12px;
+    font: 14px/1.3 var(--sans);
+  }
+  dialog[open] {
+    display: flex;
+    flex-direction: column;
+    gap: 8px;
+  }
+  dialog::backdrop {
+    background: rgb(0 0 0 / 0.4);
+  }
+  header {
+    display: flex;
+    align-items: start;
+    justify-content: space-between;
+    gap: 16px;
+  }
+  h2 {
+    font-size: 17px;
+  }
+  p {
+    color: var(--soft);
+  }
+  button {
+    flex: none;
+  }
+</style>
