@@ -17,6 +17,9 @@ export interface Chart {
   whole: WholeChart;
 }
 
+/** A chart without its layouts. */
+export type ChartGraph = Pick<Chart, 'id' | 'states' | 'arrows'>;
+
 export interface ChartState {
   /** Dotted. */
   path: string;
@@ -35,7 +38,8 @@ export interface ChartArrow {
 
 export interface ChartPart {
   wide: ChartLayout;
-  narrow: ChartLayout;
+  /** Absent where `wide` serves for both. */
+  narrow?: ChartLayout;
 }
 
 export interface ChartLayout {
@@ -87,7 +91,11 @@ export interface ShownMove {
   words: string;
 }
 
-export function shownMove(chart: Pick<Chart, 'id' | 'states' | 'arrows'>, move: MachineMove): ShownMove {
+export function shownMoves(chart: ChartGraph, moves: readonly MachineMove[]): ShownMove[] {
+  return moves.map((move) => shownMove(chart, move));
+}
+
+function shownMove(chart: ChartGraph, move: MachineMove): ShownMove {
   const [from, to] = [shownState(chart.states, move.from), shownState(chart.states, move.to)];
   const arrow = chart.arrows.find((other) => other.from === from?.path && other.to === to?.path);
   const wordsOf = (trigger: Trigger): string => triggerWords(chart.id, trigger, to?.path).text;
@@ -123,7 +131,7 @@ export interface ChartUse {
 }
 
 /** @returns them in the chart's order. */
-export function useOf(chart: Pick<Chart, 'states' | 'arrows'>, moves: readonly ShownMove[]): ChartUse {
+export function useOf(chart: ChartGraph, moves: readonly ShownMove[]): ChartUse {
   const states = new Set(moves.flatMap(({ from, to }) => [from, to]));
   const arrows = new Set(moves.map(({ arrow }) => arrow));
   return {
@@ -132,9 +140,11 @@ export function useOf(chart: Pick<Chart, 'states' | 'arrows'>, moves: readonly S
   };
 }
 
+export function covers(larger: ChartUse, { states, arrows }: ChartUse): boolean {
+  return states.every((path) => larger.states.includes(path)) && arrows.every((key) => larger.arrows.includes(key));
+}
+
 /** @returns the smallest layouts that have all that a run uses. */
-export function partFor({ parts }: Chart, { states, arrows }: ChartUse): ChartPart {
-  const covers = ({ wide }: ChartPart): boolean =>
-    states.every((path) => path in wide.states) && arrows.every((key) => key in wide.arrows);
-  return parts.find(covers) ?? parts.at(-1)!;
+export function partFor({ parts }: Chart, use: ChartUse): ChartPart {
+  return parts.find(({ wide }) => covers({ states: Object.keys(wide.states), arrows: Object.keys(wide.arrows) }, use))!;
 }

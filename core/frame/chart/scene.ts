@@ -6,7 +6,7 @@ import {
   type ChartState,
   type ChartUse,
   type ShownMove,
-  shownMove,
+  shownMoves,
   useOf,
   type WholeChart,
 } from './chart.ts';
@@ -60,7 +60,7 @@ export function machinesOf({ machines = [] }: Stage, box: string): StageMachine[
 
 export function sceneOf(chart: Chart, place: ChartPlace): ChartScene {
   const { machine, box, now } = place;
-  const moves = machine.moves.map((move) => shownMove(chart, move));
+  const moves = shownMoves(chart, machine.moves);
   const use = useOf(chart, moves);
   const taken = takenUntil(machine, moves, now);
   const last = lastMove(taken, place);

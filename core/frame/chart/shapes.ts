@@ -26,8 +26,9 @@ const wideFrom = 520;
 
 /** @returns the states and arrows that the run uses, in the smallest layout that has them. */
 export function drawChart(chart: Chart, scene: ChartScene, width: number): ChartDrawing {
-  const form: ChartForm = width >= wideFrom ? 'wide' : 'narrow';
-  const layout = partFor(chart, scene.use)[form];
+  const part = partFor(chart, scene.use);
+  const form: ChartForm = width < wideFrom && part.narrow ? 'narrow' : 'wide';
+  const layout = part[form]!;
   const arrows = Object.entries(scene.arrows).flatMap(([key, { words, isTaken }]) => {
     const look = key === scene.lit?.arrow ? 'calls lit' : lookOfArrow(isTaken);
     return arrowShapes(layout.arrows[key]!, labelLines(words, form), look);

@@ -1,33 +1,50 @@
 import type { AnyStateMachine } from 'xstate';
-import { arrowKey, type Chart, type ChartUse, shownMove, useOf } from '../../../core/frame/chart/chart.ts';
+import { arrowKey, type Chart, type ChartUse, covers, shownMoves, useOf } from '../../../core/frame/chart/chart.ts';
 import type { MachineMove } from '../../../core/frame/stage/stage.ts';
 import type { LayOut } from './elk.ts';
-import { type ChartGraph, graphOf } from './graph.ts';
+import { graphOf } from './graph.ts';
 import { partGraph } from './part-layout.ts';
 import { wholeChart } from './whole-layout.ts';
 
-/** @param runs the machine's moves in each run that gets a layout of its own. */
-export async function chartOf(machine: AnyStateMachine, runs: MachineMove[][], layOut: LayOut): Promise<Chart> {
+/** A layout serves a run that leaves at most this many of its states and arrows unused. Each layout costs build time. */
+const mostUnused = 3;
+/** A layout of at most this many states and arrows fits a card, whatever a run leaves unused. */
+const smallSize = 11;
+
+/** What a machine does in the lessons. */
+export interface KnownMoves {
+  /** In each run that a story tells. These get layouts that fit them closely. */
+  told: MachineMove[][];
+  /** In all runs, which share one layout. */
+  all: MachineMove[];
+}
+
+export async function chartOf(machine: AnyStateMachine, { told, all }: KnownMoves, layOut: LayOut): Promise<Chart> {
   const graph = graphOf(machine);
-  const parts = usesOf(graph, runs).map(async (use) => ({
-    wide: await layOut(partGraph(graph, use, 'wide')),
-    narrow: await layOut(partGraph(graph, use, 'narrow')),
-  }));
+  const everything = { states: graph.states.map(({ path }) => path), arrows: graph.arrows.map(arrowKey) };
+  const used = [...told, all].map((moves) => useOf(graph, shownMoves(graph, moves)));
+  const parts = worthLayingOut([everything, ...used]).map(async (use) => {
+    const wide = await layOut(partGraph(graph, use, 'wide'));
+    // Only unusual runs need all of a large chart, and it scrolls in either form.
+    const isRare = use === everything && sizeOf(use) > smallSize && !used.some((other) => serves(use, other));
+    return isRare ? { wide } : { wide, narrow: await layOut(partGraph(graph, use, 'narrow')) };
+  });
   return { ...graph, parts: await Promise.all(parts), whole: await wholeChart(machine.root, layOut) };
 }
 
-/** What each run uses, what they use together, and everything; smallest first. */
-function usesOf(graph: ChartGraph, runs: MachineMove[][]): ChartUse[] {
-  const used = [...runs, runs.flat()].map((moves) =>
-    useOf(
-      graph,
-      moves.map((move) => shownMove(graph, move)),
-    ),
-  );
-  const everything = { states: graph.states.map(({ path }) => path), arrows: graph.arrows.map(arrowKey) };
-  const distinct = new Map(
-    [...used.filter(({ arrows }) => arrows.length > 0), everything].map((use) => [JSON.stringify(use), use]),
-  );
-  const sizeOf = ({ states, arrows }: ChartUse): number => states.length + arrows.length;
-  return [...distinct.values()].sort((a, b) => sizeOf(a) - sizeOf(b));
+/** @returns the smallest first. */
+function worthLayingOut(uses: readonly ChartUse[]): ChartUse[] {
+  const kept: ChartUse[] = [];
+  for (const use of uses.toSorted((a, b) => sizeOf(b) - sizeOf(a)))
+    if (kept.length === 0 || (use.arrows.length > 0 && !kept.some((larger) => serves(larger, use)))) kept.push(use);
+  return kept.reverse();
+}
+
+function serves(larger: ChartUse, use: ChartUse): boolean {
+  const isClose = sizeOf(larger) <= Math.max(smallSize, sizeOf(use) + mostUnused);
+  return isClose && covers(larger, use);
+}
+
+function sizeOf({ states, arrows }: ChartUse): number {
+  return states.length + arrows.length;
 }

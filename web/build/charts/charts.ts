@@ -1,11 +1,12 @@
 import { type AnyStateMachine, StateMachine } from 'xstate';
 import { lessons } from '../../../lessons/index.ts';
 import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
-import type { Model } from '../../../lessons/kit/model.ts';
+import { baseline, type Model } from '../../../lessons/kit/model.ts';
 import { movesIn } from '../runs.ts';
 import { lazyImports, type Targets, targetsFor } from '../target.ts';
-import { chartOf } from './chart-of.ts';
+import { chartOf, type KnownMoves } from './chart-of.ts';
 import { elkIn } from './elk.ts';
+import { descendantsOf } from './graph.ts';
 
 const files = import.meta.glob<Record<string, unknown>>(
   ['../../../core/machines/**/*.ts', '!../../../core/machines/**/*.test.ts', '!../../../core/machines/fixtures/**'],
@@ -19,11 +20,16 @@ export function allMachines(): Map<string, { machine: AnyStateMachine; users: Mo
     .flatMap((exports) => Object.values(exports))
     .filter((value): value is AnyStateMachine => value instanceof StateMachine);
   return new Map(
-    [...new Set([...exported, ...[...byLesson.values()].flat()])].map((machine) => {
+    [...new Set([...exported, ...[...byLesson.values()].flat()])].filter(hasStates).map((machine) => {
       const users = lessons.filter((lesson) => byLesson.get(lesson)!.some(({ id }) => id === machine.id));
       return [machine.id, { machine, users }];
     }),
   );
+}
+
+/** A machine that has only one state has nothing to draw. */
+function hasStates({ root }: AnyStateMachine): boolean {
+  return descendantsOf(root).length > 1;
 }
 
 function machinesIn(lesson: Model): AnyStateMachine[] {
@@ -42,21 +48,38 @@ const movesStep = ({ id }: Model): string => `moves/${id}`;
 export function chartTargets(root: string): Targets {
   const machines = allMachines();
   const loaders = lazyImports([...machines.keys()], (id) => `zootrope:statechart/${id}`);
-  const movesOf = (lesson: Model) => lesson.variants.map((variant) => movesIn(lesson, variant));
   return {
     'zootrope:statecharts': { kind: 'module', make: () => `export const charts = ${loaders};` },
     ...targetsFor(lessons, (lesson) => ({
-      [movesStep(lesson)]: { kind: 'step', lesson: lesson.id, make: () => movesOf(lesson) },
+      [movesStep(lesson)]: {
+        kind: 'step',
+        lesson: lesson.id,
+        make: () => lesson.variants.map((variant) => movesIn(lesson, variant)),
+      },
     })),
     ...targetsFor([...machines], ([id, { machine, users }]) => ({
       [`zootrope:statechart/${id}`]: {
         kind: 'module',
         needs: users.map(movesStep),
         async make() {
-          const runs = users.flatMap(movesOf).map((moves) => moves[id] ?? []);
-          return `export default ${JSON.stringify(await chartOf(machine, runs, elkIn(root)))};`;
+          const chart = await chartOf(machine, knownMoves(id, users), elkIn(root));
+          return `export default ${JSON.stringify(chart)};`;
         },
       },
     })),
+  };
+}
+
+/** A story tells the run that breaks, and the one that is corrected. */
+function knownMoves(machine: string, users: readonly Model[]): KnownMoves {
+  const runs = users.flatMap((lesson) =>
+    lesson.variants.map((variant) => ({
+      isTold: variant.id === baseline || variant.id === 'corrected',
+      moves: movesIn(lesson, variant)[machine] ?? [],
+    })),
+  );
+  return {
+    told: runs.filter(({ isTold }) => isTold).map(({ moves }) => moves),
+    all: runs.flatMap(({ moves }) => moves),
   };
 }

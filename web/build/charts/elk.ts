@@ -1,9 +1,10 @@
+import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type { ELK, ElkExtendedEdge, ElkNode, ElkShape } from 'elkjs';
 import type { ChartLayout, Route } from '../../../core/frame/chart/chart.ts';
 import type { Box } from '../../../core/frame/figure/shape.ts';
-import { cachedLater } from '../generator/cache.ts';
+import { hashOf, writeWhole } from '../generator/cache.ts';
 
 /** Lays out a graph whose nodes are named by their paths, and its edges by `arrowKey`. */
 export type LayOut = (graph: ElkNode) => Promise<ChartLayout>;
@@ -19,16 +20,23 @@ const commonOptions = {
 
 let elk: ELK | undefined;
 
-/** ELK is 1.6 MB of code. It stays out of the generator's bundle, and is loaded for the first layout that the cache lacks. */
+/**
+ * ELK is 1.6 MB of code, and takes some 50 ms for a layout. It stays out of the generator's bundle, and is loaded for the first
+ * layout that isn't on disk. A layout depends on none of our code, so it is kept beside the generator's cache and outlives it.
+ *
+ * @param root the repository.
+ */
 export function elkIn(root: string): LayOut {
   const require = createRequire(join(root, 'package.json'));
-  return (graph) => {
+  return async (graph) => {
     const { version } = require('elkjs/package.json') as { version: string };
-    return cachedLater(['layout', version, graph], async () => {
+    const input = JSON.stringify({ ...graph, layoutOptions: { ...commonOptions, ...graph.layoutOptions } });
+    const file = join(root, 'node_modules/.cache/zootrope/layouts', hashOf(version + input));
+    if (!existsSync(file)) {
       elk ??= new (require('elkjs') as new () => ELK)();
-      const input = { ...structuredClone(graph), layoutOptions: { ...commonOptions, ...graph.layoutOptions } };
-      return layoutFrom(await elk.layout(input));
-    });
+      writeWhole(file, JSON.stringify(await elk.layout(JSON.parse(input) as ElkNode)));
+    }
+    return layoutFrom(JSON.parse(readFileSync(file, 'utf8')) as ElkNode);
   };
 }
 

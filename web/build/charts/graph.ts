@@ -2,7 +2,7 @@
 import type { AnyStateMachine, AnyStateNode, AnyTransitionDefinition } from 'xstate';
 import {
   arrowKey,
-  type Chart,
+  type ChartGraph,
   type ChartArrow,
   type ChartState,
   eventName,
@@ -13,8 +13,6 @@ import type { Trigger } from '../../../core/frame/chart/words.ts';
 import type { Tone } from '../../../core/frame/figure/figure.ts';
 import { spaced, type StateMark } from '../../../core/frame/reading/words.ts';
 import { guardName } from '../../../core/kernel/guards.ts';
-
-export type ChartGraph = Pick<Chart, 'id' | 'states' | 'arrows'>;
 
 const tones: Partial<Record<StateMark, Tone>> = {
   holds: 'holds',

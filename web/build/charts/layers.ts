@@ -12,7 +12,7 @@ export interface LayerRoom {
 const costs = { sameLayer: 30, backwards: 1.5, skippedLayer: 0.6, overfull: 5 };
 /** A state takes a place in its layer. An arrow that passes a layer, or has its label between two, takes part of one. */
 const places = { passing: 0.35, label: 0.8 };
-const beamWidth = 80;
+const beamWidth = 50;
 
 /**
  * ELK gives every step of a chain a layer of its own, however long the result. This beam search folds a chart into the room that a
@@ -46,7 +46,7 @@ function inFlowOrder(states: readonly string[], links: readonly Link[]): string[
 /** @param layers of the states that are placed so far. @param ends of each arrow, as indexes into `layers`. */
 function costOf(layers: readonly number[], ends: readonly [number, number][], room: LayerRoom): number {
   // Even entries are layers, and odd ones the gaps between them.
-  const loads = Array.from({ length: 2 * room.layers }, () => 0);
+  const loads = new Float64Array(2 * room.layers);
   for (const layer of layers) loads[2 * layer]! += 1;
   let cost = 0;
   for (const [source, target] of ends) {

@@ -1,8 +1,13 @@
 import type { ElkExtendedEdge, ElkNode } from 'elkjs';
-import { arrowKey, type ChartArrow, type ChartState, type ChartUse } from '../../../core/frame/chart/chart.ts';
+import {
+  arrowKey,
+  type ChartArrow,
+  type ChartGraph,
+  type ChartState,
+  type ChartUse,
+} from '../../../core/frame/chart/chart.ts';
 import { type ChartForm, chartText, labelLines, sizeOfLines, stateLines } from '../../../core/frame/chart/text.ts';
 import { triggerWords } from '../../../core/frame/chart/words.ts';
-import type { ChartGraph } from './graph.ts';
 import { layersOf } from './layers.ts';
 
 /** A wide chart aims at 720 × 220 px, and a narrow one at a width of 320 px. */

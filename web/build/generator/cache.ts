@@ -34,21 +34,9 @@ export function useDiskCache(given: CacheSettings): void {
  * @returns what `make` returns, from the cache if it was made before. Callers must not change it.
  */
 export function cached<T>(key: readonly unknown[], lesson: string | undefined, make: () => T): T {
-  const hash = hashFor(key, lesson);
+  const hash = hashOf(JSON.stringify([key, lesson && settings?.lessons[lesson]]));
   if (!remembered.has(hash)) remembered.set(hash, settings ? onDisk(join(settings.folder, hash), make) : make());
   return remembered.get(hash) as T;
-}
-
-/** `cached` for a result that takes a promise to make, and that no lesson's code affects. */
-export async function cachedLater<T>(key: readonly unknown[], make: () => Promise<T>): Promise<T> {
-  const hash = hashFor(key, undefined);
-  const isKnown = remembered.has(hash) || (settings !== undefined && existsSync(join(settings.folder, hash)));
-  const made = isKnown ? undefined : await make();
-  return cached(key, undefined, () => made as T);
-}
-
-function hashFor(key: readonly unknown[], lesson: string | undefined): string {
-  return hashOf(JSON.stringify([key, lesson && settings?.lessons[lesson]]));
 }
 
 function onDisk(file: string, make: () => unknown): unknown {
