@@ -10,5 +10,5 @@ export function stageOf(run: StagedRun): Stage {
   const { boxes, wires } = boxesOf(run);
   const steps = stageSteps(run, boxes);
   thinBoxes(boxes, steps);
-  return { boxes, wires, steps };
+  return { boxes, wires, steps, machines: stageMachines(run, boxes) };
 }
