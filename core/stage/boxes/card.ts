@@ -1,27 +1,28 @@
 import type { Step } from '../../facts/steps.ts';
 import type { CardBox, StagePart, Status } from '../../frame/stage/stage.ts';
-import { setValue, type Track, valueAt } from '../../frame/stage/track.ts';
+import { type Track, valueAt } from '../../frame/stage/track.ts';
 import { counted } from '../../text/count.ts';
-import { textOf } from '../../trace/fields.ts';
+import { numberOf, textOf } from '../../trace/fields.ts';
 import { isSuccess } from '../../facts/calls.ts';
-import { type BoxRole, processesOf, type StagedRun } from '../roles.ts';
+import type { BoxRole, StagedRun } from '../roles.ts';
 import { beliefOf, beliefWords } from './belief.ts';
-import { conditionOf } from './condition.ts';
+import { deathsOf } from './condition.ts';
 import { copyOf } from './copies.ts';
 import type { Turns } from './line.ts';
 import { type Member, membersOf } from './members.ts';
 import { laneStatusOf, stateOf, statesOf } from './states.ts';
-import { laneOf, recordAt } from './timeline.ts';
-import { derived, startingWith, totalOf, trackOf } from './tracks.ts';
+import { derived, totalOf, trackOf } from './tracks.ts';
 
 export function cardOf(run: StagedRun, role: BoxRole, turns: Turns): Pick<CardBox, 'status' | 'parts'> {
   const members = membersOf(run, role);
-  const [alive, condition] = [statusOf(run, role, members, turns), conditionOf(run.trace, processesOf(role))];
-  const status = derived([alive, condition], (now): Status | undefined =>
-    valueAt(condition, now) === 'dead' ? { text: 'was killed', tone: 'done' } : valueAt(alive, now),
+  const speakers = speakersOf(members);
+  const alive = statusOf(run, role, speakers, turns);
+  const isDead = deathsOf(run.trace, speakers[0]!.steps, role.id);
+  const status = derived([alive, isDead], (now): Status | undefined =>
+    valueAt(isDead, now) ? { text: 'was killed', tone: 'done' } : valueAt(alive, now),
   );
   const breaker = members.find(({ machine }) => machine === 'breaker');
-  return { status, parts: breaker ? failureGauge(run, role, breaker) : [] };
+  return { status, parts: breaker ? failureGauge(breaker) : [] };
 }
 
 /** Machines that say more about a process than those around them, the most telling first. */
@@ -36,11 +37,16 @@ const telling = [
   'kazooRetry',
 ];
 
-function statusOf(run: StagedRun, role: BoxRole, members: readonly Member[], turns: Turns): Track<Status> {
+/** @returns the machines, all of one kind, whose states are the card's status. */
+function speakersOf(members: readonly Member[]): Member[] {
   const has = (id: string) => members.some(({ machine }) => machine === id);
   const kind = [...telling, ...Object.keys(beliefWords)].find(has) ?? members[0]!.machine;
-  const speakers = members.filter(({ machine }) => machine === kind);
+  return members.filter(({ machine }) => machine === kind);
+}
+
+function statusOf(run: StagedRun, role: BoxRole, speakers: readonly Member[], turns: Turns): Track<Status> {
   const speaker = speakers[0]!;
+  const kind = speaker.machine;
   if (kind in beliefWords) return beliefOf(run, speakers, turns);
   if (kind === 'follower') return copyOf(run, speaker).belief;
   if (kind === 'writer') return trackOf(speaker.steps, (step) => writerStatus(run, step));
@@ -99,13 +105,13 @@ function callsInProgress(run: StagedRun, copies: readonly Member[]): Track<Statu
   });
 }
 
-function failureGauge(run: StagedRun, role: BoxRole, { steps }: Member): StagePart[] {
-  const { limit, counts, stairs = [] } = laneOf(run, role.id) ?? {};
-  if (!limit || counts === undefined) return [];
-  const used = startingWith(0);
-  for (const { atMs, count } of stairs) {
-    const record = recordAt(run, steps, atMs);
-    if (record) setValue(used, record, count);
-  }
-  return [{ is: 'gauge', label: counts, limit: limit.count, used }];
+/** A breaker that trips on a share of its calls has no limit to its count. An older trace has neither. */
+function failureGauge({ steps }: Member): StagePart[] {
+  const [limit, used] = [
+    numberOf(steps[0]?.values, 'limit'),
+    trackOf(steps, ({ values }) => numberOf(values, 'failures')),
+  ];
+  if (used.length === 0) return [];
+  if (limit === undefined) return [{ is: 'count', label: 'recent failures', tone: 'waits', count: used }];
+  return [{ is: 'gauge', label: 'failures', limit, used }];
 }

@@ -1,5 +1,7 @@
-import { faultOf, faultRecordsOf } from '../../facts/faults.ts';
+import { faultOf, faultRecordsOf, killed } from '../../facts/faults.ts';
+import type { Step } from '../../facts/steps.ts';
 import type { StageBox } from '../../frame/stage/stage.ts';
+import type { Track } from '../../frame/stage/track.ts';
 import type { Trace } from '../../trace/record.ts';
 import { trackOf } from './tracks.ts';
 
@@ -17,4 +19,11 @@ export function conditionOf(trace: Trace, processes: readonly string[]): StageBo
     return all.every(({ kill, pause }) => kill + pause > 0) ? 'frozen' : null;
   });
   return track[0]?.[2] === null ? track.slice(1) : track;
+}
+
+/** @returns whether a machine's state is gone: from a kill of its process until its first step after a restart. */
+export function deathsOf(trace: Trace, steps: readonly Step[], process: string): Track<boolean> {
+  const kills = faultRecordsOf(trace).filter((record) => killed(record) === process);
+  const changes = [...kills, ...steps.filter(({ from }) => from === null)].sort((a, b) => a.seq - b.seq);
+  return trackOf(changes, ({ kind }) => kind === 'fault');
 }

@@ -1,7 +1,7 @@
 /** What those who ask are told. */
 
 import { isSuccess } from '../../facts/calls.ts';
-import type { Step } from '../../facts/steps.ts';
+import { stepsOf } from '../../facts/steps.ts';
 import type { StagePart, Status } from '../../frame/stage/stage.ts';
 import { valueAt } from '../../frame/stage/track.ts';
 import type { BoxRole, StagedRun } from '../roles.ts';
@@ -37,15 +37,19 @@ export function askerParts(run: StagedRun, member: Member, role: BoxRole): Stage
   return [{ is: 'value', value }];
 }
 
-/** The calls of a stream of customers. */
-export function arrivalParts(_run: StagedRun, { steps }: Member): StagePart[] {
-  const isSettled = ({ event }: Step) => event.type === 'settled';
-  const answered = totalOf(steps, (step) => Number(isSettled(step) && isSuccess(step.event)));
-  const failed = totalOf(steps, (step) => Number(isSettled(step) && !isSuccess(step.event)));
-  const open = totalOf(
-    steps,
-    (step) => step.effects.filter(({ type }) => type === 'call').length - Number(isSettled(step)),
+/** The calls of a stream of customers. Their outcomes may be only recorded, and never delivered. */
+export function arrivalParts({ trace }: StagedRun, { address, steps }: Member): StagePart[] {
+  const changes = steps.flatMap((step) =>
+    step.effects.flatMap(({ type }) => (type === 'call' ? [{ step, is: 'made' }] : [])),
   );
+  for (const step of stepsOf(trace))
+    for (const effect of step.effects)
+      if (effect.type === 'settled' && effect['to'] === address)
+        changes.push({ step, is: isSuccess(effect) ? 'answered' : 'failed' });
+  const calls = changes.map(({ step: { atMs, seq }, is }) => ({ atMs, seq, is })).sort((a, b) => a.seq - b.seq);
+  const answered = totalOf(calls, ({ is }) => Number(is === 'answered'));
+  const failed = totalOf(calls, ({ is }) => Number(is === 'failed'));
+  const open = totalOf(calls, ({ is }) => (is === 'made' ? 1 : -1));
   return [
     { is: 'count', label: 'waiting', tone: 'waits', count: open },
     { is: 'count', label: 'answered', tone: 'done', count: answered },

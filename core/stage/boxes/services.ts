@@ -13,7 +13,7 @@ import type { Member } from './members.ts';
 import { setValueBetween, startingWith, totalOf } from './tracks.ts';
 
 /** With more slots or jobs than these, a gauge takes the place of the cells. */
-const [mostSlots, mostJobs] = [12, 400];
+const [mostSlots, mostJobs] = [12, 250];
 
 /** The slots of a model or a queue of workers, the calls that wait for one, and those that were refused. */
 export function serverParts(run: StagedRun, member: Member): StagePart[] {

@@ -12,9 +12,11 @@ export function thinBoxes(boxes: readonly StageBox[], steps: readonly Instant[])
     const every = Math.ceil(track.length / mostEntries);
     const kept = track.filter((_, index) => index % every === 0 || exact.has(index));
     track.length = 0;
-    track.push(...kept);
+    for (const entry of kept) if (!isSame(entry[2], track.at(-1)?.[2])) track.push(entry);
   }
 }
+
+const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 function countingTracksOf(box: StageBox): Track<unknown>[] {
   if (box.kind === 'card') return [box.status, ...box.parts.flatMap(tracksOf)];

@@ -5,7 +5,7 @@ import type { Lifetime, StageWire } from '../../frame/stage/stage.ts';
 import { instantOf, type Track, valueAt } from '../../frame/stage/track.ts';
 import type { Trace, TraceRecord } from '../../trace/record.ts';
 import { type BoxRole, processesOf, type StagedRun } from '../roles.ts';
-import { conditionOf } from './condition.ts';
+import { conditionOf, deathsOf } from './condition.ts';
 import { boxFinder, membersOf } from './members.ts';
 import { derived, trackOf } from './tracks.ts';
 
@@ -37,7 +37,10 @@ function endsOf(run: StagedRun, roles: readonly BoxRole[]): Ends[] {
     const [from, to] = addressesOf(record, records);
     if (from === undefined || to === undefined || seen.get(from)?.has(to)) continue;
     seen.set(from, (seen.get(from) ?? new Set<string>()).add(to));
-    join(boxOf(from), boxOf(to));
+    const [sender, receiver] = [boxOf(from), boxOf(to)];
+    // A store may send to a card on another card's behalf, before that card has asked for anything.
+    if (record.kind === 'send' && sender?.kind === 'panel' && receiver?.tier === 'code') join(receiver, sender);
+    else join(sender, receiver);
   }
   const output = roles.find(({ members }) => members.length === 0);
   for (const { address, machine } of membersOf(run))
@@ -66,12 +69,15 @@ function stateOf(run: StagedRun, [caller, called]: Ends): StageWire['state'] {
 
 /** The first connect isn't shown, so a wire counts as connected from the start. */
 function connectionOf({ trace, words }: StagedRun, { id }: BoxRole): Track<boolean> {
+  const steps = stepsOf(trace, `${id}/session`);
   let hasConnected = false;
-  return trackOf(stepsOf(trace, `${id}/session`), ({ actor, to }) => {
+  const isUp = trackOf(steps, ({ actor, to }) => {
     const { mark } = wordsFor(words, actor, to);
     hasConnected ||= mark === 'holds';
     return hasConnected ? mark === 'holds' || mark === 'calls' : undefined;
   });
+  const isDead = deathsOf(trace, steps, id);
+  return derived([isUp, isDead], (now) => !valueAt(isDead, now) && valueAt(isUp, now) !== false);
 }
 
 /** A wire is cut while none of the participants at one end can reach any at the other. */
