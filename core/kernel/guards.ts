@@ -10,7 +10,8 @@ export interface Combined {
 }
 
 /** Identified by behaviour, not by name, because bundlers rename functions. */
-export const [checkAnd, checkNot] = [and([]), not('')].map((guard) => (guard as Combined).check);
+export const checkAnd = (and([]) as Combined).check;
+export const checkNot = (not('') as Combined).check;
 
 /** `hasToken`, `done(enter)`, `isOurs & not hasLock`. */
 export function guardName(guard: unknown): string {

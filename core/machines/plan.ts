@@ -15,11 +15,13 @@ interface Types<Input, Context, Event, Effect> {
   emitted: Effect;
 }
 
+type Readers<Context> = Record<string, (context: Context) => Scalar>;
+
 /**
  * The `meta` of a machine whose steps record these values when they change. Each is read at every step that changes the
  * context, so it must be cheap. Infinity is recorded as null.
  */
-export function recording<Context>(values: Record<string, (context: Context) => Scalar>): {
+export function recording<Context>(values: Readers<Context>): {
   recorded: RecordedValue[];
 } {
   return { recorded: Object.entries(values).map(([name, read]) => ({ name, read })) };
