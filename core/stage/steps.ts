@@ -1,6 +1,70 @@
+/**
+ * The steps of a run.
+ *
+ *   records ──episodes.ts──▶ episodes ──tell.ts──▶ candidates ──fold.ts──▶ passages ──▶ steps
+ */
 import type { StageBox, StageStep } from '../frame/stage/stage.ts';
+import { instantOf, valueAt } from '../frame/stage/track.ts';
+import type { TraceRecord } from '../trace/record.ts';
 import type { StagedRun } from './roles.ts';
+import { endingOf, openingOf } from './steps/bookends.ts';
+import { stageCast, type StageCast } from './steps/cast.ts';
+import { episodesOf, type Transfer } from './steps/episodes.ts';
+import { fold, type Passage } from './steps/fold.ts';
+import { isOnItsWay, pillsOf } from './steps/pills.ts';
+import { summaryOf } from './steps/summary.ts';
+import { type Candidate, candidatesOf } from './steps/tell.ts';
 
-export function stageSteps(_run: StagedRun, boxes: readonly StageBox[]): StageStep[] {
-  return [{ atMs: 0, seq: 0, text: 'The run starts.', focus: boxes[0]!.id, messages: [] }];
+export function stageSteps(run: StagedRun, boxes: readonly StageBox[]): StageStep[] {
+  const cast = stageCast(run, boxes);
+  const { records } = run.trace;
+  const candidates = candidatesOf(cast, episodesOf(cast)).filter(({ episode }) => episode.first.seq > 0);
+  const code = (boxes.find(({ tier }) => tier === 'code') ?? boxes[0])?.id ?? '';
+  const start = lastAtRest(cast, candidates);
+  const steps: StageStep[] = [
+    { ...instantOf(start), text: run.capitalize(openingOf(cast)), focus: code, messages: [] },
+  ];
+  let waiting: Transfer[] = [];
+  for (const passage of fold(cast, candidates)) {
+    const step = stepOf(cast, passage, steps.at(-1)!.atMs, waiting);
+    const shown = passage.candidates.flatMap(({ told }) => told.transfers);
+    waiting = [...new Set([...waiting, ...shown])].filter((transfer) => isOnItsWay(transfer, step.seq));
+    steps.push(step);
+  }
+  const end = records.at(-1);
+  if (!end || end.seq <= steps.at(-1)!.seq) return steps;
+  const focus = steps.findLast(({ isHarm }) => isHarm)?.focus ?? code;
+  return [...steps, { ...instantOf(end), text: run.capitalize(endingOf(cast, candidates)), focus, messages: [] }];
+}
+
+/** @returns the last record before any code starts or anything is told. */
+function lastAtRest({ run, machineAt }: StageCast, candidates: readonly Candidate[]) {
+  const { records } = run.trace;
+  const begins = (record: TraceRecord) =>
+    record.kind === 'end' ||
+    (record.kind === 'step' && record.from !== null && record.cause === null && machineAt(record.actor) !== 'session');
+  const firstTold = candidates.reduce((least, { episode }) => Math.min(least, episode.first.seq), Infinity);
+  return records[Math.min(records.find(begins)?.seq ?? records.length, firstTold) - 1] ?? { atMs: 0, seq: 0 };
+}
+
+function stepOf(cast: StageCast, passage: Passage, sinceMs: number, waiting: readonly Transfer[]): StageStep {
+  const { is, candidates } = passage;
+  const last = candidates.at(-1)!;
+  const line = is === 'single' ? lineOf(last) : undefined;
+  const harm = candidates.find(({ isHarm }) => isHarm);
+  return {
+    ...instantOf(last.episode.last),
+    text: cast.run.capitalize(is === 'single' ? last.told.text : summaryOf(cast, passage, sinceMs)),
+    focus: (harm ?? last).box.id,
+    ...(line !== undefined && { line }),
+    messages: pillsOf(cast, passage, waiting),
+    ...(harm && { isHarm: true }),
+  };
+}
+
+/** @returns the line that a sentence is about, if the code has moved on from it. */
+function lineOf({ box, told, episode: { first, last } }: Candidate): number | undefined {
+  if (box.kind !== 'card') return undefined;
+  const line = valueAt(box.line, told.lineAt ?? { atMs: first.atMs, seq: first.seq - 1 }) ?? -1;
+  return line === -1 || line === valueAt(box.line, last) ? undefined : line;
 }

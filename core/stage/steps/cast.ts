@@ -1,0 +1,58 @@
+import type { StageBox } from '../../frame/stage/stage.ts';
+import { isServer } from '../../scenario/faults.ts';
+import { participantOf } from '../../trace/participant-of.ts';
+import type { StagedRun } from '../roles.ts';
+
+/** Who is who in the sentences of a stage. Every function takes an address or a participant. */
+export interface StageCast {
+  run: StagedRun;
+  boxes: readonly StageBox[];
+  /** Undefined for a participant that isn't on the stage. */
+  boxOf: (address: string) => StageBox | undefined;
+  /** As it stands inside a sentence: `Ana`, `the stock`, `caller 3`, `ZooKeeper`. */
+  name: (address: string) => string;
+  /** `lock-0001`, `/price`. */
+  znodeName: (path: string) => string;
+  /** The id of the machine at an address. */
+  machineAt: (address: string) => string | undefined;
+}
+
+export function stageCast(run: StagedRun, boxes: readonly StageBox[]): StageCast {
+  const zookeeper = boxes.find((box) => box.kind === 'zookeeper');
+  const byMember = new Map(boxes.flatMap((box) => box.members.map((member) => [member, box] as const)));
+  const znodeNames = new Map(zookeeper?.znodes.map(({ path, name }) => [path, name]));
+  const boxOf = memoized((address) => {
+    const who = participantOf(address);
+    // A recording calls all servers `ensemble`.
+    return byMember.get(who) ?? (who === 'ensemble' || isServer(who) ? zookeeper : undefined);
+  });
+  const name = memoized((address) => {
+    const box = boxOf(address);
+    return box && box.kind !== 'crowd' ? nameOfBox(box) : run.whoIs(participantOf(address));
+  });
+  return {
+    run,
+    boxes,
+    boxOf,
+    name,
+    znodeName: (path) => znodeNames.get(path) ?? path.replace(/^.*\d{6}(\d{4})$/, 'number $1'),
+    machineAt: (address) => run.actors[address]?.machine.id,
+  };
+}
+
+/** `The stock` → `the stock`, `Redis (a clock)` → `Redis`. */
+export function nameOfBox({ name }: StageBox): string {
+  return name
+    .replace(/ \(.*\)$/, '')
+    .replace(/^(The|An?) /, (article) => article.toLowerCase())
+    .replace(/^(First|Second|Third|Fourth) /, (ordinal) => `the ${ordinal.toLowerCase()}`);
+}
+
+function memoized<T>(compute: (key: string) => T): (key: string) => T {
+  const known = new Map<string, T>();
+  return (key) => {
+    const found = known.get(key);
+    if (found !== undefined || known.has(key)) return found as T;
+    return known.set(key, compute(key)).get(key) as T;
+  };
+}

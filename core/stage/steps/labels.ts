@@ -1,0 +1,150 @@
+/** Messages in plain words. */
+import { spaced } from '../../frame/reading/words.ts';
+import { counted } from '../../text/count.ts';
+import { fieldOf, numberOf, operationOf, textOf } from '../../trace/fields.ts';
+import type { Typed } from '../../trace/record.ts';
+import { fromBase64 } from '../../zk/base64.ts';
+import type { Names } from '../../zk/name-list.ts';
+import { decodeUtf8Loosely } from '../../zk/utf8.ts';
+import type { StageCast } from './cast.ts';
+import type { Transfer } from './episodes.ts';
+import { storedAt } from './telling.ts';
+
+/** The short form names only the kind of message, so a crowd's messages are counted by it. */
+type Label = readonly [label: string, short?: string];
+
+export function labelOf(cast: StageCast, transfer: Transfer): Label {
+  const { body } = transfer;
+  if (body.type === 'request') return requestLabel(cast, body['request']);
+  if (body.type === 'reply') return replyLabel(transfer);
+  if (body.type === 'notification') {
+    const [happened, short] = watchEvents[textOf(body, 'event') ?? ''] ?? ['changed', 'changed'];
+    return [`${cast.znodeName(textOf(body, 'path') ?? '')} ${happened}`, short];
+  }
+  if (body.type === 'connected' && 'sessionId' in body) return [body['timeoutMs'] === 0 ? 'expired' : 'connected'];
+  if (body.type === 'write') return writeLabel(cast, transfer);
+  if (body.type === 'found') return [storedAt(cast, transfer.from, transfer.sent) ?? 'answer', 'answer'];
+  if (body.type === 'call') return [textOf(body, 'key') ? `call, key ${textOf(body, 'key')}` : 'call', 'call'];
+  if (body.type === 'consult') return [storeRequests[textOf(body['request'], 'op') ?? ''] ?? 'ask'];
+  if (body.type === 'consulted') return [spaced(textOf(body['result'], 'type') ?? 'answer')];
+  if (body.type === 'heard' || body.type === 'save') return [textOf(body, 'id') ?? body.type, 'write'];
+  const error = errorIn(body);
+  if (error !== undefined) return [isRefusal(error) ? 'refused' : (errorLabels[error] ?? 'failed')];
+  return [postLabels[body.type] ?? spaced(body.type)];
+}
+
+const watchEvents: Readonly<Record<string, Label>> = {
+  NodeCreated: ['was created', 'created'],
+  NodeDeleted: ['was deleted', 'deleted'],
+  NodeDataChanged: ['has changed', 'changed'],
+  NodeChildrenChanged: ['has new children', 'changed'],
+};
+
+const storeRequests: Readonly<Record<string, string>> = {
+  get: 'look up',
+  set: 'store',
+  claim: 'claim',
+  finish: 'store',
+  release: 'release',
+};
+
+const errorLabels: Readonly<Record<string, string>> = { timeout: 'timed out', broken: 'error', declined: 'declined' };
+
+const postLabels: Readonly<Record<string, string>> = {
+  answered: 'answer',
+  settled: 'answer',
+  admitted: 'go ahead',
+  written: 'ok',
+  told: 'it has changed',
+  standing: 'vote for me',
+  voted: 'vote',
+  acked: 'ok',
+  notOwned: 'not yours',
+  vacant: 'free',
+};
+
+/** @returns why a call failed, from its answer on the network or from its outcome. */
+export function errorIn(body: Typed): string | undefined {
+  if (body.type === 'settled') return textOf(body['outcome'], 'error');
+  return body.type === 'throttled' || body.type === 'refused' ? (textOf(body, 'error') ?? body.type) : undefined;
+}
+
+const refusals = new Set(['throttled', 'refused', 'rejected', 'full', 'shed', 'overBudget']);
+
+/** Whether a call was turned away, as opposed to tried without success. */
+export function isRefusal(error: string): boolean {
+  return refusals.has(error);
+}
+
+function writeLabel(cast: StageCast, { body, to, ended, answer }: Transfer): Label {
+  const token = numberOf(body, 'token');
+  const isTaken = ended && answer?.body.type === 'written';
+  const amount = isTaken ? /^\d+/.exec(storedAt(cast, to, answer.sent) ?? '')?.[0] : undefined;
+  if (token !== undefined) return [`write, token ${token}`, `token ${token}`];
+  return [amount === undefined ? 'write' : `write ${amount}`, 'write'];
+}
+
+/** @returns a ZooKeeper request as an order: `delete lock-0001`. */
+export function requestLabel({ znodeName }: StageCast, request: unknown): Label {
+  const op = textOf(request, 'op') ?? 'request';
+  const name = znodeName(textOf(request, 'path') ?? '');
+  const watches = fieldOf(request, 'watch') === true;
+  if (op.startsWith('create')) return isSequential(request) ? ['join the line', 'join'] : [`create ${name}`, 'create'];
+  if (op.startsWith('getChildren')) return [`list ${name}`, 'list'];
+  if (op.startsWith('setWatches')) return ['restore the watches', 'watch'];
+  if (op === 'delete') return [`delete ${name}`, 'delete'];
+  if (op === 'setData') return [`set ${name}${dataIn(request) ? ` to ${dataIn(request)}` : ''}`, 'set'];
+  if (op === 'addWatch' || (watches && /\d{10}$/.test(textOf(request, 'path') ?? '')))
+    return [`watch ${name}`, 'watch'];
+  if (op === 'getData') return watches ? [`read and watch ${name}`, 'read and watch'] : [`read ${name}`, 'read'];
+  if (op === 'exists') return watches ? [`watch ${name}`, 'watch'] : [`look for ${name}`, 'look'];
+  return plainRequests[op] ?? [spaced(op)];
+}
+
+const plainRequests: Readonly<Record<string, Label>> = {
+  ping: ['heartbeat'],
+  closeSession: ['close the session', 'close'],
+  multi: ['run a transaction', 'transaction'],
+  sync: ['catch up'],
+};
+
+const replyErrors: Readonly<Record<string, string>> = {
+  NoNode: 'no such znode',
+  NodeExists: 'already exists',
+  BadVersion: 'wrong version',
+  NotEmpty: 'not empty',
+};
+
+/** @returns why ZooKeeper refused a request, or a part of a transaction. */
+export function replyError(reply: Typed): string | undefined {
+  const results = fieldOf(reply['body'], 'results');
+  const failed = Array.isArray(results) ? results.map((result) => textOf(result, 'error')).find(Boolean) : undefined;
+  const error = textOf(reply, 'error') ?? failed;
+  return error && (replyErrors[error] ?? spaced(error).trim());
+}
+
+function replyLabel({ body }: Transfer): Label {
+  const error = replyError(body);
+  if (error !== undefined) return [error];
+  const children = childrenIn(body);
+  if (!children) return [(operationOf(body) === 'getData' && dataIn(body['body'])) || 'ok', 'ok'];
+  const numbers = children.length <= 3 ? [...children].flatMap((name) => /\d{6}(\d{4})$/.exec(name)?.[1] ?? []) : [];
+  const isLine = numbers.length > 0 && numbers.length === children.length;
+  return [isLine ? numbers.sort().join(', ') : counted(children.length, 'znodes'), 'the list'];
+}
+
+export function childrenIn(reply: Typed): Names | undefined {
+  return fieldOf(reply['body'], 'children') as Names | undefined;
+}
+
+export function isSequential(request: unknown): boolean {
+  return textOf(request, 'mode') === 'ephemeralSequential';
+}
+
+/** @returns the data of a request or a reply's body, if it is short enough to quote. */
+export function dataIn(carrier: unknown): string | undefined {
+  const data = textOf(carrier, 'data');
+  if (!data || data.length > 32 || !/^([\w+/]{4})*([\w+/]{2}[\w+/=]=)?$/.test(data)) return undefined;
+  const text = decodeUtf8Loosely(fromBase64(data));
+  return /^[^\p{C}\ufffd{[]+$/u.test(text) ? text : undefined;
+}

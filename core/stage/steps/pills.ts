@@ -1,0 +1,88 @@
+/** The messages that a step shows on the wires. */
+import type { Tone } from '../../frame/figure/figure.ts';
+import type { StageMessage } from '../../frame/stage/stage.ts';
+import { instantOf } from '../../frame/stage/track.ts';
+import { formatCount } from '../../text/count.ts';
+import { numberOf, operationOf } from '../../trace/fields.ts';
+import type { StageCast } from './cast.ts';
+import type { Transfer } from './episodes.ts';
+import type { Passage } from './fold.ts';
+import { errorIn, labelOf } from './labels.ts';
+
+const mostPills = 3;
+const longestShort = 14;
+
+/** @param waiting the messages that earlier steps have left on their way. */
+export function pillsOf(cast: StageCast, { is, candidates }: Passage, waiting: readonly Transfer[]): StageMessage[] {
+  const { seq } = candidates.at(-1)!.episode.last;
+  const transfers = new Set(candidates.flatMap(({ told }) => told.transfers));
+  const harmful = new Set(candidates.flatMap(({ told, isHarm }) => (isHarm ? harmfulIn(told.transfers, seq) : [])));
+  const unwanted = new Set(candidates.map(({ told }) => told.unwanted));
+  const toneOf = (transfer: Transfer): Tone => {
+    if (harmful.has(transfer)) return 'harm';
+    return unwanted.has(transfer) ? 'done' : 'calls';
+  };
+  const groups = groupsOf(cast, [...transfers], seq, is !== 'single' || transfers.size > mostPills);
+  const own = is === 'single' ? groups.slice(-mostPills) : largest(groups);
+  const left = groupsOf(
+    cast,
+    waiting.filter((transfer) => !transfers.has(transfer) && isOnItsWay(transfer, seq)),
+    seq,
+    true,
+  );
+  return [...left.slice(0, mostPills - own.length), ...own].map((group) =>
+    pillOf(cast, group, seq, toneOf(group.find((transfer) => harmful.has(transfer)) ?? group[0]!)),
+  );
+}
+
+export function isOnItsWay({ ended, sent, to }: Transfer, seq: number): boolean {
+  // A recording doesn't see what reaches ZooKeeper.
+  return sent.seq <= seq && (ended ? ended.seq > seq : to !== 'ensemble');
+}
+
+/** The last message that has arrived. */
+function harmfulIn(transfers: readonly Transfer[], seq: number): Transfer[] {
+  return transfers.filter((transfer) => !isOnItsWay(transfer, seq)).slice(-1);
+}
+
+/** Leaves out what has no wire. @param merges whether messages of a kind between the same boxes share a pill. */
+function groupsOf({ boxOf }: StageCast, transfers: readonly Transfer[], seq: number, merges: boolean): Transfer[][] {
+  const groups = new Map<unknown, Transfer[]>();
+  for (const transfer of transfers) {
+    const { body, request, ended } = transfer;
+    const [from, to] = [boxOf(transfer.from), boxOf(transfer.to)];
+    if (!from || !to || from === to) continue;
+    const kind = `${operationOf(request?.body ?? body)} ${body.type} ${errorIn(body) ?? String(body['error'] ?? body['event'])}`;
+    const key = merges ? `${from.id} ${to.id} ${kind} ${isOnItsWay(transfer, seq)} ${ended?.kind}` : transfer;
+    (groups.get(key) ?? groups.set(key, []).get(key)!).push(transfer);
+  }
+  return [...groups.values()];
+}
+
+function largest(groups: readonly Transfer[][]): Transfer[][] {
+  const chosen = new Set(groups.toSorted((a, b) => b.length - a.length).slice(0, mostPills));
+  return groups.filter((group) => chosen.has(group));
+}
+
+function pillOf(cast: StageCast, group: readonly Transfer[], seq: number, tone: Tone): StageMessage {
+  const [first, last] = [group[0]!, group.at(-1)!];
+  const [own, kind = own] = labelOf(cast, first);
+  const label = group.length === 1 ? own : `${formatCount(group.length)} × ${kind}`;
+  const short = group.length === 1 ? kind : `${formatCount(group.length)} ×`;
+  const ended = isOnItsWay(last, seq) ? undefined : (last.ended ?? last.answer?.sent ?? last.sent);
+  const attempt = numberOf((first.request ?? first).body, 'attempt');
+  return {
+    from: cast.boxOf(first.from)!.id,
+    to: cast.boxOf(first.to)!.id,
+    label,
+    ...(label.length > longestShort && {
+      short: short.length > longestShort ? `${short.slice(0, longestShort - 1)}…` : short,
+    }),
+    tone,
+    sent: instantOf(first.sent),
+    ...(ended && { ended: instantOf(ended) }),
+    ...(ended?.kind === 'lost' && { isLost: true }),
+    ...(group.length === 1 && first.name !== undefined && { name: first.name }),
+    ...(group.length === 1 && attempt !== undefined && { attempt }),
+  };
+}

@@ -1,0 +1,250 @@
+/** Calls to services, through retries, timeouts and breakers. */
+import type { Step } from '../../facts/steps.ts';
+import { spaced, wordsFor } from '../../frame/reading/words.ts';
+import { valueAt } from '../../frame/stage/track.ts';
+import { formatDuration } from '../../text/duration.ts';
+import { isHandshake, numberOf, textOf } from '../../trace/fields.ts';
+import type { Typed } from '../../trace/record.ts';
+import type { StageCast } from './cast.ts';
+import type { Episode, Transfer } from './episodes.ts';
+import { errorIn, isRefusal } from './labels.ts';
+import { effectIn, exchange, newStates, nth, type Teller, type Telling, telling, untold } from './telling.ts';
+
+const answers = new Set(['answered', 'throttled', 'refused', 'settled']);
+
+const isAnswer = ({ body }: Transfer) => answers.has(body.type) && 'call' in body;
+const isCall = ({ body }: Transfer) => body.type === 'call';
+const idOf = (body: Typed) => textOf(body, 'call') ?? '';
+
+export function callTeller(cast: StageCast): Teller {
+  const teller = new CallTeller(cast);
+  return (episode) => teller.tell(episode);
+}
+
+class CallTeller {
+  readonly #cast: StageCast;
+  readonly #abandoned = new Set<string>();
+  /** By call: when it was first made. */
+  readonly #madeMs = new Map<string, number>();
+  /** By service: how many charges it has begun, and how many it has made. */
+  readonly #begun = new Map<string, number>();
+  readonly #charged = new Map<string, number>();
+
+  constructor(cast: StageCast) {
+    this.#cast = cast;
+    for (const record of cast.run.trace.records)
+      if (record.kind === 'step' && record.event.type === 'call' && !this.#madeMs.has(idOf(record.event)))
+        this.#madeMs.set(idOf(record.event), record.atMs);
+  }
+
+  tell(episode: Episode): Telling | undefined {
+    if (episode.received?.ended?.kind === 'lost') return undefined;
+    const told = this.#tellCharge(episode) ?? this.#tellTimeout(episode) ?? this.#tellMessage(episode);
+    for (const { effects } of episode.steps)
+      for (const effect of effects) if (effect.type === 'cancel') this.#abandoned.add(idOf(effect));
+    const breaker = episode.steps.findLast(
+      ({ actor, from, to }) =>
+        from !== to && from !== null && this.#cast.machineAt(actor) === 'breaker' && topOf(from) !== topOf(to),
+    );
+    return breaker ? this.#withBreaker(breaker, told) : told;
+  }
+
+  /** Whether a call is one of a steady stream, in which no single call matters. Its id begins with who made it. */
+  #isStream(body: Typed): boolean {
+    const id = idOf(body);
+    return this.#cast.machineAt(id.slice(0, id.indexOf('#'))) === 'arrivals';
+  }
+
+  #tellCharge(episode: Episode): Telling | undefined {
+    const charge = effectIn(episode, 'charged');
+    if (!charge) return undefined;
+    const { actor } = charge.step;
+    const count = increment(this.#charged, actor);
+    const waiting = charge.step.effects.filter(({ type }) => type === 'settled');
+    const isAlone = count === 1 && waiting.every((settled) => this.#abandoned.has(idOf(settled)));
+    const does = count === 1 ? 'makes the charge' : `makes ${nth(count, 'charge')}`;
+    const text = `${this.#cast.name(actor)} ${isAlone ? 'goes on regardless, and ' : ''}${does}.`;
+    return telling(actor, text, 'makes a charge', {
+      rank: 'change',
+      transfers: episode.sent.filter(({ isLocal }) => isLocal),
+    });
+  }
+
+  #tellTimeout(episode: Episode): Telling | undefined {
+    const { first, sent } = episode;
+    if (first.kind !== 'step' || !first.event.type.startsWith('xstate.after')) return undefined;
+    const ended = first.effects.find((effect) => effect.type === 'cancel' || errorIn(effect) === 'timeout');
+    const madeMs = ended && this.#madeMs.get(idOf(ended));
+    if (!ended || madeMs === undefined) return undefined;
+    const { actor, atMs } = first;
+    const name = this.#cast.name(actor);
+    const stops = `after ${formatDuration(atMs - madeMs)} without an answer, ${name} stops waiting`;
+    const retries = sent.some(isCall) && !sent.some(isAnswer) ? ' and makes another call' : '';
+    const told = telling(actor, `${stops}${retries}.${this.#passedOn(episode)}`, 'stops waiting', { transfers: sent });
+    return this.#isStream(ended) ? this.#inStream(episode, told, `times out at ${name}`, 'plain') : told;
+  }
+
+  #tellMessage(episode: Episode): Telling | undefined {
+    const { received, sent } = episode;
+    if (received && isHandshake(received.body)) return untold;
+    const local = sent.filter(({ isLocal }) => isLocal);
+    const answer = received && isAnswer(received) ? received : local.find(isAnswer);
+    const call = received && isCall(received) ? received : local.findLast(isCall);
+    if (answer && !(received && isCall(received))) return this.#tellAnswer(episode, answer);
+    return call && this.#tellCall(episode, call, received ? [call] : local);
+  }
+
+  #tellCall(episode: Episode, call: Transfer, transfers: Transfer[]): Telling {
+    const { name, machineAt, boxOf } = this.#cast;
+    const { from, to, body } = call;
+    const charge = episode.steps.find(({ actor, event }) => machineAt(actor) === 'charge' && event.type === 'call');
+    const starts = effectIn(episode, 'work');
+    const isAnswered = call.answer !== undefined && episode.sent.includes(call.answer);
+    const passesOn = episode.sent.some((next) => !next.isLocal && !isAnswer(next));
+    const isAgain = (numberOf(body, 'attempt') ?? 1) > 1;
+    const calls = call.isCopy
+      ? `a copy of ${name(from)}’s call reaches ${name(to)}`
+      : `${name(from)} calls ${name(to)}${isAgain ? ' again' : ''}`;
+    if (charge)
+      return telling(from, `${calls}${this.#chargeReaction(charge)}.`, `calls ${name(to)}`, {
+        transfers,
+        lineAt: call.sent,
+      });
+    if (isAnswered) return untold;
+    if (this.#isStream(body)) {
+      if (passesOn) return untold;
+      const does = starts ? `starts at ${name(to)}` : `has to wait at ${name(to)}`;
+      const text = starts
+        ? `a call reaches ${name(to)}, and work on it begins.`
+        : `a call reaches ${name(to)}, and has to wait.`;
+      return { text, focus: to, rank: starts ? 'routine' : 'plain', deeds: [{ who: undefined, does }], transfers };
+    }
+    const reaction = starts ? ', which starts work on it' : '';
+    const does = starts ? 'gets in' : `calls ${name(to)}`;
+    const focus = boxOf(from)?.tier === 'code' ? from : to;
+    const deed = boxOf(from)?.kind === 'crowd' ? does : `calls ${name(to)}`;
+    return telling(from, `${calls}${reaction}.`, deed, {
+      transfers,
+      focus,
+      lineAt: focus === from ? call.sent : episode.last,
+    });
+  }
+
+  #chargeReaction({ actor, event, effects }: Step): string {
+    if (effects.some(({ type }) => type === 'work')) {
+      const count = increment(this.#begun, actor);
+      return `, which starts ${count === 1 ? 'a charge' : nth(count, 'charge')}`;
+    }
+    const isKnown = 'key' in event && effects.every((effect) => errorIn(effect) !== 'refused');
+    return isKnown
+      ? `. ${this.#cast.run.capitalize(this.#cast.name(actor))} knows the key, and starts no new charge`
+      : '';
+  }
+
+  #tellAnswer(episode: Episode, answer: Transfer): Telling {
+    const { name } = this.#cast;
+    const { from, to, body } = answer;
+    const error = errorIn(body);
+    const isAtOnce = answer.request?.ended?.atMs === answer.sent.atMs;
+    const transfers = [
+      ...(isAtOnce ? exchange(answer) : [answer]),
+      ...episode.sent.filter((next) => next.isLocal && next !== answer && isAnswer(next)),
+    ];
+    const isStream = this.#isStream(body);
+    if (this.#isUnwanted(episode, answer)) {
+      const text = `${name(from)} answers, but ${name(to)} is no longer waiting for it.`;
+      const deeds = [{ who: undefined, does: 'is answered too late' }];
+      return {
+        text,
+        focus: from,
+        rank: isStream ? 'plain' : 'routine',
+        deeds,
+        detail: '',
+        transfers,
+        unwanted: answer,
+      };
+    }
+    const outcome = outcomeOf(name(from), error);
+    if (isStream) {
+      const told = telling(to, `a call ${outcome}.`, outcome, { transfers });
+      const focus = error === undefined || this.#cast.boxOf(from)?.tier === 'code' ? from : to;
+      return this.#inStream(episode, { ...told, focus }, outcome, error === undefined ? 'routine' : 'plain');
+    }
+    const does = error === undefined ? 'gets an answer' : failureOf(error);
+    const text =
+      error === undefined ? `${name(to)} gets an answer from ${name(from)}` : `${name(to)}’s call ${outcome}`;
+    return telling(to, `${text}.${this.#passedOn(episode, answer)}`, does, { transfers });
+  }
+
+  #isUnwanted({ steps }: Episode, { to, body, isCopy }: Transfer): boolean {
+    if (isCopy || this.#abandoned.has(idOf(body))) return true;
+    const step = steps.find(({ actor }) => actor === to);
+    return step !== undefined && step.from === step.to && wordsFor(this.#cast.run.words, to, step.to).mark === 'lost';
+  }
+
+  /** @returns a sentence about the last who learns the outcome, with a space before it; or nothing. */
+  #passedOn(episode: Episode, answer?: Transfer): string {
+    const { name, run, boxOf } = this.#cast;
+    const last = episode.sent.findLast((next) => next.isLocal && next !== answer && isAnswer(next));
+    if (!last || this.#isStream(last.body) || this.#isUnwanted(episode, last)) return '';
+    if (boxOf(last.to)?.tier === 'code' && newStates(this.#cast, episode, last.to).length === 0) return '';
+    const value = answer ? undefined : textOf(last.body['outcome'], 'value');
+    const result = errorIn(last.body) === undefined ? 'is told that it worked' : 'is told that it failed';
+    return ` ${run.capitalize(name(last.to))} ${value === undefined ? result : `gets ${value}`}.`;
+  }
+
+  /** Counts a call instead of its caller, and adds what a breaker's card now shows. */
+  #inStream(episode: Episode, told: Telling, does: string, rank: Telling['rank']): Telling {
+    const step = episode.steps.find(
+      ({ actor, event }) => event.type === 'settled' && this.#cast.machineAt(actor) === 'breaker',
+    );
+    const box = step && rank === 'plain' ? this.#cast.boxOf(step.actor) : undefined;
+    const part = box?.kind === 'card' ? box.parts.find((shown) => shown.is === 'gauge') : undefined;
+    const [before = 0, now = 0] = part
+      ? [episode.first, episode.last].map((at, isLast) =>
+          valueAt(part.used, { atMs: at.atMs, seq: at.seq - 1 + isLast }),
+        )
+      : [];
+    const counts = part && now > before ? ` The breaker counts ${now} of ${part.limit}.` : '';
+    return { ...told, text: told.text + counts, rank, deeds: [{ who: undefined, does }], detail: counts };
+  }
+
+  #withBreaker({ actor, to }: Step, told: Telling | undefined): Telling {
+    const { name, run } = this.#cast;
+    const standsAlone = actor === 'breaker' || actor.startsWith('breaker/');
+    const subject = standsAlone ? name(actor) : `${name(actor)}’s breaker`;
+    const does = breakerMoves[topOf(to)] ?? wordsFor(run.words, actor, to).word;
+    const isTold = told !== undefined && told !== untold;
+    const before = isTold ? `${told.text.replace(/\. .*/, '.')} ` : '';
+    const text = `${before}${isTold ? run.capitalize(subject) : subject} ${does}.`;
+    const deeds = [{ who: actor, does: standsAlone ? does : `has a breaker that ${does}` }, ...(told?.deeds ?? [])];
+    return { text, focus: actor, rank: 'change', deeds, detail: '', transfers: told?.transfers ?? [] };
+  }
+}
+
+const breakerMoves: Readonly<Record<string, string>> = { open: 'opens', halfOpen: 'turns half-open', closed: 'closes' };
+
+function topOf(state: string): string {
+  return state.split(/[. ]/, 1)[0]!;
+}
+
+/** @returns what becomes of a call: `is refused by the model`. */
+function outcomeOf(callee: string, error: string | undefined): string {
+  if (error === undefined) return `is answered by ${callee}`;
+  if (isRefusal(error)) return `is refused by ${callee}`;
+  return error === 'inProgress'
+    ? 'is told that the first is still in progress'
+    : `fails at ${callee}${reasonOf(error)}`;
+}
+
+function reasonOf(error: string): string {
+  return ['broken', 'failed', 'retryError', 'retryFailed'].includes(error) ? '' : ` (${spaced(error).trim()})`;
+}
+
+function failureOf(error: string): string {
+  return isRefusal(error) ? 'is refused' : 'gets an error';
+}
+
+function increment(counts: Map<string, number>, key: string): number {
+  return counts.set(key, (counts.get(key) ?? 0) + 1).get(key)!;
+}

@@ -1,0 +1,87 @@
+/** What a process does by itself, on a timer or a cue. */
+import { operationOf, textOf } from '../../trace/fields.ts';
+import type { StageCast } from './cast.ts';
+import type { Episode } from './episodes.ts';
+import { effectIn, newStates, reactionOf, type Teller, type Telling, telling } from './telling.ts';
+
+/** Tells the effects that only record what a machine has done. */
+export function effectTeller(cast: StageCast): Teller {
+  const lastUses = new Map<string, string>();
+  const writers = Object.keys(cast.run.actors).filter((address) => cast.machineAt(address) === 'writer');
+  const written = cast.run.trace.records.flatMap((record) =>
+    record.kind === 'step' && writers.length === 1 && record.actor === writers[0]
+      ? record.effects.flatMap((effect) => (effect.type === 'knows' ? [{ seq: record.seq, effect }] : []))
+      : [],
+  );
+  return (episode) => {
+    const use = effectIn(episode, 'uses') ?? effectIn(episode, 'acts');
+    if (!use) return tellEffect(cast, episode);
+    const { step, effect } = use;
+    const [name, value] = [cast.name(step.actor), textOf(effect, 'value') ?? 'no value'];
+    const latest = written.findLast(({ seq }) => seq < step.seq)?.effect;
+    const current = textOf(latest, 'value');
+    const isStale =
+      current !== undefined && current !== value && Number(latest!['version']) > Number(effect['version']);
+    const verb = effect.type === 'acts' ? 'acts on' : 'uses';
+    if (isStale)
+      return telling(
+        step.actor,
+        `${name} still ${verb} ${value}, although the value is now ${current}.`,
+        `still ${verb} ${value}`,
+        { lineAt: step },
+      );
+    const rank = lastUses.get(step.actor) === value ? 'silent' : 'change';
+    lastUses.set(step.actor, value);
+    return telling(step.actor, `${name} ${verb} the last value read: ${value}.`, `${verb} ${value}`, {
+      rank,
+      lineAt: step,
+    });
+  };
+}
+
+function tellEffect(cast: StageCast, episode: Episode): Telling | undefined {
+  const did = effectIn(episode, 'did');
+  if (did) {
+    const { actor } = did.step;
+    const text = `${cast.name(actor)} does item ${String(did.effect['item'])} of the job.`;
+    return telling(actor, text, 'does an item of the job', { rank: 'routine', detail: '' });
+  }
+  const elected = effectIn(episode, 'elected')?.step.actor;
+  if (elected !== undefined) {
+    const transfers = episode.received ? [episode.received] : [];
+    return telling(elected, `${cast.name(elected)} has a majority of the votes, and leads.`, 'is elected', {
+      rank: 'change',
+      transfers,
+    });
+  }
+  const ended = episode.received ? undefined : effectIn(episode, 'ended');
+  const holder = textOf(ended?.effect, 'holder');
+  if (!ended || holder === undefined || episode.first.kind === 'fault') return undefined;
+  const { actor } = ended.step;
+  const what = cast.machineAt(actor) === 'lockService' ? 'lock' : 'lease';
+  const text = `${cast.name(actor)} ends ${cast.name(holder)}’s ${what}.`;
+  return telling(actor, text, `ends a ${what}`, { rank: 'always' });
+}
+
+/** The last resort: says which state a process is now in. A change that sends a message is told when that arrives. */
+export function tellState(cast: StageCast, episode: Episode): Telling | undefined {
+  const { first, sent, steps } = episode;
+  const actor = steps[0]?.actor;
+  if (actor === undefined || steps.every(({ from, to }) => from === to)) return undefined;
+  const reaction = reactionOf(cast, episode, actor);
+  const state = newStates(cast, episode, actor).at(-1);
+  const does = reaction ?? state?.word;
+  if (does === undefined) return undefined;
+  const name = cast.name(actor);
+  const goesOn = sent.some(({ body }) => operationOf(body) !== 'ping');
+  if (reaction !== undefined) return telling(actor, `${name} ${does}.`, does, { rank: 'change' });
+  const event = first.kind === 'step' ? first.event.type : '';
+  if (goesOn) return telling(actor, `${name} ${does}.`, deedOf(event) ?? does, { rank: 'silent', transfers: sent });
+  const rank = state?.mark === 'idle' || state?.mark === 'other' ? 'silent' : 'plain';
+  return telling(actor, `${name} ${does}.`, does, { rank, lineAt: episode.last });
+}
+
+function deedOf(event: string): string | undefined {
+  if (event === 'start') return 'starts';
+  return event.startsWith('xstate.after.retryWait') ? 'tries again' : undefined;
+}

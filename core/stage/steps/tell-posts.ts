@@ -1,0 +1,169 @@
+/** Messages between processes that aren't calls: writes to a store, leases, votes. One without a template is quoted. */
+import { writesOf } from '../../facts/writes.ts';
+import { spaced } from '../../frame/reading/words.ts';
+import { numberOf, textOf } from '../../trace/fields.ts';
+import type { StageCast } from './cast.ts';
+import type { Episode, Transfer } from './episodes.ts';
+import { labelOf } from './labels.ts';
+import {
+  effectIn,
+  exchange,
+  reactionOf,
+  storedAt,
+  type Teller,
+  type Telling,
+  telling,
+  untold,
+  withReaction,
+} from './telling.ts';
+
+/** These change their receiver, so they are told when they arrive. */
+const writes = new Set(['write', 'take', 'undo', 'release', 'save', 'heard', 'apply', 'perform', 'rollback', 'store']);
+
+/** By the type of an answer: what it means for the one who asked, with `#` for the other. */
+const answers: Readonly<Record<string, string>> = {
+  granted: 'gets a grant from #',
+  busy: 'finds the lock taken at #',
+  vacant: 'finds the lock free at #',
+  renewed: 'gets a renewal from #',
+  lapsed: 'hears from # that the lock has run out',
+  notOwned: 'hears from # that the lock isn’t theirs',
+  refused: 'is refused by #',
+  throttled: 'is refused by #',
+  admitted: 'gets past #',
+  told: 'hears from # that the value has changed',
+  conflict: 'hears from # that somebody else has saved first',
+  soldOut: 'hears from # that none is left',
+};
+
+/** These go on all the time. */
+const routine = new Set(['renewed', 'busy', 'acked', 'append']);
+
+export function postTeller(cast: StageCast): Teller {
+  const stores = Object.keys(cast.run.actors).filter((address) =>
+    /^(resource|guardedStore)$/.test(cast.machineAt(address) ?? ''),
+  );
+  const judged = new Map(
+    stores.flatMap((store) => writesOf(cast.run.trace, store)).map((write) => [write.step, write]),
+  );
+  return (episode) => {
+    const { received } = episode;
+    if (received?.ended?.kind !== 'arrive') return tellConsulted(cast, episode);
+    if (cast.boxOf(received.from)?.kind === 'zookeeper') return untold;
+    const write = episode.steps[0] && judged.get(episode.steps[0]);
+    if (write) return tellWrite(cast, received, write);
+    if (writes.has(received.body.type) && !received.request) return tellChange(cast, episode, received);
+    // A question that is answered at once is told with its answer.
+    if (received.answer && episode.sent.includes(received.answer)) return untold;
+    return tellArrival(cast, episode, received);
+  };
+}
+
+function tellWrite(cast: StageCast, transfer: Transfer, write: ReturnType<typeof writesOf>[number]): Telling {
+  const { from, to, sent, answer } = transfer;
+  const [name, store] = [cast.name(from), cast.name(to)];
+  const { token, isAccepted, isAnnouncement, lateAfter, overwrites, step } = write;
+  const more = { transfers: [transfer], lineAt: sent };
+  if (!isAccepted) {
+    const latest = numberOf(answer?.body, 'latest');
+    const why = token !== undefined && latest !== undefined ? `: token ${token} is older than ${latest}` : '';
+    return telling(from, `${store} refuses ${name}’s write${why}.`, `is refused by ${store}`, {
+      ...more,
+      focus: to,
+      lineAt: step,
+      rank: 'change',
+    });
+  }
+  if (isAnnouncement)
+    return telling(
+      from,
+      `${name} announces ${token === undefined ? 'the takeover' : `token ${token}`} to ${store}.`,
+      `announces itself to ${store}`,
+      more,
+    );
+  const amount = /^\d+/.exec(storedAt(cast, to, answer?.sent ?? step) ?? '')?.[0];
+  const text = `${name} writes ${amount === undefined ? '' : `${amount} `}to ${store}${token === undefined ? '' : ` with token ${token}`}`;
+  if (overwrites)
+    return telling(
+      from,
+      `${text}, over a write by ${cast.name(overwrites.who)} that ${name} never read.`,
+      `overwrites ${store}`,
+      more,
+    );
+  if (lateAfter !== undefined)
+    return telling(
+      from,
+      `${text}, although ${cast.name(lateAfter)} came later and has already written.`,
+      `writes late to ${store}`,
+      more,
+    );
+  return telling(from, `${text}.`, `writes to ${store}`, more);
+}
+
+/** A message that changes its receiver, by the effect that it has there. */
+function tellChange(cast: StageCast, episode: Episode, transfer: Transfer): Telling {
+  const { from, to, body, sent, isCopy, answer } = transfer;
+  const [name, other, [label]] = [cast.name(from), cast.name(to), labelOf(cast, transfer)];
+  const say = (text: string, does: string) =>
+    telling(from, `${text}.`, does, {
+      transfers: [transfer],
+      lineAt: sent,
+      focus: cast.boxOf(from)?.tier === 'code' ? from : to,
+    });
+  const arrives = isCopy ? `a copy of ${name}’s “${label}” reaches ${other}` : `${name} sends “${label}” to ${other}`;
+  const does = `sends “${spaced(body.type)}” to ${other}`;
+  if (body.type === 'release' && answer?.body.type === 'released')
+    return say(`${name} gives the lock back to ${other}`, 'lets go');
+  if (effectIn(episode, 'kept')) return say(`${arrives}, which keeps it`, 'saves a value');
+  if (effectIn(episode, 'dropped'))
+    return say(`${arrives}, which takes it for older and drops it`, 'has a write dropped');
+  if (effectIn(episode, 'refused')) return say(`${arrives}, which refuses it`, 'has a write refused');
+  const has = effectIn(episode, 'has')?.effect;
+  const amount = numberOf(has, 'count') ?? numberOf(has, 'value');
+  if (amount !== undefined) return say(`${arrives}, which now has ${amount}`, does);
+  return withReaction(cast, episode, { ...say(arrives, does), text: arrives }, to);
+}
+
+function tellArrival(cast: StageCast, episode: Episode, transfer: Transfer): Telling {
+  const { from, to, body, request } = transfer;
+  const [name, other] = [cast.name(to), cast.name(from)];
+  const template = Object.hasOwn(answers, body.type) ? answers[body.type] : undefined;
+  const isAcknowledgement = request !== undefined && writes.has(request.body.type);
+  if (isAcknowledgement && (template === undefined || body.type === 'refused') && !reactionOf(cast, episode, to))
+    return untold;
+  const more = {
+    transfers: isAcknowledgement ? [transfer] : exchange(transfer),
+    rank: routine.has(body.type) ? 'routine' : 'plain',
+  } as const;
+  if (body.type === 'found') {
+    const value = storedAt(cast, from, transfer.sent);
+    return telling(to, `${name} reads ${other}${value === undefined ? '' : `: ${value}`}.`, `reads ${other}`, more);
+  }
+  const does = template?.replace('#', other) ?? `gets “${labelOf(cast, transfer)[0]}” from ${other}`;
+  return withReaction(cast, episode, telling(to, `${name} ${does}`, does, more));
+}
+
+/** By the operation and its result. */
+const consultations: Readonly<Record<string, string>> = {
+  'get nothing': 'looks the key up, and finds nothing',
+  'get found': 'looks the key up, and finds it',
+  'set stored': 'stores the result under the key',
+  'claim claimed': 'claims the key',
+  'claim found': 'tries to claim the key, and finds it taken',
+  'finish stored': 'stores the result under the key',
+  'release stored': 'releases the key',
+};
+
+/** The answer of a store of idempotency keys. */
+function tellConsulted(cast: StageCast, { sent }: Episode): Telling | undefined {
+  const answer = sent.find(({ body }) => body.type === 'consulted');
+  if (!answer) return sent.some(({ body }) => body.type === 'consult') ? untold : undefined;
+  const { from, to, body, request } = answer;
+  const asked = request?.body['request'];
+  const result = textOf(body['result'], 'type') ?? 'an answer';
+  const known = consultations[`${textOf(asked, 'op')} ${result}`] ?? `gets “${result}” from ${cast.name(from)}`;
+  // A lock on a key is a claim on another key.
+  const isLock = cast.machineAt(to) === 'keyLock';
+  const does = isLock ? known.replace('the key', 'the lock') : known;
+  return telling(to, `${cast.name(to)} ${does}.`, does, { transfers: exchange(answer) });
+}

@@ -1,0 +1,152 @@
+/** Sessions: their expiry, the heartbeat before it, and what their clients notice. */
+import { expiriesOf, sessionsOf } from '../../facts/sessions.ts';
+import { formatFirst, formatList } from '../../text/sentence.ts';
+import { operationOf, textOf } from '../../trace/fields.ts';
+import { participantOf } from '../../trace/participant-of.ts';
+import type { RecordOf } from '../../trace/record.ts';
+import type { StageCast } from './cast.ts';
+import type { Episode, Episodes, Transfer } from './episodes.ts';
+import { effectIn, exchange, type Teller, type Telling, telling, untold, withReaction } from './telling.ts';
+
+type SessionRecord = RecordOf<'session'>;
+
+/** @returns a sentence about the watches that an episode fires, with a space before it; or nothing. */
+export function firedWatches({ name, run, boxOf }: StageCast, episode: Episode): string {
+  const watchers = [...new Set(notificationsIn(episode).flatMap(({ to }) => (boxOf(to) ? [name(to)] : [])))];
+  if (watchers.length === 0) return '';
+  if (watchers.length > 3) return ` ${watchers.length} watches fire.`;
+  const owners = formatList(watchers.map((watcher) => `${watcher}’s`));
+  return ` ${run.capitalize(owners)} ${watchers.length === 1 ? 'watch fires' : 'watches fire'}.`;
+}
+
+export function notificationsIn({ sent }: Episode): Transfer[] {
+  return sent.filter(({ body }) => body.type === 'notification');
+}
+
+/** Tells each expiry, and one heartbeat before it. */
+export function expiryTeller(cast: StageCast, episodes: Episodes): Teller {
+  const tellings = new Map<Episode, Telling>();
+  const expiries = expiriesOf(cast.run.trace);
+  if (expiries.length === 0) return () => undefined;
+  const history = cast.run.trace.records.filter((record) => record.kind === 'session' || record.kind === 'watch');
+  const pings = episodes.transfers.filter(({ body }) => body.type === 'request' && operationOf(body) === 'ping');
+  const { owners } = sessionsOf(cast.run.trace);
+  const seen = new Set<string>();
+  for (const { who, record } of expiries) {
+    // Every server of an ensemble records it.
+    if (seen.has(record.session) || !cast.boxOf(who)) continue;
+    seen.add(record.session);
+    const before = history.filter(({ seq, session }) => seq < record.seq && owners.get(session) === who);
+    const own = before.filter(({ session }) => session === record.session);
+    const isOld = before.some(({ change, seq }) => change === 'opened' && seq > (own.at(-1)?.seq ?? Infinity));
+    const session = `${cast.name(who)}’s ${isOld ? 'old ' : ''}session`;
+    const episode = episodes.bySeq[record.seq]!;
+    tellings.set(episode, tellExpiry(cast, episode, { who, session, record }, own));
+    const heard = own.findLast((earlier) => earlier.kind === 'session' && earlier.expiresMs !== undefined);
+    if (!heard || episode.first.kind === 'fault' || cast.boxOf(who)?.kind === 'crowd') continue;
+    const beat = heartbeatBefore(cast, pings, { who, session, record }, heard.atMs);
+    const beatEpisode = beat && episodes.bySeq[beat.seq]!;
+    if (beatEpisode && !tellings.has(beatEpisode)) tellings.set(beatEpisode, beat.told);
+  }
+  return (episode) => tellings.get(episode);
+}
+
+interface Expiry {
+  who: string;
+  /** `Ana’s session`. */
+  session: string;
+  record: SessionRecord;
+}
+
+/** @param own the session's earlier records. */
+function tellExpiry(
+  cast: StageCast,
+  episode: Episode,
+  { who, session, record }: Expiry,
+  own: readonly (SessionRecord | RecordOf<'watch'>)[],
+): Telling {
+  const znodes = episode.changes.flatMap((change) =>
+    change.kind === 'znode' && change.owner === record.session ? [cast.znodeName(change.path)] : [],
+  );
+  const watches = new Map(own.flatMap((earlier) => (earlier.kind === 'watch' ? [[earlier.path, earlier.change]] : [])));
+  const watched = [...watches].flatMap(([path, change]) => (change === 'set' ? [cast.znodeName(path)] : []));
+  const gone = znodes.length > 0 ? znodes : watched.slice(0, 1).map((name) => `the watch on ${name}`);
+  const what = episode.first.kind === 'fault' ? `ZooKeeper is made to end ${session}` : `${session} expires`;
+  const loss = gone.length === 0 ? '' : `, and ${formatFirst(gone, 1)} ${gone.length === 1 ? 'goes' : 'go'} with it`;
+  return telling(who, `${what}${loss}.${firedWatches(cast, episode)}`, 'loses its session', {
+    rank: 'always',
+    focus: record.actor,
+    transfers: notificationsIn(episode),
+  });
+}
+
+/** The first of its own that doesn't get through, or else another client's, halfway to the expiry. */
+function heartbeatBefore(cast: StageCast, pings: readonly Transfer[], expiry: Expiry, heardMs: number) {
+  const { who, session, record } = expiry;
+  const meanwhile = pings.filter(({ sent }) => sent.atMs > heardMs && sent.atMs < record.atMs);
+  const arrives = ({ ended }: Transfer) => ended?.kind === 'arrive' && ended.seq < record.seq;
+  const more = { rank: 'change', focus: record.actor } as const;
+  const stuck = meanwhile.find((ping) => participantOf(ping.from) === who && !arrives(ping));
+  if (stuck) {
+    const text = `${cast.name(who)}’s heartbeat doesn’t get through, and the session runs down.`;
+    return { seq: stuck.sent.seq, told: telling(who, text, 'misses a heartbeat', { ...more, transfers: [stuck] }) };
+  }
+  const distance = ({ sent }: Transfer) => Math.abs(sent.atMs - (heardMs + record.atMs) / 2);
+  const [other] = meanwhile
+    .filter((ping) => participantOf(ping.from) !== who && arrives(ping) && ping.answer && cast.boxOf(ping.from))
+    .sort((a, b) => distance(a) - distance(b));
+  if (!other) return undefined;
+  const text = `a heartbeat comes from ${cast.name(other.from)}. Nothing renews ${session}, and it runs down.`;
+  return { seq: other.ended!.seq, told: telling(who, text, 'misses a heartbeat', { ...more, transfers: [other] }) };
+}
+
+/** A first connection that takes less than this is part of the set-up. So is a session that lives no longer. */
+const briefMs = 1000;
+
+/** Tells what a client notices of its session. */
+export function sessionTeller(cast: StageCast, { transfers }: Episodes): Teller {
+  const sessionIds = new Map<string, string | undefined>();
+  const closings = transfers.filter(({ body }) => body.type === 'request' && operationOf(body) === 'closeSession');
+  return (episode) => {
+    const step = episode.steps.find(
+      ({ actor, from, to, effects }) =>
+        from !== to && cast.machineAt(actor) === 'session' && effects.some(({ type }) => news.has(type)),
+    );
+    if (!step) return undefined;
+    const { actor, effects, event, atMs } = step;
+    const effect = effects.findLast(({ type }) => news.has(type))!;
+    const say = (does: string, rank: Telling['rank'] = 'change') => {
+      const shown = episode.received ? exchange(episode.received) : [];
+      const told = telling(actor, `${cast.name(actor)} ${does}`, does, {
+        rank,
+        transfers: shown,
+        lineAt: episode.last,
+      });
+      return withReaction(cast, episode, told);
+    };
+    if (effect.type === 'expired')
+      return say(effect['by'] === 'clock' ? 'gives the session up as expired' : 'learns that the session has expired');
+    if (effect.type === 'suspended')
+      return say(
+        event.type === 'disconnected'
+          ? 'loses the connection to ZooKeeper'
+          : 'hangs up on ZooKeeper after too long a silence',
+      );
+    const [isFirst, before, now] = [!sessionIds.has(actor), sessionIds.get(actor), textOf(effect, 'sessionId')];
+    sessionIds.set(actor, now);
+    if (before === now) return say('reconnects with the same session');
+    if (!isFirst) {
+      const isBrief = closings.some(
+        ({ from, sent }) => from === actor && sent.atMs >= atMs && sent.atMs < atMs + briefMs,
+      );
+      return say('opens a new session', isBrief && !effectIn(episode, 'held') ? 'silent' : 'change');
+    }
+    return atMs > briefMs || hasOnlySessions(cast) ? say('opens a session with ZooKeeper', 'plain') : untold;
+  };
+}
+
+const news = new Set(['connected', 'suspended', 'expired']);
+
+function hasOnlySessions({ run, machineAt }: StageCast): boolean {
+  return Object.keys(run.actors).every((address) => machineAt(address) === 'session');
+}

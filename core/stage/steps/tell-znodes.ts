@@ -1,0 +1,247 @@
+/** Requests to ZooKeeper: a write is told when it takes effect, and a read when its answer is back. */
+import { isInState, type Step } from '../../facts/steps.ts';
+import { aheadOf } from '../../machines/lock/line.ts';
+import { counted } from '../../text/count.ts';
+import { formatFirst } from '../../text/sentence.ts';
+import { fieldOf, numberOf, operationOf, textOf } from '../../trace/fields.ts';
+import { participantOf } from '../../trace/participant-of.ts';
+import type { RecordOf } from '../../trace/record.ts';
+import { ancestorsOf, baseName, joinPath, parentOf } from '../../zk/paths.ts';
+import type { StageCast } from './cast.ts';
+import type { Episode, Episodes, Transfer } from './episodes.ts';
+import { childrenIn, dataIn, isSequential, replyError, requestLabel } from './labels.ts';
+import { processName } from './tell-faults.ts';
+import { firedWatches, notificationsIn } from './tell-sessions.ts';
+import { exchange, reactionOf, type Teller, type Telling, telling, untold, withReaction } from './telling.ts';
+
+type Change = Pick<RecordOf<'znode'>, 'change' | 'path'>;
+
+const changesByOperation: Readonly<Record<string, Change['change']>> = {
+  create: 'created',
+  create2: 'created',
+  setData: 'changed',
+  delete: 'deleted',
+};
+const verbs = { created: 'creates', changed: 'changes', deleted: 'deletes' };
+const housekeeping = new Set(['ping', 'closeSession', 'auth', 'setWatches', 'setWatches2']);
+
+/** A server that applies a change this much later than the first has been behind. */
+const lagMs = 200;
+
+export function znodeTeller(cast: StageCast, episodes: Episodes): Teller {
+  const teller = new ZnodeTeller(cast, episodes);
+  return (episode) => teller.tell(episode);
+}
+
+class ZnodeTeller {
+  readonly #cast: StageCast;
+  /** Znodes that only hold others. Making them is not told. */
+  readonly #parents = new Set<string>();
+  /** Parents of ephemeral sequential znodes. */
+  readonly #lines = new Set<string>();
+  readonly #writesByZxid = new Map<number, Transfer>();
+  readonly #appliedMs = new Map<number, number>();
+  /** By client: the place in line that it was last given. */
+  readonly #places = new Map<string, string>();
+  /** The places from which their owners have listed the line. */
+  readonly #listed = new Set<string>();
+  #hasShownWaiting = false;
+
+  constructor(cast: StageCast, { transfers }: Episodes) {
+    this.#cast = cast;
+    const created = new Set<string>();
+    for (const transfer of transfers) {
+      if (transfer.body.type !== 'request') continue;
+      const [op, path] = [operationOf(transfer.body), pathOf(transfer)];
+      if (op.startsWith('getChildren')) this.#parents.add(path);
+      if (op.startsWith('create')) created.add(path);
+      if (isSequential(transfer.body['request'])) this.#lines.add(parentOf(path) ?? '');
+      const reply = transfer.answer?.body;
+      const isWrite = op in changesByOperation || op === 'multi' || op === 'closeSession';
+      if (reply && isWrite && !replyError(reply)) this.#writesByZxid.set(numberOf(reply, 'zxid') ?? -1, transfer);
+    }
+    for (const path of created) for (const ancestor of ancestorsOf(path)) this.#parents.add(ancestor);
+  }
+
+  tell(episode: Episode): Telling | undefined {
+    const { received } = episode;
+    const changes = episode.changes.filter((record) => record.kind === 'znode');
+    if (changes.length > 0) return this.#tellChanges(episode, changes);
+    if (received?.ended?.kind !== 'arrive') return undefined;
+    if (received.body.type === 'notification') return this.#tellNotification(episode, received);
+    if (received.body.type === 'reply' && received.request) return this.#tellReply(episode, received, received.request);
+    return this.#cast.boxOf(received.to)?.kind === 'zookeeper' || received.body.type === 'reply' ? untold : undefined;
+  }
+
+  #tellChanges(episode: Episode, records: readonly RecordOf<'znode'>[]): Telling {
+    const cast = this.#cast;
+    const fresh = records.filter(({ zxid }) => !this.#appliedMs.has(zxid));
+    const late = records.filter(({ zxid, atMs }) => atMs - (this.#appliedMs.get(zxid) ?? atMs) > lagMs);
+    for (const { zxid, atMs } of fresh) this.#appliedMs.set(zxid, atMs);
+    const changes = (fresh.length > 0 ? fresh : late).filter((change) => !this.#isScaffolding(change));
+    const [first] = changes;
+    if (!first) return untold;
+    const transfers = notificationsIn(episode);
+    const fired = firedWatches(cast, episode);
+    if (fresh.length === 0) {
+      const text = `${processName(cast, first.actor)} catches up, and ${this.#describe(changes)} too.${fired}`;
+      return telling(first.actor, text, 'lets a server catch up', { transfers });
+    }
+    const request = this.#writesByZxid.get(first.zxid);
+    if (!request || changes.some(({ zxid }) => zxid !== first.zxid))
+      return telling(first.actor, `ZooKeeper ${this.#describe(changes)}.${fired}`, 'changes znodes', { transfers });
+    const told = this.#tellWrite(request, changes);
+    const isUnwatched = first.change === 'changed' && this.#isUnwatched(episode, first);
+    const after = isUnwatched ? ' No watch is set, so nobody is told.' : fired;
+    return { ...told, text: `${told.text}.${after}`, transfers: [request, ...transfers] };
+  }
+
+  /** Worth saying only if somebody has watched the znode before. In an ensemble, another server may have a watch. */
+  #isUnwatched(episode: Episode, { actor, path, seq }: RecordOf<'znode'>): boolean {
+    const box = this.#cast.boxOf(actor);
+    if (box?.kind !== 'zookeeper' || box.members.length > 1) return false;
+    const fires = episode.changes.some(({ kind }) => kind === 'watch') || notificationsIn(episode).length > 0;
+    return !fires && box.watches.some((watch) => watch.path === path && watch.from.seq < seq);
+  }
+
+  #isScaffolding({ change, path }: Change): boolean {
+    return change !== 'changed' && this.#parents.has(path);
+  }
+
+  #describe(changes: readonly Change[]): string {
+    return formatFirst(
+      changes.map(({ change, path }) => `${verbs[change]} ${this.#cast.znodeName(path)}`),
+      2,
+    ).replace(/^([^,]*), ([^,]*)$/, (all, a: string, b: string) => (changes.length === 2 ? `${a} and ${b}` : all));
+  }
+
+  #tellWrite(request: Transfer, changes: readonly Change[]): Telling {
+    const { from, body, sent } = request;
+    const [op, data] = [operationOf(body), dataIn(body['request'])];
+    const { change, path } = changes[0]!;
+    const znode = this.#cast.znodeName(path);
+    const say = (text: string, does: string) =>
+      telling(from, `${this.#cast.name(from)} ${text}`, does, { lineAt: sent });
+    if (op === 'closeSession') return say(`closes the session, which ${this.#describe(changes)}`, 'closes its session');
+    if (op === 'multi') return say(`${this.#describe(changes)}, in one transaction`, 'runs a transaction');
+    if (isSequential(body['request'])) return say(`joins the line with the znode ${znode}`, 'joins the line');
+    if (change === 'changed')
+      return say(data ? `sets ${znode} to ${data}` : `writes to ${znode}`, `writes to ${znode}`);
+    if (change === 'created') return say(`creates ${znode}${data ? `, with ${data} in it` : ''}`, 'creates a znode');
+    const state = this.#submitter(request)?.to ?? '';
+    if (isInState(state, 'releasing')) return say(`lets go, and deletes ${znode}`, 'lets go');
+    if (isInState(state, 'withdrawing')) return say(`gives up, and deletes ${znode}`, 'gives up');
+    return say(`deletes ${znode}`, 'deletes a znode');
+  }
+
+  /** The step that asked the session for a request, unless the request had to wait for a connection. */
+  #submitter({ sent }: Transfer): Step | undefined {
+    const { records } = this.#cast.run.trace;
+    const submitted = records[sent.cause ?? -1];
+    const step = submitted?.kind === 'step' && submitted.event.type === 'submit' && records[submitted.cause ?? -1];
+    return step && step.kind === 'step' ? step : undefined;
+  }
+
+  #tellNotification(episode: Episode, received: Transfer): Telling {
+    const cast = this.#cast;
+    const { to, body } = received;
+    const path = textOf(body, 'path') ?? '';
+    const znode = cast.znodeName(path);
+    const news: Record<string, string> = {
+      NodeDeleted: `${znode} is gone`,
+      NodeCreated: `${znode} now exists`,
+      NodeChildrenChanged: this.#lines.has(path) ? 'the line has changed' : `the children of ${znode} have changed`,
+    };
+    const text = `${cast.name(to)} hears that ${news[textOf(body, 'event') ?? ''] ?? `${znode} has changed`}`;
+    return withReaction(cast, episode, telling(to, text, 'is woken by a watch', { transfers: [received] }));
+  }
+
+  #tellReply(episode: Episode, reply: Transfer, request: Transfer): Telling {
+    const cast = this.#cast;
+    const [op, who, error] = [operationOf(request.body), reply.to, replyError(reply.body)];
+    const path = textOf(reply.body['body'], 'path') ?? pathOf(request);
+    if (!error && isSequential(request.body['request'])) this.#places.set(participantOf(who), path);
+    if (housekeeping.has(op)) return untold;
+    const told = error ? this.#tellError(request, reply, error) : this.#tellSuccess(episode, request, reply, path);
+    const isTold = told !== untold;
+    if (!isTold && reactionOf(cast, episode, who) !== 'goes in') return untold;
+    const heard = isTold ? told : telling(who, `${cast.name(who)} hears back from ZooKeeper`, 'hears back');
+    return withReaction(cast, episode, { ...heard, transfers: isTold ? exchange(reply) : [reply] });
+  }
+
+  #tellError(request: Transfer, reply: Transfer, error: string): Telling {
+    const cast = this.#cast;
+    const [op, path, { from }] = [operationOf(request.body), pathOf(request), request];
+    const isMissing = reply.body['error'] === 'NoNode';
+    const isSetUp = this.#parents.has(path) && !op.startsWith('getChildren') && !watches(request);
+    if (isSetUp || (isMissing && op.startsWith('create'))) return untold;
+    const [name, znode] = [cast.name(from), cast.znodeName(path)];
+    if (isMissing && op === 'exists') {
+      const text = `${name} finds no ${znode}${watches(request) ? ', and leaves a watch for it' : ''}`;
+      return telling(from, text, 'finds no znode');
+    }
+    const rank = isMissing && isInState(this.#submitter(request)?.to ?? '', 'releasing') ? 'silent' : 'plain';
+    const [order] = requestLabel(cast, request.body['request']);
+    const text = `${name} tries to ${order}, but ZooKeeper says “${error}”`;
+    return telling(from, text, `is told “${error}”`, { rank });
+  }
+
+  #tellSuccess(episode: Episode, request: Transfer, reply: Transfer, path: string): Telling {
+    const cast = this.#cast;
+    const [op, { from }] = [operationOf(request.body), request];
+    const [name, znode] = [cast.name(from), cast.znodeName(path)];
+    const change = changesByOperation[op];
+    if (change || op === 'multi') {
+      // A recording doesn't see a write arrive, so it is told when the answer is back.
+      if (request.ended || (change && this.#isScaffolding({ change, path }))) return untold;
+      return change
+        ? this.#tellWrite(request, [{ change, path }])
+        : telling(from, `${name} runs a transaction`, 'runs a transaction');
+    }
+    if (childrenIn(reply.body)) return this.#tellListing(episode, request, reply);
+    if (op === 'sync') return telling(from, `${name} has the server catch up with the leader`, 'syncs');
+    if (op === 'addWatch') return telling(from, `${name} leaves a persistent watch on ${znode}`, 'leaves a watch');
+    if (op === 'exists' && this.#parents.has(path) && !watches(request)) return untold;
+    if (op !== 'getData' && op !== 'exists')
+      return telling(from, `${name} gets an answer from ZooKeeper`, 'gets an answer');
+    const data = this.#lines.has(parentOf(path) ?? '') ? undefined : dataIn(reply.body['body']);
+    if (watches(request)) {
+      const text = data ? `reads ${data} from ${znode}, and leaves a watch on it` : `leaves a watch on ${znode}`;
+      return telling(from, `${name} ${text}`, 'leaves a watch');
+    }
+    if (op === 'exists') return telling(from, `${name} finds that ${znode} exists`, 'finds a znode');
+    return telling(from, `${name} reads ${data ? `${data} from ` : ''}${znode}`, 'reads from ZooKeeper');
+  }
+
+  #tellListing(episode: Episode, request: Transfer, reply: Transfer): Telling {
+    const cast = this.#cast;
+    const [path, { from }, children] = [pathOf(request), request, childrenIn(reply.body)!];
+    const name = cast.name(from);
+    const place = this.#places.get(participantOf(from)) ?? '';
+    const ahead = parentOf(place) === path ? aheadOf([...children], baseName(place)) : undefined;
+    if (!ahead) {
+      const what = this.#lines.has(path) ? 'the line' : cast.znodeName(path);
+      const found = children.length === 0 ? 'nothing' : counted(children.length, 'znodes');
+      return telling(from, `${name} lists ${what}, and finds ${found}`, `lists ${what}`);
+    }
+    const isAgain = this.#listed.has(place);
+    this.#listed.add(place);
+    const lists = `${name} lists the line${isAgain ? ' again' : ''}`;
+    const goesIn = reactionOf(cast, episode, from) !== undefined;
+    if (ahead.length === 0)
+      return telling(from, `${lists}${goesIn ? ', is first' : ', and is first'}`, 'lists the line');
+    // The second to queue up does what the first did, and the watch that follows says enough.
+    const rank = !isAgain && this.#hasShownWaiting && episode.sent.some(watches) ? 'silent' : 'plain';
+    this.#hasShownWaiting = true;
+    const next = cast.znodeName(joinPath(path, ahead.at(-1)!));
+    return telling(from, `${lists}: ${next} is ${isAgain ? 'still' : 'just'} ahead`, 'lists the line', { rank });
+  }
+}
+
+function pathOf({ body }: Transfer): string {
+  return textOf(body['request'], 'path') ?? '';
+}
+
+function watches({ body }: Transfer): boolean {
+  return fieldOf(body['request'], 'watch') === true;
+}

@@ -1,0 +1,105 @@
+import type { StageBox } from '../../frame/stage/stage.ts';
+import { alertsOf, type BoxAlert } from './alerts.ts';
+import { nameOfBox, type StageCast } from './cast.ts';
+import type { Episode, Episodes } from './episodes.ts';
+import { callTeller } from './tell-calls.ts';
+import { electionTeller, faultTeller, tellCue } from './tell-faults.ts';
+import { effectTeller, tellState } from './tell-machines.ts';
+import { heldTransfers, tellLoss, withDelay } from './tell-network.ts';
+import { postTeller } from './tell-posts.ts';
+import { expiryTeller, sessionTeller } from './tell-sessions.ts';
+import { znodeTeller } from './tell-znodes.ts';
+import { newStates, ranks, type Teller, type Telling, telling, untold } from './telling.ts';
+
+/** An episode that may become a step. */
+export interface Candidate {
+  episode: Episode;
+  told: Telling;
+  /** The box to look at. */
+  box: StageBox;
+  isHarm: boolean;
+}
+
+export function candidatesOf(cast: StageCast, episodes: Episodes): Candidate[] {
+  const tell = tellerOf(cast, episodes);
+  const held = heldTransfers(cast, episodes);
+  const alerts = new Map<Episode | undefined, BoxAlert[]>();
+  for (const alert of alertsOf(cast.boxes)) {
+    const episode = episodes.bySeq[alert.seq];
+    alerts.set(episode, [...(alerts.get(episode) ?? []), alert]);
+  }
+  const harmed = new Set<StageBox>();
+  const candidates: Candidate[] = [];
+  for (const episode of episodes.all) {
+    let told = tell(episode) ?? untold;
+    if (episode.first.kind === 'end' || episode.steps[0]?.event.type === 'start-of-run') continue;
+    if (held.size > 0) told = withDelay(cast, episode, told, held);
+    const own = alerts.get(episode);
+    if (own) told = withAlerts(cast, episode, told, own, harmed);
+    const box = cast.boxOf(told.focus) ?? (told.rank === 'always' ? cast.boxes[0] : undefined);
+    if (told !== untold && box)
+      candidates.push({ episode, told, box, isHarm: own?.some(({ isHarm }) => isHarm) ?? false });
+  }
+  return candidates;
+}
+
+function tellerOf(cast: StageCast, episodes: Episodes): Teller {
+  const [faults, expiries] = [faultTeller(cast), expiryTeller(cast, episodes)];
+  const [elections, sessions] = [electionTeller(cast), sessionTeller(cast, episodes)];
+  const [znodes, calls] = [znodeTeller(cast, episodes), callTeller(cast)];
+  const [effects, posts] = [effectTeller(cast), postTeller(cast)];
+  const hasZooKeeper = cast.boxes.some(({ kind }) => kind === 'zookeeper');
+  return (episode) => {
+    // These keep track of the run, so they see every episode.
+    const fault = faults(episode);
+    const call = calls(episode);
+    const [election, session, znode] = hasZooKeeper ? [elections(episode), sessions(episode), znodes(episode)] : [];
+    const outer = expiries(episode) ?? fault ?? tellLoss(cast, episode) ?? tellCue(cast, episode);
+    const ofZooKeeper = [session, znode === untold ? undefined : znode, election].find((told) => told !== undefined);
+    if (!outer && ofZooKeeper && call && call !== untold) return joined(cast, ofZooKeeper, call);
+    const isConsulted = episode.sent.some(({ body }) => body.type === 'consulted');
+    return (
+      outer ??
+      ofZooKeeper ??
+      (isConsulted ? posts(episode) : call) ??
+      znode ??
+      effects(episode) ??
+      posts(episode) ??
+      tellState(cast, episode)
+    );
+  };
+}
+
+/** An answer or an error from ZooKeeper can also end a call. */
+function joined({ run }: StageCast, first: Telling, second: Telling): Telling {
+  if (first.rank === 'silent') return second;
+  const text = `${first.text} ${run.capitalize(second.text)}`;
+  return {
+    ...first,
+    text,
+    deeds: [...first.deeds, ...second.deeds],
+    transfers: [...first.transfers, ...second.transfers],
+  };
+}
+
+/** Makes a step of an episode in which a box turns to harm, or a card to a new belief. @param harmed the boxes so far. */
+function withAlerts(
+  cast: StageCast,
+  episode: Episode,
+  told: Telling,
+  alerts: readonly BoxAlert[],
+  harmed: Set<StageBox>,
+): Telling {
+  const isFirstHarm = alerts.some(({ box, isHarm }) => isHarm && !harmed.has(box));
+  for (const { box, isHarm } of alerts) if (isHarm) harmed.add(box);
+  const isHarm = alerts.some((alert) => alert.isHarm);
+  const least = isFirstHarm ? 'always' : isHarm ? 'plain' : 'change';
+  const rank = ranks.indexOf(told.rank) > ranks.indexOf(least) ? told.rank : least;
+  if (told !== untold) return { ...told, rank };
+  const { box, text } = alerts.find((alert) => alert.isHarm) ?? alerts[0]!;
+  const who = box.members[0] ?? box.id;
+  const state = box.kind === 'card' ? newStates(cast, episode, who).at(-1) : undefined;
+  const transfers = episode.received ? [episode.received] : [];
+  const sentence = state ? `${nameOfBox(box)} ${state.word}.` : `${nameOfBox(box)}: ${text}.`;
+  return { ...telling(who, sentence, state?.word ?? 'changes', { rank, transfers }), ...(!state && { deeds: [] }) };
+}

@@ -1,0 +1,136 @@
+import type { Step } from '../../facts/steps.ts';
+import { type StateMark, wordsFor } from '../../frame/reading/words.ts';
+import { type Instant, valueAt } from '../../frame/stage/track.ts';
+import { participantOf } from '../../trace/participant-of.ts';
+import type { Typed } from '../../trace/record.ts';
+import type { StageCast } from './cast.ts';
+import type { Episode, Transfer } from './episodes.ts';
+
+/**
+ * How hard it is to fold a telling away, from the least to the most important.
+ *
+ *   silent   only counted, when it is part of a burst or a sweep
+ *   routine  a step the first time, and passed over when it repeats
+ *   plain    a step the first time, and swept when it repeats
+ *   change   a belief or a state changes: a step each time, unless the run has too many
+ *   always   a fault, an expiry, a first harm
+ */
+export const ranks = ['silent', 'routine', 'plain', 'change', 'always'] as const;
+export type TellingRank = (typeof ranks)[number];
+
+/** Something that can be counted: `Ana` and `lists the line` give `12 workers list the line`. */
+export interface Deed {
+  /** An address. Without one, the subject is a call. */
+  who: string | undefined;
+  /** In the third person singular. */
+  does: string;
+}
+
+/** What there is to say about an episode, should it become a step. */
+export interface Telling {
+  /** Without its first capital, which depends on the name that it begins with. */
+  text: string;
+  /** An address in the box to look at. */
+  focus: string;
+  rank: TellingRank;
+  /** Tellings with the same first deed repeat each other. */
+  deeds: Deed[];
+  /** What tells two of the same deed apart while there is room for both. For a card, it is the text by default. */
+  detail?: string;
+  transfers: Transfer[];
+  /** An answer that nobody waits for. */
+  unwanted?: Transfer;
+  /** When the code was on the line that the sentence is about; just before the episode by default. */
+  lineAt?: Instant;
+}
+
+/** Knows some kinds of episode. It sees all that no teller before it has told, in order. */
+export type Teller = (episode: Episode) => Telling | undefined;
+
+export function telling(who: string, text: string, does: string, more?: Partial<Telling>): Telling {
+  return { text, focus: who, rank: 'plain', deeds: [{ who, does }], transfers: [], ...more };
+}
+
+/** An episode that is known, and not worth a step. */
+export const untold: Telling = { text: '', focus: '', rank: 'silent', deeds: [], transfers: [] };
+
+/** @returns a message, after its request if it has one. */
+export function exchange(transfer: Transfer): Transfer[] {
+  return transfer.request ? [transfer.request, transfer] : [transfer];
+}
+
+export function effectIn({ steps }: Episode, type: string): { step: Step; effect: Typed } | undefined {
+  for (const step of steps) for (const effect of step.effects) if (effect.type === type) return { step, effect };
+  return undefined;
+}
+
+/** @returns the states that a participant's own code enters, if they read differently from those that it leaves. */
+export function newStates({ run, machineAt }: StageCast, { steps }: Episode, who: string) {
+  const participant = participantOf(who);
+  const states = new Map<string, { before: string; mark: StateMark; word: string }>();
+  for (const { actor, from, to } of steps) {
+    if (from === null || from === to || participantOf(actor) !== participant || machineAt(actor) === 'session')
+      continue;
+    const before = states.get(actor)?.before ?? wordsFor(run.words, actor, from).word;
+    states.set(actor, { before, ...wordsFor(run.words, actor, to) });
+  }
+  return [...states.values()].filter(({ before, word }) => before !== word);
+}
+
+/** @returns what a participant does about an episode, if it matters: `goes in`, `gives up`. */
+export function reactionOf(cast: StageCast, episode: Episode, who: string): string | undefined {
+  const participant = participantOf(who);
+  const own = episode.steps.filter(({ actor, effects }) => effects.length > 0 && participantOf(actor) === participant);
+  const emitter = (type: string) => own.findLast(({ effects }) => effects.some((effect) => effect.type === type));
+  if (emitter('lead')) return 'takes the lead';
+  if (emitter('stepDown')) return 'steps down';
+  const holder = emitter('held');
+  // A semaphore takes a lock only to count the permits.
+  const next = holder && episode.steps.find(({ cause, event }) => cause === holder.seq && event.type === 'held');
+  if (holder && cast.machineAt(next?.actor ?? '') !== 'semaphore')
+    return holder.from?.startsWith('doubtful') ? 'carries on' : 'goes in';
+  const state = newStates(cast, episode, who).findLast(({ mark }) => mark === 'lost' || mark === 'doubtful');
+  return emitter('failed') || state?.word.startsWith('didn’t') ? 'gives up' : state?.word;
+}
+
+/** Ends a sentence about a participant with its reaction, which makes the telling a change. */
+export function withReaction(cast: StageCast, episode: Episode, told: Telling, who = told.focus): Telling {
+  const reaction = reactionOf(cast, episode, who);
+  if (reaction === undefined) return { ...told, text: `${told.text}.` };
+  const isOpen = told.text.startsWith(`${cast.name(who)} `) && !/[:.]|, and /.test(told.text);
+  const text = isOpen
+    ? `${told.text}, and ${reaction}.`
+    : `${told.text}. ${cast.run.capitalize(cast.name(who))} ${reaction}.`;
+  const rank = told.rank === 'always' ? 'always' : 'change';
+  const clash = reaction === 'goes in' || reaction === 'takes the lead' ? clashOf(cast, episode, who) : '';
+  return { ...told, text: text + clash, rank, deeds: [{ who, does: reaction }, ...told.deeds] };
+}
+
+/** The timeline has a band between two cards for as long as both act as the holder. */
+function clashOf({ run, boxOf, name }: StageCast, { first, last }: Episode, who: string): string {
+  const id = participantOf(who);
+  const band = run.figure.bands.find(
+    ({ between, fromMs }) =>
+      fromMs > first.atMs - 1 &&
+      fromMs < last.atMs + 1 &&
+      between.includes(id) &&
+      between.every((lane) => boxOf(lane)?.kind === 'card'),
+  );
+  const other = band?.between.find((lane) => lane !== id);
+  return other === undefined ? '' : ` But ${name(other)} hasn’t stopped.`;
+}
+
+/** @returns what a store holds at an instant, as its box shows it. */
+export function storedAt({ boxOf }: StageCast, store: string, now: Instant): string | undefined {
+  const box = boxOf(store);
+  const part = box?.kind === 'panel' ? box.parts.find((shown) => shown.is === 'value') : undefined;
+  return part && valueAt(part.value, now)?.text;
+}
+
+const ordinals = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth'];
+
+/** @returns `a second charge`, and `another charge` beyond the tenth. */
+export function nth(count: number, noun: string): string {
+  const ordinal = ordinals[count - 1];
+  return ordinal === undefined ? `another ${noun}` : `${count === 8 ? 'an' : 'a'} ${ordinal} ${noun}`;
+}
