@@ -1,7 +1,6 @@
 /** Helpers for declaring machines. A plan is a pure function's answer to an event: a change of context, and effects. */
 
 import { enqueueActions, type EventObject, type MachineContext } from 'xstate';
-import type { RecordedValue, Scalar } from '../kernel/values.ts';
 
 /** The `types` of a machine's `setup`. */
 export function types<Input, Context, Event, Effect>(): Types<Input, Context, Event, Effect> {
@@ -15,15 +14,18 @@ interface Types<Input, Context, Event, Effect> {
   emitted: Effect;
 }
 
-type Readers<Context> = Record<string, (context: Context) => Scalar>;
+type ValueReader<Context> = (context: Context) => null | boolean | number | string;
+
+/** The form in which kernel/values.ts reads them. */
+interface RecordingMeta<Context> {
+  recorded: { name: string; read: ValueReader<Context> }[];
+}
 
 /**
  * The `meta` of a machine whose steps record these values when they change. Each is read at every step that changes the
  * context, so it must be cheap. Infinity is recorded as null.
  */
-export function recording<Context>(values: Readers<Context>): {
-  recorded: RecordedValue[];
-} {
+export function recording<Context>(values: Record<string, ValueReader<Context>>): RecordingMeta<Context> {
   return { recorded: Object.entries(values).map(([name, read]) => ({ name, read })) };
 }
 
