@@ -1,7 +1,7 @@
 import type { Stage, StageBox } from '../frame/stage/stage.ts';
-import { cardOf } from './boxes/card.ts';
+import { cardStatusOf } from './boxes/card.ts';
 import { conditionOf } from './boxes/condition.ts';
-import { type Turns, turnsOf } from './boxes/line.ts';
+import { type Turns, lineTurnsOf } from './boxes/line.ts';
 import { panelOf } from './boxes/panel.ts';
 import { serversIn } from './boxes/servers.ts';
 import { sessionsIn } from './boxes/sessions.ts';
@@ -13,13 +13,13 @@ import { type BoxRole, processesOf, rolesOf, type StagedRun } from './roles.ts';
 
 export function boxesOf(run: StagedRun): Pick<Stage, 'boxes' | 'wires'> {
   const roles = rolesOf(run);
-  const turns = turnsOf(run);
+  const turns = lineTurnsOf(run);
   return { boxes: roles.map((role) => boxOf(run, role, roles, turns)), wires: wiresOf(run, roles) };
 }
 
 function boxOf(run: StagedRun, role: BoxRole, roles: readonly BoxRole[], turns: Turns): StageBox {
   const base = { ...role, condition: conditionOf(run.trace, processesOf(role)) };
-  if (role.kind === 'card') return { ...base, kind: 'card', ...cardOf(run, role, turns), ...cardCode(role, run) };
+  if (role.kind === 'card') return { ...base, kind: 'card', ...cardStatusOf(run, role, turns), ...cardCode(role, run) };
   if (role.kind === 'crowd') return { ...base, kind: 'crowd', ...crowdCode(role, run) };
   if (role.kind === 'panel') {
     const listing = panelCode(role, run);

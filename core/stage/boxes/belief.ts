@@ -2,6 +2,7 @@
 
 import { type Step, stepsOf } from '../../facts/steps.ts';
 import { writesOf } from '../../facts/writes.ts';
+import { isIn } from '../../frame/figure/spans.ts';
 import type { Status } from '../../frame/stage/stage.ts';
 import { hasHappened, type Instant, type Track, valueAt } from '../../frame/stage/track.ts';
 import { textOf } from '../../trace/fields.ts';
@@ -9,8 +10,8 @@ import { participantOf } from '../../trace/participant-of.ts';
 import type { StagedRun } from '../roles.ts';
 import { isUnder, type Turns } from './line.ts';
 import { type Member, membersOf } from './members.ts';
-import { holdersOf } from './stores.ts';
-import { stateOf, statesOf } from './states.ts';
+import { grantHoldersOf } from './stores.ts';
+import { stateOf, machineStatusOf } from './states.ts';
 import { laneOf, spansOf } from './timeline.ts';
 import { derived, trackOf } from './tracks.ts';
 import { znodeLivesOf } from './tree.ts';
@@ -46,7 +47,7 @@ export function beliefOf(run: StagedRun, believers: readonly Member[], turns: Tu
 
 function judgedBelief(run: StagedRun, member: Member, turns: Turns): Track<Status> {
   const who = participantOf(member.address);
-  const states = statesOf(run, member);
+  const states = machineStatusOf(run, member);
   const truth = truthOf(run, member, turns);
   const harms = trackOf(harmsBy(run, member), ({ seq }) => seq);
   // A client that closes its session knows that the lock goes with it.
@@ -93,7 +94,7 @@ function truthOf(run: StagedRun, member: Member, turns: Turns): Truth {
     });
   }
   const grant = member.steps.find((step) => stateOf(run, step).tone === 'holds');
-  const holders = holdersOf(stepsOf(run.trace, textOf(grant?.event, 'from') ?? ''));
+  const holders = grantHoldersOf(stepsOf(run.trace, textOf(grant?.event, 'from') ?? ''));
   if (holders.length > 0) return derived([holders], (now) => (valueAt(holders, now) === who ? 'holds' : 'lost'));
   // Who holds what a quorum grants is known to the timeline.
   const spans = spansOf(run, laneOf(run, who), member.steps);
@@ -104,10 +105,16 @@ function truthOf(run: StagedRun, member: Member, turns: Turns): Truth {
 function harmsBy(run: StagedRun, { address, machine }: Member): Instant[] {
   const who = participantOf(address);
   const harms = membersOf(run).flatMap((other): Step[] => {
-    if (other.machine === 'lookup' && machine === 'registrar') return other.steps.filter(({ to }) => to === 'missing');
+    if (other.machine === 'lookup' && machine === 'registrar')
+      return other.steps.filter((step) => step.to === 'missing' && showsHarm(run, step));
     if (other.machine !== 'resource') return [];
     const writes = writesOf(run.trace, other.address).filter((write) => write.who === who);
     return writes.filter(({ lateAfter, overwrites }) => lateAfter ?? overwrites).map(({ step }) => step);
   });
   return harms.sort((a, b) => a.seq - b.seq);
+}
+
+/** An entry that is missing for only a moment is no harm on the timeline, and so none here. */
+function showsHarm({ figure }: StagedRun, { atMs }: Instant): boolean {
+  return figure.lanes.some(({ spans }) => spans.some((span) => span.tone === 'harm' && isIn([span], Math.round(atMs))));
 }

@@ -1,4 +1,4 @@
-import type { Step } from '../../facts/steps.ts';
+import { isInState, type Step } from '../../facts/steps.ts';
 import type { CardBox, StagePart, Status } from '../../frame/stage/stage.ts';
 import { type Track, valueAt } from '../../frame/stage/track.ts';
 import { counted } from '../../text/count.ts';
@@ -10,10 +10,10 @@ import { deathsOf } from './condition.ts';
 import { copyOf } from './copies.ts';
 import type { Turns } from './line.ts';
 import { type Member, membersOf } from './members.ts';
-import { laneStatusOf, stateOf, statesOf } from './states.ts';
+import { laneStatusOf, stateOf, machineStatusOf } from './states.ts';
 import { derived, totalOf, trackOf } from './tracks.ts';
 
-export function cardOf(run: StagedRun, role: BoxRole, turns: Turns): Pick<CardBox, 'status' | 'parts'> {
+export function cardStatusOf(run: StagedRun, role: BoxRole, turns: Turns): Pick<CardBox, 'status' | 'parts'> {
   const members = membersOf(run, role);
   const speakers = speakersOf(members);
   const alive = statusOf(run, role, speakers, turns);
@@ -52,7 +52,7 @@ function statusOf(run: StagedRun, role: BoxRole, speakers: readonly Member[], tu
   if (kind === 'writer') return trackOf(speaker.steps, (step) => writerStatus(run, step));
   if (kind.startsWith('idempotency')) return trackOf(speaker.steps, requestStatus, { text: 'is ready', tone: 'done' });
   if (speakers.length > 1) return callsInProgress(run, speakers);
-  return laneStatusOf(run, role, speaker, statesOf(run, speaker));
+  return laneStatusOf(run, role, speaker, machineStatusOf(run, speaker));
 }
 
 function writerStatus(run: StagedRun, step: Step): Status | undefined {
@@ -107,10 +107,11 @@ function callsInProgress(run: StagedRun, copies: readonly Member[]): Track<Statu
 
 /** A breaker that trips on a share of its calls has no limit to its count. An older trace has neither. */
 function failureGauge({ steps }: Member): StagePart[] {
-  const [limit, used] = [
-    numberOf(steps[0]?.values, 'limit'),
-    trackOf(steps, ({ values }) => numberOf(values, 'failures')),
-  ];
+  const limit = numberOf(steps[0]?.values, 'limit');
+  // Calls that fail after it has opened decide nothing, and would overfill the gauge.
+  const counting = steps.filter(({ from, to }) => isInState(from ?? '', 'closed') || isInState(to, 'closed'));
+  const recorded = trackOf(steps, ({ values }) => numberOf(values, 'failures'));
+  const used = trackOf(counting, (step) => valueAt(recorded, step));
   if (used.length === 0) return [];
   if (limit === undefined) return [{ is: 'count', label: 'recent failures', tone: 'waits', count: used }];
   return [{ is: 'gauge', label: 'failures', limit, used }];

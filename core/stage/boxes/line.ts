@@ -15,7 +15,7 @@ export function isUnder(path: string, ancestor: string): boolean {
   return path === ancestor || path.startsWith(`${ancestor}/`);
 }
 
-export function turnsOf(run: StagedRun): Turns {
+export function lineTurnsOf(run: StagedRun): Turns {
   const contenders = znodeLivesOf(run.trace).filter(({ path, owner }) => owner !== undefined && /\d{10}$/.test(path));
   const turns = new Map(contenders.map((life): [ZnodeLife, Track<Turn>] => [life, []]));
   const ruleOf = ruleFinder(run);

@@ -4,7 +4,7 @@ import { bankOf } from './bank.ts';
 import { type Member, membersOf } from './members.ts';
 import { arrivalParts, askerParts, outputParts, stateParts } from './people.ts';
 import { flakyServiceParts, limiterParts, serverParts } from './services.ts';
-import { laneStatusOf, statesOf } from './states.ts';
+import { laneStatusOf, machineStatusOf } from './states.ts';
 import { contentParts, grantorParts, keyParts, resourceParts } from './stores.ts';
 
 /** By machine. A machine without a row shows nothing. */
@@ -26,7 +26,7 @@ const partsByMachine: Readonly<Record<string, (run: StagedRun, member: Member, r
   registerReplica: contentParts,
   sagaReplica: contentParts,
   warehouse: stateParts,
-  log: (run, member) => [{ is: 'value', value: statesOf(run, member) }],
+  log: (run, member) => [{ is: 'value', value: machineStatusOf(run, member) }],
   asker: askerParts,
   arrivals: arrivalParts,
 };
@@ -38,7 +38,7 @@ export function panelOf(run: StagedRun, role: BoxRole): Pick<PanelBox, 'status' 
   if (bank) return bankOf(run, bank);
   const service = members.find(({ machine }) => machine === 'flakyService');
   return {
-    status: service ? laneStatusOf(run, role, service, statesOf(run, service)) : [],
+    status: service ? laneStatusOf(run, role, service, machineStatusOf(run, service)) : [],
     parts: members.flatMap((member) => partsByMachine[member.machine]?.(run, member, role) ?? []),
   };
 }

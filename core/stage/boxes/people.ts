@@ -7,20 +7,20 @@ import { valueAt } from '../../frame/stage/track.ts';
 import type { BoxRole, StagedRun } from '../roles.ts';
 import { copyOf } from './copies.ts';
 import { type Member, membersOf } from './members.ts';
-import { laneStatusOf, statesOf } from './states.ts';
+import { laneStatusOf, machineStatusOf } from './states.ts';
 import { laneOf, spansOf } from './timeline.ts';
 import { derived, totalOf, trackOf } from './tracks.ts';
 
 /** A person's state, or a parcel's. */
 export function stateParts(run: StagedRun, member: Member, role: BoxRole): StagePart[] {
-  return [{ is: 'value', value: laneStatusOf(run, role, member, statesOf(run, member)) }];
+  return [{ is: 'value', value: laneStatusOf(run, role, member, machineStatusOf(run, member)) }];
 }
 
 /** A customer who pays is told whether it worked, and that may be untrue. */
 export function askerParts(run: StagedRun, member: Member, role: BoxRole): StagePart[] {
   const bank = membersOf(run).find(({ machine }) => machine === 'charge');
   if (!bank) return stateParts(run, member, role);
-  const states = statesOf(run, member);
+  const states = machineStatusOf(run, member);
   const hasPaid = trackOf(bank.steps, ({ effects }) => effects.some(({ type }) => type === 'charged') || undefined);
   const isToldPaid = trackOf(member.steps, ({ event, from, to }) => {
     return event.type === 'settled' && from !== to ? isSuccess(event) : undefined;

@@ -24,7 +24,7 @@ export function stateOf({ words }: StagedRun, { actor, to }: Step): Status {
   return { text: word, tone: tones[mark] ?? 'done' };
 }
 
-export function statesOf(run: StagedRun, { steps }: Member): Track<Status> {
+export function machineStatusOf(run: StagedRun, { steps }: Member): Track<Status> {
   return trackOf(steps, (step) => (step.from === step.to ? undefined : stateOf(run, step)));
 }
 

@@ -47,7 +47,7 @@ function isHarmful({ lateAfter, overwrites }: ResourceWrite): boolean {
 }
 
 /** @returns who has a grantor's lock or lease; null if nobody does. Empty if it never grants one. */
-export function holdersOf(steps: readonly Step[]): Track<string | null> {
+export function grantHoldersOf(steps: readonly Step[]): Track<string | null> {
   return trackOf(steps, ({ effects }) => {
     const last = effects.findLast(({ type }) => type === 'leased' || type === 'ended');
     if (!last) return undefined;
@@ -58,7 +58,7 @@ export function holdersOf(steps: readonly Step[]): Track<string | null> {
 export function grantorParts({ nameOf }: StagedRun, { steps }: Member): StagePart[] {
   const free: Content = { text: 'nobody’s', tone: 'done' };
   const value = startingWith(free);
-  for (const [atMs, seq, holder] of holdersOf(steps))
+  for (const [atMs, seq, holder] of grantHoldersOf(steps))
     setValue(value, { atMs, seq }, holder === null ? free : { text: `${nameOf(holder)}’s`, tone: 'holds' });
   return [{ is: 'value', value }];
 }
@@ -81,7 +81,8 @@ function reportedContent({ effects }: Step): Content | undefined {
   if (!report) return undefined;
   const { count, stored, value } = report;
   if (typeof count === 'number') return { text: `${count} left`, tone: 'done' };
-  return { text: Array.isArray(stored) ? stored.join(', ') : `has ${JSON.stringify(value ?? null)}`, tone: 'done' };
+  if (Array.isArray(stored)) return { text: stored.join(', '), tone: 'done' };
+  return { text: `has ${typeof value === 'string' ? value : JSON.stringify(value ?? null)}`, tone: 'done' };
 }
 
 const mostKeys = 3;

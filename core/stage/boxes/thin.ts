@@ -10,7 +10,10 @@ export function thinBoxes(boxes: readonly StageBox[], steps: readonly Instant[])
     if (track.length <= mostEntries) continue;
     const exact = new Set([...steps.map((step) => indexAt(track, step)), track.length - 1]);
     const every = Math.ceil(track.length / mostEntries);
-    const kept = track.filter((_, index) => index % every === 0 || exact.has(index));
+    // The value at the end of a burst stays on the stage for long.
+    const lastingMs = track.at(-1)![0] / mostEntries;
+    const lasts = (index: number) => track[index + 1]![0] - track[index]![0] > lastingMs;
+    const kept = track.filter((_, index) => index % every === 0 || exact.has(index) || lasts(index));
     track.length = 0;
     for (const entry of kept) if (!isSame(entry[2], track.at(-1)?.[2])) track.push(entry);
   }

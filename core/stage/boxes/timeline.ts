@@ -13,7 +13,7 @@ export function laneOf({ figure }: StagedRun, id: string): Lane | undefined {
  * @param steps of the box, in order.
  * @returns the last of these steps in a millisecond of the figure, or else the first record from then on.
  */
-export function recordAt({ trace }: StagedRun, steps: readonly Step[], roundedMs: number): Instant | undefined {
+function recordAt({ trace }: StagedRun, steps: readonly Step[], roundedMs: number): Instant | undefined {
   const own = steps[firstFrom(steps, roundedMs + 1) - 1];
   if (own && Math.round(own.atMs) === roundedMs) return own;
   return trace.records[firstFrom(trace.records, roundedMs)];

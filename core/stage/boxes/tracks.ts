@@ -1,7 +1,7 @@
 import { type Instant, setValue, type Track, valueAt } from '../../frame/stage/track.ts';
 
 /** The instant before the first record. */
-export const start: Instant = { atMs: 0, seq: -1 };
+const start: Instant = { atMs: 0, seq: -1 };
 
 export function startingWith<T>(value: T): Track<T> {
   return [[start.atMs, start.seq, value]];

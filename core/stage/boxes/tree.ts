@@ -24,6 +24,7 @@ type Change = Instant & Pick<RecordOf<'znode'>, 'change' | 'path' | 'zxid'> & { 
 
 /** In order of creation. */
 export const znodeLivesOf = oncePerTrace((trace): readonly ZnodeLife[] => {
+  if (stepsOf(trace, 'session').length === 0) return [];
   const lives: ZnodeLife[] = [];
   const existing = new Map<string, ZnodeLife>();
   const changes = seesZnodes(trace) ? recordedChanges(trace) : provenChanges(trace);
