@@ -32,7 +32,7 @@ export function cardCode(role: BoxRole, run: StagedRun): Pick<CardBox, 'listing'
   return { listing: shown([listing], role.members, run, roles), line, values, timer };
 }
 
-/** Limitation: the listing is the first member's. A member with other code is shown on the line of the same number. */
+/** Limitation: the listing is the first member's, also for a member whose inputs give it other code. */
 export function crowdCode({ members }: BoxRole, run: StagedRun): Pick<CrowdBox, 'listing' | 'places'> {
   const roles = rolesOf(run);
   const programs = members.map((member) => programOf([member], run.actors, run.trace, roles));

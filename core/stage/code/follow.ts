@@ -65,7 +65,11 @@ export function positionsOf(program: Program, { main, lines }: Listing): Positio
 function recordsOf({ own, trace }: Program, lines: readonly Line[]): (Step | RecordOf<'fault'>)[] {
   const named = new Set(lines.flatMap(({ at = [] }) => at.map((pattern) => pattern.split(':')[0])));
   const addresses = Object.keys(own).filter((address) => named.has(own[address]!.machine.id));
-  const steps = addresses.flatMap((address) => stepsOf(trace, address).filter(({ actor }) => actor === address));
+  const readsSteps = lines.some(({ when }) => when !== undefined);
+  const matters = ({ from, to, set, cancelled }: Step) => readsSteps || from !== to || (set ?? cancelled) !== undefined;
+  const steps = addresses.flatMap((address) =>
+    stepsOf(trace, address).filter((step) => step.actor === address && matters(step)),
+  );
   const processes = new Set(addresses.map(participantOf));
   const faults = faultRecordsOf(trace).filter(
     (record) =>

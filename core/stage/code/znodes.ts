@@ -187,7 +187,7 @@ export function taskSeekerCode({ own }: Program): Lines {
       text: `  tasks = ${whenIdle === 'sleeps' ? 'open' : 'unclaimed'}_tasks()`,
       at: states('taskSeeker', 'seeking.listing seeking.checking'),
     },
-    { text: '  if task := claim_one(tasks):', at: states('taskSeeker', 'seeking.claiming leavingLine') },
+    { text: '  if task := claim_one(tasks):', at: states('taskSeeker', 'seeking.claiming seeking.leavingLine') },
     { text: '    work(task)', at: ['taskSeeker:working'] },
     whenIdle === 'linesUp' && { text: '  elif not first: line_up()', at: ['taskSeeker:queueing'] },
     {

@@ -1,0 +1,106 @@
+import { describe, expect, test } from 'vitest';
+import type { CardBox, CrowdBox, Stage, StageListing } from '../../core/frame/stage/stage.ts';
+import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
+import type { Decision } from '../../core/scenario/decision.ts';
+import { codeProblems } from '../../core/stage/fixtures/code-problems.ts';
+import { lessons } from '../index.ts';
+import { smallRun } from './fixtures/small-runs.ts';
+import { variantOf } from './model.ts';
+import { actorsIn, choicesOf, play } from './run.ts';
+import { stageFor } from './stage.ts';
+
+function stageNamed(name: string, decisions: Decision[] = []): Stage {
+  const [id, variant = 'as-written'] = name.split('/');
+  const lesson = lessons.find((candidate) => candidate.id === id)!;
+  const own = variantOf(lesson, variant);
+  return stageFor(
+    lesson,
+    play(lesson, { ...choicesOf(lesson, own, { ...lesson.story.small, ...own.knobs }), decisions }),
+  );
+}
+
+function card({ boxes }: Stage, id: string): CardBox {
+  return boxes.find((box): box is CardBox => box.id === id && box.kind === 'card')!;
+}
+
+function listingsOf({ boxes }: Stage): [string, StageListing][] {
+  return boxes.flatMap((box) => ('listing' in box && box.listing ? [[box.id, box.listing]] : []));
+}
+
+test.each(lessons.map((lesson) => [lesson.id, lesson] as const))('%s has code that fits and is true', (_id, lesson) => {
+  const trace = smallRun(lesson, lesson.variants[0]!);
+  const stage = stageFor(lesson, trace);
+  expect(codeProblems(stage, trace, actorsIn(lesson, trace))).toEqual([]);
+  for (const [, { lines }] of listingsOf(stage)) expect(lines.every(({ text }) => text.startsWith('#'))).toBe(false);
+});
+
+test.each([
+  ['lock-recipe', ['cleo: if prev := before(me): should be while']],
+  ['lock-recipe/corrected', []],
+  ['lock-recipe/holder', []],
+  ['two-holders', ['ana: save(report) sends no token']],
+  ['two-holders/long-session', []],
+  ['two-holders/corrected', []],
+  ['lost-watch', ['ana: watch=refresh) never called again']],
+  ['lost-watch/only-watches', ['ana: on_new_session(set_watch) doesn’t read again']],
+  // She uses an old price only while she is cut off.
+  ['lost-watch/also-reads', []],
+  ['did-it-happen', ['shop: try: return charge(card) no key']],
+  ['did-it-happen/once', []],
+  ['timing-not-load', ['callers: limiter.acquire()  # 300 a minute counts calls a minute']],
+  ['timing-not-load/spread', []],
+])('%s blames %j', (name, expected) => {
+  const blamed = listingsOf(stageNamed(name)).flatMap(([id, { lines, blame }]) =>
+    blame ? [`${id}: ${lines[blame.line]!.text.trim()} ${blame.note}`] : [],
+  );
+  expect(blamed).toEqual(expected);
+});
+
+test.each([
+  ['lock-recipe/corrected', ['while']],
+  ['two-holders/corrected', ['token =', 'token', 'if token < newest: refuse()', 'newest = token']],
+  ['lost-watch/corrected', ['on_new_session(refresh)']],
+  ['did-it-happen/corrected', ['key=order.id', 'if key in seen: return seen[key]']],
+  ['did-it-happen/patient', ['10']],
+])('%s changes %j', (name, expected) => {
+  const lines = listingsOf(stageNamed(name)).flatMap(([, listing]) => listing.lines);
+  const changes = lines.flatMap(({ text, changed }) => (changed ? [text.slice(...changed)] : []));
+  expect(new Set(changes)).toEqual(new Set(expected));
+});
+
+describe('a card', () => {
+  test('shows the two tens as harm from the second read on', () => {
+    const stage = stageNamed('lock-recipe');
+    const [ana, cleo] = [card(stage, 'ana').values[3]!, card(stage, 'cleo').values[3]!];
+    const [atMs, seq] = cleo[0]!;
+    expect(valueAt(ana, { atMs, seq: seq - 1 })).toEqual({ text: '10', tone: 'calls' });
+    for (const track of [ana, cleo]) expect(valueAt(track, { atMs, seq })).toEqual({ text: '10', tone: 'harm' });
+  });
+
+  test('skips the condition of an `if`, and returns to that of a `while`', () => {
+    const path = (name: string) => card(stageNamed(name), 'cleo').line.map(([, , line]) => line);
+    expect(path('lock-recipe')).toEqual([-1, 0, 1, 2, 3, 4, 5, -1]);
+    expect(path('lock-recipe/corrected')).toEqual([-1, 0, 1, 2, 1, 2, 1, 3, 4, 5, -1]);
+  });
+
+  test('stays on its line while it is frozen, without a timer', () => {
+    const { line, timer } = card(stageNamed('two-holders'), 'ana');
+    expect(valueAt(timer, instantAt(1000))).toMatchObject({ toMs: expect.closeTo(4800, -3) });
+    expect([valueAt(line, instantAt(3000)), valueAt(timer, instantAt(3000))]).toEqual([1, null]);
+    expect(valueAt(line, instantAt(21_000))).toBe(1);
+  });
+
+  test('forgets its line and its values when it is killed', () => {
+    const kill: Decision = { type: 'fault', fault: { type: 'kill', process: 'ana', fromMs: 10_000 } };
+    const { line, values } = card(stageNamed('lost-watch', [kill]), 'ana');
+    expect(valueAt(values[1]!, instantAt(9000))?.text).toBe('$10');
+    expect([valueAt(line, instantAt(30_000)), valueAt(values[1]!, instantAt(30_000))]).toEqual([-1, null]);
+  });
+});
+
+test('a crowd has as many green dots as the model has slots, and ends past its last line', () => {
+  const { places, listing } = stageNamed('timing-not-load').boxes.find((box): box is CrowdBox => box.kind === 'crowd')!;
+  const tones = places.map((track) => valueAt(track, instantAt(700))!.tone);
+  expect(tones.filter((tone) => tone === 'holds')).toHaveLength(5);
+  expect(new Set(places.map((track) => track.at(-1)![2].line))).toEqual(new Set([listing.lines.length]));
+});
