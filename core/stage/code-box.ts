@@ -11,9 +11,9 @@ import { textOf } from '../trace/fields.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import { markChanges } from './code/changes.ts';
 import { checksOf } from './code/checks.ts';
-import { type Listing, positionsOf } from './code/follow.ts';
+import { type ProgramCode, positionsOf } from './code/follow.ts';
 import { emits, type Line, type Program } from './code/listing.ts';
-import { codeOf, describe } from './code/listings.ts';
+import { programCode, describe } from './code/listings.ts';
 import { ownedBy, programOf } from './code/program.ts';
 import { type BoxRole, rolesOf, type StagedRun } from './roles.ts';
 
@@ -57,11 +57,11 @@ export function panelCode({ members }: BoxRole, { actors, baseline }: StagedRun)
   return lines.length === 0 ? undefined : { lines: markChanges(lines, baseline ? checksIn(baseline) : lines) };
 }
 
-function listingOf(program: Program, { words }: StagedRun): Listing {
-  return codeOf(program) ?? describe(program, words);
+function listingOf(program: Program, { words }: StagedRun): ProgramCode {
+  return programCode(program) ?? describe(program, words);
 }
 
-function isSameCode(a: Listing, b: Listing): boolean {
+function isSameCode(a: ProgramCode, b: ProgramCode): boolean {
   return (
     a.main === b.main &&
     a.lines.length === b.lines.length &&
@@ -71,15 +71,15 @@ function isSameCode(a: Listing, b: Listing): boolean {
 
 /** @param listings the same code, for each process that runs it. The first flaw to do harm is blamed. */
 function shown(
-  listings: readonly Listing[],
+  listings: readonly ProgramCode[],
   members: readonly string[],
   run: StagedRun,
   roles: BoxRole[],
 ): StageListing {
   const isNarrow = roles.filter(({ tier }) => tier === 'code').length >= 3;
-  const textsOf = ({ lines }: Listing) => lines.map((line) => fit(line, isNarrow));
+  const textsOf = ({ lines }: ProgramCode) => lines.map((line) => fit(line, isNarrow));
   const listing = listings[0]!;
-  const original = run.baseline && codeOf(programOf(members, run.baseline, run.trace, roles));
+  const original = run.baseline && programCode(programOf(members, run.baseline, run.trace, roles));
   const lines = markChanges(textsOf(listing), textsOf(original?.main === listing.main ? original : listing));
   const [blame] = listings
     .flatMap((own) => own.lines.map(({ flaw }, line) => ({ line, found: flaw?.() })))
@@ -136,7 +136,7 @@ const toneByMark: Readonly<Partial<Record<StateMark, Tone>>> = {
 
 function placesOf(
   program: Program,
-  listing: Listing,
+  listing: ProgramCode,
   run: StagedRun,
   served: readonly Step[],
 ): CrowdBox['places'][number] {

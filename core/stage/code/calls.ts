@@ -21,7 +21,7 @@ import { type Program, seconds, states, valuesIn } from './listing.ts';
 import { acquireText, lockOf, releaseText } from './locks.ts';
 
 export function callerCode(program: Program): Lines {
-  const { gate, retryMs, jitterCapMs } = inputOf<CallerInput>(program.own, 'caller')!;
+  const { gate, retryMs, jitterCapMs } = inputOf(program.own, 'caller') as CallerInput;
   const lock = lockOf(program, 'caller');
   const model = program.nounOf('model');
   const wait =
@@ -137,7 +137,7 @@ function givesUp({ from, effects }: Step): boolean {
 }
 
 export function retryCode(program: Program): Lines {
-  const { totalCalls, backoff, tryTimeoutMs, deadlineMs, retryOn } = inputOf<RetryPolicy>(program.own, 'retry')!;
+  const { totalCalls, backoff, tryTimeoutMs, deadlineMs, retryOn } = inputOf(program.own, 'retry') as RetryPolicy;
   const hasKey = pays(program) && sendsKeys(program);
   const totalMs = Math.min(deadlineMs ?? Infinity, outerTimeoutMs(program, 'retry'));
   const limits = [
@@ -192,7 +192,7 @@ function repeatedCharge(program: Program): Instant | undefined {
 }
 
 export function kazooRetryCode(program: Program): Lines {
-  const { totalCalls, deadlineMs } = inputOf<KazooRetryPolicy>(program.own, 'kazooRetry')!;
+  const { totalCalls, deadlineMs } = inputOf(program.own, 'kazooRetry') as KazooRetryPolicy;
   const fallsBack = addressOf(program.own, 'fallback') !== undefined;
   return [
     loopLine(program, 'kazooRetry', totalCalls),
@@ -207,7 +207,7 @@ export function kazooRetryCode(program: Program): Lines {
 }
 
 export function pollerCode(program: Program): Lines {
-  const { calls, workMs, backOffMs } = inputOf<InputFrom<typeof pollerMachine>>(program.own, 'poller')!;
+  const { calls, workMs, backOffMs } = inputOf(program.own, 'poller') as InputFrom<typeof pollerMachine>;
   return [
     { text: isLimit(calls) ? `for _ in range(${calls}):` : 'while True:' },
     { text: callText(program, 'poller').map((call) => `  try: ${call}`), at: ['poller:asking'] },
@@ -217,7 +217,7 @@ export function pollerCode(program: Program): Lines {
 }
 
 export function timeoutCode(program: Program): Lines {
-  const { connectTimeoutMs, readTimeoutMs } = inputOf<CallTimeoutInput>(program.own, 'callTimeout')!;
+  const { connectTimeoutMs, readTimeoutMs } = inputOf(program.own, 'callTimeout') as CallTimeoutInput;
   const keys = ownSteps(program, 'callTimeout').some(({ event }) => event['key'] !== undefined) ? ['key'] : [];
   const fallsBack = addressOf(program.own, 'fallback') !== undefined;
   return [
@@ -236,7 +236,7 @@ export function timeoutCode(program: Program): Lines {
 }
 
 export function askerCode(program: Program): Lines {
-  const { patienceMs, cancels } = inputOf<AskerInput>(program.own, 'asker')!;
+  const { patienceMs, cancels } = inputOf(program.own, 'asker') as AskerInput;
   const timeout = isLimit(patienceMs) ? [`wait=${seconds(patienceMs)}`] : [];
   return [
     { text: callText(program, 'asker', timeout).map((call) => `try: ${call}`), at: ['asker:waiting'] },
@@ -246,7 +246,7 @@ export function askerCode(program: Program): Lines {
 }
 
 export function arrivalsCode(program: Program): Lines {
-  const { calls, gapMs, spread } = inputOf<ArrivalsInput>(program.own, 'arrivals')!;
+  const { calls, gapMs, spread } = inputOf(program.own, 'arrivals') as ArrivalsInput;
   return [
     { text: isLimit(calls) ? `for _ in range(${calls}):` : 'while True:' },
     { text: `  sleep(${seconds(gapMs)})${spread ? '  # on average' : ''}`, at: states('arrivals', 'asking waiting') },

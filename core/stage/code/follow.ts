@@ -7,7 +7,7 @@ import { participantOf } from '../../trace/participant-of.ts';
 import type { RecordOf } from '../../trace/record.ts';
 import type { Line, Program } from './listing.ts';
 
-export interface Listing {
+export interface ProgramCode {
   /** The machine that it is about. Another machine's line takes precedence, since that machine works for this one. */
   main: string;
   lines: readonly Line[];
@@ -32,7 +32,7 @@ interface Cursor {
   timers: Map<string, Interval>;
 }
 
-export function positionsOf(program: Program, { main, lines }: Listing): Position[] {
+export function positionsOf(program: Program, { main, lines }: ProgramCode): Position[] {
   const linesIn = lineFinder(lines);
   const cursors = new Map<string, Cursor>();
   /** The cursors that are on a line, the last to move at the end. */

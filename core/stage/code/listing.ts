@@ -53,8 +53,8 @@ export function addressOf(actors: Actors, machine: string): string | undefined {
 }
 
 /** @returns the input of the first actor that runs this machine. */
-export function inputOf<Input>(actors: Actors, machine: string): Input | undefined {
-  return actors[addressOf(actors, machine) ?? '']?.input as Input | undefined;
+export function inputOf(actors: Actors, machine: string): object | undefined {
+  return actors[addressOf(actors, machine) ?? '']?.input;
 }
 
 /** @returns the steps of the program's first actor that runs this machine. */

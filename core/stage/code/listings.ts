@@ -1,7 +1,7 @@
 import { stepsOf } from '../../facts/steps.ts';
 import { type Words, wordsFor } from '../../frame/reading/words.ts';
 import { arrivalsCode, askerCode, callerCode, kazooRetryCode, pollerCode, retryCode, timeoutCode } from './calls.ts';
-import type { Listing } from './follow.ts';
+import type { ProgramCode } from './follow.ts';
 import { addressOf, type Line, type Lines, type Program } from './listing.ts';
 import { electionCode, lockHolderCode, scheduledJobCode, stepListCode } from './locks.ts';
 import { breakerCode, cacheCode, idempotencyCode } from './policies.ts';
@@ -39,7 +39,7 @@ const listings: Readonly<Record<string, (program: Program) => Lines>> = {
 const maxLines = 6;
 
 /** @returns undefined if there is no code for these machines that fits a card. */
-export function codeOf(program: Program): Listing | undefined {
+export function programCode(program: Program): ProgramCode | undefined {
   const main = Object.keys(listings).find((machine) => addressOf(program.own, machine) !== undefined);
   if (main === undefined) return undefined;
   const lines = listings[main]!(program).filter((line) => line !== false);
@@ -47,7 +47,7 @@ export function codeOf(program: Program): Listing | undefined {
 }
 
 /** @returns a comment for each thing that the main machine does in this run, in the words of its states. */
-export function describe({ own, trace }: Program, words: Words): Listing {
+export function describe({ own, trace }: Program, words: Words): ProgramCode {
   const addresses = Object.keys(own);
   const address = addresses.find((candidate) => own[candidate]!.machine.id !== 'session') ?? addresses[0];
   if (address === undefined) return { main: '', lines: [] };

@@ -104,7 +104,7 @@ export function trespass(program: Program): Blame | undefined {
 }
 
 /** A resource that checks nothing takes this client's write after a later holder's. */
-export function lateWrite(program: Program, resources: readonly string[], number = 'token'): Blame | undefined {
+export function unfencedWrite(program: Program, resources: readonly string[], number = 'token'): Blame | undefined {
   const who = whoRuns(program);
   const [write] = resources
     .filter((resource) => !checksTokens(program.trace, resource))
@@ -117,7 +117,7 @@ export function lateWrite(program: Program, resources: readonly string[], number
 /** A holder that was never frozen sends a write after the grantor has ended its lease, and the write is late. */
 export function countsFromAnswer(program: Program, resource: string): Blame | undefined {
   const { trace, own } = program;
-  const late = lateWrite(program, [resource]);
+  const late = unfencedWrite(program, [resource]);
   const who = whoRuns(program);
   if (!late || faultIntervals(trace, 'pause', who).length > 0) return undefined;
   const sent = stepsOf(trace, addressOf(own, 'lockHolder')).findLast(

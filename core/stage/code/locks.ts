@@ -10,10 +10,18 @@ import type { HomemadeLockInput } from '../../machines/lock/homemade-lock.ts';
 import type { ordersMachine } from '../../machines/lock/orders.ts';
 import type { ScheduledJobInput } from '../../machines/lock/scheduled-job.ts';
 import type { ListedStep, StepListInput } from '../../machines/lock/step-list.ts';
-import { numberOf, textOf } from '../../trace/fields.ts';
+import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import { addressOf, identifier, inputOf, type Line, type Lines, ownSteps } from './listing.ts';
 import { type Program, seconds, states } from './listing.ts';
-import { countsFromAnswer, lateWrite, ownZnodes, readValues, tokens, trespass, watchedZnodes } from './lock-facts.ts';
+import {
+  countsFromAnswer,
+  unfencedWrite,
+  ownZnodes,
+  readValues,
+  tokens,
+  trespass,
+  watchedZnodes,
+} from './lock-facts.ts';
 
 /** @returns what the code calls a lock: `lock`, `semaphore`, `lease`, or the service that has it. */
 function lockName({ actors }: Program, address: string): string {
@@ -43,11 +51,11 @@ export function releaseText(program: Program, lock: string): string {
 }
 
 function isFenced({ actors }: Program, resource: string): boolean {
-  return (actors[resource]?.input as { checks?: unknown } | undefined)?.checks === true;
+  return fieldOf(actors[resource]?.input, 'checks') === true;
 }
 
 export function lockHolderCode(program: Program): Lines {
-  const input = inputOf<LockHolderInput>(program.own, 'lockHolder')!;
+  const input = inputOf(program.own, 'lockHolder') as LockHolderInput;
   const { resource, writes = 1, rounds = 1, keeps } = input;
   const lock = lockOf(program, 'lockHolder');
   const hasToken = isFenced(program, resource) && program.actors[lock]?.machine.id !== 'kazooLock';
@@ -72,7 +80,7 @@ export function lockHolderCode(program: Program): Lines {
     {
       text: nouns.map((noun) => `${indent}${save}(${noun}${hasToken ? ', token' : ''})`),
       at: ['lockHolder:calling.writing'],
-      flaw: () => lateWrite(program, [resource]),
+      flaw: () => unfencedWrite(program, [resource]),
     },
     { text: rounds > 1 ? `${release}  # ${rounds} rounds` : release, at: ['lockHolder:leaving'] },
   ];
@@ -80,7 +88,7 @@ export function lockHolderCode(program: Program): Lines {
 
 /** What interrupts a holder's work. */
 function stopLine(program: Program, { stopsOn, holdWithinMs, yields, resource }: LockHolderInput): Line | false {
-  const lease = inputOf<LeaseInput>(program.own, 'lease');
+  const lease = inputOf(program.own, 'lease') as LeaseInput | undefined;
   const at = ['lockHolder:stopped'];
   if (lease && stopsOn !== 'nothing' && holdWithinMs === undefined) {
     const since = lease.countsFrom === 'answer' ? 'answered' : 'asked';
@@ -99,8 +107,8 @@ function stopLine(program: Program, { stopsOn, holdWithinMs, yields, resource }:
 
 /** A line for each step of the list, and one for each lock that it still has at the end. */
 export function stepListCode(program: Program): Lines {
-  const steps = withReleases(inputOf<StepListInput>(program.own, 'errand')!.steps);
-  const homemade = inputOf<HomemadeLockInput>(program.own, 'homemadeLock');
+  const steps = withReleases((inputOf(program.own, 'errand') as StepListInput).steps);
+  const homemade = inputOf(program.own, 'homemadeLock') as HomemadeLockInput | undefined;
   const hasToken = !homemade && steps.some((step) => step.does === 'write' && isFenced(program, step.to));
   /** Work between a read and a write shares the write's line. */
   const isUpdate = (at: number) =>
@@ -132,7 +140,7 @@ export function stepListCode(program: Program): Lines {
         const wordings = [`${work}${program.nounOf(step.to)}.write(${args})`, `${work}write(${args})`];
         const write = line(wordings, 'working writing');
         // With a homemade lock, the rightful holder's write may be the late one.
-        return [{ ...write, ...(!homemade && { flaw: () => lateWrite(program, [step.to]) }) }];
+        return [{ ...write, ...(!homemade && { flaw: () => unfencedWrite(program, [step.to]) }) }];
       }
     }
   });
@@ -175,8 +183,8 @@ function homemadeLines(program: Program, { watches, assumesTurn, pollMs }: Homem
 }
 
 export function electionCode(program: Program): Lines {
-  const { whenInDoubt, termMs, requeues } = inputOf<ElectionInput>(program.own, 'election')!;
-  const orders = inputOf<InputFrom<typeof ordersMachine>>(program.own, 'orders');
+  const { whenInDoubt, termMs, requeues } = inputOf(program.own, 'election') as ElectionInput;
+  const orders = inputOf(program.own, 'orders') as InputFrom<typeof ordersMachine> | undefined;
   const hasEpoch = orders?.to.some((to) => isFenced(program, to)) === true;
   const epoch = hasEpoch ? 'epoch' : '';
   const term = termMs === undefined ? '' : `at_most=${seconds(termMs)}`;
@@ -198,14 +206,14 @@ export function electionCode(program: Program): Lines {
         `  send(${epoch}); sleep(${seconds(orders.everyMs)})`,
       ],
       at: ['orders:ordering'],
-      flaw: () => lateWrite(program, orders.to, 'epoch'),
+      flaw: () => unfencedWrite(program, orders.to, 'epoch'),
     },
     { text: requeues ? 'resign()  # and stand again' : 'resign()', at: ['election:leaving'] },
   ];
 }
 
 export function scheduledJobCode({ own }: Program): Lines {
-  const { gate, note, lingerMs = 0, items } = inputOf<ScheduledJobInput>(own, 'scheduledJob')!;
+  const { gate, note, lingerMs = 0, items } = inputOf(own, 'scheduledJob') as ScheduledJobInput;
   const gates = { waits: 'lock.acquire()', tries: 'if not try_lock(): return', leads: 'if not is_leader: return' };
   const noting: Line = { text: [`create("${note?.path}")`, 'create(note)'], at: ['scheduledJob:noting'] };
   const lingering = ['scheduledJob:lingering'];

@@ -16,7 +16,7 @@ import { seconds, states, valuesIn } from './listing.ts';
 const isFailure = ({ event }: Step) => event.type === 'settled' && !isSuccess(event);
 
 export function breakerCode(program: Program): Lines {
-  const { window, trips, open } = inputOf<{ rules: BreakerRules }>(program.own, 'breaker')!.rules;
+  const { window, trips, open } = (inputOf(program.own, 'breaker') as { rules: BreakerRules }).rules;
   const passing = states('breaker', 'closed halfOpen disabled observing');
   const call = callText(program, 'breaker').map((text) => `try: ${text}`);
   const counts = () => valuesIn(ownSteps(program, 'breaker'), ({ values }) => numberOf(values, 'failures')?.toString());
@@ -68,7 +68,11 @@ function needlessOpening(program: Program): Instant | undefined {
 }
 
 export function cacheCode(program: Program): Lines {
-  const { rules, store, source } = inputOf<{ rules: CacheRules; store: string; source: string }>(program.own, 'cache')!;
+  const { rules, store, source } = inputOf(program.own, 'cache') as {
+    rules: CacheRules;
+    store: string;
+    source: string;
+  };
   const [fast, slow] = [pathFrom(program, store), pathFrom(program, source)];
   const [storeName, sourceName] = [program.nounOf(fast.callee), program.nounOf(slow.callee)];
   const limit = slow.layers.map(({ input }) => numberOf(input, 'maxConcurrent')).find((most) => most !== undefined);
@@ -109,7 +113,7 @@ export function idempotencyCode(program: Program): Lines {
     ({ effects }: Step) =>
       effects.some(({ request }) => ops.includes(textOf(request, 'op') ?? ''));
   const hasLock = addressOf(program.own, 'keyLock') !== undefined;
-  const bank = inputOf<ChargeInput>(program.actors, 'charge');
+  const bank = inputOf(program.actors, 'charge') as ChargeInput | undefined;
   const calls = bank ? [`charge(card${claims && bank.knowsKeys ? ', key' : ''})`] : callText(program, machine);
   return [
     hasLock && { text: 'lock(key)', at: states('keyLock', 'asking waiting') },

@@ -7,7 +7,7 @@ import { numberOf, textOf } from '../../trace/fields.ts';
 import { emits, inputOf, type Lines, ownSteps, type Program, seconds, valuesIn } from './listing.ts';
 
 export function orderCode(program: Program): Lines {
-  const { stock, timeoutMs, retries, undoesInDoubt } = inputOf<OrderInput>(program.own, 'order')!;
+  const { stock, timeoutMs, retries, undoesInDoubt } = inputOf(program.own, 'order') as OrderInput;
   const name = program.nounOf(stock);
   return [
     { text: `TIMEOUT = ${seconds(timeoutMs)}  # seconds` },
@@ -41,7 +41,7 @@ export function clockCode({ actors }: Program): Lines {
 }
 
 export function editorCode(program: Program): Lines {
-  const { corrects } = inputOf<InputFrom<typeof editorMachine>>(program.own, 'editor')!;
+  const { corrects } = inputOf(program.own, 'editor') as InputFrom<typeof editorMachine>;
   const at = ['editor:editing'];
   const versions = () => valuesIn(ownSteps(program, 'editor'), ({ event }) => numberOf(event, 'version')?.toString());
   return [

@@ -16,7 +16,7 @@ import { blameAt, emits, identifier, inputOf, type Lines, ownSteps, type Program
 import { seconds, states, type ValueChange, valuesIn } from './listing.ts';
 
 export function followerCode(program: Program): Lines {
-  const { path, inNewSession, isPersistent, pollMs } = inputOf<FollowerInput>(program.own, 'follower')!;
+  const { path, inNewSession, isPersistent, pollMs } = inputOf(program.own, 'follower') as FollowerInput;
   const name = `app.${identifier(path)}`;
   const setsWatch = !isPersistent && pollMs === undefined;
   const missed = () => missedChange(program, path, inNewSession === 'watches');
@@ -105,7 +105,7 @@ function missedChange(program: Program, path: string, watchesAgain: boolean): In
 }
 
 export function writerCode(program: Program): Lines {
-  const { path, value, tells: listener, tellAfterMs } = inputOf<WriterInput>(program.own, 'writer')!;
+  const { path, value, tells: listener, tellAfterMs } = inputOf(program.own, 'writer') as WriterInput;
   const steps = ownSteps(program, 'writer');
   const tells = Object.values(program.own).some(({ machine, wires }) => machine.id === 'writer' && !wires?.['post']);
   const told = program.nounOf(listener);
@@ -128,7 +128,7 @@ export function writerCode(program: Program): Lines {
 }
 
 export function readerCode(program: Program): Lines {
-  const { path, care, waitMs } = inputOf<ReaderInput>(program.own, 'reader')!;
+  const { path, care, waitMs } = inputOf(program.own, 'reader') as ReaderInput;
   const name = identifier(path);
   const waitsElsewhere = care === 'waits' || care === 'readsUntilTold';
   return [
@@ -147,7 +147,7 @@ export function readerCode(program: Program): Lines {
 }
 
 export function registrarCode(program: Program): Lines {
-  const { path, strategy, restores } = inputOf<RegistrarInput>(program.own, 'registrar')!;
+  const { path, strategy, restores } = inputOf(program.own, 'registrar') as RegistrarInput;
   const existing = { once: 'pass', everySession: 'pass', replacing: 'replace()', ownEntry: '' }[strategy];
   const repeats = strategy === 'everySession' || strategy === 'ownEntry';
   const withdraws = stepsOf(program.trace, 'registrar').some(({ event }) => event.type === 'withdraw');
@@ -170,7 +170,7 @@ export function registrarCode(program: Program): Lines {
 }
 
 export function lookupCode({ own }: Program): Lines {
-  const { path } = inputOf<InputFrom<typeof lookupMachine>>(own, 'lookup')!;
+  const { path } = inputOf(own, 'lookup') as InputFrom<typeof lookupMachine>;
   return [
     { text: 'while True:', at: ['lookup:away'] },
     { text: [`  entry = look_up("${path}")`, '  entry = look_up(path)'], at: ['lookup:looking'] },
@@ -179,7 +179,7 @@ export function lookupCode({ own }: Program): Lines {
 }
 
 export function taskSeekerCode({ own }: Program): Lines {
-  const { whenIdle, sleepMs, jitters } = inputOf<TaskSeekerInput>(own, 'taskSeeker')!;
+  const { whenIdle, sleepMs, jitters } = inputOf(own, 'taskSeeker') as TaskSeekerInput;
   const sleep = jitters ? `sleep(uniform(0, ${seconds(2 * sleepMs)}))` : `sleep(${seconds(sleepMs)})`;
   return [
     { text: 'while True:' },
