@@ -1,12 +1,15 @@
 import { describe, expect, test } from 'vitest';
+import { wordsOf } from '../../core/cast/words.ts';
+import { viewOf } from '../../core/frame/figure/run.ts';
 import type { CardBox, CrowdBox, Stage, StageListing } from '../../core/frame/stage/stage.ts';
 import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
 import type { Decision } from '../../core/scenario/decision.ts';
+import { boxesOf } from '../../core/stage/boxes.ts';
 import { codeProblems } from '../../core/stage/fixtures/code-problems.ts';
 import { lessons } from '../index.ts';
 import { smallRun } from './fixtures/small-runs.ts';
 import { variantOf } from './model.ts';
-import { actorsIn, choicesOf, play } from './run.ts';
+import { actorsIn, choicesOf, draw, play } from './run.ts';
 import { stageFor } from './stage.ts';
 
 function stageNamed(name: string, decisions: Decision[] = []): Stage {
@@ -23,14 +26,16 @@ function card({ boxes }: Stage, id: string): CardBox {
   return boxes.find((box): box is CardBox => box.id === id && box.kind === 'card')!;
 }
 
-function listingsOf({ boxes }: Stage): [string, StageListing][] {
+function listingsOf({ boxes }: Pick<Stage, 'boxes'>): [string, StageListing][] {
   return boxes.flatMap((box) => ('listing' in box && box.listing ? [[box.id, box.listing]] : []));
 }
 
 test.each(lessons.map((lesson) => [lesson.id, lesson] as const))('%s has code that fits and is true', (_id, lesson) => {
   const trace = smallRun(lesson, lesson.variants[0]!);
-  const stage = stageFor(lesson, trace);
-  expect(codeProblems(stage, trace, actorsIn(lesson, trace))).toEqual([]);
+  const actors = actorsIn(lesson, trace);
+  // Without the steps and the charts, which take longer.
+  const stage = boxesOf({ ...viewOf(trace, wordsOf(actors)), actors, figure: draw(lesson, trace) });
+  expect(codeProblems(stage, trace, actors)).toEqual([]);
   for (const [, { lines }] of listingsOf(stage)) expect(lines.every(({ text }) => text.startsWith('#'))).toBe(false);
 });
 

@@ -16,7 +16,7 @@ import { assign, emit, setup } from 'xstate';
 import { types, post, type Post } from '../plan.ts';
 import type { Versioned } from './versioned-store.ts';
 
-interface EditorInput {
+export interface EditorInput {
   /** The value that it means to replace, or null if it expects an empty store. */
   corrects: string | null;
   /** How long it takes to examine a conflict. */

@@ -26,7 +26,7 @@ import { assign, emit, setup } from 'xstate';
 import { planAction, types, type Post } from '../plan.ts';
 import { postWrite, type Write } from './resource.ts';
 
-interface OrdersInput {
+export interface OrdersInput {
   name: string;
   to: readonly string[];
   everyMs: number;

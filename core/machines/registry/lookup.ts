@@ -18,7 +18,7 @@ import { submit, type Replied, type Submit } from '../session/events.ts';
 import { requesting } from '../session/replies.ts';
 import { types } from '../plan.ts';
 
-interface LookupInput {
+export interface LookupInput {
   path: string;
 }
 

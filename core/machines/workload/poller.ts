@@ -20,7 +20,7 @@ import { assign, emit, setup } from 'xstate';
 import type { Call, Settled, Addressed } from '../calls/layer.ts';
 import { types } from '../plan.ts';
 
-interface PollerInput extends Addressed {
+export interface PollerInput extends Addressed {
   calls: number;
   /** How long it works after an answer. */
   workMs: number;

@@ -1,6 +1,5 @@
 /** The code of programs that call a service. */
 
-import type { InputFrom } from 'xstate';
 import { isSuccess } from '../../facts/calls.ts';
 import { type Step, stepsOf } from '../../facts/steps.ts';
 import type { Instant } from '../../frame/stage/track.ts';
@@ -13,7 +12,7 @@ import type { RetryPolicy } from '../../machines/retry/policy.ts';
 import type { ArrivalsInput } from '../../machines/workload/arrivals.ts';
 import type { AskerInput } from '../../machines/workload/asker.ts';
 import type { CallerInput } from '../../machines/workload/caller.ts';
-import type { pollerMachine } from '../../machines/workload/poller.ts';
+import type { PollerInput } from '../../machines/workload/poller.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import { addressOf, blameAt, emits, inputOf, isLimit, type Line, type Lines, ownSteps } from './listing.ts';
@@ -207,7 +206,7 @@ export function kazooRetryCode(program: Program): Lines {
 }
 
 export function pollerCode(program: Program): Lines {
-  const { calls, workMs, backOffMs } = inputOf(program.own, 'poller') as InputFrom<typeof pollerMachine>;
+  const { calls, workMs, backOffMs } = inputOf(program.own, 'poller') as PollerInput;
   return [
     { text: isLimit(calls) ? `for _ in range(${calls}):` : 'while True:' },
     { text: callText(program, 'poller').map((call) => `  try: ${call}`), at: ['poller:asking'] },

@@ -1,13 +1,12 @@
 /** The code of programs that take a lock or lead. */
 
-import type { InputFrom } from 'xstate';
 import type { Step } from '../../facts/steps.ts';
 import { clientTermMs } from '../../machines/agreement/lease-table.ts';
 import type { LeaseInput } from '../../machines/agreement/lease.ts';
 import type { ElectionInput } from '../../machines/lock/election.ts';
 import type { LockHolderInput } from '../../machines/lock/holder.ts';
 import type { HomemadeLockInput } from '../../machines/lock/homemade-lock.ts';
-import type { ordersMachine } from '../../machines/lock/orders.ts';
+import type { OrdersInput } from '../../machines/lock/orders.ts';
 import type { ScheduledJobInput } from '../../machines/lock/scheduled-job.ts';
 import type { ListedStep, StepListInput } from '../../machines/lock/step-list.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
@@ -184,7 +183,7 @@ function homemadeLines(program: Program, { watches, assumesTurn, pollMs }: Homem
 
 export function electionCode(program: Program): Lines {
   const { whenInDoubt, termMs, requeues } = inputOf(program.own, 'election') as ElectionInput;
-  const orders = inputOf(program.own, 'orders') as InputFrom<typeof ordersMachine> | undefined;
+  const orders = inputOf(program.own, 'orders') as OrdersInput | undefined;
   const hasEpoch = orders?.to.some((to) => isFenced(program, to)) === true;
   const epoch = hasEpoch ? 'epoch' : '';
   const term = termMs === undefined ? '' : `at_most=${seconds(termMs)}`;

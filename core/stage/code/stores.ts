@@ -1,7 +1,6 @@
 /** The code of programs that change what a store holds. */
 
-import type { InputFrom } from 'xstate';
-import type { editorMachine } from '../../machines/clock/editor.ts';
+import type { EditorInput } from '../../machines/clock/editor.ts';
 import type { OrderInput } from '../../machines/stock/order.ts';
 import { numberOf, textOf } from '../../trace/fields.ts';
 import { emits, inputOf, type Lines, ownSteps, type Program, seconds, valuesIn } from './listing.ts';
@@ -41,7 +40,7 @@ export function clockCode({ actors }: Program): Lines {
 }
 
 export function editorCode(program: Program): Lines {
-  const { corrects } = inputOf(program.own, 'editor') as InputFrom<typeof editorMachine>;
+  const { corrects } = inputOf(program.own, 'editor') as EditorInput;
   const at = ['editor:editing'];
   const versions = () => valuesIn(ownSteps(program, 'editor'), ({ event }) => numberOf(event, 'version')?.toString());
   return [

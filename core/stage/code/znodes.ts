@@ -1,10 +1,9 @@
 /** The code of programs that read, write and watch znodes. */
 
-import type { InputFrom } from 'xstate';
 import { type Step, stepsOf, stepsWith } from '../../facts/steps.ts';
 import { znodeChanges } from '../../facts/znodes.ts';
 import type { Instant } from '../../frame/stage/track.ts';
-import type { lookupMachine } from '../../machines/registry/lookup.ts';
+import type { LookupInput } from '../../machines/registry/lookup.ts';
 import type { RegistrarInput } from '../../machines/registry/registrar.ts';
 import type { TaskSeekerInput } from '../../machines/tasks/task-seeker.ts';
 import type { FollowerInput } from '../../machines/znode/follower.ts';
@@ -170,7 +169,7 @@ export function registrarCode(program: Program): Lines {
 }
 
 export function lookupCode({ own }: Program): Lines {
-  const { path } = inputOf(own, 'lookup') as InputFrom<typeof lookupMachine>;
+  const { path } = inputOf(own, 'lookup') as LookupInput;
   return [
     { text: 'while True:', at: ['lookup:away'] },
     { text: [`  entry = look_up("${path}")`, '  entry = look_up(path)'], at: ['lookup:looking'] },
