@@ -2,7 +2,7 @@
 
 <!-- Paints shapes inside an <svg> whose style sheet has their looks. -->
 <script lang="ts">
-  import { codeAdvance, type Shape } from '../../core/frame/figure/shape.ts';
+  import type { Shape } from '../../core/frame/figure/shape.ts';
 
   const { shapes }: { shapes: readonly Shape[] } = $props();
 </script>
@@ -15,7 +15,7 @@
     <path data-look={shape.look} d={shape.d} />
   {:else if shape.is === 'text'}
     {@const { look, x, y, size, text, anchor } = shape}
-    {@const textLength = look.includes('mono') ? text.length * size * codeAdvance : undefined}
-    <text data-look={look} {x} {y} font-size={size} text-anchor={anchor} {textLength}>{text}</text>
+    {@const stretched = shape.width ? { textLength: shape.width, lengthAdjust: 'spacingAndGlyphs' } : {}}
+    <text data-look={look} {x} {y} font-size={size} text-anchor={anchor} {...stretched}>{text}</text>
   {/if}
 {/each}

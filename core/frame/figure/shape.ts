@@ -5,7 +5,17 @@
 export type Shape =
   | { is: 'rect'; look: string; x: number; y: number; width: number; height: number; radius: number }
   | { is: 'path'; look: string; d: string }
-  | { is: 'text'; look: string; x: number; y: number; size: number; text: string; anchor: 'start' | 'middle' | 'end' }
+  | {
+      is: 'text';
+      look: string;
+      x: number;
+      y: number;
+      size: number;
+      text: string;
+      anchor: 'start' | 'middle' | 'end';
+      /** It is stretched to this width, so that it fits its place in every face. */
+      width?: number;
+    }
   /** Can be dragged along the time axis. */
   | { is: 'grip'; id: string; x: number; y: number; width: number; height: number };
 
@@ -39,9 +49,6 @@ const widths: readonly [RegExp, number][] = [
   [/[A-Z<>=+−–]/, 0.68],
   [/[cksvxyz]/, 0.51],
 ];
-
-/** The width of a letter of code, as a share of the font size. The painter stretches every face to it. */
-export const codeAdvance = 0.58;
 
 /** @returns about how wide a text will be, in pixels; never much less than it is. */
 export function textWidth(text: string, size: number, isBold = false): number {

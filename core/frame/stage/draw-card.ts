@@ -2,7 +2,7 @@ import { type Box, textWidth } from '../figure/shape.ts';
 import { hatch, line, placeText, rect } from '../figure/sheet.ts';
 import { blameNow, codeWidthOf, drawBlameNote, drawCode, drawHighlight, drawStroke } from './draw-listing.ts';
 import { drawPart } from './draw-parts.ts';
-import { cardPartHeight, gutter } from './plan.ts';
+import { cardPartHeight, gutter, isNoteBeside } from './plan.ts';
 import {
   arrowhead,
   baseline,
@@ -59,8 +59,13 @@ export function drawSharedListing(scene: Scene, frame: Box): void {
   const open = cards.find(({ id }) => id === scene.openCard);
   rect(scene, 'lit', inset(frame, 0.75), 8);
   if (!open) return;
-  const source = ({ listing }: CardBox) => listing.lines.map(({ text }) => text).join('\n');
-  const alike = cards.filter((card) => source(card) === source(open));
+  const { lines } = open.listing;
+  // One line may differ, such as that of a waiter who gives up.
+  const alike = cards.filter(
+    ({ listing }) =>
+      listing.lines.length === lines.length &&
+      listing.lines.filter(({ text }, i) => text !== lines[i]!.text).length <= 1,
+  );
   const blame = alike.map(({ listing }) => blameNow(listing, scene)).find((found) => found !== undefined);
   drawListing(scene, { ...open, listing: { ...open.listing, blame } }, { ...frame, y: frame.y + 3 }, alike);
 }
@@ -74,17 +79,19 @@ function drawListing(scene: Scene, card: CardBox, frame: Box, owners: readonly C
     const row = { x: frame.x + 5, y, width: frame.width - 10, height: sizes.line };
     const isBlamed = blame?.line === index;
     const end = drawLine(scene, card, index, row, isBlamed);
-    const right =
-      owners.length > 1 ? drawOwners(scene, owners, index, row, end) : drawValue(scene, card, index, row, end);
+    const note = isBlamed ? blame.note : undefined;
+    const right = frame.x + frame.width - 4;
     y += sizes.line;
-    if (!isBlamed || blame.note === undefined) continue;
-    if (tagWidth(`← ${blame.note}`) < right - end - 10) {
-      drawBlameNote(scene, blame.note, [end + 8, y - sizes.line / 2], right - end, '←');
-    } else {
-      const x = frame.x + gutter + codeWidthOf(scene, /^ */.exec(code.text)![0]);
-      drawBlameNote(scene, blame.note, [x, y + sizes.line / 2], frame.x + frame.width - x - 4, '↑');
-      y += sizes.line;
+    if (note !== undefined && isNoteBeside(card.listing, sizes, frame.width)) {
+      drawBlameNote(scene, note, [end + 8, y - sizes.line / 2], right - end, '←');
+      continue;
     }
+    if (owners.length > 1) drawOwners(scene, owners, index, row, end);
+    else drawValue(scene, card, index, row, end);
+    if (note === undefined) continue;
+    const x = frame.x + gutter + codeWidthOf(scene, /^ */.exec(code.text)![0]);
+    drawBlameNote(scene, note, [x, y + sizes.line / 2], right - x, '↑');
+    y += sizes.line;
   }
   const top = frame.y + frame.height - cardPartHeight - 6;
   const room = inset({ ...frame, y: top, height: cardPartHeight }, gutter, 0);
@@ -99,7 +106,9 @@ function drawLine(scene: Scene, card: CardBox, index: number, row: Box, isBlamed
   const told = step.focus === card.id && rests && scene.travelled.length > 0 ? (step.line ?? current) : current;
   const tone = valueAt(card.status, now)?.tone ?? 'done';
   const spot = [row.x + gutter - 5, row.y + row.height / 2] as const;
-  if (isBlamed || index === told) drawHighlight(scene, row, tone === 'harm' ? 'done' : tone, isBlamed);
+  // The step that does the harm has one line to look at.
+  const isOutshone = step.isHarm === true && blameNow(card.listing, scene) !== undefined;
+  if (isBlamed || (index === told && !isOutshone)) drawHighlight(scene, row, tone === 'harm' ? 'done' : tone, isBlamed);
   if (index === current) {
     arrowhead(scene, `solid ${tone}`, [0, spot[1]], [spot[0] - 3, spot[1]], 8);
     drawTimer(scene, card, row);
@@ -122,11 +131,11 @@ function drawTimer(scene: Scene, card: CardBox, { x, y, width, height }: Box): v
   if (share > 0) line(scene, 'line done', [x + 3, y + height - 1], [x + 3 + (width - 6) * share, y + height - 1]);
 }
 
-/** @returns where the room after the code ends. */
-function drawValue(scene: Scene, card: CardBox, index: number, row: Box, end: number): number {
+/** @param end where the line's code ends. */
+function drawValue(scene: Scene, card: CardBox, index: number, row: Box, end: number): void {
   const value = valueAt(card.values[index] ?? [], scene.now);
   const right = row.x + row.width - 4;
-  return value ? right - drawValueText(scene, value, row, right, right - end - 4) : right;
+  if (value) drawValueText(scene, value, row, right, right - end - 4);
 }
 
 function drawValueText(scene: Scene, { text, short, tone }: Status, row: Box, right: number, room: number): number {
@@ -138,15 +147,17 @@ function drawValueText(scene: Scene, { text, short, tone }: Status, row: Box, ri
   return textWidth(shown, size, true);
 }
 
-/** Names the cards that are at a line, or that have a value for it: `Ana 10`. @returns where the room after the code ends. */
-function drawOwners(scene: Scene, owners: readonly CardBox[], index: number, row: Box, end: number): number {
+/** Names the cards that are at a line, or that have a value for it: `Ana 10`. */
+function drawOwners(scene: Scene, owners: readonly CardBox[], index: number, row: Box, end: number): void {
   const entries = owners.flatMap((card) => {
     const isHere = valueAt(card.line, scene.now) === index;
     const value = valueAt(card.values[index] ?? [], scene.now);
-    const hasValue = value && (value.tone === 'harm' || card.id === scene.openCard);
+    const hasValue = value?.tone === 'harm';
     return isHere || hasValue ? [{ name: card.name, isHere, value: hasValue ? value : undefined }] : [];
   });
   let right = row.x + row.width - 4;
+  const open = owners.find(({ id }) => id === scene.openCard)!;
+  if (entries.length === 0) return drawValue(scene, open, index, row, end);
   const label = ({ name, value }: (typeof entries)[number], letters: number) =>
     [name.slice(0, letters), value?.short ?? value?.text].join(' ').trim();
   const total = entries.reduce((sum, entry) => sum + tagWidth(label(entry, Infinity)) + 3, 0);
@@ -154,5 +165,4 @@ function drawOwners(scene: Scene, owners: readonly CardBox[], index: number, row
     const value: Status = { text: label(entry, total < right - end ? Infinity : 1), tone: entry.value?.tone ?? 'done' };
     right -= drawValueText(scene, value, row, right, right - end - 4) + 6;
   }
-  return right;
 }

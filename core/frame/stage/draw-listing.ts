@@ -1,7 +1,8 @@
 import type { Tone } from '../figure/figure.ts';
-import { type Box, codeAdvance } from '../figure/shape.ts';
-import { placeText, type Point, rect } from '../figure/sheet.ts';
-import { baseline, drawTag, fitting, type Scene } from './scene.ts';
+import type { Box } from '../figure/shape.ts';
+import { type Point, rect } from '../figure/sheet.ts';
+import { codeAdvance } from './plan.ts';
+import { baseline, drawTag, fitting, type Scene, writeStretched } from './scene.ts';
 import type { CodeLine, StageListing } from './stage.ts';
 import { hasHappened } from './track.ts';
 
@@ -30,7 +31,8 @@ export function drawCode(scene: Scene, { text, changed }: CodeLine, [x, y]: Poin
       3,
     );
   }
-  placeText(scene, `mono ${changed ? 'ink' : look}`, shown, size, [x, baseline(y, size)]);
+  const lettering = { look: `mono ${changed ? 'ink' : look}`, size, width: shown.length * letter };
+  writeStretched(scene, shown, [x, baseline(y, size)], lettering);
   return x + shown.length * letter;
 }
 

@@ -1,7 +1,7 @@
 import { type Box, textWidth, touch } from '../figure/shape.ts';
 import { cross, line, placeText, rect } from '../figure/sheet.ts';
 import { pointOn, type Route, routeOf } from './routes.ts';
-import { arrowhead, baseline, clamp, curve, dot, fitting, type Scene, writeFitting } from './scene.ts';
+import { arrowhead, baseline, clamp, curve, dot, fitting, type Scene, writeFitting, writeStretched } from './scene.ts';
 import type { StageMessage, StageWire } from './stage.ts';
 import { hasHappened, valueAt } from './track.ts';
 
@@ -81,7 +81,7 @@ function restingBox(scene: Scene, pill: Pill): Box {
 }
 
 function pillBox({ plan }: Scene, { message, route, label }: Pill, part: number): Box {
-  const [width, height] = [textWidth(label, 13, true) + 14, plan.isTight ? 18 : 23];
+  const [width, height] = [textWidth(label, 13) + 18, plan.isTight ? 18 : 23];
   const length = Math.abs(route[2][1] - route[0][1]);
   // It stops short of both boxes, with room for its pointer. On an arc it rests near the top.
   const clear = length === 0 ? 0.4 : Math.min(0.5, (height / 2 + 6) / length);
@@ -106,6 +106,7 @@ function drawPill(scene: Scene, pill: Pill, isAnswered: boolean): void {
   else if (dy === 0) arrowhead(scene, `solid ${message.tone}`, [x, y], [x + dx * (box.width / 2 + 6), y], 9);
   else arrowhead(scene, `solid ${message.tone}`, [wireX, y], [wireX, y + dy * (box.height / 2 + 6)], 9);
   rect(scene, `${isHollow ? 'outlined' : 'solid'} ${message.tone}`, box, box.height / 2);
-  placeText(scene, isHollow ? message.tone : 'strong onpill', label, 13, [x, baseline(y, 13), 'middle']);
+  const look = `strong ${isHollow ? message.tone : 'onpill'}`;
+  writeStretched(scene, label, [x, baseline(y, 13), 'middle'], { look, size: 13, width: box.width - 18 });
   scene.pills.push({ message, box });
 }

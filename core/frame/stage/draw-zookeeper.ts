@@ -1,7 +1,7 @@
 import { formatDuration } from '../../text/duration.ts';
 import type { Tone } from '../figure/figure.ts';
 import { type Box, textWidth } from '../figure/shape.ts';
-import { line, type Point, rect } from '../figure/sheet.ts';
+import { line, rect } from '../figure/sheet.ts';
 import { drawPlate } from './draw-card.ts';
 import { gridOf } from './draw-parts.ts';
 import { divide, zookeeperRows } from './plan.ts';
@@ -47,7 +47,7 @@ export function drawZooKeeper(scene: Scene, zookeeper: ZooKeeperBox): void {
     width: body.width,
   });
   if (!isTight)
-    writeFitting(scene, [zookeeper.parent], [body.x + used + 8, y], { look: '', size: 14, width: body.width / 4 });
+    writeFitting(scene, [zookeeper.parent], [body.x + used + 12, y], { look: '', size: 14, width: body.width / 4 });
   let top = frame.y + sizes.head;
   if (zookeeper.servers.length > 0) drawServers(scene, zookeeper, { ...body, y: top, height: rows.servers - 4 });
   top += zookeeper.servers.length > 0 ? rows.servers : 0;
@@ -123,7 +123,7 @@ function drawSession(scene: Scene, zookeeper: ZooKeeperBox, session: StageSessio
 
 /** A znode stands above its owner's card. Where two would overlap, they move apart. */
 function placeZnodes(scene: Scene, { id }: ZooKeeperBox, znodes: readonly StageZnode[], row: Box): PlacedZnode[] {
-  const widest = scene.plan.isTight && !znodes.some(({ hasData }) => hasData) ? 100 : 156;
+  const widest = scene.plan.isTight ? 104 : 156;
   const pitch = Math.min(widest + 8, row.width / znodes.length);
   const wanted = znodes
     .map((znode) => ({ znode, x: middleOf(znode.owner === undefined ? row : columnOf(scene, id, znode.owner)) }))
@@ -222,13 +222,13 @@ function drawWatch(
   arrowhead(scene, `fill ${look.tone}`, control, to, 9);
   if (own && (scene.plan.isTight || (look.tone === 'waits' && scene.openCard !== watch.owner))) return;
   const name = scene.stage.boxes.find(({ id }) => id === watch.owner)!.name;
-  const spot: Point = own ? [control[0], (from[1] + control[1]) / 2 - 6] : [(from[0] + to[0]) / 2, to[1] - 7];
-  const lettering = {
-    look: look.tone === 'waits' ? 'waits' : `strong ${look.tone}`,
-    size: scene.plan.sizes.text,
-    width: own ? 200 : Math.abs(to[0] - from[0]) + 60,
-  };
-  writeFitting(scene, [`${name}’s ${look.word}`, look.word], [...spot, 'middle'], lettering);
+  const lettering = { look: look.tone === 'waits' ? 'waits' : `strong ${look.tone}`, size: scene.plan.sizes.text };
+  const texts = [`${name}’s ${look.word}`, look.word];
+  if (own)
+    writeFitting(scene, texts, [control[0], (from[1] + control[1]) / 2 - 6, 'middle'], { ...lettering, width: 200 });
+  else if (to[0] > from[0])
+    writeFitting(scene, texts, [to[0] - 8, to[1] - 6, 'end'], { ...lettering, width: to[0] - row.x - 8 });
+  else writeFitting(scene, texts, [to[0] + 8, to[1] - 6], { ...lettering, width: row.x + row.width - to[0] - 8 });
 }
 
 function arcBetween(own: Box, target: Box, isTight: boolean): Route {

@@ -4,7 +4,6 @@ import { ink, styleRules, styleSheetOf, when } from '../figure/looks.ts';
 export const stageLooks = styleSheetOf([
   ...styleRules,
   { of: 'text', word: 'mono', sets: { 'font-family': ink('mono'), 'font-weight': '400', 'white-space': 'pre' } },
-  { of: 'text', word: 'heavy', sets: { 'font-weight': '700' } },
   { of: 'text', word: 'onwaits', sets: { fill: '#1d1f23' } },
   when('box', { fill: ink('wash') }),
   when('plate', { fill: ink('ground'), stroke: ink('line'), 'stroke-width': '1' }),

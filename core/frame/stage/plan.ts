@@ -1,5 +1,5 @@
-import { type Box, codeAdvance } from '../figure/shape.ts';
-import type { CardBox, CrowdBox, PanelBox, Stage, StageBox, StagePart, Tier } from './stage.ts';
+import { type Box, textWidth } from '../figure/shape.ts';
+import type { CardBox, CrowdBox, PanelBox, Stage, StageBox, StageListing, StagePart, Tier } from './stage.ts';
 
 export interface StageSize {
   width: number;
@@ -31,6 +31,8 @@ export interface Sizes {
 
 const roomy: Sizes = { name: 17, text: 14, code: 14, head: 38, line: 24, padding: 14 };
 const tight: Sizes = { name: 14, text: 13, code: 13, head: 24, line: 17, padding: 8 };
+/** The width of a letter of code, as a share of the font size. Every face is stretched to it. */
+export const codeAdvance = 0.56;
 /** From a card's edge to its code: room for the marker of the current line. */
 export const gutter = 20;
 export const tabHeight = 35;
@@ -112,7 +114,11 @@ function codeWidth(box: StageBox, sizes: Sizes): number {
 function rowHeight(row: readonly StageBox[], sizes: Sizes, width: number, isShared: boolean): number {
   const heights = row.map((box) => {
     if (box.kind === 'panel') return panelHeight(box, sizes, isInline(box.tier, row.length, width));
-    if (box.kind !== 'zookeeper') return (isShared ? tabHeight + 3 : sizes.head) + codeHeight(box, sizes, width);
+    if (box.kind !== 'zookeeper')
+      return (
+        (isShared ? tabHeight + 3 : sizes.head) +
+        codeHeight(box, sizes, width, isShared ? width : width / row.length - 12)
+      );
     const { znodes, sessions, servers } = zookeeperRows(sizes);
     const has = (list: readonly unknown[]) => Number(list.length > 0);
     return sizes.head + znodes * has(box.znodes) + sessions * has(box.sessions) + servers * has(box.servers) + 4;
@@ -146,10 +152,16 @@ export function crowdLineHeight(sizes: Sizes, width: number): number {
 /** The height of the parts under a card's code. */
 export const cardPartHeight = 40;
 
-function codeHeight(box: CardBox | CrowdBox, sizes: Sizes, width: number): number {
+/** Whether the note on the line at fault fits beside that line. If not, it gets a row of its own. */
+export function isNoteBeside({ lines, blame }: StageListing, sizes: Sizes, cardWidth: number): boolean {
+  const code = (lines[blame?.line ?? 0]?.text.length ?? 0) * sizes.code * codeAdvance;
+  return gutter + code + textWidth(`← ${blame?.note}`, 13) + 26 <= cardWidth;
+}
+
+function codeHeight(box: CardBox | CrowdBox, sizes: Sizes, width: number, cardWidth: number): number {
   const { lines, blame } = box.listing;
   // A crowd has one more line, for those that are done.
   if (box.kind === 'crowd') return (lines.length + 1) * crowdLineHeight(sizes, width);
-  const rows = lines.length + Number(blame?.note !== undefined);
+  const rows = lines.length + Number(blame?.note !== undefined && !isNoteBeside(box.listing, sizes, cardWidth));
   return rows * sizes.line + box.parts.length * cardPartHeight + sizes.padding - 4;
 }

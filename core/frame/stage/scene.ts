@@ -70,6 +70,15 @@ interface Lettering {
   width: number;
 }
 
+/** The site's face is narrower than `textWidth` assumes, so a text that seems this much too wide can be squeezed in unnoticed. */
+const slack = 1.15;
+
+/** Writes a text at exactly the given width. */
+export function writeStretched(canvas: Canvas, text: string, spot: TextAnchor, { look, size, width }: Lettering): void {
+  const [x, y, anchor = 'start'] = spot;
+  if (text !== '') canvas.shapes.push({ is: 'text', look, x: px(x), y: px(y), size, text, anchor, width: px(width) });
+}
+
 /** Writes the first text that fits. @returns its width. */
 export function writeFitting(
   canvas: Canvas,
@@ -78,9 +87,11 @@ export function writeFitting(
   { look, size, width }: Lettering,
 ): number {
   const isBold = look.includes('strong');
-  const text = fitting(texts, width, size, isBold);
-  if (text !== '') placeText(canvas, look, text, size, spot);
-  return textWidth(text, size, isBold);
+  const text = fitting(texts, width * slack, size, isBold);
+  const estimate = textWidth(text, size, isBold);
+  if (estimate > width) writeStretched(canvas, text, spot, { look, size, width });
+  else if (text !== '') placeText(canvas, look, text, size, spot);
+  return Math.min(estimate, width);
 }
 
 /** Writes on a filled tag, which ends, starts or is centred at `x`. @returns its width. */
@@ -91,7 +102,7 @@ export function drawTag(canvas: Canvas, text: string, tone: Tone | 'ink', spot: 
   const height = size + 4;
   rect(canvas, tone === 'waits' ? 'fill waits' : `solid ${tone}`, { x: left, y: y - height / 2, width, height }, 4);
   const look = tone === 'waits' ? 'strong onwaits' : 'strong onpill';
-  placeText(canvas, look, text, size, [left + width / 2, baseline(y, size), 'middle']);
+  writeStretched(canvas, text, [left + width / 2, baseline(y, size), 'middle'], { look, size, width: width - 12 });
   return width;
 }
 
