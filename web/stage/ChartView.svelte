@@ -1,7 +1,8 @@
 <!-- Paints a chart. If it doesn't fit, it scrolls, and keeps its focus in view. -->
 <script lang="ts">
   import { type ChartDrawing, chartLooks } from '../../core/frame/chart/shapes.ts';
-  import { looks } from '../../core/frame/figure/looks.ts';
+  import { stageLooks } from '../../core/frame/stage/looks.ts';
+  import Shapes from '../figure/Shapes.svelte';
 
   interface Props {
     drawing: ChartDrawing;
@@ -49,19 +50,8 @@
     viewBox="{view.x} {view.y} {view.width} {view.height}"
     aria-hidden="true"
   >
-    <svelte:element this={"style"}>{looks}{chartLooks}</svelte:element>
-    {#each shapes as shape, i (i)}
-      {#if shape.is === 'rect'}
-        {@const { look, x, y, width, height, radius } = shape}
-        <rect data-look={look} {x} {y} {width} {height} rx={radius} />
-      {:else if shape.is === 'path'}
-        <path data-look={shape.look} d={shape.d} />
-      {:else if shape.is === 'text'}
-        <text data-look={shape.look} x={shape.x} y={shape.y} font-size={shape.size} text-anchor={shape.anchor}
-          >{shape.text}</text
-        >
-      {/if}
-    {/each}
+    <svelte:element this={"style"}>{stageLooks}{chartLooks}</svelte:element>
+    <Shapes {shapes} />
   </svg>
   <ul class="unseen">
     {#each description as sentence, i (i)}<li>{sentence}</li>{/each}

@@ -42,6 +42,10 @@
     loaded = { ...loaded, [id]: module?.default ?? null };
   }
 
+  function countStates(shown: number, all: number): string {
+    return shown === all ? `${all} states` : `${shown} of ${all} states`;
+  }
+
   function closeOnEscape(event: KeyboardEvent): void {
     if (event.key !== 'Escape') return;
     event.stopPropagation();
@@ -62,7 +66,7 @@
     </div>
     {#if chart && scene}
       <button type="button" class="plain whole" aria-haspopup="dialog" onclick={() => (isWholeOpen = true)}>
-        <span>{scene.states.length} of {chart.states.length} states</span> <u>Whole machine</u>
+        <span>{countStates(scene.states.length, chart.states.length)}</span> <u>Whole machine</u>
       </button>
     {/if}
     <button type="button" class="plain" onclick={onclose}><u>Code</u></button>

@@ -1,7 +1,7 @@
 import type { Tone } from '../figure/figure.ts';
 import type { Box } from '../figure/shape.ts';
 import type { MachineMove } from '../stage/stage.ts';
-import { type Trigger, triggerWords } from './words.ts';
+import { type ChartTrigger, triggerWords } from './words.ts';
 
 /**
  * The drawable form of a machine, made from its definition at build time. A card shows a flat chart of the states that have words
@@ -33,7 +33,7 @@ export interface ChartArrow {
   from: string;
   to: string;
   /** `source` is the path of the state that defines the transition; empty for the machine itself. */
-  triggers: (Trigger & { source: string })[];
+  triggers: (ChartTrigger & { source: string })[];
 }
 
 export interface ChartPart {
@@ -46,10 +46,10 @@ export interface ChartLayout {
   /** By path, outer states first. */
   states: Record<string, Box>;
   /** By `arrowKey`. */
-  arrows: Record<string, Route>;
+  arrows: Record<string, ArrowRoute>;
 }
 
-export interface Route {
+export interface ArrowRoute {
   points: [x: number, y: number][];
   label: Box;
 }
@@ -98,14 +98,14 @@ export function shownMoves(chart: ChartGraph, moves: readonly MachineMove[]): Sh
 function shownMove(chart: ChartGraph, move: MachineMove): ShownMove {
   const [from, to] = [shownState(chart.states, move.from), shownState(chart.states, move.to)];
   const arrow = chart.arrows.find((other) => other.from === from?.path && other.to === to?.path);
-  const wordsOf = (trigger: Trigger): string => triggerWords(chart.id, trigger, to?.path).text;
+  const wordsOf = (trigger: ChartTrigger): string => triggerWords(chart.id, trigger, to?.path).text;
   const fitting = new Set(triggersOf(arrow, move).map(wordsOf));
   // Where two guards fit and the trace doesn't say which held, the event alone is still true.
   const [words = ''] = fitting.size === 1 ? fitting : [wordsOf({ event: eventName(move.event) })];
   return { from, to, arrow, words };
 }
 
-function triggersOf(arrow: ChartArrow | undefined, move: MachineMove): Trigger[] {
+function triggersOf(arrow: ChartArrow | undefined, move: MachineMove): ChartTrigger[] {
   const possible = arrow?.triggers.filter(({ source }) => isWithin(move.from, source)) ?? [];
   const onEvent = possible.filter(({ event }) => event === eventName(move.event));
   if (onEvent.length === 0) return possible.filter(({ event }) => event === '');

@@ -1,7 +1,8 @@
-import { type Box, px, type Shape, textWidth } from '../figure/shape.ts';
-import { type Chart, type ChartLayout, isWithin, partFor, type Route, type WholeChart } from './chart.ts';
+import { ink, styleSheetOf, when } from '../figure/looks.ts';
+import { type Box, px, type Shape, textWidth, touch } from '../figure/shape.ts';
+import { type Chart, type ChartLayout, isWithin, partFor, type ArrowRoute, type WholeChart } from './chart.ts';
 import type { ChartScene, SceneState } from './scene.ts';
-import { type ChartForm, chartText, labelLines, sizeOfLines, stateLines } from './text.ts';
+import { chartText, labelLines, sizeOfLines, stateLines } from './text.ts';
 
 export interface ChartDrawing {
   /** The part of the plane that has shapes. */
@@ -11,15 +12,15 @@ export interface ChartDrawing {
   focus: Box | undefined;
 }
 
-/** Looks that only charts have. They follow those of figures, which give the tones their colours. */
-export const chartLooks = `
-[data-look~=state]{fill:var(--panel);stroke:var(--line);stroke-width:1.25}
-[data-look~=occupied]{fill:color-mix(in srgb,var(--c) 10%,var(--panel));stroke:var(--c);stroke-width:2}
-[data-look~=group]{fill:none}
-[data-look~=route]{fill:none;stroke:var(--c);stroke-width:1.5}
-[data-look~=route][data-look~=untaken]{stroke-dasharray:3 3;stroke-width:1.25}
-[data-look~=route][data-look~=lit]{stroke-width:3}
-`;
+/** Looks that only charts have. They follow the stage's. */
+export const chartLooks = styleSheetOf([
+  when('state', { fill: ink('panel'), stroke: ink('line'), 'stroke-width': '1.25' }),
+  when('occupied', { fill: ink('c', 10), stroke: ink('c'), 'stroke-width': '2' }),
+  when('group', { fill: 'none' }),
+  when('route', { fill: 'none', stroke: ink('c'), 'stroke-width': '1.5' }),
+  when('untaken', { 'stroke-dasharray': '3 3' }),
+  when('latest', { 'stroke-width': '3' }),
+]);
 
 /** Below this width, a chart runs downwards. */
 const wideFrom = 520;
@@ -27,13 +28,12 @@ const wideFrom = 520;
 /** @returns the states and arrows that the run uses, in the smallest layout that has them. */
 export function drawChart(chart: Chart, scene: ChartScene, width: number): ChartDrawing {
   const part = partFor(chart, scene.use);
-  const form: ChartForm = width < wideFrom && part.narrow ? 'narrow' : 'wide';
-  const layout = part[form]!;
+  const layout = (width < wideFrom ? part.narrow : undefined) ?? part.wide;
   const arrows = Object.entries(scene.arrows).flatMap(([key, { words, isTaken }]) => {
-    const look = key === scene.lit?.arrow ? 'calls lit' : lookOfArrow(isTaken);
-    return arrowShapes(layout.arrows[key]!, labelLines(words, form), look);
+    const look = key === scene.lit?.arrow ? 'calls latest' : lookOfArrow(isTaken);
+    return arrowShapes(layout.arrows[key]!, labelLines(words), look);
   });
-  const states = scene.states.flatMap((state) => stateShapes(state, layout.states[state.path]!, form));
+  const states = scene.states.flatMap((state) => stateShapes(state, layout.states[state.path]!));
   const focus = scene.lit?.state ?? scene.states.find(({ names }) => names.length > 0)?.path;
   return {
     view: viewOf(layout, scene.use.states, scene.use.arrows),
@@ -55,7 +55,7 @@ export function drawWhole({ layout, texts }: WholeChart, active: readonly string
     const look = `state${isActive(path) ? ' calls occupied' : ''}${isGroup ? ' group' : ''}`;
     const [name = '', ...words] = texts[path]!;
     const lines = [{ text: name, look: 'ink strong' }, ...words.map((text) => ({ text, look: 'ink' }))];
-    const title = isGroup ? { ...box, height: lines.length * chartText.line + 12 } : box;
+    const title = isGroup ? titleBox(box, sizeOfLines(texts[path]!), layout) : box;
     return [{ is: 'rect', look, ...box, radius: 9 }, ...centred(lines, title)];
   });
   const arrows = Object.entries(layout.arrows).flatMap(([key, route]) => arrowShapes(route, texts[key]!, 'done'));
@@ -66,10 +66,29 @@ export function drawWhole({ layout, texts }: WholeChart, active: readonly string
   };
 }
 
-function stateShapes(state: SceneState, box: Box, form: ChartForm): Shape[] {
+/** @returns a place at the top of a group that no arrow crosses, or else its middle. */
+function titleBox(group: Box, size: Pick<Box, 'width' | 'height'>, layout: ChartLayout): Box {
+  const lines = Object.values(layout.arrows).flatMap(segmentsOf);
+  const at = (x: number): Box => ({ x, y: group.y + 6, width: size.width + 4, height: size.height });
+  const count = Math.max(0, Math.floor((group.width - size.width - 12) / 4));
+  const places = Array.from({ length: count }, (_, i) => at(group.x + 6 + 4 * i));
+  return (
+    places.find((place) => !lines.some((line) => touch(line, place))) ?? at(group.x + (group.width - size.width) / 2)
+  );
+}
+
+/** @returns each straight piece of a route, as a box without width or without height. */
+export function segmentsOf({ points }: ArrowRoute): Box[] {
+  return points.slice(1).map(([x, y], i) => {
+    const [fromX, fromY] = points[i]!;
+    return { x: Math.min(x, fromX), y: Math.min(y, fromY), width: Math.abs(x - fromX), height: Math.abs(y - fromY) };
+  });
+}
+
+function stateShapes(state: SceneState, box: Box): Shape[] {
   const tone = state.isWrong ? 'harm' : state.tone;
   const isOccupied = state.names.length > 0;
-  const lines = stateLines(state.words, form).map((text) => ({ text, look: 'ink' }));
+  const lines = stateLines(state.words).map((text) => ({ text, look: 'ink' }));
   if (isOccupied) lines.push({ text: occupants(state, box.width - 4), look: `${tone} strong` });
   return [
     { is: 'rect', look: isOccupied ? `state occupied ${tone}` : 'state', ...box, radius: 9 },
@@ -85,8 +104,8 @@ function occupants({ names, count }: SceneState, width: number): string {
   return fitting ?? `${names.length} here`;
 }
 
-function arrowShapes({ points, label }: Route, lines: readonly string[], look: string): Shape[] {
-  const isLit = look.endsWith('lit');
+function arrowShapes({ points, label }: ArrowRoute, lines: readonly string[], look: string): Shape[] {
+  const isLit = look.endsWith('latest');
   const { width, height } = sizeOfLines(lines);
   // Only a trace from another version of the machine can have an event that the build left no room for.
   const fitting = width <= label.width && height <= label.height ? lines : [];
@@ -100,7 +119,7 @@ function arrowShapes({ points, label }: Route, lines: readonly string[], look: s
   ];
 }
 
-type Point = Route['points'][number];
+type Point = ArrowRoute['points'][number];
 
 /** A label that is lower than its room stays next to the line that runs under that room. */
 function besideLine(label: Box, height: number, points: readonly Point[]): Box {

@@ -5,17 +5,15 @@ import { labelOf } from './words.ts';
 export const chartText = { size: 13, line: 15 };
 
 /** The width at which a state's words wrap, and an arrow's. */
-const wrapWidths = { wide: { state: 96, label: 66 }, narrow: { state: 120, label: 80 } };
+const wrapWidths = { state: 96, label: 62 };
 
-export type ChartForm = keyof typeof wrapWidths;
-
-export function stateLines(words: string, form: ChartForm): string[] {
-  return wrapLines(words, wrapWidths[form].state, chartText.size);
+export function stateLines(words: string): string[] {
+  return wrapLines(words, wrapWidths.state, chartText.size);
 }
 
 /** @param clause a trigger's words. */
-export function labelLines(clause: string, form: ChartForm): string[] {
-  return wrapLines(labelOf(clause), wrapWidths[form].label, chartText.size);
+export function labelLines(clause: string): string[] {
+  return wrapLines(labelOf(clause), wrapWidths.label, chartText.size);
 }
 
 /** @returns the room that lines take, even when they are bold. */

@@ -15,22 +15,14 @@ interface MachineWords {
 
 /** For events that mean the same in every machine. */
 export const commonTriggers: WordTable = {
-  start: 'it starts',
-  acquire: 'the code asks',
-  release: 'the code lets go',
+  start: 'the code starts',
+  acquire: 'acquire() is called',
+  release: 'release() is called',
   cancel: 'the caller gives up',
   call: 'a call comes',
   settled: 'the call ends',
-  drawn: 'the wait is chosen',
-  held: 'the lock is granted',
-  released: 'the lock is freed',
-  doubted: 'the lock is in doubt',
-  lost: 'the lock is lost',
-  failed: 'the attempt fails',
   connected: 'it connects',
   suspended: 'the link drops',
-  expired: 'the session is lost',
-  closed: 'the session is closed',
   notified: 'a watch fires',
   replied: 'a request ends',
   'replied [done]': 'the server confirms',
@@ -39,13 +31,22 @@ export const commonTriggers: WordTable = {
   'replied [noNode]': 'the znode is missing',
   'replied [done(enter)]': 'its znode is created',
   'replied [done(watch)]': 'the watch is set',
-  'replied [answered(leave)]': 'its znode is gone',
+  'replied [answered(leave)]': 'the delete returns',
   'replied [isFirst]': 'nobody is ahead',
   'after acquireDeadline': 'the time is up',
   'after work': 'the work is done',
-  written: 'the write is taken',
 };
 
+const sessionEnds = { expired: 'the session is lost', closed: 'the session is closed' };
+const lockNews = {
+  held: 'the lock is granted',
+  released: 'the lock is freed',
+  doubted: 'the lock is in doubt',
+  lost: 'the lock is lost',
+  failed: 'the attempt fails',
+};
+const writes = { written: 'the write succeeds', refused: 'the write is refused' };
+const jitter = { drawn: 'the wait is chosen' };
 const lockStates = { queued: 'checks the queue', 'queued.waiting': 'waits for the lock' };
 const retryStates = { drawing: 'picks a random wait' };
 
@@ -72,6 +73,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   lock: {
     states: lockStates,
     triggers: {
+      ...sessionEnds,
       'replied [admitted]': 'its turn has come',
       'replied [done(list)]': 'others are ahead',
       'replied [done(recognise)]': 'its znode is found',
@@ -89,8 +91,10 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   },
   homemadeLock: {
     title: 'lock',
-    states: lockStates,
+    states: { ...lockStates, withdrawing: 'leaves the queue' },
     triggers: {
+      expired: sessionEnds.expired,
+      'replied [isBehind]': 'others are ahead',
       'notified [watchedGone & assumesTurn]': 'the znode ahead is deleted',
       'notified > held': 'the znode ahead is deleted',
       'notified [watchedChanged]': 'its watch fires',
@@ -103,11 +107,13 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   kazooLock: {
     title: 'lock',
     triggers: {
+      ...jitter,
+      expired: sessionEnds.expired,
       'replied [isRetried]': 'the link or session is lost',
       'replied [isOver]': 'a request fails',
       'replied [isMissing]': 'its znode is missing',
       'replied [done(watch)]': 'others are ahead',
-      'replied [answered(delete)]': 'its znode is gone',
+      'replied [answered(delete)]': 'the delete returns',
       'drawn [isTooLate]': 'no time is left',
       'after wakeTimeout': 'the time is up',
       'after retrySleep': 'the pause ends',
@@ -117,15 +123,23 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     title: 'work',
     states: { 'calling.working': 'works under the lock', 'calling.writing': 'writes', 'calling.hanging': 'is stuck' },
     triggers: {
+      ...lockNews,
+      ...writes,
+      expired: sessionEnds.expired,
       hang: 'the work hangs',
       unwelcome: 'it is asked to leave',
-      refused: 'the write is refused',
       'after holdDeadline': 'the time is up',
     },
   },
   errand: {
     title: 'work',
-    triggers: { found: 'the value arrives', refused: 'the write is refused' },
+    triggers: {
+      held: lockNews.held,
+      released: lockNews.released,
+      failed: lockNews.failed,
+      ...writes,
+      found: 'the value arrives',
+    },
   },
   follower: {
     title: 'watcher',
@@ -149,11 +163,13 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   caller: {
     states: retryStates,
     triggers: {
-      held: 'its turn comes',
-      admitted: 'its turn comes',
+      ...jitter,
+      failed: lockNews.failed,
+      held: 'the turn comes',
+      admitted: 'the turn comes',
       answered: 'the model answers',
-      throttled: 'it is refused',
-      released: 'its place is freed',
+      throttled: 'the call is refused',
+      released: 'the place is freed',
       'after callTimeout': 'the call times out',
       'after retryWait': 'the wait ends',
     },
@@ -174,6 +190,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   retry: {
     states: retryStates,
     triggers: {
+      ...jitter,
       'settled [hasSucceeded]': 'the try succeeds',
       'settled [isOverBudget]': 'the budget is spent',
       'settled [hasFailed]': 'the try fails',
@@ -188,6 +205,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     title: 'retry',
     states: retryStates,
     triggers: {
+      ...jitter,
       'settled [isRetryable]': 'the try fails',
       'settled [isRetryable] > idle': 'the last try fails',
       'drawn > idle': 'no time is left',
@@ -198,9 +216,16 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   askFirst: {
     triggers: { 'call [isRetry]': 'a retry comes', 'settled [isUnpaid]': 'no payment is found' },
   },
-  callTimeout: { title: 'timeout' },
+  callTimeout: { title: 'timeout', triggers: { 'after readTimeout': 'the time is up' } },
+  lockClient: {
+    title: 'lock',
+    states: { insisting: 'keeps trying to give it back' },
+    triggers: { granted: lockNews.held, released: lockNews.released, 'after restOfLease': 'the lease runs out' },
+  },
+  lease: { triggers: { granted: 'the lease is granted', 'after restOfLease': 'the lease runs out' } },
+  scheduledJob: { title: 'job', triggers: { due: 'the job is due', held: lockNews.held, failed: lockNews.failed } },
   breaker: {
-    states: { closed: 'is closed: calls pass', open: 'is open: calls are refused', halfOpen: 'is half-open: on trial' },
+    states: { closed: 'is closed (calls pass)', open: 'is open (refuses calls)', halfOpen: 'is half-open (on trial)' },
     triggers: {
       'call [trips]': 'too many calls go wrong',
       'settled [trips]': 'too many calls go wrong',
@@ -216,6 +241,10 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     },
   },
   election: {
-    triggers: { resign: 'it resigns', 'after term': 'its term ends' },
+    triggers: {
+      ...lockNews,
+      resign: 'it resigns',
+      'after term': 'its term ends',
+    },
   },
 };

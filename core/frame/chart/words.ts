@@ -2,7 +2,7 @@ import { spaced } from '../reading/words.ts';
 import { commonTriggers, machineWords } from './word-table.ts';
 
 /** What makes a machine take a transition. */
-export interface Trigger {
+export interface ChartTrigger {
   /** `replied`, `after backoff`; empty if the transition needs no event. */
   event: string;
   /** As a trace spells it: `done(enter)`, `isOurs & not isLastWrite`. */
@@ -15,7 +15,7 @@ export function machineTitle(machine: string): string {
 }
 
 /** @returns the keys under which the tables may have a trigger's words, the most exact first. */
-export function triggerKeys({ event, guard }: Trigger, to: string | undefined): string[] {
+export function triggerKeys({ event, guard }: ChartTrigger, to: string | undefined): string[] {
   const guards = guard === undefined ? [] : [guard, guard.replace(/\(.*?\)/g, '')];
   const names = [...guards.map((name) => `${event} [${name}]`.trim()), event];
   return names.flatMap((name) => [`${name} > ${to}`.trim(), name]);
@@ -25,14 +25,14 @@ export function triggerKeys({ event, guard }: Trigger, to: string | undefined): 
  * @param to the path of the state that the transition leads to.
  * @returns a clause that follows “when”, and whether a table has it. Otherwise it is spelled from the names in the source.
  */
-export function triggerWords(machine: string, trigger: Trigger, to?: string): { text: string; isListed: boolean } {
+export function triggerWords(machine: string, trigger: ChartTrigger, to?: string): { text: string; isListed: boolean } {
   const keys = triggerKeys(trigger, to);
   const tables = [machineWords[machine]?.triggers ?? {}, commonTriggers];
   const listed = keys.flatMap((key) => tables.flatMap((table) => table[key] ?? []))[0];
   return { text: listed ?? spelledOut(trigger), isListed: listed !== undefined };
 }
 
-function spelledOut({ event, guard }: Trigger): string {
+function spelledOut({ event, guard }: ChartTrigger): string {
   if (event.startsWith('after ')) return `the ${spaced(event.slice('after '.length))} timer fires`;
   if (event !== '') return `“${spaced(event)}” arrives`;
   return guard === undefined ? 'it is ready' : `“${guardWords(guard)}” is true`;

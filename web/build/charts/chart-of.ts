@@ -7,9 +7,9 @@ import { partGraph } from './part-layout.ts';
 import { wholeChart } from './whole-layout.ts';
 
 /** A layout serves a run that leaves at most this many of its states and arrows unused. Each layout costs build time. */
-const mostUnused = 3;
+const mostUnused = 2;
 /** A layout of at most this many states and arrows fits a card, whatever a run leaves unused. */
-const smallSize = 11;
+const smallSize = 9;
 
 /** What a machine does in the lessons. */
 export interface KnownMoves {

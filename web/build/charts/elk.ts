@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type { ELK, ElkExtendedEdge, ElkNode, ElkShape } from 'elkjs';
-import type { ChartLayout, Route } from '../../../core/frame/chart/chart.ts';
+import type { ChartLayout, ArrowRoute } from '../../../core/frame/chart/chart.ts';
 import type { Box } from '../../../core/frame/figure/shape.ts';
 import { hashOf, writeWhole } from '../generator/cache.ts';
 
@@ -53,7 +53,7 @@ function boxOf({ x = 0, y = 0, width = 0, height = 0 }: ElkShape): Box {
 }
 
 /** An edge may have been handed to ELK the other way round, to place it against the flow. */
-function routeOf({ id, sources, sections = [], labels = [] }: ElkExtendedEdge): Route {
+function routeOf({ id, sources, sections = [], labels = [] }: ElkExtendedEdge): ArrowRoute {
   const points = sections
     .flatMap(({ startPoint, bendPoints = [], endPoint }) => [startPoint, ...bendPoints, endPoint])
     .map(({ x, y }): [number, number] => [Math.round(x), Math.round(y)]);

@@ -9,7 +9,7 @@ import {
   shownState,
 } from '../../../core/frame/chart/chart.ts';
 import { machineWords } from '../../../core/frame/chart/word-table.ts';
-import type { Trigger } from '../../../core/frame/chart/words.ts';
+import type { ChartTrigger } from '../../../core/frame/chart/words.ts';
 import type { Tone } from '../../../core/frame/figure/figure.ts';
 import { spaced, type StateMark } from '../../../core/frame/reading/words.ts';
 import { guardName } from '../../../core/kernel/guards.ts';
@@ -89,7 +89,7 @@ function stateOf(node: AnyStateNode): ChartState {
   return { path: pathOf(node), words: ownWords(node) ?? spaced(node.key), tone: tones[mark ?? 'other'] ?? 'done' };
 }
 
-export function triggerOf({ eventType, guard }: AnyTransitionDefinition): Trigger {
+export function triggerOf({ eventType, guard }: AnyTransitionDefinition): ChartTrigger {
   return { event: eventName(String(eventType)), ...(guard !== undefined && { guard: guardName(guard) }) };
 }
 

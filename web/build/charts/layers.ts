@@ -9,7 +9,7 @@ export interface LayerRoom {
 }
 
 /** Relative costs. An arrow against the flow is cheaper than a layer that is too full, so a long chain turns back. */
-const costs = { sameLayer: 30, backwards: 1.5, skippedLayer: 0.6, overfull: 5 };
+const costs = { sameLayer: 30, backwards: 1.5, returning: 1, skippedLayer: 0.6, overfull: 5 };
 /** A state takes a place in its layer. An arrow that passes a layer, or has its label between two, takes part of one. */
 const places = { passing: 0.35, label: 0.8 };
 const beamWidth = 50;
@@ -54,7 +54,7 @@ function costOf(layers: readonly number[], ends: readonly [number, number][], ro
     if (from === undefined || to === undefined) continue;
     const [low, high] = [Math.min(from, to), Math.max(from, to)];
     cost += from === to ? costs.sameLayer : (high - low - 1) * costs.skippedLayer;
-    if (to < from) cost += costs.backwards;
+    if (to < from) cost += source < target ? costs.backwards : costs.returning;
     for (let at = 2 * low + 1; at < 2 * high; at++) loads[at]! += high - low === 1 ? places.label : places.passing;
   }
   return loads.reduce((sum, load) => sum + Math.max(0, load - room.abreast) * costs.overfull, cost);

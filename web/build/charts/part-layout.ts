@@ -6,21 +6,21 @@ import {
   type ChartState,
   type ChartUse,
 } from '../../../core/frame/chart/chart.ts';
-import { type ChartForm, chartText, labelLines, sizeOfLines, stateLines } from '../../../core/frame/chart/text.ts';
+import { chartText, labelLines, sizeOfLines, stateLines } from '../../../core/frame/chart/text.ts';
 import { triggerWords } from '../../../core/frame/chart/words.ts';
 import { layersOf } from './layers.ts';
 
-/** A wide chart aims at 720 × 220 px, and a narrow one at a width of 320 px. */
+/** A wide chart aims at 745 × 270 px, and a narrow one at a width of 320 px. */
 const forms = {
-  wide: { direction: 'RIGHT', room: { layers: 5, abreast: 3.2 }, between: 3 },
+  wide: { direction: 'RIGHT', room: { layers: 5, abreast: 3.2 }, between: 2 },
   narrow: { direction: 'DOWN', room: { layers: 9, abreast: 2.4 }, between: 6 },
 };
 
 /** Enough for `Ana, Bo, Cleo`. */
-const leastStateWidth = 90;
+const leastStateWidth = 85;
 
 /** @returns what ELK needs to lay out some of a chart's states and arrows. */
-export function partGraph(chart: ChartGraph, use: ChartUse, form: ChartForm): ElkNode {
+export function partGraph(chart: ChartGraph, use: ChartUse, form: keyof typeof forms): ElkNode {
   const { direction, room, between } = forms[form];
   const arrows = chart.arrows.filter((arrow) => use.arrows.includes(arrowKey(arrow)));
   const layers = layersOf(use.states, arrows, room);
@@ -31,31 +31,31 @@ export function partGraph(chart: ChartGraph, use: ChartUse, form: ChartForm): El
       'elk.direction': direction,
       'elk.layered.nodePlacement.strategy': 'NETWORK_SIMPLEX',
       'elk.layered.spacing.nodeNodeBetweenLayers': String(between),
-      'elk.layered.spacing.edgeNodeBetweenLayers': '9',
-      'elk.layered.spacing.edgeEdgeBetweenLayers': '6',
+      'elk.layered.spacing.edgeNodeBetweenLayers': '7',
+      'elk.layered.spacing.edgeEdgeBetweenLayers': '5',
       'elk.spacing.nodeNode': '10',
-      'elk.spacing.edgeNode': '9',
-      'elk.spacing.edgeEdge': '8',
+      'elk.spacing.edgeNode': '7',
+      'elk.spacing.edgeEdge': '7',
     },
-    children: chart.states.filter(({ path }) => use.states.includes(path)).map((state) => nodeOf(state, form)),
+    children: chart.states.filter(({ path }) => use.states.includes(path)).map(nodeOf),
     edges: arrows.map((arrow): ElkExtendedEdge => {
       const [source, target] = [arrow.from, arrow.to].sort((a, b) => order.indexOf(a) - order.indexOf(b));
-      return { id: arrowKey(arrow), sources: [source!], targets: [target!], labels: [labelOf(chart.id, arrow, form)] };
+      return { id: arrowKey(arrow), sources: [source!], targets: [target!], labels: [labelOf(chart.id, arrow)] };
     }),
   };
 }
 
 /** A state has room for its words and a line of names. */
-function nodeOf({ path, words }: ChartState, form: ChartForm): ElkNode {
-  const { width, height } = sizeOfLines(stateLines(words, form));
-  return { id: path, width: Math.max(leastStateWidth, width + 6), height: height + chartText.line + 10 };
+function nodeOf({ path, words }: ChartState): ElkNode {
+  const { width, height } = sizeOfLines(stateLines(words));
+  return { id: path, width: Math.max(leastStateWidth, width + 2), height: height + chartText.line + 6 };
 }
 
 /** A label has room for whichever of the arrow's triggers a run takes. */
-function labelOf(machine: string, { to, triggers }: ChartArrow, form: ChartForm): ElkNode & { text: string } {
+function labelOf(machine: string, { to, triggers }: ChartArrow): ElkNode & { text: string } {
   const sharing = triggers.filter(({ event }, i) => triggers.findIndex((other) => other.event === event) < i);
   const possible = [...triggers, ...sharing.map(({ event }) => ({ event }))];
-  const sizes = possible.map((trigger) => sizeOfLines(labelLines(triggerWords(machine, trigger, to).text, form)));
+  const sizes = possible.map((trigger) => sizeOfLines(labelLines(triggerWords(machine, trigger, to).text)));
   return {
     id: '',
     // ELK skips a label that has no text.

@@ -2,7 +2,7 @@ import type { ElkExtendedEdge, ElkNode } from 'elkjs';
 import type { AnyStateNode } from 'xstate';
 import { arrowKey, type WholeChart } from '../../../core/frame/chart/chart.ts';
 import { chartText, sizeOfLines, stateLines } from '../../../core/frame/chart/text.ts';
-import { guardWords, labelOf, type Trigger, triggerWords } from '../../../core/frame/chart/words.ts';
+import { guardWords, labelOf, type ChartTrigger, triggerWords } from '../../../core/frame/chart/words.ts';
 import { wrapLines } from '../../../core/frame/figure/shape.ts';
 import type { LayOut } from './elk.ts';
 import { childrenOf, descendantsOf, ownWords, pathOf, transitionsOf, triggerOf } from './graph.ts';
@@ -42,11 +42,11 @@ export async function wholeChart(root: AnyStateNode, layOut: LayOut): Promise<Wh
 }
 
 function linesOf(node: AnyStateNode): string[] {
-  const words = ownWords(node);
+  const words = node.description ?? ownWords(node);
   const isInitial = node.parent?.type === 'compound' && node.parent.initial.target[0] === node;
   return [
     `${isInitial ? '● ' : ''}${node.key}`,
-    ...(words === undefined ? [] : stateLines(words, 'narrow')),
+    ...(words === undefined ? [] : stateLines(words)),
     ...(node.type === 'parallel' ? ['(all parts at once)'] : []),
   ];
 }
@@ -55,7 +55,6 @@ function nodeOf(node: AnyStateNode): ElkNode {
   const leaf = leafOf(pathOf(node), linesOf(node));
   const children = childrenOf(node).map(nodeOf);
   if (children.length === 0) return leaf;
-  // The title is a label, so that arrows into the state keep clear of it.
   const layoutOptions = { ...spacing, 'elk.padding': `[top=${leaf.height},left=12,bottom=12,right=12]` };
   return { id: leaf.id, children, layoutOptions };
 }
@@ -80,7 +79,7 @@ function arrowsOf(root: AnyStateNode): { from: string; to: string; lines: string
 }
 
 /** Two arrows from one state may differ only in their guards, so a guard that the words don't cover is spelled out. */
-function wordsOf(source: AnyStateNode, { event, guard }: Trigger, to: string): string {
+function wordsOf(source: AnyStateNode, { event, guard }: ChartTrigger, to: string): string {
   const { id } = source.machine;
   const { text, isListed } = triggerWords(id, { event, guard }, to);
   if (event === '' && !isListed) return guard === undefined ? 'otherwise' : `if ${guardWords(guard)}`;

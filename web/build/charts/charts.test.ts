@@ -1,0 +1,113 @@
+import { describe, expect, test } from 'vitest';
+import { eventName, shownMoves } from '../../../core/frame/chart/chart.ts';
+import { describeScene, machinesOf, sceneOf } from '../../../core/frame/chart/scene.ts';
+import { drawChart, drawWhole, segmentsOf } from '../../../core/frame/chart/shapes.ts';
+import { commonTriggers, machineWords } from '../../../core/frame/chart/word-table.ts';
+import { triggerKeys, triggerWords } from '../../../core/frame/chart/words.ts';
+import { touch } from '../../../core/frame/figure/shape.ts';
+import { lessons } from '../../../lessons/index.ts';
+import { findLesson } from '../../../lessons/kit/choose.ts';
+import { variantOf } from '../../../lessons/kit/model.ts';
+import { stageFor } from '../../../lessons/kit/stage.ts';
+import { movesIn, runOf } from '../runs.ts';
+import { chartOf } from './chart-of.ts';
+import { allMachines } from './charts.ts';
+import { elkIn } from './elk.ts';
+import { descendantsOf, graphOf, pathOf, transitionsOf, triggerOf } from './graph.ts';
+
+const machines = allMachines();
+const machineOf = (id: string) => machines.get(id)!.machine;
+
+describe('plain words', () => {
+  const staged = ['lock-recipe', 'two-holders', 'lost-watch', 'did-it-happen', 'timing-not-load'];
+  const used = [...machines].filter(([, { users }]) => users.some(({ id }) => staged.includes(id)));
+
+  test.each(used.map(([id]) => id))('every arrow of %s has them', (id) => {
+    const unlisted = graphOf(machineOf(id)).arrows.flatMap(({ to, triggers }) =>
+      triggers.filter((trigger) => trigger.event !== '' && !triggerWords(id, trigger, to).isListed),
+    );
+    expect(unlisted).toEqual([]);
+  });
+
+  function keysOf(id: string): string[] {
+    const { root } = machineOf(id);
+    const triggers = [root, ...descendantsOf(root)].flatMap(transitionsOf).map(triggerOf);
+    const onArrows = graphOf(machineOf(id)).arrows.flatMap((arrow) =>
+      arrow.triggers.flatMap((trigger) => triggerKeys(trigger, arrow.to)),
+    );
+    return [...onArrows, ...triggers.flatMap((trigger) => triggerKeys(trigger, undefined))];
+  }
+
+  test('the tables name only states, events and guards that exist', () => {
+    const unknown = Object.entries(machineWords).flatMap(([id, { states = {}, triggers = {} }]) => {
+      const known = [...descendantsOf(machineOf(id).root).map(pathOf), ...keysOf(id)];
+      return Object.keys({ ...states, ...triggers }).flatMap((key) => (known.includes(key) ? [] : `${id}: ${key}`));
+    });
+    const anywhere = [...machines.keys()].flatMap(keysOf);
+    expect([...unknown, ...Object.keys(commonTriggers).filter((key) => !anywhere.includes(key))]).toEqual([]);
+  });
+
+  test('a trigger that no table has is spelled from its name', () => {
+    const spelled = ['soldOut', eventName('xstate.after.restOfTerm.m.held')].map((event) =>
+      triggerWords('m', { event }),
+    );
+    expect(spelled.map(({ text }) => text)).toEqual(['“sold out” arrives', 'the rest of term timer fires']);
+  });
+
+  test('a guard is told only if the trace says which of two held', () => {
+    const move = { from: 'trying', to: 'idle', event: 'settled' };
+    const moves = [{ ...move, guard: 'hasSucceeded' }, { ...move, guard: 'hasFailed, isHopeless' }, move];
+    const words = shownMoves(graphOf(machineOf('retry')), moves).map((shown) => shown.words);
+    expect(words).toEqual(['the try succeeds', 'the last try fails', 'the call ends']);
+  });
+});
+
+describe('the chart of a lock that takes any deletion for its turn', async () => {
+  const lesson = findLesson(lessons, 'lock-recipe');
+  const stage = stageFor(lesson, runOf(lesson, variantOf(lesson, 'as-written')));
+  const machine = machinesOf(stage, 'cleo')[0]!;
+  const told = [machine.moves, movesIn(lesson, variantOf(lesson, 'corrected'))[machine.id]!];
+  const chart = await chartOf(machineOf(machine.id), { told, all: told.flat() }, elkIn(process.cwd()));
+  const cleo = machine.actors.find(({ box }) => box === 'cleo')!;
+  const [atMs, seq] = cleo.moves.find(([, , move]) => machine.moves[move]!.to === 'held')!;
+  const place = { stage, machine, box: 'cleo', now: { atMs, seq: Infinity }, since: { atMs, seq: seq - 1 } };
+  const scene = sceneOf(chart, place);
+
+  test('lights the transition, spells it out, and shows both holders as wrong', () => {
+    expect(scene.lit?.arrow).toBe('queued.waiting>held');
+    expect(scene.sentence).toBe('Cleo: waits for the lock → holds the lock, when the znode ahead is deleted.');
+    expect(describeScene(scene).join('\n')).toContain('“holds the lock”: Ana, Cleo. Something is wrong here.');
+  });
+
+  test('is not wrong a moment earlier', () => {
+    const before = sceneOf(chart, { ...place, now: place.since });
+    expect(before.states.find(({ path }) => path === 'held')).toMatchObject({ names: ['Ana'], isWrong: false });
+  });
+
+  test('fits a desktop’s card, and a phone’s width', () => {
+    const [wide, narrow] = [750, 336].map((width) => drawChart(chart, scene, width).view);
+    expect(wide!.width).toBeLessThanOrEqual(748);
+    expect(wide!.height).toBeLessThanOrEqual(272);
+    expect(narrow!.width).toBeLessThanOrEqual(326);
+  });
+
+  test('has no label on a line, a state or another label', () => {
+    for (const { states, arrows } of chart.parts.flatMap(({ wide, narrow }) => [wide, narrow ?? wide])) {
+      const labels = Object.values(arrows).map(({ label }) => label);
+      const others = [...labels, ...Object.values(states), ...Object.values(arrows).flatMap(segmentsOf)];
+      expect(labels.filter((label) => others.some((other) => other !== label && touch(label, other)))).toEqual([]);
+    }
+  });
+
+  test('can be drawn for a run that no layout was made for', () => {
+    const moves = [...machine.moves, { from: 'queued.waiting', to: 'failed', event: 'expired' }];
+    const { shapes } = drawChart(chart, sceneOf(chart, { ...place, machine: { ...machine, moves } }), 336);
+    expect(shapes).toContainEqual(expect.objectContaining({ text: 'session' }));
+  });
+
+  test('has its nested states in the whole machine', () => {
+    const { focus } = drawWhole(chart.whole, ['queued.watching']);
+    expect(focus).toBe(chart.whole.layout.states['queued.watching']);
+    expect(touch(focus!, chart.whole.layout.states['queued']!)).toBe(true);
+  });
+});
