@@ -18,9 +18,24 @@ export function programOf(
   return { own: firstClient(ownedBy(members, actors)), actors, trace, nounOf };
 }
 
+/** A crowd asks once for each member, so the addresses are grouped only once. */
+const addressIndex = new WeakMap<Actors, Map<string, string[]>>();
+
 export function ownedBy(members: readonly string[], actors: Actors): Actors {
-  const own = new Set(members);
-  return Object.fromEntries(Object.entries(actors).filter(([address]) => own.has(participantOf(address))));
+  const index = addressIndex.get(actors) ?? byParticipant(Object.keys(actors));
+  addressIndex.set(actors, index);
+  const addresses = members.flatMap((member) => index.get(member) ?? []);
+  return Object.fromEntries(addresses.map((address) => [address, actors[address]!]));
+}
+
+function byParticipant(addresses: readonly string[]): Map<string, string[]> {
+  const groups = new Map<string, string[]>();
+  for (const address of addresses) {
+    const who = participantOf(address);
+    if (!groups.has(who)) groups.set(who, []);
+    groups.get(who)!.push(address);
+  }
+  return groups;
 }
 
 /** Limitation: of a process with a client for each of several services (`ana/etcd/lock`), only the first is shown. */
