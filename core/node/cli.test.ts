@@ -127,7 +127,7 @@ describe('a trace that cannot be believed is a 2 and one line', async () => {
   });
 });
 
-test('a trace from an earlier version is replayed as far as it can be, and the rest is checked without replay', async () => {
+test('a trace of format 1.1 has to replay, and one of 1.0 is replayed as far as it can be', async () => {
   await callZootrope('run', lock, '--set', 'callers=3', '--out', path('earlier.ndjson'));
   const text = readFileSync(path('earlier.ndjson'), 'utf8')
     .replace('"version":"1.2"', '"version":"1.1"')
@@ -135,7 +135,14 @@ test('a trace from an earlier version is replayed as far as it can be, and the r
   writeFileSync(path('earlier.ndjson'), text);
   expect(await callZootrope('check', path('earlier.ndjson'))).toMatchObject({ exit: 0, stderr: '' });
 
-  writeFileSync(path('earlier.ndjson'), text.replace(/"type":"queued"/, '"type":"lined-up"'));
+  const altered = text.replace(/"type":"queued"/, '"type":"lined-up"');
+  writeFileSync(path('earlier.ndjson'), altered);
+  expect(await callZootrope('check', path('earlier.ndjson'))).toMatchObject({
+    exit: 2,
+    stderr: expect.stringContaining('altered'),
+  });
+
+  writeFileSync(path('earlier.ndjson'), altered.replace('"version":"1.1"', '"version":"1.0"'));
   const { exit, stdout, stderr } = await callZootrope('check', path('earlier.ndjson'), '--json');
   expect([exit, stderr]).toEqual([
     0,

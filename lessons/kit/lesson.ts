@@ -116,7 +116,7 @@ interface EditionParts<K extends string, C extends string = string> extends RunP
 interface LessonParts<K extends string, C extends string>
   extends
     EditionParts<K, C>,
-    Pick<Lesson, 'id' | 'title' | 'question' | 'path' | 'turns' | 'explains' | 'readLog' | 'sources'> {
+    Pick<Lesson, 'id' | 'title' | 'question' | 'path' | 'turns' | 'replaysSince' | 'explains' | 'readLog' | 'sources'> {
   /** `omniscient` if the run does something that can't be done to a real ensemble. Defaults to `client`. */
   vantage?: Model['vantage'];
   seed?: number;
@@ -159,6 +159,7 @@ export function lesson<K extends string, C extends string>(parts: LessonParts<K,
     ...edition(parts),
     ...(parts.earlier && { earlier: { ...about, figure: { lanes, bands }, ...parts.earlier } }),
     ...(parts.turns && { turns: parts.turns }),
+    ...(parts.replaysSince && { replaysSince: parts.replaysSince }),
     minutes: 6,
     explains: parts.explains,
     readLog: parts.readLog,

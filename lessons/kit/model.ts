@@ -27,6 +27,8 @@ export interface Model {
   outcome: readonly OutcomeReader[];
   /** A released edition whose stored runs the current one can't open. See `editionOf`. */
   earlier?: Model;
+  /** The oldest trace format whose runs today's machines reproduce, if they have changed since 1.1. */
+  replaysSince?: string;
   /** For Explore and `zootrope run --full-size`. */
   fullSize?: FullSize;
   sources: readonly string[];

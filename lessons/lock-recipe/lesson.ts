@@ -85,6 +85,7 @@ export default lesson({
   question: 'The one before you in line gives up. Is it your turn?',
   path: 'Locks and sessions',
   explains: 'orderly-queue',
+  replaysSince: '1.2',
   knobs,
   cast: sellers(asWritten),
   starts: ({ contenders }) =>
