@@ -2,7 +2,7 @@ import type { AnyStateMachine } from 'xstate';
 import type { StepRecord, Typed } from '../trace/record.ts';
 import type { Agenda, AgendaEntry } from './agenda.ts';
 import type { RecordedValue, Scalar } from './values.ts';
-import type { MachineState, Stepper, TimerCommand } from './xstate.ts';
+import type { MachineState, MachineStepper, TimerCommand } from './xstate.ts';
 
 /** A running machine: what the kernel runs at an address such as `caller-3/lock`. */
 export interface Actor {
@@ -65,7 +65,7 @@ export function isWorldRequest(effect: Typed): effect is WorldRequest {
 export interface ActorInstance {
   readonly address: string;
   actor: Actor;
-  readonly stepper: Stepper;
+  readonly stepper: MachineStepper;
   /** The recipients of each type of effect: the actor's wires, once resolved. */
   readonly subscribers: Map<string, readonly ActorInstance[]>;
   /** Undefined before its first step. */

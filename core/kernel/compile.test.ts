@@ -5,10 +5,10 @@ import type { Typed } from '../trace/record.ts';
 import { compile } from './compile.ts';
 import { randomEvents, randomMachine } from './fixtures/random-machine.ts';
 import { twice } from './fixtures/twice.ts';
-import { type SteppedState, type Stepper } from './xstate.ts';
+import { type SteppedState, type MachineStepper } from './xstate.ts';
 
 /** Runs a machine; of its waits, those that are under way may be over. */
-function run(stepper: Stepper, events: readonly (string | number)[]): number {
+function run(stepper: MachineStepper, events: readonly (string | number)[]): number {
   let steps = 0;
   const waits = new Map<string, Typed>();
   const follow = (moved: SteppedState) => {

@@ -61,7 +61,7 @@ export interface MachineState {
 }
 
 /** Steps one machine. There are two implementations, tested to match: XState itself (the reference) and compile.ts. */
-export interface Stepper {
+export interface MachineStepper {
   /** The first step: into the initial state. */
   begin(input: object): SteppedState;
   /** Handles one event. Pure. */
@@ -129,7 +129,7 @@ export function stepMachine(machine: AnyStateMachine, snapshot: AnyMachineSnapsh
   return catching(() => machine.transition(snapshot, event, scope) as AnyMachineSnapshot);
 }
 
-export function reference(machine: AnyStateMachine): Stepper {
+export function reference(machine: AnyStateMachine): MachineStepper {
   const moved = ({ snapshot, effects, timers }: StepResult, guard?: string): SteppedState & Snapshotted => {
     const value = snapshot.value as StateValue;
     const { status } = snapshot;
