@@ -35,7 +35,9 @@
   const { step, atMs } = $derived(position);
   const now = $derived(atMs === undefined ? stage.steps[step]! : instantAt(atMs));
   const pills = $derived(position.progress === undefined ? (picture?.pills ?? []) : []);
-  const flippable = $derived(stage.boxes.filter(({ tier }) => tier === 'code'));
+  const flippable = $derived(
+    stage.boxes.filter(({ id }) => stage.machines?.some(({ actors }) => actors.some(({ box }) => box === id))),
+  );
 
   /** The chart covers the cards, or the whole of a small stage. */
   const chartArea = $derived.by(() => {

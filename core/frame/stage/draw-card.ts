@@ -100,7 +100,7 @@ function drawListing(scene: Scene, card: CardBox, frame: Box, owners: readonly C
 
 /** @returns where its text ends. */
 function drawLine(scene: Scene, card: CardBox, index: number, row: Box, isBlamed: boolean): number {
-  const { now, step, rests, stage, openCard } = scene;
+  const { now, step, rests, openCard } = scene;
   const code = card.listing.lines[index]!;
   const current = valueAt(card.line, now);
   const told = step.focus === card.id && rests && scene.travelled.length > 0 ? (step.line ?? current) : current;
@@ -113,14 +113,19 @@ function drawLine(scene: Scene, card: CardBox, index: number, row: Box, isBlamed
     arrowhead(scene, `solid ${tone}`, [0, spot[1]], [spot[0] - 3, spot[1]], 8);
     drawTimer(scene, card, row);
   }
-  const isOpen = card.id === openCard || boxesOfKind(stage, 'card').length < 3 || blameNow(card.listing, scene);
+
   const isKey = index === current || valueAt(card.values[index] ?? [], now)?.tone === 'harm';
-  if (isOpen || isKey) {
+  if (isKey || isSpelledOut(scene, card)) {
     const look = isBlamed || index === told || card.id === openCard ? 'ink' : '';
     return drawCode(scene, code, spot, row.x + row.width + 3 - spot[0], look);
   }
   drawStroke(scene, code, spot);
   return spot[0] + codeWidthOf(scene, code.text);
+}
+
+/** Of three or more cards, only the one in focus and the one at fault show all of their code. */
+function isSpelledOut(scene: Scene, { id, listing }: CardBox): boolean {
+  return id === scene.openCard || boxesOfKind(scene.stage, 'card').length < 3 || blameNow(listing, scene) !== undefined;
 }
 
 /** An underline that grows until the line's wait or work is over. */
@@ -135,7 +140,8 @@ function drawTimer(scene: Scene, card: CardBox, { x, y, width, height }: Box): v
 function drawValue(scene: Scene, card: CardBox, index: number, row: Box, end: number): void {
   const value = valueAt(card.values[index] ?? [], scene.now);
   const right = row.x + row.width - 4;
-  if (value) drawValueText(scene, value, row, right, right - end - 4);
+  if (value && (value.tone === 'harm' || isSpelledOut(scene, card)))
+    drawValueText(scene, value, row, right, right - end - 4);
 }
 
 function drawValueText(scene: Scene, { text, short, tone }: Status, row: Box, right: number, room: number): number {

@@ -1,6 +1,6 @@
 import { type Box, textWidth, touch } from '../figure/shape.ts';
 import { cross, line, placeText, rect } from '../figure/sheet.ts';
-import { pointOn, type Route, routeOf } from './routes.ts';
+import { pointOn, type WireRoute, routeOf } from './routes.ts';
 import { arrowhead, baseline, clamp, curve, dot, fitting, type Scene, writeFitting, writeStretched } from './scene.ts';
 import type { StageMessage, StageWire } from './stage.ts';
 import { hasHappened, valueAt } from './track.ts';
@@ -25,11 +25,12 @@ export function drawWire(scene: Scene, { between, state, attempts }: StageWire):
   }
 }
 
-function drawCut(scene: Scene, route: Route): void {
+function drawCut(scene: Scene, route: WireRoute): void {
   const [x, y] = pointOn(route, 0.5);
   dot(scene, 'backdrop', [x, y], 8);
   for (const dy of [-4, 4]) line(scene, 'line thick doubtful', [x - 9, y + dy + 3], [x + 9, y + dy - 3]);
-  const isBusy = scene.plan.isTight && scene.travelled.some((part) => part !== undefined);
+  const isShort = Math.abs(route[2][1] - route[0][1]) < 80;
+  const isBusy = isShort && scene.travelled.some((part) => part !== undefined);
   const width = Math.min(110, scene.plan.width - x - 16);
   if (!isBusy)
     writeFitting(scene, ['network down', 'cut'], [x + 16, baseline(y, 13)], {
@@ -41,7 +42,7 @@ function drawCut(scene: Scene, route: Route): void {
 
 interface Pill {
   message: StageMessage;
-  route: Route;
+  route: WireRoute;
   label: string;
   part: number | undefined;
 }

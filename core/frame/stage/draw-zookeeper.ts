@@ -5,7 +5,7 @@ import { line, rect } from '../figure/sheet.ts';
 import { drawPlate } from './draw-card.ts';
 import { gridOf } from './draw-parts.ts';
 import { divide, zookeeperRows } from './plan.ts';
-import { columnOf, type Route } from './routes.ts';
+import { columnOf, type WireRoute } from './routes.ts';
 import {
   arrowhead,
   baseline,
@@ -123,7 +123,11 @@ function drawSession(scene: Scene, zookeeper: ZooKeeperBox, session: StageSessio
 
 /** A znode stands above its owner's card. Where two would overlap, they move apart. */
 function placeZnodes(scene: Scene, { id }: ZooKeeperBox, znodes: readonly StageZnode[], row: Box): PlacedZnode[] {
-  const widest = scene.plan.isTight ? 104 : 156;
+  const longest = Math.max(
+    0,
+    ...znodes.flatMap(({ hasData, status }) => (hasData ? status.map(([, , { text }]) => text.length) : [])),
+  );
+  const widest = (scene.plan.isTight ? 104 : 156) + (longest > 5 ? 56 : 0);
   const pitch = Math.min(widest + 8, row.width / znodes.length);
   const wanted = znodes
     .map((znode) => ({ znode, x: middleOf(znode.owner === undefined ? row : columnOf(scene, id, znode.owner)) }))
@@ -231,7 +235,7 @@ function drawWatch(
   else writeFitting(scene, texts, [to[0] + 8, to[1] - 6], { ...lettering, width: row.x + row.width - to[0] - 8 });
 }
 
-function arcBetween(own: Box, target: Box, isTight: boolean): Route {
+function arcBetween(own: Box, target: Box, isTight: boolean): WireRoute {
   const side = Math.sign(target.x - own.x);
   const [from, to] = [middleOf(own) + side * own.width * 0.28, middleOf(target) - side * target.width * 0.28];
   const rise = clamp(Math.abs(to - from) / 4, 14, isTight ? 20 : 40);
@@ -242,7 +246,7 @@ function arcBetween(own: Box, target: Box, isTight: boolean): Route {
   ];
 }
 
-function arcFromBelow(column: Box, target: Box, row: Box): Route | undefined {
+function arcFromBelow(column: Box, target: Box, row: Box): WireRoute | undefined {
   const [x, y] = [middleOf(column), row.y + row.height / 2];
   const side = Math.sign(middleOf(target) - x);
   const edge = middleOf(target) - side * (target.width / 2 + 2);

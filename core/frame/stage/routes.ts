@@ -4,7 +4,7 @@ import { divide } from './plan.ts';
 import { clamp, frameOf, middleOf, type Scene } from './scene.ts';
 
 /** The course of a wire, as a quadratic curve. */
-export type Route = readonly [from: Point, control: Point, to: Point];
+export type WireRoute = readonly [from: Point, control: Point, to: Point];
 
 /** How far from a box's corner a wire may leave it. */
 const margin = 28;
@@ -27,7 +27,7 @@ export function attemptColumns(scene: Scene, id: string): Box[] {
 }
 
 /** @param attempt from 1. */
-export function routeOf(scene: Scene, from: string, to: string, attempt?: number): Route {
+export function routeOf(scene: Scene, from: string, to: string, attempt?: number): WireRoute {
   const [a, b] = [frameOf(scene, from), frameOf(scene, to)];
   if (a.y === b.y) return arcOf(scene, a, b);
   const tierOf = (id: string) => scene.stage.boxes.find((box) => box.id === id)!.tier;
@@ -57,7 +57,7 @@ function targetColumn(scene: Scene, from: string, to: string, attempt: number | 
 }
 
 /** Boxes of one tier are joined by an arc, on the side where the wires are. */
-function arcOf({ plan }: Scene, a: Box, b: Box): Route {
+function arcOf({ plan }: Scene, a: Box, b: Box): WireRoute {
   const side = Math.sign(b.x - a.x);
   const [fromX, toX] = [middleOf(a) + (side * a.width) / 4, middleOf(b) - (side * b.width) / 4];
   const isUnder = a.y < plan.codeRow.y || a.y < 30;
@@ -72,7 +72,7 @@ function arcOf({ plan }: Scene, a: Box, b: Box): Route {
 }
 
 /** @param part from 0 to 1. */
-export function pointOn([from, control, to]: Route, part: number): Point {
+export function pointOn([from, control, to]: WireRoute, part: number): Point {
   const along = (i: 0 | 1) =>
     (1 - part) * (1 - part) * from[i] + 2 * part * (1 - part) * control[i] + part * part * to[i];
   return [along(0), along(1)];

@@ -1,0 +1,61 @@
+import { describe, expect, test } from 'vitest';
+import { crampedTexts, stageSizes } from '../../core/frame/fixtures/picture-problems.ts';
+import { describeStage } from '../../core/frame/stage/describe.ts';
+import { pictureOf } from '../../core/frame/stage/picture.ts';
+import { planStage } from '../../core/frame/stage/plan.ts';
+import { momentOf, positionAt, type StagePosition } from '../../core/frame/stage/playback.ts';
+import type { Stage } from '../../core/frame/stage/stage.ts';
+import { lessons } from '../index.ts';
+import { variantOf } from './model.ts';
+import { choicesOf, play } from './run.ts';
+import { stageFor } from './stage.ts';
+
+function staged(id: string, variant = 'as-written'): Stage {
+  const lesson = lessons.find((candidate) => candidate.id === id)!;
+  return stageFor(lesson, play(lesson, choicesOf(lesson, variantOf(lesson, variant))));
+}
+
+function textsAt(stage: Stage, position: StagePosition): string[] {
+  const { shapes } = pictureOf(stage, planStage(stage, stageSizes.desktop), position);
+  return shapes.flatMap((shape) => (shape.is === 'text' ? [shape.text] : []));
+}
+
+describe.each(['lock-recipe', 'two-holders', 'lost-watch', 'did-it-happen', 'timing-not-load'])('%s', (id) => {
+  const stage = staged(id);
+
+  test.each(Object.entries(stageSizes))('no text lies on another or is cut off on a %s', (_name, size) => {
+    expect(crampedTexts(stage, size)).toEqual([]);
+  });
+
+  test('time never runs backwards while a step plays, and ends at the step', () => {
+    const times = stage.steps.flatMap((_, step) =>
+      [0, 0.2, 0.4, 0.6, 0.8, 1].map((progress) => momentOf(stage, { step, progress }).now.atMs),
+    );
+    expect(times).toEqual(times.toSorted((a, b) => a - b));
+    expect(times.filter((_, i) => i % 6 === 5)).toEqual(stage.steps.map(({ atMs }) => atMs));
+  });
+});
+
+describe('the moment that breaks the homemade lock', () => {
+  const stage = staged('lock-recipe');
+  const harm = stage.steps.findIndex(({ isHarm }) => isHarm);
+  const note = expect.stringContaining('should be while');
+
+  test('the line at fault is named when the message has arrived, and not before', () => {
+    expect(textsAt(stage, { step: harm - 1 })).not.toContainEqual(note);
+    expect(textsAt(stage, { step: harm, progress: 0.3 })).not.toContainEqual(note);
+    expect(textsAt(stage, { step: harm })).toContainEqual(note);
+    expect(describeStage(stage, stage.steps[harm]!)).toContainEqual(note);
+  });
+
+  test('the deleted znode stays until the news of it has arrived', () => {
+    const shows = (step: number) => textsAt(stage, { step }).includes('deleted');
+    expect([harm - 2, harm - 1, harm, harm + 1].map(shows)).toEqual([false, true, true, false]);
+  });
+
+  test('a time between two steps belongs to the earlier one', () => {
+    const { atMs } = stage.steps[harm]!;
+    expect(positionAt(stage, atMs)).toEqual({ step: harm });
+    expect(positionAt(stage, atMs + 1)).toEqual({ step: harm, atMs: atMs + 1 });
+  });
+});
