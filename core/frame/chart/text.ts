@@ -1,5 +1,5 @@
 import { textWidth, wrapLines } from '../figure/shape.ts';
-import { labelOf } from './words.ts';
+import { headlineOf } from './words.ts';
 
 /** In pixels. The build reserves room with these, and the page draws with them. */
 export const chartText = { size: 13, line: 15 };
@@ -13,7 +13,7 @@ export function stateLines(words: string): string[] {
 
 /** @param clause a trigger's words. */
 export function labelLines(clause: string): string[] {
-  return wrapLines(labelOf(clause), wrapWidths.label, chartText.size);
+  return wrapLines(headlineOf(clause), wrapWidths.label, chartText.size);
 }
 
 /** @returns the room that lines take, even when they are bold. */

@@ -44,6 +44,6 @@ export function guardWords(guard: string): string {
 }
 
 /** @returns a clause as short as a headline, to stand on an arrow: `the znode ahead is deleted` → `znode ahead deleted`. */
-export function labelOf(clause: string): string {
+export function headlineOf(clause: string): string {
   return clause.replace(/“(.*)” (arrives|is true)$/, '$1').replace(/\b(the|an?|it|is|are) /g, '');
 }

@@ -16,6 +16,10 @@ const forms = {
   narrow: { direction: 'DOWN', room: { layers: 9, abreast: 2.4 }, between: 6 },
 };
 
+/** A chart with more arrows scrolls anyway, and placing it tightly would take ELK much longer. */
+const mostPolishedArrows = 16;
+const quickly = { 'elk.layered.thoroughness': '1' };
+
 /** Enough for `Ana, Bo, Cleo`. */
 const leastStateWidth = 85;
 
@@ -29,7 +33,7 @@ export function partGraph(chart: ChartGraph, use: ChartUse, form: keyof typeof f
     id: '',
     layoutOptions: {
       'elk.direction': direction,
-      'elk.layered.nodePlacement.strategy': 'NETWORK_SIMPLEX',
+      ...(arrows.length > mostPolishedArrows ? quickly : { 'elk.layered.nodePlacement.strategy': 'NETWORK_SIMPLEX' }),
       'elk.layered.spacing.nodeNodeBetweenLayers': String(between),
       'elk.layered.spacing.edgeNodeBetweenLayers': '7',
       'elk.layered.spacing.edgeEdgeBetweenLayers': '5',

@@ -2,7 +2,7 @@ import type { ElkExtendedEdge, ElkNode } from 'elkjs';
 import type { AnyStateNode } from 'xstate';
 import { arrowKey, type WholeChart } from '../../../core/frame/chart/chart.ts';
 import { chartText, sizeOfLines, stateLines } from '../../../core/frame/chart/text.ts';
-import { guardWords, labelOf, type ChartTrigger, triggerWords } from '../../../core/frame/chart/words.ts';
+import { guardWords, headlineOf, type ChartTrigger, triggerWords } from '../../../core/frame/chart/words.ts';
 import { wrapLines } from '../../../core/frame/figure/shape.ts';
 import type { LayOut } from './elk.ts';
 import { childrenOf, descendantsOf, ownWords, pathOf, transitionsOf, triggerOf } from './graph.ts';
@@ -15,6 +15,7 @@ const spacing = {
   'elk.layered.spacing.nodeNodeBetweenLayers': '10',
   'elk.layered.spacing.edgeNodeBetweenLayers': '10',
   'elk.layered.cycleBreaking.strategy': 'DEPTH_FIRST',
+  'elk.layered.thoroughness': '2',
   'elk.spacing.nodeNode': '14',
 };
 
@@ -84,5 +85,5 @@ function wordsOf(source: AnyStateNode, { event, guard }: ChartTrigger, to: strin
   const { text, isListed } = triggerWords(id, { event, guard }, to);
   if (event === '' && !isListed) return guard === undefined ? 'otherwise' : `if ${guardWords(guard)}`;
   const isCovered = guard === undefined || text !== triggerWords(id, { event }).text;
-  return isCovered ? labelOf(text) : `${labelOf(text)} (${guardWords(guard)})`;
+  return isCovered ? headlineOf(text) : `${headlineOf(text)} (${guardWords(guard)})`;
 }
