@@ -11,7 +11,7 @@ import { resource } from '../../core/cast/zookeeper.ts';
 import { choice, count, ms, sessionTimeoutKnob } from '../kit/knobs.ts';
 import { waitingLine } from '../../core/lanes/line.ts';
 import { lesson } from '../kit/lesson.ts';
-import { citedBy, hears } from '../kit/story/events.ts';
+import { citedBy, enters, hears, last, type Match } from '../kit/story/events.ts';
 import { twoHolders, handover } from '../kit/outcome/locks.ts';
 import { crowding, homemadeLock, type How, inStock, namesOf } from './cast.ts';
 import { everyoneWakes, noLostUpdate, requestsATurn, wokenAtOnce, requestsPerTurn, lostUpdate } from './checks.ts';
@@ -74,6 +74,11 @@ const shownFor =
   (run) =>
     isCrowd(run.trace.header.knobs['contenders']) === crowd ? lane(run) : undefined;
 
+const isWrittenBy =
+  (name: string): Match =>
+  (record) =>
+    record.kind === 'step' && record.event.type === 'write' && record.event['from'] === `${name}/errand`;
+
 const asWritten: How = { watches: 'predecessor', assumesTurn: true };
 const corrected: How = { watches: 'predecessor' };
 const nobody = leavers.length;
@@ -94,6 +99,11 @@ export default lesson({
   faults: isKilled,
   events: {
     'bo-leaves': hears('bo/lock', 'cancel'),
+    'znode-deleted': (record) => record.kind === 'znode' && record.change === 'deleted',
+    'cleo-waits-again': last(enters('cleo/lock', 'queued.waiting')),
+    'cleo-reads': hears('cleo/errand', 'found'),
+    'cleo-writes': isWrittenBy('cleo'),
+    'ana-writes': isWrittenBy('ana'),
     'lost-update': citedBy(noLostUpdate),
   },
   axisMs: 15_000,
@@ -109,17 +119,17 @@ export default lesson({
       script: () => [],
     },
     corrected: {
-      title: 'Read the line again when you wake up',
+      title: 'Check who is ahead when you wake up',
       summary: 'A loop, and one more request for each turn.',
       cast: sellers(corrected),
     },
     holder: {
-      title: 'Go in when the holder’s place is deleted',
+      title: 'Go in when the holder’s znode is deleted',
       summary: 'Every release wakes everyone.',
       cast: sellers({ ...asWritten, watches: 'holder' }),
     },
     polling: {
-      title: 'No watch: read the line every 2 s',
+      title: 'No watch: check every 2 s',
       summary: 'Requests, even while nothing changes.',
       cast: sellers({ pollMs: 2000 }),
     },

@@ -70,7 +70,18 @@ const table: readonly (SinglePage | PageFamily)[] = [
     preview: { foot: 'ZooKeeper locks, retries and circuit breakers', figure: () => lessonPoster('two-holders') },
   },
   // On the dev server, a prerendered first beat would take seconds and show without its styles.
-  { folder: 'story', budgetBytes: 100_000, prerender: 'build', targets: storyTargets },
+  {
+    folder: 'story',
+    budgetBytes: 100_000,
+    prerender: 'build',
+    targets: (root) => storyTargets(root, { hasStage: false }),
+  },
+  {
+    folder: 'staged',
+    budgetBytes: 100_000,
+    prerender: 'build',
+    targets: (root) => storyTargets(root, { hasStage: true }),
+  },
   { folder: 'map', budgetBytes: 60_000, targets: mapTargets },
   { folder: 'manual', targets: manualTargets },
   {

@@ -16,12 +16,13 @@ function readingMs(text: string): number {
  * The reader's position in a stage, and the ways to move it.
  *
  * @param lastStep the furthest step that may be shown; the end of the run by default.
+ * @param firstShown the step at which it starts.
  */
-export function createStepper(stage: () => Stage, lastStep = () => stage().steps.length - 1) {
-  let wanted = $state.raw<StagePosition>({ step: 0 });
+export function createStepper(stage: () => Stage, lastStep = () => stage().steps.length - 1, firstShown = 0) {
+  let wanted = $state.raw<StagePosition>({ step: firstShown });
   /** Whether it goes on to the next step by itself. */
   let playing = $state(false);
-  let frame: number | undefined;
+  let frame = $state<number>();
   // The stage may be replaced by that of a shorter run.
   const position = $derived(wanted.step > lastStep() ? { step: lastStep() } : wanted);
 
@@ -51,13 +52,14 @@ export function createStepper(stage: () => Stage, lastStep = () => stage().steps
     rest({ step: Math.max(0, Math.min(lastStep(), step)) });
   }
 
-  /** Plays up to a step, faster if that would take longer than `withinMs`. */
-  function playTo(last: number, withinMs = Infinity): void {
+  /** Plays up to a step, faster if that would take longer than `withinMs`, and slower if less than `atLeastMs`. */
+  function playTo(last: number, withinMs = Infinity, atLeastMs = 0): void {
     const first = position.step + 1;
     go(position.step);
     if (last < first || last > lastStep() || prefersReducedMotion.current) return go(last);
     const lengths = Array.from({ length: last - first + 1 }, (_, i) => playingMs(stage(), first + i));
-    animate(first, last, Math.max(1, lengths.reduce((a, b) => a + b) / withinMs), () => 0);
+    const totalMs = lengths.reduce((a, b) => a + b);
+    animate(first, last, totalMs / Math.max(atLeastMs, Math.min(withinMs, totalMs)), () => 0);
   }
 
   function togglePlay(): void {
@@ -85,6 +87,11 @@ export function createStepper(stage: () => Stage, lastStep = () => stage().steps
     get moves() {
       return position.progress !== undefined;
     },
+    /** Whether it stays where it is until it is moved. */
+    get isIdle() {
+      return frame === undefined;
+    },
+    stop: (): void => rest({ step: wanted.step }),
     go,
     playTo,
     togglePlay,

@@ -11,7 +11,7 @@ import type { EarlierQuestion } from './story.ts';
  *     The beat's text, in Markdown.
  *     - KEY: TEXT                 choices, replies to a try, or runs to show, depending on the kind
  *
- * The settings of "your turn" are in `turn.ts`.
+ * The settings of "your turn" are in `turn.ts`, and those of a beat with `show: stage` in `stage-cues.ts`.
  */
 export interface BeatText {
   kind: BeatKind;
@@ -44,8 +44,8 @@ export interface Item extends Located {
 
 /** What may appear under each kind of heading. */
 const kinds = {
-  ask: { settings: ['until', 'axis', 'answered', 'box', 'run'], items: true },
-  watch: { settings: ['until', 'axis', 'tree', 'run'], items: false },
+  ask: { settings: ['until', 'axis', 'answered', 'box', 'run', 'show', 'open'], items: true },
+  watch: { settings: ['until', 'axis', 'tree', 'run', 'show', 'open'], items: false },
   'your turn': { settings: ['set', 'press', 'drag', 'steps'], items: true },
   remedies: { settings: [], items: true },
   compare: { settings: [], items: true },
@@ -112,6 +112,10 @@ function settingsIn(lines: readonly Located[], kind: BeatKind, report: ReportPro
 /** @returns a setting that occurs once in a beat. */
 export function settingOf({ settings }: Pick<BeatText, 'settings'>, key: string): BeatSetting | undefined {
   return settings.find((setting) => setting.key === key);
+}
+
+export function isOnStage(beat: BeatText): boolean {
+  return settingOf(beat, 'show')?.text === 'stage';
 }
 
 /** A list item may continue on the following lines. */

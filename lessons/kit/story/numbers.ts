@@ -6,11 +6,12 @@
  *     {silenceMs}                             a knob: 20 s
  *     {two-believe}                           what a claim’s check measured: 9 s
  *     {corrected/bo-takes-the-lock}           the same in another run: a variant, or `recorded`
+ *     {value of cleo-reads}                   the number that the event's message carries: 10
  *     {~ bo-takes-the-lock}                   rounded to whole seconds
  *     {danger/perSecond}                      the range of a knob in the fifty runs: 2 to 6 calls a second
  */
 import { formatCount, withUnit } from '../../../core/text/count.ts';
-import type { Trace } from '../../../core/trace/record.ts';
+import type { Trace, TraceRecord } from '../../../core/trace/record.ts';
 import { recordOf } from './events.ts';
 import type { Lesson } from '../lesson.ts';
 import { drawOnce } from './draw-once.ts';
@@ -33,6 +34,7 @@ export function fillIn(text: string, lesson: Lesson, trace: Trace, runOf: RunOf)
 }
 
 function quantity(name: string, lesson: Lesson, trace: Trace): { amount: number; unit: string } {
+  if (name.startsWith('value of ')) return { amount: valueOf(name.slice('value of '.length), lesson, trace), unit: '' };
   const knob = Object.hasOwn(lesson.knobs, name) ? lesson.knobs[name] : undefined;
   if (knob) return { amount: trace.header.knobs[name]!, unit: knob.unit };
   const claim = claimOf(name, lesson);
@@ -40,6 +42,13 @@ function quantity(name: string, lesson: Lesson, trace: Trace): { amount: number;
   const { measured, unit = '' } = claim.check(trace.header.knobs)(trace);
   if (measured === undefined) throw new RangeError(`the claim "${name}" measures nothing`);
   return { amount: measured, unit };
+}
+
+function valueOf(event: string, lesson: Lesson, trace: Trace): number {
+  const record = firstRecordOf(event, lesson, trace);
+  const value = record.kind === 'step' ? Number(record.event['value'] ?? NaN) : NaN;
+  if (Number.isNaN(value)) throw new RangeError(`"${event}" carries no number`);
+  return value;
 }
 
 function rangeOf(knob: string, { story: { danger }, knobs }: Lesson): string {
@@ -54,10 +63,15 @@ export function claimOf(id: string, { variants }: Lesson) {
 }
 
 /** @returns when an event happens for the first time. @throws {RangeError} when there is no such event, or it never does. */
-export function momentOf(event: string, { story, id }: Lesson, trace: Trace): number {
+export function momentOf(event: string, lesson: Lesson, trace: Trace): number {
+  return firstRecordOf(event, lesson, trace).atMs;
+}
+
+/** @throws {RangeError} when there is no such event, or it never happens. */
+export function firstRecordOf(event: string, { story, id }: Lesson, trace: Trace): TraceRecord {
   const record = recordOf(event, story.events, trace);
   if (!record) throw new RangeError(`"${event}" never happens in ${id}/${trace.header.variant}`);
-  return record.atMs;
+  return record;
 }
 
 /** Rounds for reading: 85 ms, 4.5 s, 20 s, 1,520 claims. Without a unit it's as a program prints it: 6667. */
@@ -67,11 +81,18 @@ export function amountOf(amount: number, unit: string): string {
   return Math.abs(amount) < 1000 ? `${Math.round(amount)}\u00a0ms` : `${Math.round(amount / 100) / 10}\u00a0s`;
 }
 
-/** `bo-takes-the-lock`, `1 s before bo-takes-the-lock`, `3 s after bo-takes-the-lock`, `the end`. */
+/** `bo-takes-the-lock`, `1 s before bo-takes-the-lock`, `3 s after bo-takes-the-lock`, `just before bo-takes-the-lock`, `the end`. */
 export function momentIn(text: string, lesson: Lesson, trace: Trace): number {
   if (text === 'the end') return drawOnce(lesson, trace).endMs;
-  const [, seconds = '0', side, event = text] = /^([\d.]+) s (before|after) (.+)$/.exec(text) ?? [];
-  return momentOf(event, lesson, trace) + (side === 'before' ? -1000 : 1000) * Number(seconds);
+  const { event, offsetMs } = untilIn(text);
+  return momentOf(event, lesson, trace) + offsetMs;
+}
+
+/** `just before` is a step earlier on the stage, and the same instant on the timeline. */
+export function untilIn(text: string): { event: string; offsetMs: number; isJustBefore: boolean } {
+  const [, seconds = '0', side, event = text] = /^(?:([\d.]+) s|just(?= before)) (before|after) (.+)$/.exec(text) ?? [];
+  const offsetMs = (side === 'before' ? -1000 : 1000) * Number(seconds);
+  return { event, offsetMs, isJustBefore: text.startsWith('just before ') };
 }
 
 /**

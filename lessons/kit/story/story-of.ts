@@ -12,12 +12,14 @@ import {
   type BeatText,
   choiceIn,
   idOfChoice,
+  isOnStage,
   type Item,
   type Located,
   type ReportProblem,
   settingOf,
 } from './markdown.ts';
 import { fillIn, momentIn, type RunOf } from './numbers.ts';
+import { createStageCues, type StageCues } from './stage-cues.ts';
 import { timeIn } from '../../../core/trace/time-in.ts';
 import { isCalledFor, setBy, runsPerStep, turnIn } from './turn.ts';
 
@@ -62,8 +64,9 @@ export function storyOf(lesson: Lesson, markdown: string, services: BuildService
     next: { id: services.next.id, question: services.next.question },
     text: textForKnobs(lesson),
   };
+  if (beats.some(isOnStage)) story.stages = context.cues.stages();
   if (lesson.story.map) story.map = lesson.story.map.link;
-  if (problems.length > 0) throw new StoryError(problems.join('\n'));
+  if (problems.length > 0) throw new StoryError([...new Set(problems)].join('\n'));
   return story;
 }
 
@@ -76,6 +79,7 @@ interface Context {
   /** By the name of a variant, `recorded`, or `recorded/VARIANT`. Each run is made only once. */
   runOf: RunOf;
   figure: (run: string) => Figure;
+  cues: StageCues;
 }
 
 function createContext(lesson: Lesson, services: BuildServices, report: ReportProblem): Context {
@@ -96,7 +100,8 @@ function createContext(lesson: Lesson, services: BuildServices, report: ReportPr
       return fallback;
     }
   };
-  return { lesson, services, report, attempt, runOf, figure: (run) => drawOnce(lesson, runOf(run)) };
+  const cues = createStageCues(lesson, runOf, report, attempt);
+  return { lesson, services, report, attempt, runOf, cues, figure: (run) => drawOnce(lesson, runOf(run)) };
 }
 
 function compileBeat(context: Context, text: BeatText): Beat {
@@ -104,10 +109,12 @@ function compileBeat(context: Context, text: BeatText): Beat {
   const { kind, items, line } = text;
   const run = settingOf(text, 'run');
   const variant = run ? attempt(run.line, baseline, () => variantOf(lesson, run.text).id) : baseline;
+  const cue = context.cues.cueOf(text, variant);
   const common = {
     number: text.number,
     ...(text.was.length > 0 && { was: text.was }),
     ...(variant !== baseline && { run: { variant, figure: figure(variant) } }),
+    ...(cue && { cue }),
     heading: plainText(context, { text: text.heading, line }),
     html: services.html(fillNumbers(context, text.body), 'blocks'),
   };

@@ -1,4 +1,5 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
+import type { Stage } from '../../../core/frame/stage/stage.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 
 /** A lesson as its page shows it: text and figures as plain data, generated at build time. */
@@ -12,6 +13,8 @@ export interface Story {
   /** The story's run; each `watch` beat plays more of it. */
   figure: Figure;
   beats: Beat[];
+  /** By variant, for the beats that show the stage. */
+  stages?: Record<string, Stage>;
   /** The story's run in the sentence language. Absent if the lesson has no text. */
   text?: string | undefined;
   /** The text of the link to its map: `See every freeze`. Absent if it has no map. */
@@ -49,6 +52,18 @@ interface Words {
   html: string;
   /** The variant that it asks about or plays, if that isn't the story's run. */
   run?: { variant: string; figure: Figure };
+  /** Set if it shows the stage instead of the timeline. */
+  cue?: StageCue;
+}
+
+/** The part of a run's stage that a beat shows. Steps are given by their index. */
+export interface StageCue {
+  /** It plays the steps after this one. */
+  from: number;
+  /** It rests here, and the reader can't step further. */
+  step: number;
+  /** The card whose code is spelled out. */
+  open?: string;
 }
 
 export type Beat = Words &

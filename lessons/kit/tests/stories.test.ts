@@ -1,7 +1,15 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { lessons } from '../../index.ts';
-import { earlierQuestionIn, beatsIn, type BeatText, choiceIn, idOfChoice, settingOf } from '../story/markdown.ts';
+import {
+  earlierQuestionIn,
+  beatsIn,
+  type BeatText,
+  choiceIn,
+  idOfChoice,
+  isOnStage,
+  settingOf,
+} from '../story/markdown.ts';
 
 function beatOf(lesson: string, kind: BeatText['kind']): BeatText {
   const text = readFileSync(new URL(`../../${lesson}/story.md`, import.meta.url), 'utf8');
@@ -20,8 +28,9 @@ test('no place has more than half of the right answers, counted from the top or 
 });
 
 describe.each(lessons.map(({ id, story }) => [id, story] as const))('%s', (id, { remedies }) => {
-  test('says where its question’s box stands', () => {
-    expect(settingOf(beatOf(id, 'ask'), 'box')).toBeDefined();
+  test('says where its question’s box stands, unless it asks over the stage', () => {
+    const ask = beatOf(id, 'ask');
+    expect(isOnStage(ask) || settingOf(ask, 'box') !== undefined).toBe(true);
   });
 
   test('has at most five remedies, a line for each, and one winner', () => {

@@ -10,12 +10,15 @@ export function fillTemplate(html: string, texts: Readonly<Placeholders>): strin
 
 /**
  * A `page.html` is either a whole document, or the content below the site's header with an optional `<head>` before it.
+ * One that begins with `<!-- Same as FOLDER` is that folder's template, with a `main.ts` of its own.
  *
  * @param root the repository.
  * @returns the document, with all scripts and styles that Vite has to bundle.
  */
 export function readTemplate(root: string, folder: string): string {
   const html = readFileSync(`${root}/web/pages/${folder}/page.html`, 'utf8');
+  const [, base] = /^<!-- Same as (\w+)/.exec(html) ?? [];
+  if (base) return readTemplate(root, base).replace(`/pages/${base}/main.ts`, `/pages/${folder}/main.ts`);
   if (html.startsWith('<!doctype')) return fillTemplate(html, { site });
   const [, head = '', body] = /^(?:<head>(.*?)<\/head>)?(.*)$/s.exec(html)!;
   return `<!doctype html>

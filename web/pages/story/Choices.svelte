@@ -6,23 +6,27 @@
   interface Props {
     choices: readonly Choice[];
     chosen: string | null;
+    /** On a phone, two choices share a row. */
+    isCompact: boolean;
     onanswer: (answer: string) => void;
   }
-  const { choices, chosen, onanswer }: Props = $props();
+  const { choices, chosen, isCompact, onanswer }: Props = $props();
 </script>
 
-<ol>
-  {#each choices as { text }, i (text)}
-    <li>
-      <button type="button" class="row" aria-pressed={text === chosen} onclick={() => onanswer(text)}>
-        {text} <kbd class="digit" aria-hidden="true">{i + 1}</kbd>
-      </button>
-    </li>
-  {/each}
-</ol>
-<button type="button" class="quiet" aria-pressed={chosen === notSure} onclick={() => onanswer(notSure)}>
-  Not sure: show me
-</button>
+<div class:paired={isCompact}>
+  <ol>
+    {#each choices as { text }, i (text)}
+      <li>
+        <button type="button" class="row" aria-pressed={text === chosen} onclick={() => onanswer(text)}>
+          {text} <kbd class="digit" aria-hidden="true">{i + 1}</kbd>
+        </button>
+      </li>
+    {/each}
+  </ol>
+  <button type="button" class="quiet" aria-pressed={chosen === notSure} onclick={() => onanswer(notSure)}>
+    Not sure: show me
+  </button>
+</div>
 
 <style>
   ol {
@@ -60,6 +64,31 @@
     .quiet {
       height: 40px;
       margin-top: 0;
+    }
+    .paired {
+      display: grid;
+      grid-template-columns: 1fr 1fr;
+      gap: 6px;
+      margin-top: 8px;
+    }
+    .paired ol {
+      display: contents;
+    }
+    .paired li {
+      border: 1px solid var(--line);
+      border-radius: 8px;
+    }
+    .paired button {
+      justify-content: center;
+      height: 100%;
+      min-height: 40px;
+      padding-inline: 6px;
+      font-size: 16px;
+      line-height: 1.15;
+      text-align: center;
+    }
+    .paired .digit {
+      display: none;
     }
   }
 </style>

@@ -12,8 +12,11 @@ const notSureAgain = 'not-sure-again';
 
 /** @returns the index of the beat in which the run answers the question. */
 export function answeredAt(beats: readonly Beat[]): number {
-  const plays = beats.flatMap((beat, at) => (beat.kind === 'watch' ? [{ at, restsMs: beat.restsMs }] : []));
   const [ask] = beats;
+  const showsFix = ({ cue, run }: Beat) => cue !== undefined && run?.variant !== ask?.run?.variant;
+  const plays = beats.flatMap((beat, at) =>
+    beat.kind === 'watch' && !showsFix(beat) ? [{ at, restsMs: beat.restsMs }] : [],
+  );
   const answeredMs = ask?.kind === 'ask' ? ask.answeredMs : undefined;
   const found = answeredMs === undefined ? undefined : plays.find(({ restsMs }) => restsMs >= answeredMs);
   return (found ?? plays.at(-1))?.at ?? -1;

@@ -1,10 +1,3 @@
-import { mount } from 'svelte';
-import type { Story } from '../../../lessons/kit/story/story.ts';
-import StoryPage from './StoryPage.svelte';
+import { mountStory } from './mount.ts';
 
-const [data, first] = ['story', 'first'].map((id) => document.getElementById(id));
-if (!data || !first) throw new Error('story.html has no #story or no #first');
-const story = JSON.parse(data.textContent) as Story;
-// Replaces the prerendered HTML within one task, so nothing flickers.
-first.remove();
-mount(StoryPage, { target: document.body, props: { story, hash: location.hash } });
+mountStory();

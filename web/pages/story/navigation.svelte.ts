@@ -13,11 +13,12 @@ export function createNavigation({ id, beats, figure }: Story, hash: string) {
   /** How far the figure has played towards the beat, from 0 to 1. */
   let played = $state(1);
   let frame = 0;
-  /** Whether the reader has changed beats since the page was loaded. */
-  let hasMoved = $state(false);
+  /** How often a beat has been shown since the page was loaded, not counting the first. */
+  let arrivals = $state(0);
   const beat = $derived(beats[at]!);
-  /** Another run plays from its start. */
-  const sinceMs = $derived(beat.run?.variant === beats[at - 1]?.run?.variant ? restsMs(at - 1) : 0);
+  /** Another run plays from its start, and so does the timeline that sums up what the stage has shown. */
+  const continues = $derived(beat.run?.variant === beats[at - 1]?.run?.variant && !beats[at - 1]?.cue);
+  const sinceMs = $derived(continues ? restsMs(at - 1) : 0);
   const nowMs = $derived(sinceMs + (restsMs(at) - sinceMs) * played);
   markSeen(id, numbers, at);
 
@@ -30,7 +31,7 @@ export function createNavigation({ id, beats, figure }: Story, hash: string) {
 
   function show(next: number): void {
     cancelAnimationFrame(frame);
-    [at, played, hasMoved] = [next, 1, true];
+    [at, played, arrivals] = [next, 1, arrivals + 1];
     markSeen(id, numbers, at);
   }
 
@@ -40,9 +41,11 @@ export function createNavigation({ id, beats, figure }: Story, hash: string) {
   }
 
   function play(): void {
+    played = 0;
+    // The stage keeps its own time, and calls `rest`.
+    if (beat.cue) return;
     const lastsMs = playMs((restsMs(at) - sinceMs) / (figure.endMs - (figure.startMs ?? 0)));
     const startedMs = performance.now();
-    played = 0;
     const tick = () => {
       played = Math.min(1, (performance.now() - startedMs) / lastsMs);
       if (played < 1) frame = requestAnimationFrame(tick);
@@ -70,8 +73,11 @@ export function createNavigation({ id, beats, figure }: Story, hash: string) {
     get plays() {
       return played < 1;
     },
-    get hasMoved() {
-      return hasMoved;
+    get arrivals() {
+      return arrivals;
+    },
+    rest(): void {
+      played = 1;
     },
     /** Call when the URL has changed. */
     follow(hash: string): void {
@@ -102,7 +108,16 @@ export function beatIn(hash: string, numbers: BeatNumbers): number {
   return Math.max(0, index);
 }
 
+/** @returns which way a key turns the beat. Presentation clickers send PageDown and PageUp. */
+export function directionOf(key: string): 'on' | 'back' | undefined {
+  if (key === 'ArrowRight' || key === 'PageDown') return 'on';
+  return key === 'ArrowLeft' || key === 'PageUp' ? 'back' : undefined;
+}
+
+export const beatLastsMs = { shortest: 2000, longest: 3000 };
+
 /** Two to three seconds, depending on the share of the axis that is played. */
 export function playMs(share: number): number {
-  return 2000 + 1000 * Math.min(1, 2 * share);
+  const { shortest, longest } = beatLastsMs;
+  return shortest + (longest - shortest) * Math.min(1, 2 * share);
 }

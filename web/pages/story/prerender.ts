@@ -1,9 +1,15 @@
 import { render } from 'svelte/server';
 import type { Story } from '../../../lessons/kit/story/story.ts';
 import { type PageParts, trusted } from '../../html.ts';
+import type { StageBeatComponent } from './stage-beat.ts';
 import StoryPage from './StoryPage.svelte';
 
-/** The first beat, without its figure: that is laid out for the reader's window. */
 export function prerender(parts: Record<string, string>): PageParts {
-  return { first: trusted(render(StoryPage, { props: { story: JSON.parse(parts['story']!) as Story } }).body) };
+  return firstBeat(parts);
+}
+
+/** The first beat, with its stage but without a timeline: that is laid out for the reader's window. */
+export function firstBeat(parts: Record<string, string>, StageBeat?: StageBeatComponent): PageParts {
+  const story = JSON.parse(parts['story']!) as Story;
+  return { first: trusted(render(StoryPage, { props: { story, StageBeat } }).body) };
 }

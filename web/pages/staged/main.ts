@@ -1,0 +1,4 @@
+import { mountStory } from '../story/mount.ts';
+import StageBeat from './StageBeat.svelte';
+
+mountStory(StageBeat);
