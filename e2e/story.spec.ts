@@ -229,3 +229,32 @@ test('on a phone what can be pressed covers nothing of the figure', async ({ pag
   for (const offer of await offers.all())
     expect((await offer.boundingBox())!.y).toBeGreaterThanOrEqual(figure.y + figure.height);
 });
+
+test('a clicker goes through the stage, and its steps never pass the beat', async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  const player = page.getByRole('group', { name: 'The run, step by step' });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('lock-recipe.html');
+  await expect(page.locator('#first')).toHaveCount(0);
+  const asked = Number(await player.getAttribute('data-step'));
+  await expect(player).not.toContainText('is at fault');
+  await page.getByRole('button', { name: 'How did they get here?' }).click();
+  await expect(player).toHaveAttribute('data-step', '0');
+  await page.keyboard.press('End');
+  await expect(player).toHaveAttribute('data-step', String(asked));
+  for (const [key, steps, hash] of [
+    ['PageDown', 1, '#13'],
+    ['PageDown', 2, '#9'],
+  ] as const) {
+    await page.keyboard.press(key);
+    await expect(player).toHaveAttribute('data-step', String(asked + steps));
+    expect(page.url()).toContain(hash);
+  }
+  await expect(player).toContainText('Line 2 is at fault');
+  await page.getByRole('button', { name: 'Previous step' }).click();
+  await expect(player).toContainText('Bo gives up');
+  await page.keyboard.press('PageDown');
+  await expect(player).toHaveAttribute('data-step', String(asked + 2));
+  await expect(page).toHaveURL(/#9$/);
+  expect(trouble).toEqual([]);
+});

@@ -112,10 +112,17 @@ async function serve(
   return true;
 }
 
+/** A prerendered stage never shows its statecharts, but the bundler follows the import. */
+const withoutStatecharts: Plugin = {
+  name: 'zootrope:without-statecharts',
+  resolveId: (id) => (id === 'zootrope:statecharts' ? `\0${id}` : null),
+  load: (id) => (id === '\0zootrope:statecharts' ? 'export const charts = {};' : null),
+};
+
 /** Bundled apart from the generator, so that editing a component doesn't invalidate the cached runs. */
 async function loadPrerenderer(root: string): Promise<typeof import('../prerender.ts')> {
   const plugin = svelte({ configFile: false, emitCss: false, compilerOptions: { dev: false } });
-  const { code } = await bundleForNode(root, 'web/build/prerender.ts', [plugin]);
+  const { code } = await bundleForNode(root, 'web/build/prerender.ts', [plugin, withoutStatecharts]);
   const file = join(root, 'node_modules/.cache/zootrope/prerender.mjs');
   writeWhole(file, code);
   // Node caches modules by URL.
