@@ -25,7 +25,7 @@
   let { stage, position, open, flipped = $bindable(), boxAction, messageAction }: StageProps = $props();
 
   /** Until the space is measured, as in a prerendered page, both are drawn and a media query picks one. */
-  const assumedSizes = { wide: { width: 752, height: 560 }, narrow: { width: 328, height: 300 } };
+  const assumedSizes = { wide: { width: 752, height: 519 }, narrow: { width: 328, height: 315 } };
   let root: HTMLElement;
   let [width, height] = $state([0, 0]);
   /** On a large screen everything is drawn larger, type included. */

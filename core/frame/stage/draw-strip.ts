@@ -9,7 +9,7 @@ import { baseline, clamp, dot, drawTag, tagWidth, writeFitting } from './scene.t
 import type { StageStep } from './stage.ts';
 
 /** The room for the lanes' names, and for the steps and the time under the lanes. */
-export const stripMargins = { left: 96, bottom: 26 };
+export const stripMargins = { left: 96, bottom: 29 };
 
 export function stripHeight({ lanes }: Figure): number {
   const rows = lanes.reduce(
@@ -44,7 +44,7 @@ export function stripShapes(figure: Figure, steps: readonly StageStep[], nowMs: 
     });
     free = middle + 13;
   }
-  const [x, y] = [xOf(axis, nowMs), room.height + 4];
+  const [x, y] = [xOf(axis, nowMs), room.height + 7];
   line(canvas, 'wire', [0, y], [room.width, y]);
   for (const { atMs } of steps) dot(canvas, 'fill', [clamp(xOf(axis, atMs), 2, room.width - 2), y], 2);
   line(canvas, 'line ink', [x, 0], [x, y + 4]);
