@@ -1,7 +1,7 @@
 /** Every page for everybody: axe finds nothing, nothing is wider than the page, and no beat of a lesson scrolls. */
 import { expect, test, type Page } from 'playwright/test';
 import { lessons } from '../lessons/index.ts';
-import { detail, details, openRun, runs } from './page.ts';
+import { detail, details, openRun, runs, view } from './page.ts';
 import { violations } from './violations.ts';
 
 /** Both sizes and both colours, though not each with each: there are many pages. */
@@ -65,16 +65,15 @@ for (const [at, { width, height, colorScheme }] of looks.entries())
         }
       });
 
-    test('a run to explore: each of its parts, the menu of a bar, and a fault with its handle', async ({ page }) => {
+    test('a run to explore: the menu of a card, a fault with its handle, and a causal chain', async ({ page }) => {
       await openRun(page, 'two-holders/as-written', 5000);
-      for (const part of await page.getByRole('radio').all()) {
-        await part.check();
-        await expectUsable(page, await part.inputValue());
-      }
       await page.getByRole('button', { name: /^Bo: freeze/ }).press('Enter');
       await expectUsable(page, 'the menu');
       await page.getByRole('menuitem', { name: 'Freeze' }).click();
       await expect(runs(page).getByRole('button')).toHaveCount(2);
+      await view(page, 'Timeline').click();
+      await page.getByRole('button', { name: 'Why?' }).click();
+      await expect(page.getByRole('slider', { name: 'How long it lasts for Bo' })).toBeVisible();
       await expectUsable(page, 'frozen');
     });
 
@@ -82,10 +81,13 @@ for (const [at, { width, height, colorScheme }] of looks.entries())
       for (const path of ['two-holders/as-written', 'timing-not-load', 'playground/elections']) {
         await openRun(page, path, 3000);
         await expectUsable(page, path);
+        await view(page, 'Messages').click();
+        await expectUsable(page, `${path}, messages`);
+        if (path !== 'two-holders/as-written') continue;
         for (const name of (await details(page).getByRole('button').allTextContents()).slice(1)) {
           await detail(page, name).click();
           const shown = page.getByRole('region', { name, exact: true });
-          await expect(shown.locator('[role="img"], table, li, textarea').first()).toBeVisible();
+          await expect(shown.locator('li').first()).toBeVisible();
           await expectUsable(page, `${path}, ${name}`);
         }
       }

@@ -1,6 +1,6 @@
 import { expect, test } from 'playwright/test';
 import { lessons } from '../lessons/index.ts';
-import { watchForTrouble } from './page.ts';
+import { caption, watchForTrouble } from './page.ts';
 
 const fileOf = (url: string) => /\/assets\/lesson-([\w-]+)-[\w-]{8}\.js$/.exec(url)?.[1] ?? '';
 
@@ -9,7 +9,7 @@ test('a page loads the lesson that it shows, once, and no other', async ({ page 
   page.on('request', (request) => loaded.push(fileOf(request.url())));
   const [first, second] = lessons.map(({ id, variants }) => ({ id, run: `#/${id}/${variants[0]!.id}` }));
   await page.goto(`explore.html${second!.run}`);
-  await expect(page.locator('.caption:not(:empty)')).toBeVisible();
+  await expect(caption(page)).not.toBeEmpty();
   expect(loaded.filter((file) => file !== '')).toEqual([second!.id]);
   await page.goto(`explore.html${first!.run}`);
   await expect(page.getByText(lessons[0]!.title).first()).toBeVisible();

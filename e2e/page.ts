@@ -20,9 +20,14 @@ export function watchForTrouble(page: Page): string[] {
   return trouble;
 }
 
-const transport = (page: Page) => page.getByRole('group', { name: 'Transport' });
-export const time = (page: Page) => transport(page).getByRole('slider', { name: 'Time' });
-export const caption = (page: Page) => page.locator('.caption');
+export const time = (page: Page) => page.getByRole('slider', { name: 'Timeline' });
+/** The current step's number and sentence. */
+export const caption = (page: Page) =>
+  page.getByRole('group', { name: 'The run, step by step' }).locator('.sentence p');
+export const steps = (page: Page) => page.getByRole('list', { name: 'Steps' }).getByRole('button');
+/** The button that shows the run as its stage, its timeline or its messages. */
+export const view = (page: Page, name: string) =>
+  page.getByRole('group', { name: 'Show the run as' }).getByRole('button', { name });
 export const heading = (page: Page) => page.getByRole('heading', { level: 1 });
 export const details = (page: Page) => page.getByRole('group', { name: 'Details' });
 /** The button that opens one of the details. */

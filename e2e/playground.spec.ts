@@ -1,18 +1,15 @@
 import { expect, test, type Page } from 'playwright/test';
-import { caption, detail, heading, nowMs, turn, watchForTrouble } from './page.ts';
+import { detail, heading, nowMs, steps, turn, view, watchForTrouble } from './page.ts';
 
-/** One of each kind: callers before a gate, holders of a lock, callers with a stack, equals with one leader. */
+/** A crowd before a gate, and holders of a lock. */
 const kinds = [
   { set: 'gates', title: 'Gates before a model', variant: 'Semaphore' },
   { set: 'locks', title: 'Locks and their holders', variant: 'Lock' },
-  { set: 'retries', title: 'Retries', variant: 'Corrected' },
-  { set: 'elections', title: 'Leader election', variant: 'Latch' },
-  { set: 'leases', title: 'Leases', variant: 'Corrected' },
 ] as const;
 
 async function openSet(page: Page, path: string): Promise<void> {
   await page.goto(`#/playground/${path}`);
-  await expect(page.locator('.event').first()).toBeVisible();
+  await expect(steps(page).first()).toBeVisible();
 }
 
 /** Tab until the wanted element has the focus. */
@@ -34,13 +31,12 @@ test('from the home page into the playground and through a set, by keyboard alon
   await tabTo(page, 'Leader election');
   await page.keyboard.press('Enter');
   await expect(heading(page)).toContainText('Leader election');
-  await expect(page.locator('.event').first()).toBeVisible();
+  await expect(steps(page).first()).toBeVisible();
 
   await page.keyboard.press('n');
-  await expect(caption(page)).toHaveText(/leads/);
   const before = await nowMs(page);
   await page.keyboard.press('ArrowRight');
-  expect(await nowMs(page)).toBeGreaterThan(before);
+  await expect.poll(() => nowMs(page)).toBeGreaterThan(before);
   await page.keyboard.press('w');
   await expect(page.getByRole('dialog', { name: 'What if' })).toBeVisible();
   await page.getByRole('dialog').getByRole('button', { name: 'Ana', exact: true }).focus();
@@ -57,12 +53,13 @@ for (const { set, title, variant } of kinds)
     const trouble = watchForTrouble(page);
     await openSet(page, set);
     await expect(heading(page)).toContainText(title);
-    await page.getByRole('button', { name: 'More ideas' }).click();
+    await detail(page, 'What if').click();
     await page
       .getByRole('region', { name: 'What if' })
       .getByRole('link', { name: new RegExp(`^${variant}`) })
       .click();
     await expect(page).toHaveURL(new RegExp(`/playground/${set}/${variant.toLowerCase()}`));
+    await detail(page, 'Change').click();
     await page.getByRole('button', { name: 'More settings' }).click();
     await turn(page, 'Network delay, one way', '25');
     await heading(page).focus();
@@ -72,18 +69,17 @@ for (const { set, title, variant } of kinds)
     await page.keyboard.press('n');
     const atMs = await nowMs(page);
     expect(atMs).toBeGreaterThan(begins);
-    const told = (await caption(page).textContent()) ?? '';
     await expect(page).toHaveURL(new RegExp(`&at=${atMs}$`));
 
     await page.reload();
-    await expect(caption(page)).toHaveText(told);
+    await expect.poll(() => nowMs(page)).toBe(atMs);
     await page.goBack();
     await expect(page).not.toHaveURL(/latencyMs=25/);
     await page.goForward();
-    await expect(caption(page)).toHaveText(told);
+    await expect.poll(() => nowMs(page)).toBe(atMs);
 
-    await detail(page, 'Messages').click();
-    await expect(page.getByRole('img', { name: /^Messages between lanes/ })).toBeVisible();
+    await view(page, 'Messages').click();
+    await expect(page.getByRole('list', { name: 'Messages' })).toBeVisible();
     expect(trouble).toEqual([]);
   });
 
@@ -96,18 +92,21 @@ test('what is in the playground is found by the search of the home page', async 
 
 test('a knob that does nothing in a variant is not offered there', async ({ page }) => {
   await openSet(page, 'gates/semaphore');
+  await detail(page, 'Change').click();
   await page.getByRole('button', { name: 'More settings' }).click();
-  await page.getByRole('button', { name: 'More ideas' }).click();
   const timeout = page.getByRole('spinbutton', { name: 'Session timeout' });
   await expect(timeout).toBeVisible();
+  await detail(page, 'What if').click();
   await page.getByRole('link', { name: /^None/ }).click();
+  await detail(page, 'Change').click();
+  await expect(page.getByRole('button', { name: 'Fewer settings' })).toBeVisible();
   await expect(timeout).toBeHidden();
 });
 
 test('a node is cut off from everyone, and one undo takes all of it back', async ({ page }) => {
   await openSet(page, 'logs/nodes-3');
   await page.getByRole('button', { name: /^node 1: freeze/i }).press('Enter');
-  await page.getByRole('menuitem', { name: 'Cut off from everyone' }).click();
+  await page.getByRole('menuitem', { name: 'Cut off' }).click();
   await expect(page).toHaveURL(/do=partition%3Anode-1%2Cnode-2.*do=partition%3Anode-1%2Cnode-3/);
   await page.getByRole('button', { name: 'undo' }).click();
   await expect(page).not.toHaveURL(/do=/);

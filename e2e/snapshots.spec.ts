@@ -1,5 +1,5 @@
 /**
- * Every lesson at its decisive event, as a picture that could stand in an article; some also in dark and on a phone. The
+ * Every lesson’s timeline at its decisive event, as a picture that could stand in an article; some also in dark and on a phone. The
  * pictures in e2e/snapshots have been looked at; `npm run snapshots` takes them again.
  */
 import { existsSync } from 'node:fs';
@@ -11,7 +11,7 @@ import type { Lesson } from '../lessons/kit/lesson.ts';
 import { headerOf } from '../lessons/kit/run.ts';
 import { runJob } from '../web/run/run-job.ts';
 import releasedBeats from './fixtures/kept/e1badc11/beats.json' with { type: 'json' };
-import { caption } from './page.ts';
+import { nowMs, view } from './page.ts';
 import { findFont, inDejaVu } from './servers/find-font.ts';
 
 const { missing } = findFont();
@@ -39,6 +39,9 @@ function useOurFonts(page: Page): Promise<void> {
   });
 }
 
+/** A long one would take room from the timeline. */
+const withoutSentence = ' .sentence { display: none }';
+
 const looks = {
   light: { viewport: { width: 1280, height: 800 }, colorScheme: 'light' },
   dark: { viewport: { width: 1280, height: 800 }, colorScheme: 'dark' },
@@ -58,16 +61,18 @@ for (const [look, use] of Object.entries(looks))
 
     for (const lesson of look === 'light' ? lessons : oneOfEach)
       test(`${lesson.id} at its decisive event`, async ({ page, browser }, info) => {
-        const { atMs, caption: says } = decisiveOf(lesson);
+        const { atMs } = decisiveOf(lesson);
         await page.goto(`explore.html#/${lesson.id}/${lesson.variants[0]!.id}?v=1&at=${atMs}`);
-        await page.addStyleTag({ content: inDejaVu });
+        await page.addStyleTag({ content: inDejaVu + withoutSentence });
         await useOurFonts(page);
-        await expect(caption(page)).toHaveText(says);
-        await expect(page.getByRole('region', { name: 'Figure' }).locator('svg text').first()).toBeVisible();
+        await view(page, 'Timeline').click();
+        await expect.poll(() => nowMs(page)).toBe(atMs);
+        const timeline = page.locator('.poster');
+        await expect(timeline.locator('svg text').first()).toBeVisible();
         const picture = `${lesson.id}-${look}.png`;
         const isNew = !(lesson.id in releasedBeats) && !existsSync(info.snapshotPath(picture, { kind: 'screenshot' }));
         test.skip(isNew && info.config.updateSnapshots !== 'all', 'A new lesson has no picture yet: npm run snapshots');
-        await expect(page).toHaveScreenshot(picture, {
+        await expect(timeline).toHaveScreenshot(picture, {
           animations: 'disabled',
           // Between two machines letters may differ at their edges; a word that has moved is more than this.
           maxDiffPixelRatio: browser.version().startsWith(takenWith) ? 0.001 : 0.02,

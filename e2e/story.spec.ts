@@ -193,7 +193,7 @@ test('an old link to the lesson leads to its story, and one to a run to that run
   await expect(page).toHaveURL(/two-holders\.html$/);
   await page.getByRole('link', { name: 'Explore this run' }).click();
   await expect(page).toHaveURL(/#\/two-holders\/as-written\?v=1/);
-  await expect(page.getByRole('heading', { name: 'What happened' })).toBeVisible();
+  await expect(page.getByRole('list', { name: 'Steps' })).toBeVisible();
 });
 
 test('every beat is read out, and the title, which may give the answer away, comes at the end', async ({ page }) => {

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from 'playwright/test';
-import { caption, compareWith, detail, heading, nowMs, openRun, runs, time, watchForTrouble } from './page.ts';
+import { compareWith, heading, nowMs, openRun, runs, steps, view, watchForTrouble } from './page.ts';
 
 const menu = (page: Page) => page.getByRole('dialog');
 const option = (page: Page, text: string | RegExp) => menu(page).getByRole('button', { name: text });
@@ -11,7 +11,8 @@ test(
     const trouble = watchForTrouble(page);
     await openRun(page, 'two-holders/as-written', 0);
     await expect(heading(page)).toContainText('Ana writes over Bo');
-    await page.getByRole('button', { name: /^Bo: freeze/ }).click({ position: { x: 320, y: 20 } });
+    await view(page, 'Timeline').click();
+    await page.getByRole('button', { name: /^Bo: freeze/ }).click({ position: { x: 220, y: 20 } });
     await page.getByRole('menuitem', { name: 'Freeze' }).click();
     await expect(heading(page)).toContainText('No harm done');
 
@@ -20,7 +21,7 @@ test(
     const { x, y, width, height } = (await handle.boundingBox())!;
     await page.mouse.move(x + width / 2, y + height / 2);
     await page.mouse.down();
-    await page.mouse.move(400, y + height / 2, { steps: 8 });
+    await page.mouse.move(680, y + height / 2, { steps: 8 });
     await expect(heading(page)).toContainText('Ana writes over Bo');
     await page.mouse.up();
     await expect(runs(page).getByRole('button')).toHaveText(['the run', /^freeze Bo for [\d.]+ m?s at/]);
@@ -32,7 +33,7 @@ test(
   },
 );
 
-test('the same by keyboard: a name opens its menu, a digit chooses, and arrows move the handle', async ({ page }) => {
+test('the same by keyboard: a card opens its menu, a digit chooses, and arrows move the handle', async ({ page }) => {
   await openRun(page, 'two-holders/as-written', 5000);
   const bo = page.getByRole('button', { name: /^Bo: freeze/ });
   await bo.press('Enter');
@@ -43,34 +44,23 @@ test('the same by keyboard: a name opens its menu, a digit chooses, and arrows m
   await expect(page.getByRole('menuitem', { name: 'Freeze' })).toBeFocused();
   await page.keyboard.press('1');
   await expect(page).toHaveURL(/do=pause%3Abo%405000\.001-25000\.001/);
+  await page.getByRole('button', { name: 'change how long' }).press('Enter');
   await page.getByRole('slider', { name: 'How long it lasts for Bo' }).press('ArrowLeft');
   await expect(page).toHaveURL(/do=pause%3Abo%405000\.001-24500\.001/);
   await expect(runs(page).getByRole('button')).toHaveCount(2);
 });
 
-test('a message that is clicked can be dropped: the run forks, and the cursor stays where it was', async ({ page }) => {
-  const trouble = watchForTrouble(page);
-  await openRun(page, 'two-holders/as-written', 1003);
-  await detail(page, 'Messages').click();
-  await page.locator('.lanes').scrollIntoViewIfNeeded();
-  // Between the lanes of who sends it and who is to hear it, at this very instant.
-  const lane = async (name: string) => (await page.getByRole('list', { name: 'Lanes' }).getByText(name).boundingBox())!;
-  const now = (await page.locator('.lanes .now').boundingBox())!;
-  const [bo, server] = [await lane('Bo'), await lane('server 1')];
-  const [x, y] = [now.x, (bo.y + server.y + server.height) / 2];
-  await page.mouse.move(x, y);
-  await expect(page.locator('[data-message]')).toBeAttached();
-  await page.mouse.click(x, y);
-  await expect(menu(page)).toContainText('Bo → server 1');
-  await option(page, 'Drop it').click();
-  await expect(page).toHaveURL(/do=drop%3A[^&]+%3A\d+/);
-  await expect(runs(page).getByRole('button')).toHaveText(['the run', 'drop exists of Bo']);
-  await expect(runs(page).locator('[aria-current]')).toHaveText('drop exists of Bo');
-  expect(await nowMs(page)).toBe(1003);
-  await page.goBack();
-  await expect(page).not.toHaveURL(/do=/);
-  await expect(runs(page).locator('[aria-current]')).toHaveText('the run');
-  expect(trouble).toEqual([]);
+test('one of a crowd is chosen and killed; at the end of a run the menu says that it is too late', async ({ page }) => {
+  await openRun(page, 'timing-not-load/as-written', 500);
+  const crowd = page.getByRole('button', { name: /callers: freeze/i });
+  await crowd.click();
+  await menu(page).getByRole('combobox', { name: 'Which one' }).selectOption('caller-7');
+  await page.getByRole('menuitem', { name: 'Kill' }).click();
+  await expect(page).toHaveURL(/do=kill%3Acaller-7%40500\.001/);
+  await openRun(page, 'two-holders/as-written', 25_000);
+  await page.getByRole('button', { name: /^Bo: freeze/ }).click();
+  await expect(menu(page)).toContainText('The run is over.');
+  await expect(page.getByRole('menuitem')).toHaveText([/Show its state machine/]);
 });
 
 test('all of it by keyboard: what may happen next, a branch of a branch, and the way through the tree', async ({
@@ -125,16 +115,14 @@ test('one call can overtake another', async ({ page }) => {
 
 test('a knob is turned while the run goes on, by asking an affected actor', async ({ page }) => {
   await openRun(page, 'timing-not-load/burst', 2500);
-  await detail(page, 'Messages').click();
-  await page.getByRole('list', { name: 'Lanes' }).getByText('model').click();
-  await page.keyboard.press('w');
+  await page.getByRole('button', { name: /model: freeze/ }).click();
+  await page.getByRole('menuitem', { name: 'Something else' }).click();
   const value = menu(page).getByRole('spinbutton', { name: /One call takes/ });
   await value.press('ControlOrMeta+a');
   await value.pressSequentially('4000');
   await option(page, /One call takes/).click();
   await expect(page).toHaveURL(/do=serviceMs%3D4000%402500\.001/);
   await expect(runs(page).locator('[aria-current]')).toHaveText('One call takes: 4 s at 2.5 s');
-  await expect(caption(page)).toHaveText('A call to the model now takes 4 s.');
 });
 
 test(
@@ -156,8 +144,7 @@ test(
     await expect(page).toHaveURL(/beside=as-written&kept=0/);
     await expect(page.getByText('They diverge at 1.00 s.')).toBeVisible();
     await expect(page.getByText(/Bo’s “exists” request is lost here, and takes .* ms there\./)).toBeVisible();
-    await detail(page, 'Messages').click();
-    await time(page).press('End');
+    await steps(page).last().click();
     await page.getByRole('button', { name: 'Go there' }).click();
     expect(await nowMs(page)).toBe(1000);
 
@@ -173,17 +160,6 @@ test('a link opens a branch for a reader who was never here', async ({ page }) =
   await page.goto('#/two-holders/as-written?v=1&do=kill%3Aana%401500&at=4000');
   await expect(runs(page).getByRole('button')).toHaveText(['the run', 'kill Ana at 1.5 s']);
   await expect(page.getByRole('region', { name: 'Figure' })).toContainText('dead');
-});
-
-test('a press near a decisive moment goes to that very moment', async ({ page }) => {
-  await openRun(page, 'two-holders/as-written', 22_100);
-  await detail(page, 'Messages').click();
-  await page.keyboard.press('p');
-  const decisive = await nowMs(page);
-  const thumb = (await page.locator('.scrubber .thumb').boundingBox())!;
-  await page.keyboard.press('Home');
-  await page.mouse.click(thumb.x + thumb.width / 2 + 1, thumb.y + thumb.height / 2);
-  expect(await nowMs(page)).toBe(decisive);
 });
 
 test('two branches of one run are laid side by side, and the link says so', async ({ page }) => {

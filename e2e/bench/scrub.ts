@@ -7,13 +7,13 @@ import { serveFolder } from '../servers/serve-folder.ts';
 import { interleaved, ratio, type Measure } from './rounds.ts';
 
 const root = join(import.meta.dirname, '../..');
-const views = ['Space-time', 'Machine', 'Znodes'];
+const views = ['Stage', 'Messages'];
 /** Instants to go to, as parts of the run, back and forth. */
 const instants = Array.from({ length: 61 }, (_, i) => ((i * 37) % 61) / 60);
 
 /**
  * The browser's work when a reader drags the time slider, by view: script, style, layout and paint. A frame is drawn from the
- * trace and an instant, so a run with four times as many callers should cost little more.
+ * trace and an instant, so a run with ten times as many callers should cost little more.
  */
 export async function benchScrub(rounds: number, progress: (line: string) => void) {
   const { found, missing } = findChromium();
@@ -24,13 +24,13 @@ export async function benchScrub(rounds: number, progress: (line: string) => voi
   const results: Record<string, unknown> = { unit: 'ms a frame' };
   try {
     const open = async (callers: number) => openRun(await browser.newPage(), server.origin, callers);
-    const [few, many] = [await open(3), await open(12)];
+    const [few, many] = [await open(5), await open(50)];
     for (const view of views) {
       progress(`  ${view}`);
-      const measures = { '3 callers': scrubbing(few, view), '12 callers': scrubbing(many, view) };
+      const measures = { '5 callers': scrubbing(few, view), '50 callers': scrubbing(many, view) };
       const measured = await interleaved(measures, rounds, progress);
-      const growth = ratio(measured['12 callers'], measured['3 callers']);
-      results[view] = { ...measured, ratios: { '12 callers / 3 callers': growth } };
+      const growth = ratio(measured['50 callers'], measured['5 callers']);
+      results[view] = { ...measured, ratios: { '50 callers / 5 callers': growth } };
     }
   } finally {
     await browser.close();
@@ -40,16 +40,15 @@ export async function benchScrub(rounds: number, progress: (line: string) => voi
 }
 
 async function openRun(page: Page, origin: string, callers: number): Promise<Page> {
-  await page.goto(`${origin}/#/timing-not-load/lock?callers=${callers}`);
-  await page.getByRole('button', { name: 'skip the question' }).click();
-  await page.getByRole('group', { name: 'Transport' }).getByRole('button', { name: 'Pause' }).click();
+  await page.goto(`${origin}/explore.html#/timing-not-load/lock?callers=${callers}`);
+  await page.getByRole('slider', { name: 'Timeline' }).waitFor();
   return page;
 }
 
 function scrubbing(page: Page, view: string): Measure {
   return async () => {
     await page.bringToFront();
-    await page.getByRole('tab', { name: view, exact: true }).click();
+    await page.getByRole('button', { name: view, exact: true }).click();
     const client = await page.context().newCDPSession(page);
     await client.send('Performance.enable', { timeDomain: 'threadTicks' });
     const workMs = async () => {
@@ -64,19 +63,14 @@ function scrubbing(page: Page, view: string): Measure {
   };
 }
 
-/** Goes to one instant a frame; over when the last of them has been drawn. */
-function scrub(page: Page): Promise<void> {
-  return page.evaluate(async (parts) => {
-    const slider = document.querySelector<HTMLInputElement>('input[aria-label="Time"]')!;
-    const { port1, port2 } = new MessageChannel();
-    for (const part of parts)
-      await new Promise((done) => {
-        requestAnimationFrame(() => {
-          slider.value = String(part * Number(slider.max));
-          slider.dispatchEvent(new Event('input', { bubbles: true }));
-          port1.onmessage = done;
-          port2.postMessage(null);
-        });
-      });
-  }, instants);
+/** Drags to one instant a frame; over when the last of them has been drawn. */
+async function scrub(page: Page): Promise<void> {
+  const { x, y, width } = (await page.getByRole('slider', { name: 'Timeline' }).boundingBox())!;
+  await page.mouse.move(x + width / 2, y + 10);
+  await page.mouse.down();
+  for (const part of instants) {
+    await page.mouse.move(x + part * width, y + 10);
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+  }
+  await page.mouse.up();
 }

@@ -68,7 +68,9 @@
   ul {
     position: relative;
     display: flex;
+    flex: none;
     gap: 14px;
+    margin-top: 8px;
     padding: 4px;
     overflow-x: auto;
     scrollbar-width: thin;
@@ -102,12 +104,5 @@
   }
   [aria-current] {
     color: var(--ink);
-  }
-  @media (min-width: 901px) {
-    ul {
-      z-index: 1;
-      grid-area: 1 / 2;
-      margin-left: 24px;
-    }
   }
 </style>

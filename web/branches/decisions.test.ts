@@ -8,7 +8,6 @@ const flights: Flights = {
   all: [10, 20, 30].map((seq) => ({ seq, sentMs: 100 * seq }) as Flight),
   sentMs: [1000, 2000, 3000],
   longestMs: 10,
-  medianMs: 5,
 };
 
 test.each([

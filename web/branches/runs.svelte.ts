@@ -83,10 +83,11 @@ export function createRuns(visit: ExploreState) {
     rename: (name: string) => branches.rename(idOf(made), name),
     /** Undoes the last decision and deletes its branch; if there is none, goes back to the lesson's run. */
     undo(): void {
-      if (made.length === 0) return visit.go(usual);
+      const { atMs } = visit.cursor;
+      if (made.length === 0) return describeChanges(run).length > 0 ? visit.go(usual) : undefined;
       const decisions = run.decisions.slice(0, parent.length);
       branches.remove(idOf(made));
-      visit.go({ ...run, decisions, beside: null, atMs: null });
+      visit.go({ ...run, decisions, beside: null, atMs });
     },
     /** Moves the end of the branch's last fault. */
     resize(toMs: number): void {

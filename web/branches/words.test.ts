@@ -4,9 +4,8 @@ import { indexTrace } from '../../core/frame/trace-index.ts';
 import { formatDecision, parseDecision } from '../../core/scenario/decision.ts';
 import { lessons } from '../../lessons/index.ts';
 import { endingAt, lastChange, describeDecision, describeDecisions } from './decisions.ts';
-import { byHand } from '../../core/frame/fixtures/by-hand.ts';
 
-const { flights } = indexTrace(burstRun(), byHand);
+const { flights } = indexTrace(burstRun());
 const lesson = lessons.find(({ id }) => id === 'timing-not-load')!;
 const [call] = flights.all;
 const reply = flights.all.find(({ label }) => label === 'throttled')!;

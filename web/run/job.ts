@@ -1,6 +1,7 @@
 import type { Finding } from '../../core/check/verdict.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { NarratedIndex } from '../../core/frame/narration/moments.ts';
+import type { Stage } from '../../core/frame/stage/stage.ts';
 import type { Decision } from '../../core/scenario/decision.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import type { RunOutcome } from '../../lessons/kit/outcome/outcome.ts';
@@ -41,6 +42,7 @@ export type ClaimFinding = Finding & { id: string; statement: string };
 export interface RunResult {
   index: NarratedIndex;
   figure: Figure;
+  stage: Stage;
   findings: ClaimFinding[];
   outcome: RunOutcome;
   /** The run reaches its lesson's goal, so a fault could break it. */

@@ -18,6 +18,7 @@ import {
   verdicts,
   type Choices,
 } from '../../lessons/kit/run.ts';
+import { stageFor } from '../../lessons/kit/stage.ts';
 import { lessons } from '../../lessons/index.ts';
 import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';
 import { wordsOf } from '../../core/cast/words.ts';
@@ -96,6 +97,7 @@ function runOf(lesson: Model, variant: Variant, trace: Trace, actors: Actors): R
   return {
     index: indexWithMoments(trace, words, figure),
     figure,
+    stage: stageFor(lesson, trace),
     findings: verdicts(variant, trace),
     outcome: whatHappened(lesson, trace),
     isWell: isLesson(lesson) && lesson.story.goal(trace).verdict === 'holds',

@@ -13,10 +13,12 @@
     figure?: Figure | undefined;
     /** Takes the place of the step's sentence, where the page has words of its own. */
     caption?: Snippet | undefined;
+    /** Takes the place of the stage: another view of the same steps. */
+    picture?: Snippet | undefined;
     /** More controls, at the end of the row. */
     children?: Snippet;
   }
-  let { stepper, figure, caption, children, flipped = $bindable(), ...view }: Props = $props();
+  let { stepper, figure, caption, picture, children, flipped = $bindable(), ...view }: Props = $props();
   const { stage } = $derived(view);
   const { position, lastStep, playing } = $derived(stepper);
   const step = $derived(stage.steps[position.step]!);
@@ -55,7 +57,7 @@
   data-moves={stepper.moves}
   {onkeydown}
 >
-  <Stage {...view} {position} bind:flipped />
+  {#if picture}{@render picture()}{:else}<Stage {...view} {position} bind:flipped />{/if}
   <div class="bar no-print">
     <div class="row steps">
       {@render control(
@@ -76,7 +78,9 @@
       </p>
     </div>
     <div class="row more">
-      <button type="button" class="quiet" aria-pressed={flipped !== undefined} onclick={flip}>State machine</button>
+      {#if !picture}<button type="button" class="quiet" aria-pressed={flipped !== undefined} onclick={flip}
+          >State machine</button
+        >{/if}
       {@render children?.()}
     </div>
   </div>

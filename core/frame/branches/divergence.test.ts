@@ -3,12 +3,11 @@ import { divergenceOf } from './divergence.ts';
 import { burstRun, lockRun } from '../fixtures/lock-run.ts';
 import { indexTrace } from '../trace-index.ts';
 import type { Trace } from '../../trace/record.ts';
-import { byHand } from '../fixtures/by-hand.ts';
 
-const taken = { atMs: 1030, seq: 0, caption: 'The callers: one is served.', who: 'caller-3', decisive: false };
+const taken = { atMs: 1030, caption: 'The callers: one is served.', decisive: false };
 
 function read(trace: Trace) {
-  return { flights: indexTrace(trace, byHand).flights, moments: [taken] };
+  return { flights: indexTrace(trace).flights, moments: [taken] };
 }
 
 const burst = read(burstRun());

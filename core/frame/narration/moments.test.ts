@@ -1,21 +1,25 @@
 import { expect, test } from 'vitest';
 import { holdersRun } from '../fixtures/holders-run.ts';
-import { indexWithMoments, keyMoments } from './moments.ts';
-import { chainOf } from './why.ts';
+import { indexWithMoments, keySteps } from './moments.ts';
 
-test('a moment has the time of its record, and a causal chain', () => {
+test('a moment has the time of its record', () => {
   const [trace, words] = holdersRun();
   const expiry = trace.records.find((record) => record.kind === 'session' && record.change === 'expired')!;
   const told = [{ atMs: Math.round(expiry.atMs), text: 'ZooKeeper ends Ana’s session.', decisive: true }];
-  const { moments, why } = indexWithMoments(trace, words, { endMs: 25_000, lanes: [], bands: [], arrows: [], told });
+  const { moments } = indexWithMoments(trace, words, { endMs: 25_000, lanes: [], bands: [], arrows: [], told });
   expect(moments).toMatchObject([{ caption: 'ZooKeeper ends Ana’s session.', decisive: true }]);
   expect(moments[0]!.atMs).toBeGreaterThanOrEqual(expiry.atMs);
-  expect(chainOf(why, moments[0]!.seq).seqs).toContain(expiry.seq);
 });
 
-test('a long run has five key moments, which always include its harm', () => {
-  const timesMs = [0, 1000, 1010, 2000, 3000, 4000, 5000, 6000];
-  const moments = timesMs.map((atMs) => ({ atMs, seq: 0, caption: '', who: '', decisive: true }));
-  const chief = keyMoments(moments, ({ atMs }) => atMs === 4000);
-  expect(chief.map(({ atMs }) => atMs)).toEqual([0, 1010, 2000, 4000, 6000]);
+test('the key steps are those with a decisive moment or with harm', () => {
+  const steps = [0, 999.6, 2000, 3000, 4000].map((atMs, seq) => ({
+    atMs,
+    seq,
+    text: '',
+    focus: '',
+    messages: [],
+    isHarm: atMs === 3000,
+  }));
+  const moments = [1000, 2000].map((atMs) => ({ atMs, caption: '', decisive: atMs === 1000 }));
+  expect(keySteps(steps, moments)).toEqual([1, 3]);
 });

@@ -4,7 +4,6 @@ import { machineOf, participantOf } from '../../trace/participant-of.ts';
 import { faultWords } from './world-events.ts';
 import { spaced, wordsFor, type Words } from '../reading/words.ts';
 import { delayOf, leavesOf } from '../chart/chart.ts';
-import { shortName } from '../views/znode-tree.ts';
 
 /** @returns a sentence about a record, with the placeholders `{who}` and `{other}` for names. */
 export function captionRecord(record: TraceRecord, words: Words): string {
@@ -38,6 +37,11 @@ export function otherIn(record: TraceRecord, owners: ReadonlyMap<string, string>
   if (record.kind === 'arrive') return participantOf(record.from);
   if (record.kind === 'session' || record.kind === 'watch') return owners.get(record.session) ?? 'some-client';
   return record.kind === 'ensemble' ? (record.server ?? '') : '';
+}
+
+/** Shortens a long znode name by dropping the prefix with which a recipe marks its owner. */
+function shortName(name: string): string {
+  return name.length <= 24 ? name : `…${/[a-z_]*-?\d{10}$/i.exec(name)?.[0] ?? name.slice(-20)}`;
 }
 
 const znodeWords = { created: 'creates', changed: 'changes', deleted: 'deletes' };

@@ -5,9 +5,8 @@ import { holdersRun } from '../fixtures/holders-run.ts';
 import { lockRun } from '../fixtures/lock-run.ts';
 import type { Words } from '../reading/words.ts';
 import { sessionsOf } from '../../facts/sessions.ts';
-import { indexTrace } from '../trace-index.ts';
 import { timersOf } from '../views/timers.ts';
-import { chainOf, knotsOf, lastOf, whyOf } from './why.ts';
+import { chainOf, lastOf, whyOf } from './why.ts';
 
 /** Ana waits for her timer, is frozen while it runs, and asks a server when it is over. */
 function story(): Trace {
@@ -34,7 +33,7 @@ function whyIn(trace: Trace) {
 }
 
 test('a chain goes back to the root cause, through timers, and skips messages in transit', () => {
-  const { links, seqs, who } = chainOf(whyIn(story()), 5);
+  const { links } = chainOf(whyIn(story()), 5);
   expect(links.map(({ seq, by }) => [seq, by])).toEqual([
     [0, 'cause'],
     [1, 'meanwhile'],
@@ -42,8 +41,6 @@ test('a chain goes back to the root cause, through timers, and skips messages in
     [3, 'cause'],
     [5, 'cause'],
   ]);
-  expect([...seqs]).toEqual([0, 2, 3, 4, 5]);
-  expect([...who]).toEqual(['ana', 'server-1']);
 });
 
 test('each link is a sentence', () => {
@@ -69,8 +66,7 @@ test('a session’s expiry is traced to the last time it was heard from', () => 
 
 test('why a write came late: meanwhile the writer’s session expired, and another took the lock', () => {
   const [trace, words] = holdersRun();
-  const { sessions, timers } = indexTrace(trace, words);
-  const why = whyOf(trace, words, sessions, timers);
+  const why = whyOf(trace, words, sessionsOf(trace), timersOf(trace));
   const late = trace.records.findLast(({ kind, actor }) => kind === 'step' && actor === 'resource')!;
   const meanwhile = chainOf(why, late.seq).links.filter(({ by }) => by === 'meanwhile');
   expect(meanwhile.map(({ caption }) => caption)).toEqual([
@@ -108,14 +104,4 @@ test('finds a participant’s last narrated record', () => {
   expect([-1, 3, 9, 10, 30].map((atMs) => lastOf(why, 'ana', atMs))).toEqual([null, 0, 0, 3, 3]);
   expect(lastOf(why, 'server-1', 11)).toBeNull();
   expect(lastOf(why, 'nobody', 30)).toBeNull();
-});
-
-test('a chain’s points on the time axis have their records’ times and participants', () => {
-  const why = whyIn(story());
-  expect(knotsOf(why, chainOf(why, 5).seqs)).toEqual([
-    { seq: 0, atMs: 0, who: 'ana' },
-    { seq: 2, atMs: 10, who: 'ana' },
-    { seq: 3, atMs: 10, who: 'ana' },
-    { seq: 5, atMs: 12, who: 'server-1' },
-  ]);
 });

@@ -78,15 +78,10 @@ function findDisturbances(records: Trace['records'], words: Words, owners: Sessi
   });
 }
 
-/** A record of a chain, as a point on a participant's lane. */
-export interface Knot {
+/** A record of a chain, with its caption. */
+export interface CauseLink {
   seq: number;
   atMs: number;
-  who: string;
-}
-
-/** A record of a chain, with its caption. */
-export interface CauseLink extends Knot {
   caption: string;
   /** `waiting`: only time passed since the previous link. `meanwhile`: something that happened during such a wait. */
   by: 'cause' | 'waiting' | 'meanwhile';
@@ -96,9 +91,6 @@ export interface Chain {
   /** From the root cause to the selected record. */
   links: CauseLink[];
   effects: CauseLink[];
-  /** All records from the root cause to the selected one. Other views highlight them. */
-  seqs: ReadonlySet<number>;
-  who: ReadonlySet<string>;
 }
 
 export function chainOf(why: CauseIndex, seq: number): Chain {
@@ -108,8 +100,6 @@ export function chainOf(why: CauseIndex, seq: number): Chain {
   return {
     links: narrated.flatMap((at) => [...meanwhile(why, at), linkOf(why, at)]),
     effects: effectsOf(why, seq).slice(0, 6),
-    seqs: new Set(seqs),
-    who: new Set(seqs.map((at) => why.words[why.who[at] ?? 0] ?? '')),
   };
 }
 
@@ -119,13 +109,6 @@ export function lastOf(why: CauseIndex, who: string | null, atMs: number): numbe
   let seq = why.atMs.findLastIndex((at) => at <= atMs);
   while (seq >= 0 && !((who === null || why.who[seq] === place) && why.narrated[seq] === 1)) seq -= 1;
   return seq >= 0 ? seq : null;
-}
-
-/** @returns the records of a chain that are shown. */
-export function knotsOf(why: CauseIndex, seqs: ReadonlySet<number>): Knot[] {
-  return [...seqs]
-    .filter((seq) => why.narrated[seq] === 1 || why.waited[seq] === 1)
-    .map((seq) => ({ seq, atMs: why.atMs[seq] ?? 0, who: why.words[why.who[seq] ?? 0] ?? '' }));
 }
 
 /** What happened to the same participant during a wait. A trace records no cause for silence, so this is a hint. */
@@ -153,7 +136,7 @@ function linkOf(why: CauseIndex, seq: number, by: CauseLink['by'] = why.waited[s
   const word = (places: Int32Array) => why.words[places[seq] ?? 0] ?? '';
   const [who, other] = [word(why.who), word(why.other)];
   const caption = word(why.caption).replace('{who}', whoIs(who)).replace('{other}', whoIs(other));
-  return { seq, who, atMs: why.atMs[seq] ?? 0, by, caption: capitalize(caption) };
+  return { seq, atMs: why.atMs[seq] ?? 0, by, caption: capitalize(caption) };
 }
 
 /**

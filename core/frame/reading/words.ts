@@ -17,11 +17,6 @@ export function wordsFor(words: Words, actor: string, state: string): StateWords
   return words[actor]?.[path] ?? { mark: 'other', word: spaced(path.slice(path.lastIndexOf('.') + 1)) };
 }
 
-/** `is half-open` → `half-open`, for use without a name. */
-export function alone({ mark, word }: StateWords): StateWords {
-  return { mark, word: word.replace(/^is /, '') };
-}
-
 /** `retryFailed` → `retry failed`. */
 export function spaced(name: string): string {
   return name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);

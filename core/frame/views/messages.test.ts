@@ -19,16 +19,11 @@ test('asking, answering and being notified are told apart', () => {
   expect(kinds).toContain('model reply answered');
 });
 
-test('what keeps a session alive is background; being told no is a refusal', () => {
+test('what keeps a session alive is background', () => {
   const background = of()
     .all.filter((flight) => flight.background)
     .map(({ label }) => label);
   expect(new Set(background)).toEqual(new Set(['connect', 'connected', 'ping']));
-  expect(
-    of(burstRun())
-      .all.filter(({ refusal }) => refusal)
-      .map(({ to }) => to),
-  ).toEqual(['caller-3']);
 });
 
 test('finds every message on its way in a stretch, and none besides', () => {

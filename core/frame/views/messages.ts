@@ -19,10 +19,8 @@ export interface Flight {
   lost: boolean;
   kind: 'request' | 'reply' | 'notification';
   label: string;
-  /** Keeps a session alive or opens it: not drawn unless asked for. */
+  /** Keeps a session alive or opens it: not offered in menus. */
   background: boolean;
-  /** A reply that refuses a request. */
-  refusal: boolean;
 }
 
 /** Every message of a run, in the order of sending. */
@@ -31,8 +29,6 @@ export interface Flights {
   sentMs: readonly number[];
   /** The longest that any of them takes: how far back one must look for those still on the way. */
   longestMs: number;
-  /** The median time in flight. */
-  medianMs: number;
 }
 
 const backgroundOperations = new Set(['ping', 'connect', 'connected', 'closeSession']);
@@ -60,9 +56,8 @@ export function flightsOf({ records }: Trace, { others }: Cast): Flights {
     else if (record.kind === 'arrive' && record.message)
       add(record, record.from, record.actor, record.message).endMs = record.atMs;
   }
-  const taken = all.flatMap(({ sentMs, endMs }) => (endMs === null ? [] : [endMs - sentMs])).sort((a, b) => a - b);
-  const medianMs = taken[taken.length >> 1] ?? 0;
-  return { all, sentMs: all.map(({ sentMs }) => sentMs), longestMs: taken.at(-1) ?? 0, medianMs };
+  const longestMs = all.reduce((longest, { sentMs, endMs }) => Math.max(longest, (endMs ?? sentMs) - sentMs), 0);
+  return { all, sentMs: all.map(({ sentMs }) => sentMs), longestMs };
 }
 
 /** Between peers, a message counts as an answer if a message from its recipient caused it. */
@@ -85,7 +80,6 @@ function flightOf(record: TraceRecord, from: string, to: string, message: Typed,
     kind,
     label,
     background: backgroundOperations.has(label) && !isHandshake(message),
-    refusal: label === 'throttled' || label === 'refused',
   };
 }
 

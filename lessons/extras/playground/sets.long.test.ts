@@ -1,8 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { frontAt } from '../../../core/frame/views/cast.ts';
 import { indexTrace } from '../../../core/frame/trace-index.ts';
-import { windowOf } from '../../../core/frame/views/lanes.ts';
-import { participantOf } from '../../../core/trace/participant-of.ts';
 import { replay } from '../../../core/kernel/replay.ts';
 import { readTrace, writeTrace } from '../../../core/trace/ndjson.ts';
 import { lessons } from '../../index.ts';
@@ -11,7 +8,6 @@ import { choose } from '../../kit/choose.ts';
 import { draw, play, scenarioOf } from '../../kit/run.ts';
 import { isSet, namedBy } from './set.ts';
 import { sets } from './sets.ts';
-import { wordsOf } from '../../../core/cast/words.ts';
 
 const everyVariant = sets.flatMap((set) => set.variants.map(({ id }) => [set.id, id, set] as const));
 const pathOf = new Set(lessons.map(({ path }) => path as string).concat('Agreement and time'));
@@ -41,20 +37,12 @@ describe.each(everyVariant)('%s, %s', (_set, variant, set) => {
     expect(readTrace(bytes).records).toHaveLength(trace.records.length);
   });
 
-  test('is drawn at every fifth of it, and everybody has a machine to be looked at', () => {
+  test('is drawn, and everybody has a machine to be looked at', () => {
     const choices = choose(set, { variant });
     const trace = play(set, choices);
-    const index = indexTrace(trace, wordsOf(scenarioOf(set, choices).actors));
+    const index = indexTrace(trace);
     expect([...index.timers.keys()].sort()).toEqual(Object.keys(scenarioOf(set, choices).actors).sort());
     expect(draw(set, trace).told.length).toBeGreaterThan(1);
-    const names = index.cast.callers.slice(0, 7);
-    const here = new Set([...Object.keys(scenarioOf(set, choices).actors).map(participantOf), ...index.cast.callers]);
-    for (let fifth = 0; fifth <= 5; fifth += 1) {
-      const atMs = (index.cast.endMs * fifth) / 5;
-      expect(frontAt(index.line, atMs, 5, null).filter((name) => !here.has(name))).toEqual([]);
-      const { lanes } = windowOf(index, names, Math.max(0, atMs - 1000), atMs);
-      expect(lanes.map(({ name }) => name)).toEqual(names);
-    }
   });
 });
 

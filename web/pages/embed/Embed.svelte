@@ -10,8 +10,9 @@
 
   const { here }: { here: Location } = $props();
   const run = $derived(here.address.page === 'lesson' ? here.address.run : null);
-  const view = new URLSearchParams(location.search).get('embed') === 'messages' ? 'messages' : 'figure';
-  const isElement = $derived(view === 'figure' && run !== null && !isSet(run.lesson));
+  const asked = new URLSearchParams(location.search).get('embed');
+  const view = asked === 'messages' || asked === 'stage' ? asked : 'timeline';
+  const isElement = $derived(view === 'timeline' && run !== null && !isSet(run.lesson));
   let height = $state(0);
 
   async function loadSets(): Promise<void> {

@@ -2,57 +2,21 @@
 <script lang="ts">
   import { divergenceOf } from '../../../core/frame/branches/divergence.ts';
   import { formatClock } from '../../../core/text/duration.ts';
-  import type { TraceIndex } from '../../../core/frame/trace-index.ts';
-  import { besideOf, type RunAddress } from '../../address/address.ts';
-  import { describeDecisions } from '../../branches/decisions.ts';
   import CursorFigure from './CursorFigure.svelte';
   import type { RunResult } from '../../run/job.ts';
-  import { readRecorded, runOnce } from '../../run/runner.ts';
-  import { failureMessage } from '../../worker.ts';
+  import type { ExploreState } from './visit.svelte.ts';
 
-  interface Props {
-    run: RunAddress;
-    /** The result of `run`. */
-    found: RunResult;
-    nowMs: number;
-    onseek: (atMs: number) => void;
-    /** Reports the end of the other run, which may be the longer one. */
-    onend: (endMs: number) => void;
-  }
-  const { run, found, nowMs, onseek, onend }: Props = $props();
+  const { visit, found }: { visit: ExploreState; found: RunResult } = $props();
+  const { run, cursor } = $derived(visit);
+  const { other, titles, problem } = $derived(visit.comparison);
 
-  let other = $state.raw<RunResult | null>(null);
-  let problem = $state('');
   const isReal = $derived(run.beside === 'recorded');
-  const beside = $derived(besideOf(run));
   const divergence = $derived(other && !isReal ? divergenceOf(found.index, other.index) : undefined);
 
-  const titles = $derived.by(() => {
-    if (isReal) return ['Simulated', `On ${other?.index.header.ensemble ?? 'a real ensemble'}`] as const;
-    if (!beside || beside.variant !== run.variant) return [run.variant.title, beside?.variant.title ?? ''] as const;
-    const shared = run.sharedCount ?? run.decisions.length - 1;
-    const describe = (decisions: RunAddress['decisions'], { flights }: TraceIndex) =>
-      describeDecisions(decisions, { lesson: run.lesson, flights }) || 'Without that';
-    return [
-      describe(run.decisions.slice(shared), found.index),
-      describe(run.instead ?? [], (other ?? found).index),
-    ] as const;
-  });
-
-  $effect(() => {
-    const controller = new AbortController();
-    other = null;
-    problem = '';
-    const load = isReal ? readRecorded(run, controller.signal) : beside && runOnce(beside, controller.signal);
-    load?.then(
-      (loaded) => {
-        other = loaded;
-        onend(loaded.index.endMs);
-      },
-      (error: unknown) => (problem = failureMessage(error)),
-    );
-    return () => controller.abort();
-  });
+  function stepThrough(isOther: boolean): void {
+    visit.showOther(isOther);
+    visit.panes.view = 'stage';
+  }
 </script>
 
 {#if problem}<p class="label" role="alert">{titles[1]} could not be {isReal ? 'read' : 'run'}: {problem}.</p>{/if}
@@ -61,7 +25,7 @@
     {#if divergence}
       {@const { atMs, sentence } = divergence}
       <p><b>They diverge at {formatClock(atMs, atMs)}.</b> {sentence}</p>
-      <button type="button" disabled={nowMs === atMs} onclick={() => onseek(atMs)}>Go there</button>
+      <button type="button" aria-disabled={cursor.atMs === atMs} onclick={() => cursor.seek(atMs)}>Go there</button>
     {:else if other}
       <p>The two runs are identical.</p>
     {/if}
@@ -70,13 +34,25 @@
 {#if other}
   {@const figures = [found.figure, other.figure] as const}
   {#each figures as figure, i (i)}
-    <h2 class="capitalized">{titles[i]}</h2>
-    <CursorFigure {figure} title={titles[i] ?? ''} beside={figures[1 - i]!} {nowMs} {onseek} />
+    <header class="row">
+      <h2 class="capitalized">{titles[i]}</h2>
+      <button type="button" class="quiet" onclick={() => stepThrough(i === 1)}
+        >Step through it<span class="unseen">: {titles[i]}</span></button
+      >
+    </header>
+    <CursorFigure
+      {figure}
+      title={titles[i] ?? ''}
+      beside={figures[1 - i]!}
+      nowMs={cursor.movingMs}
+      onseek={cursor.seek}
+    />
   {/each}
 {/if}
 
 <style>
   .parting {
+    flex: none;
     gap: 16px;
     min-height: 48px;
     font: 16px/1.4 var(--sans);
@@ -90,7 +66,7 @@
     flex: none;
   }
   h2 {
-    padding-top: 8px;
+    flex: 1;
     font: 600 15px/1.4 var(--sans);
   }
 </style>

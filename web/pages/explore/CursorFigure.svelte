@@ -8,24 +8,20 @@
   import { planOf } from '../../../core/frame/figure/plan.ts';
   import { textWidth } from '../../../core/frame/figure/shape.ts';
   import Figure from '../../figure/Figure.svelte';
-  import type { MenuPosition } from '../../views/what-if/options.ts';
 
   interface Props extends Pick<
     ComponentProps<typeof Figure>,
     'figure' | 'title' | 'beside' | 'grips' | 'ondrag' | 'onrest'
   > {
-    /** Null: no cursor. */
-    nowMs: number | null;
-    /** Drawn only up to the cursor. */
-    isCut?: boolean;
+    nowMs: number;
     /** The lanes that can be pressed. */
     lanes?: readonly Lane[];
     onseek: (atMs: number) => void;
     /** @param atMs null for a press on the name, or by keyboard. */
-    onpress?: (lane: Lane, atMs: number | null, position: MenuPosition) => void;
+    onpress?: (lane: Lane, atMs: number | null, anchor: HTMLElement) => void;
   }
-  const { nowMs, isCut = false, lanes = [], onseek, onpress, ...drawn }: Props = $props();
-  const { figure, grips = [] } = $derived(drawn);
+  const { nowMs, lanes = [], onseek, onpress, ...drawn }: Props = $props();
+  const { figure } = $derived(drawn);
 
   let box = $state<HTMLElement>();
   let [width, height] = $state([0, 0]);
@@ -41,18 +37,13 @@
     const atMs = instantOf(event);
     if (atMs !== null && !(event.target as Element).closest('button, [role="slider"]')) onseek(atMs);
   }
-  function press(event: MouseEvent, lane: Lane): void {
-    const { left, bottom } = (event.currentTarget as Element).getBoundingClientRect();
-    onpress?.(lane, instantOf(event), { x: event.detail > 0 ? event.clientX : left, y: bottom + 28 });
-  }
 </script>
 
-<!-- Keyboard users have the event list and the arrow keys. -->
+<!-- Keyboard users have the arrow keys. -->
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
 <div
   class="poster"
   style:--lanes={figure.lanes.length}
-  style:--pill="{grips.length > 0 ? 30 : 0}px"
   bind:this={box}
   bind:clientWidth={width}
   bind:clientHeight={height}
@@ -68,26 +59,23 @@
       style:top="{y + bar / 2 - Math.max(20, bar / 2 + 4)}px"
       style:height="{bar + 8}px"
       style:--name="{textWidth(lane.name, plan.nameSize, true)}px"
-      onclick={(event) => press(event, lane)}
+      onclick={(event) => onpress?.(lane, instantOf(event), event.currentTarget)}
     ></button>
   {/each}
-  <Figure {...drawn} {...isCut && nowMs !== null && { nowMs }} />
-  {#if nowMs !== null}<span class="now" style:left="{xOf(axis, nowMs)}px"></span>{/if}
+  <Figure {...drawn} />
+  <span class="now" style:left="{xOf(axis, nowMs)}px"></span>
 </div>
 
 <style>
   /* High enough for the labels in bars to be drawn. */
   .poster {
     position: relative;
-    height: calc(max(var(--height), var(--lanes) * 56px + 30px) + var(--pill));
-  }
-  /* The room for a handle's label is taken from above, so that no bar moves. */
-  @media (min-width: 901px), (max-height: 699px) {
-    .poster {
-      margin-top: calc(-1 * var(--pill));
-    }
+    flex: 1 0 0;
+    min-height: calc(var(--lanes) * 48px + 40px);
+    max-height: calc(var(--lanes) * 130px + 60px);
   }
   .poster :global(.figure) {
+    position: absolute;
     pointer-events: none;
   }
   .poster :global([role='slider']) {
@@ -116,7 +104,7 @@
   }
   @media (max-width: 599px) {
     .poster {
-      height: calc(max(var(--height), var(--lanes) * 62px + 50px) + var(--pill));
+      min-height: calc(var(--lanes) * 62px + 50px);
     }
   }
 </style>

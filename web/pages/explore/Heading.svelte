@@ -1,28 +1,27 @@
 <!-- The run's outcome, and below it what the reader did or can do. -->
 <script lang="ts">
-  import { formatDuration } from '../../../core/text/duration.ts';
-  import { formatList } from '../../../core/text/sentence.ts';
   import { isSet } from '../../../lessons/extras/playground/set.ts';
   import { actionText, lastChange, lastingOf } from '../../branches/decisions.ts';
   import { describeChanges } from '../../branches/runs.svelte.ts';
-  import { pressable, type ExploreState } from './visit.svelte.ts';
+  import type { ExploreState } from './visit.svelte.ts';
 
   interface Props {
     visit: ExploreState;
     onundo: () => void;
-    onwhatif: () => void;
   }
-  const { visit, onundo, onwhatif }: Props = $props();
-  const { run, found, player } = $derived(visit);
+  const { visit, onundo }: Props = $props();
+  const { run, found, shown, panes } = $derived(visit);
 
-  const [harm, rest] = $derived(found?.outcome.parts ?? ['', '']);
-  const lanes = $derived(found ? pressable(found) : []);
-  // Limitation: a lane has only its name as a label, so the form for mid-sentence is guessed from it.
-  const names = $derived(lanes.map(({ name }) => name.replace(/^The /, 'the ')));
-  const targets = $derived(lanes.length > 3 ? 'a bar' : formatList(names, 'or'));
+  const [harm, rest] = $derived(shown?.outcome.parts ?? ['', '']);
   const change = $derived(lastChange(run.decisions));
-  const canDrag = $derived(lanes.some(({ id }) => id === lastingOf(change)?.who));
+  const lasting = $derived(lastingOf(change));
+  const canDrag = $derived(found?.figure.lanes.some(({ id }) => id === lasting?.who));
   const isOther = $derived(run.variant !== run.lesson.variants[0]);
+  const hints = {
+    stage: 'Step with → and ←. Press a card to freeze or kill it, or a message to drop it.',
+    timeline: 'Press a bar to freeze, cut off or kill.',
+    messages: 'Press a row to go to its step.',
+  };
   let heading = $state<HTMLElement>();
 
   /** The button disappears when it is pressed, so move the focus to the heading. */
@@ -32,7 +31,9 @@
   }
 </script>
 
-{#snippet undo()}<button type="button" onclick={() => runAndRefocus(onundo)}>undo</button>{/snippet}
+{#snippet action(text: string, act: () => void)}<button type="button" onclick={() => runAndRefocus(act)}>{text}</button
+  >{/snippet}
+{#snippet undo()}{@render action('undo', onundo)}{/snippet}
 
 <div class="heading">
   <h1 tabindex="-1" bind:this={heading}>
@@ -44,27 +45,28 @@
     <p role="alert">This run could not be made: {visit.loader.problem}.</p>
   {:else if found}
     <p class="hint no-print">
-      {#if visit.isCut}
-        The run up to {formatDuration(player.atMs)}.
-        <button type="button" onclick={() => runAndRefocus(visit.showAll)}>Show all of it</button>
+      {#if shown !== found}
+        <span class="capitalized">{visit.comparison.titles[1]}.</span>
+        {run.beside === 'recorded' ? 'A recording can’t be changed.' : 'Only the first run can be changed.'}
+        {@render action('Back to the first run', () => visit.showOther(false))}
       {:else if run.beside}
-        Two runs on one axis.
-        <button type="button" onclick={() => runAndRefocus(() => visit.go({ ...run, beside: null }))}
-          >Stop comparing</button
-        >
+        {#if panes.view === 'timeline'}Two runs on one axis.{:else}<span class="capitalized"
+            >{visit.comparison.titles[0]}.</span
+          >{/if}
+        {@render action('Stop comparing', () => visit.go({ ...run, beside: null, atMs: visit.cursor.atMs }))}
       {:else if change[0]}
         {actionText(change[0])}
-        {#if canDrag}Drag the end, or {@render undo()}.{:else}You can {@render undo()} that.{/if}
+        {#if !canDrag}Step on, or
+        {:else if panes.view === 'timeline'}Drag the end, or
+        {:else}Step on, {@render action('change how long', () => (panes.view = 'timeline'))}, or
+        {/if}
+        {@render undo()}.
       {:else if describeChanges(run).length > 0 && !isSet(run.lesson)}
         {#if isOther}{run.variant.title} ({@render undo()}). {run.variant.summary}
         {:else}{describeChanges(run).join('. ')}. You can {@render undo()} that.{/if}
       {:else}
-        {#if isSet(run.lesson)}{run.lesson.question}{/if}
-        {#if lanes.length > 0}
-          Press {targets} to freeze, cut off or kill.
-        {:else}
-          Move a slider, or <button type="button" onclick={onwhatif}>break something</button>.
-        {/if}
+        {#if isSet(run.lesson)}<span class="question">{run.lesson.question}</span>{/if}
+        {hints[panes.view]}
       {/if}
     </p>
   {/if}
@@ -74,11 +76,10 @@
   .heading {
     position: relative;
     z-index: 1;
-    min-height: 92px;
-    padding: 6px 0 8px;
+    padding: 4px 0 8px;
   }
   h1 {
-    font-size: 32px;
+    font-size: clamp(24px, 2.1vw, 38px);
     font-weight: 620;
     line-height: 1.15;
     letter-spacing: -0.016em;
@@ -90,8 +91,13 @@
   .hint {
     padding-top: 4px;
     color: var(--soft);
-    font-size: 18px;
+    font-size: clamp(16px, 1.1vw, 20px);
     line-height: 1.35;
+    /* Two lines, so that what is below stays in place. */
+    min-height: calc(2.7em + 4px);
+  }
+  .capitalized {
+    display: inline-block;
   }
   /* Inline, but large enough to tap. */
   button {
@@ -105,15 +111,19 @@
     text-underline-offset: 4px;
   }
   @media (max-width: 900px) {
+    /* The stage below must not move when the words change. */
     .heading {
-      min-height: 64px;
-      padding-top: 0;
+      min-height: 100px;
+      padding: 0 0 4px;
     }
     h1 {
-      font-size: 24px;
+      font-size: 20px;
     }
     .hint {
-      font-size: 16px;
+      font: 15px/1.3 var(--sans);
+    }
+    .question {
+      display: none;
     }
   }
 </style>

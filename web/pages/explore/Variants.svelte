@@ -9,19 +9,13 @@
 
   interface Props {
     visit: ExploreState;
-    isFull: boolean;
     onwhatif: () => void;
   }
-  const { visit, isFull, onwhatif }: Props = $props();
+  const { visit, onwhatif }: Props = $props();
   const { run } = $derived(visit);
 
   const isRecorded = $derived(recordingOf(run) !== undefined);
   const isWell = $derived(visit.found?.isWell ?? false);
-  const most = $derived(5 - Number(isRecorded) - Number(isWell));
-  /** The first variant is the one that the reader started with. */
-  const variants = $derived(
-    run.lesson.variants.filter((variant, i) => isFull || (i > 0 && (i <= most || variant === run.variant))),
-  );
   /** Decisions are dropped, because another variant may have other participants. */
   const linkTo = (variant: VariantData) =>
     formatAddress({ ...asVariant(run, variant), decisions: [], atMs: null, beside: null });
@@ -31,7 +25,7 @@
 </script>
 
 <ul>
-  {#each variants as variant (variant.id)}
+  {#each run.lesson.variants as variant (variant.id)}
     <li class="row">
       <a href={linkTo(variant)} aria-current={variant === run.variant ? 'page' : undefined} title={variant.summary}
         >{variant.title}</a
@@ -41,9 +35,7 @@
   {#if isRecorded}
     <li class="row"><a href={formatAddress({ ...run, beside: 'recorded', atMs: null })}>On a real ZooKeeper</a></li>
   {/if}
-  {#if isFull || variants.length < most}
-    <li class="row"><button type="button" onclick={onwhatif}>A message is lost, or something else fails …</button></li>
-  {/if}
+  <li class="row"><button type="button" onclick={onwhatif}>A message is lost, or something else fails …</button></li>
   {#if isWell}
     <li class="row">
       <WhatBreaks text={request} onput={(link: string) => visit.open(link.slice(link.indexOf('#')))} {start} />

@@ -1,110 +1,116 @@
 import { untrack } from 'svelte';
+import { keySteps } from '../../../core/frame/narration/moments.ts';
 import { chainOf } from '../../../core/frame/narration/why.ts';
+import type { Stage } from '../../../core/frame/stage/stage.ts';
 import { formatAddress, runKey, type RunAddress } from '../../address/address.ts';
 import type { Location } from '../../address/location.svelte.ts';
-import { createPlayer, type Player } from '../../play/player.svelte.ts';
 import type { RunResult } from '../../run/job.ts';
 import { runOnce } from '../../run/runner.ts';
+import { createCursor, type Cursor } from '../../views/steps/cursor.svelte.ts';
 import { failureMessage } from '../../worker.ts';
-import type { Lane } from '../../../core/frame/figure/figure.ts';
-
-/** Which of the three columns a phone shows. */
-export type PhoneColumn = 'change' | 'events' | 'if';
+import { createComparison } from './comparison.svelte.ts';
+import { type Panes, takeStoredPanes } from './panes.ts';
 
 export type ExploreState = ReturnType<typeof createVisit>;
 
+/** What the cursor is in until the first run is ready. */
+const emptyStage: Stage = { boxes: [], wires: [], steps: [{ atMs: 0, seq: -1, text: '', focus: '', messages: [] }] };
+
 /**
- * The state of the Explore page: the run that the address names, the cursor, and the selection. It registers effects, so
+ * The state of the Explore page: the run that the address names, the cursor, and what is shown. It registers effects, so
  * it must be called while a component initializes.
  */
 export function createVisit(runOf: () => RunAddress, here: Location) {
-  const player = createPlayer();
-  let selected = $state<string | null>(null);
-  /** The record whose causes are shown. */
-  let whySeq = $state<number | null>(null);
-  /** Where the page put the cursor. It isn't drawn until the reader or a link moves it. */
-  let restMs = $state<number | null>(null);
-  /** The figure is drawn only up to the cursor. */
-  let isCut = $state(false);
+  const panes = $state<Panes>({ view: 'stage', flipped: undefined, part: 'steps' });
+  /** The record whose causes are shown, and the run that it is in. */
+  let asked = $state.raw<{ seq: number; within: RunResult | null }>();
+  /** The run that this one is compared with, if the reader steps through that one. */
+  let visited = $state.raw<RunResult | null>(null);
 
   const run = $derived(runOf());
   const loader = createLoader(() => run, show);
-  const chain = $derived(loader.current && whySeq !== null ? chainOf(loader.current.index.why, whySeq) : null);
-  const moments = $derived(loader.latest?.index.moments ?? []);
-  syncCursorWithAddress(() => run, loader, player, here);
+  const comparison = createComparison(
+    () => run,
+    () => loader.latest,
+    seekPastEnd,
+  );
+  const shown = $derived(visited && visited === comparison.other ? visited : loader.latest);
+  const cursor = createCursor(() => shown?.stage ?? emptyStage);
+  const chain = $derived(shown && asked?.within === shown ? chainOf(shown.index.why, asked.seq) : null);
+  syncCursorWithAddress(() => run, loader, { cursor, seek }, here);
+  // Two runs are compared on their timelines.
+  $effect(() => {
+    if (comparison.key !== '') panes.view = 'timeline';
+  });
 
-  function show({ index }: RunResult, isFirst: boolean): void {
-    const { playing, atMs, endMs } = player;
-    // A cursor at the end of the previous run goes to the end of this one.
-    const sameMs = atMs >= endMs ? Infinity : atMs;
-    whySeq = null;
-    player.load(index, run.atMs ?? (isFirst ? (index.momentsMs[0] ?? 0) : sameMs));
-    restMs = run.atMs === null ? player.atMs : null;
-    isCut &&= playing;
-    if (playing) player.play();
+  function seek(atMs: number): void {
+    const ends = [loader.latest, comparison.other].map((result) => result?.index.endMs ?? 0);
+    cursor.seek(Math.min(atMs, Math.max(...ends)));
   }
 
-  /** Goes to a moment, and selects the participant that it is about. */
-  function follow(atMs: number): void {
-    player.halt(atMs);
-    restMs = null;
-    selected = moments.find((moment) => moment.atMs === atMs)?.who ?? selected;
+  /** A link may point to an instant that only the longer of two runs has. */
+  function seekPastEnd(): void {
+    if (run.atMs !== null && loader.latest && run.atMs > loader.latest.index.endMs) seek(run.atMs);
   }
 
-  function showAll(): void {
-    player.pause();
-    [isCut, restMs] = [false, player.atMs];
+  /** Replaces the run. The cursor keeps its time, or stays at the start or the end. */
+  function show(replace: () => RunResult): void {
+    const [isFirst, { atMs, step }, { lastStep, position }] = [!shown, cursor, cursor.stepper];
+    const { stage } = replace();
+    if (isFirst) Object.assign(panes, takeStoredPanes(stage.boxes.find(({ tier }) => tier === 'code')?.id));
+    if (run.atMs !== null) seek(run.atMs);
+    else if (step === 0 && position.atMs === undefined) cursor.stepper.go(0);
+    else if (step === lastStep) cursor.stepper.go(Infinity);
+    else seek(atMs);
   }
 
   return {
-    player,
+    cursor,
+    panes,
     loader,
+    comparison,
     drag: createDrag(loader, here),
-    follow,
-    showAll,
     go: (next: RunAddress) => here.go(formatAddress(next)),
     open: (link: string) => here.go(link),
-    select: (name: string | null) => (selected = name),
-    /** Shows the causes of a record, or hides them for null. */
-    showCauses: (seq: number | null) => (whySeq = seq),
     get run() {
       return run;
     },
     get found() {
       return loader.latest;
     },
-    get isMoved() {
-      return player.atMs !== restMs;
-    },
-    get isCut() {
-      return isCut && !run.beside && player.atMs < player.endMs;
+    /** The run that the cursor steps through: `found`, or the one that it is compared with. */
+    get shown() {
+      return shown;
     },
     get chain() {
       return chain;
     },
-    get moments() {
-      return moments;
+    /** Shows the causes of a record, or hides them for null. */
+    showCauses(seq: number | null): void {
+      asked = seq === null ? undefined : { seq, within: shown };
     },
-    get selected() {
-      return selected;
+    showOther(isOther: boolean): void {
+      const [before, { atMs }] = [shown, cursor];
+      visited = isOther ? comparison.other : null;
+      if (shown !== before) seek(atMs);
     },
-    /** Shows the run up to a moment, or all of it again if that is already shown. */
-    showUntil(atMs: number): void {
-      if (isCut && atMs === player.atMs) return showAll();
-      follow(atMs);
-      isCut = true;
-    },
-    play(): void {
-      isCut = true;
-      player.play();
+    /** Goes to the next or previous step that is decisive or does harm, or else to that end of the run. */
+    skip(direction: 1 | -1): void {
+      const steps = shown ? keySteps(shown.stage.steps, shown.index.moments) : [];
+      if (direction === 1) cursor.stepper.go(steps.find((step) => step > cursor.step) ?? Infinity);
+      else cursor.stepper.go(steps.findLast((step) => step < cursor.step) ?? 0);
     },
   };
 }
 
 type Loader = ReturnType<typeof createLoader>;
 
-/** Simulates the run in a worker whenever the address names another one. */
-function createLoader(runOf: () => RunAddress, onLoad: (result: RunResult, isFirst: boolean) => void) {
+/**
+ * Simulates the run in a worker whenever the address names another one.
+ *
+ * @param onLoad must call `replace`, and can read the state of the previous run before it does.
+ */
+function createLoader(runOf: () => RunAddress, onLoad: (replace: () => RunResult) => void) {
   let loaded = $state.raw<{ result: RunResult; key: string }>();
   let problem = $state('');
   const key = $derived(runKey(runOf()));
@@ -115,11 +121,11 @@ function createLoader(runOf: () => RunAddress, onLoad: (result: RunResult, isFir
     const controller = new AbortController();
     problem = '';
     untrack(() => runOnce(runOf(), controller.signal)).then(
-      (result) => {
-        const isFirst = !loaded;
-        loaded = { result, key: requested };
-        onLoad(result, isFirst);
-      },
+      (result) =>
+        onLoad(() => {
+          loaded = { result, key: requested };
+          return result;
+        }),
       (error: unknown) => (problem = failureMessage(error)),
     );
     return () => controller.abort();
@@ -140,19 +146,21 @@ function createLoader(runOf: () => RunAddress, onLoad: (result: RunResult, isFir
   };
 }
 
-function syncCursorWithAddress(runOf: () => RunAddress, loader: Loader, player: Player, here: Location): void {
+function syncCursorWithAddress(
+  runOf: () => RunAddress,
+  loader: Loader,
+  { cursor, seek }: { cursor: Cursor; seek: (atMs: number) => void },
+  here: Location,
+): void {
   // The Back button, or a link, to another instant of the same run.
   $effect(() => {
     const { atMs } = runOf();
-    if (atMs !== null) untrack(() => loader.current && player.halt(atMs));
-  });
-  $effect(() => {
-    if (!runOf().beside) player.extend(0);
+    if (atMs !== null) untrack(() => loader.current && atMs !== cursor.atMs && seek(atMs));
   });
   // The address bar gets the cursor's position once it has stopped.
   $effect(() => {
-    if (player.playing || !loader.current) return;
-    const link = formatAddress({ ...runOf(), atMs: player.atMs });
+    if (cursor.stepper.playing || !loader.current) return;
+    const link = formatAddress({ ...runOf(), atMs: cursor.atMs });
     const timer = setTimeout(() => here.note(link), 200);
     return () => clearTimeout(timer);
   });
@@ -183,18 +191,4 @@ function createDrag(loader: Loader, here: Location) {
       return drag !== null;
     },
   };
-}
-
-/** @returns the lanes that show what a single participant does, as opposed to what it stores. */
-export function pressable({ figure, index: { cast } }: Pick<RunResult, 'figure' | 'index'>): Lane[] {
-  const isStore = ({ spans }: Lane) => spans.every(({ look }) => ['ground', 'ghost', 'gap', 'none'].includes(look));
-  return figure.lanes.filter(
-    (lane) => cast.callers.includes(lane.id) || (cast.others.includes(lane.id) && !isStore(lane)),
-  );
-}
-
-/** @returns an instant at which a fault is worth trying, for a reader who hasn't picked one. */
-export function busyMs({ spans }: Lane, endMs: number): number {
-  const span = spans.find(({ look }) => look === 'bar') ?? spans.find(({ look }) => look === 'thin');
-  return span ? span.fromMs + (Math.min(span.toMs, endMs) - span.fromMs) / 4 : endMs / 4;
 }

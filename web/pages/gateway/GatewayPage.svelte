@@ -17,7 +17,7 @@
   import Figure from '../../figure/Figure.svelte';
   import { copyLink } from '../../storage/clipboard.ts';
   import { readStored } from '../../storage/storage.ts';
-  import { keepTime } from '../../play/player.svelte.ts';
+  import { keepTime } from './keep-time.ts';
   import Counts from './Counts.svelte';
   import Dials from './Dials.svelte';
   import { createGame } from './game.svelte.ts';

@@ -6,11 +6,12 @@
   }
 
   const keys = [
+    ['← →', 'previous, next step; also PageUp, PageDown'],
     ['space', 'play, pause'],
-    ['← →', 'previous, next moment'],
-    ['p n', 'previous, next decisive moment'],
+    ['p n', 'previous, next step that is decisive or does harm'],
     ['Home End', 'beginning, end of the run'],
     ['w', 'what if: everything that may happen next'],
+    ['Ctrl+Z', 'undo your last change'],
     ['?', 'this help'],
   ];
   const colours = [
@@ -38,7 +39,10 @@
       <li class="row" data-mark={mark}><i></i>{means}</li>
     {/each}
   </ul>
-  <p>Among messages, a filled dot is a request, and a hollow one a reply.</p>
+  <p>
+    Press a card to freeze, cut off or kill it at the cursor, or to see its state machine. Press a message to drop or
+    delay it.
+  </p>
   <form method="dialog"><button class="strong">Close</button></form>
 </dialog>
 

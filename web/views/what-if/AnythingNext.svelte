@@ -1,4 +1,4 @@
-<!-- The menu when nothing is selected: messages in flight, pending timers and all participants. -->
+<!-- The menu when nothing was pressed: messages in flight, pending timers and all participants. -->
 <script lang="ts">
   import type { Cast } from '../../../core/frame/views/cast.ts';
   import type { Flight } from '../../../core/frame/views/messages.ts';
@@ -24,7 +24,6 @@
   let hidden = $state('');
 </script>
 
-<h2 id="what-if">What if …</h2>
 {#if underWay.length > 0}
   <NextRows title="On their way" rows={flightRows(underWay, nowMs, onmessage)} most={8} />
 {:else}
@@ -45,15 +44,12 @@
 {/if}
 
 <style>
-  h2 {
-    font: 600 16px/1.3 var(--sans);
-    padding-bottom: 4px;
-  }
   h3 {
     margin: 10px 0 6px;
   }
   ul {
     gap: 6px;
+    padding-bottom: 8px;
   }
   ul button {
     padding: 0 10px;

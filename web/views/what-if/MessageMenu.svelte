@@ -22,12 +22,12 @@
     const { sentMs, endMs, lost } = flight;
     if (lost) return 'lost on its way';
     if (endMs === null) return `sent ${formatDuration(nowMs - sentMs)} ago`;
-    if (endMs <= nowMs) return `arrived ${formatDuration(nowMs - endMs)} ago`;
+    if (endMs === nowMs) return 'has just arrived';
+    if (endMs < nowMs) return `arrived ${formatDuration(nowMs - endMs)} ago`;
     return `arrives in ${formatDuration(endMs - nowMs)}`;
   });
 </script>
 
-<h2 id="what-if"><code>{flight.label}</code></h2>
 <p class="label">{whoIs(flight.from)} → {whoIs(flight.to)}, {when}</p>
 <ul>
   {#each options as option (option.id)}
@@ -38,9 +38,6 @@
 </ul>
 
 <style>
-  h2 {
-    font-size: 16px;
-  }
   ul {
     margin: 8px -10px 0;
   }

@@ -22,7 +22,7 @@
   const { anchor, title, detail = '', items, onclose, children }: Props = $props();
 
   const id = $props.id();
-  const [width, gap] = [300, 8];
+  const [width, gap] = [332, 8];
   let dialog: HTMLDialogElement;
   let height = $state(0);
   const spot = $derived.by(() => {
@@ -33,8 +33,12 @@
 
   onMount(() => {
     dialog.showModal();
-    buttons()[0]?.focus();
+    dialog.querySelector('button')?.focus();
   });
+
+  export function close(): void {
+    dialog.close();
+  }
 
   /** Closes first, since the rest of the page is inert until then. */
   function choose({ press }: PressItem): void {

@@ -1,236 +1,136 @@
-<!--
-  The “what if” menu, beside the message or node that was clicked, or as a list of both when opened by keyboard.
-  Listens for clicks in the given figure, and reports the chosen decisions.
--->
+<!-- The “what if” menus: for a pressed box, lane or message, or for all that may happen next. Reports the chosen decisions. -->
 <script lang="ts">
-  import { tick } from 'svelte';
-  import { on } from 'svelte/events';
-  import { flightsBetween } from '../../../core/frame/views/messages.ts';
-  import { timersDueAt } from '../../../core/frame/views/timers.ts';
-  import type { NarratedIndex } from '../../../core/frame/narration/moments.ts';
-  import type { Decision } from '../../../core/scenario/decision.ts';
+  import type { Lane } from '../../../core/frame/figure/figure.ts';
   import { lastOf } from '../../../core/frame/narration/why.ts';
+  import type { StageBox, StageMessage } from '../../../core/frame/stage/stage.ts';
+  import { type Flight, flightNamed, flightsBetween } from '../../../core/frame/views/messages.ts';
+  import { timersDueAt } from '../../../core/frame/views/timers.ts';
+  import type { Decision } from '../../../core/scenario/decision.ts';
+  import { formatDuration } from '../../../core/text/duration.ts';
+  import { whoIs } from '../../../core/text/names.ts';
+  import { capitalize } from '../../../core/text/sentence.ts';
   import type { RunAddress } from '../../address/address.ts';
   import { fork, justAfter } from '../../branches/decisions.ts';
+  import type { RunResult } from '../../run/job.ts';
+  import type { Cursor } from '../steps/cursor.svelte.ts';
   import AnythingNext from './AnythingNext.svelte';
+  import BoxMenu from './BoxMenu.svelte';
   import MessageMenu from './MessageMenu.svelte';
   import NextRows from './NextRows.svelte';
   import NodeMenu from './NodeMenu.svelte';
-  import {
-    everyoneFor,
-    subjectAt,
-    type MenuPosition,
-    type WhatIfSubject,
-    timerRows,
-    usualLengthMs,
-  } from './options.ts';
-  import FaultMenu from './FaultMenu.svelte';
+  import { everyoneFor, targetsIn, timerRows, usualLengthMs } from './options.ts';
+  import PressMenu from './PressMenu.svelte';
 
   interface Props {
     run: RunAddress;
-    index: NarratedIndex;
-    nowMs: number;
-    /** The element in which messages and nodes are drawn. */
-    figure: HTMLElement | undefined;
-    /** Whose menu opens first when none was clicked. */
-    selected: string | null;
-    /** Called before the menu opens, so that playback pauses. */
-    onask: () => void;
+    found: RunResult;
+    cursor: Cursor;
     onbranch: (decisions: Decision[]) => void;
-    onseek: (atMs: number) => void;
     /** Asks what caused a record. */
     onwhy: (seq: number) => void;
+    /** Shows the state machine of a box. */
+    onflip: (box: string) => void;
   }
-  const { run, index, nowMs, figure, selected, onask, onbranch, onseek, onwhy }: Props = $props();
+  const { run, found, cursor, onbranch, onwhy, onflip }: Props = $props();
 
-  /** The menu's width, and its distance from its subject, in pixels. */
-  const [width, gap] = [332, 12];
-  let dialog = $state<HTMLDialogElement>();
-  let subject = $state.raw<WhatIfSubject | null>(null);
-  let spot = $state.raw<MenuPosition>({ x: 0, y: 0 });
-  let height = $state(0);
-  let lengthMs = $derived(usualLengthMs(run.knobs, index.endMs));
+  type Subject =
+    | { kind: 'next' }
+    /** `label`: what the stage calls it. */
+    | { kind: 'message'; flight: Flight; label: string }
+    | { kind: 'node'; name: string }
+    | { kind: 'box'; title: string; targets: string[]; box: StageBox | undefined };
+  let subject = $state.raw<Subject | null>(null);
+  let anchor = $state.raw<HTMLElement>();
 
+  const { index, stage } = $derived(found);
   const { flights } = $derived(index);
+  const nowMs = $derived(cursor.atMs);
+  let lengthMs = $derived(usualLengthMs(run.knobs, index.endMs));
   const underWay = $derived(
-    subject === null
-      ? []
-      : flightsBetween(flights, nowMs, nowMs).filter(
-          ({ background, endMs, lost }) => !background && !lost && (endMs ?? 0) > nowMs,
-        ),
+    flightsBetween(flights, nowMs, nowMs).filter(
+      ({ background, endMs, lost }) => !background && !lost && (endMs ?? 0) > nowMs,
+    ),
   );
-  const asked = $derived(subject?.kind === 'message' ? subject.seq : null);
-  const message = $derived(asked === null ? undefined : flights.all.find(({ seq }) => seq === asked));
-  const node = $derived(subject?.kind === 'node' ? subject.name : null);
-  const timers = $derived(subject === null || message ? [] : timersDueAt(index.timers, nowMs, node));
-  /** The record that “why” explains: the message, or the node's last step. */
-  const explainable = $derived(asked ?? (node === null ? null : lastOf(index.why, node, nowMs)));
 
-  /** Opens the menu for the selection, or the general one. */
-  export function open(): void {
-    const element = selected === null ? null : figure?.querySelector(`[data-node="${selected}"]`);
-    const { right, top } = (element ?? figure)?.getBoundingClientRect() ?? { right: 0, top: 0 };
-    if (selected === null) void ask({ kind: 'next' }, { x: right, y: Math.max(0, top) + 80 });
-    else void ask({ kind: 'node', name: selected }, { x: right, y: top });
+  export function open(beside: HTMLElement): void {
+    ask({ kind: 'next' }, beside);
   }
-
-  /** Opens the short menu for a participant whose bar was clicked. */
-  export function openFaultMenu(name: string, at: MenuPosition): void {
-    void ask({ kind: 'bar', name }, at);
+  export function openBox(box: StageBox, beside: HTMLElement): void {
+    ask({ kind: 'box', title: box.name, targets: targetsIn(box, run.variant.cast), box }, beside);
+  }
+  export function openLane({ id, name }: Lane, beside: HTMLElement): void {
+    ask({ kind: 'box', title: name, targets: [id], box: stage.boxes.find((box) => box.id === id) }, beside);
+  }
+  export function openMessage({ name = '', label }: StageMessage, beside: HTMLElement): void {
+    const flight = flightNamed(flights, name);
+    if (flight) ask({ kind: 'message', flight, label }, beside);
   }
 
-  async function ask(next: WhatIfSubject, at: MenuPosition): Promise<void> {
-    onask();
-    const left = at.x + gap + width > innerWidth;
-    spot = { x: left ? at.x - gap - width : at.x + gap, y: at.y - 2 * gap };
-    await show(next);
+  function ask(next: Subject, beside: HTMLElement): void {
+    cursor.pause();
+    [subject, anchor] = [next, beside];
   }
-  async function show(next: WhatIfSubject): Promise<void> {
-    subject = next;
-    await tick();
-    dialog?.showModal();
-    dialog?.querySelector<HTMLElement>('ul button, button')?.focus();
+  function onmessage(seq: number): void {
+    const flight = flightNamed(flights, seq)!;
+    subject = { kind: 'message', flight, label: flight.label };
   }
-  function decide([first, ...rest]: Decision[]): void {
-    const decisions = [...fork(run.decisions, first!, flights), ...rest];
-    dialog?.close();
-    onbranch(decisions);
-  }
+  const onnode = (name: string) => (subject = { kind: 'node', name });
+  const decide = ([first, ...rest]: Decision[]) => onbranch([...fork(run.decisions, first!, flights), ...rest]);
 
-  const onmessage = (seq: number) => (subject = { kind: 'message', seq });
-  function why(seq: number): void {
-    dialog?.close();
-    onwhy(seq);
-  }
-  function wait(dueMs: number): void {
-    dialog?.close();
-    onseek(dueMs);
-  }
-
-  function onclick(event: MouseEvent): void {
-    const found = subjectAt(event.target);
-    // A click on a name selects it; the menu then opens for the selection.
-    if (!found || (event.type === 'click' && found.kind === 'node')) return;
-    event.stopPropagation();
-    event.preventDefault();
-    void ask(found, { x: event.clientX, y: event.clientY });
-  }
-  $effect(() => figure && on(figure, 'click', onclick, { capture: true }));
-  $effect(() => figure && on(figure, 'contextmenu', onclick, { capture: true }));
-
-  function onkeydown({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent): void {
-    if (key !== 'w' || ctrlKey || metaKey || altKey) return;
-    if (!(target instanceof Element) || !target.closest('dialog, select, textarea, input:not([type="range"])')) open();
-  }
+  let menu = $state<ReturnType<typeof PressMenu>>();
+  /** The rest of the page is inert until the menu has closed. */
+  const closing =
+    <T,>(act: (value: T) => void) =>
+    (value: T) => {
+      menu?.close();
+      act(value);
+    };
+  const whyItems = (seq: number | null) => (seq === null ? [] : [{ label: 'Why?', press: () => onwhy(seq) }]);
 </script>
 
-<svelte:window {onkeydown} />
-
-<!-- A click beside it closes it, as Escape does. -->
-<dialog
-  bind:this={dialog}
-  bind:clientHeight={height}
-  aria-labelledby="what-if"
-  style:--x="{spot.x}px"
-  style:--y="{spot.y}px"
-  style:--height="{height}px"
-  onclose={() => (subject = null)}
-  onclick={(event) => event.target === dialog && dialog.close()}
->
-  {#if subject?.kind === 'bar'}
-    {@const { name } = subject}
-    <div class="inside">
-      <FaultMenu
+{#key subject}
+  {@const shown = subject}
+  <!-- A menu reports that it has closed after the next one has opened. -->
+  {@const onclose = () => subject === shown && (subject = null)}
+  {#if anchor && shown?.kind === 'box'}
+    <BoxMenu {...shown} {anchor} {index} {nowMs} {lengthMs} ondecide={decide} {onflip} onmore={onnode} {onclose} />
+  {:else if anchor && shown?.kind === 'message'}
+    {@const { flight, label } = shown}
+    <PressMenu bind:this={menu} {anchor} title={label} items={whyItems(flight.seq)} {onclose}>
+      <MessageMenu {flight} {flights} {nowMs} ondecide={closing((decision: Decision) => decide([decision]))} />
+    </PressMenu>
+  {:else if anchor && shown?.kind === 'node'}
+    {@const { name } = shown}
+    {@const timers = timersDueAt(index.timers, nowMs, name)}
+    {@const items = whyItems(lastOf(index.why, name, nowMs))}
+    <PressMenu bind:this={menu} {anchor} title={capitalize(whoIs(name))} {items} {onclose}>
+      <NodeMenu
         {name}
-        chosen={{ fromMs: justAfter(nowMs), lengthMs, others: everyoneFor(index, name) }}
-        ondecide={decide}
-        onmore={() => show({ kind: 'node', name })}
+        peers={everyoneFor(index, name)}
+        {nowMs}
+        lesson={run.lesson}
+        knobs={run.knobs}
+        fromMs={justAfter(nowMs)}
+        underWay={underWay.filter(({ from, to }) => from === name || to === name)}
+        bind:lengthMs
+        ondecide={closing(decide)}
+        {onmessage}
       />
-    </div>
-  {:else if subject}
-    <div class="inside">
-      {#if message}
-        <MessageMenu flight={message} {flights} {nowMs} ondecide={(decision: Decision) => decide([decision])} />
-      {:else if node !== null}
-        {#key node}
-          <NodeMenu
-            name={node}
-            peers={everyoneFor(index, node)}
-            {nowMs}
-            lesson={run.lesson}
-            knobs={run.knobs}
-            fromMs={justAfter(nowMs)}
-            underWay={underWay.filter(({ from, to }) => from === node || to === node)}
-            bind:lengthMs
-            ondecide={decide}
-            {onmessage}
-          />
-        {/key}
-        {#if timers.length > 0}<NextRows title="Due next" rows={timerRows(timers, nowMs, wait)} most={5} />{/if}
-      {:else}
-        <AnythingNext
-          {underWay}
-          {timers}
-          cast={index.cast}
-          {nowMs}
-          {onmessage}
-          onseek={wait}
-          onnode={(name: string) => (subject = { kind: 'node', name })}
-        />
+      {#if timers.length > 0}
+        <NextRows title="Due next" rows={timerRows(timers, nowMs, closing(cursor.seek))} most={5} />
       {/if}
-      <footer>
-        {#if explainable !== null}
-          <button type="button" class="plain" onclick={() => why(explainable)}>why?</button>
-        {/if}
-        {#if subject.kind !== 'next'}
-          <button type="button" class="plain" onclick={() => (subject = { kind: 'next' })}>all that may happen</button>
-        {/if}
-        <button type="button" class="plain" onclick={() => dialog?.close()}>close</button>
-      </footer>
-    </div>
+    </PressMenu>
+  {:else if anchor && shown}
+    <PressMenu bind:this={menu} {anchor} title="What if …" detail="at {formatDuration(nowMs)}" items={[]} {onclose}>
+      <AnythingNext
+        {underWay}
+        timers={timersDueAt(index.timers, nowMs)}
+        cast={index.cast}
+        {nowMs}
+        {onmessage}
+        {onnode}
+        onseek={closing(cursor.seek)}
+      />
+    </PressMenu>
   {/if}
-</dialog>
-
-<style>
-  dialog {
-    left: clamp(8px, var(--x), 100vw - 340px);
-    top: clamp(8px, var(--y), max(8px, 100vh - var(--height) - 12px));
-    width: 332px;
-    max-height: calc(100vh - 16px);
-    margin: 0;
-    padding: 0;
-    border: 1px solid var(--line);
-    border-radius: 12px;
-    box-shadow: 0 8px 28px rgb(0 0 0 / 0.14);
-  }
-  dialog::backdrop {
-    background: none;
-  }
-  .inside {
-    padding: 12px 18px 6px;
-    font-family: var(--sans);
-    font-size: 14px;
-  }
-  footer {
-    display: flex;
-    justify-content: space-between;
-    margin: 6px -10px 0;
-    border-top: 1px solid var(--hair);
-  }
-  footer button {
-    padding: 0 10px;
-    color: var(--soft);
-  }
-  footer button:last-child {
-    margin-left: auto;
-  }
-  @media (max-width: 619px) {
-    dialog {
-      inset: auto 0 0;
-      width: 100%;
-      max-width: 100%;
-      max-height: 70vh;
-      border-radius: 14px 14px 0 0;
-    }
-  }
-</style>
+{/key}

@@ -5,10 +5,9 @@ import { formatDecision } from '../../../core/scenario/decision.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { dataOf } from '../../../lessons/kit/lesson-data.ts';
 import { messageOptions, nodeOptions, peersOf, turnsOf } from './options.ts';
-import { byHand } from '../../../core/frame/fixtures/by-hand.ts';
 
-const burst = indexTrace(burstRun(), byHand).flights;
-const lock = indexTrace(lockRun(), byHand).flights;
+const burst = indexTrace(burstRun()).flights;
+const lock = indexTrace(lockRun()).flights;
 const told = (options: ReturnType<typeof messageOptions>) =>
   options.map(({ text, decision, why }) => [text, decision === null ? why : formatDecision(decision)]);
 

@@ -14,6 +14,8 @@ import { byName, whoIs } from '../../../core/text/names.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import type { Due } from '../../../core/frame/views/timers.ts';
 import type { TraceIndex } from '../../../core/frame/trace-index.ts';
+import type { StageBox } from '../../../core/frame/stage/stage.ts';
+import { processesOf } from '../../../core/stage/roles.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { LessonData } from '../../../lessons/kit/lesson-data.ts';
@@ -152,22 +154,9 @@ export function turnsOf({ turns }: LessonData, process: string): string[] {
   return Object.keys(turns).filter((id) => turns[id]!.some((address) => participantOf(address) === process));
 }
 
-/** What the reader asks “what if” about: a message by its `seq`, a participant by name (briefly, for its bar), or all that may happen next. */
-export type WhatIfSubject =
-  { kind: 'next' } | { kind: 'message'; seq: number } | { kind: 'node' | 'bar'; name: string };
-
-export interface MenuPosition {
-  x: number;
-  y: number;
-}
-
-/** @returns what was clicked. Elements carry `data-message` or `data-node`. */
-export function subjectAt(target: EventTarget | null): WhatIfSubject | null {
-  if (!(target instanceof Element)) return null;
-  const message = target.closest<SVGElement>('[data-message]');
-  if (message) return { kind: 'message', seq: Number(message.dataset['message']) };
-  const node = target.closest<HTMLElement>('[data-node]');
-  return node && { kind: 'node', name: node.dataset['node'] ?? '' };
+/** @returns the processes of a box into which a fault can be injected. @param cast the variant's. */
+export function targetsIn(box: StageBox, cast: readonly string[]): string[] {
+  return processesOf(box).filter((process) => cast.includes(process));
 }
 
 /** A row for a pending timer or message. */

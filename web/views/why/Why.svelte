@@ -5,7 +5,7 @@
 
   interface Props {
     chain: Chain;
-    onseek: (atMs: number, who?: string) => void;
+    onseek: (atMs: number) => void;
     onask: (seq: number) => void;
   }
   const { chain, onseek, onask }: Props = $props();
@@ -29,9 +29,9 @@
 <!-- If it was opened from the figure, it may be off screen. -->
 <div class="why" {@attach intoView}>
   <ol aria-label="Causes">
-    {#each shown as { link: { seq, atMs, who, caption, by }, i } (seq)}
+    {#each shown as { link: { seq, atMs, caption, by }, i } (seq)}
       <li class={by} class:asked={i === last}>
-        <button type="button" class="bare item" onclick={() => onseek(atMs, who)}>
+        <button type="button" class="bare item" onclick={() => onseek(atMs)}>
           <span class="at mono">{(atMs / 1000).toFixed(3)} s</span>
           <span>
             {#if by === 'waiting'}<em>nothing came for {lagOf(i)}:</em>{:else if by === 'meanwhile'}<em>meanwhile:</em
@@ -65,9 +65,6 @@
 </div>
 
 <style>
-  .why {
-    min-height: 360px;
-  }
   li {
     position: relative;
   }
@@ -114,19 +111,19 @@
   }
   button {
     display: grid;
-    grid-template-columns: 68px 1fr;
+    grid-template-columns: 72px 1fr;
     align-items: center;
-    gap: 6px;
+    gap: 10px;
     width: 100%;
     padding: 3px 6px 3px 18px;
-    font: 13px/1.3 var(--sans);
+    font: 15px/1.3 var(--sans);
     overflow-wrap: anywhere;
   }
   .asked button {
     font-weight: 600;
   }
   .at {
-    font-size: 12px;
+    font-size: 13px;
     font-weight: 400;
     color: var(--soft);
     text-align: right;

@@ -1,0 +1,118 @@
+<!-- What stands beside the stage, one part at a time: the steps, the settings, other runs, and details. -->
+<script lang="ts">
+  import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
+  import { variantOf, type LogReading } from '../../../lessons/kit/model.ts';
+  import { runKey } from '../../address/address.ts';
+  import Claims from '../../views/claims/Claims.svelte';
+  import FullSize from '../../views/claims/FullSize.svelte';
+  import Knobs from '../../views/knobs/Knobs.svelte';
+  import LogField from '../../views/log/LogField.svelte';
+  import StepList from '../../views/steps/StepList.svelte';
+  import Tabs from '../../views/Tabs.svelte';
+  import Why from '../../views/why/Why.svelte';
+  import type { SidebarPart } from './panes.ts';
+  import Variants from './Variants.svelte';
+  import type { ExploreState } from './visit.svelte.ts';
+
+  interface Props {
+    visit: ExploreState;
+    part: SidebarPart;
+    onwhatif: () => void;
+  }
+  let { visit, part = $bindable(), onwhatif }: Props = $props();
+  const { run, found, shown, cursor } = $derived(visit);
+  const { lesson } = $derived(run);
+
+  const titles: Record<SidebarPart, string | undefined> = $derived({
+    steps: 'Steps',
+    change: 'Change',
+    if: 'What if',
+    claims: 'Claims',
+    'full-size': lesson.fullSize ? 'At full size' : undefined,
+    log: lesson.readLog ? 'Your own log' : undefined,
+    sources: lesson.sources.length > 0 ? 'Sources' : undefined,
+  });
+  let hasAllKnobs = $state(false);
+
+  function openLike({ variant: id, knobs }: LogReading): void {
+    const variant = variantOf(lesson, id);
+    visit.go({ ...run, variant, knobs: { ...defaultKnobs(lesson, variant), ...knobs }, decisions: [], atMs: null });
+  }
+</script>
+
+<Tabs label="Details" {titles} bind:chosen={part} />
+<section aria-label={titles[part] ?? titles.steps}>
+  {#if part === 'change'}
+    <Knobs
+      {run}
+      isFull={hasAllKnobs}
+      onchange={(next) => visit.drag.move({ ...run, ...next, atMs: null })}
+      onrest={visit.drag.end}
+    />
+    <button type="button" class="quiet" aria-expanded={hasAllKnobs} onclick={() => (hasAllKnobs = !hasAllKnobs)}
+      >{hasAllKnobs ? 'Fewer settings' : 'More settings'}</button
+    >
+  {:else if part === 'if'}
+    <Variants {visit} {onwhatif} />
+  {:else if part === 'claims' && found}
+    {#key runKey(run)}<Claims {run} {found} />{/key}
+  {:else if part === 'full-size' && lesson.fullSize}
+    <FullSize {run} />
+  {:else if part === 'log' && lesson.readLog}
+    <LogField read={lesson.readLog} onopen={openLike} />
+  {:else if part === 'sources' && titles.sources}
+    <!-- The list may scroll, and has no control that a keyboard could reach it by. -->
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <ul tabindex="0">
+      {#each lesson.sources as source (source)}<li>{source}</li>{/each}
+    </ul>
+  {:else if visit.chain}
+    <header class="row">
+      <h2>Why</h2>
+      <button type="button" class="quiet" onclick={() => visit.showCauses(null)}>Back to the steps</button>
+    </header>
+    <Why chain={visit.chain} onseek={cursor.seek} onask={visit.showCauses} />
+  {:else if shown}
+    <StepList steps={shown.stage.steps} current={cursor.step} onpress={cursor.stepper.go} />
+  {/if}
+</section>
+
+<style>
+  section {
+    min-width: 0;
+    padding-top: 8px;
+    border-top: 1px solid var(--hair);
+    font: 15px/1.4 var(--sans);
+  }
+  header {
+    position: sticky;
+    z-index: 1;
+    top: -8px;
+    background: var(--ground);
+  }
+  h2 {
+    flex: 1;
+    font-size: 17px;
+  }
+  li {
+    padding: 4px 0;
+  }
+  @media screen and (min-width: 901px) {
+    section {
+      position: relative;
+      flex: 1 0 0;
+      min-height: 160px;
+      /* Room for the focus ring. */
+      margin: 0 -4px;
+      padding-inline: 4px;
+      overflow-y: auto;
+      scroll-padding-top: 44px;
+      scrollbar-width: thin;
+    }
+  }
+  @media (min-width: 1700px) {
+    section {
+      font-size: 18px;
+    }
+  }
+</style>
