@@ -17,7 +17,7 @@ interface Types<Input, Context, Event, Effect> {
 type ValueReader<Context> = (context: Context) => null | boolean | number | string;
 
 /** The form in which kernel/values.ts reads them. */
-interface RecordingMeta<Context> {
+export interface RecordingMeta<Context> {
   recorded: { name: string; read: ValueReader<Context> }[];
 }
 

@@ -22,7 +22,17 @@
 import { setup } from 'xstate';
 import { forwardedCall, turnedAway, settled } from '../calls/layer.ts';
 import type { Call, Cancel, Outcome, Reconfigured, Settled, Addressed, LayerMessage, Asking } from '../calls/layer.ts';
-import { epsilonMs, planAction, updates, recording, types, type Clocked, type Plan, type DrawResult } from '../plan.ts';
+import {
+  epsilonMs,
+  planAction,
+  updates,
+  recording,
+  type RecordingMeta,
+  types,
+  type Clocked,
+  type Plan,
+  type DrawResult,
+} from '../plan.ts';
 import {
   adjusted,
   drawn,
@@ -114,7 +124,7 @@ export const bulkheadStates = <const Deciding extends string>(deciding: Deciding
     },
   }) as const;
 
-export const bulkheadValues = recording<BulkheadState>({
+export const bulkheadValues: RecordingMeta<BulkheadState> = recording({
   busy: ({ inside }) => inside.length,
   limit: ({ limit }) => permitsOf(limit),
   waiting: ({ waiting }) => waiting.length,
