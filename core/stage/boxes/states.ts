@@ -21,7 +21,9 @@ const tones: Partial<Record<StateMark, Tone>> = {
 /** @returns the state that a step leads to, in its machine's words. */
 export function stateOf({ words }: StagedRun, { actor, to }: Step): Status {
   const { mark, word } = wordsFor(words, actor, to);
-  return { text: word, tone: tones[mark] ?? 'done' };
+  // In a lock's run its object goes without saying: `waits`, `doesn’t need it`.
+  const short = word.replace(/ for the lock$/, '').replace(/ the lock\b/, ' it');
+  return { text: word, tone: tones[mark] ?? 'done', ...(short !== word && { short }) };
 }
 
 export function machineStatusOf(run: StagedRun, { steps }: Member): Track<Status> {
