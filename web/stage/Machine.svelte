@@ -85,6 +85,8 @@
     <p class="empty">{name} stays in one state during this run.</p>
   {:else if chart === null}
     <p class="empty" role="alert">The chart couldn’t be loaded. Check your connection, and reload the page.</p>
+  {:else}
+    <p class="empty" role="status">Loading the chart…</p>
   {/if}
 </section>
 

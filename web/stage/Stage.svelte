@@ -52,6 +52,13 @@
     return `left:${x}px;top:${y - (high - height) / 2}px;width:${width}px;height:${high}px`;
   }
 
+  const loadMachine = () => import('./Machine.svelte');
+
+  /** The card that was pressed is no longer there to hold the focus. */
+  function takeLostFocus(chart: HTMLElement): void {
+    if (document.activeElement === document.body) chart.focus();
+  }
+
   function flipBack(): void {
     const id = flipped;
     flipped = undefined;
@@ -78,17 +85,17 @@
     >
       <svg viewBox="0 0 {plan.width} {plan.height}" aria-hidden="true"><Shapes shapes={picture.shapes} /></svg>
       {#if flipped !== undefined && flippable.some(({ id }) => id === flipped)}
-        <div class="chart" style={styleOf(chartArea)}>
-          {#await import('./Machine.svelte') then { default: Machine }}
+        <!-- The cards stay visible until there is a chart to cover them. -->
+        {#await loadMachine() then { default: Machine }}
+          <div class="chart" style={styleOf(chartArea)} tabindex="-1" {@attach takeLostFocus}>
             <Machine {stage} box={flipped} {now} since={stage.steps[step - 1] ?? now} onclose={flipBack} />
-          {:catch}
-            <p role="alert">
-              The state machine didn’t load. <button type="button" class="link" onclick={flipBack}
-                >Back to the code</button
-              >
-            </p>
-          {/await}
-        </div>
+          </div>
+        {:catch}
+          <p class="chart" role="alert" style={styleOf(chartArea)}>
+            The state machine didn’t load.
+            <button type="button" class="link" onclick={flipBack}>Back to the code</button>
+          </p>
+        {/await}
       {:else}
         {#each boxAction ? stage.boxes : flippable as box (box.id)}
           {@const label = boxAction ? boxAction.label(box) : `${box.name}: show the state machine`}
@@ -174,6 +181,7 @@
     box-shadow: 0 0 0 2px var(--line);
   }
   .chart {
+    outline: none;
     background: var(--panel);
   }
   @media (prefers-reduced-motion: no-preference) {

@@ -153,22 +153,29 @@ function drawValueText(scene: Scene, { text, short, tone }: Status, row: Box, ri
   return textWidth(shown, size, true);
 }
 
-/** Names the cards that are at a line, or that have a value for it: `Ana 10`. */
+/** Beside a line of a shared listing: the values that clash, as `Ana 10`, or else who is at the line, as `← Ana, Bo`. */
 function drawOwners(scene: Scene, owners: readonly CardBox[], index: number, row: Box, end: number): void {
-  const entries = owners.flatMap((card) => {
-    const isHere = valueAt(card.line, scene.now) === index;
-    const value = valueAt(card.values[index] ?? [], scene.now);
-    const hasValue = value?.tone === 'harm';
-    return isHere || hasValue ? [{ name: card.name, isHere, value: hasValue ? value : undefined }] : [];
+  const clashing = owners.flatMap(({ name, values }): Status[] => {
+    const value = valueAt(values[index] ?? [], scene.now);
+    return value?.tone === 'harm' ? [{ ...value, text: `${name} ${value.text}`, short: value.text }] : [];
   });
   let right = row.x + row.width - 4;
-  const open = owners.find(({ id }) => id === scene.openCard)!;
-  if (entries.length === 0) return drawValue(scene, open, index, row, end);
-  const label = ({ name, value }: (typeof entries)[number], letters: number) =>
-    [name.slice(0, letters), value?.short ?? value?.text].join(' ').trim();
-  const total = entries.reduce((sum, entry) => sum + tagWidth(label(entry, Infinity)) + 3, 0);
-  for (const entry of entries.toReversed()) {
-    const value: Status = { text: label(entry, total < right - end ? Infinity : 1), tone: entry.value?.tone ?? 'done' };
-    right -= drawValueText(scene, value, row, right, right - end - 4) + 6;
-  }
+  for (const [place, value] of clashing.toReversed().entries())
+    right -= drawValueText(scene, value, row, right, (right - end - 4) / (clashing.length - place)) + 4;
+  if (clashing.length > 0) return;
+  const names = owners.filter((card) => valueAt(card.line, scene.now) === index).map(({ name }) => name);
+  if (names.length === 0)
+    return drawValue(
+      scene,
+      owners.find(({ id }) => id === scene.openCard)!,
+      index,
+      row,
+      end,
+    );
+  const texts = [`← ${names.join(', ')}`, `← ${names.length}`];
+  writeFitting(scene, texts, [end + 6, baseline(row.y + row.height / 2, 13)], {
+    look: '',
+    size: 13,
+    width: right - end - 4,
+  });
 }

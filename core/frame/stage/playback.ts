@@ -90,9 +90,12 @@ function legsOf({ steps }: Stage, index: number): Leg[] {
   const legs: Leg[] = [];
   let from: Instant = steps[index - 1] ?? step;
   /** The messages of a crowd overlap, so keep the clock from running backwards or past the step. */
-  const advance = (wanted: Instant, onScreenMs: number, message?: number): void => {
+  const within = (wanted: Instant): Instant => {
     const later = hasHappened(wanted, from) ? from : wanted;
-    const to = hasHappened(later, step) ? later : step;
+    return hasHappened(later, step) ? later : step;
+  };
+  const advance = (wanted: Instant, onScreenMs: number, message?: number): void => {
+    const to = within(wanted);
     legs.push({ from, to, onScreenMs, message });
     from = to;
   };
@@ -107,6 +110,7 @@ function legsOf({ steps }: Stage, index: number): Leg[] {
   for (const [message, { sent, ended }] of step.messages.entries()) {
     if (!ended) continue;
     wait(sent);
+    from = within(sent);
     advance(ended, onScreen.flightMs, message);
   }
   wait(step);
@@ -115,6 +119,6 @@ function legsOf({ steps }: Stage, index: number): Leg[] {
 }
 
 function ease(part: number): number {
-  const within = Math.min(1, Math.max(0, part));
-  return within * within * (3 - 2 * within);
+  const share = Math.min(1, Math.max(0, part));
+  return share * share * (3 - 2 * share);
 }

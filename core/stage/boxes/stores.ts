@@ -33,7 +33,8 @@ export function resourceParts(run: StagedRun, { address, machine }: Member): Sta
     const isHarm = span ? span.tone === 'harm' : isHarmful(write);
     const text = span?.says ?? `${run.nameOf(write.who)}’s ${isHarm ? 'old ' : ''}write`;
     const before = value.at(-1)![2];
-    const was = index > 0 || before.text !== empty.text ? { note: `was ${before.text}` } : {};
+    // A lost update leaves the value that was there.
+    const was = !write.overwrites && (index > 0 || before.text !== empty.text) ? { note: `was ${before.text}` } : {};
     if (text !== before.text || isHarm !== (before.tone === 'harm'))
       setValue(value, write.step, { text, tone: isHarm ? 'harm' : 'done', ...was, ...name });
   }
