@@ -5,6 +5,7 @@
  */
 import type { StageBox, StageStep } from '../frame/stage/stage.ts';
 import { instantOf, valueAt } from '../frame/stage/track.ts';
+import { operationOf } from '../trace/fields.ts';
 import type { TraceRecord } from '../trace/record.ts';
 import type { StagedRun } from './roles.ts';
 import { endingOf, openingOf } from './steps/bookends.ts';
@@ -13,7 +14,7 @@ import { episodesOf, type Transfer } from './steps/episodes.ts';
 import { fold, type Passage } from './steps/fold.ts';
 import { isOnItsWay, pillsOf } from './steps/pills.ts';
 import { summaryOf } from './steps/summary.ts';
-import { type Candidate, candidatesOf } from './steps/tell.ts';
+import { type StepCandidate, candidatesOf } from './steps/tell.ts';
 
 export function stageSteps(run: StagedRun, boxes: readonly StageBox[]): StageStep[] {
   const cast = stageCast(run, boxes);
@@ -28,7 +29,9 @@ export function stageSteps(run: StagedRun, boxes: readonly StageBox[]): StageSte
   for (const passage of fold(cast, candidates)) {
     const step = stepOf(cast, passage, steps.at(-1)!.atMs, waiting);
     const shown = passage.candidates.flatMap(({ told }) => told.transfers);
-    waiting = [...new Set([...waiting, ...shown])].filter((transfer) => isOnItsWay(transfer, step.seq));
+    waiting = [...new Set([...waiting, ...shown])].filter(
+      (transfer) => operationOf(transfer.body) !== 'ping' && isOnItsWay(transfer, step.seq),
+    );
     steps.push(step);
   }
   const end = records.at(-1);
@@ -38,7 +41,7 @@ export function stageSteps(run: StagedRun, boxes: readonly StageBox[]): StageSte
 }
 
 /** @returns the last record before any code starts or anything is told. */
-function lastAtRest({ run, machineAt }: StageCast, candidates: readonly Candidate[]) {
+function lastAtRest({ run, machineAt }: StageCast, candidates: readonly StepCandidate[]) {
   const { records } = run.trace;
   const begins = (record: TraceRecord) =>
     record.kind === 'end' ||
@@ -63,7 +66,7 @@ function stepOf(cast: StageCast, passage: Passage, sinceMs: number, waiting: rea
 }
 
 /** @returns the line that a sentence is about, if the code has moved on from it. */
-function lineOf({ box, told, episode: { first, last } }: Candidate): number | undefined {
+function lineOf({ box, told, episode: { first, last } }: StepCandidate): number | undefined {
   if (box.kind !== 'card') return undefined;
   const line = valueAt(box.line, told.lineAt ?? { atMs: first.atMs, seq: first.seq - 1 }) ?? -1;
   return line === -1 || line === valueAt(box.line, last) ? undefined : line;

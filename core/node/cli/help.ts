@@ -28,7 +28,7 @@ Lists the lessons: their variants, claims, and knobs with defaults, ranges and u
 
   --json    one JSON value on standard output`,
   run: `zootrope run LESSON[/VARIANT] [options]
-zootrope run FILE.txt [--seed N] [--out FILE.ndjson] [--json]
+zootrope run FILE.txt [--seed N] [--out FILE.ndjson] [--steps] [--json]
 
 Runs a lesson and says what happened. VARIANT defaults to the lesson's first. The exit status is 1 if one of its claims
 does not hold, for example if it expects harm and none is done; --json lists every claim.
@@ -50,6 +50,8 @@ docs/sentences.md describes the language.
                        credentials for the ensemble, such as digest:USER:PASSWORD. Prefer $ZOOTROPE_AUTH, which
                        other users of this machine cannot read
   --out FILE.ndjson    saves the trace. With /dev/stdout, the verdicts go to standard error.
+  --steps              first tells the run step by step: a sentence for each message, timer or fault, with repeats folded.
+                       With --json, adds "steps": [{ "seq", "atMs", "text" }]
   --json               one JSON value on standard output
 
 On an ensemble, the run closes its sessions and deletes the znodes it created when it ends, even after a failure or Ctrl-C

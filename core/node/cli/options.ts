@@ -12,6 +12,7 @@ export const options = {
   set: { type: 'string', multiple: true },
   decide: { type: 'string', multiple: true },
   'full-size': { type: 'boolean' },
+  steps: { type: 'boolean' },
   another: { type: 'boolean', multiple: true },
   on: { type: 'string' },
   auth: { type: 'string' },

@@ -1,5 +1,6 @@
 /** `run` and `figure` for a file of sentences. Loaded lazily, because lessons don't need the language. */
 import { readSeed } from '../../../lessons/kit/choose.ts';
+import { stepsAsJson, transcriptOf } from '../../frame/stage/transcript.ts';
 import { ineffectiveFaults } from '../../language/index.ts';
 import { verdictOf } from '../../language/judge/verdict.ts';
 import { prove } from '../docs/prove.ts';
@@ -13,7 +14,10 @@ import { simulateShowing } from './simulate-showing.ts';
 import { findingLines, diagnosticLines, exitStatus, jsonReport } from '../docs/report.ts';
 
 /** `zootrope run TEXT.txt`, or `-` for standard input */
-export async function runText(file: string, { seed, out, json, ...others }: Options): Promise<number> {
+export async function runText(
+  file: string,
+  { seed, out, json, steps: withSteps, ...others }: Options,
+): Promise<number> {
   const [stray] = Object.keys(others).filter((name) => name !== 'on' || others.on !== 'sim');
   if (stray !== undefined)
     throw new UsageError(`--${stray} applies only to lessons; in a text, write it as a sentence`);
@@ -30,7 +34,8 @@ export async function runText(file: string, { seed, out, json, ...others }: Opti
   }
   const output = process[out !== undefined && isStandardOutput(out) ? 'stderr' : 'stdout'];
   const print = (lines: readonly string[]) => output.write(lines.map((line) => `${line}\n`).join(''));
-  if (json) print([JSON.stringify(jsonReport(proof, text))]);
+  const steps = withSteps ? (await import('../../language/stage.ts')).stageOfText(played)?.steps : undefined;
+  if (json) print([JSON.stringify({ ...jsonReport(proof, text), steps: steps && stepsAsJson(steps) })]);
   else if (played.diagnostics.length > 0) process.stderr.write(`${diagnosticLines(proof, place).join('\n')}\n`);
   else {
     const { says, offer } = verdictOf(played)!;
@@ -38,6 +43,7 @@ export async function runText(file: string, { seed, out, json, ...others }: Opti
       ineffectiveFaults(text, played, { simulate: simulateShowing(bar) }),
     ).filter((line) => !proof.idle.some((result) => result.line === line));
     print([
+      ...(steps ? [...transcriptOf(steps), ''] : []),
       says,
       ...findingLines(proof, place, 1, output.isTTY),
       ...ineffective.map((line) => `${place.file}:${line}: this fault changes nothing`),

@@ -7,6 +7,7 @@ export interface BoxAlert {
   box: StageBox;
   /** What the box shows from then on. */
   text: string;
+  isFalse: boolean;
   isHarm: boolean;
 }
 
@@ -15,8 +16,8 @@ export function alertsOf(boxes: readonly StageBox[]): BoxAlert[] {
     const harms = statusTracks(box).flatMap((track) => turns(track, ({ tone }) => tone === 'harm'));
     const beliefs = box.kind === 'card' ? turns(box.status, isNotable) : [];
     return [
-      ...harms.map(({ seq, text }) => ({ seq, text, box, isHarm: true })),
-      ...beliefs.map(({ seq, text }) => ({ seq, text, box, isHarm: false })),
+      ...harms.map((turn) => ({ ...turn, box, isHarm: true })),
+      ...beliefs.map((turn) => ({ ...turn, box, isHarm: false })),
     ];
   });
 }
@@ -27,13 +28,12 @@ function isNotable({ tone, isFalse }: Status): boolean {
 }
 
 /** @returns the entries at which a test becomes true. */
-function turns(track: Track<Status | null>, test: (status: Status) => boolean): { seq: number; text: string }[] {
+function turns(track: Track<Status | null>, test: (status: Status) => boolean) {
   return track.flatMap(([, seq, status], index) => {
+    if (!status || !test(status)) return [];
     const before = track[index - 1]?.[2];
-    const isSame = before && test(before) && before.tone === status?.tone && before.isFalse === status.isFalse;
-    return status && test(status) && !(isSame || (before?.tone === 'harm' && status.tone === 'harm'))
-      ? [{ seq, text: status.text }]
-      : [];
+    const isSame = before?.tone === status.tone && (status.tone === 'harm' || before.isFalse === status.isFalse);
+    return isSame ? [] : [{ seq, text: status.text, isFalse: status.isFalse === true }];
   });
 }
 

@@ -1,5 +1,6 @@
 import type { StageBox } from '../../frame/stage/stage.ts';
 import { isServer } from '../../scenario/faults.ts';
+import type { Naming } from '../../text/names.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { StagedRun } from '../roles.ts';
 
@@ -13,6 +14,8 @@ export interface StageCast {
   name: (address: string) => string;
   /** `lock-0001`, `/price`. */
   znodeName: (path: string) => string;
+  /** Whether a znode is the parent of numbered ones. */
+  isLine: (path: string) => boolean;
   /** The id of the machine at an address. */
   machineAt: (address: string) => string | undefined;
 }
@@ -20,7 +23,11 @@ export interface StageCast {
 export function stageCast(run: StagedRun, boxes: readonly StageBox[]): StageCast {
   const zookeeper = boxes.find((box) => box.kind === 'zookeeper');
   const byMember = new Map(boxes.flatMap((box) => box.members.map((member) => [member, box] as const)));
-  const znodeNames = new Map(zookeeper?.znodes.map(({ path, name }) => [path, name]));
+  // A box without members, such as the orders, goes by its id.
+  for (const box of boxes) if (!byMember.has(box.id)) byMember.set(box.id, box);
+  // A bare word, such as `ana` for `/services/ana`, wouldn't read as a znode in a sentence.
+  const znodeNames = new Map(zookeeper?.znodes.map(({ path, name }) => [path, /\d$/.test(name) ? name : path]));
+  const lines = new Set(zookeeper?.znodes.flatMap(({ path }) => /^(.*)\/[^/]*\d{10}$/.exec(path)?.[1] ?? []));
   const boxOf = memoized((address) => {
     const who = participantOf(address);
     // A recording calls all servers `ensemble`.
@@ -28,7 +35,7 @@ export function stageCast(run: StagedRun, boxes: readonly StageBox[]): StageCast
   });
   const name = memoized((address) => {
     const box = boxOf(address);
-    return box && box.kind !== 'crowd' ? nameOfBox(box) : run.whoIs(participantOf(address));
+    return box && box.kind !== 'crowd' ? nameOfBox(run, box) : run.whoIs(participantOf(address));
   });
   return {
     run,
@@ -36,12 +43,14 @@ export function stageCast(run: StagedRun, boxes: readonly StageBox[]): StageCast
     boxOf,
     name,
     znodeName: (path) => znodeNames.get(path) ?? path.replace(/^.*\d{6}(\d{4})$/, 'number $1'),
+    isLine: (path) => lines.has(path),
     machineAt: (address) => run.actors[address]?.machine.id,
   };
 }
 
 /** `The stock` → `the stock`, `Redis (a clock)` → `Redis`. */
-export function nameOfBox({ name }: StageBox): string {
+export function nameOfBox({ whoIs, capitalize }: Naming, { id, name }: StageBox): string {
+  if (name === capitalize(whoIs(id))) return whoIs(id);
   return name
     .replace(/ \(.*\)$/, '')
     .replace(/^(The|An?) /, (article) => article.toLowerCase())

@@ -72,6 +72,8 @@ function continued(
 ): Episode | undefined {
   if (record.kind === 'arrive' || record.kind === 'lost' || record.kind === 'end') return undefined;
   const cause = record.cause === null ? undefined : records[record.cause];
+  // A server that models faults itself hears of one only after all else that is due.
+  if (cause?.kind === 'fault' && bySeq[record.seq - 1] !== bySeq[cause.seq]) return undefined;
   if (cause) {
     // In a recording, time passes between any two records.
     const isAtOnce = isSimulated
@@ -99,7 +101,7 @@ function isSameCut(first: TraceRecord, record: RecordOf<'fault'>): boolean {
   );
 }
 
-const localMessages = new Set(['call', 'settled', 'consult', 'consulted']);
+const localMessages = new Set(['call', 'consult', 'consulted']);
 const answers = new Set(['reply', 'connected', 'answered', 'throttled', 'refused', 'settled', 'consulted']);
 
 function transferReader({ run, boxOf }: StageCast) {
@@ -140,13 +142,19 @@ function transferReader({ run, boxOf }: StageCast) {
       if (transfer?.ended) transfer = { ...transfer, ended: record, answer: undefined, isCopy: true };
       if (transfer) transfer.ended = record;
       episode.received = transfer;
-    } else if (record.kind === 'step' && record.cause !== null && localMessages.has(record.event.type)) {
-      const cause = records[record.cause];
-      if (cause?.kind !== 'step' || boxOf(cause.actor) === boxOf(record.actor)) return;
-      const transfer = add(cause.actor, record.actor, record.event, cause, episode);
-      transfer.ended = record;
-      episode.sent.push(transfer);
-    }
+    } else if (record.kind === 'step') readStep(record, episode);
+  }
+
+  function readStep(step: Step, episode: Episode): void {
+    const addLocal = (sent: TraceRecord, to: string, body: Typed) => {
+      if (!boxOf(to) || boxOf(sent.actor) === boxOf(to)) return;
+      episode.sent.push(Object.assign(add(sent.actor, to, body, sent, episode), { ended: step }));
+    };
+    const cause = localMessages.has(step.event.type) ? records[step.cause ?? -1] : undefined;
+    if (cause?.kind === 'step') addLocal(cause, step.actor, step.event);
+    // A caller that doesn't care about outcomes has no step for them.
+    for (const effect of step.effects)
+      if (effect.type === 'settled') addLocal(step, textOf(effect, 'to') ?? '', effect);
   }
   return { transfers, read };
 }

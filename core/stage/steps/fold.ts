@@ -1,14 +1,14 @@
 /** Decides which candidates are steps of their own, which are counted together, and which are passed over. */
 import { participantOf } from '../../trace/participant-of.ts';
 import type { StageCast } from './cast.ts';
-import type { Candidate } from './tell.ts';
+import type { StepCandidate } from './tell.ts';
 import { ranks, type TellingRank } from './telling.ts';
 
 /** What becomes one step. */
 export interface Passage {
   /** `burst`: many of a crowd act at nearly the same time. `sweep`: more of what has been shown. */
   is: 'single' | 'burst' | 'sweep';
-  candidates: Candidate[];
+  candidates: StepCandidate[];
   rank: TellingRank;
   /** For a sweep over bursts that are all alike: how many. */
   rounds?: number;
@@ -45,7 +45,7 @@ const mostPassages = 58;
 /** Beyond this, faults and expiries are swept too. */
 export const mostSteps = 120;
 
-export function fold(cast: StageCast, candidates: readonly Candidate[]): Passage[] {
+export function fold(cast: StageCast, candidates: readonly StepCandidate[]): Passage[] {
   const passages = inBursts(cast, candidates);
   let folded: Passage[] = [];
   for (const strictness of strictnesses) {
@@ -57,16 +57,16 @@ export function fold(cast: StageCast, candidates: readonly Candidate[]): Passage
 
 const [burstGapMs, longestBurstMs, smallestBurst] = [100, 1000, 4];
 
-function inBursts(cast: StageCast, candidates: readonly Candidate[]): Keyed[] {
-  const crowdMemberOf = ({ told }: Candidate) => {
+function inBursts(cast: StageCast, candidates: readonly StepCandidate[]): Keyed[] {
+  const crowdMemberOf = ({ told }: StepCandidate) => {
     const who = told.deeds[0]?.who;
     return who !== undefined && cast.boxOf(who)?.kind === 'crowd' ? participantOf(who) : undefined;
   };
-  const keyOf = ({ told: { deeds, text }, isHarm }: Candidate) => {
+  const keyOf = ({ told: { deeds, text }, isHarm }: StepCandidate) => {
     const [deed] = deeds;
     return deed ? `${deed.who === undefined ? '' : cast.boxOf(deed.who)?.id} ${deed.does}${isHarm ? '!' : ''}` : text;
   };
-  const single = (candidate: Candidate): Keyed => {
+  const single = (candidate: StepCandidate): Keyed => {
     const { rank, detail, text } = candidate.told;
     const isOfMany = crowdMemberOf(candidate) !== undefined || candidate.told.deeds[0]?.who === undefined;
     const own = isOfMany && rank === 'change' ? 'plain' : rank;
@@ -79,7 +79,7 @@ function inBursts(cast: StageCast, candidates: readonly Candidate[]): Keyed[] {
     };
   };
   if (!cast.boxes.some(({ kind }) => kind === 'crowd')) return candidates.map(single);
-  const standsAlone = (candidate: Candidate) =>
+  const standsAlone = (candidate: StepCandidate) =>
     candidate.episode.first.kind === 'fault' ||
     (crowdMemberOf(candidate) === undefined &&
       ranks.indexOf(candidate.told.rank) >= ranks.indexOf('change') &&
@@ -89,16 +89,21 @@ function inBursts(cast: StageCast, candidates: readonly Candidate[]): Keyed[] {
       return run.map(single);
     const keys = [...new Set(run.map(keyOf))].sort();
     const rank = run.some(({ told }) => told.rank === 'always') ? 'always' : 'plain';
-    return [{ is: 'burst', candidates: run, rank, keys, detail: keys.join() }];
+    // A crowd that is busy all the time has no rounds to compare.
+    const isRound = run.at(-1)!.episode.last.atMs - run[0]!.episode.last.atMs < longestBurstMs / 2;
+    return [{ is: 'burst', candidates: run, rank, keys, detail: isRound ? keys.join() : '' }];
   });
 }
 
 /** Groups candidates that follow each other closely. */
-function runsOf(candidates: readonly Candidate[], standsAlone: (candidate: Candidate) => boolean): Candidate[][] {
-  const runs: Candidate[][] = [];
+function runsOf(
+  candidates: readonly StepCandidate[],
+  standsAlone: (candidate: StepCandidate) => boolean,
+): StepCandidate[][] {
+  const runs: StepCandidate[][] = [];
   for (const candidate of candidates) {
     const run = runs.at(-1);
-    const sinceMs = (other: Candidate) => candidate.episode.last.atMs - other.episode.last.atMs;
+    const sinceMs = (other: StepCandidate) => candidate.episode.last.atMs - other.episode.last.atMs;
     const isClose = run && sinceMs(run.at(-1)!) <= burstGapMs && sinceMs(run[0]!) <= longestBurstMs;
     if (isClose && !standsAlone(candidate) && !standsAlone(run[0]!)) run.push(candidate);
     else runs.push([candidate]);
@@ -131,7 +136,7 @@ function swept(repeats: readonly Keyed[], spared: number): Passage[] {
   const notable = repeats.filter(matters);
   if (notable.length <= spared) return notable;
   const stretch = repeats.slice(0, repeats.findLastIndex(matters) + 1);
-  const areRounds = stretch.every(({ is, detail }) => is === 'burst' && detail === stretch[0]!.detail);
+  const areRounds = stretch.every(({ is, detail }) => is === 'burst' && detail !== '' && detail === stretch[0]!.detail);
   return [{ ...sweepOf(stretch), ...(areRounds && { rounds: stretch.length }) }];
 }
 
@@ -142,12 +147,13 @@ function sweepOf(passages: readonly Passage[]): Passage {
 
 /** Cuts a burst wherever all that came before is over: first everybody starts, and then they call. */
 function inPhases({ candidates, rank }: Passage): Passage[] {
-  const doesOf = ({ told }: Candidate) => told.deeds[0]?.does;
+  const doesOf = ({ told }: StepCandidate) => told.deeds[0]?.does;
   const lasts = new Map(candidates.map((candidate, index) => [doesOf(candidate), index]));
   const phases: Passage[] = [];
   let [from, until] = [0, 0];
   for (const [index, candidate] of candidates.entries()) {
-    until = Math.max(until, lasts.get(doesOf(candidate))!);
+    // Harm is done before its victims hear of it, and only they are counted.
+    until = candidate.isHarm ? candidates.length : Math.max(until, lasts.get(doesOf(candidate))!);
     const isLast = index === candidates.length - 1;
     if (!isLast && (until > index || index + 1 - from < smallestBurst)) continue;
     phases.push({ is: index === from ? 'single' : 'burst', candidates: candidates.slice(from, index + 1), rank });

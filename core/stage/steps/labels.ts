@@ -85,12 +85,13 @@ function writeLabel(cast: StageCast, { body, to, ended, answer }: Transfer): Lab
 }
 
 /** @returns a ZooKeeper request as an order: `delete lock-0001`. */
-export function requestLabel({ znodeName }: StageCast, request: unknown): Label {
+export function requestLabel({ znodeName, isLine }: StageCast, request: unknown): Label {
   const op = textOf(request, 'op') ?? 'request';
   const name = znodeName(textOf(request, 'path') ?? '');
   const watches = fieldOf(request, 'watch') === true;
   if (op.startsWith('create')) return isSequential(request) ? ['join the line', 'join'] : [`create ${name}`, 'create'];
-  if (op.startsWith('getChildren')) return [`list ${name}`, 'list'];
+  if (op.startsWith('getChildren'))
+    return [`list ${isLine(textOf(request, 'path') ?? '') ? 'the line' : name}`, 'list'];
   if (op.startsWith('setWatches')) return ['restore the watches', 'watch'];
   if (op === 'delete') return [`delete ${name}`, 'delete'];
   if (op === 'setData') return [`set ${name}${dataIn(request) ? ` to ${dataIn(request)}` : ''}`, 'set'];

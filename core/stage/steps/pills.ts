@@ -16,7 +16,11 @@ const longestShort = 14;
 export function pillsOf(cast: StageCast, { is, candidates }: Passage, waiting: readonly Transfer[]): StageMessage[] {
   const { seq } = candidates.at(-1)!.episode.last;
   const transfers = new Set(candidates.flatMap(({ told }) => told.transfers));
-  const harmful = new Set(candidates.flatMap(({ told, isHarm }) => (isHarm ? harmfulIn(told.transfers, seq) : [])));
+  const harmful = new Set(
+    candidates.flatMap(({ told, isHarm }) => (isHarm && is === 'single' ? harmfulIn(told.transfers, seq) : [])),
+  );
+  if (is !== 'single' && candidates.some(({ isHarm }) => isHarm))
+    for (const transfer of transfers) if (errorIn(transfer.body) !== undefined) harmful.add(transfer);
   const unwanted = new Set(candidates.map(({ told }) => told.unwanted));
   const toneOf = (transfer: Transfer): Tone => {
     if (harmful.has(transfer)) return 'harm';

@@ -30,8 +30,8 @@ export function summaryOf(cast: StageCast, { is, candidates, rounds }: Passage, 
   if (counts === '') return candidates.at(-1)!.told.text;
   if (is === 'burst')
     return firstMs === lastMs && !counts.includes(',') ? `${counts} at the same instant.` : `${counts}.`;
-  if (rounds !== undefined) return `${rounds} more rounds go the same way. In all, ${counts}.`;
-  return lastMs - sinceMs < 1 ? `${counts}.` : `over the next ${formatDuration(lastMs - sinceMs)}, ${counts}.`;
+  if (rounds !== undefined) return `${rounds} more rounds go the same way: ${counts}.`;
+  return lastMs - sinceMs < 50 ? `${counts}.` : `over the next ${formatDuration(lastMs - sinceMs)}, ${counts}.`;
 }
 
 /** @returns a clause for each of the weightiest kinds of deed, in the order in which they first occur. */
@@ -46,16 +46,18 @@ export function countDeeds(cast: StageCast, deeds: readonly (Deed & { weight: nu
   }
   const all = [...tallies.values()];
   const chosen = new Set(all.toSorted((a, b) => b.weight - a.weight || b.times - a.times).slice(0, most));
-  let lastNoun = '';
+  let [lastNoun, lastNames] = ['', ''];
   const clauses = all
     .filter((tally) => chosen.has(tally))
     .map((tally) => {
       const { count, noun, names } = subjectOf(cast, tally);
       const subject = names ?? `${count}${noun === lastNoun ? '' : ` ${noun}`}`;
-      lastNoun = noun;
+      const isSame = names === lastNames;
+      [lastNoun, lastNames] = [noun, names ?? ''];
       const actors = tally.who.size === 0 ? tally.times : tally.who.size;
-      const times = tally.times > actors ? ` ${tally.times === 2 ? 'twice' : `${formatCount(tally.times)} times`}` : '';
-      return `${subject} ${actors === 1 ? tally.does : plural(tally.does)}${times}`;
+      const often = tally.times === 2 ? 'twice' : `${formatCount(tally.times)} times`;
+      const times = tally.times > actors ? ` ${actors === 1 ? often : `(${often} in all)`}` : '';
+      return `${isSame ? '' : `${subject} `}${actors === 1 ? tally.does : plural(tally.does)}${times}`;
     });
   return clauses.length < 2 ? clauses.join('') : `${clauses.slice(0, -1).join(', ')}, and ${clauses.at(-1)!}`;
 }
@@ -86,7 +88,7 @@ const irregular: Readonly<Record<string, string>> = {
 };
 
 /** `waits for its turn` → `wait for their turn`. */
-export function plural(phrase: string): string {
+function plural(phrase: string): string {
   const verb = (word: string) =>
     irregular[word] ??
     word

@@ -120,7 +120,7 @@ class CallTeller {
       return { text, focus: to, rank: starts ? 'routine' : 'plain', deeds: [{ who: undefined, does }], transfers };
     }
     const reaction = starts ? ', which starts work on it' : '';
-    const does = starts ? 'gets in' : `calls ${name(to)}`;
+    const does = starts ? 'gets a slot' : `calls ${name(to)}`;
     const focus = boxOf(from)?.tier === 'code' ? from : to;
     const deed = boxOf(from)?.kind === 'crowd' ? does : `calls ${name(to)}`;
     return telling(from, `${calls}${reaction}.`, deed, {

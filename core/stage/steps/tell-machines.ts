@@ -27,12 +27,12 @@ export function effectTeller(cast: StageCast): Teller {
       return telling(
         step.actor,
         `${name} still ${verb} ${value}, although the value is now ${current}.`,
-        `still ${verb} ${value}`,
+        `${verb} the old value`,
         { lineAt: step },
       );
     const rank = lastUses.get(step.actor) === value ? 'silent' : 'change';
     lastUses.set(step.actor, value);
-    return telling(step.actor, `${name} ${verb} the last value read: ${value}.`, `${verb} ${value}`, {
+    return telling(step.actor, `${name} ${verb} ${value}.`, `${verb} ${value}`, {
       rank,
       lineAt: step,
     });
@@ -54,6 +54,15 @@ function tellEffect(cast: StageCast, episode: Episode): Telling | undefined {
       transfers,
     });
   }
+  const commit = effectIn(episode, 'committed');
+  if (commit && textOf(commit.effect, 'id')) {
+    const { actor } = commit.step;
+    const text = `${cast.name(actor)} learns that entry ${String(commit.effect['index'])} of the log is committed.`;
+    return telling(actor, text, 'commits an entry', {
+      detail: '',
+      transfers: episode.received ? [episode.received] : [],
+    });
+  }
   const ended = episode.received ? undefined : effectIn(episode, 'ended');
   const holder = textOf(ended?.effect, 'holder');
   if (!ended || holder === undefined || episode.first.kind === 'fault') return undefined;
@@ -68,6 +77,9 @@ export function tellState(cast: StageCast, episode: Episode): Telling | undefine
   const { first, sent, steps } = episode;
   const actor = steps[0]?.actor;
   if (actor === undefined || steps.every(({ from, to }) => from === to)) return undefined;
+  const box = cast.boxOf(actor);
+  // A service's load and a stream's pace are told with their calls.
+  if (box?.tier === 'above' || cast.machineAt(actor) === 'arrivals') return undefined;
   const reaction = reactionOf(cast, episode, actor);
   const state = newStates(cast, episode, actor).at(-1);
   const does = reaction ?? state?.word;
@@ -76,6 +88,7 @@ export function tellState(cast: StageCast, episode: Episode): Telling | undefine
   const goesOn = sent.some(({ body }) => operationOf(body) !== 'ping');
   if (reaction !== undefined) return telling(actor, `${name} ${does}.`, does, { rank: 'change' });
   const event = first.kind === 'step' ? first.event.type : '';
+  if (goesOn && box?.kind !== 'crowd') return undefined;
   if (goesOn) return telling(actor, `${name} ${does}.`, deedOf(event) ?? does, { rank: 'silent', transfers: sent });
   const rank = state?.mark === 'idle' || state?.mark === 'other' ? 'silent' : 'plain';
   return telling(actor, `${name} ${does}.`, does, { rank, lineAt: episode.last });

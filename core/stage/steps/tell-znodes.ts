@@ -2,7 +2,7 @@
 import { isInState, type Step } from '../../facts/steps.ts';
 import { aheadOf } from '../../machines/lock/line.ts';
 import { counted } from '../../text/count.ts';
-import { formatFirst } from '../../text/sentence.ts';
+
 import { fieldOf, numberOf, operationOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { RecordOf } from '../../trace/record.ts';
@@ -109,10 +109,8 @@ class ZnodeTeller {
   }
 
   #describe(changes: readonly Change[]): string {
-    return formatFirst(
-      changes.map(({ change, path }) => `${verbs[change]} ${this.#cast.znodeName(path)}`),
-      2,
-    ).replace(/^([^,]*), ([^,]*)$/, (all, a: string, b: string) => (changes.length === 2 ? `${a} and ${b}` : all));
+    const deeds = changes.map(({ change, path }) => `${verbs[change]} ${this.#cast.znodeName(path)}`);
+    return deeds.length > 2 ? `changes ${deeds.length} znodes` : deeds.join(' and ');
   }
 
   #tellWrite(request: Transfer, changes: readonly Change[]): Telling {
@@ -131,6 +129,7 @@ class ZnodeTeller {
     const state = this.#submitter(request)?.to ?? '';
     if (isInState(state, 'releasing')) return say(`lets go, and deletes ${znode}`, 'lets go');
     if (isInState(state, 'withdrawing')) return say(`gives up, and deletes ${znode}`, 'gives up');
+    if (isInState(state, 'cleaning')) return say(`leaves the line, and deletes ${znode}`, 'leaves the line');
     return say(`deletes ${znode}`, 'deletes a znode');
   }
 

@@ -1,4 +1,5 @@
 import type { StageBox } from '../../frame/stage/stage.ts';
+import { operationOf } from '../../trace/fields.ts';
 import { alertsOf, type BoxAlert } from './alerts.ts';
 import { nameOfBox, type StageCast } from './cast.ts';
 import type { Episode, Episodes } from './episodes.ts';
@@ -9,10 +10,10 @@ import { heldTransfers, tellLoss, withDelay } from './tell-network.ts';
 import { postTeller } from './tell-posts.ts';
 import { expiryTeller, sessionTeller } from './tell-sessions.ts';
 import { znodeTeller } from './tell-znodes.ts';
-import { newStates, ranks, type Teller, type Telling, telling, untold } from './telling.ts';
+import { newStates, ranks, type Teller, type Telling, untold } from './telling.ts';
 
 /** An episode that may become a step. */
-export interface Candidate {
+export interface StepCandidate {
   episode: Episode;
   told: Telling;
   /** The box to look at. */
@@ -20,7 +21,7 @@ export interface Candidate {
   isHarm: boolean;
 }
 
-export function candidatesOf(cast: StageCast, episodes: Episodes): Candidate[] {
+export function candidatesOf(cast: StageCast, episodes: Episodes): StepCandidate[] {
   const tell = tellerOf(cast, episodes);
   const held = heldTransfers(cast, episodes);
   const alerts = new Map<Episode | undefined, BoxAlert[]>();
@@ -29,7 +30,7 @@ export function candidatesOf(cast: StageCast, episodes: Episodes): Candidate[] {
     alerts.set(episode, [...(alerts.get(episode) ?? []), alert]);
   }
   const harmed = new Set<StageBox>();
-  const candidates: Candidate[] = [];
+  const candidates: StepCandidate[] = [];
   for (const episode of episodes.all) {
     let told = tell(episode) ?? untold;
     if (episode.first.kind === 'end' || episode.steps[0]?.event.type === 'start-of-run') continue;
@@ -96,10 +97,19 @@ function withAlerts(
   const least = isFirstHarm ? 'always' : isHarm ? 'plain' : 'change';
   const rank = ranks.indexOf(told.rank) > ranks.indexOf(least) ? told.rank : least;
   if (told !== untold) return { ...told, rank };
-  const { box, text } = alerts.find((alert) => alert.isHarm) ?? alerts[0]!;
-  const who = box.members[0] ?? box.id;
-  const state = box.kind === 'card' ? newStates(cast, episode, who).at(-1) : undefined;
-  const transfers = episode.received ? [episode.received] : [];
-  const sentence = state ? `${nameOfBox(box)} ${state.word}.` : `${nameOfBox(box)}: ${text}.`;
-  return { ...telling(who, sentence, state?.word ?? 'changes', { rank, transfers }), ...(!state && { deeds: [] }) };
+  const { received, sent } = episode;
+  // A belief that comes with a request, or with the answer to a write, is part of that step.
+  const isWritten = received?.request !== undefined && operationOf(received.request.body) === 'setData';
+  if (!isHarm && !alerts.some(({ isFalse }) => isFalse) && (isWritten || (sent.length > 0 && !received))) return told;
+  const alert = alerts.find((own) => own.isHarm) ?? alerts[0]!;
+  const text = alertText(cast, episode, alert);
+  return { text, focus: alert.box.id, rank, deeds: [], transfers: received ? [received] : [] };
+}
+
+function alertText(cast: StageCast, episode: Episode, { box, text, isFalse }: BoxAlert): string {
+  const name = nameOfBox(cast.run, box);
+  const belief = /^believes: (.*)/.exec(text)?.[1];
+  if (belief !== undefined) return `${name} believes “${belief}”${isFalse ? ', which isn’t true' : ''}.`;
+  const state = box.kind === 'card' && !isFalse ? newStates(cast, episode, box.id).at(-1) : undefined;
+  return state ? `${name} ${state.word}.` : `${name} now shows “${text}”.`;
 }

@@ -102,12 +102,15 @@ export function withReaction(cast: StageCast, episode: Episode, told: Telling, w
     ? `${told.text}, and ${reaction}.`
     : `${told.text}. ${cast.run.capitalize(cast.name(who))} ${reaction}.`;
   const rank = told.rank === 'always' ? 'always' : 'change';
-  const clash = reaction === 'goes in' || reaction === 'takes the lead' ? clashOf(cast, episode, who) : '';
+  const belief = clashingBeliefs[reaction];
+  const clash = belief === undefined ? '' : clashOf(cast, episode, who, belief);
   return { ...told, text: text + clash, rank, deeds: [{ who, does: reaction }, ...told.deeds] };
 }
 
+const clashingBeliefs: Readonly<Record<string, string>> = { 'goes in': 'are the holder', 'takes the lead': 'lead' };
+
 /** The timeline has a band between two cards for as long as both act as the holder. */
-function clashOf({ run, boxOf, name }: StageCast, { first, last }: Episode, who: string): string {
+function clashOf({ run, boxOf, name }: StageCast, { first, last }: Episode, who: string, belief: string): string {
   const id = participantOf(who);
   const band = run.figure.bands.find(
     ({ between, fromMs }) =>
@@ -117,7 +120,7 @@ function clashOf({ run, boxOf, name }: StageCast, { first, last }: Episode, who:
       between.every((lane) => boxOf(lane)?.kind === 'card'),
   );
   const other = band?.between.find((lane) => lane !== id);
-  return other === undefined ? '' : ` But ${name(other)} hasn’t stopped.`;
+  return other === undefined ? '' : ` Now ${name(other)} and ${name(who)} both believe that they ${belief}.`;
 }
 
 /** @returns what a store holds at an instant, as its box shows it. */

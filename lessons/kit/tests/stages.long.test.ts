@@ -1,0 +1,93 @@
+/**
+ * One sweep over the stages of every kind of run.
+ * `ZOOTROPE_STAGES=10` tries ten times as many seeds and faults, and five seeds even for the longest runs.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import type { Stage } from '../../../core/frame/stage/stage.ts';
+import type { Actors } from '../../../core/kernel/actor.ts';
+import { run } from '../../../core/language/index.ts';
+import { stageOfText } from '../../../core/language/stage.ts';
+import { formatDecision } from '../../../core/scenario/decision.ts';
+import { streams } from '../../../core/sim/server/streams.ts';
+import { codeProblems } from '../../../core/stage/fixtures/code-problems.ts';
+import { stepProblems } from '../../../core/stage/fixtures/step-problems.ts';
+import { readTrace } from '../../../core/trace/ndjson.ts';
+import type { Trace } from '../../../core/trace/record.ts';
+import { exampleTexts } from '../../extras/example-texts.ts';
+import { allSets } from '../../extras/playground/sets.ts';
+import { lessons } from '../../index.ts';
+import { randomFaults } from '../fixtures/random-faults.ts';
+import { isLesson } from '../lesson.ts';
+import { faultTargets, type Model, type Variant } from '../model.ts';
+import { actorsIn, choicesOf, play } from '../run.ts';
+import { stageFor } from '../stage.ts';
+
+const scale = Number(process.env['ZOOTROPE_STAGES'] ?? 1);
+/** A run with more records than this costs too much to repeat. */
+const longRun = 700 * scale * scale;
+
+/** Everything that must hold of any stage. */
+function problemsOf(stage: Stage, trace: Trace, actors: Actors): string[] {
+  const problems = [...stepProblems(stage, trace), ...codeProblems(stage, trace, actors)];
+  JSON.stringify(stage, (key, value: unknown) => {
+    const isLost = typeof value === 'number' ? !Number.isFinite(value) : value instanceof Map || value instanceof Set;
+    if (isLost || typeof value === 'function') problems.push(`${key} doesn't survive JSON`);
+    return value;
+  });
+  return problems;
+}
+
+function problemsIn(model: Model, trace: Trace): string[] {
+  const { variant, seed, decisions = [] } = trace.header;
+  const problems = problemsOf(stageFor(model, trace), trace, actorsIn(model, trace));
+  return problems.map((problem) => `${model.id}/${variant}, seed ${seed} ${decisions.join(' ')}: ${problem}`);
+}
+
+const editions = [...lessons, ...allSets].flatMap((current: Model) => {
+  const small = isLesson(current) ? current.story.small : {};
+  const own = (model: Model) => Object.entries(small ?? {}).filter(([knob]) => knob in model.knobs);
+  return [current, current.earlier].flatMap((model, age) =>
+    model ? [{ name: `${model.id}${age > 0 ? '/earlier' : ''}`, model, small: Object.fromEntries(own(model)) }] : [],
+  );
+});
+
+const variants = editions.flatMap(({ name, model, small }) =>
+  model.variants.map((variant: Variant) => ({
+    name: `${name}/${variant.id}`,
+    model,
+    choices: choicesOf(model, variant, { ...small, ...variant.knobs }),
+  })),
+);
+
+test.each(variants.map((entry) => [entry.name, entry] as const))('%s', (name, { model, choices }) => {
+  const trace = play(model, choices);
+  const problems = problemsIn(model, trace);
+  if (trace.records.length <= longRun) {
+    for (let seed = 1; seed < 5 * scale; seed++) problems.push(...problemsIn(model, play(model, { ...choices, seed })));
+    const draw = streams(1)(name);
+    const targets = faultTargets(choices.variant, choices.knobs);
+    for (let count = 0; count < 3 * scale; count++) {
+      const decisions = randomFaults(trace, targets, draw);
+      const stageIt = () => problems.push(...problemsIn(model, play(model, { ...choices, decisions })));
+      expect(stageIt, decisions.map(formatDecision).join(' ')).not.toThrow();
+    }
+  }
+  expect(problems).toEqual([]);
+});
+
+const root = join(import.meta.dirname, '../..');
+const recordings = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((path) =>
+  /recorded\/.*\.ndjson$/.test(path),
+);
+
+test.each(recordings)('%s', (path) => {
+  const { model } = editions.find(({ name }) => path.startsWith(`${name}/recorded/`))!;
+  expect(problemsIn(model, readTrace(readFileSync(join(root, path), 'utf8')))).toEqual([]);
+});
+
+test.each(exampleTexts)('the text $name', ({ text }) => {
+  const played = run(text);
+  expect(problemsOf(stageOfText(played)!, played.run!.trace, played.setup!.actors)).toEqual([]);
+});

@@ -1,0 +1,55 @@
+/** The steps of the lessons that are told on the stage. Accept a change with `npx vitest run transcripts --update`. */
+import { describe, expect, test } from 'vitest';
+import { transcriptOf } from '../../../core/frame/stage/transcript.ts';
+import { parseDecision } from '../../../core/scenario/decision.ts';
+import { lessons } from '../../index.ts';
+import { variantOf } from '../model.ts';
+import { choicesOf, play } from '../run.ts';
+import { stageFor } from '../stage.ts';
+
+function stepsOf(run: string, ...decisions: string[]) {
+  const [id, variant = 'as-written'] = run.split('/');
+  const lesson = lessons.find((candidate) => candidate.id === id)!;
+  const choices = { ...choicesOf(lesson, variantOf(lesson, variant)), decisions: decisions.map(parseDecision) };
+  return stageFor(lesson, play(lesson, choices)).steps;
+}
+
+test.each([
+  ['lock-recipe', 'corrected'],
+  ['two-holders', 'corrected'],
+  ['lost-watch', 'corrected'],
+  ['did-it-happen', 'corrected'],
+  ['timing-not-load', 'semaphore'],
+])('%s, as written and with the remedy %s', async (id, remedy) => {
+  const lines = ['as-written', remedy].flatMap((variant) => [
+    variant,
+    ...transcriptOf(stepsOf(`${id}/${variant}`)),
+    '',
+  ]);
+  await expect(lines.join('\n')).toMatchFileSnapshot(`__snapshots__/transcripts/${id}.txt`);
+});
+
+describe('messages', () => {
+  test('a notification waits on its wire, and the next step delivers it', () => {
+    const steps = stepsOf('lock-recipe');
+    const fires = steps.findIndex(({ text }) => text.includes('watch fires'));
+    const [waiting, delivered] = [steps[fires]!.messages.at(-1)!, steps[fires + 1]!.messages[0]!];
+    expect(waiting).toMatchObject({ label: 'lock-0001 was deleted', to: 'cleo' });
+    expect(waiting.ended).toBeUndefined();
+    expect(delivered).toMatchObject({ name: waiting.name, ended: expect.anything() });
+  });
+
+  test('dropping a message by its name makes a step of the loss', () => {
+    const { name } = stepsOf('two-holders')
+      .flatMap(({ messages }) => messages)
+      .find(({ label }) => label === 'write')!;
+    const lost = stepsOf('two-holders', `drop:${name}`).find(({ messages }) => messages.some(({ isLost }) => isLost));
+    expect(lost?.text).toBe('Bo’s write to the report is lost.');
+  });
+});
+
+test('a process that is killed while it is frozen doesn’t wake up', () => {
+  const texts = stepsOf('two-holders', 'kill:ana@5000').map(({ text }) => text);
+  expect(texts).toContain('A fault ends, but Ana is still dead.');
+  expect(texts.join()).not.toContain('wakes up');
+});
