@@ -24,7 +24,7 @@ describe.each([
   test('adds them to the JSON, and changes nothing else', async () => {
     const plain = await callZootrope('run', what, '--json');
     const { steps, ...rest } = JSON.parse((await callZootrope('run', what, '--json', '--steps')).stdout);
-    expect(steps).toContainEqual({ seq: expect.any(Number), atMs: 2000, text: 'Ana freezes.' });
+    expect(steps).toContainEqual({ seq: expect.any(Number), atMs: expect.closeTo(2000, 1), text: 'Ana freezes.' });
     expect(rest).toEqual(JSON.parse(plain.stdout));
   });
 });

@@ -44,7 +44,7 @@ export function openingOf(cast: StageCast): string {
   }
   const s = areMany(code) ? '' : 's';
   if (above.length > 0 && below.some((box) => running('asker', 'arrivals').includes(box)))
-    return `${list(code)} stand${s} between ${list(below)} on one side and ${list(above)} on the other.${limit}`;
+    return `${list(code)} stand${s} between ${list(below)} and ${list(above)}.${limit}`;
   const others = list([...above, ...below]);
   return others === '' ? `the run begins with ${list(code)}.` : `${list(code)} depend${s} on ${others}.${limit}`;
 }

@@ -39,7 +39,8 @@ export function pillsOf(cast: StageCast, { is, candidates }: Passage, waiting: r
   );
 }
 
-export function isOnItsWay({ ended, sent, to }: Transfer, seq: number): boolean {
+export function isOnItsWay({ ended: arrival, answer, sent, to }: Transfer, seq: number): boolean {
+  const ended = arrival ?? answer?.sent;
   // A recording doesn't see what reaches ZooKeeper.
   return sent.seq <= seq && (ended ? ended.seq > seq : to !== 'ensemble');
 }
@@ -63,8 +64,15 @@ function groupsOf({ boxOf }: StageCast, transfers: readonly Transfer[], seq: num
   return [...groups.values()];
 }
 
+/** Refusals count double: they are what a burst comes to. */
 function largest(groups: readonly Transfer[][]): Transfer[][] {
-  const chosen = new Set(groups.toSorted((a, b) => b.length - a.length).slice(0, mostPills));
+  const weightOf = (group: readonly Transfer[]) => group.length * (errorIn(group[0]!.body) === undefined ? 1 : 2);
+  const chosen = new Set(
+    groups
+      .toReversed()
+      .sort((a, b) => weightOf(b) - weightOf(a))
+      .slice(0, mostPills),
+  );
   return groups.filter((group) => chosen.has(group));
 }
 

@@ -85,7 +85,7 @@ export function tellState(cast: StageCast, episode: Episode): Telling | undefine
   const does = reaction ?? state?.word;
   if (does === undefined) return undefined;
   const name = cast.name(actor);
-  const goesOn = sent.some(({ body }) => operationOf(body) !== 'ping');
+  const goesOn = sent.some(({ body }) => operationOf(body) !== 'ping') || effectIn(episode, 'post') !== undefined;
   if (reaction !== undefined) return telling(actor, `${name} ${does}.`, does, { rank: 'change' });
   const event = first.kind === 'step' ? first.event.type : '';
   if (goesOn && box?.kind !== 'crowd') return undefined;

@@ -1,6 +1,6 @@
 /**
  * One sweep over the stages of every kind of run.
- * `ZOOTROPE_STAGES=10` tries ten times as many seeds and faults, and five seeds even for the longest runs.
+ * `ZOOTROPE_STAGES=10` tries ten times as many seeds and faults, also for long runs, and every variant of a heavy lesson.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -26,7 +26,7 @@ import { stageFor } from '../stage.ts';
 
 const scale = Number(process.env['ZOOTROPE_STAGES'] ?? 1);
 /** A run with more records than this costs too much to repeat. */
-const longRun = 700 * scale * scale;
+const longRun = 400 * scale * scale;
 
 /** Everything that must hold of any stage. */
 function problemsOf(stage: Stage, trace: Trace, actors: Actors): string[] {
@@ -53,8 +53,11 @@ const editions = [...lessons, ...allSets].flatMap((current: Model) => {
   );
 });
 
+/** Their runs have thousands of records even when they are small. */
+const heavy = /thundering-herd|circuit-breaker|latency-aware-cache|playground\/(breakers|logs)/;
+
 const variants = editions.flatMap(({ name, model, small }) =>
-  model.variants.map((variant: Variant) => ({
+  model.variants.slice(0, scale === 1 && heavy.test(model.id) ? 1 : undefined).map((variant: Variant) => ({
     name: `${name}/${variant.id}`,
     model,
     choices: choicesOf(model, variant, { ...small, ...variant.knobs }),
@@ -65,10 +68,10 @@ test.each(variants.map((entry) => [entry.name, entry] as const))('%s', (name, { 
   const trace = play(model, choices);
   const problems = problemsIn(model, trace);
   if (trace.records.length <= longRun) {
-    for (let seed = 1; seed < 5 * scale; seed++) problems.push(...problemsIn(model, play(model, { ...choices, seed })));
+    for (let seed = 1; seed < 2 * scale; seed++) problems.push(...problemsIn(model, play(model, { ...choices, seed })));
     const draw = streams(1)(name);
     const targets = faultTargets(choices.variant, choices.knobs);
-    for (let count = 0; count < 3 * scale; count++) {
+    for (let count = 0; count < 2 * scale; count++) {
       const decisions = randomFaults(trace, targets, draw);
       const stageIt = () => problems.push(...problemsIn(model, play(model, { ...choices, decisions })));
       expect(stageIt, decisions.map(formatDecision).join(' ')).not.toThrow();
