@@ -8,12 +8,12 @@ import { instantOf, valueAt } from '../frame/stage/track.ts';
 import { operationOf } from '../trace/fields.ts';
 import type { TraceRecord } from '../trace/record.ts';
 import type { StagedRun } from './roles.ts';
-import { endingOf, openingOf } from './steps/bookends.ts';
+import { lastSentence, firstSentence } from './steps/bookends.ts';
 import { stageCast, type StageCast } from './steps/cast.ts';
 import { episodesOf, type Transfer } from './steps/episodes.ts';
 import { fold, type Passage } from './steps/fold.ts';
 import { isOnItsWay, pillsOf } from './steps/pills.ts';
-import { summaryOf } from './steps/summary.ts';
+import { countingSentence } from './steps/summary.ts';
 import { type StepCandidate, candidatesOf } from './steps/tell.ts';
 
 export function stageSteps(run: StagedRun, boxes: readonly StageBox[]): StageStep[] {
@@ -23,7 +23,7 @@ export function stageSteps(run: StagedRun, boxes: readonly StageBox[]): StageSte
   const code = (boxes.find(({ tier }) => tier === 'code') ?? boxes[0])?.id ?? '';
   const start = lastAtRest(cast, candidates);
   const steps: StageStep[] = [
-    { ...instantOf(start), text: run.capitalize(openingOf(cast)), focus: code, messages: [] },
+    { ...instantOf(start), text: run.capitalize(firstSentence(cast)), focus: code, messages: [] },
   ];
   let waiting: Transfer[] = [];
   for (const passage of fold(cast, candidates)) {
@@ -37,7 +37,7 @@ export function stageSteps(run: StagedRun, boxes: readonly StageBox[]): StageSte
   const end = records.at(-1);
   if (!end || end.seq <= steps.at(-1)!.seq) return steps;
   const focus = steps.findLast(({ isHarm }) => isHarm)?.focus ?? code;
-  return [...steps, { ...instantOf(end), text: run.capitalize(endingOf(cast, candidates)), focus, messages: [] }];
+  return [...steps, { ...instantOf(end), text: run.capitalize(lastSentence(cast, candidates)), focus, messages: [] }];
 }
 
 /** @returns the last record before any code starts or anything is told. */
@@ -57,7 +57,7 @@ function stepOf(cast: StageCast, passage: Passage, sinceMs: number, waiting: rea
   const harm = candidates.find(({ isHarm }) => isHarm);
   return {
     ...instantOf(last.episode.last),
-    text: cast.run.capitalize(is === 'single' ? last.told.text : summaryOf(cast, passage, sinceMs)),
+    text: cast.run.capitalize(is === 'single' ? last.told.text : countingSentence(cast, passage, sinceMs)),
     focus: (harm ?? last).box.id,
     ...(line !== undefined && { line }),
     messages: pillsOf(cast, passage, waiting),

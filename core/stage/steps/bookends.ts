@@ -26,7 +26,7 @@ const purposes: readonly (readonly [machines: readonly string[], purpose: string
   [['log'], 'keep one log together'],
 ];
 
-export function openingOf(cast: StageCast): string {
+export function firstSentence(cast: StageCast): string {
   const { boxes, run } = cast;
   const list = (some: readonly StageBox[]) => formatList(some.map((box) => nameOfBox(run, box)));
   const areMany = (some: readonly StageBox[]) => some.length > 1 || some[0]?.kind === 'crowd';
@@ -61,7 +61,7 @@ function limitOf({ run }: StageCast, box: StageBox | undefined): string {
     : '';
 }
 
-export function endingOf(cast: StageCast, candidates: readonly StepCandidate[]): string {
+export function lastSentence(cast: StageCast, candidates: readonly StepCandidate[]): string {
   if (!isComplete(cast.run.trace)) return 'the run is stopped here, before its end.';
   return `in the end, ${writeEnding(cast) ?? valueEnding(cast) ?? chargeEnding(cast) ?? callEnding(cast, candidates) ?? stateEnding(cast)}.`;
 }

@@ -127,14 +127,14 @@ export function replyError(reply: Typed): string | undefined {
 function replyLabel({ body }: Transfer): Label {
   const error = replyError(body);
   if (error !== undefined) return [error];
-  const children = childrenIn(body);
+  const children = listingIn(body);
   if (!children) return [(operationOf(body) === 'getData' && dataIn(body['body'])) || 'ok', 'ok'];
   const numbers = children.length <= 3 ? [...children].flatMap((name) => /\d{6}(\d{4})$/.exec(name)?.[1] ?? []) : [];
   const isLine = numbers.length > 0 && numbers.length === children.length;
   return [isLine ? numbers.sort().join(', ') : counted(children.length, 'znodes'), 'the list'];
 }
 
-export function childrenIn(reply: Typed): Names | undefined {
+export function listingIn(reply: Typed): Names | undefined {
   return fieldOf(reply['body'], 'children') as Names | undefined;
 }
 

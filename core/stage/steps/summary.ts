@@ -18,7 +18,7 @@ interface Tally {
 const mostClauses = 4;
 
 /** @param sinceMs the time of the step before. */
-export function summaryOf(cast: StageCast, { is, candidates, rounds }: Passage, sinceMs: number): string {
+export function countingSentence(cast: StageCast, { is, candidates, rounds }: Passage, sinceMs: number): string {
   const counts = countDeeds(
     cast,
     candidates.flatMap(({ told: { deeds, rank }, isHarm }) =>

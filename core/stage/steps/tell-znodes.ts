@@ -9,7 +9,7 @@ import type { RecordOf } from '../../trace/record.ts';
 import { ancestorsOf, baseName, joinPath, parentOf } from '../../zk/paths.ts';
 import type { StageCast } from './cast.ts';
 import type { Episode, Episodes, Transfer } from './episodes.ts';
-import { childrenIn, dataIn, isSequential, replyError, requestLabel } from './labels.ts';
+import { listingIn, dataIn, isSequential, replyError, requestLabel } from './labels.ts';
 import { processName } from './tell-faults.ts';
 import { firedWatches, notificationsIn } from './tell-sessions.ts';
 import { exchange, reactionOf, type Teller, type Telling, telling, untold, withReaction } from './telling.ts';
@@ -197,7 +197,7 @@ class ZnodeTeller {
         ? this.#tellWrite(request, [{ change, path }])
         : telling(from, `${name} runs a transaction`, 'runs a transaction');
     }
-    if (childrenIn(reply.body)) return this.#tellListing(episode, request, reply);
+    if (listingIn(reply.body)) return this.#tellListing(episode, request, reply);
     if (op === 'sync') return telling(from, `${name} has the server catch up with the leader`, 'syncs');
     if (op === 'addWatch') return telling(from, `${name} leaves a persistent watch on ${znode}`, 'leaves a watch');
     if (op === 'exists' && this.#parents.has(path) && !watches(request)) return untold;
@@ -214,7 +214,7 @@ class ZnodeTeller {
 
   #tellListing(episode: Episode, request: Transfer, reply: Transfer): Telling {
     const cast = this.#cast;
-    const [path, { from }, children] = [pathOf(request), request, childrenIn(reply.body)!];
+    const [path, { from }, children] = [pathOf(request), request, listingIn(reply.body)!];
     const name = cast.name(from);
     const place = this.#places.get(participantOf(from)) ?? '';
     const ahead = parentOf(place) === path ? aheadOf([...children], baseName(place)) : undefined;

@@ -47,7 +47,7 @@ function problemsIn(model: Model, trace: Trace): string[] {
 
 const editions = [...lessons, ...allSets].flatMap((current: Model) => {
   const small = isLesson(current) ? current.story.small : {};
-  const own = (model: Model) => Object.entries(small ?? {}).filter(([knob]) => knob in model.knobs);
+  const own = (model: Model) => Object.entries(small).filter(([knob]) => knob in model.knobs);
   return [current, current.earlier].flatMap((model, age) =>
     model ? [{ name: `${model.id}${age > 0 ? '/earlier' : ''}`, model, small: Object.fromEntries(own(model)) }] : [],
   );
