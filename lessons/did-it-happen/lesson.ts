@@ -18,7 +18,7 @@ import { choice, count, ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { at, topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
-import { emits, enters, last } from '../kit/story/events.ts';
+import { emits, enters, hears, last } from '../kit/story/events.ts';
 import { chargeCount } from '../kit/outcome/calls.ts';
 
 const knobs = {
@@ -117,8 +117,11 @@ export default lesson({
     'shop-asks': enters('shop/retry', 'trying'),
     'first-timeout': enters('shop/retry', 'waiting'),
     'first-charge': emits('bank/charges', 'charged'),
+    'late-answer': hears('shop/call', 'answered'),
+    'second-charge': { find: ({ records }) => records.filter(emits(account, 'charged'))[1] },
     'last-charge': last(emits('bank/charges', 'charged')),
     'ana-is-told': enters('ana/asker', 'failed'),
+    'ana-is-thanked': (record) => record.kind === 'step' && record.actor === ana && isSuccess(record.event),
   },
   axisMs: 14_000,
   lanes: [
