@@ -85,6 +85,30 @@ test('a mistake is corrected with one press, undone, and kept in the link', { ta
   await expect(field(page)).toContainText('12 s: pause bo for 2 s');
 });
 
+test('the stage opens where an expectation fails, and a press on it writes a sentence', async ({ page }) => {
+  const player = page.getByRole('group', { name: 'The run, step by step' });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page, late.replace('a late', 'no late'));
+  await page.getByRole('button', { name: 'See where it fails' }).click();
+  await expect(player.getByRole('slider')).toHaveAttribute('aria-valuetext', /at 22/);
+  const step = (await player.getAttribute('data-step'))!;
+  await player
+    .getByRole('button', { name: /drop or delay it/ })
+    .first()
+    .click();
+  await page.getByRole('menuitem', { name: 'Drop it' }).click();
+  await expect(field(page)).toContainText('22 s: drop the next message from ana to the report');
+  await expect(verdict(page)).toContainText('True.');
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect(verdict(page)).toContainText('Not true.');
+  await expect(player).toHaveAttribute('data-step', step);
+  await page.keyboard.press('Home');
+  await page.keyboard.press('ArrowRight');
+  await expect(page).toHaveURL(/late\+write&step=2$/);
+  await page.reload();
+  await expect(player).toHaveAttribute('data-step', '1');
+});
+
 test('nothing that was written is lost by pressing something', async ({ page }) => {
   const story =
     'Our nightly job on worker-1 froze in a garbage collection for 25 seconds, and worker-2 got the lock /nightly. Then worker-1 woke up and wrote the report again.';

@@ -3,6 +3,7 @@ import type { Figure } from '../frame/figure/figure.ts';
 import { type RunView, viewOf } from '../frame/figure/run.ts';
 import { namingOf } from '../text/names.ts';
 import { faultsOf } from './parse/faults.ts';
+import { canInject, roundToMicros, serverNames, type TimedMessageFault } from '../scenario/faults.ts';
 import { type Scenario, assembleScenario, startCues } from '../scenario/scenario.ts';
 import { simulate as simulateQuietly } from '../sim/simulate.ts';
 import { traceVersion, type Trace, type TraceHeader } from '../trace/record.ts';
@@ -11,7 +12,7 @@ import { expectedMs } from './build/participants.ts';
 import { timesOf, atWork } from './judge/event-times.ts';
 import { judge } from './judge/judge.ts';
 import type { JudgedScript } from './judge/verdict.ts';
-import { serviceAddress, type Setup } from './build/setup.ts';
+import { messageEnds, serviceAddress, type Setup } from './build/setup.ts';
 import type { Diagnostic } from './parse/diagnostic.ts';
 import type { ScheduledFault, Script } from './parse/script.ts';
 
@@ -91,15 +92,18 @@ export function runIn(trace: Trace, { actors, names }: Setup): RunView {
 
 function scenarioOf({ settings, expects }: Script, setup: Setup, injected: readonly TimedFault[]): Scenario {
   const { latencyMs = 10, servers = 1, showMs } = settings;
-  const done = injected.map(({ scheduled: { fault }, fromMs }) => {
-    const hangs = fault.type === 'hang' ? fault.targets : [];
-    const cues = hangs.map((who) => ({ atMs: fromMs + 0.001, to: `${who}/caller`, event: { type: 'hang' } }));
-    return { cues, ...(setup.inject?.(fault, fromMs) ?? { faults: faultsOf(fault, fromMs, servers) }) };
-  });
+  const ofMessages = injected.filter(({ scheduled }) => canInject('simulator', scheduled.fault.type, 'message'));
+  const done = injected
+    .filter((fault) => !ofMessages.includes(fault))
+    .map(({ scheduled: { fault }, fromMs }) => {
+      const hangs = fault.type === 'hang' ? fault.targets : [];
+      const cues = hangs.map((who) => ({ atMs: fromMs + 0.001, to: `${who}/caller`, event: { type: 'hang' } }));
+      return { cues, ...(setup.inject?.(fault, fromMs) ?? { faults: faultsOf(fault, fromMs, servers) }) };
+    });
   const lastMs = Math.max(0, ...injected.map(({ scheduled, fromMs }) => fromMs + (scheduled.fault.forMs ?? 0)));
   const endMs =
     setup.restMs === undefined ? 600_000 : Math.max(20_000, lastMs + setup.restMs + expiryMs, expectedMs({ expects }));
-  return assembleScenario({
+  const scenario = assembleScenario({
     actors: setup.actors,
     ensemble: { servers: servers as 1 | 3 | 5 },
     // oxlint-disable-next-line typescript/no-useless-default-assignment -- false alarm: `cues` is optional
@@ -108,6 +112,13 @@ function scenarioOf({ settings, expects }: Script, setup: Setup, injected: reado
     latencyMs,
     endMs: showMs === undefined ? endMs : Math.max(showMs, setup.restMs === undefined ? 600_000 : 0),
   });
+  if (ofMessages.length === 0) return scenario;
+  const ends = messageEnds(setup, serverNames(scenario.ensemble?.servers ?? 0));
+  const timedMessageFaults = ofMessages.map(({ scheduled: { fault }, fromMs }): TimedMessageFault => {
+    const [from, to] = fault.targets.map((name) => ends.get(name)) as [string, string];
+    return { from, to, fromMs: roundToMicros(fromMs), nth: fault.nth ?? 1, delayMs: fault.forMs };
+  });
+  return { ...scenario, timedMessageFaults };
 }
 
 /** Sessions end up to two ticks late, and clients need time to learn of it. */

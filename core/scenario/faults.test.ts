@@ -69,6 +69,7 @@ describe.each(examples)('%s', (example, kind) => {
   test('becomes link forms for --decide, or is refused', () => {
     const decide = () => decisionsInSentence(`1 s: ${example}`, serverNames(servers)).map(parseDecision);
     if (target === 'work') expect(decide).toThrow(`a lesson can't inject "${example}"`);
+    else if (target === 'message') expect(decide).toThrow(`"${example}" works only in a text`);
     else expect(decide()).toMatchObject(faults.map((fault) => ({ fault })));
   });
 
@@ -76,7 +77,7 @@ describe.each(examples)('%s', (example, kind) => {
     const trial = await startServers();
     const addresses = readConnectString(trial.connectString).servers;
     const injectInto = () => liveFaults(faults, addresses).then((live) => live.close());
-    if (canInject('live', kind, target) || target === 'work') await expect(injectInto()).resolves.toBeUndefined();
+    if (canInject('live', kind, target) || faults.length === 0) await expect(injectInto()).resolves.toBeUndefined();
     else await expect(injectInto()).rejects.toThrow(/^a live run can't inject "\S+"\. It supports, for clients: .+$/);
   });
 

@@ -1,7 +1,7 @@
 import type { Actors } from '../kernel/actor.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Typed } from '../trace/record.ts';
-import type { Fault, MessageFault } from './faults.ts';
+import type { Fault, MessageFault, TimedMessageFault } from './faults.ts';
 
 /** The ensemble that takes part: `server-1` and so on. Limits and defaults are those of zoo.cfg. */
 export interface EnsembleSettings {
@@ -38,6 +38,8 @@ export interface Scenario {
   faults: readonly Fault[];
   /** Faults on individual messages, from a reader's decisions. */
   messageFaults?: readonly MessageFault[];
+  /** The same, from the sentences of a text. */
+  timedMessageFaults?: readonly TimedMessageFault[];
   network: NetworkSettings;
   /** The run ends when nothing is left to happen, and at this instant at the latest. */
   endMs: number;

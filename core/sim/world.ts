@@ -57,7 +57,7 @@ export class SimWorld implements LinkHost {
     this.kernel = new Kernel(scenario.actors);
     this.ensemble = ensemble(scenario.ensemble ?? {}, { drawOf: (server) => streamOf(`election ${server}`) });
     this.network = simulatedNetwork(scenario.network, scenario.faults, streamOf);
-    this.messageFaults = messageFaults(scenario.messageFaults ?? []);
+    this.messageFaults = messageFaults(scenario.messageFaults ?? [], scenario.timedMessageFaults);
     this.successors = successors(scenario.script);
     this.random = {
       draws: streamPerActor(streamOf, 'draws'),

@@ -7,7 +7,7 @@ import { nearestWord } from '../parse/nearest.ts';
 import { eventsIn, type ScheduledFault, type Script } from '../parse/script.ts';
 import { hostNamed, serviceOf } from '../parse/services.ts';
 import { topics, type Topic } from './participants.ts';
-import type { Setup } from './setup.ts';
+import { messageEnds, type Setup } from './setup.ts';
 
 interface Scope {
   setup: Setup;
@@ -79,6 +79,7 @@ function checkFault(scheduled: ScheduledFault, scope: Scope): Diagnostic | undef
   const { setup, servers, service } = scope;
   const { names, faultTypes, partitionable } = setup;
   const { type, targets } = scheduled.fault;
+  if (canInject('simulator', type, 'message')) return checkMessageFault(scheduled, scope);
   const isServiceFault = canInject('simulator', type, 'service');
   const isService = (name: string) =>
     !names.includes(name) && (name === 'server' || hostNamed(name) === (service ?? 'ZooKeeper'));
@@ -101,6 +102,18 @@ function checkFault(scheduled: ScheduledFault, scope: Scope): Diagnostic | undef
     return invalid(`The faults for a server are ${list(injectableKinds('simulator', 'server'))}`);
   if (needsServers === 'one' && servers.length > 1) return invalid('That doesn’t work with several servers yet');
   return undefined;
+}
+
+/** Every kind of run has these. */
+function checkMessageFault(scheduled: ScheduledFault, scope: Scope): Diagnostic | undefined {
+  const { line, fault } = scheduled;
+  if (fault.nth === 0) return diagnosticAt(line, 'invalid-fault', 'Messages are counted from 1');
+  const names = [...messageEnds(scope.setup, scope.servers).keys()];
+  const ends = { setup: { ...scope.setup, names }, servers: [], service: undefined };
+  return [
+    ...fault.targets.map((name) => checkName(scheduled, name, ends)),
+    ...eventsIn(scheduled).map((event) => checkEvent(scheduled, event, scope)),
+  ].find(Boolean);
 }
 
 type Observable = ScriptEvent['does'] | Counter['id'];

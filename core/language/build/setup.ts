@@ -69,6 +69,25 @@ export type SetupBuilder = (participants: Participants) => BuiltSetup;
 /** The actor for Redis, etcd, Kubernetes or PostgreSQL. */
 export const serviceAddress = 'lock-service';
 
+/**
+ * @param servers ZooKeeper's, if the run uses it.
+ * @returns those who can send or receive a message: by their name in a sentence, their name in the trace.
+ */
+export function messageEnds(setup: Setup, servers: readonly string[]): Map<string, string> {
+  const { actors, names, written, partitionable, served } = setup;
+  const ends = new Map<string, string>();
+  const server = servers.length === 1 ? servers[0] : [serviceAddress, 'grantor'].find((address) => address in actors);
+  if (server) ends.set('server', server);
+  if (written) ends.set(written.name, written.address);
+  for (const name of [...servers, ...names]) ends.set(name, name === partitionable ? served! : name);
+  // Those that the text only implies, such as the client that looks services up.
+  for (const address of Object.keys(actors)) {
+    const [name] = address.split('/') as [string];
+    if (![...ends].flat().includes(name)) ends.set(name, name);
+  }
+  return ends;
+}
+
 export const zooKeeperFaultTypes: Setup['faultTypes'] = injectableKinds('simulator', 'client', 'server', 'service');
 
 /** How each client library deals with its session. */

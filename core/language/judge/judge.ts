@@ -23,6 +23,8 @@ export interface Judgement {
   holds: boolean;
   says: string;
   atMs?: number;
+  /** When it turns out false, if that isn't `atMs`. */
+  failsAtMs?: number | undefined;
   /** It holds only by luck, or fails only narrowly. */
   isClose?: boolean;
 }
@@ -108,8 +110,14 @@ function always({ event, bound }: EventAssertion, part: Interval, run: RunView, 
   const fromMs = bound?.is === 'after' ? part.fromMs : first.fromMs;
   const toMs = Math.min(part.toMs, run.endMs);
   const holds = times.some((time) => time.fromMs <= fromMs && time.toMs >= toMs);
+  const failsAtMs = times.find((time) => time.fromMs <= fromMs && time.toMs > fromMs)?.toMs;
   const { does } = describeEvent(event, setup);
-  return { holds, says: `${does} ${formatList(times.map((time) => formatInterval(time, run)))}.`, atMs: fromMs };
+  return {
+    holds,
+    says: `${does} ${formatList(times.map((time) => formatInterval(time, run)))}.`,
+    atMs: fromMs,
+    failsAtMs,
+  };
 }
 
 function often({ event, least, most }: FrequencyAssertion, part: Interval, run: RunView, setup: Setup): Judgement {
@@ -119,7 +127,13 @@ function often({ event, least, most }: FrequencyAssertion, part: Interval, run: 
   if (!first) return { holds, says: describeNever(event, run, setup) };
   const all = times.slice(0, 3).map(({ fromMs }) => formatDuration(fromMs));
   const more = times.length > 3 ? ` and ${times.length - 3} times more` : '';
-  return { holds, says: `${describeEvent(event, setup).does} at ${formatList(all)}${more}.`, atMs: first.fromMs };
+  const failsAtMs = times[most]?.fromMs ?? part.toMs;
+  return {
+    holds,
+    says: `${describeEvent(event, setup).does} at ${formatList(all)}${more}.`,
+    atMs: first.fromMs,
+    failsAtMs,
+  };
 }
 
 /** Judges an event that is expected before, after or at a time or another event. */
@@ -200,14 +214,15 @@ function judgeCount(claim: CountAssertion, part: Interval, run: RunView, setup: 
   if (close) return { holds, isClose: true, ...close };
   if (!first)
     return { holds, says: `${when}there is no ${counter.singular}${bound ? '' : whyNone(counter, run, setup)}.` };
-  if (all.length === 1) return { holds, says: `${first.says}, at ${formatDuration(first.atMs)}.`, atMs: first.atMs };
+  const times = { atMs: first.atMs, failsAtMs: all[most]?.atMs ?? part.toMs };
+  if (all.length === 1) return { holds, says: `${first.says}, at ${formatDuration(first.atMs)}.`, ...times };
   // For a few writes, their order says more than their number.
   const writes =
     counter.id === 'write' && all.length < 4
       ? writesIn(run, setup).filter((write) => write.isAccepted && isIn([part], write.atMs))
       : undefined;
   const each = writes ? `: ${whoAndWhen(writes, run)}` : `, the first at ${formatDuration(first.atMs)}`;
-  return { holds, says: `${when}there are ${all.length} ${counter.plural}${each}.`, atMs: first.atMs };
+  return { holds, says: `${when}there are ${all.length} ${counter.plural}${each}.`, ...times };
 }
 
 /** Describes a bound: `30 s`, or its event with the time. */

@@ -22,21 +22,25 @@ import { tokenize, type Token } from './tokens.ts';
 /** A parsed fault, without its trigger. */
 export interface FaultSentence {
   type: FaultKind;
-  /** `server` if the sentence names none. */
+  /** `server` if the sentence names none. For a message, its sender and its receiver. */
   targets: readonly string[];
   forMs?: number;
   /** How far a clock jumps, for example. */
   byMs?: number;
+  /** Which message, if not the next. */
+  nth?: number;
 }
 
 function faultForm(type: FaultKind, sentence: SentenceForm): Form<FaultSentence> {
   const { pattern, example, synonyms = '', sign = 1 } = sentence;
-  const slots = pattern.match(/(?:for )?\{\w+\}/g) ?? [];
+  const slots = pattern.match(/(?:for |by )?\{\w+\}/g) ?? [];
   return form(pattern, example, synonyms, (values) => {
     const fault: FaultSentence = { type, targets: ['server'] };
     for (const [index, { text, value, names }] of values.entries()) {
-      if (slots[index] === 'for {time}') fault.forMs = value;
+      if (slots[index]!.endsWith(' {time}')) fault.forMs = value;
       else if (slots[index] === '{time}') fault.byMs = sign * value;
+      else if (slots[index] === '{count}') fault.nth = value;
+      else if (slots[index - 1] === '{thing}') fault.targets = [...fault.targets, text];
       else fault.targets = slots[index] === '{who}' ? names : [text];
     }
     return fault;
@@ -59,15 +63,23 @@ export function parseFaultSentence(tokens: readonly Token[]): FaultSentence | un
 }
 
 /** @returns `2 s: pause ana for 6 s`, which parses to the same fault. */
-export function formatFaultSentence({ type, targets, forMs, byMs = 0 }: FaultSentence, atMs: number): string {
+export function formatFaultSentence({ type, targets, forMs, byMs = 0, nth }: FaultSentence, atMs: number): string {
+  const duration = /(?<=(?:for|by) )\{time\}/;
+  const seconds = (ms: number) => `${Number((ms / 1000).toFixed(6))} s`;
   const { pattern } = faultKinds[type].sentences!.find(
-    ({ pattern, sign = 1 }) => pattern.includes('for {time}') === (forMs !== undefined) && sign * byMs >= 0,
+    ({ pattern, sign = 1 }) =>
+      duration.test(pattern) === (forMs !== undefined) &&
+      pattern.includes('{count}') === (nth !== undefined) &&
+      sign * byMs >= 0,
   )!;
   const sentence = pattern
-    .replace('for {time}', `for ${forMs! / 1000} s`)
-    .replace('{time}', `${Math.abs(byMs) / 1000} s`)
+    .replace(duration, seconds(forMs!))
+    .replace('{time}', seconds(Math.abs(byMs)))
+    .replace('{count}', String(nth))
+    .replace('next', 'the next')
+    .replace('{thing} to {thing}', () => targets.join(' to '))
     .replace(/\{\w+\}/, () => targets.join(' and '));
-  return `${atMs / 1000} s: ${sentence}`;
+  return `${seconds(atMs)}: ${sentence}`;
 }
 
 /** @returns the first fault of a text that has a duration and a map, with the map's labels. */
@@ -101,6 +113,8 @@ export function decisionsInSentence(text: string, servers: readonly string[]): s
   const [time] = tokens;
   if (colon !== 1 || time?.kind !== 'time') throw new RangeError(`"${text}" needs a time, as in "2 s: ${what}"`);
   const { type, targets } = fault;
+  if (canInject('simulator', type, 'message'))
+    throw new RangeError(`"${what}" works only in a text; a lesson names the message, as in drop:bo>server-1:exists:2`);
   const isSupported = (target: FaultTarget) => target !== 'work' && canInject('simulator', type, target);
   if (!targets.every((name) => isSupported(classifyTarget(type, name))))
     throw new RangeError(describeRefusal('simulator', what));

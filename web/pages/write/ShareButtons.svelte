@@ -1,25 +1,24 @@
 <!-- Three ways to share a run: a link, a Markdown block and a picture. Each button confirms. -->
 <script lang="ts">
   import type { Figure } from '../../../core/frame/figure/figure.ts';
-  import { svgOf } from '../../../core/frame/figure/svg.ts';
   import { textFragment } from '../../address/text-link.ts';
   import { copyLink, copyText } from '../../storage/clipboard.ts';
-  import { download, fileNameOf } from '../../views/share/download.ts';
 
   interface Props {
     text: string;
+    step: number | undefined;
     title: string | undefined;
     figure: Figure | undefined;
     ondone: (what: string) => void;
   }
-  const { text, title, figure, ondone }: Props = $props();
+  const { text, step, title, figure, ondone }: Props = $props();
 
   let done = $state('');
   const options = [
     {
       label: 'Copy link',
       message: 'Link copied',
-      act: () => copyLink(new URL(textFragment(text), location.href).href),
+      act: () => copyLink(new URL(textFragment(text, step), location.href).href),
     },
     {
       label: 'Copy for docs',
@@ -29,11 +28,11 @@
     { label: 'Save picture', message: 'Picture saved', act: savePicture },
   ];
 
-  function savePicture(): boolean {
+  async function savePicture(): Promise<boolean> {
+    // Loaded on demand, to keep it out of the scripts that a link waits for.
+    const saver = await import('./save-picture.ts');
     if (!figure) return false;
-    const height = Math.max(300, 60 + 80 * figure.lanes.length);
-    const svg = svgOf(figure, { width: 800, height, title: title ?? 'A run in a few sentences' });
-    download(`${fileNameOf((title ?? '').toLowerCase()) || 'run'}.svg`, svg, 'image/svg+xml');
+    saver.savePicture(figure, title);
     return true;
   }
 

@@ -8,14 +8,17 @@
     canUndo: boolean;
     onput: (text: string) => void;
     onundo: () => void;
+    /** Opens the stage where the expectation fails. */
+    onfailure: () => void;
   }
-  const { status, canUndo, onput, onundo }: Props = $props();
+  const { status, canUndo, onput, onundo, onfailure }: Props = $props();
   /** Shown faded while a sentence is unfinished. */
   let last = $state.raw<StatusLine>();
   $effect.pre(() => {
     if (status) last = status;
   });
   const shown = $derived(status ?? last);
+  const hasFailed = $derived(status?.is === 'untrue' && status.lead !== undefined);
   /** Loaded for the first run in which nothing goes wrong, so that it never delays a figure. */
   let WhatBreaks = $state.raw<typeof import('./WhatBreaks.svelte').default>();
   $effect(() => {
@@ -44,12 +47,13 @@
       {shown.message}
     </h2>
     {#if shown.sentences !== undefined}<p>{shown.sentences}</p>{/if}
-    {#if status?.action || status?.breakable || status?.map || canUndo}
+    {#if status?.action || status?.breakable || status?.map || hasFailed || canUndo}
       <div class="row wrap no-print">
         {#if status?.action}
           {@const { label, text } = status.action}
           <button type="button" class="strong" onclick={() => onput(text)}>{label}</button>
         {/if}
+        {#if hasFailed}<button type="button" class="quiet" onclick={onfailure}>See where it fails</button>{/if}
         {#if status?.breakable && WhatBreaks}<WhatBreaks text={status.breakable} {onput} />{/if}
         {#if status?.map}
           <a class="quiet" href="./write-map.html{textFragment(status.map.text)}">{status.map.label}</a>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onDestroy, tick, untrack } from 'svelte';
   import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
-  import { textFragment, textIn } from '../../address/text-link.ts';
+  import { stepIn, textFragment, textIn } from '../../address/text-link.ts';
   import Figure from '../../figure/Figure.svelte';
   import { writeStored, readStored } from '../../storage/storage.ts';
   import { ask, createWorker, failureMessage } from '../../worker.ts';
@@ -36,6 +36,11 @@
   let field = $state<HTMLElement>();
   let done = $state('');
   let page = $state<HTMLElement>();
+  /** The step that the stage shows; undefined while the timeline is shown instead. */
+  let step = $state(still ? undefined : stepIn(location.hash));
+  /** The stage is to move to where an expectation fails. */
+  let seeksFailure = $state(false);
+  const isStepping = $derived(step !== undefined);
   const worker = createWorker<string, TextAnswer>(
     () => new Worker(new URL('./play.worker.ts', import.meta.url), { type: 'module' }),
   );
@@ -52,7 +57,8 @@
   const isStale = $derived(isEmpty || (answer !== undefined && !answer.figure));
   /** The answer whose figure is shown, faded, while this text has none. */
   const before = $derived(isEmpty ? first : diagnostics.some(({ replacesText }) => replacesText) ? undefined : drawn);
-  const figure = $derived((isStale ? before : drawn)?.figure);
+  const shown = $derived(isStale ? before : drawn);
+  const figure = $derived(shown?.figure);
   const title = $derived(answer?.title);
 
   onDestroy(worker.stop);
@@ -75,7 +81,7 @@
   }
 
   $effect(() => {
-    if (text === untrack(() => textIn(location.hash) ?? opened)) return;
+    if (isInAddress()) return;
     // Safari allows a hundred changes of the address in 30 s.
     const timer = setTimeout(store, 400);
     return () => clearTimeout(timer);
@@ -85,10 +91,21 @@
     return text.split('\n')[line - 1] === before.split('\n')[line - 1];
   }
 
+  function isInAddress(): boolean {
+    return text === (textIn(location.hash) ?? opened) && step === stepIn(location.hash);
+  }
+
+  function readAddress(): void {
+    step = stepIn(location.hash);
+    rewrite(field!, textIn(location.hash) ?? opened);
+    if (isStepping) field!.blur();
+  }
+
   function store(): void {
-    if (text === (textIn(location.hash) ?? opened)) return;
-    history.replaceState(null, '', textFragment(text));
-    if (isEmpty || exampleTexts.some((example) => example.text === text)) return;
+    if (isInAddress()) return;
+    const isEdited = text !== (textIn(location.hash) ?? opened);
+    history.replaceState(null, '', textFragment(text, step));
+    if (!isEdited || isEmpty || exampleTexts.some((example) => example.text === text)) return;
     own = text;
     writeStored('written', text);
   }
@@ -98,9 +115,21 @@
     store();
     rewrite(field!, next);
     isWriting = false;
-    history.pushState(null, '', textFragment(next));
+    history.pushState(null, '', textFragment(next, step));
     canUndo = true;
     void keepFocus();
+  }
+
+  function show(stage: boolean): void {
+    if (stage === isStepping) return;
+    store();
+    step = stage ? 0 : undefined;
+    history.pushState(null, '', textFragment(text, step));
+  }
+
+  function showFailure(): void {
+    seeksFailure = true;
+    show(true);
   }
 
   function undo(change: 'undo' | 'redo' = 'undo'): void {
@@ -111,7 +140,8 @@
   /** The button that was pressed may be gone. */
   async function keepFocus(): Promise<void> {
     await tick();
-    if (document.activeElement === document.body) field!.focus({ preventScroll: true });
+    const next = page!.querySelector<HTMLElement>('[aria-label="Next step"]') ?? field!;
+    if (document.activeElement === document.body) next.focus({ preventScroll: true });
   }
 
   /** Ctrl+Z also works while the focus is on a button. */
@@ -150,11 +180,7 @@
 </script>
 
 <svelte:head><title>{title ?? 'Your own run'} · Zootrope</title></svelte:head>
-<svelte:window
-  onkeydown={pressKey}
-  onpagehide={store}
-  onpopstate={() => rewrite(field!, textIn(location.hash) ?? opened)}
-/>
+<svelte:window onkeydown={pressKey} onpagehide={store} onpopstate={readAddress} />
 
 <div class="write" bind:this={page}>
   <div class="top">
@@ -179,20 +205,32 @@
     {canUndo}
     onput={put}
     onundo={() => undo()}
+    onfailure={showFailure}
   />
-  <figure class="run stack" class:other={isStale} class:none={isStale && !figure}>
-    {#if title}<figcaption>{title}</figcaption>{/if}
+  <figure class="run stack" class:other={isStale} class:none={isStale && !figure} class:stepping={isStepping}>
+    <figcaption class="row">
+      <span>{title}</span>
+      <button type="button" class="no-print" onclick={() => show(!isStepping)}>
+        {isStepping ? 'Show the timeline' : 'Step through it'}
+      </button>
+    </figcaption>
     {#if figure && isStale}<p>{isEmpty ? 'The run of the example' : 'The run before this change'}</p>{/if}
-    <div class="drawing still">
+    <div class="drawing still" inert={isStale && isStepping}>
       {#if still}
         <!-- eslint-disable-next-line svelte/no-at-html-tags -- made when the site is built -->
         {@html still}
+      {:else if shown && step !== undefined}
+        {#await import('./Debugger.svelte') then { default: Debugger }}
+          <Debugger text={shown.text} isCurrent={shown.text === text} bind:step bind:seeksFailure onput={put} />
+        {:catch}
+          <p role="alert">The stage didn’t load. Try reloading the page.</p>
+        {/await}
       {:else if figure}
         <Figure {figure} title={title ?? 'Your run'} />
       {/if}
     </div>
   </figure>
-  <ShareButtons {text} {title} figure={current?.figure} ondone={(message) => (done = message)} />
+  <ShareButtons {text} {step} {title} figure={current?.figure} ondone={(message) => (done = message)} />
   <nav class="no-print" aria-label="Examples">
     <h2>Start with</h2>
     <ul class="wrap">
@@ -244,11 +282,24 @@
     min-width: 0;
   }
   figcaption {
-    padding-bottom: 14px;
+    justify-content: space-between;
+    gap: 16px;
+    padding-bottom: 10px;
     font-weight: 600;
     font-size: 19px;
     line-height: 1.3;
     text-wrap: balance;
+  }
+  figcaption button {
+    flex: none;
+    height: 40px;
+    padding: 0 14px;
+    border: 1px solid var(--ink);
+    border-radius: 10px;
+    font: 600 15px/1 var(--sans);
+  }
+  figcaption button:hover {
+    background: var(--wash);
   }
   .run p {
     position: absolute;
@@ -263,7 +314,7 @@
     white-space: nowrap;
     translate: -50%;
   }
-  .other figcaption {
+  .other figcaption span {
     visibility: hidden;
   }
   .drawing {
@@ -317,9 +368,12 @@
     .run {
       position: relative;
       top: 0;
-      height: 270px;
+      height: 318px;
       min-height: 0;
       margin-top: 10px;
+    }
+    .stepping {
+      height: clamp(480px, 100svh - 16px, 720px);
     }
     .none {
       display: none;

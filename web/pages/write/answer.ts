@@ -25,7 +25,7 @@ function* moreOf(text: string, result: TextRun): Generator<Partial<TextAnswer>> 
 }
 
 /** Runs a text without its faulty `expect` lines, so that a typo there doesn't hide the figure. */
-function runWithoutFaultyExpectations(text: string, diagnostics: readonly Diagnostic[]): TextRun {
+export function runWithoutFaultyExpectations(text: string, diagnostics: readonly Diagnostic[]): TextRun {
   const lines = text.split('\n');
   const isClaim = ({ line, replacesText }: Diagnostic) => !replacesText && /^\W*expect/i.test(lines[line - 1] ?? '');
   for (const { line } of diagnostics.filter(isClaim)) lines[line - 1] = '';

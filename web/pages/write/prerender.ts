@@ -7,7 +7,7 @@ import type { TextAnswer } from './first-answer.ts';
 import WritePage from './WritePage.svelte';
 
 /** The size of the figure in a window of 1280 × 800, and on a phone. */
-const rooms = { wide: { width: 614, height: 716 }, small: { width: 328, height: 270 } };
+const rooms = { wide: { width: 614, height: 666 }, small: { width: 328, height: 270 } };
 
 /** The page with the first example, and that example's answer. */
 export function prerender(): PageParts {
