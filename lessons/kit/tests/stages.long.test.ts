@@ -5,6 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { pictureProblems } from '../../../core/frame/fixtures/picture-problems.ts';
 import type { Stage } from '../../../core/frame/stage/stage.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { run } from '../../../core/language/index.ts';
@@ -30,7 +31,7 @@ const longRun = 400 * scale * scale;
 
 /** Everything that must hold of any stage. */
 function problemsOf(stage: Stage, trace: Trace, actors: Actors): string[] {
-  const problems = [...stepProblems(stage, trace), ...codeProblems(stage, trace, actors)];
+  const problems = [...stepProblems(stage, trace), ...codeProblems(stage, trace, actors), ...pictureProblems(stage)];
   JSON.stringify(stage, (key, value: unknown) => {
     const isLost = typeof value === 'number' ? !Number.isFinite(value) : value instanceof Map || value instanceof Set;
     if (isLost || typeof value === 'function') problems.push(`${key} doesn't survive JSON`);
