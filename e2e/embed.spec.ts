@@ -45,8 +45,9 @@ test('a figure is driven and read by its roles, names and events', { tag: '@engi
       ),
   );
   await figure.getByRole('button', { name: 'Next' }).click();
-  expect(JSON.parse(await rests)).toMatchObject({ beat: 4, text: 'Ana wakes up and writes.' });
-  await expect(figure.getByText('Ana wakes up and writes.')).toBeVisible();
+  expect(JSON.parse(await rests)).toMatchObject({ beat: 11, text: 'Ana wakes up, and runs her next line.' });
+  await expect(figure.getByText('Ana wakes up, and runs her next line.')).toBeVisible();
+  await figure.getByRole('button', { name: 'Next' }).click();
   await expect(figure.getByRole('img', { name: /late write/ })).toBeVisible();
   await figure.getByRole('button', { name: 'Back' }).click();
   await expect(figure.getByRole('img', { name: /late write/ })).toBeHidden();
@@ -133,7 +134,7 @@ test('keys pressed in a figure turn the figure, not the slides around it', async
   const site = await open(page, body);
   const title = await page.title();
   await page.getByRole('button', { name: 'Back' }).press('ArrowLeft');
-  await expect(page.getByRole('figure').getByText('no way to know it')).toBeVisible();
+  await expect(page.getByRole('figure').getByText('gives up on Ana')).toBeVisible();
   for (const key of ['ArrowDown', 'Space', 'f', 'Escape']) await page.keyboard.press(key);
   expect(await page.title()).toBe(title);
   site.close();
@@ -207,7 +208,7 @@ test('who takes part in a lesson has the names of the page', async ({ page }) =>
   const names = 'names="ana=scheduler-a, bo=scheduler-b"';
   const site = await open(page, `${module}<zootrope-figure lesson="two-holders" beat="4" ${names}></zootrope-figure>`);
   const figure = page.getByRole('figure', { name: 'Two holders' });
-  await expect(figure.getByText('scheduler-a wakes up and writes.')).toBeVisible();
+  await expect(figure.getByText('scheduler-a wrote last')).toBeVisible();
   await expect(figure.getByRole('img', { name: /scheduler-b: holds the lock/ })).toBeVisible();
   await page.locator('zootrope-figure').evaluate((element) => element.setAttribute('names', 'zed=x'));
   await expect(page.getByText('this figure has no participant "Zed"')).toBeVisible();
@@ -255,7 +256,7 @@ test('the words of the page stand above the figure where it begins', async ({ pa
   const site = await open(page, module + body);
   await expect(page.getByText('Our <b> outage.')).toBeVisible();
   await page.getByRole('button', { name: 'Back' }).click();
-  await expect(page.getByText('Both think they hold it.')).toBeVisible();
+  await expect(page.getByText('Ana wakes up, and runs her next line.')).toBeVisible();
   site.close();
 });
 

@@ -17,7 +17,7 @@ test('an author sees a live figure and the lines to copy on the first screen', a
   const figure = page.getByRole('figure', { name: 'Two holders' });
   await expect(figure.getByRole('img')).toBeInViewport({ ratio: 0.9 });
   await figure.getByRole('button', { name: 'Back' }).click();
-  await expect(figure.getByText('Both think they hold it.')).toBeVisible();
+  await expect(figure.getByText('Ana wakes up, and runs her next line.')).toBeVisible();
   expect(trouble).toEqual([]);
 });
 
@@ -25,7 +25,7 @@ test('the beats and knobs of every lesson can be looked up', async ({ page }) =>
   await page.goto('manual-embedding.html#beats-and-knobs');
   await expect(page.locator('details')).toHaveCount(lessons.length);
   await page.getByText('two-holders · Two holders').click();
-  await expect(page.getByRole('row', { name: '4 Ana wakes up and writes.' })).toBeVisible();
+  await expect(page.getByRole('row', { name: '4 Ana wrote last' })).toBeVisible();
   await expect(page.getByRole('row', { name: 'silenceMs Ana is frozen for 20000' })).toBeVisible();
 });
 

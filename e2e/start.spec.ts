@@ -66,7 +66,7 @@ test('the manual’s embedded figure plays, and runs another seed', async () => 
   await page.goto('manual-embedding.html');
   const figure = page.getByRole('figure', { name: 'Two holders' });
   await figure.getByRole('button', { name: 'Back' }).click();
-  await expect(figure.getByText('Both think they hold it.')).toBeVisible();
+  await expect(figure.getByText('Ana wakes up, and runs her next line.')).toBeVisible();
   await page.evaluate(() => {
     document.body.innerHTML = '<zootrope-figure lesson="lease" seed="3"></zootrope-figure>';
   });

@@ -1,7 +1,9 @@
 import { expect, test, type Page } from 'playwright/test';
 import { watchForTrouble } from './page.ts';
 
-const beats = 9;
+/** The beats' numbers in links, in the order of the story. */
+const beats = [1, 2, 10, 3, 11, 4, 5, 6, 12, 13, 9];
+const nameOfBeat = (number: number) => `Beat ${beats.indexOf(number) + 1} of ${beats.length}`;
 const longestBeatMs = 3000;
 const heading = (page: Page) => page.getByRole('heading', { level: 2 });
 const goOn = (page: Page) => page.getByRole('button', { name: 'Go on' });
@@ -11,7 +13,7 @@ const grip = (page: Page) => page.getByRole('slider');
 const score = (page: Page) => page.getByRole('main').getByRole('status');
 
 async function expectBeat(page: Page, number: number): Promise<void> {
-  await expect(beat(page)).toHaveAccessibleName(`Beat ${number} of ${beats}`);
+  await expect(beat(page)).toHaveAccessibleName(nameOfBeat(number));
   await expect(page).toHaveURL(new RegExp(`two-holders\\.html#${number}$`));
 }
 
@@ -24,12 +26,15 @@ test('the whole lesson, by mouse, begun with a wrong answer', { tag: '@engines' 
   // The figure plays first, the words come when it rests.
   await expect(page.getByRole('button', { name: 'Skip' })).toBeVisible();
   await expect(heading(page)).toBeHidden();
-  await page.clock.fastForward(longestBeatMs);
+  await page.getByRole('button', { name: 'Skip' }).click();
   await expect(goOn(page)).toBeVisible();
   await expect(heading(page)).toBeVisible();
   await expect(page.getByText('You said: Only Bo')).toBeVisible();
-  await goOn(page).click();
-  await page.getByRole('button', { name: 'Skip' }).click();
+  for (const number of [10, 3, 11]) {
+    await goOn(page).click();
+    await page.getByRole('button', { name: 'Skip' }).click();
+    await expectBeat(page, number);
+  }
   await expect(heading(page)).toBeVisible();
   await expect(page.getByRole('main').getByText('Nothing made Ana’s write fail')).toBeHidden();
   await goOn(page).click();
@@ -68,7 +73,7 @@ test('the whole lesson, by mouse, begun with a wrong answer', { tag: '@engines' 
   await page.getByRole('button', { name: 'Run the others' }).click();
   await expectBeat(page, 6);
   await expect(rows.nth(3).getByRole('link', { name: /^Run/ })).toHaveCount(50);
-  for (const number of [7, 8, 9]) {
+  for (const number of [12, 13, 9]) {
     await goOn(page).click();
     await expectBeat(page, number);
   }
@@ -82,9 +87,11 @@ test('the whole lesson, by keyboard, with the shortest pause found', async ({ pa
   await page.keyboard.press('3');
   await expectBeat(page, 2);
   for (const [key, number] of [
-    ['Enter', 3],
+    ['Enter', 10],
+    ['ArrowRight', 3],
+    ['ArrowRight', 11],
     ['ArrowRight', 4],
-    ['ArrowLeft', 3],
+    ['ArrowLeft', 11],
     ['ArrowRight', 4],
     ['Enter', 5],
   ] as const) {
@@ -112,7 +119,7 @@ test('the whole lesson, by keyboard, with the shortest pause found', async ({ pa
   await page.keyboard.press('2');
   await page.keyboard.press('ArrowRight');
   await expect(page.getByRole('link', { name: /^Run/ })).toHaveCount(250);
-  for (const number of [7, 8, 9]) {
+  for (const number of [12, 13, 9]) {
     await page.keyboard.press('ArrowRight');
     await expectBeat(page, number);
   }
@@ -140,7 +147,7 @@ test('the progress bar is one stop for Tab, and after an answer the keyboard is 
   await page.keyboard.press('2');
   await expect(goOn(page)).toBeFocused();
   await page.keyboard.press('Enter');
-  await expectBeat(page, 3);
+  await expectBeat(page, 10);
 });
 
 test('a link into the middle offers the question, until it is answered', async ({ page }) => {
@@ -148,7 +155,7 @@ test('a link into the middle offers the question, until it is answered', async (
   await page.goto('two-holders.html#5');
   await start.click();
   await page.getByRole('button', { name: 'Only Bo' }).click();
-  await page.getByRole('link', { name: 'Beat 5 of' }).click();
+  await page.getByRole('link', { name: nameOfBeat(5) }).click();
   await expectBeat(page, 5);
   await expect(start).toBeHidden();
 });
@@ -166,11 +173,11 @@ test('back, reload and a link show a beat at rest', { tag: '@engines' }, async (
   await expect(goOn(page)).toBeVisible();
   await page.reload();
   await expect(heading(page)).toHaveText(words ?? '');
-  await page.getByRole('link', { name: 'Beat 1 of' }).click();
+  await page.getByRole('link', { name: nameOfBeat(1) }).click();
   await page.getByRole('button', { name: 'Not sure' }).click();
   await page.reload();
   await expect(page.getByText('You said: Not sure')).toBeVisible();
-  await page.getByRole('link', { name: 'Beat 4 of' }).click();
+  await page.getByRole('link', { name: nameOfBeat(4) }).click();
   await expect(page.getByRole('main').getByText('The answer: Bo, then Ana')).toBeVisible();
 });
 
@@ -199,9 +206,9 @@ test('an old link to the lesson leads to its story, and one to a run to that run
 test('every beat is read out, and the title, which may give the answer away, comes at the end', async ({ page }) => {
   await page.goto('two-holders.html#4');
   const readOut = page.locator('.page > [role=status]');
-  for (const number of [5, 6, 7, 8, 9]) {
+  for (const number of [5, 6, 12, 13, 9]) {
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Locks and sessions');
-    await page.getByRole('link', { name: `Beat ${number} of` }).click();
+    await page.getByRole('link', { name: nameOfBeat(number) }).click();
     await expectBeat(page, number);
     const [first = ''] = (await heading(page).innerText()).split('\n');
     await expect(readOut).toContainText(first);

@@ -42,7 +42,7 @@ export const examples: Readonly<Record<TermId, GlossaryExample>> = {
     beat: 5,
     caption: 'Ana’s session ends. kazoo opens a new one by itself, without her entry.',
   },
-  czxid: { ...fenced, beat: 7, caption: 'Each holder’s token is the czxid of their znode, drawn here as 1 and 2.' },
+  czxid: { ...fenced, beat: 13, caption: 'Each holder’s token is the czxid of their znode, drawn here as 1 and 2.' },
   deadline: {
     lesson: 'kazoo-retry',
     variant: 'each',
@@ -66,7 +66,7 @@ export const examples: Readonly<Record<TermId, GlossaryExample>> = {
     beat: 3,
     caption: 'Redis hangs, so every query goes to the database, which can’t keep up.',
   },
-  'fencing-token': { ...fenced, beat: 7, caption: 'The report has seen Bo’s 2, so it refuses Ana’s 1.' },
+  'fencing-token': { ...fenced, beat: 13, caption: 'The report has seen Bo’s 2, so it refuses Ana’s 1.' },
   generation: {
     lesson: 'playground/breakers',
     variant: 'corrected',

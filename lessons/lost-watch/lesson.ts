@@ -9,7 +9,7 @@ import { sessionActor } from '../../core/cast/zookeeper.ts';
 import { ms, sessionTimeoutKnob } from '../kit/knobs.ts';
 import { outage } from '../../core/lanes/bands.ts';
 import { lesson } from '../kit/lesson.ts';
-import { last, emits } from '../kit/story/events.ts';
+import { last, emits, type Event, type Match } from '../kit/story/events.ts';
 import { expiredSessions } from '../kit/outcome/sessions.ts';
 import { aside } from '../kit/outcome/note.ts';
 import { catchesUp, follower, hearsPromptly, writer, latestPrice } from './checks.ts';
@@ -43,6 +43,19 @@ const orders = Array.from({ length: 58 }, (_, at): Cue => {
   return { atMs: 1700 + 1500 * at, to: follower, event: { type: 'use' } };
 });
 
+const isPriceSet = emits(writer, 'knows');
+const isConnected = emits('ana/session', 'connected');
+const firstHeartbeatInOutage: Match = ({ kind, actor, atMs }) =>
+  kind === 'send' && actor === 'ana/session' && atMs > outageFromMs;
+
+/** The first order once the sale has ended and Ana is back, whichever comes later. */
+const nextOrder: Event = {
+  find({ records }) {
+    const settled = records.findLastIndex((record) => isPriceSet(record) || isConnected(record));
+    return records.slice(settled).find(emits(follower, 'uses'));
+  },
+};
+
 export default lesson({
   id: 'lost-watch',
   title: 'The lost watch',
@@ -59,8 +72,10 @@ export default lesson({
   faults: ({ outageMs }, { servers }) =>
     outageMs === 0 ? [] : cutOff('ana', servers, outageFromMs, outageFromMs + outageMs),
   events: {
-    'sale-ends': last(emits(writer, 'knows')),
-    'ana-reconnects': last(emits('ana/session', 'connected')),
+    'heartbeat-is-sent': firstHeartbeatInOutage,
+    'sale-ends': last(isPriceSet),
+    'ana-reconnects': last(isConnected),
+    'next-order': nextOrder,
   },
   endMs,
   axisMs: 36_000,

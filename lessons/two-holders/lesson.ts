@@ -6,12 +6,13 @@ import { beliefs } from '../../core/lanes/beliefs.ts';
 import { lock } from '../../core/lanes/lock.ts';
 import { stored } from '../../core/lanes/stored.ts';
 import type { LockHolderInput } from '../../core/machines/lock/holder.ts';
+import { writesOf } from '../../core/facts/writes.ts';
 import { cutOff } from '../../core/scenario/faults.ts';
 import { lockHolder, resource, sessionActor } from '../../core/cast/zookeeper.ts';
 import { kazooLockHolder, kazooPlace } from '../../core/cast/kazoo.ts';
 import { ms, seconds, sessionTimeoutKnob } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
-import { refused, writtenLate } from '../kit/story/events.ts';
+import { refused, withKnobs, writtenLate } from '../kit/story/events.ts';
 import { twoHolders, lateWrite } from '../kit/outcome/locks.ts';
 import { learnsLate } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
@@ -38,6 +39,12 @@ const workers =
     return { ...worker('ana', writes), ...worker('bo', 1), ...resource({ checks }) };
   };
 
+/** Bo's first heartbeat once Ana has been frozen for half the timeout. */
+const heartbeatDuringFreeze = withKnobs(
+  (record, { silentFromMs, sessionTimeoutMs }) =>
+    record.kind === 'session' && record.change === 'touched' && record.atMs > silentFromMs! + sessionTimeoutMs! / 2,
+);
+
 export default lesson({
   id: 'two-holders',
   title: 'Two holders',
@@ -55,7 +62,12 @@ export default lesson({
   faults: ({ silentFromMs, silenceMs }) => [
     { type: 'pause', process: 'ana', fromMs: silentFromMs, toMs: silentFromMs + silenceMs },
   ],
-  events: { 'late-write': writtenLate('ana', 'bo'), 'write-refused': refused('ana') },
+  events: {
+    'bo-is-heard': heartbeatDuringFreeze,
+    'bo-writes': { find: (trace) => writesOf(trace).find(({ who }) => who === 'bo')?.step },
+    'late-write': writtenLate('ana', 'bo'),
+    'write-refused': refused('ana'),
+  },
   axisMs: 25_000,
   lanes: [lock('The lock'), beliefs('ana'), beliefs('bo'), stored('resource', 'The report', 'numbers')],
   bands: [bothHold(['ana', 'bo'], 'both think they hold it', 'two holders')],

@@ -7,6 +7,7 @@
  *     {two-believe}                           what a claim’s check measured: 9 s
  *     {corrected/bo-takes-the-lock}           the same in another run: a variant, or `recorded`
  *     {value of cleo-reads}                   the number that the event's message carries: 10
+ *     {token of bo-writes}                    its fencing token: 6
  *     {~ bo-takes-the-lock}                   rounded to whole seconds
  *     {danger/perSecond}                      the range of a knob in the fifty runs: 2 to 6 calls a second
  */
@@ -34,7 +35,8 @@ export function fillIn(text: string, lesson: Lesson, trace: Trace, runOf: RunOf)
 }
 
 function quantity(name: string, lesson: Lesson, trace: Trace): { amount: number; unit: string } {
-  if (name.startsWith('value of ')) return { amount: valueOf(name.slice('value of '.length), lesson, trace), unit: '' };
+  const [, field, event] = /^(value|token) of (.+)$/.exec(name) ?? [];
+  if (field && event) return { amount: fieldOf(field, event, lesson, trace), unit: '' };
   const knob = Object.hasOwn(lesson.knobs, name) ? lesson.knobs[name] : undefined;
   if (knob) return { amount: trace.header.knobs[name]!, unit: knob.unit };
   const claim = claimOf(name, lesson);
@@ -44,9 +46,9 @@ function quantity(name: string, lesson: Lesson, trace: Trace): { amount: number;
   return { amount: measured, unit };
 }
 
-function valueOf(event: string, lesson: Lesson, trace: Trace): number {
+function fieldOf(field: string, event: string, lesson: Lesson, trace: Trace): number {
   const record = firstRecordOf(event, lesson, trace);
-  const value = record.kind === 'step' ? Number(record.event['value'] ?? NaN) : NaN;
+  const value = record.kind === 'step' ? Number(record.event[field] ?? NaN) : NaN;
   if (Number.isNaN(value)) throw new RangeError(`"${event}" carries no number`);
   return value;
 }
