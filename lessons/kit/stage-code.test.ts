@@ -65,6 +65,7 @@ test.each([
   ['lock-recipe/corrected', ['while']],
   ['two-holders/corrected', ['token =', 'token', 'if token < newest: refuse()', 'newest = token']],
   ['lost-watch/corrected', ['on_new_session(refresh)']],
+  ['lost-watch/also-reads', ['on_new_session(refresh)']],
   ['did-it-happen/corrected', ['key=order.id', 'if key in seen: return seen[key]']],
   ['did-it-happen/patient', ['10']],
 ])('%s changes %j', (name, expected) => {

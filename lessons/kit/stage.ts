@@ -5,7 +5,7 @@ import type { Actors } from '../../core/kernel/actor.ts';
 import { stageOf } from '../../core/stage/stage-of.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { defaultKnobs } from './knobs.ts';
-import { isLesson } from './lesson.ts';
+import { isLesson, type Lesson } from './lesson.ts';
 import { baseline, type Model, variantOf } from './model.ts';
 import { actorsIn, draw } from './run.ts';
 
@@ -18,9 +18,14 @@ export function stageFor(lesson: Model, trace: Trace): Stage {
   return stageOf({ ...run, actors, figure, baseline: baselineActors(lesson, trace) });
 }
 
-/** A remedy is compared with the story's run under the same knobs, except for those that the remedy itself turns. */
+/** A remedy, or another variant that is claimed to reach the lesson's goal. */
+function isFix({ story }: Lesson, variant: string): boolean {
+  return [...story.remedies, ...(story.claims[story.goalClaim.id] ?? [])].includes(variant);
+}
+
+/** A fix is compared with the story's run under the same knobs, except for those that the fix itself turns. */
 function baselineActors(lesson: Model, { header: { variant, knobs, servers = 1 } }: Trace): Actors | undefined {
-  if (variant === baseline || !isLesson(lesson) || !lesson.story.remedies.includes(variant)) return undefined;
+  if (variant === baseline || !isLesson(lesson) || !isFix(lesson, variant)) return undefined;
   const turned = variantOf(lesson, variant).knobs ?? {};
   const shared = Object.entries(knobs).filter(([id]) => !(id in turned));
   const original = variantOf(lesson, baseline);

@@ -63,10 +63,10 @@ export default lesson({
     { type: 'pause', process: 'ana', fromMs: silentFromMs, toMs: silentFromMs + silenceMs },
   ],
   events: {
-    'bo-is-heard': heartbeatDuringFreeze,
-    'bo-writes': { find: (trace) => writesOf(trace).find(({ who }) => who === 'bo')?.step },
     'late-write': writtenLate('ana', 'bo'),
     'write-refused': refused('ana'),
+    'bo-is-heard': heartbeatDuringFreeze,
+    'bo-writes': { find: (trace) => writesOf(trace).find(({ who }) => who === 'bo')?.step },
   },
   axisMs: 25_000,
   lanes: [lock('The lock'), beliefs('ana'), beliefs('bo'), stored('resource', 'The report', 'numbers')],
