@@ -8,16 +8,18 @@ import type { StageBox } from '../../frame/stage/stage.ts';
 import { counted, formatCount } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { formatList } from '../../text/sentence.ts';
-import { textOf } from '../../trace/fields.ts';
+import { numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { nameOfBox, type StageCast } from './cast.ts';
 import { countDeeds } from './summary.ts';
 import type { StepCandidate } from './tell.ts';
 
+const sharePermits = 'share the permits of a semaphore';
+
 /** By machine: what those who run it are there for. The first that fits is said. */
 const purposes: readonly (readonly [machines: readonly string[], purpose: string])[] = [
   [['election'], 'elect a leader'],
-  [['semaphore'], 'share the permits of a semaphore'],
+  [['semaphore'], sharePermits],
   [['taskSeeker', 'taskWorker'], 'share a list of tasks'],
   [['lock', 'kazooLock', 'homemadeLock', 'lockClient'], 'take turns with a lock'],
   [['lease', 'leaseAsWritten', 'leaseZnode', 'naiveConsensus'], 'take turns with a lease'],
@@ -35,7 +37,9 @@ export function firstSentence(cast: StageCast): string {
   const running = (...ids: readonly string[]) =>
     boxes.filter((box) => ids.some((id) => addressesOf(cast, id).some((address) => cast.boxOf(address) === box)));
   const limit = limitOf(cast, running('model', 'workerQueue')[0]);
-  const [machines = [], purpose] = purposes.find(([ids]) => areMany(running(...ids))) ?? [];
+  const [machines = [], usual] = purposes.find(([ids]) => areMany(running(...ids))) ?? [];
+  const hasPermits = (address: string) => (numberOf(run.actors[address]?.input, 'permits') ?? 1) > 1;
+  const purpose = machines.some((id) => addressesOf(cast, id).some(hasPermits)) ? sharePermits : usual;
   if (purpose !== undefined) {
     const keepers = list(above.filter((box) => !running('model').includes(box)));
     const where = keepers === '' ? '' : ` ${keepers.startsWith('the ') ? 'from' : 'in'} ${keepers}`;

@@ -23,11 +23,11 @@ export function pillsOf(cast: StageCast, { is, candidates }: Passage, waiting: r
     for (const transfer of transfers) if (errorIn(transfer.body) !== undefined) harmful.add(transfer);
   const unwanted = new Set(candidates.map(({ told }) => told.unwanted));
   const toneOf = (transfer: Transfer): Tone => {
-    if (harmful.has(transfer)) return 'harm';
+    if (harmful.has(transfer) || transfer.body.type === 'throttled') return 'harm';
     return unwanted.has(transfer) ? 'done' : 'calls';
   };
   const groups = groupsOf(cast, [...transfers], seq, is !== 'single' || transfers.size > mostPills);
-  const own = is === 'single' ? groups.slice(-mostPills) : largest(groups);
+  const own = is === 'single' ? groups.slice(-mostPills) : largest(withoutGateReads(groups));
   const left = groupsOf(
     cast,
     waiting.filter((transfer) => !transfers.has(transfer) && isOnItsWay(transfer, seq)),
@@ -62,6 +62,13 @@ function groupsOf({ boxOf }: StageCast, transfers: readonly Transfer[], seq: num
     (groups.get(key) ?? groups.set(key, []).get(key)!).push(transfer);
   }
   return [...groups.values()];
+}
+
+/** Where ZooKeeper is the gate to a service, its reads and replies outnumber the calls that the step is about. */
+function withoutGateReads(groups: readonly Transfer[][]): readonly Transfer[][] {
+  if (!groups.some(([first]) => first!.body.type === 'call')) return groups;
+  const isRead = ({ body }: Transfer) => body.type === 'request' && /^(get|exists)/.test(operationOf(body));
+  return groups.filter(([first]) => first!.body.type !== 'reply' && !isRead(first!));
 }
 
 /** Refusals count double: they are what a burst comes to. */

@@ -39,6 +39,11 @@ describe('messages', () => {
     expect(delivered).toMatchObject({ name: waiting.name, ended: expect.anything() });
   });
 
+  test('a crowd behind a semaphore shows its calls, not its watches', () => {
+    const { messages } = stepsOf('timing-not-load/semaphore').find(({ text }) => text.includes('get a slot'))!;
+    expect(messages.map(({ label }) => label)).toEqual(['50 × join', '5 × call']);
+  });
+
   test('dropping a message by its name makes a step of the loss', () => {
     const { name } = stepsOf('two-holders')
       .flatMap(({ messages }) => messages)
