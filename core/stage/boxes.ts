@@ -9,7 +9,8 @@ import { watchesIn } from './boxes/watches.ts';
 import { wiresOf } from './boxes/wires.ts';
 import { znodesIn } from './boxes/znodes.ts';
 import { cardCode, crowdCode, panelCode } from './code-box.ts';
-import { type BoxRole, processesOf, rolesOf, type StagedRun } from './roles.ts';
+import { processesOf } from '../frame/stage/processes.ts';
+import { type BoxRole, rolesOf, type StagedRun } from './roles.ts';
 
 export function boxesOf(run: StagedRun): Pick<Stage, 'boxes' | 'wires'> {
   const roles = rolesOf(run);

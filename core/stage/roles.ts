@@ -86,11 +86,6 @@ function outputsOf({ figure }: StagedRun, players: readonly Player[]): BoxRole[]
   return lanes.map(({ id, name }) => ({ id, name, kind: 'panel', tier: 'below', members: [] }));
 }
 
-/** @returns the processes whose faults are the box's. Plumbing that has joined a card runs in the card's process. */
-export function processesOf({ kind, id, members }: BoxRole): string[] {
-  return kind === 'card' ? [id] : members;
-}
-
 /** The bare session of a pool of workers only creates their tasks, and is left out. */
 function playersOf(actors: Actors): Player[] {
   const players = new Map<string, Player>();

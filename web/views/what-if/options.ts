@@ -15,7 +15,7 @@ import { formatDuration } from '../../../core/text/duration.ts';
 import type { Due } from '../../../core/frame/views/timers.ts';
 import type { TraceIndex } from '../../../core/frame/trace-index.ts';
 import type { StageBox } from '../../../core/frame/stage/stage.ts';
-import { processesOf } from '../../../core/stage/roles.ts';
+import { processesOf } from '../../../core/frame/stage/processes.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { LessonData } from '../../../lessons/kit/lesson-data.ts';
