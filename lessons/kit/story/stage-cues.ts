@@ -9,11 +9,11 @@
  */
 import type { Stage } from '../../../core/frame/stage/stage.ts';
 import { memoize } from '../../../core/search/memoize.ts';
-import { fieldOf, numberOf } from '../../../core/trace/fields.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import type { Lesson } from '../lesson.ts';
 import { baseline } from '../model.ts';
 import { stageFor } from '../stage.ts';
+import { compactStage } from './compact-stage.ts';
 import { type Attempt, type BeatText, isOnStage, type ReportProblem, settingOf } from './markdown.ts';
 import { firstRecordOf, type RunOf, untilIn } from './numbers.ts';
 import type { StageCue } from './story.ts';
@@ -47,34 +47,12 @@ export function createStageCues(lesson: Lesson, runOf: RunOf, report: ReportProb
   function stages(): Record<string, Stage> {
     const trimmed = [...rests].map(([variant, steps]): [string, Stage] => {
       const stage = wholeStage(variant);
-      return [variant, compact({ ...stage, steps: stage.steps.slice(0, Math.max(...steps) + 1) })];
+      return [variant, compactStage({ ...stage, steps: stage.steps.slice(0, Math.max(...steps) + 1) })];
     });
     return Object.fromEntries(trimmed);
   }
 
   return { cueOf, stages };
-}
-
-/**
- * A crowd's stage would not fit the page's size budget. It loses what follows its last step, and its times are rounded
- * to milliseconds, within which `seq` keeps the order.
- * Limitation: its state machines are left to the Explore page.
- */
-function compact(stage: Stage): Stage {
-  if (!stage.boxes.some(({ kind }) => kind === 'crowd')) return stage;
-  const { boxes, wires, steps } = stage;
-  const isShown = (item: unknown) => (startOf(item) ?? 0) <= steps.at(-1)!.seq;
-  const shrink = (_: string, value: unknown) => {
-    if (Array.isArray(value)) return value.filter(isShown);
-    return typeof value === 'number' ? Math.round(value) : value;
-  };
-  return JSON.parse(JSON.stringify({ boxes, wires, steps }, shrink)) as Stage;
-}
-
-/** @returns the `seq` at which a track's entry or a lifetime begins; undefined for anything else. */
-function startOf(item: unknown): number | undefined {
-  if (!Array.isArray(item)) return numberOf(fieldOf(item, 'from'), 'seq');
-  return item.length === 3 && typeof item[1] === 'number' ? item[1] : undefined;
 }
 
 function checkSettings(beat: BeatText, report: ReportProblem): void {

@@ -1,12 +1,12 @@
 import { mount } from 'svelte';
-import type { Story } from '../../../lessons/kit/story/story.ts';
 import type { StageBeatComponent } from './stage-beat.ts';
+import { parseStory } from './story-data.ts';
 import StoryPage from './StoryPage.svelte';
 
 export function mountStory(StageBeat?: StageBeatComponent): void {
   const [data, first] = ['story', 'first'].map((id) => document.getElementById(id));
   if (!data || !first) throw new Error('story.html has no #story or no #first');
-  const story = JSON.parse(data.textContent) as Story;
+  const story = parseStory(data.textContent);
   // Replaces the prerendered HTML within one task, so nothing flickers.
   first.remove();
   mount(StoryPage, { target: document.body, props: { story, hash: location.hash, StageBeat } });

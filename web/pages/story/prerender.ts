@@ -1,7 +1,7 @@
 import { render } from 'svelte/server';
-import type { Story } from '../../../lessons/kit/story/story.ts';
 import { type PageParts, trusted } from '../../html.ts';
 import type { StageBeatComponent } from './stage-beat.ts';
+import { parseStory } from './story-data.ts';
 import StoryPage from './StoryPage.svelte';
 
 export function prerender(parts: Record<string, string>): PageParts {
@@ -10,6 +10,6 @@ export function prerender(parts: Record<string, string>): PageParts {
 
 /** The first beat, with its stage but without a timeline: that is laid out for the reader's window. */
 export function firstBeat(parts: Record<string, string>, StageBeat?: StageBeatComponent): PageParts {
-  const story = JSON.parse(parts['story']!) as Story;
+  const story = parseStory(parts['story']!);
   return { first: trusted(render(StoryPage, { props: { story, StageBeat } }).body) };
 }
