@@ -52,7 +52,7 @@ test.each([
   ['lost-watch/also-reads', []],
   ['did-it-happen', ['shop: try: return charge(card) no key']],
   ['did-it-happen/once', []],
-  ['timing-not-load', ['callers: limiter.acquire()  # 300 a minute counts calls a minute']],
+  ['timing-not-load', ['callers: limiter.acquire()  # 300 a minute limits only the rate']],
   ['timing-not-load/spread', []],
 ])('%s blames %j', (name, expected) => {
   const blamed = listingsOf(stageNamed(name)).flatMap(([id, { lines, blame }]) =>

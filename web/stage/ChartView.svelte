@@ -18,6 +18,9 @@
   let [width, height] = $state([0, 0]);
   const scrolls = $derived(view.width > width || view.height > height);
 
+  /** A small chart grows into the free room. */
+  const zoom = $derived(Math.max(1, Math.min((width - 24) / view.width, (height - 12) / view.height, 1.5)));
+
   $effect(() => {
     if (!scroller || !focus) return;
     scroller.scrollTo({
@@ -45,8 +48,8 @@
   onkeydown={keepScrollKeys}
 >
   <svg
-    width={view.width}
-    height={view.height}
+    width={view.width * zoom}
+    height={view.height * zoom}
     viewBox="{view.x} {view.y} {view.width} {view.height}"
     aria-hidden="true"
   >

@@ -42,8 +42,8 @@
   /** The chart covers the cards, or the whole of a small stage. */
   const chartArea = $derived.by(() => {
     if (!plan || plan.isTight) return { x: 0, y: 0, width: width / zoom, height: plan?.height ?? 0 };
-    const y = Math.max(0, Math.min(plan.codeRow.y - 24, plan.height - 300));
-    return { ...plan.codeRow, y, height: Math.min(plan.height - y, Math.max(340, plan.codeRow.height + 24)) };
+    const y = Math.max(0, Math.min(plan.codeRow.y, plan.height - 300));
+    return { ...plan.codeRow, y, height: Math.min(plan.height - y, Math.max(340, plan.codeRow.height)) };
   });
 
   /** Targets are at least 40 px high. */

@@ -89,10 +89,17 @@ function stateShapes(state: SceneState, box: Box): Shape[] {
   const tone = state.isWrong ? 'harm' : state.tone;
   const isOccupied = state.names.length > 0;
   const lines = stateLines(state.words).map((text) => ({ text, look: 'ink' }));
-  if (isOccupied) lines.push({ text: occupants(state, box.width - 4), look: `${tone} strong` });
+  const outline: Shape = { is: 'rect', look: isOccupied ? `state occupied ${tone}` : 'state', ...box, radius: 9 };
+  if (!isOccupied) return [outline, ...centred(lines, box)];
+  // On a badge, so that the names don't read as the end of the state's words.
+  const names = occupants(state, box.width - 4);
+  const width = Math.min(box.width - 2, textWidth(names, chartText.size, true) + 12);
+  const y = px(box.y + (box.height + (lines.length - 1) * chartText.line) / 2);
+  const badge = { x: px(box.x + (box.width - width) / 2), y, width: px(width), height: chartText.line };
   return [
-    { is: 'rect', look: isOccupied ? `state occupied ${tone}` : 'state', ...box, radius: 9 },
-    ...centred(lines, box),
+    outline,
+    { is: 'rect', look: `solid ${tone}`, ...badge, radius: 4 },
+    ...centred([...lines, { text: names, look: 'strong onpill' }], box),
   ];
 }
 

@@ -46,7 +46,7 @@ export function drawZooKeeper(scene: Scene, zookeeper: ZooKeeperBox): void {
     size: sizes.name,
     width: body.width,
   });
-  if (!isTight)
+  if (!isTight && frame.width > 400)
     writeFitting(scene, [zookeeper.parent], [body.x + used + 12, y], { look: '', size: 14, width: body.width / 4 });
   let top = frame.y + sizes.head;
   if (zookeeper.servers.length > 0) drawServers(scene, zookeeper, { ...body, y: top, height: rows.servers - 4 });
@@ -175,9 +175,15 @@ function drawQueue(scene: Scene, { znodes }: ZooKeeperBox, room: Box): void {
   const alive = znodes.filter((znode) => isAlive(znode, scene.now));
   const tones = alive.map(({ status }): Tone => (valueAt(status, scene.now)?.tone === 'holds' ? 'holds' : 'waits'));
   const { isTight, sizes } = scene.plan;
-  const text = `${alive.length} ${alive.length === 1 ? 'znode' : 'znodes'}`;
+  const holders = tones.filter((tone) => tone === 'holds').length;
+  const all = `${alive.length} ${alive.length === 1 ? 'znode' : 'znodes'}`;
+  const texts = [
+    ...(holders > 0 ? [`${holders} in, ${alive.length - holders} in line`] : []),
+    all,
+    String(alive.length),
+  ];
   const spot = [room.x + room.width, room.y - (isTight ? 7 : 13), 'end'] as const;
-  writeFitting(scene, [text], spot, { look: '', size: sizes.text, width: room.width - (isTight ? 76 : 150) });
+  writeFitting(scene, texts, spot, { look: '', size: sizes.text, width: room.width - (isTight ? 76 : 100) });
   const grid = gridOf(inset(room, 0, 2), Math.max(alive.length, Math.min(60, znodes.length)));
   for (const [index, tone] of tones.entries()) dot(scene, `fill ${tone}`, grid.spot(index), grid.radius);
 }

@@ -40,7 +40,7 @@ export function callerCode(program: Program): Lines {
 function limiterLine(program: Program): Line {
   const quota = fieldOf(program.actors['limiter']?.input, 'quota') as Quota | undefined;
   const rate = quota && rateOf(quota);
-  const note = rate?.endsWith('a minute') ? 'counts calls a minute' : 'limits only the rate';
+  const note = 'limits only the rate';
   const isRefusal = ({ from, event }: Step) => from === 'calling' && event.type === 'throttled';
   return {
     text: rate ? [`limiter.acquire()  # ${rate}`, `limit()  # ${rate}`] : 'limiter.acquire()',

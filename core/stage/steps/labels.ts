@@ -80,6 +80,8 @@ function writeLabel(cast: StageCast, { body, to, ended, answer }: Transfer): Lab
   const token = numberOf(body, 'token');
   const isTaken = ended && answer?.body.type === 'written';
   const amount = isTaken ? /^\d+/.exec(storedAt(cast, to, answer.sent) ?? '')?.[0] : undefined;
+  if (token !== undefined && answer?.body.type === 'refused')
+    return [`write, token ${token}: refused`, `${token}: refused`];
   if (token !== undefined) return [`write, token ${token}`, `token ${token}`];
   return [amount === undefined ? 'write' : `write ${amount}`, 'write'];
 }

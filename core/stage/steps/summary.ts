@@ -30,7 +30,7 @@ export function countingSentence(cast: StageCast, { is, candidates, rounds }: Pa
   if (counts === '') return candidates.at(-1)!.told.text;
   if (is === 'burst')
     return firstMs === lastMs && !counts.includes(',') ? `${counts} at the same instant.` : `${counts}.`;
-  if (rounds !== undefined) return `${rounds} more rounds go the same way: ${counts}.`;
+  if (rounds !== undefined) return `${rounds} more rounds go the same way. Over all of them, ${counts}.`;
   return lastMs - sinceMs < 50 ? `${counts}.` : `over the next ${formatDuration(lastMs - sinceMs)}, ${counts}.`;
 }
 
