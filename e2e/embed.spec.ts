@@ -47,7 +47,6 @@ test('a figure is driven and read by its roles, names and events', { tag: '@engi
   await figure.getByRole('button', { name: 'Next' }).click();
   expect(JSON.parse(await rests)).toMatchObject({ beat: 11, text: 'Ana wakes up, and runs her next line.' });
   await expect(figure.getByText('Ana wakes up, and runs her next line.')).toBeVisible();
-  await figure.getByRole('button', { name: 'Next' }).click();
   await expect(figure.getByRole('img', { name: /late write/ })).toBeVisible();
   await figure.getByRole('button', { name: 'Back' }).click();
   await expect(figure.getByRole('img', { name: /late write/ })).toBeHidden();

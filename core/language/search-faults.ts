@@ -4,7 +4,6 @@ import { search } from '../search/search.ts';
 import type { Counterexample } from '../search/singles.ts';
 import type { Candidate } from '../search/candidates.ts';
 import { applyDecisions } from '../scenario/decision.ts';
-import type { FaultKind } from '../scenario/faults.ts';
 import { simulate } from '../sim/simulate.ts';
 import { serviceAddress, type Setup } from './build/setup.ts';
 import { formatFaultSentence } from './parse/faults.ts';
@@ -96,7 +95,7 @@ function sentenceOf({ kind, targets, fromMs, lastsMs }: Candidate, stepMs: numbe
   const [who = ''] = clientFirst(targets);
   if (who === serviceAddress) return formatFaultSentence({ type: 'crash', targets: ['the server'], forMs }, atMs);
   // `isExpressible` has ruled out the faults of single messages.
-  return formatFaultSentence({ type: kind as FaultKind, targets: [who], forMs }, atMs);
+  return formatFaultSentence({ type: kind, targets: [who], forMs }, atMs);
 }
 
 /** @returns the message of a failed expectation or, for a text without any, of its harm. A false belief alone is not harm. */
