@@ -36,7 +36,7 @@ for (const [at, variant] of ['burst', 'rate-limited', 'lock', 'semaphore'].entri
 
       await keepDownloads(page);
       await openRun(page, `timing-not-load/${variant}`, 0, '&seed=5&callers=20');
-      await page.getByRole('button', { name: 'Share' }).click();
+      await page.getByRole('button', { name: 'Share', exact: true }).click();
       await page.getByRole('menuitem', { name: 'Save the trace' }).click();
       const saved = await page.waitForFunction(() => (window as Saving).saved);
       expect(await saved.jsonValue()).toEqual({

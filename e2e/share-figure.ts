@@ -15,7 +15,7 @@ export async function shareFigure(
     });
   });
   await page.goto(hash);
-  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
   await page.getByRole('menuitem', { name: way }).click();
   await expect(page.getByRole('button', { name: 'Code copied' })).toBeVisible();
   const snippet = await page.evaluate(() => document.documentElement.dataset['copied'] ?? '');

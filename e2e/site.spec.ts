@@ -18,7 +18,7 @@ test('the share menu is worked by keyboard, and each way says what it did', { ta
   await page.clock.install();
   await page.goto(run);
   await expect(caption(page)).not.toBeEmpty();
-  const share = page.getByRole('button', { name: 'Share' });
+  const share = page.getByRole('button', { name: 'Share', exact: true });
   await share.focus();
   await page.keyboard.press('Enter');
   await expect(page.getByRole('menuitem', { name: 'Copy the link' })).toBeFocused();
@@ -54,7 +54,7 @@ for (const [way, ending, begins] of [
   test(`${way} gives a file`, async ({ page }) => {
     await page.goto(run);
     await expect(caption(page)).not.toBeEmpty();
-    await page.getByRole('button', { name: 'Share' }).click();
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
     const downloading = page.waitForEvent('download');
     await page.getByRole('menuitem', { name: way }).click();
     const download = await downloading;

@@ -1,5 +1,5 @@
 /** Builds HTML when the site is built. Everything is escaped unless it is `Markup`. */
-import { escaped } from '../core/frame/figure/svg.ts';
+import { escaped } from '../core/text/escaped.ts';
 
 /** HTML that is safe to insert as it is. */
 export class Markup {

@@ -1,6 +1,7 @@
 import type { Figure } from '../frame/figure/figure.ts';
 import { textWidth } from '../frame/figure/shape.ts';
-import { escaped, svgOf } from '../frame/figure/svg.ts';
+import { svgOf } from '../frame/figure/svg.ts';
+import { escaped } from '../text/escaped.ts';
 
 const [width, margin, size, lineHeight] = [800, 16, 16, 23];
 

@@ -1,4 +1,5 @@
-import { svgContent, escaped } from '../../core/frame/figure/svg.ts';
+import { svgContent } from '../../core/frame/figure/svg.ts';
+import { escaped } from '../../core/text/escaped.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Stop, FigureTurn } from '../build/figures.ts';
 import type { StopList } from './attributes.ts';

@@ -1,5 +1,5 @@
 import { nameOf } from '../../core/text/names.ts';
-import { escaped } from '../../core/frame/figure/svg.ts';
+import { escaped } from '../../core/text/escaped.ts';
 import type { EmbeddedFigure } from './figure.ts';
 
 /**

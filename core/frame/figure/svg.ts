@@ -1,3 +1,4 @@
+import { escaped } from '../../text/escaped.ts';
 import type { Figure } from './figure.ts';
 import { shapesOf } from './layout.ts';
 import { looks } from './looks.ts';
@@ -82,12 +83,6 @@ export function markupOf({ tagName, properties, children }: Element): string {
   const inside = children.map((child) => (child.type === 'text' ? escaped(child.value) : markupOf(child)));
   const isEmpty = tagName === 'rect' || tagName === 'path';
   return `<${tagName}${attributes.join('')}${isEmpty ? '/>' : `>${inside.join('')}</${tagName}>`}`;
-}
-
-/** @returns text escaped for markup, including inside double quotes. */
-export function escaped(text: string): string {
-  const signs: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
-  return text.replace(/[&<>"]/g, (sign) => signs[sign]!);
 }
 
 function tokensOf(theme: Theme): string {

@@ -1,6 +1,7 @@
 import { timeOfDay } from '../../frame/figure/axis.ts';
 import type { Figure } from '../../frame/figure/figure.ts';
-import { escaped, svgOf } from '../../frame/figure/svg.ts';
+import { svgOf } from '../../frame/figure/svg.ts';
+import { escaped } from '../../text/escaped.ts';
 
 export interface TitledFigure {
   title: string;

@@ -1,6 +1,6 @@
 /** What `zootrope open` writes besides its report: the HTML page, the SVG and the JSON. */
 import { lessons } from '../../../lessons/index.ts';
-import { escaped } from '../../frame/figure/svg.ts';
+import { escaped } from '../../text/escaped.ts';
 import { doubtsOf, asidesOf, sessionsInvolved } from '../../incident/report.ts';
 import { drawIncident } from '../../incident/drawing.ts';
 import type { Incident } from '../../incident/incident.ts';

@@ -1,7 +1,8 @@
 import { posix } from 'node:path';
 import { Marked, Renderer, type Tokens } from 'marked';
 import { inPage } from '../../../core/frame/figure/in-page.ts';
-import { escaped, markupOf } from '../../../core/frame/figure/svg.ts';
+import { markupOf } from '../../../core/frame/figure/svg.ts';
+import { escaped } from '../../../core/text/escaped.ts';
 import { run } from '../../../core/language/index.ts';
 import { verdictOf } from '../../../core/language/judge/verdict.ts';
 import { cached } from '../generator/cache.ts';

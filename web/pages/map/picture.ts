@@ -1,7 +1,7 @@
 import { scaleLinear } from 'd3-scale';
 import { colours } from '../../../core/frame/figure/paint.ts';
 import { wrapLines } from '../../../core/frame/figure/shape.ts';
-import { escaped } from '../../../core/frame/figure/svg.ts';
+import { escaped } from '../../../core/text/escaped.ts';
 import type { Atlas, MapNote, RemedyMap } from '../../../lessons/kit/map/atlas.ts';
 import { harmsIn } from '../../../lessons/kit/map/survey.ts';
 import { areasOf, type AreaKind, captionOf, mapTicks } from './chart.ts';

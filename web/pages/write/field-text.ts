@@ -1,4 +1,4 @@
-import { escaped } from '../../../core/frame/figure/svg.ts';
+import { escaped } from '../../../core/text/escaped.ts';
 import { changeBetween } from './diff.ts';
 
 /** @returns the text of a `contenteditable` field. Once someone has typed, browsers keep an extra line break at its end, which is left out. */
@@ -53,7 +53,8 @@ export function command(field: HTMLElement, name: string, prepare?: () => void, 
   // Deprecated, but nothing else enters the browser’s undo history.
   // oxlint-disable-next-line typescript/no-deprecated
   document.execCommand(name, false, put);
-  if (left !== document.body && left instanceof HTMLElement) left.focus({ preventScroll: true });
+  if (left === document.body) field.blur();
+  else if (left instanceof HTMLElement) left.focus({ preventScroll: true });
 }
 
 /** Selects from one offset to another; sets the caret where both are the same. */
