@@ -36,17 +36,19 @@ export async function runProgram(command: readonly string[], { env, limitMs, sto
   const output = outputOf(child);
   const kill = () => signalGroup(child.pid!, 'SIGKILL');
   process.once('exit', kill);
-  const over = AbortSignal.any([AbortSignal.timeout(Math.ceil(limitMs)), stop]);
   let killTimer: NodeJS.Timeout | undefined;
   const end = () => {
     signalGroup(child.pid!, 'SIGTERM');
-    killTimer = setTimeout(kill, graceMs);
+    killTimer ??= setTimeout(kill, graceMs);
   };
-  over.addEventListener('abort', end);
-  if (over.aborted) end();
+  // A plain timer: Node 20 may garbage-collect an `AbortSignal.timeout` inside `AbortSignal.any`, which then never fires.
+  const limitTimer = setTimeout(end, Math.ceil(limitMs));
+  stop.addEventListener('abort', end);
+  if (stop.aborted) end();
   const [exit, signal] = await exited;
   const tookMs = performance.now() - beganMs;
-  over.removeEventListener('abort', end);
+  stop.removeEventListener('abort', end);
+  clearTimeout(limitTimer);
   clearTimeout(killTimer);
   kill();
   process.off('exit', kill);
