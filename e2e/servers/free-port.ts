@@ -4,16 +4,11 @@ import type { AddressInfo } from 'node:net';
 
 /** A port on which nobody listens now; another process may take it before we do. */
 export async function freePort(): Promise<number> {
-  return (await freePorts(1))[0]!;
-}
-
-/** Several distinct free ports. */
-export async function freePorts(count: number): Promise<number[]> {
-  const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
-  await Promise.all(servers.map((server) => once(server, 'listening')));
-  const ports = servers.map((server) => (server.address() as AddressInfo).port);
-  await Promise.all(servers.map((server) => once(server.close(), 'close')));
-  return ports;
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), 'close');
+  return port;
 }
 
 /** Below the ports that the kernel hands out by itself. Every process begins somewhere else. */

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findZooKeeper } from './find-zookeeper.ts';
 import { fourLetterWord } from './four-letter-word.ts';
-import { freePorts } from './free-port.ts';
+import { lastingPort } from './free-port.ts';
 import { runJvm, type JavaRecipe, type Jvm } from './run-jvm.ts';
 import { untilServing } from './until-serving.ts';
 import { linesOf, zooCfg } from './zookeeper-jvm.ts';
@@ -57,7 +57,8 @@ export async function startEnsemble(start: EnsembleStart = {}, attempts = 3): Pr
   if (found?.kind !== 'java') throw new Error(`no ZooKeeper to run: ${missing ?? 'only one that is running already'}`);
   const ids = Array.from({ length: servers }, (_, index) => index + 1);
   const recipe: JavaRecipe = found;
-  const free = await freePorts(4 * servers);
+  // A standalone server that took a member's port first would answer in its place, and disappear later.
+  const free = await Promise.all(Array.from({ length: 4 * servers }, lastingPort));
   const portsOf = (id: number) => free.slice(4 * (id - 1), 4 * id);
   const quorum = linesOf({
     initLimit: 10,

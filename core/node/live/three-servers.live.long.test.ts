@@ -72,6 +72,8 @@ describe.skipIf(!java)('on three servers', () => {
     const knobs = (shorter[id] ?? shorter[lesson.id] ?? []).flatMap((knob) => ['--set', knob]);
     const on = `${hosts}/${id.replace('/', '-')}`;
     const { exit, stdout, stderr } = await zootrope('run', id, ...knobs, '--on', on, '--json');
+    // Faults name their server, so no run means anything once a server has crashed. This throws the end of its log.
+    await Promise.all(ensemble.members.map((member) => member.serving()));
     // A busy ensemble may not answer in time.
     if (exit === 3) return run(row);
     expect(stderr).toBe('');
