@@ -1,4 +1,4 @@
-/** Stored traces, logs and command lines, given to `zootrope run`, `check`, `open` and `break`. */
+/** Stored traces, logs and command lines, given to `zootrope`. Files that `runs.json` names are in `inputs/`. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { fieldsOf } from './compare.ts';
@@ -21,11 +21,31 @@ export function commandLine(release: Release, project: Project): Probe[] {
     const name = file.replace(/\.gz$/, '');
     return [`trace ${name}`, () => checkTrace(project, file, name)];
   });
-  const runs = ((release.json('runs.json') ?? []) as string[][]).map((args): Probe => {
-    const observe = args[0] === 'break' ? searchOf : verdictsOf;
-    return [`zootrope ${args.join(' ')}`, async () => observe(await project.zootrope([...args, '--json']))];
-  });
+  const runs = ((release.json('runs.json') ?? []) as string[][]).map((args): Probe => [
+    `zootrope ${args.join(' ')}`,
+    () => runCommand(project, args),
+  ]);
   return [...traces, ...runs, ...clientTraces(release, project), ...incident(release, project)];
+}
+
+async function runCommand(project: Project, args: readonly string[]): Promise<Observation> {
+  const [command, operand = ''] = args;
+  if (command === 'figure') return drawingOf(await project.zootrope(args));
+  const ended = await project.zootrope([...args, '--json']);
+  if (command === 'break') return searchOf(ended);
+  return command === 'run' && !operand.endsWith('.txt') ? verdictsOf(ended) : reportOf(ended);
+}
+
+function drawingOf({ exit, stdout, said }: Ended): Observation {
+  const format = /<html|<svg|sequenceDiagram|stateDiagram/.exec(stdout)?.[0];
+  return { exit, format, ...(said && { said }) };
+}
+
+/** A report on a text, a page or an exercise. */
+function reportOf(ended: Ended): Observation {
+  const { exit, said } = ended;
+  const report = jsonOf(ended) as { verdict?: string; expect?: boolean[] };
+  return { exit, verdict: report.verdict, expect: report.expect, fields: fieldsOf(report), ...(said && { said }) };
 }
 
 async function checkTrace(project: Project, file: string, name: string): Promise<Observation> {

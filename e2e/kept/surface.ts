@@ -15,7 +15,7 @@ interface ListedLesson {
 }
 
 interface Manifest {
-  exports: Record<string, { types: string }>;
+  exports: Record<string, string | { types: string }>;
   files: string[];
 }
 
@@ -78,9 +78,13 @@ function packageOf(product: string): Record<string, Observation> {
   const read = (file: string) => readFileSync(join(product, file), 'utf8');
   const { exports, files } = JSON.parse(read('package.json')) as Manifest;
   const hook = 'core/node/mkdocs_hook.py';
+  const names: Record<string, Observation> = {};
+  for (const [path, entry] of Object.entries(exports))
+    if (typeof entry !== 'string')
+      names[`names and types of zootrope${path.slice(1)}`] = setOf(exportsIn(read(entry.types)).sort());
   return {
     'exports of the package': setOf(Object.keys(exports)),
-    'names and types of zootrope/client': setOf(exportsIn(read(exports['./client']!.types)).sort()),
+    ...names,
     'addresses of the site': setOf(addressesIn(join(product, 'dist/site'))),
     'the hook for MkDocs': {
       isThere: existsSync(join(product, hook)),
