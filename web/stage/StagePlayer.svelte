@@ -82,6 +82,7 @@
   role="group"
   aria-label="The run, step by step"
   data-step={position.step}
+  data-at-ms={stepper.atMs}
   data-moves={stepper.moves}
   {onkeydown}
 >
