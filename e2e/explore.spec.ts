@@ -173,9 +173,9 @@ test('why: the late write names the session that expired, and who took the lock'
   await expect(steps(page).and(page.locator('[aria-current]'))).toHaveClass(/harm/);
   await page.getByRole('button', { name: 'Why?' }).click();
   const chain = page.getByRole('list', { name: 'Causes' });
-  await expect(chain).toContainText('expires the session of Ana');
-  await expect(chain).toContainText(/Bo’s lock .* now holds the lock/);
-  await chain.getByRole('button', { name: /expires the session of Ana/ }).click();
+  await expect(chain).toContainText('Ana’s session expires');
+  await expect(chain).toContainText(/Bo [^.]* takes the lock/);
+  await chain.getByRole('button', { name: /Ana’s session expires/ }).click();
   expect(await nowMs(page)).toBe(12_000);
   await page.getByRole('button', { name: 'Back to the steps' }).click();
   await expect(steps(page).first()).toBeAttached();

@@ -1,14 +1,30 @@
+import type { CauseIndex } from '../frame/narration/why.ts';
 import type { Stage } from '../frame/stage/stage.ts';
 import { boxesOf } from './boxes.ts';
 import { thinBoxes } from './boxes/thin.ts';
+import { causesOf } from './causes.ts';
 import { stageMachines } from './machines.ts';
 import type { StagedRun } from './roles.ts';
-import { stageSteps } from './steps.ts';
+import { narrationOf, type RunNarration, stageSteps } from './steps.ts';
 
 /** @returns the stage of any run: simulated or recorded, of a lesson or of a text. */
 export function stageOf(run: StagedRun): Stage {
+  const { stage } = narratedStage(run);
+  thinBoxes(stage.boxes, stage.steps);
+  return stage;
+}
+
+/** @returns the stage, and what a debugger needs to answer “Why?”. Both are plain data. */
+export function stageWithCauses(run: StagedRun): { stage: Stage; why: CauseIndex } {
+  const { stage, narration } = narratedStage(run);
+  // Its sentences quote values that thinning drops.
+  const why = causesOf(narration, stage.steps);
+  thinBoxes(stage.boxes, stage.steps);
+  return { stage, why };
+}
+
+function narratedStage(run: StagedRun): { stage: Stage; narration: RunNarration } {
   const { boxes, wires } = boxesOf(run);
-  const steps = stageSteps(run, boxes);
-  thinBoxes(boxes, steps);
-  return { boxes, wires, steps, machines: stageMachines(run, boxes) };
+  const narration = narrationOf(run, boxes);
+  return { stage: { boxes, wires, steps: stageSteps(narration), machines: stageMachines(run, boxes) }, narration };
 }

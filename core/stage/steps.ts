@@ -3,6 +3,7 @@
  *
  *   records ──episodes.ts──▶ episodes ──tell.ts──▶ candidates ──fold.ts──▶ passages ──▶ steps
  */
+import type { Transfer } from '../facts/messages.ts';
 import type { StageBox, StageStep } from '../frame/stage/stage.ts';
 import { instantOf, valueAt } from '../frame/stage/track.ts';
 import { operationOf } from '../trace/fields.ts';
@@ -10,17 +11,31 @@ import type { TraceRecord } from '../trace/record.ts';
 import type { StagedRun } from './roles.ts';
 import { lastSentence, firstSentence } from './steps/bookends.ts';
 import { stageCast, type StageCast } from './steps/cast.ts';
-import { episodesOf, type Transfer } from './steps/episodes.ts';
+import { type Episodes, episodesOf } from './steps/episodes.ts';
 import { fold, type Passage } from './steps/fold.ts';
 import { isOnItsWay, pillsOf } from './steps/pills.ts';
 import { countingSentence } from './steps/summary.ts';
 import { tellCue } from './steps/tell-faults.ts';
 import { type StepCandidate, candidatesOf } from './steps/tell.ts';
 
-export function stageSteps(run: StagedRun, boxes: readonly StageBox[]): StageStep[] {
+/** Everything that there is to say about a run, before it is folded into steps. */
+export interface RunNarration {
+  run: StagedRun;
+  cast: StageCast;
+  episodes: Episodes;
+  candidates: readonly StepCandidate[];
+}
+
+export function narrationOf(run: StagedRun, boxes: readonly StageBox[]): RunNarration {
   const cast = stageCast(run, boxes);
+  const episodes = episodesOf(cast);
+  const candidates = candidatesOf(cast, episodes).filter(({ episode }) => episode.first.seq > 0);
+  return { run, cast, episodes, candidates };
+}
+
+export function stageSteps({ run, cast, candidates }: RunNarration): StageStep[] {
+  const { boxes } = cast;
   const { records } = run.trace;
-  const candidates = candidatesOf(cast, episodesOf(cast)).filter(({ episode }) => episode.first.seq > 0);
   const code = (boxes.find(({ tier }) => tier === 'code') ?? boxes[0])?.id ?? '';
   const start = lastAtRest(cast, candidates);
   const steps: StageStep[] = [

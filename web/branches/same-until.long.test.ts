@@ -4,9 +4,8 @@ import type { Flight } from '../../core/frame/views/messages.ts';
 import { indexWithMoments, type NarratedIndex } from '../../core/frame/narration/moments.ts';
 import { choose } from '../../lessons/kit/choose.ts';
 import { lessons } from '../../lessons/index.ts';
-import { draw, play, scenarioOf } from '../../lessons/kit/run.ts';
+import { draw, play } from '../../lessons/kit/run.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
-import { wordsOf } from '../../core/cast/words.ts';
 
 /** A run of a few actors: every variant is run some ten times, and each run is kept to be compared. */
 function smallKnobs(lesson: Lesson): [id: string, value: string][] {
@@ -16,9 +15,8 @@ function smallKnobs(lesson: Lesson): [id: string, value: string][] {
 
 function indexOf(lesson: Lesson, variant: string, decisions: readonly string[]): NarratedIndex {
   const choices = choose(lesson, { variant, knobs: smallKnobs(lesson), decisions });
-  const scenario = scenarioOf(lesson, choices);
-  const trace = play(lesson, choices, scenario);
-  return indexWithMoments(trace, wordsOf(scenario.actors), draw(lesson, trace));
+  const trace = play(lesson, choices);
+  return indexWithMoments(trace, draw(lesson, trace));
 }
 
 /** A message that is lost takes its connection with it, and so what is under way on it. */

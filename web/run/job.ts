@@ -1,6 +1,7 @@
 import type { Finding } from '../../core/check/verdict.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { NarratedIndex } from '../../core/frame/narration/moments.ts';
+import type { CauseIndex } from '../../core/frame/narration/why.ts';
 import type { Stage } from '../../core/frame/stage/stage.ts';
 import type { Decision } from '../../core/scenario/decision.ts';
 import type { Knobs } from '../../core/trace/record.ts';
@@ -50,6 +51,7 @@ export interface RunResult {
   index: NarratedIndex;
   figure: Figure;
   stage: Stage;
+  why: CauseIndex;
   findings: ClaimFinding[];
   outcome: RunOutcome;
   /** The run reaches its lesson's goal, so a fault could break it. */

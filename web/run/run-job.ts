@@ -4,6 +4,7 @@ import { figureOf } from '../../core/frame/figure/figure-of.ts';
 import type { Words } from '../../core/frame/reading/words.ts';
 import { indexWithMoments } from '../../core/frame/narration/moments.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
+import { stageWithCauses } from '../../core/stage/stage-of.ts';
 import { readTrace, writeTrace } from '../../core/trace/ndjson.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { editionOf, unknownTarget } from '../../lessons/kit/choose.ts';
@@ -18,7 +19,7 @@ import {
   verdicts,
   type Choices,
 } from '../../lessons/kit/run.ts';
-import { stageFor } from '../../lessons/kit/stage.ts';
+import { stagedRun } from '../../lessons/kit/stage.ts';
 import { lessons } from '../../lessons/index.ts';
 import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';
 import { wordsOf } from '../../core/cast/words.ts';
@@ -97,9 +98,9 @@ function runOf(lesson: Model, variant: Variant, trace: Trace, actors: Actors): R
   const words = wordsOf(actors);
   const figure = wholeFigure(lesson, trace, words);
   return {
-    index: indexWithMoments(trace, words, figure),
+    index: indexWithMoments(trace, figure),
     figure,
-    stage: stageFor(lesson, trace),
+    ...stageWithCauses(stagedRun(lesson, trace)),
     findings: verdicts(variant, trace),
     outcome: whatHappened(lesson, trace),
     isWell: isLesson(lesson) && lesson.story.goal(trace).verdict === 'holds',

@@ -3,10 +3,10 @@ import { holdersRun } from '../fixtures/holders-run.ts';
 import { indexWithMoments, keySteps } from './moments.ts';
 
 test('a moment has the time of its record', () => {
-  const [trace, words] = holdersRun();
+  const [trace] = holdersRun();
   const expiry = trace.records.find((record) => record.kind === 'session' && record.change === 'expired')!;
   const told = [{ atMs: Math.round(expiry.atMs), text: 'ZooKeeper ends Ana’s session.', decisive: true }];
-  const { moments } = indexWithMoments(trace, words, { endMs: 25_000, lanes: [], bands: [], arrows: [], told });
+  const { moments } = indexWithMoments(trace, { endMs: 25_000, lanes: [], bands: [], arrows: [], told });
   expect(moments).toMatchObject([{ caption: 'ZooKeeper ends Ana’s session.', decisive: true }]);
   expect(moments[0]!.atMs).toBeGreaterThanOrEqual(expiry.atMs);
 });

@@ -9,14 +9,3 @@ export function countUntil(timesMs: readonly number[], atMs: number): number {
   }
   return low;
 }
-
-/** Stores each distinct string once, so that a long history can hold small indexes instead. */
-export function createStringTable(): { strings: readonly string[]; intern: (text: string) => number } {
-  const strings: string[] = [];
-  const indexes = new Map<string, number>();
-  function intern(text: string): number {
-    if (!indexes.has(text)) indexes.set(text, strings.push(text) - 1);
-    return indexes.get(text)!;
-  }
-  return { strings, intern };
-}

@@ -1,15 +1,15 @@
-import { messageNames } from '../../trace/message-names.ts';
-import type { Trace, TraceRecord, Typed } from '../../trace/record.ts';
+import { type Transfer, transfersOf } from '../../facts/messages.ts';
+import type { Trace } from '../../trace/record.ts';
 import type { Cast } from './cast.ts';
-import { isHandshake, numberOf, operationOf } from '../../trace/fields.ts';
+import { isHandshake, operationOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { countUntil } from '../reading/timeline.ts';
 
-/** One message, with its sender and its receiver. */
+/** What a page needs of a `Transfer`: it has no body and no records, so a worker can post it cheaply. */
 export interface Flight {
   /** The `seq` of the send, or of the arrival if the send wasn't recorded. */
   seq: number;
-  /** Its name in decisions; absent if the send wasn't recorded. */
+  /** Its name in decisions; absent in a recording. */
   name?: string;
   from: string;
   to: string;
@@ -33,66 +33,28 @@ export interface Flights {
 
 const backgroundOperations = new Set(['ping', 'connect', 'connected', 'closeSession']);
 
-export function flightsOf({ records }: Trace, { others }: Cast): Flights {
-  const bySend = new Map<number, Flight>();
-  const pending = new Map<string, string>();
-  const nameOf = messageNames();
-  const all: Flight[] = [];
-  const add = (record: TraceRecord, from: string, to: string, message: Typed): Flight => {
-    const isQuestion = message.type === 'call' || message.type === 'request';
-    const asks = isQuestion || (!others.includes(participantOf(from)) && !isAnswer(record, to, records));
-    const flight = flightOf(record, from, to, message, asks);
-    nameReply(flight, message, pending);
-    bySend.set(record.seq, flight);
-    all.push(flight);
-    return flight;
-  };
-  for (const record of records) {
-    if (record.kind === 'send') add(record, record.actor, record.to, record.message).name = nameOf(record);
-    if (record.kind !== 'arrive' && record.kind !== 'lost') continue;
-    const sent = bySend.get(record.cause ?? -1);
-    if (sent && record.kind === 'lost') sent.lost = true;
-    if (sent) sent.endMs = record.atMs;
-    else if (record.kind === 'arrive' && record.message)
-      add(record, record.from, record.actor, record.message).endMs = record.atMs;
-  }
+export function flightsOf(trace: Trace, cast: Cast): Flights {
+  const all = transfersOf(trace).transfers.map((transfer) => flightOf(transfer, cast));
   const longestMs = all.reduce((longest, { sentMs, endMs }) => Math.max(longest, (endMs ?? sentMs) - sentMs), 0);
   return { all, sentMs: all.map(({ sentMs }) => sentMs), longestMs };
 }
 
-/** Between peers, a message counts as an answer if a message from its recipient caused it. */
-function isAnswer({ cause }: TraceRecord, to: string, records: readonly TraceRecord[]): boolean {
-  const step = records[cause ?? -1];
-  const heard = records[step?.cause ?? -1];
-  return heard?.kind === 'arrive' && participantOf(heard.from) === participantOf(to);
-}
-
-function flightOf(record: TraceRecord, from: string, to: string, message: Typed, asks: boolean): Flight {
-  const label = operationOf(message);
-  const kind = message.type === 'notification' ? 'notification' : asks ? 'request' : 'reply';
+function flightOf({ from, to, body, sent, ended, name, request }: Transfer, { others }: Cast): Flight {
+  // A reply that carries an error has no operation of its own.
+  const label = operationOf(body.type === 'reply' && !body['body'] && request ? request.body : body);
+  const asks = body.type === 'call' || body.type === 'request' || !(request || others.includes(participantOf(from)));
   return {
-    seq: record.seq,
+    seq: sent.seq,
+    name,
     from: participantOf(from),
     to: participantOf(to),
-    sentMs: record.atMs,
-    endMs: null,
-    lost: false,
-    kind,
+    sentMs: sent.atMs,
+    endMs: ended?.atMs ?? null,
+    lost: ended?.kind === 'lost',
+    kind: body.type === 'notification' ? 'notification' : asks ? 'request' : 'reply',
     label,
-    background: backgroundOperations.has(label) && !isHandshake(message),
+    background: backgroundOperations.has(label) && !isHandshake(body),
   };
-}
-
-/** A reply that carries an error has no body, and so no operation of its own: the request with its xid names it. */
-function nameReply(flight: Flight, message: Typed, pending: Map<string, string>): void {
-  const xid = numberOf(message, 'xid');
-  if (xid === undefined) return;
-  if (message.type === 'request') {
-    pending.set(`${flight.from} ${xid}`, flight.label);
-  } else if (flight.label === 'reply') {
-    flight.label = pending.get(`${flight.to} ${xid}`) ?? flight.label;
-    flight.background = backgroundOperations.has(flight.label);
-  }
 }
 
 /** @param message its `seq`, or its name in decisions. */

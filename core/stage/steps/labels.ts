@@ -1,4 +1,5 @@
 /** Messages in plain words. */
+import type { Transfer } from '../../facts/messages.ts';
 import { shownToken } from '../../facts/fencing-numbers.ts';
 import { stampText } from '../../text/stamp.ts';
 import { isInState } from '../../facts/steps.ts';
@@ -13,7 +14,7 @@ import type { Names } from '../../zk/name-list.ts';
 import { parentOf } from '../../zk/paths.ts';
 import { decodeUtf8Loosely } from '../../zk/utf8.ts';
 import { isInSemaphoreCrowd, type StageCast } from './cast.ts';
-import { isStoreAnswer, type Transfer } from './episodes.ts';
+import { isStoreAnswer } from './episodes.ts';
 import { storedAt } from './telling.ts';
 
 /** The short form names only the kind of message, so a crowd's messages are counted by it. */

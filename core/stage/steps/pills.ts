@@ -1,11 +1,11 @@
 /** The messages that a step shows on the wires. */
+import type { Transfer } from '../../facts/messages.ts';
 import type { Tone } from '../../frame/figure/figure.ts';
 import type { StageMessage } from '../../frame/stage/stage.ts';
 import { instantOf } from '../../frame/stage/track.ts';
 import { formatCount } from '../../text/count.ts';
 import { numberOf, operationOf } from '../../trace/fields.ts';
 import type { StageCast } from './cast.ts';
-import type { Transfer } from './episodes.ts';
 import type { Passage } from './fold.ts';
 import { errorIn, labelOf, wakeUp } from './labels.ts';
 

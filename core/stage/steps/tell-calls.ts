@@ -1,4 +1,5 @@
 /** Calls to services, through retries, timeouts and breakers. */
+import { callAnswers, type Transfer } from '../../facts/messages.ts';
 import { noticeableMs } from '../../facts/overlaps.ts';
 import { type Step, stepsOf } from '../../facts/steps.ts';
 import { spaced, wordsFor } from '../../frame/reading/words.ts';
@@ -8,7 +9,7 @@ import { excerpt } from '../../text/excerpt.ts';
 import { isHandshake, numberOf, textOf } from '../../trace/fields.ts';
 import type { Typed } from '../../trace/record.ts';
 import type { StageCast } from './cast.ts';
-import { callAnswers, type Episode, type Transfer } from './episodes.ts';
+import type { Episode } from './episodes.ts';
 import { errorIn, isRefusal, labelOf, paymentRoleOf } from './labels.ts';
 import {
   type Doing,

@@ -1,16 +1,17 @@
 /** Messages that are lost, or held up on their way. */
+import type { Transfer } from '../../facts/messages.ts';
 import { faultIntervals } from '../../facts/faults.ts';
 import { isServer } from '../../scenario/faults.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { operationOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { StageCast } from './cast.ts';
-import type { Episode, Episodes, Transfer } from './episodes.ts';
+import type { Episode, Episodes } from './episodes.ts';
 import { labelOf } from './labels.ts';
 import { effectIn, type Telling, telling, untold, withReaction } from './telling.ts';
 
 /** @returns `Ana’s request to delete lock-0001`, `the bank’s answer to the shop`. */
-function describe(cast: StageCast, transfer: Transfer): string {
+export function describeTransfer(cast: StageCast, transfer: Transfer): string {
   const { from, to, body, request } = transfer;
   const [sender, receiver] = [cast.name(from), cast.name(to)];
   if (request) return `${sender}’s answer to ${receiver}`;
@@ -48,7 +49,7 @@ export function tellLoss(cast: StageCast, episode: Episode): Telling | undefined
     ? `is lost${breaks ? ', and the connection breaks with it' : ''}`
     : 'is lost, because its connection is closed';
   const transfers = [received];
-  const told = telling(who, `${describe(cast, received)} ${fate}`, 'loses a message', {
+  const told = telling(who, `${describeTransfer(cast, received)} ${fate}`, 'loses a message', {
     transfers,
     rank: isDropped ? 'change' : 'plain',
   });
@@ -83,7 +84,7 @@ export function withDelay(cast: StageCast, episode: Episode, told: Telling, held
   const isTold = told.rank !== 'silent';
   const stuck = episode.sent.find((transfer) => held.has(transfer));
   if (stuck) {
-    const text = `${describe(cast, stuck)} ${obstacleOf(cast, stuck)}.`;
+    const text = `${describeTransfer(cast, stuck)} ${obstacleOf(cast, stuck)}.`;
     if (!isTold)
       return telling(
         clientOf(cast, stuck),
@@ -98,7 +99,7 @@ export function withDelay(cast: StageCast, episode: Episode, told: Telling, held
     return { ...told, text: `${told.text} ${cast.run.capitalize(text)}`, transfers };
   }
   if (isTold || !received || !held.has(received) || received.ended?.kind !== 'arrive') return told;
-  const text = `${describe(cast, received)} arrives, after ${formatDuration(received.ended.atMs - received.sent.atMs)}`;
+  const text = `${describeTransfer(cast, received)} arrives, after ${formatDuration(received.ended.atMs - received.sent.atMs)}`;
   return withReaction(cast, episode, telling(clientOf(cast, received), text, arrivesLate, { transfers: [received] }));
 }
 

@@ -1,11 +1,12 @@
 /** Messages between processes that aren't calls: writes to a store, leases, votes. One without a template is quoted. */
+import type { Transfer } from '../../facts/messages.ts';
 import { shownToken } from '../../facts/fencing-numbers.ts';
 import { writesOf } from '../../facts/writes.ts';
 import { spaced } from '../../frame/reading/words.ts';
 import { numberOf, textOf } from '../../trace/fields.ts';
 import { machineOf } from '../../trace/participant-of.ts';
 import type { StageCast } from './cast.ts';
-import { isStoreAnswer, type Episode, type Transfer } from './episodes.ts';
+import { isStoreAnswer, type Episode } from './episodes.ts';
 import { checkedToken, labelOf } from './labels.ts';
 import {
   effectIn,

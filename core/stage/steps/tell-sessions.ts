@@ -1,4 +1,5 @@
 /** Sessions: their expiry, the heartbeat before it, and what their clients notice. */
+import type { Transfer } from '../../facts/messages.ts';
 import { expiriesOf, hangOf, heartbeatWhileHung, sessionsOf } from '../../facts/sessions.ts';
 import { formatRoughDuration } from '../../text/duration.ts';
 import { formatFirst, formatList } from '../../text/sentence.ts';
@@ -6,7 +7,7 @@ import { operationOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { RecordOf } from '../../trace/record.ts';
 import type { StageCast } from './cast.ts';
-import type { Episode, Episodes, Transfer } from './episodes.ts';
+import type { Episode, Episodes } from './episodes.ts';
 import { effectIn, exchange, type Teller, type Telling, telling, untold, withReaction } from './telling.ts';
 
 type SessionRecord = RecordOf<'session'>;

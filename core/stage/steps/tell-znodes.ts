@@ -1,6 +1,6 @@
 /** Requests to ZooKeeper: a write is told when it takes effect, and a read when its answer is back. */
+import type { Transfer } from '../../facts/messages.ts';
 import { isInState } from '../../facts/steps.ts';
-import { znodeWords } from '../../frame/narration/record-caption.ts';
 import { aheadOf } from '../../machines/lock/line.ts';
 import { counted } from '../../text/count.ts';
 import { fieldOf, numberOf, operationOf, textOf } from '../../trace/fields.ts';
@@ -8,7 +8,7 @@ import { participantOf } from '../../trace/participant-of.ts';
 import type { RecordOf } from '../../trace/record.ts';
 import { ancestorsOf, baseName, joinPath, parentOf } from '../../zk/paths.ts';
 import { isInSemaphoreCrowd, type StageCast } from './cast.ts';
-import type { Episode, Episodes, Transfer } from './episodes.ts';
+import type { Episode, Episodes } from './episodes.ts';
 import { listingIn, dataIn, isSequential, replyError, requestLabel, soleWriteOf, submitterState } from './labels.ts';
 import { processName } from './tell-faults.ts';
 import { firedWatches, notificationsIn } from './tell-sessions.ts';
@@ -32,6 +32,7 @@ const changesByOperation: Readonly<Record<string, Change['change']>> = {
   setData: 'changed',
   delete: 'deleted',
 };
+const znodeWords = { created: 'creates', changed: 'changes', deleted: 'deletes' };
 const housekeeping = new Set(['ping', 'closeSession', 'auth', 'setWatches', 'setWatches2']);
 
 const setsWatch: Doing = { does: 'sets a watch', doesMany: 'sets # watches' };

@@ -1,10 +1,11 @@
+import type { Transfer } from '../../facts/messages.ts';
 import type { Step } from '../../facts/steps.ts';
 import { type StateMark, wordsFor } from '../../frame/reading/words.ts';
 import { type Instant, valueAt } from '../../frame/stage/track.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Typed } from '../../trace/record.ts';
 import type { StageCast } from './cast.ts';
-import type { Episode, Transfer } from './episodes.ts';
+import type { Episode } from './episodes.ts';
 
 /**
  * How hard it is to fold a telling away, from the least to the most important.

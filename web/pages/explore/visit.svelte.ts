@@ -36,7 +36,7 @@ export function createVisit(runOf: () => RunAddress, here: Location) {
   );
   const shown = $derived(visited && visited === comparison.other ? visited : loader.latest);
   const cursor = createCursor(() => shown?.stage ?? emptyStage);
-  const chain = $derived(shown && asked?.within === shown ? chainOf(shown.index.why, asked.seq) : null);
+  const chain = $derived(shown && asked?.within === shown ? chainOf(shown.why, asked.seq) : null);
   syncCursorWithAddress(() => run, loader, { cursor, seek }, here);
   // Two runs are compared on their timelines.
   $effect(() => {

@@ -113,7 +113,7 @@
   {:else if anchor && shown?.kind === 'node'}
     {@const { name } = shown}
     {@const timers = timersDueAt(index.timers, nowMs, name)}
-    {@const items = whyItems(lastOf(index.why, name, nowMs))}
+    {@const items = whyItems(lastOf(found.why, name, nowMs))}
     <PressMenu bind:this={menu} {anchor} title={capitalize(whoIs(name))} {items} {onclose}>
       <NodeMenu
         {name}

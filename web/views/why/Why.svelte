@@ -1,6 +1,5 @@
 <!-- A record's causes, starting at the root cause, and its direct effects. Each line jumps to its instant. -->
 <script lang="ts">
-  import { formatDuration } from '../../../core/text/duration.ts';
   import type { Chain } from '../../../core/frame/narration/why.ts';
 
   interface Props {
@@ -18,11 +17,6 @@
   const shown = $derived(
     chain.links.map((link, i) => ({ link, i })).filter(({ i }) => i === 0 || i > folded || folded <= 1),
   );
-  /** The length of a wait, ignoring what happened meanwhile. */
-  const lagOf = (i: number) => {
-    const before = chain.links.slice(0, i).findLast(({ by }) => by !== 'meanwhile');
-    return formatDuration((chain.links[i]?.atMs ?? 0) - (before?.atMs ?? 0));
-  };
   const intoView = (box: HTMLElement) => box.scrollIntoView({ block: 'nearest' });
 </script>
 
@@ -34,8 +28,7 @@
         <button type="button" class="bare item" onclick={() => onseek(atMs)}>
           <span class="at mono">{(atMs / 1000).toFixed(3)} s</span>
           <span>
-            {#if by === 'waiting'}<em>nothing came for {lagOf(i)}:</em>{:else if by === 'meanwhile'}<em>meanwhile:</em
-              >{/if}
+            {#if by === 'waiting'}<em>later:</em>{:else if by === 'meanwhile'}<em>meanwhile:</em>{/if}
             {caption}
           </span>
         </button>
