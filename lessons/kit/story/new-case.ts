@@ -12,19 +12,26 @@
  *     - else: REPLY                   to any other line
  *
  * If its choices are not lines, they are listed as in the first question.
+ *
+ * A pressed line is stored as `line-2`. A line that moves keeps that id if it ends in ` {#line-2}`, which readers don't see.
  */
 import { type BeatText, type Item, type ReportProblem, settingOf } from './markdown.ts';
 import type { Choice, NewCase } from './story.ts';
 
+const lineId = / \{#([\w-]+)\}$/;
+
 /** @param choiceOf compiles one item of the list. */
 export function newCaseIn(text: BeatText, choiceOf: (item: Item) => Choice, report: ReportProblem): NewCase {
-  const { caption = '', lines = [] } = text.fence ?? {};
+  const { caption = '', lines: written = [] } = text.fence ?? {};
+  const lines = written.map((line) => line.replace(lineId, ''));
   if (caption === '' || lines.length === 0) report(text.line, '"new case" needs a fenced block with a caption');
   const listed = text.items.map((item) =>
     choiceOf(item.key === 'else' ? { ...item, key: 'else [another line]' } : item),
   );
   const isByLine = listed.every(({ id }) => /^(line-\d+|else)$/.test(id));
-  const choices = isByLine ? lines.flatMap((_, at) => choiceOfLine(at + 1, listed)) : listed;
+  const choices = isByLine ? written.flatMap((line, at) => choiceOfLine(line, at + 1, listed)) : listed;
+  const twice = choices.find(({ id }, at) => choices.findIndex((other) => other.id === id) < at);
+  if (twice) report(text.line, `two answers have the id "${twice.id}"; give the new one another: {#ID}`);
   if (isByLine && choices.length < lines.length) report(text.line, 'every line needs a reply: "- else: REPLY"');
   if (!choices.some(({ right }) => right)) report(text.line, 'a choice must be right: "- ANSWER ✓: REPLY"');
   const mark = settingOf(text, 'mark');
@@ -35,8 +42,8 @@ export function newCaseIn(text: BeatText, choiceOf: (item: Item) => Choice, repo
   return { caption, lines, marked, choices, isByLine };
 }
 
-function choiceOfLine(number: number, listed: readonly Choice[]): Choice[] {
+function choiceOfLine(line: string, number: number, listed: readonly Choice[]): Choice[] {
   const id = `line-${number}`;
   const choice = listed.find((choice) => choice.id === id) ?? listed.find((choice) => choice.id === 'else');
-  return choice ? [{ ...choice, id, text: `Line ${number}` }] : [];
+  return choice ? [{ ...choice, id: lineId.exec(line)?.[1] ?? id, text: `Line ${number}` }] : [];
 }

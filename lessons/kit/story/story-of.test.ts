@@ -182,7 +182,21 @@ key = b'{id}'
     });
   });
 
+  test('a line that has moved keeps its id', () => {
+    const moved = question.replace('- put(key)', 'log(key) {#log}\nput(key) {#line-2}').replace('line 2', 'line 3');
+    expect(beatIn(moved)).toMatchObject({
+      lines: ["key = b'{id}'", 'log(key)', 'put(key)'],
+      choices: [{ id: 'line-1' }, { id: 'log', right: false }, { id: 'line-2', text: 'Line 3', right: true }],
+    });
+  });
+
+  test('a reworded choice keeps its id', () => {
+    const reworded = question.replace('line 2', 'The write {#the-put}').replace('else', 'The key [keys clash]');
+    expect(beatIn(reworded)).toMatchObject({ choices: [{ id: 'the-put', text: 'The write' }, { id: 'the-key' }] });
+  });
+
   test.each([
+    ['put(key)', 'put(key) {#line-1}', /:11: two answers have the id "line-1"/],
     ["\n- else: It's fine.", '', /:11: every line needs a reply/],
     ['✓', '[a cache is safe]', /:11: a choice must be right/],
     ['line?', 'line?\nmark: 3', /:12: "mark" takes line numbers from 1 to 2/],

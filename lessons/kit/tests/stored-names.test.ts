@@ -1,24 +1,35 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { exercises } from '../../exercises.ts';
 import { fallacies } from '../../extras/fallacies.ts';
 import { lessons } from '../../index.ts';
 import type { Model } from '../model.ts';
 import { allSets } from '../../extras/playground/sets.ts';
 import { clients } from '../../extras/services/trials.ts';
-import { beatsIn, idOfChoice } from '../story/markdown.ts';
+import { beatsIn, choiceIn, idOfChoice, type Item } from '../story/markdown.ts';
+import { newCaseIn } from '../story/new-case.ts';
+import type { Choice } from '../story/story.ts';
 
 /** What links, traces, scripts and browsers have stored since a release: every name that can't be taken back. */
 const file = new URL('../fixtures/stored-names.json', import.meta.url);
 
 interface Names {
-  variants: string[];
-  knobs: string[];
-  claims: string[];
+  variants?: string[];
+  knobs?: string[];
+  claims?: string[];
   /** Of knobs that are stored as the place of a choice. */
-  choices: Record<string, readonly string[]>;
+  choices?: Record<string, readonly string[]>;
   beats?: number[];
   answers?: string[];
+  caseAnswers?: string[];
+  /** The code that each answer stands for, in a new case whose answers are lines. */
+  caseLines?: Record<string, string>;
+  scenes?: string[];
+  cues?: string[];
 }
+
+const lists = ['variants', 'knobs', 'claims', 'beats', 'answers', 'caseAnswers', 'scenes', 'cues'] as const;
+const stored = JSON.parse(readFileSync(file, 'utf8')) as Record<string, Names>;
 
 function namesOf({ id, variants, knobs, earlier }: Model): Names {
   const editions = [{ variants, knobs }, ...(earlier ? [earlier] : [])];
@@ -35,18 +46,30 @@ function namesOf({ id, variants, knobs, earlier }: Model): Names {
   };
 }
 
-function storyNames(id: string): Pick<Names, 'beats' | 'answers'> {
+function storyNames(id: string): Names {
   const text = readFileSync(new URL(`../../${id}/story.md`, import.meta.url), 'utf8');
   const beats = beatsIn(text, () => undefined);
   const former = new URL(`../../${id}/earlier/question.md`, import.meta.url);
   const asked = [beats[0]!, ...(existsSync(former) ? beatsIn(readFileSync(former, 'utf8'), () => undefined) : [])];
-  const answers = asked
-    .flatMap(({ items }) => items)
-    .map(({ key }) => {
-      const [, answer = key, given] = /^(.*?)(?: \{#([\w-]+)\})? (?:\[.+\]|✓)$/.exec(key) ?? [];
-      return given ?? idOfChoice(answer);
-    });
-  return { beats: beats.flatMap(({ number, was }) => [number, ...was]), answers };
+  const newCase = newCaseIn(
+    beats.find(({ kind }) => kind === 'new case')!,
+    choiceOf,
+    () => undefined,
+  );
+  const caseAnswers = newCase.choices.map((choice) => choice.id);
+  return {
+    beats: beats.flatMap(({ number, was }) => [number, ...was]),
+    answers: asked.flatMap(({ items }) => items).map((item) => choiceOf(item).id),
+    caseAnswers,
+    ...(newCase.isByLine && {
+      caseLines: Object.fromEntries(caseAnswers.map((answer, at) => [answer, newCase.lines[at]!.trim()])),
+    }),
+  };
+}
+
+function choiceOf({ key, text }: Item): Choice {
+  const { answer = key, id = idOfChoice(answer), misconception } = choiceIn(key);
+  return { id, text: answer, reply: text, right: misconception === undefined };
 }
 
 function unique<T extends string | number>(all: readonly T[]): T[] {
@@ -59,12 +82,18 @@ const now: Record<string, Names> = {
   fallacies: { variants: [], knobs: [], claims: [], choices: { bitten: fallacies.map(({ believed }) => believed) } },
   // Links name a client: `locks.html#etcd`.
   locks: { variants: unique(clients), knobs: [], claims: [], choices: {} },
+  // An attempt is stored under its exercise's id. A trace also names the scene and the cues.
+  ...Object.fromEntries(
+    exercises.map(({ id, scenes, cues = {} }) => [
+      `exercise ${id}`,
+      { scenes: Object.keys(scenes), cues: Object.keys(cues) },
+    ]),
+  ),
 };
 
 test('no name is gone that something stored may have: add the new one, and keep the old', () => {
-  const stored = JSON.parse(readFileSync(file, 'utf8')) as Record<string, Names>;
   const gone = Object.entries(stored).flatMap(([id, names]) =>
-    (['variants', 'knobs', 'claims', 'beats', 'answers'] as const).flatMap((sort) => {
+    lists.flatMap((sort) => {
       const found = new Set<string | number>(now[id]?.[sort] ?? []);
       return (names[sort] ?? []).filter((name) => !found.has(name)).map((name) => `${id}: ${sort} ${name}`);
     }),
@@ -73,10 +102,17 @@ test('no name is gone that something stored may have: add the new one, and keep 
 });
 
 test('choices of a knob are stored by their place: new ones come last', () => {
-  const stored = JSON.parse(readFileSync(file, 'utf8')) as Record<string, Names>;
-  for (const [id, { choices }] of Object.entries(stored))
+  for (const [id, { choices = {} }] of Object.entries(stored))
     for (const [knob, names] of Object.entries(choices))
-      expect(now[id]?.choices[knob]?.slice(0, names.length), `${id}, ${knob}`).toEqual(names);
+      expect(now[id]?.choices?.[knob]?.slice(0, names.length), `${id}, ${knob}`).toEqual(names);
+});
+
+test('a line of a new case that has moved keeps its id: end it with {#ID}', () => {
+  for (const [id, { caseLines = {} }] of Object.entries(stored)) {
+    const lines = now[id]?.caseLines ?? {};
+    for (const [answer, code] of Object.entries(caseLines))
+      if (Object.values(lines).includes(code)) expect(lines[answer], `${id}, ${answer}`).toBe(code);
+  }
 });
 
 test('the list has all current names (else: npm run update-lesson ID)', async () => {
