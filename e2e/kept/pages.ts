@@ -1,4 +1,5 @@
 /** `pages.json`: links, elements and stored data, each with what its page has to show. */
+import { isDeepStrictEqual } from 'node:util';
 import type { Page } from 'playwright';
 import type { Probe } from './probe.ts';
 import type { Observation, Release } from './release.ts';
@@ -11,7 +12,11 @@ interface KeptPage {
   /** Instead of a link: markup on somebody else's page. */
   html?: string;
   storage?: Stored;
+  /** Part of the name of a button to press first. */
+  press?: string;
   shows?: string[];
+  /** The whole text of each editor. */
+  code?: string[];
   /** One link on the page has all of these parts. */
   leadsTo?: string[];
   /** A selector. */
@@ -39,6 +44,7 @@ async function visit(tab: Tab, kept: KeptPage): Promise<Observation> {
   }
   conditions.set('has no alert', async () => (await alertsOn(tab.page)) === '');
   await tab.open(link, kept.storage);
+  if (kept.press) await tab.page.getByRole('button', { name: kept.press }).click();
   if (kept.isBeat) await tab.idle();
 
   async function look(): Promise<Observation> {
@@ -49,9 +55,10 @@ async function visit(tab: Tab, kept: KeptPage): Promise<Observation> {
   return tab.watch(look, Object.fromEntries([...conditions.keys()].map((name) => [name, true])));
 }
 
-function conditionsOf(page: Page, { shows = [], leadsTo, has, isBeat }: KeptPage) {
+function conditionsOf(page: Page, { shows = [], code, leadsTo, has, isBeat }: KeptPage) {
   const conditions = new Map<string, () => boolean | Promise<boolean>>();
   for (const words of shows) conditions.set(`shows “${words}”`, async () => (await textOf(page)).includes(words));
+  if (code) conditions.set('has its code', async () => isDeepStrictEqual(await codeOn(page), code));
   if (leadsTo)
     conditions.set('leads to its run', async () =>
       (await linksOn(page)).some((link) => leadsTo.every((part) => link.includes(part))),
@@ -71,6 +78,10 @@ function textOf(page: Page): Promise<string> {
     const labels = [...document.querySelectorAll('[aria-label]')].map(({ ariaLabel }) => ariaLabel);
     return [document.body.innerText, ...labels].join('\n');
   });
+}
+
+function codeOn(page: Page): Promise<string[]> {
+  return page.$$eval('textarea', (editors) => editors.map(({ value }) => value));
 }
 
 function linksOn(page: Page): Promise<string[]> {

@@ -6,6 +6,7 @@ import type { Part, Probe } from './probe.ts';
 import { programs, tries } from './programs.ts';
 import type { Project } from './project.ts';
 import type { Release } from './release.ts';
+import { stepLinks } from './step-links.ts';
 import { storage } from './storage.ts';
 import { stories } from './stories.ts';
 import { surface } from './surface.ts';
@@ -14,7 +15,7 @@ import { texts } from './texts.ts';
 
 async function browser(release: Release, project: Project): Promise<Probe[]> {
   const tab = await openTab(project);
-  return [links, embeds, storage, pages, stories].flatMap((probesOf) => probesOf(release, tab, project));
+  return [links, stepLinks, embeds, storage, pages, stories].flatMap((probesOf) => probesOf(release, tab, project));
 }
 
 /** By the name that entries of `seen.json` have in `part`. */

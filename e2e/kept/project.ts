@@ -44,6 +44,8 @@ export function createProject(release: Release, product: string): Project {
   cpSync(release.folder, folder, { recursive: true });
   mkdirSync(join(folder, 'node_modules'));
   symlinkSync(product, join(folder, 'node_modules/zootrope'));
+  for (const peer of ['node_modules/xstate', 'node_modules/playwright'])
+    symlinkSync(join(product, peer), join(folder, peer));
   const closers: (() => unknown)[] = [];
 
   function launch(args: readonly string[], input = '') {
