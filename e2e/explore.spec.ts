@@ -85,6 +85,15 @@ test(
   },
 );
 
+test('a link tells apart two steps of the same time', async ({ page }) => {
+  await openRun(page, asWritten, 3000, '&do=pause%3Abo%403000-4000&do=kill%3Aana%403000');
+  await page.keyboard.press('ArrowLeft');
+  await expect(page).toHaveURL(/&record=\d+&at=3000$/);
+  const shown = await caption(page).textContent();
+  await page.reload();
+  await expect(caption(page)).toHaveText(shown!);
+});
+
 test('a knob makes another run, and the back button brings the first one back', async ({ page }) => {
   await openRun(page, asWritten, 22_100);
   await detail(page, 'Change').click();

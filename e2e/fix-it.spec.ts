@@ -110,7 +110,8 @@ test('typed code is judged, and survives a press, a reload and a link', { tag: '
   await button(page, 'Restore my code').click();
   await expect(editor(page)).toHaveValue(code);
   await page.goto('about:blank');
-  await page.goto(`${beat}&code=await+work()`);
+  // The exercise has replaced beat 6.
+  await page.goto('two-holders.html#6&code=await+work()');
   await expect(verdict(page)).toContainText('This code came with the link');
   await button(page, 'Run my code').click();
   await expect(verdict(page)).toContainText('Broken.');

@@ -110,9 +110,27 @@ test('the stage opens where an expectation fails, and a press on it writes a sen
   await expect(player).toHaveAttribute('data-step', step);
   await page.keyboard.press('Home');
   await page.keyboard.press('ArrowRight');
-  await expect(page).toHaveURL(/late\+write&step=2$/);
+  await expect(player).toHaveAttribute('data-step', '1');
+  await expect(page).toHaveURL(new RegExp(`write&at=${(await player.getAttribute('data-at-ms'))!}&record=`));
   await page.reload();
   await expect(player).toHaveAttribute('data-step', '1');
+});
+
+test('a link opens its instant, and one with a step’s number gets the instant of its release', async ({ page }) => {
+  const player = page.getByRole('group', { name: 'The run, step by step' });
+  await page.goto('write.html#text=ana+takes+/lock,+works+5+s&at=1234.5');
+  await expect(player).toHaveAttribute('data-at-ms', '1234.5');
+  for (const [place, atMs, record] of [
+    ['step=14', 22_000.001, 171],
+    ['step=15', 22_000.001, 179],
+    ['step=99', 22_258.395, 230],
+    // No step ends with this record.
+    ['at=12000&record=121', 12_000, 121],
+  ]) {
+    await page.goto(`write.html#${new URLSearchParams({ text: late }).toString()}&${place}`);
+    await expect(player).toHaveAttribute('data-at-ms', String(atMs));
+    await expect(page).toHaveURL(new RegExp(`write&at=${atMs}&record=${record}$`));
+  }
 });
 
 test('nothing that was written is lost by pressing something', async ({ page }) => {

@@ -62,6 +62,9 @@ describe('the moment that breaks the homemade lock', () => {
     const { atMs } = stage.steps[harm]!;
     expect(positionAt(stage, atMs)).toEqual({ step: harm });
     expect(positionAt(stage, atMs + 1)).toEqual({ step: harm, atMs: atMs + 1 });
+    const { seq } = stage.steps[harm]!;
+    expect(positionAt(stage, atMs, seq)).toEqual({ step: harm });
+    expect(positionAt(stage, atMs, seq - 1)).toEqual({ step: harm - 1, atMs, seq: seq - 1 });
   });
 
   test('between two steps, the messages of the earlier one stay with its sentence', () => {

@@ -26,11 +26,13 @@
     prepared: PreparedExercise;
     /** The beat's number. */
     number: number;
+    /** The numbers of the beats that it has replaced. */
+    was: readonly number[];
     words: Snippet;
     /** “Go on”, and what stands beside it. */
     exits: Snippet<[isSolved: boolean]>;
   }
-  const { prepared, number, words, exits }: Props = $props();
+  const { prepared, number, was, words, exits }: Props = $props();
   const { task, outcomes, stages } = untrack(() => prepared);
   const parts = (['code', 'store'] as const).filter((part) => task.start[part] !== undefined);
   const [draft, engine] = [createDraft(task), new Engine()];
@@ -88,7 +90,8 @@
     if (staged) void tick().then(() => mainButton.focus());
     staged = undefined;
     engine.stop();
-    linked = location.hash.startsWith(`#${number}&`) ? decodeSource(location.hash, task.start) : undefined;
+    const isOwn = [number, ...was].some((own) => location.hash.startsWith(`#${own}&`));
+    linked = isOwn ? decodeSource(location.hash, task.start) : undefined;
     if (!linked) return;
     draft.replace(linked);
     chosenPane = 'code';

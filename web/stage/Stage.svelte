@@ -7,7 +7,6 @@
   import { planStage, type StageSize } from '../../core/frame/stage/plan.ts';
   import type { StagePosition } from '../../core/frame/stage/playback.ts';
   import type { Stage, StageBox, StageMessage } from '../../core/frame/stage/stage.ts';
-  import { instantAt } from '../../core/frame/stage/track.ts';
   import Shapes from '../figure/Shapes.svelte';
   import { createPainter } from './painter.ts';
 
@@ -32,8 +31,8 @@
   let [width, height] = $state([0, 0]);
   /** On a large screen everything is drawn larger, type included. */
   const zoom = $derived(Math.max(1, Math.min(width / 800, height / 540, 1.7)));
-  const { step, atMs } = $derived(position);
-  const now = $derived(atMs === undefined ? stage.steps[step]! : instantAt(atMs));
+  const { step, atMs, seq = Infinity } = $derived(position);
+  const now = $derived(atMs === undefined ? stage.steps[step]! : { atMs, seq });
   const isAtRest = $derived(position.progress === undefined);
   const flippable = $derived(stage.boxes.filter(({ id }) => hasChart(stage, id)));
   const isFlipped = $derived(flippable.some(({ id }) => id === flipped));

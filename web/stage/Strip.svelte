@@ -30,7 +30,7 @@
     const distances = steps.map((step) => Math.abs(step.atMs - atMs));
     const nearest = Math.min(...distances);
     if (nearest <= snapPx * msPerPx) stepper.go(distances.lastIndexOf(nearest));
-    else stepper.seek(Math.round(atMs));
+    else stepper.seek(Math.min(Math.round(atMs), steps.at(-1)!.atMs));
   }
 
   function grab(event: PointerEvent & { currentTarget: HTMLElement }): void {

@@ -1,6 +1,7 @@
 import { prefersReducedMotion } from 'svelte/motion';
-import { playingMs, positionAt } from '../../core/frame/stage/playback.ts';
+import { momentOf, playingMs, positionAt, type StagePosition } from '../../core/frame/stage/playback.ts';
 import type { Stage } from '../../core/frame/stage/stage.ts';
+import { hasHappened, type Instant } from '../../core/frame/stage/track.ts';
 import { createPlayhead } from './playhead.svelte.ts';
 
 export type Stepper = ReturnType<typeof createStepper>;
@@ -29,6 +30,14 @@ export function createStepper(stage: () => Stage, lastStep = () => stage().steps
   /** Whether the latest animation was started with “Play”. */
   let wasPlayed = $state<boolean>(false);
   const playing = $derived.by(() => wasPlayed && !isIdle);
+  /** A time after the last step, since a timeline may go on for longer. It holds until the position changes. */
+  let overhang = $state.raw<{ position: StagePosition; atMs: number }>();
+  // The position changes at every frame of an animation, and these don't.
+  const step = $derived(position.step);
+  const { atMs, seq = Infinity }: { atMs: number; seq?: number } = $derived.by(() => {
+    if (overhang?.position === position) return overhang;
+    return position.atMs === undefined ? stage().steps[step]! : { ...position, atMs: position.atMs };
+  });
 
   function go(step: number): void {
     playhead.rest({ step: Math.max(0, Math.min(lastStep(), step)) });
@@ -55,8 +64,18 @@ export function createStepper(stage: () => Stage, lastStep = () => stage().steps
     get position() {
       return position;
     },
+    get step() {
+      return step;
+    },
     get atMs() {
-      return position.atMs ?? stage().steps[position.step]!.atMs;
+      return atMs;
+    },
+    get now(): Instant {
+      return { atMs, seq };
+    },
+    /** Like `atMs`, but it moves smoothly while a step plays. */
+    get movingMs() {
+      return position.progress === undefined ? atMs : momentOf(stage(), position).now.atMs;
     },
     get lastStep() {
       return lastStep();
@@ -85,10 +104,11 @@ export function createStepper(stage: () => Stage, lastStep = () => stage().steps
     next: (): void => playTo(position.step + 1),
     /** From between two steps, it goes to the earlier one. */
     previous: (): void => go(position.atMs === undefined ? position.step - 1 : position.step),
-    seek(atMs: number): void {
-      const limitMs = stage().steps[lastStep()]!.atMs;
-      if (atMs >= limitMs) go(lastStep());
-      else playhead.rest(positionAt(stage(), atMs));
+    /** @param record the last one at that time that has happened; by default, all have. */
+    seek(toMs: number, record = Infinity): void {
+      if (hasHappened(stage().steps[lastStep()], { atMs: toMs, seq: record })) go(lastStep());
+      else playhead.rest(positionAt(stage(), toMs, record));
+      if (toMs > atMs) overhang = { position, atMs: toMs };
     },
   };
 }

@@ -8,6 +8,8 @@ export interface StagePosition {
   progress?: number;
   /** A time between this step and the next, to which the reader has dragged the cursor. */
   atMs?: number;
+  /** The last record at that time that has happened; by default, all have. */
+  seq?: number;
 }
 
 /** A position, resolved for drawing. */
@@ -36,13 +38,15 @@ const onScreen = { flightMs: 520, shortestWaitMs: 200, longestWaitMs: 1300, sett
 /** In a long wait a crowd may move several times, so it is played in this many parts. */
 const partsOfWait = 6;
 
-/** @returns the position at a time: the last step up to then. */
-export function positionAt({ steps }: Stage, atMs: number): StagePosition {
+/** @returns the position at a time, or at one of its records: the last step up to then. */
+export function positionAt({ steps }: Stage, atMs: number, seq = Infinity): StagePosition {
   const step = Math.max(
     0,
-    steps.findLastIndex((candidate) => candidate.atMs <= atMs),
+    steps.findLastIndex((candidate) => hasHappened(candidate, { atMs, seq })),
   );
-  return steps[step]!.atMs === atMs ? { step } : { step, atMs };
+  const isAtTime = steps[step]!.atMs === atMs;
+  if (seq === Infinity) return isAtTime ? { step } : { step, atMs };
+  return isAtTime && steps[step]!.seq === seq ? { step } : { step, atMs, seq };
 }
 
 /** @returns how long a step takes to play. */
@@ -50,10 +54,13 @@ export function playingMs(stage: Stage, step: number): number {
   return legsOf(stage, step).reduce((sum, leg) => sum + leg.onScreenMs, 0);
 }
 
-export function momentOf(stage: Stage, { step: index, progress = 1, atMs }: StagePosition): StageMoment {
+export function momentOf(
+  stage: Stage,
+  { step: index, progress = 1, atMs, seq = Infinity }: StagePosition,
+): StageMoment {
   const step = stage.steps[index]!;
   if (atMs !== undefined) {
-    const now = instantAt(atMs);
+    const now = { atMs, seq };
     // The step's sentence is still shown, so its messages stay too.
     const { travelled } = momentOf(stage, { step: index });
     return { step, now, rests: true, travelled, since: now, tween: { from: now, to: now, part: 1 } };

@@ -3,7 +3,7 @@
   import { formatAddress, type RunAddress } from '../../address/address.ts';
   import Figure from '../../figure/Figure.svelte';
   import type { RunResult } from '../../run/job.ts';
-  import { createCursor } from '../../views/steps/cursor.svelte.ts';
+  import { createStepper } from '../../stage/stepper.svelte.ts';
   import type { ViewName } from '../../views/steps/view-name.ts';
   import RunViews from '../../views/steps/RunViews.svelte';
 
@@ -19,20 +19,20 @@
   const { stage, figure } = $derived(found);
   let flipped = $derived(showsChart ? stage.machines?.[0]?.actors[0]?.box : undefined);
 
-  const cursor = createCursor(() => stage);
+  const cursor = createStepper(() => stage);
   // By default a timeline is shown in full, and the others start at the beginning.
   // svelte-ignore state_referenced_locally
-  cursor.seek(Math.min(run.atMs ?? (view === 'timeline' ? Infinity : 0), figure.endMs));
+  cursor.seek(Math.min(run.atMs ?? (view === 'timeline' ? Infinity : 0), figure.endMs), run.seq);
 </script>
 
 {#if showsChart && !stage.machines?.length}
   <p role="status">This run has no statechart, so this is its stage.</p>
 {/if}
 <figure aria-label={run.lesson.title}>
-  <RunViews {stage} {figure} stepper={cursor.stepper} bind:view bind:flipped>
+  <RunViews {stage} {figure} stepper={cursor} bind:view bind:flipped>
     {#snippet timeline()}<Figure {figure} nowMs={cursor.movingMs} title={run.variant.title} />{/snippet}
     {#snippet tools()}
-      <a href="./explore.html{formatAddress({ ...run, atMs: cursor.atMs })}" target="_blank">Explore this run</a>
+      <a href="./explore.html{formatAddress({ ...run, ...cursor.now })}" target="_blank">Explore this run</a>
     {/snippet}
   </RunViews>
 </figure>

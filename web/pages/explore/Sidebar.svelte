@@ -73,7 +73,7 @@
     </header>
     <Why chain={visit.chain} onseek={cursor.seek} onask={visit.showCauses} />
   {:else if shown}
-    <StepList steps={shown.stage.steps} current={cursor.step} onpress={cursor.stepper.go} />
+    <StepList steps={shown.stage.steps} current={cursor.step} onpress={cursor.go} />
   {/if}
 </section>
 

@@ -6,7 +6,7 @@ import { formatAddress, runKey, type RunAddress } from '../../address/address.ts
 import type { Location } from '../../address/location.svelte.ts';
 import type { RunResult } from '../../run/job.ts';
 import { runOnce } from '../../run/runner.ts';
-import { createCursor, type Cursor } from '../../views/steps/cursor.svelte.ts';
+import { createStepper, type Stepper } from '../../stage/stepper.svelte.ts';
 import { failureMessage } from '../../worker.ts';
 import { createComparison } from './comparison.svelte.ts';
 import { type Panes, takeStoredPanes } from './panes.ts';
@@ -35,17 +35,17 @@ export function createVisit(runOf: () => RunAddress, here: Location) {
     seekPastEnd,
   );
   const shown = $derived(visited && visited === comparison.other ? visited : loader.latest);
-  const cursor = createCursor(() => shown?.stage ?? emptyStage);
+  const cursor = createStepper(() => shown?.stage ?? emptyStage);
   const chain = $derived(shown && asked?.within === shown ? chainOf(shown.why, asked.seq) : null);
-  syncCursorWithAddress(() => run, loader, { cursor, seek }, here);
+  syncCursorWithAddress(() => run, loader, { cursor, seek, isOwn: () => shown === loader.latest }, here);
   // Two runs are compared on their timelines.
   $effect(() => {
     if (comparison.key !== '') panes.view = 'timeline';
   });
 
-  function seek(atMs: number): void {
+  function seek(atMs: number, seq?: number): void {
     const ends = [loader.latest, comparison.other].map((result) => result?.index.endMs ?? 0);
-    cursor.seek(Math.min(atMs, Math.max(...ends)));
+    cursor.seek(Math.min(atMs, Math.max(...ends)), seq);
   }
 
   /** A link may point to an instant that only the longer of two runs has. */
@@ -56,13 +56,12 @@ export function createVisit(runOf: () => RunAddress, here: Location) {
   /** Replaces the run. The cursor keeps its time, or stays at the start or the end. */
   function show(replace: () => RunResult): void {
     const isFirst = !shown;
-    const { atMs, step } = cursor;
-    const { lastStep, isAtStart } = cursor.stepper;
+    const { atMs, step, lastStep, isAtStart } = cursor;
     const { stage } = replace();
     if (isFirst) Object.assign(panes, takeStoredPanes(stage.boxes.find(({ tier }) => tier === 'code')?.id));
-    if (run.atMs !== null) seek(run.atMs);
-    else if (isAtStart) cursor.stepper.go(0);
-    else if (step === lastStep) cursor.stepper.go(Infinity);
+    if (run.atMs !== null) seek(run.atMs, run.seq);
+    else if (isAtStart) cursor.go(0);
+    else if (step === lastStep) cursor.go(Infinity);
     else seek(atMs);
   }
 
@@ -72,7 +71,8 @@ export function createVisit(runOf: () => RunAddress, here: Location) {
     loader,
     comparison,
     drag: createDrag(loader, here),
-    go: (next: RunAddress) => here.go(formatAddress(next)),
+    /** Keeps only the time of the link's instant, since another run has other records. */
+    go: (next: RunAddress) => here.go(formatAddress({ ...next, seq: Infinity })),
     open: (link: string) => here.go(link),
     get run() {
       return run;
@@ -100,8 +100,8 @@ export function createVisit(runOf: () => RunAddress, here: Location) {
     /** Goes to the next or previous step that is decisive or does harm, or else to that end of the run. */
     skip(direction: 1 | -1): void {
       const steps = shown ? keySteps(shown.stage.steps, shown.index.moments) : [];
-      if (direction === 1) cursor.stepper.go(steps.find((step) => step > cursor.step) ?? Infinity);
-      else cursor.stepper.go(steps.findLast((step) => step < cursor.step) ?? 0);
+      if (direction === 1) cursor.go(steps.find((step) => step > cursor.step) ?? Infinity);
+      else cursor.go(steps.findLast((step) => step < cursor.step) ?? 0);
     },
   };
 }
@@ -152,18 +152,20 @@ function createLoader(runOf: () => RunAddress, onLoad: (replace: () => RunResult
 function syncCursorWithAddress(
   runOf: () => RunAddress,
   loader: Loader,
-  { cursor, seek }: { cursor: Cursor; seek: (atMs: number) => void },
+  { cursor, seek, isOwn }: { cursor: Stepper; seek: Stepper['seek']; isOwn: () => boolean },
   here: Location,
 ): void {
   // The Back button, or a link, to another instant of the same run.
   $effect(() => {
-    const { atMs } = runOf();
-    if (atMs !== null) untrack(() => loader.current && atMs !== cursor.atMs && seek(atMs));
+    const { atMs, seq } = runOf();
+    if (atMs !== null) untrack(() => loader.current && (atMs !== cursor.atMs || seq !== undefined) && seek(atMs, seq));
   });
   // The address bar gets the cursor's position once it has stopped.
   $effect(() => {
-    if (cursor.stepper.playing || !loader.current) return;
-    const link = formatAddress({ ...runOf(), atMs: cursor.atMs });
+    if (cursor.playing || !loader.current) return;
+    const { atMs, seq } = cursor.now;
+    const isAmbiguous = isOwn() && loader.current.stage.steps[cursor.step + 1]?.atMs === atMs;
+    const link = formatAddress({ ...runOf(), atMs, seq: isAmbiguous ? seq : Infinity });
     const timer = setTimeout(() => here.note(link), 200);
     return () => clearTimeout(timer);
   });

@@ -42,7 +42,7 @@
 {/snippet}
 
 {#if loaded}
-  <loaded.FixIt prepared={loaded.prepared} number={beat.number} {words} {exits} />
+  <loaded.FixIt prepared={loaded.prepared} number={beat.number} was={beat.was ?? []} {words} {exits} />
 {:else}
   <div class="waiting stack">
     {@render words()}

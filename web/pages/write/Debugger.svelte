@@ -6,6 +6,7 @@
   import type { FaultOffer } from '../../../core/language/offer-faults.ts';
   import { faultKinds, messageFaultKinds } from '../../../core/scenario/faults.ts';
   import { formatDuration } from '../../../core/text/duration.ts';
+  import type { TextPlace } from '../../address/text-link.ts';
   import StagePlayer from '../../stage/StagePlayer.svelte';
   import { createStepper, focusStepButton, handleStepKey } from '../../stage/stepper.svelte.ts';
   import PressMenu, { type PressItem } from '../../views/what-if/PressMenu.svelte';
@@ -19,12 +20,11 @@
     text: string;
     /** Whether that is still the text in the field. */
     isCurrent: boolean;
-    step: number | undefined;
-    /** Set it to go to where an expectation fails. */
-    seeksFailure: boolean;
+    /** Follows the cursor. Set it to move the cursor. */
+    place: TextPlace;
     onput: (text: string) => void;
   }
-  let { text, isCurrent, step = $bindable(), seeksFailure = $bindable(), onput }: Props = $props();
+  let { text, isCurrent, place = $bindable(), onput }: Props = $props();
 
   interface Menu {
     anchor: HTMLElement;
@@ -44,8 +44,8 @@
   let root: HTMLElement;
   /** The text that the last press made. */
   let textWithFault: string | undefined;
-  /** The step that the page was last told. When it has another, the address has changed. */
-  let reportedStep: number | undefined;
+  /** The place that the page was last told, or that the cursor has been moved to. */
+  let reached = $state.raw<TextPlace>();
   const stepper = createStepper(() => staged!.stage);
   const isReady = $derived(staged?.text === text);
 
@@ -53,14 +53,29 @@
   $effect(() => void load(text));
 
   $effect(() => {
-    if (!isReady) return;
-    const [wanted, seeks] = [step, seeksFailure];
-    untrack(() => {
-      if (seeks) showFailure();
-      else if (wanted !== undefined && wanted !== reportedStep) stepper.go(wanted);
-    });
-    step = reportedStep = stepper.position.step;
+    const wanted = place;
+    if (isReady && isCurrent && wanted !== reached) untrack(() => void moveTo(wanted));
   });
+  const hasArrived = $derived(place === reached);
+  $effect(() => {
+    if (isReady && hasArrived) place = reached = stepper.now;
+  });
+
+  async function moveTo(wanted: TextPlace): Promise<void> {
+    if ('step' in wanted) {
+      try {
+        const { instant } = await askOnce(worker, { text, releasedStep: wanted.step });
+        if (place === wanted) place = instant ?? { goal: 'start' };
+      } catch (error) {
+        failure = failureMessage(error);
+      }
+      return;
+    }
+    if ('atMs' in wanted) stepper.seek(wanted.atMs, wanted.seq);
+    else stepper.go(wanted.goal === 'start' ? 0 : (staged!.failingStep ?? Infinity));
+    if ('goal' in wanted) void tick().then(takeFocus);
+    reached = wanted;
+  }
 
   async function load(source: string): Promise<void> {
     try {
@@ -78,12 +93,6 @@
     if (!place) void tick().then(takeFocus);
     else if (place.atMs === undefined) stepper.go(place.step);
     else stepper.seek(place.atMs);
-  }
-
-  function showFailure(): void {
-    seeksFailure = false;
-    stepper.go(staged!.failingStep ?? Infinity);
-    void tick().then(takeFocus);
   }
 
   /** Only after a press on a button, so that the keys step at once. A reader who is typing keeps the focus. */
@@ -137,10 +146,10 @@
 
 <svelte:window {onkeydown} />
 
-<div class="debugger stack" bind:this={root} aria-busy={!isReady && !failure}>
+<div class="debugger stack" bind:this={root} aria-busy={!(isReady && hasArrived) && !failure}>
   {#if failure}
     <p role="alert">The steps can’t be shown: {failure}.</p>
-  {:else if staged}
+  {:else if staged && !('step' in place)}
     {@const { stage, figure, targets } = staged}
     <StagePlayer
       {stage}

@@ -1,24 +1,24 @@
 <!-- Three ways to share a run: a link, a Markdown block and a picture. Each button confirms. -->
 <script lang="ts">
   import type { Figure } from '../../../core/frame/figure/figure.ts';
-  import { textFragment } from '../../address/text-link.ts';
+  import { textFragment, type TextPlace } from '../../address/text-link.ts';
   import { copyLink, copyText } from '../../storage/clipboard.ts';
 
   interface Props {
     text: string;
-    step: number | undefined;
+    place: TextPlace | undefined;
     title: string | undefined;
     figure: Figure | undefined;
     ondone: (what: string) => void;
   }
-  const { text, step, title, figure, ondone }: Props = $props();
+  const { text, place, title, figure, ondone }: Props = $props();
 
   let done = $state('');
   const options = [
     {
       label: 'Copy link',
       message: 'Link copied',
-      act: () => copyLink(new URL(textFragment(text, step), location.href).href),
+      act: () => copyLink(new URL(textFragment(text, place), location.href).href),
     },
     {
       label: 'Copy for docs',

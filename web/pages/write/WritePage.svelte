@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onDestroy, tick, untrack } from 'svelte';
   import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
-  import { stepIn, textFragment, textIn } from '../../address/text-link.ts';
+  import { placeIn, textFragment, textIn } from '../../address/text-link.ts';
   import Figure from '../../figure/Figure.svelte';
   import { writeStored, readStored } from '../../storage/storage.ts';
   import { ask, createWorker, failureMessage } from '../../worker.ts';
@@ -38,11 +38,9 @@
   let field = $state<HTMLElement>();
   let done = $state('');
   let page = $state<HTMLElement>();
-  /** The step that the stage shows; undefined while the timeline is shown instead. */
-  let step = $state(still ? undefined : stepIn(location.hash));
-  /** The stage is to move to where an expectation fails. */
-  let seeksFailure = $state(false);
-  const isStepping = $derived(step !== undefined);
+  /** Undefined while the timeline is shown instead of the debugger. */
+  let place = $state.raw(still ? undefined : placeIn(location.hash));
+  const isStepping = $derived(place !== undefined);
   const worker = createWorker<string, TextAnswer>(
     () => new Worker(new URL('./play.worker.ts', import.meta.url), { type: 'module' }),
   );
@@ -121,11 +119,11 @@
 
   function isInAddress(): boolean {
     // Reads both, so that the effect above depends on both.
-    return textFragment(text, step) === textFragment(textIn(location.hash) ?? opened, stepIn(location.hash));
+    return textFragment(text, place) === textFragment(textIn(location.hash) ?? opened, placeIn(location.hash));
   }
 
   function readAddress(): void {
-    step = stepIn(location.hash);
+    place = placeIn(location.hash);
     rewrite(field!, textIn(location.hash) ?? opened);
     if (isStepping) field!.blur();
   }
@@ -133,7 +131,7 @@
   function store(): void {
     if (isInAddress()) return;
     const isEdited = text !== (textIn(location.hash) ?? opened);
-    history.replaceState(null, '', textFragment(text, step));
+    history.replaceState(null, '', textFragment(text, place));
     if (!isEdited || isEmpty || exampleTexts.some((example) => example.text === text)) return;
     own = text;
     writeStored('written', text);
@@ -144,7 +142,7 @@
     store();
     rewrite(field!, next);
     isWriting = false;
-    history.pushState(null, '', textFragment(next, step));
+    history.pushState(null, '', textFragment(next, place));
     canUndo = true;
     void keepFocus();
   }
@@ -152,13 +150,13 @@
   function show(stage: boolean): void {
     if (stage === isStepping) return;
     store();
-    step = stage ? 0 : undefined;
-    history.pushState(null, '', textFragment(text, step));
+    place = stage ? { goal: 'start' } : undefined;
+    history.pushState(null, '', textFragment(text, place));
   }
 
   function showFailure(): void {
-    seeksFailure = true;
     show(true);
+    place = { goal: 'failure' };
   }
 
   function undo(change: 'undo' | 'redo' = 'undo'): void {
@@ -265,9 +263,9 @@
       {#if still}
         <!-- eslint-disable-next-line svelte/no-at-html-tags -- made when the site is built -->
         {@html still}
-      {:else if shown && step !== undefined}
+      {:else if shown && place !== undefined}
         {#await import('./Debugger.svelte') then { default: Debugger }}
-          <Debugger text={shown.text} isCurrent={shown.text === text} bind:step bind:seeksFailure onput={put} />
+          <Debugger text={shown.text} isCurrent={shown.text === text} bind:place onput={put} />
         {:catch}
           <p role="alert">The stage didn’t load. Try reloading the page.</p>
         {/await}
@@ -276,7 +274,7 @@
       {/if}
     </div>
   </figure>
-  <ShareButtons {text} {step} {title} figure={current?.figure} ondone={(message) => (done = message)} />
+  <ShareButtons {text} {place} {title} figure={current?.figure} ondone={(message) => (done = message)} />
   <nav class="no-print" aria-label="Examples">
     <h2>Start with</h2>
     <ul class="wrap">

@@ -12,7 +12,7 @@
   import type { RunAddress } from '../../address/address.ts';
   import { fork, justAfter } from '../../branches/decisions.ts';
   import type { RunResult } from '../../run/job.ts';
-  import type { Cursor } from '../steps/cursor.svelte.ts';
+  import type { Stepper } from '../../stage/stepper.svelte.ts';
   import AnythingNext from './AnythingNext.svelte';
   import BoxMenu from './BoxMenu.svelte';
   import MessageMenu from './MessageMenu.svelte';
@@ -24,7 +24,7 @@
   interface Props {
     run: RunAddress;
     found: RunResult;
-    cursor: Cursor;
+    cursor: Stepper;
     onbranch: (decisions: Decision[]) => void;
     /** Asks what caused a record. */
     onwhy: (seq: number) => void;
@@ -67,7 +67,7 @@
   }
 
   function openMenu(next: Subject, beside: HTMLElement): void {
-    cursor.stepper.pause();
+    cursor.pause();
     [subject, anchor] = [next, beside];
   }
   function onmessage(seq: number): void {
